@@ -2,7 +2,7 @@
 
 import { chromium } from "playwright-core";
 
-const PAGE = process.env.PAGE ?? "http://127.0.0.1:8080/";
+export const PAGE = process.env.PAGE ?? "http://127.0.0.1:8080/";
 const FLAGS = "--no-sandbox --disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync";
 let browser;
 
@@ -17,10 +17,10 @@ export async function close() {
 }
 
 // Opens the page; `errors` collects what the console and the page complain of. Most tests do without motion: every frame of it is
-// painted by the processor that runs the engine.
-export async function open({ width = 1440, height = 900, dark = false, locale = "en-US", path = "", motion = "reduce", context, worker, view = "pipeline" } = {}) {
+// painted by the processor that runs the engine. With `offline` the service worker may copy all files.
+export async function open({ width = 1440, height = 900, dark = false, locale = "en-US", path = "", motion = "reduce", context, worker, offline = false, view = "pipeline" } = {}) {
   const b = await launch();
-  context ??= await b.newContext({ viewport: { width, height }, colorScheme: dark ? "dark" : "light", reducedMotion: motion, locale, permissions: ["clipboard-read", "clipboard-write"] });
+  context ??= await b.newContext({ viewport: { width, height }, colorScheme: dark ? "dark" : "light", reducedMotion: motion, locale, serviceWorkers: offline ? "allow" : "block", permissions: ["clipboard-read", "clipboard-write"] });
   const page = await context.newPage();
   const errors = [];
   // `worker` is run in the engine's worker before the engine is there.
@@ -110,6 +110,7 @@ export const hot = (page, label) =>
     const grid = [...document.querySelectorAll(".station .hexbox")].find((g) => g.getAttribute("aria-label").startsWith(label));
     const cells = [...(grid?.querySelectorAll(".b.hot") ?? [])];
     const own = cells.filter((c) => !c.classList.contains("t"));
-    return { text: own.map((c) => String.fromCharCode(parseInt(c.textContent, 16))).join(""), count: cells.length };
+    const bytes = (runs) => runs.flatMap((run) => run.textContent.split(" ")).map((hex) => parseInt(hex, 16));
+    return { text: String.fromCharCode(...bytes(own)), count: bytes(cells).length };
   }, label);
 

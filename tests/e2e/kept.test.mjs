@@ -61,7 +61,7 @@ test("a second tab runs and keeps nothing", async () => {
 });
 
 test("after an update the page opens without a network", async () => {
-  const { page, context } = await open();
+  const { page, context } = await open({ offline: true });
   // Another address makes it another build's worker; what it finds is the page of the build before.
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;

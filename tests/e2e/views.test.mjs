@@ -141,7 +141,7 @@ test("bytes: a pasted value stage by stage, and the stage that fails", async () 
   await soon(async () => assert.match(await text(page, '[data-step="input"]'), new RegExp(`hex\\s+${value.length} bytes`)));
   // The field's bytes light up in the grid when its row in the tree is chosen.
   await page.locator('.bytree [data-f="data.color"]').last().click();
-  const hot = () => page.evaluate(() => [...document.querySelectorAll(".blocks .b.hot:not(.t)")].map((b) => String.fromCharCode(parseInt(b.textContent, 16))).join(""));
+  const hot = () => page.evaluate(() => [...document.querySelectorAll(".blocks .b.hot:not(.t)")].flatMap((run) => run.textContent.split(" ")).map((hex) => String.fromCharCode(parseInt(hex, 16))).join(""));
   await soon(async () => assert.equal(await hot(), "teal"));
 
   await paste.fill(Buffer.from(value).toString("base64"));

@@ -19,7 +19,7 @@ async function everythingThere(page) {
 }
 
 test("by mouse", async () => {
-  const { page, context, errors } = await open({ motion: "no-preference" });
+  const { page, context, errors } = await open({ motion: "no-preference", offline: true });
   await page.waitForFunction(() => document.querySelectorAll(".tbl tr").length > 3);
   const next = () => page.click("#primary");
   await next();
@@ -172,7 +172,7 @@ test("by keyboard", async () => {
 });
 
 test("without a network, from the second visit on", async () => {
-  const { page, context } = await open();
+  const { page, context } = await open({ offline: true });
   await page.evaluate(() => navigator.serviceWorker.ready);
   await context.setOffline(true);
   await page.reload();

@@ -28,12 +28,19 @@ function hand() {
   const answers = now.filter(([kind]) => ["began", "again", "restored", "events"].includes(kind)).length;
   const drawn = () => {
     drawing = false;
-    if (answers > 0) worker!.postMessage({ kind: "seen", number: answers });
+    if (answers > 0) worker!.postMessage({ kind: "seen", number: answers, text: String(pace()) });
     hand();
   };
   document.hidden ? setTimeout(drawn) : afterFrame(drawn);
 }
+// Milliseconds between two pictures of a world that runs by itself: who wants no motion gets a clock that ticks and a strip that steps.
+const calm = matchMedia("(prefers-reduced-motion: reduce)");
+const pace = () => (document.hidden ? 1000 : calm.matches ? 250 : 0);
 const afterFrame = (work: () => void) => requestAnimationFrame(() => setTimeout(work));
+
+// What the page asks at once, as the windows of a new view, is drawn at once: a command says whether another follows.
+const batch: { kind: string; bytes: ArrayBuffer; number: number }[] = [];
+const send = () => batch.splice(0).forEach((m, i, all) => worker!.postMessage({ ...m, more: all[i + 1]?.kind === "command" }, [m.bytes]));
 
 function startWorker(): Worker {
   // Its name says where the engine lies: a first message would reach it only when this thread has drawn the page.
@@ -41,9 +48,9 @@ function startWorker(): Worker {
   const w = new Worker(link("worker-js", "parts/worker.js"), { type: "module", name: engine.join(" ") });
   w.onmessage = (e: MessageEvent) => {
     answered();
-    const { kind, bytes, text } = e.data as { kind: string; bytes?: ArrayBuffer; text?: string };
+    const { kind, bytes, text, more } = e.data as { kind: string; bytes?: ArrayBuffer; text?: string; more?: boolean };
     messages.push([kind, new Uint8Array(bytes ?? new ArrayBuffer(0)), text ?? ""]);
-    hand();
+    if (!more) hand();
   };
   w.onerror = (e) => onMessage?.("broken", new Uint8Array(), e.message ?? "worker");
   return w;
@@ -70,8 +77,7 @@ const api = {
     hand();
   },
   post(kind: string, bytes: Uint8Array, number: number) {
-    const copy = bytes.slice();
-    worker!.postMessage({ kind, bytes: copy.buffer, number }, [copy.buffer]);
+    if (batch.push({ kind, bytes: bytes.slice().buffer, number }) === 1) queueMicrotask(send);
   },
   // A fresh world is neither read from this browser nor kept in it.
   start(config: Uint8Array, version: number, fresh: boolean) {

@@ -16,6 +16,7 @@ export interface Head {
   mode: "paused" | "going" | "fast";
   speed: number;
   dirty: boolean;
+  untold: boolean;
   event: bigint;
   now: bigint;
   next: bigint | undefined;
@@ -33,7 +34,7 @@ const NEVER = 0xffff_ffff_ffff_ffffn;
 export class Engine {
   readonly memory: WebAssembly.Memory;
   private x: Exports;
-  head: Head = { mode: "paused", speed: 0, dirty: false, event: 0n, now: 0n, next: undefined, revision: 0n };
+  head: Head = { mode: "paused", speed: 0, dirty: false, untold: false, event: 0n, now: 0n, next: undefined, revision: 0n };
 
   // Before the whole engine is there, what a first visit does not need ends in a trap.
   whole = false;
@@ -81,12 +82,27 @@ export class Engine {
     return this.call(OP.run, body);
   }
 
+  // Everything that survives a reload.
+  saved(): Uint8Array {
+    const pieces: Uint8Array[] = [];
+    do pieces.push(this.call(OP.save, new Uint8Array()).subarray(HEAD));
+    while (pieces.at(-1)!.length > 0);
+    const all = new Uint8Array(pieces.reduce((size, piece) => size + piece.length, 0));
+    let at = 0;
+    for (const piece of pieces) {
+      all.set(piece, at);
+      at += piece.length;
+    }
+    return all;
+  }
+
   read(answer: Uint8Array) {
     const view = new DataView(answer.buffer, answer.byteOffset, HEAD);
     const next = view.getBigUint64(24, true);
     this.head = {
       mode: answer[0] === 0 ? "paused" : answer[0] === 1 ? "going" : "fast",
       dirty: (answer[1] & 1) === 1,
+      untold: (answer[1] & 2) === 2,
       speed: view.getUint32(4, true),
       event: view.getBigUint64(8, true),
       now: view.getBigUint64(16, true),

@@ -1,8 +1,10 @@
 // Checkpoints: copies of the engine's linear memory between calls, which are the whole world. Pages of 4 KiB that did
-// not change are shared with the checkpoint before. At most LIMIT bytes are kept, denser near now.
+// not change are shared with the checkpoint before. Beside one whole copy about SPARE bytes are kept, denser near now: to run an
+// idle hour again takes seconds, and the page shall not grow with it.
 
 const PAGE = 4096;
-const LIMIT = 128 << 20;
+const WORDS = PAGE / 4;
+const SPARE = 12 << 20;
 // Above this a copy costs more than it gives; going back then runs again from the start.
 export const TOO_LARGE = 96 << 20;
 
@@ -12,7 +14,7 @@ export interface Checkpoint {
   inputs: number;
   // The number of the last answer the page had been told.
   seq: number;
-  pages: Uint8Array[];
+  pages: Int32Array[];
   size: number;
 }
 
@@ -30,13 +32,12 @@ export class Checkpoints {
     const start = performance.now();
     const size = memory.buffer.byteLength;
     const words = new Int32Array(memory.buffer);
-    const bytes = new Uint8Array(memory.buffer);
-    const pages: Uint8Array[] = new Array(size / PAGE);
+    const pages: Int32Array[] = new Array(size / PAGE);
     for (let p = 0; p < pages.length; p++) {
       const old = last?.pages[p];
-      if (old && same(words, p * (PAGE / 4), old)) pages[p] = old;
+      if (old && same(words, p * WORDS, old)) pages[p] = old;
       else {
-        pages[p] = bytes.slice(p * PAGE, (p + 1) * PAGE);
+        pages[p] = words.slice(p * WORDS, (p + 1) * WORDS);
         this.held += PAGE;
       }
     }
@@ -48,8 +49,8 @@ export class Checkpoints {
   restore(c: Checkpoint, memory: WebAssembly.Memory) {
     const missing = c.size - memory.buffer.byteLength;
     if (missing > 0) memory.grow(missing / 65536);
-    const bytes = new Uint8Array(memory.buffer);
-    c.pages.forEach((page, p) => bytes.set(page, p * PAGE));
+    const words = new Int32Array(memory.buffer);
+    c.pages.forEach((page, p) => words.set(page, p * WORDS));
   }
 
   // Forgets what lies after a point: the future that a fork leaves.
@@ -65,7 +66,7 @@ export class Checkpoints {
   }
 
   private thin() {
-    while (this.list.length > 3 && this.held > LIMIT) {
+    while (this.list.length > 3 && this.held > this.list.at(-1)!.size + SPARE) {
       const now = this.list.at(-1)!.event;
       let worst = 1;
       let least = Infinity;
@@ -82,8 +83,7 @@ export class Checkpoints {
   }
 }
 
-function same(words: Int32Array, at: number, page: Uint8Array): boolean {
-  const old = new Int32Array(page.buffer, page.byteOffset, PAGE / 4);
-  for (let i = 0; i < PAGE / 4; i++) if (words[at + i] !== old[i]) return false;
+function same(words: Int32Array, at: number, old: Int32Array): boolean {
+  for (let i = 0; i < WORDS; i++) if (words[at + i] !== old[i]) return false;
   return true;
 }

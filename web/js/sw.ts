@@ -15,9 +15,8 @@ self.addEventListener("install", (e) => {
       const have = new Set((await cache.keys()).map((r) => r.url));
       const wanted = FILES.map((f) => new URL(f, self.registration.scope).href);
       // The page itself has one name in every build: it comes last, when all that it needs is there.
-      const add = (url: string) => cache.add(new Request(url, { cache: "reload" }));
-      await Promise.all(wanted.filter((url) => url !== self.registration.scope && !have.has(url)).map(add));
-      await add(self.registration.scope);
+      await Promise.all(wanted.filter((url) => url !== self.registration.scope && !have.has(url)).map((url) => cache.add(url)));
+      await cache.add(new Request(self.registration.scope, { cache: "reload" }));
     })(),
   );
 });

@@ -2,7 +2,7 @@
 // saves. It understands nothing of the world; it knows the head of an answer and the first byte of a command.
 //
 // Messages from the page: boot (config), command, back (event index; to undo a lesson's step, also how many inputs, u32), revision (back to
-// where one was the newest), reopen (the future that was left), seen (an answer is worked through), reset, lesson (begins one beside the
+// where one was the newest), reopen (the future that was left), seen (answers are worked through; how soon it wants more), reset, lesson (begins one beside the
 // person's own world, or goes on with it; from a link, when it does not run already), leave (back to that), result (the learner's name),
 // share, export, import; progress (asks for the file of it), progressed (such a file). To the page: events (an answer), restoring (a world
 // that was there before is on its way), awaiting (what was asked for needs the whole engine; ends with restored), began and again (an
@@ -21,6 +21,8 @@ const MAX = 0xffff_ffff_ffff_fffen;
 const SLICE = 8; // ms of running before the worker looks at its messages
 const FRAME = 50; // ms between two answers to the page: nobody reads faster, and every one is drawn
 const SAVE = 250; // ms between two saves
+const BEHIND = 750; // the same while nothing but time passes for a guest
+const NEAR = 5000n; // events that run again within a frame or two
 const INPUT = 0; // the first byte of a command that changes the world
 const VIEW = 1; // that of one that only looks
 const FOLLOW = 3; // the second byte of the one that says which request is followed
@@ -52,10 +54,12 @@ let points = new Checkpoints();
 let chunk = 256n;
 let base = { wall: 0, now: 0n };
 let lastPost = 0;
+let pace = FRAME; // ms between two answers that nobody waits for; the page says how many
 let unseen = 0; // answers that the page has not worked through
 let telling = 0; // ms that the last news took to make
 let lastPoint = 0;
 let lastSave = 0;
+let savedAt = 0n; // the event of the last save
 let packing = 0; // ms that the last save took to pack
 let later = 0; // the timer of the next save
 let worked = 0; // ms of running since the last checkpoint
@@ -72,8 +76,9 @@ channel.port1.onmessage = () => {
   guarded(slice);
 };
 
+let more = false; // the command that is being answered is not the last of its batch
 const post = (kind: string, bytes?: Uint8Array, text = "") => {
-  if (bytes) (postMessage as (m: unknown, t: Transferable[]) => void)({ kind, bytes: bytes.buffer, text }, [bytes.buffer]);
+  if (bytes) (postMessage as (m: unknown, t: Transferable[]) => void)({ kind, bytes: bytes.buffer, text, more }, [bytes.buffer]);
   else postMessage({ kind, text });
 };
 const broken = (why: unknown) => post("broken", undefined, why instanceof Error ? why.message : String(why));
@@ -127,6 +132,7 @@ function note({ event, revision }: Head) {
 
 // Another future begins here: what has happened after this does not happen again.
 function cut() {
+  unsaved = true;
   log.length = done;
   newest = engine!.head.event;
   moments = moments.filter((m) => m.event <= newest);
@@ -155,6 +161,7 @@ function reopen() {
   [log, newest] = [inputs, end];
   if (asked.follow && asked.follow.event > fork) asked.follow = undefined;
   rewind(newest, Number.MAX_SAFE_INTEGER, true);
+  unsaved = true;
   save();
 }
 
@@ -201,7 +208,7 @@ function slice() {
   if ((h.mode as string) === "paused") return;
   if (h.mode === "going") {
     const wait = h.next === undefined ? 50 : Number(h.next - target(h)) / 1e6 / (h.speed / 1000 || 1);
-    schedule(Math.min(50, Math.max(wait, spent > SLICE / 2 ? 0 : 4)));
+    schedule(Math.min(50, Math.max(wait, spent > SLICE / 2 ? 0 : 16)));
   } else if (h.next === undefined) {
     // Nothing will ever happen by itself: wait for an input.
     return;
@@ -211,7 +218,8 @@ function slice() {
 // Tells the page what is new when it has seen the last news; making them takes at most a fifth of the time.
 function news(force: boolean) {
   const now = performance.now();
-  if (!force && (unseen > 0 || now - lastPost < Math.max(FRAME, 4 * telling))) return;
+  if (!force && (unseen > 0 || now - lastPost < Math.max(engine!.head.untold ? FRAME : pace, 4 * telling))) return;
+  unsaved ||= guest !== undefined && engine!.head.untold;
   const answer = engine!.run(0n, 0n, false, false);
   telling = performance.now() - now;
   tell(answer);
@@ -229,8 +237,9 @@ function checkpoint(force: boolean) {
 
 function save(force = false) {
   const e = engine!;
-  unsaved ||= e.head.dirty;
-  if (!unsaved || saving || !(mine || guest === "lesson") || e.head.event < newest) return;
+  // A guest's world is kept as its inputs and where it is, the own one as its disks.
+  unsaved ||= guest ? e.head.event !== savedAt && (e.head.mode === "paused" || performance.now() - lastSave > BEHIND) : e.head.dirty;
+  if (!unsaved || (saving && !force) || !(mine || guest === "lesson") || e.head.event < newest) return;
   // At most a twentieth of the time goes into saving.
   const wait = lastSave + Math.max(SAVE, 20 * packing) - performance.now();
   if (!force && wait > 0) {
@@ -243,10 +252,11 @@ function save(force = false) {
   const start = performance.now();
   const revision = String(e.head.revision);
   const run: Run = { inputs: log.slice(0, done), end: e.head.event };
-  const blob = guest ? undefined : e.call(OP.save, new Uint8Array()).slice(40);
+  const blob = guest ? undefined : e.saved();
   lastSave = performance.now();
   packing = lastSave - start;
   unsaved = false;
+  savedAt = e.head.event;
   if (guest === "lesson") void remember();
   if (!mine) return;
   saving = true;
@@ -261,7 +271,11 @@ function save(force = false) {
       if (!causes.has(cause)) post("unsaved", undefined, cause);
       causes.add(cause);
     },
-  ).finally(() => (saving = false));
+  ).finally(() => {
+    saving = false;
+    // What has changed meanwhile, also in a world that stands still by now.
+    guarded(save);
+  });
 }
 
 // The boot message with the saved blob in it: postcard's `Some`, length, bytes in place of the last byte, `None`.
@@ -354,11 +368,20 @@ function rewind(event: bigint, inputs: number, fresh: boolean, revision = 0n, ru
       base = 0;
     }
   }
+  // Who has come a long way will step back and forth there.
+  const forward = (event: bigint, inputs: number) => {
+    if (event - engine!.head.event > 4n * NEAR) {
+      answers.push(...replay(event - NEAR, inputs));
+      points.take(engine!.memory, engine!.head.event, done, seq + answers.length);
+    }
+    answers.push(...replay(event, inputs));
+  };
   const { follow } = asked;
   if (follow && follow.event <= event && follow.inputs <= inputs && (follow.event > engine!.head.event || follow.inputs > done)) {
-    answers.push(...replay(follow.event, follow.inputs), engine!.call(OP.command, follow.bytes));
+    forward(follow.event, follow.inputs);
+    answers.push(engine!.call(OP.command, follow.bytes));
   }
-  answers.push(...replay(event, inputs));
+  forward(event, inputs);
   while (engine!.head.revision < revision && engine!.head.event < newest) {
     const entered = done;
     const answer = advance(1n, MAX, true, true);
@@ -395,7 +418,7 @@ async function follow(text: Uint8Array) {
     engine.call(OP.boot, from);
     [log, done, newest] = [run.inputs, 0, run.end];
     replay(newest, Number.MAX_SAFE_INTEGER);
-    from = bootWith(engine.call(OP.save, new Uint8Array()).slice(40));
+    from = bootWith(engine.saved());
   }
   guest = "link";
   await begin(from, runs, "again");
@@ -578,13 +601,11 @@ function command(bytes: Uint8Array) {
     rebase();
     tell(answer);
     // A step begins: what one will want to come back to.
-    if (e.head.mode === "fast") checkpoint(true);
+    if (e.head.mode === "fast" && (worked > points.cost || done !== points.list.at(-1)?.inputs)) checkpoint(true);
   } else tell(answer);
-  if (guest && bytes[0] === INPUT) {
-    // What a learner answers is on no disk.
-    unsaved = true;
-    save();
-  }
+  // What a learner answers is on no disk.
+  unsaved ||= guest !== undefined && bytes[0] === INPUT;
+  if (bytes[0] !== VIEW) save();
   schedule();
 }
 
@@ -646,9 +667,12 @@ onmessage = async (m: MessageEvent) => {
     }
     case "seen":
       unseen -= number!;
+      pace = Math.max(FRAME, Number(text));
       break;
     case "command":
+      more = m.data.more;
       guarded(() => command(bytes));
+      more = false;
       break;
     case "back":
       guarded(() => {
@@ -723,6 +747,8 @@ onmessage = async (m: MessageEvent) => {
       post("another");
       try {
         await whole();
+        // Who comes back to the world before finds it as it was left.
+        guarded(() => guest || save(true));
         await begin(bytes.length > 0 ? bytes : bootBytes, []);
         unsaved = false;
         // Whoever began anew in a lesson or in a link's world still has the own one.
@@ -750,7 +776,10 @@ onmessage = async (m: MessageEvent) => {
       break;
     }
     case "export":
-      guarded(() => post("file", engine!.call(OP.save, new Uint8Array()).slice(40)));
+      guarded(() => {
+        unsaved ||= engine!.head.dirty;
+        post("file", engine!.saved());
+      });
       break;
     case "result":
       guarded(() => {

@@ -1,5 +1,7 @@
 //! The frame: who owns which state, how the engine's messages reach them, and which part lies where.
 
+use std::cell::RefCell;
+
 use gloo::events::{EventListener, EventListenerOptions};
 use protocol::samples::SAMPLES;
 use protocol::view::Follow;
@@ -34,7 +36,7 @@ use crate::parts::top::{More, Tabs, TopBar};
 use crate::room;
 use crate::state::Ptr;
 use crate::state::address;
-use crate::state::link::{Hot, Link, deal};
+use crate::state::link::{Link, Slots, deal};
 use crate::state::prefs::Prefs;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::state::view::{Pane, Panel, Stage, View, ViewAction};
@@ -149,8 +151,24 @@ fn receive(session: &UseReducerDispatcher<Session>, own: bool, kind: &str, bytes
     }
 }
 
+/// Owns the hot field, outside of the frame: a pointer that moves concerns only the parts that draw fields.
 #[component(App)]
 pub fn app() -> Html {
+    let link = use_reducer_eq(Link::default);
+    let linked = use_memo((), |()| Ptr::<RefCell<Link>>::default());
+    linked.replace((*link).clone());
+    html! { <ContextProvider<Link> context={(*link).clone()}><Frame link={link.dispatcher()} linked={(*linked).clone()} /></ContextProvider<Link>> }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    link: UseReducerDispatcher<Link>,
+    /// What is hot when a key is pressed.
+    linked: Ptr<RefCell<Link>>,
+}
+
+#[component(Frame)]
+fn frame(props: &Props) -> Html {
     let (name, text) = SAMPLES[0];
     let prefs = use_reducer(Prefs::load);
     let session = use_reducer(Session::default);
@@ -161,13 +179,12 @@ pub fn app() -> Html {
         let stage = if self::size().0 < 720 { Stage::Pipeline } else { view.stage };
         address::read(View { stage, ..view })
     });
-    let link = use_reducer_eq(Link::default);
     let size = use_state(size);
     let t = T(prefs.lang);
     let glossary = use_glossary(prefs.lang.tag());
     let embedded = use_memo((), |()| address::embedded());
     let embedded = *embedded;
-    let ui = Ui { t, view: view.dispatcher(), link: link.dispatcher(), session: session.dispatcher() };
+    let ui = Ui { t, view: view.dispatcher(), link: props.link.clone(), session: session.dispatcher() };
 
     // A figure's world and a lesson's are not the person's own; a second tab keeps nothing.
     let own = !embedded && session.lesson.is_none() && !session.elsewhere;
@@ -218,7 +235,8 @@ pub fn app() -> Html {
         });
     }
     // Keys, always with the newest state.
-    let pressed = Keys { ui: ui.clone(), session: session.clone(), view: view.clone(), link: link.clone() };
+    let pressed =
+        Keys { ui: ui.clone(), session: session.clone(), view: view.clone(), link: props.linked.clone() };
     {
         let keys = use_mut_ref(|| None::<Keys>);
         *keys.borrow_mut() = Some(pressed.clone());
@@ -408,7 +426,8 @@ pub fn app() -> Html {
     // Between a phone and a window the terminals are a view of their own.
     let narrow = (720..1024).contains(&width);
     let terminals = if narrow { 0 } else { room::terminal_height(&view, width, height) };
-    let hot = Hot { link: (*link).clone(), slots };
+    let seen =
+        if width < 720 { view.pane == Pane::Inspector } else { view.drawer || !room::drawn(&view, width) };
     let wide = if width < 720 { 8 } else { 16 };
     // The bar above has a clock where the one beside the controls has no room.
     let main = if width < 720 { clock(session.ran.now).0 } else { String::new() };
@@ -419,7 +438,7 @@ pub fn app() -> Html {
         Pane::More => "more",
     };
     html! {
-        <ContextProvider<Glossary> context={glossary}><ContextProvider<Hot> context={hot}>
+        <ContextProvider<Glossary> context={glossary}><ContextProvider<Ptr<Slots>> context={slots}>
             <div class={classes!("app", embedded.then_some("embed"), view.drawer.then_some("drawer"), view.panel.is_some().then_some("side-open"), view.panel.is_some_and(|p| p != Panel::Files).then_some("folded"), view.stage.wide().then_some("wide"), view.table.then_some("tabled"), session.looking_back().then_some("past"))}
                 style={format!("--terms:{terminals}px")} data-pane={pane} data-event={session.ran.event.to_string()} data-ready={session.ready.to_string()}
                 data-revision={session.ran.revision.to_string()} data-saved={session.saved.map(|r| r.to_string())}>
@@ -438,7 +457,7 @@ pub fn app() -> Html {
                         <SidePanel ui={ui.clone()} {panel} files={session.files.clone()} folder={view.folder.clone()} cluster={session.cluster.clone()} mode={session.ran.mode} word={view.word.clone()} link={session.link.clone()} lesson={lesson_panel(&ui, &session, &view)} />
                     }
                     <section class="stage" id="region-stage" tabindex="-1" aria-label={t.s(view.stage.key())}><h2 class="vh">{ t.s(view.stage.key()) }</h2>{ stage(&ui, &session, &view, (width, height - terminals)) }</section>
-                    <Inspector ui={ui.clone()} view={view.clone()} text={session.text.clone()} value={session.value.clone()}
+                    <Inspector ui={ui.clone()} {seen} view={view.clone()} text={session.text.clone()} value={session.value.clone()}
                         gone={session.value_gone.clone()} diagnostics={session.diagnostics.clone()} ready={session.ready} paused={session.paused()} rows={room::inspector_rows(height - terminals)} {wide} />
                 </main>
                 <Terminals ui={ui.clone()} asked={view.asked.iter().filter_map(|d| Some(d.effect?.1)).collect::<Vec<_>>()} open={view.terms.clone()} terms={session.terms.clone()} paused={session.paused()}
@@ -449,7 +468,7 @@ pub fn app() -> Html {
                 if view.palette { <Palette ui={ui.clone()} session={session.clone()} view={view.clone()} prefs={prefs.clone()} keys={pressed} /> }
                 if embedded { <footer class="whole"><h1 class="vh">{ t.s(view.stage.key()) }</h1><a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a></footer> }
             </div>
-        </ContextProvider<Hot>></ContextProvider<Glossary>>
+        </ContextProvider<Ptr<Slots>>></ContextProvider<Glossary>>
     }
 }
 
@@ -490,15 +509,15 @@ fn stage(ui: &Ui, session: &Session, view: &View, (width, height): (i32, i32)) -
             html! { <MetricsView ui={ui.clone()} metrics={session.metrics.clone()} table={view.table} /> }
         }
         Stage::System => html! {
-            <System ui={ui.clone()} cluster={session.cluster.clone()} path={session.path.clone()} now={session.now.clone()} cache={session.cache.clone()}
+            <System ui={ui.clone()} typed={session.typed.clone()} cluster={session.cluster.clone()} path={session.path.clone()} now={session.now.clone()} cache={session.cache.clone()}
                 chosen={view.span} station={session.station.clone()} table={view.table} past={session.looking_back()} room={(width - 44 - beside - 130 - 280, height - 500)} />
         },
         Stage::Bytes => html! {
-            <BytesView ui={ui.clone()} subject={view.subject} own={view.own.clone()} key_name={view.key.clone()} revision={view.revision} life={session.key.clone()}
+            <BytesView ui={ui.clone()} subject={view.subject} own={view.own.clone()} key_name={view.key.clone()} typing={view.typing.clone()} offered={session.offered.clone()} revision={view.revision} life={session.key.clone()}
                 value={session.value.clone()} gone={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.carried} room={width - 216 - if width >= 1280 && view.panel.is_some() { 380 } else { 0 }} rows={(((height - 300) / 20).clamp(6, 60)) as usize} readable={view.readable} />
         },
         Stage::Cache => {
-            html! { <CacheView ui={ui.clone()} cache={session.cache.clone()} name={view.cache.clone()} table={view.table} held={cache::held(&session.now)} paused={!session.going()} /> }
+            html! { <CacheView ui={ui.clone()} now={session.ran.now} cache={session.cache.clone()} name={view.cache.clone()} table={view.table} held={cache::held(&session.now)} paused={!session.going()} /> }
         }
         Stage::Encryption => {
             html! { <EncryptionView ui={ui.clone()} seals={session.seals.clone()} draft={view.seal.clone()} paused={!session.going()} /> }

@@ -1,13 +1,17 @@
 //! The keyboard: one map for the whole page. A key that the focused widget uses itself never gets here, nor does a letter
 //! while someone types or an input method composes.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
-use yew::{NodeRef, UseReducerHandle};
+use yew::UseReducerHandle;
 
 use crate::actions::step;
 use crate::host;
 use crate::parts::{inspector, nowbar, terminals};
+use crate::state::Ptr;
 use crate::state::link::{Link, LinkAction, parent, related};
 use crate::state::session::Session;
 use crate::state::view::{Pane, Panel, Stage, View, ViewAction};
@@ -19,7 +23,7 @@ pub struct Keys {
     pub ui: Ui,
     pub session: UseReducerHandle<Session>,
     pub view: UseReducerHandle<View>,
-    pub link: UseReducerHandle<Link>,
+    pub link: Ptr<RefCell<Link>>,
 }
 
 fn document() -> Option<web_sys::Document> {
@@ -43,6 +47,10 @@ fn pressing(e: &KeyboardEvent) -> bool {
 }
 
 impl Keys {
+    fn hot(&self) -> Option<Rc<str>> {
+        self.link.borrow().hot().cloned()
+    }
+
     /// Handles a key that nobody else wanted.
     pub fn handle(&self, e: &KeyboardEvent) {
         let command = e.ctrl_key() || e.meta_key();
@@ -88,7 +96,7 @@ impl Keys {
     /// closes the panel.
     pub fn escape(&self) {
         let stored = matches!(self.view.stage, Stage::Keyspace | Stage::Bytes);
-        if self.link.hot().is_some() {
+        if self.hot().is_some() {
             self.ui.link.dispatch(LinkAction::Pin(None));
         } else if self.view.span.is_some() || self.view.ahead.is_some() {
             self.ui.view.dispatch(ViewAction::Span(None));
@@ -132,7 +140,7 @@ impl Keys {
             "k" | "K" => return press(".cons tr:focus-within [data-do=link]"),
             "f" | "F" => self.field(if shift { -1 } else { 1 }),
             "c" | "C" => {
-                if let Some(path) = self.link.hot() {
+                if let Some(path) = &self.hot() {
                     copy(s, path, shift);
                 }
             }
@@ -156,7 +164,7 @@ impl Keys {
     /// Pins what the hot field is a part of, or its first part.
     fn group(&self, into: bool) {
         let (Some(hot), Some(value)) =
-            (self.link.hot(), self.session.value.as_ref().or(self.session.text.as_ref()))
+            (&self.hot(), self.session.value.as_ref().or(self.session.text.as_ref()))
         else {
             return;
         };
@@ -170,7 +178,7 @@ impl Keys {
     /// Pins the next field the person wrote.
     fn field(&self, by: i32) {
         let subject = self.session.value.as_ref().or(self.session.text.as_ref());
-        let next = subject.and_then(|v| inspector::neighbour(v, self.link.hot().map(|p| &**p), by));
+        let next = subject.and_then(|v| inspector::neighbour(v, self.hot().as_deref(), by));
         if let Some(next) = next {
             self.ui.link.dispatch(LinkAction::Pin(Some(next.into())));
         }
@@ -215,15 +223,6 @@ pub fn reveal(selector: &str) {
         options.set_block(web_sys::ScrollLogicalPosition::Nearest);
         element.scroll_into_view_with_scroll_into_view_options(&options);
     }
-}
-
-/// Scrolls a list to the first such element in it; what the list lies in stays where it is.
-pub fn reveal_in(node: &NodeRef, selector: &str) {
-    let Some(list) = node.cast::<web_sys::Element>() else { return };
-    let Some(element) = list.query_selector(selector).ok().flatten() else { return };
-    let (outer, inner) = (list.get_bounding_client_rect(), element.get_bounding_client_rect());
-    let by = (inner.top() - outer.top()).min(0.0) + (inner.bottom() - outer.bottom()).max(0.0);
-    list.set_scroll_top(list.scroll_top() + by as i32);
 }
 
 const REGIONS: [&str; 6] =

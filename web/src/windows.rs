@@ -66,6 +66,15 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(WindowId, WindowSpec)> 
     if bytes && v.subject == Subject::Request {
         list.push((id::REQUESTS, WindowSpec::Requests { count: 12, writes: true, by: Asker::Anyone }));
     }
+    if let Some(prefix) = v.typing.clone().filter(|_| bytes) {
+        list.push((
+            id::OFFERED,
+            WindowSpec::Keys { prefix, first: 0, count: 50, at: v.at, find: None, open: None },
+        ));
+    }
+    if v.stage == Stage::System {
+        list.push((id::TYPED, WindowSpec::Requests { count: 1, writes: false, by: Asker::People }));
+    }
     if request.is_some() {
         list.push((id::PATH, WindowSpec::Path { trace }));
         // A request that was refused is explained by the station that refused it, whatever still went on behind it.

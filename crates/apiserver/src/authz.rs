@@ -149,6 +149,10 @@ fn bound(binding: &Object, user: &User, namespace: &str) -> Option<String> {
     let s = binding.typed()?;
     s.structs_at("subjects").find_map(|subject| {
         let name = subject.str_at("name");
+        // Nearly every binding is about somebody else.
+        if !user.name.ends_with(name) && !user.groups.iter().any(|g| g == name) {
+            return None;
+        }
         match subject.str_at("kind") {
             "User" if user.name == name => Some(format!("User {name:?}")),
             "Group" if user.groups.iter().any(|g| g == name) => Some(format!("Group {name:?}")),
@@ -157,7 +161,8 @@ fn bound(binding: &Object, user: &User, namespace: &str) -> Option<String> {
                     "" => namespace,
                     n => n,
                 };
-                (user.name == format!("system:serviceaccount:{ns}:{name}"))
+                let account = user.name.strip_prefix("system:serviceaccount:")?.strip_prefix(ns)?;
+                (account.strip_prefix(':') == Some(name))
                     .then(|| format!("ServiceAccount {:?}", format!("{name}/{ns}")))
             }
             _ => None,
@@ -186,7 +191,9 @@ fn rule_allows(rule: &Struct, ask: &Ask) -> bool {
         format!("{}/{}", ask.resource, ask.subresource)
     };
     let resource = rule.strs_at("resources").any(|r| {
-        r == "*" || r == combined || !ask.subresource.is_empty() && r == format!("*/{}", ask.subresource)
+        r == "*"
+            || r == combined
+            || !ask.subresource.is_empty() && r.strip_prefix("*/") == Some(&ask.subresource)
     });
     let mut names = rule.strs_at("resourceNames").peekable();
     let named = names.peek().is_none() || names.any(|n| n == ask.name);

@@ -1,7 +1,7 @@
 //! Metrics of the storage path, as `/metrics` prints them. Every number comes from an event that happened; virtual time
 //! gives the durations.
 
-use std::cell::RefCell;
+use std::cell::{RefCell, RefMut};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::rc::Rc;
@@ -101,6 +101,7 @@ struct Hist {
 struct Inner {
     values: BTreeMap<&'static str, BTreeMap<Labels, f64>>,
     histograms: BTreeMap<&'static str, BTreeMap<Labels, Hist>>,
+    changes: u64,
 }
 
 /// Families without labels, which are there before anything happens.
@@ -148,9 +149,20 @@ impl Default for Metrics {
 }
 
 impl Metrics {
+    fn change(&self) -> RefMut<'_, Inner> {
+        let mut inner = self.0.borrow_mut();
+        inner.changes += 1;
+        inner
+    }
+
+    /// How often anything was counted or set.
+    pub fn changes(&self) -> u64 {
+        self.0.borrow().changes
+    }
+
     /// Adds to a counter or gauge.
     pub fn add(&self, name: &'static str, labels: Labels, by: f64) {
-        *self.0.borrow_mut().values.entry(name).or_default().entry(labels).or_insert(0.0) += by;
+        *self.change().values.entry(name).or_default().entry(labels).or_insert(0.0) += by;
     }
 
     /// Adds one to a counter.
@@ -160,7 +172,7 @@ impl Metrics {
 
     /// Sets a gauge.
     pub fn set(&self, name: &'static str, labels: Labels, to: f64) {
-        self.0.borrow_mut().values.entry(name).or_default().insert(labels, to);
+        self.change().values.entry(name).or_default().insert(labels, to);
     }
 
     /// Puts a value into a histogram.
@@ -168,7 +180,7 @@ impl Metrics {
         let Some(Kind::Histogram(buckets)) = FAMILIES.iter().find(|f| f.name == name).map(|f| f.kind) else {
             return;
         };
-        let mut inner = self.0.borrow_mut();
+        let mut inner = self.change();
         let hist = inner.histograms.entry(name).or_default().entry(labels).or_default();
         hist.counts.resize(buckets.len(), 0);
         if let Some(i) = buckets.iter().position(|b| value <= *b) {

@@ -16,7 +16,7 @@ pub trait World: Sized {
     fn ran(&self) -> Ran;
     /// What has happened since this was last asked.
     fn take_events(&mut self) -> Vec<Event>;
-    /// Everything that survives a reload; `dirty` is false afterwards.
+    /// The next piece of everything that survives a reload, see [`Op::Save`]; `dirty` is false afterwards.
     fn save(&mut self) -> Vec<u8>;
     /// The result file of the running lesson, from the learner's name and the log of inputs; see [`Op::Result`].
     fn result(&self, learner: &str, log: &[u8]) -> Result<Vec<u8>, String>;

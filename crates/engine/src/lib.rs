@@ -5,6 +5,8 @@
 
 #![warn(missing_docs)]
 
+#[cfg(target_arch = "wasm32")]
+mod compare;
 pub mod export;
 mod host;
 #[cfg(target_arch = "wasm32")]

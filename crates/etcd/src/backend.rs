@@ -9,7 +9,7 @@
 
 use bytes::{BufMut, Bytes, BytesMut};
 use mvcc::{Backend, Bucket, Write};
-use prost::encoding::{encode_varint, encoded_len_varint};
+use prost::encoding::encode_varint;
 use sim::Disk;
 use wire::mvccpb::KeyValue;
 
@@ -18,7 +18,7 @@ pub const FILE: &str = "member/snap/db.records";
 /// Values from this size on are shared slices.
 const SHARED_FROM: usize = 256;
 /// A file is rewritten when it is longer than this and than twice its rows.
-const REWRITE_BYTES: u64 = 4 << 20;
+const REWRITE_BYTES: u64 = 512 << 10;
 
 /// The committed rows and the file they are in.
 pub struct DiskBackend {
@@ -100,7 +100,7 @@ pub fn record(writes: &[Write]) -> Vec<Bytes> {
                 put_row(&mut parts, &mut open, kv);
             }
             Write::Put(b, k, v) => {
-                debug_assert!(*b != Bucket::Key, "rows of bucket key are Write::Row");
+                assert!(*b != Bucket::Key, "rows of bucket key are Write::Row");
                 open.put_u8(1);
                 put(&mut open, k);
                 put(&mut open, v);
@@ -139,7 +139,6 @@ fn put_row(parts: &mut Vec<Bytes>, open: &mut BytesMut, kv: &KeyValue) {
     head.encode_raw(open);
     encode_varint(5 << 3 | 2, open);
     encode_varint(kv.value.len() as u64, open);
-    debug_assert!(encoded_len_varint(kv.value.len() as u64) > 0);
     // Copied to its own length: it stays as long as the file.
     parts.push(Bytes::copy_from_slice(open));
     open.clear();

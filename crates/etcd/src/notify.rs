@@ -19,8 +19,7 @@ impl Notify {
     /// Counts a change and wakes everybody who waits.
     pub fn notify(&self) {
         self.count.set(self.count.get() + 1);
-        let waiting = core::mem::take(&mut *self.waiting.borrow_mut());
-        waiting.into_iter().for_each(Waker::wake);
+        self.waiting.borrow_mut().drain(..).for_each(Waker::wake);
     }
 
     /// Waits until there were more than `seen` changes; how many there are then.
@@ -29,7 +28,11 @@ impl Notify {
             if self.count.get() > seen {
                 return Poll::Ready(self.count.get());
             }
-            self.waiting.borrow_mut().push(cx.waker().clone());
+            // A task that waits for other things too comes by again and again.
+            let mut waiting = self.waiting.borrow_mut();
+            if !waiting.last().is_some_and(|last| last.will_wake(cx.waker())) {
+                waiting.push(cx.waker().clone());
+            }
             Poll::Pending
         })
         .await

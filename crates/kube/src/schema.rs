@@ -194,6 +194,7 @@ pub struct Type {
     pub atomic: bool,
     /// In JSON order, those of inlined structs among them.
     pub fields: Vec<Field>,
+    go_name: &'static str,
     names: Names,
     /// In protobuf order.
     pub(crate) steps: Vec<ProtoStep>,
@@ -210,7 +211,7 @@ impl Type {
     }
     /// The Go name without its package: `Pod`.
     pub(crate) fn go_name(&self) -> &'static str {
-        self.go_type.rsplit('.').next().unwrap_or(self.go_type)
+        self.go_name
     }
 }
 
@@ -338,7 +339,8 @@ fn read_type(id: TypeId, text: &'static str, names: &BTreeMap<&'static str, Type
         lines.enumerate().map(|(i, line)| read_field(FieldId(i as u16), line, names)).collect();
     let numbered: Vec<&Field> = fields.iter().filter(|f| f.number != 0).collect();
     let steps = steps(&numbered, 0);
-    Type { id, name, go_type, atomic, names: Names::of(&fields), steps, fields }
+    let go_name = go_type.rsplit('.').next().unwrap_or(go_type);
+    Type { id, name, go_type, go_name, atomic, names: Names::of(&fields), steps, fields }
 }
 
 fn read_field(id: FieldId, line: &'static str, names: &BTreeMap<&'static str, TypeId>) -> Field {

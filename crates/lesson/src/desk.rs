@@ -139,7 +139,7 @@ impl Desk {
         events
     }
 
-    /// The saved world's bytes.
+    /// See [`Playground::save`].
     pub fn save(&mut self) -> Vec<u8> {
         self.world.save()
     }

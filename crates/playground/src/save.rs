@@ -7,7 +7,7 @@
 //! Numbers are little endian. A file's name is `disk/PROCESS/FILE` or `files/PATH`. Old versions stay readable; a newer or
 //! damaged file is refused with the reason.
 
-use crate::world::{FileBytes, Moment};
+use crate::world::{FileBytes, FileParts, Moment};
 use bytes::Bytes;
 use protocol::Config;
 use serde::{Deserialize, Serialize};
@@ -24,7 +24,7 @@ pub struct Saved {
     /// The clock, from which the world goes on.
     pub now: Moment,
     /// Disks by process, with their files.
-    pub disks: Vec<(String, Vec<FileBytes>)>,
+    pub disks: Vec<(String, Vec<FileParts>)>,
     /// The terminals' files, by absolute path.
     pub files: Vec<FileBytes>,
 }
@@ -53,26 +53,31 @@ struct Head {
 impl Saved {
     /// The file, as the module's text describes it.
     pub fn to_bytes(&self) -> Vec<u8> {
+        self.clone().into_parts().concat()
+    }
+
+    /// The same in parts, most of which are the disks' own slices.
+    pub fn into_parts(self) -> Vec<Bytes> {
         let disks = self
             .disks
-            .iter()
-            .flat_map(|(p, files)| files.iter().map(move |(f, d)| (format!("disk/{p}/{f}"), d)));
-        let files: Vec<(String, &Bytes)> =
-            disks.chain(self.files.iter().map(|(f, d)| (format!("files{f}"), d))).collect();
-        let head = Head { config: self.config.clone(), now_nanos: self.now.0, files: files.len() as u32 };
+            .into_iter()
+            .flat_map(|(p, files)| files.into_iter().map(move |(f, d)| (format!("disk/{p}/{f}"), d)));
+        let files: Vec<FileParts> =
+            disks.chain(self.files.into_iter().map(|(f, d)| (format!("files{f}"), vec![d]))).collect();
+        let head = Head { config: self.config, now_nanos: self.now.0, files: files.len() as u32 };
         let head = serde_json::to_vec(&head).expect("plain data is always JSON");
-        let mut out = MAGIC.to_vec();
-        out.extend_from_slice(&VERSION.to_le_bytes());
-        out.extend_from_slice(&(head.len() as u32).to_le_bytes());
-        out.extend_from_slice(&head);
-        for (name, data) in files {
-            out.extend_from_slice(&(name.len() as u32).to_le_bytes());
-            out.extend_from_slice(name.as_bytes());
-            out.extend_from_slice(&(data.len() as u64).to_le_bytes());
-            out.extend_from_slice(data);
+        let mut out: Vec<Bytes> =
+            Vec::with_capacity(2 + files.iter().map(|(_, parts)| 1 + parts.len()).sum::<usize>());
+        out.push([MAGIC, &VERSION.to_le_bytes(), &(head.len() as u32).to_le_bytes(), &head].concat().into());
+        for (name, parts) in files {
+            let len: u64 = parts.iter().map(|part| part.len() as u64).sum();
+            out.push(
+                [&(name.len() as u32).to_le_bytes(), name.as_bytes(), &len.to_le_bytes()].concat().into(),
+            );
+            out.extend(parts);
         }
-        let sum = crc32c::crc32c(&out);
-        out.extend_from_slice(&sum.to_le_bytes());
+        let sum = out.iter().fold(0, |sum, part| crc32c::crc32c_append(sum, part));
+        out.push(sum.to_le_bytes().to_vec().into());
         out
     }
 
@@ -106,8 +111,8 @@ impl Saved {
             let data = Bytes::copy_from_slice(r.take(n)?);
             if let Some((process, file)) = name.strip_prefix("disk/").and_then(|n| n.split_once('/')) {
                 match saved.disks.last_mut().filter(|d| d.0 == process) {
-                    Some(d) => d.1.push((file.to_owned(), data)),
-                    None => saved.disks.push((process.to_owned(), vec![(file.to_owned(), data)])),
+                    Some(d) => d.1.push((file.to_owned(), vec![data])),
+                    None => saved.disks.push((process.to_owned(), vec![(file.to_owned(), vec![data])])),
                 }
             } else if let Some(path) = name.strip_prefix("files") {
                 saved.files.push((path.to_owned(), data));

@@ -39,6 +39,25 @@ fn the_same_seed_gives_the_same_bytes() {
 }
 
 #[test]
+fn a_trace_is_a_line_of_otlp() {
+    let sim = sim::Sim::new(1);
+    let request = sim.trace().begin("put \"a\"", "etcdctl");
+    let outer = sim.trace().span(&request, "outer", None, "m1");
+    outer.set("key", "a");
+    outer.set("key", "b");
+    sim.trace().span(&outer.ctx(), "inner", None, "m2").after("k8s".into());
+    let line: serde_json::Value = serde_json::from_str(&traces_data(&sim)).expect("JSON");
+    let at = |path: &str| line.pointer(&format!("/resourceSpans/0/{path}")).and_then(|v| v.as_str());
+    let span = |path: &str| at(&format!("scopeSpans/0/spans/{path}"));
+    assert_eq!(at("resource/attributes/1/value/stringValue"), Some("put \"a\""));
+    assert_eq!(span("0/startTimeUnixNano"), Some("1767225600000000000"));
+    assert_eq!(span("0/attributes/1/value/arrayValue/values/1/stringValue"), Some("b"));
+    assert_eq!(span("1/parentSpanId"), Some("0000000000000001"));
+    assert_eq!(span("1/attributes/1/value/intValue"), Some("3"));
+    assert_eq!(span("1/attributes/2/value/stringValue"), Some("azhz"));
+}
+
+#[test]
 fn a_saved_world_goes_on() {
     let w = world(3);
     w.script_output("etcdctl put a 1; echo x > ~/f");

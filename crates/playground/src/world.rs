@@ -244,6 +244,11 @@ impl World {
         (text, ended)
     }
 
+    /// How often a disk or a file has changed: while this stays, so does what [`World::save`] holds of them.
+    pub fn changes(&self) -> u64 {
+        self.sim.disk_changes() + self.fs.changes()
+    }
+
     /// Everything that survives a restart of every process.
     pub fn save(&self) -> Saved {
         let names = (0..self.cluster.len()).map(|i| self.cluster.process(i).name().to_owned());
@@ -254,6 +259,9 @@ impl World {
 
 /// A file with its bytes.
 pub(crate) type FileBytes = (String, Bytes);
+
+/// A file with the slices that it is made of.
+pub(crate) type FileParts = (String, Vec<Bytes>);
 
 /// A moment of virtual time, for the saved form.
 pub(crate) type Moment = Time;

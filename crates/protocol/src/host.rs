@@ -1,12 +1,12 @@
 //! The engine module's one function and its bytes: `call(ptr, len) → ptr << 32 | len`.
 //!
 //! A request is one byte saying which ([`Op`]) and its body. An answer is a head of fixed size, little endian, that the
-//! worker's JavaScript reads without postcard, and then the events (a postcard `Vec<Event>`) or, for `Save`, the blob.
+//! worker's JavaScript reads without postcard, and then the events (a postcard `Vec<Event>`) or, for `Save`, a piece of the blob.
 //!
 //! | offset | size | field |
 //! |---|---|---|
 //! | 0 | 1 | mode: 0 paused, 1 going, 2 fast, 255 the request was not understood (the rest is its UTF-8 reason) |
-//! | 1 | 1 | bit 0: disks changed since the last save |
+//! | 1 | 1 | bit 0: disks changed since the last save; bit 1: something waits to be told |
 //! | 4 | 4 | speed × 1000 when going |
 //! | 8 | 8 | event index |
 //! | 16 | 8 | virtual time, ns |
@@ -40,7 +40,7 @@ pub enum Op {
     /// on by itself, so that an input always enters at an event's time and a rerun is exact.
     Run = 2,
     /// No body. Answers with everything that survives a reload (disks, files, the configuration), in the saved world's
-    /// own versioned format.
+    /// own versioned format: a piece each time that it is asked, and an empty one at the end.
     Save = 3,
     /// Body: the learner's name (length u32, UTF-8), then the log of inputs, each as its event index u64, its length u32
     /// and the bytes of its [`crate::Command`]; numbers are little endian. Answers with the result file of the running
@@ -87,7 +87,7 @@ pub fn head(ran: &Ran) -> [u8; HEAD] {
         Mode::Fast => (2, 0),
     };
     head[0] = mode;
-    head[1] = u8::from(ran.dirty);
+    head[1] = u8::from(ran.dirty) | u8::from(ran.untold) << 1;
     head[4..8].copy_from_slice(&speed.to_le_bytes());
     head[8..16].copy_from_slice(&ran.event.to_le_bytes());
     head[16..24].copy_from_slice(&ran.now.to_le_bytes());
@@ -109,8 +109,15 @@ pub fn split(answer: &[u8]) -> Result<(Ran, &[u8]), String> {
         _ => Mode::Fast,
     };
     let next = Some(u64_at(24)).filter(|&n| n != u64::MAX);
-    let ran =
-        Ran { event: u64_at(8), now: u64_at(16), next, revision: u64_at(32), mode, dirty: head[1] & 1 == 1 };
+    let ran = Ran {
+        event: u64_at(8),
+        now: u64_at(16),
+        next,
+        revision: u64_at(32),
+        mode,
+        dirty: head[1] & 1 != 0,
+        untold: head[1] & 2 != 0,
+    };
     Ok((ran, body))
 }
 
@@ -126,7 +133,8 @@ mod tests {
             next: None,
             revision: 224,
             mode: Mode::Going { speed: 500 },
-            dirty: true,
+            dirty: false,
+            untold: true,
         };
         let mut answer = head(&ran).to_vec();
         answer.push(9);

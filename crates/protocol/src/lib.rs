@@ -424,6 +424,8 @@ pub struct Ran {
     pub mode: Mode,
     /// Something on the disks changed since the last save.
     pub dirty: bool,
+    /// Something waits to be told that a person waits for, such as what a terminal has printed.
+    pub untold: bool,
 }
 
 /// Whether time passes.

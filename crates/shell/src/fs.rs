@@ -196,6 +196,7 @@ impl Fs {
         }
         let node = t.nodes.get(&file).cloned().ok_or(FsError::NotFound)?;
         t.nodes.insert(path, node);
+        t.changes += 1;
         Ok(())
     }
 
@@ -316,6 +317,7 @@ impl Fs {
         let mut t = self.0.borrow_mut();
         let mtime = t.clock;
         t.nodes.insert(path.to_owned(), Node::Dir { mtime });
+        t.changes += 1;
         Ok(())
     }
 

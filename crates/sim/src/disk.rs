@@ -9,6 +9,7 @@
 
 use crate::{Latency, Sim};
 use bytes::{Bytes, BytesMut};
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -16,6 +17,7 @@ use std::rc::Rc;
 pub(crate) struct DiskState {
     files: BTreeMap<String, File>,
     fsyncs: u64,
+    changes: u64,
 }
 
 #[derive(Clone, Default)]
@@ -46,16 +48,29 @@ impl File {
 pub struct Disk {
     sim: Sim,
     name: Rc<str>,
+    state: Rc<RefCell<DiskState>>,
+}
+
+impl Sim {
+    /// How often a file of any disk was written, cut or removed.
+    pub fn disk_changes(&self) -> u64 {
+        self.0.disks.borrow().values().map(|disk| disk.borrow().changes).sum()
+    }
 }
 
 impl Disk {
     pub(crate) fn named(sim: &Sim, name: &str) -> Disk {
-        sim.0.disks.borrow_mut().entry(name.to_owned()).or_default();
-        Disk { sim: sim.clone(), name: name.into() }
+        let state = sim.0.disks.borrow_mut().entry(name.to_owned()).or_default().clone();
+        Disk { sim: sim.clone(), name: name.into(), state }
     }
 
     fn with<T>(&self, f: impl FnOnce(&mut DiskState) -> T) -> T {
-        f(self.sim.0.disks.borrow_mut().entry(self.name.to_string()).or_default())
+        f(&mut self.state.borrow_mut())
+    }
+
+    fn change<T>(&self, f: impl FnOnce(&mut DiskState) -> T) -> T {
+        self.state.borrow_mut().changes += 1;
+        self.with(f)
     }
 
     /// Appends `data` to `file`, making it if need be. Durable only after [`Disk::fsync`].
@@ -63,7 +78,7 @@ impl Disk {
         if data.is_empty() {
             return;
         }
-        self.with(|d| {
+        self.change(|d| {
             let f = d.files.entry(file.to_owned()).or_default();
             f.len += data.len() as u64;
             f.parts.push(data);
@@ -74,7 +89,7 @@ impl Disk {
     pub fn replace(&self, file: &str, data: Bytes) {
         let len = data.len() as u64;
         let parts = if data.is_empty() { Vec::new() } else { vec![data] };
-        self.with(|d| d.files.insert(file.to_owned(), File { parts, len, synced: len }));
+        self.change(|d| d.files.insert(file.to_owned(), File { parts, len, synced: len }));
     }
 
     /// Makes everything appended to `file` so far durable. Takes the disk's fsync latency.
@@ -117,7 +132,7 @@ impl Disk {
 
     /// Cuts `file` to its first `len` bytes.
     pub fn truncate(&self, file: &str, len: u64) {
-        self.with(|d| {
+        self.change(|d| {
             if let Some(f) = d.files.get_mut(file) {
                 f.keep(len);
             }
@@ -126,7 +141,7 @@ impl Disk {
 
     /// Removes `file`.
     pub fn remove(&self, file: &str) {
-        self.with(|d| d.files.remove(file));
+        self.change(|d| d.files.remove(file));
     }
 
     /// Names of the files, in order.
@@ -146,7 +161,7 @@ impl Disk {
     /// What a power cut leaves: of each file's unsynced end nothing, a part, or all, by the disk's random stream.
     pub(crate) fn crash(&self) {
         let rng = self.sim.rng(&format!("disk/{}", self.name));
-        self.with(|d| {
+        self.change(|d| {
             for f in d.files.values_mut() {
                 let unsynced = f.len - f.synced;
                 if unsynced > 0 {
@@ -162,16 +177,17 @@ impl Disk {
         });
     }
 
-    /// Every file with its bytes, durable or not, for saving a world.
-    pub fn export(&self) -> Vec<(String, Bytes)> {
-        self.list().into_iter().map(|f| (f.clone(), self.read(&f))).collect()
+    /// Every file with the slices that it is made of, durable or not, for saving a world. Nothing is copied.
+    pub fn export(&self) -> Vec<(String, Vec<Bytes>)> {
+        self.with(|d| d.files.iter().map(|(name, f)| (name.clone(), f.parts.clone())).collect())
     }
 
     /// Replaces the disk's content by saved files, all durable.
-    pub fn import(&self, files: Vec<(String, Bytes)>) {
-        self.with(|d| d.files.clear());
-        for (name, data) in files {
-            self.replace(&name, data);
-        }
+    pub fn import(&self, files: Vec<(String, Vec<Bytes>)>) {
+        let file = |(name, parts): (String, Vec<Bytes>)| {
+            let len = parts.iter().map(|part| part.len() as u64).sum();
+            (name, File { parts, len, synced: len })
+        };
+        self.change(|d| d.files = files.into_iter().map(file).collect());
     }
 }

@@ -74,7 +74,7 @@ pub(crate) struct Inner {
     pub(crate) procs: RefCell<Vec<ProcState>>,
     pub(crate) parked: RefCell<BTreeMap<ProcId, Vec<Waker>>>,
     pub(crate) net: RefCell<NetState>,
-    pub(crate) disks: RefCell<BTreeMap<String, DiskState>>,
+    pub(crate) disks: RefCell<BTreeMap<String, Rc<RefCell<DiskState>>>>,
     pub(crate) trace: RefCell<TraceState>,
     latencies: RefCell<Latencies>,
     stop: Cell<bool>,
@@ -403,6 +403,7 @@ impl Future for Sleep {
             Some(key) => {
                 let mut timers = self.sim.0.timers.borrow_mut();
                 match timers.get_mut(&key) {
+                    Some(Alarm::Wake(waker)) if waker.will_wake(cx.waker()) => Poll::Pending,
                     Some(alarm) => {
                         *alarm = Alarm::Wake(cx.waker().clone());
                         Poll::Pending

@@ -4,11 +4,11 @@
 use protocol::window::{Layer, Value};
 use yew::prelude::*;
 
-use super::hex::{Cell, cells, field_at};
+use super::cells::{Cells, Look, field_at, first_byte, letters, looks, pointed};
 use super::icicle::inner;
-use super::tree::origin_class;
+use super::sight::use_sight;
 use crate::state::Ptr;
-use crate::state::link::{Hot, LinkAction};
+use crate::state::link::{LinkAction, use_hot};
 use crate::ui::Ui;
 
 const ROW: i32 = 20;
@@ -30,9 +30,9 @@ pub struct Props {
 #[component(Blocks)]
 pub fn blocks(props: &Props) -> Html {
     let node = use_node_ref();
-    let top = use_state(|| 0usize);
+    let top = use_state_eq(|| 0usize);
     let cursor = use_state(|| None::<usize>);
-    let hot = use_context::<Hot>();
+    let hot = use_hot();
     let v = &props.value;
     let show = {
         let node = node.clone();
@@ -47,19 +47,16 @@ pub fn blocks(props: &Props) -> Html {
     };
     {
         let (show, value, plain) = (show.clone(), v.clone(), props.plain);
-        use_effect_with((hot.as_ref().and_then(|h| h.link.pinned.clone()), v.clone()), move |(path, _)| {
-            let first = path.as_ref().zip(value.layers.get(plain)).and_then(|(path, layer)| {
-                let mine = |m: &&protocol::window::Mark| {
-                    value.fields.get(m.field as usize).is_some_and(|f| *f.path == **path)
-                };
-                layer.marks.iter().filter(mine).map(|m| m.start).min()
-            });
-            if let Some(first) = first {
-                show(first as usize);
-            }
+        use_sight(&node, v.clone(), move |_, path| {
+            value
+                .layers
+                .get(plain)
+                .and_then(|layer| first_byte(layer, &value.fields, path))
+                .into_iter()
+                .for_each(show);
         });
     }
-    let (Some(hot), Some(layer)) = (hot, v.layers.get(props.plain)) else { return Html::default() };
+    let Some(layer) = v.layers.get(props.plain) else { return Html::default() };
     let sealed = props.sealed.and_then(|i| v.layers.get(i));
     let len = layer.data.len();
     let sealed_len = sealed
@@ -68,10 +65,13 @@ pub fn blocks(props: &Props) -> Html {
     let total = len.max(sealed_len).div_ceil(WIDE);
     let first = (*top).min(total.saturating_sub(1));
     let last = (first + props.rows + 2).min(total);
-    let owned = cells(layer, &v.fields, &hot, (first * WIDE).min(len), (last * WIDE).min(len));
+    let owned = looks(layer, &v.fields, &hot, (first * WIDE).min(len), (last * WIDE).min(len));
     let shift = sealed.map_or(0, |l| inner(l) as usize);
     let hidden = sealed.map(|l| {
-        cells(l, &v.fields, &hot, shift + first * WIDE, (shift + last * WIDE).min(shift + sealed_len))
+        let mut looks =
+            looks(l, &v.fields, &hot, shift + first * WIDE, (shift + last * WIDE).min(shift + sealed_len));
+        looks.iter_mut().for_each(|look| look.origin = None);
+        looks
     });
     let onscroll = {
         let top = top.clone();
@@ -115,6 +115,22 @@ pub fn blocks(props: &Props) -> Html {
             link.dispatch(LinkAction::Over(field_at(layer, &value.fields, next)));
         })
     };
+    let under = {
+        let (value, plain, sealed) = (v.clone(), props.plain, props.sealed);
+        move |e: &MouseEvent| {
+            let (byte, hidden) = pointed(e)?;
+            let layer = value.layers.get(sealed.filter(|_| hidden).unwrap_or(plain))?;
+            Some(field_at(layer, &value.fields, byte))
+        }
+    };
+    let (link, over) = (props.ui.link.clone(), under.clone());
+    let onmousemove =
+        Callback::from(move |e| over(&e).into_iter().for_each(|path| link.dispatch(LinkAction::Over(path))));
+    let link = props.ui.link.clone();
+    let onclick = Callback::from(move |e| {
+        under(&e).flatten().into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path)))
+    });
+    let active = cursor.map(|byte| AttrValue::from(format!("x{byte}")));
     let t = props.ui.t;
     html! {
         <div class="blocks">
@@ -123,8 +139,8 @@ pub fn blocks(props: &Props) -> Html {
                 <span class="half">{ if sealed.is_some() { t.s("bytes.plain") } else { t.s(props.heads[1]) } }</span><span>{ t.s("layer.text") }</span>
             </div>
             if let Some(l) = sealed { { for l.parts.iter().filter(|p| (p.end as usize) <= shift || p.name == "tag").map(|p| part(l, &p.name, p.start as usize, p.end as usize)) } }
-            <div class="scroll" ref={node} style={format!("--all:{}px", total.max(1) as i32 * ROW)} {onscroll} {onkeydown} tabindex="0" role="grid"
-                aria-label={t.f("bytes.grid", &[("name", layer.name.clone())])} aria-rowcount={total.to_string()} aria-activedescendant={cursor.map(|c| format!("x{c}"))}>
+            <div class="scroll" ref={node} style={format!("--all:{}px", total.max(1) as i32 * ROW)} {onscroll} {onkeydown} {onmousemove} {onclick} tabindex="0" role="grid"
+                aria-label={t.f("bytes.grid", &[("name", layer.name.clone())])} aria-rowcount={total.to_string()} aria-activedescendant={active.clone()}>
                 <div class="hex" role="presentation" style={format!("height:{}px;padding-top:{}px", total as i32 * ROW, first as i32 * ROW)}>
                     { for (first..last).map(|row| {
                         // Padding may fill a last row of its own.
@@ -134,14 +150,11 @@ pub fn blocks(props: &Props) -> Html {
                             <div class="hx" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
                                 if let (Some(l), Some(cells)) = (sealed, &hidden) {
                                     <span class="off" role="gridcell">{ if l.block > 0 { row.to_string() } else { format!("{:04x}", shift + from) } }</span>
-                                    <span class="half" role="gridcell">{ for bytes(&props.ui, &hot, &l.data, shift + from, stretch(cells, from - first * WIDE), None) }</span>
+                                    <span class="half" role="presentation"><Cells looks={stretch(cells, from - first * WIDE).to_vec()} from={shift + from} sealed=true /></span>
                                 }
                                 <span class="off" role="rowheader">{ format!("{from:04x}") }</span>
-                                <span class="half" role="presentation">{ for bytes(&props.ui, &hot, &layer.data, from, mine, Some(*cursor)) }</span>
-                                <span class="asc" role="gridcell">{ for layer.data.iter().skip(from).zip(mine).map(|(c, cell)| {
-                                    let shown = if (0x20..0x7f).contains(c) { char::from(*c) } else { '·' };
-                                    html! { <i class={cell.hot.then_some("hot")} data-h={hue(&hot, cell)}>{ shown }</i> }
-                                }) }</span>
+                                <span class="half" role="presentation"><Cells looks={mine.to_vec()} {from} cursor={cursor.filter(|at| at / WIDE == row).zip(active.clone())} /></span>
+                                { letters(mine) }
                             </div>
                         }
                     }) }
@@ -152,12 +165,8 @@ pub fn blocks(props: &Props) -> Html {
 }
 
 /// The cells of a row.
-fn stretch<'a, 'b>(cells: &'b [Cell<'a>], from: usize) -> &'b [Cell<'a>] {
+fn stretch(cells: &[Look], from: usize) -> &[Look] {
     &cells[from.min(cells.len())..(from + WIDE).min(cells.len())]
-}
-
-fn hue(hot: &Hot, cell: &Cell) -> Option<String> {
-    cell.field.map(|f| hot.look(&f.path).0).filter(|h| *h > 0).map(|h| h.to_string())
 }
 
 /// What comes before the ciphertext, in one row each.
@@ -169,45 +178,4 @@ fn part(l: &Layer, name: &str, start: usize, end: usize) -> Html {
         data.iter().map(|b| format!("{b:02x} ")).collect()
     };
     html! { <div class="hx pre"><span class="off" lang="en">{ name.to_string() }</span><code lang="en">{ text }</code></div> }
-}
-
-/// A stretch of cells. With a cursor they are the plaintext's own; without, the ciphertext's.
-fn bytes(
-    ui: &Ui,
-    hot: &Hot,
-    data: &[u8],
-    from: usize,
-    cells: &[Cell],
-    cursor: Option<Option<usize>>,
-) -> Vec<Html> {
-    let one = |(n, cell): (usize, &Cell)| {
-        let i = from + n;
-        let Some(byte) = data.get(i) else { return Html::default() };
-        let look = cell.field.map_or((0, 0), |f| hot.look(&f.path));
-        let origin =
-            cell.field.filter(|f| f.leaf && look.0 == 0 && cursor.is_some()).map(|f| origin_class(f.origin));
-        let path: Option<std::rc::Rc<str>> = cell.field.map(|f| f.path.as_str().into());
-        let (link, over) = (ui.link.clone(), path.clone());
-        let enter = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(over.clone())));
-        let link = ui.link.clone();
-        let click = Callback::from(move |_: MouseEvent| {
-            if let Some(path) = &path {
-                link.dispatch(LinkAction::Toggle(path.clone()));
-            }
-        });
-        let class = classes!(
-            "b",
-            (n == 8).then_some("mid"),
-            cell.tag.then_some("t"),
-            cell.hot.then_some("hot"),
-            (cell.chain && !cell.hot).then_some("chain"),
-            (cursor == Some(Some(i))).then_some("cur"),
-            origin
-        );
-        html! {
-            <span {class} id={cursor.is_some().then(|| format!("x{i}"))} role={cursor.is_some().then_some("gridcell")} data-h={(look.0 > 0).then(|| look.0.to_string())}
-                data-p={(look.0 > 0).then(|| look.1.to_string())} onmouseenter={enter} onclick={click}>{ format!("{byte:02x}") }</span>
-        }
-    };
-    cells.iter().enumerate().map(one).collect()
 }

@@ -3,13 +3,13 @@
 
 use std::rc::Rc;
 
-use protocol::window::{Form, Key, Path, Request, Step, Stop, Value};
+use protocol::window::{Form, Key, Keys, Path, Request, Step, Stop, Value};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::blocks::Blocks;
 use super::hex::LayerRef;
-use super::icicle::icicle;
+use super::icicle::Icicle;
 use super::inspector::{Footer, absent, fields, layer, readable};
 use super::text::Text;
 use super::tree::{Tree, count};
@@ -17,7 +17,6 @@ use crate::decision::fact;
 use crate::host;
 use crate::path;
 use crate::state::Ptr;
-use crate::state::link::Hot;
 use crate::state::view::{Carried, Own, Stage, Subject, ViewAction};
 use crate::ui::{Seg, Ui, key_text, typed};
 use crate::words::num;
@@ -28,6 +27,9 @@ pub struct Props {
     pub subject: Subject,
     pub own: Rc<Own>,
     pub key_name: Option<Rc<[u8]>>,
+    /// What is being typed in its place, and the keys that begin so.
+    pub typing: Option<String>,
+    pub offered: Ptr<Keys>,
     pub revision: Option<i64>,
     pub life: Option<Ptr<Key>>,
     pub value: Option<Ptr<Value>>,
@@ -47,7 +49,6 @@ pub struct Props {
 #[component(BytesView)]
 pub fn bytes_view(props: &Props) -> Html {
     let t = props.ui.t;
-    let Some(hot) = use_context::<Hot>() else { return Html::default() };
     let view = props.ui.view.clone();
     let choose = Callback::from(move |i: usize| view.dispatch(ViewAction::Subject(Subject::ALL[i])));
     let options: Vec<AttrValue> = Subject::ALL.iter().map(|f| t.s(f.key()).into()).collect();
@@ -77,7 +78,7 @@ pub fn bytes_view(props: &Props) -> Html {
             if props.subject == Subject::Own { <OwnBytes ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} /> }
             if let Some(value) = &props.value {
                 { steps(props, value) }
-                { icicle(&props.ui, &hot, value, f64::from(props.room)) }
+                <Icicle ui={props.ui.clone()} value={value.clone()} width={props.room} />
                 { layers(props, value) }
             } else if let Some(why) = props.gone.as_ref().filter(|why| !why.is_empty()) {
                 <p class="err"><code lang="en">{ why }</code></p>
@@ -193,7 +194,9 @@ fn stored(props: &Props) -> Html {
             view.dispatch(ViewAction::Revision(select.value().parse().ok()));
         }
     });
-    let name = props.key_name.as_deref().map(key_text).unwrap_or_default();
+    let view = props.ui.view.clone();
+    let typing = Callback::from(move |e| view.dispatch(ViewAction::Typing(typed(&e))));
+    let name = props.typing.clone().or(props.key_name.as_deref().map(key_text)).unwrap_or_default();
     let revisions: Vec<i64> = props
         .life
         .iter()
@@ -203,7 +206,8 @@ fn stored(props: &Props) -> Html {
     let shown = props.revision.or(revisions.first().copied());
     html! {
         <>
-            <input class="prefix mono" lang="en" aria-label={t.s("keys.key")} value={name} onchange={key} spellcheck="false" placeholder={"/registry/…"} />
+            <input class="prefix mono" lang="en" aria-label={t.s("keys.key")} value={name} oninput={typing} onchange={key} list="offered" autocomplete="off" spellcheck="false" placeholder={"/registry/…"} />
+            <datalist id="offered">{ for props.offered.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }</datalist>
             if !revisions.is_empty() {
                 <label class="lab">{ t.s("bytes.revision") }{ " " }<select class="pick mono" onchange={at}>
                     { for revisions.iter().map(|r| html! { <option value={r.to_string()} selected={Some(*r) == shown}>{ *r }</option> }) }

@@ -22,6 +22,8 @@ pub struct Props {
     /// The resource that is asked for.
     pub name: String,
     /// The table instead of the drawing.
+    /// Virtual time, ns.
+    pub now: u64,
     pub table: bool,
     /// The reflectors are paused.
     pub held: bool,
@@ -118,7 +120,7 @@ fn drawing(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
                 ("revision", num(e.revision)),
                 ("change", ring::change(e).to_string()),
                 ("key", e.key.clone()),
-                ("age", duration(c.now.saturating_sub(e.time))),
+                ("age", duration(props.now.saturating_sub(e.time))),
             ],
         ),
         None => t.f("cache.events", &[("n", num(c.count)), ("capacity", num(c.capacity))]),
@@ -168,7 +170,7 @@ fn place(props: &Props, c: &Cache, w: &CacheWatcher) -> String {
             Closed::Slow => "cache.closed.slow",
             Closed::Reloaded => "cache.closed.reloaded",
         };
-        return t.f(key, &[("ago", duration(c.now.saturating_sub(at)))]);
+        return t.f(key, &[("ago", duration(props.now.saturating_sub(at)))]);
     }
     if w.queue.is_empty() && w.read >= c.revision {
         return t.f("cache.current", &[("n", num(c.revision))]);
@@ -203,7 +205,7 @@ fn table(props: &Props, c: &Cache) -> Html {
             <div class="sec wide"><h3>{ t.f("cache.events", &[("n", num(c.count)), ("capacity", num(c.capacity))]) }</h3>
                 <table class="tbl"><thead><tr><th class="r">{ t.s("start.revision") }</th><th>{ t.s("cache.change") }</th><th>{ t.s("keys.key") }</th><th class="r">{ t.s("cache.age") }</th></tr></thead>
                     <tbody>{ for c.events.iter().rev().map(|e| html! {
-                        <tr><td class="r">{ e.revision }</td><td lang="en">{ ring::change(e) }</td><td class="mono" lang="en">{ &e.key }</td><td class="r">{ duration(c.now.saturating_sub(e.time)) }</td></tr>
+                        <tr><td class="r">{ e.revision }</td><td lang="en">{ ring::change(e) }</td><td class="mono" lang="en">{ &e.key }</td><td class="r">{ duration(props.now.saturating_sub(e.time)) }</td></tr>
                     }) }</tbody></table></div>
             <div class="sec wide"><h3>{ t.f("cache.store", &[("n", num(c.objects))]) }</h3>
                 <table class="tbl"><thead><tr><th>{ t.s("keys.key") }</th><th class="r" lang="en">{ "resourceVersion" }</th></tr></thead>

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use crate::actions::{apply, edit};
 use crate::host::{self, Editor, Hooks};
 use crate::state::Ptr;
-use crate::state::link::{Hot, LinkAction};
+use crate::state::link::{Hot, LinkAction, use_hot};
 use crate::state::view::{Doc, ViewAction};
 use crate::ui::Ui;
 
@@ -39,6 +39,8 @@ pub struct Props {
     pub text: Option<Ptr<Value>>,
     pub diagnostics: Ptr<Vec<Diagnostic>>,
     pub label: AttrValue,
+    /// Out of sight its marks wait.
+    pub seen: bool,
 }
 
 struct Held {
@@ -146,7 +148,8 @@ pub fn manifest_editor(props: &Props) -> Html {
             }
         }
     });
-    let hot = use_context::<Hot>();
+    let hot = use_hot();
+    let hot = props.seen.then_some(hot);
     use_effect_with((props.text.clone(), hot.clone(), (*editor).is_some()), {
         let (editor, text) = (editor.clone(), props.text.clone());
         move |_| {
@@ -209,7 +212,7 @@ pub fn editor_bar(props: &BarProps) -> Html {
         Some((effect, term)) => {
             let (ui2, save, follow) = (ui.clone(), (ui.clone(), doc.clone()), (ui.clone(), doc.clone()));
             html! {
-                <div class="bar">
+                <div class="bar asked">
                     <span class="lab">{ t.f("editor.waits", &[("n", term.to_string())]) }</span>
                     <span class="sp" />
                     <button class="btn sm" onclick={Callback::from(move |_| edit::give_up(&ui2, effect))}>{ t.s("editor.close") }</button>

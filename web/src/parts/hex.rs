@@ -1,13 +1,13 @@
 //! Bytes as rows of sixteen, linked to their fields. One tab stop: arrows move a byte cursor, Enter pins the field under
 //! it. Only the rows in sight are drawn, whatever the length.
 
-use std::rc::Rc;
-
-use protocol::window::{Field, Layer, Mark, Role};
+use protocol::window::{Field, Layer};
 use yew::prelude::*;
 
+use super::cells::{Cells, field_at, first_byte, letters, looks, pointed};
+use super::sight::use_sight;
 use crate::state::Ptr;
-use crate::state::link::{Hot, LinkAction};
+use crate::state::link::{LinkAction, use_hot};
 use crate::ui::Ui;
 
 /// Height of a row, px: larger where fingers are and eight bytes make a row.
@@ -70,85 +70,24 @@ impl<W> PartialEq for Props<W> {
     }
 }
 
-/// What one byte belongs to.
-#[derive(Clone, Copy, Default)]
-pub(super) struct Cell<'a> {
-    /// The innermost field whose value or tag it is.
-    pub(super) field: Option<&'a Field>,
-    pub(super) tag: bool,
-    pub(super) hot: bool,
-    pub(super) chain: bool,
-    copy: bool,
-}
-
-/// Looks every byte of a stretch up once.
-pub(super) fn cells<'a>(
-    layer: &Layer,
-    fields: &'a [Field],
-    hot: &Hot,
-    from: usize,
-    to: usize,
-) -> Vec<Cell<'a>> {
-    let mut cells = vec![Cell::default(); to.saturating_sub(from)];
-    for mark in &layer.marks {
-        let (start, end) = (mark.start as usize, mark.end as usize);
-        if end <= from || start >= to {
-            continue;
-        }
-        let Some(field) = fields.get(mark.field as usize) else { continue };
-        let is_hot = hot.is(&field.path);
-        for cell in &mut cells[start.max(from) - from..end.min(to) - from] {
-            match mark.role {
-                Role::Value | Role::Tag | Role::Covers => {
-                    // Inner fields come after the ones that hold them.
-                    // The field that is looked at wins where several share a cipher block.
-                    if (field.leaf && !cell.hot) || cell.field.is_none() || (is_hot && field.leaf) {
-                        cell.field = Some(field);
-                        cell.tag = mark.role == Role::Tag;
-                    }
-                    cell.hot |= is_hot;
-                }
-                Role::Chain => cell.chain |= is_hot,
-                Role::Copy => cell.copy |= is_hot,
-            }
-        }
-    }
-    cells
-}
-
-/// The first byte of a field in a layer.
-fn first_byte(layer: &Layer, fields: &[Field], path: &str) -> Option<usize> {
-    layer
-        .marks
-        .iter()
-        .filter(|m| matches!(m.role, Role::Value | Role::Tag | Role::Covers))
-        .filter(|m| fields.get(m.field as usize).is_some_and(|f| f.path == path))
-        .map(|m: &Mark| m.start as usize)
-        .min()
-}
-
 #[component(Hex)]
 pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let node = use_node_ref();
-    let top = use_state(|| 0usize);
+    let top = use_state_eq(|| 0usize);
     let cursor = use_state(|| None::<usize>);
-    let hot = use_context::<Hot>();
+    let hot = use_hot();
     let window = &props.at.window;
     let fields = (props.at.fields)(window);
     let layer = (props.at.layer)(window, props.at.index);
     let wide = props.wide;
     let high = row_height(wide);
 
-    // A field that is pinned or pointed at elsewhere is brought into sight; what is in sight does not move.
     {
-        let path = hot.as_ref().and_then(|h| h.link.hot().cloned());
-        let (node, at) = (node.clone(), props.at.clone());
-        let rows = props.rows;
-        use_effect_with((path, props.at.clone()), move |(path, _)| {
+        let (at, rows) = (props.at.clone(), props.rows);
+        use_sight(&node, props.at.clone(), move |element, path| {
             let fields = (at.fields)(&at.window);
-            if let (Some(path), Some(layer)) = (path, (at.layer)(&at.window, at.index))
+            if let Some(layer) = (at.layer)(&at.window, at.index)
                 && let Some(byte) = first_byte(layer, fields, path)
-                && let Some(element) = node.cast::<web_sys::Element>()
             {
                 let row = ((byte - (layer.at as usize).min(byte) + shift(layer, wide)) / wide) as i32;
                 let (first, shown) = (element.scroll_top() / high, rows as i32);
@@ -159,7 +98,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
         });
     }
 
-    let (Some(layer), Some(hot)) = (layer, hot) else { return Html::default() };
+    let Some(layer) = layer else { return Html::default() };
     let base = layer.at as usize;
     let len = layer.data.len();
     let free = shift(layer, wide);
@@ -170,8 +109,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let first = (*top).min(total_rows.saturating_sub(1));
     let last = (first + shown + 2).min(total_rows);
     let start = bytes(first).0;
-    let cells =
-        cells(layer, fields, &hot, base + start, base + if last == 0 { 0 } else { bytes(last - 1).1 });
+    let looks = looks(layer, fields, &hot, start, if last == 0 { 0 } else { bytes(last - 1).1 });
 
     let onscroll = {
         let top = top.clone();
@@ -235,29 +173,39 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
             go(next.min(end));
         })
     };
-    let active = cursor.map(|byte| format!("b{}-{byte}", props.at.index));
+    let under = {
+        let at = props.at.clone();
+        move |e: &MouseEvent| {
+            let ((byte, _), layer) = (pointed(e)?, (at.layer)(&at.window, at.index)?);
+            Some((byte, field_at(layer, (at.fields)(&at.window), base + byte)))
+        }
+    };
+    let (link, over) = (props.ui.link.clone(), under.clone());
+    let onmousemove = Callback::from(move |e| {
+        over(&e).into_iter().for_each(|(_, path)| link.dispatch(LinkAction::Over(path)))
+    });
+    let link = props.ui.link.clone();
+    let onclick = Callback::from(move |e| {
+        let Some((byte, path)) = under(&e) else { return };
+        go(byte);
+        path.into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path)));
+    });
+    let active = cursor.map(|byte| AttrValue::from(format!("b{}-{byte}", props.at.index)));
     html! {
         <div class="hexbox" ref={node} style={format!("height:{}px", shown as i32 * high)} {onscroll} tabindex="0" role="grid"
-            aria-label={props.label.clone()} aria-rowcount={total_rows.to_string()} aria-activedescendant={active} {onkeydown}>
+            aria-label={props.label.clone()} aria-rowcount={total_rows.to_string()} aria-activedescendant={active.clone()} {onkeydown} {onmousemove} {onclick}>
             <div class="hex" role="presentation" style={format!("height:{}px;padding-top:{}px", total_rows as i32 * high, first as i32 * high)}>
                 { for (first..last).map(|row| {
                     let (from, to) = bytes(row);
-                    let slice = &cells[from - start..to - start];
+                    let slice = &looks[from - start..to - start];
                     let blank = |column: usize| html! { <span class={classes!("b", (column == 8).then_some("mid"))} role="gridcell" /> };
                     html! {
                         <div class="hx" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
                             <span class="off" role="rowheader">{ format!("{:04x}", base + from) }</span>
                             { for (0..if row == 0 { free } else { 0 }).map(blank) }
-                            { for (from..to).zip(slice).map(|(i, cell)| {
-                                byte_cell(props, &hot, i, (i + free) % wide == 8, layer.data[i], cell, *cursor == Some(i), &go)
-                            }) }
+                            <Cells looks={slice.to_vec()} {from} column={(from + free) % wide} cursor={cursor.filter(|at| (from..to).contains(at)).zip(active.clone())} />
                             { for (to + free - row * wide..wide).map(blank) }
-                            if props.text { <span class="asc" role="gridcell">{ for (from..to).zip(slice).map(|(i, cell)| {
-                                let c = layer.data[i];
-                                let shown = if (0x20..0x7f).contains(&c) { char::from(c) } else { '·' };
-                                let (hue, _) = cell.field.map_or((0, 0), |f| hot.look(&f.path));
-                                html! { <i class={classes!(cell.hot.then_some("hot"))} data-h={(hue > 0).then(|| hue.to_string())}>{ shown }</i> }
-                            }) }</span> }
+                            if props.text { { letters(slice) } }
                         </div>
                     }
                 }) }
@@ -266,91 +214,9 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     }
 }
 
-/// The path of the innermost field that a byte belongs to.
-pub fn field_at(layer: &Layer, fields: &[Field], byte: usize) -> Option<Rc<str>> {
-    layer
-        .marks
-        .iter()
-        .filter(|m| matches!(m.role, Role::Value | Role::Tag | Role::Covers))
-        .filter(|m| (m.start as usize..m.end as usize).contains(&byte))
-        .filter_map(|m| fields.get(m.field as usize))
-        .max_by_key(|f| (f.leaf, f.depth))
-        .map(|f| f.path.as_str().into())
-}
-
-#[allow(clippy::too_many_arguments)]
-fn byte_cell<W: 'static>(
-    props: &Props<W>,
-    hot: &Hot,
-    i: usize,
-    mid: bool,
-    byte: u8,
-    cell: &Cell,
-    at_cursor: bool,
-    go: &(impl Fn(usize) + Clone + 'static),
-) -> Html {
-    let (hue, pattern) = cell.field.map_or((0, 0), |f| hot.look(&f.path));
-    let origin = cell.field.filter(|f| f.leaf).map(|f| crate::parts::tree::origin_class(f.origin));
-    let classes = classes!(
-        "b",
-        mid.then_some("mid"),
-        cell.tag.then_some("t"),
-        (byte == 0 && cell.field.is_none()).then_some("zero"),
-        cell.hot.then_some("hot"),
-        (cell.chain && !cell.hot).then_some("chain"),
-        (cell.copy && !cell.hot).then_some("copy"),
-        at_cursor.then_some("cur"),
-        (hue == 0).then_some(origin).flatten(),
-    );
-    let path: Option<Rc<str>> = cell.field.map(|f| f.path.as_str().into());
-    let (link, over) = (props.ui.link.clone(), path.clone());
-    let enter = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(over.clone())));
-    let (link, go) = (props.ui.link.clone(), go.clone());
-    let click = Callback::from(move |_: MouseEvent| {
-        go(i);
-        if let Some(path) = &path {
-            link.dispatch(LinkAction::Toggle(path.clone()));
-        }
-    });
-    html! {
-        <span class={classes} id={format!("b{}-{i}", props.at.index)} role="gridcell" data-h={(hue > 0).then(|| hue.to_string())}
-            data-p={(hue > 0).then(|| pattern.to_string())} data-f={cell.field.map(|f| f.path.clone())}
-            onmouseenter={enter} onclick={click}>{ format!("{byte:02x}") }</span>
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::window::Origin;
-
-    fn layer() -> (Vec<Field>, Layer) {
-        let field = |path: &str, depth, leaf| Field {
-            path: path.into(),
-            depth,
-            leaf,
-            origin: Origin::You,
-            ..Field::default()
-        };
-        let fields = vec![field("spec", 0, false), field("spec.image", 1, true)];
-        let mark = |field, start, end, role| Mark { field, start, end, role };
-        let marks = vec![
-            mark(0, 0, 2, Role::Tag),
-            mark(0, 2, 9, Role::Value),
-            mark(1, 2, 4, Role::Tag),
-            mark(1, 4, 9, Role::Value),
-        ];
-        (fields, Layer { total: 10, data: vec![0; 10], marks, ..Layer::default() })
-    }
-
-    #[test]
-    fn a_byte_belongs_to_its_innermost_field() {
-        let (fields, layer) = layer();
-        assert_eq!(field_at(&layer, &fields, 1).as_deref(), Some("spec"));
-        assert_eq!(field_at(&layer, &fields, 5).as_deref(), Some("spec.image"));
-        assert_eq!(field_at(&layer, &fields, 9), None);
-        assert_eq!(first_byte(&layer, &fields, "spec.image"), Some(2));
-    }
 
     #[test]
     fn a_row_is_one_cipher_block() {
@@ -359,14 +225,5 @@ mod tests {
         assert_eq!(shift(&sealed, 16), 9);
         assert_eq!((39 + shift(&sealed, 16)) % 16, 0);
         assert_eq!(shift(&Layer::default(), 16), 0);
-    }
-
-    #[test]
-    fn tag_bytes_are_told_from_the_value() {
-        let (fields, layer) = layer();
-        let hot = Hot { link: Default::default(), slots: Ptr::default() };
-        let cells = cells(&layer, &fields, &hot, 0, 10);
-        let tags: Vec<bool> = cells.iter().map(|c| c.tag).collect();
-        assert_eq!(tags, [true, true, true, true, false, false, false, false, false, false]);
     }
 }

@@ -4,7 +4,8 @@ use protocol::window::{Form, Layer, Role, Value};
 use yew::prelude::*;
 
 use super::tree::origin_class;
-use crate::state::link::{Hot, LinkAction};
+use crate::state::Ptr;
+use crate::state::link::{Hot, LinkAction, use_hot};
 use crate::ui::Ui;
 use crate::words::num;
 
@@ -113,29 +114,49 @@ pub fn rows(value: &Value) -> (u32, Vec<Row>) {
     (outer.total, rows)
 }
 
-/// Draws the rows into `width` pixels.
-pub fn icicle(ui: &Ui, hot: &Hot, value: &Value, width: f64) -> Html {
-    let (total, rows) = rows(value);
-    if total == 0 {
-        return Html::default();
-    }
-    let scale = width / f64::from(total);
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub value: Ptr<Value>,
+    /// Room for the scale, px.
+    pub width: i32,
+}
+
+#[component(Icicle)]
+pub fn icicle(props: &Props) -> Html {
+    let Props { ui, value, width } = props;
+    let laid = use_memo(value.clone(), |value| rows(value));
+    let hot = use_hot();
+    let (total @ 1.., rows) = &*laid else { return Html::default() };
+    let scale = f64::from(*width) / f64::from(*total);
+    // Below a pixel and a half nothing can be told apart, nor pointed at.
+    let seen = |b: &&Block| f64::from(b.end - b.start) * scale >= 1.5;
     html! {
         <div class="icicle" aria-hidden="true">
             { for rows.iter().map(|row| html! {
                 <div class="ir"><span class="lab cut" lang="en" title={row.name.clone()}>{ &row.name }</span>
-                    <span class="ib" style={format!("width:{width:.0}px")}>{ for row.blocks.iter().map(|b| block(ui, hot, value, b, scale)) }</span></div>
+                    <span class="ib" style={format!("width:{width}px")}>{ for row.blocks.iter().filter(seen).map(|b| {
+                        let hot = hot.among(b.field.iter().map(|i| &*value.fields[*i as usize].path));
+                        html! { <BlockView ui={ui.clone()} {hot} value={value.clone()} block={b.clone()} {scale} /> }
+                    }) }</span></div>
             }) }
         </div>
     }
 }
 
-fn block(ui: &Ui, hot: &Hot, value: &Value, b: &Block, scale: f64) -> Html {
+#[derive(Properties, PartialEq)]
+struct BlockProps {
+    ui: Ui,
+    hot: Hot,
+    value: Ptr<Value>,
+    block: Block,
+    /// Pixels of a byte.
+    scale: f64,
+}
+
+#[component(BlockView)]
+fn block_view(BlockProps { ui, hot, value, block: b, scale }: &BlockProps) -> Html {
     let wide = f64::from(b.end - b.start) * scale;
-    // Below a pixel and a half nothing can be told apart, nor pointed at.
-    if wide < 1.5 {
-        return Html::default();
-    }
     let style = format!("left:{:.1}px;width:{:.1}px", f64::from(b.start) * scale, wide);
     let size = num(b.end - b.start);
     let label = [format!("{} {size}", b.name), b.name.clone()]

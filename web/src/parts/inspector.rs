@@ -9,7 +9,7 @@ use super::hex::{Hex, LayerRef};
 use super::text::Text;
 use super::tree::{Tree, count, encoded, origin_key};
 use crate::state::Ptr;
-use crate::state::link::{Hot, LinkAction};
+use crate::state::link::{LinkAction, use_hot};
 use crate::state::view::{Lower, Stage, Upper, View, ViewAction};
 use crate::ui::{Seg, Ui, icon};
 use crate::words::{T, num};
@@ -24,6 +24,8 @@ pub struct Props {
     pub diagnostics: Ptr<Vec<Diagnostic>>,
     pub rows: usize,
     pub wide: usize,
+    /// It is no closed drawer. In one only the editor lives on, with its history.
+    pub seen: bool,
     /// The world is there, and whether its time stands still.
     pub ready: bool,
     pub paused: bool,
@@ -52,7 +54,7 @@ pub fn inspector(props: &Props) -> Html {
     // Below: what is stored or on its way; what the manifest says, where that is of another object.
     let other = v.upper == Upper::Manifest
         && props.text.as_ref().zip(props.value.as_ref()).is_some_and(|(text, value)| differ(text, value));
-    let subject = props.value.as_ref().filter(|_| !other).or(props.text.as_ref());
+    let subject = props.value.as_ref().filter(|_| !other).or(props.text.as_ref()).filter(|_| props.seen);
     let choose_upper = {
         let view = props.ui.view.clone();
         Callback::from(move |i| {
@@ -81,12 +83,12 @@ pub fn inspector(props: &Props) -> Html {
                 <Seg label={t.s("inspector.which")} options={vec![t.s("inspector.manifest").into(), t.s("inspector.value").into()] as Vec<AttrValue>}
                     chosen={usize::from(v.upper == Upper::Value)} choose={choose_upper} />
             </div>
-            <div class={classes!("upper", (v.upper == Upper::Value).then_some("vh-keep"))}>
-                <ManifestEditor ui={props.ui.clone()} doc={v.doc.clone()} text={props.text.clone()} diagnostics={props.diagnostics.clone()} label={name} />
+            <div class={classes!("upper", v.doc.effect.map(|_| "asked"), (v.upper == Upper::Value).then_some("vh-keep"))}>
+                <ManifestEditor ui={props.ui.clone()} doc={v.doc.clone()} text={props.text.clone()} diagnostics={props.diagnostics.clone()} label={name} seen={props.seen && v.upper == Upper::Manifest} />
                 { problems(props) }
                 <EditorBar ui={props.ui.clone()} doc={v.doc.clone()} ready={props.ready} paused={props.paused} />
             </div>
-            if v.upper == Upper::Value { <div class="upper">{ value_text(props) }</div> }
+            if v.upper == Upper::Value && props.seen { <div class="upper">{ value_text(props) }</div> }
             <div class="lower">
                 <div class="ph under lowerhead">
                     <Seg label={t.s("inspector.below")} options={vec![t.s("inspector.tree").into(), t.s("inspector.bytes").into()] as Vec<AttrValue>}
@@ -235,7 +237,7 @@ pub struct FooterProps {
 #[component(Footer)]
 pub fn footer(props: &FooterProps) -> Html {
     let t = props.ui.t;
-    let Some(hot) = use_context::<Hot>() else { return Html::default() };
+    let hot = use_hot();
     let path = hot.link.hot().cloned();
     let field = path.as_ref().and_then(|p| props.subject.as_ref()?.fields.iter().position(|f| f.path == **p));
     let step = |by: i32| {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::axis::AxisView;
 use super::changes::changes;
 use crate::state::Ptr;
-use crate::state::link::Hot;
+use crate::state::link::{Hot, use_hot};
 use crate::state::view::ViewAction;
 use crate::ui::{Ui, key_text};
 use crate::words::num;
@@ -21,7 +21,7 @@ const COMPACTED: &str = "etcdserver: mvcc: required revision has been compacted"
 /// Rows asked for at once.
 pub const COUNT: u16 = 200;
 /// Rows are drawn and asked for in steps, so that most scrolling changes nothing.
-const STEP: u32 = 4;
+const STEP: u32 = 2;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -43,7 +43,7 @@ pub struct Props {
     /// When looking back: the event that is now.
     pub now: Option<u64>,
     pub table: bool,
-    /// Keys that are in sight at once, at most.
+    /// Keys that would be in sight at once without the axis, at most.
     pub rows: u32,
 }
 
@@ -60,7 +60,7 @@ pub fn keyspace(props: &Props) -> Html {
     let grouped = props.groups.is_some();
     let view = props.ui.view.clone();
     let group = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Grouped(!grouped)));
-    let hot = use_context::<Hot>();
+    let hot = use_hot();
     html! {
         <div class="ks">
             <section class="kcol" aria-label={t.s("keys.label")}>
@@ -74,9 +74,9 @@ pub fn keyspace(props: &Props) -> Html {
                 if props.at.is_some_and(|at| at.unsigned_abs() < keys.compacted) {
                     <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
                 }
-                <KeyGrid ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows} />
+                <KeyGrid ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
             </section>
-            { history(props, hot.as_ref()) }
+            { history(props, &hot) }
             <AxisView ui={props.ui.clone()} axis={props.axis.clone()} at={props.at} table={props.table}
                 latest={props.latest} now={props.now} life={props.life.clone().filter(|k| props.chosen.as_deref() == Some(k.key.as_slice()))} />
         </div>
@@ -126,9 +126,9 @@ fn key_grid(props: &GridProps) -> Html {
         let step = top / STEP * STEP;
         in_sight.set(step);
         // Ask again when the rows in sight leave the middle of what is here.
-        let near = top < first || top + 40 > first + u32::from(COUNT);
+        let near = top < first || top + 80 > first + u32::from(COUNT);
         if near && total > u32::from(COUNT) {
-            view.dispatch(ViewAction::FirstKey(step.saturating_sub(80)));
+            view.dispatch(ViewAction::FirstKey(step.saturating_sub(40)));
         }
     });
     let onkeydown = {
@@ -240,7 +240,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
     }
 }
 
-fn history(props: &Props, hot: Option<&Hot>) -> Html {
+fn history(props: &Props, hot: &Hot) -> Html {
     let t = props.ui.t;
     let (Some(key), Some(chosen)) = (&props.life, &props.chosen) else {
         return html! { <section class="kcol empty"><p class="ink2">{ t.s("keys.choose") }</p></section> };
@@ -291,7 +291,7 @@ fn history(props: &Props, hot: Option<&Hot>) -> Html {
                         </>
                     }) }
                 </dl>
-                if let Some(hot) = hot.filter(|_| !own.is_empty()) { { changes(&props.ui, hot, &own) } }
+                if !own.is_empty() { { changes(&props.ui, hot, &own) } }
             </div>
         </div>
     }

@@ -9,7 +9,7 @@ use crate::actions::{ask, encrypt, lesson, open, step, world};
 use crate::host;
 use crate::keys::{self, Keys, reveal};
 use crate::parts::nowbar;
-use crate::state::link::Hot;
+use crate::state::link::use_hot;
 use crate::state::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::session::Session;
 use crate::state::view::{Panel, Stage, Subject, View, ViewAction};
@@ -268,7 +268,7 @@ fn fits(name: &str, typed: &str) -> bool {
 #[component(Palette)]
 pub fn palette(props: &Props) -> Html {
     let t = props.ui.t;
-    let hot = use_context::<Hot>();
+    let hot = use_hot();
     let text = use_state(String::new);
     let chosen = use_state(|| 0usize);
     let field = use_node_ref();
@@ -294,7 +294,7 @@ pub fn palette(props: &Props) -> Html {
     }
     use_effect_with(*chosen, |at| reveal(&format!("#do-{at}")));
     let buttons = use_memo((), |()| buttons());
-    let mut all = actions(props, hot.is_some_and(|h| h.link.hot().is_some()));
+    let mut all = actions(props, hot.link.hot().is_some());
     let others = buttons.iter().filter(|b| !all.iter().any(|a| a.name == b.name)).map(|b| {
         let element = b.element.clone();
         let name = format!("{}: {}", b.place, b.name);

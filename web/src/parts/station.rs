@@ -16,7 +16,7 @@ use crate::decision;
 use crate::path;
 use crate::sentence;
 use crate::state::Ptr;
-use crate::state::link::Hot;
+use crate::state::link::{Hot, use_hot};
 use crate::state::view::ViewAction;
 use crate::ui::{Seg, Ui};
 use crate::words::{duration, num};
@@ -71,7 +71,7 @@ fn rows(s: &Station, height: i32) -> usize {
 #[component(StationPanel)]
 pub fn station_panel(props: &Props) -> Html {
     let t = props.ui.t;
-    let Some(hot) = use_context::<Hot>() else { return Html::default() };
+    let hot = use_hot();
     let s = &props.station;
     let stop = &s.stop;
     let took = match stop.end {

@@ -3,14 +3,16 @@
 //! layers are who put them there. A chosen station opens below, in the room of the watch cache.
 
 use protocol::window::cache::Cache;
-use protocol::window::{Cluster, Member, Now, Origin, Path, RaftRole, Station, Stop};
+use protocol::window::{Cluster, Member, Now, Origin, Path, RaftRole, Request, Station, Stop};
 use yew::prelude::*;
 
 use super::glossary::Prose;
+use super::pipeline::named;
 use super::sample;
 use super::start::role_key;
 use super::station::StationPanel;
 use super::tree::{origin_class, origin_key};
+use crate::actions::step;
 use crate::path::{self, Group, WRITE};
 use crate::state::Ptr;
 use crate::state::view::{Pane, Panel, Stage, ViewAction};
@@ -36,6 +38,8 @@ pub struct Props {
     pub cluster: Ptr<Cluster>,
     pub path: Ptr<Path>,
     pub now: Ptr<Now>,
+    /// The last request of a command in a terminal.
+    pub typed: Option<Ptr<Request>>,
     pub cache: Option<Ptr<Cache>>,
     /// The station that was chosen, and its panel.
     pub chosen: Option<u64>,
@@ -139,6 +143,7 @@ fn clients(props: &Props, following: bool) -> Html {
             <div class="sclient"><b lang="en">{ "kubectl" }</b>
                 if following { <span class="lab mono" lang="en">{ format!("{} {}", request.verb, request.target) }</span> } else { <span class="lab">{ t.s("sys.waits") }</span><button class="l lab reach" data-do="manifest" onclick={reach(&props.ui)}>{ t.s("sys.manifest") }</button> }
                 { dot(props, "kubectl", None, &kubectl, true) }</div>
+            { for props.typed.iter().filter(|typed| typed.trace > request.trace).map(|r| typed(&props.ui, r)) }
             if following {
                 <ul class="plain lgd"><li class="lab">{ t.s("sys.height") }</li>
                     { for origins.into_iter().map(|o| html! { <li><i class={classes!("swatch", "new", origin_class(o))} />{ t.s(origin_key(o)) }</li> }) }
@@ -149,6 +154,16 @@ fn clients(props: &Props, following: bool) -> Html {
                 <ul class="plain swatch-list" aria-label={t.s("cache.watchers")}>{ for names(c).into_iter().map(|n| html! { <li><span class="back" aria-hidden="true" /><span lang="en">{ n }</span></li> }) }</ul>
             }
         </section>
+    }
+}
+
+/// A request that a person has made and does not look at, with the way to do so.
+fn typed(ui: &Ui, r: &Request) -> Html {
+    let (t, ui, trace) = (ui.t, ui.clone(), r.trace);
+    html! {
+        <div class="styped"><span class="lab">{ t.s("sys.typed") }</span>
+            <span class="mono" lang="en">{ format!("{} {}", r.verb, named(&r.target)) }</span>
+            <button class="btn sm" data-do="typed" onclick={Callback::from(move |_| step::follow(&ui, trace))}>{ t.s("sys.typed.show") }</button></div>
     }
 }
 

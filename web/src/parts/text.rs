@@ -2,11 +2,13 @@
 
 use std::rc::Rc;
 
-use protocol::window::{Field, Layer, Role};
+use protocol::window::{Field, Layer, Origin, Role};
 use yew::prelude::*;
 
 use super::hex::LayerRef;
-use crate::state::link::{Hot, LinkAction};
+use super::sight::{reveal, use_sight};
+use crate::state::Ptr;
+use crate::state::link::{Hot, LinkAction, use_hot};
 use crate::ui::Ui;
 
 /// Longer texts are shown up to here and say so.
@@ -31,9 +33,9 @@ impl<W> PartialEq for Props<W> {
 }
 
 /// A stretch of a line: its text and the field it belongs to.
-struct Piece<'a> {
-    text: String,
-    field: Option<&'a Field>,
+struct Piece {
+    text: AttrValue,
+    field: Option<(Rc<str>, Origin)>,
     tag: bool,
 }
 
@@ -44,7 +46,7 @@ fn shown(data: &[u8]) -> usize {
 }
 
 /// Cuts a layer's text into lines of pieces. Marks of inner fields win over those around them.
-fn lines<'a>(layer: &Layer, fields: &'a [Field]) -> Vec<Vec<Piece<'a>>> {
+fn lines(layer: &Layer, fields: &[Field]) -> Vec<Ptr<Vec<Piece>>> {
     let base = layer.at as usize;
     let data = &layer.data[..shown(&layer.data)];
     let mut owner: Vec<Option<(&Field, bool)>> = vec![None; data.len()];
@@ -64,8 +66,9 @@ fn lines<'a>(layer: &Layer, fields: &'a [Field]) -> Vec<Vec<Piece<'a>>> {
             && i < data.len()
             && owner[i].map(|(f, t)| (&f.path, t)) != owner[from].map(|(f, t)| (&f.path, t));
         if (ends || changes) && i > from {
-            let (field, tag) = owner[from].map_or((None, false), |(f, t)| (Some(f), t));
-            let text = String::from_utf8_lossy(&data[from..i]).into_owned();
+            let (field, tag) =
+                owner[from].map_or((None, false), |(f, t)| (Some((f.path.as_str().into(), f.origin)), t));
+            let text = String::from_utf8_lossy(&data[from..i]).into_owned().into();
             lines.last_mut().expect("never empty").push(Piece { text, field, tag });
             from = i;
         }
@@ -77,42 +80,27 @@ fn lines<'a>(layer: &Layer, fields: &'a [Field]) -> Vec<Vec<Piece<'a>>> {
     if lines.last().is_some_and(Vec::is_empty) {
         lines.pop();
     }
-    lines
+    lines.into_iter().map(Ptr::new).collect()
 }
 
 #[component(Text)]
 pub fn text<W: 'static>(props: &Props<W>) -> Html {
-    let Some(hot) = use_context::<Hot>() else { return Html::default() };
-    // A field that was pinned in another pane is brought into sight, also when the text with it comes later.
+    let hot = use_hot();
+    // The text with the field may come later.
     let node = use_node_ref();
-    {
-        let node = node.clone();
-        let fields = (props.at.fields)(&props.at.window);
-        let pinned = hot.link.pinned.clone().filter(|path| fields.iter().any(|f| f.path == **path));
-        use_effect_with(pinned, move |pinned| {
-            if pinned.is_some() {
-                crate::keys::reveal_in(&node, ".yl.hot");
-            }
-        });
-    }
+    let has = (props.at.fields)(&props.at.window).iter().any(|f| hot.is(&f.path));
+    use_sight(&node, has, |pane, _| reveal(pane, ".yl.hot"));
     let window = &props.at.window;
+    let lines = use_memo(props.at.clone(), |at| {
+        (at.layer)(&at.window, at.index).map_or_else(Vec::new, |layer| lines(layer, (at.fields)(&at.window)))
+    });
     let Some(layer) = (props.at.layer)(window, props.at.index) else { return Html::default() };
-    let lines = lines(layer, (props.at.fields)(window));
     let more = layer.data.len() - shown(&layer.data);
     html! {
         <div ref={node} class={classes!("yaml", "scroll", props.numbers.then_some("numbered"))} role="region" tabindex="0" aria-label={props.label.clone()} lang="en">
             { for lines.iter().enumerate().map(|(n, pieces)| {
-                // A line that holds everything says nothing by being hot.
-                let hot_piece = pieces.iter().filter(|_| lines.len() > 1).find_map(|p| p.field.filter(|f| hot.is(&f.path)));
-                let hue = hot_piece.map_or(0, |f| hot.look(&f.path).0);
-                let indent = pieces.first().map_or(0, |p| p.text.len() - p.text.trim_start_matches([' ', '-']).len()) + 2;
-                html! {
-                    <div class={classes!("yl", hot_piece.is_some().then_some("hot"))} data-h={(hue > 0).then(|| hue.to_string())}
-                        style={format!("--in:{indent}ch")}>
-                        if props.numbers { <span class="g" aria-hidden="true">{ n + 1 }</span> }
-                        { for pieces.iter().map(|piece| self::piece(props, &hot, piece)) }
-                    </div>
-                }
+                let hot = hot.among(pieces.iter().flat_map(|p| &p.field).map(|(path, _)| &**path));
+                html! { <Line ui={props.ui.clone()} pieces={pieces.clone()} {hot} number={props.numbers.then_some(n + 1)} alone={lines.len() == 1} /> }
             }) }
             if more > 0 {
                 <div class="lab">{ props.ui.t.f("text.more", &[("n", crate::words::num(more as u64))]) }</div>
@@ -121,22 +109,48 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
     }
 }
 
-fn piece<W>(props: &Props<W>, hot: &Hot, piece: &Piece) -> Html {
-    let Some(field) = piece.field.filter(|_| !piece.tag) else {
+#[derive(Properties, PartialEq)]
+struct LineProps {
+    ui: Ui,
+    pieces: Ptr<Vec<Piece>>,
+    hot: Hot,
+    number: Option<usize>,
+    alone: bool,
+}
+
+#[component(Line)]
+fn line(props: &LineProps) -> Html {
+    let LineProps { pieces, hot, .. } = props;
+    // A line that holds everything says nothing by being hot.
+    let lit = pieces.iter().flat_map(|p| &p.field).find(|(path, _)| !props.alone && hot.is(path));
+    let hue = lit.map_or(0, |(path, _)| hot.look(path).0);
+    let indent = pieces.first().map_or(0, |p| p.text.len() - p.text.trim_start_matches([' ', '-']).len()) + 2;
+    html! {
+        <div class={classes!("yl", lit.is_some().then_some("hot"))} data-h={(hue > 0).then(|| hue.to_string())} style={format!("--in:{indent}ch")}>
+            if let Some(number) = props.number { <span class="g" aria-hidden="true">{ number }</span> }
+            { for pieces.iter().map(|piece| self::piece(props, hot, piece)) }
+        </div>
+    }
+}
+
+fn piece(props: &LineProps, hot: &Hot, piece: &Piece) -> Html {
+    let Some((field, origin)) = piece.field.as_ref().filter(|_| !piece.tag) else {
         return html! { <span class="k">{ &piece.text }</span> };
     };
-    let (hue, pattern) = hot.look(&field.path);
-    let path: Rc<str> = field.path.as_str().into();
+    let (hue, pattern) = hot.look(field);
+    let path = field.clone();
     let (link, over) = (props.ui.link.clone(), path.clone());
     let enter = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(Some(over.clone()))));
     let link = props.ui.link.clone();
     let leave = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(None)));
     let link = props.ui.link.clone();
     let click = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Toggle(path.clone())));
-    let origin = (hue == 0).then(|| super::tree::origin_class(field.origin));
+    // A certificate or a token is one word of a thousand letters: it begins where its name ends.
+    let long = piece.text.len() > 64 && !piece.text.contains(' ');
+    let origin = (hue == 0).then(|| super::tree::origin_class(*origin));
     html! {
-        <span class={classes!(if hue > 0 { "u" } else { "u0" }, origin, hot.is(&field.path).then_some("hot"))}
-            data-f={field.path.clone()} data-h={(hue > 0).then(|| hue.to_string())} data-p={(hue > 0).then(|| pattern.to_string())}
+        <span class={classes!(if hue > 0 { "u" } else { "u0" }, origin, long.then_some("long"), hot.is(field).then_some("hot"))}
+            data-f={field.clone()} data-h={(hue > 0).then(|| hue.to_string())} data-p={(hue > 0).then(|| pattern.to_string())}
             onmouseenter={enter} onmouseleave={leave} onclick={click}>{ &piece.text }</span>
     }
 }

@@ -6,9 +6,10 @@ use std::rc::Rc;
 use protocol::window::{Field, Form, Origin, Role, Value};
 use yew::prelude::*;
 
-use crate::parts::icicle::label;
+use super::icicle::label;
+use super::sight::{reveal, use_sight};
 use crate::state::Ptr;
-use crate::state::link::{Hot, LinkAction};
+use crate::state::link::{Hot, LinkAction, use_hot};
 use crate::ui::Ui;
 
 /// The class that carries an origin's muted tint and texture.
@@ -123,20 +124,12 @@ pub fn tree(props: &Props) -> Html {
     let closed = use_state(|| None::<BTreeSet<Id>>);
     let cursor = use_state(|| None::<usize>);
     let node = use_node_ref();
-    let hot = use_context::<Hot>();
-    let Some(hot) = hot else { return Html::default() };
+    let hot = use_hot();
     let t = props.ui.t;
     let fields = &props.value.fields;
-    {
-        let node = node.clone();
-        let pinned = hot.link.pinned.clone().filter(|path| fields.iter().any(|f| f.path == **path));
-        use_effect_with(pinned, move |pinned| {
-            if pinned.is_some() {
-                crate::keys::reveal_in(&node, ".tr.hot");
-            }
-        });
-    }
-    let mut shut = (*closed).clone().unwrap_or_else(|| closed_at_first(fields));
+    use_sight(&node, fields.iter().any(|f| hot.is(&f.path)), |pane, _| reveal(pane, ".tr.hot"));
+    let at_first = use_memo(props.value.clone(), |value| closed_at_first(&value.fields));
+    let mut shut = closed.as_ref().unwrap_or(&at_first).clone();
     // A pinned field is never hidden.
     if let Some(at) = hot.link.pinned.as_ref().and_then(|path| fields.iter().position(|f| f.path == **path)) {
         for i in (0..at).filter(|&i| end(fields, i) > at) {
@@ -145,18 +138,15 @@ pub fn tree(props: &Props) -> Html {
     }
     let visible: Vec<usize> = visible(fields, &shut).into_iter().take(600).collect();
 
-    let toggle = {
-        let (closed, shut) = (closed.clone(), shut.clone());
-        move |field: &Field, open: Option<bool>| {
-            let (mut next, id) = (shut.clone(), id(field));
-            if open.unwrap_or(next.contains(&id)) {
-                next.remove(&id);
-            } else {
-                next.insert(id);
-            }
-            closed.set(Some(next));
+    let toggle = use_callback(shut.clone(), move |(id, open): (Id, Option<bool>), shut| {
+        let mut next = shut.clone();
+        if open.unwrap_or(next.contains(&id)) {
+            next.remove(&id);
+        } else {
+            next.insert(id);
         }
-    };
+        closed.set(Some(next));
+    });
     let onkeydown = {
         let (cursor, visible, value) = (cursor.clone(), visible.clone(), props.value.clone());
         let (link, toggle, node) = (props.ui.link.clone(), toggle.clone(), node.clone());
@@ -184,8 +174,8 @@ pub fn tree(props: &Props) -> Html {
                 "ArrowUp" => go(here.saturating_sub(1)),
                 "Home" => go(0),
                 "End" => go(visible.len()),
-                "ArrowRight" if !field.leaf => toggle(field, Some(true)),
-                "ArrowLeft" if !field.leaf => toggle(field, Some(false)),
+                "ArrowRight" if !field.leaf => toggle.emit((id(field), Some(true))),
+                "ArrowLeft" if !field.leaf => toggle.emit((id(field), Some(false))),
                 "ArrowRight" | "ArrowLeft" => {}
                 "Enter" => path(field).into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path))),
                 _ => return,
@@ -201,7 +191,10 @@ pub fn tree(props: &Props) -> Html {
             </div>
             <div class="tree scroll" ref={node} role="tree" tabindex="0" aria-label={t.s("tree.label")} {onkeydown}
                 aria-activedescendant={cursor.map(|i| format!("f{i}"))}>
-                { for visible.iter().map(|&i| row(props, &hot, i, shut.contains(&id(&fields[i])), *cursor == Some(i), &toggle)) }
+                { for visible.iter().map(|&i| html! {
+                    <Row key={i} ui={props.ui.clone()} value={props.value.clone()} hot={hot.among([&*fields[i].path].into_iter())} {i}
+                        shut={shut.contains(&id(&fields[i]))} at_cursor={*cursor == Some(i)} toggle={toggle.clone()} />
+                }) }
             </div>
         </>
     }
@@ -212,14 +205,21 @@ fn path(field: &Field) -> Option<Rc<str>> {
     (!field.path.is_empty()).then(|| field.path.as_str().into())
 }
 
-fn row(
-    props: &Props,
-    hot: &Hot,
+#[derive(Properties, PartialEq)]
+struct RowProps {
+    ui: Ui,
+    value: Ptr<Value>,
+    hot: Hot,
     i: usize,
     shut: bool,
     at_cursor: bool,
-    toggle: &(impl Fn(&Field, Option<bool>) + Clone + 'static),
-) -> Html {
+    /// Opens or closes a branch; `None`: whichever it is not.
+    toggle: Callback<(Id, Option<bool>)>,
+}
+
+#[component(Row)]
+fn row(props: &RowProps) -> Html {
+    let RowProps { ref hot, i, shut, at_cursor, ref toggle, .. } = *props;
     let t = props.ui.t;
     let field: &Field = &props.value.fields[i];
     let (hue, pattern) = hot.look(&field.path);
@@ -229,7 +229,7 @@ fn row(
     let leave = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(None)));
     let (link, value, toggle) = (props.ui.link.clone(), props.value.clone(), toggle.clone());
     let click = Callback::from(move |_: MouseEvent| match &value.fields[i] {
-        field if !field.leaf => toggle(field, None),
+        field if !field.leaf => toggle.emit((id(field), None)),
         field => path(field).into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path))),
     });
     let range = range(&props.value, i);
@@ -238,7 +238,7 @@ fn row(
         .then(|| t.s(origin_key(field.origin)));
     let has_wire = field.number > 0;
     html! {
-        <div class={classes!("tr", is_hot.then_some("hot"), at_cursor.then_some("cur"))} role="treeitem" id={format!("f{i}")} key={i}
+        <div class={classes!("tr", is_hot.then_some("hot"), at_cursor.then_some("cur"))} role="treeitem" id={format!("f{i}")}
             aria-level={(field.depth + 1).to_string()} aria-selected={(hot.link.pinned.as_deref() == Some(&*field.path)).to_string()}
             aria-expanded={(!field.leaf).then(|| (!shut).to_string())} data-h={(hue > 0).then(|| hue.to_string())}
             data-f={field.path.clone()} onmouseenter={enter} onmouseleave={leave} onclick={click}>

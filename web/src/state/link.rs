@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::window::{Field, Origin};
-use yew::Reducible;
+use yew::prelude::*;
 
 use super::Ptr;
 
@@ -124,7 +124,16 @@ impl Reducible for Link {
     }
 }
 
-/// What the parts that draw fields get by context.
+/// The hot field and the looks of all; who asks is drawn again when either changes.
+#[hook]
+pub fn use_hot() -> Hot {
+    Hot {
+        link: use_context::<Link>().unwrap_or_default(),
+        slots: use_context::<Ptr<Slots>>().unwrap_or_default(),
+    }
+}
+
+/// What the parts that draw fields know of them.
 #[derive(Clone, PartialEq)]
 pub struct Hot {
     pub link: Link,
@@ -134,6 +143,12 @@ pub struct Hot {
 impl Hot {
     pub fn is(&self, path: &str) -> bool {
         self.link.hot().is_some_and(|hot| related(hot, path))
+    }
+
+    /// The same for a part that has only these fields: it stays equal, and is not drawn again, while others are hot.
+    pub fn among<'a>(&self, mut paths: impl Iterator<Item = &'a str>) -> Hot {
+        let link = if paths.any(|path| self.is(path)) { self.link.clone() } else { Link::default() };
+        Hot { link, slots: self.slots.clone() }
     }
 
     /// The slot's attributes: hue and pattern, 0 for a field that has none.

@@ -33,6 +33,8 @@ pub mod id {
     pub const AXIS: WindowId = WindowId(16);
     pub const METRICS: WindowId = WindowId(17);
     pub const LESSON: WindowId = WindowId(18);
+    pub const OFFERED: WindowId = WindowId(19);
+    pub const TYPED: WindowId = WindowId(20);
 }
 
 /// A terminal as the engine left it.
@@ -101,6 +103,10 @@ pub struct Session {
     pub path: Ptr<window::Path>,
     pub station: Option<Ptr<window::Station>>,
     pub keys: Ptr<window::Keys>,
+    /// Keys that begin as the one that is being typed.
+    pub offered: Ptr<window::Keys>,
+    /// The last request of a command in a terminal.
+    pub typed: Option<Ptr<window::Request>>,
     pub key: Option<Ptr<window::Key>>,
     pub value: Option<Ptr<window::Value>>,
     pub value_gone: Option<String>,
@@ -223,9 +229,11 @@ impl Session {
                 self.now = Ptr::new(*now);
             }
             Window::Strip(strip) => self.strip = Ptr::new(strip),
+            Window::Requests(mut list) if id == id::TYPED => self.typed = list.pop().map(Ptr::new),
             Window::Requests(list) => self.requests = Ptr::new(list),
             Window::Path(path) => self.path = Ptr::new(path),
             Window::Station(station) => self.station = Some(Ptr::new(*station)),
+            Window::Keys(keys) if id == id::OFFERED => self.offered = Ptr::new(keys),
             Window::Keys(keys) => self.keys = Ptr::new(keys),
             Window::Key(key) => self.key = Some(Ptr::new(key)),
             Window::Value(value) if id == id::TEXT => {

@@ -152,6 +152,8 @@ pub struct View {
     /// How fast time runs, times 1000.
     pub speed: u32,
     pub prefix: String,
+    /// The beginning of a key that is being typed in Bytes.
+    pub typing: Option<String>,
     pub key: Option<Rc<[u8]>>,
     pub revision: Option<i64>,
     pub first_key: u32,
@@ -219,6 +221,7 @@ impl View {
             key: None,
             revision: None,
             first_key: 0,
+            typing: None,
             groups: None,
             asker: Asker::default(),
             reads: false,
@@ -265,6 +268,7 @@ pub enum ViewAction {
     Told(Option<String>),
     Speed(u32),
     Prefix(String),
+    Typing(String),
     Key(Option<Rc<[u8]>>),
     Revision(Option<i64>),
     FirstKey(u32),
@@ -412,10 +416,12 @@ impl Reducible for View {
             }
             ViewAction::Key(key) => {
                 v.key = key;
+                v.typing = None;
                 v.revision = v.at;
                 v.upper = Upper::Value;
                 v.show_key();
             }
+            ViewAction::Typing(text) => v.typing = Some(text),
             ViewAction::Revision(revision) => v.revision = revision,
             ViewAction::FirstKey(first) => v.first_key = first,
             ViewAction::Grouped(grouped) => {

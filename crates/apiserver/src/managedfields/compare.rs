@@ -85,8 +85,12 @@ impl Walker {
             (old.and_then(Json::as_obj).unwrap_or(&empty), new.and_then(Json::as_obj).unwrap_or(&empty));
         let only_old = a.keys().filter(|name| !b.contains_key(*name));
         for name in b.keys().chain(only_old) {
+            let (old, new) = (a.get(name), b.get(name));
+            if old == new {
+                continue;
+            }
             self.path.push(PathElement::Field(name.clone()));
-            self.visit(a.get(name), b.get(name), &shape.member(name));
+            self.visit(old, new, &shape.member(name));
             self.path.pop();
         }
         true

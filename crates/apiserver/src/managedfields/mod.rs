@@ -148,14 +148,14 @@ pub struct Update<'a> {
 
 /// The entries after `update`. `None`: the object is not tracked.
 pub fn update(update: &Update<'_>) -> Option<Vec<Entry>> {
-    let at = |o: &Json| o.at("metadata.managedFields").cloned().unwrap_or(Json::Null);
-    let (live_list, new_list) = (at(update.live), at(update.new));
+    let [live_list, new_list] =
+        [update.live, update.new].map(|o| o.at("metadata.managedFields").unwrap_or(&Json::Null));
     let decoded = |list: &Json| list.as_arr().and_then(|l| decode(l));
-    let managers = if update.subresource.is_empty() && is_reset(&new_list) {
+    let managers = if update.subresource.is_empty() && is_reset(new_list) {
         Managers::new()
     } else {
-        let own = if update.subresource.is_empty() { decoded(&new_list) } else { None };
-        own.filter(|m| !m.is_empty()).or_else(|| decoded(&live_list)).unwrap_or_default()
+        let own = if update.subresource.is_empty() { decoded(new_list) } else { None };
+        own.filter(|m| !m.is_empty()).or_else(|| decoded(live_list)).unwrap_or_default()
     };
     let creating = update.live.str_at("metadata.uid").is_empty();
     if managers.is_empty() && !creating {

@@ -87,7 +87,7 @@ async fn handle(
     wal: &mut Wal,
     apply: &mpsc::UnboundedSender<Apply>,
     quorum: &mut BTreeMap<u64, Span>,
-    rd: Ready,
+    mut rd: Ready,
 ) {
     if let Some(soft) = rd.soft_state {
         let new_leader = soft.lead != raft::NONE && soft.lead != m.raft.lead.get();
@@ -136,7 +136,7 @@ async fn handle(
     let append = begin_append(m, &rd.entries, leads);
     if leads {
         begin_quorum(m, &rd.entries, quorum);
-        send(m, rd.messages.clone());
+        send(m, core::mem::take(&mut rd.messages));
     }
     if let Some(snapshot) = &rd.snapshot {
         let (tx, done) = oneshot::channel();
@@ -254,11 +254,13 @@ fn with_state(m: &Member, mut msg: Message) -> Message {
 /// Forgets entries that every member has applied and written, and those that only a member far behind lacks: it will get a
 /// snapshot.
 fn trim(m: &Member, wal: &mut Wal) {
+    let (here, tuning) = (m.shared.peer(m.index).durable.get(), m.shared.tuning);
+    if here.saturating_sub(tuning.catch_up_entries) <= m.log_release.get() + TRIM_EVERY {
+        return;
+    }
     let peers = m.shared.peers();
     let in_use = peers.iter().filter(|p| m.membership.borrow().members.contains_key(&p.id));
     let everywhere = in_use.map(|p| p.durable.get()).min().unwrap_or(0);
-    let here = m.shared.peer(m.index).durable.get();
-    let tuning = m.shared.tuning;
     let kept = here.saturating_sub(tuning.snapshot_count);
     let index = everywhere.max(kept).saturating_sub(tuning.catch_up_entries);
     if index > m.log_release.get() + TRIM_EVERY && index >= m.storage.first_index() {

@@ -325,12 +325,13 @@ fn fingerprint(seed: u64) -> (u64, u64, u32) {
     }
     w.settle();
     let mut crc = 0;
-    for m in w.sim.net().message_log(0) {
+    for m in w.sim.net().message_log(usize::MAX, |_| true) {
         crc = crc32c::crc32c_append(crc, &m.body);
         crc = crc32c::crc32c_append(crc, &m.sent.0.to_be_bytes());
     }
     for d in ["m1", "m2", "m3"] {
-        for (name, bytes) in w.sim.disk(d).export() {
+        for (name, parts) in w.sim.disk(d).export() {
+            let bytes = parts.concat();
             crc = crc32c::crc32c_append(crc, name.as_bytes());
             crc = crc32c::crc32c_append(crc, &bytes);
         }

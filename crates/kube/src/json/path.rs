@@ -38,7 +38,8 @@ impl<'a> Iterator for Elems<'a> {
         if self.rest.is_empty() {
             return None;
         }
-        if let Some(r) = self.rest.strip_prefix('[') {
+        if self.rest.as_bytes()[0] == b'[' {
+            let r = &self.rest[1..];
             self.first = false;
             if let Some(q) = r.strip_prefix('"') {
                 return Some(self.quoted(q));
@@ -50,8 +51,8 @@ impl<'a> Iterator for Elems<'a> {
                 Err(_) => Elem::Key(Cow::Borrowed(inside)),
             });
         }
-        if !self.first {
-            self.rest = self.rest.strip_prefix('.').unwrap_or(self.rest);
+        if !self.first && self.rest.as_bytes()[0] == b'.' {
+            self.rest = &self.rest[1..];
         }
         self.first = false;
         let end = self.rest.bytes().position(|c| matches!(c, b'.' | b'[')).unwrap_or(self.rest.len());

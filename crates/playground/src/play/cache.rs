@@ -172,7 +172,6 @@ impl Playground {
             watchers: c.watchers.iter().map(watcher).collect(),
             gone: c.gone.iter().map(watcher).collect(),
             reads,
-            now: self.world.sim().now().0,
         })
     }
 }

@@ -56,11 +56,13 @@ pub(super) struct History {
     every: Duration,
     next: Time,
     samples: Vec<Sample>,
+    /// The last totals of the server, with its start and its count of changes: mostly nothing is asked of it between two samples.
+    summed: Option<((u32, u64), [Total; SERVER.len()])>,
 }
 
 impl Default for History {
     fn default() -> History {
-        History { every: FIRST, next: Time(0), samples: Vec::new() }
+        History { every: FIRST, next: Time(0), samples: Vec::new(), summed: None }
     }
 }
 
@@ -70,18 +72,28 @@ impl History {
         self.next = Time(u64::MAX);
     }
 
+    /// When the next sample is due; until then the lines stay as they are.
+    pub(super) fn next(&self) -> Time {
+        self.next
+    }
+
     /// Takes a sample if one is due.
     pub(super) fn look(&mut self, world: &World) {
         let now = world.sim().now();
         if now < self.next {
             return;
         }
-        let of_server =
-            |s: &ApiServerHandle| SERVER.map(|(name, _, without)| s.metrics().total(name, without));
+        let server = world.plane().and_then(|plane| {
+            let metrics = plane.with_server(ApiServerHandle::metrics)?;
+            let at = (plane.process().starts(), metrics.changes());
+            self.summed.take_if(|(then, _)| *then != at);
+            let sum = || (at, SERVER.map(|(name, _, without)| metrics.total(name, without)));
+            Some(self.summed.get_or_insert_with(sum).1)
+        });
         let of_member = |i| world.cluster().figures(i).map(|f| MEMBER.map(|(_, _, total)| total(&f)));
         self.samples.push(Sample {
             time: now,
-            server: world.plane().and_then(|p| p.with_server(of_server)),
+            server,
             members: (0..world.cluster().len()).map(of_member).collect(),
         });
         if self.samples.len() >= MOST {

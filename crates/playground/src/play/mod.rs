@@ -20,12 +20,13 @@ mod story;
 mod suggest;
 mod typed;
 mod value;
+mod windows;
 
 use crate::plane::ENCRYPTION;
 use crate::{Saved, World};
 use protocol::host::Boot;
 use protocol::view::{Breakpoint, Follow};
-use protocol::window::{FileEntry, Source, Window, WindowId, WindowSpec};
+use protocol::window::WindowId;
 use protocol::{Command, Event, Fault, Input, Mode, Ran, TermId, View};
 use shell::{Fs, Host, Session, SessionEvent};
 use sim::{Hold, Station, Time, TraceId};
@@ -33,6 +34,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use step::Goal;
+use windows::Open;
 
 pub use facts::{Asked, Fact, Role, Stored};
 pub use typed::Typed;
@@ -40,14 +42,11 @@ pub use typed::Typed;
 /// Events that the page has not been told yet.
 type Outbox = Rc<RefCell<Vec<Event>>>;
 
+/// Bytes of a saved world that are given at once, about.
+const PIECE: usize = 128 << 10;
+
 /// The most that a link can be slowed down, ns.
 const SLOWEST: u64 = 60_000_000_000;
-
-/// A window that is open, and what was sent last.
-struct Open {
-    spec: WindowSpec,
-    sent: Vec<u8>,
-}
 
 /// A world with the page's side of it: terminals, open windows, the request that is followed, and how time
 /// passes.
@@ -69,7 +68,12 @@ pub struct Playground {
     running: BTreeMap<TermId, Vec<String>>,
     outbox: Outbox,
     edits: Rc<RefCell<Edits>>,
-    saved_event: u64,
+    /// [`World::changes`] at the last save.
+    saved: Option<u64>,
+    /// What is left of the save that is being read.
+    saving: Option<std::vec::IntoIter<bytes::Bytes>>,
+    /// When routine was last forgotten.
+    swept: Time,
     changed: bool,
     /// What `/metrics` said over time.
     history: metrics::History,
@@ -130,7 +134,6 @@ impl Playground {
         let saved = boot.saved.map(|b| Saved::from_bytes(&b)).transpose().map_err(|e| e.to_string())?;
         let config = saved.as_ref().map_or(boot.config, |s| s.config.clone());
         let world = World::start(config, saved)?;
-        let event = world.sim().event();
         Ok(Playground {
             world,
             mode: Mode::Paused,
@@ -145,7 +148,9 @@ impl Playground {
             running: BTreeMap::new(),
             outbox: Outbox::default(),
             edits: Rc::default(),
-            saved_event: event,
+            saved: None,
+            saving: None,
+            swept: Time::ZERO,
             changed: true,
             history: metrics::History::default(),
             weighed: RefCell::default(),
@@ -337,7 +342,7 @@ impl Playground {
 
     fn view(&mut self, view: View) {
         match view {
-            View::Subscribe { id, spec } => drop(self.windows.insert(id, Open { spec, sent: Vec::new() })),
+            View::Subscribe { id, spec } => drop(self.windows.insert(id, Open::new(spec))),
             View::Unsubscribe { id } => drop(self.windows.remove(&id)),
             View::Bring { data } => self.brought = data,
             View::Follow(f) => {
@@ -397,6 +402,7 @@ impl Playground {
             sim.step();
             ran += 1;
             self.history.look(&self.world);
+            self.forget_routine();
             self.find_followed();
             look(self);
             let under_way = |t| sim.trace().get(t).is_some_and(|t| t.is_open());
@@ -423,7 +429,8 @@ impl Playground {
             next: sim.next_event_at().map(|t| t.0),
             revision: self.revision(),
             mode: self.mode,
-            dirty: sim.event() != self.saved_event,
+            dirty: self.saved != Some(self.world.changes()),
+            untold: !self.outbox.borrow().is_empty(),
         }
     }
 
@@ -453,80 +460,21 @@ impl Playground {
         }
     }
 
-    /// What [`Saved`] holds, as a file; from here on `dirty` is false until something happens.
+    /// The next piece of what [`Saved`] holds, as a file; an empty one ends it. A module's memory never shrinks, so the whole file is
+    /// never in it. From the first piece on `dirty` is false until a disk or a file changes.
     pub fn save(&mut self) -> Vec<u8> {
-        self.saved_event = self.world.sim().event();
-        self.world.save().to_bytes()
-    }
-
-    /// Sends the windows whose content changed.
-    fn refresh(&mut self) {
-        // What a person typed or brought along does not change with the world.
-        let still = |spec: &WindowSpec| {
-            matches!(spec, WindowSpec::Value { source: Source::Text { .. } | Source::Own { .. }, .. })
-        };
-        let due = |o: &&Open| o.sent.is_empty() || self.changed && !still(&o.spec);
-        let specs: Vec<(WindowId, WindowSpec)> =
-            self.windows.iter().filter(|(_, o)| due(o)).map(|(id, o)| (*id, o.spec.clone())).collect();
-        for (id, spec) in specs {
-            let window = self.window(&spec);
-            let bytes = protocol::encode(&window);
-            if let Some(open) = self.windows.get_mut(&id)
-                && open.sent != bytes
-            {
-                open.sent = bytes;
-                self.outbox.borrow_mut().push(Event::Window { id, window: Box::new(window) });
-            }
+        let parts = self.saving.get_or_insert_with(|| {
+            self.saved = Some(self.world.changes());
+            self.world.save().into_parts().into_iter()
+        });
+        let mut piece = Vec::new();
+        while piece.len() < PIECE
+            && let Some(part) = parts.next()
+        {
+            piece.extend_from_slice(&part);
         }
-        self.changed = false;
-    }
-
-    fn window(&self, spec: &WindowSpec) -> Window {
-        match spec {
-            WindowSpec::Now => Window::Now(Box::new(self.now())),
-            WindowSpec::Strip { span } => Window::Strip(self.strip(*span)),
-            WindowSpec::Requests { count, writes, by } => {
-                Window::Requests(self.requests(*count, *writes, *by))
-            }
-            WindowSpec::Path { trace } => self.path(*trace),
-            WindowSpec::Station { trace, span, at, len } => self.station(*trace, *span, *at, *len),
-            WindowSpec::Keys { prefix, first, count, at, find, open } => {
-                Window::Keys(self.keys(prefix, (*first, *count), *at, find.as_deref(), open.as_deref()))
-            }
-            WindowSpec::Key { key } => Window::Key(self.key(key)),
-            WindowSpec::Value { source, at, len } => self.value(source, *at, *len),
-            WindowSpec::Cluster => Window::Cluster(self.cluster()),
-            WindowSpec::Cache { name } => match self.cache(name) {
-                Some(c) => Window::Cache(Box::new(c)),
-                None => Window::Gone { why: String::new() },
-            },
-            WindowSpec::Encryption { draft } => {
-                Window::Encryption(Box::new(self.encryption(draft.as_deref())))
-            }
-            WindowSpec::Messages { count, beats } => Window::Messages(self.messages(*count, *beats)),
-            WindowSpec::Axis { prefix } => Window::Axis(self.axis(prefix)),
-            WindowSpec::Metrics => {
-                let cluster = self.world.cluster();
-                let names = (0..cluster.len()).map(|i| cluster.process(i).name().to_owned());
-                Window::Metrics(self.history.window(&names.collect::<Vec<_>>()))
-            }
-            WindowSpec::Files { dir } => Window::Files(self.files(&home(dir))),
-            WindowSpec::File { path } => match self.world.files().read(&home(path)) {
-                Ok(d) => Window::File(protocol::window::File { path: path.clone(), data: d.to_vec() }),
-                Err(e) => Window::Gone { why: format!("{path}: {e}") },
-            },
-            WindowSpec::Lesson { .. } => Window::Gone { why: String::new() },
-        }
-    }
-
-    fn files(&self, dir: &str) -> Vec<FileEntry> {
-        let below = if dir == "/" { "/".to_owned() } else { format!("{dir}/") };
-        let entry = |(p, d): (String, bytes::Bytes)| {
-            let path = p.trim_end_matches('/');
-            let name = path.strip_prefix(&below).filter(|name| !name.is_empty() && !name.contains('/'));
-            name.map(|_| FileEntry { path: path.to_owned(), dir: p.ends_with('/'), size: d.len() as u32 })
-        };
-        self.world.files().export().into_iter().filter_map(entry).collect()
+        self.saving.take_if(|_| piece.is_empty());
+        piece
     }
 }
 

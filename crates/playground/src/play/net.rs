@@ -42,13 +42,11 @@ impl Playground {
     /// The newest messages between members; `beats` with heartbeats and their answers.
     pub(super) fn messages(&self, count: u16, beats: bool) -> Messages {
         let net = self.world.sim().net();
-        let mut log = net.message_log(0);
-        log.retain(|m| beats || !m.kind.starts_with("MsgHeartbeat"));
-        let skip = log.len().saturating_sub(usize::from(count));
+        let log = net.message_log(usize::from(count), |m| beats || !m.kind.starts_with("MsgHeartbeat"));
         let rule = |r: sim::HoldRule| HoldRule { from: r.from, to: r.to, kind: r.kind };
         Messages {
             now: self.world.sim().now().0,
-            list: log[skip..]
+            list: log
                 .iter()
                 .map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.fate, &m.body))
                 .collect(),

@@ -6,7 +6,7 @@ use super::{Playground, kebab};
 use protocol::window::{
     Asker, Held, Now, Origin, Outcome, Path, Request, Station, Stop, Strip, StripSpan, Window,
 };
-use sim::{SpanId, SpanRecord, TraceId, TraceRecord};
+use sim::{Duration, SpanId, SpanRecord, TraceId, TraceRecord};
 use std::cell::LazyCell;
 
 /// Spans of which is kept what was counted.
@@ -14,6 +14,9 @@ const WEIGHED: usize = 2000;
 
 /// How long a request is spoken of after its end while the world goes on, ns.
 const STALE: u64 = 30_000_000_000;
+
+/// How long the components' routine is remembered at least: leases that they renew, watches that have ended.
+const ROUTINE: Duration = Duration::from_secs(300);
 
 /// Spans of the strip that are sent.
 const SPANS: usize = 400;
@@ -229,6 +232,19 @@ impl Playground {
             let wanted = all.rev().filter(|t| asked(t) && (!writes || is_write(t)) && !renews_lease(t));
             wanted.take(usize::from(count)).map(|t| request(t, &waiting)).collect()
         })
+    }
+
+    /// Now and then forgets old routine, which is all that a cluster left alone would fill the trace with.
+    pub(super) fn forget_routine(&mut self) {
+        let sim = self.world.sim();
+        if sim.now() < self.swept + ROUTINE {
+            return;
+        }
+        let before = core::mem::replace(&mut self.swept, sim.now());
+        sim.trace().forget(&|t| {
+            let routine = || renews_lease(t) || !by_person(t) && t.title.contains("watch=");
+            t.end().is_some_and(|end| end < before) && Some(t.id) != self.followed && routine()
+        });
     }
 
     fn wanted(&self, trace: Option<u64>) -> Option<TraceRecord> {

@@ -85,7 +85,7 @@ impl Playground {
                 }
                 *passings = passed;
                 // A write that is waited for has no stations yet. A command that watches may never end, nor write.
-                let waits = matches!(self.follow, Follow::NextWrite(_));
+                let waits = matches!(self.follow, Follow::NextWrite(_)) && self.followed.is_none();
                 if let (Follow::NextWrite(term), None) = (self.follow, self.followed)
                     && let Some(watch) = begun_watch(sim, term)
                 {

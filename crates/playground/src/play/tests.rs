@@ -1,5 +1,7 @@
 use super::*;
-use protocol::window::{Form, Now, Origin, Role, Source, Station as StationWindow, Value};
+use protocol::window::{
+    Form, Now, Origin, Role, Source, Station as StationWindow, Value, Window, WindowSpec,
+};
 use protocol::{Config, Run};
 
 const COLOR: &str = "apiVersion: v1
@@ -395,6 +397,13 @@ fn a_request_is_stepped_through_to_its_end() {
     // One backend commit writes what several requests changed; each request stops there for itself.
     assert_eq!(passed[passed.len() - 4..], ["answer", "db-page", "db-page", "db-page"]);
     assert_eq!((now.ended.map(|e| e.code), now.next), (Some(201), None));
+    // What others do is no reason to wait long for a station that will not come.
+    let ended = p.ran().now;
+    p.handle(Command::Input(Input::TermLine { term: 1, line: "kubectl get ns".to_owned() }));
+    p.handle(Command::Run(Run::StepStation));
+    p.run(100_000, u64::MAX, false);
+    assert_eq!(p.ran().mode, Mode::Paused);
+    assert!(p.ran().now - ended < 500_000_000, "{} ns", p.ran().now - ended);
     // A command that watches may never end, nor write: it is followed from its watch on.
     p.handle(Command::View(View::Follow(Follow::NextWrite(1))));
     p.handle(Command::Input(Input::TermLine { term: 1, line: "kubectl get ns -w".to_owned() }));
@@ -440,4 +449,34 @@ fn a_member_that_cannot_be_reached_does_not_lead() {
         told.extend(d.p.take_events().into_iter().filter(|e| matches!(e, Event::Stayed { .. })));
     }
     assert_eq!(told, [Event::Stayed { process }]);
+}
+
+#[test]
+fn only_what_changes_a_disk_or_a_file_needs_saving() {
+    let config = Config { kube: false, ..Config::default() };
+    let p = Playground::boot(Boot { config, ..Boot::default() }).expect("a plain configuration");
+    let mut d = Desk { p, out: String::new() };
+    d.p.handle(Command::Input(Input::TermOpen { term: 1, cols: 80, rows: 24 }));
+    d.enter("sleep 5");
+    for (line, dirty) in [("sleep 5; etcdctl get a", false), ("mkdir a", true), ("etcdctl put a 1", true)] {
+        while !d.p.save().is_empty() {}
+        d.enter(line);
+        assert_eq!(d.p.ran().dirty, dirty, "{line}");
+    }
+}
+
+#[test]
+fn routine_is_forgotten_and_a_persons_request_is_not() {
+    let p = Playground::boot(Boot::default()).expect("a plain configuration");
+    let mut d = Desk { p, out: String::new() };
+    d.p.handle(Command::Input(Input::TermOpen { term: 1, cols: 80, rows: 24 }));
+    d.enter("kubectl get lease -n kube-node-lease node-1");
+    d.p.run(u64::MAX, 610_000_000_000, true);
+    let mut early = Vec::new();
+    d.p.world.sim().trace().for_each(|t| {
+        if t.title.contains("/leases/") && t.start.0 < 290_000_000_000 {
+            early.push(requests::by_person(t));
+        }
+    });
+    assert_eq!(early, [true]);
 }

@@ -43,8 +43,6 @@ pub struct Cache {
     pub gone: Vec<CacheWatcher>,
     /// Lists, gets and watches of the resource, newest first.
     pub reads: Vec<Read>,
-    /// Virtual time, ns.
-    pub now: u64,
 }
 
 /// Events of a ring that are sent.

@@ -394,7 +394,7 @@ impl Raft {
     }
 
     fn release_pending_reads(&mut self, committed_before: u64) {
-        debug_assert!(self.log.committed > committed_before);
+        assert!(self.log.committed > committed_before);
         if !self.committed_in_current_term() {
             return;
         }

@@ -76,12 +76,12 @@ impl AesCbc {
 
 fn encrypt<M: BlockModeEncrypt>(mut mode: M, body: &mut [u8]) {
     let (blocks, rest) = Array::slice_as_chunks_mut(body);
-    debug_assert!(rest.is_empty(), "padded to whole blocks");
+    assert!(rest.is_empty(), "padded to whole blocks");
     mode.encrypt_blocks(blocks);
 }
 
 fn decrypt<M: BlockModeDecrypt>(mut mode: M, body: &mut [u8]) {
     let (blocks, rest) = Array::slice_as_chunks_mut(body);
-    debug_assert!(rest.is_empty(), "checked to be whole blocks");
+    assert!(rest.is_empty(), "checked to be whole blocks");
     mode.decrypt_blocks(blocks);
 }

@@ -10,6 +10,7 @@ use crate::{Ctx, Process, Time};
 use bytes::Bytes;
 use core::task::{Poll, Waker};
 use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
 
 /// How many messages the log for drawings remembers.
 const LOG_LIMIT: usize = 4096;
@@ -18,9 +19,9 @@ const LOG_LIMIT: usize = 4096;
 #[derive(Clone, Debug)]
 pub struct Packet {
     /// Name of the sender's process.
-    pub from: String,
+    pub from: Rc<str>,
     /// Name of the receiver's process.
-    pub to: String,
+    pub to: Rc<str>,
     /// What it is, in the protocol's own words (`MsgApp`).
     pub kind: &'static str,
     /// Its bytes on the wire.
@@ -42,7 +43,7 @@ pub struct HoldRule {
 
 impl HoldRule {
     fn matches(&self, p: &Packet) -> bool {
-        self.from == p.from && self.to == p.to && (self.kind.is_empty() || self.kind == p.kind)
+        *self.from == *p.from && *self.to == *p.to && (self.kind.is_empty() || self.kind == p.kind)
     }
 }
 
@@ -76,9 +77,9 @@ pub struct MessageRecord {
     /// Running number.
     pub id: u64,
     /// Name of the sender's process.
-    pub from: String,
+    pub from: Rc<str>,
     /// Name of the receiver's process.
-    pub to: String,
+    pub to: Rc<str>,
     /// Message type.
     pub kind: &'static str,
     /// Bytes on the wire (shared with the message).
@@ -97,7 +98,7 @@ pub(super) struct Packets {
     log: VecDeque<MessageRecord>,
     count: u64,
     /// Per link: nothing sent later arrives before this, unless it is reordered.
-    not_before: BTreeMap<(String, String), Time>,
+    not_before: BTreeMap<(Rc<str>, Rc<str>), Time>,
 }
 
 struct InboxState {
@@ -125,7 +126,7 @@ impl Net {
 
     /// Sends a message. What happens to it depends on the link and the hold rules.
     pub fn send(&self, from: &str, to: &str, kind: &'static str, body: Bytes, ctx: Option<Ctx>) {
-        let packet = Packet { from: from.to_owned(), to: to.to_owned(), kind, body, ctx };
+        let packet = Packet { from: from.into(), to: to.into(), kind, body, ctx };
         let link = self.link(from, to);
         let held = {
             let mut net = self.0.0.net.borrow_mut();
@@ -184,7 +185,7 @@ impl Net {
             let waker = {
                 let mut net = sim.0.net.borrow_mut();
                 let p = &mut net.packets;
-                match p.inboxes.get_mut(&packet.to) {
+                match p.inboxes.get_mut(&*packet.to) {
                     Some(inbox) => {
                         inbox.queue.push_back(packet);
                         inbox.waker.take()
@@ -254,10 +255,13 @@ impl Net {
         true
     }
 
-    /// The last messages, oldest first, from running number `after` on.
-    pub fn message_log(&self, after: u64) -> Vec<MessageRecord> {
+    /// The last `count` messages of those that are `wanted`, oldest first.
+    pub fn message_log(&self, count: usize, wanted: impl Fn(&MessageRecord) -> bool) -> Vec<MessageRecord> {
         let net = self.0.0.net.borrow();
-        net.packets.log.iter().filter(|m| m.id > after).cloned().collect()
+        let mut last: Vec<_> =
+            net.packets.log.iter().rev().filter(|m| wanted(m)).take(count).cloned().collect();
+        last.reverse();
+        last
     }
 
     pub(super) fn unbind_all(&self, process: &Process) {

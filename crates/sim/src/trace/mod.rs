@@ -335,6 +335,14 @@ impl Trace {
         self.with(|t| f(&mut t.traces.range(t.traces.partition_point(|r| r.id <= after)..)))
     }
 
+    /// Lets go of the traces that are not worth keeping any longer.
+    pub fn forget(&self, spent: &dyn Fn(&TraceRecord) -> bool) {
+        self.with(|t| {
+            t.traces.retain(|record| !spent(record));
+            t.cost = t.traces.iter().map(|record| record.cost).sum();
+        });
+    }
+
     /// While a process crashes, its spans end without having passed their stations.
     pub(crate) fn crashing(&self, process: Option<&str>) {
         self.with(|t| t.dying = process.map(Into::into));
@@ -420,8 +428,9 @@ impl TraceState {
     }
 
     fn place(&self, id: TraceId) -> Option<usize> {
-        // One number follows the other, unless nothing was recorded for a while.
-        let i = id.0.checked_sub(self.traces.front()?.id.0)? as usize;
+        // One number follows the other, at least among the newest.
+        let later = self.traces.back()?.id.0.checked_sub(id.0)?;
+        let i = (self.traces.len() as u64 - 1).saturating_sub(later) as usize;
         let there = self.traces.get(i).is_some_and(|r| r.id == id);
         if there { Some(i) } else { self.traces.binary_search_by_key(&id, |r| r.id).ok() }
     }

@@ -1,0 +1,217 @@
+//! Bytes as cells, for every grid of them: which field a byte belongs to, how it looks, which one is pointed at.
+//!
+//! A screen holds a thousand. Neighbours that look alike are one element, a row is drawn again only when its looks change, and
+//! the grid listens for all of them.
+
+use std::rc::Rc;
+
+use protocol::window::{Field, Layer, Mark, Role};
+use yew::prelude::*;
+
+use super::tree::origin_class;
+use crate::state::link::Hot;
+
+/// What one byte belongs to.
+#[derive(Clone, Copy, Default)]
+struct Cell<'a> {
+    /// The innermost field whose value or tag it is.
+    field: Option<&'a Field>,
+    tag: bool,
+    hot: bool,
+    chain: bool,
+    copy: bool,
+}
+
+/// Looks every byte of a stretch up once.
+fn cells<'a>(layer: &Layer, fields: &'a [Field], hot: &Hot, from: usize, to: usize) -> Vec<Cell<'a>> {
+    let mut cells = vec![Cell::default(); to.saturating_sub(from)];
+    for mark in &layer.marks {
+        let (start, end) = (mark.start as usize, mark.end as usize);
+        if end <= from || start >= to {
+            continue;
+        }
+        let Some(field) = fields.get(mark.field as usize) else { continue };
+        let is_hot = hot.is(&field.path);
+        for cell in &mut cells[start.max(from) - from..end.min(to) - from] {
+            match mark.role {
+                Role::Value | Role::Tag | Role::Covers => {
+                    // Inner fields come after the ones that hold them.
+                    // The field that is looked at wins where several share a cipher block.
+                    if (field.leaf && !cell.hot) || cell.field.is_none() || (is_hot && field.leaf) {
+                        cell.field = Some(field);
+                        cell.tag = mark.role == Role::Tag;
+                    }
+                    cell.hot |= is_hot;
+                }
+                Role::Chain => cell.chain |= is_hot,
+                Role::Copy => cell.copy |= is_hot,
+            }
+        }
+    }
+    cells
+}
+
+/// The first byte of a field in a layer.
+pub fn first_byte(layer: &Layer, fields: &[Field], path: &str) -> Option<usize> {
+    layer
+        .marks
+        .iter()
+        .filter(|m| matches!(m.role, Role::Value | Role::Tag | Role::Covers))
+        .filter(|m| fields.get(m.field as usize).is_some_and(|f| f.path == path))
+        .map(|m: &Mark| m.start as usize)
+        .min()
+}
+
+/// The path of the innermost field that a byte belongs to.
+pub fn field_at(layer: &Layer, fields: &[Field], byte: usize) -> Option<Rc<str>> {
+    layer
+        .marks
+        .iter()
+        .filter(|m| matches!(m.role, Role::Value | Role::Tag | Role::Covers))
+        .filter(|m| (m.start as usize..m.end as usize).contains(&byte))
+        .filter_map(|m| fields.get(m.field as usize))
+        .max_by_key(|f| (f.leaf, f.depth))
+        .map(|f| f.path.as_str().into())
+}
+
+/// All that is drawn of a byte.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Look {
+    byte: u8,
+    /// Hue and pattern; 0 for what the person did not write.
+    slot: (u8, u8),
+    /// The texture of who else did; ciphertext has none.
+    pub origin: Option<&'static str>,
+    kind: Option<&'static str>,
+    link: Option<&'static str>,
+}
+
+/// The looks of the bytes `from..to` of a layer's data, as far as it goes.
+pub fn looks(layer: &Layer, fields: &[Field], hot: &Hot, from: usize, to: usize) -> Vec<Look> {
+    let cells = cells(layer, fields, hot, layer.at as usize + from, layer.at as usize + to);
+    let mut bytes = layer.data.iter().skip(from);
+    let mut looks = Vec::with_capacity(cells.len());
+    for run in cells.chunk_by(|a, b| a.field.map(core::ptr::from_ref) == b.field.map(core::ptr::from_ref)) {
+        let field = run[0].field;
+        let slot = field.map_or((0, 0), |f| hot.look(&f.path));
+        let origin = field.filter(|f| f.leaf && slot.0 == 0).map(|f| origin_class(f.origin));
+        for (cell, &byte) in run.iter().zip(&mut bytes) {
+            let kind = cell.tag.then_some("t").or((byte == 0 && field.is_none()).then_some("zero"));
+            let link =
+                cell.hot.then_some("hot").or(cell.chain.then_some("chain")).or(cell.copy.then_some("copy"));
+            looks.push(Look { byte, slot, origin, kind, link });
+        }
+    }
+    looks
+}
+
+/// A hue or a pattern as an attribute.
+fn digit(n: u8) -> Option<&'static str> {
+    "012345678".get(usize::from(n)..=usize::from(n)).filter(|_| n > 0)
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub looks: Vec<Look>,
+    /// Where the first one is in its layer's data, and its column.
+    pub from: usize,
+    #[prop_or_default]
+    pub column: usize,
+    /// The byte that has the cursor, if it is one of these, and its element's id.
+    #[prop_or_default]
+    pub cursor: Option<(usize, AttrValue)>,
+    /// Ciphertext beside the grid's own bytes: one cell for who hears the page.
+    #[prop_or_default]
+    pub sealed: bool,
+}
+
+/// The bytes of a row, in hex.
+#[component(Cells)]
+pub fn row_cells(props: &Props) -> Html {
+    let cursor = |n: usize| props.cursor.as_ref().filter(|(at, _)| *at == props.from + n).map(|(_, id)| id);
+    let numbered: Vec<(usize, &Look)> = props.looks.iter().enumerate().collect();
+    let runs = numbered.chunk_by(|(m, a), (n, b)| {
+        Look { byte: b.byte, ..**a } == **b && props.column + n != 8 && cursor(*m) == cursor(*n)
+    });
+    let one = |run: &[(usize, &Look)]| {
+        let (n, look) = run[0];
+        let class = classes!(
+            "b",
+            (props.column + n == 8).then_some("mid"),
+            look.kind,
+            look.link,
+            look.origin,
+            cursor(n).map(|_| "cur")
+        );
+        let digits =
+            |byte: u8| [byte >> 4, byte & 15].map(|d| char::from(b"0123456789abcdef"[usize::from(d)]));
+        let text: String =
+            run.iter().map(|(_, look)| digits(look.byte)).flat_map(|[a, b]| [' ', a, b]).skip(1).collect();
+        html! { <span {class} id={cursor(n).cloned()} role={(!props.sealed).then_some("gridcell")} data-at={(props.from + n).to_string()} data-h={digit(look.slot.0)} data-p={digit(look.slot.1)}>{ text }</span> }
+    };
+    html! { <span class="cells" role={if props.sealed { "gridcell" } else { "presentation" }}>{ for runs.map(one) }</span> }
+}
+
+/// The same bytes as text.
+pub fn letters(looks: &[Look]) -> Html {
+    let lit = |look: &Look| (look.link == Some("hot")).then_some(look.slot.0);
+    let letter = |look: &Look| if (0x20..0x7f).contains(&look.byte) { char::from(look.byte) } else { '·' };
+    html! {
+        <span class="asc" role="gridcell">{ for looks.chunk_by(|a, b| lit(a) == lit(b)).map(|run| html! {
+            <i class={lit(&run[0]).map(|_| "hot")} data-h={lit(&run[0]).and_then(digit)}>{ run.iter().map(letter).collect::<String>() }</i>
+        }) }</span>
+    }
+}
+
+/// The byte under the pointer: where it is in its layer's data, and whether it is one of [`Props::sealed`].
+pub fn pointed(e: &MouseEvent) -> Option<(usize, bool)> {
+    let run = e.target_dyn_into::<web_sys::Element>()?;
+    let first: usize = run.get_attribute("data-at")?.parse().ok()?;
+    let (place, count) = (run.get_bounding_client_rect(), run.text_content()?.len().div_ceil(3));
+    let before = (f64::from(e.client_x()) - place.left()) / place.width() * count as f64;
+    Some((first + (before as usize).min(count - 1), !run.has_attribute("role")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::Ptr;
+    use protocol::window::Origin;
+
+    fn layer() -> (Vec<Field>, Layer) {
+        let field = |path: &str, depth, leaf| Field {
+            path: path.into(),
+            depth,
+            leaf,
+            origin: Origin::You,
+            ..Field::default()
+        };
+        let fields = vec![field("spec", 0, false), field("spec.image", 1, true)];
+        let mark = |field, start, end, role| Mark { field, start, end, role };
+        let marks = vec![
+            mark(0, 0, 2, Role::Tag),
+            mark(0, 2, 9, Role::Value),
+            mark(1, 2, 4, Role::Tag),
+            mark(1, 4, 9, Role::Value),
+        ];
+        (fields, Layer { total: 10, data: vec![0; 10], marks, ..Layer::default() })
+    }
+
+    #[test]
+    fn a_byte_belongs_to_its_innermost_field() {
+        let (fields, layer) = layer();
+        assert_eq!(field_at(&layer, &fields, 1).as_deref(), Some("spec"));
+        assert_eq!(field_at(&layer, &fields, 5).as_deref(), Some("spec.image"));
+        assert_eq!(field_at(&layer, &fields, 9), None);
+        assert_eq!(first_byte(&layer, &fields, "spec.image"), Some(2));
+    }
+
+    #[test]
+    fn tag_bytes_are_told_from_the_value() {
+        let (fields, layer) = layer();
+        let hot = Hot { link: Default::default(), slots: Ptr::default() };
+        let cells = cells(&layer, &fields, &hot, 0, 10);
+        let tags: Vec<bool> = cells.iter().map(|c| c.tag).collect();
+        assert_eq!(tags, [true, true, true, true, false, false, false, false, false, false]);
+    }
+}

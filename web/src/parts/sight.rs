@@ -1,0 +1,44 @@
+//! The field that is looked at comes into sight in every pane that has it.
+
+use gloo::timers::callback::Timeout;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::state::link::use_hot;
+
+/// How long the pointer rests on a field before other panes move, ms: on its way it passes many.
+const REST: u32 = 150;
+
+/// Calls `show` with a pane and the hot field's path, when that or `content` changes: at once for a pinned field, after a rest for
+/// one that is pointed at. The pane in which a person points or moves the cursor stays as it is.
+#[hook]
+pub fn use_sight<T, F>(pane: &NodeRef, content: T, show: F)
+where
+    T: PartialEq + 'static,
+    F: FnOnce(&Element, &str) + 'static,
+{
+    let link = use_hot().link;
+    let pane = pane.clone();
+    use_effect_with((link.hot().cloned(), link.pinned.is_some(), content), move |(path, pinned, _)| {
+        let rest = path.clone().zip(pane.cast::<Element>()).and_then(|(path, pane)| {
+            if *pinned {
+                show(&pane, &path);
+                return None;
+            }
+            Some(Timeout::new(REST, move || {
+                if pane.matches(":hover,:focus-visible") == Ok(false) {
+                    show(&pane, &path);
+                }
+            }))
+        });
+        move || drop(rest)
+    });
+}
+
+/// Scrolls a pane to the first such element in it; what the pane lies in stays where it is.
+pub fn reveal(pane: &Element, selector: &str) {
+    let Some(element) = pane.query_selector(selector).ok().flatten() else { return };
+    let (outer, inner) = (pane.get_bounding_client_rect(), element.get_bounding_client_rect());
+    let by = (inner.top() - outer.top()).min((inner.bottom() - outer.bottom()).max(0.0));
+    pane.set_scroll_top(pane.scroll_top() + by as i32);
+}
