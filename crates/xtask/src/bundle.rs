@@ -157,7 +157,7 @@ fn scripts(hashed: bool) -> Result<PathBuf> {
     })
 }
 
-/// One script without imports, as text.
+/// One script or style sheet without imports, as text.
 fn esbuild_one(path: &str) -> Result<String> {
     sh::output(cmd("node", &["node_modules/esbuild/bin/esbuild", path]).args([
         "--bundle",
@@ -179,7 +179,9 @@ fn style() -> Result<Vec<u8>> {
         css.extend(sh::read(&sheet)?);
         css.push(b'\n');
     }
-    Ok(css)
+    let path = target().join("xtask/etcdscope.css");
+    sh::write(&path, css)?;
+    Ok(esbuild_one(&path.to_string_lossy())?.into_bytes())
 }
 
 /// 64-bit FNV-1a, as 16 hex digits: names change exactly when the content does.
@@ -211,9 +213,8 @@ pub fn build(build: Build) -> Result<PathBuf> {
         let (first, whole) = step("making the engine's first file", || split::for_a_first_visit(&engine))?;
         let whole = put("whole", "wasm", &whole)?;
         engine = first;
-        whole_link = format!(
-            "<link rel=\"prefetch\" as=\"fetch\" crossorigin id=\"engine-whole\" href=\"./{whole}\">\n"
-        );
+        // Only named: fetched at once, it would take the line from what the first screen needs.
+        whole_link = format!("<link rel=\"related\" id=\"engine-whole\" href=\"./{whole}\">\n");
     }
     let engine_name = put("engine", "wasm", &engine)?;
     let page_wasm = put("page", "wasm", &sh::read(&page.join("page_bg.wasm"))?)?;

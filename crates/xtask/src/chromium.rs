@@ -17,6 +17,8 @@ fn search() -> Result<String> {
     }
     let known = || {
         [
+            // Without a window's own pages and services a test takes far less of the processor.
+            "/usr/bin/chromium-headless-shell",
             "/usr/bin/chromium",
             "/usr/bin/chromium-browser",
             "/usr/bin/google-chrome",
@@ -36,7 +38,14 @@ fn search() -> Result<String> {
             run(&mut cmd("apt-get", &["update", "-qq"]))?;
             run(cmd(
                 "apt-get",
-                &["install", "-y", "-qq", "--no-install-recommends", "chromium", "fonts-noto-cjk"],
+                &[
+                    "install",
+                    "-y",
+                    "-qq",
+                    "--no-install-recommends",
+                    "chromium-headless-shell",
+                    "fonts-noto-cjk",
+                ],
             )
             .env("DEBIAN_FRONTEND", "noninteractive"))
         })?;

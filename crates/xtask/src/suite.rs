@@ -73,9 +73,13 @@ fn linted(args: &[&str]) -> Command {
     command
 }
 
+/// Everything but xtask. Beside the others its libraries would get other features, and be compiled once more.
+const PRODUCT: [&str; 3] = ["--workspace", "--exclude", "xtask"];
+
 fn unit() -> Result {
-    run(&mut linted(&["test", "--workspace", "--quiet"]))?;
-    run(&mut linted(&["build", "--profile", "test", "--workspace", "--bench", "*", "--quiet"]))?;
+    run(linted(&["test", "--quiet"]).args(PRODUCT))?;
+    run(linted(&["build", "--profile", "test", "--bench", "*", "--quiet"]).args(PRODUCT))?;
+    run(&mut linted(&["test", "--quiet", "-p", "xtask"]))?;
     NATIVE.store(true, Ordering::Relaxed);
     Ok(())
 }

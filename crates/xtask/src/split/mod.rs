@@ -21,7 +21,8 @@ use walrus::{
 mod reach;
 mod visit;
 
-use crate::sh::{self, Result, target};
+use crate::bundle::hash;
+use crate::sh::{self, Result, root, target};
 
 /// A stretch that did not run is kept if it has at most so many instructions and calls nothing new: a collection that fills
 /// otherwise, a flag that stands otherwise. Longer ones are other features, and failures.
@@ -113,10 +114,24 @@ fn functions(module: &Module) -> Vec<FunctionId> {
 /// # Errors
 /// The module is not as rustc's linker makes it with `--emit-relocs`, or the first visit did not run.
 pub fn for_a_first_visit(engine: &[u8]) -> Result<(Vec<u8>, Vec<u8>)> {
-    let path = target().join("xtask/marked.wasm");
+    // They are what this folder makes of the engine and the manifests: of the same ones they are not made twice.
+    let mut given = sh::files(&root().join("crates/xtask/src/split"));
+    given.extend(sh::files(&root().join("static/manifests")));
+    let hashes = given.iter().map(|path| Ok(hash(&sh::read(path)?))).collect::<Result<String>>()?;
+    let name = hash((hashes + &hash(engine)).as_bytes());
+    let folder = target().join("xtask/split");
+    let kept = ["first", "whole"].map(|part| folder.join(format!("{part}-{name}.wasm")));
+    if let (Ok(first), Ok(whole)) = (sh::read(&kept[0]), sh::read(&kept[1])) {
+        return Ok((first, whole));
+    }
+    sh::fresh(&folder)?;
+    let path = folder.join("marked.wasm");
     sh::write(&path, marked(engine)?)?;
     let ran = sh::step("playing first visits", || visit::play(&path))?;
-    split(engine, &ran)
+    let (first, whole) = split(engine, &ran)?;
+    sh::write(&kept[0], &first)?;
+    sh::write(&kept[1], &whole)?;
+    Ok((first, whole))
 }
 
 /// The module with exported globals `ran:N`, whose bits say which stretches have run, counted through all functions.

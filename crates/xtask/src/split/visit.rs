@@ -40,7 +40,8 @@ struct Engine {
 impl Engine {
     fn start(module: &Path) -> Result<Engine> {
         let script = "crates/xtask/src/split/visit.mjs";
-        let mut node = cmd("node", &[script])
+        // To optimize the marked module takes longer than to run it.
+        let mut node = cmd("node", &["--liftoff-only", script])
             .arg(module)
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -69,7 +70,7 @@ impl Engine {
         let (ran, rest) = host::split(&answer)?;
         self.ran = ran;
         if op == Op::Save {
-            return Ok(());
+            return if rest.is_empty() { Ok(()) } else { self.call(op, body) };
         }
         for event in protocol::decode::<Vec<Event>>(rest)? {
             if let Event::Window { window, .. } = event
@@ -166,6 +167,7 @@ fn visit(e: &mut Engine, manifest: &str, seconds: u64, stops: usize) -> Result {
     e.subscribe(5, WindowSpec::Cache { name: "pods".to_owned() })?;
     e.subscribe(10, WindowSpec::Lesson { lang: Lang::En })?;
     e.subscribe(11, WindowSpec::File { path: format!("~/{manifest}.yaml") })?;
+    e.subscribe(12, WindowSpec::Requests { count: 1, writes: false, by: Asker::People })?;
     e.command(Command::View(View::Breakpoints(Vec::new())))?;
     e.command(Command::Run(Run::Go { speed: 1000 }))?;
     e.pass(seconds * SECOND + SECOND / 2)?;
