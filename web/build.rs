@@ -12,18 +12,17 @@ fn main() {
         serde_json::from_str(&text).unwrap_or_else(|e| panic!("{}: {e}", path.display()))
     };
     let langs = [("EN", read("en")), ("KO", read("ko")), ("JA", read("ja"))];
-    let mut out = String::from("/// Every key, sorted.\npub static KEYS: &[&str] = &[\n");
-    for key in langs[0].1.keys() {
-        out.push_str(&format!("    {key:?},\n"));
-    }
-    out.push_str("];\n");
+    // One text each, parted by tabs: a table of addresses hardly compresses.
+    let keys: Vec<&str> = langs[0].1.keys().map(String::as_str).collect();
+    let mut out = format!("/// Every key, sorted.\npub static KEYS: &str = {:?};\n", keys.join("\t"));
     for (name, map) in &langs {
-        out.push_str(&format!("/// The texts, in the order of the keys.\npub static {name}: &[&str] = &[\n"));
-        for key in langs[0].1.keys() {
-            let text = map.get(key).unwrap_or_else(|| panic!("{name}: {key:?} is missing"));
-            out.push_str(&format!("    {text:?},\n"));
-        }
-        out.push_str("];\n");
+        let text =
+            |key: &&str| map.get(*key).unwrap_or_else(|| panic!("{name}: {key:?} is missing")).as_str();
+        let texts = keys.iter().map(text).collect::<Vec<_>>().join("\t");
+        assert_eq!(texts.split('\t').count(), keys.len(), "{name}: a text has a tab");
+        out.push_str(&format!(
+            "/// The texts, in the order of the keys.\npub static {name}: &str = {texts:?};\n"
+        ));
     }
     let path = Path::new(&std::env::var("OUT_DIR").expect("cargo sets OUT_DIR")).join("words.rs");
     std::fs::write(path, out).expect("OUT_DIR can be written");

@@ -94,14 +94,14 @@ async function looking() {
   await at(page, "kubectl");
   await stepTo(page, "transformer", () => page.click("#primary"));
 
-  async function point(view, fields) {
+  async function point(view, fields, beside) {
     const times = [];
     for (const field of await page.locator(fields).all()) {
       await page.mouse.move(0, 0);
       const place = await middle(field);
       await page.waitForTimeout(100);
       // The second time its bytes are in sight.
-      for (const wanted of [[".foot .hot"], [".foot .hot", ".tr.hot", ".b.hot"]]) {
+      for (const wanted of [[".foot .hot"], [".foot .hot", beside, ".b.hot"]]) {
         times.push(await shown(page, "mouseover", wanted, () => page.mouse.move(...place)));
         await page.waitForTimeout(300);
         await page.mouse.move(0, 0);
@@ -111,12 +111,11 @@ async function looking() {
     row(`${view}: from pointing at a field to its marks in all panes, median, ms`, median(times), 16);
     row(`  ${view}: the slowest of ${times.length}, ms`, Math.max(...times));
   }
-  await point("Pipeline", ".cm-content .u");
+  await point("Pipeline", ".cm-content .u", ".tr.hot");
   await page.click("[data-view=bytes]");
   await page.locator(".by > .ph .seg button").nth(1).click();
   await page.waitForSelector(VIEWS.bytes);
-  await page.locator(".bytree .seg button").last().click();
-  await point("Bytes", ".bytree .tr .u");
+  await point("Bytes", ".bytree .yl .u", ".yl.hot");
 
   await page.click("[data-view=pipeline]");
   const times = [];
@@ -125,7 +124,6 @@ async function looking() {
     await page.waitForTimeout(300);
     times.push(await shown(page, "click", [`[data-view=${view}][aria-current]`, whole], () => page.mouse.click(...place)));
   }
-  if (process.env.V) console.log(times);
   row("another view with its content, slowest of 8, ms", Math.max(...times), 100);
   await page.context().close();
 }

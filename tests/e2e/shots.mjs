@@ -78,6 +78,13 @@ const STATES = [
     await enter(page, 1, "kubectl create ns Bad_Name");
     await terminal(page, 1, /Invalid value/);
   }],
+  ["system-typed", (page) => view(page, "system")],
+  ["edit", async (page, wide) => {
+    if (!wide) return;
+    await press(page, '[data-do="taller"]');
+    await enter(page, 1, "kubectl edit configmap kube-root-ca.crt");
+    await page.waitForSelector('[data-do="save-follow"]');
+  }],
 ];
 
 await launch();

@@ -277,3 +277,31 @@ test("metrics: what /metrics says", async () => {
   assert.deepEqual(errors, []);
   await context.close();
 });
+
+test("what was typed is found again: its path in System, its key in Bytes, its bytes under the pointer", async () => {
+  const { page, context, errors } = await open({ view: "" });
+  await enter(page, 1, "kubectl run dnsutils --image=agnhost");
+  await page.waitForSelector('.styped:has-text("POST")');
+  await page.click('[data-do="typed"]');
+  await page.waitForSelector('.sst.done[data-at="codec"]');
+
+  await view(page, "bytes");
+  const key = page.locator(".by input.prefix");
+  await key.fill("/registry/pods/");
+  await soon(async () => assert.deepEqual(await page.locator("#offered option").evaluateAll((all) => all.map((o) => o.value)), ["/registry/pods/default/dnsutils"]));
+  await key.fill("/registry/pods/default/dnsutils");
+  await key.press("Enter");
+
+  // The image lies far below the rows that are in sight at first.
+  const image = "61 67 6e 68 6f 73 74";
+  const marked = () => page.locator(".blocks .b.hot:not(.t)").allTextContents();
+  await page.waitForSelector('.bytree [data-f="status.podIP"]');
+  await page.hover('.bytree [data-f="spec.containers[0].image"]');
+  await soon(async () => assert.equal((await marked()).join(" "), image));
+  // From the last of its bytes back to the field.
+  const { x, y, width } = await page.locator(".blocks .b.hot").last().boundingBox();
+  await page.mouse.click(x + width - 5, y + 10);
+  await page.waitForSelector('.bytree .foot:has-text("spec.containers[0].image")');
+  assert.deepEqual(errors, []);
+  await context.close();
+});

@@ -90,6 +90,18 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   term.open(host);
   if (term.textarea) term.textarea.setAttribute("aria-label", hooks.label);
 
+  // What programs print comes with news for the whole page: it is drawn a frame after them, and all of it at once.
+  let queued: string | undefined;
+  const put = (text: string) => (queued === undefined ? term.write(text) : void (queued += text));
+  function gather() {
+    if (queued !== undefined) return;
+    queued = "";
+    setTimeout(() => {
+      if (host.isConnected) term.write(queued!);
+      queued = undefined;
+    }, 20);
+  }
+
   let prompt = "";
   let editing = false; // A line may be typed at a prompt; otherwise it is input of the running command.
   let line: string[] = []; // By code point.
@@ -129,7 +141,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     if (endRow > row) out += `\x1b[${endRow - row}A`;
     out += "\r" + (before % term.cols > 0 ? `\x1b[${before % term.cols}C` : "");
     drawnRows = row;
-    term.write(out);
+    put(out);
   }
   function set(text: string) {
     line = [...text];
@@ -148,7 +160,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   };
   // The line is done with: whatever comes next begins below it.
   function below() {
-    term.write("\r\n");
+    put("\r\n");
     line = [];
     cursor = 0;
     drawnRows = 0;
@@ -326,22 +338,23 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
 
   const api: Term = {
     write(text) {
+      gather();
       // Output of a background command must not tear a line that is being typed.
       const typing = editing && prompt !== "";
-      if (typing) term.write("\r" + (drawnRows > 0 ? `\x1b[${drawnRows}A` : "") + "\x1b[J");
-      term.write(text);
+      if (typing) put("\r" + (drawnRows > 0 ? `\x1b[${drawnRows}A` : "") + "\x1b[J");
+      put(text);
       printed = { lines: printed.lines + text.split("\n").length - 1, end: (printed.end + text).slice(-500) };
       const last = text.slice(text.lastIndexOf("\n") + 1);
       column = text.includes("\n") ? last.length : column + last.length;
       if (typing) {
-        if (column > 0) term.write("\r\n");
+        if (column > 0) put("\r\n");
         column = 0;
         drawnRows = 0;
         redraw();
       }
     },
     prompt(text, more) {
-      if (column > 0 && !more) term.write("\r\n");
+      if (column > 0 && !more) put("\r\n");
       column = 0;
       prompt = text;
       editing = true;
@@ -378,13 +391,13 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       prompt = "";
     },
     clear() {
-      term.write("\x1b[H\x1b[2J\x1b[3J");
+      put("\x1b[H\x1b[2J\x1b[3J");
       column = 0;
     },
     reset(keep) {
       const typed = keep ? early + line.join("") + rest : "";
       // What was written before may still wait to be shown: this waits behind it.
-      term.write("\x1bc");
+      put("\x1bc");
       line = [];
       cursor = 0;
       drawnRows = 0;
@@ -426,7 +439,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       const shown = cursor;
       cursor = line.length;
       redraw();
-      term.write("\r\n" + columns(fit, term.cols) + "\r\n");
+      put("\r\n" + columns(fit, term.cols) + "\r\n");
       drawnRows = 0;
       cursor = shown;
       redraw();
@@ -466,9 +479,9 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     recall(kept) {
       const [text, commands, running = []] = JSON.parse(kept) as [string, string[], string[]?];
       // What is being typed is drawn again with the prompt.
-      if (line.length > 0) term.write("\r\x1b[J");
-      if (text) term.write(text + "\r\n");
-      if (running.length > 0) term.write(`\x1b[90m${hooks.ended.replace("{list}", running.join("; "))}\x1b[0m\r\n`);
+      if (line.length > 0) put("\r\x1b[J");
+      if (text) put(text + "\r\n");
+      if (running.length > 0) put(`\x1b[90m${hooks.ended.replace("{list}", running.join("; "))}\x1b[0m\r\n`);
       if (history.length === 0) at = history.push(...commands);
     },
     dispose() {

@@ -20,6 +20,7 @@ import * as progress from "./progress";
 const MAX = 0xffff_ffff_ffff_fffen;
 const SLICE = 8; // ms of running before the worker looks at its messages
 const FRAME = 50; // ms between two answers to the page: nobody reads faster, and every one is drawn
+const BUSY = 125; // the same while the engine has no time to spare
 const SAVE = 250; // ms between two saves
 const BEHIND = 750; // the same while nothing but time passes for a guest
 const NEAR = 5000n; // events that run again within a frame or two
@@ -202,7 +203,7 @@ function slice() {
     const due = h.next !== undefined && h.next <= target(h);
     if (lag > 250 && due) rebase();
   }
-  news((h.mode as string) === "paused" || h.next === undefined);
+  news((h.mode as string) === "paused" || h.next === undefined, spent > SLICE);
   checkpoint(false);
   save();
   if ((h.mode as string) === "paused") return;
@@ -216,9 +217,9 @@ function slice() {
 }
 
 // Tells the page what is new when it has seen the last news; making them takes at most a fifth of the time.
-function news(force: boolean) {
+function news(force: boolean, busy: boolean) {
   const now = performance.now();
-  if (!force && (unseen > 0 || now - lastPost < Math.max(engine!.head.untold ? FRAME : pace, 4 * telling))) return;
+  if (!force && (unseen > 0 || now - lastPost < Math.max(engine!.head.untold ? FRAME : pace, busy ? BUSY : 0, 4 * telling))) return;
   unsaved ||= guest !== undefined && engine!.head.untold;
   const answer = engine!.run(0n, 0n, false, false);
   telling = performance.now() - now;
@@ -358,7 +359,7 @@ function rewind(event: bigint, inputs: number, fresh: boolean, revision = 0n, ru
     // After a trap the old instance's stack is not to be trusted.
     if (!point || fresh) engine = instance();
     if (point) {
-      points.restore(point, engine!.memory);
+      points.restore(engine!.memory);
       done = point.inputs;
       base = point.seq;
       engine!.run(0n, 0n, true, true);

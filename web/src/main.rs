@@ -20,8 +20,13 @@ use gloo::timers::callback::Timeout;
 use protocol::Config;
 use protocol::host::Boot;
 
+/// What the page will need, bytes; what is not used of it costs nothing.
+const HEAP: usize = 12 << 20;
+
 fn main() {
     console_error_panic_hook::set_once();
+    // The memory grows once, not page by page: each time a browser thinks of collecting garbage, in the middle of a frame.
+    drop(std::hint::black_box(Vec::<u8>::with_capacity(HEAP)));
     let boot = protocol::encode(&Boot { config: Config::page(), ..Boot::default() });
     host::start(&boot, protocol::VERSION, state::address::embedded());
     // The world begins while the page is drawn: the browser gives a new worker its messages between this thread's tasks.

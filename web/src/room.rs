@@ -5,7 +5,7 @@ use crate::state::view::{Panel, View};
 /// Rows of bytes that the inspector's lower half has room for, below the bars and above the terminals.
 pub fn inspector_rows(height: i32) -> usize {
     let below_bars = height - 172 - 52;
-    ((below_bars * 44 / 100 - 64) / 20).clamp(4, 30) as usize
+    ((below_bars * 44 / 100 - 64) / 20).clamp(4, 60) as usize
 }
 
 /// Height of the terminals, px: what a person has chosen, else what the window has room for.

@@ -3,9 +3,14 @@
 //! `{name}` is replaced by a value; `{n|key|keys}` chooses by whether the value `n` is "1". Texts that the original
 //! programs print never come through here: they are shown as they are.
 
+use std::sync::LazyLock;
+
 mod tables {
     include!(concat!(env!("OUT_DIR"), "/words.rs"));
 }
+
+static TABLES: LazyLock<[Vec<&str>; 4]> =
+    LazyLock::new(|| [tables::KEYS, tables::EN, tables::KO, tables::JA].map(|all| all.split('\t').collect()));
 
 /// A language of the page; the three are equals.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -51,12 +56,13 @@ pub struct T(pub Lang);
 impl T {
     /// The text of a key, if there is one.
     pub fn get(self, key: &str) -> Option<&'static str> {
+        let [keys, en, ko, ja] = &*TABLES;
         let table = match self.0 {
-            Lang::En => tables::EN,
-            Lang::Ko => tables::KO,
-            Lang::Ja => tables::JA,
+            Lang::En => en,
+            Lang::Ko => ko,
+            Lang::Ja => ja,
         };
-        tables::KEYS.binary_search(&key).ok().map(|at| table[at])
+        keys.binary_search(&key).ok().map(|at| table[at])
     }
 
     /// The text of a key without variables. A key that is missing shows itself (`cargo xtask tidy` finds such keys).

@@ -88,6 +88,11 @@ impl KeyIndex {
         true
     }
 
+    /// The put that was in force at main revision `at`; `None` where the key was not there.
+    pub fn put_at(&self, at: i64) -> Option<Revision> {
+        self.get(at).map(|found| found.modified)
+    }
+
     /// What the key was at main revision `at`.
     pub(crate) fn get(&self, at: i64) -> Option<Found> {
         let g = self.generation_at(at)?;

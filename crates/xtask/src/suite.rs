@@ -4,7 +4,6 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
-use std::sync::atomic::{AtomicBool, Ordering};
 
 use crate::sh::{self, Result, cargo, cmd, root, run, step};
 use crate::{bundle, chromium, serve, tidy};
@@ -35,16 +34,17 @@ pub fn test(names: &[String]) -> Result {
         std::thread::spawn(page);
         std::thread::spawn(chromium::find);
     }
-    for (name, part) in PARTS {
-        // The unit tests are built by clippy, and what was recorded is among them.
-        if matches!(name, "clippy" | "golden") && names.iter().all(|n| n != name) {
-            continue;
-        }
-        if chosen(name) {
-            step(&format!("test {name}"), part)?;
-        }
-    }
-    Ok(())
+    // The unit tests are built by clippy, and what was recorded is among them.
+    let wanted = |name: &str| chosen(name) && !(names.is_empty() && matches!(name, "clippy" | "golden"));
+    let run = |(name, part): Part| if wanted(name) { step(&format!("test {name}"), part) } else { Ok(()) };
+    let [before @ .., unit, golden, wasm, e2e] = PARTS;
+    before.into_iter().try_for_each(run)?;
+    // Neither keeps all cores busy, and neither has to be on time, as a browser's tests do.
+    std::thread::scope(|scope| {
+        let beside = scope.spawn(|| run(wasm));
+        run(unit).and_then(|()| run(golden)).and(beside.join().expect("a part returns its failure"))
+    })?;
+    run(e2e)
 }
 
 /// The page as it is given away, built once.
@@ -61,9 +61,6 @@ fn clippy() -> Result {
     run(&mut cargo(&["clippy", "--workspace", "--all-targets", "--quiet", "--", "-D", "warnings"]))
 }
 
-/// Raised when the unit tests have built the native program beside themselves.
-static NATIVE: AtomicBool = AtomicBool::new(false);
-
 /// Clippy compiles as rustc does: what it has looked at need not be compiled once more.
 fn linted(args: &[&str]) -> Command {
     let mut command = cargo(args);
@@ -76,12 +73,21 @@ fn linted(args: &[&str]) -> Command {
 /// Everything but xtask. Beside the others its libraries would get other features, and be compiled once more.
 const PRODUCT: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 
+/// The native program, and the tests and benchmarks beside it, built once.
+fn native() -> Result<PathBuf> {
+    static BUILT: OnceLock<Result> = OnceLock::new();
+    let build = || {
+        run(linted(&["build", "--profile", "test", "--tests", "--examples", "--bench", "*", "--quiet"])
+            .args(PRODUCT))
+    };
+    BUILT.get_or_init(|| step("building the native program and its tests", build)).clone()?;
+    Ok(sh::target().join("debug/etcdscope"))
+}
+
 fn unit() -> Result {
+    native()?;
     run(linted(&["test", "--quiet"]).args(PRODUCT))?;
-    run(linted(&["build", "--profile", "test", "--bench", "*", "--quiet"]).args(PRODUCT))?;
-    run(&mut linted(&["test", "--quiet", "-p", "xtask"]))?;
-    NATIVE.store(true, Ordering::Relaxed);
-    Ok(())
+    run(&mut linted(&["test", "--quiet", "-p", "xtask"]))
 }
 
 /// What was recorded from the originals, alone (it also runs as part of `unit`).
@@ -95,17 +101,13 @@ fn golden() -> Result {
 /// The engine module in Node and in Chromium: it imports nothing, a checkpoint continues bit for bit, and the same seed and script
 /// give the same as natively.
 fn wasm() -> Result {
+    let native = native()?;
     page()?;
     let engine = bundle::engine(bundle::Build::Small)?;
-    // Without the tests its libraries have other features: it would be compiled anew with all of them.
-    if !NATIVE.load(Ordering::Relaxed) {
-        let build = ["build", "--profile", "test", "--quiet", "--workspace", "--bin", "etcdscope"];
-        step("building the native program", || run(&mut cargo(&build)))?;
-    }
     run(cmd("node", &["--test", "tests/wasm/"])
         .env("ENGINE_WASM", engine)
         .env("CHROMIUM", chromium::find()?)
-        .env("ETCDSCOPE", sh::target().join("debug/etcdscope")))
+        .env("ETCDSCOPE", native))
 }
 
 /// The page in a real browser.
@@ -132,8 +134,9 @@ pub fn in_browser(chromium: &str, address: &str, what: &str) -> Result<Command> 
             .map(|p| p.strip_prefix(root()).unwrap_or(p).to_string_lossy().into_owned())
             .collect();
         tests.insert(0, "--test".into());
-        // Pages mostly wait for their worlds.
-        tests.insert(1, "--test-concurrency=2".into());
+        // One more than there are cores: pages also wait for their worlds.
+        let cores = std::thread::available_parallelism().map_or(1, usize::from);
+        tests.insert(1, format!("--test-concurrency={}", cores + 1));
         let tests: Vec<&str> = tests.iter().map(String::as_str).collect();
         cmd("node", &tests)
     } else {

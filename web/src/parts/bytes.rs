@@ -386,7 +386,7 @@ fn layers(props: &Props, value: &Ptr<Value>) -> Html {
                 if let (true, Some(index)) = (props.readable, readable(value)) {
                     <div class="scroll fill"><Text<Value> ui={props.ui.clone()} at={LayerRef { window: value.clone(), fields, layer, index }} label={value.title.clone()} numbers={true} /></div>
                 } else {
-                    <Tree ui={props.ui.clone()} value={value.clone()} />
+                    <Tree ui={props.ui.clone()} rows={props.rows} value={value.clone()} />
                 }
                 <Footer ui={props.ui.clone()} subject={Some(value.clone())} />
             </div>

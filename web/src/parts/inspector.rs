@@ -104,7 +104,7 @@ pub fn inspector(props: &Props) -> Html {
                 </div>
                 if let Some(value) = subject {
                     if v.lower == Lower::Tree {
-                        <Tree ui={props.ui.clone()} value={value.clone()} />
+                        <Tree ui={props.ui.clone()} rows={props.rows} value={value.clone()} />
                     } else {
                         { bytes(props, value) }
                     }

@@ -19,8 +19,8 @@ const ROW: i32 = 24;
 /// etcd's answer to who reads before the last compaction.
 const COMPACTED: &str = "etcdserver: mvcc: required revision has been compacted";
 /// Rows asked for at once.
-pub const COUNT: u16 = 200;
-/// Rows are drawn and asked for in steps, so that most scrolling changes nothing.
+pub const COUNT: u16 = 400;
+/// Rows are drawn in steps, so that most scrolling changes nothing.
 const STEP: u32 = 2;
 
 #[derive(Properties, PartialEq)]
@@ -74,7 +74,7 @@ pub fn keyspace(props: &Props) -> Html {
                 if props.at.is_some_and(|at| at.unsigned_abs() < keys.compacted) {
                     <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
                 }
-                <KeyGrid ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
+                <KeyGrid key={format!("{grouped} {}", props.prefix)} ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
             </section>
             { history(props, &hot) }
             <AxisView ui={props.ui.clone()} axis={props.axis.clone()} at={props.at} table={props.table}
@@ -119,17 +119,15 @@ fn key_grid(props: &GridProps) -> Html {
             }
         });
     }
-    let (view, in_sight, first, total) = (props.ui.view.clone(), top.clone(), keys.first, keys.total);
+    let (view, in_sight) = (props.ui.view.clone(), top.clone());
     let onscroll = Callback::from(move |e: Event| {
         let Some(element) = e.target_dyn_into::<web_sys::Element>() else { return };
         let top = (element.scroll_top() / ROW).max(0) as u32;
         let step = top / STEP * STEP;
         in_sight.set(step);
-        // Ask again when the rows in sight leave the middle of what is here.
-        let near = top < first || top + 80 > first + u32::from(COUNT);
-        if near && total > u32::from(COUNT) {
-            view.dispatch(ViewAction::FirstKey(step.saturating_sub(40)));
-        }
+        // Those in sight begin in the second quarter of what is asked for: the next answer comes before they run out.
+        let quarter = u32::from(COUNT) / 4;
+        view.dispatch(ViewAction::FirstKey((top / quarter).saturating_sub(1) * quarter));
     });
     let onkeydown = {
         let (cursor, keys, view, node) =

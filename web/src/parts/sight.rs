@@ -34,11 +34,3 @@ where
         move || drop(rest)
     });
 }
-
-/// Scrolls a pane to the first such element in it; what the pane lies in stays where it is.
-pub fn reveal(pane: &Element, selector: &str) {
-    let Some(element) = pane.query_selector(selector).ok().flatten() else { return };
-    let (outer, inner) = (pane.get_bounding_client_rect(), element.get_bounding_client_rect());
-    let by = (inner.top() - outer.top()).min((inner.bottom() - outer.bottom()).max(0.0));
-    pane.set_scroll_top(pane.scroll_top() + by as i32);
-}

@@ -6,7 +6,7 @@ use protocol::window::{Field, Layer, Origin, Role};
 use yew::prelude::*;
 
 use super::hex::LayerRef;
-use super::sight::{reveal, use_sight};
+use super::sight::use_sight;
 use crate::state::Ptr;
 use crate::state::link::{Hot, LinkAction, use_hot};
 use crate::ui::Ui;
@@ -83,13 +83,21 @@ fn lines(layer: &Layer, fields: &[Field]) -> Vec<Ptr<Vec<Piece>>> {
     lines.into_iter().map(Ptr::new).collect()
 }
 
+/// Scrolls a pane to its first hot line; what the pane lies in stays where it is.
+fn reveal(pane: &web_sys::Element) {
+    let Some(element) = pane.query_selector(".yl.hot").ok().flatten() else { return };
+    let (outer, inner) = (pane.get_bounding_client_rect(), element.get_bounding_client_rect());
+    let by = (inner.top() - outer.top()).min((inner.bottom() - outer.bottom()).max(0.0));
+    pane.set_scroll_top(pane.scroll_top() + by as i32);
+}
+
 #[component(Text)]
 pub fn text<W: 'static>(props: &Props<W>) -> Html {
     let hot = use_hot();
     // The text with the field may come later.
     let node = use_node_ref();
     let has = (props.at.fields)(&props.at.window).iter().any(|f| hot.is(&f.path));
-    use_sight(&node, has, |pane, _| reveal(pane, ".yl.hot"));
+    use_sight(&node, has, |pane, _| reveal(pane));
     let window = &props.at.window;
     let lines = use_memo(props.at.clone(), |at| {
         (at.layer)(&at.window, at.index).map_or_else(Vec::new, |layer| lines(layer, (at.fields)(&at.window)))

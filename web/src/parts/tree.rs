@@ -1,4 +1,5 @@
 //! The object as it is encoded: its fields in byte order, with number, wire type, range and length; who put each there.
+//! Only the rows in sight are drawn.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -7,7 +8,7 @@ use protocol::window::{Field, Form, Origin, Role, Value};
 use yew::prelude::*;
 
 use super::icicle::label;
-use super::sight::{reveal, use_sight};
+use super::sight::use_sight;
 use crate::state::Ptr;
 use crate::state::link::{Hot, LinkAction, use_hot};
 use crate::ui::Ui;
@@ -57,6 +58,19 @@ fn wire(wire: u8) -> &'static str {
 pub struct Props {
     pub ui: Ui,
     pub value: Ptr<Value>,
+    /// Rows that are in sight, about.
+    pub rows: usize,
+}
+
+/// Height of a row, px.
+const ROW: i32 = 20;
+/// Rows that are drawn beyond those.
+const SPARE: usize = 6;
+
+/// Scrolls no further than it takes to see a row.
+fn show(pane: &web_sys::Element, row: usize) {
+    let y = row as i32 * ROW;
+    pane.set_scroll_top(pane.scroll_top().max(y + ROW + 8 - pane.client_height()).min(y));
 }
 
 /// A field's range in the encoded layer.
@@ -127,7 +141,6 @@ pub fn tree(props: &Props) -> Html {
     let hot = use_hot();
     let t = props.ui.t;
     let fields = &props.value.fields;
-    use_sight(&node, fields.iter().any(|f| hot.is(&f.path)), |pane, _| reveal(pane, ".tr.hot"));
     let at_first = use_memo(props.value.clone(), |value| closed_at_first(&value.fields));
     let mut shut = closed.as_ref().unwrap_or(&at_first).clone();
     // A pinned field is never hidden.
@@ -136,7 +149,18 @@ pub fn tree(props: &Props) -> Html {
             shut.remove(&id(&fields[i]));
         }
     }
-    let visible: Vec<usize> = visible(fields, &shut).into_iter().take(600).collect();
+    let visible = visible(fields, &shut);
+    let lit = visible.iter().position(|i| hot.is(&fields[*i].path));
+    use_sight(&node, lit.is_some(), move |pane, _| lit.into_iter().for_each(|row| show(pane, row)));
+    // The first row in sight and how many are, as of the last scrolling.
+    let sight = use_state_eq(|| (0, 0));
+    let first = usize::min(sight.0, visible.len()).saturating_sub(2);
+    let drawn = &visible[first..visible.len().min(first + props.rows.max(sight.1) + SPARE)];
+    let onscroll = Callback::from(move |e: Event| {
+        if let Some(pane) = e.target_dyn_into::<web_sys::Element>() {
+            sight.set(((pane.scroll_top() / ROW).max(0) as usize, (pane.client_height() / ROW) as usize));
+        }
+    });
 
     let toggle = use_callback(shut.clone(), move |(id, open): (Id, Option<bool>), shut| {
         let mut next = shut.clone();
@@ -161,12 +185,7 @@ pub fn tree(props: &Props) -> Html {
                 cursor.set(Some(visible[to]));
                 link.dispatch(LinkAction::Over(path(&value.fields[visible[to]])));
                 if let Some(element) = node.cast::<web_sys::Element>() {
-                    let (y, high) = (to as i32 * 20, element.client_height());
-                    if y < element.scroll_top() {
-                        element.set_scroll_top(y);
-                    } else if y + 24 > element.scroll_top() + high {
-                        element.set_scroll_top(y + 24 - high);
-                    }
+                    show(&element, to);
                 }
             };
             match e.key().as_str() {
@@ -189,12 +208,12 @@ pub fn tree(props: &Props) -> Html {
                 <span>{ t.s("tree.field") }</span><span>{ t.s("tree.number") }</span>
                 <span>{ t.s("tree.bytes") }</span><span class="ln">{ t.s("tree.length") }</span>
             </div>
-            <div class="tree scroll" ref={node} role="tree" tabindex="0" aria-label={t.s("tree.label")} {onkeydown}
-                aria-activedescendant={cursor.map(|i| format!("f{i}"))}>
-                { for visible.iter().map(|&i| html! {
+            <div class="tree scroll" ref={node} role="tree" tabindex="0" aria-label={t.s("tree.label")} {onkeydown} {onscroll}
+                aria-activedescendant={cursor.filter(|i| drawn.contains(i)).map(|i| format!("f{i}"))}>
+                <div role="presentation" style={format!("height:{}px;padding-top:{}px", visible.len() as i32 * ROW, first as i32 * ROW)}>{ for drawn.iter().map(|&i| html! {
                     <Row key={i} ui={props.ui.clone()} value={props.value.clone()} hot={hot.among([&*fields[i].path].into_iter())} {i}
                         shut={shut.contains(&id(&fields[i]))} at_cursor={*cursor == Some(i)} toggle={toggle.clone()} />
-                }) }
+                }) }</div>
             </div>
         </>
     }

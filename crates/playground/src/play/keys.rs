@@ -118,25 +118,19 @@ impl Playground {
                 return keys; // etcd refuses this
             }
             let mut groups = open.map(|open| Groups { from: prefix.len(), open, path: Vec::new() });
-            for (_, ki) in s.key_indexes(&range) {
-                let newest = match at {
-                    None => Some(ki.modified()),
-                    Some(at) => {
-                        let revs = ki.generations().iter().flat_map(|g| &g.revs);
-                        revs.filter(|r| r.main <= at).max().copied()
-                    }
-                };
-                let Some(r) = newest.and_then(|rev| s.row(rev)).filter(|r| !r.tombstone) else { continue };
+            // All keys are counted, by the index alone; rows are looked up for those in sight.
+            for (key, ki) in s.key_indexes(&range) {
+                let Some(newest) = ki.put_at(at.unwrap_or(i64::MAX)) else { continue };
                 keys.keys += 1;
                 let depth = match &mut groups {
-                    Some(groups) => groups.enter(&r.kv.key, &mut keys, count),
+                    Some(groups) => groups.enter(key, &mut keys, count),
                     None => Some(0),
                 };
                 let Some(depth) = depth else { continue };
-                if find == Some(&r.kv.key[..]) {
-                    keys.found = Some((r.kv.key.to_vec(), keys.total));
+                if find == Some(&key[..]) {
+                    keys.found = Some((key.to_vec(), keys.total));
                 }
-                keys.add(count, || KeyRow { depth, ..row(r) });
+                keys.add(count, || KeyRow { depth, ..s.row(newest).map(row).unwrap_or_default() });
             }
             keys
         };
@@ -174,15 +168,8 @@ impl Playground {
             if revision.is_some_and(|r| r < s.compact_revision()) {
                 return Err("etcdserver: mvcc: required revision has been compacted".to_owned());
             }
-            let revs = s
-                .key_index(key)
-                .into_iter()
-                .flat_map(|ki| ki.generations().iter().flat_map(|g| g.revs.clone()));
-            let newest = revs.filter(|r| r.main <= at).max();
-            match newest.and_then(|r| s.row(r)) {
-                Some(r) if !r.tombstone => Ok((r.kv.value.clone(), r.kv.mod_revision)),
-                _ => Err(String::new()),
-            }
+            let row = s.key_index(key).and_then(|ki| s.row(ki.put_at(at)?));
+            row.map(|r| (r.kv.value.clone(), r.kv.mod_revision)).ok_or_else(String::new)
         };
         self.with_store(look).unwrap_or_else(|| Err(String::new()))
     }

@@ -15,7 +15,7 @@ const WEIGHED: usize = 2000;
 /// How long a request is spoken of after its end while the world goes on, ns.
 const STALE: u64 = 30_000_000_000;
 
-/// How long the components' routine is remembered at least: leases that they renew, watches that have ended.
+/// How long the components' routine is remembered at least: leases that they renew, how their nodes are, watches that have ended.
 const ROUTINE: Duration = Duration::from_secs(300);
 
 /// Spans of the strip that are sent.
@@ -242,7 +242,10 @@ impl Playground {
         }
         let before = core::mem::replace(&mut self.swept, sim.now());
         sim.trace().forget(&|t| {
-            let routine = || renews_lease(t) || !by_person(t) && t.title.contains("watch=");
+            let routine = || {
+                renews_lease(t)
+                    || !by_person(t) && (t.title.contains("watch=") || t.title.contains("/nodes/"))
+            };
             t.end().is_some_and(|end| end < before) && Some(t.id) != self.followed && routine()
         });
     }

@@ -37,6 +37,10 @@ impl Desk {
             encryption: encryption.map(str::to_owned),
             ..Config::default()
         };
+        Desk::of(config)
+    }
+
+    fn of(config: Config) -> Desk {
         let mut p = Playground::boot(Boot { config, ..Boot::default() }).expect("a plain configuration");
         p.handle(Command::Input(Input::TermOpen { term: 1, cols: 80, rows: 24 }));
         p.handle(Command::View(View::Follow(Follow::NextWrite(1))));
@@ -454,9 +458,7 @@ fn a_member_that_cannot_be_reached_does_not_lead() {
 #[test]
 fn only_what_changes_a_disk_or_a_file_needs_saving() {
     let config = Config { kube: false, ..Config::default() };
-    let p = Playground::boot(Boot { config, ..Boot::default() }).expect("a plain configuration");
-    let mut d = Desk { p, out: String::new() };
-    d.p.handle(Command::Input(Input::TermOpen { term: 1, cols: 80, rows: 24 }));
+    let mut d = Desk::of(config);
     d.enter("sleep 5");
     for (line, dirty) in [("sleep 5; etcdctl get a", false), ("mkdir a", true), ("etcdctl put a 1", true)] {
         while !d.p.save().is_empty() {}
@@ -467,9 +469,7 @@ fn only_what_changes_a_disk_or_a_file_needs_saving() {
 
 #[test]
 fn routine_is_forgotten_and_a_persons_request_is_not() {
-    let p = Playground::boot(Boot::default()).expect("a plain configuration");
-    let mut d = Desk { p, out: String::new() };
-    d.p.handle(Command::Input(Input::TermOpen { term: 1, cols: 80, rows: 24 }));
+    let mut d = Desk::of(Config::default());
     d.enter("kubectl get lease -n kube-node-lease node-1");
     d.p.run(u64::MAX, 610_000_000_000, true);
     let mut early = Vec::new();
@@ -479,4 +479,18 @@ fn routine_is_forgotten_and_a_persons_request_is_not() {
         }
     });
     assert_eq!(early, [true]);
+}
+
+#[test]
+fn keys_are_listed_as_they_were_at_a_revision() {
+    let mut d = Desk::of(Config { kube: false, ..Config::default() });
+    d.enter("etcdctl put a 1; etcdctl put b 1; etcdctl del a; etcdctl put a 2; etcdctl del b");
+    let listed = [Some(1), Some(3), Some(4), Some(5), None].map(|at| {
+        let keys = d.p.keys("", (0, 10), at, None, None);
+        keys.rows
+            .iter()
+            .map(|row| format!("{}{}", char::from(row.key[0]), row.mod_revision))
+            .collect::<String>()
+    });
+    assert_eq!(listed, ["", "a2b3", "b3", "a5b3", "a5"]);
 }

@@ -1,0 +1,30 @@
+// The worker's checkpoints give back every byte, also after they were thinned.
+
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { transform } from "esbuild";
+
+const { code } = await transform(await readFile(new URL("../../web/js/memory.ts", import.meta.url), "utf8"), { loader: "ts" });
+const { Checkpoints } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+const digest = (memory) => createHash("sha256").update(new Uint8Array(memory.buffer)).digest("hex");
+
+test("a memory that changes and grows is put back as it was", () => {
+  const [memory, points, was] = [new WebAssembly.Memory({ initial: 16 }), new Checkpoints(), []];
+  for (let event = 0; event < 60; event++) {
+    if (event % 7 === 0) memory.grow(1);
+    const bytes = new Uint8Array(memory.buffer);
+    for (let at = event; at < bytes.length; at += 61 + event) bytes[at] += event;
+    points.take(memory, BigInt(event), 0, 0);
+    was.push(digest(memory));
+  }
+  const kept = points.list.map((point) => point.event);
+  assert.ok(kept.length > 5 && kept.length < 30 && kept[1] - kept[0] > 1n && kept.includes(58n), String(kept));
+  for (const event of kept.toReversed()) {
+    const fresh = new WebAssembly.Memory({ initial: 1 });
+    points.cut(event, 0);
+    points.restore(fresh);
+    assert.equal(digest(fresh), was[event], `event ${event}`);
+  }
+});
