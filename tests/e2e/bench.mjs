@@ -31,7 +31,8 @@ async function tasks(page, when, work) {
   const threads = traceEvents.filter((e) => e.args?.name === "CrRendererMain").map((e) => e.tid);
   const all = traceEvents.filter((e) => e.name === "RunTask" && e.tdur && threads.includes(e.tid));
   if (all.length === 0) throw new Error("the trace has no tasks");
-  const longest = (clock) => all.reduce((most, e) => Math.max(most, e[clock]), 0) / 1000;
+  // A thread's clock is coarse: it may give a task more than it lasted.
+  const longest = (clock) => all.reduce((most, e) => Math.max(most, Math.min(e[clock], e.dur)), 0) / 1000;
   row(`longest task ${when}, ms`, longest("tdur"), 16);
   row(`  ${when}, with its waits for a core, ms`, longest("dur"));
 }

@@ -125,3 +125,18 @@ test("what is typed before there is a prompt waits for it", async () => {
   assert.deepEqual(errors, []);
   await context.close();
 });
+
+test("what a terminal has called done is there after a reload at that moment, and so is the list of lessons", async () => {
+  const { page, context, errors } = await open();
+  await page.click('.rail [data-panel="lesson"]');
+  await page.waitForSelector("[data-lesson]");
+  // The second write comes sooner after the first than saves follow each other.
+  await enter(page, 1, "etcdctl put /a 1 >/dev/null; sleep 0.05; etcdctl put /a kept");
+  await terminal(page, 1, /OK/);
+  await page.reload();
+  await page.waitForSelector("[data-lesson]");
+  await enter(page, 1, "etcdctl get /a --print-value-only");
+  await terminal(page, 1, /\nkept/);
+  assert.deepEqual(errors, []);
+  await context.close();
+});

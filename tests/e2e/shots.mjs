@@ -79,6 +79,16 @@ const STATES = [
     await terminal(page, 1, /Invalid value/);
   }],
   ["system-typed", (page) => view(page, "system")],
+  ["keyspace-thousands", async (page, wide) => {
+    await view(page, "keyspace");
+    if (!wide) return;
+    await page.selectOption("select.speed", "1000000");
+    const all = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
+    await enter(page, 2, String.raw`for i in $(seq 20); do printf "\n$(printf "put /k/$i/%s v\n" $(seq 100))\n\n\n" | etcdctl --endpoints ${all} txn >/dev/null; done`);
+    await page.fill("input.prefix", "/k/");
+    await page.waitForSelector('[aria-rowcount="2000"]');
+    await page.selectOption("select.speed", "1000");
+  }],
   ["edit", async (page, wide) => {
     if (!wide) return;
     await press(page, '[data-do="taller"]');

@@ -286,6 +286,7 @@ test("what was typed is found again: its path in System, its key in Bytes, its b
   await page.waitForSelector('.sst.done[data-at="codec"]');
 
   await view(page, "bytes");
+  await page.click(".by > .ph .seg button");
   const key = page.locator(".by input.prefix");
   await key.fill("/registry/pods/");
   await soon(async () => assert.deepEqual(await page.locator("#offered option").evaluateAll((all) => all.map((o) => o.value)), ["/registry/pods/default/dnsutils"]));
@@ -302,6 +303,16 @@ test("what was typed is found again: its path in System, its key in Bytes, its b
   const { x, y, width } = await page.locator(".blocks .b.hot").last().boundingBox();
   await page.mouse.click(x + width - 5, y + 10);
   await page.waitForSelector('.bytree .foot:has-text("spec.containers[0].image")');
+  // Arrows go on from there.
+  await page.keyboard.press("ArrowLeft");
+  await page.waitForSelector('.b.cur:text-is("73")');
+
+  // A list that was scrolled to its end begins anew with another prefix.
+  await view(page, "keyspace");
+  await page.locator(".ks [role=grid]:has(.kr)").press("End");
+  await page.waitForSelector('.kr:has-text("/services/specs/")');
+  await page.fill("input.prefix", "/registry/clusterroles/");
+  await page.waitForSelector('.kr:has-text("/clusterroles/admin")');
   assert.deepEqual(errors, []);
   await context.close();
 });

@@ -20,7 +20,7 @@ test("a memory that changes and grows is put back as it was", () => {
     was.push(digest(memory));
   }
   const kept = points.list.map((point) => point.event);
-  assert.ok(kept.length > 5 && kept.length < 30 && kept[1] - kept[0] > 1n && kept.includes(58n), String(kept));
+  assert.ok(kept.length > 3 && kept.length < 30 && kept[1] - kept[0] > 1n && kept.includes(58n), String(kept));
   for (const event of kept.toReversed()) {
     const fresh = new WebAssembly.Memory({ initial: 1 });
     points.cut(event, 0);

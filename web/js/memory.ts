@@ -6,8 +6,8 @@
 const LINE = 8;
 // Words of a record of a difference: where the line begins, then the line.
 const RECORD = 1 + LINE;
-// Bytes of all differences.
-const BUDGET = 8 << 20;
+// Bytes of all differences; a large world, which takes long to run again, has a quarter of its size.
+const BUDGET = 6 << 20;
 // Above this a copy costs more than it gives; going back then runs again from the last one.
 const TOO_LARGE = 96 << 20;
 
@@ -65,7 +65,8 @@ export class Checkpoints {
   // The one goes whose neighbours are closest for its age. Before the first is the world's beginning.
   private thin() {
     const { list } = this;
-    while (list.length > 2 && list.reduce((held, c) => held + c.difference.byteLength, 0) > BUDGET) {
+    const budget = Math.max(BUDGET, this.newest.byteLength / 4);
+    while (list.reduce((held, c) => held + c.difference.byteLength, 0) > budget) {
       const now = list.at(-1)!.event;
       const worth = list.slice(0, -1).map((c, i) => Number(list[i + 1].event - (list[i - 1]?.event ?? 0n)) / Number(now - c.event + 1n));
       const least = worth.indexOf(Math.min(...worth));

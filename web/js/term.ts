@@ -80,7 +80,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     lineHeight: 1.2,
     cursorBlink: false,
     convertEol: true,
-    scrollback: 5000,
+    scrollback: 20_000,
     theme: theme(),
     minimumContrastRatio: 4.5,
     allowProposedApi: false,

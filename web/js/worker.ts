@@ -22,7 +22,8 @@ const SLICE = 8; // ms of running before the worker looks at its messages
 const FRAME = 50; // ms between two answers to the page: nobody reads faster, and every one is drawn
 const BUSY = 125; // the same while the engine has no time to spare
 const SAVE = 250; // ms between two saves
-const BEHIND = 750; // the same while nothing but time passes for a guest
+const BEHIND = 750; // the same for a large world, and while nothing but time passes for a guest
+const PATIENCE = 500; // ms that a terminal's output waits for a save, at most
 const NEAR = 5000n; // events that run again within a frame or two
 const INPUT = 0; // the first byte of a command that changes the world
 const VIEW = 1; // that of one that only looks
@@ -59,6 +60,7 @@ let pace = FRAME; // ms between two answers that nobody waits for; the page says
 let unseen = 0; // answers that the page has not worked through
 let telling = 0; // ms that the last news took to make
 let lastPoint = 0;
+let withheld: { since: number; event: bigint } | undefined; // what is to be told waits for a save
 let lastSave = 0;
 let savedAt = 0n; // the event of the last save
 let packing = 0; // ms that the last save took to pack
@@ -87,6 +89,7 @@ const broken = (why: unknown) => post("broken", undefined, why instanceof Error 
 let seq = 0;
 const tell = (answer: Uint8Array, kind = "events", number = ++seq, at?: bigint) => {
   lastPost = performance.now();
+  withheld = undefined;
   unseen++;
   post(kind, answer, `${newest} ${number} ${at ?? ""}`);
 };
@@ -133,7 +136,7 @@ function note({ event, revision }: Head) {
 
 // Another future begins here: what has happened after this does not happen again.
 function cut() {
-  unsaved = true;
+  [unsaved, savedAt] = [true, 0n];
   log.length = done;
   newest = engine!.head.event;
   moments = moments.filter((m) => m.event <= newest);
@@ -203,7 +206,8 @@ function slice() {
     const due = h.next !== undefined && h.next <= target(h);
     if (lag > 250 && due) rebase();
   }
-  news((h.mode as string) === "paused" || h.next === undefined, spent > SLICE);
+  const [still, busy] = [(h.mode as string) === "paused" || h.next === undefined, spent > SLICE];
+  if (still || busy || !awaitsSave()) news(still, busy);
   checkpoint(false);
   save();
   if ((h.mode as string) === "paused") return;
@@ -226,6 +230,18 @@ function news(force: boolean, busy: boolean) {
   tell(answer);
 }
 
+// What a terminal is about to say, "created", waits a moment for its save: who reloads on reading it finds it so.
+function awaitsSave(): boolean {
+  const { untold, dirty, event } = engine!.head;
+  if (!untold || !mine || guest || event < newest) return false;
+  const now = performance.now();
+  withheld ??= { since: now, event };
+  if (now - withheld.since > PATIENCE) return false;
+  if (savedAt >= withheld.event) return saving;
+  if (!saving && now - lastSave > 2 * packing) save(true);
+  return saving || unsaved || dirty;
+}
+
 function checkpoint(force: boolean) {
   const now = performance.now();
   // At most a twentieth of the run time goes into copying.
@@ -241,8 +257,8 @@ function save(force = false) {
   // A guest's world is kept as its inputs and where it is, the own one as its disks.
   unsaved ||= guest ? e.head.event !== savedAt && (e.head.mode === "paused" || performance.now() - lastSave > BEHIND) : e.head.dirty;
   if (!unsaved || (saving && !force) || !(mine || guest === "lesson") || e.head.event < newest) return;
-  // At most a twentieth of the time goes into saving.
-  const wait = lastSave + Math.max(SAVE, 20 * packing) - performance.now();
+  // A twentieth of the time goes into saving; up to a fifth where it would fall further behind.
+  const wait = lastSave + Math.max(SAVE, Math.min(20 * packing, BEHIND), 5 * packing) - performance.now();
   if (!force && wait > 0) {
     later ||= setTimeout(() => {
       later = 0;
@@ -317,6 +333,7 @@ async function begin(boot: Uint8Array, before: Run[] | undefined, kind = "began"
   }
   engine = fresh;
   past = before;
+  savedAt = 0n;
   log = [];
   done = 0;
   points = new Checkpoints();

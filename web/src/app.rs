@@ -417,11 +417,14 @@ fn frame(props: &Props) -> Html {
         use_effect_with(subject, move |_| ui.session.dispatch(SessionAction::ForgetValue));
     }
 
-    // In Bytes the value may be another than the manifest: its own fields get the looks.
+    // In Bytes the value may be another than the manifest: then its own fields get the looks.
     let dealt = use_memo((view.stage == Stage::Bytes, session.value.clone()), |(own, value)| {
         value.as_ref().filter(|_| *own).map(|value| Ptr::new(deal(&value.fields)))
     });
-    let slots = (*dealt).clone().unwrap_or_else(|| session.slots.clone());
+    let slots = (*dealt)
+        .clone()
+        .filter(|own| !own.keys().eq(session.slots.keys()))
+        .unwrap_or_else(|| session.slots.clone());
     let (width, height) = *size;
     // Between a phone and a window the terminals are a view of their own.
     let narrow = (720..1024).contains(&width);
@@ -514,7 +517,7 @@ fn stage(ui: &Ui, session: &Session, view: &View, (width, height): (i32, i32)) -
         },
         Stage::Bytes => html! {
             <BytesView ui={ui.clone()} subject={view.subject} own={view.own.clone()} key_name={view.key.clone()} typing={view.typing.clone()} offered={session.offered.clone()} revision={view.revision} life={session.key.clone()}
-                value={session.value.clone()} gone={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.carried} room={width - 216 - if width >= 1280 && view.panel.is_some() { 380 } else { 0 }} rows={(((height - 300) / 20).clamp(6, 60)) as usize} readable={view.readable} />
+                value={session.value.clone()} gone={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.carried} room={width - if width < 720 { 104 } else { 216 } - if width >= 1280 && view.panel.is_some() { 380 } else { 0 }} rows={(((height - 300) / 20).clamp(6, 60)) as usize} readable={view.readable} />
         },
         Stage::Cache => {
             html! { <CacheView ui={ui.clone()} now={session.ran.now} cache={session.cache.clone()} name={view.cache.clone()} table={view.table} held={cache::held(&session.now)} paused={!session.going()} /> }
@@ -527,5 +530,5 @@ fn stage(ui: &Ui, session: &Session, view: &View, (width, height): (i32, i32)) -
 
 fn lesson_panel(ui: &Ui, session: &Session, view: &UseReducerHandle<View>) -> Html {
     let free = session.terms.iter().all(|t| t.id != 1 || t.busy.is_none());
-    html! { <LessonPanel ui={ui.clone()} lesson={session.lesson.clone()} list={session.lessons.clone()} reached={session.reached.clone()} taken={session.taken} view={view.clone()} {free} /> }
+    html! { <LessonPanel ui={ui.clone()} world={session.began} lesson={session.lesson.clone()} list={session.lessons.clone()} reached={session.reached.clone()} taken={session.taken} view={view.clone()} {free} /> }
 }

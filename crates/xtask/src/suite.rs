@@ -65,6 +65,7 @@ fn clippy() -> Result {
 fn linted(args: &[&str]) -> Command {
     let mut command = cargo(args);
     command
+        .env("CARGO_INCREMENTAL", "0")
         .env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver")
         .env("CLIPPY_ARGS", "-Dwarnings__CLIPPY_HACKERY__");
     command

@@ -41,12 +41,12 @@ pub fn next_event(ui: &Ui) {
 }
 
 pub fn previous_event(ui: &Ui, session: &Session) {
-    to(ui, session.ran.event.saturating_sub(1));
+    to(ui, session.towards.unwrap_or(session.ran.event).saturating_sub(1));
 }
 
 /// When the station before the current one was entered.
 pub fn before(session: &Session) -> Option<u64> {
-    let here = session.ran.event;
+    let here = session.towards.unwrap_or(session.ran.event);
     // Several stations may have been passed in one event.
     let earlier = |event: &u64| (1..here).contains(event);
     let before = session.path.stops.iter().map(|stop| stop.event).filter(earlier).max();
@@ -71,7 +71,7 @@ pub fn first(ui: &Ui, session: &Session) {
 pub fn to_revision(ui: &Ui, revision: i64) {
     ui.view.dispatch(ViewAction::Span(None));
     ui.view.dispatch(ViewAction::At(Some(revision)));
-    ui.session.dispatch(SessionAction::Moving);
+    ui.session.dispatch(SessionAction::Moving(None));
     host::revision(revision);
 }
 
@@ -84,7 +84,7 @@ pub fn return_to_now(ui: &Ui, session: &Session) {
 pub fn to(ui: &Ui, event: u64) {
     ui.view.dispatch(ViewAction::Span(None));
     ui.view.dispatch(ViewAction::At(None));
-    ui.session.dispatch(SessionAction::Moving);
+    ui.session.dispatch(SessionAction::Moving(Some(event)));
     host::back(event);
 }
 
@@ -101,4 +101,20 @@ pub fn follow(ui: &Ui, trace: u64) {
     ui.view.dispatch(ViewAction::FollowNew);
     ui.session.dispatch(SessionAction::Follow(Some(trace)));
     host::view(Ask::Follow(Follow::Trace(trace)));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::Ptr;
+    use protocol::window::{Path, Stop};
+
+    #[test]
+    fn a_second_step_back_counts_before_the_first_is_done() {
+        let stops = [10, 20, 30].map(|event| Stop { event, ..Stop::default() }).into();
+        let mut session = Session { path: Ptr::new(Path { stops, ..Path::default() }), ..Session::default() };
+        session.ran.event = 30;
+        session.towards = before(&session);
+        assert_eq!((session.towards, before(&session)), (Some(20), Some(10)));
+    }
 }

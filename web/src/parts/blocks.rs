@@ -41,7 +41,7 @@ pub fn blocks(props: &Props) -> Html {
             let rows = element.client_height() / ROW;
             let (row, first) = ((byte / WIDE) as i32, element.scroll_top() / ROW);
             if row < first || row >= first + rows - 1 {
-                element.set_scroll_top((row - rows / 3).max(0) * ROW);
+                element.set_scroll_top((row - (rows / 3).min(2)).max(0) * ROW);
             }
         }
     };
@@ -127,8 +127,12 @@ pub fn blocks(props: &Props) -> Html {
     let onmousemove =
         Callback::from(move |e| over(&e).into_iter().for_each(|path| link.dispatch(LinkAction::Over(path))));
     let link = props.ui.link.clone();
+    let place = cursor.setter();
     let onclick = Callback::from(move |e| {
-        under(&e).flatten().into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path)))
+        if let Some((byte, hidden)) = pointed(&e) {
+            place.set(Some((byte - if hidden { shift } else { 0 }).min(len.saturating_sub(1))));
+        }
+        under(&e).flatten().into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path)));
     });
     let active = cursor.map(|byte| AttrValue::from(format!("x{byte}")));
     let t = props.ui.t;

@@ -384,7 +384,7 @@ fn layers(props: &Props, value: &Ptr<Value>) -> Html {
                 <div class="ph"><b>{ t.s("inspector.below") }</b><span class="lab cut">{ t.f("tree.count", &[("yours", num(yours)), ("added", num(added))]) }</span><span class="sp" />
                     if readable(value).is_some() { <Seg label={t.s("inspector.tree")} options={vec![t.s("bytes.text").into(), t.s("inspector.tree").into()]} chosen={usize::from(!props.readable)} choose={text} /> }</div>
                 if let (true, Some(index)) = (props.readable, readable(value)) {
-                    <div class="scroll fill"><Text<Value> ui={props.ui.clone()} at={LayerRef { window: value.clone(), fields, layer, index }} label={value.title.clone()} numbers={true} /></div>
+                    <Text<Value> ui={props.ui.clone()} at={LayerRef { window: value.clone(), fields, layer, index }} label={value.title.clone()} numbers={true} />
                 } else {
                     <Tree ui={props.ui.clone()} rows={props.rows} value={value.clone()} />
                 }

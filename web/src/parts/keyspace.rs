@@ -74,7 +74,7 @@ pub fn keyspace(props: &Props) -> Html {
                 if props.at.is_some_and(|at| at.unsigned_abs() < keys.compacted) {
                     <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
                 }
-                <KeyGrid key={format!("{grouped} {}", props.prefix)} ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
+                <KeyGrid prefix={props.prefix.clone()} ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
             </section>
             { history(props, &hot) }
             <AxisView ui={props.ui.clone()} axis={props.axis.clone()} at={props.at} table={props.table}
@@ -85,6 +85,7 @@ pub fn keyspace(props: &Props) -> Html {
 
 #[derive(Clone, Properties, PartialEq)]
 struct GridProps {
+    prefix: String,
     ui: Ui,
     keys: Ptr<Keys>,
     chosen: Option<Rc<[u8]>>,
@@ -106,6 +107,16 @@ fn key_grid(props: &GridProps) -> Html {
     // The first row in sight, in steps.
     let top = use_state_eq(|| 0u32);
     let keys = &props.keys;
+    // Another prefix is another list, which begins at its top.
+    {
+        let (node, cursor, scrolled) = (node.clone(), cursor.setter(), *top > 0);
+        use_effect_with(props.prefix.clone(), move |_| {
+            if let Some(element) = node.cast::<web_sys::Element>().filter(|_| scrolled) {
+                element.set_scroll_top(0);
+                cursor.set(0);
+            }
+        });
+    }
     // A key that was chosen elsewhere is brought into sight.
     {
         let (node, cursor, found) = (node.clone(), cursor.clone(), keys.found.clone());

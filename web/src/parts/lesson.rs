@@ -19,6 +19,8 @@ use crate::words::T;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
+    /// How many worlds have begun: the list is the answer of the one that runs.
+    pub world: u32,
     pub lesson: Option<Ptr<Lesson>>,
     /// What the lessons say of themselves, in their order.
     pub list: Ptr<Vec<(u32, Result<About, String>)>>,
@@ -80,7 +82,7 @@ pub fn lesson_panel(props: &Props) -> Html {
             None => Html::default(),
         },
         None => {
-            html! { <List ui={props.ui.clone()} list={props.list.clone()} reached={props.reached.clone()} taken={props.taken} /> }
+            html! { <List ui={props.ui.clone()} world={props.world} list={props.list.clone()} reached={props.reached.clone()} taken={props.taken} /> }
         }
     }
 }
@@ -316,6 +318,7 @@ fn goal(t: T, said: &dyn Fn(&Line) -> Html, g: &Goal) -> Html {
 #[derive(Properties, PartialEq)]
 struct ListProps {
     ui: Ui,
+    world: u32,
     list: Ptr<Vec<(u32, Result<About, String>)>>,
     reached: Ptr<Vec<Reached>>,
     taken: Option<u32>,
@@ -329,8 +332,7 @@ fn list(props: &ListProps) -> Html {
     let texts = use_state(Vec::<String>::new);
     {
         let (texts, lang) = (texts.clone(), t.0);
-        use_effect_with(lang, move |lang| {
-            let lang = *lang;
+        use_effect_with((lang, props.world), move |&(lang, _)| {
             lesson::load(move |all| {
                 lesson::ask(&all, lang);
                 texts.set(all);

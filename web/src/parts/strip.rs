@@ -109,6 +109,8 @@ pub fn trace_strip(props: &Props) -> Html {
     });
     let since = if props.following { format!("+{}", duration(elapsed)) } else { duration(strip.now) };
     let starts = starts(strip, &members);
+    // Room for the sentence right of now, px.
+    let said = if props.past { 360.0 } else { 220.0 };
     let label_y = if props.low { "16" } else { "60" };
     html! {
         <section class="trace" id="region-trace" aria-label={t.s("strip.region")} tabindex="-1">
@@ -142,7 +144,7 @@ pub fn trace_strip(props: &Props) -> Html {
                 <path d={format!("M{} 0h10l-5 6z", now_x - 5.0)} fill={if props.past { "var(--ink)" } else { "var(--now)" }} />
                 <line x1={now_x.to_string()} x2={now_x.to_string()} y1="0" y2="64" stroke={if props.past { "var(--ink)" } else { "var(--now)" }} stroke-width="1.5" />
                 <text class={if props.past { "strong ink" } else { "strong now" }} x={(now_x + 8.0).to_string()} y={if props.low { "16" } else { "14" }}>{ since }</text>
-                if width > 900.0 && !props.low {
+                if width - now_x > said && !props.low {
                     <text x={(now_x + 8.0).to_string()} y="30">{ if props.past { t.s("strip.past") } else { t.s("strip.future") } }</text>
                 }
             </svg>

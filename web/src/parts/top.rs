@@ -123,7 +123,7 @@ pub fn tabs(props: &TabsProps) -> Html {
             { tab(t.s("view.bytes"), v.pane == Pane::Inspector, || ViewAction::Pane(Pane::Inspector)) }
             { tab(t.s("view.keys"), stage && v.stage == Stage::Keyspace, || ViewAction::Stage(Stage::Keyspace)) }
             { tab(t.s("view.terminal"), v.pane == Pane::Terminal, || ViewAction::Pane(Pane::Terminal)) }
-            { tab(t.s("view.more"), v.pane == Pane::More || (stage && v.stage == Stage::Consensus), || ViewAction::Pane(Pane::More)) }
+            { tab(t.s("view.more"), v.pane == Pane::More || (stage && !matches!(v.stage, Stage::Pipeline | Stage::Keyspace)), || ViewAction::Pane(Pane::More)) }
         </nav>
     }
 }

@@ -84,11 +84,9 @@ fn range(value: &Value, index: usize) -> Option<(u32, u32)> {
 
 /// The layer whose bytes the tree is about.
 pub fn encoded(value: &Value) -> Option<&protocol::window::Layer> {
-    value
-        .layers
-        .iter()
-        .find(|l| l.form == Form::Protobuf)
-        .or_else(|| value.layers.iter().find(|l| matches!(l.form, Form::Json | Form::Yaml)))
+    [Form::Protobuf, Form::Json, Form::Yaml]
+        .into_iter()
+        .find_map(|form| value.layers.iter().find(|l| l.form == form))
 }
 
 /// How many leaves are the person's and how many were added.
@@ -212,7 +210,7 @@ pub fn tree(props: &Props) -> Html {
                 aria-activedescendant={cursor.filter(|i| drawn.contains(i)).map(|i| format!("f{i}"))}>
                 <div role="presentation" style={format!("height:{}px;padding-top:{}px", visible.len() as i32 * ROW, first as i32 * ROW)}>{ for drawn.iter().map(|&i| html! {
                     <Row key={i} ui={props.ui.clone()} value={props.value.clone()} hot={hot.among([&*fields[i].path].into_iter())} {i}
-                        shut={shut.contains(&id(&fields[i]))} at_cursor={*cursor == Some(i)} toggle={toggle.clone()} />
+                        shut={shut.contains(&id(&fields[i]))} at_cursor={*cursor == Some(i)} toggle={toggle.clone()} cursor={cursor.setter()} />
                 }) }</div>
             </div>
         </>
@@ -232,6 +230,7 @@ struct RowProps {
     i: usize,
     shut: bool,
     at_cursor: bool,
+    cursor: UseStateSetter<Option<usize>>,
     /// Opens or closes a branch; `None`: whichever it is not.
     toggle: Callback<(Id, Option<bool>)>,
 }
@@ -247,9 +246,13 @@ fn row(props: &RowProps) -> Html {
     let link = props.ui.link.clone();
     let leave = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(None)));
     let (link, value, toggle) = (props.ui.link.clone(), props.value.clone(), toggle.clone());
-    let click = Callback::from(move |_: MouseEvent| match &value.fields[i] {
-        field if !field.leaf => toggle.emit((id(field), None)),
-        field => path(field).into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path))),
+    let cursor = props.cursor.clone();
+    let click = Callback::from(move |_: MouseEvent| {
+        cursor.set(Some(i));
+        match &value.fields[i] {
+            field if !field.leaf => toggle.emit((id(field), None)),
+            field => path(field).into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path))),
+        }
     });
     let range = range(&props.value, i);
     let is_hot = hot.is(&field.path);
@@ -277,6 +280,18 @@ fn row(props: &RowProps) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn ranges_are_those_of_the_stored_json_not_of_the_yaml_beside_it() {
+        use protocol::window::{Layer, Mark};
+        let layer = |form, start, end| Layer {
+            form,
+            marks: vec![Mark { field: 0, start, end, role: Role::Value }],
+            ..Layer::default()
+        };
+        let layers = vec![layer(Form::Yaml, 6, 9), layer(Form::Json, 8, 13)];
+        assert_eq!(range(&Value { layers, ..Value::default() }, 0), Some((8, 13)));
+    }
 
     #[test]
     fn each_row_closes_what_lies_in_it() {

@@ -78,6 +78,8 @@ pub struct Session {
     pub awaiting: bool,
     /// Another time was asked for and is not there yet.
     pub moving: bool,
+    /// The event that was asked for last, until the world is there: steps back count from it.
+    pub towards: Option<u64>,
     pub ran: Ran,
     /// The event at which this world began: nothing before it can be gone back to.
     pub first: u64,
@@ -300,7 +302,8 @@ pub enum SessionAction {
     /// Another world was asked for; this one is shown until it is there, or refused.
     Another,
     Awaiting,
-    Moving,
+    /// To another time; its event, if that is known.
+    Moving(Option<u64>),
     Saved(u64),
     Loaded(u64),
     Notice(Notice),
@@ -346,6 +349,7 @@ impl Reducible for Session {
                 }
                 if restored {
                     (s.awaiting, s.moving) = (false, false);
+                    s.towards = s.towards.filter(|event| (s.first..ran.event).contains(event));
                     s.restored += 1;
                     if before != ran.event {
                         s.rewound = true;
@@ -392,11 +396,11 @@ impl Reducible for Session {
             SessionAction::Restoring => s.restoring = true,
             SessionAction::Another => s.another = true,
             SessionAction::Awaiting => s.awaiting = true,
-            SessionAction::Moving => s.moving = true,
+            SessionAction::Moving(event) => (s.moving, s.towards) = (true, event),
             SessionAction::Saved(revision) => s.saved = Some(revision),
             SessionAction::Loaded(revision) => (s.saved, s.loaded) = (Some(revision), Some(revision)),
             SessionAction::Notice(notice) => {
-                (s.another, s.moving) = (false, false);
+                (s.another, s.moving, s.towards) = (false, false, None);
                 s.tell(notice);
             }
             SessionAction::Heard(key) => s.notices.retain(|n| n.key != key),
