@@ -127,7 +127,7 @@ impl Playground {
                     None => Some(0),
                 };
                 let Some(depth) = depth else { continue };
-                if find == Some(&key[..]) {
+                if find == Some(key) {
                     keys.found = Some((key.to_vec(), keys.total));
                 }
                 keys.add(count, || KeyRow { depth, ..s.row(newest).map(row).unwrap_or_default() });
