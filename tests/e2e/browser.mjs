@@ -7,7 +7,7 @@ const FLAGS = "--no-sandbox --disable-gpu --disable-quic --no-first-run --disabl
 let browser;
 
 export async function launch() {
-  browser ??= await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: FLAGS.split(" ") });
+  browser ??= await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium-headless-shell", args: FLAGS.split(" ") });
   return browser;
 }
 

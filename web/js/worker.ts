@@ -23,7 +23,8 @@ const FRAME = 50; // ms between two answers to the page: nobody reads faster, an
 const BUSY = 125; // the same while the engine has no time to spare
 const SAVE = 250; // ms between two saves
 const BEHIND = 750; // the same for a large world, and while nothing but time passes for a guest
-const PATIENCE = 500; // ms that a terminal's output waits for a save, at most
+const PATIENCE = 2000; // ms that a terminal's output waits for a save, at most
+const LARGE = 6e6; // bytes of a saved world from which on it does not wait
 const NEAR = 5000n; // events that run again within a frame or two
 const INPUT = 0; // the first byte of a command that changes the world
 const VIEW = 1; // that of one that only looks
@@ -60,13 +61,14 @@ let pace = FRAME; // ms between two answers that nobody waits for; the page says
 let unseen = 0; // answers that the page has not worked through
 let telling = 0; // ms that the last news took to make
 let lastPoint = 0;
-let withheld: { since: number; event: bigint } | undefined; // what is to be told waits for a save
+let withheld: Promise<unknown> | undefined; // the last of the messages that wait for a save
 let lastSave = 0;
 let savedAt = 0n; // the event of the last save
 let packing = 0; // ms that the last save took to pack
+let packed = 0; // its bytes
 let later = 0; // the timer of the next save
 let worked = 0; // ms of running since the last checkpoint
-let saving = false;
+let saving: Promise<void> | undefined; // the last save, until the browser has it
 let mine = false; // this tab keeps the saved world
 let unsaved = false;
 const causes = new Set<string>(); // why the browser did not save, as far as it was told
@@ -81,15 +83,20 @@ channel.port1.onmessage = () => {
 
 let more = false; // the command that is being answered is not the last of its batch
 const post = (kind: string, bytes?: Uint8Array, text = "") => {
-  if (bytes) (postMessage as (m: unknown, t: Transferable[]) => void)({ kind, bytes: bytes.buffer, text, more }, [bytes.buffer]);
-  else postMessage({ kind, text });
+  const message = { kind, bytes: bytes?.buffer, text, more: bytes && more };
+  const send = () => (postMessage as (m: unknown, t: Transferable[]) => void)(message, bytes ? [bytes.buffer] : []);
+  if (withheld) withhold(withheld.then(send));
+  else send();
 };
+function withhold(until: Promise<unknown>) {
+  withheld = until;
+  void until.finally(() => withheld === until && (withheld = undefined));
+}
 const broken = (why: unknown) => post("broken", undefined, why instanceof Error ? why.message : String(why));
 // Answers are numbered, so that the page can show again what it showed at a checkpoint. `at`: the event at which it was said first.
 let seq = 0;
 const tell = (answer: Uint8Array, kind = "events", number = ++seq, at?: bigint) => {
   lastPost = performance.now();
-  withheld = undefined;
   unseen++;
   post(kind, answer, `${newest} ${number} ${at ?? ""}`);
 };
@@ -207,7 +214,7 @@ function slice() {
     if (lag > 250 && due) rebase();
   }
   const [still, busy] = [(h.mode as string) === "paused" || h.next === undefined, spent > SLICE];
-  if (still || busy || !awaitsSave()) news(still, busy);
+  news(still, busy);
   checkpoint(false);
   save();
   if ((h.mode as string) === "paused") return;
@@ -225,21 +232,17 @@ function news(force: boolean, busy: boolean) {
   const now = performance.now();
   if (!force && (unseen > 0 || now - lastPost < Math.max(engine!.head.untold ? FRAME : pace, busy ? BUSY : 0, 4 * telling))) return;
   unsaved ||= guest !== undefined && engine!.head.untold;
+  saveFirst();
   const answer = engine!.run(0n, 0n, false, false);
   telling = performance.now() - now;
   tell(answer);
 }
 
 // What a terminal is about to say, "created", waits a moment for its save: who reloads on reading it finds it so.
-function awaitsSave(): boolean {
-  const { untold, dirty, event } = engine!.head;
-  if (!untold || !mine || guest || event < newest) return false;
-  const now = performance.now();
-  withheld ??= { since: now, event };
-  if (now - withheld.since > PATIENCE) return false;
-  if (savedAt >= withheld.event) return saving;
-  if (!saving && now - lastSave > 2 * packing) save(true);
-  return saving || unsaved || dirty;
+function saveFirst() {
+  if (!engine!.head.untold || guest || packed > LARGE || log.every((i) => i.bytes[1] < LINE)) return;
+  save(true);
+  if (saving) withhold(Promise.all([withheld, Promise.race([saving, new Promise((done) => setTimeout(done, PATIENCE))])]));
 }
 
 function checkpoint(force: boolean) {
@@ -276,12 +279,12 @@ function save(force = false) {
   savedAt = e.head.event;
   if (guest === "lesson") void remember();
   if (!mine) return;
-  saving = true;
+  packed = blob?.length ?? 0;
   // A guest goes on by running its inputs again, so that it can still be stepped back, graded and passed on.
   const kept = blob
     ? disks.save({ build, blob, revision, runs: past && [...past, run] })
     : disks.saveGuest({ build, kind: guest!, boot: bootedWith, past, run });
-  kept.then(
+  const mark: Promise<void> = kept.then(
     () => post("saved", undefined, revision),
     (why) => {
       const cause = String(why?.message ?? why);
@@ -289,10 +292,11 @@ function save(force = false) {
       causes.add(cause);
     },
   ).finally(() => {
-    saving = false;
+    if (saving === mark) saving = undefined;
     // What has changed meanwhile, also in a world that stands still by now.
     guarded(save);
   });
+  saving = mark;
 }
 
 // The boot message with the saved blob in it: postcard's `Some`, length, bytes in place of the last byte, `None`.
@@ -594,6 +598,7 @@ function guarded(work: () => void) {
 function command(bytes: Uint8Array) {
   const e = engine;
   if (!e) return;
+  saveFirst();
   if (bytes[0] === INPUT) {
     // An input given in the past begins another future.
     if (done < log.length || e.head.event < newest) {
@@ -623,7 +628,7 @@ function command(bytes: Uint8Array) {
   } else tell(answer);
   // What a learner answers is on no disk.
   unsaved ||= guest !== undefined && bytes[0] === INPUT;
-  if (bytes[0] !== VIEW) save();
+  if (bytes[0] !== VIEW) guarded(save);
   schedule();
 }
 
