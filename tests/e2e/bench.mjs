@@ -115,7 +115,7 @@ async function looking() {
   await point("Pipeline", ".cm-content .u", ".tr.hot");
   await page.click("[data-view=bytes]");
   await page.locator(".by > .ph .seg button").nth(1).click();
-  await page.waitForSelector(VIEWS.bytes);
+  await page.waitForSelector('.bytree [data-f$="containerPort"]');
   await point("Bytes", ".bytree .yl .u", ".yl.hot");
 
   await page.click("[data-view=pipeline]");

@@ -4,10 +4,12 @@ import { chromium } from "playwright-core";
 
 export const PAGE = process.env.PAGE ?? "http://127.0.0.1:8080/";
 const FLAGS = "--no-sandbox --disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync";
+// A test's page lives for seconds: only its hottest code is worth optimizing. Benchmarks run as a person's browser does.
+const BRIEF = process.env.NODE_TEST_CONTEXT ? ["--js-flags=--wasm-tiering-budget=200000000"] : [];
 let browser;
 
 export async function launch() {
-  browser ??= await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium-headless-shell", args: FLAGS.split(" ") });
+  browser ??= await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium-headless-shell", args: [...FLAGS.split(" "), ...BRIEF] });
   return browser;
 }
 

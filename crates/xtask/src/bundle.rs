@@ -158,10 +158,10 @@ fn scripts(hashed: bool) -> Result<PathBuf> {
 }
 
 /// One script or style sheet without imports, as text.
-fn esbuild_one(path: &str) -> Result<String> {
+fn esbuild_one(path: &str, format: &str) -> Result<String> {
     sh::output(cmd("node", &["node_modules/esbuild/bin/esbuild", path]).args([
         "--bundle",
-        "--format=iife",
+        &format!("--format={format}"),
         "--minify",
         "--target=es2022",
         "--log-level=warning",
@@ -181,7 +181,7 @@ fn style() -> Result<Vec<u8>> {
     }
     let path = target().join("xtask/etcdscope.css");
     sh::write(&path, css)?;
-    Ok(esbuild_one(&path.to_string_lossy())?.into_bytes())
+    Ok(esbuild_one(&path.to_string_lossy(), "esm")?.into_bytes())
 }
 
 /// 64-bit FNV-1a, as 16 hex digits: names change exactly when the content does.
@@ -218,7 +218,7 @@ pub fn build(build: Build) -> Result<PathBuf> {
     }
     let engine_name = put("engine", "wasm", &engine)?;
     let page_wasm = put("page", "wasm", &sh::read(&page.join("page_bg.wasm"))?)?;
-    let page_js = put("page", "js", &sh::read(&page.join("page.js"))?)?;
+    let page_js = put("page", "js", esbuild_one(&page.join("page.js").to_string_lossy(), "esm")?.as_bytes())?;
     let css = put("etcdscope", "css", &style()?)?;
     let (mut boot, mut worker) = (String::new(), String::new());
     for path in sh::files(&js) {
@@ -264,7 +264,7 @@ pub fn build(build: Build) -> Result<PathBuf> {
         .filter(|name| name != "\"index.html\"")
         .chain(["\"./\"".to_string()])
         .collect();
-    let worker = esbuild_one("web/js/sw.ts")?.replace("\"__FILES__\"", &names.join(","));
+    let worker = esbuild_one("web/js/sw.ts", "iife")?.replace("\"__FILES__\"", &names.join(","));
     sh::write(&dist.join("sw.js"), worker)?;
 
     let size = |path: &Path| path.metadata().map(|m| m.len()).unwrap_or(0);

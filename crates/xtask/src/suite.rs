@@ -39,12 +39,11 @@ pub fn test(names: &[String]) -> Result {
     let run = |(name, part): Part| if wanted(name) { step(&format!("test {name}"), part) } else { Ok(()) };
     let [before @ .., unit, golden, wasm, e2e] = PARTS;
     before.into_iter().try_for_each(run)?;
-    // Neither keeps all cores busy, and neither has to be on time, as a browser's tests do.
+    // None of them keeps all cores busy by itself.
     std::thread::scope(|scope| {
-        let beside = scope.spawn(|| run(wasm));
+        let beside = scope.spawn(|| run(wasm).and_then(|()| run(e2e)));
         run(unit).and_then(|()| run(golden)).and(beside.join().expect("a part returns its failure"))
-    })?;
-    run(e2e)
+    })
 }
 
 /// The page as it is given away, built once.
@@ -87,7 +86,8 @@ fn native() -> Result<PathBuf> {
 
 fn unit() -> Result {
     native()?;
-    run(linted(&["test", "--quiet"]).args(PRODUCT))?;
+    // They give way to a browser's tests, which have to be on time.
+    run(linted(&["test", "--quiet", "--config", "target.'cfg(unix)'.runner='nice -n 5'"]).args(PRODUCT))?;
     run(&mut linted(&["test", "--quiet", "-p", "xtask"]))
 }
 

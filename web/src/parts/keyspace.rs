@@ -184,13 +184,14 @@ fn key_grid(props: &GridProps) -> Html {
     let chosen_at = keys.rows.iter().position(|r| props.chosen.as_deref() == Some(r.key.as_slice()));
     let chosen_at = chosen_at.map(|i| keys.first + i as u32);
     let from = top.saturating_sub(STEP).max(keys.first);
-    let shown = (props.rows + 3 * STEP) as usize;
+    let shown = (props.rows + 2 * STEP) as usize;
     let rows = (from..).zip(keys.rows.iter().skip((from - keys.first) as usize)).take(shown);
     html! {
         <div class="scroll fill" ref={node} {onscroll} {onkeydown} role={if props.groups.is_some() { "treegrid" } else { "grid" }} tabindex="0" aria-label={t.s("keys.grid")}
             aria-rowcount={keys.total.to_string()} aria-activedescendant={chosen_at.map(|i| format!("k{i}"))}>
-            <div role="presentation" style={format!("height:{}px;padding-top:{}px", keys.total as i32 * ROW, from as i32 * ROW)}>
-                { for rows.map(|(at, row)| key_row(props, at, row, &cursor)) }
+            <div role="presentation" style={format!("height:{}px", keys.total as i32 * ROW)}>
+                // Moved within a box that stays as it is, nothing around them is laid out.
+                <div role="presentation" style={format!("translate:0 {}px", from as i32 * ROW)}>{ for rows.map(|(at, row)| key_row(props, at, row, &cursor)) }</div>
             </div>
         </div>
     }
@@ -208,7 +209,7 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
         view.dispatch(ViewAction::Key(Some(key.as_slice().into())));
     });
     html! {
-        <div class={classes!("kr", on.then_some("on"))} role="row" id={format!("k{at}")} aria-selected={on.to_string()}
+        <div class={classes!("kr", on.then_some("on"))} role="row" id={on.then(|| format!("k{at}"))} aria-selected={on.to_string()}
             aria-rowindex={(at + 1).to_string()} onclick={click}>
             <span class="mono name" role="gridcell" lang="en" title={key_text(&row.key)} style={indent(props, row)}><bdi>{ key_text(name) }</bdi></span>
             <span class="r" role="gridcell">{ row.create_revision }</span><span class="r" role="gridcell">{ row.mod_revision }</span>
@@ -241,7 +242,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
         view.dispatch(ViewAction::Group(key.clone()));
     });
     html! {
-        <div class={classes!("kr", "group", here.then_some("at"))} role="row" key={at} id={format!("k{at}")} aria-expanded={open.to_string()}
+        <div class={classes!("kr", "group", here.then_some("at"))} role="row" aria-expanded={open.to_string()}
             aria-level={(row.depth + 1).to_string()} aria-rowindex={(at + 1).to_string()} onclick={click}>
             <span class="mono cut" role="gridcell" lang="en" title={key_text(&row.key)} style={indent(props, row)}><span class="tw" aria-hidden="true">{ if open { "▾" } else { "▸" } }</span>{ key_text(last(&row.key)) }</span>
             <span class="r" role="gridcell">{ t.f("keys.below", &[("n", num(row.below))]) }</span>

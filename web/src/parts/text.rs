@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use gloo::timers::callback::Timeout;
 use protocol::window::{Field, Layer, Origin, Role};
 use yew::prelude::*;
 
@@ -14,6 +15,8 @@ use crate::ui::Ui;
 /// Longer texts are shown up to here and say so.
 const LINES: usize = 400;
 const BYTES: usize = 32 * 1024;
+/// Lines that are drawn at once, and the milliseconds after which those below them follow.
+const FIRST: (usize, u32) = (32, 200);
 
 #[derive(Properties)]
 pub struct Props<W: 'static> {
@@ -98,6 +101,12 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
     let node = use_node_ref();
     let has = (props.at.fields)(&props.at.window).iter().any(|f| hot.is(&f.path));
     use_sight(&node, has, |pane, _| reveal(pane));
+    let all = use_state_eq(|| has);
+    let rest = all.setter();
+    use_effect_with((), move |()| {
+        let later = Timeout::new(FIRST.1, move || rest.set(true));
+        move || drop(later)
+    });
     let window = &props.at.window;
     let lines = use_memo(props.at.clone(), |at| {
         (at.layer)(&at.window, at.index).map_or_else(Vec::new, |layer| lines(layer, (at.fields)(&at.window)))
@@ -106,7 +115,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
     let more = layer.data.len() - shown(&layer.data);
     html! {
         <div ref={node} class={classes!("yaml", "scroll", props.numbers.then_some("numbered"))} role="region" tabindex="0" aria-label={props.label.clone()} lang="en">
-            { for lines.iter().enumerate().map(|(n, pieces)| {
+            { for lines.iter().take(if *all || has { LINES } else { FIRST.0 }).enumerate().map(|(n, pieces)| {
                 let hot = hot.among(pieces.iter().flat_map(|p| &p.field).map(|(path, _)| &**path));
                 html! { <Line ui={props.ui.clone()} pieces={pieces.clone()} {hot} number={props.numbers.then_some(n + 1)} alone={lines.len() == 1} /> }
             }) }
