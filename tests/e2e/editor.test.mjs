@@ -92,3 +92,12 @@ for (const [width, height] of [[1440, 900], [390, 844]]) {
     await context.close();
   });
 }
+
+test("a line that is higher than its terminal stands there once", async () => {
+  const { page, context, errors } = await open();
+  await terminal(page, 1, /\$/);
+  await enter(page, 1, `echo ${"x".repeat(200_000)} | wc -c`);
+  assert.equal((await terminal(page, 1, /200001/)).match(/echo/g).length, 1);
+  assert.deepEqual(errors, []);
+  await context.close();
+});

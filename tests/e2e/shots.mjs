@@ -13,6 +13,12 @@ const view = (page, name) => page.evaluate((name) => document.querySelector(`.vi
 const press = (page, selector) => page.evaluate((selector) => document.querySelector(selector)?.click(), selector);
 const settle = (page) => page.waitForTimeout(350);
 
+// On a phone the terminal is a pane of its own.
+async function type(page, line) {
+  if (page.viewportSize().width < 720) await page.locator(".tabs button").nth(3).click();
+  await enter(page, 1, line);
+}
+
 // The states in the order in which one world passes through them.
 const STATES = [
   ["first", async () => {}],
@@ -50,8 +56,10 @@ const STATES = [
     await page.locator("body").press("End");
     await press(page, '.transport [data-do="run"]');
     await view(page, "keyspace");
-    await page.waitForSelector(".kr[role=row]");
-    await page.evaluate(() => [...document.querySelectorAll(".kr[role=row]")].at(3).click());
+    await page.fill("input.prefix", "/registry/pods/");
+    await page.click(".kr:has-text('dnsutils')");
+    await page.waitForSelector(".hist :text('status.phase')");
+    await page.fill("input.prefix", "/registry/");
     await view(page, "bytes");
   }],
   ["keyspace", (page) => view(page, "keyspace")],
@@ -72,28 +80,40 @@ const STATES = [
     await page.waitForSelector('[data-do="seal-edit"]', { timeout: 30_000 });
   }],
   ["metrics", (page) => view(page, "metrics")],
-  ["refused", async (page, wide) => {
-    await view(page, "pipeline");
-    if (!wide) return;
-    await enter(page, 1, "kubectl create ns Bad_Name");
+  ["refused", async (page) => {
+    await type(page, "kubectl create ns Bad_Name");
     await terminal(page, 1, /Invalid value/);
+    await view(page, "pipeline");
   }],
   ["system-typed", (page) => view(page, "system")],
-  ["keyspace-thousands", async (page, wide) => {
-    await view(page, "keyspace");
-    if (!wide) return;
-    await page.selectOption("select.speed", "1000000");
+  ["bytes-encrypted", async (page) => {
+    await type(page, "kubectl create secret generic db --from-literal=password=piyo");
+    await terminal(page, 1, /db created/);
+    await view(page, "bytes");
+    await page.fill("input.prefix", "/registry/secrets/default/db");
+    await page.keyboard.press("Enter");
+    await page.waitForSelector(".crumbs :text('Secret')");
+  }],
+  ["keyspace-thousands", async (page) => {
     const all = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
-    await enter(page, 2, String.raw`for i in $(seq 20); do printf "\n$(printf "put /k/$i/%s v\n" $(seq 100))\n\n\n" | etcdctl --endpoints ${all} txn >/dev/null; done`);
+    await type(page, String.raw`for i in $(seq 20); do printf "\n$(printf "put /k/$i/%s v\n" $(seq 100))\n\n\n" | etcdctl --endpoints ${all} txn >/dev/null; done`);
+    await view(page, "keyspace");
     await page.fill("input.prefix", "/k/");
     await page.waitForSelector('[aria-rowcount="2000"]');
-    await page.selectOption("select.speed", "1000");
   }],
-  ["edit", async (page, wide) => {
-    if (!wide) return;
+  ["edit", async (page) => {
     await press(page, '[data-do="taller"]');
-    await enter(page, 1, "kubectl edit configmap kube-root-ca.crt");
+    await type(page, "kubectl edit configmap kube-root-ca.crt");
     await page.waitForSelector('[data-do="save-follow"]');
+  }],
+  ["lesson", async (page) => {
+    await press(page, '[data-do="taller"]');
+    await press(page, '[data-do="save"]');
+    await terminal(page, 1, /Edit cancelled/);
+    await view(page, "system");
+    await press(page, '.rail [data-panel="lesson"]');
+    await page.locator("[data-lesson]").nth(1).click();
+    await page.waitForSelector(".lesson progress");
   }],
 ];
 
@@ -107,7 +127,7 @@ for (const [width, height] of SIZES) {
       await page.waitForTimeout(1000);
       for (const [state, go] of STATES) {
         try {
-          await go(page, width >= 720);
+          await go(page);
         } catch (e) {
           errors.push(`${state}: ${String(e.message).split("\n")[0]}`);
         }

@@ -131,10 +131,12 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   const cells = (s: string[]) => s.reduce((n, c) => n + width(c), 0);
   let drawnRows = 0; // Rows above the cursor's that the drawn line takes.
 
-  function redraw() {
+  // What has scrolled off the screen cannot be drawn over: a line that long only gets what is `added` at its end.
+  function redraw(added?: string) {
     const before = cells([...prompt]) + cells(line.slice(0, cursor));
     const all = cells([...prompt]) + cells(line);
     let out = "\r" + (drawnRows > 0 ? `\x1b[${drawnRows}A` : "") + "\x1b[J" + prompt + line.join("");
+    if (added && drawnRows >= term.rows) out = added;
     if (all > 0 && all % term.cols === 0) out += "\r\n";
     const endRow = Math.floor(all / term.cols);
     const row = Math.floor(before / term.cols);
@@ -149,10 +151,11 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     redraw();
   }
   function insert(text: string) {
+    if (!text) return;
     const chars = [...text];
-    line.splice(cursor, 0, ...chars);
+    line = line.slice(0, cursor).concat(chars, line.slice(cursor));
     cursor += chars.length;
-    redraw();
+    redraw(cursor === line.length ? text : undefined);
   }
   const remember = (text: string) => {
     if (text.trim() && history.at(-1) !== text) history.push(text);
@@ -172,8 +175,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   };
   function enter() {
     const text = line.join("");
-    cursor = line.length;
-    redraw();
+    if (cursor < line.length || drawnRows < term.rows) set(text);
     below();
     if (editing) {
       remember(text);

@@ -12,7 +12,7 @@ pub mod seal;
 mod value;
 
 pub use cluster::{Cluster, Entry, Link, Member, Process, RaftRole};
-pub use keys::{Key, KeyRow, Keys};
+pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{Happening, Held, Now, Outcome, Path, Request, Station, Stop, Strip, StripSpan, What};
 pub use value::{Change, Field, Form, Layer, Mark, Origin, Part, Role, Step, Value};
 

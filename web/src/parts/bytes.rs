@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::blocks::Blocks;
-use super::hex::LayerRef;
+use super::hex::{Hex, LayerRef};
 use super::icicle::Icicle;
 use super::inspector::{Footer, absent, fields, layer, readable};
 use super::text::Text;
@@ -360,6 +360,9 @@ fn heads(props: &Props) -> [&'static str; 2] {
     }
 }
 
+/// With less room, px, ciphertext stands above its plaintext, eight bytes a row.
+const NARROW: i32 = 480;
+
 fn layers(props: &Props, value: &Ptr<Value>) -> Html {
     let t = props.ui.t;
     let at = |form: Form| value.layers.iter().position(|l| l.form == form);
@@ -377,9 +380,21 @@ fn layers(props: &Props, value: &Ptr<Value>) -> Html {
     let (yours, added) = count(value);
     let view = props.ui.view.clone();
     let text = Callback::from(move |i| view.dispatch(ViewAction::Readable(i == 0)));
+    let [hidden, open] = heads(props);
+    let alone = |index, head| {
+        html! {
+            <div class="padx"><p class="lab">{ t.s(head) }</p>
+                <Hex<Value> ui={props.ui.clone()} at={LayerRef { window: value.clone(), fields, layer, index }} label={t.s(head)} rows={if sealed.is_some() { 5 } else { 10 }} wide={8} /></div>
+        }
+    };
     html! {
         <div class="bybody">
-            <div class="scroll bycol"><Blocks ui={props.ui.clone()} value={value.clone()} {plain} {sealed} heads={heads(props)} rows={props.rows} /></div>
+            if props.room < NARROW {
+                { for sealed.map(|index| alone(index, hidden)) }
+                { alone(plain, if sealed.is_some() { "bytes.plain" } else { open }) }
+            } else {
+                <div class="scroll bycol"><Blocks ui={props.ui.clone()} value={value.clone()} {plain} {sealed} heads={[hidden, open]} rows={props.rows} /></div>
+            }
             <div class="bytree">
                 <div class="ph"><b>{ t.s("inspector.below") }</b><span class="lab cut">{ t.f("tree.count", &[("yours", num(yours)), ("added", num(added))]) }</span><span class="sp" />
                     if readable(value).is_some() { <Seg label={t.s("inspector.tree")} options={vec![t.s("bytes.text").into(), t.s("inspector.tree").into()]} chosen={usize::from(!props.readable)} choose={text} /> }</div>

@@ -275,16 +275,18 @@ fn history(props: &Props, hot: &Hot) -> Html {
                 <table class="tbl hist">
                     <thead><tr><th class="r" lang="en">{ "mod" }</th><th class="r" lang="en">{ "create" }</th><th class="r" lang="en">{ "version" }</th><th>{ t.s("history.begins") }</th><th class="r">{ t.s("tree.bytes") }</th></tr></thead>
                     <tbody>
-                        { for key.history.iter().map(|row| {
+                        { for key.history.iter().enumerate().map(|(n, row)| {
+                            let write = key.writes.get(key.history.len() - 1 - n).filter(|w| w.client.len() + w.fields.len() > 0);
                             let on = at == Some(row.mod_revision);
                             let tomb = row.version == 0;
                             let (view, revision) = (props.ui.view.clone(), row.mod_revision);
                             let click = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Revision(Some(revision))));
                             html! {
-                                <tr class={classes!(on.then_some("selr"))}>
+                                <tr class={classes!(on.then_some("selr"), tomb.then_some("tomb"))}>
                                     <td class="r"><button class="l mono" aria-pressed={on.to_string()} onclick={click} disabled={tomb}>{ row.mod_revision }</button></td>
                                     <td class="r">{ row.create_revision }</td><td class="r">{ row.version }</td>
-                                    <td class="mono" lang="en">{ if tomb { format!("◇ {}", t.s("history.tombstone")) } else { row.prefix.clone() } }</td>
+                                    <td class="wrap" lang="en"><code>{ if tomb { format!("◇ {}", t.s("history.tombstone")) } else { row.prefix.clone() } }</code>
+                                        if let Some(write) = write { <p class="lab"><b>{ &write.client }</b>{ " " }{ &write.fields }</p> }</td>
                                     <td class="r">{ num(row.size) }</td>
                                 </tr>
                             }

@@ -3,7 +3,10 @@
 use super::Playground;
 use bytes::Bytes;
 use mvcc::{KeyRange, Row, Store, prefix_end};
-use protocol::window::{Key, KeyRow, Keys};
+use protocol::window::{Key, KeyRow, Keys, Write};
+
+/// How many revisions of a key are compared with the one before, and up to how many bytes each.
+const COMPARED: (usize, u32) = (16, 16 * 1024);
 
 fn row(r: &Row) -> KeyRow {
     let kv = &r.kv;
@@ -17,6 +20,12 @@ fn row(r: &Row) -> KeyRow {
         prefix: value_prefix(&kv.value),
         ..KeyRow::default()
     }
+}
+
+/// `spec.containers` of `spec.containers[0].image`.
+fn two_levels(path: &str) -> &str {
+    let names = path.split('[').next().unwrap_or(path);
+    names.match_indices('.').nth(1).map_or(names, |(at, _)| &names[..at])
 }
 
 /// Keys by their paths: a group is what stands up to a slash, and shows its keys and groups when it is open.
@@ -156,9 +165,25 @@ impl Playground {
                 compacted: s.compact_revision(),
                 revision: s.revision(),
                 history: history.collect(),
+                writes: Vec::new(),
             }
         };
-        self.with_store(look).unwrap_or_default()
+        let mut life = self.with_store(look).unwrap_or_default();
+        life.writes = life.history.iter().rev().take(COMPARED.0).map(|row| self.write_of(row)).collect();
+        life
+    }
+
+    fn write_of(&self, row: &KeyRow) -> Write {
+        let (key, revision) = (&row.key, row.mod_revision);
+        let request = self.world.cluster().request_of_revision(revision);
+        let trace = request.and_then(|ctx| self.world.sim().trace().get(ctx.trace));
+        let stored = self.stored(key, Some(revision)).ok().filter(|_| row.size <= COMPARED.1);
+        let plain = stored.and_then(|(stored, _)| self.open(key, &stored).ok());
+        let changes = plain.map(|plain| self.changed(key, revision, &plain, None)).unwrap_or_default();
+        let mut fields: Vec<&str> = changes.iter().map(|change| two_levels(&change.path)).collect();
+        fields.retain(|field| *field != "metadata.managedFields");
+        fields.dedup();
+        Write { client: trace.map(|t| t.client.to_string()).unwrap_or_default(), fields: fields.join(", ") }
     }
 
     /// A key's value, now or at a revision, with its mod revision.

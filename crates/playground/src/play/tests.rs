@@ -430,6 +430,13 @@ fn a_revision_says_what_it_changed() {
     };
     assert_eq!(changed(d.stored(color), "data.color"), ("teal".to_owned(), "navy".to_owned()));
     assert_eq!(changed(d.stored("/a"), ""), ("x".to_owned(), "y".to_owned()));
+    d.enter("kubectl label cm color example.com/tier=a b=c; etcdctl del /registry/configmaps/default/color");
+    let writes = d.p.key(color.as_bytes()).writes;
+    let told: Vec<_> = writes.iter().map(|w| (w.client.as_str(), w.fields.as_str())).collect();
+    assert_eq!(
+        told,
+        [("etcdctl", ""), ("kubectl", "metadata.labels"), ("kubectl", "data.color"), ("kubectl", "")]
+    );
 }
 
 #[test]

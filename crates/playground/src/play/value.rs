@@ -128,7 +128,7 @@ impl Playground {
     }
 
     /// What was stored, as the API server reads it.
-    fn open(&self, key: &[u8], stored: &Bytes) -> Result<Bytes, String> {
+    pub(super) fn open(&self, key: &[u8], stored: &Bytes) -> Result<Bytes, String> {
         match self.world.plane().and_then(|p| p.with_server(|s| unseal(s, key, stored))) {
             Some(opened) => opened,
             None if stored.starts_with(b"k8s:enc:") => Err("kube-apiserver is not running".to_owned()),
@@ -138,7 +138,13 @@ impl Playground {
 
     /// What is different from the key's value before this revision; nothing if it was created then, or if what was there
     /// before is compacted or cannot be read.
-    fn changed(&self, key: &[u8], revision: i64, plain: &Bytes, from: Option<&Provenance>) -> Vec<Change> {
+    pub(super) fn changed(
+        &self,
+        key: &[u8],
+        revision: i64,
+        plain: &Bytes,
+        from: Option<&Provenance>,
+    ) -> Vec<Change> {
         let before = |s: &Store| {
             let generations = s.key_index(key)?.generations();
             let revs = generations.iter().map(|g| &g.revs).find(|r| r.iter().any(|r| r.main == revision))?;

@@ -55,4 +55,15 @@ pub struct Key {
     pub revision: i64,
     /// Oldest first; a tombstone has version 0 and no value.
     pub history: Vec<KeyRow>,
+    /// What is known of the last few of `history`, newest first.
+    pub writes: Vec<Write>,
+}
+
+/// Who made a revision of a key, and what it changed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Write {
+    /// The request's client; empty when its trace is forgotten.
+    pub client: String,
+    /// The changed fields down to the second level, without managedFields: `spec.nodeName, status.conditions`.
+    pub fields: String,
 }
