@@ -93,11 +93,20 @@ for (const [width, height] of [[1440, 900], [390, 844]]) {
   });
 }
 
-test("a line that is higher than its terminal stands there once", async () => {
+test("a terminal takes a long line, text without keys, and output without end", async () => {
   const { page, context, errors } = await open();
   await terminal(page, 1, /\$/);
   await enter(page, 1, `echo ${"x".repeat(200_000)} | wc -c`);
   assert.equal((await terminal(page, 1, /200001/)).match(/echo/g).length, 1);
+  await page.keyboard.type("echo Ab ");
+  await page.keyboard.insertText("é");
+  await page.keyboard.press("Enter");
+  await terminal(page, 1, /\nAb é\n/);
+  await enter(page, 1, "yes");
+  await terminal(page, 1, /^y\n/);
+  await page.keyboard.press("Control+c");
+  await enter(page, 1, "cat /dev/zero > f; echo status $?; rm f");
+  await terminal(page, 1, /status 153/);
   assert.deepEqual(errors, []);
   await context.close();
 });

@@ -42,13 +42,23 @@ test("a world is one file", async () => {
   const damaged = Buffer.from(file);
   damaged[file.length >> 1] ^= 1;
   await openFile(page, damaged);
-  await page.waitForFunction(() => /the saved world is damaged: its checksum is wrong/.test(document.querySelector(".notice")?.textContent ?? ""));
+  await page.waitForFunction(() => /the saved world is damaged: its checksum is wrong/.test(document.querySelector(".notices").textContent));
   await openFile(page, Buffer.from("a picture of a cat"));
-  await page.waitForFunction(() => /this is not a saved world/.test(document.querySelector(".notice")?.textContent ?? ""));
+  await page.waitForFunction(() => /this is not a saved world/.test(document.querySelector(".notices").textContent));
   await openFile(page, file.subarray(0, 1000));
-  await page.waitForFunction(() => /the saved world is damaged/.test(document.querySelector(".notice")?.textContent ?? ""));
+  await page.waitForFunction(() => /the saved world is damaged/.test(document.querySelector(".notices").textContent));
   await enter(page, 1, "cat note.txt; echo on");
   await terminal(page, 1, /text\non/);
+
+  // The world that a file replaces is kept too.
+  await enter(page, 1, "etcdctl put /kept later");
+  await terminal(page, 1, /OK/);
+  await page.click(".notice.left .tool");
+  await openFile(page, file);
+  await page.click(".notice .btn");
+  await page.waitForSelector(".notice", { state: "detached" });
+  await enter(page, 1, "etcdctl get /kept --print-value-only");
+  await terminal(page, 1, /\nlater/);
   assert.deepEqual(errors, []);
   await context.close();
 });

@@ -50,6 +50,8 @@ export interface Term {
 // What is kept of a terminal, characters and commands.
 const KEPT = 1 << 16;
 const COMMANDS = 500;
+// How far one can scroll back.
+const LINES = 20_000;
 
 const css = (name: string) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
@@ -80,10 +82,12 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     lineHeight: 1.2,
     cursorBlink: false,
     convertEol: true,
-    scrollback: 20_000,
+    scrollback: LINES,
     theme: theme(),
     minimumContrastRatio: 4.5,
     allowProposedApi: false,
+    // Stored values are binary, and people print them.
+    logLevel: "off",
   });
   const fitter = new FitAddon();
   term.loadAddon(fitter);
@@ -97,7 +101,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     if (queued !== undefined) return;
     queued = "";
     setTimeout(() => {
-      if (host.isConnected) term.write(queued!);
+      if (host.isConnected) term.write(queued!.slice(-200 * LINES).split("\n").slice(-LINES).join("\n"));
       queued = undefined;
     }, 20);
   }
@@ -336,6 +340,14 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     }
     if (data.startsWith("\x1b")) return;
     feed(data);
+  });
+
+  // Emoji pickers and dictation press no key; for a screen reader's sake xterm.js leaves out what they insert.
+  let pressed = false;
+  for (const type of ["keydown", "keyup", "focusout"]) host.addEventListener(type, () => (pressed = type === "keydown"), true);
+  host.addEventListener("input", (e) => {
+    const { inputType, data } = e as InputEvent;
+    if (inputType === "insertText" && data && !pressed) term.input(data);
   });
 
   const api: Term = {

@@ -602,7 +602,7 @@ function command(bytes: Uint8Array) {
   if (bytes[0] === INPUT) {
     // An input given in the past begins another future.
     if (done < log.length || e.head.event < newest) {
-      if (done < log.length) leave(done);
+      if (done < log.length || (bytes[1] === LINE && e.head.revision < (moments.at(-1)?.revision ?? 0n))) leave(done);
       cut();
     }
     log.push({ event: e.head.event, bytes });
@@ -827,11 +827,15 @@ onmessage = async (m: MessageEvent) => {
       post("another");
       try {
         await whole();
+        guarded(() => guest || save(true));
         await begin(bootWith(bytes), undefined);
         guest = undefined;
-        if (mine) await disks.forgetGuest().catch(() => undefined);
+        // The browser keeps the order: the own world is put aside before this one is saved.
+        const aside = mine && disks.replace().catch(() => undefined);
         unsaved = true;
         guarded(() => save(true));
+        if (mine) await disks.forgetGuest().catch(() => undefined);
+        if (await aside) post("replaced");
       } catch (e) {
         post("refused", undefined, e instanceof Error ? e.message : String(e));
       }

@@ -64,6 +64,7 @@ fn receive(session: &UseReducerDispatcher<Session>, own: bool, kind: &str, bytes
         "restoring" => session.dispatch(SessionAction::Restoring),
         "another" => {
             terminals::hold(true);
+            session.dispatch(SessionAction::Heard("notice.refused"));
             session.dispatch(SessionAction::Another);
         }
         "awaiting" => session.dispatch(SessionAction::Awaiting),

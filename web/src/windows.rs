@@ -92,7 +92,9 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(WindowId, WindowSpec)> 
         if let Source::Stored { key, .. } = &source {
             list.push((id::KEY, WindowSpec::Key { key: key.clone() }));
         }
-        list.push((id::VALUE, WindowSpec::Value { source, at: 0, len: BYTES }));
+        // Bytes has all of any value whose fields the engine marks.
+        let len = if v.stage == Stage::Bytes { 8 * BYTES } else { BYTES };
+        list.push((id::VALUE, WindowSpec::Value { source, at: 0, len }));
     }
     match v.stage {
         Stage::Cache => list.push((id::CACHE, WindowSpec::Cache { name: v.cache.clone() })),

@@ -243,6 +243,9 @@ impl Input {
     }
 }
 
+/// Bytes from which on a file takes no more, as under `ulimit -f`: its writer ends by SIGXFSZ. Files are in memory.
+const FILE_LIMIT: u64 = 32 << 20;
+
 /// Takes what is written.
 type Sink = Box<dyn Fn(&[u8])>;
 
@@ -331,6 +334,9 @@ impl Output {
             Target::Held(_, held) => held.borrow_mut().extend_from_slice(&data),
             Target::Terminal(f) | Target::Sink(f) => f(&data),
             Target::Null => {}
+            Target::File { fs, path } if fs.stat(path).is_ok_and(|s| s.size >= FILE_LIMIT) => {
+                return Err(Exit(153));
+            }
             Target::File { fs, path } => fs.append(path, &data),
             Target::Pipe(w) => {
                 core::future::poll_fn(|cx| {

@@ -131,8 +131,26 @@ fn page(build: Build) -> Result<PathBuf> {
             .remove_producers_section(true)
             .generate(&out)
             .map_err(|e| format!("wasm-bindgen: {e:#}"))?;
+        number_imports(&out)?;
         Ok(out)
     })
+}
+
+/// wasm-bindgen's names of imports end in hashes, which do not compress: module and script get numbers instead.
+fn number_imports(dir: &std::path::Path) -> Result {
+    let (wasm, js) = (dir.join("page_bg.wasm"), dir.join("page.js"));
+    let parsed = walrus::ModuleConfig::new().generate_producers_section(false).parse_file(&wasm);
+    let (mut module, mut script) =
+        (parsed.map_err(|e| format!("the page module: {e:#}"))?, sh::read_text(&js)?);
+    for (n, import) in module.imports.iter_mut().enumerate() {
+        let property = format!(" {}: ", import.name);
+        if script.contains(&property) {
+            script = script.replace(&property, &format!(" i{n}: "));
+            import.name = format!("i{n}");
+        }
+    }
+    sh::write(&wasm, module.emit_wasm())?;
+    sh::write(&js, script)
 }
 
 /// Boot, worker, terminal and editor, bundled; names carry a hash when `hashed`.

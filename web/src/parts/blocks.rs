@@ -164,6 +164,7 @@ pub fn blocks(props: &Props) -> Html {
                     }) }
                 </div>
             </div>
+            if layer.total as usize > len { <p class="lab">{ t.f("text.more", &[("n", crate::words::num(layer.total - len as u32))]) }</p> }
         </div>
     }
 }

@@ -54,7 +54,14 @@ pub fn inspector(props: &Props) -> Html {
     // Below: what is stored or on its way; what the manifest says, where that is of another object.
     let other = v.upper == Upper::Manifest
         && props.text.as_ref().zip(props.value.as_ref()).is_some_and(|(text, value)| differ(text, value));
-    let subject = props.value.as_ref().filter(|_| !other).or(props.text.as_ref()).filter(|_| props.seen);
+    // A key that is not there at a revision has nothing of the manifest.
+    let key = v.key.as_deref().filter(|_| v.stage == Stage::Keyspace && v.upper == Upper::Value);
+    let subject = props
+        .value
+        .as_ref()
+        .filter(|_| !other)
+        .or(props.text.as_ref().filter(|_| key.is_none()))
+        .filter(|_| props.seen);
     let choose_upper = {
         let view = props.ui.view.clone();
         Callback::from(move |i| {
@@ -70,7 +77,7 @@ pub fn inspector(props: &Props) -> Html {
     let name = v.doc.path.strip_prefix("~/").unwrap_or(&v.doc.path).to_string();
     let title = match (v.upper, &props.value) {
         (Upper::Value, Some(value)) => value.title.clone(),
-        _ => name.clone(),
+        _ => key.map_or(name.clone(), crate::ui::key_text),
     };
     html! {
         <section class="insp" id="region-inspector" aria-label={t.s("inspector.label")}>
@@ -287,6 +294,10 @@ pub fn neighbour(value: &Value, path: Option<&str>, by: i32) -> Option<String> {
 fn describe(props: &FooterProps, value: &Value, index: usize) -> String {
     let t = props.ui.t;
     let field = &value.fields[index];
+    // The parts of the envelope have no paths to be told apart by.
+    if field.path.is_empty() {
+        return t.s(origin_key(field.origin)).to_string();
+    }
     let mut parts = Vec::new();
     if field.number > 0 {
         parts.push(t.f("footer.number", &[("kind", field.kind.clone()), ("n", field.number.to_string())]));

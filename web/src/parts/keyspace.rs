@@ -140,6 +140,14 @@ fn key_grid(props: &GridProps) -> Html {
         let quarter = u32::from(COUNT) / 4;
         view.dispatch(ViewAction::FirstKey((top / quarter).saturating_sub(1) * quarter));
     });
+    // The cursor has jumped to a row that is still on its way: its key is chosen when it comes.
+    let awaited = use_state(|| u32::MAX);
+    if let Some(row) = awaited.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
+        awaited.set(u32::MAX);
+        if row.below == 0 {
+            props.ui.view.dispatch(ViewAction::Key(Some(row.key.as_slice().into())));
+        }
+    }
     let onkeydown = {
         let (cursor, keys, view, node) =
             (cursor.clone(), props.keys.clone(), props.ui.view.clone(), node.clone());
@@ -170,6 +178,8 @@ fn key_grid(props: &GridProps) -> Html {
                 } else if e.key() == "Enter" || e.key() == turn {
                     view.dispatch(ViewAction::Group(row.key.clone()));
                 }
+            } else {
+                awaited.set(next);
             }
             if let Some(element) = node.cast::<web_sys::Element>() {
                 let (y, high) = (next as i32 * ROW, element.client_height());

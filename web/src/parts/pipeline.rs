@@ -90,7 +90,9 @@ pub fn pipeline(props: &Props) -> Html {
     let following = !props.path.stops.is_empty();
     let unfolded = use_state(|| false);
     // The current row is kept in sight.
-    use_effect_with(props.now.now.as_ref().map(|stop| stop.span), |_| crate::keys::reveal(".st.cur,.rd.cur"));
+    use_effect_with((props.now.now.as_ref().map(|stop| stop.span), props.requests.len()), |_| {
+        crate::keys::reveal(".st.cur,.rd.cur")
+    });
     html! {
         <div class="pipe" style={format!("--high:{}px", props.room.1 - HEADS)}>
             <div class="path">

@@ -106,7 +106,7 @@ fn answer(props: &Props, r: &Read) -> Html {
                 if matches!(r.code, 410 | 504) { <p>{ if r.code == 410 { t.f("refused.410", &[("oldest", num(props.cache.oldest))]) } else { t.s("refused.504").to_string() } }</p> }
             }
             <dl class="facts">
-                <div><dt>{ t.s("reads.by") }</dt><dd>{ by }</dd></div>
+                if !refused || !r.by.is_empty() { <div><dt>{ t.s("reads.by") }</dt><dd>{ by }</dd></div> }
                 if !refused && !r.by.is_empty() {
                     <div><dt>{ t.s("reads.from") }</dt><dd>{ t.f(source(r), &[]) }</dd></div>
                     <div><dt>{ t.s("reads.fresh") }</dt><dd>{ fresh(props, r) }</dd></div>

@@ -120,10 +120,10 @@ pub fn tabs(props: &TabsProps) -> Html {
     html! {
         <nav class="tabs" aria-label={t.s("views.label")}>
             { tab(t.s("view.pipeline"), stage && v.stage == Stage::Pipeline, || ViewAction::Stage(Stage::Pipeline)) }
-            { tab(t.s("view.bytes"), v.pane == Pane::Inspector, || ViewAction::Pane(Pane::Inspector)) }
+            { tab(t.s("view.bytes"), v.pane == Pane::Inspector || (stage && v.stage == Stage::Bytes), || ViewAction::Pane(Pane::Inspector)) }
             { tab(t.s("view.keys"), stage && v.stage == Stage::Keyspace, || ViewAction::Stage(Stage::Keyspace)) }
             { tab(t.s("view.terminal"), v.pane == Pane::Terminal, || ViewAction::Pane(Pane::Terminal)) }
-            { tab(t.s("view.more"), v.pane == Pane::More || (stage && !matches!(v.stage, Stage::Pipeline | Stage::Keyspace)), || ViewAction::Pane(Pane::More)) }
+            { tab(t.s("view.more"), v.pane == Pane::More || (stage && !matches!(v.stage, Stage::Pipeline | Stage::Bytes | Stage::Keyspace)), || ViewAction::Pane(Pane::More)) }
         </nav>
     }
 }

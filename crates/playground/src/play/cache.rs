@@ -82,6 +82,10 @@ fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
         if out.code >= 400 {
             out.error = note(answer, "message").to_owned();
         }
+        // That an object is not there is an answer too, and no cache gives it to a get of the latest.
+        if out.code == 404 && out.rule == Rule::Quorum {
+            "etcd".clone_into(&mut out.by);
+        }
     }
     Some(out)
 }

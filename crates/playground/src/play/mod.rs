@@ -44,6 +44,8 @@ type Outbox = Rc<RefCell<Vec<Event>>>;
 
 /// Bytes of a saved world that are given at once, about.
 const PIECE: usize = 128 << 10;
+/// With so much output untold the world waits for the page: `yes` prints faster than any screen shows.
+const BACKLOG: usize = 64 * 1024;
 
 /// The most that a link can be slowed down, ns.
 const SLOWEST: u64 = 60_000_000_000;
@@ -77,6 +79,8 @@ pub struct Playground {
     changed: bool,
     /// What `/metrics` said over time.
     history: metrics::History,
+    /// Cells that terminals have printed since the page was last told, a line counted as 32 more.
+    printed: Rc<std::cell::Cell<usize>>,
     /// What was counted of spans that have ended.
     weighed: RefCell<BTreeMap<sim::SpanId, requests::Weighed>>,
     /// What a person did to processes and links.
@@ -153,6 +157,7 @@ impl Playground {
             swept: Time::ZERO,
             changed: true,
             history: metrics::History::default(),
+            printed: Rc::default(),
             weighed: RefCell::default(),
             faults: Vec::new(),
             stopped: BTreeMap::new(),
@@ -248,12 +253,17 @@ impl Playground {
     }
 
     fn open_terminal(&mut self, term: TermId) {
-        let (outbox, typed) = (self.outbox.clone(), self.typed.clone());
+        let (outbox, typed, printed) = (self.outbox.clone(), self.typed.clone(), self.printed.clone());
         let emit = move |e: SessionEvent| {
             typed.note(term, &e);
             outbox.borrow_mut().push(match e {
                 SessionEvent::Ended(_) => return,
-                SessionEvent::Output(d) => Event::Term { term, data: d.to_vec() },
+                SessionEvent::Output(d) => {
+                    let lines = d.iter().filter(|b| **b == b'\n').count();
+                    printed
+                        .set(printed.get().saturating_add(d.len()).saturating_add(lines.saturating_mul(32)));
+                    Event::Term { term, data: d.to_vec() }
+                }
                 SessionEvent::Prompt { prompt, more } => Event::Prompt { term, prompt, more },
                 SessionEvent::Busy(command) => Event::Busy { term, command },
                 SessionEvent::Exit(_) => Event::Prompt { term, prompt: "~ $ ".to_owned(), more: false },
@@ -394,7 +404,7 @@ impl Playground {
     ) -> Ran {
         let sim = self.world.sim().clone();
         let mut ran = 0;
-        while ran < max && (pass_stops || self.mode != Mode::Paused) {
+        while ran < max && (pass_stops || (self.mode != Mode::Paused && self.printed.get() < BACKLOG)) {
             match sim.next_event_at() {
                 Some(at) if at <= Time(until) => {}
                 _ => break,
@@ -445,6 +455,7 @@ impl Playground {
         self.look_after_heir();
         self.tell_running();
         self.refresh();
+        self.printed.set(0);
         core::mem::take(&mut *self.outbox.borrow_mut())
     }
 

@@ -182,7 +182,7 @@ fn rotation(text: &str, stored: &[StoredValues]) -> Option<Vec<RotationStep>> {
     };
     // Before there is a second key, the later steps name the one to come.
     let one = keys.len() == 1;
-    let coming = |key: String| if one { added.clone() } else { key };
+    let new = if one { added.clone() } else { name(&keys[newest]) };
     let gone = if one { name(&keys[0]) } else { gone };
     let step = |kind, key: String, config, possible, values| RotationStep {
         kind,
@@ -192,14 +192,17 @@ fn rotation(text: &str, stored: &[StoredValues]) -> Option<Vec<RotationStep>> {
         next: kind == next,
         values,
     };
+    let wanted = format!("k8s:enc:{provider}:v1:{new}:");
+    let behind = stored.iter().filter(|s| !s.resource.is_empty() && s.prefix != wanted).map(|s| s.count);
+    let behind = if writes && !one { stale } else { behind.sum() };
     // Right after encryption was turned on there is nothing to rotate yet: first everything is written with the one key.
     if one && stale > 0 {
         return Some(vec![step(Rotation::Rewrite, name(&keys[0]), String::new(), true, stale)]);
     }
     Some(vec![
-        step(Rotation::Add, added.clone(), with(add), one, 0),
-        step(Rotation::Promote, coming(name(&keys[newest])), with(first), !writes, 0),
-        step(Rotation::Rewrite, coming(name(&keys[0])), String::new(), stale > 0, stale),
+        step(Rotation::Add, new.clone(), with(add), one, 0),
+        step(Rotation::Promote, new.clone(), with(first), !writes, 0),
+        step(Rotation::Rewrite, new, String::new(), writes && stale > 0, behind),
         step(Rotation::Remove, gone, with(without), writes && keys.len() > 1, lost),
     ])
 }
@@ -247,6 +250,14 @@ mod tests {
             next(&["key2", "key1"], &[stored("key2", 3, Current)]),
             (Rotation::Remove, "key1".into(), 0)
         );
+    }
+
+    #[test]
+    fn the_steps_name_the_same_keys_throughout() {
+        for keys in [&["key1"][..], &["key1", "key2"], &["key2", "key1"]] {
+            let steps = rotation(&config(keys), &[]).expect("a keyed provider comes first");
+            assert_eq!(steps.iter().map(|s| &s.key).collect::<Vec<_>>(), ["key2", "key2", "key2", "key1"]);
+        }
     }
 
     #[test]

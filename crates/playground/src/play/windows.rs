@@ -25,6 +25,8 @@ enum Basis {
     Given,
     /// The store: its revision, where it is compacted, whether rows are still being taken away.
     Store(i64, i64, bool),
+    /// A stored value: its revision, where the store is compacted, why the API server cannot read it.
+    Stored(i64, i64, Option<String>),
     /// A request that has ended, with so many spans, while the store is at a revision.
     Request(TraceId, usize, u64),
     /// The samples before the one that is due then.
@@ -66,6 +68,11 @@ impl Playground {
                     from.next().filter(|t| t.id == id && !t.is_open()).map(|t| t.spans.len())
                 })?;
                 Some(Basis::Request(id, spans, self.revision()))
+            }
+            WindowSpec::Value { source: Source::Stored { key, revision }, .. } => {
+                let (stored, revision) = self.stored(key, *revision).ok()?;
+                let compacted = self.with_store(|s| s.compact_revision())?;
+                Some(Basis::Stored(revision, compacted, self.open(key, &stored).err()))
             }
             WindowSpec::Metrics => Some(Basis::Samples(self.history.next())),
             _ => None,
