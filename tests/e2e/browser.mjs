@@ -7,21 +7,26 @@ const FLAGS = "--no-sandbox --disable-gpu --disable-quic --no-first-run --disabl
 // A test's page lives for seconds: only its hottest code is worth optimizing. Benchmarks run as a person's browser does.
 const BRIEF = process.env.NODE_TEST_CONTEXT ? ["--js-flags=--wasm-tiering-budget=200000000"] : [];
 let browser;
+const started = [];
 
-export async function launch() {
-  browser ??= await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium-headless-shell", args: [...FLAGS.split(" "), ...BRIEF] });
-  return browser;
+async function start() {
+  const it = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium-headless-shell", args: [...FLAGS.split(" "), ...BRIEF] });
+  started.push(it);
+  return it;
 }
 
+export const launch = async () => (browser ??= await start());
+
 export async function close() {
-  await browser?.close();
+  await Promise.all(started.splice(0).map((it) => it.close()));
   browser = undefined;
 }
 
 // Opens the page; `errors` collects what the console and the page complain of. Most tests do without motion: every frame of it is
 // painted by the processor that runs the engine. With `offline` the service worker may copy all files.
 export async function open({ width = 1440, height = 900, dark = false, locale = "en-US", path = "", motion = "reduce", context, worker, offline = false, view = "pipeline" } = {}) {
-  const b = await launch();
+  // Chromium has crashed on closing a context whose service worker was at work: such a page gets a browser of its own.
+  const b = await (offline ? start() : launch());
   context ??= await b.newContext({ viewport: { width, height }, colorScheme: dark ? "dark" : "light", reducedMotion: motion, locale, serviceWorkers: offline ? "allow" : "block", permissions: ["clipboard-read", "clipboard-write"] });
   const page = await context.newPage();
   const errors = [];

@@ -103,7 +103,7 @@ test("texts that were not saved are there after a reload, whatever the address o
 
 test("what is typed before there is a prompt waits for it", async () => {
   // The terminals' code comes late.
-  const context = await (await launch()).newContext();
+  const context = await (await launch()).newContext({ serviceWorkers: "block" });
   let come;
   const there = new Promise((resolve) => (come = resolve));
   await context.route(/\/term-[^/]*\.js/, (route) => there.then(() => route.continue()));
