@@ -1,5 +1,5 @@
 // Speeds of the engine in Chromium, as rows of `cargo xtask bench engine`: `name<TAB>value<TAB>goal`. It runs alone in a blank page:
-// LOAD is crates/bench as a module, compiled as the page's engine is.
+// LOAD is crates/dev/bench as a module, compiled as the page's engine is.
 
 import { readFileSync } from "node:fs";
 import { close, launch } from "./browser.mjs";

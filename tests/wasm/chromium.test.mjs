@@ -78,7 +78,7 @@ test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async
       async ([seed, { members, controllers, script }]) => {
         const varint = (n) => (n < 128 ? [n] : [(n & 127) | 128, ...varint(Math.floor(n / 128))]);
         const text = new TextEncoder().encode(script);
-        // crates/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples }, then the script.
+        // crates/app/protocol: Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples }, then the script.
         const body = [7, ...varint(seed), members, controllers, 0, controllers, 1, 0, 0, 0, 0, ...varint(text.length), ...text];
         const x = (await WebAssembly.instantiate(window.module, {})).exports;
         const ptr = x.alloc(body.length);

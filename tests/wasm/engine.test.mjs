@@ -16,7 +16,7 @@ const text = (s) => {
   const bytes = new TextEncoder().encode(s);
   return [...varint(bytes.length), ...bytes];
 };
-// crates/protocol: Boot { Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples }, lesson, saved }.
+// crates/app/protocol: Boot { Config { seed, members, nodes, hollow, controllers, kube, encryption, two flag strings, samples }, lesson, saved }.
 const boot = (seed) => [...varint(seed), 3, 1, 0, 1, 0, 0, 0, 0, 0, 0, 0];
 const TERM_OPEN = [0, 0, 1, 80, 24];
 const line = (s) => [0, 2, 1, ...text(s)];
@@ -171,7 +171,7 @@ test(`what is shown is what the native program prints, for ${SEEDS} seeds`, asyn
 
 // Somebody answers, types two commands and asks for the result; the native program replays the file.
 test("what was done in a lesson is graded natively as the page showed it", async () => {
-  const lesson = (await readFile("crates/lesson/new.yaml", "utf8")).replace("id: NAME", "id: new");
+  const lesson = (await readFile("crates/app/lesson/new.yaml", "utf8")).replace("id: NAME", "id: new");
   const e = new Engine();
   const log = [];
   const input = (bytes) => {

@@ -1,5 +1,5 @@
 // The engine module seen from JavaScript: one instance, its one function, and the head of its answers
-// (crates/protocol/src/host.rs has the table).
+// (crates/app/protocol/src/host.rs has the table).
 
 export const OP = { boot: 0, command: 1, run: 2, save: 3, result: 4, link: 5, open: 6 } as const;
 export const HEAD = 40;

@@ -29,7 +29,7 @@ export function written(past: Run[], inputs: LoggedInput[]): Uint8Array {
   return out;
 }
 
-// What the engine makes of a link or a result (crates/protocol/src/host.rs, `Open`).
+// What the engine makes of a link or a result (crates/app/protocol/src/host.rs, `Open`).
 export function opened(said: Uint8Array): { boot: Uint8Array; runs: Run[] } {
   const view = new DataView(said.buffer, said.byteOffset);
   const boot = said.slice(4, 4 + view.getUint32(0, true));
@@ -52,7 +52,7 @@ export function opened(said: Uint8Array): { boot: Uint8Array; runs: Run[] } {
 const streamed = (bytes: Uint8Array) => new Blob([bytes as BlobPart]).stream();
 const all = async (stream: ReadableStream) => new Uint8Array(await new Response(stream).arrayBuffer());
 
-// The engine reads no longer text (crates/lesson/src/link.rs): a few bytes can be made to unpack to more than there is memory.
+// The engine reads no longer text (crates/app/lesson/src/link.rs): a few bytes can be made to unpack to more than there is memory.
 const LONGEST = 4 << 20;
 
 export async function pack(bytes: Uint8Array): Promise<string> {

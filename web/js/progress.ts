@@ -3,7 +3,7 @@
 
 import { update } from "./disks";
 
-// As crates/lesson/src/result.rs writes it.
+// As crates/app/lesson/src/result.rs writes it.
 export interface Result {
   format: string;
   engine: string;

@@ -34,7 +34,7 @@ const RUN = 2; // that of one that says how time passes
 const LINE = 2;
 const PAUSE = new Uint8Array([2, 0]);
 
-// The engine comes twice (crates/xtask/src/split): `first` has what a first visit runs, `whole` goes on in its memory as soon as
+// The engine comes twice (crates/dev/xtask/src/split): `first` has what a first visit runs, `whole` goes on in its memory as soon as
 // it is there. Where it comes in one file, that one is whole. The worker's name says where they lie.
 const [firstAt, wholeAt] = self.name.split(" ");
 const first = fetched(firstAt);

@@ -39,7 +39,7 @@ use crate::state::address;
 use crate::state::link::{Link, Slots, deal};
 use crate::state::prefs::Prefs;
 use crate::state::session::{Notice, Session, SessionAction};
-use crate::state::view::{Pane, Panel, Stage, View, ViewAction};
+use crate::state::view::{Pane, Panel, View, ViewAction, ViewKind};
 use crate::texts::use_texts;
 use crate::ui::Ui;
 use crate::windows;
@@ -176,9 +176,9 @@ fn frame(props: &Props) -> Html {
     let view = use_reducer_eq(move || {
         let kept = edit::kept().filter(|_| !address::embedded());
         let view = kept.unwrap_or_else(|| View::new(&format!("~/{name}"), text));
-        // Where the screen is narrow the machine is the vertical line of its stations.
-        let stage = if self::size().0 < 720 { Stage::Pipeline } else { view.stage };
-        address::read(View { stage, ..view })
+        // Where the screen is narrow the machine is the vertical line of its stages.
+        let view_kind = if self::size().0 < 720 { ViewKind::Pipeline } else { view.view_kind };
+        address::read(View { view_kind, ..view })
     });
     let size = use_state(size);
     let t = T(prefs.lang);
@@ -214,8 +214,8 @@ fn frame(props: &Props) -> Html {
             EventListener::new(&window, "pagehide", leaving).forget();
             EventListener::new(&window, "resize", move |_| size.set(self::size())).forget();
             let back = move |_: &web_sys::Event| {
-                if let Some(stage) = address::named() {
-                    view.dispatch(ViewAction::Stage(stage));
+                if let Some(view_kind) = address::named() {
+                    view.dispatch(ViewAction::Show(view_kind));
                 }
             };
             EventListener::new(&window, "popstate", back).forget();
@@ -369,13 +369,13 @@ fn frame(props: &Props) -> Html {
             }
         });
     }
-    // A lesson's step about a station shows it on the request that was made for it.
+    // A lesson's step about a stage shows it on the request that was made for it.
     {
-        let about = session.lesson.as_ref().and_then(|l| l.steps.last()?.stage.clone());
-        let wants = about.is_some_and(|s| s.view == "pipeline" && !s.station.is_empty());
+        let about = session.lesson.as_ref().and_then(|l| l.steps.last()?.view.clone());
+        let wants = about.is_some_and(|s| s.view == "pipeline" && !s.stage.is_empty());
         let newest = session.requests.iter().find(|r| r.client == "kubectl" && r.write).map(|r| r.trace);
         let idle = session.now.trace.is_none() || session.now.ended.is_some();
-        let free = idle && view.stage == Stage::Pipeline;
+        let free = idle && view.view_kind == ViewKind::Pipeline;
         let ui = ui.clone();
         let followed = session.now.trace;
         use_effect_with(newest.filter(|_| wants && free), move |trace| {
@@ -384,11 +384,11 @@ fn frame(props: &Props) -> Html {
             }
         });
     }
-    // The station itself, once that request has passed it.
+    // The stage itself, once that request has passed it.
     {
         let view = view.clone();
         let mine = session.followed == Some(session.path.request.trace);
-        let passed = |s: &&protocol::window::Stop| s.passed && Some(&s.station) == view.told.as_ref();
+        let passed = |s: &&protocol::window::Stop| s.passed && Some(&s.stage) == view.told.as_ref();
         let span = session.path.stops.iter().rev().find(passed).filter(|_| mine).map(|s| s.span);
         use_effect_with(span, move |span| {
             if span.is_some() {
@@ -419,7 +419,7 @@ fn frame(props: &Props) -> Html {
     }
 
     // In Bytes the value may be another than the manifest: then its own fields get the looks.
-    let dealt = use_memo((view.stage == Stage::Bytes, session.value.clone()), |(own, value)| {
+    let dealt = use_memo((view.view_kind == ViewKind::Bytes, session.value.clone()), |(own, value)| {
         value.as_ref().filter(|_| *own).map(|value| Ptr::new(deal(&value.fields)))
     });
     let slots = (*dealt)
@@ -436,17 +436,17 @@ fn frame(props: &Props) -> Html {
     // The bar above has a clock where the one beside the controls has no room.
     let main = if width < 720 { clock(session.ran.now).0 } else { String::new() };
     let pane = match view.pane {
-        Pane::Stage => "stage",
+        Pane::Main => "stage",
         Pane::Inspector => "inspector",
         Pane::Terminal => "terminal",
         Pane::More => "more",
     };
     html! {
         <ContextProvider<Glossary> context={glossary}><ContextProvider<Ptr<Slots>> context={slots}>
-            <div class={classes!("app", embedded.then_some("embed"), view.drawer.then_some("drawer"), view.panel.is_some().then_some("side-open"), view.panel.is_some_and(|p| p != Panel::Files).then_some("folded"), view.stage.wide().then_some("wide"), view.table.then_some("tabled"), session.looking_back().then_some("past"))}
+            <div class={classes!("app", embedded.then_some("embed"), view.drawer.then_some("drawer"), view.panel.is_some().then_some("side-open"), view.panel.is_some_and(|p| p != Panel::Files).then_some("folded"), view.view_kind.wide().then_some("wide"), view.table.then_some("tabled"), session.looking_back().then_some("past"))}
                 style={format!("--terms:{terminals}px")} data-pane={pane} data-event={session.ran.event.to_string()} data-ready={session.ready.to_string()}
                 data-revision={session.ran.revision.to_string()} data-saved={session.saved.map(|r| r.to_string())}>
-                <TopBar ui={ui.clone()} stage={view.stage} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()}
+                <TopBar ui={ui.clone()} view_kind={view.view_kind} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()}
                     lesson={session.lesson.is_some()} encrypted={!session.cluster.encryption.is_empty()} saved={session.saved} clock={main} terminal={narrow.then(|| view.pane == Pane::Terminal)} />
                 <NowBar ui={ui.clone()} session={session.clone()} view={view.clone()} />
                 if view.table {
@@ -460,7 +460,7 @@ fn frame(props: &Props) -> Html {
                     if let Some(panel) = view.panel {
                         <SidePanel ui={ui.clone()} {panel} files={session.files.clone()} folder={view.folder.clone()} cluster={session.cluster.clone()} mode={session.ran.mode} word={view.word.clone()} link={session.link.clone()} lesson={lesson_panel(&ui, &session, &view)} />
                     }
-                    <section class="stage" id="region-stage" tabindex="-1" aria-label={t.s(view.stage.key())}><h2 class="vh">{ t.s(view.stage.key()) }</h2>{ stage(&ui, &session, &view, (width, height - terminals)) }</section>
+                    <section class="stage" id="region-stage" tabindex="-1" aria-label={t.s(view.view_kind.key())}><h2 class="vh">{ t.s(view.view_kind.key()) }</h2>{ view_kind(&ui, &session, &view, (width, height - terminals)) }</section>
                     <Inspector ui={ui.clone()} {seen} view={view.clone()} text={session.text.clone()} value={session.value.clone()}
                         gone={session.value_gone.clone()} diagnostics={session.diagnostics.clone()} ready={session.ready} paused={session.paused()} rows={room::inspector_rows(height - terminals)} {wide} />
                 </main>
@@ -470,7 +470,7 @@ fn frame(props: &Props) -> Html {
                 <Tabs ui={ui.clone()} view={view.clone()} />
                 if view.pane == Pane::More { <More ui={ui.clone()} view={view.clone()} /> }
                 if view.palette { <Palette ui={ui.clone()} session={session.clone()} view={view.clone()} prefs={prefs.clone()} keys={pressed} /> }
-                if embedded { <footer class="whole"><h1 class="vh">{ t.s(view.stage.key()) }</h1><a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a></footer> }
+                if embedded { <footer class="whole"><h1 class="vh">{ t.s(view.view_kind.key()) }</h1><a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a></footer> }
             </div>
         </ContextProvider<Ptr<Slots>>></ContextProvider<Glossary>>
     }
@@ -482,10 +482,10 @@ fn unreached(cluster: &Cluster) -> bool {
     cluster.members.len() > 1 && first.is_some_and(|m| m.role == RaftRole::Stopped)
 }
 
-fn stage(ui: &Ui, session: &Session, view: &View, (width, height): (i32, i32)) -> Html {
+fn view_kind(ui: &Ui, session: &Session, view: &View, (width, height): (i32, i32)) -> Html {
     let beside = room::beside(view, width);
     let wide = if width < 720 { 8 } else { 16 };
-    // Beside rail, inspector and an open panel; as in 35-views.css the path stands above the station where that is little.
+    // Beside rail, inspector and an open panel; as in 35-views.css the path stands above the stage where that is little.
     let across = width - beside - if width < 720 { 0 } else { 44 };
     let narrow = across < 880;
     let room = across - 32 - if narrow { 0 } else { 424 };
@@ -495,35 +495,35 @@ fn stage(ui: &Ui, session: &Session, view: &View, (width, height): (i32, i32)) -
     // Rail, member names, inspector and an open panel take their room first.
     let taken = beside + if width < 720 { 32 } else { 308 };
     let cells = ((width - taken) / 77).clamp(2, 40) as u64;
-    match view.stage {
-        Stage::Pipeline => html! {
-            <Pipeline ui={ui.clone()} path={session.path.clone()} now={session.now.clone()} station={session.station.clone()}
+    match view.view_kind {
+        ViewKind::Pipeline => html! {
+            <Pipeline ui={ui.clone()} path={session.path.clone()} now={session.now.clone()} stage={session.stage.clone()}
                 requests={session.requests.clone()} cluster={session.cluster.clone()} chosen={view.span} past={session.looking_back()} {wide} {narrow} room={(room, tall)} ahead={view.ahead} speed={view.speed} breakpoints={view.breakpoints.clone()} asker={view.asker} reads={view.reads} loaded={session.loaded} />
         },
-        Stage::Keyspace => html! {
+        ViewKind::Keyspace => html! {
             <Keyspace ui={ui.clone()} keys={session.keys.clone()} life={session.key.clone()} chosen={view.key.clone()}
                 revision={view.revision} prefix={view.prefix.clone()} groups={view.groups.clone()} value={session.value.clone()} axis={session.axis.clone()} at={view.at}
                 latest={session.latest as i64} now={session.looking_back().then_some(session.newest)} table={view.table} rows={((height - 280) / 24).clamp(8, 100) as u32} />
         },
-        Stage::Consensus => {
+        ViewKind::Consensus => {
             html! { <Consensus ui={ui.clone()} cluster={session.cluster.clone()} {cells} messages={session.messages.clone()} election={session.election()} beats={view.beats} table={view.table}
             width={width - if width < 720 { 0 } else { 44 } - beside} /> }
         }
-        Stage::Metrics => {
+        ViewKind::Metrics => {
             html! { <MetricsView ui={ui.clone()} metrics={session.metrics.clone()} table={view.table} /> }
         }
-        Stage::System => html! {
+        ViewKind::System => html! {
             <System ui={ui.clone()} typed={session.typed.clone()} cluster={session.cluster.clone()} path={session.path.clone()} now={session.now.clone()} cache={session.cache.clone()}
-                chosen={view.span} station={session.station.clone()} table={view.table} past={session.looking_back()} room={(width - 44 - beside - 130 - 280, height - 500)} />
+                chosen={view.span} stage={session.stage.clone()} table={view.table} past={session.looking_back()} room={(width - 44 - beside - 130 - 280, height - 500)} />
         },
-        Stage::Bytes => html! {
+        ViewKind::Bytes => html! {
             <BytesView ui={ui.clone()} subject={view.subject} own={view.own.clone()} key_name={view.key.clone()} typing={view.typing.clone()} offered={session.offered.clone()} revision={view.revision} life={session.key.clone()}
                 value={session.value.clone()} gone={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.carried} room={width - if width < 720 { 104 } else { 216 } - if width >= 1280 && view.panel.is_some() { 380 } else { 0 }} rows={(((height - 300) / 20).clamp(6, 60)) as usize} readable={view.readable} />
         },
-        Stage::Cache => {
+        ViewKind::Cache => {
             html! { <CacheView ui={ui.clone()} now={session.ran.now} cache={session.cache.clone()} name={view.cache.clone()} table={view.table} held={cache::held(&session.now)} paused={!session.going()} /> }
         }
-        Stage::Encryption => {
+        ViewKind::Encryption => {
             html! { <EncryptionView ui={ui.clone()} seals={session.seals.clone()} draft={view.seal.clone()} paused={!session.going()} /> }
         }
     }

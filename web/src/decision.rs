@@ -1,7 +1,7 @@
-//! What a station decided, in one true sentence, and in the few characters that its row has.
+//! What a stage decided, in one true sentence, and in the few characters that its row has.
 //!
 //! Which sentence is true is read off what the trace noted; its words stand in the locale files under
-//! `say.STATION.VARIANT` (or `say.STATION`). Names and values of the originals are put in as they are.
+//! `say.STAGE.VARIANT` (or `say.STAGE`). Names and values of the originals are put in as they are.
 
 use protocol::window::Stop;
 
@@ -48,7 +48,7 @@ fn kind(gvk: &str) -> String {
     }
 }
 
-/// The variant of a station's sentence, and its values.
+/// The variant of a stage's sentence, and its values.
 fn choose(stop: &Stop) -> (&'static str, Vec<(&'static str, String)>) {
     let get = |name| fact(stop, name).unwrap_or_default().to_string();
     let has = |name| fact(stop, name).is_some();
@@ -57,7 +57,7 @@ fn choose(stop: &Stop) -> (&'static str, Vec<(&'static str, String)>) {
     let attempt = || ("attempt", stop.attempt.to_string());
     let process = || ("process", stop.process.clone());
     let nothing = get("changed") == "nothing";
-    match stop.station.as_str() {
+    match stop.stage.as_str() {
         "kubectl" => {
             let title = get("request");
             let (verb, target) = request(&title);
@@ -151,21 +151,21 @@ fn choose(stop: &Stop) -> (&'static str, Vec<(&'static str, String)>) {
     }
 }
 
-/// What the station decided.
+/// What the stage decided.
 pub fn sentence(t: T, stop: &Stop) -> String {
     // These only let pass or refuse; of the others the sentence tells why they refused.
     if stop.error.is_some()
-        && ["decode", "default", "mutate", "validate", "admit"].contains(&stop.station.as_str())
+        && ["decode", "default", "mutate", "validate", "admit"].contains(&stop.stage.as_str())
     {
         return t.s("say.refused").into();
     }
     let (variant, values) = choose(stop);
-    let base = format!("say.{}", stop.station);
+    let base = format!("say.{}", stop.stage);
     let key = if variant.is_empty() { base } else { format!("{base}.{variant}") };
     t.f(&key, &values)
 }
 
-/// The few characters that stand in a station's row: names and numbers, which need no translation, or a short word.
+/// The few characters that stand in a stage's row: names and numbers, which need no translation, or a short word.
 pub fn outcome(t: T, stops: &[&Stop]) -> String {
     let Some(stop) = stops.last() else { return String::new() };
     if let Some(error) = &stop.error {
@@ -179,7 +179,7 @@ pub fn outcome(t: T, stops: &[&Stop]) -> String {
     let size = |n: Option<u32>| n.map(|n| format!("{}\u{a0}B", num(n))).unwrap_or_default();
     let members: std::collections::BTreeSet<&str> =
         stops.iter().filter(|s| s.passed).map(|s| s.process.as_str()).collect();
-    match stop.station.as_str() {
+    match stop.stage.as_str() {
         "kubectl" => {
             let (verb, target) = request(get("request"));
             let last = target.rsplit('/').next().unwrap_or_default();
@@ -237,10 +237,10 @@ mod tests {
     use super::*;
     use crate::words::Lang;
 
-    fn stop(station: &str, facts: &[(&str, &str)]) -> Stop {
+    fn stop(stage: &str, facts: &[(&str, &str)]) -> Stop {
         let facts = facts.iter().map(|(n, v)| (n.to_string(), v.to_string())).collect();
         Stop {
-            station: station.into(),
+            stage: stage.into(),
             process: "m1".into(),
             before: Some(1773),
             after: Some(1815),
@@ -252,8 +252,8 @@ mod tests {
     }
 
     #[test]
-    fn each_station_says_what_it_decided() {
-        let say = |station: &str, facts: &[(&str, &str)]| sentence(T(Lang::En), &stop(station, facts));
+    fn each_stage_says_what_it_decided() {
+        let say = |stage: &str, facts: &[(&str, &str)]| sentence(T(Lang::En), &stop(stage, facts));
         assert_eq!(
             say("transformer", &[("transformer", "k8s:enc:aescbc:v1:key1:")]),
             "aescbc with key1 turns 1,773 bytes into 1,815"
@@ -306,9 +306,9 @@ mod tests {
         let plain =
             crate::path::WRITE.iter().map(|(s, _)| *s).chain(crate::path::READ.iter().map(|(s, _)| *s));
         let all = variants.iter().copied().chain(plain.map(|s| (s, [].as_slice())));
-        for (station, facts) in all {
+        for (stage, facts) in all {
             for (lang, attempt) in Lang::ALL.into_iter().flat_map(|l| [(l, 1), (l, 2)]) {
-                let said = sentence(T(lang), &Stop { attempt, ..stop(station, facts) });
+                let said = sentence(T(lang), &Stop { attempt, ..stop(stage, facts) });
                 assert!(!said.starts_with("say."), "{said}");
             }
         }
@@ -316,7 +316,7 @@ mod tests {
 
     #[test]
     fn a_row_has_names_and_numbers() {
-        let out = |station: &str, facts: &[(&str, &str)]| outcome(T(Lang::En), &[&stop(station, facts)]);
+        let out = |stage: &str, facts: &[(&str, &str)]| outcome(T(Lang::En), &[&stop(stage, facts)]);
         assert_eq!(out("codec", &[]), "1,815\u{a0}B");
         assert_eq!(out("authn", &[("user", "admin")]), "admin");
         assert_eq!(out("kubectl", &[("request", "POST /api/v1/namespaces/default/pods?x=y")]), "POST …/pods");

@@ -14,7 +14,7 @@ use crate::parts::{inspector, nowbar, terminals};
 use crate::state::Ptr;
 use crate::state::link::{Link, LinkAction, parent, related};
 use crate::state::session::Session;
-use crate::state::view::{Pane, Panel, Stage, View, ViewAction};
+use crate::state::view::{Pane, Panel, View, ViewAction, ViewKind};
 use crate::ui::Ui;
 
 /// What the keys act on.
@@ -92,10 +92,10 @@ impl Keys {
         }
     }
 
-    /// Unpins; then shows the current station again; then returns to now, also where Keyspace alone reads an old revision; then
+    /// Unpins; then shows the current stage again; then returns to now, also where Keyspace alone reads an old revision; then
     /// closes the panel.
     pub fn escape(&self) {
-        let stored = matches!(self.view.stage, Stage::Keyspace | Stage::Bytes);
+        let stored = matches!(self.view.view_kind, ViewKind::Keyspace | ViewKind::Bytes);
         if self.hot().is_some() {
             self.ui.link.dispatch(LinkAction::Pin(None));
         } else if self.view.span.is_some() || self.view.ahead.is_some() {
@@ -119,8 +119,8 @@ impl Keys {
             {
                 return false;
             }
-            "ArrowRight" => step::next_station(ui),
-            "ArrowLeft" => step::previous_station(ui, s),
+            "ArrowRight" => step::next_stage(ui),
+            "ArrowLeft" => step::previous_stage(ui, s),
             "." => step::next_event(ui),
             "," => step::previous_event(ui, s),
             " " => step::toggle_run(s, &self.view),
@@ -128,8 +128,8 @@ impl Keys {
             "End" => step::return_to_now(ui, s),
             "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" => {
                 let at = usize::from(key.as_bytes()[0] - b'1');
-                let Some(stage) = Stage::ALL.get(at) else { return false };
-                ui.view.dispatch(ViewAction::Stage(*stage));
+                let Some(view_kind) = ViewKind::ALL.get(at) else { return false };
+                ui.view.dispatch(ViewAction::Show(*view_kind));
             }
             "`" => self.terminal(None),
             "[" | "]" => self.group(key == "]"),

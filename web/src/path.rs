@@ -1,6 +1,6 @@
-//! The one path as rows: which stations there are, in which process, and which of the way back share a row.
+//! The one path as rows: which stages there are, in which process, and which of the way back share a row.
 
-/// The way down: a station and the group it belongs to. Position means depth: clients at the top, the disk at the bottom.
+/// The way down: a stage and the group it belongs to. Position means depth: clients at the top, the disk at the bottom.
 pub const WRITE: &[(&str, Group)] = &[
     ("kubectl", Group::Client),
     ("http", Group::ApiServer),
@@ -26,7 +26,7 @@ pub const WRITE: &[(&str, Group)] = &[
     ("db-page", Group::Etcd),
 ];
 
-/// The way back: a station and the row of the way down that it shares.
+/// The way back: a stage and the row of the way down that it shares.
 pub const READ: &[(&str, &str)] = &[
     ("watcher", "kubectl"),
     ("answer", "http"),
@@ -36,7 +36,7 @@ pub const READ: &[(&str, &str)] = &[
     ("etcd-watch", "propose"),
 ];
 
-/// Where a station runs.
+/// Where a stage runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
     Client,
@@ -55,17 +55,17 @@ impl Group {
     }
 }
 
-/// A station's name as it is written: `client txn`, `HTTP`.
-pub fn name(station: &str) -> String {
-    match station {
+/// A stage's name as it is written: `client txn`, `HTTP`.
+pub fn name(stage: &str) -> String {
+    match stage {
         "http" => "HTTP".to_string(),
         other => other.replace('-', " "),
     }
 }
 
 /// Its number on the way down, from 1.
-pub fn number(station: &str) -> Option<usize> {
-    WRITE.iter().position(|(s, _)| *s == station).map(|i| i + 1)
+pub fn number(stage: &str) -> Option<usize> {
+    WRITE.iter().position(|(s, _)| *s == stage).map(|i| i + 1)
 }
 
 #[cfg(test)]

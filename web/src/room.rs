@@ -25,7 +25,7 @@ pub fn drawn(view: &View, width: i32) -> bool {
         Some(Panel::Files) => 1400,
         Some(_) => 1680,
     };
-    view.stage.wide() || width < least
+    view.view_kind.wide() || width < least
 }
 
 /// Inspector and open panel, px: what the stage does not have. Beside a panel that is read the inspector is folded.

@@ -1,4 +1,4 @@
-//! The sentences around a station: what just happened, what is next, which number it has. What it decided says
+//! The sentences around a stage: what just happened, what is next, which number it has. What it decided says
 //! [`crate::decision`].
 
 use protocol::window::Stop;
@@ -6,14 +6,14 @@ use protocol::window::Stop;
 use crate::path;
 use crate::words::{T, num};
 
-/// What a station did, after the fact. For station `codec` the first of these keys that exists and whose values are known is
+/// What a stage did, after the fact. For stage `codec` the first of these keys that exists and whose values are known is
 /// used: `did.codec.FACT` (for each fact in order, value `{v}`), `did.codec.ba` (`{before}`, `{after}`), `did.codec.a`
 /// (`{after}`), `did.codec`.
 pub fn did(t: T, stop: &Stop) -> String {
     if stop.error.is_some() {
-        return t.f("did.refused", &[("station", path::name(&stop.station))]);
+        return t.f("did.refused", &[("station", path::name(&stop.stage))]);
     }
-    let base = format!("did.{}", stop.station);
+    let base = format!("did.{}", stop.stage);
     for (name, value) in &stop.facts {
         let key = format!("{base}.{name}");
         if t.get(&key).is_some() {
@@ -36,9 +36,9 @@ pub fn did(t: T, stop: &Stop) -> String {
     t.f(&base, &[("process", stop.process.clone())])
 }
 
-/// What the next station will do; nothing is known of it yet.
-pub fn next(t: T, station: &str) -> String {
-    t.f(&format!("next.{station}"), &[])
+/// What the next stage will do; nothing is known of it yet.
+pub fn next(t: T, stage: &str) -> String {
+    t.f(&format!("next.{stage}"), &[])
 }
 
 /// Numbers get their commas; everything else stays as it is.
@@ -49,9 +49,9 @@ fn pretty(value: &str) -> String {
     }
 }
 
-/// `station 14 of 22`, or nothing on the way back.
-pub fn place(t: T, station: &str) -> Option<String> {
-    path::number(station)
+/// `stage 14 of 22`, or nothing on the way back.
+pub fn place(t: T, stage: &str) -> Option<String> {
+    path::number(stage)
         .map(|n| t.f("station.place", &[("n", n.to_string()), ("of", path::WRITE.len().to_string())]))
 }
 
@@ -62,7 +62,7 @@ mod tests {
 
     #[test]
     fn sizes_are_said_where_they_are_known() {
-        let stop = Stop { station: "codec".into(), before: Some(1773), after: Some(1815), ..Stop::default() };
+        let stop = Stop { stage: "codec".into(), before: Some(1773), after: Some(1815), ..Stop::default() };
         assert_eq!(did(T(Lang::En), &stop), "codec wrote 1,815 bytes");
     }
 }

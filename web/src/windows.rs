@@ -2,13 +2,13 @@
 
 use protocol::lesson::Lang;
 use protocol::view::View as Ask;
-use protocol::window::{Asker, Source, Stop, WindowSpec};
+use protocol::window::{Asker, Query, Source, Stop};
 use protocol::{TraceId, WindowId};
 
 use crate::host;
 use crate::parts::keyspace::COUNT;
 use crate::state::session::{Session, id};
-use crate::state::view::{Panel, Stage, Subject, View};
+use crate::state::view::{Panel, Subject, View, ViewKind};
 
 /// Virtual time that the strip shows when no request is followed.
 pub const STRIP: u64 = 12_000_000_000;
@@ -20,20 +20,21 @@ const BYTES: u32 = 65_536;
 /// The request that is looked at; in Bytes it may be one of its own.
 pub fn request(s: &Session, v: &View) -> Option<TraceId> {
     let shown = s.now.trace.or(s.followed);
-    if v.stage == Stage::Bytes { v.carried.trace.or(shown) } else { shown }
+    if v.view_kind == ViewKind::Bytes { v.carried.trace.or(shown) } else { shown }
 }
 
 /// Where the value comes from that bytes, tree and inspector show.
 pub fn source(s: &Session, v: &View) -> Option<Source> {
-    let stored = v.stage == Stage::Keyspace || v.stage == Stage::Bytes && v.subject == Subject::Stored;
+    let stored =
+        v.view_kind == ViewKind::Keyspace || v.view_kind == ViewKind::Bytes && v.subject == Subject::Stored;
     match &v.key {
         Some(key) if stored => Some(Source::Stored { key: key.to_vec(), revision: v.revision }),
-        _ if v.stage == Stage::Bytes && v.subject == Subject::Own => {
+        _ if v.view_kind == ViewKind::Bytes && v.subject == Subject::Own => {
             let own = &v.own;
             Some(Source::Own { number: own.number, key: own.key.clone(), config: own.config.clone() })
         }
-        None if v.stage == Stage::Bytes && stored => None,
-        _ if v.stage == Stage::Bytes => {
+        None if v.view_kind == ViewKind::Bytes && stored => None,
+        _ if v.view_kind == ViewKind::Bytes => {
             request(s, v).map(|trace| Source::Request { trace: Some(trace), span: v.carried.span })
         }
         _ => request(s, v).map(|_| Source::Request { trace: past(s), span: None }),
@@ -46,73 +47,70 @@ fn past(s: &Session) -> Option<TraceId> {
 }
 
 /// The windows that what is shown needs.
-pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(WindowId, WindowSpec)> {
-    let bytes = v.stage == Stage::Bytes;
+pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(WindowId, Query)> {
+    let bytes = v.view_kind == ViewKind::Bytes;
     let request = request(s, v);
     let trace = if bytes { request } else { past(s) };
     let mut list = vec![
-        (id::NOW, WindowSpec::Now),
-        (id::STRIP, WindowSpec::Strip { span: STRIP }),
-        (id::CLUSTER, WindowSpec::Cluster),
-        (id::LESSON, WindowSpec::Lesson { lang }),
-        (
-            id::TEXT,
-            WindowSpec::Value { source: Source::Text { text: v.doc.text.to_string() }, at: 0, len: BYTES },
-        ),
+        (id::NOW, Query::Now),
+        (id::STRIP, Query::Strip { span: STRIP }),
+        (id::CLUSTER, Query::Cluster),
+        (id::LESSON, Query::Lesson { lang }),
+        (id::TEXT, Query::Value { source: Source::Text { text: v.doc.text.to_string() }, at: 0, len: BYTES }),
     ];
-    if v.stage == Stage::Pipeline {
-        list.push((id::REQUESTS, WindowSpec::Requests { count: 12, writes: !v.reads, by: v.asker }));
+    if v.view_kind == ViewKind::Pipeline {
+        list.push((id::REQUESTS, Query::Requests { count: 12, writes: !v.reads, by: v.asker }));
     }
     if bytes && v.subject == Subject::Request {
-        list.push((id::REQUESTS, WindowSpec::Requests { count: 12, writes: true, by: Asker::Anyone }));
+        list.push((id::REQUESTS, Query::Requests { count: 12, writes: true, by: Asker::Anyone }));
     }
     if let Some(prefix) = v.typing.clone().filter(|_| bytes) {
         list.push((
             id::OFFERED,
-            WindowSpec::Keys { prefix, first: 0, count: 50, at: v.at, find: None, open: None },
+            Query::Keys { prefix, first: 0, count: 50, at: v.at, find: None, open: None },
         ));
     }
-    if v.stage == Stage::System {
-        list.push((id::TYPED, WindowSpec::Requests { count: 1, writes: false, by: Asker::People }));
+    if v.view_kind == ViewKind::System {
+        list.push((id::TYPED, Query::Requests { count: 1, writes: false, by: Asker::People }));
     }
     if request.is_some() {
-        list.push((id::PATH, WindowSpec::Path { trace }));
-        // A request that was refused is explained by the station that refused it, whatever still went on behind it.
+        list.push((id::PATH, Query::Path { trace }));
+        // A request that was refused is explained by the stage that refused it, whatever still went on behind it.
         let refused = s.outcome().is_some_and(|end| end.code >= 400);
         let ends = |wanted: fn(&Stop) -> bool| s.path.stops.iter().rev().find(|stop| refused && wanted(stop));
-        let why = ends(|stop| stop.error.is_some()).or_else(|| ends(|stop| stop.station == "answer"));
+        let why = ends(|stop| stop.error.is_some()).or_else(|| ends(|stop| stop.stage == "answer"));
         let current = why.or(s.now.now.as_ref()).or(s.path.stops.last());
         let span = v.span.or(current.map(|stop| stop.span));
-        let open = v.stage == Stage::Pipeline || v.stage == Stage::System && v.span.is_some();
+        let open = v.view_kind == ViewKind::Pipeline || v.view_kind == ViewKind::System && v.span.is_some();
         if let (Some(span), true) = (span, open) {
-            list.push((id::STATION, WindowSpec::Station { trace, span, at: 0, len: BYTES }));
+            list.push((id::STAGE, Query::Stage { trace, span, at: 0, len: BYTES }));
         }
     }
     if let Some(source) = source(s, v) {
         if let Source::Stored { key, .. } = &source {
-            list.push((id::KEY, WindowSpec::Key { key: key.clone() }));
+            list.push((id::KEY, Query::Key { key: key.clone() }));
         }
         // Bytes has all of any value whose fields the engine marks.
-        let len = if v.stage == Stage::Bytes { 8 * BYTES } else { BYTES };
-        list.push((id::VALUE, WindowSpec::Value { source, at: 0, len }));
+        let len = if v.view_kind == ViewKind::Bytes { 8 * BYTES } else { BYTES };
+        list.push((id::VALUE, Query::Value { source, at: 0, len }));
     }
-    match v.stage {
-        Stage::Cache => list.push((id::CACHE, WindowSpec::Cache { name: v.cache.clone() })),
-        Stage::Encryption => {
+    match v.view_kind {
+        ViewKind::Cache => list.push((id::CACHE, Query::Cache { name: v.cache.clone() })),
+        ViewKind::Encryption => {
             let draft = v.seal.as_deref().map(str::to_string);
-            list.push((id::ENCRYPTION, WindowSpec::Encryption { draft }));
+            list.push((id::ENCRYPTION, Query::Encryption { draft }));
         }
-        Stage::Metrics => list.push((id::METRICS, WindowSpec::Metrics)),
-        Stage::System => list.push((id::CACHE, WindowSpec::Cache { name: "pods".into() })),
-        Stage::Consensus => {
-            list.push((id::MESSAGES, WindowSpec::Messages { count: MESSAGES, beats: v.beats }));
+        ViewKind::Metrics => list.push((id::METRICS, Query::Metrics)),
+        ViewKind::System => list.push((id::CACHE, Query::Cache { name: "pods".into() })),
+        ViewKind::Consensus => {
+            list.push((id::MESSAGES, Query::Messages { count: MESSAGES, beats: v.beats }));
         }
         _ => {}
     }
-    if v.stage == Stage::Keyspace {
+    if v.view_kind == ViewKind::Keyspace {
         list.push((
             id::KEYS,
-            WindowSpec::Keys {
+            Query::Keys {
                 prefix: v.prefix.clone(),
                 first: v.first_key,
                 count: COUNT,
@@ -121,20 +119,20 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(WindowId, WindowSpec)> 
                 open: v.groups.clone(),
             },
         ));
-        list.push((id::AXIS, WindowSpec::Axis { prefix: v.prefix.clone() }));
+        list.push((id::AXIS, Query::Axis { prefix: v.prefix.clone() }));
     }
     if v.panel == Some(Panel::Files) {
-        list.push((id::FILES, WindowSpec::Files { dir: v.folder.clone() }));
+        list.push((id::FILES, Query::Files { dir: v.folder.clone() }));
     }
     // The editor's own file too: a command may write it.
     if let Some(path) = v.opening.as_ref().or(v.doc.effect.is_none().then_some(&v.doc.path)) {
-        list.push((id::FILE, WindowSpec::File { path: path.clone() }));
+        list.push((id::FILE, Query::File { path: path.clone() }));
     }
     list
 }
 
 /// Tells the engine what has changed between two lists.
-pub fn subscribe(old: &[(WindowId, WindowSpec)], new: &[(WindowId, WindowSpec)]) {
+pub fn subscribe(old: &[(WindowId, Query)], new: &[(WindowId, Query)]) {
     for (id, _) in old {
         if !new.iter().any(|(other, _)| other == id) {
             host::view(Ask::Unsubscribe { id: *id });
@@ -153,10 +151,10 @@ mod tests {
 
     #[test]
     fn a_hidden_view_asks_for_nothing() {
-        let view = View { stage: Stage::Pipeline, ..View::new("~/a.yaml", "kind: Pod\n") };
+        let view = View { view_kind: ViewKind::Pipeline, ..View::new("~/a.yaml", "kind: Pod\n") };
         let ids: Vec<u32> = wanted(&Session::default(), &view, Lang::En).iter().map(|(id, _)| id.0).collect();
         assert_eq!(ids, [1, 2, 9, 18, 12, 3, 11]);
-        let keys = View { stage: Stage::Keyspace, key: Some(b"/a".as_slice().into()), ..view };
+        let keys = View { view_kind: ViewKind::Keyspace, key: Some(b"/a".as_slice().into()), ..view };
         let ids: Vec<u32> = wanted(&Session::default(), &keys, Lang::En).iter().map(|(id, _)| id.0).collect();
         assert_eq!(ids, [1, 2, 9, 18, 12, 7, 8, 6, 16, 11]);
     }

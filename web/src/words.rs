@@ -145,12 +145,12 @@ mod tests {
     }
 
     #[test]
-    fn every_language_has_the_stations() {
+    fn every_language_has_the_stages() {
         for lang in Lang::ALL {
-            let down = crate::path::WRITE.iter().map(|(station, _)| *station);
-            for station in down.chain(crate::path::READ.iter().map(|(station, _)| *station)) {
+            let down = crate::path::WRITE.iter().map(|(stage, _)| *stage);
+            for stage in down.chain(crate::path::READ.iter().map(|(stage, _)| *stage)) {
                 for kind in ["did", "say", "next", "gloss"] {
-                    let key = format!("{kind}.{station}");
+                    let key = format!("{kind}.{stage}");
                     assert!(T(lang).get(&key).is_some(), "{lang:?} {key}");
                 }
             }

@@ -1,4 +1,4 @@
-// Records what a real etcd answers to seeded sequences of requests, for crates/mvcc/tests/all/recorded.rs.
+// Records what a real etcd answers to seeded sequences of requests, for crates/etcd/mvcc/tests/all/recorded.rs.
 //
 //	go run . -sequences 30 -out ../../golden/mvcc
 //

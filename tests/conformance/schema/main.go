@@ -1,4 +1,4 @@
-// Command schema makes the data files of crates/kube from the released Go types of Kubernetes.
+// Command schema makes the data files of crates/kubernetes/apimachinery from the released Go types of Kubernetes.
 //
 //	go run . schema  > schema.tsv       the wire schema of every registered kind (see schema.go)
 //	go run . corpus  > corpus.bin       every field of every kind, filled and encoded by the original (see corpus.go)

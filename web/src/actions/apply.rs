@@ -1,5 +1,5 @@
 //! Apply: save the text and type `kubectl apply -f` (for a script, `source`) into a terminal; and, for who wants to follow, stop at
-//! every station of the write it causes.
+//! every stage of the write it causes.
 
 use protocol::Run;
 
@@ -32,7 +32,7 @@ pub fn apply_and_follow(ui: &Ui, doc: &Doc, runs: bool) {
         edit::follow(&ui, term);
         ui.session.dispatch(SessionAction::Await(runs.then_some(term)));
         screen.type_text(&line);
-        host::run(Run::StepStation);
+        host::run(Run::StepStage);
     });
 }
 
@@ -46,10 +46,10 @@ pub fn fruitless(s: &Session) -> Option<bool> {
     known.then_some(!busy && !object)
 }
 
-/// Follows a command that was typed while time stood still, from its first station on.
+/// Follows a command that was typed while time stood still, from its first stage on.
 pub fn follow_command(ui: &Ui, term: u32) {
     edit::follow(ui, term);
-    host::run(Run::StepStation);
+    host::run(Run::StepStage);
 }
 
 /// A file name as one word of the shell.

@@ -35,12 +35,12 @@ pub fn write(ui: &Ui, doc: &Doc) {
     ui.view.dispatch(ViewAction::Written);
 }
 
-/// Answers `kubectl edit` and follows the write that it sends then, station by station.
+/// Answers `kubectl edit` and follows the write that it sends then, stage by stage.
 pub fn save_and_follow(ui: &Ui, doc: &Doc) {
     let Some((_, term)) = doc.effect else { return };
     follow(ui, term);
     save(ui, doc);
-    host::run(Run::StepStation);
+    host::run(Run::StepStage);
 }
 
 /// From now on the next write of this terminal's command is followed.

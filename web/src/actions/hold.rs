@@ -1,4 +1,4 @@
-//! Holding a request at a station while the world goes on, and letting it go: how a conflict is made by hand.
+//! Holding a request at a stage while the world goes on, and letting it go: how a conflict is made by hand.
 
 use protocol::window::{Held, Now};
 use protocol::{Input, Run};
@@ -9,10 +9,10 @@ use crate::ui::Ui;
 
 use super::step;
 
-/// The last station at which holding one request holds nobody else: behind it a member works for everyone.
+/// The last stage at which holding one request holds nobody else: behind it a member works for everyone.
 const LAST: &str = "propose";
 
-/// Where the followed request can be held: before its next station, unless it is held already or has ended.
+/// Where the followed request can be held: before its next stage, unless it is held already or has ended.
 pub fn place(now: &Now) -> Option<(u64, &str)> {
     let next = now.next.as_deref().filter(|_| now.ended.is_none() && held(now).is_none())?;
     let behind = path::number(next)? > path::number(LAST)?;
@@ -24,23 +24,23 @@ pub fn held(now: &Now) -> Option<&Held> {
     now.holds.iter().find(|h| h.trace.is_some() && h.trace == now.trace)
 }
 
-/// The request waits before a station, and the world goes on.
-pub fn begin(trace: u64, station: &str, speed: u32) {
-    host::input(Input::Hold { trace: Some(trace), station: station.to_string() });
+/// The request waits before a stage, and the world goes on.
+pub fn begin(trace: u64, stage: &str, speed: u32) {
+    host::input(Input::Hold { trace: Some(trace), stage: stage.to_string() });
     host::run(Run::Go { speed });
 }
 
 /// Ends a hold.
 pub fn release(held: &Held) {
-    host::input(Input::Release { trace: held.trace, station: held.station.clone() });
+    host::input(Input::Release { trace: held.trace, stage: held.stage.clone() });
 }
 
-/// Ends the hold of the followed request and stops at its next station.
+/// Ends the hold of the followed request and stops at its next stage.
 pub fn release_and_step(ui: &Ui, now: &Now) {
     if let Some(held) = held(now) {
         release(held);
     }
-    step::next_station(ui);
+    step::next_stage(ui);
 }
 
 #[cfg(test)]
@@ -53,7 +53,7 @@ mod tests {
         assert_eq!(place(&at("client-txn")), Some((7, "client-txn")));
         assert_eq!(place(&at("propose")), Some((7, "propose")));
         assert_eq!(place(&at("apply")), None);
-        let hold = Held { trace: Some(7), station: "codec".into(), waiting: vec![] };
+        let hold = Held { trace: Some(7), stage: "codec".into(), waiting: vec![] };
         let now = Now { holds: vec![hold], ..at("codec") };
         assert!(held(&now).is_some() && place(&now).is_none());
     }

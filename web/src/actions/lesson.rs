@@ -9,7 +9,7 @@ use yew::UseReducerDispatcher;
 use crate::host;
 use crate::state::link::LinkAction;
 use crate::state::session::{Notice, Session, SessionAction};
-use crate::state::view::{Stage, ViewAction};
+use crate::state::view::{ViewAction, ViewKind};
 use crate::ui::Ui;
 use crate::words::Lang;
 
@@ -149,25 +149,25 @@ pub fn reached(text: &str) -> Vec<Reached> {
 }
 
 /// A view by the name that lessons give it.
-pub fn stage(name: &str) -> Option<Stage> {
-    Stage::ALL.into_iter().find(|s| s.key().strip_prefix("view.") == Some(name))
+pub fn view_kind(name: &str) -> Option<ViewKind> {
+    ViewKind::ALL.into_iter().find(|s| s.key().strip_prefix("view.") == Some(name))
 }
 
 /// Brings the page to what a step is about, and sets its breakpoint.
 pub fn show(ui: &Ui, step: &Step) {
     let stop = step.stop.iter().map(|s| Breakpoint {
         trace: None,
-        station: s.station.clone(),
+        stage: s.stage.clone(),
         verb: s.verb.clone(),
         resource: s.resource.clone(),
     });
     ui.view.dispatch(ViewAction::Breakpoints(stop.collect()));
     // Where no command is offered, the file that is opened is one to edit.
-    let edits = step.command.is_empty() && step.stage.as_ref().is_some_and(|s| !s.open.is_empty());
+    let edits = step.command.is_empty() && step.view.as_ref().is_some_and(|s| !s.open.is_empty());
     ui.view.dispatch(ViewAction::Lend(edits));
-    let told = step.stage.as_ref().map(|s| s.station.clone()).filter(|s| !s.is_empty());
+    let told = step.view.as_ref().map(|s| s.stage.clone()).filter(|s| !s.is_empty());
     ui.view.dispatch(ViewAction::Told(told));
-    let Some(place) = &step.stage else { return };
+    let Some(place) = &step.view else { return };
     if !place.key.is_empty() {
         ui.view.dispatch(ViewAction::Key(Some(place.key.as_bytes().into())));
         ui.view.dispatch(ViewAction::Revision(place.revision));
@@ -178,8 +178,8 @@ pub fn show(ui: &Ui, step: &Step) {
     if !place.open.is_empty() {
         ui.view.dispatch(ViewAction::Opening(Some(place.open.clone())));
     }
-    if let Some(stage) = stage(&place.view) {
-        ui.view.dispatch(ViewAction::Stage(stage));
+    if let Some(view_kind) = view_kind(&place.view) {
+        ui.view.dispatch(ViewAction::Show(view_kind));
     }
     if !place.field.is_empty() {
         ui.link.dispatch(LinkAction::Pin(Some(place.field.as_str().into())));

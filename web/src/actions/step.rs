@@ -24,15 +24,15 @@ pub fn speed(ui: &Ui, session: &Session, speed: u32) {
     }
 }
 
-/// Until the followed request enters a station that lies ahead.
-pub fn until(ui: &Ui, station: &str) {
+/// Until the followed request enters a stage that lies ahead.
+pub fn until(ui: &Ui, stage: &str) {
     ui.view.dispatch(ViewAction::Span(None));
-    host::run(Run::UntilStation { station: station.to_string() });
+    host::run(Run::UntilStage { stage: stage.to_string() });
 }
 
-pub fn next_station(ui: &Ui) {
+pub fn next_stage(ui: &Ui) {
     ui.view.dispatch(ViewAction::Span(None));
-    host::run(Run::StepStation);
+    host::run(Run::StepStage);
 }
 
 pub fn next_event(ui: &Ui) {
@@ -44,17 +44,17 @@ pub fn previous_event(ui: &Ui, session: &Session) {
     to(ui, session.towards.unwrap_or(session.ran.event).saturating_sub(1));
 }
 
-/// When the station before the current one was entered.
+/// When the stage before the current one was entered.
 pub fn before(session: &Session) -> Option<u64> {
     let here = session.towards.unwrap_or(session.ran.event);
-    // Several stations may have been passed in one event.
+    // Several stages may have been passed in one event.
     let earlier = |event: &u64| (1..here).contains(event);
     let before = session.path.stops.iter().map(|stop| stop.event).filter(earlier).max();
     session.now.back.filter(earlier).or(before)
 }
 
-/// To the entering of the station before the current one.
-pub fn previous_station(ui: &Ui, session: &Session) {
+/// To the entering of the stage before the current one.
+pub fn previous_stage(ui: &Ui, session: &Session) {
     if let Some(event) = before(session) {
         to(ui, event);
     }

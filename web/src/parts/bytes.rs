@@ -17,7 +17,7 @@ use crate::decision::fact;
 use crate::host;
 use crate::path;
 use crate::state::Ptr;
-use crate::state::view::{Carried, Own, Stage, Subject, ViewAction};
+use crate::state::view::{Carried, Own, Subject, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui, key_text, typed};
 use crate::words::num;
 
@@ -99,7 +99,7 @@ fn choose_one(props: &Props) -> Html {
     }
     let written = props.path.stops.iter().find_map(|s| fact(s, "key")).filter(|key| key.starts_with('/'));
     let view = props.ui.view.clone();
-    let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Stage(Stage::Keyspace)));
+    let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Keyspace)));
     html! {
         <div class="pad ink2"><p>{ t.s("bytes.choose") }</p>
             <div class="row gap wrap">
@@ -113,10 +113,10 @@ fn choose_one(props: &Props) -> Html {
     }
 }
 
-/// A station of a request with what it gave. Where several have passed it: whose it was, or who was told there.
-fn station(path: &Path, stop: &Stop) -> String {
-    let others = || path.stops.iter().filter(|s| s.station == stop.station);
-    let name = path::name(&stop.station);
+/// A stage of a request with what it gave. Where several have passed it: whose it was, or who was told there.
+fn stage(path: &Path, stop: &Stop) -> String {
+    let others = || path.stops.iter().filter(|s| s.stage == stop.stage);
+    let name = path::name(&stop.stage);
     match (others().any(|s| s.process != stop.process), fact(stop, "client"), stop.attempt) {
         (true, ..) => format!("{name}, {}", stop.process),
         (_, Some(client), _) if others().count() > 1 => format!("{name}, {client}"),
@@ -125,12 +125,12 @@ fn station(path: &Path, stop: &Stop) -> String {
     }
 }
 
-/// The stations at which the request carried something, each once.
-fn stations(path: &Path) -> Vec<(String, &Stop)> {
+/// The stages at which the request carried something, each once.
+fn stages(path: &Path) -> Vec<(String, &Stop)> {
     let carried = |s: &&Stop| s.passed && s.before.or(s.after).is_some_and(|n| n > 0);
     let mut out: Vec<(String, &Stop)> = Vec::new();
     for stop in path.stops.iter().filter(carried) {
-        let name = station(path, stop);
+        let name = stage(path, stop);
         if out.iter().all(|(known, _)| *known != name) {
             out.push((name, stop));
         }
@@ -138,7 +138,7 @@ fn stations(path: &Path) -> Vec<(String, &Stop)> {
     out
 }
 
-/// Which request, and what it carried at which of its stations.
+/// Which request, and what it carried at which of its stages.
 fn request(props: &Props) -> Html {
     let t = props.ui.t;
     let shown = &props.path.request;
@@ -170,7 +170,7 @@ fn request(props: &Props) -> Html {
             </select>
             <label class="lab">{ t.s("bytes.station") }{ " " }<select class="pick mono" data-do="station" onchange={at}>
                 <option value="" selected={props.carried.span.is_none()}>{ t.s("bytes.station.last") }</option>
-                { for stations(&props.path).into_iter().map(|(name, s)| html! { <option lang="en" value={s.span.to_string()} selected={props.carried.span == Some(s.span)}>{ name }</option> }) }
+                { for stages(&props.path).into_iter().map(|(name, s)| html! { <option lang="en" value={s.span.to_string()} selected={props.carried.span == Some(s.span)}>{ name }</option> }) }
             </select></label>
             { for newer }
         </>
@@ -349,7 +349,7 @@ fn steps(props: &Props, value: &Value) -> Html {
 
 /// What the bytes are: those of a request lie on a disk only when it has been carried out.
 fn heads(props: &Props) -> [&'static str; 2] {
-    let passed = |station| props.path.stops.iter().any(|s| s.passed && s.station == station);
+    let passed = |stage| props.path.stops.iter().any(|s| s.passed && s.stage == stage);
     let kept = passed("apply") && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
     match props.subject {
         Subject::Request if props.carried.span.is_some() => ["bytes.sealed.then", "inspector.bytes"],

@@ -30,12 +30,12 @@ pub struct Props {
     pub paused: bool,
 }
 
-/// The station at which every cache takes in what etcd's watch says.
+/// The stage at which every cache takes in what etcd's watch says.
 const REFLECTOR: &str = "reflector";
 
 /// Whether no cache takes in anything new.
 pub fn held(now: &Now) -> bool {
-    now.holds.iter().any(|hold| hold.trace.is_none() && hold.station == REFLECTOR)
+    now.holds.iter().any(|hold| hold.trace.is_none() && hold.stage == REFLECTOR)
 }
 
 #[component(CacheView)]
@@ -60,8 +60,8 @@ pub fn cache_view(props: &Props) -> Html {
     };
     let held = props.held;
     let hold = Callback::from(move |_: MouseEvent| {
-        let (trace, station) = (None, REFLECTOR.to_string());
-        host::input(if held { Input::Release { trace, station } } else { Input::Hold { trace, station } });
+        let (trace, stage) = (None, REFLECTOR.to_string());
+        host::input(if held { Input::Release { trace, stage } } else { Input::Hold { trace, stage } });
     });
     html! {
         <div class="wc">

@@ -1,4 +1,4 @@
-//! What a station did to the object, field by field.
+//! What a stage did to the object, field by field.
 
 use protocol::window::Change;
 use yew::prelude::*;
@@ -11,7 +11,7 @@ use crate::words::num;
 /// A table of the changes; a click on one follows its field.
 pub fn changes(ui: &Ui, hot: &Hot, changes: &[Change]) -> Html {
     let t = ui.t;
-    // Most stations only add; a column of dashes would say nothing.
+    // Most stages only add; a column of dashes would say nothing.
     let before = changes.iter().any(|c| c.before.is_some());
     html! {
         <div class="sec">

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::actions::{ask, encrypt};
 use crate::state::Ptr;
-use crate::state::view::{Stage, ViewAction};
+use crate::state::view::{ViewAction, ViewKind};
 use crate::ui::{Ui, icon, key_text, typed};
 use crate::words::num;
 
@@ -175,7 +175,7 @@ fn stored(props: &Props, s: &StoredValues) -> Html {
     let (view, key) = (props.ui.view.clone(), s.key.clone());
     let open = Callback::from(move |_: MouseEvent| {
         view.dispatch(ViewAction::Key(Some(key.as_slice().into())));
-        view.dispatch(ViewAction::Stage(Stage::Keyspace));
+        view.dispatch(ViewAction::Show(ViewKind::Keyspace));
     });
     html! {
         <tr><td lang="en">if s.resource.is_empty() { <span lang={t.0.tag()}>{ t.s("encryption.rest") }</span> } else { <b>{ &s.resource }</b> }</td>

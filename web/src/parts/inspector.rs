@@ -10,7 +10,7 @@ use super::text::Text;
 use super::tree::{Tree, count, encoded, origin_key};
 use crate::state::Ptr;
 use crate::state::link::{LinkAction, use_hot};
-use crate::state::view::{Lower, Stage, Upper, View, ViewAction};
+use crate::state::view::{Lower, Upper, View, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui, icon};
 use crate::words::{T, num};
 
@@ -55,7 +55,7 @@ pub fn inspector(props: &Props) -> Html {
     let other = v.upper == Upper::Manifest
         && props.text.as_ref().zip(props.value.as_ref()).is_some_and(|(text, value)| differ(text, value));
     // A key that is not there at a revision has nothing of the manifest.
-    let key = v.key.as_deref().filter(|_| v.stage == Stage::Keyspace && v.upper == Upper::Value);
+    let key = v.key.as_deref().filter(|_| v.view_kind == ViewKind::Keyspace && v.upper == Upper::Value);
     let subject = props
         .value
         .as_ref()
@@ -168,7 +168,7 @@ fn value_text(props: &Props) -> Html {
         (None, Some(why)) if !why.is_empty() => {
             html! { <div class="err"><code lang="en">{ why }</code></div> }
         }
-        (None, Some(_)) if props.view.stage == Stage::Keyspace => {
+        (None, Some(_)) if props.view.view_kind == ViewKind::Keyspace => {
             html! { <p class="pad ink2">{ absent(t, props.view.revision) }</p> }
         }
         (None, Some(_)) => html! { <p class="pad ink2">{ t.s("inspector.empty") }</p> },

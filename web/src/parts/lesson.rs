@@ -12,7 +12,7 @@ use crate::host;
 use crate::keys::reveal;
 use crate::path;
 use crate::state::Ptr;
-use crate::state::view::{Stage, View, ViewAction};
+use crate::state::view::{View, ViewAction, ViewKind};
 use crate::ui::{Ui, icon, typed};
 use crate::words::T;
 
@@ -105,7 +105,8 @@ fn running(
     };
     let open = step.predict.as_ref().is_some_and(|p| p.answer.is_none());
     let met = step.goals.iter().filter(|g| g.met).count();
-    let away = step.stage.as_ref().and_then(|s| lesson::stage(&s.view)).filter(|s| *s != props.view.stage);
+    let away =
+        step.view.as_ref().and_then(|s| lesson::view_kind(&s.view)).filter(|s| *s != props.view.view_kind);
     let back = {
         let (event, inputs) = (step.event, step.inputs);
         Callback::from(move |_: MouseEvent| {
@@ -131,7 +132,7 @@ fn running(
                 <span class="lab">{ t.f("lesson.at", &[("n", number.to_string()), ("all", lesson.about.steps.to_string())]) }</span></div>
             <progress max={lesson.about.steps.to_string()} value={number.to_string()} aria-label={t.s("lesson.progress")} />
             { for step.text.iter().map(|p| html! { <p>{ said(p) }</p> }) }
-            { away.map(|stage| elsewhere(props, step, stage)).unwrap_or_default() }
+            { away.map(|view_kind| elsewhere(props, step, view_kind)).unwrap_or_default() }
             { step.predict.as_ref().map(|p| predict(t, &said, p, number, met == step.goals.len())).unwrap_or_default() }
             if !step.command.is_empty() && current {
                 <p class="row wrap"><code lang="en" class="cmd">{ &step.command }</code>
@@ -256,22 +257,20 @@ fn entered(t: T, input: &Input) -> Html {
             };
             (place, Html::default())
         }
-        Input::Hold { station, .. } => {
-            (t.f("hold.hold", &[("station", path::name(station))]), Html::default())
-        }
-        Input::Release { station, .. } => (format!("{station}: {}", t.s("hold.release")), Html::default()),
+        Input::Hold { stage, .. } => (t.f("hold.hold", &[("station", path::name(stage))]), Html::default()),
+        Input::Release { stage, .. } => (format!("{stage}: {}", t.s("hold.release")), Html::default()),
         _ => return Html::default(),
     };
     html! { <li>if !place.is_empty() { <span>{ place }</span> }{ text }</li> }
 }
 
 /// The step is about another view than the one that is open.
-fn elsewhere(props: &Props, step: &Step, stage: Stage) -> Html {
+fn elsewhere(props: &Props, step: &Step, view_kind: ViewKind) -> Html {
     let t = props.ui.t;
     let (ui, step) = (props.ui.clone(), step.clone());
     let show = Callback::from(move |_: MouseEvent| lesson::show(&ui, &step));
     html! {
-        <p class="lab">{ t.f("lesson.elsewhere", &[("view", t.s(stage.key()).to_string())]) }{ " " }
+        <p class="lab">{ t.f("lesson.elsewhere", &[("view", t.s(view_kind.key()).to_string())]) }{ " " }
             <button class="l" onclick={show} data-do="show">{ t.s("lesson.show") }</button></p>
     }
 }

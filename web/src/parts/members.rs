@@ -6,9 +6,9 @@ use yew::prelude::*;
 use super::start::role_key;
 use crate::words::{T, duration};
 
-/// When a member had passed one of some stations, ns after the request began.
-fn passed(path: &Path, member: &str, stations: &[&str]) -> Option<u64> {
-    let mine = |s: &&Stop| s.process == member && s.passed && stations.contains(&s.station.as_str());
+/// When a member had passed one of some stages, ns after the request began.
+fn passed(path: &Path, member: &str, stages: &[&str]) -> Option<u64> {
+    let mine = |s: &&Stop| s.process == member && s.passed && stages.contains(&s.stage.as_str());
     path.stops.iter().rev().find(mine).map(|s| s.end.unwrap_or(s.start).saturating_sub(path.request.start))
 }
 
@@ -51,8 +51,8 @@ mod tests {
 
     #[test]
     fn times_count_from_the_request() {
-        let stop = |station: &str, process: &str, end, passed| Stop {
-            station: station.into(),
+        let stop = |stage: &str, process: &str, end, passed| Stop {
+            stage: stage.into(),
             process: process.into(),
             end,
             passed,

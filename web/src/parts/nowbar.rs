@@ -61,7 +61,7 @@ pub fn primary(s: &Session, script: bool) -> Primary {
 pub fn press(ui: &Ui, s: &Session, v: &View) {
     match primary(s, v.doc.is_script()) {
         Primary::ReturnToNow => step::return_to_now(ui, s),
-        Primary::Step => step::next_station(ui),
+        Primary::Step => step::next_stage(ui),
         Primary::Release => hold::release_and_step(ui, &s.now),
         Primary::Follow(term) => apply::follow_command(ui, term),
         Primary::LetGo => step::let_go(ui, v),
@@ -88,10 +88,10 @@ pub fn clock(ns: u64) -> (String, String) {
     (main, format!("{us:03}"))
 }
 
-/// Nobody leads, and no station is being looked at that would say more: now and next.
+/// Nobody leads, and no stage is being looked at that would say more: now and next.
 fn election(t: T, s: &Session) -> Option<(String, String)> {
-    let station = s.paused() && (s.now.ended.is_some() || s.now.now.is_some());
-    if station || s.looking_back() { None } else { news::election(t, &s.cluster) }
+    let stage = s.paused() && (s.now.ended.is_some() || s.now.now.is_some());
+    if stage || s.looking_back() { None } else { news::election(t, &s.cluster) }
 }
 
 /// How long what happened to the cluster stays what has just happened; virtual nanoseconds.
@@ -132,7 +132,7 @@ fn news(s: &Session) -> Option<&Happening> {
 /// The answer was an error of the server's, but the members have carried the write out.
 fn written(s: &Session) -> bool {
     let failed = s.now.ended.as_ref().is_some_and(|end| end.code >= 500);
-    failed && s.path.stops.iter().any(|stop| stop.passed && stop.station == "mvcc")
+    failed && s.path.stops.iter().any(|stop| stop.passed && stop.stage == "mvcc")
 }
 
 /// Label and sentence of the current cell, and its class.
@@ -159,7 +159,7 @@ fn now_cell(t: T, s: &Session) -> (String, String, &'static str) {
             t.f(key, &[("revision", num(s.now.revision.max(s.ran.revision)))])
         }
     };
-    let at = s.now.now.as_ref().map(|stop| path::name(&stop.station));
+    let at = s.now.now.as_ref().map(|stop| path::name(&stop.stage));
     if s.looking_back() {
         let label = t.f("now.past", &[("event", num(s.ran.event)), ("newest", num(s.newest))]);
         // Whoever went back to an election did not ask about a request.
@@ -168,8 +168,8 @@ fn now_cell(t: T, s: &Session) -> (String, String, &'static str) {
         return (label, led.map_or_else(|| sentence(s), |led| story::sentence(t, &led)), "cur past");
     }
     if let Some(held) = hold::held(&s.now) {
-        let station = path::name(&held.station);
-        return (t.f("now.held", &[("station", station)]), t.s("now.held.text").into(), "cur");
+        let stage = path::name(&held.stage);
+        return (t.f("now.held", &[("station", stage)]), t.s("now.held.text").into(), "cur");
     }
     if let Some((now, _)) = election(t, s) {
         return (t.s("now.label").into(), now, "cur");
@@ -207,10 +207,8 @@ fn next_sentence(t: T, s: &Session, script: bool) -> String {
         (Primary::LetGo, _) => t.s("then.letgo").into(),
         (Primary::Release, _) => t.s("then.release").into(),
         (Primary::Follow(term), _) => t.f("then.follow", &[("n", term.to_string())]),
-        (_, Some(station)) => sentence::next(t, station),
-        _ if s.path.stops.iter().any(|stop| stop.passed && stop.station == "mvcc") => {
-            t.s("then.beside").into()
-        }
+        (_, Some(stage)) => sentence::next(t, stage),
+        _ if s.path.stops.iter().any(|stop| stop.passed && stop.stage == "mvcc") => t.s("then.beside").into(),
         _ => t.s("then.unknown").into(),
     }
 }
@@ -301,7 +299,7 @@ fn speed(props: &Props) -> Html {
     }
 }
 
-/// What the way back to the last station is called; with it, whether there is none, which it says.
+/// What the way back to the last stage is called; with it, whether there is none, which it says.
 fn first(t: T, s: &Session) -> (String, bool) {
     let reason = match (step::before(s), &s.now.now) {
         _ if !s.ready => return (t.s("transport.first").into(), true),
@@ -328,12 +326,12 @@ fn transport(props: &Props) -> Html {
     let running = !s.paused();
     html! {
         <div class="transport" role="group" aria-label={t.s("transport.label")}>
-            { button("first", &first, |ui, s, _| step::previous_station(ui, s), none) }
+            { button("first", &first, |ui, s, _| step::previous_stage(ui, s), none) }
             { button("back", t.s("transport.back"), |ui, s, _| step::previous_event(ui, s), begin) }
             { button(if running { "pause" } else { "run" }, if running { t.s("transport.pause") } else { t.s("transport.run") },
                 |_, s, v| step::toggle_run(s, v), !s.ready) }
             { button("forward", t.s("transport.forward"), |ui, _, _| step::next_event(ui), !s.ready) }
-            { button("last", t.s("transport.last"), |ui, _, _| step::next_station(ui), !s.ready) }
+            { button("last", t.s("transport.last"), |ui, _, _| step::next_stage(ui), !s.ready) }
         </div>
     }
 }
@@ -361,7 +359,7 @@ pub fn step_row(props: &Props) -> Html {
     let running = !s.paused();
     html! {
         <section class="steps" aria-label={t.s("transport.label")}>
-            <button class="btn" disabled={none} aria-label={first} onclick={call(|ui, s, _| step::previous_station(ui, s))}>{ icon("first") }</button>
+            <button class="btn" disabled={none} aria-label={first} onclick={call(|ui, s, _| step::previous_stage(ui, s))}>{ icon("first") }</button>
             <button class="btn" disabled={begin} aria-label={t.s("transport.back")} onclick={call(|ui, s, _| step::previous_event(ui, s))}>{ icon("back") }</button>
             <button class="btn primary" disabled={idle} onclick={act}>{ text }</button>
             <button class="btn" disabled={!s.ready} aria-label={t.s("transport.forward")} onclick={call(|ui, _, _| step::next_event(ui))}>{ icon("forward") }</button>
@@ -392,7 +390,7 @@ mod tests {
         assert_eq!(primary(&session(at.clone(), Mode::Fast), true), Primary::Busy);
         let ended = Now { ended: Some(Outcome::default()), ..at.clone() };
         assert_eq!(primary(&session(ended, Mode::Paused), true), Primary::LetGo);
-        let held = Held { trace: Some(7), station: "codec".into(), waiting: vec![] };
+        let held = Held { trace: Some(7), stage: "codec".into(), waiting: vec![] };
         let waits = Now { trace: Some(7), holds: vec![held], ..at.clone() };
         assert_eq!(primary(&session(waits, going), true), Primary::Release);
         let past = Session { newest: 5, ..session(at, Mode::Paused) };

@@ -12,7 +12,7 @@ use crate::parts::nowbar;
 use crate::state::link::use_hot;
 use crate::state::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::session::Session;
-use crate::state::view::{Panel, Stage, Subject, View, ViewAction};
+use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::{Ui, typed};
 use crate::words::{Lang, T, num};
 
@@ -75,11 +75,11 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         let (name, _) = nowbar::button(t, &props.session, props.view.doc.is_script());
         add(name, "Ctrl ⏎", Box::new(move || nowbar::press(&ui, &session, &view)));
     }
-    for (at, stage) in Stage::ALL.into_iter().enumerate() {
+    for (at, view_kind) in ViewKind::ALL.into_iter().enumerate() {
         let view = props.ui.view.clone();
         let key = ["1", "2", "3", "4", "5", "6", "7", "8"][at];
-        let name = t.f("palette.view", &[("view", t.s(stage.key()).to_string())]);
-        add(name, key, Box::new(move || view.dispatch(ViewAction::Stage(stage))));
+        let name = t.f("palette.view", &[("view", t.s(view_kind.key()).to_string())]);
+        add(name, key, Box::new(move || view.dispatch(ViewAction::Show(view_kind))));
     }
     // A field is copied and has neighbours when there is one.
     let about_field = |name: &str| name.starts_with("palette.");
@@ -96,7 +96,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         let view = props.ui.view.clone();
         Box::new(move || {
             view.dispatch(ViewAction::Subject(Subject::Own));
-            view.dispatch(ViewAction::Stage(Stage::Bytes));
+            view.dispatch(ViewAction::Show(ViewKind::Bytes));
         })
     });
     let panels = [
@@ -173,7 +173,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
     add("find.import", t.s("world.import").to_string(), Box::new(world::import));
     // What forgets this world is pressed where it says so.
     add("find.reset", t.s("world.reset").to_string(), panel(|| {}));
-    let place = format!("{}?embed={}", host::place(), props.view.stage.key().trim_start_matches("view."));
+    let place = format!("{}?embed={}", host::place(), props.view.view_kind.key().trim_start_matches("view."));
     let code = format!("<iframe src=\"{place}\" width=\"900\" height=\"600\"></iframe>");
     add(
         "find.embed",

@@ -1,18 +1,18 @@
-//! The path: every station in its row, what has been done, where the followed request is, what is next. Position means
+//! The path: every stage in its row, what has been done, where the followed request is, what is next. Position means
 //! depth: down is a write, up the answer and the watch.
 
 use std::rc::Rc;
 
 use protocol::view::Breakpoint;
-use protocol::window::{Asker, Cluster, Held, Now, Path, RaftRole, Request, Station, Stop};
+use protocol::window::{Asker, Cluster, Held, Now, Path, RaftRole, Request, Stage, Stop};
 use protocol::{Fault, Input};
 use yew::prelude::*;
 
 use super::breakpoints::Breakpoints;
 use super::glossary::Prose;
 use super::sample;
+use super::stage::StagePanel;
 use super::start::Start;
-use super::station::StationPanel;
 use crate::actions::{hold, step};
 use crate::decision;
 use crate::host;
@@ -31,18 +31,18 @@ pub struct Props {
     pub ui: Ui,
     pub path: Ptr<Path>,
     pub now: Ptr<Now>,
-    pub station: Option<Ptr<Station>>,
+    pub stage: Option<Ptr<Stage>>,
     pub requests: Ptr<Vec<Request>>,
     pub cluster: Ptr<Cluster>,
-    /// A station chosen by hand.
+    /// A stage chosen by hand.
     pub chosen: Option<u64>,
     pub past: bool,
     pub wide: usize,
     /// The path stands above the panel instead of beside it.
     pub narrow: bool,
-    /// Width and height that the station panel has, px.
+    /// Width and height that the stage panel has, px.
     pub room: (i32, i32),
-    /// A station that has not run, chosen by hand.
+    /// A stage that has not run, chosen by hand.
     pub ahead: Option<&'static str>,
     /// How fast time runs when it goes on, times 1000.
     pub speed: u32,
@@ -54,7 +54,7 @@ pub struct Props {
     pub loaded: Option<u64>,
 }
 
-/// What a row's station has come to.
+/// What a row's stage has come to.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum State {
     Done,
@@ -64,14 +64,14 @@ enum State {
     Refused,
 }
 
-fn stops_of<'a>(path: &'a Path, station: &str) -> Vec<&'a Stop> {
-    path.stops.iter().filter(|s| s.station == station).collect()
+fn stops_of<'a>(path: &'a Path, stage: &str) -> Vec<&'a Stop> {
+    path.stops.iter().filter(|s| s.stage == stage).collect()
 }
 
-fn state(props: &Props, station: &str, stops: &[&Stop]) -> State {
+fn state(props: &Props, stage: &str, stops: &[&Stop]) -> State {
     let current = props.now.now.as_ref().filter(|_| props.now.ended.is_none());
     if let Some(now) = current
-        && now.station == station
+        && now.stage == stage
     {
         return State::Current;
     }
@@ -79,7 +79,7 @@ fn state(props: &Props, station: &str, stops: &[&Stop]) -> State {
         Some(stop) if stop.error.is_some() => State::Refused,
         Some(_) if stops.iter().any(|s| s.passed) => State::Done,
         // It may have begun; what it decides is not there yet.
-        _ if current.is_some() && props.now.next.as_deref() == Some(station) => State::Next,
+        _ if current.is_some() && props.now.next.as_deref() == Some(stage) => State::Next,
         _ => State::Todo,
     }
 }
@@ -102,13 +102,13 @@ pub fn pipeline(props: &Props) -> Html {
                 <Requests ui={props.ui.clone()} requests={props.requests.clone()} trace={following.then_some(props.path.request.trace)} asker={props.asker} reads={props.reads} loaded={props.loaded} />
                 <Breakpoints ui={props.ui.clone()} list={props.breakpoints.clone()} />
             </div>
-            if let Some(station) = props.ahead {
-                { ahead(props, station) }
-            } else if let (Some(station), true) = (&props.station, following) {
-                <StationPanel ui={props.ui.clone()} station={station.clone()} path={props.path.clone()} cluster={props.cluster.clone()}
-                    wide={props.wide} room={props.room}>{ acts(props, station) }</StationPanel>
+            if let Some(stage) = props.ahead {
+                { ahead(props, stage) }
+            } else if let (Some(stage), true) = (&props.stage, following) {
+                <StagePanel ui={props.ui.clone()} stage={stage.clone()} path={props.path.clone()} cluster={props.cluster.clone()}
+                    wide={props.wide} room={props.room}>{ acts(props, stage) }</StagePanel>
             } else if following {
-                <div class="station"><div class="head"><h2 lang="en">{ props.path.stops.last().map(|s| path::name(&s.station)).unwrap_or_default() }</h2></div></div>
+                <div class="station"><div class="head"><h2 lang="en">{ props.path.stops.last().map(|s| path::name(&s.stage)).unwrap_or_default() }</h2></div></div>
             } else {
                 <Start ui={props.ui.clone()} cluster={props.cluster.clone()} />
             }
@@ -116,16 +116,16 @@ pub fn pipeline(props: &Props) -> Html {
     }
 }
 
-/// How many done stations stand above the current one when the others are folded.
+/// How many done stages stand above the current one when the others are folded.
 const NEAR: usize = 3;
 
-/// On a narrow screen the stations that are long done take one line: how many they are.
+/// On a narrow screen the stages that are long done take one line: how many they are.
 fn folded(props: &Props) -> usize {
-    let done = |station: &str| {
-        let stops = stops_of(&props.path, station);
-        state(props, station, &stops) == State::Done
+    let done = |stage: &str| {
+        let stops = stops_of(&props.path, stage);
+        state(props, stage, &stops) == State::Done
     };
-    let run = WRITE.iter().take_while(|(station, _)| done(station)).count();
+    let run = WRITE.iter().take_while(|(stage, _)| done(stage)).count();
     if !props.narrow || run <= NEAR + 1 { 0 } else { run - NEAR }
 }
 
@@ -157,8 +157,8 @@ fn rows(props: &Props, unfolded: &UseStateHandle<bool>) -> Html {
             }
             { for groups.into_iter().map(|group| html! {
                 <ol class="grp" aria-label={group.name()}>
-                    { for WRITE.iter().enumerate().filter(|(n, (_, g))| *g == group && *n >= hidden).enumerate().map(|(i, (n, (station, _)))| {
-                        row(props, station, n, (i == 0).then(|| group.name()))
+                    { for WRITE.iter().enumerate().filter(|(n, (_, g))| *g == group && *n >= hidden).enumerate().map(|(i, (n, (stage, _)))| {
+                        row(props, stage, n, (i == 0).then(|| group.name()))
                     }) }
                 </ol>
             }) }
@@ -166,10 +166,10 @@ fn rows(props: &Props, unfolded: &UseStateHandle<bool>) -> Html {
     }
 }
 
-fn row(props: &Props, station: &'static str, n: usize, group: Option<&'static str>) -> Html {
+fn row(props: &Props, stage: &'static str, n: usize, group: Option<&'static str>) -> Html {
     let t = props.ui.t;
-    let stops = stops_of(&props.path, station);
-    let state = state(props, station, &stops);
+    let stops = stops_of(&props.path, stage);
+    let state = state(props, stage, &stops);
     let chosen = props.chosen.is_some_and(|span| stops.iter().any(|s| s.span == span));
     let class = match state {
         State::Done => "done",
@@ -181,10 +181,10 @@ fn row(props: &Props, station: &'static str, n: usize, group: Option<&'static st
     };
     let outcome = match (state, props.path.stops.is_empty()) {
         (State::Todo | State::Next, false) => String::new(),
-        (_, true) => t.f(&format!("row.{station}"), &[]),
+        (_, true) => t.f(&format!("row.{stage}"), &[]),
         _ => decision::outcome(t, &stops),
     };
-    let read = READ.iter().find(|(_, row)| *row == station).map(|(s, _)| *s);
+    let read = READ.iter().find(|(_, row)| *row == stage).map(|(s, _)| *s);
     let read_stops = read.map(|s| stops_of(&props.path, s)).unwrap_or_default();
     let said = match state {
         State::Done => t.s("path.done"),
@@ -197,19 +197,19 @@ fn row(props: &Props, station: &'static str, n: usize, group: Option<&'static st
     let click = Callback::from(move |_: MouseEvent| {
         view.dispatch(match span {
             Some(span) => ViewAction::Span(Some(span)),
-            None => ViewAction::Ahead(station),
+            None => ViewAction::Ahead(stage),
         });
     });
-    let held = props.now.holds.iter().any(|h| h.station == station);
+    let held = props.now.holds.iter().any(|h| h.stage == stage);
     let longest = sample::scale(&props.path);
     html! {
         <li class="line">
-            <button type="button" class={classes!("st", class, (n == 0).then_some("first"), (n + 1 == WRITE.len()).then_some("last"), (chosen || props.ahead == Some(station)).then_some("sel"), held.then_some("held"))}
+            <button type="button" class={classes!("st", class, (n == 0).then_some("first"), (n + 1 == WRITE.len()).then_some("last"), (chosen || props.ahead == Some(stage)).then_some("sel"), held.then_some("held"))}
                 aria-current={(state == State::Current).then_some("step")}
-                data-station={station} onclick={click}>
+                data-stage={stage} onclick={click}>
                 <span class="p">{ group.unwrap_or("") }</span>
                 <span class="d w" />
-                <span class="n" lang="en">{ path::name(station) }</span>
+                <span class="n" lang="en">{ path::name(stage) }</span>
                 <span class="vh">{ said }</span>
                 if held { <span class="vh">{ t.s("requests.held") }</span> }
                 <span class="o" title={stops.last().and_then(|s| s.error.clone())}>{ outcome }</span>
@@ -220,18 +220,18 @@ fn row(props: &Props, station: &'static str, n: usize, group: Option<&'static st
     }
 }
 
-/// The panel of a station that has not run: what it will do, and how to get there.
-fn ahead(props: &Props, station: &'static str) -> Html {
+/// The panel of a stage that has not run: what it will do, and how to get there.
+fn ahead(props: &Props, stage: &'static str) -> Html {
     let t = props.ui.t;
     let ui = props.ui.clone();
     html! {
         <div class="station">
-            <div class="head"><h2 lang="en">{ path::name(station) }</h2><span class="ink2 cut">{ t.f(&format!("gloss.{station}"), &[]) }</span>
-                <span class="sp" /><span class="lab">{ sentence::place(t, station).unwrap_or_default() }</span></div>
+            <div class="head"><h2 lang="en">{ path::name(stage) }</h2><span class="ink2 cut">{ t.f(&format!("gloss.{stage}"), &[]) }</span>
+                <span class="sp" /><span class="lab">{ sentence::place(t, stage).unwrap_or_default() }</span></div>
             <div class="pad">
-                <p class="ink2"><Prose ui={props.ui.clone()} text={sentence::next(t, station)} /></p>
+                <p class="ink2"><Prose ui={props.ui.clone()} text={sentence::next(t, stage)} /></p>
                 if props.now.trace.is_some() && props.now.ended.is_none() {
-                    <div class="row gap"><button class="btn" onclick={Callback::from(move |_| step::until(&ui, station))}>{ t.f("do.step", &[("station", path::name(station))]) }</button></div>
+                    <div class="row gap"><button class="btn" onclick={Callback::from(move |_| step::until(&ui, stage))}>{ t.f("do.step", &[("station", path::name(stage))]) }</button></div>
                 }
             </div>
         </div>
@@ -239,9 +239,9 @@ fn ahead(props: &Props, station: &'static str) -> Html {
 }
 
 /// What can be done where the followed request stands: hold it while the world goes on, or stop the leader.
-fn acts(props: &Props, station: &Station) -> Html {
+fn acts(props: &Props, stage: &Stage) -> Html {
     let t = props.ui.t;
-    let here = props.now.now.as_ref().is_some_and(|stop| stop.span == station.stop.span);
+    let here = props.now.now.as_ref().is_some_and(|stop| stop.span == stage.stop.span);
     if !here || props.past || props.now.ended.is_some() {
         return Html::default();
     }
@@ -282,17 +282,16 @@ fn held(props: &Props, h: &Held) -> Html {
         <div class="bar waits" data-cell="held">
             <span aria-hidden="true">{ "❙❙" }</span>
             <button class="l mono cut" lang="en" title={title} onclick={follow}>{ short.unwrap_or_default() }</button>
-            <span class="lab">{ t.f("hold.at", &[("station", path::name(&h.station))]) }</span><span class="sp" />
+            <span class="lab">{ t.f("hold.at", &[("station", path::name(&h.stage))]) }</span><span class="sp" />
             <button class="btn sm" data-do="release" onclick={Callback::from(move |_: MouseEvent| hold::release(&hold))}>{ t.s("hold.release") }</button>
         </div>
     }
 }
 
-fn read_cell(props: &Props, station: Option<&'static str>, stops: &[&Stop]) -> Html {
-    let Some(station) = station else { return html! { <span class="rd"><span class="d r gap" /></span> } };
+fn read_cell(props: &Props, stage: Option<&'static str>, stops: &[&Stop]) -> Html {
+    let Some(stage) = stage else { return html! { <span class="rd"><span class="d r gap" /></span> } };
     let done = stops.iter().any(|s| s.passed);
-    let current =
-        props.now.now.as_ref().is_some_and(|now| now.station == station) && props.now.ended.is_none();
+    let current = props.now.now.as_ref().is_some_and(|now| now.stage == stage) && props.now.ended.is_none();
     let (view, span) = (props.ui.view.clone(), stops.last().map(|s| s.span));
     let click = Callback::from(move |_: MouseEvent| {
         if let Some(span) = span {
@@ -301,8 +300,8 @@ fn read_cell(props: &Props, station: Option<&'static str>, stops: &[&Stop]) -> H
     });
     let class = classes!("rd", done.then_some("done"), current.then_some("cur"));
     html! {
-        <button type="button" {class} aria-disabled={(!done).to_string()} aria-current={current.then_some("step")} data-station={station} onclick={click}>
-            <span class="d r" /><span class="rn" lang="en">{ path::name(station) }</span>
+        <button type="button" {class} aria-disabled={(!done).to_string()} aria-current={current.then_some("step")} data-stage={stage} onclick={click}>
+            <span class="d r" /><span class="rn" lang="en">{ path::name(stage) }</span>
         </button>
     }
 }
@@ -403,11 +402,11 @@ fn request_row(props: &RequestsProps, r: &Request) -> Html {
     let on = props.trace == Some(r.trace);
     let (ui, trace) = (props.ui.clone(), r.trace);
     let click = Callback::from(move |_: MouseEvent| step::follow(&ui, trace));
-    let (class, end): (_, Rc<str>) = match (&r.outcome, &r.station) {
+    let (class, end): (_, Rc<str>) = match (&r.outcome, &r.stage) {
         (Some(outcome), _) => {
             (if outcome.code >= 400 { "bad" } else { "ok" }, outcome.code.to_string().into())
         }
-        (None, Some(station)) => ("at", path::name(station).into()),
+        (None, Some(stage)) => ("at", path::name(stage).into()),
         (None, None) => ("", "".into()),
     };
     let mark = match class {

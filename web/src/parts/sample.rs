@@ -1,4 +1,4 @@
-//! Core samples: how many bytes a station gave, and who put them there. In a row a thin bar on one scale for the whole
+//! Core samples: how many bytes a stage gave, and who put them there. In a row a thin bar on one scale for the whole
 //! path; in the panel the same as words and numbers.
 
 use protocol::window::{Origin, Path, Stop};
@@ -30,7 +30,7 @@ pub fn bar(stop: &Stop, longest: u32) -> Html {
     }
 }
 
-/// The same as a list, for the station's panel.
+/// The same as a list, for the stage's panel.
 pub fn list(t: T, stop: &Stop) -> Html {
     if stop.sample.is_empty() {
         return Html::default();

@@ -1,4 +1,4 @@
-//! The trace strip as a table: the same spans, newest first. Choosing one goes to its station.
+//! The trace strip as a table: the same spans, newest first. Choosing one goes to its stage.
 
 use protocol::window::{Strip, StripSpan};
 use yew::prelude::*;
@@ -17,9 +17,9 @@ const ROWS: usize = 100;
 pub struct Props {
     pub ui: Ui,
     pub strip: Ptr<Strip>,
-    /// Spans are stations of one request, not whole requests.
+    /// Spans are stages of one request, not whole requests.
     pub following: bool,
-    /// The span of the current station.
+    /// The span of the current stage.
     pub current: Option<u64>,
 }
 
@@ -41,7 +41,7 @@ pub fn span_table(props: &Props) -> Html {
             <table class="tbl spans"><thead><tr><th>{ t.s("start.process") }</th><th>{ t.s(if props.following { "strip.station" } else { "strip.request" }) }</th><th class="r">{ t.s("strip.begins") }</th><th class="r">{ t.s("strip.took") }</th><th class="r"><button class="l" onclick={drawing}>{ t.s("twin.drawing") }</button></th></tr></thead>
                 <tbody>{ for spans.iter().take(ROWS).map(|s| {
                     let (event, ui) = (s.event, props.ui.clone());
-                    let name = if props.following { path::name(&s.station) } else { s.station.clone() };
+                    let name = if props.following { path::name(&s.stage) } else { s.stage.clone() };
                     let now = props.current == Some(s.span);
                     html! {
                         <tr key={s.span.to_string()} aria-current={now.then_some("step")}><td lang="en">{ &s.process }</td>

@@ -1,5 +1,5 @@
 //! The trace strip: spans over virtual time, a lane for the clients, one for the API server, a thin one a member. What lies
-//! right of now is hatched: it has not run. A click goes to a span's station.
+//! right of now is hatched: it has not run. A click goes to a span's stage.
 //!
 //! While no request is followed time moves on under the cursor: spans of one colour are one path then, since each element that moves
 //! costs the browser more than what it shows.
@@ -31,7 +31,7 @@ pub struct Props {
     pub following: bool,
     /// How many members the cluster has.
     pub members: usize,
-    /// The span of the current station.
+    /// The span of the current stage.
     pub current: Option<u64>,
     /// Virtual time of the furthest event drawn; when looking back it is right of now.
     pub event: u64,
@@ -176,8 +176,8 @@ fn passing(strip: &Strip, members: &[&str], starts: &[(u32, u64)], x: &impl Fn(u
         let wide = (right - left - 1.0).max(2.0);
         let colour = if s.waiting { 0 } else { 2 - usize::from(s.process == "kube-apiserver") };
         let _ = write!(paths[colour].1, "M{left} {top}h{wide}v{high}h-{wide}z");
-        if fits(s, (top, high), (left, wide), &s.station, starts, x) {
-            names.push(html! { <text key={s.span.to_string()} x={(left + 5.0).to_string()} y={(top + 10.0).to_string()} lang="en" class="inbar" style="fill:var(--s0)">{ &s.station }</text> });
+        if fits(s, (top, high), (left, wide), &s.stage, starts, x) {
+            names.push(html! { <text key={s.span.to_string()} x={(left + 5.0).to_string()} y={(top + 10.0).to_string()} lang="en" class="inbar" style="fill:var(--s0)">{ &s.stage }</text> });
         }
     }
     html! { <>{ for paths.into_iter().map(|(fill, d)| html! { <path class="span" {fill} {d} /> }) }<g>{ for names }</g></> }
@@ -208,8 +208,8 @@ fn span(
     let (top, high) = lane(&s.process, members);
     let (left, right) = (x(s.start), x(s.end.unwrap_or(now)));
     let wide = (right - left - 1.0).max(1.5);
-    // A station of the followed request, or a request as a whole.
-    let name = if props.following { path::name(&s.station) } else { s.station.clone() };
+    // A stage of the followed request, or a request as a whole.
+    let name = if props.following { path::name(&s.stage) } else { s.stage.clone() };
     let room = fits(s, (top, high), (left, wide), &name, starts, x);
     let current = props.current == Some(s.span) && !props.past;
     let fill = match (current && !s.waiting, s.waiting, s.process == "kube-apiserver") {

@@ -1,28 +1,28 @@
 //! The whole machine in one picture: clients left, the API server in the middle, etcd right; a write goes right, answers and
-//! events come back left. Under each station that a request has passed stands a core sample: its height is bytes, its
-//! layers are who put them there. A chosen station opens below, in the room of the watch cache.
+//! events come back left. Under each stage that a request has passed stands a core sample: its height is bytes, its
+//! layers are who put them there. A chosen stage opens below, in the room of the watch cache.
 
 use protocol::window::cache::Cache;
-use protocol::window::{Cluster, Member, Now, Origin, Path, RaftRole, Request, Station, Stop};
+use protocol::window::{Cluster, Member, Now, Origin, Path, RaftRole, Request, Stage, Stop};
 use yew::prelude::*;
 
 use super::glossary::Prose;
 use super::pipeline::named;
 use super::sample;
+use super::stage::StagePanel;
 use super::start::role_key;
-use super::station::StationPanel;
 use super::tree::{origin_class, origin_key};
 use crate::actions::step;
 use crate::path::{self, Group, WRITE};
 use crate::state::Ptr;
-use crate::state::view::{Pane, Panel, Stage, ViewAction};
+use crate::state::view::{Pane, Panel, ViewAction, ViewKind};
 use crate::ui::{Twin, Ui, icon};
 use crate::words::num;
 
 /// Height of the longest core sample, px.
 const HIGH: f64 = 132.0;
 
-/// What the API server's stations belong to, with how many they are.
+/// What the API server's stages belong to, with how many they are.
 const PARTS: [(&str, usize); 4] =
     [("sys.handlers", 3), ("sys.body", 2), ("sys.registry", 4), ("sys.storage", 5)];
 
@@ -41,12 +41,12 @@ pub struct Props {
     /// The last request of a command in a terminal.
     pub typed: Option<Ptr<Request>>,
     pub cache: Option<Ptr<Cache>>,
-    /// The station that was chosen, and its panel.
+    /// The stage that was chosen, and its panel.
     pub chosen: Option<u64>,
-    pub station: Option<Ptr<Station>>,
+    pub stage: Option<Ptr<Stage>>,
     pub table: bool,
     pub past: bool,
-    /// Width and height that an opened station has, px.
+    /// Width and height that an opened stage has, px.
     pub room: (i32, i32),
 }
 
@@ -59,11 +59,11 @@ fn reach(ui: &Ui) -> Callback<MouseEvent> {
     })
 }
 
-/// What a station has come to; of one that every member has, what it has come to in this process.
-fn class(props: &Props, station: &str, process: Option<&str>, stops: &[&Stop]) -> &'static str {
+/// What a stage has come to; of one that every member has, what it has come to in this process.
+fn class(props: &Props, stage: &str, process: Option<&str>, stops: &[&Stop]) -> &'static str {
     let current = props.now.now.as_ref().filter(|_| props.now.ended.is_none());
-    let here = |now: &Stop| now.station == station && process.is_none_or(|p| now.process == p);
-    let next = current.is_some() && props.now.next.as_deref() == Some(station);
+    let here = |now: &Stop| now.stage == stage && process.is_none_or(|p| now.process == p);
+    let next = current.is_some() && props.now.next.as_deref() == Some(stage);
     // An entry comes to the leader first.
     let leads = |p| props.cluster.members.iter().any(|m| m.name == p && m.role == RaftRole::Leader);
     match stops.last() {
@@ -82,23 +82,18 @@ fn over(props: &Props) -> bool {
     props.now.ended.is_some() || props.now.trace.is_none() && !props.path.stops.is_empty()
 }
 
-/// Of a station without a stop: it may still come, unless the request is over.
+/// Of a stage without a stop: it may still come, unless the request is over.
 fn unvisited(props: &Props) -> &'static str {
     props.ui.t.s(if over(props) { "path.skipped" } else { "path.todo" })
 }
 
-/// What a station gave on, bytes; of the transaction that is what was sent, not its answer.
+/// What a stage gave on, bytes; of the transaction that is what was sent, not its answer.
 fn gave(stop: &Stop) -> Option<u32> {
-    if stop.station == "client-txn" { stop.before } else { stop.after }
+    if stop.stage == "client-txn" { stop.before } else { stop.after }
 }
 
-fn stops<'a>(props: &'a Props, station: &str, process: Option<&str>) -> Vec<&'a Stop> {
-    props
-        .path
-        .stops
-        .iter()
-        .filter(|s| s.station == station && process.is_none_or(|p| s.process == p))
-        .collect()
+fn stops<'a>(props: &'a Props, stage: &str, process: Option<&str>) -> Vec<&'a Stop> {
+    props.path.stops.iter().filter(|s| s.stage == stage && process.is_none_or(|p| s.process == p)).collect()
 }
 
 #[component(System)]
@@ -110,7 +105,7 @@ pub fn system(props: &Props) -> Html {
         (true, false) => "sys.following",
         (true, true) => "sys.ended",
     };
-    // The current station is kept in sight.
+    // The current stage is kept in sight.
     use_effect_with(props.now.now.as_ref().map(|stop| stop.span), |_| crate::keys::reveal(".sst.cur"));
     let view = props.ui.view.clone();
     let lessons = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Lesson))));
@@ -176,10 +171,10 @@ fn names(c: &Cache) -> Vec<String> {
     names
 }
 
-/// A station as a point on its line; it can be opened once it has been passed.
-fn dot(props: &Props, station: &'static str, process: Option<&str>, stops: &[&Stop], named: bool) -> Html {
+/// A stage as a point on its line; it can be opened once it has been passed.
+fn dot(props: &Props, stage: &'static str, process: Option<&str>, stops: &[&Stop], named: bool) -> Html {
     let t = props.ui.t;
-    let class = class(props, station, process, stops);
+    let class = class(props, stage, process, stops);
     let said = match class {
         "cur" => t.s("path.current"),
         "done" => t.s("path.done"),
@@ -196,13 +191,13 @@ fn dot(props: &Props, station: &'static str, process: Option<&str>, stops: &[&St
     });
     html! {
         <button type="button" class={classes!("sst", class, on.then_some("sel"), (props.past && class == "cur").then_some("past"))} aria-pressed={on.to_string()}
-            aria-disabled={span.is_none().to_string()} aria-current={(class == "cur").then_some("step")} data-at={station} onclick={click}>
-            <span class={if named { "vh" } else { "sn" }} lang="en">{ path::name(station) }</span><span class="sd" /><span class="vh">{ said }</span>
+            aria-disabled={span.is_none().to_string()} aria-current={(class == "cur").then_some("step")} data-at={stage} onclick={click}>
+            <span class={if named { "vh" } else { "sn" }} lang="en">{ path::name(stage) }</span><span class="sd" /><span class="vh">{ said }</span>
         </button>
     }
 }
 
-/// The layers of a core sample; what this station added is solid, what came in is a tint.
+/// The layers of a core sample; what this stage added is solid, what came in is a tint.
 fn core(before: Option<&Stop>, stop: &Stop, longest: u32) -> Html {
     let Some(after) = gave(stop).filter(|_| longest > 0) else { return Html::default() };
     let px = |n: u32| format!("height:{:.1}px", f64::from(n) * HIGH / f64::from(longest));
@@ -231,14 +226,14 @@ fn server(props: &Props) -> Html {
     let columns: Vec<Html> = WRITE
         .iter()
         .filter(|(_, group)| *group == Group::ApiServer)
-        .map(|(station, _)| {
-            let passed = stops(props, station, None);
-            // What a station only looks at goes on as it came.
+        .map(|(stage, _)| {
+            let passed = stops(props, stage, None);
+            // What a stage only looks at goes on as it came.
             let seen =
                 passed.last().map(|stop| if stop.after.is_some() { *stop } else { before.unwrap_or(stop) });
             let core = seen.map(|stop| core(before, stop, longest)).unwrap_or_default();
             before = passed.last().copied().filter(|s| !s.sample.is_empty()).or(before);
-            html! { <li>{ dot(props, station, None, &passed, false) }{ core }</li> }
+            html! { <li>{ dot(props, stage, None, &passed, false) }{ core }</li> }
         })
         .collect();
     let state = props.cluster.processes.iter().find(|p| p.name == "kube-apiserver");
@@ -250,15 +245,15 @@ fn server(props: &Props) -> Html {
             if props.path.stops.is_empty() {
                 <div class="srest">{ for PARTS.iter().map(|(key, _)| html! { <span>{ t.f(&format!("{key}.text"), &[]) }</span> }) }</div>
             }
-            { for BACK.iter().map(|(key, stations)| html! {
-                <div class="sback"><span class="lab">{ "← " }{ t.f(key, &[]) }</span><ol class="plain">{ for stations.iter().map(|s| html! { <li>{ dot(props, s, None, &stops(props, s, None), false) }</li> }) }</ol></div>
+            { for BACK.iter().map(|(key, stages)| html! {
+                <div class="sback"><span class="lab">{ "← " }{ t.f(key, &[]) }</span><ol class="plain">{ for stages.iter().map(|s| html! { <li>{ dot(props, s, None, &stops(props, s, None), false) }</li> }) }</ol></div>
             }) }
-            if let (Some(station), true) = (&props.station, props.chosen.is_some()) {
+            if let (Some(stage), true) = (&props.stage, props.chosen.is_some()) {
                 <div class="lens"><button class="tool sm" aria-label={t.s("panel.close")} onclick={{
                         let view = props.ui.view.clone();
                         Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Span(None)))
                     }}>{ icon("cross") }</button>
-                    <StationPanel ui={props.ui.clone()} station={station.clone()} path={props.path.clone()} cluster={props.cluster.clone()} wide={16usize} room={props.room}>{ Html::default() }</StationPanel></div>
+                    <StagePanel ui={props.ui.clone()} stage={stage.clone()} path={props.path.clone()} cluster={props.cluster.clone()} wide={16usize} room={props.room}>{ Html::default() }</StagePanel></div>
             } else if let Some(c) = &props.cache {
                 { store(props, c) }
             }
@@ -273,7 +268,7 @@ fn store(props: &Props, c: &Cache) -> Html {
         let view = props.ui.view.clone();
         Callback::from(move |_: MouseEvent| {
             view.dispatch(ViewAction::Cache(name.clone()));
-            view.dispatch(ViewAction::Stage(Stage::Cache));
+            view.dispatch(ViewAction::Show(ViewKind::Cache));
         })
     };
     let mut others: Vec<_> = c.all.iter().filter(|r| r.name != c.name && r.objects > 0).collect();
@@ -310,15 +305,15 @@ fn member(props: &Props, m: &Member) -> Html {
     let t = props.ui.t;
     let leads = m.role == RaftRole::Leader;
     let view = props.ui.view.clone();
-    let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Stage(Stage::Consensus)));
+    let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Consensus)));
     let passed = ["append", "apply", "mvcc", "db-page"];
     html! {
         <div class={classes!("sbox", leads.then_some("leads"))}>
             <h3><button class="l" lang="en" onclick={open}>{ format!("etcd {}", m.name) }</button><span class="lab">{ t.s(role_key(m.role)) }</span></h3>
             <ol class="plain sline" aria-label={t.f("cluster.log", &[("name", m.name.clone())])}>
-                { for WRITE.iter().filter(|(s, g)| *g == Group::Etcd && (leads || passed.contains(s))).map(|(station, _)| {
-                    let here = (!leads || passed.contains(station)).then_some(m.name.as_str());
-                    html! { <li>{ dot(props, station, here, &stops(props, station, here), false) }</li> }
+                { for WRITE.iter().filter(|(s, g)| *g == Group::Etcd && (leads || passed.contains(s))).map(|(stage, _)| {
+                    let here = (!leads || passed.contains(stage)).then_some(m.name.as_str());
+                    html! { <li>{ dot(props, stage, here, &stops(props, stage, here), false) }</li> }
                 }) }
             </ol>
             <div class="slog" aria-hidden="true">{ for m.log.iter().rev().take(8).rev().map(|e| html! { <i class={(e.index > m.commit).then_some("un")} title={e.what.clone()}>{ e.index }</i> }) }</div>
@@ -327,17 +322,17 @@ fn member(props: &Props, m: &Member) -> Html {
     }
 }
 
-/// The same as rows: every station with what it gave and whose bytes they are.
+/// The same as rows: every stage with what it gave and whose bytes they are.
 fn table(props: &Props) -> Html {
     let t = props.ui.t;
     let back = BACK.iter().flat_map(|(_, s)| s.iter().rev().copied());
     html! {
         <div class="scroll fill" tabindex="0" role="group" aria-label={t.s("path.label")}>
             <table class="tbl padtbl"><thead><tr><th>{ t.s("station.label") }</th><th>{ t.s("start.process") }</th><th>{ t.s("start.state") }</th><th class="r">{ t.s("tree.bytes") }</th><th>{ t.s("sample.label") }</th></tr></thead>
-                <tbody>{ for WRITE.iter().map(|(s, _)| *s).chain(back).map(|station| {
-                    let passed = stops(props, station, None);
+                <tbody>{ for WRITE.iter().map(|(s, _)| *s).chain(back).map(|stage| {
+                    let passed = stops(props, stage, None);
                     let stop = passed.last();
-                    let state = match class(props, station, None, &passed) {
+                    let state = match class(props, stage, None, &passed) {
                         "cur" => t.s("path.current"),
                         "done" => t.s("path.done"),
                         "next" => t.s("path.next"),
@@ -345,7 +340,7 @@ fn table(props: &Props) -> Html {
                         _ => unvisited(props),
                     };
                     let whose: Vec<String> = stop.iter().flat_map(|s| &s.sample).map(|(o, n)| format!("{} {}", t.s(origin_key(*o)), num(*n))).collect();
-                    html! { <tr><td lang="en"><b>{ path::name(station) }</b></td><td lang="en">{ stop.map(|s| s.process.clone()) }</td><td>{ state }</td>
+                    html! { <tr><td lang="en"><b>{ path::name(stage) }</b></td><td lang="en">{ stop.map(|s| s.process.clone()) }</td><td>{ state }</td>
                         <td class="r">{ stop.and_then(|s| gave(s)).map(num) }</td><td class="wrap">{ whose.join(", ") }</td></tr> }
                 }) }</tbody></table>
         </div>

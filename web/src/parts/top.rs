@@ -3,14 +3,14 @@
 use yew::prelude::*;
 
 use crate::state::prefs::{Prefs, PrefsAction, Theme};
-use crate::state::view::{Pane, Panel, Stage, Subject, View, ViewAction};
+use crate::state::view::{Pane, Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::{Ui, icon, mark};
 use crate::words::{Lang, num};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub stage: Stage,
+    pub view_kind: ViewKind,
     pub panel: Option<Panel>,
     pub prefs: UseReducerHandle<Prefs>,
     pub members: usize,
@@ -61,11 +61,11 @@ pub fn top_bar(props: &Props) -> Html {
         <header class="top">
             <h1 class="brand">{ mark() }<span lang="en">{ "etcdscope" }</span></h1>
             <nav class="views" aria-label={t.s("views.label")}>
-                { for Stage::ALL.into_iter().map(|stage| {
+                { for ViewKind::ALL.into_iter().map(|view_kind| {
                     let view = props.ui.view.clone();
                     html! {
-                        <button type="button" aria-current={(stage == props.stage && props.terminal != Some(true)).then_some("page")} data-view={stage.key().trim_start_matches("view.")}
-                            onclick={Callback::from(move |_| view.dispatch(ViewAction::Stage(stage)))}>{ t.s(stage.key()) }</button>
+                        <button type="button" aria-current={(view_kind == props.view_kind && props.terminal != Some(true)).then_some("page")} data-view={view_kind.key().trim_start_matches("view.")}
+                            onclick={Callback::from(move |_| view.dispatch(ViewAction::Show(view_kind)))}>{ t.s(view_kind.key()) }</button>
                     }
                 }) }
                 if let Some(open) = props.terminal {
@@ -116,14 +116,14 @@ pub fn tabs(props: &TabsProps) -> Html {
             <button type="button" aria-current={on.then_some("page")} onclick={Callback::from(move |_| view.dispatch(action()))}>{ label }</button>
         }
     };
-    let stage = v.pane == Pane::Stage;
+    let view_kind = v.pane == Pane::Main;
     html! {
         <nav class="tabs" aria-label={t.s("views.label")}>
-            { tab(t.s("view.pipeline"), stage && v.stage == Stage::Pipeline, || ViewAction::Stage(Stage::Pipeline)) }
-            { tab(t.s("view.bytes"), v.pane == Pane::Inspector || (stage && v.stage == Stage::Bytes), || ViewAction::Pane(Pane::Inspector)) }
-            { tab(t.s("view.keys"), stage && v.stage == Stage::Keyspace, || ViewAction::Stage(Stage::Keyspace)) }
+            { tab(t.s("view.pipeline"), view_kind && v.view_kind == ViewKind::Pipeline, || ViewAction::Show(ViewKind::Pipeline)) }
+            { tab(t.s("view.bytes"), v.pane == Pane::Inspector || (view_kind && v.view_kind == ViewKind::Bytes), || ViewAction::Pane(Pane::Inspector)) }
+            { tab(t.s("view.keys"), view_kind && v.view_kind == ViewKind::Keyspace, || ViewAction::Show(ViewKind::Keyspace)) }
             { tab(t.s("view.terminal"), v.pane == Pane::Terminal, || ViewAction::Pane(Pane::Terminal)) }
-            { tab(t.s("view.more"), v.pane == Pane::More || (stage && !matches!(v.stage, Stage::Pipeline | Stage::Bytes | Stage::Keyspace)), || ViewAction::Pane(Pane::More)) }
+            { tab(t.s("view.more"), v.pane == Pane::More || (view_kind && !matches!(v.view_kind, ViewKind::Pipeline | ViewKind::Bytes | ViewKind::Keyspace)), || ViewAction::Pane(Pane::More)) }
         </nav>
     }
 }
@@ -140,19 +140,19 @@ pub fn more(props: &TabsProps) -> Html {
     };
     html! {
         <nav class="more" aria-label={t.s("view.more")}><ul class="plain">
-            { item(t.s("view.system"), || vec![ViewAction::Stage(Stage::System)]) }
-            { item(t.s("view.consensus"), || vec![ViewAction::Stage(Stage::Consensus)]) }
-            { item(t.s("view.cache"), || vec![ViewAction::Stage(Stage::Cache)]) }
-            { item(t.s("view.encryption"), || vec![ViewAction::Stage(Stage::Encryption)]) }
-            { item(t.s("view.metrics"), || vec![ViewAction::Stage(Stage::Metrics)]) }
-            { item(t.s("source.own"), || vec![ViewAction::Subject(Subject::Own), ViewAction::Stage(Stage::Bytes)]) }
-            { item(t.s("lesson.title"), || vec![ViewAction::Pane(Pane::Stage), ViewAction::Panel(Some(Panel::Lesson))]) }
-            { item(t.s("words.title"), || vec![ViewAction::Pane(Pane::Stage), ViewAction::Panel(Some(Panel::Words))]) }
-            { item(t.s("panel.files"), || vec![ViewAction::Pane(Pane::Stage), ViewAction::Panel(Some(Panel::Files))]) }
-            { item(t.s("panel.configuration"), || vec![ViewAction::Pane(Pane::Stage), ViewAction::Panel(Some(Panel::Configuration))]) }
-            { item(t.s("world.title"), || vec![ViewAction::Pane(Pane::Stage), ViewAction::Panel(Some(Panel::World))]) }
-            { item(t.s("palette.title"), || vec![ViewAction::Pane(Pane::Stage), ViewAction::Palette(true)]) }
-            { item(t.s("help.label"), || vec![ViewAction::Pane(Pane::Stage), ViewAction::Panel(Some(Panel::Help))]) }
+            { item(t.s("view.system"), || vec![ViewAction::Show(ViewKind::System)]) }
+            { item(t.s("view.consensus"), || vec![ViewAction::Show(ViewKind::Consensus)]) }
+            { item(t.s("view.cache"), || vec![ViewAction::Show(ViewKind::Cache)]) }
+            { item(t.s("view.encryption"), || vec![ViewAction::Show(ViewKind::Encryption)]) }
+            { item(t.s("view.metrics"), || vec![ViewAction::Show(ViewKind::Metrics)]) }
+            { item(t.s("source.own"), || vec![ViewAction::Subject(Subject::Own), ViewAction::Show(ViewKind::Bytes)]) }
+            { item(t.s("lesson.title"), || vec![ViewAction::Pane(Pane::Main), ViewAction::Panel(Some(Panel::Lesson))]) }
+            { item(t.s("words.title"), || vec![ViewAction::Pane(Pane::Main), ViewAction::Panel(Some(Panel::Words))]) }
+            { item(t.s("panel.files"), || vec![ViewAction::Pane(Pane::Main), ViewAction::Panel(Some(Panel::Files))]) }
+            { item(t.s("panel.configuration"), || vec![ViewAction::Pane(Pane::Main), ViewAction::Panel(Some(Panel::Configuration))]) }
+            { item(t.s("world.title"), || vec![ViewAction::Pane(Pane::Main), ViewAction::Panel(Some(Panel::World))]) }
+            { item(t.s("palette.title"), || vec![ViewAction::Pane(Pane::Main), ViewAction::Palette(true)]) }
+            { item(t.s("help.label"), || vec![ViewAction::Pane(Pane::Main), ViewAction::Panel(Some(Panel::Help))]) }
         </ul></nav>
     }
 }

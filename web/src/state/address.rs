@@ -5,17 +5,17 @@ use std::rc::Rc;
 
 use yew::Reducible;
 
-use crate::actions::lesson::stage;
+use crate::actions::lesson::view_kind;
 use crate::actions::open;
 use crate::host;
 use crate::path;
 use crate::state::session::Session;
-use crate::state::view::{Panel, Stage, Subject, View, ViewAction};
+use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::key_text;
 
 /// The view that the address names.
-pub fn named() -> Option<Stage> {
-    host::param("view").and_then(|name| stage(&name))
+pub fn named() -> Option<ViewKind> {
+    host::param("view").and_then(|name| view_kind(&name))
 }
 
 /// Whether this page is a figure in another one.
@@ -26,8 +26,8 @@ pub fn embedded() -> bool {
 /// The first screen as the address wants it.
 pub fn read(view: View) -> View {
     let mut v = view;
-    if let Some(stage) = host::param("view").or(host::param("embed")).and_then(|name| stage(&name)) {
-        v.stage = stage;
+    if let Some(view_kind) = host::param("view").or(host::param("embed")).and_then(|name| view_kind(&name)) {
+        v.view_kind = view_kind;
     }
     // What was typed into it stays.
     if let Some(path) = host::param("open").map(|name| format!("~/{name}")).filter(|path| *path != v.doc.path)
@@ -52,7 +52,7 @@ pub fn read(view: View) -> View {
     v.panel =
         Panel::NAMES.into_iter().find(|(name, _)| panel.as_deref() == Some(name)).map(|(_, panel)| panel);
     v.word = host::param("word");
-    // What the station is, and what it did as soon as a request has passed it.
+    // What the stage is, and what it did as soon as a request has passed it.
     v.told = host::param("station").filter(|s| path::WRITE.iter().any(|(name, _)| name == s));
     v.ahead = path::WRITE.iter().map(|(name, _)| *name).find(|name| v.told.as_deref() == Some(name));
     v
@@ -60,8 +60,8 @@ pub fn read(view: View) -> View {
 
 /// What the address says of what is open, as names and values.
 pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
-    let mut out = vec![("view", v.stage.key().trim_start_matches("view.").to_string())];
-    let stored = matches!(v.stage, Stage::Keyspace | Stage::Bytes);
+    let mut out = vec![("view", v.view_kind.key().trim_start_matches("view.").to_string())];
+    let stored = matches!(v.view_kind, ViewKind::Keyspace | ViewKind::Bytes);
     // A key that is no text cannot stand in an address.
     if let Some(key) = v.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key) {
         out.push(("key", key_text(key)));
@@ -73,18 +73,20 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     if let Some(revision) = v.revision.filter(|r| stored && v.at != Some(*r)) {
         out.push(("rev", revision.to_string()));
     }
-    if v.stage == Stage::Cache {
+    if v.view_kind == ViewKind::Cache {
         out.push(("cache", v.cache.clone()));
     }
     if v.table {
         out.push(("table", String::new()));
     }
-    if v.stage == Stage::Bytes && v.subject != Subject::default() {
+    if v.view_kind == ViewKind::Bytes && v.subject != Subject::default() {
         out.push(("source", v.subject.name().to_string()));
     }
-    let chosen = s.path.stops.iter().find(|stop| Some(stop.span) == v.span).map(|stop| stop.station.as_str());
-    if let Some(station) = v.ahead.or(chosen).filter(|_| matches!(v.stage, Stage::System | Stage::Pipeline)) {
-        out.push(("station", station.to_string()));
+    let chosen = s.path.stops.iter().find(|stop| Some(stop.span) == v.span).map(|stop| stop.stage.as_str());
+    if let Some(stage) =
+        v.ahead.or(chosen).filter(|_| matches!(v.view_kind, ViewKind::System | ViewKind::Pipeline))
+    {
+        out.push(("station", stage.to_string()));
     }
     if let Some((name, panel)) = Panel::NAMES.into_iter().find(|(_, panel)| v.panel == Some(*panel)) {
         out.push(("panel", name.to_string()));
@@ -107,7 +109,7 @@ mod tests {
 
     #[test]
     fn an_address_says_what_is_open() {
-        let view = View { stage: Stage::Keyspace, at: Some(7), ..View::new("~/a.yaml", "") };
+        let view = View { view_kind: ViewKind::Keyspace, at: Some(7), ..View::new("~/a.yaml", "") };
         let keyed = View { key: Some(b"/registry/pods/a".as_slice().into()), ..view.clone() };
         assert_eq!(
             write(&view, &Session::default()),
@@ -123,14 +125,14 @@ mod tests {
         let odd = View { key: Some([0xff].as_slice().into()), ..view };
         assert_eq!(write(&odd, &Session::default()).len(), 2, "bytes that are no text are left out");
         let opened = View {
-            stage: Stage::Bytes,
+            view_kind: ViewKind::Bytes,
             subject: Subject::Request,
             panel: Some(Panel::Files),
             ..View::new("~/web.yaml", "")
         };
         let said = [("view", "bytes"), ("source", "request"), ("panel", "files"), ("open", "web.yaml")];
         assert_eq!(write(&opened, &Session::default()), said.map(|(name, value)| (name, value.to_string())));
-        assert_eq!(stage("cache"), Some(Stage::Cache));
-        assert_eq!(stage("<script>"), None);
+        assert_eq!(view_kind("cache"), Some(ViewKind::Cache));
+        assert_eq!(view_kind("<script>"), None);
     }
 }

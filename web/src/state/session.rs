@@ -19,7 +19,7 @@ pub mod id {
     pub const STRIP: WindowId = WindowId(2);
     pub const REQUESTS: WindowId = WindowId(3);
     pub const PATH: WindowId = WindowId(4);
-    pub const STATION: WindowId = WindowId(5);
+    pub const STAGE: WindowId = WindowId(5);
     pub const KEYS: WindowId = WindowId(6);
     pub const KEY: WindowId = WindowId(7);
     pub const VALUE: WindowId = WindowId(8);
@@ -103,7 +103,7 @@ pub struct Session {
     pub strip: Ptr<window::Strip>,
     pub requests: Ptr<Vec<window::Request>>,
     pub path: Ptr<window::Path>,
-    pub station: Option<Ptr<window::Station>>,
+    pub stage: Option<Ptr<window::Stage>>,
     pub keys: Ptr<window::Keys>,
     /// Keys that begin as the one that is being typed.
     pub offered: Ptr<window::Keys>,
@@ -234,7 +234,7 @@ impl Session {
             Window::Requests(mut list) if id == id::TYPED => self.typed = list.pop().map(Ptr::new),
             Window::Requests(list) => self.requests = Ptr::new(list),
             Window::Path(path) => self.path = Ptr::new(path),
-            Window::Station(station) => self.station = Some(Ptr::new(*station)),
+            Window::Stage(stage) => self.stage = Some(Ptr::new(*stage)),
             Window::Keys(keys) if id == id::OFFERED => self.offered = Ptr::new(keys),
             Window::Keys(keys) => self.keys = Ptr::new(keys),
             Window::Key(key) => self.key = Some(Ptr::new(key)),
@@ -265,7 +265,7 @@ impl Session {
             Window::Lesson(lesson) => self.lesson = Some(Ptr::new(*lesson)),
             Window::Gone { why } => match id {
                 id::PATH => self.path = Ptr::default(),
-                id::STATION => self.station = None,
+                id::STAGE => self.stage = None,
                 id::LESSON => self.lesson = None,
                 id::KEY => self.key = None,
                 id::VALUE => {
@@ -355,7 +355,7 @@ impl Reducible for Session {
                         s.rewound = true;
                         s.news = None;
                     }
-                    s.station = None;
+                    s.stage = None;
                     s.restoring = again;
                 }
                 s.ready = !s.restoring;
@@ -411,7 +411,7 @@ impl Reducible for Session {
             SessionAction::Follow(trace) => {
                 (s.followed, s.chosen) = (trace, trace.is_some());
                 if trace.is_none() {
-                    (s.path, s.station) = (Ptr::default(), None);
+                    (s.path, s.stage) = (Ptr::default(), None);
                 }
             }
             SessionAction::LetGo => s.chosen = false,

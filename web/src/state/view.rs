@@ -12,7 +12,7 @@ pub use super::subject::{Carried, Own, Subject};
 
 /// The views of the stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Stage {
+pub enum ViewKind {
     #[default]
     System,
     Pipeline,
@@ -24,37 +24,37 @@ pub enum Stage {
     Metrics,
 }
 
-impl Stage {
-    pub const ALL: [Stage; 8] = [
-        Stage::System,
-        Stage::Pipeline,
-        Stage::Bytes,
-        Stage::Keyspace,
-        Stage::Consensus,
-        Stage::Cache,
-        Stage::Encryption,
-        Stage::Metrics,
+impl ViewKind {
+    pub const ALL: [ViewKind; 8] = [
+        ViewKind::System,
+        ViewKind::Pipeline,
+        ViewKind::Bytes,
+        ViewKind::Keyspace,
+        ViewKind::Consensus,
+        ViewKind::Cache,
+        ViewKind::Encryption,
+        ViewKind::Metrics,
     ];
 
     /// The key of its name; what follows the dot names it in the page (`data-view`).
     pub fn key(self) -> &'static str {
         match self {
-            Stage::Pipeline => "view.pipeline",
-            Stage::Keyspace => "view.keyspace",
-            Stage::Consensus => "view.consensus",
-            Stage::Bytes => "view.bytes",
-            Stage::Cache => "view.cache",
-            Stage::Encryption => "view.encryption",
-            Stage::System => "view.system",
-            Stage::Metrics => "view.metrics",
+            ViewKind::Pipeline => "view.pipeline",
+            ViewKind::Keyspace => "view.keyspace",
+            ViewKind::Consensus => "view.consensus",
+            ViewKind::Bytes => "view.bytes",
+            ViewKind::Cache => "view.cache",
+            ViewKind::Encryption => "view.encryption",
+            ViewKind::System => "view.system",
+            ViewKind::Metrics => "view.metrics",
         }
     }
 
     /// Whether it takes the inspector's room too.
     pub fn wide(self) -> bool {
         match self {
-            Stage::System | Stage::Pipeline | Stage::Keyspace | Stage::Consensus => false,
-            Stage::Bytes | Stage::Cache | Stage::Encryption | Stage::Metrics => true,
+            ViewKind::System | ViewKind::Pipeline | ViewKind::Keyspace | ViewKind::Consensus => false,
+            ViewKind::Bytes | ViewKind::Cache | ViewKind::Encryption | ViewKind::Metrics => true,
         }
     }
 }
@@ -87,7 +87,7 @@ impl Panel {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Pane {
     #[default]
-    Stage,
+    Main,
     Inspector,
     Terminal,
     More,
@@ -132,7 +132,7 @@ impl Doc {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct View {
-    pub stage: Stage,
+    pub view_kind: ViewKind,
     pub panel: Option<Panel>,
     pub pane: Pane,
     /// The inspector, where it is a drawer.
@@ -143,11 +143,11 @@ pub struct View {
     pub lower: Lower,
     /// Which layer of the value the bytes show.
     pub layer: usize,
-    /// A station chosen by hand; else the current one.
+    /// A stage chosen by hand; else the current one.
     pub span: Option<SpanId>,
-    /// A station that has not run, chosen by hand.
+    /// A stage that has not run, chosen by hand.
     pub ahead: Option<&'static str>,
-    /// A station that a lesson speaks of: opened as soon as the followed request has passed it.
+    /// A stage that a lesson speaks of: opened as soon as the followed request has passed it.
     pub told: Option<String>,
     /// How fast time runs, times 1000.
     pub speed: u32,
@@ -205,7 +205,7 @@ pub struct View {
 impl View {
     pub fn new(path: &str, text: &str) -> View {
         View {
-            stage: Stage::default(),
+            view_kind: ViewKind::default(),
             panel: None,
             pane: Pane::default(),
             drawer: false,
@@ -253,7 +253,7 @@ impl View {
 }
 
 pub enum ViewAction {
-    Stage(Stage),
+    Show(ViewKind),
     Panel(Option<Panel>),
     TogglePanel(Panel),
     Pane(Pane),
@@ -374,20 +374,20 @@ impl Reducible for View {
     fn reduce(self: Rc<Self>, action: ViewAction) -> Rc<Self> {
         let mut v = (*self).clone();
         match action {
-            ViewAction::Stage(stage) => {
-                // The station that was looked at is the one whose bytes are wanted.
-                if stage == Stage::Bytes && v.stage != stage && v.span.is_some() {
+            ViewAction::Show(view_kind) => {
+                // The stage that was looked at is the one whose bytes are wanted.
+                if view_kind == ViewKind::Bytes && v.view_kind != view_kind && v.span.is_some() {
                     v.carried = Carried { trace: None, span: v.span };
                 }
-                let before = core::mem::replace(&mut v.stage, stage);
-                v.pane = Pane::Stage;
+                let before = core::mem::replace(&mut v.view_kind, view_kind);
+                v.pane = Pane::Main;
                 // Beside the keys stands the chosen key's value, elsewhere the manifest.
-                if stage == Stage::Keyspace && v.key.is_some() {
+                if view_kind == ViewKind::Keyspace && v.key.is_some() {
                     v.upper = Upper::Value;
-                } else if before == Stage::Keyspace {
+                } else if before == ViewKind::Keyspace {
                     v.upper = Upper::Manifest;
                 }
-                if stage == Stage::Bytes && v.subject == Subject::Stored && v.key.is_none() {
+                if view_kind == ViewKind::Bytes && v.subject == Subject::Stored && v.key.is_none() {
                     v.subject = Subject::Request;
                 }
             }
@@ -407,8 +407,8 @@ impl Reducible for View {
                 v.ahead = None;
                 v.told = None;
             }
-            ViewAction::Ahead(station) => v.ahead = Some(station),
-            ViewAction::Told(station) => v.told = station,
+            ViewAction::Ahead(stage) => v.ahead = Some(stage),
+            ViewAction::Told(stage) => v.told = stage,
             ViewAction::Speed(speed) => v.speed = speed,
             ViewAction::Prefix(prefix) => {
                 v.prefix = prefix;
@@ -563,10 +563,10 @@ impl Reducible for View {
                 v.carried = Carried::default();
                 v.span = None;
                 v.ahead = None;
-                if v.stage != Stage::System {
-                    v.stage = Stage::Pipeline;
+                if v.view_kind != ViewKind::System {
+                    v.view_kind = ViewKind::Pipeline;
                 }
-                v.pane = Pane::Stage;
+                v.pane = Pane::Main;
             }
         }
         if v == *self { self } else { v.into() }

@@ -1,7 +1,7 @@
 //! `etcdscope run`: a script in a fresh world.
 
-use playground::Ended;
 use protocol::Config;
+use session::Ended;
 use std::io::{Read, Write};
 
 struct Options {
@@ -82,7 +82,7 @@ fn try_run(args: &[String]) -> Result<i32, String> {
         let mut out = std::io::stdout();
         let _ = out.write_all(d).and_then(|()| out.flush()); // the reader may have left
     };
-    let (ended, traces) = playground::run_script(o.config, &text, o.trace.is_some(), print)?;
+    let (ended, traces) = session::run_script(o.config, &text, o.trace.is_some(), print)?;
     if let Some(f) = o.trace {
         std::fs::write(&f, traces).map_err(|e| format!("{f}: {e}"))?;
     }

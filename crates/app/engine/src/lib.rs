@@ -52,7 +52,7 @@ impl World for lesson::Desk {
         let printed = Rc::new(RefCell::new(Vec::new()));
         let out = printed.clone();
         let (_, traces) =
-            playground::run_script(config, script, true, move |d| out.borrow_mut().extend_from_slice(d))?;
+            session::run_script(config, script, true, move |d| out.borrow_mut().extend_from_slice(d))?;
         Ok((printed.take(), traces))
     }
 }

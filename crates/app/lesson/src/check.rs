@@ -49,15 +49,15 @@ fn stands(player: &Player) -> Option<(u16, u16, String)> {
 fn pointers(lesson: &Lesson, player: &Player) -> Vec<String> {
     let world = player.desk.world();
     let mut faults = Vec::new();
-    for (i, stage) in lesson.steps.iter().enumerate().filter_map(|(i, s)| Some((i, s.stage.as_ref()?))) {
-        if !stage.key.is_empty() && !world.had_key(&stage.key) {
-            faults.push(format!("steps[{i}].stage.key: there was no {}", stage.key));
+    for (i, view) in lesson.steps.iter().enumerate().filter_map(|(i, s)| Some((i, s.view.as_ref()?))) {
+        if !view.key.is_empty() && !world.had_key(&view.key) {
+            faults.push(format!("steps[{i}].stage.key: there was no {}", view.key));
         }
-        if !stage.field.is_empty() && !world.has_field(&stage.key, &stage.field) {
-            faults.push(format!("steps[{i}].stage.field: no object has {}", stage.field));
+        if !view.field.is_empty() && !world.has_field(&view.key, &view.field) {
+            faults.push(format!("steps[{i}].stage.field: no object has {}", view.field));
         }
-        if !stage.open.is_empty() && !world.has_file(&stage.open) {
-            faults.push(format!("steps[{i}].stage.open: there is no {}", stage.open));
+        if !view.open.is_empty() && !world.has_file(&view.open) {
+            faults.push(format!("steps[{i}].stage.open: there is no {}", view.open));
         }
     }
     faults

@@ -1,12 +1,12 @@
 //! A world with, perhaps, a lesson in it: what the page's engine runs, and what a replay runs.
 
+use crate::attempt::{Session, about};
 use crate::format::Lesson;
-use crate::session::{Session, about};
-use playground::Playground;
 use protocol::host::Boot;
 use protocol::lesson::Lang;
-use protocol::window::{Window, WindowId, WindowSpec};
+use protocol::window::{Query, Window, WindowId};
 use protocol::{Command, Event, Ran, View};
+use session::Playground;
 use std::collections::BTreeMap;
 
 /// See the module's text.
@@ -70,9 +70,7 @@ impl Desk {
     /// Takes a command; what it caused comes with [`Desk::take_events`].
     pub fn handle(&mut self, command: Command) {
         match command {
-            Command::View(View::Subscribe { id, spec: WindowSpec::Lesson { lang } })
-                if self.session.is_some() =>
-            {
+            Command::View(View::Subscribe { id, spec: Query::Lesson { lang } }) if self.session.is_some() => {
                 self.windows.insert(id, (lang, Vec::new()));
                 self.changed = true;
             }

@@ -5,7 +5,7 @@
 use crate::moves::Move;
 use crate::prose::Text;
 use crate::read::{At, Fault, Faults};
-use expression::Program;
+use cel::Program;
 use protocol::Config;
 use protocol::lesson::Stop;
 use sha2::{Digest, Sha256};
@@ -50,7 +50,7 @@ pub struct Step {
     /// What is read first.
     pub text: Text,
     /// Where the page goes when the step begins.
-    pub stage: Option<Stage>,
+    pub view: Option<ViewSelection>,
     /// A breakpoint while the step is current.
     pub stop: Option<Stop>,
     /// A question to answer before anything else counts.
@@ -69,15 +69,15 @@ pub struct Step {
 
 /// Where the page goes. Only `revision` may be an expression.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Stage {
+pub struct ViewSelection {
     /// One of the page's views.
     pub view: String,
     /// A key in etcd to look at.
     pub key: String,
     /// A number, or an expression that gives one.
     pub revision: Option<Program>,
-    /// The station to open.
-    pub station: String,
+    /// The stage to open.
+    pub stage: String,
     /// The field to mark: `spec.containers[0].image`.
     pub field: String,
     /// The watch cache to show: `pods`.
@@ -131,7 +131,7 @@ impl Lesson {
         if text.len() > LONGEST {
             return Err(alone(1, format!("a lesson's file has at most {LONGEST} bytes")));
         }
-        let json = kube::yaml::to_json_strict(text.as_bytes())
+        let json = apimachinery::yaml::to_json_strict(text.as_bytes())
             .map_err(|e| alone(e.line.unwrap_or(1), e.to_string()))?;
         let faults = Faults::new(text);
         let lesson = lesson(&At::root(&json, &faults), text);
@@ -152,9 +152,9 @@ impl Step {
         let asked = self.predict.iter().flat_map(|p| p.options.iter().chain([&p.question, &p.why]));
         let goals = self.goals.iter().flat_map(|g| g.unmet.iter().chain([&g.text]));
         let texts = [&self.text].into_iter().chain(&self.after).chain(&self.hints).chain(asked).chain(goals);
-        let stage = self.stage.iter().flat_map(|s| &s.revision);
+        let view = self.view.iter().flat_map(|s| &s.revision);
         let checked = self.goals.iter().map(|g| &g.cel).chain(self.remember.iter().map(|r| &r.1));
-        texts.flat_map(Text::fills).chain(stage).chain(checked)
+        texts.flat_map(Text::fills).chain(view).chain(checked)
     }
 }
 
@@ -268,7 +268,7 @@ fn step(at: &At) -> Step {
     let names = remember.json.as_obj().map(|o| o.keys().cloned().collect::<Vec<_>>()).unwrap_or_default();
     let step = Step {
         text: at.get("text").needed_text(),
-        stage: stage(&at.get("stage")),
+        view: view(&at.get("stage")),
         stop: stop(&at.get("stop")),
         predict: predict(&at.get("predict")),
         command: at.get("type").string(),
@@ -284,18 +284,18 @@ fn step(at: &At) -> Step {
     step
 }
 
-fn stations() -> Vec<String> {
-    playground::station_names().collect()
+fn stages() -> Vec<String> {
+    session::stage_names().collect()
 }
 
-fn stage(at: &At) -> Option<Stage> {
+fn view(at: &At) -> Option<ViewSelection> {
     if at.missing() {
         return None;
     }
     at.only(&["view", "key", "revision", "station", "field", "cache", "open"]);
-    let stations = stations();
+    let stages = stages();
     let revision = at.get("revision");
-    Some(Stage {
+    Some(ViewSelection {
         view: at.get("view").word(&VIEWS),
         key: at.get("key").string(),
         revision: match revision.json.as_int() {
@@ -303,7 +303,7 @@ fn stage(at: &At) -> Option<Stage> {
             None if revision.missing() => None,
             None => revision.program(),
         },
-        station: at.get("station").word(&stations.iter().map(String::as_str).collect::<Vec<_>>()),
+        stage: at.get("station").word(&stages.iter().map(String::as_str).collect::<Vec<_>>()),
         field: at.get("field").string(),
         cache: at.get("cache").string(),
         open: at.get("open").string(),
@@ -315,9 +315,9 @@ fn stop(at: &At) -> Option<Stop> {
         return None;
     }
     at.only(&["station", "verb", "resource"]);
-    let stations = stations();
+    let stages = stages();
     Some(Stop {
-        station: at.get("station").word(&stations.iter().map(String::as_str).collect::<Vec<_>>()),
+        stage: at.get("station").word(&stages.iter().map(String::as_str).collect::<Vec<_>>()),
         verb: at.get("verb").word(&["GET", "POST", "PUT", "PATCH", "DELETE"]),
         resource: at.get("resource").string(),
     })

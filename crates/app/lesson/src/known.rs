@@ -1,7 +1,7 @@
 //! What a lesson's expressions know of the world: the names they may use, and what stands behind each.
 
-use expression::{Program, Scope, Value};
-use playground::{Asked, Playground, Typed};
+use cel::{Program, Scope, Value};
+use session::{Asked, Playground, Typed};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -94,7 +94,7 @@ fn request(a: &Asked) -> Value {
         ("name", a.name.as_str().into()),
         ("code", Value::Int(i64::from(a.code))),
         ("reason", a.reason.as_str().into()),
-        ("stations", Value::list(a.stations.iter().map(|s| s.as_str().into()))),
+        ("stations", Value::list(a.stages.iter().map(|s| s.as_str().into()))),
         ("answered_by", a.answered_by.into()),
     ])
 }
@@ -228,7 +228,7 @@ impl Scope for Now<'_> {
     }
 }
 
-fn stored(s: Option<&playground::Stored>) -> Value {
+fn stored(s: Option<&session::Stored>) -> Value {
     let Some(s) = s else { return Value::Null };
     Value::map([
         ("key", String::from_utf8_lossy(&s.kv.key).as_ref().into()),

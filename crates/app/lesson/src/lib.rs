@@ -8,6 +8,7 @@
 
 #![warn(missing_docs)]
 
+mod attempt;
 pub mod check;
 mod desk;
 mod format;
@@ -19,11 +20,10 @@ mod player;
 mod prose;
 mod read;
 pub mod result;
-mod session;
 
+pub use attempt::Session;
 pub use desk::Desk;
 pub use format::Lesson;
 pub use moves::Move;
 pub use player::Player;
 pub use read::Fault;
-pub use session::Session;

@@ -32,7 +32,7 @@ pub enum Move {
         /// What the file holds from then on.
         text: String,
     },
-    /// Requests wait at a station from now on.
+    /// Requests wait at a stage from now on.
     Hold(String),
     /// They go on.
     Release(String),
@@ -129,11 +129,11 @@ impl Move {
             }
             "hold" | "release" => {
                 at.only(&[kind]);
-                let stations: Vec<String> = playground::station_names().collect();
-                let stations: Vec<&str> = stations.iter().map(String::as_str).collect();
+                let stages: Vec<String> = session::stage_names().collect();
+                let stages: Vec<&str> = stages.iter().map(String::as_str).collect();
                 it.needed();
-                let station = it.word(&stations);
-                if kind == "hold" { Move::Hold(station) } else { Move::Release(station) }
+                let stage = it.word(&stages);
+                if kind == "hold" { Move::Hold(stage) } else { Move::Release(stage) }
             }
             _ => {
                 at.only(&["sleep"]);
@@ -155,8 +155,8 @@ impl Move {
             Move::Fault(fault) => Input::Fault(fault),
             Move::Encryption(config) => Input::Encryption { config },
             Move::File { path, text } => Input::WriteFile { path, data: text.into_bytes() },
-            Move::Hold(station) => Input::Hold { trace: None, station },
-            Move::Release(station) => Input::Release { trace: None, station },
+            Move::Hold(stage) => Input::Hold { trace: None, stage },
+            Move::Release(stage) => Input::Release { trace: None, stage },
         })
     }
 
@@ -182,8 +182,8 @@ impl Move {
             Move::Encryption(None) => "encryption: off".to_owned(),
             Move::Encryption(Some(text)) => format!("encryption:\n{text}"),
             Move::File { path, text } => format!("{path}:\n{text}"),
-            Move::Hold(station) => format!("hold: {station}"),
-            Move::Release(station) => format!("release: {station}"),
+            Move::Hold(stage) => format!("hold: {stage}"),
+            Move::Release(stage) => format!("release: {stage}"),
             Move::Sleep(nanos) => format!("sleep {}", *nanos as f64 / 1e9),
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! A `{` begins an expression only before a letter, so that JSON and JSONPath can stand in code as they are.
 
-use expression::Program;
+use cel::Program;
 use protocol::lesson::{Lang, Line, Run};
 
 /// Stretches of code or of plain text: written there, or filled in.

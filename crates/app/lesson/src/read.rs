@@ -1,8 +1,8 @@
 //! Reading a file's parts by their paths: every fault is noted with its line, and reading goes on.
 
 use crate::prose::{Prose, Text};
-use expression::Program;
-use kube::json::Json;
+use apimachinery::json::Json;
+use cel::Program;
 use std::cell::RefCell;
 
 /// Something wrong with a lesson's file.
@@ -23,13 +23,13 @@ const MOST: usize = 100;
 /// Where faults are noted.
 pub struct Faults {
     list: RefCell<Vec<Fault>>,
-    positions: Vec<kube::yaml::Position>,
+    positions: Vec<apimachinery::yaml::Position>,
 }
 
 impl Faults {
     /// For a file's text, in whose lines the faults are placed.
     pub fn new(text: &str) -> Faults {
-        let positions = kube::yaml::positions(text.as_bytes()).unwrap_or_default();
+        let positions = apimachinery::yaml::positions(text.as_bytes()).unwrap_or_default();
         Faults { list: RefCell::default(), positions }
     }
 

@@ -3,8 +3,8 @@
 //! It holds the log of inputs and what the page says was achieved. A teacher's program plays the log again; only what it
 //! then finds counts.
 
+use crate::attempt::Session;
 use crate::desk::Desk;
-use crate::session::Session;
 use protocol::{Command, Config, Input};
 use serde::{Deserialize, Serialize};
 

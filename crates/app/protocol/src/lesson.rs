@@ -71,7 +71,7 @@ pub struct About {
     pub steps: u16,
 }
 
-/// The running lesson: [`crate::WindowSpec::Lesson`]. A world without one answers `Gone`.
+/// The running lesson: [`crate::Query::Lesson`]. A world without one answers `Gone`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Lesson {
     /// What a list of lessons shows of it, in the window's language.
@@ -92,7 +92,7 @@ pub struct Step {
     /// Paragraphs.
     pub text: Vec<Line>,
     /// Where the page shows what the text is about.
-    pub stage: Option<Stage>,
+    pub view: Option<ViewSelection>,
     /// A breakpoint to set while the step is current.
     pub stop: Option<Stop>,
     /// The question to answer before the step's command is tried.
@@ -115,15 +115,15 @@ pub struct Step {
 
 /// A place on the page. Empty texts name nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Stage {
+pub struct ViewSelection {
     /// `system`, `pipeline`, `bytes`, `keyspace`, `consensus`, `cache`, `encryption` or `metrics`.
     pub view: String,
     /// A key in etcd: `/registry/pods/default/web`.
     pub key: String,
     /// The store's revision at which the key is looked at; `None`: the newest.
     pub revision: Option<i64>,
-    /// As in [`crate::window::Stop::station`].
-    pub station: String,
+    /// As in [`crate::window::Stop::stage`].
+    pub stage: String,
     /// `spec.containers[0].image`
     pub field: String,
     /// A watch cache: `pods`, `deployments.apps`.
@@ -132,11 +132,11 @@ pub struct Stage {
     pub open: String,
 }
 
-/// Requests that match stop at a station. Empty texts match everything.
+/// Requests that match stop at a stage. Empty texts match everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stop {
-    /// As in [`crate::window::Stop::station`].
-    pub station: String,
+    /// As in [`crate::window::Stop::stage`].
+    pub stage: String,
     /// `PUT`, `GET`, …
     pub verb: String,
     /// `configmaps`

@@ -1,6 +1,6 @@
 //! What the page and the engine say to each other: types only, carried as postcard between a page and its own worker.
 //!
-//! The page sends [`Command`]s; the engine answers with [`Event`]s. A view subscribes to a *window* ([`WindowSpec`]) and is
+//! The page sends [`Command`]s; the engine answers with [`Event`]s. A view subscribes to a *window* ([`Query`]) and is
 //! sent a [`Window`] whenever what is in it has changed, so that nothing in the page grows with the size of the world.
 //!
 //! Three kinds of command, told apart by their first byte ([`Command`] has them in this order), because the worker treats
@@ -23,7 +23,7 @@ pub mod view;
 pub mod window;
 
 pub use view::{Diagnostic, Suggestion, View};
-pub use window::{Window, WindowId, WindowSpec};
+pub use window::{Query, Window, WindowId};
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
@@ -98,7 +98,7 @@ pub type TermId = u32;
 /// A request and everything it caused, as `sim`'s trace numbers it.
 pub type TraceId = u64;
 
-/// One span of a trace: the passing of one station (once per attempt).
+/// One span of a trace: the passing of one stage (once per attempt).
 pub type SpanId = u64;
 
 /// What changes the world.
@@ -167,19 +167,19 @@ pub enum Input {
     },
     /// Breaks a process or a link, or mends it.
     Fault(Fault),
-    /// Requests that match stop at this station while the world goes on.
+    /// Requests that match stop at this stage while the world goes on.
     Hold {
         /// Only this request; `None`: any.
         trace: Option<TraceId>,
-        /// As in [`window::Stop::station`].
-        station: String,
+        /// As in [`window::Stop::stage`].
+        stage: String,
     },
     /// Ends a hold; what waited goes on.
     Release {
         /// As in the [`Input::Hold`] that it ends.
         trace: Option<TraceId>,
         /// As in the [`Input::Hold`] that it ends.
-        station: String,
+        stage: String,
     },
     /// What a learner does in the running lesson.
     Lesson(lesson::Act),
@@ -292,13 +292,13 @@ pub enum Run {
     Fast,
     /// One event of the engine, then pause.
     StepEvent,
-    /// Until the followed request (or, without one, any request) enters its next station, or ends, or nothing more
+    /// Until the followed request (or, without one, any request) enters its next stage, or ends, or nothing more
     /// happens for 60 virtual seconds; then pause.
-    StepStation,
-    /// Until the followed request enters this station (kebab-case, as in [`window::Stop::station`]); then pause.
-    UntilStation {
+    StepStage,
+    /// Until the followed request enters this stage (kebab-case, as in [`window::Stop::stage`]); then pause.
+    UntilStage {
         /// The one to stop at.
-        station: String,
+        stage: String,
     },
     /// Until every terminal's command has ended, or `limit` nanoseconds of virtual time have passed; then pause.
     UntilIdle {
@@ -390,7 +390,7 @@ pub enum Event {
     },
     /// What was asked cannot be done; a text of the originals where they have one.
     Refused {
-        /// What it was about: a process, a path, a station.
+        /// What it was about: a process, a path, a stage.
         what: String,
         /// The reason, to be shown as it is.
         why: String,

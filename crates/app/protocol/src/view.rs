@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::lesson::Lang;
-use crate::window::{WindowId, WindowSpec};
+use crate::window::{Query, WindowId};
 use crate::{TermId, TraceId};
 
 /// Commands that only look.
@@ -14,7 +14,7 @@ pub enum View {
         /// A new one opens a window; that of an open window changes it.
         id: WindowId,
         /// What it is to show.
-        spec: WindowSpec,
+        spec: Query,
     },
     /// Closes a window: nothing more is sent for it.
     Unsubscribe {
@@ -28,7 +28,7 @@ pub enum View {
     },
     /// Which request stepping, the now bar and the pipeline are about.
     Follow(Follow),
-    /// Stations at which any request that matches pauses the world (stepping aside).
+    /// Stages at which any request that matches pauses the world (stepping aside).
     Breakpoints(Vec<Breakpoint>),
     /// Reads an editor's text as the API server would; answered by [`crate::Event::Diagnostics`].
     Check {
@@ -82,8 +82,8 @@ pub enum Follow {
 /// A stop for every request that matches.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Breakpoint {
-    /// As in [`crate::window::Stop::station`].
-    pub station: String,
+    /// As in [`crate::window::Stop::stage`].
+    pub stage: String,
     /// Only this request.
     pub trace: Option<TraceId>,
     /// Only requests with this verb (`PUT`) or for this resource (`configmaps`); empty: any.

@@ -13,7 +13,7 @@ mod value;
 
 pub use cluster::{Cluster, Entry, Link, Member, Process, RaftRole};
 pub use keys::{Key, KeyRow, Keys, Write};
-pub use path::{Happening, Held, Now, Outcome, Path, Request, Station, Stop, Strip, StripSpan, What};
+pub use path::{Happening, Held, Now, Outcome, Path, Request, Stage, Stop, Strip, StripSpan, What};
 pub use value::{Change, Field, Form, Layer, Mark, Origin, Part, Role, Step, Value};
 
 use serde::{Deserialize, Serialize};
@@ -27,7 +27,7 @@ pub struct WindowId(pub u32);
 
 /// What a window shows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum WindowSpec {
+pub enum Query {
     /// The now bar: [`Window::Now`].
     Now,
     /// Spans of the followed request (or, without one, of the last `span` nanoseconds): [`Window::Strip`].
@@ -44,13 +44,13 @@ pub enum WindowSpec {
         /// Whose requests are listed.
         by: Asker,
     },
-    /// The stations of one request, or of the followed one: [`Window::Path`].
+    /// The stages of one request, or of the followed one: [`Window::Path`].
     Path {
         /// `None`: the followed one.
         trace: Option<TraceId>,
     },
-    /// What one station was given, decided and gave: [`Window::Station`].
-    Station {
+    /// What one stage was given, decided and gave: [`Window::Stage`].
+    Stage {
         /// `None`: the followed one.
         trace: Option<TraceId>,
         /// The passing that is looked at, as [`Stop::span`] names it.
@@ -159,7 +159,7 @@ pub enum Source {
     Request {
         /// `None`: the followed one.
         trace: Option<TraceId>,
-        /// What it carried at this station; `None`: at the last one it has passed.
+        /// What it carried at this stage; `None`: at the last one it has passed.
         span: Option<SpanId>,
     },
     /// A manifest in the editor: only its own text and tree.
@@ -182,39 +182,39 @@ pub enum Source {
 /// A window's content.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Window {
-    /// To [`WindowSpec::Now`].
+    /// To [`Query::Now`].
     Now(Box<Now>),
-    /// To [`WindowSpec::Strip`].
+    /// To [`Query::Strip`].
     Strip(Strip),
-    /// To [`WindowSpec::Requests`], newest first.
+    /// To [`Query::Requests`], newest first.
     Requests(Vec<Request>),
-    /// To [`WindowSpec::Path`].
+    /// To [`Query::Path`].
     Path(Path),
-    /// To [`WindowSpec::Station`].
-    Station(Box<Station>),
-    /// To [`WindowSpec::Keys`].
+    /// To [`Query::Stage`].
+    Stage(Box<Stage>),
+    /// To [`Query::Keys`].
     Keys(Keys),
-    /// To [`WindowSpec::Key`].
+    /// To [`Query::Key`].
     Key(Key),
-    /// To [`WindowSpec::Value`].
+    /// To [`Query::Value`].
     Value(Box<Value>),
-    /// To [`WindowSpec::Cluster`].
+    /// To [`Query::Cluster`].
     Cluster(Cluster),
-    /// To [`WindowSpec::Cache`].
+    /// To [`Query::Cache`].
     Cache(Box<cache::Cache>),
-    /// To [`WindowSpec::Encryption`].
+    /// To [`Query::Encryption`].
     Encryption(Box<seal::Encryption>),
-    /// To [`WindowSpec::Messages`].
+    /// To [`Query::Messages`].
     Messages(net::Messages),
-    /// To [`WindowSpec::Axis`].
+    /// To [`Query::Axis`].
     Axis(axis::Axis),
-    /// To [`WindowSpec::Metrics`].
+    /// To [`Query::Metrics`].
     Metrics(metrics::Metrics),
-    /// To [`WindowSpec::Files`], in the order of their paths.
+    /// To [`Query::Files`], in the order of their paths.
     Files(Vec<FileEntry>),
-    /// To [`WindowSpec::File`].
+    /// To [`Query::File`].
     File(File),
-    /// To [`WindowSpec::Lesson`].
+    /// To [`Query::Lesson`].
     Lesson(Box<Lesson>),
     /// What was asked for is not there, with the original's text where it has one.
     Gone {

@@ -14,7 +14,7 @@ mod save;
 mod world;
 
 pub use otlp::traces_data;
-pub use play::{Asked, Fact, Playground, Role, Stored, Typed, station_names};
+pub use play::{Asked, Fact, Playground, Role, Stored, Typed, stage_names};
 pub use save::{Saved, SavedError};
 pub use world::{Ended, World, run_script};
 

@@ -2,7 +2,7 @@
 //!
 //! Ids are the world's own numbers, zero-padded; times are virtual, as nanoseconds since the Unix epoch.
 
-use kube::json::append_string;
+use apimachinery::json::append_string;
 use sim::{Sim, SpanRecord, Time, TraceRecord};
 use std::io::{Result, Write};
 
@@ -62,7 +62,7 @@ fn span(out: &mut Vec<u8>, t: &TraceRecord, s: &SpanRecord, now: Time) -> Result
         let Some(payload) = payload else { continue };
         write!(out, r#",{{"key":"{name}.bytes","value":{{"intValue":"{}"}}}}"#, payload.len())?;
         if payload.len() <= 4096 {
-            let text = kube::codec::base64_encode(payload);
+            let text = apimachinery::codec::base64_encode(payload);
             write!(out, r#",{{"key":"{name}","value":{{"stringValue":"{text}"}}}}"#)?;
         }
     }

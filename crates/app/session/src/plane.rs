@@ -5,9 +5,9 @@
 //! manifest that cannot be read, or flags that the server refuses, leave no server running, as in life; the reason is
 //! appended to [`LOG`].
 
+use apimachinery::json::Json;
+use apimachinery::klog;
 use apiserver::{ApiServer, ApiServerHandle, Files, Flags, Refusal};
-use kube::json::Json;
-use kube::klog;
 use protocol::Config;
 use shell::Fs;
 use sim::{Duration, Process, Sim};
@@ -111,7 +111,7 @@ spec:
 
 /// The flags in a static Pod: its first container's command without the program, then its arguments.
 fn flags_of(text: &[u8]) -> Result<Vec<String>, String> {
-    let pod = kube::yaml::to_json(text).map_err(|e| format!("{MANIFEST}: {}", e.converting()))?;
+    let pod = apimachinery::yaml::to_json(text).map_err(|e| format!("{MANIFEST}: {}", e.converting()))?;
     let container = pod
         .at("spec.containers[0]")
         .ok_or_else(|| format!("{MANIFEST}: couldn't parse as pod(no containers): it has nothing to run"))?;

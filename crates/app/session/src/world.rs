@@ -4,7 +4,7 @@ use crate::plane::Plane;
 use crate::save::Saved;
 use bytes::Bytes;
 use controllers::{Controllers, kubelet::Profile};
-use etcd::{Cluster, ClusterConfig};
+use etcd_server::{Cluster, ClusterConfig};
 use protocol::Config;
 use protocol::samples::SAMPLES;
 use shell::{Commands, Fs, Host, NoHost, Session, SessionEvent};

@@ -153,7 +153,7 @@ impl Sim {
         Net(self.clone())
     }
 
-    /// What requests did at every station: to record, to read, to stop at.
+    /// What requests did at every stage: to record, to read, to stop at.
     pub fn trace(&self) -> Trace {
         Trace(self.clone())
     }

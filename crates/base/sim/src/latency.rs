@@ -1,11 +1,11 @@
-//! The one table of virtual latencies: links, fsync, and the time each station takes.
+//! The one table of virtual latencies: links, fsync, and the time each stage takes.
 //!
-//! Links and fsync are medians of etcd 3.6 and kube-apiserver 1.36 on one small Linux machine, rounded. The stations' figures are
+//! Links and fsync are medians of etcd 3.6 and kube-apiserver 1.36 on one small Linux machine, rounded. The stages' figures are
 //! estimates whose sums come to what whole requests took there. Real disks and networks differ by a factor of ten either way: the
 //! table decides in which order things happen and what a drawing's axis shows. A world may put another one in force (zero everywhere
 //! when real clients are served).
 
-use crate::Station;
+use crate::Stage;
 use core::time::Duration;
 
 /// What takes time.
@@ -19,8 +19,8 @@ pub enum Latency {
     PeerLink,
     /// One fsync of a WAL.
     Fsync,
-    /// The work of one station.
-    Station(Station),
+    /// The work of one stage.
+    Stage(Stage),
 }
 
 /// A table of latencies. See the module's text for where the figures come from.
@@ -34,8 +34,8 @@ pub struct Latencies {
     pub peer_link: Duration,
     /// One fsync of a WAL.
     pub fsync: Duration,
-    /// Multiplies the stations' own figures, in thousandths: 1000 as estimated, 0 none.
-    pub stations: u32,
+    /// Multiplies the stages' own figures, in thousandths: 1000 as estimated, 0 none.
+    pub stages: u32,
 }
 
 impl Latencies {
@@ -46,7 +46,7 @@ impl Latencies {
             etcd_link: Duration::from_micros(250),
             peer_link: Duration::from_micros(150),
             fsync: Duration::from_micros(1000),
-            stations: 1000,
+            stages: 1000,
         }
     }
 
@@ -57,7 +57,7 @@ impl Latencies {
             etcd_link: Duration::ZERO,
             peer_link: Duration::ZERO,
             fsync: Duration::ZERO,
-            stations: 0,
+            stages: 0,
         }
     }
 
@@ -68,39 +68,39 @@ impl Latencies {
             Latency::EtcdLink => self.etcd_link,
             Latency::PeerLink => self.peer_link,
             Latency::Fsync => self.fsync,
-            Latency::Station(s) => Duration::from_nanos(station_nanos(s) * u64::from(self.stations) / 1000),
+            Latency::Stage(s) => Duration::from_nanos(stage_nanos(s) * u64::from(self.stages) / 1000),
         }
     }
 }
 
-/// Nanoseconds of work a station takes, as estimated. Stations whose time is a link's or a disk's have none of their own.
-fn station_nanos(s: Station) -> u64 {
+/// Nanoseconds of work a stage takes, as estimated. Stages whose time is a link's or a disk's have none of their own.
+fn stage_nanos(s: Stage) -> u64 {
     match s {
-        Station::Kubectl => 90_000,
-        Station::Http => 40_000,
-        Station::Authn => 12_000,
-        Station::Authz => 15_000,
-        Station::Decode => 60_000,
-        Station::Default => 20_000,
-        Station::Mutate => 70_000,
-        Station::Strategy => 18_000,
-        Station::Validate => 80_000,
-        Station::Admit => 25_000,
-        Station::Storage => 10_000,
-        Station::Convert => 22_000,
-        Station::Codec => 35_000,
-        Station::Transformer => 30_000,
-        Station::ClientTxn => 15_000,
-        Station::Propose => 10_000,
-        Station::Append | Station::Quorum | Station::Commit => 0,
-        Station::Apply => 12_000,
-        Station::Mvcc => 18_000,
-        Station::DbPage => 0,
-        Station::TxnResponse => 10_000,
-        Station::Answer => 45_000,
-        Station::EtcdWatch => 15_000,
-        Station::Reflector => 30_000,
-        Station::WatchCache => 12_000,
-        Station::Watcher => 20_000,
+        Stage::Kubectl => 90_000,
+        Stage::Http => 40_000,
+        Stage::Authn => 12_000,
+        Stage::Authz => 15_000,
+        Stage::Decode => 60_000,
+        Stage::Default => 20_000,
+        Stage::Mutate => 70_000,
+        Stage::Strategy => 18_000,
+        Stage::Validate => 80_000,
+        Stage::Admit => 25_000,
+        Stage::Storage => 10_000,
+        Stage::Convert => 22_000,
+        Stage::Codec => 35_000,
+        Stage::Transformer => 30_000,
+        Stage::ClientTxn => 15_000,
+        Stage::Propose => 10_000,
+        Stage::Append | Stage::Quorum | Stage::Commit => 0,
+        Stage::Apply => 12_000,
+        Stage::Mvcc => 18_000,
+        Stage::DbPage => 0,
+        Stage::TxnResponse => 10_000,
+        Stage::Answer => 45_000,
+        Stage::EtcdWatch => 15_000,
+        Stage::Reflector => 30_000,
+        Stage::WatchCache => 12_000,
+        Stage::Watcher => 20_000,
     }
 }

@@ -38,7 +38,7 @@ pub use process::{Process, Task};
 pub use rng::Rng;
 pub use time::{EPOCH_UNIX_NANOS, Time};
 pub use trace::{
-    Breakpoint, Ctx, Detail, Hold, Passing, Span, SpanId, SpanRecord, Station, Trace, TraceId, TraceRecord,
+    Breakpoint, Ctx, Detail, Hold, Passing, Span, SpanId, SpanRecord, Stage, Trace, TraceId, TraceRecord,
 };
 
 #[cfg(test)]

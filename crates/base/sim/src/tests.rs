@@ -182,20 +182,20 @@ fn a_breakpoint_stops_the_world_and_a_hold_stops_one_request() {
     for (ctx, name) in ids.iter().copied().zip(["one", "two"]) {
         let (s, log) = (sim.clone(), log.clone());
         sim.process("kube-apiserver").spawn(async move {
-            for st in [Station::Codec, Station::Transformer] {
-                let span = s.station(&ctx, st, "kube-apiserver").await;
+            for st in [Stage::Codec, Stage::Transformer] {
+                let span = s.stage(&ctx, st, "kube-apiserver").await;
                 span.set("request", name);
                 log.borrow_mut().push(format!("{name} {st}"));
             }
         });
     }
-    let hold = Hold { trace: Some(ids[0].trace), station: Some(Station::Transformer) };
+    let hold = Hold { trace: Some(ids[0].trace), stage: Some(Stage::Transformer) };
     sim.trace().hold(hold.clone());
-    sim.trace().set_breakpoints(vec![Hold { trace: None, station: Some(Station::Transformer) }]);
+    sim.trace().set_breakpoints(vec![Hold { trace: None, stage: Some(Stage::Transformer) }]);
     sim.run(u64::MAX);
     assert!(sim.stop_requested());
     assert_eq!(*log.borrow(), ["one codec", "two codec", "two transformer"]);
-    assert_eq!(sim.trace().waiting(), [(ids[0].trace, Station::Transformer)]);
+    assert_eq!(sim.trace().waiting(), [(ids[0].trace, Stage::Transformer)]);
     sim.clear_stop();
     sim.trace().release(&hold);
     sim.run(u64::MAX);

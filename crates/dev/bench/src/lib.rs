@@ -4,8 +4,8 @@
 #![warn(missing_docs)]
 
 use apiserver::client::HttpClient;
-use playground::World;
 use protocol::Config;
+use session::World;
 use sim::Detail;
 use wire::http::Request;
 

@@ -35,7 +35,7 @@ use std::path::PathBuf;
 
 /// The folder `tests/golden` of this repository.
 pub fn folder() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../tests/golden")
 }
 
 /// The names of all scripts (`world/name`), in order, that a glob matches; a pattern without `/` is one over the name alone.

@@ -25,7 +25,7 @@ pub fn lesson(args: &[String]) -> Result {
     let number = |n: &String| n.split_once('-')?.0.parse::<u32>().ok();
     let next = names.iter().filter_map(number).max().unwrap_or(0) + 1;
     let file = folder.join(format!("{next}-{name}.yaml"));
-    let template = root().join("crates/lesson/new.yaml");
+    let template = root().join("crates/app/lesson/new.yaml");
     let text = fs::read_to_string(&template).map_err(|e| format!("{}: {e}", template.display()))?;
     fs::create_dir_all(&folder).map_err(|e| format!("{}: {e}", folder.display()))?;
     fs::write(&file, text.replace("id: NAME", &format!("id: {name}")))

@@ -11,7 +11,7 @@ pub type Result<T = ()> = std::result::Result<T, String>;
 /// was taken over.
 pub fn root() -> PathBuf {
     let here = std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
-    Path::new(&here).ancestors().nth(2).expect("xtask lies two folders deep").to_path_buf()
+    Path::new(&here).ancestors().nth(3).expect("xtask is three folders deep").to_path_buf()
 }
 
 /// The target folder, wherever the user has put it.

@@ -2,7 +2,7 @@
 //! them cannot both be true.
 
 use ::raft::StateRole;
-use etcd::{EntryView, MemberStatus};
+use etcd_server::{EntryView, MemberStatus};
 use std::collections::BTreeMap;
 
 /// A broken invariant.

@@ -1,6 +1,6 @@
 //! Members whose stores are equal, by the hash etcd itself compares (`Maintenance.HashKV`).
 
-use etcd::Cluster;
+use etcd_server::Cluster;
 use mvcc::KeyValueHash;
 
 /// Two members that differ at the same revision.

@@ -495,7 +495,7 @@ fn parse(text: &str) -> Vec<(usize, String, String, String)> {
 
 #[test]
 fn as_the_original_library() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/golden/raft");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/golden/raft");
     let mut files: Vec<_> =
         std::fs::read_dir(folder).expect("the recordings").map(|f| f.expect("a file").path()).collect();
     files.sort();

@@ -1,12 +1,12 @@
-//! `cargo run -p etcdscope-kube --example testdata DIR [TSV]`: holds the codec against the golden files of the Go module
+//! `cargo run -p etcdscope-apimachinery --example testdata DIR [TSV]`: holds the codec against the golden files of the Go module
 //! k8s.io/api (`testdata/HEAD`: every kind, every field filled) and prints a verdict per kind.
 //!
 //! The directory is found with `go mod download -json k8s.io/api@v0.36.2`.
 
-use kube::catalog::Gvk;
-use kube::codec::json::{FieldValidation, decode, decode_text, encode, to_text};
-use kube::codec::proto;
-use kube::json::Json;
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::{FieldValidation, decode, decode_text, encode, to_text};
+use apimachinery::codec::proto;
+use apimachinery::json::Json;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -47,7 +47,7 @@ fn verdict(name: &str, json: &[u8], pb: &[u8], yaml: &[u8]) -> [String; 4] {
     let decoded = proto::envelope(pb).and_then(|e| {
         // A WatchEvent has no kind in its envelope.
         let gvk = if e.gvk.kind.is_empty() { gvk_of(name) } else { e.gvk.clone() };
-        let ty = kube::schema::schema()
+        let ty = apimachinery::schema::schema()
             .kind(&gvk.group, &gvk.version, &gvk.kind)
             .ok_or_else(|| proto::ProtoError::NoKind(gvk.clone()))?;
         let mut s = proto::decode_message(ty.id, e.raw)?;
@@ -67,15 +67,17 @@ fn verdict(name: &str, json: &[u8], pb: &[u8], yaml: &[u8]) -> [String; 4] {
     };
     let golden = Json::parse(json).expect("golden JSON is valid");
     let second = equal(to_text(&from_pb) == compact, "text");
-    let third = match kube::yaml::to_json_strict(yaml) {
+    let third = match apimachinery::yaml::to_json_strict(yaml) {
         Ok(tree) => match decode(&gvk, &tree, FieldValidation::Strict) {
             Ok((o, _)) => equal(proto::encode(&envelope, &o) == pb, "bytes"),
             Err(e) => format!("YAML: {e}"),
         },
         Err(e) => format!("YAML: {e}"),
     };
-    let fourth =
-        equal(encode(&from_pb) == golden && kube::yaml::from_json(&golden).as_bytes() == yaml, "text");
+    let fourth = equal(
+        encode(&from_pb) == golden && apimachinery::yaml::from_json(&golden).as_bytes() == yaml,
+        "text",
+    );
     [first, second, third, fourth]
 }
 

@@ -6,7 +6,7 @@
 //! [`CERTIFICATE_SUBJECT`], written as `CN=kubernetes-admin,O=system:masters`. A request with neither is anonymous.
 
 use crate::errors::ApiError;
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use wire::http::Request;

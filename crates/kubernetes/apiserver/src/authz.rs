@@ -9,7 +9,7 @@ use crate::errors::ApiError;
 use crate::object::Object;
 use crate::request::RequestInfo;
 use crate::server::Server;
-use kube::object::Struct;
+use apimachinery::object::Struct;
 use std::rc::Rc;
 
 const GROUP: &str = "rbac.authorization.k8s.io";

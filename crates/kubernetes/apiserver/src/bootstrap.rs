@@ -12,9 +12,9 @@ use crate::object::Object;
 use crate::registry::{Creation, NewObject, Registry, Updating};
 use crate::server::Server;
 use crate::storage::Changed;
-use kube::catalog::Gvk;
-use kube::codec::json::FieldValidation;
-use kube::json::Json;
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
+use apimachinery::json::Json;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
@@ -96,7 +96,7 @@ async fn until_done(server: &Rc<Server>, line: &Line) {
 
 async fn ensure(server: &Rc<Server>, line: &Line) -> Result<(), ApiError> {
     let gvk = Gvk::from_api_version(line.object.str_at("apiVersion"), line.object.str_at("kind"));
-    let Some(resource) = kube::catalog::by_kind(&gvk) else {
+    let Some(resource) = apimachinery::catalog::by_kind(&gvk) else {
         return Err(ApiError::no_such_resource());
     };
     let Some(registry) = server.registry(&resource.group, &resource.resource) else {
@@ -107,12 +107,12 @@ async fn ensure(server: &Rc<Server>, line: &Line) -> Result<(), ApiError> {
     if registry.cacher.as_ref().is_some_and(|c| c.ready() && c.peek(&key).is_some()) {
         return Ok(());
     }
-    let decoded = kube::codec::json::decode(&gvk, &line.object, FieldValidation::Ignore);
+    let decoded = apimachinery::codec::json::decode(&gvk, &line.object, FieldValidation::Ignore);
     let (mut s, _) = decoded.map_err(|e| ApiError::bad_request(e.to_string()))?;
     s.set_gvk(&gvk);
-    kube::defaults::apply(&mut s);
+    apimachinery::defaults::apply(&mut s);
     if s.name() == TOKEN_TRACKING {
-        let now = kube::time::Time::from_unix(server.env.unix_seconds()).to_rfc3339();
+        let now = apimachinery::time::Time::from_unix(server.env.unix_seconds()).to_rfc3339();
         s.set("data", BTreeMap::from([("since".to_owned(), now[..10].to_owned())]));
     }
     let obj = Object::Typed(crate::convert::to_version(s, &registry.info.hub));
@@ -120,7 +120,7 @@ async fn ensure(server: &Rc<Server>, line: &Line) -> Result<(), ApiError> {
     if !line.status_manager.is_empty() {
         let mut with_status = created;
         with_status.copy_from(&obj, "status");
-        let now = kube::time::Time::from_unix(server.env.unix_seconds());
+        let now = apimachinery::time::Time::from_unix(server.env.unix_seconds());
         if let Some(s) = with_status.typed_mut() {
             for c in s.structs_at_mut("status.conditions") {
                 c.set("lastTransitionTime", now);
@@ -238,7 +238,7 @@ mod tests {
         for l in &all {
             assert!(HOOKS.contains(&l.hook.as_str()), "{}", l.hook);
             let gvk = Gvk::from_api_version(l.object.str_at("apiVersion"), l.object.str_at("kind"));
-            assert!(kube::catalog::by_kind(&gvk).is_some(), "{gvk}");
+            assert!(apimachinery::catalog::by_kind(&gvk).is_some(), "{gvk}");
             assert!(l.object.at("metadata.uid").is_none());
         }
     }

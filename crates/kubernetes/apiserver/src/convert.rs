@@ -1,9 +1,9 @@
 //! Conversion between versions of one kind: Events of two groups, autoscaling v1 and v2, and kinds whose versions differ
 //! only in name. Every other kind has one version.
 
-use kube::catalog::Gvk;
-use kube::json::Json;
-use kube::object::{Struct, Value};
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use apimachinery::object::{Struct, Value};
 
 /// The object in the version `to`. Fields that `to` has under the same name are kept.
 pub fn to_version(s: Struct, to: &Gvk) -> Struct {
@@ -36,8 +36,9 @@ fn renamed(s: Struct, to: &Gvk) -> Struct {
         s.set_gvk(to);
         return s;
     }
-    let json = kube::codec::json::encode(&s);
-    let decoded = kube::codec::json::decode(to, &json, kube::codec::json::FieldValidation::Ignore);
+    let json = apimachinery::codec::json::encode(&s);
+    let decoded =
+        apimachinery::codec::json::decode(to, &json, apimachinery::codec::json::FieldValidation::Ignore);
     if let Ok((d, _)) = decoded {
         out = d;
     }
@@ -50,7 +51,7 @@ fn copy(from: &Struct, to: &mut Struct, pairs: &[(&str, &str)]) {
         match from.at(a) {
             // Types of two groups may have one shape.
             Some(Value::Struct(s)) if !to.set_at(b, (**s).clone()) => {
-                to.set_at(b, Value::Raw(kube::codec::json::to_text(s)));
+                to.set_at(b, Value::Raw(apimachinery::codec::json::to_text(s)));
             }
             Some(Value::Struct(_)) | None => {}
             Some(v) => {
@@ -119,7 +120,7 @@ fn hpa_to_v2(s: &Struct, to: &Gvk) -> Struct {
         let m = cpu_metric("current", "averageUtilization", percent, false);
         out.set_at("status.currentMetrics", Json::Arr(vec![m]));
     }
-    kube::defaults::apply(&mut out);
+    apimachinery::defaults::apply(&mut out);
     out
 }
 
@@ -176,7 +177,7 @@ const CRD_SHARED: &[(&str, &str)] = &[
 ];
 
 fn crd_to_v1beta1(s: &Struct, to: &Gvk) -> Struct {
-    let mut json = kube::codec::json::encode(s);
+    let mut json = apimachinery::codec::json::encode(s);
     json.set_at("apiVersion", Json::Str(to.api_version()));
     let versions: Vec<Json> = json.items_at("spec.versions").to_vec();
     let versions: Vec<Json> =
@@ -218,7 +219,7 @@ fn crd_to_v1beta1(s: &Struct, to: &Gvk) -> Struct {
 }
 
 fn crd_to_v1(s: &Struct, to: &Gvk) -> Struct {
-    let mut json = kube::codec::json::encode(s);
+    let mut json = apimachinery::codec::json::encode(s);
     json.set_at("apiVersion", Json::Str(to.api_version()));
     let mut versions: Vec<Json> = json.items_at("spec.versions").to_vec();
     for (top, name) in CRD_SHARED {
@@ -259,7 +260,7 @@ fn rename_columns(mut version: Json, from: &str, to: &str) -> Json {
 }
 
 fn from_json(json: &Json, to: &Gvk, fallback: &Struct) -> Struct {
-    match kube::codec::json::decode(to, json, kube::codec::json::FieldValidation::Ignore) {
+    match apimachinery::codec::json::decode(to, json, apimachinery::codec::json::FieldValidation::Ignore) {
         Ok((mut out, _)) => {
             out.set_gvk(to);
             out

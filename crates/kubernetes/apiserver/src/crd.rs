@@ -6,8 +6,8 @@ use crate::registry::Info;
 use crate::rules;
 use crate::schema::{self, DEPTH, ROOT_MEMBERS};
 use crate::server::version_priority;
-use kube::catalog::Gvk;
-use kube::json::Json;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
 
 /// One served version of a custom resource.
 #[derive(Clone, Debug, PartialEq)]
@@ -215,9 +215,9 @@ impl Crd {
         let mut faults = Vec::new();
         let Object::Custom(j) = obj else { return faults };
         if let Some(m) = metadata_of(j) {
-            let path = kube::field::Path::new("metadata");
-            let name = kube::meta::name_is_dns_subdomain;
-            let found = kube::meta::validate_object_meta(&m, self.namespaced, name, &path);
+            let path = apimachinery::field::Path::new("metadata");
+            let name = apimachinery::meta::name_is_dns_subdomain;
+            let found = apimachinery::meta::validate_object_meta(&m, self.namespaced, name, &path);
             faults.extend(found.into_iter().map(FieldFault::from));
         }
         let schema = self.schema();
@@ -243,8 +243,8 @@ impl Crd {
         if let (Object::Custom(n), Object::Custom(o)) = (new, old)
             && let (Some(n), Some(o)) = (metadata_of(n), metadata_of(o))
         {
-            let path = kube::field::Path::new("metadata");
-            let found = kube::meta::validate_object_meta_update(&n, &o, &path);
+            let path = apimachinery::field::Path::new("metadata");
+            let found = apimachinery::meta::validate_object_meta_update(&n, &o, &path);
             faults.extend(found.into_iter().map(FieldFault::from));
         }
         faults.extend(self.validated(new, Some(old)));
@@ -265,14 +265,14 @@ fn deprecated(definition: &Json, version: &str) -> String {
 }
 
 /// The metadata as a struct of its schema, in an object that has nothing else.
-fn metadata_of(j: &Json) -> Option<kube::object::Struct> {
-    let gvk = kube::catalog::Gvk::new("meta.k8s.io", "v1", "PartialObjectMetadata");
+fn metadata_of(j: &Json) -> Option<apimachinery::object::Struct> {
+    let gvk = apimachinery::catalog::Gvk::new("meta.k8s.io", "v1", "PartialObjectMetadata");
     let mut only = Json::obj();
     only.set_at("metadata", j.get("metadata").cloned().unwrap_or_else(Json::obj));
-    let ignore = kube::codec::json::FieldValidation::Ignore;
-    let known = kube::catalog::Gvk::new("", "v1", "ConfigMap");
-    kube::codec::json::decode(&gvk, &only, ignore)
-        .or_else(|_| kube::codec::json::decode(&known, &only, ignore))
+    let ignore = apimachinery::codec::json::FieldValidation::Ignore;
+    let known = apimachinery::catalog::Gvk::new("", "v1", "ConfigMap");
+    apimachinery::codec::json::decode(&gvk, &only, ignore)
+        .or_else(|_| apimachinery::codec::json::decode(&known, &only, ignore))
         .ok()
         .map(|(s, _)| s)
 }

@@ -7,9 +7,9 @@ use crate::object::Object;
 use crate::registry::DeleteOptions;
 use crate::server::Server;
 use crate::storage::{EventType, ReadAt};
-use kube::catalog::Gvk;
-use kube::json::Json;
-use kube::time::Time;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use apimachinery::time::Time;
 use std::rc::Rc;
 use std::time::Duration;
 

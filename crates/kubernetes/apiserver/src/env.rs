@@ -3,9 +3,9 @@
 use crate::flags::Flags;
 use crate::metrics::Metrics;
 use crate::object::Object;
+use apimachinery::hash::SAFE_LETTERS;
 use bytes::Bytes;
-use kube::hash::SAFE_LETTERS;
-use sim::{Ctx, Process, Rng, Sim, Span, Station};
+use sim::{Ctx, Process, Rng, Sim, Span, Stage};
 use std::rc::Rc;
 
 /// Shared handles. Clones are cheap.
@@ -27,10 +27,10 @@ impl Env {
         self.process.name()
     }
 
-    /// Arrives at a station, if the work belongs to a request that is traced.
-    pub async fn station(&self, ctx: Option<Ctx>, station: Station) -> Option<Span> {
+    /// Arrives at a stage, if the work belongs to a request that is traced.
+    pub async fn stage(&self, ctx: Option<Ctx>, stage: Stage) -> Option<Span> {
         match ctx {
-            Some(ctx) => Some(self.sim.station(&ctx, station, self.name()).await),
+            Some(ctx) => Some(self.sim.stage(&ctx, stage, self.name()).await),
             None => None,
         }
     }
@@ -76,7 +76,7 @@ pub trait Note {
     fn came_as(&self, obj: &Object);
     /// Notes the object that went out.
     fn went_as(&self, obj: &Object);
-    /// The station has decided, though its span goes on.
+    /// The stage has decided, though its span goes on.
     fn pass(&self);
     /// The context for what the span causes; `outer` without a span.
     fn inside(&self, outer: Option<Ctx>) -> Option<Ctx>;

@@ -1,6 +1,6 @@
 //! `metav1.Status` failures: what every refused request is answered with, in the original's words.
 
-use kube::json::{append_string, go_quote};
+use apimachinery::json::{append_string, go_quote};
 use std::fmt;
 
 /// One cause in `details.causes`.
@@ -76,8 +76,8 @@ impl fmt::Display for FieldFault {
     }
 }
 
-impl From<kube::field::FieldError> for FieldFault {
-    fn from(e: kube::field::FieldError) -> FieldFault {
+impl From<apimachinery::field::FieldError> for FieldFault {
+    fn from(e: apimachinery::field::FieldError) -> FieldFault {
         FieldFault { body: e.body(), reason: e.error_type.reason().to_owned(), field: e.field }
     }
 }

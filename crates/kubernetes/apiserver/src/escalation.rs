@@ -5,8 +5,8 @@ use crate::authz::{self, Ask};
 use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
-use kube::json::go_quote;
-use kube::object::Struct;
+use apimachinery::json::go_quote;
+use apimachinery::object::Struct;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

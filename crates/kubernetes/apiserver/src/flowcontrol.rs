@@ -6,7 +6,7 @@ use crate::object::Object;
 use crate::registry::Registry;
 use crate::request::RequestInfo;
 use crate::server::Server;
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::cell::RefCell;
 use std::rc::Rc;
 

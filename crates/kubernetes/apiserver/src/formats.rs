@@ -19,7 +19,8 @@ fn matches(pattern: &str, s: &str) -> bool {
 }
 
 fn date(s: &str) -> bool {
-    matches("^[0-9]{4}-[0-9]{2}-[0-9]{2}$", s) && kube::time::Time::parse(&format!("{s}T00:00:00Z")).is_ok()
+    matches("^[0-9]{4}-[0-9]{2}-[0-9]{2}$", s)
+        && apimachinery::time::Time::parse(&format!("{s}T00:00:00Z")).is_ok()
 }
 
 /// Whether a text is written in a format that [`known`] names.
@@ -42,7 +43,7 @@ pub(crate) fn fits(format: &str, s: &str) -> bool {
             lower.split_once('t').is_some_and(|(day, time)| date(day) && matches(clock, time))
         }
         "duration" => {
-            kube::time::parse_duration(s).is_ok()
+            apimachinery::time::parse_duration(s).is_ok()
                 || matches(
                     "^(?i)[0-9]+ *(ns|nano|us|µs|micro|ms|milli|s|sec|m|min|h|hr|hour|d|day|w|wk|week)(ond|ute)?s?$",
                     s,

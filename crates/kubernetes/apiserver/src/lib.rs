@@ -6,8 +6,8 @@
 //!   etcd watch ─ reflector ─ watch cache ─ client watcher ─▶ HTTP
 //! ```
 //!
-//! Each station is a span of the request's trace with what came in, what went out and what was decided. For updates and
-//! patches the stations from *mutate* to *admit* run inside GuaranteedUpdate, once per attempt.
+//! Each stage is a span of the request's trace with what came in, what went out and what was decided. For updates and
+//! patches the stages from *mutate* to *admit* run inside GuaranteedUpdate, once per attempt.
 //!
 //! Not modelled here, each by name where it is met: TLS, answers of admission webhooks, the queues of priority and fairness,
 //! aggregated API servers, exec, logs, proxy.

@@ -1,9 +1,9 @@
 //! An object in the API server: a typed struct of a built-in kind, or the JSON of a custom resource.
 
-use kube::catalog::Gvk;
-use kube::json::Json;
-use kube::object::{Struct, Value};
-use kube::time::Time;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use apimachinery::object::{Struct, Value};
+use apimachinery::time::Time;
 use std::collections::BTreeMap;
 
 /// One object, in the version the server works with.
@@ -246,7 +246,7 @@ impl Object {
     /// The object as it prints, with apiVersion and kind.
     pub fn to_json(&self) -> Json {
         match self {
-            Object::Typed(s) => kube::codec::json::encode(s),
+            Object::Typed(s) => apimachinery::codec::json::encode(s),
             Object::Custom(j) => j.clone(),
         }
     }
@@ -254,7 +254,7 @@ impl Object {
     /// The JSON text as it prints: struct order for built-in kinds, sorted keys for custom resources.
     pub fn to_text(&self) -> Vec<u8> {
         match self {
-            Object::Typed(s) => kube::codec::json::to_text(s),
+            Object::Typed(s) => apimachinery::codec::json::to_text(s),
             Object::Custom(j) => j.to_vec(),
         }
     }

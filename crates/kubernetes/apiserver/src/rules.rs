@@ -4,8 +4,8 @@
 //! checked, not when the definition is made. A rule with a function that is not modelled holds.
 
 use crate::errors::FieldFault;
-use expression::{EvalError, Program, Scope, Value};
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
+use cel::{EvalError, Program, Scope, Value};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

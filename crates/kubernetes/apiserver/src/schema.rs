@@ -2,7 +2,7 @@
 
 use crate::errors::FieldFault;
 use crate::formats;
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 
 /// Members of an object that a schema need not describe.
 pub(crate) const ROOT_MEMBERS: [&str; 3] = ["apiVersion", "kind", "metadata"];

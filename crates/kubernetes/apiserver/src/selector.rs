@@ -2,7 +2,7 @@
 
 use crate::errors::ApiError;
 use crate::object::Object;
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 use std::borrow::Cow;
 
 /// One requirement on a label or field.
@@ -138,9 +138,9 @@ fn scalars(path: &str, v: &Json, out: &mut Vec<(Cow<'static, str>, Box<str>)>) {
 fn text(obj: &Object, path: &str) -> String {
     let found = match obj {
         Object::Typed(s) => match s.at(path) {
-            Some(kube::object::Value::Str(t)) => t.clone(),
-            Some(kube::object::Value::Int(i)) => i.to_string(),
-            Some(kube::object::Value::Bool(b)) => b.to_string(),
+            Some(apimachinery::object::Value::Str(t)) => t.clone(),
+            Some(apimachinery::object::Value::Int(i)) => i.to_string(),
+            Some(apimachinery::object::Value::Bool(b)) => b.to_string(),
             _ => String::new(),
         },
         Object::Custom(j) => match j.at(path) {
@@ -215,7 +215,7 @@ impl Selectors {
         custom: &[String],
     ) -> Result<Selectors, ApiError> {
         // The shared parser decides and words the refusal.
-        kube::selector::labels::Selector::parse(labels).map_err(ApiError::bad_request)?;
+        apimachinery::selector::labels::Selector::parse(labels).map_err(ApiError::bad_request)?;
         let labels = parse_labels(labels)
             .map_err(|e| ApiError::bad_request(format!("unable to parse requirement: {e}")))?;
         let mut fields = parse_fields(fields).map_err(ApiError::bad_request)?;

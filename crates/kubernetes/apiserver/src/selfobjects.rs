@@ -7,12 +7,12 @@ use crate::object::Object;
 use crate::registry::ipalloc::{self, Cidr};
 use crate::server::Server;
 use crate::storage::{Codec, LeaseManager, Store};
-use kube::catalog::Gvk;
-use kube::codec::json::FieldValidation;
-use kube::json::Json;
-use kube::object::Struct;
-use kube::time::Time;
-use seal::TransformerMap;
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
+use apimachinery::json::Json;
+use apimachinery::object::Struct;
+use apimachinery::time::Time;
+use encryption::TransformerMap;
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::time::Duration;
@@ -83,9 +83,9 @@ pub(crate) async fn reconcile(server: &Rc<Server>) {
 
 fn typed(text: &Json) -> Option<(Gvk, Struct)> {
     let gvk = Gvk::from_api_version(text.str_at("apiVersion"), text.str_at("kind"));
-    let (mut s, _) = kube::codec::json::decode(&gvk, text, FieldValidation::Ignore).ok()?;
+    let (mut s, _) = apimachinery::codec::json::decode(&gvk, text, FieldValidation::Ignore).ok()?;
     s.set_gvk(&gvk);
-    kube::defaults::apply(&mut s);
+    apimachinery::defaults::apply(&mut s);
     Some((gvk, s))
 }
 
@@ -131,10 +131,10 @@ async fn service_network(server: &Rc<Server>) -> Result<(), ApiError> {
             m.set("apiVersion", "networking.k8s.io/v1");
             m.set("time", now);
             m.set("fieldsType", "FieldsV1");
-            m.set("fieldsV1", kube::object::Value::Raw(CONDITION_FIELDS.as_bytes().to_vec()));
+            m.set("fieldsV1", apimachinery::object::Value::Raw(CONDITION_FIELDS.as_bytes().to_vec()));
             m.set("subresource", "status");
             let mut list = s.list_at("metadata.managedFields").to_vec();
-            list.insert(0, kube::object::Value::from(m));
+            list.insert(0, apimachinery::object::Value::from(m));
             s.set_at("metadata.managedFields", list);
         }
         Ok(crate::storage::Changed { object: obj, ttl: 0 })

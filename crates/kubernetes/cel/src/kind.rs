@@ -1,7 +1,7 @@
 //! What kind of value an expression has, as far as that can be told without looking at any.
 
 use crate::Program;
-use cel::common::ast::{Expr, IdedExpr, LiteralValue, operators as op};
+use cel_parser::common::ast::{Expr, IdedExpr, LiteralValue, operators as op};
 
 /// Functions whose result is always of one kind.
 const RESULTS: [(&str, &[&str]); 3] = [

@@ -13,10 +13,10 @@ mod value;
 
 pub use value::Value;
 
-use cel::common::ast::{
+use cel_parser::common::ast::{
     CallExpr, ComprehensionExpr, EntryExpr, Expr, IdedExpr, LiteralValue, operators as op,
 };
-use cel::parser::PrattParser;
+use cel_parser::parser::PrattParser;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -121,7 +121,7 @@ impl Program {
 
 /// The parts of an expression.
 fn children(e: &IdedExpr) -> Vec<&IdedExpr> {
-    fn entries(list: &[cel::common::ast::IdedEntryExpr]) -> Vec<&IdedExpr> {
+    fn entries(list: &[cel_parser::common::ast::IdedEntryExpr]) -> Vec<&IdedExpr> {
         let mut out = Vec::new();
         for e in list {
             match &e.expr {

@@ -1,7 +1,7 @@
 //! Values of expressions.
 
+use apimachinery::json::Json;
 use bytes::Bytes;
-use kube::json::Json;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 fn files() -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/lessons");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../static/lessons");
     let mut files: Vec<PathBuf> =
         std::fs::read_dir(folder).expect("the folder of lessons").flatten().map(|e| e.path()).collect();
     files.retain(|p| p.extension().is_some_and(|e| e == "yaml"));

@@ -4,7 +4,7 @@ use lesson::grade::{Grade, grade};
 use lesson::result::{Logged, Outcome};
 use lesson::{Move, Player};
 use protocol::lesson::{Act, Lang, Run};
-use protocol::window::{Window, WindowId, WindowSpec};
+use protocol::window::{Query, Window, WindowId};
 use protocol::{Command, Event, Input, View};
 
 const LESSON: &str = r#"
@@ -141,7 +141,7 @@ fn the_window_tells_only_what_may_be_known() {
         if let Some(act) = act {
             p.desk.handle(Command::Input(Input::Lesson(act)));
         }
-        let spec = WindowSpec::Lesson { lang: Lang::En };
+        let spec = Query::Lesson { lang: Lang::En };
         p.desk.handle(Command::View(View::Subscribe { id: WindowId(1), spec }));
         let found = p.desk.take_events().into_iter().rev().find_map(|e| match e {
             Event::Window { window, .. } => Some(*window),

@@ -127,7 +127,7 @@ pub enum Closed {
 /// How a list, get or watch was answered.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Read {
-    /// The request, for [`crate::WindowSpec::Path`].
+    /// The request, for [`crate::Query::Path`].
     pub trace: TraceId,
     /// Name of the process that asked.
     pub client: String,

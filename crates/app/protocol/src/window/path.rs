@@ -1,4 +1,4 @@
-//! Requests and their way through the stations: as rows, as bars over time, and one station close up.
+//! Requests and their way through the stages: as rows, as bars over time, and one stage close up.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,13 +11,13 @@ use crate::{SpanId, TraceId};
 pub struct Now {
     /// The followed request; `None`: none, or it ended some time ago and the world has gone on.
     pub trace: Option<TraceId>,
-    /// The station passed before `now`.
+    /// The stage passed before `now`.
     pub last: Option<Stop>,
-    /// The station passed last, with its decision.
+    /// The stage passed last, with its decision.
     pub now: Option<Stop>,
-    /// The station the path has after `now`; facts are empty since it has not happened.
+    /// The stage the path has after `now`; facts are empty since it has not happened.
     pub next: Option<String>,
-    /// Event index of the station before `now`: where stepping back goes.
+    /// Event index of the stage before `now`: where stepping back goes.
     pub back: Option<u64>,
     /// The followed request has ended, with this outcome.
     pub ended: Option<Outcome>,
@@ -29,32 +29,32 @@ pub struct Now {
     pub holds: Vec<Held>,
 }
 
-/// A hold in force: what matches waits before the station while the world goes on.
+/// A hold in force: what matches waits before the stage while the world goes on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Held {
     /// Only this request; `None`: any.
     pub trace: Option<TraceId>,
-    /// The one before which requests wait, as [`Stop::station`].
-    pub station: String,
+    /// The one before which requests wait, as [`Stop::stage`].
+    pub stage: String,
     /// Requests that wait there, with their titles (`PUT /api/v1/…`).
     pub waiting: Vec<(TraceId, String)>,
 }
 
-/// One passing of one station.
+/// One passing of one stage.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Stop {
-    /// Names this passing in [`super::WindowSpec::Station`].
+    /// Names this passing in [`super::Query::Stage`].
     pub span: SpanId,
-    /// `sim::Station` in kebab-case: kubectl http authn authz decode default mutate strategy validate admit storage convert codec
+    /// `sim::Stage` in kebab-case: kubectl http authn authz decode default mutate strategy validate admit storage convert codec
     /// transformer client-txn propose append quorum commit apply mvcc db-page txn-response answer etcd-watch reflector
     /// watch-cache watcher.
-    pub station: String,
+    pub stage: String,
     /// Where it ran: `kubectl`, `kube-apiserver`, `m1`, …
     pub process: String,
     /// Of GuaranteedUpdate: 1 for the first.
     pub attempt: u32,
     /// Index of the event with which it ended, where stepping stops: by then its decision and its payload can be seen and
-    /// the next station has not begun. While it lasts, of the event in which it began.
+    /// the next stage has not begun. While it lasts, of the event in which it began.
     pub event: u64,
     /// When it began, virtual nanoseconds.
     pub start: u64,
@@ -98,7 +98,7 @@ pub struct Strip {
     pub spans: Vec<StripSpan>,
 }
 
-/// A bar of the strip: a station, or without a followed request a whole request.
+/// A bar of the strip: a stage, or without a followed request a whole request.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct StripSpan {
     /// As [`Stop::span`].
@@ -107,8 +107,8 @@ pub struct StripSpan {
     pub trace: TraceId,
     /// The lane: `kubectl`, `kube-apiserver`, `m1`, ….
     pub process: String,
-    /// As [`Stop::station`]; of a whole request its verb and the last word of its path.
-    pub station: String,
+    /// As [`Stop::stage`]; of a whole request its verb and the last word of its path.
+    pub stage: String,
     /// As [`Stop::event`]: where a click goes.
     pub event: u64,
     /// Virtual nanoseconds.
@@ -122,7 +122,7 @@ pub struct StripSpan {
 /// One request, as a row.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Request {
-    /// Names the request in [`super::WindowSpec::Path`].
+    /// Names the request in [`super::Query::Path`].
     pub trace: TraceId,
     /// `kubectl-client-side-apply`, `kube-scheduler`, …: who asked.
     pub client: String,
@@ -132,10 +132,10 @@ pub struct Request {
     pub target: String,
     /// Virtual nanoseconds.
     pub start: u64,
-    /// As [`Stop::event`] of its first station.
+    /// As [`Stop::event`] of its first stage.
     pub event: u64,
     /// Where it is now; `None` when ended.
-    pub station: Option<String>,
+    pub stage: Option<String>,
     /// Whether it waits at a hold.
     pub held: bool,
     /// `None` until it is answered.
@@ -144,12 +144,12 @@ pub struct Request {
     pub write: bool,
 }
 
-/// A request's way through the stations.
+/// A request's way through the stages.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Path {
     /// What was asked, and how far it is.
     pub request: Request,
-    /// In the order of entering; of a station passed on several members, one for each.
+    /// In the order of entering; of a stage passed on several members, one for each.
     pub stops: Vec<Stop>,
     /// Faults and elections while it was under way, oldest first. Empty in a quiet time.
     pub story: Vec<Happening>,
@@ -193,10 +193,10 @@ pub enum What {
     Leads(u64),
 }
 
-/// A station's panel.
+/// A stage's panel.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Station {
-    /// When and where the station was passed, and what it decided.
+pub struct Stage {
+    /// When and where the stage was passed, and what it decided.
     pub stop: Stop,
     /// Of both payloads; marks index into them.
     pub fields: Vec<Field>,

@@ -1,13 +1,13 @@
 //! Payloads taken apart: which bytes of a JSON text, a protobuf object, a sealed value or a message that carries one belong
 //! to which field.
 //!
-//! An object is walked by its schema ([`kube::codec::spans`]). A larger message (an HTTP request, a transaction, a log
+//! An object is walked by its schema ([`apimachinery::codec::spans`]). A larger message (an HTTP request, a transaction, a log
 //! entry, a WAL record, a row) holds the stored value byte for byte, so it is searched for it and the marks are shifted. In
-//! ciphertext, [`seal::layout()`] says which bytes depend on a plaintext byte.
+//! ciphertext, [`encryption::layout()`] says which bytes depend on a plaintext byte.
 
 use super::provenance::Provenance;
+use apimachinery::codec::{self, spans::FieldSpan};
 use bytes::Bytes;
-use kube::codec::{self, spans::FieldSpan};
 use protocol::window::{Field, Form, Layer, Mark, Origin, Part, Role};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -50,8 +50,8 @@ fn texts(data: &[u8]) -> BTreeMap<String, String> {
 /// A leaf as a person reads it: a string without its quotes, at most 200 characters.
 pub(super) fn text(json: &[u8]) -> String {
     let s = String::from_utf8_lossy(json);
-    let plain = match kube::json::Json::parse(json) {
-        Ok(kube::json::Json::Str(s)) => s,
+    let plain = match apimachinery::json::Json::parse(json) {
+        Ok(apimachinery::json::Json::Str(s)) => s,
         _ => s.into_owned(),
     };
     plain.chars().take(200).collect()
@@ -154,7 +154,7 @@ fn find(haystack: &[u8], needle: &[u8]) -> Option<usize> {
     (0..=haystack.len() - needle.len()).rev().find(|i| haystack[*i..].starts_with(needle))
 }
 
-/// Takes a payload apart. `name` is what the station calls its message; `at` and `len` choose the bytes that are sent.
+/// Takes a payload apart. `name` is what the stage calls its message; `at` and `len` choose the bytes that are sent.
 pub(super) fn layer(
     b: &Bytes,
     name: &str,
@@ -248,8 +248,8 @@ fn plain(l: &mut Layer, data: &[u8], offset: usize, fields: &mut Fields, from: &
 
 /// A sealed value at `offset`: its parts, and for each field the bytes that depend on it.
 fn sealed(l: &mut Layer, b: &[u8], offset: usize, known: &Known, fields: &mut Fields, from: &Provenance) {
-    use seal::{Dependence, PartKind};
-    let layout = seal::layout(b);
+    use encryption::{Dependence, PartKind};
+    let layout = encryption::layout(b);
     if l.name.is_empty() || l.form == Form::Stored {
         let end =
             layout.range_of(PartKind::KeyName).or(layout.range_of(PartKind::Prefix)).map_or(0, |r| r.end);
@@ -302,7 +302,7 @@ pub(super) fn yaml(text: &str, fields: &Fields) -> Layer {
         parts: vec![Part { name: "YAML".to_owned(), start: 0, end: text.len() as u32 }],
         ..Layer::default()
     };
-    for p in kube::yaml::positions(text.as_bytes()).unwrap_or_default() {
+    for p in apimachinery::yaml::positions(text.as_bytes()).unwrap_or_default() {
         if let Some(field) = fields.find(&p.path).filter(|_| !p.path.is_empty()) {
             mark(&mut l, field, p.key.clone(), Role::Tag);
             mark(&mut l, field, p.value.clone(), Role::Value);
@@ -313,10 +313,10 @@ pub(super) fn yaml(text: &str, fields: &Fields) -> Layer {
     l
 }
 
-/// A manifest's text as a station's payload.
+/// A manifest's text as a stage's payload.
 pub(super) fn text_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> Layer {
     let text = String::from_utf8_lossy(b);
-    if let Ok(json) = kube::yaml::to_json(b) {
+    if let Ok(json) = apimachinery::yaml::to_json(b) {
         pieces(json.to_text().as_bytes(), fields, from);
     }
     yaml(&text, fields)
@@ -325,7 +325,9 @@ pub(super) fn text_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> L
 /// An object in memory, as the YAML that a person reads; its length is that of its JSON.
 pub(super) fn object_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> Layer {
     pieces(b, fields, from);
-    let text = kube::json::Json::parse(b).map(|json| kube::yaml::from_json(&json)).unwrap_or_default();
+    let text = apimachinery::json::Json::parse(b)
+        .map(|json| apimachinery::yaml::from_json(&json))
+        .unwrap_or_default();
     Layer { total: b.len() as u32, ..yaml(&text, fields) }
 }
 

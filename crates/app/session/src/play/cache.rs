@@ -6,7 +6,7 @@ use apiserver::storage::EventType;
 use protocol::window::cache::{
     Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Rule,
 };
-use sim::{SpanRecord, Station, TraceId, TraceRecord};
+use sim::{SpanRecord, Stage, TraceId, TraceRecord};
 
 /// Objects of the store that are sent.
 const STORE: usize = 12;
@@ -47,7 +47,7 @@ pub(super) fn rule(verb: &str, target: &str) -> Rule {
 
 /// How a read of `resource` was answered; `None` if the request is another.
 fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
-    let http = t.spans.iter().find(|s| s.station == Some(Station::Http))?;
+    let http = t.spans.iter().find(|s| s.stage == Some(Stage::Http))?;
     let verb = note(http, "verb");
     let mine = note(http, "resource") == resource && note(http, "group") == group;
     if !mine || !["get", "list", "watch"].contains(&verb) || !note(http, "subresource").is_empty() {
@@ -67,7 +67,7 @@ fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
         target,
         ..Read::default()
     };
-    if let Some(s) = t.spans.iter().find(|s| s.station == Some(Station::Storage)) {
+    if let Some(s) = t.spans.iter().find(|s| s.stage == Some(Stage::Storage)) {
         out.by = note(s, "served by").to_owned();
         out.items = note(s, "items").parse().ok();
         out.revision = note(s, "resourceVersion").parse().ok();
@@ -77,7 +77,7 @@ fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
         out.error = note(s, "error").to_owned();
         out.code = note(s, "status").parse().unwrap_or(0);
     }
-    if let Some(answer) = t.spans.iter().rev().find(|s| s.station == Some(Station::Answer)) {
+    if let Some(answer) = t.spans.iter().rev().find(|s| s.stage == Some(Stage::Answer)) {
         out.code = note(answer, "status").parse().unwrap_or(out.code);
         if out.code >= 400 {
             out.error = note(answer, "message").to_owned();

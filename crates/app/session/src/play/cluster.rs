@@ -30,7 +30,7 @@ fn writing_providers(server: &apiserver::ApiServerHandle) -> Vec<(String, String
     seals.entries().map(|(resource, t)| (resource.to_string(), t.write_prefix())).collect()
 }
 
-fn entry(e: &etcd::EntryView) -> Entry {
+fn entry(e: &etcd_server::EntryView) -> Entry {
     Entry { index: e.index, term: e.term, what: e.summary.clone(), size: e.bytes as u32 }
 }
 

@@ -4,8 +4,8 @@
 //! nothing in the world changes.
 
 use super::Playground;
+use apimachinery::catalog;
 use bytes::Bytes;
-use kube::catalog;
 use mvcc::{KeyRange, Store, prefix_end};
 use protocol::TermId;
 use protocol::view::Suggestion;

@@ -6,8 +6,8 @@ use super::paste::{self, Pasted};
 use super::provenance::Provenance;
 use super::{Playground, value};
 use bytes::Bytes;
+use encryption::{EncryptionConfiguration, Transformer, TransformerMap};
 use protocol::window::{Form, Step, Value, Window};
-use seal::{EncryptionConfiguration, Transformer, TransformerMap};
 
 fn step(stage: &str, found: impl Into<String>, after: usize) -> Step {
     Step { stage: stage.to_owned(), found: found.into(), after: after as u32, ..Step::default() }
@@ -34,17 +34,17 @@ pub(super) fn steps(stored: &[u8], opened: &Result<Bytes, String>) -> Vec<Step> 
     };
     out.push(step("transformer", sealed_by(stored), plain.len()));
     if plain.starts_with(b"k8s\0") {
-        match kube::codec::proto::decode(plain) {
+        match apimachinery::codec::proto::decode(plain) {
             Ok((gvk, object)) => {
                 out.push(step("codec", "k8s\\0 runtime.Unknown", plain.len()));
-                let text = kube::codec::json::encode(&object).to_text();
+                let text = apimachinery::codec::json::encode(&object).to_text();
                 out.push(step("decode", format!("{} {}", gvk.api_version(), gvk.kind), text.len()));
             }
             Err(e) => out.push(failed("codec", "k8s\\0 runtime.Unknown", e.to_string())),
         }
         return out;
     }
-    match kube::json::Json::parse(plain) {
+    match apimachinery::json::Json::parse(plain) {
         Ok(json) if json.as_obj().is_some() => {
             out.push(step("codec", "JSON", plain.len()));
             let kind = format!("{} {}", json.str_at("apiVersion"), json.str_at("kind"));
@@ -127,7 +127,7 @@ impl Playground {
             }
         }
         // The first lines of a dump: the object as far as it goes.
-        let short = opened.as_ref().ok().and_then(|b| kube::codec::cut::shortened(b));
+        let short = opened.as_ref().ok().and_then(|b| apimachinery::codec::cut::shortened(b));
         let missing = short.as_ref().map_or(0, |(short, whole)| whole - short.len());
         let pasted = opened.clone().unwrap_or_default();
         if let Some((short, _)) = short {
@@ -136,7 +136,8 @@ impl Playground {
         out.steps.extend(steps(&stored, &opened));
         if let Some(last) = out.steps.last_mut().filter(|_| missing > 0) {
             last.missing = u32::try_from(missing).unwrap_or(u32::MAX);
-            last.error.get_or_insert_with(|| kube::codec::proto::ProtoError::UnexpectedEof.to_string());
+            last.error
+                .get_or_insert_with(|| apimachinery::codec::proto::ProtoError::UnexpectedEof.to_string());
         }
         out.error = out.steps.iter().find_map(|s| s.error.clone());
         // What nobody sealed is one form.

@@ -3,11 +3,11 @@
 
 use super::requests::{attribute, outcome, words};
 use super::{Playground, kebab};
+use apimachinery::json::Json;
 use bytes::Bytes;
-use kube::json::Json;
 use mvcc::{KeyRange, Store, prefix_end};
 use raft::StateRole;
-use sim::{Station, TraceRecord};
+use sim::{Stage, TraceRecord};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use wire::mvccpb::KeyValue;
@@ -65,8 +65,8 @@ pub struct Asked {
     pub code: u16,
     /// A Status' reason, or HTTP's word for the code.
     pub reason: String,
-    /// Stations passed, in order, as the page names them.
-    pub stations: Vec<String>,
+    /// Stages passed, in order, as the page names them.
+    pub stages: Vec<String>,
     /// Who answered a read: `cache`, `etcd`, or empty.
     pub answered_by: &'static str,
     /// Nothing of it is under way any more.
@@ -75,13 +75,13 @@ pub struct Asked {
 
 fn asked(t: &TraceRecord) -> Asked {
     let (verb, path) = words(t);
-    let http = t.spans.iter().find(|s| s.station == Some(Station::Http));
+    let http = t.spans.iter().find(|s| s.stage == Some(Stage::Http));
     let note = |name| http.and_then(|s| attribute(s, name)).unwrap_or_default();
     let target = match note("query") {
         query if !query.is_empty() && !path.contains('?') => format!("{path}?{query}"),
         _ => path.to_owned(),
     };
-    let by = t.spans.iter().filter(|s| s.station == Some(Station::Storage));
+    let by = t.spans.iter().filter(|s| s.stage == Some(Stage::Storage));
     let by = by.filter_map(|s| attribute(s, "served by")).next_back();
     let end = outcome(t).unwrap_or_default();
     Asked {
@@ -94,7 +94,7 @@ fn asked(t: &TraceRecord) -> Asked {
         name: note("name").to_owned(),
         code: end.code,
         reason: end.reason,
-        stations: t.spans.iter().filter(|s| s.passed).filter_map(|s| s.station.map(kebab)).collect(),
+        stages: t.spans.iter().filter(|s| s.passed).filter_map(|s| s.stage.map(kebab)).collect(),
         answered_by: match by {
             Some("watch cache") => "cache",
             Some(_) => "etcd",

@@ -3,7 +3,7 @@
 
 use crate::World;
 use apiserver::ApiServerHandle;
-use etcd::metrics::Figures;
+use etcd_server::metrics::Figures;
 use protocol::window::metrics::{Line, Metrics, Series, SeriesKind};
 use sim::{Duration, Time};
 

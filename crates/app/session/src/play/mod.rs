@@ -29,7 +29,7 @@ use protocol::view::{Breakpoint, Follow};
 use protocol::window::WindowId;
 use protocol::{Command, Event, Fault, Input, Mode, Ran, TermId, View};
 use shell::{Fs, Host, Session, SessionEvent};
-use sim::{Hold, Station, Time, TraceId};
+use sim::{Hold, Stage, Time, TraceId};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -226,7 +226,8 @@ impl Playground {
             Input::Encryption { config } => {
                 // The switch refuses what would end the API server; who writes the file by hand sees that happen.
                 let valid = config.as_deref().map_or(Ok(()), |text| {
-                    let read = seal::EncryptionConfiguration::load(ENCRYPTION, Some(text.as_bytes()), false);
+                    let read =
+                        encryption::EncryptionConfiguration::load(ENCRYPTION, Some(text.as_bytes()), false);
                     read.map(drop).map_err(|e| e.to_string())
                 });
                 let done = match self.world.plane() {
@@ -238,14 +239,12 @@ impl Playground {
                 }
             }
             Input::Fault(f) => self.fault(f),
-            Input::Hold { trace, station } => match station_named(&station) {
-                Some(s) => {
-                    self.world.sim().trace().hold(Hold { trace: trace.map(TraceId), station: Some(s) })
-                }
-                None => self.refuse(&station, "no such station"),
+            Input::Hold { trace, stage } => match stage_named(&stage) {
+                Some(s) => self.world.sim().trace().hold(Hold { trace: trace.map(TraceId), stage: Some(s) }),
+                None => self.refuse(&stage, "no such station"),
             },
-            Input::Release { trace, station } => {
-                let hold = Hold { trace: trace.map(TraceId), station: station_named(&station) };
+            Input::Release { trace, stage } => {
+                let hold = Hold { trace: trace.map(TraceId), stage: stage_named(&stage) };
                 self.world.sim().trace().release(&hold);
             }
             Input::Lesson(_) => self.refuse("lesson", "this world has none"),
@@ -366,7 +365,7 @@ impl Playground {
             }
             View::Breakpoints(list) => {
                 let point = |b: &Breakpoint| {
-                    let at = Hold { trace: b.trace.map(TraceId), station: Some(station_named(&b.station)?) };
+                    let at = Hold { trace: b.trace.map(TraceId), stage: Some(stage_named(&b.stage)?) };
                     let words =
                         [&b.verb, &b.resource].into_iter().filter(|w| !w.is_empty()).cloned().collect();
                     Some(sim::Breakpoint { at, words })
@@ -497,20 +496,20 @@ fn home(path: &str) -> String {
     }
 }
 
-/// Names of all stations as the page and lessons write them.
-pub fn station_names() -> impl Iterator<Item = String> {
-    Station::ALL.into_iter().map(kebab)
+/// Names of all stages as the page and lessons write them.
+pub fn stage_names() -> impl Iterator<Item = String> {
+    Stage::ALL.into_iter().map(kebab)
 }
 
-/// A station by its name in kebab-case, as the page writes it.
-fn station_named(name: &str) -> Option<Station> {
-    Station::ALL.into_iter().find(|s| kebab(*s) == name)
+/// A stage by its name in kebab-case, as the page writes it.
+fn stage_named(name: &str) -> Option<Stage> {
+    Stage::ALL.into_iter().find(|s| kebab(*s) == name)
 }
 
-/// A station's name as the page writes it.
-fn kebab(s: Station) -> String {
+/// A stage's name as the page writes it.
+fn kebab(s: Stage) -> String {
     match s {
-        Station::Watcher => "watcher".to_owned(),
+        Stage::Watcher => "watcher".to_owned(),
         s => s.name().to_lowercase().replace(' ', "-"),
     }
 }

@@ -67,7 +67,7 @@ impl Playground {
         let cluster = self.world.cluster();
         let tick = self.world.cluster().tuning().heartbeat;
         let time = |ticks: u32| (tick * ticks).as_nanos() as u64;
-        let timer = |s: etcd::MemberStatus| {
+        let timer = |s: etcd_server::MemberStatus| {
             // A leader sends a heartbeat with every tick.
             let leads = s.role == raft::StateRole::Leader;
             let (silent, timeout) = if leads { (0, 1) } else { s.election_timer };

@@ -1,7 +1,7 @@
 //! Bytes as people have them: a raw value, hex, `hexdump -C`, `xxd`, base64, or what `etcdctl get` printed.
 
-use kube::codec::base64_decode;
-use kube::json::Json;
+use apimachinery::codec::base64_decode;
+use apimachinery::json::Json;
 
 /// What was recognized.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

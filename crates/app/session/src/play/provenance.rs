@@ -1,14 +1,14 @@
 //! Who put a field into an object: read off the trace of the request that wrote it.
 //!
-//! The manifest's own leaves are the person's; what a station added or changed is that station's: *default* sets the
+//! The manifest's own leaves are the person's; what a stage added or changed is that stage's: *default* sets the
 //! version's defaults, *mutate* is admission, *strategy* is the server. What no trace tells is read off the object itself:
 //! the last-applied annotation holds what was applied. Anything else is not tracked, and says so.
 
 use super::requests;
-use kube::codec::spans::{FieldSpan, json_spans};
-use kube::json::Json;
+use apimachinery::codec::spans::{FieldSpan, json_spans};
+use apimachinery::json::Json;
 use protocol::window::{Change, Origin};
-use sim::{SpanRecord, Station, TraceRecord};
+use sim::{SpanRecord, Stage, TraceRecord};
 use std::collections::BTreeMap;
 
 const LAST_APPLIED: &str = "metadata.annotations[\"kubectl.kubernetes.io/last-applied-configuration\"]";
@@ -27,17 +27,17 @@ fn leaves(json: &[u8]) -> BTreeMap<String, String> {
     spans.iter().enumerate().filter_map(leaf).collect()
 }
 
-/// What a station's additions are.
-fn origin_of(station: Station) -> Option<Origin> {
-    match station {
-        Station::Default => Some(Origin::Defaults),
-        Station::Mutate => Some(Origin::Admission),
-        Station::Strategy | Station::Storage | Station::Convert => Some(Origin::System),
+/// What a stage's additions are.
+fn origin_of(stage: Stage) -> Option<Origin> {
+    match stage {
+        Stage::Default => Some(Origin::Defaults),
+        Stage::Mutate => Some(Origin::Admission),
+        Stage::Strategy | Stage::Storage | Stage::Convert => Some(Origin::System),
         _ => None,
     }
 }
 
-/// Field by field, what a station changed; empty unless both sides are objects in JSON.
+/// Field by field, what a stage changed; empty unless both sides are objects in JSON.
 pub(super) fn changes(s: &SpanRecord, from: &Provenance) -> Vec<Change> {
     let (Some(before), Some(after)) = (s.before(), s.after()) else { return Vec::new() };
     if before == after || before.first() != Some(&b'{') || after.first() != Some(&b'{') {
@@ -70,18 +70,18 @@ impl Provenance {
         let mut out = Provenance::default();
         let mut last = None;
         for s in &t.spans {
-            let Some(station) = s.station else { continue };
-            if station == Station::Kubectl
+            let Some(stage) = s.stage else { continue };
+            if stage == Stage::Kubectl
                 && let Some(text) = s.before().filter(|b| !b.is_empty())
-                && let Ok(json) = kube::yaml::to_json(text)
+                && let Ok(json) = apimachinery::yaml::to_json(text)
             {
                 out.mark(&json, requests::by_person(t));
             }
             let (Some(before), Some(after)) = (s.before(), s.after()) else { continue };
-            if after.first() == Some(&b'{') && station != Station::Answer && station != Station::ClientTxn {
+            if after.first() == Some(&b'{') && stage != Stage::Answer && stage != Stage::ClientTxn {
                 last = Some(after.clone());
             }
-            let Some(origin) = origin_of(station).filter(|_| before != after) else { continue };
+            let Some(origin) = origin_of(stage).filter(|_| before != after) else { continue };
             let old = leaves(before);
             for (path, value) in leaves(after) {
                 if old.get(&path) != Some(&value) {

@@ -1,10 +1,10 @@
-//! Requests and their stations: what the trace knows, as the page's windows.
+//! Requests and their stages: what the trace knows, as the page's windows.
 
 use super::anatomy::{self, Fields, Known};
 use super::provenance::{self, Provenance};
 use super::{Playground, kebab};
 use protocol::window::{
-    Asker, Held, Now, Origin, Outcome, Path, Request, Station, Stop, Strip, StripSpan, Window,
+    Asker, Held, Now, Origin, Outcome, Path, Request, Stage, Stop, Strip, StripSpan, Window,
 };
 use sim::{Duration, SpanId, SpanRecord, TraceId, TraceRecord};
 use std::cell::LazyCell;
@@ -64,7 +64,7 @@ fn stop(t: &TraceRecord, s: &SpanRecord, weighed: Weighed) -> Stop {
     let length = |p: Option<&bytes::Bytes>| p.map(|b| b.len() as u32);
     let mut facts: Vec<(String, String)> =
         s.attributes.iter().map(|(k, v)| ((*k).to_owned(), v.to_string())).collect();
-    if s.station == Some(sim::Station::Kubectl) {
+    if s.stage == Some(sim::Stage::Kubectl) {
         facts.push(("request".to_owned(), t.title.clone()));
     }
     if let Some(fields) = weighed.fields {
@@ -72,7 +72,7 @@ fn stop(t: &TraceRecord, s: &SpanRecord, weighed: Weighed) -> Stop {
     }
     Stop {
         span: s.id.0,
-        station: s.station.map(kebab).unwrap_or_else(|| s.name.to_owned()),
+        stage: s.stage.map(kebab).unwrap_or_else(|| s.name.to_owned()),
         process: s.process.to_string(),
         attempt: attribute(s, "attempt").and_then(|a| a.parse().ok()).unwrap_or(1),
         event: s.end_event,
@@ -88,15 +88,15 @@ fn stop(t: &TraceRecord, s: &SpanRecord, weighed: Weighed) -> Stop {
 }
 
 fn stops(t: &TraceRecord) -> Vec<&SpanRecord> {
-    t.spans.iter().filter(|s| s.station.is_some()).collect()
+    t.spans.iter().filter(|s| s.stage.is_some()).collect()
 }
 
-/// The station that comes next, where that is certain. A majority has the entry: the leader commits and applies it. From then on the
+/// The stage that comes next, where that is certain. A majority has the entry: the leader commits and applies it. From then on the
 /// other members, the answer and the watch events go on beside each other; at last only the backend commits are left.
-fn next(stops: &[&SpanRecord]) -> Option<sim::Station> {
-    use sim::Station as S;
-    let passed = |station| stops.iter().any(|s| s.passed && s.station == Some(station));
-    let open = stops.iter().rev().filter(|s| !s.passed && s.end.is_none()).filter_map(|s| s.station);
+fn next(stops: &[&SpanRecord]) -> Option<sim::Stage> {
+    use sim::Stage as S;
+    let passed = |stage| stops.iter().any(|s| s.passed && s.stage == Some(stage));
+    let open = stops.iter().rev().filter(|s| !s.passed && s.end.is_none()).filter_map(|s| s.stage);
     let open: Vec<S> = open.collect();
     if passed(S::Answer) {
         return open.first().copied();
@@ -108,14 +108,14 @@ fn next(stops: &[&SpanRecord]) -> Option<sim::Station> {
     if refused(last).is_some() {
         return Some(S::Answer);
     }
-    let last = last.station;
+    let last = last.stage;
     let at = S::ALL.iter().position(|s| Some(*s) == last)?;
     open.first().or(S::ALL.get(at + 1)).copied()
 }
 
-/// How it ended: what the answer's station noted. A refusal has a Status, whose reason and message are noted too.
+/// How it ended: what the answer's stage noted. A refusal has a Status, whose reason and message are noted too.
 pub(super) fn outcome(t: &TraceRecord) -> Option<Outcome> {
-    let answer = t.spans.iter().rev().find(|s| s.station == Some(sim::Station::Answer))?;
+    let answer = t.spans.iter().rev().find(|s| s.stage == Some(sim::Stage::Answer))?;
     let code: u16 = attribute(answer, "status")?.parse().ok()?;
     let standard = match code {
         200 => "OK",
@@ -128,7 +128,7 @@ pub(super) fn outcome(t: &TraceRecord) -> Option<Outcome> {
     Some(Outcome { code, reason, message: text("message") })
 }
 
-/// The strip's spans of a followed request. A station works until the next one in its process begins; after that it only
+/// The strip's spans of a followed request. A stage works until the next one in its process begins; after that it only
 /// waits for what comes back.
 fn stays(t: &TraceRecord) -> Vec<StripSpan> {
     let mut out = Vec::new();
@@ -137,11 +137,11 @@ fn stays(t: &TraceRecord) -> Vec<StripSpan> {
             span: s.id.0,
             trace: t.id.0,
             process: s.process.to_string(),
-            station: s.station.map(kebab).unwrap_or_else(|| s.name.to_owned()),
+            stage: s.stage.map(kebab).unwrap_or_else(|| s.name.to_owned()),
             event: s.end_event,
             start: s.start.0,
             end: s.end.map(|e| e.0),
-            waiting: s.station.is_none(),
+            waiting: s.stage.is_none(),
         };
         let next = t.spans[i + 1..].iter().find(|n| n.process == s.process).map(|n| n.start.0);
         match next.filter(|n| s.end.is_none_or(|e| *n < e.0)) {
@@ -168,7 +168,7 @@ fn whole(t: &TraceRecord, start: u64) -> Option<StripSpan> {
         span: first.id.0,
         trace: t.id.0,
         process: "kube-apiserver".to_owned(),
-        station: format!("{verb} {name}"),
+        stage: format!("{verb} {name}"),
         event: first.end_event,
         start: t.start.0,
         end: Some(end.0),
@@ -177,7 +177,7 @@ fn whole(t: &TraceRecord, start: u64) -> Option<StripSpan> {
 }
 
 /// A line of the list of requests; `waiting` are those that a hold stops.
-fn request(t: &TraceRecord, waiting: &[(TraceId, sim::Station)]) -> Request {
+fn request(t: &TraceRecord, waiting: &[(TraceId, sim::Stage)]) -> Request {
     let (verb, target) = words(t);
     let open = t.spans.iter().rev().find(|s| s.end.is_none());
     Request {
@@ -187,7 +187,7 @@ fn request(t: &TraceRecord, waiting: &[(TraceId, sim::Station)]) -> Request {
         target: target.to_owned(),
         start: t.start.0,
         event: t.spans.first().map_or(0, |s| s.end_event),
-        station: open.map(|s| s.station.map(kebab).unwrap_or_else(|| s.name.to_owned())),
+        stage: open.map(|s| s.stage.map(kebab).unwrap_or_else(|| s.name.to_owned())),
         held: waiting.iter().any(|(id, _)| *id == t.id),
         outcome: outcome(t),
         write: is_write(t),
@@ -195,7 +195,7 @@ fn request(t: &TraceRecord, waiting: &[(TraceId, sim::Station)]) -> Request {
 }
 
 impl Playground {
-    /// One passing of a station, with what was counted of it.
+    /// One passing of a stage, with what was counted of it.
     fn stop(
         &self,
         t: &TraceRecord,
@@ -305,12 +305,12 @@ impl Playground {
         let trace = self.world.sim().trace();
         let waiting = trace.waiting();
         let held = |h: sim::Hold| {
-            let station = h.station?;
-            let here = waiting.iter().filter(|(id, s)| *s == station && h.trace.is_none_or(|t| t == *id));
+            let stage = h.stage?;
+            let here = waiting.iter().filter(|(id, s)| *s == stage && h.trace.is_none_or(|t| t == *id));
             let titled = |id: TraceId| (id.0, trace.get(id).map(|t| t.title).unwrap_or_default());
             Some(Held {
                 trace: h.trace.map(|t| t.0),
-                station: kebab(station),
+                stage: kebab(stage),
                 waiting: here.map(|(id, _)| titled(*id)).collect(),
             })
         };
@@ -339,15 +339,15 @@ impl Playground {
     /// What is known of the value that a span's message may carry: what codec and transformer last wrote before it.
     fn known(t: &TraceRecord, span: SpanId) -> Known {
         let at = t.spans.iter().position(|s| s.id == span).unwrap_or(t.spans.len());
-        let wrote = |station: sim::Station| {
-            let is = |s: &&SpanRecord| s.station == Some(station) && s.after().is_some();
+        let wrote = |stage: sim::Stage| {
+            let is = |s: &&SpanRecord| s.stage == Some(stage) && s.after().is_some();
             let before = t.spans.iter().take(at + 1).rev().find(is);
             before.or_else(|| t.spans.iter().find(is)).and_then(|s| s.after().cloned())
         };
-        Known { plain: wrote(sim::Station::Codec), stored: wrote(sim::Station::Transformer) }
+        Known { plain: wrote(sim::Stage::Codec), stored: wrote(sim::Stage::Transformer) }
     }
 
-    pub(super) fn station(&self, trace: Option<u64>, span: u64, at: u32, len: u32) -> Window {
+    pub(super) fn stage(&self, trace: Option<u64>, span: u64, at: u32, len: u32) -> Window {
         let found = self.wanted(trace).and_then(|t| {
             let s = t.spans.iter().find(|s| s.id == SpanId(span)).cloned()?;
             Some((t, s))
@@ -358,19 +358,19 @@ impl Playground {
         let mut fields = Fields::default();
         let mut layer = |p: Option<&bytes::Bytes>, after: bool| {
             p.filter(|b| !b.is_empty()).map(|b| {
-                let manifest = s.station == Some(sim::Station::Kubectl) && !after;
+                let manifest = s.stage == Some(sim::Stage::Kubectl) && !after;
                 if manifest && !b.starts_with(b"{") {
                     return anatomy::text_layer(b, &mut fields, &from);
                 }
-                if in_memory(s.station, after) {
+                if in_memory(s.stage, after) {
                     return anatomy::object_layer(b, &mut fields, &from);
                 }
-                anatomy::layer(b, message(s.station, after), &known, &mut fields, &from, (at, len))
+                anatomy::layer(b, message(s.stage, after), &known, &mut fields, &from, (at, len))
             })
         };
         let after = layer(s.after(), true);
         let before = layer(s.before(), false);
-        Window::Station(Box::new(Station {
+        Window::Stage(Box::new(Stage {
             stop: self.stop(&t, &s, &from),
             changes: provenance::changes(&s, &from),
             fields: fields.into_list(),
@@ -381,19 +381,19 @@ impl Playground {
 }
 
 /// What a span gave, with the name of its message, and whether it is all there is: an object in memory, or the answer's body. Of a
-/// transaction it is what was asked: its response has a station of its own.
+/// transaction it is what was asked: its response has a stage of its own.
 pub(super) fn payload(s: &SpanRecord) -> Option<(bytes::Bytes, &'static str, bool)> {
-    let gave = s.after().filter(|b| !b.is_empty() && s.station != Some(sim::Station::ClientTxn));
+    let gave = s.after().filter(|b| !b.is_empty() && s.stage != Some(sim::Stage::ClientTxn));
     let after = gave.is_some();
     let bytes = gave.or(s.before()).filter(|b| !b.is_empty())?;
-    let all = in_memory(s.station, after) || s.station == Some(sim::Station::Answer);
-    Some((bytes.clone(), message(s.station, after), all))
+    let all = in_memory(s.stage, after) || s.stage == Some(sim::Stage::Answer);
+    Some((bytes.clone(), message(s.stage, after), all))
 }
 
-/// Whether a station's payload is an object in memory, which has no bytes of its own; the trace holds it as JSON.
-fn in_memory(station: Option<sim::Station>, after: bool) -> bool {
-    use sim::Station as S;
-    match station {
+/// Whether a stage's payload is an object in memory, which has no bytes of its own; the trace holds it as JSON.
+fn in_memory(stage: Option<sim::Stage>, after: bool) -> bool {
+    use sim::Stage as S;
+    match stage {
         Some(S::Default | S::Mutate | S::Strategy | S::Validate | S::Admit | S::Convert) => true,
         Some(S::Decode | S::Reflector | S::WatchCache) => after,
         Some(S::Codec | S::Answer) => !after,
@@ -401,10 +401,10 @@ fn in_memory(station: Option<sim::Station>, after: bool) -> bool {
     }
 }
 
-/// What a station's message is, by its Go name; empty where the bytes tell.
-pub(super) fn message(station: Option<sim::Station>, after: bool) -> &'static str {
-    use sim::Station as S;
-    match (station, after) {
+/// What a stage's message is, by its Go name; empty where the bytes tell.
+pub(super) fn message(stage: Option<sim::Stage>, after: bool) -> &'static str {
+    use sim::Stage as S;
+    match (stage, after) {
         (Some(S::ClientTxn), false) => "etcdserverpb.TxnRequest",
         (Some(S::ClientTxn), true) => "etcdserverpb.TxnResponse",
         (Some(S::Propose | S::Commit | S::Apply), _) | (Some(S::Append), false) => {

@@ -3,13 +3,13 @@
 
 use super::{Playground, keys};
 use crate::plane;
+use apimachinery::json::Json;
 use bytes::Bytes;
-use kube::json::Json;
+use encryption::{EncryptionConfiguration, Transformer, TransformerMap};
 use mvcc::{KeyRange, Store, prefix_end};
 use protocol::window::seal::{
     Encryption, Rotation, RotationStep, SECRET, SealRule, StoredState, StoredValues,
 };
-use seal::{EncryptionConfiguration, Transformer, TransformerMap};
 use std::collections::BTreeMap;
 
 /// What lies below one resource's prefix.
@@ -141,7 +141,7 @@ fn number(name: &str) -> u32 {
 
 /// The four steps for the first keyed provider of the configuration; `None` without one.
 fn rotation(text: &str, stored: &[StoredValues]) -> Option<Vec<RotationStep>> {
-    let config = kube::yaml::to_json(text.as_bytes()).ok()?;
+    let config = apimachinery::yaml::to_json(text.as_bytes()).ok()?;
     let provider = ["aescbc", "aesgcm", "secretbox"]
         .into_iter()
         .find(|p| config.at(&format!("resources[0].providers[0].{p}.keys[0]")).is_some())?;
@@ -153,7 +153,7 @@ fn rotation(text: &str, stored: &[StoredValues]) -> Option<Vec<RotationStep>> {
     let with = |keys: Vec<Json>| {
         let mut next = config.clone();
         next.set_at(&path, Json::Arr(keys));
-        kube::yaml::from_json(&next)
+        apimachinery::yaml::from_json(&next)
     };
     let stale: u32 = stored.iter().filter(|s| s.state == StoredState::Stale).map(|s| s.count).sum();
 

@@ -1,11 +1,11 @@
 //! Stepping: where a run ends, and which request it is about.
 
-use super::{Playground, requests, station_named};
+use super::{Playground, requests, stage_named};
 use protocol::view::Follow;
 use protocol::{Mode, Run, TermId};
-use sim::{Duration, Station, Time, TraceId, TraceRecord};
+use sim::{Duration, Stage, Time, TraceId, TraceRecord};
 
-/// Stepping to a station gives up after this much virtual time without one.
+/// Stepping to a stage gives up after this much virtual time without one.
 const STEP_PATIENCE: Duration = Duration::from_secs(60);
 /// The same when nothing of the followed request is under way: a backend commit and a watch event may still come.
 const LAST_PATIENCE: Duration = Duration::from_millis(200);
@@ -14,8 +14,8 @@ const LAST_PATIENCE: Duration = Duration::from_millis(200);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Goal {
     Event,
-    /// The next station of the followed request, or this one.
-    Station {
+    /// The next stage of the followed request, or this one.
+    Stage {
         name: Option<String>,
         passings: u64,
         until: Time,
@@ -41,14 +41,14 @@ impl Playground {
                 self.goal = Some(Goal::Event);
                 Mode::Fast
             }
-            Run::StepStation => {
+            Run::StepStage => {
                 self.goal =
-                    Some(Goal::Station { name: None, passings, until: now + self.patience(), busy: false });
+                    Some(Goal::Stage { name: None, passings, until: now + self.patience(), busy: false });
                 Mode::Fast
             }
-            Run::UntilStation { station } => {
-                self.goal = Some(Goal::Station {
-                    name: Some(station),
+            Run::UntilStage { stage } => {
+                self.goal = Some(Goal::Stage {
+                    name: Some(stage),
                     passings,
                     until: now + self.patience(),
                     busy: false,
@@ -67,7 +67,7 @@ impl Playground {
             None => false,
             Some(Goal::Event) => true,
             Some(Goal::Idle { until }) => sim.now() >= *until || self.terminals.values().all(|t| !t.busy()),
-            Some(Goal::Station { name, passings, until, busy }) => {
+            Some(Goal::Stage { name, passings, until, busy }) => {
                 // A command may end without a write: then its last request is the one to look at.
                 if let (Follow::NextWrite(term), None) = (self.follow, self.followed) {
                     let runs = self.terminals.get(&term).is_some_and(|t| t.busy());
@@ -84,7 +84,7 @@ impl Playground {
                     return sim.now() >= *until;
                 }
                 *passings = passed;
-                // A write that is waited for has no stations yet. A command that watches may never end, nor write.
+                // A write that is waited for has no stages yet. A command that watches may never end, nor write.
                 let waits = matches!(self.follow, Follow::NextWrite(_)) && self.followed.is_none();
                 if let (Follow::NextWrite(term), None) = (self.follow, self.followed)
                     && let Some(watch) = begun_watch(sim, term)
@@ -92,18 +92,18 @@ impl Playground {
                     self.followed = Some(watch);
                     return true;
                 }
-                // Several requests may pass stations in one event: a backend commit writes all that wait for it.
-                let mine: Vec<Station> = match self.followed {
+                // Several requests may pass stages in one event: a backend commit writes all that wait for it.
+                let mine: Vec<Stage> = match self.followed {
                     Some(t) => passed_at(sim, t, sim.event()),
                     None if waits => Vec::new(),
-                    None => sim.trace().last_passing().map(|s| s.station).into_iter().collect(),
+                    None => sim.trace().last_passing().map(|s| s.stage).into_iter().collect(),
                 };
                 // What others do is no sign that this one will go on.
                 if waits || !mine.is_empty() {
                     *until = sim.now() + STEP_PATIENCE;
                 }
                 let there = match name {
-                    Some(name) => mine.iter().any(|s| station_named(name) == Some(*s)),
+                    Some(name) => mine.iter().any(|s| stage_named(name) == Some(*s)),
                     None => !mine.is_empty(),
                 };
                 there || sim.now() >= *until
@@ -111,10 +111,10 @@ impl Playground {
         }
     }
 
-    /// How long a step waits for the next station: a request of which nothing is under way any more will hardly have one.
+    /// How long a step waits for the next stage: a request of which nothing is under way any more will hardly have one.
     fn patience(&self) -> Duration {
         let answered =
-            |r: &TraceRecord| r.spans.iter().any(|s| s.station == Some(Station::Answer) && s.end.is_some());
+            |r: &TraceRecord| r.spans.iter().any(|s| s.stage == Some(Stage::Answer) && s.end.is_some());
         let open = |t| self.world.sim().trace().get(t).is_none_or(|r| r.is_open() && !answered(&r));
         if self.followed.is_none_or(open) { STEP_PATIENCE } else { LAST_PATIENCE }
     }
@@ -133,17 +133,17 @@ impl Playground {
     }
 }
 
-/// The stations that a request passed in one event.
-fn passed_at(sim: &sim::Sim, trace: TraceId, event: u64) -> Vec<Station> {
+/// The stages that a request passed in one event.
+fn passed_at(sim: &sim::Sim, trace: TraceId, event: u64) -> Vec<Stage> {
     sim.trace().look(TraceId(trace.0.saturating_sub(1)), |traces| {
         let spans = traces.next().filter(|t| t.id == trace).map_or(&[][..], |t| &t.spans);
-        spans.iter().filter(|s| s.passed && s.end_event == event).filter_map(|s| s.station).collect()
+        spans.iter().filter(|s| s.passed && s.end_event == event).filter_map(|s| s.stage).collect()
     })
 }
 
 /// The watch that a terminal's command has just begun.
 fn begun_watch(sim: &sim::Sim, term: TermId) -> Option<TraceId> {
-    let last = sim.trace().last_passing().filter(|s| s.station == Station::Http)?;
+    let last = sim.trace().last_passing().filter(|s| s.stage == Stage::Http)?;
     let watches = |t: &TraceRecord| {
         let http = t.spans.iter().find(|s| s.id == last.span);
         http.is_some_and(|s| requests::attribute(s, "verb") == Some("watch"))

@@ -6,7 +6,7 @@ use super::requests::{attribute, is_write};
 use mvcc::{Revision, Store};
 use protocol::Fault;
 use protocol::window::{Happening, What};
-use sim::{Station, TraceRecord};
+use sim::{Stage, TraceRecord};
 
 /// How long after a request's end an election still belongs to its story: until the cluster has a leader again.
 const AFTERMATH: u64 = 10_000_000_000;
@@ -73,12 +73,12 @@ impl Playground {
             if !is_write(t) {
                 return;
             }
-            let of = |station| t.spans.iter().rev().find(|s| s.station == Some(station));
-            let good = of(Station::Answer).and_then(|s| attribute(s, "status")?.parse::<u16>().ok());
+            let of = |stage| t.spans.iter().rev().find(|s| s.stage == Some(stage));
+            let good = of(Stage::Answer).and_then(|s| attribute(s, "status")?.parse::<u16>().ok());
             if good.is_none_or(|code| code >= 300) {
                 return;
             }
-            let Some(storage) = of(Station::Storage) else { return };
+            let Some(storage) = of(Stage::Storage) else { return };
             let revision = attribute(storage, "resourceVersion").and_then(|r| r.parse::<i64>().ok());
             if let (Some(revision), Some(key)) = (revision, attribute(storage, "key")) {
                 answered.push((revision, key.to_owned()));

@@ -3,8 +3,8 @@
 //! A manifest that is being typed is rarely whole YAML, so it is not parsed: each line above the cursor that is indented
 //! less than the one below it is a parent, and a `- ` opens a list's element.
 
-use kube::catalog::{self, Gvk};
-use kube::schema::{Field, Kind, Type, schema};
+use apimachinery::catalog::{self, Gvk};
+use apimachinery::schema::{Field, Kind, Type, schema};
 use protocol::view::Suggestion;
 
 /// A line as far as it matters: where its key begins, its key, and whether a `- ` opens an element before it.

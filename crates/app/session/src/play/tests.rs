@@ -1,7 +1,5 @@
 use super::*;
-use protocol::window::{
-    Form, Now, Origin, Role, Source, Station as StationWindow, Value, Window, WindowSpec,
-};
+use protocol::window::{Form, Now, Origin, Query, Role, Source, Stage as StageWindow, Value, Window};
 use protocol::{Config, Run};
 
 const COLOR: &str = "apiVersion: v1
@@ -68,7 +66,7 @@ impl Desk {
         self.windows();
     }
 
-    fn window(&mut self, spec: WindowSpec) -> Window {
+    fn window(&mut self, spec: Query) -> Window {
         self.windows();
         self.p.handle(Command::View(View::Subscribe { id: WindowId(9), spec }));
         self.windows().pop().expect("a window's content is sent at once")
@@ -76,17 +74,17 @@ impl Desk {
 
     fn stored(&mut self, key: &str) -> Value {
         let source = Source::Stored { key: key.as_bytes().to_vec(), revision: None };
-        match self.window(WindowSpec::Value { source, at: 0, len: 65_536 }) {
+        match self.window(Query::Value { source, at: 0, len: 65_536 }) {
             Window::Value(v) => *v,
             other => panic!("{other:?}"),
         }
     }
 
-    fn station(&mut self, station: &str) -> StationWindow {
-        let Window::Path(path) = self.window(WindowSpec::Path { trace: None }) else { panic!("no path") };
-        let stop = path.stops.iter().find(|s| s.station == station).unwrap_or_else(|| panic!("no {station}"));
-        match self.window(WindowSpec::Station { trace: None, span: stop.span, at: 0, len: 65_536 }) {
-            Window::Station(s) => *s,
+    fn stage(&mut self, stage: &str) -> StageWindow {
+        let Window::Path(path) = self.window(Query::Path { trace: None }) else { panic!("no path") };
+        let stop = path.stops.iter().find(|s| s.stage == stage).unwrap_or_else(|| panic!("no {stage}"));
+        match self.window(Query::Stage { trace: None, span: stop.span, at: 0, len: 65_536 }) {
+            Window::Stage(s) => *s,
             other => panic!("{other:?}"),
         }
     }
@@ -163,13 +161,13 @@ fn words_complete_from_commands_resources_and_what_is_stored() {
 }
 
 #[test]
-fn a_request_is_shown_as_it_was_at_each_station() {
+fn a_request_is_shown_as_it_was_at_each_stage() {
     let mut d = desk_with_color(Some(AESCBC));
-    let mut layers = |station: &str| {
-        let Window::Path(path) = d.window(WindowSpec::Path { trace: None }) else { panic!("no path") };
-        let span = path.stops.iter().find(|s| s.station == station).map(|s| s.span);
+    let mut layers = |stage: &str| {
+        let Window::Path(path) = d.window(Query::Path { trace: None }) else { panic!("no path") };
+        let span = path.stops.iter().find(|s| s.stage == stage).map(|s| s.span);
         let source = Source::Request { trace: None, span };
-        match d.window(WindowSpec::Value { source, at: 0, len: 65_536 }) {
+        match d.window(Query::Value { source, at: 0, len: 65_536 }) {
             Window::Value(v) => v.layers.into_iter().map(|l| l.name).collect::<Vec<_>>(),
             other => panic!("{other:?}"),
         }
@@ -230,29 +228,29 @@ fn in_ciphertext_a_field_is_the_blocks_that_hold_it() {
 }
 
 #[test]
-fn stations_show_what_they_changed_and_who_put_the_bytes_there() {
+fn stages_show_what_they_changed_and_who_put_the_bytes_there() {
     let mut d = desk_with_color(None);
-    let s = d.station("strategy");
+    let s = d.stage("strategy");
     let uid = s.changes.iter().find(|c| c.path == "metadata.uid").expect("the uid is new");
     assert_eq!((uid.before.as_deref(), uid.origin), (None, Origin::System));
     assert_eq!(uid.after.as_ref().map(String::len), Some(36));
 
-    let s = d.station("codec");
+    let s = d.stage("codec");
     let after = s.after.expect("bytes");
     assert_eq!((after.form, &after.data[..4]), (Form::Protobuf, b"k8s\0".as_slice()));
     let total: u32 = s.stop.sample.iter().map(|(_, n)| n).sum();
     assert_eq!(total, after.total);
     assert!(s.stop.sample.iter().any(|(o, n)| *o == Origin::Annotation && *n > 100));
 
-    for (station, side) in [("client-txn", 0), ("propose", 1), ("append", 1), ("mvcc", 1)] {
-        let s = d.station(station);
+    for (stage, side) in [("client-txn", 0), ("propose", 1), ("append", 1), ("mvcc", 1)] {
+        let s = d.stage(stage);
         let l = if side == 0 { s.before } else { s.after }.expect("a message");
         assert_eq!(l.form, Form::Message);
         let field = s.fields.iter().position(|f| f.path == "data.color").expect("the field") as u32;
         let m = l.marks.iter().find(|m| m.field == field && m.role == Role::Value).expect("a mark");
-        assert_eq!(&l.data[m.start as usize..m.end as usize], b"teal", "{station} {}", l.name);
+        assert_eq!(&l.data[m.start as usize..m.end as usize], b"teal", "{stage} {}", l.name);
     }
-    let s = d.station("kubectl");
+    let s = d.stage("kubectl");
     let manifest = s.before.expect("the manifest");
     assert!(String::from_utf8_lossy(&manifest.data).contains("teal"));
     assert_eq!(s.after.map(|l| l.form), Some(Form::Http));
@@ -273,7 +271,7 @@ fn turning_encryption_on_seals_what_is_written_from_then_on() {
 fn a_read_says_who_answered_it_and_how_fresh_it_was() {
     use protocol::window::cache::{Closed, Rule};
     let mut d = desk_with_color(None);
-    let cache = |d: &mut Desk| match d.window(WindowSpec::Cache { name: "configmaps".to_owned() }) {
+    let cache = |d: &mut Desk| match d.window(Query::Cache { name: "configmaps".to_owned() }) {
         Window::Cache(c) => *c,
         other => panic!("{other:?}"),
     };
@@ -315,7 +313,7 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     d.p.handle(Command::View(View::Bring { data: json }));
     let mut own = |config: &str| {
         let source = Source::Own { number: 1, key: String::new(), config: config.to_owned() };
-        match d.window(WindowSpec::Value { source, at: 0, len: 65_536 }) {
+        match d.window(Query::Value { source, at: 0, len: 65_536 }) {
             Window::Value(v) => *v,
             other => panic!("{other:?}"),
         }
@@ -335,9 +333,7 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     let head = own("").layers[1].data[..100].to_vec();
     d.p.handle(Command::View(View::Bring { data: head.clone() }));
     let source = Source::Own { number: 2, key: String::new(), config: String::new() };
-    let Window::Value(v) = d.window(WindowSpec::Value { source, at: 0, len: 65_536 }) else {
-        panic!("a value")
-    };
+    let Window::Value(v) = d.window(Query::Value { source, at: 0, len: 65_536 }) else { panic!("a value") };
     assert_eq!(v.error.as_deref(), Some("unexpected EOF"));
     assert_eq!(bytes(&v, 1, "metadata.name", Role::Value), b"color");
     assert!(head.starts_with(&v.layers[1].data), "what was given is shown");
@@ -349,7 +345,7 @@ fn stored_values_are_told_by_what_the_next_write_would_do() {
     let mut d = desk_with_color(None);
     d.p.handle(Command::Input(Input::Encryption { config: Some(AESCBC.to_owned()) }));
     d.enter("sleep 20");
-    let asked = WindowSpec::Encryption { draft: Some(AESCBC.replace("key1", "key2")) };
+    let asked = Query::Encryption { draft: Some(AESCBC.replace("key1", "key2")) };
     let encryption = |d: &mut Desk| match d.window(asked.clone()) {
         Window::Encryption(e) => *e,
         other => panic!("{other:?}"),
@@ -386,36 +382,36 @@ fn a_request_is_stepped_through_to_its_end() {
     let mut passed = Vec::new();
     let mut now = Now::default();
     while now.ended.is_none() && passed.len() < 60 {
-        p.handle(Command::Run(Run::StepStation));
+        p.handle(Command::Run(Run::StepStage));
         while p.ran().mode != Mode::Paused {
             p.run(10_000, u64::MAX, false);
         }
         let next = now.next.take();
         now = p.now();
-        let station = now.now.clone().map(|s| s.station);
-        assert!(next.is_none() || next == station, "{next:?} was told, {station:?} came");
-        passed.extend(station);
+        let stage = now.now.clone().map(|s| s.stage);
+        assert!(next.is_none() || next == stage, "{next:?} was told, {stage:?} came");
+        passed.extend(stage);
     }
     let quorum = passed.iter().position(|s| s == "quorum").expect("a majority");
     assert_eq!(passed[quorum + 1..quorum + 4], ["commit", "apply", "mvcc"]);
     // One backend commit writes what several requests changed; each request stops there for itself.
     assert_eq!(passed[passed.len() - 4..], ["answer", "db-page", "db-page", "db-page"]);
     assert_eq!((now.ended.map(|e| e.code), now.next), (Some(201), None));
-    // What others do is no reason to wait long for a station that will not come.
+    // What others do is no reason to wait long for a stage that will not come.
     let ended = p.ran().now;
     p.handle(Command::Input(Input::TermLine { term: 1, line: "kubectl get ns".to_owned() }));
-    p.handle(Command::Run(Run::StepStation));
+    p.handle(Command::Run(Run::StepStage));
     p.run(100_000, u64::MAX, false);
     assert_eq!(p.ran().mode, Mode::Paused);
     assert!(p.ran().now - ended < 500_000_000, "{} ns", p.ran().now - ended);
     // A command that watches may never end, nor write: it is followed from its watch on.
     p.handle(Command::View(View::Follow(Follow::NextWrite(1))));
     p.handle(Command::Input(Input::TermLine { term: 1, line: "kubectl get ns -w".to_owned() }));
-    p.handle(Command::Run(Run::StepStation));
+    p.handle(Command::Run(Run::StepStage));
     while p.ran().mode != Mode::Paused {
         p.run(10_000, u64::MAX, false);
     }
-    assert_eq!(p.now().now.map(|s| s.station).as_deref(), Some("http"));
+    assert_eq!(p.now().now.map(|s| s.stage).as_deref(), Some("http"));
 }
 
 #[test]

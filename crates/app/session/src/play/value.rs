@@ -3,13 +3,13 @@
 use super::anatomy::{self, Fields, Known};
 use super::provenance::Provenance;
 use super::{Playground, provenance, requests};
+use apimachinery::codec;
+use apimachinery::json::Json;
 use bytes::Bytes;
-use kube::codec;
-use kube::json::Json;
 use mvcc::Store;
 use protocol::view::Diagnostic;
 use protocol::window::{Change, Form, Source, Value, Window};
-use sim::{Station, TraceRecord};
+use sim::{Stage, TraceRecord};
 
 /// What is wrong with a text: a script if it begins with `#!`, else a manifest.
 pub(super) fn check(text: &str) -> Vec<Diagnostic> {
@@ -48,7 +48,7 @@ fn diagnostic(text: &str, line: u32, message: String) -> Diagnostic {
 
 /// One document as the API server reads it: YAML, then its kind, then every field strictly.
 fn check_document(text: &str) -> Vec<Diagnostic> {
-    let json = match kube::yaml::to_json(text.as_bytes()) {
+    let json = match apimachinery::yaml::to_json(text.as_bytes()) {
         Ok(json) => json,
         Err(e) => {
             let message = e.to_string();
@@ -57,18 +57,18 @@ fn check_document(text: &str) -> Vec<Diagnostic> {
             return vec![diagnostic(text, line, e.converting())];
         }
     };
-    let gvk = kube::catalog::Gvk::from_api_version(json.str_at("apiVersion"), json.str_at("kind"));
-    if kube::schema::schema().kind(&gvk.group, &gvk.version, &gvk.kind).is_none() {
+    let gvk = apimachinery::catalog::Gvk::from_api_version(json.str_at("apiVersion"), json.str_at("kind"));
+    if apimachinery::schema::schema().kind(&gvk.group, &gvk.version, &gvk.kind).is_none() {
         // Nothing yet, or a kind that a definition may add.
         return Vec::new();
     }
-    let positions = kube::yaml::positions(text.as_bytes()).unwrap_or_default();
+    let positions = apimachinery::yaml::positions(text.as_bytes()).unwrap_or_default();
     let line_of = |message: &str| {
         // Strict errors name the field in quotes; other errors name it by its Go path's last words.
         let path = message.split('"').nth(1).unwrap_or_default();
         positions.iter().find(|p| p.path == path).map_or(1, |p| p.line)
     };
-    use kube::codec::json::{DecodeError, FieldValidation};
+    use apimachinery::codec::json::{DecodeError, FieldValidation};
     match codec::json::decode(&gvk, &json, FieldValidation::Strict) {
         Ok(_) => Vec::new(),
         Err(DecodeError::Strict(list)) => list
@@ -192,7 +192,7 @@ impl Playground {
             let payload = spans.iter().rev().find_map(|s| {
                 Some((
                     s.after().or_else(|| s.before()).cloned()?,
-                    requests::message(s.station, s.after().is_some()),
+                    requests::message(s.stage, s.after().is_some()),
                 ))
             });
             let Some((payload, name)) = payload else { return Window::Gone { why: String::new() } };
@@ -205,7 +205,7 @@ impl Playground {
 
     /// The key that a request wrote, if another one has written it since.
     fn newer(&self, t: &TraceRecord) -> Option<(Vec<u8>, i64)> {
-        let storage = t.spans.iter().rev().find(|s| s.station == Some(Station::Storage))?;
+        let storage = t.spans.iter().rev().find(|s| s.stage == Some(Stage::Storage))?;
         let revision: i64 = requests::attribute(storage, "resourceVersion")?.parse().ok()?;
         let key = requests::attribute(storage, "key")?.as_bytes();
         let newest = self.with_store(|s| Some(s.key_index(key)?.modified().main)).flatten()?;
@@ -238,7 +238,7 @@ impl Playground {
             lower.push(anatomy::layer(message, name, known, &mut fields, &from, window));
         }
         if let Some(json) = json {
-            value.layers.push(anatomy::yaml(&kube::yaml::from_json(&json), &fields));
+            value.layers.push(anatomy::yaml(&apimachinery::yaml::from_json(&json), &fields));
         }
         value.layers.extend(lower);
         value.fields = fields.into_list();
@@ -257,20 +257,20 @@ impl Playground {
 
 /// What a request carries after these spans: the value as far as it is made, and the newest message that holds it.
 fn carried(spans: &[sim::SpanRecord]) -> (Known, Option<(Bytes, &'static str)>) {
-    let wrote = |station: Station| {
-        let is = |s: &&sim::SpanRecord| s.station == Some(station);
+    let wrote = |stage: Stage| {
+        let is = |s: &&sim::SpanRecord| s.stage == Some(stage);
         spans.iter().rev().filter(is).find_map(|s| s.after().cloned())
     };
-    let object = [Station::Strategy, Station::Mutate, Station::Default, Station::Decode]
+    let object = [Stage::Strategy, Stage::Mutate, Stage::Default, Stage::Decode]
         .into_iter()
         .find_map(wrote)
         .filter(|b| b.starts_with(b"{"));
     let known = Known {
-        plain: wrote(Station::Codec).or(object),
-        stored: wrote(Station::Transformer).or_else(|| wrote(Station::Codec)),
+        plain: wrote(Stage::Codec).or(object),
+        stored: wrote(Stage::Transformer).or_else(|| wrote(Stage::Codec)),
     };
-    let entry = wrote(Station::Append).map(|b| (b, "walpb.Record"));
-    let entry = entry.or_else(|| wrote(Station::Propose).map(|b| (b, "etcdserverpb.InternalRaftRequest")));
+    let entry = wrote(Stage::Append).map(|b| (b, "walpb.Record"));
+    let entry = entry.or_else(|| wrote(Stage::Propose).map(|b| (b, "etcdserverpb.InternalRaftRequest")));
     (known, entry)
 }
 
@@ -295,7 +295,7 @@ pub(super) fn unseal(
     let owner = server.registries().into_iter().find(|r| text.starts_with(&below(r)));
     let transformer = match owner {
         Some(r) => server.seals.borrow().lookup(&r.store.group, &r.store.resource),
-        None => seal::Transformer::identity(),
+        None => encryption::Transformer::identity(),
     };
     if !transformer.is_chain() && !stored.starts_with(b"k8s:enc:") {
         return Ok(stored.clone());
@@ -320,7 +320,7 @@ fn text_value(text: &str) -> Window {
         value.layers.push(layer);
         return Window::Value(Box::new(value));
     }
-    match kube::yaml::to_json(text.as_bytes()) {
+    match apimachinery::yaml::to_json(text.as_bytes()) {
         Ok(json) => {
             let mut fields = Fields::default();
             let from = Provenance::all_yours(&json);

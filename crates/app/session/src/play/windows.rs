@@ -2,18 +2,18 @@
 
 use super::{Playground, home};
 use protocol::Event;
-use protocol::window::{FileEntry, Source, Window, WindowSpec};
+use protocol::window::{FileEntry, Query, Source, Window};
 use sim::{Time, TraceId};
 
 /// A window that is open, and what was sent last.
 pub(super) struct Open {
-    spec: WindowSpec,
+    spec: Query,
     basis: Option<Basis>,
     sent: Vec<u8>,
 }
 
 impl Open {
-    pub(super) fn new(spec: WindowSpec) -> Open {
+    pub(super) fn new(spec: Query) -> Open {
         Open { spec, basis: None, sent: Vec::new() }
     }
 }
@@ -55,65 +55,60 @@ impl Playground {
     }
 
     /// `None`: any event may change the window.
-    fn basis(&self, spec: &WindowSpec) -> Option<Basis> {
+    fn basis(&self, spec: &Query) -> Option<Basis> {
         match spec {
-            WindowSpec::Value { source: Source::Text { .. } | Source::Own { .. }, .. } => Some(Basis::Given),
-            WindowSpec::Keys { .. } | WindowSpec::Key { .. } | WindowSpec::Axis { .. } => {
+            Query::Value { source: Source::Text { .. } | Source::Own { .. }, .. } => Some(Basis::Given),
+            Query::Keys { .. } | Query::Key { .. } | Query::Axis { .. } => {
                 self.with_store(|s| Basis::Store(s.revision(), s.compact_revision(), s.compaction_pending()))
             }
-            WindowSpec::Value { source: Source::Request { trace, .. }, .. }
-            | WindowSpec::Station { trace, .. } => {
+            Query::Value { source: Source::Request { trace, .. }, .. } | Query::Stage { trace, .. } => {
                 let id = trace.map(TraceId).or(self.followed)?;
                 let spans = self.world.sim().trace().look(TraceId(id.0.saturating_sub(1)), |from| {
                     from.next().filter(|t| t.id == id && !t.is_open()).map(|t| t.spans.len())
                 })?;
                 Some(Basis::Request(id, spans, self.revision()))
             }
-            WindowSpec::Value { source: Source::Stored { key, revision }, .. } => {
+            Query::Value { source: Source::Stored { key, revision }, .. } => {
                 let (stored, revision) = self.stored(key, *revision).ok()?;
                 let compacted = self.with_store(|s| s.compact_revision())?;
                 Some(Basis::Stored(revision, compacted, self.open(key, &stored).err()))
             }
-            WindowSpec::Metrics => Some(Basis::Samples(self.history.next())),
+            Query::Metrics => Some(Basis::Samples(self.history.next())),
             _ => None,
         }
     }
 
-    fn window(&self, spec: &WindowSpec) -> Window {
+    fn window(&self, spec: &Query) -> Window {
         match spec {
-            WindowSpec::Now => Window::Now(Box::new(self.now())),
-            WindowSpec::Strip { span } => Window::Strip(self.strip(*span)),
-            WindowSpec::Requests { count, writes, by } => {
-                Window::Requests(self.requests(*count, *writes, *by))
-            }
-            WindowSpec::Path { trace } => self.path(*trace),
-            WindowSpec::Station { trace, span, at, len } => self.station(*trace, *span, *at, *len),
-            WindowSpec::Keys { prefix, first, count, at, find, open } => {
+            Query::Now => Window::Now(Box::new(self.now())),
+            Query::Strip { span } => Window::Strip(self.strip(*span)),
+            Query::Requests { count, writes, by } => Window::Requests(self.requests(*count, *writes, *by)),
+            Query::Path { trace } => self.path(*trace),
+            Query::Stage { trace, span, at, len } => self.stage(*trace, *span, *at, *len),
+            Query::Keys { prefix, first, count, at, find, open } => {
                 Window::Keys(self.keys(prefix, (*first, *count), *at, find.as_deref(), open.as_deref()))
             }
-            WindowSpec::Key { key } => Window::Key(self.key(key)),
-            WindowSpec::Value { source, at, len } => self.value(source, *at, *len),
-            WindowSpec::Cluster => Window::Cluster(self.cluster()),
-            WindowSpec::Cache { name } => match self.cache(name) {
+            Query::Key { key } => Window::Key(self.key(key)),
+            Query::Value { source, at, len } => self.value(source, *at, *len),
+            Query::Cluster => Window::Cluster(self.cluster()),
+            Query::Cache { name } => match self.cache(name) {
                 Some(c) => Window::Cache(Box::new(c)),
                 None => Window::Gone { why: String::new() },
             },
-            WindowSpec::Encryption { draft } => {
-                Window::Encryption(Box::new(self.encryption(draft.as_deref())))
-            }
-            WindowSpec::Messages { count, beats } => Window::Messages(self.messages(*count, *beats)),
-            WindowSpec::Axis { prefix } => Window::Axis(self.axis(prefix)),
-            WindowSpec::Metrics => {
+            Query::Encryption { draft } => Window::Encryption(Box::new(self.encryption(draft.as_deref()))),
+            Query::Messages { count, beats } => Window::Messages(self.messages(*count, *beats)),
+            Query::Axis { prefix } => Window::Axis(self.axis(prefix)),
+            Query::Metrics => {
                 let cluster = self.world.cluster();
                 let names = (0..cluster.len()).map(|i| cluster.process(i).name().to_owned());
                 Window::Metrics(self.history.window(&names.collect::<Vec<_>>()))
             }
-            WindowSpec::Files { dir } => Window::Files(self.files(&home(dir))),
-            WindowSpec::File { path } => match self.world.files().read(&home(path)) {
+            Query::Files { dir } => Window::Files(self.files(&home(dir))),
+            Query::File { path } => match self.world.files().read(&home(path)) {
                 Ok(d) => Window::File(protocol::window::File { path: path.clone(), data: d.to_vec() }),
                 Err(e) => Window::Gone { why: format!("{path}: {e}") },
             },
-            WindowSpec::Lesson { .. } => Window::Gone { why: String::new() },
+            Query::Lesson { .. } => Window::Gone { why: String::new() },
         }
     }
 

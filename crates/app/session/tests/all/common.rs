@@ -1,10 +1,10 @@
 //! A page without a browser: terminals, steps, windows.
 
-use playground::Playground;
 use protocol::host::Boot;
 use protocol::view::Follow;
-use protocol::window::{Asker, Path, Request, Window, WindowId, WindowSpec};
+use protocol::window::{Asker, Path, Query, Request, Window, WindowId};
 use protocol::{Command, Config, Event, Fault, Input, Mode, Run, TermId, View};
+use session::Playground;
 use std::collections::BTreeMap;
 
 pub struct Desk {
@@ -85,7 +85,7 @@ impl Desk {
         self.out.remove(&term).unwrap_or_default().replace('\r', "")
     }
 
-    pub fn window(&mut self, spec: WindowSpec) -> Window {
+    pub fn window(&mut self, spec: Query) -> Window {
         self.events();
         self.p.handle(Command::View(View::Subscribe { id: WindowId(9), spec }));
         self.events().pop().expect("a window's content is sent at once")
@@ -93,14 +93,14 @@ impl Desk {
 
     /// The newest writes, newest first.
     pub fn writes(&mut self) -> Vec<Request> {
-        match self.window(WindowSpec::Requests { count: 20, writes: true, by: Asker::Anyone }) {
+        match self.window(Query::Requests { count: 20, writes: true, by: Asker::Anyone }) {
             Window::Requests(r) => r,
             other => panic!("{other:?}"),
         }
     }
 
     pub fn path(&mut self, trace: Option<u64>) -> Path {
-        match self.window(WindowSpec::Path { trace }) {
+        match self.window(Query::Path { trace }) {
             Window::Path(p) => p,
             other => panic!("{other:?}"),
         }

@@ -1,4 +1,4 @@
-//! The leader is killed in the middle of an apply, at each station from the transaction to its application.
+//! The leader is killed in the middle of an apply, at each stage from the transaction to its application.
 
 use crate::common::Desk;
 use protocol::{Fault, Run};
@@ -15,13 +15,13 @@ const ENDS: [&str; 5] = [
     "rpc error: code = Unavailable desc = error reading from server: EOF",
 ];
 
-fn kill_at(station: &str, seed: u64) -> String {
+fn kill_at(stage: &str, seed: u64) -> String {
     let mut desk = Desk::bare(seed, 2);
     desk.enter(1, COLOR);
     desk.follow(1);
     desk.type_line(1, "kubectl apply -f color.yaml");
-    desk.run(Run::UntilStation { station: station.to_owned() });
-    let at = desk.path(None).stops.last().map(|s| s.station.clone()).unwrap_or_default();
+    desk.run(Run::UntilStage { stage: stage.to_owned() });
+    let at = desk.path(None).stops.last().map(|s| s.stage.clone()).unwrap_or_default();
     let leader = desk.leader().expect("a leader");
     desk.fault(Fault::Crash { process: leader.clone() });
     desk.idle(120);
@@ -29,7 +29,7 @@ fn kill_at(station: &str, seed: u64) -> String {
     let said = said.lines().last().unwrap_or_default().to_owned();
     assert!(
         ENDS.iter().any(|e| said.contains(e)),
-        "killed {leader} at {station} ({at}), seed {seed}: {said:?}"
+        "killed {leader} at {stage} ({at}), seed {seed}: {said:?}"
     );
 
     desk.pass(5);
@@ -39,7 +39,7 @@ fn kill_at(station: &str, seed: u64) -> String {
     let stored = desk.enter(2, "etcdctl get /registry/configmaps/default/color --print-value-only | wc -c");
     let stored = stored.trim() != "0";
     if said.contains("created") {
-        assert!(stored, "killed {leader} at {station}, seed {seed}: acknowledged, and lost");
+        assert!(stored, "killed {leader} at {stage}, seed {seed}: acknowledged, and lost");
     }
     // The trace says how it ended: with the answer, or with the error that the command printed.
     let post = desk.writes().into_iter().find(|r| r.target.contains("configmaps")).expect("the POST");
@@ -69,10 +69,10 @@ fn kill_at(station: &str, seed: u64) -> String {
 }
 
 #[test]
-fn at_every_station_the_command_ends_as_in_life() {
-    for station in ["client-txn", "propose", "append", "quorum", "commit", "apply", "mvcc"] {
+fn at_every_stage_the_command_ends_as_in_life() {
+    for stage in ["client-txn", "propose", "append", "quorum", "commit", "apply", "mvcc"] {
         for seed in 1..=2 {
-            kill_at(station, seed);
+            kill_at(stage, seed);
         }
     }
 }

@@ -8,7 +8,7 @@ const CONFLICT: &str = "Operation cannot be fulfilled on configmaps \"c\": the o
 
 /// Both requests stand before their transaction, in this order.
 fn both_before_their_transaction(desk: &mut Desk, first: &str, second: &str) {
-    let hold = || Input::Hold { trace: None, station: "client-txn".into() };
+    let hold = || Input::Hold { trace: None, stage: "client-txn".into() };
     desk.take(1);
     desk.take(2);
     desk.input(hold());
@@ -21,7 +21,7 @@ fn both_before_their_transaction(desk: &mut Desk, first: &str, second: &str) {
 }
 
 fn go_on(desk: &mut Desk) {
-    desk.input(Input::Release { trace: None, station: "client-txn".into() });
+    desk.input(Input::Release { trace: None, stage: "client-txn".into() });
     desk.idle(60);
 }
 
@@ -60,13 +60,13 @@ fn of_two_replaces_one_gets_the_conflict() {
     let put = put.expect("the refused PUT");
     assert_eq!(put.outcome.map(|o| o.reason), Some("Conflict".to_owned()));
     let path = desk.path(Some(put.trace));
-    let txns: Vec<_> = path.stops.iter().filter(|s| s.station == "client-txn").collect();
+    let txns: Vec<_> = path.stops.iter().filter(|s| s.stage == "client-txn").collect();
     let fact = |s: &protocol::window::Stop, name: &str| {
         s.facts.iter().find(|(k, _)| k == name).map(|(_, v)| v.clone()).unwrap_or_default()
     };
     assert_eq!(txns.len(), 1, "{:#?}", path.stops);
     assert_eq!(fact(txns[0], "succeeded"), "false");
-    let storage = path.stops.iter().find(|s| s.station == "storage").expect("the storage station");
+    let storage = path.stops.iter().find(|s| s.stage == "storage").expect("the storage station");
     assert_eq!(fact(storage, "result"), "another write came first");
 }
 
@@ -86,7 +86,7 @@ fn a_patch_in_the_same_place_tries_again_by_itself() {
     let succeeded: Vec<&str> = path
         .stops
         .iter()
-        .filter(|s| s.station == "client-txn")
+        .filter(|s| s.stage == "client-txn")
         .filter_map(|s| s.facts.iter().find(|(k, _)| k == "succeeded").map(|(_, v)| v.as_str()))
         .collect();
     assert_eq!(succeeded, ["false", "true"]);

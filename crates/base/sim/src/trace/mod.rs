@@ -1,18 +1,18 @@
-//! The trace: what every request did at every station, with the payloads before and after.
+//! The trace: what every request did at every stage, with the payloads before and after.
 //!
 //! Payloads are shared slices, never copies. The budget is bounded: when it is used up, the payloads of the oldest traces
 //! go first, then the traces themselves, so a bulk load keeps summaries and the last requests keep everything.
 //!
-//! A station's event (what stepping stops at, what a breakpoint waits for) is the *end* of its span: by then its decision
-//! and its payload after it can be seen, and the next station has not begun.
+//! A stage's event (what stepping stops at, what a breakpoint waits for) is the *end* of its span: by then its decision
+//! and its payload after it can be seen, and the next stage has not begun.
 
 mod payload;
 mod span;
-mod station;
+mod stage;
 
 use payload::Payload;
 pub use span::Span;
-pub use station::Station;
+pub use stage::Stage;
 
 use crate::{Latency, Sim, Time};
 use bytes::Bytes;
@@ -50,26 +50,26 @@ pub enum Detail {
     Off,
 }
 
-/// One stay of a request at a station, or another named piece of work.
+/// One stay of a request at a stage, or another named piece of work.
 #[derive(Clone, Debug)]
 pub struct SpanRecord {
     /// Its number.
     pub id: SpanId,
     /// The span that caused it.
     pub parent: Option<SpanId>,
-    /// The station's name, or the name of the work.
+    /// The stage's name, or the name of the work.
     pub name: &'static str,
-    /// The station, if it is one.
-    pub station: Option<Station>,
+    /// The stage, if it is one.
+    pub stage: Option<Stage>,
     /// Name of the process that did it.
     pub process: Rc<str>,
     /// When it began.
     pub start: Time,
     /// When it ended; `None` while it runs.
     pub end: Option<Time>,
-    /// Index of the event in which the station was passed: in which the span ended, or [`Span::pass`] was called.
+    /// Index of the event in which the stage was passed: in which the span ended, or [`Span::pass`] was called.
     pub end_event: u64,
-    /// Whether the station was passed. A span may go on after that, while it waits for what comes back.
+    /// Whether the stage was passed. A span may go on after that, while it waits for what comes back.
     pub passed: bool,
     /// What it decided, as name and value, in the order noted.
     pub attributes: Vec<(&'static str, Cow<'static, str>)>,
@@ -100,7 +100,7 @@ pub struct TraceRecord {
     pub client: Rc<str>,
     /// When it began.
     pub start: Time,
-    /// In the order in which they began, those without a station included.
+    /// In the order in which they began, those without a stage included.
     pub spans: Vec<SpanRecord>,
     /// How many of them have not ended.
     open: u32,
@@ -126,7 +126,7 @@ impl TraceRecord {
     }
 }
 
-/// A station that was just passed.
+/// A stage that was just passed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Passing {
     /// Index of the event in which that was.
@@ -136,7 +136,7 @@ pub struct Passing {
     /// The span that passed it.
     pub span: SpanId,
     /// Where that was.
-    pub station: Station,
+    pub stage: Stage,
 }
 
 /// Where requests stop or wait. Fields that are `None` match everything.
@@ -144,29 +144,29 @@ pub struct Passing {
 pub struct Hold {
     /// Only this request.
     pub trace: Option<TraceId>,
-    /// Only before this station.
-    pub station: Option<Station>,
+    /// Only before this stage.
+    pub stage: Option<Stage>,
 }
 
 impl Hold {
-    fn matches(&self, trace: TraceId, station: Station) -> bool {
-        self.trace.is_none_or(|t| t == trace) && self.station.is_none_or(|s| s == station)
+    fn matches(&self, trace: TraceId, stage: Stage) -> bool {
+        self.trace.is_none_or(|t| t == trace) && self.stage.is_none_or(|s| s == stage)
     }
 }
 
 /// Where the run stops: like [`Hold`], and only for requests whose title has every one of these words.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Breakpoint {
-    /// Which request, and the station at whose end it stops.
+    /// Which request, and the stage at whose end it stops.
     pub at: Hold,
     /// Parts between blanks, slashes and question marks: `PUT`, `configmaps`.
     pub words: Vec<String>,
 }
 
 impl Breakpoint {
-    fn matches(&self, trace: TraceId, title: &str, station: Station) -> bool {
+    fn matches(&self, trace: TraceId, title: &str, stage: Stage) -> bool {
         let named = |word: &String| title.split([' ', '/', '?']).any(|part| part == word);
-        self.at.matches(trace, station) && self.words.iter().all(named)
+        self.at.matches(trace, stage) && self.words.iter().all(named)
     }
 }
 
@@ -193,7 +193,7 @@ pub(crate) struct TraceState {
     passings: u64,
     breakpoints: Vec<Breakpoint>,
     holds: Vec<Hold>,
-    waiting: Vec<(TraceId, Station, Waker)>,
+    waiting: Vec<(TraceId, Stage, Waker)>,
     links: BTreeMap<u64, Ctx>,
 }
 
@@ -247,8 +247,8 @@ impl Trace {
         })
     }
 
-    /// Opens a span that is not a station (or one whose waiting and latency the caller does itself).
-    pub fn span(&self, ctx: &Ctx, name: &'static str, station: Option<Station>, process: &str) -> Span {
+    /// Opens a span that is not a stage (or one whose waiting and latency the caller does itself).
+    pub fn span(&self, ctx: &Ctx, name: &'static str, stage: Option<Stage>, process: &str) -> Span {
         let now = self.0.now();
         let id = self.with(|t| {
             t.next_span += 1;
@@ -261,7 +261,7 @@ impl Trace {
                     id,
                     parent: (ctx.span.0 != 0).then_some(ctx.span),
                     name,
-                    station,
+                    stage,
                     process,
                     start: now,
                     end: None,
@@ -277,7 +277,7 @@ impl Trace {
             }
             id
         });
-        Span::new(self.clone(), Ctx { trace: ctx.trace, span: id }, station)
+        Span::new(self.clone(), Ctx { trace: ctx.trace, span: id }, stage)
     }
 
     /// Remembers which request an identifier of a protocol belongs to (etcd: the id in a request's Raft entry).
@@ -343,22 +343,22 @@ impl Trace {
         });
     }
 
-    /// While a process crashes, its spans end without having passed their stations.
+    /// While a process crashes, its spans end without having passed their stages.
     pub(crate) fn crashing(&self, process: Option<&str>) {
         self.with(|t| t.dying = process.map(Into::into));
     }
 
-    /// The station passed last.
+    /// The stage passed last.
     pub fn last_passing(&self) -> Option<Passing> {
         self.with(|t| t.last.clone())
     }
 
-    /// How many stations were passed so far, by all requests.
+    /// How many stages were passed so far, by all requests.
     pub fn passings(&self) -> u64 {
         self.with(|t| t.passings)
     }
 
-    /// Stops the run after a station that matches was passed.
+    /// Stops the run after a stage that matches was passed.
     pub fn set_breakpoints(&self, points: Vec<Hold>) {
         self.break_at(points.into_iter().map(|at| Breakpoint { at, words: Vec::new() }).collect());
     }
@@ -373,7 +373,7 @@ impl Trace {
         self.with(|t| t.breakpoints.clone())
     }
 
-    /// Requests that match wait before the station while the world goes on.
+    /// Requests that match wait before the stage while the world goes on.
     pub fn hold(&self, hold: Hold) {
         self.with(|t| t.holds.push(hold));
     }
@@ -385,7 +385,7 @@ impl Trace {
             let holds = t.holds.clone();
             let (stay, go): (Vec<_>, Vec<_>) = core::mem::take(&mut t.waiting)
                 .into_iter()
-                .partition(|(trace, station, _)| holds.iter().any(|h| h.matches(*trace, *station)));
+                .partition(|(trace, stage, _)| holds.iter().any(|h| h.matches(*trace, *stage)));
             t.waiting = stay;
             go.into_iter().map(|(_, _, w)| w).collect()
         });
@@ -397,8 +397,8 @@ impl Trace {
         self.with(|t| t.holds.clone())
     }
 
-    /// Requests that wait at a hold, with the station before which they wait.
-    pub fn waiting(&self) -> Vec<(TraceId, Station)> {
+    /// Requests that wait at a hold, with the stage before which they wait.
+    pub fn waiting(&self) -> Vec<(TraceId, Stage)> {
         self.with(|t| t.waiting.iter().map(|(t, s, _)| (*t, *s)).collect())
     }
 }
@@ -446,20 +446,20 @@ impl TraceState {
 }
 
 impl Sim {
-    /// Arrives at a station: opens its span, takes the station's virtual time, and waits if the request is held there,
-    /// before any of the station's work is done. The span's end is the station's event.
-    pub async fn station(&self, ctx: &Ctx, station: Station, process: &str) -> Span {
+    /// Arrives at a stage: opens its span, takes the stage's virtual time, and waits if the request is held there,
+    /// before any of the stage's work is done. The span's end is the stage's event.
+    pub async fn stage(&self, ctx: &Ctx, stage: Stage, process: &str) -> Span {
         let trace = self.trace();
-        let span = trace.span(ctx, station.name(), Some(station), process);
-        let took = self.with_latencies(|l| l.of(Latency::Station(station)));
+        let span = trace.span(ctx, stage.name(), Some(stage), process);
+        let took = self.with_latencies(|l| l.of(Latency::Stage(stage)));
         self.sleep(took).await;
         core::future::poll_fn(|cx| {
             trace.with(|t| {
-                if !t.holds.iter().any(|h| h.matches(ctx.trace, station)) {
+                if !t.holds.iter().any(|h| h.matches(ctx.trace, stage)) {
                     return Poll::Ready(());
                 }
-                t.waiting.retain(|(id, s, _)| (*id, *s) != (ctx.trace, station));
-                t.waiting.push((ctx.trace, station, cx.waker().clone()));
+                t.waiting.retain(|(id, s, _)| (*id, *s) != (ctx.trace, stage));
+                t.waiting.push((ctx.trace, stage, cx.waker().clone()));
                 Poll::Pending
             })
         })

@@ -1,4 +1,4 @@
-//! What came to a station or left it.
+//! What came to a stage or left it.
 
 use bytes::Bytes;
 use std::cell::LazyCell;

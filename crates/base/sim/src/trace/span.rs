@@ -1,6 +1,6 @@
 //! An open span, as whoever does the work holds it.
 
-use super::{Ctx, Detail, Passing, Payload, Station, Trace};
+use super::{Ctx, Detail, Passing, Payload, Stage, Trace};
 use bytes::Bytes;
 use std::cell::Cell;
 
@@ -8,13 +8,13 @@ use std::cell::Cell;
 pub struct Span {
     trace: Trace,
     ctx: Ctx,
-    station: Option<Station>,
+    stage: Option<Stage>,
     ended: Cell<bool>,
 }
 
 impl Span {
-    pub(super) fn new(trace: Trace, ctx: Ctx, station: Option<Station>) -> Span {
-        Span { trace, ctx, station, ended: Cell::new(false) }
+    pub(super) fn new(trace: Trace, ctx: Ctx, stage: Option<Stage>) -> Span {
+        Span { trace, ctx, stage, ended: Cell::new(false) }
     }
 
     /// The context for what this span causes.
@@ -90,7 +90,7 @@ impl Span {
         drop(self);
     }
 
-    /// The station is passed: what it decided and gave is noted, and the next one begins. The span goes on until it ends.
+    /// The stage is passed: what it decided and gave is noted, and the next one begins. The span goes on until it ends.
     pub fn pass(&self) {
         let event = self.trace.0.event();
         let stop = self.trace.with(|t| {
@@ -102,7 +102,7 @@ impl Span {
             Some(())
         });
         if stop.is_some() {
-            self.stage(event);
+            self.record_completion(event);
         }
     }
 
@@ -127,18 +127,18 @@ impl Span {
             false
         });
         if !passed {
-            self.stage(event);
+            self.record_completion(event);
         }
     }
 
-    /// Counts the station as passed, and stops the world if a breakpoint says so.
-    fn stage(&self, event: u64) {
+    /// Counts the stage as passed, and stops the world if a breakpoint says so.
+    fn record_completion(&self, event: u64) {
         let stop = self.trace.with(|t| {
-            let Some(station) = self.station else { return false };
+            let Some(stage) = self.stage else { return false };
             t.passings += 1;
-            t.last = Some(Passing { event, trace: self.ctx.trace, span: self.ctx.span, station });
+            t.last = Some(Passing { event, trace: self.ctx.trace, span: self.ctx.span, stage });
             let title = t.get(self.ctx.trace).map_or("", |r| r.title.as_str());
-            t.breakpoints.iter().any(|b| b.matches(self.ctx.trace, title, station))
+            t.breakpoints.iter().any(|b| b.matches(self.ctx.trace, title, stage))
         });
         if stop {
             self.trace.0.request_stop();

@@ -115,7 +115,7 @@ fn functions(module: &Module) -> Vec<FunctionId> {
 /// The module is not as rustc's linker makes it with `--emit-relocs`, or the first visit did not run.
 pub fn for_a_first_visit(engine: &[u8]) -> Result<(Vec<u8>, Vec<u8>)> {
     // They are what this folder makes of the engine and the manifests: of the same ones they are not made twice.
-    let mut given = sh::files(&root().join("crates/xtask/src/split"));
+    let mut given = sh::files(&root().join("crates/dev/xtask/src/split"));
     given.extend(sh::files(&root().join("static/manifests")));
     let hashes = given.iter().map(|path| Ok(hash(&sh::read(path)?))).collect::<Result<String>>()?;
     let name = hash((hashes + &hash(engine)).as_bytes());

@@ -1,11 +1,11 @@
 //! A first visit, played against the engine as the page plays it: a cluster starts, a manifest is applied and followed through
-//! every station, its Pod runs, and one looks at it in the terminal and in etcd.
+//! every stage, its Pod runs, and one looks at it in the terminal and in etcd.
 
 use protocol::host::{self, Boot, Op};
 use protocol::lesson::Lang;
 use protocol::view::Follow;
 use protocol::window::{Asker, Source};
-use protocol::{Command, Config, Event, Input, Mode, Ran, Run, View, Window, WindowId, WindowSpec};
+use protocol::{Command, Config, Event, Input, Mode, Query, Ran, Run, View, Window, WindowId};
 use std::collections::BTreeSet;
 use std::io::{Read, Write};
 use std::path::Path;
@@ -13,7 +13,7 @@ use std::process::{Child, ChildStdin, ChildStdout, Stdio};
 
 use crate::sh::{self, Result, cmd, root};
 
-/// Stations and other stops that one apply passes, at most.
+/// Stages and other stops that one apply passes, at most.
 const STOPS: usize = 60;
 /// How often the page looks at the world while time passes.
 const LOOKS: u64 = 40;
@@ -33,13 +33,13 @@ struct Engine {
     ran: Ran,
     /// The followed request.
     trace: Option<u64>,
-    /// The station that it is at; none once it has ended.
+    /// The stage that it is at; none once it has ended.
     span: Option<u64>,
 }
 
 impl Engine {
     fn start(module: &Path) -> Result<Engine> {
-        let script = "crates/xtask/src/split/visit.mjs";
+        let script = "crates/dev/xtask/src/split/visit.mjs";
         // To optimize the marked module takes longer than to run it.
         let mut node = cmd("node", &["--liftoff-only", script])
             .arg(module)
@@ -87,7 +87,7 @@ impl Engine {
         self.call(Op::Command, &protocol::encode(&command))
     }
 
-    fn subscribe(&mut self, id: u32, spec: WindowSpec) -> Result {
+    fn subscribe(&mut self, id: u32, spec: Query) -> Result {
         self.command(Command::View(View::Subscribe { id: WindowId(id), spec }))
     }
 
@@ -127,7 +127,7 @@ impl Engine {
 }
 
 /// First visits differ in what is applied, in the moment at which it is (the cluster has just begun, its first leases are being
-/// renewed, much has been compacted), and in how many stations one stops at.
+/// renewed, much has been compacted), and in how many stages one stops at.
 const VISITS: [(&str, u64, usize); 5] =
     [("dnsutils", 0, STOPS), ("web", 2, STOPS), ("db-password", 4, STOPS), ("web", 7, 3), ("dnsutils", 9, 0)];
 /// Virtual nanoseconds of a second.
@@ -154,25 +154,25 @@ pub fn play(module: &Path) -> Result<BTreeSet<u32>> {
 fn visit(e: &mut Engine, manifest: &str, seconds: u64, stops: usize) -> Result {
     let text = sh::read_text(&root().join(format!("static/manifests/{manifest}.yaml")))?;
     let len = 65_536;
-    let value = |text: &str| WindowSpec::Value { source: Source::Text { text: text.to_owned() }, at: 0, len };
+    let value = |text: &str| Query::Value { source: Source::Text { text: text.to_owned() }, at: 0, len };
     e.call(Op::Boot, &protocol::encode(&Boot { config: Config::page(), ..Boot::default() }))?;
     for term in [1, 2] {
         e.command(Command::Input(Input::TermOpen { term, cols: 80, rows: 24 }))?;
         e.command(Command::Input(Input::TermResize { term, cols: 96, rows: 5 }))?;
     }
-    e.subscribe(1, WindowSpec::Now)?;
-    e.subscribe(2, WindowSpec::Strip { span: 12 * SECOND })?;
-    e.subscribe(3, WindowSpec::Cluster)?;
+    e.subscribe(1, Query::Now)?;
+    e.subscribe(2, Query::Strip { span: 12 * SECOND })?;
+    e.subscribe(3, Query::Cluster)?;
     e.subscribe(4, value(&text))?;
-    e.subscribe(5, WindowSpec::Cache { name: "pods".to_owned() })?;
-    e.subscribe(10, WindowSpec::Lesson { lang: Lang::En })?;
-    e.subscribe(11, WindowSpec::File { path: format!("~/{manifest}.yaml") })?;
-    e.subscribe(12, WindowSpec::Requests { count: 1, writes: false, by: Asker::People })?;
+    e.subscribe(5, Query::Cache { name: "pods".to_owned() })?;
+    e.subscribe(10, Query::Lesson { lang: Lang::En })?;
+    e.subscribe(11, Query::File { path: format!("~/{manifest}.yaml") })?;
+    e.subscribe(12, Query::Requests { count: 1, writes: false, by: Asker::People })?;
     e.command(Command::View(View::Breakpoints(Vec::new())))?;
     e.command(Command::Run(Run::Go { speed: 1000 }))?;
     e.pass(seconds * SECOND + SECOND / 2)?;
-    // The machine in one picture, and its stations as rows.
-    e.subscribe(6, WindowSpec::Requests { count: 12, writes: true, by: Asker::Anyone })?;
+    // The machine in one picture, and its stages as rows.
+    e.subscribe(6, Query::Requests { count: 12, writes: true, by: Asker::Anyone })?;
     e.call(Op::Save, &[])?;
     // As it is typed.
     for end in text.match_indices([':', '\n']).map(|(at, _)| at) {
@@ -185,14 +185,14 @@ fn visit(e: &mut Engine, manifest: &str, seconds: u64, stops: usize) -> Result {
     e.command(Command::Input(Input::WriteFile { path, data: text.into_bytes() }))?;
     e.command(Command::View(View::Follow(Follow::NextWrite(1))))?;
     e.enter(&format!("kubectl apply -f {manifest}.yaml"))?;
-    e.subscribe(7, WindowSpec::Path { trace: None })?;
-    e.subscribe(8, WindowSpec::Value { source: Source::Request { trace: None, span: None }, at: 0, len })?;
+    e.subscribe(7, Query::Path { trace: None })?;
+    e.subscribe(8, Query::Value { source: Source::Request { trace: None, span: None }, at: 0, len })?;
     let mut last = 0;
     for _ in 0..stops {
-        e.run(Run::StepStation, EVENTS)?;
+        e.run(Run::StepStage, EVENTS)?;
         let Some(span) = e.span else { break };
         last = span;
-        e.subscribe(9, WindowSpec::Station { trace: None, span, at: 0, len })?;
+        e.subscribe(9, Query::Stage { trace: None, span, at: 0, len })?;
     }
     // Going back is this: to run again up to an event, and to ask again.
     if let Some(trace) = e.trace {
@@ -210,9 +210,9 @@ fn visit(e: &mut Engine, manifest: &str, seconds: u64, stops: usize) -> Result {
     // The engine has let go of the request, the page still shows it.
     if let Some(trace) = e.trace {
         let (span, trace) = (last, Some(trace));
-        e.subscribe(7, WindowSpec::Path { trace })?;
-        e.subscribe(8, WindowSpec::Value { source: Source::Request { trace, span: None }, at: 0, len })?;
-        e.subscribe(9, WindowSpec::Station { trace, span, at: 0, len })?;
+        e.subscribe(7, Query::Path { trace })?;
+        e.subscribe(8, Query::Value { source: Source::Request { trace, span: None }, at: 0, len })?;
+        e.subscribe(9, Query::Stage { trace, span, at: 0, len })?;
     }
     e.command(Command::View(View::Follow(Follow::Nothing)))?;
     for id in [9, 7, 8, 5] {

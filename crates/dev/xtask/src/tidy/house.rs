@@ -4,15 +4,15 @@ use super::{File, Report};
 
 /// The rooms and the rooms each may use, as ARCHITECTURE.md draws them.
 const HOUSE: [(&str, &[&str]); 19] = [
-    ("crates/xtask", &["protocol"]),
+    ("crates/dev/xtask", &["protocol"]),
     ("web", &["protocol"]),
-    ("crates/cli", &["playground", "lesson", "protocol"]),
-    ("crates/engine", &["lesson", "playground", "protocol"]),
-    ("crates/bench", &["playground", "protocol", "apiserver", "sim", "wire"]),
-    ("crates/lesson", &["playground", "kube", "expression", "protocol"]),
-    ("crates/golden", &["playground", "apiserver", "kube", "etcd", "shell", "sim", "protocol"]),
+    ("crates/app/cli", &["playground", "lesson", "protocol"]),
+    ("crates/app/engine", &["lesson", "playground", "protocol"]),
+    ("crates/dev/bench", &["playground", "protocol", "apiserver", "sim", "wire"]),
+    ("crates/app/lesson", &["playground", "kube", "expression", "protocol"]),
+    ("crates/dev/golden", &["playground", "apiserver", "kube", "etcd", "shell", "sim", "protocol"]),
     (
-        "crates/playground",
+        "crates/app/session",
         &[
             "sim",
             "protocol",
@@ -28,17 +28,17 @@ const HOUSE: [(&str, &[&str]); 19] = [
             "check",
         ],
     ),
-    ("crates/check", &["etcd", "raft", "mvcc", "wire", "sim"]),
-    ("crates/shell", &["sim", "wire", "kube", "etcd", "apiserver", "seal"]),
-    ("crates/controllers", &["sim", "wire", "kube", "apiserver"]),
-    ("crates/apiserver", &["sim", "wire", "etcd", "kube", "seal", "expression"]),
-    ("crates/seal", &["kube"]),
-    ("crates/expression", &["kube"]),
-    ("crates/kube", &[]),
-    ("crates/etcd", &["sim", "wire", "raft", "mvcc"]),
-    ("crates/mvcc", &["wire"]),
-    ("crates/raft", &["wire"]),
-    ("crates/wire", &[]),
+    ("crates/etcd/checker", &["etcd", "raft", "mvcc", "wire", "sim"]),
+    ("crates/terminal/shell", &["sim", "wire", "kube", "etcd", "apiserver", "seal"]),
+    ("crates/kubernetes/controllers", &["sim", "wire", "kube", "apiserver"]),
+    ("crates/kubernetes/apiserver", &["sim", "wire", "etcd", "kube", "seal", "expression"]),
+    ("crates/kubernetes/encryption", &["kube"]),
+    ("crates/kubernetes/cel", &["kube"]),
+    ("crates/kubernetes/apimachinery", &[]),
+    ("crates/etcd/server", &["sim", "wire", "raft", "mvcc"]),
+    ("crates/etcd/mvcc", &["wire"]),
+    ("crates/etcd/raft", &["wire"]),
+    ("crates/base/wire", &[]),
 ];
 
 const ROOMS: [&str; 19] = [
@@ -107,12 +107,12 @@ const AMBIENT: [(&str, &str); 8] = [
 
 pub fn ambient(files: &[File], report: &mut Report) {
     for file in files.iter().filter(|f| f.name.ends_with(".rs") && f.name.starts_with("crates/")) {
-        if file.name.starts_with("crates/xtask/") {
+        if file.name.starts_with("crates/dev/xtask/") {
             continue;
         }
         // The command line and benchmarks are hosts: they may wait and use threads, but their order must hold too.
         // The replay of recordings runs many worlds side by side, each on one thread.
-        let host = ["crates/cli/", "crates/golden/"].iter().any(|c| file.name.starts_with(c))
+        let host = ["crates/app/cli/", "crates/dev/golden/"].iter().any(|c| file.name.starts_with(c))
             || file.name.contains("/benches/");
         for (number, line) in file.text.lines().enumerate() {
             let code = line.split("//").next().unwrap_or("");
@@ -153,14 +153,14 @@ mod tests {
     fn an_upward_dependency_is_found() {
         let mut report = Report::default();
         dependencies(
-            &[file("crates/raft/Cargo.toml", "[dependencies]\nwire = {}\netcd = {}\nyew = \"1\"\n")],
+            &[file("crates/etcd/raft/Cargo.toml", "[dependencies]\nwire = {}\netcd = {}\nyew = \"1\"\n")],
             &mut report,
         );
         assert_eq!(
             report.errors,
             [
-                "crates/raft/Cargo.toml:3: crates/raft may not depend on etcd",
-                "crates/raft/Cargo.toml:4: only web may depend on yew"
+                "crates/etcd/raft/Cargo.toml:3: crates/etcd/raft may not depend on etcd",
+                "crates/etcd/raft/Cargo.toml:4: only web may depend on yew"
             ]
         );
     }
@@ -169,7 +169,7 @@ mod tests {
     fn ambient_time_is_found_outside_comments() {
         let mut report = Report::default();
         let text = "// Instant::now in a comment\nlet t = Instant::now();\n";
-        ambient(&[file("crates/mvcc/src/lib.rs", text)], &mut report);
-        assert_eq!(report.errors, ["crates/mvcc/src/lib.rs:2: Instant::now: only sim knows time"]);
+        ambient(&[file("crates/etcd/mvcc/src/lib.rs", text)], &mut report);
+        assert_eq!(report.errors, ["crates/etcd/mvcc/src/lib.rs:2: Instant::now: only sim knows time"]);
     }
 }

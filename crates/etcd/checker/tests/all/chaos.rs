@@ -1,10 +1,10 @@
 //! Clusters under crashes, freezes, partitions, lossy and slow links, checked from outside.
 
 use bytes::Bytes;
-use check::history::History;
-use check::raft::Observer;
-use etcd::client::WatchOptions;
-use etcd::{Cluster, ClusterConfig};
+use checker::history::History;
+use checker::raft::Observer;
+use etcd_server::client::WatchOptions;
+use etcd_server::{Cluster, ClusterConfig};
 use mvcc::KeyRange;
 use sim::{Duration, LinkState, Sim};
 use std::cell::RefCell;
@@ -130,7 +130,7 @@ fn run(seed: u64) -> (usize, usize, usize) {
     *stop.borrow_mut() = true;
     look(sim.now() + Duration::from_secs(15));
 
-    if let Err(e) = check::replicas::compare(&cluster) {
+    if let Err(e) = checker::replicas::compare(&cluster) {
         panic!("seed {seed}: {e}");
     }
     if let Err((key, v)) = history.check_linearizable(5_000_000) {
@@ -140,7 +140,7 @@ fn run(seed: u64) -> (usize, usize, usize) {
         panic!("seed {seed}: {e}");
     }
     let range = KeyRange::new(&"k".into(), &mvcc::prefix_end(b"k"));
-    let events = cluster.with_store(0, |s| check::watch::check(s, &range, 2, &watched.borrow())).unwrap();
+    let events = cluster.with_store(0, |s| checker::watch::check(s, &range, 2, &watched.borrow())).unwrap();
     let events = events.unwrap_or_else(|e| panic!("seed {seed}: {e}"));
     let noted = history.noted();
     let answered = noted.iter().filter(|n| n.op.output.is_some()).count();
@@ -167,7 +167,7 @@ fn stale_reads_are_found() {
     let behind = (leader + 1) % 3;
     let history = History::new();
     let process = sim.process("client");
-    let through = |i: usize| etcd::Client::new(&sim, &process, vec![cluster.client_urls()[i].clone()]);
+    let through = |i: usize| etcd_server::Client::new(&sim, &process, vec![cluster.client_urls()[i].clone()]);
     let (writer, reader) = (history.client(1, through(leader)), history.client(2, through(behind)));
     sim.run_until_time(sim.now() + Duration::from_millis(100));
     sim.net().cut(&format!("m{}", leader + 1), &format!("m{}", behind + 1));

@@ -1,4 +1,4 @@
 //! Clusters that break, checked from outside.
 
 mod chaos;
-mod stations;
+mod stages;

@@ -165,7 +165,7 @@ impl Replay {
 
 #[test]
 fn answers_are_those_of_etcd() {
-    let dir = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/mvcc");
+    let dir = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../tests/golden/mvcc");
     let mut names: Vec<PathBuf> =
         std::fs::read_dir(&dir).expect("recordings are there").map(|e| e.expect("readable").path()).collect();
     names.retain(|n| n.to_string_lossy().ends_with(".jsonl.gz"));

@@ -4,7 +4,7 @@
 //! ```no_run
 //! # async fn f(sim: sim::Sim) -> Result<(), wire::rpc::Status> {
 //! use wire::etcdserverpb::PutRequest;
-//! let c = etcd::Client::new(&sim, &sim.process("etcdctl"), vec!["127.0.0.1:2379".into()]);
+//! let c = etcd_server::Client::new(&sim, &sim.process("etcdctl"), vec!["127.0.0.1:2379".into()]);
 //! let c = c.with_timeout(std::time::Duration::from_secs(5));
 //! c.put(None, PutRequest { key: "foo".into(), value: "bar".into(), ..Default::default() }).await?;
 //! # Ok(()) }

@@ -13,7 +13,7 @@ use futures::StreamExt;
 use futures::channel::mpsc;
 use mvcc::Bucket;
 use prost::Message as _;
-use sim::Station;
+use sim::Stage;
 use std::rc::Rc;
 use wire::etcdserverpb::alarm_request::AlarmAction;
 use wire::etcdserverpb::*;
@@ -93,12 +93,12 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     let mine = m.wait.borrow().contains_key(&id);
     match followed {
         Some(ctx) => {
-            let span = enter(m, &ctx, Station::Apply, mine).await;
+            let span = enter(m, &ctx, Stage::Apply, mine).await;
             span.before(e.data.clone().unwrap_or_default());
             span.set("index", e.index.to_string());
             let ctx = span.ctx();
             span.end();
-            let span = enter(m, &ctx, Station::Mvcc, mine).await;
+            let span = enter(m, &ctx, Stage::Mvcc, mine).await;
             let before = m.store.borrow().revision();
             let outcome = execute(m, req, e.index, mine, fresh);
             note_outcome(m, &span, before, &outcome);
@@ -107,8 +107,8 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
             span.end();
             m.db_spans.borrow_mut().push(m.sim.trace().span(
                 &ctx,
-                Station::DbPage.name(),
-                Some(Station::DbPage),
+                Stage::DbPage.name(),
+                Some(Stage::DbPage),
                 m.name(),
             ));
             done(m, &e);
@@ -123,13 +123,13 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     m.wake_watchers();
 }
 
-/// Passes a station. Somebody waits for the member that was asked, so there it takes its time and can be held; the others apply
-/// beside it, each station in an event of its own.
-async fn enter(m: &Rc<Member>, ctx: &sim::Ctx, station: Station, mine: bool) -> sim::Span {
+/// Passes a stage. Somebody waits for the member that was asked, so there it takes its time and can be held; the others apply
+/// beside it, each stage in an event of its own.
+async fn enter(m: &Rc<Member>, ctx: &sim::Ctx, stage: Stage, mine: bool) -> sim::Span {
     if mine {
-        return m.sim.station(ctx, station, m.name()).await;
+        return m.sim.stage(ctx, stage, m.name()).await;
     }
-    let span = m.sim.trace().span(ctx, station.name(), Some(station), m.name());
+    let span = m.sim.trace().span(ctx, stage.name(), Some(stage), m.name());
     m.sim.yield_now().await;
     span
 }

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use core::time::Duration;
 use futures::channel::oneshot;
 use prost::Message as _;
-use sim::{Ctx, Station, Time};
+use sim::{Ctx, Stage, Time};
 use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::membershippb::{Attributes, ClusterMemberAttrSetRequest, ClusterVersionSetRequest};
@@ -101,7 +101,7 @@ impl Member {
         let mut waiting = Waiting { m: self, id, pending: false };
         let start = self.sim.now();
         if let Some(ctx) = &ctx {
-            let span = self.sim.station(ctx, Station::Propose, self.name()).await;
+            let span = self.sim.stage(ctx, Stage::Propose, self.name()).await;
             span.after(data.clone());
             span.set("request id", format!("{id:x}"));
             if self.is_leader() {
@@ -121,7 +121,7 @@ impl Member {
             let lead = self.raft.lead.get();
             let leader =
                 self.shared.peer_by_id(lead).map_or_else(|| self.name().to_owned(), |p| p.name.clone());
-            let span = self.sim.station(&ctx, Station::Append, &leader).await;
+            let span = self.sim.stage(&ctx, Stage::Append, &leader).await;
             self.shared.append_spans.borrow_mut().insert(id, span);
         }
         if let Err(e) = self.node.borrow_mut().propose(data) {

@@ -11,7 +11,7 @@ use core::time::Duration;
 use futures::channel::{mpsc, oneshot};
 use prost::Message as _;
 use raft::{Ready, StateRole};
-use sim::{Ctx, Inbox, Span, Station};
+use sim::{Ctx, Inbox, Span, Stage};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use wire::raftpb::{Entry, Message, MessageType, Snapshot, SnapshotMetadata};
@@ -125,7 +125,7 @@ async fn handle(
             span.set("index", index.to_string());
             let ctx = span.ctx();
             span.end();
-            let commit = m.sim.trace().span(&ctx, Station::Commit.name(), Some(Station::Commit), m.name());
+            let commit = m.sim.trace().span(&ctx, Stage::Commit.name(), Some(Stage::Commit), m.name());
             commit.set("commit", last.index.to_string());
             // It ends when the apply loop takes the entry up.
             m.commit_spans.borrow_mut().insert(index, commit);
@@ -185,9 +185,8 @@ fn begin_append(m: &Member, entries: &[Entry], leads: bool) -> Vec<(usize, Span)
     for (i, e) in entries.iter().enumerate() {
         let Some((id, ctx)) = m.shared.followed(e) else { continue };
         let waiting = if leads { m.shared.append_spans.borrow_mut().remove(&id) } else { None };
-        let span = waiting.unwrap_or_else(|| {
-            m.sim.trace().span(&ctx, Station::Append.name(), Some(Station::Append), m.name())
-        });
+        let span = waiting
+            .unwrap_or_else(|| m.sim.trace().span(&ctx, Stage::Append.name(), Some(Stage::Append), m.name()));
         span.before(e.data.clone().unwrap_or_default());
         span.set("role", if leads { "leader" } else { "follower" });
         span.set("term", e.term.to_string());
@@ -201,7 +200,7 @@ fn begin_append(m: &Member, entries: &[Entry], leads: bool) -> Vec<(usize, Span)
 fn begin_quorum(m: &Member, entries: &[Entry], quorum: &mut BTreeMap<u64, Span>) {
     for e in entries {
         if let Some((_, ctx)) = m.shared.followed(e) {
-            let span = m.sim.trace().span(&ctx, Station::Quorum.name(), Some(Station::Quorum), m.name());
+            let span = m.sim.trace().span(&ctx, Stage::Quorum.name(), Some(Stage::Quorum), m.name());
             span.set("needs", (m.conf_state.borrow().voters.len() / 2 + 1).to_string());
             quorum.insert(e.index, span);
         }

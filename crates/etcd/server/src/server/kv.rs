@@ -2,7 +2,7 @@
 
 use crate::auth::AuthInfo;
 use crate::member::{Applied, Member, put_cost, txn_cost};
-use sim::{Ctx, Station};
+use sim::{Ctx, Stage};
 use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status, errors};
@@ -32,7 +32,7 @@ pub(super) async fn range(
     let now = m.auth.borrow().now(who);
     m.auth.borrow().may_read(&now, &r.key, &r.range_end)?;
     let span = match &ctx {
-        Some(c) => Some(m.sim.station(c, Station::Mvcc, m.name()).await),
+        Some(c) => Some(m.sim.stage(c, Stage::Mvcc, m.name()).await),
         None => None,
     };
     let mut resp = m.store.borrow_mut().range(&r)?;

@@ -304,7 +304,7 @@ impl Call {
         let resp = f(ctx, req).await?;
         let mut frames = self.opening();
         let message = encode_message(&resp);
-        let ctx = self.answer_station(ctx, &message).await;
+        let ctx = self.answer_stage(ctx, &message).await;
         frames.extend(Frame::data(self.stream, message, false));
         let end = Frame::Headers { stream: self.stream, headers: trailers(&Ok(()), false), end_stream: true };
         frames.push(end);
@@ -315,10 +315,10 @@ impl Call {
         Ok(())
     }
 
-    /// The station of the answer on its way back.
-    async fn answer_station(&self, ctx: Option<Ctx>, message: &Bytes) -> Option<Ctx> {
+    /// The stage of the answer on its way back.
+    async fn answer_stage(&self, ctx: Option<Ctx>, message: &Bytes) -> Option<Ctx> {
         let ctx = ctx?;
-        let span = self.m.sim.station(&ctx, sim::Station::TxnResponse, self.m.name()).await;
+        let span = self.m.sim.stage(&ctx, sim::Stage::TxnResponse, self.m.name()).await;
         span.after(message.slice(PREFIX_LEN..));
         span.set("method", self.path.clone());
         Some(ctx)

@@ -4,7 +4,7 @@ use super::Call;
 use crate::notify::Notify;
 use core::time::Duration;
 use futures::FutureExt;
-use sim::{Ctx, Station};
+use sim::{Ctx, Stage};
 use std::rc::Rc;
 use wire::etcdserverpb::watch_request::RequestUnion;
 use wire::etcdserverpb::{WatchRequest, WatchResponse};
@@ -42,7 +42,7 @@ pub(super) async fn serve(call: &mut Call) -> Result<(), Status> {
     loop {
         let responses = m.store.borrow_mut().take_watch_responses(stream.id, &m.member_header());
         for r in responses {
-            let ctx = station(call, &r).await;
+            let ctx = stage(call, &r).await;
             call.send(&r, ctx);
         }
         let next = {
@@ -105,8 +105,8 @@ async fn refused(call: &Call, req: &WatchRequest) -> Result<Option<WatchResponse
     }))
 }
 
-/// The station of followed writes whose events are about to be sent. The context of the last goes beside the message.
-async fn station(call: &Call, r: &WatchResponse) -> Option<Ctx> {
+/// The stage of followed writes whose events are about to be sent. The context of the last goes beside the message.
+async fn stage(call: &Call, r: &WatchResponse) -> Option<Ctx> {
     let m = &call.m;
     let mut last = None;
     let mut revision = 0;
@@ -117,7 +117,7 @@ async fn station(call: &Call, r: &WatchResponse) -> Option<Ctx> {
         }
         revision = kv.mod_revision;
         let Some(ctx) = m.shared.revision_ctx(revision) else { continue };
-        let span = m.sim.station(&ctx, Station::EtcdWatch, m.name()).await;
+        let span = m.sim.stage(&ctx, Stage::EtcdWatch, m.name()).await;
         span.set("watch id", r.watch_id.to_string());
         span.set("revision", revision.to_string());
         span.after_with(|| prost::Message::encode_to_vec(e).into());

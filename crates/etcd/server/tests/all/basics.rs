@@ -187,8 +187,11 @@ fn maintenance() {
     let leader = w.cluster.leader().unwrap();
     let to = (leader + 1) % 3;
     let id = w.cluster.member_id(to);
-    let c =
-        etcd::Client::new(&w.sim, &w.sim.process("client"), vec![w.cluster.client_urls()[leader].clone()]);
+    let c = etcd_server::Client::new(
+        &w.sim,
+        &w.sim.process("client"),
+        vec![w.cluster.client_urls()[leader].clone()],
+    );
     w.block(async move { c.move_leader(None, MoveLeaderRequest { target_id: id }).await }).unwrap();
     assert_eq!(w.cluster.leader(), Some(to));
 }
@@ -196,9 +199,9 @@ fn maintenance() {
 #[test]
 fn the_quota_raises_its_alarm() {
     let sim = sim::Sim::new(1);
-    let cluster = etcd::Cluster::start(
+    let cluster = etcd_server::Cluster::start(
         &sim,
-        etcd::ClusterConfig { members: 1, quota_backend_bytes: 2_000_000, ..Default::default() },
+        etcd_server::ClusterConfig { members: 1, quota_backend_bytes: 2_000_000, ..Default::default() },
     );
     let client = cluster.client(&sim.process("client"));
     let (c, s) = (client.clone(), sim.clone());
@@ -237,9 +240,9 @@ fn the_quota_raises_its_alarm() {
 #[test]
 fn history_is_forgotten_by_itself() {
     let sim = sim::Sim::new(1);
-    let config = etcd::ClusterConfig { members: 1, ..Default::default() };
+    let config = etcd_server::ClusterConfig { members: 1, ..Default::default() };
     let config = config.with_flags("--auto-compaction-retention=10m").unwrap();
-    let cluster = etcd::Cluster::start(&sim, config);
+    let cluster = etcd_server::Cluster::start(&sim, config);
     let client = cluster.client(&sim.process("client"));
     let s = sim.clone();
     sim.block_on(async move {

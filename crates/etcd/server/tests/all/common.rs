@@ -1,6 +1,6 @@
 //! What the tests of a cluster share.
 
-use etcd::{Client, Cluster, ClusterConfig};
+use etcd_server::{Client, Cluster, ClusterConfig};
 use sim::{Duration, Sim};
 use wire::etcdserverpb::*;
 

@@ -1,7 +1,7 @@
 //! Crashes, freezes and partitions: what was acknowledged stays, what clients see is what etcd shows them.
 
 use crate::common::*;
-use sim::{Duration, Sim, Station};
+use sim::{Duration, Sim, Stage};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -17,24 +17,24 @@ fn hashes_agree(w: &World) {
 }
 
 /// The process of the client is not the one that crashes.
-fn through(w: &World, member: usize) -> etcd::Client {
-    etcd::Client::new(&w.sim, &w.sim.process("client"), vec![w.cluster.client_urls()[member].clone()])
+fn through(w: &World, member: usize) -> etcd_server::Client {
+    etcd_server::Client::new(&w.sim, &w.sim.process("client"), vec![w.cluster.client_urls()[member].clone()])
 }
 
 #[test]
-fn the_leader_crashes_at_each_station_and_nothing_acknowledged_is_lost() {
-    let stations = [
-        Station::Propose,
-        Station::Append,
-        Station::Quorum,
-        Station::Commit,
-        Station::Apply,
-        Station::Mvcc,
-        Station::TxnResponse,
-        Station::DbPage,
+fn the_leader_crashes_at_each_stage_and_nothing_acknowledged_is_lost() {
+    let stages = [
+        Stage::Propose,
+        Stage::Append,
+        Stage::Quorum,
+        Stage::Commit,
+        Stage::Apply,
+        Stage::Mvcc,
+        Stage::TxnResponse,
+        Stage::DbPage,
     ];
     for seed in 0..8 {
-        for station in stations {
+        for stage in stages {
             let w = World::new(seed, 3);
             w.put("k", "0");
             let leader = w.cluster.leader().unwrap();
@@ -47,9 +47,9 @@ fn the_leader_crashes_at_each_station_and_nothing_acknowledged_is_lost() {
                 *slot.borrow_mut() = Some(r);
             });
             let end = w.sim.now() + Duration::from_secs(1);
-            w.sim.trace().set_breakpoints(vec![sim::Hold { trace: Some(ctx.trace), station: Some(station) }]);
+            w.sim.trace().set_breakpoints(vec![sim::Hold { trace: Some(ctx.trace), stage: Some(stage) }]);
             while !w.sim.stop_requested() {
-                assert!(w.sim.step() && w.sim.now() < end, "seed {seed}: {station} was not reached");
+                assert!(w.sim.step() && w.sim.now() < end, "seed {seed}: {stage} was not reached");
             }
             w.sim.clear_stop();
             w.sim.trace().set_breakpoints(vec![]);
@@ -59,14 +59,14 @@ fn the_leader_crashes_at_each_station_and_nothing_acknowledged_is_lost() {
             let answer = answer.borrow_mut().take().expect("the call ended");
             let value = w.get("k").kvs[0].value.clone();
             match &answer {
-                Ok(_) => assert_eq!(&value[..], b"1", "seed {seed}, {station}: acknowledged and lost"),
+                Ok(_) => assert_eq!(&value[..], b"1", "seed {seed}, {stage}: acknowledged and lost"),
                 Err(s) => assert!(
                     matches!(s.code, Code::Unavailable | Code::DeadlineExceeded),
-                    "seed {seed}, {station}: {s}"
+                    "seed {seed}, {stage}: {s}"
                 ),
             }
-            if matches!(station, Station::Commit | Station::Apply | Station::Mvcc) {
-                assert_eq!(&value[..], b"1", "seed {seed}, {station}: committed and lost");
+            if matches!(stage, Stage::Commit | Stage::Apply | Stage::Mvcc) {
+                assert_eq!(&value[..], b"1", "seed {seed}, {stage}: committed and lost");
             }
             w.cluster.restart(leader);
             w.settle();
@@ -162,7 +162,7 @@ fn all_members_crash_and_come_back_from_their_disks() {
         // In order, too: then the backend alone has everything.
         (0..3).for_each(|i| w.cluster.stop(i));
         let disk = w.sim.disk("m1");
-        let rows = etcd::backend::DiskBackend::open(&disk).unwrap();
+        let rows = etcd_server::backend::DiskBackend::open(&disk).unwrap();
         assert_eq!(mvcc::Store::restore(mvcc::Config::default(), rows.rows()).revision(), 52);
         (0..3).for_each(|i| w.cluster.restart(i));
         w.settle();
@@ -282,7 +282,8 @@ fn a_read_outlives_a_change_of_leader() {
 #[test]
 fn a_watcher_goes_on_after_its_member_crashed() {
     let w = World::new(10, 3);
-    let options = etcd::client::WatchOptions { key: "k".into(), start_revision: 2, ..Default::default() };
+    let options =
+        etcd_server::client::WatchOptions { key: "k".into(), start_revision: 2, ..Default::default() };
     let seen = Rc::new(RefCell::new(Vec::new()));
     let (mut watcher, s) = (w.client.watcher(None, options), seen.clone());
     w.sim.process("watcher").spawn(async move {
@@ -349,9 +350,9 @@ fn two_runs_of_a_seed_are_the_same() {
 }
 
 #[test]
-fn a_followed_write_leaves_its_stations() {
+fn a_followed_write_leaves_its_stages() {
     let w = World::new(11, 3);
-    let options = etcd::client::WatchOptions { key: "k".into(), ..Default::default() };
+    let options = etcd_server::client::WatchOptions { key: "k".into(), ..Default::default() };
     let mut watcher = w.client.watcher(None, options);
     w.sim.process("watcher").spawn(async move { watcher.recv().await });
     w.run(Duration::from_millis(50));
@@ -360,33 +361,33 @@ fn a_followed_write_leaves_its_stations() {
     w.block(async move { c.put(Some(ctx), put("k", "v")).await }).unwrap();
     w.run(Duration::from_millis(300));
     let trace = w.sim.trace().get(ctx.trace).unwrap();
-    let mut count: BTreeMap<Station, usize> = BTreeMap::new();
+    let mut count: BTreeMap<Stage, usize> = BTreeMap::new();
     for s in &trace.spans {
         assert!(s.end.is_some(), "{} did not end", s.name);
-        if let Some(st) = s.station {
+        if let Some(st) = s.stage {
             *count.entry(st).or_default() += 1;
         }
     }
     let want = [
-        (Station::Propose, 1),
-        (Station::Append, 3),
-        (Station::Quorum, 1),
-        (Station::Commit, 1),
-        (Station::Apply, 3),
-        (Station::Mvcc, 3),
-        (Station::DbPage, 3),
-        (Station::TxnResponse, 1),
-        (Station::EtcdWatch, 1),
+        (Stage::Propose, 1),
+        (Stage::Append, 3),
+        (Stage::Quorum, 1),
+        (Stage::Commit, 1),
+        (Stage::Apply, 3),
+        (Stage::Mvcc, 3),
+        (Stage::DbPage, 3),
+        (Stage::TxnResponse, 1),
+        (Stage::EtcdWatch, 1),
     ];
     assert_eq!(count, BTreeMap::from(want));
-    let propose = trace.spans.iter().find(|s| s.station == Some(Station::Propose)).unwrap();
+    let propose = trace.spans.iter().find(|s| s.stage == Some(Stage::Propose)).unwrap();
     let entry = propose.after().cloned().unwrap();
-    for a in trace.spans.iter().filter(|s| s.station == Some(Station::Append)) {
+    for a in trace.spans.iter().filter(|s| s.stage == Some(Stage::Append)) {
         assert_eq!(a.before().unwrap(), &entry);
         let frame = a.after().cloned().unwrap();
         assert!(frame.windows(entry.len()).any(|w| w == entry), "the WAL record holds the entry");
     }
-    let quorum = trace.spans.iter().find(|s| s.station == Some(Station::Quorum)).unwrap();
+    let quorum = trace.spans.iter().find(|s| s.stage == Some(Stage::Quorum)).unwrap();
     assert!(quorum.end.unwrap() - quorum.start >= Duration::from_micros(300), "a round trip and a sync");
 }
 

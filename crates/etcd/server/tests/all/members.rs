@@ -57,8 +57,11 @@ fn a_learner_catches_up_by_a_snapshot_and_gets_a_vote() {
         hashes_agree(&w);
 
         // A learner answers only what needs no majority.
-        let at =
-            etcd::Client::new(&w.sim, &w.sim.process("client"), vec![w.cluster.client_urls()[index].clone()]);
+        let at = etcd_server::Client::new(
+            &w.sim,
+            &w.sim.process("client"),
+            vec![w.cluster.client_urls()[index].clone()],
+        );
         w.block(async move {
             let refused = errors::NOT_SUPPORTED_FOR_LEARNER.status();
             assert_eq!(at.put(None, put("a", "1")).await.unwrap_err(), refused);

@@ -49,7 +49,7 @@ pub enum Value {
 }
 
 /// An object or a part of one. Copies share their fields until one of them is changed: a request's object is copied at
-/// every station.
+/// every stage.
 #[derive(Clone, Debug)]
 pub struct Struct {
     ty: TypeId,

@@ -1,13 +1,13 @@
 //! Every field of every kind: objects which the original Go code filled and encoded (`tests/golden/corpus`, made by
 //! `tests/conformance/schema`), read and written both ways, byte for byte.
 
-use kube::catalog::Gvk;
-use kube::codec::json::{FieldValidation, decode, decode_text, encode, to_text};
-use kube::codec::{proto, spans};
-use kube::json::Json;
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::{FieldValidation, decode, decode_text, encode, to_text};
+use apimachinery::codec::{proto, spans};
+use apimachinery::json::Json;
 use std::io::Read;
 
-static DATA: &[u8] = include_bytes!("../../../../tests/golden/corpus/kinds.bin.gz");
+static DATA: &[u8] = include_bytes!("../../../../../tests/golden/corpus/kinds.bin.gz");
 
 struct Record {
     name: String,

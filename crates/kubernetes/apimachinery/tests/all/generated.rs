@@ -3,14 +3,14 @@
 //!
 //! `ETCDSCOPE_CASES=file.jsonl.gz` replays another file of the same form and only counts.
 
-use kube::catalog::{Gvk, by_kind};
-use kube::codec::json::{FieldValidation, decode_text, encode};
-use kube::codec::{base64_decode, proto};
-use kube::json::Json;
-use kube::object::Struct;
-use kube::status::Status;
-use kube::time::Time;
-use kube::{defaults, strategy, validation};
+use apimachinery::catalog::{Gvk, by_kind};
+use apimachinery::codec::json::{FieldValidation, decode_text, encode};
+use apimachinery::codec::{base64_decode, proto};
+use apimachinery::json::Json;
+use apimachinery::object::Struct;
+use apimachinery::status::Status;
+use apimachinery::time::Time;
+use apimachinery::{defaults, strategy, validation};
 use std::collections::BTreeMap;
 use std::io::Read;
 
@@ -133,7 +133,7 @@ fn by_allocation(message: &str) -> bool {
         .any(|t| message.contains(t))
 }
 
-fn refused(gvk: &Gvk, s: &Struct, errors: &[kube::field::FieldError]) -> Outcome<()> {
+fn refused(gvk: &Gvk, s: &Struct, errors: &[apimachinery::field::FieldError]) -> Outcome<()> {
     if errors.is_empty() {
         return Ok(());
     }
@@ -210,7 +210,7 @@ fn as_the_original_answered() {
     let other = std::env::var("ETCDSCOPE_CASES").ok();
     let data = match &other {
         Some(f) => std::fs::read(f).unwrap(),
-        None => include_bytes!("../../../../tests/golden/generated/cases.jsonl.gz").to_vec(),
+        None => include_bytes!("../../../../../tests/golden/generated/cases.jsonl.gz").to_vec(),
     };
     let mut text = String::new();
     flate2::read::GzDecoder::new(&data[..]).read_to_string(&mut text).unwrap();

@@ -1,10 +1,10 @@
 //! Patches held to what the originals answered (`tests/golden/patch`, made by `inproc patches`). `PATCH_CASES` names another
 //! corpus.
 
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use apimachinery::patch;
 use flate2::read::GzDecoder;
-use kube::catalog::Gvk;
-use kube::json::Json;
-use kube::patch;
 use std::io::Read;
 
 fn gvk(text: &str) -> Gvk {
@@ -47,7 +47,7 @@ fn ours(case: &Json) -> Result<String, String> {
 
 #[test]
 fn as_the_originals() {
-    let default = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/golden/patch/cases.jsonl.gz");
+    let default = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/golden/patch/cases.jsonl.gz");
     let file = std::env::var("PATCH_CASES").unwrap_or_else(|_| default.to_owned());
     let mut text = String::new();
     GzDecoder::new(std::fs::File::open(file).unwrap()).read_to_string(&mut text).unwrap();

@@ -3,9 +3,9 @@
 use super::{Attributes, Verb, find};
 use crate::object::Object;
 use crate::server::Server;
-use expression::Value;
-use kube::json::Json;
-use kube::selector::labels::Selector;
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
+use cel::Value;
 use sim::Ctx;
 use std::collections::BTreeMap;
 use std::rc::Rc;

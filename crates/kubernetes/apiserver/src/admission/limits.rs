@@ -4,9 +4,9 @@ use super::{Attributes, Verb, all};
 use crate::errors::{ApiError, aggregate};
 use crate::object::Object;
 use crate::server::Server;
-use kube::object::{Struct, Value};
-use kube::quantity::Quantity;
-use kube::resources::{self, ResourceList};
+use apimachinery::object::{Struct, Value};
+use apimachinery::quantity::Quantity;
+use apimachinery::resources::{self, ResourceList};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -18,7 +18,7 @@ use crate::env::Note;
 use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
-use sim::{Ctx, Station};
+use sim::{Ctx, Stage};
 use std::rc::Rc;
 
 /// What is being done.
@@ -142,7 +142,7 @@ fn enabled(server: &Server, name: &str, default: bool) -> bool {
     default || flags.enable_admission_plugins.contains(name)
 }
 
-/// The mutating phase: station *mutate*.
+/// The mutating phase: stage *mutate*.
 pub async fn mutate(
     server: &Rc<Server>,
     ctx: Option<Ctx>,
@@ -151,7 +151,7 @@ pub async fn mutate(
     old: Option<&Object>,
     attempt: u32,
 ) -> Result<(), ApiError> {
-    let span = server.env.station(ctx, Station::Mutate).await;
+    let span = server.env.stage(ctx, Stage::Mutate).await;
     span.note("attempt", attempt.to_string());
     span.came_as(obj);
     let mut before = span.is_some().then(|| obj.clone());
@@ -190,7 +190,7 @@ pub async fn mutate(
     Ok(())
 }
 
-/// The validating phase: station *admit*. For a deletion only the old object is given. `warn` takes warnings for the client.
+/// The validating phase: stage *admit*. For a deletion only the old object is given. `warn` takes warnings for the client.
 pub async fn validate(
     server: &Rc<Server>,
     ctx: Option<Ctx>,
@@ -199,7 +199,7 @@ pub async fn validate(
     old: Option<&Object>,
     warn: &dyn Fn(String),
 ) -> Result<(), ApiError> {
-    let span = server.env.station(ctx, Station::Admit).await;
+    let span = server.env.stage(ctx, Stage::Admit).await;
     if let Some(obj) = obj.or(old) {
         span.came_as(obj);
     }

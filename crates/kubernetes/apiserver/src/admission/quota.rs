@@ -7,11 +7,11 @@ use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
 use crate::storage::{Changed, StorageError, UpdateOptions};
-use kube::object::{Struct, Value};
-use kube::quantity::{Format, Quantity};
-use kube::quota;
-use kube::resources::{ResourceList, list_at};
-use kube::time::Time;
+use apimachinery::object::{Struct, Value};
+use apimachinery::quantity::{Format, Quantity};
+use apimachinery::quota;
+use apimachinery::resources::{ResourceList, list_at};
+use apimachinery::time::Time;
 use sim::Ctx;
 use std::rc::Rc;
 

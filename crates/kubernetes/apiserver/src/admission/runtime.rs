@@ -4,7 +4,7 @@ use super::{Attributes, Verb, find};
 use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
-use kube::object::Struct;
+use apimachinery::object::Struct;
 use sim::Ctx;
 use std::rc::Rc;
 

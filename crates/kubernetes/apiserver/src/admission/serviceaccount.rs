@@ -4,8 +4,8 @@ use super::{Attributes, Verb, find};
 use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
-use kube::json::Json;
-use kube::object::{Struct, Value};
+use apimachinery::json::Json;
+use apimachinery::object::{Struct, Value};
 use sim::{Ctx, Duration};
 use std::rc::Rc;
 
@@ -105,7 +105,7 @@ fn mount_token(server: &Rc<Server>, pod: &mut Struct) {
         let mut volumes: Vec<Value> = pod.list_at("spec.volumes").to_vec();
         if let Some(kind) = pod.struct_at("spec").and_then(|s| s.field("volumes")).map(|f| &f.kind)
             && let Some(elem) = kind.elem()
-            && let Ok(v) = kube::codec::json::decode_kind(elem, &json)
+            && let Ok(v) = apimachinery::codec::json::decode_kind(elem, &json)
         {
             volumes.push(v);
             pod.set_at("spec.volumes", volumes);

@@ -4,7 +4,7 @@ use super::{Attributes, Verb, all};
 use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
-use kube::object::Struct;
+use apimachinery::object::Struct;
 use std::rc::Rc;
 
 /// The newest class that an annotation makes the default.
@@ -82,7 +82,7 @@ pub(super) fn resize(
     if !a.core("persistentvolumeclaims") || !a.subresource.is_empty() {
         return Ok(());
     }
-    let asked = |o: &Struct| kube::resources::list_at(o, "spec.resources.requests").remove("storage");
+    let asked = |o: &Struct| apimachinery::resources::list_at(o, "spec.resources.requests").remove("storage");
     if asked(new) <= asked(old) {
         return Ok(());
     }

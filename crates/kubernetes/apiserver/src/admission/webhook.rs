@@ -9,7 +9,7 @@ use crate::client::{ClientError, HttpClient};
 use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 use sim::Ctx;
 use std::rc::Rc;
 use std::time::Duration;

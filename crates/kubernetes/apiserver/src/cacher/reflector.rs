@@ -5,7 +5,7 @@ use crate::env::Note;
 use crate::storage::{EventType, ListOptions, Operation, ReadAt, StorageWatch};
 use futures::channel::mpsc;
 use futures::{FutureExt, SinkExt, StreamExt, select_biased};
-use sim::Station;
+use sim::Stage;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
@@ -144,17 +144,17 @@ async fn follow(
                     cacher.moved(e.revision.unsigned_abs());
                 }
                 Ok(e) => {
-                    let span = cacher.env.station(e.ctx, Station::EtcdWatch).await;
+                    let span = cacher.env.stage(e.ctx, Stage::EtcdWatch).await;
                     span.note("revision", e.revision.to_string());
                     span.note("key", e.key.as_str());
                     drop(span);
-                    let span = cacher.env.station(e.ctx, Station::Reflector).await;
+                    let span = cacher.env.stage(e.ctx, Stage::Reflector).await;
                     span.note("reflector", format!("storage/cacher.go:{}", cacher.store.resource_prefix));
                     if let Some(object) = &e.object {
                         span.went_as(object);
                     }
                     drop(span);
-                    let span = cacher.env.station(e.ctx, Station::WatchCache).await;
+                    let span = cacher.env.stage(e.ctx, Stage::WatchCache).await;
                     let event = cacher.apply(&e);
                     span.note("resourceVersion", event.revision.to_string());
                     span.note("watchers", cacher.watchers.borrow().len().to_string());

@@ -1,6 +1,6 @@
 //! Values that the original refuses although nothing here depends on them.
 
-use kube::catalog;
+use apimachinery::catalog;
 
 /// Every gate's name. Made from `featuregate.Feature` in the released modules, and tried with the original.
 const GATES: &str = include_str!("gates.txt");

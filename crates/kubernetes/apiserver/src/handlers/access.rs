@@ -4,9 +4,9 @@ use super::{Call, decode, raw_response};
 use crate::authn::{User, user_json};
 use crate::authz::{self, Ask};
 use crate::errors::{ApiError, FieldFault};
-use kube::catalog::Gvk;
-use kube::json::{Json, go_quote};
-use kube::object::Struct;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::{Json, go_quote};
+use apimachinery::object::Struct;
 use wire::http::Response;
 
 /// Answers a review; `None` if the request is none.
@@ -45,7 +45,7 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
     );
     match kind {
         "SelfSubjectReview" => {
-            let now = kube::time::Time::from_unix(call.server.env.unix_seconds());
+            let now = apimachinery::time::Time::from_unix(call.server.env.unix_seconds());
             s.set_at("metadata.creationTimestamp", now);
             s.remove("status");
             let mut status = Json::obj();
@@ -98,9 +98,9 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
     s.set_gvk(&gvk);
     let output = crate::negotiate::output(&call.req, &call.query, false, false)?;
     let body = if output.media == crate::negotiate::Media::Protobuf {
-        kube::codec::proto::encode(&gvk, &s)
+        apimachinery::codec::proto::encode(&gvk, &s)
     } else {
-        let mut text = kube::codec::json::to_vec(&gvk, &s);
+        let mut text = apimachinery::codec::json::to_vec(&gvk, &s);
         text.push(b'\n');
         text
     };
@@ -112,15 +112,16 @@ fn read(call: &Call, gvk: &Gvk) -> Result<Option<Struct>, ApiError> {
     let validation = crate::request::FieldValidation::Warn;
     let bad = |e: String| ApiError::bad_request(e);
     let s = match crate::negotiate::input(&call.req)? {
-        Media::Protobuf => {
-            kube::codec::proto::decode(&call.req.body).map(|(_, s)| s).map_err(|e| bad(e.to_string()))?
-        }
-        Media::Json => kube::codec::json::decode_text(gvk, &call.req.body, validation)
+        Media::Protobuf => apimachinery::codec::proto::decode(&call.req.body)
+            .map(|(_, s)| s)
+            .map_err(|e| bad(e.to_string()))?,
+        Media::Json => apimachinery::codec::json::decode_text(gvk, &call.req.body, validation)
             .map(|(s, _)| s)
             .map_err(|e| bad(e.to_string()))?,
         Media::Yaml => {
-            let json = kube::yaml::to_json(&call.req.body).map_err(|e| e.converting()).map_err(bad)?;
-            kube::codec::json::decode(gvk, &json, validation)
+            let json =
+                apimachinery::yaml::to_json(&call.req.body).map_err(|e| e.converting()).map_err(bad)?;
+            apimachinery::codec::json::decode(gvk, &json, validation)
                 .map(|(s, _)| s)
                 .map_err(|e| bad(e.to_string()))?
         }
@@ -135,7 +136,7 @@ fn check(kind: &str, namespace: &str, s: &Struct) -> Result<(), ApiError> {
     let local = kind == "LocalSubjectAccessReview";
     let mut faults = Vec::new();
     let mut wrong = |field: &str, value: &str, why: &str| faults.push(FieldFault::invalid(field, value, why));
-    let shown = path.map_or_else(|| "null".to_owned(), kube::internal::json);
+    let shown = path.map_or_else(|| "null".to_owned(), apimachinery::internal::json);
     if resource.is_some() && path.is_some() {
         wrong(
             "spec.nonResourceAttributes",
@@ -186,7 +187,7 @@ fn ask(s: &Struct) -> Ask {
 async fn rules(call: &Call, s: &mut Struct, namespace: &str) {
     let (mut resources, mut others) = (Vec::new(), Vec::new());
     for rule in authz::rules_of(&call.server, &call.user, namespace).await {
-        let j = kube::codec::json::encode(&rule);
+        let j = apimachinery::codec::json::encode(&rule);
         if j.items_at("resources").is_empty() {
             others.push(j);
         } else {

@@ -10,9 +10,9 @@ use crate::object::Object;
 use crate::registry::prepare::match_namespace;
 use crate::registry::{NewObject, Updating, dedup_owners};
 use crate::request::WriteQuery;
-use kube::catalog::Gvk;
-use kube::json::Json;
-use sim::Station;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use sim::Stage;
 use wire::http::Response;
 
 struct Applied<'a> {
@@ -26,7 +26,7 @@ struct Applied<'a> {
 impl NewObject for Applied<'_> {
     async fn build(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
-        let span = call.server.env.station(call.ctx, Station::Decode).await;
+        let span = call.server.env.stage(call.ctx, Stage::Decode).await;
         span.note("attempt", attempt.to_string());
         span.note("patch", "Apply");
         span.came(|| call.req.body.clone());
@@ -73,7 +73,7 @@ fn manifest(call: &Call, scope: &Scope) -> Result<Json, ApiError> {
     if call.req.body.len() > decode::MAX_BODY {
         return Err(ApiError::request_entity_too_large("limit is 3145728"));
     }
-    let json = kube::yaml::to_json(&call.req.body)
+    let json = apimachinery::yaml::to_json(&call.req.body)
         .map_err(|e| ApiError::bad_request(format!("error decoding YAML: {}", e.converting())))?;
     let found = Gvk::from_api_version(json.str_at("apiVersion"), json.str_at("kind"));
     if found != scope.gvk {

@@ -1,15 +1,15 @@
-//! From the bytes of a body to an object with its defaults: stations *decode* and *default*.
+//! From the bytes of a body to an object with its defaults: stages *decode* and *default*.
 
 use super::{Call, Scope};
 use crate::env::Note;
 use crate::errors::ApiError;
 use crate::negotiate::Media;
 use crate::object::Object;
-use kube::catalog::Gvk;
-use kube::codec::json::{DecodeError, FieldValidation};
-use kube::json::{Json, JsonLike, View, go_quote, parse_node};
-use kube::object::Struct;
-use sim::Station;
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::{DecodeError, FieldValidation};
+use apimachinery::json::{Json, JsonLike, View, go_quote, parse_node};
+use apimachinery::object::Struct;
+use sim::Stage;
 
 /// Longest body, bytes: 3 MiB, a little above etcd's limit for a request.
 pub const MAX_BODY: usize = 3_145_728;
@@ -63,7 +63,7 @@ pub async fn body(
     if call.req.body.len() > MAX_BODY {
         return Err(ApiError::request_entity_too_large("limit is 3145728"));
     }
-    let span = call.server.env.station(call.ctx, Station::Decode).await;
+    let span = call.server.env.stage(call.ctx, Stage::Decode).await;
     span.note("content type", media.name());
     span.note("fieldValidation", format!("{validation:?}"));
     span.came(|| call.req.body.clone());
@@ -93,7 +93,7 @@ pub fn gives(call: &Call, path: &str) -> bool {
     let body = &call.req.body;
     let json = match crate::negotiate::input(&call.req) {
         Ok(Media::Json) => Json::parse(body).ok(),
-        Ok(Media::Yaml) => kube::yaml::to_json(body).ok(),
+        Ok(Media::Yaml) => apimachinery::yaml::to_json(body).ok(),
         _ => None,
     };
     json.is_none_or(|j| j.at(path).and_then(Json::as_obj).is_some_and(|m| !m.is_empty()))
@@ -101,10 +101,10 @@ pub fn gives(call: &Call, path: &str) -> bool {
 
 /// Version defaulting, and for custom resources pruning and the schema's defaults.
 pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) -> Result<Object, ApiError> {
-    let span = call.server.env.station(call.ctx, Station::Default).await;
+    let span = call.server.env.stage(call.ctx, Stage::Default).await;
     span.came_as(&obj);
     match (&mut obj, &scope.registry.crd) {
-        (Object::Typed(s), _) => kube::defaults::apply(s),
+        (Object::Typed(s), _) => apimachinery::defaults::apply(s),
         (Object::Custom(j), Some(crd)) => {
             crd.prune_and_default(&gvk.version, j);
         }
@@ -132,14 +132,14 @@ pub fn decode_typed(
     validation: FieldValidation,
 ) -> Result<(Struct, Vec<String>), ApiError> {
     if media == Media::Protobuf {
-        let (found, mut s) =
-            kube::codec::proto::decode(body).map_err(|e| unhandled(None, wanted, &e.to_string(), body))?;
+        let (found, mut s) = apimachinery::codec::proto::decode(body)
+            .map_err(|e| unhandled(None, wanted, &e.to_string(), body))?;
         check_kind(&found, wanted, body)?;
         s.set_gvk(&found);
         return Ok((s, Vec::new()));
     }
     let text: std::borrow::Cow<'_, [u8]> = if media == Media::Yaml {
-        let json = kube::yaml::to_json(body).map_err(|e| e.converting()).map_err(|e| {
+        let json = apimachinery::yaml::to_json(body).map_err(|e| e.converting()).map_err(|e| {
             unhandled(None, wanted, &format!("couldn't get version/kind; json parse error: {e}"), body)
         })?;
         json.to_vec().into()
@@ -159,7 +159,7 @@ pub fn decode_typed(
         return Err(unhandled(Some(&found), wanted, &why, body));
     }
     check_kind(&found, wanted, body)?;
-    let (mut s, warnings) = kube::codec::json::decode_node(wanted, &node, &text, validation)
+    let (mut s, warnings) = apimachinery::codec::json::decode_node(wanted, &node, &text, validation)
         .map_err(|e| unhandled(Some(&found), wanted, &e.to_string(), body))?;
     s.set_gvk(wanted);
     Ok((s, if validation == FieldValidation::Warn { warnings } else { Vec::new() }))
@@ -224,7 +224,7 @@ fn check_kind(found: &Gvk, wanted: &Gvk, body: &[u8]) -> Result<(), ApiError> {
     if found == wanted {
         return Ok(());
     }
-    let known = kube::schema::schema().kind(&found.group, &found.version, &found.kind).is_some();
+    let known = apimachinery::schema::schema().kind(&found.group, &found.version, &found.kind).is_some();
     if !known {
         let why = DecodeError::NoKind(found.clone()).to_string();
         return Err(unhandled(Some(found), wanted, &why, body));
@@ -260,7 +260,7 @@ fn custom(
         Media::Protobuf => {
             return Err(ApiError::unsupported_media_type(&["application/json", "application/yaml"]));
         }
-        Media::Yaml => kube::yaml::to_json(body).map_err(|e| e.converting()).map_err(parse_error)?,
+        Media::Yaml => apimachinery::yaml::to_json(body).map_err(|e| e.converting()).map_err(parse_error)?,
         Media::Json => Json::parse(body).map_err(|e| parse_error(e.to_string()))?,
     };
     let Json::Obj(_) = &json else {

@@ -7,7 +7,7 @@ use crate::negotiate::Media;
 use crate::registry::{DeleteOptions, ReadOptions, returns_deleted_object};
 use crate::request::ListQuery;
 use crate::storage::ListResult;
-use kube::json::Json;
+use apimachinery::json::Json;
 use wire::http::Response;
 
 fn options(call: &Call) -> Result<DeleteOptions, ApiError> {
@@ -18,7 +18,7 @@ fn options(call: &Call) -> Result<DeleteOptions, ApiError> {
         Json::obj()
     } else {
         match crate::negotiate::input(&call.req)? {
-            Media::Yaml => kube::yaml::to_json(&call.req.body)
+            Media::Yaml => apimachinery::yaml::to_json(&call.req.body)
                 .map_err(|e| e.converting())
                 .map_err(ApiError::bad_request)?,
             Media::Json => Json::parse(&call.req.body).map_err(|e| {
@@ -53,8 +53,8 @@ fn options(call: &Call) -> Result<DeleteOptions, ApiError> {
 }
 
 fn protobuf_options(body: &[u8]) -> Result<Json, ApiError> {
-    kube::codec::proto::decode(body)
-        .map(|(_, s)| kube::codec::json::encode(&s))
+    apimachinery::codec::proto::decode(body)
+        .map(|(_, s)| apimachinery::codec::json::encode(&s))
         .map_err(|e| ApiError::bad_request(e.to_string()))
 }
 

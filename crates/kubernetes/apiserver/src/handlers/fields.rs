@@ -7,9 +7,9 @@ use crate::object::Object;
 use crate::registry::{Registry, strategy};
 use crate::request::WriteQuery;
 use crate::server::Server;
-use kube::catalog::Gvk;
-use kube::json::Json;
-use kube::object::{Struct, Value};
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use apimachinery::object::{Struct, Value};
 use std::rc::Rc;
 
 /// What a request's fields are read by.
@@ -30,7 +30,7 @@ impl Reading<'_> {
 
     fn json(&self, obj: &Object) -> Json {
         match obj {
-            Object::Typed(s) => kube::codec::json::encode(&self.spoken(s)),
+            Object::Typed(s) => apimachinery::codec::json::encode(&self.spoken(s)),
             Object::Custom(_) => obj.to_json(),
         }
     }
@@ -64,7 +64,7 @@ impl Reading<'_> {
     fn now(&self, server: &Server) -> String {
         match self.subresource {
             "scale" => String::new(),
-            _ => kube::time::Time::from_unix(server.env.unix_seconds()).to_rfc3339(),
+            _ => apimachinery::time::Time::from_unix(server.env.unix_seconds()).to_rfc3339(),
         }
     }
 }
@@ -83,10 +83,10 @@ pub fn track_fields(
     let typed = new.typed().map(|s| reading.spoken(s));
     let live = match (old, &typed) {
         (Some(o), _) => reading.json(o),
-        (None, Some(s)) => kube::codec::json::encode(&Struct::new(s.type_id())),
+        (None, Some(s)) => apimachinery::codec::json::encode(&Struct::new(s.type_id())),
         (None, None) => Json::obj(),
     };
-    let wanted = typed.as_ref().map_or_else(|| new.to_json(), kube::codec::json::encode);
+    let wanted = typed.as_ref().map_or_else(|| new.to_json(), apimachinery::codec::json::encode);
     let entries = managedfields::update(&Update {
         live: &live,
         new: &wanted,
@@ -106,13 +106,13 @@ pub fn track_fields(
 /// [`track_fields`] for an object that is answered but never stored.
 pub fn track_unstored(server: &Server, s: &mut Struct, manager: &str, api_version: &str) {
     let entries = managedfields::update(&Update {
-        live: &kube::codec::json::encode(&Struct::new(s.type_id())),
-        new: &kube::codec::json::encode(s),
+        live: &apimachinery::codec::json::encode(&Struct::new(s.type_id())),
+        new: &apimachinery::codec::json::encode(s),
         shape: &Shape::Struct(s.ty()),
         api_version,
         subresource: "",
         manager,
-        now: &kube::time::Time::from_unix(server.env.unix_seconds()).to_rfc3339(),
+        now: &apimachinery::time::Time::from_unix(server.env.unix_seconds()).to_rfc3339(),
         reset_fields: &Set::default(),
     });
     let mut obj = Object::Typed(s.clone());
@@ -188,7 +188,7 @@ impl Call {
         let empty = Struct::of_kind(&scope.gvk).filter(|_| scope.registry.crd.is_none());
         let live = match (old, &empty) {
             (Some(o), _) => reading.json(o),
-            (None, Some(s)) => kube::codec::json::encode(s),
+            (None, Some(s)) => apimachinery::codec::json::encode(s),
             (None, None) => Json::obj(),
         };
         let shape = reading.shape(empty.as_ref());

@@ -3,12 +3,12 @@
 use super::{Call, Scope, respond};
 use crate::env::Note;
 use crate::errors::ApiError;
-use sim::Station;
+use sim::Stage;
 use wire::http::Response;
 
 pub async fn get(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let span = call.server.env.station(call.ctx, Station::Storage).await;
+    let span = call.server.env.stage(call.ctx, Stage::Storage).await;
     span.note("operation", "Get");
     let version = call.query.text("resourceVersion");
     let found =

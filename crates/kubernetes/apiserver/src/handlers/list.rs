@@ -5,14 +5,14 @@ use crate::env::Note;
 use crate::errors::ApiError;
 use crate::registry::ReadOptions;
 use crate::request::ListQuery;
-use sim::Station;
+use sim::Stage;
 use wire::http::Response;
 
 pub async fn list(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
     let query = ListQuery::parse(&call.query, false)?;
     let selectors = call.selectors(scope, &query)?;
-    let span = call.server.env.station(call.ctx, Station::Storage).await;
+    let span = call.server.env.stage(call.ctx, Stage::Storage).await;
     span.note("operation", "GetList");
     let options = ReadOptions { query: &query, namespace: &call.info.namespace, selectors };
     let result = scope.registry.list(span.inside(call.ctx), options).await;

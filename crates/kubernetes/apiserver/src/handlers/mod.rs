@@ -32,7 +32,7 @@ use crate::registry::Registry;
 use crate::request::{ListQuery, Query, RequestInfo};
 use crate::selector::Selectors;
 use crate::server::Server;
-use kube::catalog::Gvk;
+use apimachinery::catalog::Gvk;
 use sim::{Conn, Ctx};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

@@ -8,12 +8,12 @@ use crate::object::Object;
 use crate::registry::{NewObject, Updating, dedup_owners};
 use crate::request::{FieldValidation, WriteQuery};
 use crate::storage::is_too_large;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::{Json, append_string, go_quote};
+use apimachinery::object::Value;
+use apimachinery::patch::{PatchError, PatchType, go_value};
 use bytes::Bytes;
-use kube::catalog::Gvk;
-use kube::json::{Json, append_string, go_quote};
-use kube::object::Value;
-use kube::patch::{PatchError, PatchType, go_value};
-use sim::Station;
+use sim::Stage;
 use wire::http::Response;
 
 const JSON_PATCH: &str = "application/json-patch+json";
@@ -52,7 +52,7 @@ impl NewObject for Patch<'_> {
             return Err(ApiError::not_found(&info.group, &info.resource, &self.call.info.name));
         };
         let env = &self.call.server.env;
-        let span = env.station(self.call.ctx, Station::Decode).await;
+        let span = env.stage(self.call.ctx, Stage::Decode).await;
         span.note("attempt", attempt.to_string());
         span.note("patch", format!("{:?}", self.kind));
         span.came(|| self.call.req.body.clone());
@@ -69,14 +69,15 @@ impl NewObject for Patch<'_> {
             let validation = self.options.field_validation;
             reread(self.call, self.scope, &json, validation, &shown).map_err(|e| {
                 // A strategic merge patch is not read from text: wrong types have other words.
-                let ty = kube::schema::schema().kind(
+                let ty = apimachinery::schema::schema().kind(
                     &self.scope.gvk.group,
                     &self.scope.gvk.version,
                     &self.scope.gvk.kind,
                 );
                 let strategic = self.kind == PatchType::Strategic;
-                let fault =
-                    ty.filter(|_| strategic).and_then(|ty| kube::codec::unstructured::fault(ty, &json));
+                let fault = ty
+                    .filter(|_| strategic)
+                    .and_then(|ty| apimachinery::codec::unstructured::fault(ty, &json));
                 fault.map_or(e, |text| strict_error(&shown(), &text))
             })
         });
@@ -108,7 +109,7 @@ impl NewObject for Patch<'_> {
 /// The present object as the request's version prints it, patched.
 fn apply(scope: &Scope, kind: PatchType, body: &Json, old: &Object) -> Result<Json, ApiError> {
     let present = shown_as(scope, old);
-    kube::patch::apply(kind, &scope.gvk, &present.to_json(), body).map_err(patch_error)
+    apimachinery::patch::apply(kind, &scope.gvk, &present.to_json(), body).map_err(patch_error)
 }
 
 /// The object in the version of the request.
@@ -168,7 +169,7 @@ fn patched_text(present: &Object, patched: &Json) -> String {
 
 /// Writes a value of the patched object; `present` is what stood there before.
 fn opened(out: &mut Vec<u8>, patched: &Json, present: Option<&Value>) {
-    if let Some(text) = present.map(kube::codec::json::value_text)
+    if let Some(text) = present.map(apimachinery::codec::json::value_text)
         && Json::parse(text.as_bytes()).is_ok_and(|was| was == *patched)
     {
         out.extend_from_slice(text.as_bytes());
@@ -225,7 +226,7 @@ pub(super) fn reread(
             gvk.api_version()
         )));
     }
-    match kube::codec::json::decode(gvk, json, validation) {
+    match apimachinery::codec::json::decode(gvk, json, validation) {
         Ok((mut s, warnings)) => {
             if validation == FieldValidation::Warn {
                 warnings.into_iter().for_each(|w| call.warn(w));

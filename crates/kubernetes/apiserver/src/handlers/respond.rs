@@ -1,5 +1,5 @@
 //! Encoding of answers: the object in the request's version, as JSON, YAML, protobuf, a Table or only its metadata;
-//! lists and watch events likewise. The station *answer*.
+//! lists and watch events likewise. The stage *answer*.
 
 use super::{Call, Scope};
 use crate::cacher::ClientEvent;
@@ -9,11 +9,11 @@ use crate::negotiate::{As, Media, Output};
 use crate::object::Object;
 use crate::printers;
 use crate::storage::{EventType, ListResult};
+use apimachinery::catalog::Gvk;
+use apimachinery::json::{Json, append_string, indent_text};
+use apimachinery::object::{Struct, Value};
 use bytes::Bytes;
-use kube::catalog::Gvk;
-use kube::json::{Json, append_string, indent_text};
-use kube::object::{Struct, Value};
-use sim::Station;
+use sim::Stage;
 use std::rc::Rc;
 use wire::http::Response;
 
@@ -40,7 +40,7 @@ fn finish(output: Output, json: Vec<u8>) -> Vec<u8> {
     match output.media {
         Media::Yaml => {
             let j = Json::parse(&json).unwrap_or_default();
-            kube::yaml::from_json(&j).into_bytes()
+            apimachinery::yaml::from_json(&j).into_bytes()
         }
         _ if output.pretty => indent_text(&json, "  "),
         _ => {
@@ -83,7 +83,7 @@ pub async fn status_body(
     status: u16,
     json: Vec<u8>,
 ) -> Result<Response, ApiError> {
-    let span = call.server.env.station(call.ctx, Station::Answer).await;
+    let span = call.server.env.stage(call.ctx, Stage::Answer).await;
     span.note("status", status.to_string());
     let body: Bytes = finish(output, json).into();
     span.went(|| body.clone());
@@ -98,14 +98,14 @@ pub async fn object(
     status: u16,
     obj: &Object,
 ) -> Result<Response, ApiError> {
-    let span = call.server.env.station(call.ctx, Station::Answer).await;
+    let span = call.server.env.stage(call.ctx, Stage::Answer).await;
     span.note("status", status.to_string());
     span.note("content type", output.media.name());
     span.came_as(obj);
     let shown = versioned(scope, obj);
     let body: Bytes = match output.convert {
         As::Object if output.media == Media::Protobuf => match &shown {
-            Object::Typed(s) => kube::codec::proto::encode(&s.gvk(), s),
+            Object::Typed(s) => apimachinery::codec::proto::encode(&s.gvk(), s),
             Object::Custom(_) => return Err(ApiError::not_acceptable(&["application/json"])),
         },
         As::Object => finish(output, shown.to_text()),
@@ -165,7 +165,7 @@ pub async fn list(
     output: Output,
     list: &ListResult,
 ) -> Result<Response, ApiError> {
-    let span = call.server.env.station(call.ctx, Station::Answer).await;
+    let span = call.server.env.stage(call.ctx, Stage::Answer).await;
     span.note("status", "200");
     span.note("content type", output.media.name());
     let meta = ListMeta {
@@ -255,7 +255,7 @@ fn protobuf_list(scope: &Scope, kind: &str, list: &ListResult) -> Vec<u8> {
         })
         .collect();
     s.set("items", items);
-    kube::codec::proto::encode(&gvk, &s)
+    apimachinery::codec::proto::encode(&gvk, &s)
 }
 
 /// `PartialObjectMetadata`.
@@ -270,16 +270,17 @@ fn partial(obj: &Object) -> Vec<u8> {
 fn metadata_text(obj: &Object) -> Vec<u8> {
     match obj {
         Object::Typed(s) => {
-            s.struct_at("metadata").map_or_else(|| b"{}".to_vec(), kube::codec::json::to_text)
+            s.struct_at("metadata").map_or_else(|| b"{}".to_vec(), apimachinery::codec::json::to_text)
         }
         Object::Custom(j) => {
             // The typed form of ObjectMeta, so that the order is the struct's.
             let meta = j.get("metadata").cloned().unwrap_or_else(Json::obj);
-            let ty = kube::schema::schema().by_name("meta/v1.ObjectMeta").map(|t| t.id);
-            let decoded =
-                ty.and_then(|t| kube::codec::json::decode_kind(&kube::schema::Kind::Struct(t), &meta).ok());
+            let ty = apimachinery::schema::schema().by_name("meta/v1.ObjectMeta").map(|t| t.id);
+            let decoded = ty.and_then(|t| {
+                apimachinery::codec::json::decode_kind(&apimachinery::schema::Kind::Struct(t), &meta).ok()
+            });
             match decoded {
-                Some(Value::Struct(s)) => kube::codec::json::to_text(&s),
+                Some(Value::Struct(s)) => apimachinery::codec::json::to_text(&s),
                 _ => meta.to_vec(),
             }
         }
@@ -354,7 +355,7 @@ pub fn watch_event(call: &Call, scope: &Scope, output: Output, e: &ClientEvent, 
         && output.convert == As::Object
         && let Object::Typed(s) = &shown
     {
-        return protobuf_event(event_name(e.kind), &kube::codec::proto::encode(&s.gvk(), s));
+        return protobuf_event(event_name(e.kind), &apimachinery::codec::proto::encode(&s.gvk(), s));
     }
     let text = match output.convert {
         As::Object => shown.to_text(),
@@ -378,7 +379,7 @@ fn event_text(kind: &str, object: &[u8]) -> Vec<u8> {
 }
 
 fn protobuf_event(kind: &str, object: &[u8]) -> Bytes {
-    use kube::codec::proto::put_varint;
+    use apimachinery::codec::proto::put_varint;
     let mut raw = vec![0x0a];
     put_varint(&mut raw, object.len() as u64);
     raw.extend_from_slice(object);
@@ -425,9 +426,13 @@ pub fn watch_error(output: Output, e: &ApiError) -> Bytes {
     if output.media == Media::Protobuf {
         let gvk = Gvk::new("", "v1", "Status");
         let json = Json::parse(&e.to_json()).unwrap_or_default();
-        let decoded = kube::codec::json::decode(&gvk, &json, kube::codec::json::FieldValidation::Ignore);
+        let decoded = apimachinery::codec::json::decode(
+            &gvk,
+            &json,
+            apimachinery::codec::json::FieldValidation::Ignore,
+        );
         if let Ok((s, _)) = decoded {
-            return protobuf_event("ERROR", &kube::codec::proto::encode(&gvk, &s));
+            return protobuf_event("ERROR", &apimachinery::codec::proto::encode(&gvk, &s));
         }
     }
     event_text("ERROR", &e.to_json()).into()

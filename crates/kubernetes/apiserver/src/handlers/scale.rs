@@ -7,10 +7,10 @@ use crate::errors::ApiError;
 use crate::object::Object;
 use crate::registry::{NewObject, Updating};
 use crate::request::WriteQuery;
-use kube::catalog::Gvk;
-use kube::json::Json;
-use kube::object::Struct;
-use kube::patch::PatchType;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use apimachinery::object::Struct;
+use apimachinery::patch::PatchType;
 use std::collections::BTreeMap;
 use wire::http::Response;
 
@@ -98,9 +98,9 @@ impl NewObject for SetReplicas<'_> {
             Source::Patch(kind, body) => {
                 let present = scale_of(self.scope, old);
                 let gvk = present.gvk();
-                let patched =
-                    kube::patch::apply(*kind, &gvk, &present.to_json(), body).map_err(patch::patch_error)?;
-                let (s, _) = kube::codec::json::decode(&gvk, &patched, self.options.field_validation)
+                let patched = apimachinery::patch::apply(*kind, &gvk, &present.to_json(), body)
+                    .map_err(patch::patch_error)?;
+                let (s, _) = apimachinery::codec::json::decode(&gvk, &patched, self.options.field_validation)
                     .map_err(|e| ApiError::bad_request(e.to_string()))?;
                 Object::Typed(s)
             }

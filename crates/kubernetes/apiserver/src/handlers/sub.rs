@@ -7,7 +7,7 @@ use crate::errors::{ApiError, Details};
 use crate::object::Object;
 use crate::registry::{DeleteOptions, NewObject, Updating};
 use crate::request::WriteQuery;
-use kube::object::Struct;
+use apimachinery::object::Struct;
 use wire::http::Response;
 
 /// `None`: the ordinary handlers take it.
@@ -86,7 +86,7 @@ fn scheduled(pod: &mut Struct, now: i64) {
     let Some(mut c) = Struct::named("core/v1.PodCondition") else { return };
     c.set("type", "PodScheduled");
     c.set("status", "True");
-    c.set("lastTransitionTime", kube::time::Time::from_unix(now));
+    c.set("lastTransitionTime", apimachinery::time::Time::from_unix(now));
     match at {
         Some(i) => {
             pod.set_at(&format!("status.conditions[{i}]"), c);

@@ -8,12 +8,12 @@ use super::{Call, Scope, respond};
 use crate::authn::User;
 use crate::errors::{ApiError, FieldFault};
 use crate::object::Object;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use apimachinery::object::Struct;
+use apimachinery::time::Time;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use kube::catalog::Gvk;
-use kube::json::Json;
-use kube::object::Struct;
-use kube::time::Time;
 use sha2::Digest;
 use wire::http::Response;
 

@@ -11,7 +11,7 @@ use crate::request::ListQuery;
 use crate::selector::{Attributes, Selectors};
 use crate::storage::{EventType, ReadAt};
 use futures::{FutureExt, pin_mut, select_biased};
-use sim::{Conn, Station, Time};
+use sim::{Conn, Stage, Time};
 use std::rc::Rc;
 use std::time::Duration;
 use wire::http::{LAST_CHUNK, Response, chunk};
@@ -102,7 +102,7 @@ async fn start(
     deadline: Time,
 ) -> Result<Source, ApiError> {
     let registry = &scope.registry;
-    let span = call.server.env.station(call.ctx, Station::Storage).await;
+    let span = call.server.env.stage(call.ctx, Stage::Storage).await;
     span.note("operation", "Watch");
     span.note("key", key.as_str());
     if let Some(cacher) = &registry.cacher {
@@ -235,7 +235,7 @@ async fn pump(call: &Call, scope: &Scope, conn: &Conn, output: Output, mut sourc
             Some(Err(e)) => return send_error(call, conn, output, &e).await,
             Some(Ok(e)) => e,
         };
-        let span = call.server.env.station(event.ctx, Station::Watcher).await;
+        let span = call.server.env.stage(event.ctx, Stage::Watcher).await;
         let body = respond::watch_event(call, scope, output, &event, first);
         first = first && event.kind == EventType::Bookmark;
         span.note("type", respond::event_name(event.kind));

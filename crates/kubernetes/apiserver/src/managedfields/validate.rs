@@ -3,9 +3,9 @@
 use super::compare::name_item;
 use super::set::PathElement;
 use super::shape::{ListRule, Shape};
-use kube::json::{Json, go_quote};
-use kube::patch::go_value;
-use kube::schema::{Field, Kind, schema};
+use apimachinery::json::{Json, go_quote};
+use apimachinery::patch::go_value;
+use apimachinery::schema::{Field, Kind, schema};
 use std::collections::BTreeSet;
 
 /// Path and text of each fault.

@@ -4,7 +4,7 @@ use super::core::{name, wide_containers};
 use super::{
     Cells, Short, age, int, joined_containers, labels_text, none_if_empty, selector_text, since, text,
 };
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// Columns of what has desired, current and ready replicas.
 pub(super) const REPLICAS: &[Short] = &[
@@ -264,7 +264,7 @@ fn job(o: &Json, now: i64) -> Vec<Json> {
         (None, _) => format!("{done}/1"),
     };
     let time = |path: &str| {
-        let t = kube::time::Time::parse(o.str_at(path)).ok()?;
+        let t = apimachinery::time::Time::parse(o.str_at(path)).ok()?;
         Some(t.unix_nanos().div_euclid(1_000_000_000))
     };
     let duration = match (time("status.startTime"), time("status.completionTime")) {

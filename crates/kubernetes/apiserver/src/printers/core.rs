@@ -3,7 +3,7 @@
 use super::{
     Cells, Short, age, int, joined_containers, labels_text, none_if_empty, selector_text, since, text,
 };
-use kube::json::Json;
+use apimachinery::json::Json;
 
 pub(super) fn lookup(kind: &str) -> Option<(&'static [Short], Cells)> {
     Some(match kind {

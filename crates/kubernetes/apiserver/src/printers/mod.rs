@@ -9,9 +9,9 @@ mod rest;
 pub use duration::human;
 
 use crate::registry::Registry;
-use kube::catalog::Gvk;
-use kube::json::{Json, append_string};
-use kube::jsonpath::{Template, text_of};
+use apimachinery::catalog::Gvk;
+use apimachinery::json::{Json, append_string};
+use apimachinery::jsonpath::{Template, text_of};
 
 /// A column of a Table, as `kubectl get` prints it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -153,7 +153,7 @@ fn custom_cell(obj: &Json, path: &Option<Template>, kind: &str, now: i64) -> Jso
     match (kind, path.as_ref().and_then(|p| p.first(obj)).as_deref()) {
         (_, None | Some(Json::Null)) => Json::Null,
         ("string", Some(v)) => text(&text_of(v)),
-        ("date", Some(Json::Str(s))) if kube::time::Time::parse(s).is_err() => text("<invalid>"),
+        ("date", Some(Json::Str(s))) if apimachinery::time::Time::parse(s).is_err() => text("<invalid>"),
         ("date", Some(Json::Str(s))) => since(s, now),
         ("integer", Some(Json::Float(f))) => Json::Int(*f as i64),
         ("integer" | "number", Some(v @ (Json::Int(_) | Json::Float(_)))) => v.clone(),
@@ -239,7 +239,7 @@ pub(crate) fn age(obj: &Json, now: i64) -> Json {
 
 /// Time since an RFC 3339 time; `<unknown>` without one.
 pub(crate) fn since(time: &str, now: i64) -> Json {
-    match kube::time::Time::parse(time) {
+    match apimachinery::time::Time::parse(time) {
         Ok(t) if !t.is_zero() => text(&human(now - t.unix_nanos().div_euclid(1_000_000_000))),
         _ => text("<unknown>"),
     }

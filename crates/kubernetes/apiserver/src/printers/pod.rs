@@ -1,7 +1,7 @@
 //! Pods: how many containers are ready, what the Pod is doing, how often it restarted.
 
 use super::{age, int, none_if_empty, text};
-use kube::json::Json;
+use apimachinery::json::Json;
 
 fn restartable(pod: &Json, container: &str) -> bool {
     pod.items_at("spec.initContainers")

@@ -3,7 +3,7 @@
 
 use super::core::name;
 use super::{Cells, Short, age, int, none_if_empty, selector_text, text};
-use kube::json::Json;
+use apimachinery::json::Json;
 
 pub(super) fn lookup(group: &str, kind: &str) -> Option<(&'static [Short], Cells)> {
     match group {

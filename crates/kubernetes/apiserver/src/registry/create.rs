@@ -9,7 +9,7 @@ use crate::escalation;
 use crate::object::Object;
 use crate::server::Server;
 use crate::storage::{Operation, StorageError};
-use sim::{Ctx, Station};
+use sim::{Ctx, Stage};
 use std::rc::Rc;
 
 /// What a create is about.
@@ -65,7 +65,7 @@ impl Registry {
         mut obj: Object,
     ) -> Result<Object, ApiError> {
         let info = &self.info;
-        let span = self.env.station(c.ctx, Station::Strategy).await;
+        let span = self.env.stage(c.ctx, Stage::Strategy).await;
         span.came_as(&obj);
         meta::wipe_system_fields(&mut obj);
         fill_system_fields(&self.env, &mut obj);
@@ -103,7 +103,7 @@ impl Registry {
         result
     }
 
-    /// The strategy's preparation in the open station, then the station of validation.
+    /// The strategy's preparation in the open stage, then the stage of validation.
     async fn prepare_and_validate(
         &self,
         c: &Creation<'_>,
@@ -121,7 +121,7 @@ impl Registry {
         span.went_as(&obj);
         drop(span);
 
-        let span = self.env.station(c.ctx, Station::Validate).await;
+        let span = self.env.stage(c.ctx, Stage::Validate).await;
         span.came_as(&obj);
         let faults = match &self.crd {
             Some(crd) => crd.validate(&obj),

@@ -4,8 +4,8 @@
 use super::Info;
 use crate::authn::User;
 use crate::object::Object;
-use kube::object::{Struct, Value};
-use kube::time::Time;
+use apimachinery::object::{Struct, Value};
+use apimachinery::time::Time;
 
 fn request<'a>(info: &Info, obj: &'a mut Object) -> Option<&'a mut Struct> {
     match obj {

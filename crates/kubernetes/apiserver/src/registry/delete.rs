@@ -8,9 +8,9 @@ use crate::errors::{ApiError, FieldFault};
 use crate::object::Object;
 use crate::server::Server;
 use crate::storage::{Changed, Operation, Preconditions, StorageError, UpdateOptions};
-use kube::json::Json;
-use kube::object::Struct;
-use sim::{Ctx, Station};
+use apimachinery::json::Json;
+use apimachinery::object::Struct;
+use sim::{Ctx, Stage};
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -50,7 +50,7 @@ impl DeleteOptions {
             Some("Background") => Some(Propagation::Background),
             Some("Foreground") => Some(Propagation::Foreground),
             Some(other) => {
-                let value = kube::json::go_quote(other);
+                let value = apimachinery::json::go_quote(other);
                 let supported = ["Foreground", "Background", "Orphan", "nil"];
                 faults.push(FieldFault::not_supported("propagationPolicy", &value, &supported));
                 None
@@ -296,7 +296,7 @@ impl Registry {
             admission::validate(server, ctx, attributes, None, Some(&old), &|_| ())
                 .await
                 .map_err(StorageError::from)?;
-            let span = self.env.station(ctx, Station::Strategy).await;
+            let span = self.env.stage(ctx, Stage::Strategy).await;
             span.note("attempt", attempt.to_string());
             span.came_as(&old);
             let mut obj = (*old).clone();
@@ -369,7 +369,7 @@ fn terminating(obj: &mut Object, now: i64) {
     let Some(mut c) = Struct::named(name) else { return };
     c.set("type", "Terminating");
     c.set("status", "True");
-    c.set("lastTransitionTime", kube::time::Time::from_unix(now));
+    c.set("lastTransitionTime", apimachinery::time::Time::from_unix(now));
     c.set("reason", "InstanceDeletionPending");
     c.set("message", "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon");
     s.push_at("status.conditions", c);

@@ -1,7 +1,7 @@
 //! When the generation of a custom resource moves.
 
 use crate::object::Object;
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// The rule of custom resources: anything but metadata, and but status if that is a subresource.
 pub fn custom_at_update(new: &mut Object, old: &Object, status_subresource: bool) {

@@ -8,8 +8,8 @@ use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
 use crate::storage::{Changed, Operation, Preconditions, StorageError, UpdateOptions};
-use kube::catalog::Gvk;
-use kube::object::{Struct, Value};
+use apimachinery::catalog::Gvk;
+use apimachinery::object::{Struct, Value};
 use sim::Ctx;
 use std::rc::Rc;
 

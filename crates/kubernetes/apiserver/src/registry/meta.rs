@@ -2,8 +2,8 @@
 
 use crate::env::Env;
 use crate::object::Object;
-use kube::json::Json;
-use kube::object::Value;
+use apimachinery::json::Json;
+use apimachinery::object::Value;
 
 /// uid and creationTimestamp of a new object.
 pub fn fill_system_fields(env: &Env, obj: &mut Object) {

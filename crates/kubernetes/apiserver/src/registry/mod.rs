@@ -26,7 +26,7 @@ use crate::crd::Crd;
 use crate::env::Env;
 use crate::errors::ApiError;
 use crate::storage::Store;
-use kube::catalog::Gvk;
+use apimachinery::catalog::Gvk;
 use std::rc::Rc;
 
 /// What a resource is.

@@ -5,9 +5,9 @@
 //! alone. Functions that there are not, and fields that a kind does not have, are found when the policy is asked.
 
 use crate::errors::FieldFault;
-use expression::Program;
-use kube::json::go_quote;
-use kube::object::Struct;
+use apimachinery::json::go_quote;
+use apimachinery::object::Struct;
+use cel::Program;
 
 /// What every expression may speak of: the request, and kinds of values.
 const NAMES: [&str; 16] = [

@@ -1,6 +1,6 @@
 //! The registry's part of a create or update as a function of the object alone: no storage, no admission, no managed
 //! fields, and what a server would draw at random or read from the clock is given. The handlers go through the same steps,
-//! one station after the other.
+//! one stage after the other.
 
 use super::service::{self, Pool, Refusal};
 use super::{Info, meta, strategy, warnings};
@@ -9,8 +9,8 @@ use crate::handlers::decode_typed;
 use crate::negotiate::Media;
 use crate::object::Object;
 use crate::request::FieldValidation;
+use apimachinery::catalog::Gvk;
 use futures::FutureExt;
-use kube::catalog::Gvk;
 
 /// What a server would draw at random or read from the clock.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub struct Drawn {
 impl Info {
     /// Of a built-in kind, as long as it is served.
     pub fn of_kind(gvk: &Gvk) -> Option<Info> {
-        let r = kube::catalog::by_kind(gvk)?;
+        let r = apimachinery::catalog::by_kind(gvk)?;
         let event = r.resource == "events";
         Some(Info {
             group: if event { String::new() } else { r.group.clone() },
@@ -56,7 +56,7 @@ pub fn decode(
     validation: FieldValidation,
 ) -> Result<(Object, Vec<String>), ApiError> {
     let (mut s, warned) = decode_typed(body, media, gvk, validation)?;
-    kube::defaults::apply(&mut s);
+    apimachinery::defaults::apply(&mut s);
     let info = Info::of_kind(gvk).ok_or_else(ApiError::no_such_resource)?;
     Ok((Object::Typed(crate::convert::to_version(s, &info.hub)), warned))
 }

@@ -3,8 +3,8 @@
 use super::{Info, policies};
 use crate::errors::FieldFault;
 use crate::object::Object;
-use kube::catalog::Gvk;
-use kube::object::Struct;
+use apimachinery::catalog::Gvk;
+use apimachinery::object::Struct;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
@@ -43,7 +43,7 @@ pub fn allow_unconditional_update(info: &Info, custom: bool) -> bool {
 
 /// Whether the kind's status belongs to the `/status` subresource, so that other writes keep it.
 fn has_status(info: &Info) -> bool {
-    kube::catalog::all()
+    apimachinery::catalog::all()
         .iter()
         .any(|r| r.group == info.group && r.resource == info.resource && r.subresource("status").is_some())
 }
@@ -51,7 +51,11 @@ fn has_status(info: &Info) -> bool {
 /// `PrepareForCreate`.
 pub fn prepare_for_create(info: &Info, obj: &mut Object, unix_seconds: i64) {
     if let Object::Typed(s) = obj {
-        kube::strategy::prepare_for_create(&info.hub, s, kube::time::Time::from_unix(unix_seconds));
+        apimachinery::strategy::prepare_for_create(
+            &info.hub,
+            s,
+            apimachinery::time::Time::from_unix(unix_seconds),
+        );
     }
 }
 
@@ -59,7 +63,7 @@ pub fn prepare_for_create(info: &Info, obj: &mut Object, unix_seconds: i64) {
 /// changes.
 pub fn before_update(info: &Info, subresource: &str, new: &mut Object, old: &Object) {
     if let (Object::Typed(n), Object::Typed(o)) = (new, old) {
-        kube::strategy::prepare_for_update(&info.hub, n, o, subresource);
+        apimachinery::strategy::prepare_for_update(&info.hub, n, o, subresource);
     }
 }
 
@@ -90,7 +94,7 @@ pub fn canonicalize(info: &Info, obj: &mut Object) {
     }
 }
 
-fn faults(list: Vec<kube::field::FieldError>) -> Vec<FieldFault> {
+fn faults(list: Vec<apimachinery::field::FieldError>) -> Vec<FieldFault> {
     list.into_iter().map(FieldFault::from).collect()
 }
 
@@ -108,7 +112,7 @@ pub fn validate_create(info: &Info, group: &str, obj: &Object) -> Vec<FieldFault
     let Object::Typed(s) = obj else { return Vec::new() };
     let s = judged(group, s);
     let gvk = if s.gvk().group == info.hub.group { info.hub.clone() } else { s.gvk() };
-    let found = faults(kube::validation::validate_create(&gvk, &s));
+    let found = faults(apimachinery::validation::validate_create(&gvk, &s));
     if found.is_empty() { policies::compile(&s) } else { found }
 }
 
@@ -123,7 +127,7 @@ pub fn validate_update(
     let (Object::Typed(n), Object::Typed(o)) = (new, old) else { return Vec::new() };
     let (n, o) = (judged(group, n), judged(group, o));
     let gvk = if n.gvk().group == info.hub.group { info.hub.clone() } else { n.gvk() };
-    let found = faults(kube::validation::validate_update(&gvk, &n, &o, subresource));
+    let found = faults(apimachinery::validation::validate_update(&gvk, &n, &o, subresource));
     if found.is_empty() && n.at("spec") != o.at("spec") { policies::compile(&n) } else { found }
 }
 

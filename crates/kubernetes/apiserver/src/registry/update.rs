@@ -9,7 +9,7 @@ use crate::escalation;
 use crate::object::Object;
 use crate::server::Server;
 use crate::storage::{Operation, Preconditions, StorageError, UpdateOptions};
-use sim::{Ctx, Station};
+use sim::{Ctx, Stage};
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -177,7 +177,7 @@ impl Registry {
         attempt: u32,
     ) -> Result<Object, ApiError> {
         let info = &self.info;
-        let span = self.env.station(u.ctx, Station::Strategy).await;
+        let span = self.env.stage(u.ctx, Stage::Strategy).await;
         span.note("attempt", attempt.to_string());
         span.came_as(&obj);
         let given = match obj.str_at("metadata.resourceVersion") {
@@ -185,7 +185,7 @@ impl Registry {
             text => text.parse::<u64>().map_err(|_| {
                 ApiError::raw(format!(
                     "strconv.ParseUint: parsing {}: invalid syntax",
-                    kube::json::go_quote(text)
+                    apimachinery::json::go_quote(text)
                 ))
             })?,
         };
@@ -231,7 +231,7 @@ impl Registry {
             }
             None => strategy::before_update(info, u.subresource, &mut obj, old),
         }
-        let now = kube::time::Time::from_unix(self.env.unix_seconds());
+        let now = apimachinery::time::Time::from_unix(self.env.unix_seconds());
         csr::updated(info, &mut obj, old, u.subresource, now);
         span.note("generation", obj.generation().to_string());
         span.went_as(&obj);
@@ -254,7 +254,7 @@ impl Registry {
         attempt: u32,
     ) -> Result<Object, ApiError> {
         let info = &self.info;
-        let span = self.env.station(u.ctx, Station::Validate).await;
+        let span = self.env.stage(u.ctx, Stage::Validate).await;
         span.note("attempt", attempt.to_string());
         span.came_as(&obj);
         let faults = match &self.crd {

@@ -1,9 +1,9 @@
 //! Warnings: what is accepted although it is probably not what the client wants. Sent as `Warning` header fields.
 
 use super::Info;
-use kube::json::go_quote;
-use kube::meta::is_dns1123_label;
-use kube::object::{Struct, Value};
+use apimachinery::json::go_quote;
+use apimachinery::meta::is_dns1123_label;
+use apimachinery::object::{Struct, Value};
 use std::collections::BTreeMap;
 
 /// `WarningsOnCreate`.

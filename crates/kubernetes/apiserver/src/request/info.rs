@@ -1,4 +1,4 @@
-//! `RequestInfo`: the station that reads verb, group, version, namespace, resource, subresource and name off the URL.
+//! `RequestInfo`: the stage that reads verb, group, version, namespace, resource, subresource and name off the URL.
 
 use super::Query;
 use super::query::unescape;

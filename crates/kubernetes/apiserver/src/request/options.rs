@@ -130,7 +130,7 @@ impl ListQuery {
 }
 
 fn quoted(text: &str) -> String {
-    kube::json::go_quote(text)
+    apimachinery::json::go_quote(text)
 }
 
 fn number(q: &Query, name: &str) -> Result<Option<i64>, ApiError> {
@@ -148,7 +148,7 @@ fn number(q: &Query, name: &str) -> Result<Option<i64>, ApiError> {
 }
 
 /// `fieldValidation`.
-pub use kube::codec::json::FieldValidation;
+pub use apimachinery::codec::json::FieldValidation;
 
 /// Options of create, update and patch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

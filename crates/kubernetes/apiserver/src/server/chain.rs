@@ -1,5 +1,5 @@
-//! The handler chain, outermost first, as the original builds it. Filters that decide something are stations; the others
-//! pass requests through and are named in the trace of the station HTTP.
+//! The handler chain, outermost first, as the original builds it. Filters that decide something are stages; the others
+//! pass requests through and are named in the trace of the stage HTTP.
 
 use super::{Server, discovery, nonresource, routes};
 use crate::authn::{Authenticated, CERTIFICATE_SUBJECT, User};
@@ -8,11 +8,11 @@ use crate::env::Note;
 use crate::errors::ApiError;
 use crate::handlers::{self, APPLY, Answer, Call};
 use crate::request::{Query, RequestInfo};
+use apimachinery::json::Json;
+use apimachinery::object::Value;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use kube::json::Json;
-use kube::object::Value;
-use sim::{Conn, Ctx, Station};
+use sim::{Conn, Ctx, Stage};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use std::time::Duration;
@@ -48,7 +48,7 @@ const WRITE_DEADLINE: Duration = Duration::from_secs(34);
 pub(super) async fn handle(server: &Rc<Server>, ctx: Ctx, req: Request, conn: &Conn) -> Answer {
     let env = &server.env;
     let started = env.sim.now();
-    let span = env.station(Some(ctx), Station::Http).await;
+    let span = env.stage(Some(ctx), Stage::Http).await;
     span.came(|| req.encode());
     let query = Query::parse(req.query());
     let info = RequestInfo::parse(&req.method, req.path(), &query);
@@ -106,7 +106,7 @@ pub(super) async fn handle(server: &Rc<Server>, ctx: Ctx, req: Request, conn: &C
         Ok(Answer::Streamed) => Answer::Streamed,
         Err(e) => {
             let output = crate::negotiate::output(&call.req, &call.query, false, false).ok();
-            let span = env.station(Some(ctx), Station::Answer).await;
+            let span = env.stage(Some(ctx), Stage::Answer).await;
             span.note("status", e.code.to_string());
             span.note("reason", e.reason);
             span.note("message", e.message.as_str());
@@ -196,7 +196,7 @@ async fn held_token(server: &Rc<Server>, req: &Request) -> Option<User> {
 async fn inner(call: &mut Call, conn: &Conn) -> Result<Answer, ApiError> {
     let server = call.server.clone();
     let env = &server.env;
-    let span = env.station(call.ctx, Station::Authn).await;
+    let span = env.stage(call.ctx, Stage::Authn).await;
     let who = match server.authenticator.authenticate(&call.req) {
         Ok(w) => w,
         Err(e) => match held_token(&server, &call.req).await {
@@ -223,7 +223,7 @@ async fn inner(call: &mut Call, conn: &Conn) -> Result<Answer, ApiError> {
     impersonate(call).await?;
     call.flow = crate::flowcontrol::classify(&server, &call.user, &call.info);
 
-    let span = env.station(call.ctx, Station::Authz).await;
+    let span = env.stage(call.ctx, Stage::Authz).await;
     let ask = Ask::of(&call.info);
     let decision = authz::authorize(&server, &call.user, &ask).await;
     span.note("allowed", decision.allowed.to_string());
@@ -262,7 +262,7 @@ async fn impersonate(call: &mut Call) -> Result<(), ApiError> {
             return Ok(());
         }
         // The original shows its own value.
-        let quoted: Vec<String> = groups.iter().map(|g| kube::json::go_quote(g)).collect();
+        let quoted: Vec<String> = groups.iter().map(|g| apimachinery::json::go_quote(g)).collect();
         let groups = if groups.is_empty() {
             "[]string(nil)".into()
         } else {
@@ -271,7 +271,7 @@ async fn impersonate(call: &mut Call) -> Result<(), ApiError> {
         return Err(ApiError::bad_request(format!(
             "requested &user.DefaultInfo{{Name:\"\", UID:{}, Groups:{groups}, Extra:map[string][]string(nil)}} without \
              impersonating a user name",
-            kube::json::go_quote(uid)
+            apimachinery::json::go_quote(uid)
         )));
     };
     let account = name.strip_prefix("system:serviceaccount:").and_then(|n| n.split_once(':'));
@@ -321,7 +321,7 @@ impl Server {
             head.push((format!("X-Kubernetes-Pf-{name}-Uid"), uid.clone()));
         }
         for w in call.warnings.borrow().iter() {
-            head.push(("Warning".to_owned(), format!("299 - {}", kube::json::go_quote(w))));
+            head.push(("Warning".to_owned(), format!("299 - {}", apimachinery::json::go_quote(w))));
         }
         head.push(("Date".to_owned(), http_date(self.env.unix_seconds())));
         resp.headers = head;
@@ -384,7 +384,7 @@ fn http_date(unix: i64) -> String {
     const DAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
     const MONTHS: [&str; 12] =
         ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
-    let (y, m, d, h, mi, s) = kube::time::civil(unix);
+    let (y, m, d, h, mi, s) = apimachinery::time::civil(unix);
     let day = DAYS[unix.div_euclid(86_400).rem_euclid(7) as usize];
     let month = MONTHS[(m.clamp(1, 12) - 1) as usize];
     format!("{day}, {d:02} {month} {y:04} {h:02}:{mi:02}:{s:02} GMT")

@@ -3,8 +3,8 @@
 use super::Server;
 use crate::errors::ApiError;
 use crate::handlers::{Call, raw_response};
-use kube::catalog::{self, Resource};
-use kube::json::append_string;
+use apimachinery::catalog::{self, Resource};
+use apimachinery::json::append_string;
 use std::rc::Rc;
 use wire::http::Response;
 
@@ -116,7 +116,7 @@ fn entries(server: &Server, group: &str, version: &str) -> Vec<Entry> {
 /// Standard base64 of the first eight bytes of the SHA-256.
 fn storage_hash(text: &str) -> String {
     use sha2::{Digest, Sha256};
-    kube::codec::base64_encode(&Sha256::digest(text.as_bytes())[..8])
+    apimachinery::codec::base64_encode(&Sha256::digest(text.as_bytes())[..8])
 }
 
 /// All served groups in the order of discovery.
@@ -193,7 +193,7 @@ pub(super) fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
         && resp.header("content-type") == Some("application/json")
         && crate::negotiate::pretty(&call.req, &call.query)
     {
-        resp.body = kube::json::indent_text(resp.body.trim_ascii_end(), "  ").into();
+        resp.body = apimachinery::json::indent_text(resp.body.trim_ascii_end(), "  ").into();
     }
     Ok(found)
 }

@@ -20,6 +20,6 @@ pub(super) fn not_found(call: &Call) -> Result<Response, ApiError> {
 pub(super) fn nobody_serves(call: &Call) -> bool {
     let (group, resource) = (call.info.group.as_str(), call.info.resource.as_str());
     call.info.is_resource
-        && !kube::catalog::enabled().any(|r| r.group == group)
+        && !apimachinery::catalog::enabled().any(|r| r.group == group)
         && call.server.registry(group, resource).is_none()
 }

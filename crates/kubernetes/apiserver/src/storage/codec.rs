@@ -3,9 +3,9 @@
 use crate::convert;
 use crate::flags::MediaType;
 use crate::object::Object;
-use kube::catalog::Gvk;
-use kube::codec::json::FieldValidation;
-use kube::json::Json;
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
+use apimachinery::json::Json;
 
 /// How the objects of one resource are stored.
 #[derive(Clone, Debug)]
@@ -34,7 +34,7 @@ impl Codec {
         }
     }
 
-    /// The object in its storage version, without resourceVersion: the station *convert*.
+    /// The object in its storage version, without resourceVersion: the stage *convert*.
     pub fn to_storage_version(&self, obj: &Object) -> Object {
         let mut obj = obj.clone();
         obj.set_resource_version(0);
@@ -48,17 +48,17 @@ impl Codec {
         }
     }
 
-    /// The serialized bytes of an object in its storage version: the station *codec*.
+    /// The serialized bytes of an object in its storage version: the stage *codec*.
     pub fn encode(&self, obj: &Object) -> Vec<u8> {
         match (self, obj) {
             (Codec::Typed { stored, media: MediaType::Protobuf, .. }, Object::Typed(s)) => {
-                kube::codec::proto::encode(stored, s)
+                apimachinery::codec::proto::encode(stored, s)
             }
             (Codec::Typed { stored, media, .. }, Object::Typed(s)) => {
-                let mut text = kube::codec::json::to_vec(stored, s);
+                let mut text = apimachinery::codec::json::to_vec(stored, s);
                 if *media == MediaType::Yaml {
                     let json = Json::parse(&text).unwrap_or_default();
-                    return kube::yaml::from_json(&json).into_bytes();
+                    return apimachinery::yaml::from_json(&json).into_bytes();
                 }
                 text.push(b'\n');
                 text
@@ -85,7 +85,7 @@ impl Codec {
             }
             Codec::Typed { hub, .. } => {
                 let mut s = if data.starts_with(b"k8s\0") {
-                    let (gvk, mut s) = kube::codec::proto::decode(data).map_err(|e| e.to_string())?;
+                    let (gvk, mut s) = apimachinery::codec::proto::decode(data).map_err(|e| e.to_string())?;
                     s.set_gvk(&gvk);
                     s
                 } else {
@@ -97,11 +97,11 @@ impl Codec {
                         return Err(missing("apiVersion", data));
                     }
                     let gvk = Gvk::from_api_version(json.str_at("apiVersion"), json.str_at("kind"));
-                    kube::codec::json::decode(&gvk, &json, FieldValidation::Ignore)
+                    apimachinery::codec::json::decode(&gvk, &json, FieldValidation::Ignore)
                         .map_err(|e| e.to_string())?
                         .0
                 };
-                kube::defaults::apply(&mut s);
+                apimachinery::defaults::apply(&mut s);
                 Ok(Object::Typed(convert::to_version(s, hub)))
             }
         }
@@ -121,9 +121,9 @@ fn parse_text(data: &[u8]) -> Result<Json, String> {
     if first == Some(&b'{') {
         return Json::parse(data).map_err(|e| e.to_string());
     }
-    if let Ok(json @ Json::Obj(_)) = kube::yaml::to_json(data).map_err(|e| e.converting()) {
+    if let Ok(json @ Json::Obj(_)) = apimachinery::yaml::to_json(data).map_err(|e| e.converting()) {
         return Ok(json);
     }
-    let inner = kube::codec::base64_decode(data)?;
+    let inner = apimachinery::codec::base64_decode(data)?;
     Json::parse(&inner).map_err(|e| e.to_string())
 }

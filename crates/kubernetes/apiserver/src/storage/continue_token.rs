@@ -3,8 +3,8 @@
 //! A token is base64url without padding of `{"v":"meta.k8s.io/v1","rv":‹int›,"start":"‹key suffix›\u0000"}`. The suffix is
 //! the last key without the list's prefix; from the watch cache it begins with a slash, both forms are read.
 
+use apimachinery::json::{Json, append_string};
 use base64::Engine;
-use kube::json::{Json, append_string};
 
 /// A token taken apart.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use super::{StorageError, Store, txn};
 use crate::env::Note;
 use crate::object::Object;
-use sim::{Ctx, Station};
+use sim::{Ctx, Stage};
 
 impl Store {
     /// Stores a new object; `ttl` in seconds, 0 for none. The answer is the stored object with its resourceVersion.
@@ -20,7 +20,7 @@ impl Store {
             ));
         }
         let full = self.prepare(key)?;
-        let span = self.env.station(ctx, Station::Storage).await;
+        let span = self.env.stage(ctx, Stage::Storage).await;
         span.note("operation", "Create");
         span.note("key", full.as_str());
         span.pass();

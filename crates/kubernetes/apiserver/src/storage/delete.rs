@@ -3,7 +3,7 @@
 use super::{Preconditions, State, StorageError, Store, txn};
 use crate::env::Note;
 use crate::object::Object;
-use sim::{Ctx, Station};
+use sim::{Ctx, Stage};
 use std::rc::Rc;
 
 impl Store {
@@ -46,7 +46,7 @@ impl Store {
                 }
                 continue;
             }
-            let span = self.env.station(ctx, Station::Storage).await;
+            let span = self.env.stage(ctx, Stage::Storage).await;
             span.note("operation", "Delete");
             span.note("key", full.as_str());
             span.note("expected mod_revision", state.revision.to_string());

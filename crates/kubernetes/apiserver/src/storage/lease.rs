@@ -5,7 +5,7 @@
 
 use crate::env::Env;
 use crate::metrics::Labels;
-use etcd::Client;
+use etcd_server::Client;
 use sim::{Ctx, Time};
 use std::cell::RefCell;
 use std::time::Duration;

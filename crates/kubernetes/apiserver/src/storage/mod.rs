@@ -28,9 +28,9 @@ pub use watch::{EventType, StorageWatch, StoredEvent};
 use crate::env::{Env, Note};
 use crate::object::Object;
 use bytes::Bytes;
-use etcd::Client;
-use seal::{Direction, Operation as SealStep, TransformerMap};
-use sim::{Ctx, Station, Time};
+use encryption::{Direction, Operation as SealStep, TransformerMap};
+use etcd_server::Client;
+use sim::{Ctx, Stage, Time};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wire::etcdserverpb::{RangeRequest, TxnRequest, TxnResponse};
@@ -142,9 +142,9 @@ impl Store {
         }
     }
 
-    /// Object to serialized bytes: stations *convert* and *codec*.
+    /// Object to serialized bytes: stages *convert* and *codec*.
     async fn serialize(&self, ctx: Option<Ctx>, obj: &Object) -> Bytes {
-        let span = self.env.station(ctx, Station::Convert).await;
+        let span = self.env.stage(ctx, Stage::Convert).await;
         span.came_as(obj);
         let stored = self.codec.to_storage_version(obj);
         span.note("storageVersion", self.codec.stored().api_version());
@@ -152,7 +152,7 @@ impl Store {
         span.note("conversion", if changed { "other version" } else { "same version" });
         span.went_as(&stored);
         drop(span);
-        let span = self.env.station(ctx, Station::Codec).await;
+        let span = self.env.stage(ctx, Stage::Codec).await;
         span.came_as(&stored);
         let data: Bytes = self.codec.encode(&stored).into();
         span.note("mediaType", media_type(&data));
@@ -161,9 +161,9 @@ impl Store {
         data
     }
 
-    /// Serialized bytes to stored bytes: the station *transformer*.
+    /// Serialized bytes to stored bytes: the stage *transformer*.
     async fn seal(&self, ctx: Option<Ctx>, key: &str, data: &Bytes) -> Bytes {
-        let span = self.env.station(ctx, Station::Transformer).await;
+        let span = self.env.stage(ctx, Stage::Transformer).await;
         span.came(|| data.clone());
         let transformer = self.seals.borrow().lookup(&self.group, &self.resource);
         let rng = self.env.rng("iv");
@@ -222,7 +222,7 @@ impl Store {
         }
     }
 
-    /// One transaction: the station *client txn*, with the request's and the answer's bytes.
+    /// One transaction: the stage *client txn*, with the request's and the answer's bytes.
     async fn transact(
         &self,
         ctx: Option<Ctx>,
@@ -230,7 +230,7 @@ impl Store {
         req: TxnRequest,
     ) -> Result<TxnResponse, Status> {
         use prost::Message;
-        let span = self.env.station(ctx, Station::ClientTxn).await;
+        let span = self.env.stage(ctx, Stage::ClientTxn).await;
         span.note("operation", operation);
         span.came(|| req.encode_to_vec().into());
         span.pass();

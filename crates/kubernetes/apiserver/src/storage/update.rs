@@ -3,7 +3,7 @@
 use super::{State, StorageError, Store, txn};
 use crate::env::Note;
 use crate::object::Object;
-use sim::{Ctx, Station};
+use sim::{Ctx, Stage};
 use std::rc::Rc;
 
 /// What must hold of the object, or the operation fails.
@@ -118,7 +118,7 @@ impl Store {
                     continue;
                 }
             };
-            let span = self.env.station(ctx, Station::Storage).await;
+            let span = self.env.stage(ctx, Stage::Storage).await;
             span.note("operation", "GuaranteedUpdate");
             span.note("key", full.as_str());
             span.note("attempt", attempt.to_string());

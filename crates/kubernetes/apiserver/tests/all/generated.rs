@@ -4,20 +4,20 @@
 //! `SHOW=text` prints what differs for the kinds whose name has the text. A case agrees if the object, its protobuf and the warnings are equal, or the
 //! Status is. How many agree may only grow: the number stands in `AGREE`.
 
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use apimachinery::time::Time;
 use apiserver::negotiate::Media;
 use apiserver::object::Object;
 use apiserver::registry::prepare::{self, Drawn};
 use apiserver::request::FieldValidation;
-use kube::catalog::Gvk;
-use kube::json::Json;
-use kube::time::Time;
 use std::io::Read;
 
 /// Cases that agree.
 const AGREE: usize = 1200;
 
 fn cases(other: Option<&String>) -> Vec<Json> {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/golden/generated/cases.jsonl.gz");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/golden/generated/cases.jsonl.gz");
     let bytes = std::fs::read(other.map_or(path, |p| p)).expect("the recording");
     let mut text = String::new();
     flate2::read::GzDecoder::new(&bytes[..]).read_to_string(&mut text).expect("gzip");
@@ -77,10 +77,10 @@ fn outcome(c: &Json) -> Json {
     match result {
         Ok(Object::Typed(s)) => {
             let s = apiserver::convert::to_version(s, &gvk);
-            let text = String::from_utf8(kube::codec::json::to_vec(&gvk, &s)).expect("text");
+            let text = String::from_utf8(apimachinery::codec::json::to_vec(&gvk, &s)).expect("text");
             out.set_at("object_json", Json::parse(text.as_bytes()).expect("JSON"));
-            let bytes = kube::codec::proto::encode(&gvk, &s);
-            out.set_at("proto_b64", Json::Str(kube::codec::base64_encode(&bytes)));
+            let bytes = apimachinery::codec::proto::encode(&gvk, &s);
+            out.set_at("proto_b64", Json::Str(apimachinery::codec::base64_encode(&bytes)));
         }
         Ok(_) => unreachable!("built-in kinds"),
         Err(e) => {

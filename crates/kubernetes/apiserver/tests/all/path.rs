@@ -1,8 +1,8 @@
-//! The thinnest path: create, get, list, watch; stored bytes; the trace's stations.
+//! The thinnest path: create, get, list, watch; stored bytes; the trace's stages.
 
 use crate::common::World;
-use kube::json::Json;
-use sim::Station;
+use apimachinery::json::Json;
+use sim::Stage;
 use wire::http::Request;
 
 const CM: &str =
@@ -55,7 +55,7 @@ fn watch_sees_create_update_delete() {
 }
 
 #[test]
-fn every_station_is_in_the_trace() {
+fn every_stage_is_in_the_trace() {
     let w = World::new();
     w.namespace("demo");
     let ctx = w.sim.trace().begin("POST cm", "kubectl");
@@ -66,26 +66,26 @@ fn every_station_is_in_the_trace() {
     let resp = w.sim.block_on(async move { client.request(Some(ctx), req).await }).unwrap().unwrap();
     assert_eq!(resp.status, 201);
     let trace = w.sim.trace().get(ctx.trace).unwrap();
-    let seen: Vec<Station> = trace.spans.iter().filter_map(|s| s.station).collect();
+    let seen: Vec<Stage> = trace.spans.iter().filter_map(|s| s.stage).collect();
     let wanted = [
-        Station::Http,
-        Station::Authn,
-        Station::Authz,
-        Station::Decode,
-        Station::Default,
-        Station::Mutate,
-        Station::Strategy,
-        Station::Validate,
-        Station::Admit,
-        Station::Storage,
-        Station::Convert,
-        Station::Codec,
-        Station::Transformer,
-        Station::ClientTxn,
-        Station::TxnResponse,
-        Station::Answer,
+        Stage::Http,
+        Stage::Authn,
+        Stage::Authz,
+        Stage::Decode,
+        Stage::Default,
+        Stage::Mutate,
+        Stage::Strategy,
+        Stage::Validate,
+        Stage::Admit,
+        Stage::Storage,
+        Stage::Convert,
+        Stage::Codec,
+        Stage::Transformer,
+        Stage::ClientTxn,
+        Stage::TxnResponse,
+        Stage::Answer,
     ];
-    let order: Vec<Station> = seen.iter().copied().filter(|s| wanted.contains(s)).collect();
+    let order: Vec<Stage> = seen.iter().copied().filter(|s| wanted.contains(s)).collect();
     assert_eq!(order, wanted);
 }
 

@@ -1,8 +1,8 @@
 //! Two writers on one object at the same time: what the second one is told, and what the trace shows of it.
 
 use crate::common::World;
+use apimachinery::json::Json;
 use futures::future::join;
-use kube::json::Json;
 use sim::Ctx;
 use wire::http::Request;
 

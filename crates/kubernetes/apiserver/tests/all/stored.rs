@@ -2,10 +2,10 @@
 //! patched, and held against the bytes after that. `tests/golden/README.md` describes the file.
 
 use crate::common::World;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use apimachinery::patch;
 use bytes::Bytes;
-use kube::catalog::Gvk;
-use kube::json::Json;
-use kube::patch;
 use std::collections::BTreeMap;
 use wire::http::Request;
 
@@ -37,7 +37,7 @@ fn level(bytes: &[u8], uid: &str) -> Vec<u8> {
 /// The path of the collection, and the path of the object. The key of a custom resource has its plural.
 fn paths(j: &Json, key: &str) -> (String, String) {
     let gvk = Gvk::from_api_version(j.str_at("apiVersion"), j.str_at("kind"));
-    let resource = match kube::catalog::by_kind(&gvk) {
+    let resource = match apimachinery::catalog::by_kind(&gvk) {
         Some(r) => &r.resource,
         None => key.split('/').nth(3).expect("/registry/group/plural/…"),
     };
@@ -55,7 +55,8 @@ fn paths(j: &Json, key: &str) -> (String, String) {
 /// The object with the annotation that tells what was applied.
 fn annotated(mut j: Json) -> Json {
     let gvk = Gvk::from_api_version(j.str_at("apiVersion"), j.str_at("kind"));
-    if kube::catalog::by_kind(&gvk).is_none_or(|r| r.namespaced) && j.str_at("metadata.namespace").is_empty()
+    if apimachinery::catalog::by_kind(&gvk).is_none_or(|r| r.namespaced)
+        && j.str_at("metadata.namespace").is_empty()
     {
         j.set_at("metadata.namespace", Json::Str("default".into()));
     }
@@ -93,7 +94,9 @@ fn send(w: &World, method: &str, target: &str, media: &str, body: &Json) -> (u16
 
 /// What differs first: in the objects, or else in their bytes.
 fn difference(ours: &[u8], theirs: &[u8]) -> String {
-    let text = |b: &[u8]| kube::codec::proto::decode(b).map(|(_, s)| kube::codec::json::to_text(&s)).ok();
+    let text = |b: &[u8]| {
+        apimachinery::codec::proto::decode(b).map(|(_, s)| apimachinery::codec::json::to_text(&s)).ok()
+    };
     match (text(ours), text(theirs)) {
         (Some(a), Some(b)) if a != b => first(&a, &b),
         _ => first(ours, theirs),
@@ -116,7 +119,7 @@ fn first(ours: &[u8], theirs: &[u8]) -> String {
 
 #[test]
 fn stored_bytes_agree() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/golden/manifests/stored.jsonl");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/golden/manifests/stored.jsonl");
     let text = std::fs::read_to_string(path).expect("the recording");
     let show = std::env::var("SHOW").is_ok();
     let w = World::with(&["--disable-admission-plugins=ServiceAccount"], &[]);
@@ -127,7 +130,7 @@ fn stored_bytes_agree() {
         n += 1;
         let c = Json::parse(line.as_bytes()).expect("JSON");
         let name = c.str_at("name").to_owned();
-        let manifest = kube::yaml::to_json(c.str_at("manifest").as_bytes()).expect("YAML");
+        let manifest = apimachinery::yaml::to_json(c.str_at("manifest").as_bytes()).expect("YAML");
         let body = annotated(manifest);
         let (all, one) = paths(&body, c.str_at("key"));
         let manager = "fieldManager=kubectl-client-side-apply&fieldValidation=Strict";
@@ -139,7 +142,7 @@ fn stored_bytes_agree() {
         // The definition of a kind gets its conditions from a controller.
         w.sleep(1);
         let held = |recorded: &str, answer: &Json| -> Result<(), String> {
-            let theirs = kube::codec::base64_decode(recorded.as_bytes()).expect("base64");
+            let theirs = apimachinery::codec::base64_decode(recorded.as_bytes()).expect("base64");
             let (ours, _) = w.stored(c.str_at("key")).ok_or("the key is not there")?;
             let ours = level(&ours, answer.str_at("metadata.uid"));
             let theirs = level(&theirs, c.str_at("uid"));
@@ -157,7 +160,7 @@ fn stored_bytes_agree() {
         let given = c.str_at("then.text");
         let (media, manager, patch) = match kind {
             "apply" => {
-                let modified = annotated(kube::yaml::to_json(given.as_bytes()).expect("YAML"));
+                let modified = annotated(apimachinery::yaml::to_json(given.as_bytes()).expect("YAML"));
                 let gvk = Gvk::from_api_version(modified.str_at("apiVersion"), modified.str_at("kind"));
                 let live = w.get(&one);
                 let last = live.at("metadata.annotations").and_then(|a| a.get(LAST)).and_then(Json::as_str);

@@ -5,8 +5,8 @@
 //! for once more.
 
 use super::resource::{Resource, resources};
+use apimachinery::json::{Json, Map};
 use apiserver::client::{ClientError, HttpClient, ResponseStream};
-use kube::json::{Json, Map};
 use sim::{Process, Sim};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -116,7 +116,7 @@ impl Api {
         let accounts = resources::service_accounts();
         match Box::pin(by.get(&accounts, "kube-system", name)).await {
             Err(f) if f.not_found() => {
-                let mut account = kube::json!({"kind": "ServiceAccount", "apiVersion": "v1"});
+                let mut account = apimachinery::json!({"kind": "ServiceAccount", "apiVersion": "v1"});
                 account.set_at("metadata.name", name);
                 account.set_at("metadata.namespace", "kube-system");
                 match Box::pin(by.create(&accounts, "kube-system", &account)).await {
@@ -129,7 +129,7 @@ impl Api {
             }
         }
         let path = accounts.path("kube-system", name, "token");
-        let mut request = kube::json!({"kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1", "spec": {"expirationSeconds": 3600}});
+        let mut request = apimachinery::json!({"kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1", "spec": {"expirationSeconds": 3600}});
         request.set_at("metadata.name", name);
         request.set_at("metadata.namespace", "kube-system");
         let answer = Box::pin(by.send("POST", &path, Some(("application/json", &request)))).await?;

@@ -7,9 +7,9 @@
 use super::api::Api;
 use super::resource::resources;
 use super::{now_micro, now_text, object};
+use apimachinery::json::Json;
 use futures::StreamExt;
 use futures::channel::mpsc;
-use kube::json::Json;
 use sim::{Duration, Time};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;

@@ -6,7 +6,7 @@
 use super::api::{Api, Fault};
 use super::resource::{Resource, key_of};
 use super::signal::Signal;
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;

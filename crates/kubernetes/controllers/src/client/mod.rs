@@ -17,8 +17,8 @@ pub use queue::Queue;
 pub use resource::{Resource, key_of, owner_reference, resources, split_key};
 pub use signal::Signal;
 
-use kube::json::Json;
-use kube::time::Time;
+use apimachinery::json::Json;
+use apimachinery::time::Time;
 use sim::Sim;
 
 /// Now, as Kubernetes writes times: whole seconds.

@@ -1,7 +1,7 @@
 //! Names of resources, and how objects are named and refer to each other.
 
 use super::object;
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// A resource of the API.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

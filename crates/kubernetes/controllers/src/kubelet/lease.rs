@@ -2,7 +2,7 @@
 
 use super::Kubelet;
 use crate::client::{Fault, now_micro, object, resources};
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 use std::rc::Rc;
 

@@ -16,7 +16,7 @@ mod volumes;
 pub use status::{ContainerState, Containers, PodRuntime, pod_status};
 
 use crate::client::{Api, Change, CoreRecorder, Informer, Signal, resources};
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};

@@ -2,7 +2,7 @@
 
 use super::Kubelet;
 use crate::client::{Fault, now_text, object, resources};
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 use std::rc::Rc;
 
@@ -96,7 +96,8 @@ impl Kubelet {
         .into_iter()
         .map(|(k, v)| (k.to_owned(), Json::from(v)))
         .collect();
-        let capacity = kube::json!({"cpu": "1", "ephemeral-storage": "0", "memory": "3840Mi", "pods": "110"});
+        let capacity =
+            apimachinery::json!({"cpu": "1", "ephemeral-storage": "0", "memory": "3840Mi", "pods": "110"});
         let conditions = vec![
             condition(
                 "MemoryPressure",
@@ -129,7 +130,7 @@ impl Kubelet {
         } else {
             Json::Null
         };
-        let info = kube::json!({
+        let info = apimachinery::json!({
             "machineID": "", "systemUUID": "", "bootID": "", "kernelVersion": "3.16.0-0.bpo.4-amd64",
             "osImage": "Debian GNU/Linux 7 (wheezy)", "containerRuntimeVersion": "fakeRuntime://0.1.0",
             "kubeletVersion": "v1.36.2", "kubeProxyVersion": "", "operatingSystem": "linux", "architecture": "amd64"
@@ -140,7 +141,7 @@ impl Kubelet {
             "InPlacePodVerticalScalingInitContainers",
             "RestartAllContainersOnContainerExits",
         ];
-        let endpoints = kube::json!({"kubeletEndpoint": {"Port": 10250}});
+        let endpoints = apimachinery::json!({"kubeletEndpoint": {"Port": 10250}});
         let status = object([
             ("capacity", capacity.clone()),
             ("allocatable", capacity),

@@ -3,9 +3,9 @@
 use super::status::{ContainerState, PodRuntime, full_image_name, pod_status};
 use super::{Kubelet, Profile, Worker, program};
 use crate::client::{Fault, now_text, object, reference, resources};
-use kube::catalog::Gvk;
-use kube::json::Json;
-use kube::patch::create_two_way;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use apimachinery::patch::create_two_way;
 use sim::Duration;
 use std::rc::Rc;
 
@@ -136,7 +136,7 @@ impl Kubelet {
         let ends = containers.filter_map(|(i, (c, state))| {
             let ContainerState::Running(from) = state else { return None };
             let end = program::end(&pod, c)?;
-            let since = kube::time::Time::parse(from).map_or(now, |t| t.unix_nanos());
+            let since = apimachinery::time::Time::parse(from).map_or(now, |t| t.unix_nanos());
             let passed = Duration::from_nanos(u64::try_from(now - since).unwrap_or(0));
             Some((i, end.after.saturating_sub(passed), end.code))
         });
@@ -232,7 +232,7 @@ impl Kubelet {
             // Of an image that is there only the manifest is asked for.
             let d = if there { self.settings.image_pull / 10 } else { self.settings.image_pull };
             self.step(w, d).await?;
-            let took = kube::time::format_duration(i64::try_from(d.as_nanos()).unwrap_or(0));
+            let took = apimachinery::time::format_duration(i64::try_from(d.as_nanos()).unwrap_or(0));
             let text = format!(
                 "Successfully pulled image {image:?} in {took} ({took} including waiting). Image size: 0 bytes."
             );

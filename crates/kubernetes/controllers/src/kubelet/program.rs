@@ -2,7 +2,7 @@
 //! OnFailure) a program ends after the time it sleeps, with the status of its last `exit` or `false`. One that waits for
 //! ever (`sleep infinity`, `tail -f`, `while true`, `wait`) does not; nor does an image's own program, unless a Job counts on it.
 
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 
 /// What a program does beside sleeping.

@@ -2,7 +2,7 @@
 
 use super::Profile;
 use crate::client::object;
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// What a container does.
 #[derive(Clone, Debug, PartialEq, Eq)]

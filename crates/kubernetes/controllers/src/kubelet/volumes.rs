@@ -3,7 +3,7 @@
 use super::pod::Interrupted;
 use super::{Kubelet, Worker};
 use crate::client::{Resource, reference, resources};
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 
 /// Between the first two tries; it doubles up to [`LONGEST`].

@@ -8,7 +8,7 @@ use super::{Context, spawn};
 use crate::client::{
     Api, Change, CoreRecorder, Fault, Queue, Resource, key_of, now_text, object, reference, resources,
 };
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 use std::rc::Rc;
 

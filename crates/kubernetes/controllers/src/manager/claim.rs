@@ -3,8 +3,8 @@
 
 use super::pods::{controller_of, deleting, strings};
 use crate::client::{Api, Fault, Resource, object, owner_reference};
-use kube::json::Json;
-use kube::selector::labels::Selector;
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
 use std::rc::Rc;
 
 /// The controller that claims.

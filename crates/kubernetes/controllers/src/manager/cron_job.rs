@@ -8,11 +8,11 @@ use crate::client::{
     Api, Change, CoreRecorder, Fault, Informer, key_of, object, owner_reference, reference, resources,
     split_key,
 };
+use apimachinery::cron::Schedule;
+use apimachinery::json::Json;
+use apimachinery::time::Time;
 use jiff::Timestamp;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
-use kube::cron::Schedule;
-use kube::json::Json;
-use kube::time::Time;
 use sim::Duration;
 use std::rc::Rc;
 
@@ -442,7 +442,7 @@ impl Look<'_> {
 fn rfc1123(at: i64) -> String {
     let days = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
     let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
-    let (year, month, day, hour, minute, second) = kube::time::civil(at);
+    let (year, month, day, hour, minute, second) = apimachinery::time::civil(at);
     let weekday = usize::try_from(at.div_euclid(86_400).rem_euclid(7)).map_or("", |d| days[d]);
     let month = months[month as usize - 1];
     format!("{weekday}, {day:02} {month} {year} {hour:02}:{minute:02}:{second:02} +0000")

@@ -6,8 +6,8 @@ use crate::client::{
     Api, Change, CoreRecorder, Fault, Informer, Queue, key_of, now_text, object, reference, resources,
     split_key,
 };
-use kube::json::{Json, Map};
-use kube::selector::labels::Selector;
+use apimachinery::json::{Json, Map};
+use apimachinery::selector::labels::Selector;
 use sim::Duration;
 use std::collections::BTreeMap;
 use std::rc::Rc;

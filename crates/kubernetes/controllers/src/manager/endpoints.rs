@@ -7,8 +7,8 @@ use super::{Context, spawn};
 use crate::client::{
     Api, Change, Fault, Informer, Queue, key_of, object, owner_reference, resources, split_key,
 };
-use kube::hash::deep_hash;
-use kube::json::{Json, Map};
+use apimachinery::hash::deep_hash;
+use apimachinery::json::{Json, Map};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -2,8 +2,8 @@
 
 use super::pods::seconds;
 use crate::client::{Fault, Resource, object, owner_reference, resources};
-use kube::hash::{FNV32_BASIS, safe_encode};
-use kube::json::Json;
+use apimachinery::hash::{FNV32_BASIS, safe_encode};
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 /// The label of Pods that names their revision's hash.

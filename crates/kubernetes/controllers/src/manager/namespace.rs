@@ -4,7 +4,7 @@
 use super::pods::{deleting, seconds, terminal};
 use super::{Context, spawn};
 use crate::client::{Api, Discovered, Fault, Queue, now_text, object, resources};
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 use std::collections::BTreeMap;
 use std::rc::Rc;

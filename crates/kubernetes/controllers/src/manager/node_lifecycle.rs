@@ -4,9 +4,9 @@
 
 use super::{Context, spawn};
 use crate::client::{Api, Change, CoreRecorder, Fault, Queue, object, resources};
-use kube::catalog::Gvk;
-use kube::json::Json;
-use kube::patch::create_two_way;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::Json;
+use apimachinery::patch::create_two_way;
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::BTreeSet;

@@ -4,8 +4,8 @@
 use super::Context;
 use super::pods::{controller_of, strings};
 use crate::client::{Change, Informer, Queue, Resource, key_of};
-use kube::json::Json;
-use kube::selector::labels::Selector;
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
 use sim::Duration;
 use std::rc::Rc;
 

@@ -7,7 +7,7 @@
 use super::pods::{deleting, seconds, terminal};
 use super::{Context, spawn};
 use crate::client::{Api, Change, Fault, Informer, Queue, now_text, object, resources};
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::{Duration, Time};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -2,8 +2,8 @@
 //! creating them from a template, with the events that tell of it; which of them go first.
 
 use crate::client::{Api, CoreRecorder, Fault, Resource, object, owner_reference, reference, resources};
-use kube::json::Json;
-use kube::time::Time;
+use apimachinery::json::Json;
+use apimachinery::time::Time;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -150,7 +150,11 @@ impl PodControl {
 /// The generated part of Pods' names: the owner's name and a hyphen, unless that is no valid beginning.
 pub(super) fn pod_prefix(owner: &str) -> String {
     let prefix = format!("{owner}-");
-    if kube::meta::name_is_dns_subdomain(&prefix, true).is_empty() { prefix } else { owner.to_owned() }
+    if apimachinery::meta::name_is_dns_subdomain(&prefix, true).is_empty() {
+        prefix
+    } else {
+        owner.to_owned()
+    }
 }
 
 fn phase(pod: &Json) -> u8 {

@@ -11,9 +11,9 @@ use super::{Context, spawn};
 use crate::client::{
     Api, Change, CoreRecorder, Fault, Informer, Resource, key_of, now_text, object, resources, split_key,
 };
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
 use futures::future::join_all;
-use kube::json::Json;
-use kube::selector::labels::Selector;
 use sim::Duration;
 use std::rc::Rc;
 

@@ -3,13 +3,13 @@
 
 use super::{Context, spawn};
 use crate::client::{Api, Change, Fault, Informer, Queue, Resource, key_of, resources, split_key};
-use kube::codec::json::{FieldValidation, decode};
-use kube::json::Json;
-use kube::object::Struct;
-use kube::quantity::{Format, Quantity};
-use kube::quota;
-use kube::resources::{ResourceList, list_at};
-use kube::time::Time;
+use apimachinery::codec::json::{FieldValidation, decode};
+use apimachinery::json::Json;
+use apimachinery::object::Struct;
+use apimachinery::quantity::{Format, Quantity};
+use apimachinery::quota;
+use apimachinery::resources::{ResourceList, list_at};
+use apimachinery::time::Time;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -142,6 +142,6 @@ impl Controller {
 
 /// An object of a built-in kind.
 fn typed(resource: &Resource, object: &Json) -> Option<Struct> {
-    let gvk = kube::catalog::Gvk::new(&resource.group, &resource.version, &resource.kind);
+    let gvk = apimachinery::catalog::Gvk::new(&resource.group, &resource.version, &resource.kind);
     decode(&gvk, object, FieldValidation::Ignore).ok().map(|(s, _)| s)
 }

@@ -2,8 +2,8 @@
 
 use super::{Context, spawn};
 use crate::client::{Informer, Queue, object, resources};
-use kube::json::Json;
-use kube::selector::labels::Selector;
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
 use std::rc::Rc;
 
 /// Whether a role's rules are those of others.

@@ -3,7 +3,7 @@
 use super::service_account::terminating;
 use super::{Context, spawn};
 use crate::client::{Change, Queue, object, resources};
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 pub(super) const NAME: &str = "kube-root-ca.crt";

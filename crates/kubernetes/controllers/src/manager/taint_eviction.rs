@@ -7,7 +7,7 @@ use crate::client::{
     Api, Change, CoreRecorder, Fault, Informer, Queue, key_of, now_text, object, resources, split_key,
 };
 use crate::scheduler::tolerates;
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::{Duration, Time};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

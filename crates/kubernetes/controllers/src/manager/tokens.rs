@@ -3,8 +3,8 @@
 
 use super::Context;
 use crate::client::{Api, Change, Fault, Queue, key_of, object, resources, split_key};
-use kube::codec::base64_encode;
-use kube::json::Json;
+use apimachinery::codec::base64_encode;
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 const TYPE: &str = "kubernetes.io/service-account-token";

@@ -4,7 +4,7 @@ use super::job::outcome;
 use super::pods::{condition, deleting, seconds};
 use super::{Context, spawn};
 use crate::client::{Api, Change, Fault, Queue, key_of, object, resources, split_key};
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 use std::rc::Rc;
 

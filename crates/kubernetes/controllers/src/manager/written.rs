@@ -2,7 +2,7 @@
 //! look at a world without its own work.
 
 use crate::client::{Fault, Informer};
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;

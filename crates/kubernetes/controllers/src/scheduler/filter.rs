@@ -2,7 +2,7 @@
 
 use super::preempt::Preemption;
 use super::resources::{Requests, node_allocatable, pod_requests, scored_requests};
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -113,7 +113,8 @@ pub fn filter(pod: &Json, requests: &Requests, state: &NodeState) -> Option<Refu
         Some(Refusal { reasons, resolvable, victims: has_victims(pod, state) })
     };
     let node = &*state.node;
-    let unschedulable = kube::json!({"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"});
+    let unschedulable =
+        apimachinery::json!({"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"});
     if node.bool_at("spec.unschedulable") == Some(true) && !tolerates(pod, &unschedulable) {
         return refuse(vec!["node(s) were unschedulable".into()], false);
     }

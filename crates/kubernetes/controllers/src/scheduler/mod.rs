@@ -24,7 +24,7 @@ pub use score::score;
 use crate::client::{
     Api, Change, Fault, Informer, SeriesRecorder, key_of, now_text, object, resources as known,
 };
-use kube::json::Json;
+use apimachinery::json::Json;
 use queue::SchedulingQueue;
 use sim::Duration;
 use std::cell::RefCell;

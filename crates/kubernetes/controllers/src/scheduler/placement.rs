@@ -2,8 +2,8 @@
 //! that must hold (PodTopologySpread).
 
 use super::filter::{NodeState, matches_node};
-use kube::json::{Json, Map};
-use kube::selector::labels::Selector;
+use apimachinery::json::{Json, Map};
+use apimachinery::selector::labels::Selector;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -5,7 +5,7 @@
 use super::filter::NodeState;
 use super::{Scheduler, about, known};
 use crate::client::{Fault, now_text, object};
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 /// A node that takes a Pod when others leave it.

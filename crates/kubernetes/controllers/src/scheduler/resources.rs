@@ -1,7 +1,7 @@
 //! What Pods ask for and nodes have: CPU in thousandths, everything else in its unit.
 
-use kube::json::Json;
-use kube::quantity::Quantity;
+use apimachinery::json::Json;
+use apimachinery::quantity::Quantity;
 use std::collections::BTreeMap;
 
 /// Amounts by resource name.

@@ -2,7 +2,7 @@
 
 use super::filter::{NodeState, matches_term, tolerates};
 use super::resources::{Requests, scored_requests};
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// Weight of TaintToleration in the default profile.
 const TAINT_WEIGHT: i64 = 3;

@@ -3,7 +3,7 @@
 
 use super::filter::matches_term;
 use crate::client::{Api, Informer, resources};
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 /// What the scheduler knows about volumes.

@@ -1,9 +1,9 @@
 //! Pods from their creation to their end, with the real API server and etcd.
 
 use crate::common::World;
+use apimachinery::json::Json;
 use controllers::Config;
 use controllers::kubelet::Profile;
-use kube::json::Json;
 
 fn condition<'a>(obj: &'a Json, kind: &str) -> &'a str {
     obj.items_at("status.conditions")

@@ -1,9 +1,9 @@
 //! Deployments, ReplicaSets, garbage collection and the end of namespaces, with the real API server and etcd.
 
 use crate::common::World;
+use apimachinery::json::Json;
 use controllers::Config;
 use controllers::kubelet::Profile;
-use kube::json::Json;
 
 const DEPLOYMENTS: &str = "/apis/apps/v1/namespaces/default/deployments";
 const SETS: &str = "/apis/apps/v1/namespaces/default/replicasets";

@@ -4,7 +4,7 @@
 mod read;
 mod validate;
 
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// Why a configuration is refused; the text is the original's.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -133,7 +133,7 @@ impl EncryptionConfiguration {
             let unread = |e| wrap(decoding(format!("couldn't get version/kind; json parse error: {e}")));
             Json::parse(content).map_err(unread)?
         } else {
-            kube::yaml::to_json(content).map_err(|e| wrap(decoding(e.to_string())))?
+            apimachinery::yaml::to_json(content).map_err(|e| wrap(decoding(e.to_string())))?
         };
         let config = read::configuration(&json, content).map_err(|e| match e {
             read::ReadError::OtherKind(gvk) => wrap(format!("got unexpected config type: {gvk}")),

@@ -1,7 +1,7 @@
 //! Strict decoding: unknown fields are collected and refused, wrong types stop at the first one, defaults are filled in.
 
 use super::{EncryptionConfiguration, Key, KmsConfiguration, ProviderConfiguration, ResourceConfiguration};
-use kube::json::{Json, Map};
+use apimachinery::json::{Json, Map};
 
 /// Why decoding ended.
 pub(super) enum ReadError {
@@ -63,8 +63,11 @@ pub(super) fn configuration(json: &Json, text: &[u8]) -> Result<EncryptionConfig
     let mut reader = Reader { unknown: Vec::new() };
     let config = reader.root(map).map_err(decode)?;
     // Strict errors: keys given twice, then what nobody knows.
-    let twice =
-        if text.trim_ascii_start().starts_with(b"{") { None } else { kube::yaml::to_json_strict(text).err() };
+    let twice = if text.trim_ascii_start().starts_with(b"{") {
+        None
+    } else {
+        apimachinery::yaml::to_json_strict(text).err()
+    };
     let unknown = reader.unknown.iter().map(|p| format!("unknown field {p:?}"));
     let list: Vec<String> = twice.map(|e| e.to_string()).into_iter().chain(unknown).collect();
     if list.is_empty() {

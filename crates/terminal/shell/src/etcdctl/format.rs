@@ -50,7 +50,11 @@ impl Obj {
         if v.is_empty() { self } else { self.raw(name, &json_string(v)) }
     }
     pub(crate) fn bytes(&mut self, name: &str, v: &[u8]) -> &mut Obj {
-        if v.is_empty() { self } else { self.raw(name, &format!("\"{}\"", kube::codec::base64_encode(v))) }
+        if v.is_empty() {
+            self
+        } else {
+            self.raw(name, &format!("\"{}\"", apimachinery::codec::base64_encode(v)))
+        }
     }
     pub(crate) fn list(&mut self, name: &str, items: &[String]) -> &mut Obj {
         if items.is_empty() { self } else { self.raw(name, &format!("[{}]", items.join(","))) }

@@ -93,7 +93,7 @@ pub(super) async fn time_to_live(call: &Call) -> Done {
                 .raw("ttl", &r.ttl.to_string())
                 .raw("granted-ttl", &r.granted_ttl.to_string());
             let keys: Vec<String> =
-                r.keys.iter().map(|k| format!("\"{}\"", kube::codec::base64_encode(k))).collect();
+                r.keys.iter().map(|k| format!("\"{}\"", apimachinery::codec::base64_encode(k))).collect();
             o.raw("keys", &if keys.is_empty() { "null".to_owned() } else { format!("[{}]", keys.join(",")) });
             o.end() + "\n"
         }

@@ -2,9 +2,9 @@
 //! failed (clientv3 `retry_interceptor.go`), and for the steps of a snapshot.
 
 use crate::{Exit, Io};
+use apimachinery::json::Json;
 use core::cell::RefCell;
-use etcd::client::Failure;
-use kube::json::Json;
+use etcd_server::client::Failure;
 use sim::{Rng, Sim};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ pub(super) const COMMAND: &str = "client";
 
 fn literal(text: &str) -> String {
     let mut out = Vec::new();
-    kube::json::append_logged(text, &mut out);
+    apimachinery::json::append_logged(text, &mut out);
     String::from_utf8_lossy(&out).into_owned()
 }
 
@@ -28,7 +28,7 @@ pub(super) fn record(
     message: &str,
     more: &[(&str, Json)],
 ) -> String {
-    let time = kube::time::Time::from_unix_nanos(sim.unix_nanos()).to_rfc3339_micro();
+    let time = apimachinery::time::Time::from_unix_nanos(sim.unix_nanos()).to_rfc3339_micro();
     let logger = if logger.is_empty() { String::new() } else { format!("\"logger\":\"{logger}\",") };
     let value = |v: &Json| match v {
         Json::Str(s) => literal(s),
@@ -75,7 +75,11 @@ impl Log {
     }
 
     /// The same client, whose failed attempts are logged.
-    pub(super) fn of(self: &Rc<Log>, client: &etcd::Client, logger: &'static str) -> etcd::Client {
+    pub(super) fn of(
+        self: &Rc<Log>,
+        client: &etcd_server::Client,
+        logger: &'static str,
+    ) -> etcd_server::Client {
         let log = self.clone();
         // Go prints where the client lies in memory.
         let place = 0x1000_0000_0000 + self.rng.below(1 << 40) * 32;

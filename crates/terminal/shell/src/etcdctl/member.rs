@@ -10,7 +10,7 @@ use wire::etcdserverpb::*;
 pub(super) async fn endpoints(
     call: &Call,
     logger: &'static str,
-) -> Result<Vec<(String, etcd::Client)>, Fail> {
+) -> Result<Vec<(String, etcd_server::Client)>, Fail> {
     let names: Vec<String> = if call.flags.on("cluster") {
         let r = call.client.member_list(call.ctx, MemberListRequest { linearizable: false }).await;
         let r = r.map_err(|e| {
@@ -48,7 +48,7 @@ fn peer_urls(call: &Call) -> Result<Vec<String>, Fail> {
         urls => {
             let all: Vec<String> = urls.split(',').map(str::to_owned).collect();
             // The client looks at them before it asks.
-            etcd::membership::urls(&all).map_err(|e| Fail(GENERIC, e))?;
+            etcd_server::membership::urls(&all).map_err(|e| Fail(GENERIC, e))?;
             Ok(all)
         }
     }

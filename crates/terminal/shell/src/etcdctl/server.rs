@@ -5,7 +5,7 @@
 use super::flags::duration;
 use super::{BAD_ARGS, GENERIC};
 use crate::{Cmd, Fs, Ran};
-use etcd::{Alone, Running};
+use etcd_server::{Alone, Running};
 use sha2::{Digest, Sha256};
 use sim::Duration;
 use std::collections::BTreeMap;
@@ -39,7 +39,7 @@ const SWITCHES: [&str; 6] =
 
 /// A line of etcd's log.
 pub(super) fn line(cmd: &Cmd, level: &str, caller: &str, message: &str, more: &[(&str, &str)]) -> String {
-    let more: Vec<_> = more.iter().map(|(k, v)| (*k, kube::json::Json::from(*v))).collect();
+    let more: Vec<_> = more.iter().map(|(k, v)| (*k, apimachinery::json::Json::from(*v))).collect();
     super::log::record(cmd.sim(), level, "", caller, message, &more)
 }
 
@@ -99,7 +99,7 @@ pub(super) async fn restore(cmd: &Cmd, args: &[String]) -> Ran {
     } else if !skip {
         return fail(GENERIC, "snapshot missing hash but --skip-hash-check=false".to_owned()).await;
     }
-    if etcd::SnapshotStatus::of(&database).is_err() {
+    if etcd_server::SnapshotStatus::of(&database).is_err() {
         return fail(GENERIC, "invalid database".to_owned()).await;
     }
     for (path, content) in [(DATABASE, &database[..]), (SNAPSHOT, name.as_bytes()), (WAL, name.as_bytes())] {

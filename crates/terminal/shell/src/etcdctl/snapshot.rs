@@ -3,8 +3,8 @@
 use super::log::COMMAND;
 use super::{BAD_ARGS, Call, Done, Fail, GENERIC, INTERRUPTED, error_text, format};
 use crate::{Cmd, Ran};
-use etcd::SnapshotStatus;
-use kube::json::Json;
+use apimachinery::json::Json;
+use etcd_server::SnapshotStatus;
 
 pub(super) async fn save(call: &Call) -> Done {
     let [file] = call.args() else {
@@ -95,7 +95,7 @@ async fn hash(cmd: &Cmd) -> Ran {
     }
     let done = match (files.as_slice(), rev) {
         ([file], Ok(rev)) => match cmd.fs().read(&cmd.path(file)) {
-            Ok(bytes) => etcd::hash_of(&bytes, rev),
+            Ok(bytes) => etcd_server::hash_of(&bytes, rev),
             Err(_) => Err(format!("stat {file}: no such file or directory")),
         },
         (_, Err(e)) => Err(format!("invalid argument for \"--rev\" flag: {e}")),

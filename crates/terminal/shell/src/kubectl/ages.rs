@@ -1,8 +1,8 @@
 //! How long ago things happened, as kubectl writes it.
 
+use apimachinery::json::Json;
+use apimachinery::time::Time;
 use apiserver::printers::duration::human;
-use kube::json::Json;
-use kube::time::Time;
 
 /// The age of a time in an object; `now`: nanoseconds of Unix time.
 pub(crate) fn since(now: i64, o: &Json, path: &str) -> String {

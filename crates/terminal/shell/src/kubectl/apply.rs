@@ -6,9 +6,9 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::options::{DryRun, LAST_APPLIED, last_applied, modified, shown};
 use super::{Call, Done, Fail};
-use kube::catalog;
-use kube::json::Json;
-use kube::patch::{Rules, create_three_way_with};
+use apimachinery::catalog;
+use apimachinery::json::Json;
+use apimachinery::patch::{Rules, create_three_way_with};
 
 pub(crate) use super::options::say;
 
@@ -384,11 +384,11 @@ pub(crate) async fn would_be(call: &Call, info: &Info, live: Option<Json>) -> Re
 /// What a patch makes of an object, computed here.
 pub(crate) fn local(info: &Info, live: &Json, patch: &Json, content: &str) -> Result<Json, Problem> {
     let kind = match content {
-        "application/json-patch+json" => kube::patch::PatchType::Json,
-        "application/merge-patch+json" => kube::patch::PatchType::Merge,
-        _ => kube::patch::PatchType::Strategic,
+        "application/json-patch+json" => apimachinery::patch::PatchType::Json,
+        "application/merge-patch+json" => apimachinery::patch::PatchType::Merge,
+        _ => apimachinery::patch::PatchType::Strategic,
     };
-    kube::patch::apply(kind, &info.resource.gvk(), live, patch)
+    apimachinery::patch::apply(kind, &info.resource.gvk(), live, patch)
         .map_err(|e| Problem::text(format!("applying patch locally: {e}")))
 }
 
@@ -418,7 +418,7 @@ pub(crate) async fn view(call: &Call) -> Done {
         let Some(text) = last_applied(&info.object) else { continue };
         let object = Json::parse(text.as_bytes()).map_err(|e| Fail::error(e.message))?;
         let text = if output == "yaml" {
-            kube::yaml::from_json(&object)
+            apimachinery::yaml::from_json(&object)
         } else {
             format!("{}\n", object.pretty("  "))
         };

@@ -6,8 +6,8 @@ use super::form::Form;
 use super::generate::{object, send};
 use super::printers::Tabs;
 use super::{Call, Done, Fail};
-use kube::catalog::{self, Gvk};
-use kube::json::Json;
+use apimachinery::catalog::{self, Gvk};
+use apimachinery::json::Json;
 use std::collections::BTreeMap;
 
 pub(crate) const CAN_I: &[Spec] = &[

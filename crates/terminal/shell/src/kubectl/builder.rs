@@ -4,8 +4,8 @@ use super::Call;
 use super::documents::{Document, decode_error, is_url};
 use super::errors::Problem;
 use super::resources::{escape, gvr_text, target};
-use kube::catalog::Resource;
-use kube::json::{Json, go_quote};
+use apimachinery::catalog::Resource;
+use apimachinery::json::{Json, go_quote};
 use wire::http::Request;
 
 /// What to look for.
@@ -217,7 +217,7 @@ impl Builder {
     /// What `-l` leaves of the objects of files.
     fn selected(&self, mut infos: Vec<Result<Info, Problem>>) -> Result<Vec<Result<Info, Problem>>, Problem> {
         let Some(selector) = &self.selector else { return Ok(infos) };
-        let parsed = kube::selector::labels::Selector::parse(selector).map_err(|e| {
+        let parsed = apimachinery::selector::labels::Selector::parse(selector).map_err(|e| {
             Problem::text(format!("the provided selector {} is not valid: {e}", go_quote(selector)))
         })?;
         infos.retain(|i| {
@@ -230,7 +230,7 @@ impl Builder {
     /// The objects of a text that is no file.
     pub(crate) async fn stream(&self, call: &Call, text: &[u8], source: &str) -> Vec<Result<Info, Problem>> {
         let mut infos = Vec::new();
-        let (documents, error) = kube::yaml::decode_stream(text);
+        let (documents, error) = apimachinery::yaml::decode_stream(text);
         for (object, at) in documents.into_iter().filter(|d| !d.0.is_null()) {
             let text = String::from_utf8_lossy(text.get(at.range).unwrap_or_default()).into_owned();
             self.flatten(call, Document { object, source: source.to_owned(), text }, &mut infos).await;
@@ -481,7 +481,7 @@ pub(crate) fn bad_name(name: &str) -> Option<Problem> {
     if name.is_empty() {
         return Some(Problem::text("resource name may not be empty"));
     }
-    let errors = kube::meta::is_path_segment_name(name);
+    let errors = apimachinery::meta::is_path_segment_name(name);
     (!errors.is_empty())
         .then(|| Problem::text(format!("invalid resource name {}: [{}]", go_quote(name), errors.join(" "))))
 }

@@ -6,8 +6,8 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::options::{DryRun, shown};
 use super::{Call, Done, Fail};
-use kube::json::{Json, go_quote};
-use kube::time::Time;
+use apimachinery::json::{Json, go_quote};
+use apimachinery::time::Time;
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("allow-missing-template-keys", ' ', Takes::Switch),

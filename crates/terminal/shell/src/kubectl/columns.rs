@@ -3,7 +3,7 @@
 use super::errors::Problem;
 use super::jsonpath::{Template, go_print};
 use super::printers::Tabs;
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::cell::{Cell, RefCell};
 
 /// Columns of one's own.

@@ -6,9 +6,9 @@ use super::flags::{Spec, Takes};
 use super::options::DryRun;
 use super::resources::{escape, target};
 use super::{Call, Done, Fail};
+use apimachinery::catalog::{self, Gvr};
+use apimachinery::json::{Json, go_quote};
 use futures::future::join_all;
-use kube::catalog::{self, Gvr};
-use kube::json::{Json, go_quote};
 use sim::Duration;
 use wire::http::Request;
 
@@ -58,7 +58,7 @@ async fn nodes(call: &Call) -> Result<(Vec<Info>, DryRun), Fail> {
     }
     let dry = call.dry_run_mode().await?;
     if let Some(s) = flags.get("pod-selector").filter(|s| !s.is_empty())
-        && kube::selector::labels::Selector::parse(s).is_err()
+        && apimachinery::selector::labels::Selector::parse(s).is_err()
     {
         return Err(Fail::error("--pod-selector=<pod_selector> must be a valid label selector"));
     }
@@ -259,7 +259,7 @@ async fn empty(call: &Call, node: &str, dry: DryRun) -> Result<(), Vec<Problem>>
         return Ok(());
     }
     let timeout =
-        call.flags.get("timeout").and_then(|t| kube::time::parse_duration(t).ok()).filter(|t| *t > 0);
+        call.flags.get("timeout").and_then(|t| apimachinery::time::parse_duration(t).ok()).filter(|t| *t > 0);
     let deadline = timeout.map(|t| call.cmd.sim().unix_nanos() + t);
     let ends = join_all(pods.iter().map(|p| evict(call, p, dry, deadline))).await;
     let errors: Vec<Problem> = ends.into_iter().filter_map(Result::err).collect();
@@ -284,8 +284,9 @@ async fn evict(call: &Call, p: &Json, dry: DryRun, deadline: Option<i64>) -> Res
     let (namespace, name) = (p.str_at("metadata.namespace"), p.str_at("metadata.name"));
     let path = format!("/api/v1/namespaces/{}/pods/{}", escape(namespace), escape(name));
     let late = || deadline.is_some_and(|d| call.cmd.sim().unix_nanos() >= d);
-    let limit = call.flags.get("timeout").and_then(|t| kube::time::parse_duration(t).ok()).unwrap_or(0);
-    let limit = kube::time::format_duration(limit);
+    let limit =
+        call.flags.get("timeout").and_then(|t| apimachinery::time::parse_duration(t).ok()).unwrap_or(0);
+    let limit = apimachinery::time::format_duration(limit);
     let mut options = Json::obj();
     if let Some(g) = call.flags.int("grace-period").filter(|g| *g >= 0) {
         options.set_at("gracePeriodSeconds", g);

@@ -6,7 +6,7 @@ use super::flags::{Spec, Takes};
 use super::options::DryRun;
 use super::resources::type_name;
 use super::{Call, Done, Fail};
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 use sim::Duration;
 use wire::http::Request;
 
@@ -89,7 +89,7 @@ impl Delete {
             grace = 0;
         }
         let timeout =
-            flags.get("timeout").and_then(|t| kube::time::parse_duration(t).ok()).filter(|t| *t > 0);
+            flags.get("timeout").and_then(|t| apimachinery::time::parse_duration(t).ok()).filter(|t| *t > 0);
         Ok(Delete {
             grace: (grace >= 0).then_some(grace),
             policy,

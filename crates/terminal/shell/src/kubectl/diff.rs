@@ -5,7 +5,7 @@ use super::builder::{Builder, Info};
 use super::errors::{Problem, done};
 use super::flags::{Spec, Takes};
 use super::{Call, Done, Fail};
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("concurrency", ' ', Takes::Int),
@@ -85,7 +85,7 @@ async fn all(call: &Call, folders: &[String; 2]) -> Result<(), Fail> {
             mask(&mut sides);
         }
         for (folder, side) in folders.iter().zip(&sides) {
-            let text = side.as_ref().map(kube::yaml::from_json).unwrap_or_default();
+            let text = side.as_ref().map(apimachinery::yaml::from_json).unwrap_or_default();
             let file = format!("{folder}/{}", file_name(&info));
             call.cmd
                 .fs()
@@ -106,7 +106,10 @@ fn file_name(info: &Info) -> String {
 fn mask([live, merged]: &mut [Option<Json>; 2]) {
     let data = |o: &Option<Json>| o.as_ref().and_then(|o| o.get("data")).and_then(Json::as_obj).cloned();
     let (before, after) = (data(live), data(merged));
-    let masks = |own: Option<&kube::json::Map>, other: Option<&kube::json::Map>, changed: &str| -> Json {
+    let masks = |own: Option<&apimachinery::json::Map>,
+                 other: Option<&apimachinery::json::Map>,
+                 changed: &str|
+     -> Json {
         let one = |(k, v): (&String, &Json)| {
             let differs = other.and_then(|o| o.get(k)).is_some_and(|o| o != v);
             (k.clone(), Json::from(if differs { changed } else { "***" }))

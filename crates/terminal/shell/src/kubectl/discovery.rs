@@ -6,7 +6,7 @@ use super::flags::{Spec, Takes};
 use super::form::in_order;
 use super::printers::Tabs;
 use super::{Call, Done, Fail};
-use kube::json::{Json, go_quote, indent_text};
+use apimachinery::json::{Json, go_quote, indent_text};
 
 pub(crate) const RESOURCES: &[Spec] = &[
     ("allow-missing-template-keys", ' ', Takes::Switch),
@@ -141,8 +141,8 @@ pub(crate) async fn resources(call: &Call) -> Done {
             list.set_at("resources", if all.is_empty() { Json::Null } else { all.into() });
             let text = in_order(&list, ORDER);
             match output {
-                "yaml" => kube::yaml::from_json(&list),
-                "kyaml" => kube::yaml::kyaml(text.as_bytes()),
+                "yaml" => apimachinery::yaml::from_json(&list),
+                "kyaml" => apimachinery::yaml::kyaml(text.as_bytes()),
                 _ => {
                     let text = indent_text(text.as_bytes(), "    ");
                     format!("{}\n", String::from_utf8_lossy(&text).trim_end())

@@ -3,8 +3,8 @@
 use super::Call;
 use super::errors::Problem;
 use crate::tools::curl::parse_url;
+use apimachinery::json::{Json, go_quote};
 use apiserver::client::HttpClient;
-use kube::json::{Json, go_quote};
 use wire::http::Request;
 
 /// One object of a file.
@@ -155,8 +155,8 @@ impl Call {
                 .map_err(|e| Problem::text(format!("open {f}: {}", e.to_string().to_lowercase())))?,
         };
         let source = if file == "-" { "STDIN" } else { file };
-        let data = kube::yaml::transcoded(&data);
-        let (documents, error) = kube::yaml::decode_stream(&data);
+        let data = apimachinery::yaml::transcoded(&data);
+        let (documents, error) = apimachinery::yaml::decode_stream(&data);
         let mut out = Vec::new();
         for (object, at) in documents {
             if object.is_null() {
@@ -272,7 +272,7 @@ pub(crate) fn decode_error(object: &Json) -> Option<String> {
             "creationTimestamp" | "deletionTimestamp" => match v {
                 // A time that is none ends the decoding at once.
                 Json::Str(s) => {
-                    if let Err(e) = kube::time::Time::parse(s) {
+                    if let Err(e) = apimachinery::time::Time::parse(s) {
                         return Some(e);
                     }
                     None

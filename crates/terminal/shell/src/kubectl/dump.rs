@@ -2,7 +2,7 @@
 
 use super::flags::{Spec, Takes};
 use super::{Call, Done, Fail, running};
-use kube::json::{Json, indent_text};
+use apimachinery::json::{Json, indent_text};
 use wire::http::Request;
 
 pub(crate) const FLAGS: &[Spec] = &[

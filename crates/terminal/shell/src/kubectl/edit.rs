@@ -9,8 +9,8 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::options::{DryRun, LAST_APPLIED, last_applied, shown, with_last_applied};
 use super::{Call, Done, Fail};
-use kube::catalog;
-use kube::json::{Json, go_quote};
+use apimachinery::catalog;
+use apimachinery::json::{Json, go_quote};
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("allow-missing-template-keys", ' ', Takes::Switch),
@@ -118,7 +118,8 @@ fn without_comments(text: &str) -> String {
 
 /// What counts when texts are compared: the value, or for what is none the lines.
 fn content(text: &str) -> Vec<u8> {
-    kube::yaml::to_json(text.as_bytes()).map_or_else(|_| without_comments(text).into_bytes(), |v| v.to_vec())
+    apimachinery::yaml::to_json(text.as_bytes())
+        .map_or_else(|_| without_comments(text).into_bytes(), |v| v.to_vec())
 }
 
 /// Lines after the first of a reason are comments too.
@@ -210,7 +211,11 @@ impl<'a> Editing<'a> {
             list.set_at("items", infos.iter().map(bare).collect::<Vec<_>>());
             list
         };
-        if self.json { format!("{}\n", object.pretty("    ")) } else { kube::yaml::from_json(&object) }
+        if self.json {
+            format!("{}\n", object.pretty("    "))
+        } else {
+            apimachinery::yaml::from_json(&object)
+        }
     }
 
     fn header(&self, reasons: &[Reason]) -> String {
@@ -340,7 +345,7 @@ impl<'a> Editing<'a> {
         if self.validation == "Ignore" {
             return None;
         }
-        let why = match kube::yaml::to_json(edited.as_bytes()) {
+        let why = match apimachinery::yaml::to_json(edited.as_bytes()) {
             Ok(v) => type_error(&v)?,
             Err(e) => e.message,
         };
@@ -395,11 +400,11 @@ impl<'a> Editing<'a> {
         let gvk = new.resource.gvk();
         let (patch, content) = if catalog::by_gvr(&new.resource.gvr()).is_some() {
             (
-                kube::patch::create_two_way(&gvk, &before, &new.object),
+                apimachinery::patch::create_two_way(&gvk, &before, &new.object),
                 "application/strategic-merge-patch+json",
             )
         } else {
-            let patch = kube::patch::create_three_way_json(&before, &new.object, &before);
+            let patch = apimachinery::patch::create_three_way_json(&before, &new.object, &before);
             (patch, "application/merge-patch+json")
         };
         let patch = patch.map_err(|e| Problem::text(e.to_string()))?;

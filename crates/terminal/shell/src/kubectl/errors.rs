@@ -4,7 +4,7 @@
 use super::http::status_text;
 use super::{Done, Fail};
 use crate::Exit;
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 
 /// One error.
 #[derive(Clone, Debug)]

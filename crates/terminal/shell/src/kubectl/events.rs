@@ -7,7 +7,7 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::printers::Tabs;
 use super::{Call, Done, Fail};
-use kube::json::Json;
+use apimachinery::json::Json;
 use wire::http::Request;
 
 pub(crate) const FLAGS: &[Spec] = &[

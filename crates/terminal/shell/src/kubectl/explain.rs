@@ -4,8 +4,8 @@ use super::errors::Problem;
 use super::flags::{Spec, Takes};
 use super::resources::gvr_text;
 use super::{Call, Done, Fail};
-use kube::catalog::{self, Resource};
-use kube::json::{Json, go_quote};
+use apimachinery::catalog::{self, Resource};
+use apimachinery::json::{Json, go_quote};
 use wire::http::Request;
 
 pub(crate) const FLAGS: &[Spec] =

@@ -162,7 +162,7 @@ impl Flags {
                     Some(format!("strconv.ParseInt: parsing {}: {why}", quote(&value)))
                 }
             },
-            Takes::Duration if kube::time::parse_duration(&value).is_err() => {
+            Takes::Duration if apimachinery::time::parse_duration(&value).is_err() => {
                 Some(format!("time: invalid duration {}", quote(&value)))
             }
             _ => None,

@@ -5,9 +5,9 @@ use super::errors::Problem;
 use super::gotemplate;
 use super::jsonpath::Template;
 use super::{Call, Fail};
-use kube::catalog::Gvk;
-use kube::codec::json::FieldValidation;
-use kube::json::Json;
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
+use apimachinery::json::Json;
 use std::cell::Cell;
 
 /// How objects are printed.
@@ -115,7 +115,7 @@ impl Form {
         if !allowed.split(',').any(|a| a == form) || form == "wide" || bare.contains(&form) && form != lower {
             return Err(Problem::text(format!(
                 "unable to match a printer suitable for the output format {}, allowed formats are: {allowed}",
-                kube::json::go_quote(output)
+                apimachinery::json::go_quote(output)
             )));
         }
         let template = |t: &str| {
@@ -203,12 +203,12 @@ impl Form {
             Kind::Name => format!("{name}\n"),
             Kind::Yaml => {
                 let mark = if self.printed.replace(true) { "---\n" } else { "" };
-                format!("{mark}{}", kube::yaml::from_json(&bare()))
+                format!("{mark}{}", apimachinery::yaml::from_json(&bare()))
             }
             Kind::Kyaml => {
                 let o = bare();
                 let text = self.typed.then(|| compact(&o)).flatten().unwrap_or_else(|| o.to_text());
-                kube::yaml::kyaml(text.as_bytes())
+                apimachinery::yaml::kyaml(text.as_bytes())
             }
             Kind::Json => {
                 let o = bare();
@@ -232,13 +232,13 @@ impl Form {
 /// An object with its fields in the order of its type, as Go prints a struct.
 pub(crate) fn compact(o: &Json) -> Option<String> {
     let gvk = Gvk::from_api_version(o.str_at("apiVersion"), o.str_at("kind"));
-    let (s, _) = kube::codec::json::decode(&gvk, o, FieldValidation::Ignore).ok()?;
-    Some(String::from_utf8_lossy(&kube::codec::json::to_vec(&gvk, &s)).into_owned())
+    let (s, _) = apimachinery::codec::json::decode(&gvk, o, FieldValidation::Ignore).ok()?;
+    Some(String::from_utf8_lossy(&apimachinery::codec::json::to_vec(&gvk, &s)).into_owned())
 }
 
 /// The same on lines of its own.
 fn ordered(o: &Json) -> Option<String> {
-    let text = kube::json::indent_text(compact(o)?.as_bytes(), "    ");
+    let text = apimachinery::json::indent_text(compact(o)?.as_bytes(), "    ");
     Some(String::from_utf8_lossy(&text).trim_end().to_owned())
 }
 

@@ -8,8 +8,8 @@ use super::http::TABLE;
 use super::printers::{Shown, TablePrinter, Tabs};
 use super::resources::type_name;
 use super::{Call, Done, Fail, sort};
-use kube::catalog::Resource;
-use kube::json::Json;
+use apimachinery::catalog::Resource;
+use apimachinery::json::Json;
 use wire::http::Request;
 
 pub(crate) use super::form::Form;
@@ -118,7 +118,7 @@ pub(crate) fn check_raw(raw: &str, output: &str, filtered: bool) -> Result<(), F
     if !raw.starts_with('/') {
         return Err(Fail::error(format!(
             "--raw must be a valid URL path: parse {}: invalid URI for request",
-            kube::json::go_quote(raw)
+            apimachinery::json::go_quote(raw)
         )));
     }
     Ok(())

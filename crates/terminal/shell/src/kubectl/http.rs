@@ -7,10 +7,10 @@ use super::errors::Problem;
 use super::flags::Flags;
 use super::log::Log;
 use crate::Cmd;
+use apimachinery::json::Json;
+use apimachinery::status::Status;
 use apiserver::client::{ClientError, HttpClient, ResponseStream};
-use kube::json::Json;
-use kube::status::Status;
-use sim::{Ctx, Station};
+use sim::{Ctx, Stage};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -52,7 +52,7 @@ fn host(url: &str) -> &str {
 /// A target that tells the server how long its client waits.
 fn with_timeout(target: &str, patience: sim::Duration) -> String {
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
-    let text = kube::time::format_duration(patience.as_nanos().try_into().unwrap_or(i64::MAX));
+    let text = apimachinery::time::format_duration(patience.as_nanos().try_into().unwrap_or(i64::MAX));
     let own = format!("timeout={text}");
     let mut all: Vec<&str> =
         query.split('&').filter(|p| !p.is_empty() && !p.starts_with("timeout=")).collect();
@@ -134,7 +134,7 @@ impl Http {
         };
         if let Some(t) = flags.get("request-timeout")
             && t.parse::<i64>().is_err()
-            && kube::time::parse_duration(t).is_err()
+            && apimachinery::time::parse_duration(t).is_err()
         {
             let text = "error: Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed \
                         by a corresponding time unit (e.g. 1s | 2m | 3h)";
@@ -148,7 +148,7 @@ impl Http {
         }
         let patience = flags.get("request-timeout").and_then(|t| match t.parse::<i64>() {
             Ok(seconds) => Some(seconds.saturating_mul(1_000_000_000)),
-            Err(_) => kube::time::parse_duration(t).ok(),
+            Err(_) => apimachinery::time::parse_duration(t).ok(),
         });
         let patience = patience.and_then(|n| u64::try_from(n).ok()).filter(|n| *n > 0);
         let log = Log::new(cmd, flags.int("v").unwrap_or(0), &config::files::files(cmd, flags));
@@ -175,7 +175,7 @@ impl Http {
         }
         let path = req.path().to_owned();
         let ctx = self.sim.trace().begin(&format!("{} {path}", req.method), "kubectl");
-        let span = self.sim.station(&ctx, Station::Kubectl, "kubectl").await;
+        let span = self.sim.stage(&ctx, Stage::Kubectl, "kubectl").await;
         span.before(manifest.to_owned().into());
         span.after(req.encode());
         (span.ctx(), req)
@@ -394,8 +394,9 @@ impl Http {
 
 fn parse_body(answer: &Response) -> Result<Json, Problem> {
     if answer.body.starts_with(b"k8s\0") {
-        let (gvk, s) = kube::codec::proto::decode(&answer.body).map_err(|e| Problem::text(e.to_string()))?;
-        let mut object = kube::codec::json::encode(&s);
+        let (gvk, s) =
+            apimachinery::codec::proto::decode(&answer.body).map_err(|e| Problem::text(e.to_string()))?;
+        let mut object = apimachinery::codec::json::encode(&s);
         object.set_at("apiVersion", gvk.api_version());
         object.set_at("kind", gvk.kind);
         return Ok(object);

@@ -4,8 +4,8 @@
 use super::http::status_text;
 use super::resources::{escape, target};
 use super::{Call, Fail};
-use kube::catalog::Resource;
-use kube::json::Json;
+use apimachinery::catalog::Resource;
+use apimachinery::json::Json;
 
 /// One object, and where it lives.
 #[derive(Clone, Debug)]

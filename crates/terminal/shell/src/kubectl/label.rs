@@ -6,7 +6,7 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::options::{DryRun, shown};
 use super::{Call, Done, Fail};
-use kube::json::{Json, Map, go_quote};
+use apimachinery::json::{Json, Map, go_quote};
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("all", ' ', Takes::Switch),
@@ -82,7 +82,7 @@ impl Mark {
                     if v.contains('=') {
                         return Err(Problem::text(format!("invalid label spec: {c}")));
                     }
-                    let errors = kube::meta::is_valid_label_value(v);
+                    let errors = apimachinery::meta::is_valid_label_value(v);
                     if !errors.is_empty() {
                         return Err(Problem::text(format!(
                             "invalid label value: {}: {}",

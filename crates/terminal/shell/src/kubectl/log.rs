@@ -5,7 +5,7 @@
 use super::errors::Problem;
 use crate::Cmd;
 use crate::io::Output;
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 use wire::http::{Request, Response};
 
 /// How much of a body is shown at `-v 8`.
@@ -43,7 +43,7 @@ impl Log {
 
     /// One of klog's lines: severity, date, time, process, place in the original's source.
     pub(crate) async fn klog(&self, severity: char, place: &str, text: &str) -> Result<(), Problem> {
-        self.line(&kube::klog::line(severity, self.sim.unix_nanos(), place, text)).await
+        self.line(&apimachinery::klog::line(severity, self.sim.unix_nanos(), place, text)).await
     }
 
     pub(crate) async fn request(&self, req: &Request, url: &str, token: bool) -> Result<(), Problem> {
@@ -119,9 +119,9 @@ impl Log {
             return;
         }
         let text = match Json::parse(&answer.body) {
-            Ok(_) => {
-                String::from_utf8_lossy(&kube::json::indent_text(&answer.body, "  ")).trim_end().to_owned()
-            }
+            Ok(_) => String::from_utf8_lossy(&apimachinery::json::indent_text(&answer.body, "  "))
+                .trim_end()
+                .to_owned(),
             Err(_) => String::from_utf8_lossy(&answer.body).into_owned(),
         };
         *self.refused.borrow_mut() = Some(text);

@@ -57,7 +57,7 @@ mod watch;
 mod watching;
 mod words;
 
-use kube::jsonpath;
+use apimachinery::jsonpath;
 
 use crate::tools::command;
 use crate::{Cmd, Commands, Exit, Ran};

@@ -9,7 +9,7 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::options::{DryRun, last_applied, shown, with_last_applied};
 use super::{Call, Done, Fail};
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 
 pub(crate) const PATCH: &[Spec] = &[
     ("allow-missing-template-keys", ' ', Takes::Switch),
@@ -68,7 +68,7 @@ pub(crate) async fn patch(call: &Call) -> Done {
     let body = if data.trim_start().starts_with('{') {
         Json::parse(data.as_bytes()).ok()
     } else {
-        let json = kube::yaml::to_json(data.as_bytes())
+        let json = apimachinery::yaml::to_json(data.as_bytes())
             .map_err(|e| Fail::error(format!("unable to parse {}: {}", go_quote(text), e.message)))?;
         Some(json)
     };

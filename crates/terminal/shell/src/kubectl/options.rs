@@ -6,7 +6,7 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::resources::type_name;
 use super::{Call, Fail};
-use kube::json::{Json, Map, go_quote};
+use apimachinery::json::{Json, Map, go_quote};
 
 /// `--dry-run`
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

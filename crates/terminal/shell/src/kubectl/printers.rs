@@ -1,7 +1,7 @@
 //! Tables as kubectl prints what the server answers with `as=Table`, aligned by Go's tabwriter (minimum 6, padding 3).
 
 use super::jsonpath::go_print;
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// A tabwriter that remembers the widths it has used.
 #[derive(Default)]

@@ -4,8 +4,8 @@ use super::apply::Apply;
 use super::builder::Info;
 use super::errors::Problem;
 use super::options::{DryRun, last_applied};
-use kube::catalog::{self, Gvk, Resource};
-use kube::json::Json;
+use apimachinery::catalog::{self, Gvk, Resource};
+use apimachinery::json::Json;
 
 /// Looked for in every namespace that the files touch, in this order.
 const NAMESPACED: [(&str, &str); 14] = [

@@ -7,7 +7,7 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::options::{DryRun, shown};
 use super::{Call, Done, Fail};
-use kube::json::{Json, Map};
+use apimachinery::json::{Json, Map};
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("allow-missing-template-keys", ' ', Takes::Switch),

@@ -4,7 +4,7 @@
 use super::Call;
 use super::builder::Info;
 use super::errors::Problem;
-use kube::json::Json;
+use apimachinery::json::Json;
 
 const CAUSE: &str = "kubernetes.io/change-cause";
 

@@ -7,9 +7,9 @@
 use super::documents::Document;
 use super::errors::Problem;
 use super::{Call, Fail};
-use kube::catalog::{self, Gvk, Resource, StorageForm};
-use kube::json::{Json, go_quote};
-use kube::status::Status;
+use apimachinery::catalog::{self, Gvk, Resource, StorageForm};
+use apimachinery::json::{Json, go_quote};
+use apimachinery::status::Status;
 use wire::http::Request;
 pub(crate) use wire::http::escape;
 

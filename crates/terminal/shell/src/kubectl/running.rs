@@ -5,8 +5,8 @@ use super::builder::{Builder, Info};
 use super::errors::{Problem, done};
 use super::flags::{Spec, Takes};
 use super::{Call, Done, Fail};
-use kube::json::{Json, go_quote};
-use kube::selector::labels::Selector;
+use apimachinery::json::{Json, go_quote};
+use apimachinery::selector::labels::Selector;
 use sim::Duration;
 use wire::http::Request;
 
@@ -44,7 +44,7 @@ pub(crate) const CP: &[Spec] =
 /// Seconds that a Pod is waited for.
 fn patience(call: &Call, default: u64) -> Result<Duration, Fail> {
     let Some(t) = call.flags.get("pod-running-timeout") else { return Ok(Duration::from_secs(default)) };
-    match kube::time::parse_duration(t).ok().and_then(|t| u64::try_from(t).ok()).filter(|t| *t > 0) {
+    match apimachinery::time::parse_duration(t).ok().and_then(|t| u64::try_from(t).ok()).filter(|t| *t > 0) {
         Some(t) => Ok(Duration::from_nanos(t)),
         None => Err(Fail::error("--pod-running-timeout must be higher than zero")),
     }
@@ -236,7 +236,7 @@ fn checks(call: &Call, container: &str, inline: &str) -> Result<(), Fail> {
     let flags = &call.flags;
     let set = |f: &str| flags.get(f).is_some_and(|v| !v.is_empty());
     let less = |f: &str, n: i64| flags.int(f).is_some_and(|v| v < n);
-    let since = flags.get("since").and_then(|s| kube::time::parse_duration(s).ok()).unwrap_or(0);
+    let since = flags.get("since").and_then(|s| apimachinery::time::parse_duration(s).ok()).unwrap_or(0);
     Err(Fail::error(if set("since-time") && since != 0 {
         "at most one of `sinceTime` or `sinceSeconds` may be specified".to_owned()
     } else if flags.on("all-containers") && !container.is_empty() {

@@ -6,7 +6,7 @@ use super::get::Form;
 use super::http::status_text;
 use super::infos::{Select, joined};
 use super::{Call, Done, Fail};
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 
 pub(crate) const FLAGS: &[Spec] = &[
@@ -25,7 +25,7 @@ pub(crate) const FLAGS: &[Spec] = &[
 
 /// A duration flag, nanoseconds.
 pub(crate) fn duration(call: &Call, flag: &str) -> Option<i64> {
-    kube::time::parse_duration(call.flags.get(flag)?).ok()
+    apimachinery::time::parse_duration(call.flags.get(flag)?).ok()
 }
 
 pub(crate) async fn scale(call: &Call) -> Done {

@@ -4,8 +4,8 @@ use super::apply::Apply;
 use super::builder::Info;
 use super::errors::Problem;
 use super::options::{LAST_APPLIED, last_applied};
+use apimachinery::json::Json;
 use apiserver::managedfields::{PathElement, Set};
-use kube::json::Json;
 
 const MANAGER: &str = "kubectl";
 /// Keeps the annotation of `kubectl apply` without `--server-side`.

@@ -3,8 +3,8 @@
 use super::columns::relaxed;
 use super::errors::Problem;
 use super::jsonpath::Template;
-use kube::json::{Json, go_quote};
-use kube::quantity::Quantity;
+use apimachinery::json::{Json, go_quote};
+use apimachinery::quantity::Quantity;
 
 /// Sorts `items` by what `path` finds in the object `of` gives for each.
 pub(crate) fn sort<T>(items: &mut [T], path: &str, of: impl Fn(&T) -> Json) -> Result<(), Problem> {

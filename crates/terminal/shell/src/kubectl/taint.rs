@@ -6,9 +6,9 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::options::DryRun;
 use super::{Call, Done, Fail};
-use kube::catalog::Gvk;
-use kube::json::{Json, go_quote};
-use kube::meta::{is_qualified_name, is_valid_label_value};
+use apimachinery::catalog::Gvk;
+use apimachinery::json::{Json, go_quote};
+use apimachinery::meta::{is_qualified_name, is_valid_label_value};
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("all", ' ', Takes::Switch),
@@ -241,7 +241,7 @@ async fn one(
         new.set_at("spec.taints", taints);
     }
     if dry != DryRun::Client {
-        let patch = kube::patch::create_two_way(&Gvk::new("", "v1", "Node"), &info.object, &new)
+        let patch = apimachinery::patch::create_two_way(&Gvk::new("", "v1", "Node"), &info.object, &new)
             .map_err(|e| Problem::text(e.to_string()))?;
         let to = info.target(&call.write_query("kubectl-taint", validation, dry));
         new =

@@ -4,7 +4,7 @@ use super::http::status_text;
 use super::jsonpath::Template;
 use super::options::{LAST_APPLIED, with_last_applied};
 use super::printers::Tabs;
-use kube::json::Json;
+use apimachinery::json::Json;
 
 fn json(s: &str) -> Json {
     Json::parse(s.as_bytes()).unwrap()

@@ -3,7 +3,7 @@
 use super::flags::{Spec, Takes};
 use super::http::status_text;
 use super::{Call, Done, Fail};
-use kube::json::Json;
+use apimachinery::json::Json;
 
 pub(crate) const FLAGS: &[Spec] = &[("client", ' ', Takes::Switch), ("output", 'o', Takes::Value)];
 
@@ -52,8 +52,11 @@ pub(crate) async fn version(call: &Call) -> Done {
         if let Some(v) = server {
             all.set_at("serverVersion", v);
         }
-        let text =
-            if output == "yaml" { kube::yaml::from_json(&all) } else { format!("{}\n", ordered(&all)) };
+        let text = if output == "yaml" {
+            apimachinery::yaml::from_json(&all)
+        } else {
+            format!("{}\n", ordered(&all))
+        };
         call.cmd.out(text).await?;
     }
     failed.map_or(Ok(0), Err)

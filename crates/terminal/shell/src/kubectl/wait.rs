@@ -9,7 +9,7 @@ use super::infos::{Info, Select, Wanted, joined};
 use super::jsonpath::Template;
 use super::resources::{escape, target};
 use super::{Call, Done, Fail};
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 use sim::{Duration, Time};
 use wire::http::Request;
 

@@ -7,7 +7,7 @@ use super::http::TABLE;
 use super::printers::{TablePrinter, Tabs};
 use super::resources::type_name;
 use super::{Call, Done, Fail};
-use kube::json::Json;
+use apimachinery::json::Json;
 use wire::http::Request;
 
 struct Printer {

@@ -1,8 +1,8 @@
 //! The events of a watch, one JSON document a line.
 
 use super::{Call, Fail};
+use apimachinery::json::Json;
 use apiserver::client::ResponseStream;
-use kube::json::Json;
 use wire::http::Request;
 
 /// An open watch.

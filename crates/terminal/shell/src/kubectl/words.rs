@@ -2,7 +2,7 @@
 
 use super::flags::{Spec, Takes};
 use super::{Call, Done, Fail, help, table};
-use kube::json::go_quote;
+use apimachinery::json::go_quote;
 
 pub(crate) const COMPLETION: &[Spec] = &[];
 pub(crate) const PLUGINS: &[Spec] = &[("name-only", ' ', Takes::Switch)];

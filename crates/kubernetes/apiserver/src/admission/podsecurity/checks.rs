@@ -1,6 +1,6 @@
 //! The Pod Security Standards, check by check, in the order and the words of `k8s.io/pod-security-admission/policy`.
 
-use kube::object::Struct;
+use apimachinery::object::Struct;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What a control has against a Pod, as of a version of the standards.

@@ -5,8 +5,8 @@ use super::{
     set_strs, strs,
 };
 use crate::errors::{ApiError, FieldFault};
-use kube::json::go_quote;
-use kube::object::Struct;
+use apimachinery::json::go_quote;
+use apimachinery::object::Struct;
 
 fn valid_ip(ip: &str) -> bool {
     ip.parse::<std::net::IpAddr>().is_ok()

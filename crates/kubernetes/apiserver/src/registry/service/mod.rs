@@ -8,9 +8,9 @@ mod families;
 mod take;
 
 use crate::errors::{ApiError, FieldFault};
+use apimachinery::json::go_quote;
+use apimachinery::object::Struct;
 use families::{init_families, unchanged_preference};
-use kube::json::go_quote;
-use kube::object::Struct;
 use std::collections::BTreeSet;
 use take::{take_health_check_port, take_ips, take_node_ports, update_node_ports};
 
@@ -265,9 +265,9 @@ pub fn held(s: &Struct) -> (Vec<String>, Vec<i64>) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use apimachinery::catalog::Gvk;
+    use apimachinery::json::Json;
     use futures::FutureExt;
-    use kube::catalog::Gvk;
-    use kube::json::Json;
 
     struct Fixed(i64);
 
@@ -287,7 +287,9 @@ mod tests {
         let text = format!(r#"{{"metadata":{{"name":"s","namespace":"default"}},"spec":{spec}}}"#);
         let gvk = Gvk::new("", "v1", "Service");
         let json = Json::parse(text.as_bytes()).unwrap();
-        kube::codec::json::decode(&gvk, &json, kube::codec::json::FieldValidation::Ignore).unwrap().0
+        apimachinery::codec::json::decode(&gvk, &json, apimachinery::codec::json::FieldValidation::Ignore)
+            .unwrap()
+            .0
     }
 
     fn created(spec: &str) -> Result<Struct, ApiError> {

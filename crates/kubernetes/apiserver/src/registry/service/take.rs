@@ -2,7 +2,7 @@
 
 use super::{Pool, Refusal, allocates_node_ports, list_text, needs_cluster_ip, set_strs, strs};
 use crate::errors::{ApiError, FieldFault};
-use kube::object::Struct;
+use apimachinery::object::Struct;
 use std::collections::BTreeSet;
 
 pub(super) async fn take_ips(pool: &mut impl Pool, s: &mut Struct) -> Result<(), ApiError> {

@@ -3,8 +3,8 @@
 use super::{ByNode, Look, nodes, revisions};
 use crate::client::{Fault, key_of};
 use crate::manager::pods::{available, deleting, pod_prefix, ready_since};
+use apimachinery::json::Json;
 use futures::future::join_all;
-use kube::json::Json;
 use sim::{Duration, Time};
 use std::rc::Rc;
 

@@ -12,8 +12,8 @@ use super::pods::{PodControl, controlled_by, controller_of, deleting, ready_sinc
 use super::written::Written;
 use super::{Context, spawn};
 use crate::client::{Change, CoreRecorder, Fault, Informer, key_of, reference, resources, split_key};
-use kube::json::Json;
-use kube::selector::labels::Selector;
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -4,7 +4,7 @@ use crate::client::object;
 use crate::manager::history::REVISION_LABEL;
 use crate::manager::pods::seconds;
 use crate::scheduler::{matches_node, tolerates};
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 const AFFINITY: &str = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution";

@@ -4,8 +4,8 @@ use super::{Look, nodes};
 use crate::client::{Fault, key_of, resources, split_key};
 use crate::manager::history::{self, REVISION_LABEL, number};
 use crate::manager::pods::{available, ready_since};
-use kube::hash::pod_template_hash;
-use kube::json::Json;
+use apimachinery::hash::pod_template_hash;
+use apimachinery::json::Json;
 use sim::Duration;
 use std::rc::Rc;
 

@@ -4,7 +4,7 @@
 use super::{Look, nodes, revisions};
 use crate::client::Fault;
 use crate::manager::pods::{available, deleting, scaled};
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 /// The new and the old Pod of a node.

@@ -15,8 +15,8 @@ use super::{Context, spawn};
 use crate::client::{
     Api, Change, CoreRecorder, Fault, Informer, Resource, key_of, reference, resources, split_key,
 };
-use kube::json::Json;
-use kube::selector::labels::Selector;
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
 use sim::Duration;
 use std::rc::Rc;
 

@@ -4,7 +4,7 @@ use super::sets::{active, complete, deadline, max_unavailable, sum, wanted};
 use super::{Sets, Sync};
 use crate::client::{Fault, key_of, now_text, object};
 use crate::manager::pods::seconds;
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 use std::rc::Rc;
 

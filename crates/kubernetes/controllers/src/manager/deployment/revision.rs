@@ -7,8 +7,8 @@ use super::sets::{
 use super::{Sets, Sync, progress};
 use crate::client::{Fault, object, owner_reference};
 use crate::manager::pods::{controlled_by, strings};
-use kube::hash::pod_template_hash;
-use kube::json::Json;
+use apimachinery::hash::pod_template_hash;
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 /// Annotations that a ReplicaSet does not get from its Deployment.

@@ -8,7 +8,7 @@ use super::sets::{
 };
 use super::{Sets, Sync};
 use crate::client::Fault;
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::cmp::Reverse;
 use std::rc::Rc;
 

@@ -2,7 +2,7 @@
 
 use super::Sets;
 use crate::manager::pods::{scaled, seconds};
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 pub(super) const REVISION: &str = "deployment.kubernetes.io/revision";

@@ -2,7 +2,7 @@
 
 use crate::client::Resource;
 use crate::manager::pods::deleting;
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An object waits with this finalizer until what blocks it is gone.

@@ -1,7 +1,7 @@
 //! How long a Job waits after failures before it makes the next Pod (`backoff_utils.go`).
 
 use crate::manager::pods::{condition, seconds};
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 use std::rc::Rc;
 

@@ -1,6 +1,6 @@
 //! Sets of completion indexes as a Job's status writes them: `0-3,5` (`indexed_job_utils.go`).
 
-use kube::json::Json;
+use apimachinery::json::Json;
 
 pub(super) const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 

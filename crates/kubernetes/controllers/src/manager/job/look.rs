@@ -9,8 +9,8 @@ use crate::manager::claim::Owner;
 use crate::manager::pods::{
     PodControl, active, condition, controller_of, deleting, ready_since, seconds, terminal,
 };
-use kube::json::Json;
-use kube::selector::labels::Selector;
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
 use sim::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

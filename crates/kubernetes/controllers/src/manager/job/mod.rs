@@ -18,9 +18,9 @@ use super::{Context, spawn};
 use crate::client::{
     Api, Change, CoreRecorder, Fault, Informer, Queue, key_of, object, resources, split_key,
 };
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
 use backoff::Backoff;
-use kube::json::Json;
-use kube::selector::labels::Selector;
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};

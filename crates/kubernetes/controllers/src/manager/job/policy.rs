@@ -1,7 +1,7 @@
 //! What a failed Pod means for its Job (`pod_failure_policy.go`), and when enough have succeeded (`success_policy.go`).
 
 use super::indexes::Indexes;
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// What the first rule that matches a failed Pod says.
 pub(super) struct Verdict {

@@ -7,8 +7,8 @@ use super::policy::judge;
 use super::release;
 use crate::client::Fault;
 use crate::manager::pods::deleting;
+use apimachinery::json::Json;
 use futures::future::join_all;
-use kube::json::Json;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

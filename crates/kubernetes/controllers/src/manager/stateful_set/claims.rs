@@ -5,7 +5,7 @@ use super::identity::{in_range, ordinal};
 use super::update::Update;
 use crate::client::{Fault, Resource, owner_reference, resources};
 use crate::manager::pods::deleting;
-use kube::json::{Json, Map};
+use apimachinery::json::{Json, Map};
 
 const RETENTION: &str = "spec.persistentVolumeClaimRetentionPolicy";
 

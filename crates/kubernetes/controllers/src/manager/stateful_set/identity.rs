@@ -4,7 +4,7 @@ use super::claims;
 use crate::client::{Resource, object};
 use crate::manager::history::REVISION_LABEL;
 use crate::manager::pods::{from_template, pod_prefix};
-use kube::json::Json;
+use apimachinery::json::Json;
 
 const POD_NAME: &str = "metadata.labels[\"statefulset.kubernetes.io/pod-name\"]";
 const POD_INDEX: &str = "metadata.labels[\"apps.kubernetes.io/pod-index\"]";

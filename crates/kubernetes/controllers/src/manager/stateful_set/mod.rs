@@ -12,8 +12,8 @@ use super::pods::{controller_of, ready_since};
 use super::written::Written;
 use super::{Context, spawn};
 use crate::client::{Api, Change, CoreRecorder, Fault, Informer, key_of, resources, split_key};
-use kube::json::Json;
-use kube::selector::labels::Selector;
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
 use sim::Duration;
 use std::rc::Rc;
 

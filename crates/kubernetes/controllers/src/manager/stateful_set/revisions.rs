@@ -4,7 +4,7 @@ use super::identity::revision;
 use super::update::Update;
 use crate::client::{Fault, resources};
 use crate::manager::history;
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 const HASH: &str = "controller.kubernetes.io/hash";

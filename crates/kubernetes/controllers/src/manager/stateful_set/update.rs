@@ -7,7 +7,7 @@ use super::revisions::Revisions;
 use crate::client::{Api, CoreRecorder, Fault, Informer, Resource, key_of, object, reference, resources};
 use crate::manager::history;
 use crate::manager::pods::{available, deleting, ready_since};
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 /// A status that lost a race is written again so often.

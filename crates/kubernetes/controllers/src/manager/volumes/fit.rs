@@ -1,9 +1,9 @@
 //! Which volume fits a claim (`storage/volume/pv_helpers.go`).
 
 use crate::manager::pods::{deleting, strings};
-use kube::json::Json;
-use kube::quantity::Quantity;
-use kube::selector::labels::Selector;
+use apimachinery::json::Json;
+use apimachinery::quantity::Quantity;
+use apimachinery::selector::labels::Selector;
 use std::rc::Rc;
 
 const CLASS: &str = "metadata.annotations[\"volume.beta.kubernetes.io/storage-class\"]";

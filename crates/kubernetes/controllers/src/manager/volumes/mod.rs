@@ -12,7 +12,7 @@ use super::{Context, spawn};
 use crate::client::{
     Api, Change, CoreRecorder, Fault, Informer, Queue, Resource, key_of, reference, resources, split_key,
 };
-use kube::json::Json;
+use apimachinery::json::Json;
 use sim::Duration;
 use std::rc::Rc;
 

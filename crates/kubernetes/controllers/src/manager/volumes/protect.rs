@@ -3,7 +3,7 @@
 use crate::client::{Api, Fault, Informer, Queue, Resource, key_of, resources, split_key};
 use crate::manager::pods::deleting;
 use crate::manager::{Context, spawn};
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::rc::Rc;
 
 const CLAIM: &str = "kubernetes.io/pvc-protection";

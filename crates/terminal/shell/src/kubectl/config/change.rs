@@ -4,7 +4,7 @@ use super::super::flags::{Spec, Takes};
 use super::super::options::{Pairs, pairs};
 use super::super::{Call, Done, Fail, quote};
 use super::files::{KubeConfig, base64};
-use kube::json::{Json, Map};
+use apimachinery::json::{Json, Map};
 
 pub(crate) const CONTEXT: &[Spec] = &[
     ("cluster", ' ', Takes::Value),

@@ -2,7 +2,7 @@
 //!
 //! Upstream: `k8s.io/client-go/tools/clientcmd/api` (names for `config set`) and its `v1` (names in files).
 
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// What a field holds.
 #[derive(Clone, Copy, Debug, PartialEq)]

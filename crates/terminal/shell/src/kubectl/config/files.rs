@@ -8,8 +8,8 @@ use super::super::flags::Flags;
 use super::bare;
 use super::fields::{CONFIG, Shape, converted, mismatch};
 use crate::Cmd;
+use apimachinery::json::{Json, Map};
 use base64::Engine;
-use kube::json::{Json, Map};
 
 /// The key under which an entry keeps the name of its file.
 pub(crate) const ORIGIN: &str = "-";
@@ -107,7 +107,7 @@ pub(crate) fn to_file(all: &Json) -> Json {
 
 fn read(cmd: &Cmd, file: &str) -> Result<Option<Json>, Fail> {
     let Ok(text) = cmd.fs().read(&cmd.path(file)) else { return Ok(None) };
-    let json = kube::yaml::to_json(&text)
+    let json = apimachinery::yaml::to_json(&text)
         .map_err(|e| Fail::error(format!("error loading config file \"{file}\": {}", e.message)))?;
     if !matches!(json, Json::Null | Json::Obj(_)) {
         let want = r#"struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" }"#;
@@ -260,5 +260,5 @@ fn edit(cmd: &Cmd, file: &str, change: impl FnOnce(&mut Json) -> bool) -> Result
     let path = cmd.path(file);
     let failed = |e: crate::FsError| Fail::error(format!("open {file}: {}", e.to_string().to_lowercase()));
     cmd.fs().mkdir_all(folder(&path)).map_err(failed)?;
-    cmd.fs().write(&path, kube::yaml::from_json(&to_file(&config)).as_bytes()).map_err(failed)
+    cmd.fs().write(&path, apimachinery::yaml::from_json(&to_file(&config)).as_bytes()).map_err(failed)
 }

@@ -9,8 +9,8 @@ use super::flags::{Spec, Takes};
 use super::form::{Form, in_order};
 use super::printers::Tabs;
 use super::{Call, Done, Fail};
+use apimachinery::json::Json;
 use files::{KubeConfig, ORIGIN, names};
-use kube::json::Json;
 
 pub(crate) const VIEW: &[Spec] = &[
     ("allow-missing-template-keys", ' ', Takes::Switch),
@@ -76,11 +76,11 @@ pub(crate) async fn view(call: &Call) -> Done {
     let shown = files::to_file(&config);
     let text = match (output, form) {
         (Some("json"), _) => {
-            let text = kube::json::indent_text(in_order(&shown, fields::ORDER).as_bytes(), "    ");
+            let text = apimachinery::json::indent_text(in_order(&shown, fields::ORDER).as_bytes(), "    ");
             Ok(format!("{}\n", String::from_utf8_lossy(&text)))
         }
         (_, Some(form)) => form.try_text(&shown, "config/<unknown>"),
-        (_, None) => Ok(kube::yaml::from_json(&shown)),
+        (_, None) => Ok(apimachinery::yaml::from_json(&shown)),
     };
     call.show(text).await?;
     Ok(0)

@@ -5,8 +5,8 @@ use super::super::flags::{Spec, Takes};
 use super::super::{Call, Done, Fail, quote};
 use super::fields::{CONFIG, Field, Shape};
 use super::files::base64;
+use apimachinery::json::{Json, Map};
 use base64::Engine;
-use kube::json::{Json, Map};
 
 pub(crate) const SET: &[Spec] = &[("set-raw-bytes", ' ', Takes::Switch)];
 

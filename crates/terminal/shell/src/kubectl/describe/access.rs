@@ -3,7 +3,7 @@
 use super::super::errors::Problem;
 use super::Asked;
 use super::sheet::{Sheet, put};
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// A rule taken apart and put together again.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

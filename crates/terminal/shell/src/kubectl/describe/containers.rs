@@ -4,9 +4,9 @@ use super::super::jsonpath::go_print;
 use super::super::resources::escape;
 use super::parts::{date, int, or_none, plain, truth};
 use super::sheet::{Sheet, put};
-use kube::catalog::Gvk;
-use kube::json::{Json, go_quote};
-use kube::quantity::Quantity;
+use apimachinery::catalog::Gvk;
+use apimachinery::json::{Json, go_quote};
+use apimachinery::quantity::Quantity;
 
 /// Describes containers; `pod`: whose status and fields are known.
 pub(crate) fn containers(

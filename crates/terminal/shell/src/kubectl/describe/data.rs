@@ -4,9 +4,9 @@ use super::super::errors::Problem;
 use super::Asked;
 use super::parts::date;
 use super::sheet::{Sheet, put};
-use kube::codec::base64_decode;
-use kube::json::Json;
-use kube::quantity::{Format, Quantity};
+use apimachinery::codec::base64_decode;
+use apimachinery::json::Json;
+use apimachinery::quantity::{Format, Quantity};
 
 /// The length of a value in base64.
 fn size(v: &Json) -> usize {

@@ -4,7 +4,7 @@ use super::super::ages::{seen, since, time};
 use super::Asked;
 use super::parts::or;
 use super::sheet::{Sheet, put};
-use kube::json::Json;
+use apimachinery::json::Json;
 
 impl Asked<'_> {
     /// The events about an object, unless they are not wanted.

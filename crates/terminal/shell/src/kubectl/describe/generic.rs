@@ -4,7 +4,7 @@ use super::super::errors::Problem;
 use super::super::jsonpath::go_print;
 use super::Asked;
 use super::sheet::{Sheet, put};
-use kube::json::{Json, Map};
+use apimachinery::json::{Json, Map};
 
 const SHOWN: [&str; 5] = ["managedFields", "name", "namespace", "labels", "annotations"];
 /// Levels of nesting that are shown; the server refuses deeper objects.

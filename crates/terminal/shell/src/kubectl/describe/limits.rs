@@ -4,7 +4,7 @@ use super::super::errors::Problem;
 use super::Asked;
 use super::parts::{date, int, label_text, or, plain, selector_text};
 use super::sheet::{Sheet, put};
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 
 pub(crate) async fn pod_disruption_budget(a: &Asked<'_>) -> Result<String, Problem> {
     let write = |w: &mut Sheet, o: &Json| {

@@ -25,9 +25,9 @@ use super::errors::{Problem, done};
 use super::flags::{Spec, Takes};
 use super::resources::target;
 use super::{Call, Done, Fail};
+use apimachinery::catalog::{self, Gvr};
+use apimachinery::json::Json;
 use futures::future::LocalBoxFuture;
-use kube::catalog::{self, Gvr};
-use kube::json::Json;
 use sheet::Sheet;
 use wire::http::Request;
 

@@ -5,7 +5,7 @@ use super::Asked;
 use super::data::conditions;
 use super::parts::{int, joined, label_text, or, or_none, plain};
 use super::sheet::{Sheet, put};
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// Endpoints that are named; more are counted.
 const NAMED: usize = 3;

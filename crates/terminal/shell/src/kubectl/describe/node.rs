@@ -4,11 +4,11 @@ use super::super::errors::Problem;
 use super::Asked;
 use super::parts::{date, joined, or, plain};
 use super::sheet::{Sheet, put};
-use kube::catalog::Gvk;
-use kube::codec::json::FieldValidation;
-use kube::json::Json;
-use kube::quantity::Quantity;
-use kube::resources::{ResourceList, is_huge_page, of_pod};
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
+use apimachinery::json::Json;
+use apimachinery::quantity::Quantity;
+use apimachinery::resources::{ResourceList, is_huge_page, of_pod};
 use std::collections::BTreeMap;
 
 pub(crate) async fn node(a: &Asked<'_>) -> Result<String, Problem> {
@@ -179,7 +179,7 @@ fn taken(a: &Asked<'_>, w: &mut Sheet, o: &Json, pods: &[Json]) {
     w.write(1, "---------\t----\t\t------------\t----------\t---------------\t-------------\t---\n");
     let (mut requests, mut limits) = (ResourceList::new(), ResourceList::new());
     for p in pods {
-        let typed = kube::codec::json::decode(&Gvk::new("", "v1", "Pod"), p, FieldValidation::Ignore);
+        let typed = apimachinery::codec::json::decode(&Gvk::new("", "v1", "Pod"), p, FieldValidation::Ignore);
         let (req, lim) = match typed.as_ref().ok().and_then(|t| t.0.struct_at("spec")) {
             Some(s) => (of_pod(s, "requests"), of_pod(s, "limits")),
             None => (ResourceList::new(), ResourceList::new()),

@@ -2,9 +2,9 @@
 
 use super::super::options::LAST_APPLIED;
 use super::sheet::{Sheet, put};
-use kube::json::Json;
-use kube::selector::labels::Selector;
-use kube::time::{Time, civil};
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
+use apimachinery::time::{Time, civil};
 
 /// Longer lines of annotations are cut.
 const LONGEST: usize = 140;

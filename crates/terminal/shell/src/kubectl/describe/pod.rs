@@ -6,9 +6,9 @@ use super::containers::{containers, resources};
 use super::parts::{date, int, selector_text};
 use super::sheet::{Sheet, put};
 use super::volumes::volumes;
-use kube::catalog::Gvk;
-use kube::codec::json::FieldValidation;
-use kube::json::Json;
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
+use apimachinery::json::Json;
 
 pub(crate) async fn pod(a: &Asked<'_>) -> Result<String, Problem> {
     let o = a.object().await?;
@@ -102,10 +102,11 @@ fn head(a: &Asked<'_>, w: &mut Sheet, o: &Json) {
 fn qos(o: &Json) -> String {
     match o.str_at("status.qosClass") {
         "" => {
-            let typed = kube::codec::json::decode(&Gvk::new("", "v1", "Pod"), o, FieldValidation::Ignore);
+            let typed =
+                apimachinery::codec::json::decode(&Gvk::new("", "v1", "Pod"), o, FieldValidation::Ignore);
             typed
                 .ok()
-                .and_then(|(p, _)| p.struct_at("spec").map(kube::resources::qos_class))
+                .and_then(|(p, _)| p.struct_at("spec").map(apimachinery::resources::qos_class))
                 .unwrap_or("BestEffort")
                 .to_owned()
         }

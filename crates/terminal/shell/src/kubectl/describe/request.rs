@@ -4,8 +4,8 @@ use super::super::errors::Problem;
 use super::Asked;
 use super::parts::{date, label_text};
 use super::sheet::{Sheet, put};
+use apimachinery::codec::base64_decode;
 use apiserver::printers::duration::human;
-use kube::codec::base64_decode;
 
 /// The elements of a DER sequence: tag and content. What is cut off ends it.
 fn elements(mut der: &[u8]) -> Vec<(u8, &[u8])> {

@@ -1,6 +1,6 @@
 //! Text aligned by tabs, as Go's `text/tabwriter` does it with a padding of two, and the indented writes that fill it.
 
-use kube::json::Json;
+use apimachinery::json::Json;
 use std::fmt::Display;
 
 /// What a description is written on.

@@ -5,7 +5,7 @@ use super::Asked;
 use super::parts::{date, int, joined, label_text, plain, truth};
 use super::sheet::{Sheet, put};
 use super::volumes::source;
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// The storage class of a volume or a claim: the old annotation, or the field.
 pub(crate) fn class(o: &Json) -> &str {

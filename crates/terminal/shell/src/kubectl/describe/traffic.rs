@@ -5,7 +5,7 @@ use super::Asked;
 use super::network::endpoints;
 use super::parts::{joined, or, or_none, plain, selector_text};
 use super::sheet::{Sheet, put};
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// `web:80 (10.0.0.1:8080)`: a backend and where its endpoints are.
 async fn backend(a: &Asked<'_>, namespace: &str, b: &Json) -> String {

@@ -4,7 +4,7 @@ use super::super::jsonpath::go_print;
 use super::parts::{cut, int, joined, or_none};
 use super::sheet::{Sheet, pairs, put};
 use super::storage::claim;
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// How a field is shown.
 #[derive(Clone, Copy)]
@@ -172,7 +172,8 @@ pub(crate) fn source(w: &mut Sheet, volume: &Json, persistent: bool) {
         w.row(2, "Type", "EmptyDir (a temporary directory that shares a pod's lifetime)");
         w.row(2, "Medium", e.str_at("medium"));
         let limit = e.str_at("sizeLimit");
-        let none = limit.is_empty() || kube::quantity::Quantity::parse(limit).is_ok_and(|q| q.sign() <= 0);
+        let none =
+            limit.is_empty() || apimachinery::quantity::Quantity::parse(limit).is_ok_and(|q| q.sign() <= 0);
         w.row(2, "SizeLimit", if none { "<unset>" } else { limit });
     } else if let Some(p) = volume.get("projected") {
         w.row(2, "Type", "Projected (a volume that contains injected data from multiple sources)");

@@ -6,8 +6,8 @@ use super::parts::{controller, date, int, joined, label_text, plain, selector_te
 use super::pod::template;
 use super::sheet::{Sheet, put};
 use super::storage::class;
-use kube::json::Json;
-use kube::selector::labels::Selector;
+use apimachinery::json::Json;
+use apimachinery::selector::labels::Selector;
 
 impl Asked<'_> {
     /// `1 Running / 0 Waiting / 0 Succeeded / 0 Failed`: the Pods that a workload controls.

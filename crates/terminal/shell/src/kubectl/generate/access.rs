@@ -5,8 +5,8 @@ use super::super::flags::{Spec, Takes};
 use super::super::form::Form;
 use super::super::{Call, Done, Fail};
 use super::{CREATE, finish, flags, object, value};
-use kube::catalog;
-use kube::json::{Json, go_quote};
+use apimachinery::catalog;
+use apimachinery::json::{Json, go_quote};
 use wire::http::Request;
 
 pub(crate) const ROLE: &[Spec] = flags!(value("resource"), value("resource-name"), value("verb"));
@@ -264,7 +264,7 @@ pub(crate) async fn token(call: &Call) -> Done {
         return Err(Fail::error("--audience must not be an empty string"));
     }
     o.set_at("spec.audiences", if audiences.is_empty() { Json::Null } else { audiences.into() });
-    if let Some(d) = call.flags.get("duration").and_then(|d| kube::time::parse_duration(d).ok()) {
+    if let Some(d) = call.flags.get("duration").and_then(|d| apimachinery::time::parse_duration(d).ok()) {
         if d < 0 {
             return Err(Fail::error("--duration must be greater than or equal to 0"));
         }

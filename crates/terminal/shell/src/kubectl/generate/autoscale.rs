@@ -8,8 +8,8 @@ use super::super::options::{DryRun, shown};
 use super::super::{Call, Done, Fail};
 use super::made::{create, typed};
 use super::object;
-use kube::json::Json;
-use kube::quantity::Quantity;
+use apimachinery::json::Json;
+use apimachinery::quantity::Quantity;
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("allow-missing-template-keys", ' ', Takes::Switch),

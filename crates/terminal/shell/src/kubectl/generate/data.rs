@@ -5,8 +5,8 @@ use super::super::flags::{Spec, Takes};
 use super::super::{Call, Done, Fail};
 use super::{CREATE, finish, flags, object, value};
 use crate::tools::openssl::{self, Key};
-use kube::codec::base64_encode;
-use kube::json::{Json, Map, go_quote};
+use apimachinery::codec::base64_encode;
+use apimachinery::json::{Json, Map, go_quote};
 use sha2::Digest;
 
 pub(crate) const PLAIN: &[Spec] = flags!();
@@ -58,7 +58,7 @@ struct Data {
 
 impl Data {
     fn add(&mut self, key: &str, content: &[u8]) -> Result<(), Problem> {
-        let errors = kube::meta::is_config_map_key(key);
+        let errors = apimachinery::meta::is_config_map_key(key);
         let Some(name) = &self.config_map else {
             if !errors.is_empty() {
                 return Err(Problem::text(format!(
@@ -131,7 +131,7 @@ impl Data {
                     Some((k, v)) => (k, v.to_owned()),
                     None => (line, call.cmd.env.get(line).cloned().unwrap_or_default()),
                 };
-                let errors = kube::meta::is_env_var_name(key);
+                let errors = apimachinery::meta::is_env_var_name(key);
                 if !errors.is_empty() {
                     return Err(Problem::text(format!(
                         "{} is not a valid key name: {}",

@@ -8,7 +8,7 @@ use super::super::options::{DryRun, shown};
 use super::super::{Call, Done};
 use super::made::{atoi, create, int32, overridden, parse_labels, typed};
 use super::object;
-use kube::json::{Json, Map};
+use apimachinery::json::{Json, Map};
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("allow-missing-template-keys", ' ', Takes::Switch),

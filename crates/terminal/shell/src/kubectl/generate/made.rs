@@ -4,17 +4,17 @@ use super::super::Call;
 use super::super::builder::Info;
 use super::super::errors::Problem;
 use super::super::options::{DryRun, with_last_applied};
-use kube::catalog::{self, Gvk};
-use kube::codec::json::FieldValidation;
-use kube::json::{Json, Map};
-use kube::patch::{PatchError, PatchType};
+use apimachinery::catalog::{self, Gvk};
+use apimachinery::codec::json::FieldValidation;
+use apimachinery::json::{Json, Map};
+use apimachinery::patch::{PatchError, PatchType};
 
 /// An object with all that its Go type prints, and nothing else.
 pub(crate) fn typed(object: &Json) -> Result<Json, Problem> {
     let gvk = Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"));
-    let (s, _) = kube::codec::json::decode(&gvk, object, FieldValidation::Ignore)
+    let (s, _) = apimachinery::codec::json::decode(&gvk, object, FieldValidation::Ignore)
         .map_err(|e| Problem::text(e.to_string()))?;
-    let mut out = kube::codec::json::encode(&s);
+    let mut out = apimachinery::codec::json::encode(&s);
     out.set_at("apiVersion", gvk.api_version());
     out.set_at("kind", gvk.kind);
     Ok(out)
@@ -35,7 +35,7 @@ pub(crate) fn overridden(call: &Call, object: Json) -> Result<Json, Problem> {
         PatchType::Json => Problem::text(e.message),
     })?;
     let gvk = Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"));
-    let new = kube::patch::apply(kind, &gvk, &object, &patch).map_err(|e| match e {
+    let new = apimachinery::patch::apply(kind, &gvk, &object, &patch).map_err(|e| match e {
         PatchError::Malformed(_) if kind == PatchType::Merge => Problem::text("Invalid JSON Patch"),
         e => Problem::text(e.to_string()),
     })?;
@@ -61,7 +61,7 @@ pub(crate) fn atoi(text: &str) -> Result<i64, Problem> {
         let out =
             matches!(e.kind(), core::num::IntErrorKind::PosOverflow | core::num::IntErrorKind::NegOverflow);
         let why = if out { "value out of range" } else { "invalid syntax" };
-        Problem::text(format!("strconv.Atoi: parsing {}: {why}", kube::json::go_quote(text)))
+        Problem::text(format!("strconv.Atoi: parsing {}: {why}", apimachinery::json::go_quote(text)))
     })
 }
 
@@ -81,8 +81,8 @@ pub(crate) async fn create(
     let Some(resource) = catalog::by_kind(&gvk).cloned() else {
         return Err(Problem::text(format!(
             "no matches for kind {} in version {}",
-            kube::json::go_quote(&gvk.kind),
-            kube::json::go_quote(&gvk.api_version())
+            apimachinery::json::go_quote(&gvk.kind),
+            apimachinery::json::go_quote(&gvk.api_version())
         )));
     };
     let info = Info {

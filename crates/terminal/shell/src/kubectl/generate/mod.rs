@@ -16,9 +16,9 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::options::{DryRun, LAST_APPLIED, shown};
 use super::{Call, Done};
-use kube::catalog::{self, Gvk};
-use kube::codec::json::FieldValidation;
-use kube::json::Json;
+use apimachinery::catalog::{self, Gvk};
+use apimachinery::codec::json::FieldValidation;
+use apimachinery::json::Json;
 use wire::http::Request;
 
 /// The flags of a generator: those of all and its own.
@@ -142,12 +142,12 @@ pub(crate) async fn send(
     object: &Json,
     to: &str,
 ) -> Result<Json, Problem> {
-    let (typed, _) = kube::codec::json::decode(gvk, object, FieldValidation::Ignore)
+    let (typed, _) = apimachinery::codec::json::decode(gvk, object, FieldValidation::Ignore)
         .map_err(|e| Problem::text(e.to_string()))?;
     let media = "application/vnd.kubernetes.protobuf";
     let req = Request::new("POST", to)
         .with_header("Accept", format!("{media},application/json"))
         .with_header("Content-Type", media)
-        .with_body(kube::codec::proto::encode(gvk, &typed));
+        .with_body(apimachinery::codec::proto::encode(gvk, &typed));
     call.http.call(req, "", about).await
 }

@@ -4,7 +4,7 @@ use super::super::errors::Problem;
 use super::super::flags::{Spec, Takes};
 use super::super::{Call, Done, Fail};
 use super::{CREATE, finish, flags, object, value};
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 
 pub(crate) const CLUSTERIP: &[Spec] = flags!(value("clusterip"), value("tcp"));
 pub(crate) const NODEPORT: &[Spec] = flags!(("node-port", ' ', Takes::Int), value("tcp"));
@@ -42,7 +42,7 @@ async fn service(call: &Call, ty: &str) -> Done {
         return Err(Fail::error("at least one tcp port specifier must be provided"));
     }
     let external = call.flags.get("external-name").unwrap_or("");
-    if ty == "ExternalName" && !kube::meta::is_dns1123_subdomain(external).is_empty() {
+    if ty == "ExternalName" && !apimachinery::meta::is_dns1123_subdomain(external).is_empty() {
         return Err(Fail::error(format!("invalid service external name {external}")));
     }
     let mut ports = Vec::new();
@@ -90,7 +90,7 @@ fn parse_ports(text: &str) -> Result<(i64, Json), Problem> {
     };
     let port = number(parts.next().unwrap_or_default())?;
     let Some(target) = parts.next() else {
-        let errors = kube::meta::is_valid_port_num(port);
+        let errors = apimachinery::meta::is_valid_port_num(port);
         if !errors.is_empty() {
             return Err(Problem::text(errors.join(",")));
         }
@@ -98,11 +98,11 @@ fn parse_ports(text: &str) -> Result<(i64, Json), Problem> {
     };
     match target.parse::<i64>() {
         Ok(n) => {
-            let errors = kube::meta::is_valid_port_num(n);
+            let errors = apimachinery::meta::is_valid_port_num(n);
             if errors.is_empty() { Ok((port, n.into())) } else { Err(Problem::text(errors.join(","))) }
         }
         Err(_) => {
-            let errors = kube::meta::is_valid_port_name(target);
+            let errors = apimachinery::meta::is_valid_port_name(target);
             if errors.is_empty() { Ok((port, target.into())) } else { Err(Problem::text(errors.join(","))) }
         }
     }

@@ -4,8 +4,8 @@ use super::super::errors::Problem;
 use super::super::flags::{Spec, Takes};
 use super::super::{Call, Done, Fail};
 use super::{CREATE, finish, flags, object, value};
-use kube::json::{Json, Map};
-use kube::quantity::Quantity;
+use apimachinery::json::{Json, Map};
+use apimachinery::quantity::Quantity;
 
 pub(crate) const QUOTA: &[Spec] = flags!(value("hard"), value("scopes"));
 pub(crate) const PDB: &[Spec] = flags!(value("max-unavailable"), value("min-available"), value("selector"));

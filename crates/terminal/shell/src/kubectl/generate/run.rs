@@ -8,7 +8,7 @@ use super::super::running::attach_new;
 use super::super::{Call, Done, Fail};
 use super::made::{atoi, create, int32, overridden, parse_labels, typed};
 use super::object;
-use kube::json::{Json, Map, go_quote};
+use apimachinery::json::{Json, Map, go_quote};
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("allow-missing-template-keys", ' ', Takes::Switch),
@@ -109,7 +109,7 @@ fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), Fail> {
     if flags.args.is_empty() || flags.dash == Some(0) {
         return Err(call.usage("NAME is required for run"));
     }
-    let timeout = flags.get("pod-running-timeout").and_then(|t| kube::time::parse_duration(t).ok());
+    let timeout = flags.get("pod-running-timeout").and_then(|t| apimachinery::time::parse_duration(t).ok());
     if timeout.is_some_and(|t| t <= 0) {
         return Err(call.usage("--pod-running-timeout must be higher than zero"));
     }
@@ -117,7 +117,7 @@ fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), Fail> {
     if image.is_empty() {
         return Err(Fail::error("--image is required"));
     }
-    if !kube::image::is_reference(image) {
+    if !apimachinery::image::is_reference(image) {
         return Err(Fail::error(format!("Invalid image name {}: invalid reference format", go_quote(image))));
     }
     if flags.on("tty") && !stdin {
@@ -139,7 +139,7 @@ fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), Fail> {
 /// `--env A=b`, each once or more.
 fn env(call: &Call) -> Result<Vec<Json>, Problem> {
     let one = |e: &str| match e.split_once('=') {
-        Some((name, value)) if !name.is_empty() && kube::meta::is_env_var_name(name).is_empty() => {
+        Some((name, value)) if !name.is_empty() && apimachinery::meta::is_env_var_name(name).is_empty() => {
             let mut o = Json::obj();
             o.set_at("name", name);
             if !value.is_empty() {

@@ -5,7 +5,7 @@ use super::super::errors::{Problem, done};
 use super::super::flags::{Spec, Takes};
 use super::super::{Call, Done, Fail};
 use super::{CREATE, finish, flags, object, value};
-use kube::json::Json;
+use apimachinery::json::Json;
 
 pub(crate) const DEPLOYMENT: &[Spec] =
     flags!(value("image"), ("port", ' ', Takes::Int), ("replicas", 'r', Takes::Int));

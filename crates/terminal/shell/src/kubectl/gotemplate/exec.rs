@@ -3,8 +3,8 @@
 use super::Failed;
 use super::funcs;
 use super::parse::{Node, Trees, What};
-use kube::json::{Json, go_quote};
-use kube::patch::go_value;
+use apimachinery::json::{Json, go_quote};
+use apimachinery::patch::go_value;
 use std::borrow::Cow;
 
 /// How deep templates may call each other, and how many pieces may be walked.

@@ -3,8 +3,8 @@
 use super::super::jsonpath::go_syntax;
 use super::exec::{Value, type_name};
 use crate::tools::cformat::exponent;
-use kube::json::{Json, go_quote};
-use kube::patch::go_value;
+use apimachinery::json::{Json, go_quote};
+use apimachinery::patch::go_value;
 
 fn shown(v: &Value) -> String {
     v.inner().map_or_else(|| "<nil>".to_owned(), go_value)

@@ -3,8 +3,8 @@
 use super::exec::{Value, printed};
 use super::format::{sprint, sprintf, sprintln};
 use super::raw;
+use apimachinery::json::Json;
 use base64::Engine;
-use kube::json::Json;
 use std::borrow::Cow;
 use std::cmp::Ordering;
 

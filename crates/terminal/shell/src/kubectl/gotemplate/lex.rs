@@ -2,7 +2,7 @@
 //!
 //! Upstream: `text/template/parse`, whose error texts these are.
 
-use kube::json::go_quote;
+use apimachinery::json::go_quote;
 
 /// What a word is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Strings and numbers as Go writes them. Upstream: `strconv.Unquote` and `text/template/parse`.
 
 use super::parse::What;
-use kube::json::go_quote;
+use apimachinery::json::go_quote;
 
 /// The number of an escape: `first` and so many more digits.
 fn code(chars: &mut core::str::Chars, first: &str, digits: usize, radix: u32) -> Option<u32> {

@@ -13,8 +13,8 @@ mod literal;
 mod parse;
 mod raw;
 
-use kube::json::Json;
-use kube::patch::go_value;
+use apimachinery::json::Json;
+use apimachinery::patch::go_value;
 pub(crate) use raw::bytes;
 
 /// A template, read.
@@ -62,7 +62,7 @@ impl Template {
                 go_value(object)
             );
             let error =
-                format!("error executing template {}: {}", kube::json::go_quote(&self.text), f.error);
+                format!("error executing template {}: {}", apimachinery::json::go_quote(&self.text), f.error);
             Failed { printed, error }
         })
     }

@@ -3,7 +3,7 @@
 use super::funcs::FUNCTIONS;
 use super::lex::{Item, Kind, Lexer};
 use super::literal::{number, unquote};
-use kube::json::go_quote;
+use apimachinery::json::go_quote;
 use std::collections::BTreeMap;
 
 /// How deep parentheses and blocks may lie in each other.

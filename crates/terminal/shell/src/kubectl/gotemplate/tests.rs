@@ -1,7 +1,7 @@
 //! Templates and what Go 1.26's `text/template` made of them, with `data` as their object.
 
 use super::Template;
-use kube::json::Json;
+use apimachinery::json::Json;
 
 const DATA: &str = r#"{"apiVersion":"v1","kind":"Pod","metadata":{"name":"web","labels":{"app":"web","tier":"a&b"},"generation":1000000},"spec":{"replicas":3,"half":0.5,"containers":[{"name":"c1","image":"nginx:1","ports":[{"containerPort":80}]},{"name":"c2","image":"busybox"}],"none":null,"flag":true,"empty":[]},"data":{"p":"c2VjcmV0"},"text":"line1\nline2"}"#;
 

@@ -2,8 +2,8 @@
 
 use super::super::generate::data::short_hash;
 use super::{Fault, Folder, Res};
+use apimachinery::json::{Json, Map, go_quote};
 use base64::Engine;
-use kube::json::{Json, Map, go_quote};
 
 /// Longest line of the base64 in a generated Secret.
 const LINE: usize = 70;

@@ -10,8 +10,8 @@ mod transform;
 use super::errors::Problem;
 use super::flags::{Spec, Takes};
 use super::{Call, Done, Fail};
-use kube::catalog::Gvk;
-use kube::json::{Json, go_quote};
+use apimachinery::catalog::Gvk;
+use apimachinery::json::{Json, go_quote};
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("enable-alpha-plugins", ' ', Takes::MissingSwitch),
@@ -195,7 +195,7 @@ impl Folder<'_> {
             [one] => *one,
             _ => return Err(format!("Found multiple kustomization files under: {}\n", self.path)),
         };
-        let file = kube::yaml::to_json(&self.read(name)?)
+        let file = apimachinery::yaml::to_json(&self.read(name)?)
             .map_err(|e| format!("invalid Kustomization: {}", e.message))?;
         let fields = file.as_obj().filter(|m| !m.is_empty()).ok_or("kustomization.yaml is empty")?;
         for field in fields.keys() {
@@ -282,7 +282,7 @@ impl Folder<'_> {
                  directory: evalsymlink failure on '{full}' : lstat {full}: no such file or directory"
             )
         })?;
-        let (documents, error) = kube::yaml::decode_stream(&data);
+        let (documents, error) = apimachinery::yaml::decode_stream(&data);
         if let Some(e) = error {
             let text = format!("accumulating resources from '{path}': MalformedYAMLError: {}", e.message);
             return Err(format!("accumulation err='{text} in File: {path}'"));
@@ -336,7 +336,7 @@ pub(crate) async fn text(call: &Call, folder: &str) -> Result<String, Problem> {
     }
     names::follow(&mut all);
     all.sort_by_cached_key(Res::place);
-    let texts: Vec<String> = all.iter().map(|r| kube::yaml::from_json(&r.object)).collect();
+    let texts: Vec<String> = all.iter().map(|r| apimachinery::yaml::from_json(&r.object)).collect();
     Ok(texts.join("---\n"))
 }
 

@@ -1,7 +1,7 @@
 //! What names other objects: when kustomize renames one, the others follow.
 
 use super::Res;
-use kube::json::Json;
+use apimachinery::json::Json;
 
 /// Where the specification of Pods lies in an object of a kind.
 const PODS: [(&str, &str); 8] = [

@@ -2,10 +2,10 @@
 
 use super::names::{each, pods_of};
 use super::{Fault, Folder, Res};
-use kube::catalog::{self, Gvk};
-use kube::json::{Json, Map, go_quote};
-use kube::patch::PatchType;
-use kube::selector::labels::Selector;
+use apimachinery::catalog::{self, Gvk};
+use apimachinery::json::{Json, Map, go_quote};
+use apimachinery::patch::PatchType;
+use apimachinery::selector::labels::Selector;
 
 /// Kinds that keep their names.
 const UNNAMED: [&str; 3] = ["CustomResourceDefinition", "APIService", "Namespace"];
@@ -240,7 +240,7 @@ fn image(old: &str, wanted: &Json) -> Option<String> {
 fn misused(patch: &Json, why: &str) -> Fault {
     format!(
         "trouble configuring builtin PatchTransformer with config: `\n{}`: {why}",
-        kube::yaml::from_json(patch)
+        apimachinery::yaml::from_json(patch)
     )
 }
 
@@ -251,7 +251,7 @@ fn patches(folder: &Folder<'_>, list: &[Json], all: &mut Vec<Res>) -> Result<(),
             ("", "") => {
                 return Err(misused(
                     p,
-                    &format!("must specify one of patch and path in\n{}", kube::yaml::from_json(p)),
+                    &format!("must specify one of patch and path in\n{}", apimachinery::yaml::from_json(p)),
                 ));
             }
             ("", text) => (text.to_owned(), format!("[patch: {}]", go_quote(text))),
@@ -300,7 +300,7 @@ fn targeted(r: &Res, target: &Json) -> Result<bool, Fault> {
 
 /// Applies a patch text: operations of JSON patch, or parts of objects.
 fn patch(all: &mut Vec<Res>, text: &str, target: Option<&Json>, source: &str) -> Result<(), Fault> {
-    let (documents, error) = kube::yaml::decode_stream(text.as_bytes());
+    let (documents, error) = apimachinery::yaml::decode_stream(text.as_bytes());
     if error.is_some() {
         return Err(format!("unable to parse SM or JSON patch from {source}"));
     }
@@ -329,8 +329,8 @@ fn patch(all: &mut Vec<Res>, text: &str, target: Option<&Json>, source: &str) ->
             }
             if operations {
                 let g = gvk(&r.object);
-                r.object =
-                    kube::patch::apply(PatchType::Json, &g, &r.object, &body).map_err(|e| e.to_string())?;
+                r.object = apimachinery::patch::apply(PatchType::Json, &g, &r.object, &body)
+                    .map_err(|e| e.to_string())?;
             } else {
                 merge(r, &body)?;
             }
@@ -352,6 +352,6 @@ fn merge(r: &mut Res, patch: &Json) -> Result<(), Fault> {
     for field in ["apiVersion", "kind", "metadata.name"] {
         body.remove_at(field);
     }
-    r.object = kube::patch::apply(kind, &g, &r.object, &body).map_err(|e| e.to_string())?;
+    r.object = apimachinery::patch::apply(kind, &g, &r.object, &body).map_err(|e| e.to_string())?;
     Ok(())
 }

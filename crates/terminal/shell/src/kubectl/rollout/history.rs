@@ -6,8 +6,8 @@ use crate::kubectl::errors::{Problem, done};
 use crate::kubectl::form::Form;
 use crate::kubectl::options::{DryRun, LAST_APPLIED, last_applied, shown};
 use crate::kubectl::{Call, Done, Fail};
-use kube::catalog::{self, Gvr};
-use kube::json::{Json, Map};
+use apimachinery::catalog::{self, Gvr};
+use apimachinery::json::{Json, Map};
 use std::collections::BTreeMap;
 
 const REVISION: &str = "deployment.kubernetes.io/revision";
@@ -57,7 +57,7 @@ impl Past {
         let Some(r) = catalog::by_gvr(&Gvr::new("apps", "v1", resource)) else {
             return Err(Problem::missing(resource));
         };
-        let selector = kube::selector::labels::Selector::from_json(info.object.at("spec.selector"))
+        let selector = apimachinery::selector::labels::Selector::from_json(info.object.at("spec.selector"))
             .map_err(Problem::Text)?;
         let mut list = info.clone();
         (list.list, list.resource) = (true, r.clone());
@@ -90,7 +90,7 @@ impl Past {
             return Ok(kept.clone());
         }
         let data = kept.get("data").cloned().unwrap_or_default();
-        kube::patch::strategic_merge(&info.resource.gvk(), &info.object, &data)
+        apimachinery::patch::strategic_merge(&info.resource.gvk(), &info.object, &data)
             .map_err(|_| Problem::text(format!("unable to parse history {}", kept.str_at("metadata.name"))))
     }
 }

@@ -12,7 +12,7 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::options::{DryRun, shown};
 use super::{Call, Done, Fail};
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 
 pub(crate) const STATUS: &[Spec] = &[
     ("filename", 'f', Takes::Value),
@@ -117,7 +117,7 @@ async fn one(
         let group = if r.group.is_empty() { String::new() } else { format!(".{}", r.group) };
         return Err(Problem::text(format!("error: {}{group} {} {why}", r.resource, go_quote(&info.name))));
     }
-    let patch = kube::patch::create_two_way(&info.resource.gvk(), &info.object, &new)
+    let patch = apimachinery::patch::create_two_way(&info.resource.gvk(), &info.object, &new)
         .map_err(|e| Problem::text(e.to_string()))?;
     let mut what = done_word;
     if patch.as_obj().is_some_and(|p| p.is_empty()) {
@@ -152,7 +152,7 @@ pub(crate) async fn restart(call: &Call) -> Done {
         }
         let path = "spec.template.metadata.annotations";
         let mut all = o.at(path).and_then(Json::as_obj).cloned().unwrap_or_default();
-        let now = kube::time::Time::from_unix(call.cmd.sim().unix_nanos().div_euclid(1_000_000_000));
+        let now = apimachinery::time::Time::from_unix(call.cmd.sim().unix_nanos().div_euclid(1_000_000_000));
         all.insert("kubectl.kubernetes.io/restartedAt".into(), now.to_rfc3339().into());
         o.set_at(path, all);
         Ok(())

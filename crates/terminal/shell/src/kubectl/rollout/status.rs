@@ -4,7 +4,7 @@ use super::{nothing_found, workloads};
 use crate::kubectl::builder::Info;
 use crate::kubectl::errors::{Problem, done};
 use crate::kubectl::{Call, Done, Fail};
-use kube::json::{Json, go_quote};
+use apimachinery::json::{Json, go_quote};
 use sim::Duration;
 use wire::http::Request;
 

@@ -5,8 +5,8 @@ use crate::kubectl::errors::Problem;
 use crate::kubectl::flags::{Spec, Takes};
 use crate::kubectl::options::DryRun;
 use crate::kubectl::{Call, Done, Fail};
-use kube::json::{Json, go_quote};
-use kube::quantity::Quantity;
+use apimachinery::json::{Json, go_quote};
+use apimachinery::quantity::Quantity;
 use std::collections::BTreeMap;
 
 pub(crate) const ENV: &[Spec] = flags!(
@@ -40,7 +40,7 @@ async fn given(call: &Call, specs: &[String]) -> Result<(Vec<Json>, Vec<String>)
                 set.extend(line.split_once('=').map(|(k, v)| variable(k, v)));
             }
         } else if let Some((k, v)) = s.split_once('=') {
-            let errors = kube::meta::is_env_var_name(k);
+            let errors = apimachinery::meta::is_env_var_name(k);
             if !errors.is_empty() {
                 let text = format!("{} is not a valid key name: {}", go_quote(k), errors.join(";"));
                 return Err(Fail::error(text));

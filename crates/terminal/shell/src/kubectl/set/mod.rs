@@ -10,9 +10,9 @@ use super::flags::{Spec, Takes};
 use super::form::Form;
 use super::options::{DryRun, pairs, shown};
 use super::{Call, Done, Fail};
-use kube::json::{Json, go_quote};
-use kube::quantity::Quantity;
-use kube::selector::labels::{Operator, Selector};
+use apimachinery::json::{Json, go_quote};
+use apimachinery::quantity::Quantity;
+use apimachinery::selector::labels::{Operator, Selector};
 
 /// The flags of one of these commands: those of all and its own.
 macro_rules! flags {
@@ -126,7 +126,7 @@ impl<'a> Setting<'a> {
                     continue;
                 }
             }
-            let patch = match kube::patch::create_two_way(&info.resource.gvk(), &info.object, &new) {
+            let patch = match apimachinery::patch::create_two_way(&info.resource.gvk(), &info.object, &new) {
                 Ok(p) => p,
                 Err(e) => {
                     errors.push(Problem::text(e.to_string()));

@@ -1,8 +1,8 @@
-//! The panel of one station. One template: what it decided, in a sentence; what is special about its kind (a transaction, the
-//! members, the fields it changed); what it was given and what it gave. Where a station was passed several times (attempts,
+//! The panel of one stage. One template: what it decided, in a sentence; what is special about its kind (a transaction, the
+//! members, the fields it changed); what it was given and what it gave. Where a stage was passed several times (attempts,
 //! members), each passing can be chosen.
 
-use protocol::window::{Cluster, Field, Form, Layer, Path, Station, Stop};
+use protocol::window::{Cluster, Field, Form, Layer, Path, Stage, Stop};
 use yew::prelude::*;
 
 use super::changes::changes;
@@ -24,7 +24,7 @@ use crate::words::{duration, num};
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub station: Ptr<Station>,
+    pub stage: Ptr<Stage>,
     pub path: Ptr<Path>,
     pub cluster: Ptr<Cluster>,
     pub wide: usize,
@@ -34,11 +34,11 @@ pub struct Props {
     pub children: Html,
 }
 
-fn fields(s: &Station) -> &[Field] {
+fn fields(s: &Stage) -> &[Field] {
     &s.fields
 }
 
-fn side(s: &Station, index: usize) -> Option<&Layer> {
+fn side(s: &Stage, index: usize) -> Option<&Layer> {
     if index == 0 { s.before.as_ref() } else { s.after.as_ref() }
 }
 
@@ -47,7 +47,7 @@ fn is_text(layer: &Layer) -> bool {
 }
 
 /// Whether both sides are the same bytes.
-fn unchanged(s: &Station) -> bool {
+fn unchanged(s: &Stage) -> bool {
     match (&s.before, &s.after) {
         (Some(a), Some(b)) => a.data == b.data && a.total == b.total && a.at == b.at,
         _ => false,
@@ -55,7 +55,7 @@ fn unchanged(s: &Station) -> bool {
 }
 
 /// Rows of bytes that each side may take so that the panel is filled and not scrolled.
-fn rows(s: &Station, height: i32) -> usize {
+fn rows(s: &Stage, height: i32) -> usize {
     let bytes = |l: &Option<Layer>| l.as_ref().is_some_and(|l| !is_text(l));
     let sides = match (bytes(&s.before), bytes(&s.after), unchanged(s)) {
         (true, true, false) => 2,
@@ -68,23 +68,23 @@ fn rows(s: &Station, height: i32) -> usize {
     ((height - taken) / 20 / sides).clamp(4, 40) as usize
 }
 
-#[component(StationPanel)]
-pub fn station_panel(props: &Props) -> Html {
+#[component(StagePanel)]
+pub fn stage_panel(props: &Props) -> Html {
     let t = props.ui.t;
     let hot = use_hot();
-    let s = &props.station;
+    let s = &props.stage;
     let stop = &s.stop;
     let took = match stop.end {
         Some(end) => t.f("station.took", &[("time", duration(end.saturating_sub(stop.start)))]),
         None => t.s("station.running").to_string(),
     };
-    let place = sentence::place(t, &stop.station);
+    let place = sentence::place(t, &stop.stage);
     let in_etcd = ["propose", "append", "quorum", "commit", "apply", "mvcc", "db-page"];
     html! {
         <div class="station">
             <div class="head">
-                <h2 lang="en">{ path::name(&stop.station) }</h2>
-                <span class="ink2 cut">{ t.f(&format!("gloss.{}", stop.station), &[]) }</span>
+                <h2 lang="en">{ path::name(&stop.stage) }</h2>
+                <span class="ink2 cut">{ t.f(&format!("gloss.{}", stop.stage), &[]) }</span>
                 <span class="sp" />
                 { passings(props, stop) }
                 <span class="lab">{ place.map(|p| format!("{p} · ")).unwrap_or_default() }{ took }</span>
@@ -100,7 +100,7 @@ pub fn station_panel(props: &Props) -> Html {
                         <div><dt lang="en">{ name }</dt><dd lang="en">{ value }</dd></div>
                     }) }
                 </dl>
-                if in_etcd.contains(&stop.station.as_str()) { { members(t, &props.path, &props.cluster) } }
+                if in_etcd.contains(&stop.stage.as_str()) { { members(t, &props.path, &props.cluster) } }
                 if !s.changes.is_empty() { { changes(&props.ui, &hot, &s.changes) } }
                 { super::sample::list(t, stop) }
                 if unchanged(s) {
@@ -116,10 +116,10 @@ pub fn station_panel(props: &Props) -> Html {
     }
 }
 
-/// Which passing of this station is shown: each attempt, each member, or each client that was told.
+/// Which passing of this stage is shown: each attempt, each member, or each client that was told.
 fn passings(props: &Props, shown: &Stop) -> Html {
     let t = props.ui.t;
-    let all: Vec<&Stop> = props.path.stops.iter().filter(|s| s.station == shown.station).collect();
+    let all: Vec<&Stop> = props.path.stops.iter().filter(|s| s.stage == shown.stage).collect();
     if all.len() < 2 || all.len() > 6 {
         return Html::default();
     }
@@ -141,7 +141,7 @@ fn passings(props: &Props, shown: &Stop) -> Html {
 }
 
 fn ruler_section(props: &Props, hot: &Hot) -> Html {
-    let s = &props.station;
+    let s = &props.stage;
     let bytes = |l: &Option<Layer>| {
         l.as_ref().is_some_and(|l| matches!(l.form, Form::Protobuf | Form::Stored | Form::Message))
     };
@@ -154,8 +154,8 @@ fn ruler_section(props: &Props, hot: &Hot) -> Html {
 
 fn layer(props: &Props, index: usize, title: &str) -> Html {
     let t = props.ui.t;
-    let Some(layer) = side(&props.station, index) else { return Html::default() };
-    let at = LayerRef { window: props.station.clone(), fields, layer: side, index };
+    let Some(layer) = side(&props.stage, index) else { return Html::default() };
+    let at = LayerRef { window: props.stage.clone(), fields, layer: side, index };
     let label = format!("{title}, {}", layer.name);
     html! {
         <div class="sec">
@@ -169,9 +169,9 @@ fn layer(props: &Props, index: usize, title: &str) -> Html {
                 </dl>
             }
             if is_text(layer) {
-                <Text<Station> ui={props.ui.clone()} {at} {label} numbers={false} />
+                <Text<Stage> ui={props.ui.clone()} {at} {label} numbers={false} />
             } else {
-                <Hex<Station> ui={props.ui.clone()} {at} {label} rows={rows(&props.station, props.room.1)} wide={props.wide}
+                <Hex<Stage> ui={props.ui.clone()} {at} {label} rows={rows(&props.stage, props.room.1)} wide={props.wide}
                     text={props.room.0 >= 480 || props.wide == 8} />
             }
         </div>
@@ -185,8 +185,8 @@ mod tests {
     #[test]
     fn bytes_take_the_height_that_is_there() {
         let layer = |n: u8| Some(Layer { form: Form::Protobuf, data: vec![n], total: 1, ..Layer::default() });
-        let two = Station { before: layer(1), after: layer(2), ..Station::default() };
-        let same = Station { before: layer(1), after: layer(1), ..Station::default() };
+        let two = Stage { before: layer(1), after: layer(2), ..Stage::default() };
+        let same = Stage { before: layer(1), after: layer(1), ..Stage::default() };
         assert!(unchanged(&same) && !unchanged(&two));
         assert_eq!(rows(&two, 100), 4);
         assert!(rows(&same, 616) > 2 * rows(&two, 616));

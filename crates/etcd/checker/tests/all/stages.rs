@@ -1,23 +1,23 @@
-//! A write is followed to each station from the proposal to the answer, and there something breaks: the leader dies, freezes
+//! A write is followed to each stage from the proposal to the answer, and there something breaks: the leader dies, freezes
 //! or is cut off, messages are lost, doubled or held back. Whatever the client was told must be true in the end.
 
-use check::raft::Observer;
-use etcd::{Cluster, ClusterConfig};
-use sim::{Duration, Hold, HoldRule, LinkState, Sim, Station, Time};
+use checker::raft::Observer;
+use etcd_server::{Cluster, ClusterConfig};
+use sim::{Duration, Hold, HoldRule, LinkState, Sim, Stage, Time};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wire::etcdserverpb::{PutRequest, RangeRequest};
 use wire::rpc::{Code, Status};
 
-const STATIONS: [Station; 8] = [
-    Station::Propose,
-    Station::Append,
-    Station::Quorum,
-    Station::Commit,
-    Station::Apply,
-    Station::Mvcc,
-    Station::TxnResponse,
-    Station::DbPage,
+const STAGES: [Stage; 8] = [
+    Stage::Propose,
+    Stage::Append,
+    Stage::Quorum,
+    Stage::Commit,
+    Stage::Apply,
+    Stage::Mvcc,
+    Stage::TxnResponse,
+    Stage::DbPage,
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,7 +76,7 @@ impl World {
             self.run(Duration::from_millis(100));
             let all = self.cluster.statuses(0);
             let commit = all.iter().flatten().map(|s| s.commit).max().unwrap_or(0);
-            let settled = |s: &Option<etcd::MemberStatus>| {
+            let settled = |s: &Option<etcd_server::MemberStatus>| {
                 s.as_ref().is_some_and(|s| s.lead != 0 && s.applied == commit)
             };
             if self.cluster.leader().is_some() && all.iter().all(settled) && commit > 2 * all.len() as u64 {
@@ -149,16 +149,16 @@ fn put(value: &'static str) -> PutRequest {
 }
 
 /// What the client was told, and the value in the end.
-fn break_at(seed: u64, members: u32, station: Station, trouble: Trouble) -> Result<(), Status> {
+fn break_at(seed: u64, members: u32, stage: Stage, trouble: Trouble) -> Result<(), Status> {
     let sim = Sim::new(seed);
     let cluster = Cluster::start(&sim, ClusterConfig { members, ..ClusterConfig::default() });
-    let what = format!("seed {seed}, {members} members, {trouble:?} at {station}");
+    let what = format!("seed {seed}, {members} members, {trouble:?} at {stage}");
     let mut w =
         World { sim: sim.clone(), cluster: cluster.clone(), observer: Observer::new(), what: what.clone() };
     w.settle();
     let leader = cluster.leader().expect("it has settled");
     let process = sim.process("client");
-    let at_leader = etcd::Client::new(&sim, &process, vec![cluster.client_urls()[leader].clone()]);
+    let at_leader = etcd_server::Client::new(&sim, &process, vec![cluster.client_urls()[leader].clone()]);
     let c = at_leader.clone();
     sim.block_on(async move { c.put(None, put("old")).await }).expect("an end").expect("a plain put");
 
@@ -169,7 +169,7 @@ fn break_at(seed: u64, members: u32, station: Station, trouble: Trouble) -> Resu
         let r = at_leader.with_timeout(Duration::from_secs(5)).put(Some(ctx), put("new")).await;
         *slot.borrow_mut() = Some(r.map(drop));
     });
-    sim.trace().set_breakpoints(vec![Hold { trace: Some(ctx.trace), station: Some(station) }]);
+    sim.trace().set_breakpoints(vec![Hold { trace: Some(ctx.trace), stage: Some(stage) }]);
     let end: Time = sim.now() + Duration::from_secs(1);
     while !sim.stop_requested() {
         assert!(sim.step() && sim.now() < end, "{what}: not reached");
@@ -197,15 +197,12 @@ fn break_at(seed: u64, members: u32, station: Station, trouble: Trouble) -> Resu
             assert!(value == "new" || value == "old", "{what}: {value:?}");
         }
     }
-    if matches!(
-        station,
-        Station::Commit | Station::Apply | Station::Mvcc | Station::TxnResponse | Station::DbPage
-    ) {
+    if matches!(stage, Stage::Commit | Stage::Apply | Stage::Mvcc | Stage::TxnResponse | Stage::DbPage) {
         assert_eq!(value, "new", "{what}: committed, and lost");
     }
     sim.block_on(async move { all.put(None, put("next")).await }).expect("an end").expect("a plain put");
     w.run(Duration::from_secs(1));
-    if let Err(e) = check::replicas::compare(&cluster) {
+    if let Err(e) = checker::replicas::compare(&cluster) {
         panic!("{what}: {e}");
     }
     told
@@ -216,9 +213,9 @@ fn what_a_client_is_told_is_true_whatever_breaks_where() {
     let (mut done, mut failed) = (0, 0);
     for seed in 0..3 {
         for members in [1, 3, 5] {
-            for station in STATIONS {
+            for stage in STAGES {
                 for trouble in TROUBLES {
-                    match break_at(seed, members, station, trouble) {
+                    match break_at(seed, members, stage, trouble) {
                         Ok(()) => done += 1,
                         Err(_) => failed += 1,
                     }

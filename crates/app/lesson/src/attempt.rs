@@ -8,11 +8,11 @@ use crate::format::{Lesson, Step};
 use crate::known::{Known, Now};
 use crate::moves::Move;
 use crate::prose::{Prose, UNKNOWN};
-use expression::Program;
-use expression::Value;
-use playground::Playground;
+use cel::Program;
+use cel::Value;
 use protocol::Input;
 use protocol::lesson::{self as page, Act, Lang};
+use session::Playground;
 use std::collections::BTreeMap;
 
 const SECOND: u64 = 1_000_000_000;
@@ -106,7 +106,7 @@ impl Session {
         let first = asked
             .chain([&step.text])
             .flat_map(|t| t.fills())
-            .chain(step.stage.iter().flat_map(|s| &s.revision));
+            .chain(step.view.iter().flat_map(|s| &s.revision));
         self.steps.push(Begun {
             event: world.ran().event,
             inputs: self.inputs,
@@ -256,11 +256,11 @@ fn render(
             why: if told { p.why.get(lang).line(&late) } else { Vec::new() },
         }
     };
-    let stage = |s: &crate::format::Stage| page::Stage {
+    let view = |s: &crate::format::ViewSelection| page::ViewSelection {
         view: s.view.clone(),
         key: s.key.clone(),
         revision: s.revision.as_ref().and_then(|p| first(p).parse().ok()),
-        station: s.station.clone(),
+        stage: s.stage.clone(),
         field: s.field.clone(),
         cache: s.cache.clone(),
         open: s.open.clone(),
@@ -270,7 +270,7 @@ fn render(
         event: begun.event,
         inputs: begun.inputs,
         text: step.text.get(lang).paragraphs(&first),
-        stage: step.stage.as_ref().map(stage),
+        view: step.view.as_ref().map(view),
         stop: step.stop.clone(),
         predict: step.predict.as_ref().map(predict),
         command: step.command.clone(),
