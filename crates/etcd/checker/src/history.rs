@@ -3,7 +3,7 @@
 use crate::linearizability::{self, Operation, Verdict};
 use crate::register::{Register, RegisterInput, RegisterOutput};
 use bytes::Bytes;
-use etcd_server::Client;
+use etcd_client::Client;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -1,6 +1,6 @@
 //! Service Auth as clients call it.
 
-use super::{Client, RetryPolicy};
+use crate::{Client, RetryPolicy};
 use sim::Ctx;
 use wire::etcdserverpb::*;
 use wire::rpc::{Status, errors};

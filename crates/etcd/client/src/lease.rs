@@ -1,6 +1,6 @@
 //! Renewing leases (clientv3 `lease.go`): once, or every third of the TTL while somebody holds the [`KeepAlive`].
 
-use super::{Client, Stream};
+use crate::{Client, Stream};
 use core::time::Duration;
 use sim::{Ctx, Time};
 use wire::etcdserverpb::{LeaseKeepAliveRequest, LeaseKeepAliveResponse};

@@ -4,25 +4,30 @@
 //! ```no_run
 //! # async fn f(sim: sim::Sim) -> Result<(), wire::rpc::Status> {
 //! use wire::etcdserverpb::PutRequest;
-//! let c = etcd_server::Client::new(&sim, &sim.process("etcdctl"), vec!["127.0.0.1:2379".into()]);
+//! let c = etcd_client::Client::new(&sim, &sim.process("etcdctl"), vec!["127.0.0.1:2379".into()]);
 //! let c = c.with_timeout(std::time::Duration::from_secs(5));
 //! c.put(None, PutRequest { key: "foo".into(), value: "bar".into(), ..Default::default() }).await?;
 //! # Ok(()) }
 //! ```
 
+#![warn(missing_docs)]
+
 mod auth;
-mod conn;
+mod connection;
+pub mod http2;
 mod lease;
 mod retry;
 mod stream;
+mod urls;
 mod watch;
 
 pub use lease::KeepAlive;
-pub use retry::{Failure, RetryPolicy};
+pub use retry::{FailedAttempt, RetryPolicy};
 pub use stream::Stream;
+pub use urls::{UrlError, parse_urls};
 pub use watch::{Watch, WatchOptions, Watcher};
 
-use conn::Endpoints;
+use connection::Endpoints;
 use core::time::Duration;
 use sim::{Ctx, Process, Sim};
 use std::rc::Rc;
@@ -40,7 +45,7 @@ pub struct Client {
     pub(crate) endpoints: Rc<Endpoints>,
     timeout: Option<Duration>,
     metadata: Rc<[(String, String)]>,
-    failures: Option<Rc<dyn Fn(Failure)>>,
+    failures: Option<Rc<dyn Fn(FailedAttempt)>>,
 }
 
 impl Client {
@@ -70,7 +75,7 @@ impl Client {
     }
 
     /// The same client, which tells of every attempt of a unary call that failed, as clientv3 logs them.
-    pub fn told_of_failures(&self, told: Rc<dyn Fn(Failure)>) -> Client {
+    pub fn on_failed_attempt(&self, told: Rc<dyn Fn(FailedAttempt)>) -> Client {
         Client { failures: Some(told), ..self.clone() }
     }
 
@@ -316,6 +321,6 @@ impl Client {
 }
 
 /// What a call gets when its own deadline passed: the text of Go's `context.DeadlineExceeded`.
-pub(crate) fn deadline_exceeded() -> Status {
+pub fn deadline_exceeded() -> Status {
     Status::new(Code::DeadlineExceeded, "context deadline exceeded")
 }

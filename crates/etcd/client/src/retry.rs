@@ -3,8 +3,8 @@
 //! A read is repeated while the answer is Unavailable; a write is not, since it may have happened. Either is repeated when
 //! the *server's* own deadline passed but the caller's has not. After every quorum of attempts the client waits 25 ms ± 10 %.
 
-use super::conn::Incoming;
-use super::{Client, MAX_CALL_RECV, MAX_CALL_SEND, deadline_exceeded};
+use crate::connection::Incoming;
+use crate::{Client, MAX_CALL_RECV, MAX_CALL_SEND, deadline_exceeded};
 use core::cell::{Cell, RefCell};
 use core::time::Duration;
 use futures::StreamExt;
@@ -28,7 +28,7 @@ pub enum RetryPolicy {
 
 /// An attempt of a call that failed.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Failure {
+pub struct FailedAttempt {
     /// `/etcdserverpb.KV/Range`
     pub method: &'static str,
     /// How many attempts failed before it.
@@ -40,21 +40,21 @@ pub struct Failure {
 }
 
 /// How far a call is.
-pub(super) struct Attempt {
+pub(crate) struct Attempt {
     method: &'static str,
     number: Cell<u32>,
     peer: RefCell<Option<String>>,
 }
 
 impl Attempt {
-    pub(super) fn new(method: &'static str) -> Attempt {
+    pub(crate) fn new(method: &'static str) -> Attempt {
         Attempt { method, number: Cell::new(0), peer: RefCell::default() }
     }
 
     /// Tells who wants to know.
-    pub(super) fn failed(&self, client: &Client, status: &Status) {
+    pub(crate) fn failed(&self, client: &Client, status: &Status) {
         if let Some(told) = &client.failures {
-            told(Failure {
+            told(FailedAttempt {
                 method: self.method,
                 attempt: self.number.get(),
                 peer: self.peer.borrow().clone(),
@@ -64,7 +64,7 @@ impl Attempt {
     }
 }
 
-pub(super) async fn unary<Req: prost::Message, Resp: prost::Message + Default>(
+pub(crate) async fn unary<Req: prost::Message, Resp: prost::Message + Default>(
     client: &Client,
     ctx: Option<Ctx>,
     attempt: &Attempt,

@@ -1,7 +1,7 @@
 //! A streaming call: messages both ways until either side ends it.
 
-use super::conn::{Call, Incoming};
-use super::{Client, MAX_CALL_RECV};
+use crate::connection::{Call, Incoming};
+use crate::{Client, MAX_CALL_RECV};
 use core::cell::RefCell;
 use core::marker::PhantomData;
 use futures::StreamExt;

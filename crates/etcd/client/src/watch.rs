@@ -1,6 +1,6 @@
 //! Watching: the raw stream, and a watcher that goes on where it was after a lost connection.
 
-use super::{Client, Stream};
+use crate::{Client, Stream};
 use bytes::Bytes;
 use core::time::Duration;
 use sim::Ctx;

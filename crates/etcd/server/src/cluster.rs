@@ -9,9 +9,10 @@ use crate::member::{
 };
 use crate::metrics::Figures;
 use crate::wal::Wal;
-use crate::{Client, Tuning, id};
+use crate::{Tuning, id};
 use bytes::Bytes;
 use core::cell::RefCell;
+use etcd_client::Client;
 use sim::{Ctx, Process, Sim, Span};
 use std::collections::BTreeMap;
 use std::rc::Rc;

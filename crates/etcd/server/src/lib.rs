@@ -11,28 +11,25 @@
 
 #![warn(missing_docs)]
 
-mod alone;
+mod api;
 mod auth;
 pub mod backend;
-pub mod client;
 mod cluster;
+mod config;
 mod flags;
-pub mod http2;
 pub mod id;
 mod member;
 pub mod membership;
 pub mod metrics;
 mod notify;
-mod server;
 mod snapshot;
-mod tuning;
+mod standalone;
 pub mod wal;
 
-pub use alone::{Alone, Running};
-pub use client::Client;
 pub use cluster::{Cluster, ClusterConfig};
+pub use config::Tuning;
 pub use member::{
     CLUSTER_VERSION, EntryView, FollowerView, LogLine, MemberStatus, QUOTA_BACKEND_BYTES, Retention, VERSION,
 };
 pub use snapshot::{SnapshotStatus, hash_of};
-pub use tuning::Tuning;
+pub use standalone::{Alone, Running};

@@ -64,34 +64,6 @@ impl MemberInfo {
     }
 }
 
-/// URLs of a member as etcd takes them: scheme, host and port, no path; in order.
-///
-/// # Errors
-/// What is wrong with one of them, as clients print it (client/pkg `types.NewURLs`).
-pub fn urls(given: &[String]) -> Result<Vec<String>, String> {
-    let check = |url: &String| {
-        let url = url.trim();
-        let Some(rest) = url.strip_prefix("http://").or_else(|| url.strip_prefix("https://")) else {
-            return Err(format!("URL scheme must be http, https, unix, or unixs: {url}"));
-        };
-        let (host, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
-        let port = host.rsplit_once(':').filter(|(name, _)| !name.contains(':') || name.starts_with('['));
-        if port.is_none() {
-            return Err(format!("URL address does not have the form \"host:port\": {url}"));
-        }
-        if !path.is_empty() {
-            return Err(format!("URL must not contain a path: {url}"));
-        }
-        Ok(url.to_owned())
-    };
-    if given.is_empty() {
-        return Err("no valid URLs given".to_owned());
-    }
-    let mut all = given.iter().map(check).collect::<Result<Vec<String>, String>>()?;
-    all.sort();
-    Ok(all)
-}
-
 /// The members and the version they agreed on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Membership {

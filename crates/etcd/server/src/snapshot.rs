@@ -16,7 +16,7 @@ const PAGE: u64 = 4096;
 /// No database of etcd, or a revision that it does not have.
 pub fn hash_of(file: &Bytes, rev: i64) -> Result<KeyValueHash, String> {
     let mut backend = Backend::new();
-    backend.commit(crate::alone::rows(file)?);
+    backend.commit(crate::standalone::rows(file)?);
     let store = Store::restore(mvcc::Config::default(), &backend);
     store.hash_by_rev(rev).map(|h| h.0).map_err(|s| s.message.trim_start_matches("etcdserver: ").to_owned())
 }

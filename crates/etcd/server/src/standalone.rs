@@ -1,7 +1,8 @@
 //! A member that somebody starts beside the world's cluster: `etcd --data-dir …` typed into a terminal.
 
-use crate::{Client, Cluster, backend};
+use crate::{Cluster, backend};
 use bytes::Bytes;
+use etcd_client::Client;
 use mvcc::{BucketKey, Write, backend::Bucket, bolt};
 use prost::Message;
 use sim::{Process, Sim};

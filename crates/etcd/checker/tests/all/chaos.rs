@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use checker::history::History;
 use checker::raft::Observer;
-use etcd_server::client::WatchOptions;
+use etcd_client::WatchOptions;
 use etcd_server::{Cluster, ClusterConfig};
 use mvcc::KeyRange;
 use sim::{Duration, LinkState, Sim};
@@ -167,7 +167,7 @@ fn stale_reads_are_found() {
     let behind = (leader + 1) % 3;
     let history = History::new();
     let process = sim.process("client");
-    let through = |i: usize| etcd_server::Client::new(&sim, &process, vec![cluster.client_urls()[i].clone()]);
+    let through = |i: usize| etcd_client::Client::new(&sim, &process, vec![cluster.client_urls()[i].clone()]);
     let (writer, reader) = (history.client(1, through(leader)), history.client(2, through(behind)));
     sim.run_until_time(sim.now() + Duration::from_millis(100));
     sim.net().cut(&format!("m{}", leader + 1), &format!("m{}", behind + 1));

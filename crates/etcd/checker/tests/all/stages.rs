@@ -158,7 +158,7 @@ fn break_at(seed: u64, members: u32, stage: Stage, trouble: Trouble) -> Result<(
     w.settle();
     let leader = cluster.leader().expect("it has settled");
     let process = sim.process("client");
-    let at_leader = etcd_server::Client::new(&sim, &process, vec![cluster.client_urls()[leader].clone()]);
+    let at_leader = etcd_client::Client::new(&sim, &process, vec![cluster.client_urls()[leader].clone()]);
     let c = at_leader.clone();
     sim.block_on(async move { c.put(None, put("old")).await }).expect("an end").expect("a plain put");
 

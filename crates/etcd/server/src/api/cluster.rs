@@ -5,7 +5,7 @@ use super::lease::require_user;
 use crate::auth::AuthInfo;
 use crate::id;
 use crate::member::Member;
-use crate::membership::{MemberInfo, urls};
+use crate::membership::MemberInfo;
 use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::raftpb::{
@@ -32,7 +32,7 @@ pub(super) async fn member_add(
     who: &AuthInfo,
     r: MemberAddRequest,
 ) -> Result<MemberAddResponse, Status> {
-    let peer_urls = urls(&r.peer_urls).map_err(|_| errors::MEMBER_BAD_URLS)?;
+    let peer_urls = etcd_client::parse_urls(&r.peer_urls).map_err(|_| errors::MEMBER_BAD_URLS)?;
     m.auth.borrow().admin(who)?;
     m.may_add(r.is_learner)?;
     let id = id::joining_id(&peer_urls, m.sim.unix_nanos().div_euclid(1_000_000_000));

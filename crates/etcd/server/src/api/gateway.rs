@@ -3,12 +3,12 @@
 //! As in etcd, it is a client of its own member: the body becomes the protobuf message of a method, the answer JSON with
 //! the names of the .proto files, 64-bit numbers as text and bytes in base64.
 
-use crate::http2;
 use crate::member::Member;
 use base64::Engine;
 use base64::engine::DecodePaddingMode;
 use base64::engine::general_purpose::{GeneralPurpose, GeneralPurposeConfig, STANDARD};
 use bytes::{BufMut, Bytes, BytesMut};
+use etcd_client::http2;
 use serde_json::Value;
 use sim::Conn;
 use std::rc::Rc;

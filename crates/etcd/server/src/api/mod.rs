@@ -11,12 +11,12 @@ mod lease;
 mod maintenance;
 mod watch;
 
-use crate::client::deadline_exceeded;
 use crate::cluster::Shared;
-use crate::http2;
 use crate::member::Member;
 use bytes::Bytes;
 use core::time::Duration;
+use etcd_client::deadline_exceeded;
+use etcd_client::http2;
 use futures::StreamExt;
 use futures::channel::mpsc;
 use prost::Message;

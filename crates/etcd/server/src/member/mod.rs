@@ -12,15 +12,15 @@
 
 mod apply;
 mod backend_loop;
-mod compaction_loop;
+mod compactor;
 mod conf_change;
-mod lease_loop;
+mod lease_expiry;
 mod propose;
 mod raft_loop;
-mod read;
+mod read_index;
 mod status;
 
-pub use compaction_loop::Retention;
+pub use compactor::Retention;
 pub(crate) use propose::{Applied, Outcome, put_cost, txn_cost};
 pub use status::{EntryView, FollowerView, MemberStatus};
 
@@ -101,7 +101,7 @@ pub(crate) struct Member {
     pub ids: IdGenerator,
     pub wait: RefCell<BTreeMap<u64, oneshot::Sender<Outcome>>>,
     pub raft: RaftCells,
-    pub read: read::ReadState,
+    pub read: read_index::ReadState,
     pub conf_state: RefCell<ConfState>,
     pub metrics: Metrics,
     pub peers: RefCell<BTreeMap<u64, PeerState>>,
@@ -138,7 +138,7 @@ impl Member {
     pub(crate) fn start(shared: &Rc<Shared>, index: usize) {
         let (shared, process) = (shared.clone(), shared.peer(index).process.clone());
         let task = process.clone();
-        let ports = crate::server::listen(&shared, index);
+        let ports = crate::api::listen(&shared, index);
         process.spawn(async move {
             match Member::load(&shared, index).await {
                 Ok((member, wal)) => member.run(wal, ports),
@@ -234,7 +234,7 @@ impl Member {
             backend: RefCell::new(backend),
             wait: RefCell::default(),
             raft,
-            read: read::ReadState::default(),
+            read: read_index::ReadState::default(),
             conf_state: RefCell::new(conf_state),
             metrics: Metrics::default(),
             peers: RefCell::default(),
@@ -251,7 +251,7 @@ impl Member {
         Ok((member, wal))
     }
 
-    fn run(self: Rc<Self>, wal: Wal, ports: crate::server::Ports) {
+    fn run(self: Rc<Self>, wal: Wal, ports: crate::api::Ports) {
         *self.shared.peer(self.index).running.borrow_mut() = Some(self.clone());
         let p = self.process.clone();
         let inbox = self.sim.net().bind(&p, p.name());
@@ -261,15 +261,15 @@ impl Member {
         p.spawn(raft_loop::tick_loop(self.clone()));
         p.spawn(apply::apply_loop(self.clone(), rx));
         p.spawn(backend_loop::commit_loop(self.clone()));
-        p.spawn(lease_loop::expiry_loop(self.clone()));
+        p.spawn(lease_expiry::expiry_loop(self.clone()));
         if let Some(keep) = self.shared.retention {
-            p.spawn(compaction_loop::compaction_loop(self.clone(), keep));
+            p.spawn(compactor::compaction_loop(self.clone(), keep));
         }
         p.spawn(backend_loop::watch_sync_loop(self.clone()));
-        p.spawn(read::read_loop(self.clone()));
+        p.spawn(read_index::read_loop(self.clone()));
         p.spawn(propose::publish(self.clone()));
         p.spawn(propose::monitor_version(self.clone()));
-        crate::server::serve(&self, ports);
+        crate::api::serve(&self, ports);
     }
 
     pub(crate) fn name(&self) -> &str {

@@ -1,7 +1,7 @@
 //! Users, roles and permissions through the whole cluster.
 
 use crate::common::*;
-use etcd_server::Client;
+use etcd_client::Client;
 use sim::Duration;
 use wire::authpb::Permission;
 use wire::authpb::permission::Type;

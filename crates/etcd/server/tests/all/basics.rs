@@ -187,7 +187,7 @@ fn maintenance() {
     let leader = w.cluster.leader().unwrap();
     let to = (leader + 1) % 3;
     let id = w.cluster.member_id(to);
-    let c = etcd_server::Client::new(
+    let c = etcd_client::Client::new(
         &w.sim,
         &w.sim.process("client"),
         vec![w.cluster.client_urls()[leader].clone()],

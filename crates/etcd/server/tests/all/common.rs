@@ -1,6 +1,7 @@
 //! What the tests of a cluster share.
 
-use etcd_server::{Client, Cluster, ClusterConfig};
+use etcd_client::Client;
+use etcd_server::{Cluster, ClusterConfig};
 use sim::{Duration, Sim};
 use wire::etcdserverpb::*;
 

@@ -17,8 +17,8 @@ fn hashes_agree(w: &World) {
 }
 
 /// The process of the client is not the one that crashes.
-fn through(w: &World, member: usize) -> etcd_server::Client {
-    etcd_server::Client::new(&w.sim, &w.sim.process("client"), vec![w.cluster.client_urls()[member].clone()])
+fn through(w: &World, member: usize) -> etcd_client::Client {
+    etcd_client::Client::new(&w.sim, &w.sim.process("client"), vec![w.cluster.client_urls()[member].clone()])
 }
 
 #[test]
@@ -282,8 +282,7 @@ fn a_read_outlives_a_change_of_leader() {
 #[test]
 fn a_watcher_goes_on_after_its_member_crashed() {
     let w = World::new(10, 3);
-    let options =
-        etcd_server::client::WatchOptions { key: "k".into(), start_revision: 2, ..Default::default() };
+    let options = etcd_client::WatchOptions { key: "k".into(), start_revision: 2, ..Default::default() };
     let seen = Rc::new(RefCell::new(Vec::new()));
     let (mut watcher, s) = (w.client.watcher(None, options), seen.clone());
     w.sim.process("watcher").spawn(async move {
@@ -352,7 +351,7 @@ fn two_runs_of_a_seed_are_the_same() {
 #[test]
 fn a_followed_write_leaves_its_stages() {
     let w = World::new(11, 3);
-    let options = etcd_server::client::WatchOptions { key: "k".into(), ..Default::default() };
+    let options = etcd_client::WatchOptions { key: "k".into(), ..Default::default() };
     let mut watcher = w.client.watcher(None, options);
     w.sim.process("watcher").spawn(async move { watcher.recv().await });
     w.run(Duration::from_millis(50));

@@ -57,7 +57,7 @@ fn a_learner_catches_up_by_a_snapshot_and_gets_a_vote() {
         hashes_agree(&w);
 
         // A learner answers only what needs no majority.
-        let at = etcd_server::Client::new(
+        let at = etcd_client::Client::new(
             &w.sim,
             &w.sim.process("client"),
             vec![w.cluster.client_urls()[index].clone()],

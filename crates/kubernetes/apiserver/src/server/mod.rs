@@ -25,7 +25,7 @@ use crate::request::RequestInfo;
 use crate::storage::{Codec, LeaseManager, Seals, Store};
 use apimachinery::catalog::{self, Gvk, Resource, StorageForm};
 use encryption::{EncryptionConfiguration, TransformerMap};
-use etcd_server::Client;
+use etcd_client::Client;
 use sim::{Duration, Process, Sim, Time};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;

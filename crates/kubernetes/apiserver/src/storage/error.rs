@@ -61,13 +61,13 @@ pub fn etcd_text(s: &Status) -> String {
 
 /// Whether the request was too large for etcd or for its client; then the request is tried once without managedFields.
 pub fn is_too_large(e: &ApiError) -> bool {
-    e.message == etcd_server::REQUEST_TOO_LARGE.text
+    e.message == etcd::REQUEST_TOO_LARGE.text
         || e.message.contains("trying to send message larger than max")
 }
 
 /// Whether an etcd error says that the revision is compacted.
 pub fn is_compacted(s: &Status) -> bool {
-    s.is(etcd_server::COMPACTED)
+    s.is(etcd::COMPACTED)
 }
 
 /// Which operation failed; it decides what an error becomes.

@@ -5,7 +5,7 @@
 
 use crate::env::Env;
 use crate::metrics::Labels;
-use etcd_server::Client;
+use etcd_client::Client;
 use sim::{Ctx, Time};
 use std::cell::RefCell;
 use std::time::Duration;

@@ -29,7 +29,7 @@ use crate::env::{Env, Note};
 use crate::object::Object;
 use bytes::Bytes;
 use encryption::{Direction, Operation as SealStep, TransformerMap};
-use etcd_server::Client;
+use etcd_client::Client;
 use sim::{Ctx, Stage, Time};
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -5,7 +5,7 @@ use crate::errors::ApiError;
 use crate::metrics::group_resource;
 use crate::object::Object;
 use bytes::Bytes;
-use etcd_server::client::{WatchOptions, Watcher};
+use etcd_client::{WatchOptions, Watcher};
 use sim::Ctx;
 use std::collections::VecDeque;
 use std::rc::Rc;

@@ -4,7 +4,7 @@
 use super::{BAD_ARGS, Call, Done, Fail, GENERIC, error_text, format, kv};
 use crate::Signals;
 use bytes::Bytes;
-use etcd_server::client::WatchOptions;
+use etcd_client::WatchOptions;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};
 use wire::etcdserverpb::*;

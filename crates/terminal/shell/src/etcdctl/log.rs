@@ -4,7 +4,7 @@
 use crate::{Exit, Io};
 use apimachinery::json::Json;
 use core::cell::RefCell;
-use etcd_server::client::Failure;
+use etcd_client::FailedAttempt;
 use sim::{Rng, Sim};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -77,18 +77,18 @@ impl Log {
     /// The same client, whose failed attempts are logged.
     pub(super) fn of(
         self: &Rc<Log>,
-        client: &etcd_server::Client,
+        client: &etcd_client::Client,
         logger: &'static str,
-    ) -> etcd_server::Client {
+    ) -> etcd_client::Client {
         let log = self.clone();
         // Go prints where the client lies in memory.
         let place = 0x1000_0000_0000 + self.rng.below(1 << 40) * 32;
         let first = client.endpoints().first().cloned().unwrap_or_default();
         let target = format!("etcd-endpoints://{place:#x}/{first}");
-        client.told_of_failures(Rc::new(move |f: Failure| log.failure(logger, &target, &f)))
+        client.on_failed_attempt(Rc::new(move |f: FailedAttempt| log.failure(logger, &target, &f)))
     }
 
-    fn failure(&self, logger: &str, target: &str, f: &Failure) {
+    fn failure(&self, logger: &str, target: &str, f: &FailedAttempt) {
         let peer = match &f.peer {
             None => "Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}".to_owned(),
             Some(addr) => {

@@ -10,7 +10,7 @@ use wire::etcdserverpb::*;
 pub(super) async fn endpoints(
     call: &Call,
     logger: &'static str,
-) -> Result<Vec<(String, etcd_server::Client)>, Fail> {
+) -> Result<Vec<(String, etcd_client::Client)>, Fail> {
     let names: Vec<String> = if call.flags.on("cluster") {
         let r = call.client.member_list(call.ctx, MemberListRequest { linearizable: false }).await;
         let r = r.map_err(|e| {
@@ -48,7 +48,7 @@ fn peer_urls(call: &Call) -> Result<Vec<String>, Fail> {
         urls => {
             let all: Vec<String> = urls.split(',').map(str::to_owned).collect();
             // The client looks at them before it asks.
-            etcd_server::membership::urls(&all).map_err(|e| Fail(GENERIC, e))?;
+            etcd_client::parse_urls(&all).map_err(|e| Fail(GENERIC, e.to_string()))?;
             Ok(all)
         }
     }

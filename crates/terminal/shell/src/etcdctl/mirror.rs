@@ -3,7 +3,7 @@
 use super::log::LIBRARY;
 use super::{BAD_ARGS, Call, Done, Fail, GENERIC, kv};
 use bytes::Bytes;
-use etcd_server::client::WatchOptions;
+use etcd_client::WatchOptions;
 use sim::Duration;
 use std::cell::Cell;
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};
@@ -15,7 +15,7 @@ const DELETE: i32 = 1;
 
 struct Mirror<'a> {
     call: &'a Call,
-    to: etcd_server::Client,
+    to: etcd_client::Client,
     prefix: &'a str,
     dest_prefix: &'a str,
     /// How many changes were made there.

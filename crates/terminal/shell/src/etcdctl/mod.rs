@@ -51,7 +51,7 @@ pub(crate) const BAD_ARGS: i32 = 128;
 pub(crate) struct Call {
     pub(crate) cmd: Cmd,
     pub(crate) flags: Flags,
-    pub(crate) client: etcd_server::Client,
+    pub(crate) client: etcd_client::Client,
     /// Name and password, if it is somebody's.
     user: Option<(String, String)>,
     pub(crate) ctx: Option<Ctx>,
@@ -279,10 +279,10 @@ async fn connect(
     logger: &'static str,
     user: Option<&(String, String)>,
     endpoints: Vec<String>,
-) -> Result<etcd_server::Client, Fail> {
+) -> Result<etcd_client::Client, Fail> {
     let transport = Transport::of(cmd, flags)?;
     let endpoints = endpoints.into_iter().map(|e| transport.address(e)).collect();
-    let client = log.of(&etcd_server::Client::new(cmd.sim(), cmd.process(), endpoints), logger);
+    let client = log.of(&etcd_client::Client::new(cmd.sim(), cmd.process(), endpoints), logger);
     let Some((name, password)) = user.filter(|(_, p)| !p.is_empty()) else { return Ok(client) };
     let patience = flags::duration(flags.get("dial-timeout")).unwrap_or(Duration::from_secs(2));
     let login = cmd.sim().timeout(patience, client.login(name, password)).await;

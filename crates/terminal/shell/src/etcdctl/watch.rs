@@ -5,7 +5,7 @@ use super::flags::Flags;
 use super::format::{self, Format, Obj};
 use super::{BAD_ARGS, Call, Done, Fail, GENERIC, INTERRUPTED, INVALID_INPUT, error_text, kv, txn};
 use bytes::Bytes;
-use etcd_server::client::WatchOptions;
+use etcd_client::WatchOptions;
 use futures::channel::mpsc;
 use futures::future::{Either, LocalBoxFuture};
 use futures::stream::FuturesUnordered;
