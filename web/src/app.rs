@@ -11,29 +11,30 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use crate::actions::{apply, edit, lesson, step};
+use crate::components::bytes::BytesView;
+use crate::components::cache::{self, CacheView};
+use crate::components::consensus::Consensus;
+use crate::components::editor;
+use crate::components::encryption::EncryptionView;
+use crate::components::glossary::{Glossary, use_glossary};
+use crate::components::inspector::Inspector;
+use crate::components::keyspace::Keyspace;
+use crate::components::lesson::LessonPanel;
+use crate::components::metrics::MetricsView;
+use crate::components::notice;
+use crate::components::nowbar::{NowBar, StepRow, clock};
+use crate::components::palette::Palette;
+use crate::components::panels::{Rail, SidePanel};
+use crate::components::pipeline::Pipeline;
+use crate::components::spans::SpanTable;
+use crate::components::strip::TraceStrip;
+use crate::components::system::System;
+use crate::components::terminals::{self, Terminals};
+use crate::components::top::{More, Tabs, TopBar};
 use crate::host;
+use crate::i18n::T;
 use crate::keys::Keys;
-use crate::parts::bytes::BytesView;
-use crate::parts::cache::{self, CacheView};
-use crate::parts::consensus::Consensus;
-use crate::parts::editor;
-use crate::parts::encryption::EncryptionView;
-use crate::parts::glossary::{Glossary, use_glossary};
-use crate::parts::inspector::Inspector;
-use crate::parts::keyspace::Keyspace;
-use crate::parts::lesson::LessonPanel;
-use crate::parts::metrics::MetricsView;
-use crate::parts::notice;
-use crate::parts::nowbar::{NowBar, StepRow, clock};
-use crate::parts::palette::Palette;
-use crate::parts::panels::{Rail, SidePanel};
-use crate::parts::pipeline::Pipeline;
-use crate::parts::spans::SpanTable;
-use crate::parts::strip::TraceStrip;
-use crate::parts::system::System;
-use crate::parts::terminals::{self, Terminals};
-use crate::parts::top::{More, Tabs, TopBar};
-use crate::room;
+use crate::layout;
 use crate::state::Ptr;
 use crate::state::address;
 use crate::state::link::{Link, Slots, deal};
@@ -43,7 +44,6 @@ use crate::state::view::{Pane, Panel, View, ViewAction, ViewKind};
 use crate::texts::use_texts;
 use crate::ui::Ui;
 use crate::windows;
-use crate::words::T;
 
 /// Width and height of the window, px.
 fn size() -> (i32, i32) {
@@ -429,9 +429,9 @@ fn frame(props: &Props) -> Html {
     let (width, height) = *size;
     // Between a phone and a window the terminals are a view of their own.
     let narrow = (720..1024).contains(&width);
-    let terminals = if narrow { 0 } else { room::terminal_height(&view, width, height) };
+    let terminals = if narrow { 0 } else { layout::terminal_height(&view, width, height) };
     let seen =
-        if width < 720 { view.pane == Pane::Inspector } else { view.drawer || !room::drawn(&view, width) };
+        if width < 720 { view.pane == Pane::Inspector } else { view.drawer || !layout::drawn(&view, width) };
     let wide = if width < 720 { 8 } else { 16 };
     // The bar above has a clock where the one beside the controls has no room.
     let main = if width < 720 { clock(session.ran.now).0 } else { String::new() };
@@ -456,13 +456,13 @@ fn frame(props: &Props) -> Html {
                     current={session.now.now.as_ref().map(|stop| stop.span)} /> }
                 { notice::notices(&ui, &session) }
                 <main class="body" inert={session.restoring}>
-                    <Rail ui={ui.clone()} panel={view.panel} drawer={room::drawn(&view, width).then_some(view.drawer)} />
+                    <Rail ui={ui.clone()} panel={view.panel} drawer={layout::drawn(&view, width).then_some(view.drawer)} />
                     if let Some(panel) = view.panel {
                         <SidePanel ui={ui.clone()} {panel} files={session.files.clone()} folder={view.folder.clone()} cluster={session.cluster.clone()} mode={session.ran.mode} word={view.word.clone()} link={session.link.clone()} lesson={lesson_panel(&ui, &session, &view)} />
                     }
                     <section class="stage" id="region-stage" tabindex="-1" aria-label={t.s(view.view_kind.key())}><h2 class="vh">{ t.s(view.view_kind.key()) }</h2>{ view_kind(&ui, &session, &view, (width, height - terminals)) }</section>
                     <Inspector ui={ui.clone()} {seen} view={view.clone()} text={session.text.clone()} value={session.value.clone()}
-                        gone={session.value_gone.clone()} diagnostics={session.diagnostics.clone()} ready={session.ready} paused={session.paused()} rows={room::inspector_rows(height - terminals)} {wide} />
+                        gone={session.value_gone.clone()} diagnostics={session.diagnostics.clone()} ready={session.ready} paused={session.paused()} rows={layout::inspector_rows(height - terminals)} {wide} />
                 </main>
                 <Terminals ui={ui.clone()} asked={view.asked.iter().filter_map(|d| Some(d.effect?.1)).collect::<Vec<_>>()} open={view.terms.clone()} terms={session.terms.clone()} paused={session.paused()}
                     height={terminals} split={view.split} speed={view.speed} restoring={session.restoring} unreached={unreached(&session.cluster)} />
@@ -483,7 +483,7 @@ fn unreached(cluster: &Cluster) -> bool {
 }
 
 fn view_kind(ui: &Ui, session: &Session, view: &View, (width, height): (i32, i32)) -> Html {
-    let beside = room::beside(view, width);
+    let beside = layout::beside(view, width);
     let wide = if width < 720 { 8 } else { 16 };
     // Beside rail, inspector and an open panel; as in 35-views.css the path stands above the stage where that is little.
     let across = width - beside - if width < 720 { 0 } else { 44 };

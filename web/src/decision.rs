@@ -5,7 +5,7 @@
 
 use protocol::window::Stop;
 
-use crate::words::{T, num};
+use crate::i18n::{T, num};
 
 /// The newest value of a fact.
 pub fn fact<'a>(stop: &'a Stop, name: &str) -> Option<&'a str> {
@@ -235,7 +235,7 @@ pub fn rest(stop: &Stop) -> Vec<(&str, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::words::Lang;
+    use crate::i18n::Lang;
 
     fn stop(stage: &str, facts: &[(&str, &str)]) -> Stop {
         let facts = facts.iter().map(|(n, v)| (n.to_string(), v.to_string())).collect();

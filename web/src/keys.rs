@@ -9,8 +9,8 @@ use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::UseReducerHandle;
 
 use crate::actions::step;
+use crate::components::{inspector, nowbar, terminals};
 use crate::host;
-use crate::parts::{inspector, nowbar, terminals};
 use crate::state::Ptr;
 use crate::state::link::{Link, LinkAction, parent, related};
 use crate::state::session::Session;

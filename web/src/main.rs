@@ -2,19 +2,19 @@
 
 mod actions;
 mod app;
+mod components;
 mod decision;
 mod host;
+mod i18n;
 mod keys;
+mod layout;
 mod news;
-mod parts;
 mod path;
-mod room;
 mod sentence;
 mod state;
 mod texts;
 mod ui;
 mod windows;
-mod words;
 
 use gloo::timers::callback::Timeout;
 use protocol::Config;

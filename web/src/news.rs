@@ -3,7 +3,7 @@
 
 use protocol::window::{Cluster, Happening, Member, RaftRole, What};
 
-use crate::words::T;
+use crate::i18n::T;
 
 /// The latest of what changed between two windows; an election's end is told rather than what led to it.
 pub fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<Happening> {
@@ -61,8 +61,8 @@ pub fn election(t: T, c: &Cluster) -> Option<(String, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::parts::story::sentence;
-    use crate::words::Lang;
+    use crate::components::story::sentence;
+    use crate::i18n::Lang;
     use protocol::window::Process;
 
     fn cluster(roles: [RaftRole; 3], term: u64) -> Cluster {

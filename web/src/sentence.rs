@@ -3,8 +3,8 @@
 
 use protocol::window::Stop;
 
+use crate::i18n::{T, num};
 use crate::path;
-use crate::words::{T, num};
 
 /// What a stage did, after the fact. For stage `codec` the first of these keys that exists and whose values are known is
 /// used: `did.codec.FACT` (for each fact in order, value `{v}`), `did.codec.ba` (`{before}`, `{after}`), `did.codec.a`
@@ -58,7 +58,7 @@ pub fn place(t: T, stage: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::words::Lang;
+    use crate::i18n::Lang;
 
     #[test]
     fn sizes_are_said_where_they_are_known() {

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::i18n::T;
 use crate::state::link::Link;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
-use crate::words::T;
 
 /// Handed down as one property; equal as long as the language is.
 #[derive(Clone, PartialEq)]

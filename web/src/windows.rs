@@ -5,8 +5,8 @@ use protocol::view::View as Ask;
 use protocol::window::{Asker, Query, Source, Stop};
 use protocol::{TraceId, WindowId};
 
+use crate::components::keyspace::COUNT;
 use crate::host;
-use crate::parts::keyspace::COUNT;
 use crate::state::session::{Session, id};
 use crate::state::view::{Panel, Subject, View, ViewKind};
 

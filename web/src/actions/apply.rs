@@ -4,9 +4,9 @@
 use protocol::Run;
 
 use super::{ask, edit};
+use crate::components::pipeline::named;
+use crate::components::terminals;
 use crate::host;
-use crate::parts::pipeline::named;
-use crate::parts::terminals;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::Doc;
 use crate::ui::Ui;

@@ -2,8 +2,8 @@
 
 use protocol::{Fault, Input, Run, TermId};
 
+use crate::components::terminals;
 use crate::host;
-use crate::parts::terminals;
 
 /// The terminal that the command is typed into.
 const TERMINAL: u32 = 1;

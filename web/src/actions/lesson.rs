@@ -7,11 +7,11 @@ use protocol::{View as Ask, view::Breakpoint};
 use yew::UseReducerDispatcher;
 
 use crate::host;
+use crate::i18n::Lang;
 use crate::state::link::LinkAction;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::state::view::{ViewAction, ViewKind};
 use crate::ui::Ui;
-use crate::words::Lang;
 
 /// The language as the engine names it.
 pub fn language(lang: Lang) -> Language {

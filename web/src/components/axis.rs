@@ -1,0 +1,193 @@
+//! One axis of revisions for every key: what was written when, the generations of the chosen key, what compaction took, and
+//! a slider that reads the past.
+
+use protocol::window::axis::{Axis, AxisRow};
+use protocol::window::{Key, KeyRow};
+use yew::prelude::*;
+
+use crate::actions::step;
+use crate::i18n::{T, num};
+use crate::state::Ptr;
+use crate::state::view::ViewAction;
+use crate::ui::{Twin, Ui, key_text};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub axis: Ptr<Axis>,
+    pub life: Option<Ptr<Key>>,
+    /// The revision that is read; `None`: the newest.
+    pub at: Option<i64>,
+    /// The newest revision that has happened: the axis ends there, also when looking back.
+    pub latest: i64,
+    /// When looking back: the event that is now.
+    pub now: Option<u64>,
+    pub table: bool,
+}
+
+/// One life of a key, from its creation to its deletion.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Life {
+    pub created: i64,
+    pub ended: Option<i64>,
+    pub revisions: Vec<i64>,
+}
+
+/// A key's generations, from its history.
+pub fn generations(history: &[KeyRow]) -> Vec<Life> {
+    let mut out: Vec<Life> = Vec::new();
+    for row in history {
+        match out.last_mut() {
+            Some(life) if row.version == 0 => life.ended = Some(row.mod_revision),
+            Some(life) if life.created == row.create_revision => life.revisions.push(row.mod_revision),
+            _ if row.version == 0 => {}
+            _ => out.push(Life {
+                created: row.create_revision,
+                ended: None,
+                revisions: vec![row.mod_revision],
+            }),
+        }
+    }
+    out
+}
+
+#[component(AxisView)]
+pub fn axis_view(props: &Props) -> Html {
+    let t = props.ui.t;
+    let a = &props.axis;
+    let last = a.last.max(props.latest);
+    let span = (last - a.first).max(1);
+    let x = move |rev: i64| format!("{:.2}%", (rev - 1).max(0) as f64 / span as f64 * 100.0);
+    let at = props.at.unwrap_or(a.last);
+    let past = props.at.is_some() || props.now.is_some();
+    // While the handle moves, Keyspace reads; where it is let go, the whole world goes.
+    let view = props.ui.view.clone();
+    let slide = Callback::from(move |e: InputEvent| {
+        view.dispatch(ViewAction::At(crate::ui::typed(&e).parse().ok()));
+    });
+    let (ui, now) = (props.ui.clone(), props.now);
+    let back = move || match now {
+        Some(event) => step::to(&ui, event),
+        None => ui.view.dispatch(ViewAction::At(None)),
+    };
+    let ui = props.ui.clone();
+    let go = {
+        let back = back.clone();
+        Callback::from(move |e: Event| {
+            let value = e.target_dyn_into::<web_sys::HtmlInputElement>().and_then(|i| i.value().parse().ok());
+            match value.filter(|revision| *revision < last) {
+                Some(revision) => step::to_revision(&ui, revision),
+                None => back(),
+            }
+        })
+    };
+    let back = Callback::from(move |_: MouseEvent| back());
+    if props.table {
+        return table(props);
+    }
+    html! {
+        <section class="axis" aria-label={t.s("axis.label")}>
+            <div class="row"><span class="sp" /><Twin ui={props.ui.clone()} table={false} /></div>
+            <div class="ar"><span class="lab"><label for="revision">{ t.f(if past { "axis.at" } else { "axis.now" }, &[("n", num(at.unsigned_abs()))]) }</label>
+                    if past { { " " }<button class="l" onclick={back}>{ t.s("do.return") }</button> }</span>
+                <span class="ax"><input id="revision" type="range" min="1" max={last.to_string()} value={at.to_string()} oninput={slide} onchange={go} /></span></div>
+            if let Some(life) = props.life.as_ref().filter(|l| !l.history.is_empty()) {
+                <div class="ar gen"><span class="lab strong">{ t.s("axis.key") }</span>
+                    <span class="ax">{ for generations(&life.history).iter().map(|g| {
+                        let end = g.ended.unwrap_or(a.last);
+                        let title = t.f("axis.generation", &[("from", num(g.created.unsigned_abs())), ("n", num(g.revisions.len() as u64))]);
+                        html! { <>
+                            <i class={classes!("life", g.ended.is_some().then_some("ended"))} style={format!("left:{};width:{:.2}%", x(g.created), (end - g.created) as f64 / span as f64 * 100.0)} title={title} />
+                            { marks("mine", &g.revisions, span) }
+                            { for g.ended.iter().map(|r| html! { <i class="tomb" style={format!("left:{}", x(*r))}>{ "✕" }</i> }) }
+                        </> }
+                    }) }</span></div>
+            }
+            { for a.rows.iter().map(|r| row(props, r, span)) }
+            if a.more > 0 { <p class="lab">{ t.f("cache.more", &[("n", num(a.more))]) }</p> }
+            <div class="over" aria-hidden="true"><span />
+                <span class="ax">if a.compacted > 1 { <i class="gone" style={format!("width:{}", x(a.compacted))} title={t.f("history.compacted", &[("revision", num(a.compacted.unsigned_abs()))])} /> }
+                    if props.now.is_some() { <i class="gone later" style={format!("left:{}", x(a.last))} /> }
+                    <i class={classes!("at", past.then_some("past"))} style={format!("left:{}", x(at))} /></span></div>
+        </section>
+    }
+}
+
+/// Revisions in words; those that follow each other are a range.
+fn ranges(t: T, revisions: &[i64]) -> String {
+    let runs = revisions.chunk_by(|a, b| a + 1 == *b);
+    let text = |run: &[i64]| match run {
+        [from, .., to] => t.f("range", &[("from", num(from.unsigned_abs())), ("to", num(to.unsigned_abs()))]),
+        _ => run.iter().map(|r| num(r.unsigned_abs())).collect(),
+    };
+    runs.map(text).collect::<Vec<_>>().join(" ")
+}
+
+/// The same as a table: who was written at which revisions.
+fn table(props: &Props) -> Html {
+    let t = props.ui.t;
+    html! {
+        <section class="axis" aria-label={t.s("axis.label")}>
+            <div class="row"><span class="sp" /><Twin ui={props.ui.clone()} table={true} /></div>
+            <table class="tbl"><thead><tr><th>{ t.s("keys.prefix") }</th><th class="r">{ t.s("keys.title") }</th><th>{ t.s("axis.puts") }</th><th>{ t.s("axis.deletes") }</th></tr></thead>
+                <tbody>{ for props.axis.rows.iter().map(|r| html! {
+                    <tr><td class="mono" lang="en">{ key_text(r.prefix.as_bytes()) }</td><td class="r">{ num(r.keys) }</td><td class="wrap mono">{ ranges(t, &r.puts) }</td><td class="wrap mono">{ ranges(t, &r.deletes) }</td></tr>
+                }) }</tbody></table>
+            if props.axis.more > 0 { <p class="lab">{ t.f("cache.more", &[("n", num(props.axis.more))]) }</p> }
+        </section>
+    }
+}
+
+/// A mark at each of these revisions: one shape, however many they are. A new revision only adds to it.
+fn marks(class: &'static str, revisions: &[i64], span: i64) -> Html {
+    let lines = |y: u8, high: u8| -> String {
+        revisions.iter().map(|r| format!("M{} {y}v{high}", (r - 1).max(0))).collect()
+    };
+    html! {
+        <svg class={classes!("marks", class)} viewBox={format!("0 0 {span} 8")} preserveAspectRatio="none" aria-hidden="true">
+            <path d={lines(0, 8)} />if class == "del" { <path class="hole" d={lines(1, 6)} /> }
+        </svg>
+    }
+}
+
+fn row(props: &Props, r: &AxisRow, span: i64) -> Html {
+    let t = props.ui.t;
+    let (view, prefix) = (props.ui.view.clone(), r.prefix.clone());
+    let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Prefix(prefix.clone())));
+    let name = key_text(r.prefix.as_bytes());
+    let short = name.trim_end_matches('/').rsplit('/').next().unwrap_or(&name).to_string();
+    html! {
+        <div class="ar"><button class="l mono cut" lang="en" title={name.clone()} onclick={open}>{ short }</button>
+            <span class="ax"><span class="vh">{ t.f("axis.row", &[("keys", num(r.keys)), ("n", num((r.puts.len() + r.deletes.len()) as u64))]) }</span>
+                { marks("put", &r.puts, span) }{ marks("del", &r.deletes, span) }</span></div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn revisions_that_follow_each_other_are_a_range() {
+        assert_eq!(ranges(T(crate::i18n::Lang::En), &[3, 38, 39, 40, 1257]), "3 38–40 1,257");
+    }
+
+    #[test]
+    fn a_deletion_ends_a_generation() {
+        let put = |mod_revision, create_revision, version| KeyRow {
+            mod_revision,
+            create_revision,
+            version,
+            ..KeyRow::default()
+        };
+        let gone = |mod_revision| KeyRow { mod_revision, ..KeyRow::default() };
+        let lives = generations(&[put(2, 2, 1), put(5, 2, 2), gone(7), put(9, 9, 1)]);
+        assert_eq!(
+            lives,
+            [
+                Life { created: 2, ended: Some(7), revisions: vec![2, 5] },
+                Life { created: 9, ended: None, revisions: vec![9] }
+            ]
+        );
+    }
+}

@@ -1,0 +1,186 @@
+//! Ciphertext beside the plaintext it hides, sixteen bytes a row: in AES-CBC one row is one block. Arrows move a cursor over
+//! the plaintext, Enter pins the field under it.
+
+use protocol::window::{Layer, Value};
+use yew::prelude::*;
+
+use super::cells::{Cells, Look, field_at, first_byte, letters, looks, pointed};
+use super::icicle::inner;
+use super::sight::use_sight;
+use crate::state::Ptr;
+use crate::state::link::{LinkAction, use_hot};
+use crate::ui::Ui;
+
+const ROW: i32 = 20;
+const WIDE: usize = 16;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub value: Ptr<Value>,
+    /// Index of the readable bytes, and of the encrypted ones if there are any.
+    pub plain: usize,
+    pub sealed: Option<usize>,
+    /// Locale keys of what stands above them: the encrypted bytes, and the readable ones where no others are.
+    pub heads: [&'static str; 2],
+    /// Rows that may be in sight.
+    pub rows: usize,
+}
+
+#[component(Blocks)]
+pub fn blocks(props: &Props) -> Html {
+    let node = use_node_ref();
+    let top = use_state_eq(|| 0usize);
+    let cursor = use_state(|| None::<usize>);
+    let hot = use_hot();
+    let v = &props.value;
+    let show = {
+        let node = node.clone();
+        move |byte: usize| {
+            let Some(element) = node.cast::<web_sys::Element>() else { return };
+            let rows = element.client_height() / ROW;
+            let (row, first) = ((byte / WIDE) as i32, element.scroll_top() / ROW);
+            if row < first || row >= first + rows - 1 {
+                element.set_scroll_top((row - (rows / 3).min(2)).max(0) * ROW);
+            }
+        }
+    };
+    {
+        let (show, value, plain) = (show.clone(), v.clone(), props.plain);
+        use_sight(&node, v.clone(), move |_, path| {
+            value
+                .layers
+                .get(plain)
+                .and_then(|layer| first_byte(layer, &value.fields, path))
+                .into_iter()
+                .for_each(show);
+        });
+    }
+    let Some(layer) = v.layers.get(props.plain) else { return Html::default() };
+    let sealed = props.sealed.and_then(|i| v.layers.get(i));
+    let len = layer.data.len();
+    let sealed_len = sealed
+        .and_then(|l| l.parts.iter().find(|p| p.name == "ciphertext"))
+        .map_or(0, |p| (p.end - p.start) as usize);
+    let total = len.max(sealed_len).div_ceil(WIDE);
+    let first = (*top).min(total.saturating_sub(1));
+    let last = (first + props.rows + 2).min(total);
+    let owned = looks(layer, &v.fields, &hot, (first * WIDE).min(len), (last * WIDE).min(len));
+    let shift = sealed.map_or(0, |l| inner(l) as usize);
+    let hidden = sealed.map(|l| {
+        let mut looks =
+            looks(l, &v.fields, &hot, shift + first * WIDE, (shift + last * WIDE).min(shift + sealed_len));
+        looks.iter_mut().for_each(|look| look.origin = None);
+        looks
+    });
+    let onscroll = {
+        let top = top.clone();
+        Callback::from(move |e: Event| {
+            if let Some(element) = e.target_dyn_into::<web_sys::Element>() {
+                top.set((element.scroll_top() / ROW).max(0) as usize);
+            }
+        })
+    };
+    let onkeydown = {
+        let (cursor, link, value, plain, page) =
+            (cursor.clone(), props.ui.link.clone(), v.clone(), props.plain, props.rows * WIDE);
+        Callback::from(move |e: KeyboardEvent| {
+            if e.alt_key() || e.ctrl_key() || e.meta_key() {
+                return;
+            }
+            let Some(layer) = value.layers.get(plain) else { return };
+            let here = (*cursor).unwrap_or(0);
+            let next = match e.key().as_str() {
+                "ArrowRight" => here + usize::from(cursor.is_some()),
+                "ArrowLeft" => here.saturating_sub(1),
+                "ArrowDown" => here + WIDE,
+                "ArrowUp" => here.checked_sub(WIDE).unwrap_or(here),
+                "PageDown" => here + page,
+                "PageUp" => here.saturating_sub(page),
+                "Home" => 0,
+                "End" => len,
+                "Enter" => {
+                    if let Some(path) = field_at(layer, &value.fields, here) {
+                        link.dispatch(LinkAction::Toggle(path));
+                    }
+                    e.prevent_default();
+                    return;
+                }
+                _ => return,
+            }
+            .min(len.saturating_sub(1));
+            e.prevent_default();
+            cursor.set(Some(next));
+            show(next);
+            link.dispatch(LinkAction::Over(field_at(layer, &value.fields, next)));
+        })
+    };
+    let under = {
+        let (value, plain, sealed) = (v.clone(), props.plain, props.sealed);
+        move |e: &MouseEvent| {
+            let (byte, hidden) = pointed(e)?;
+            let layer = value.layers.get(sealed.filter(|_| hidden).unwrap_or(plain))?;
+            Some(field_at(layer, &value.fields, byte))
+        }
+    };
+    let (link, over) = (props.ui.link.clone(), under.clone());
+    let onmousemove =
+        Callback::from(move |e| over(&e).into_iter().for_each(|path| link.dispatch(LinkAction::Over(path))));
+    let link = props.ui.link.clone();
+    let place = cursor.setter();
+    let onclick = Callback::from(move |e| {
+        if let Some((byte, hidden)) = pointed(&e) {
+            place.set(Some((byte - if hidden { shift } else { 0 }).min(len.saturating_sub(1))));
+        }
+        under(&e).flatten().into_iter().for_each(|path| link.dispatch(LinkAction::Toggle(path)));
+    });
+    let active = cursor.map(|byte| AttrValue::from(format!("x{byte}")));
+    let t = props.ui.t;
+    html! {
+        <div class="blocks">
+            <div class="hx head" aria-hidden="true">
+                if let Some(l) = sealed { <span class="off">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span><span class="half">{ t.s(props.heads[0]) }</span> }
+                <span class="half">{ if sealed.is_some() { t.s("bytes.plain") } else { t.s(props.heads[1]) } }</span><span>{ t.s("layer.text") }</span>
+            </div>
+            if let Some(l) = sealed { { for l.parts.iter().filter(|p| (p.end as usize) <= shift || p.name == "tag").map(|p| part(l, &p.name, p.start as usize, p.end as usize)) } }
+            <div class="scroll" ref={node} style={format!("--all:{}px", total.max(1) as i32 * ROW)} {onscroll} {onkeydown} {onmousemove} {onclick} tabindex="0" role="grid"
+                aria-label={t.f("bytes.grid", &[("name", layer.name.clone())])} aria-rowcount={total.to_string()} aria-activedescendant={active.clone()}>
+                <div class="hex" role="presentation" style={format!("height:{}px;padding-top:{}px", total as i32 * ROW, first as i32 * ROW)}>
+                    { for (first..last).map(|row| {
+                        // Padding may fill a last row of its own.
+                        let from = row * WIDE;
+                        let mine = stretch(&owned, from - first * WIDE);
+                        html! {
+                            <div class="hx" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
+                                if let (Some(l), Some(cells)) = (sealed, &hidden) {
+                                    <span class="off" role="gridcell">{ if l.block > 0 { row.to_string() } else { format!("{:04x}", shift + from) } }</span>
+                                    <span class="half" role="presentation"><Cells looks={stretch(cells, from - first * WIDE).to_vec()} from={shift + from} sealed=true /></span>
+                                }
+                                <span class="off" role="rowheader">{ format!("{from:04x}") }</span>
+                                <span class="half" role="presentation"><Cells looks={mine.to_vec()} {from} cursor={cursor.filter(|at| at / WIDE == row).zip(active.clone())} /></span>
+                                { letters(mine) }
+                            </div>
+                        }
+                    }) }
+                </div>
+            </div>
+            if layer.total as usize > len { <p class="lab">{ t.f("text.more", &[("n", crate::i18n::num(layer.total - len as u32))]) }</p> }
+        </div>
+    }
+}
+
+/// The cells of a row.
+fn stretch(cells: &[Look], from: usize) -> &[Look] {
+    &cells[from.min(cells.len())..(from + WIDE).min(cells.len())]
+}
+
+/// What comes before the ciphertext, in one row each.
+fn part(l: &Layer, name: &str, start: usize, end: usize) -> Html {
+    let data = l.data.get(start..end.min(l.data.len())).unwrap_or_default();
+    let text = if matches!(name, "prefix" | "key") {
+        String::from_utf8_lossy(data).into_owned()
+    } else {
+        data.iter().map(|b| format!("{b:02x} ")).collect()
+    };
+    html! { <div class="hx pre"><span class="off" lang="en">{ name.to_string() }</span><code lang="en">{ text }</code></div> }
+}

@@ -1,0 +1,410 @@
+//! Bytes: a stored value, a request's payload or bytes of one's own, decoded stage by stage; every layer on one scale; the
+//! ciphertext beside what it hides.
+
+use std::rc::Rc;
+
+use protocol::window::{Form, Key, Keys, Path, Request, Step, Stop, Value};
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use super::blocks::Blocks;
+use super::hex::{Hex, LayerRef};
+use super::icicle::Icicle;
+use super::inspector::{Footer, absent, fields, layer, readable};
+use super::text::Text;
+use super::tree::{Tree, count};
+use crate::decision::fact;
+use crate::host;
+use crate::i18n::num;
+use crate::path;
+use crate::state::Ptr;
+use crate::state::view::{Carried, Own, Subject, ViewAction, ViewKind};
+use crate::ui::{Seg, Ui, key_text, typed};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub subject: Subject,
+    pub own: Rc<Own>,
+    pub key_name: Option<Rc<[u8]>>,
+    /// What is being typed in its place, and the keys that begin so.
+    pub typing: Option<String>,
+    pub offered: Ptr<Keys>,
+    pub revision: Option<i64>,
+    pub life: Option<Ptr<Key>>,
+    pub value: Option<Ptr<Value>>,
+    pub gone: Option<String>,
+    /// The way of the request that is shown.
+    pub path: Ptr<Path>,
+    /// The newest writes.
+    pub requests: Ptr<Vec<Request>>,
+    pub carried: Carried,
+    /// Room for the scale, px, and for rows of bytes.
+    pub room: i32,
+    pub rows: usize,
+    /// The value as text beside its bytes, instead of the tree of its fields.
+    pub readable: bool,
+}
+
+#[component(BytesView)]
+pub fn bytes_view(props: &Props) -> Html {
+    let t = props.ui.t;
+    let view = props.ui.view.clone();
+    let choose = Callback::from(move |i: usize| view.dispatch(ViewAction::Subject(Subject::ALL[i])));
+    let options: Vec<AttrValue> = Subject::ALL.iter().map(|f| t.s(f.key()).into()).collect();
+    let chosen = Subject::ALL.iter().position(|f| *f == props.subject).unwrap_or(0);
+    // Where nothing is followed the last write is shown, a person's before a component's; it stays while others write.
+    let shown = props.path.request.trace;
+    let nothing =
+        props.subject == Subject::Request && props.value.is_none() && (shown == 0 || props.gone.is_some());
+    let person = |r: &&Request| r.client.starts_with("kubectl");
+    let last = props.requests.iter().find(person).or(props.requests.first()).map(|r| r.trace);
+    let view = props.ui.view.clone();
+    use_effect_with(last.filter(|trace| nothing && *trace != shown), move |trace| {
+        if trace.is_some() {
+            view.dispatch(ViewAction::Carried(Carried { trace: *trace, span: None }));
+        }
+    });
+    html! {
+        <div class="by">
+            <div class="ph">
+                <Seg label={t.s("bytes.source")} {options} {chosen} {choose} />
+                { match props.subject {
+                    Subject::Stored => stored(props),
+                    Subject::Request => request(props),
+                    Subject::Own => html! { <span class="lab cut">{ t.s("own.private") }</span> },
+                } }
+            </div>
+            if props.subject == Subject::Own { <OwnBytes ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} /> }
+            if let Some(value) = &props.value {
+                { steps(props, value) }
+                <Icicle ui={props.ui.clone()} value={value.clone()} width={props.room} />
+                { layers(props, value) }
+            } else if let Some(why) = props.gone.as_ref().filter(|why| !why.is_empty()) {
+                <p class="err"><code lang="en">{ why }</code></p>
+            } else if props.gone.is_some() && props.subject == Subject::Stored {
+                <p class="pad ink2">{ absent(t, props.revision) }</p>
+            } else if props.subject != Subject::Own {
+                { choose_one(props) }
+            }
+        </div>
+    }
+}
+
+/// What to choose, with the way there.
+fn choose_one(props: &Props) -> Html {
+    let t = props.ui.t;
+    if props.subject == Subject::Request {
+        return html! { <p class="pad ink2">{ t.s("bytes.follow") }</p> };
+    }
+    let written = props.path.stops.iter().find_map(|s| fact(s, "key")).filter(|key| key.starts_with('/'));
+    let view = props.ui.view.clone();
+    let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Keyspace)));
+    html! {
+        <div class="pad ink2"><p>{ t.s("bytes.choose") }</p>
+            <div class="row gap wrap">
+                { for written.map(|key| {
+                    let (view, chosen) = (props.ui.view.clone(), Rc::<[u8]>::from(key.as_bytes()));
+                    let choose = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Key(Some(chosen.clone()))));
+                    html! { <button class="btn sm mono" lang="en" data-do="written" onclick={choose}>{ key.to_string() }</button> }
+                }) }
+                <button class="btn sm" onclick={open}>{ t.s("view.keyspace") }</button>
+            </div></div>
+    }
+}
+
+/// A stage of a request with what it gave. Where several have passed it: whose it was, or who was told there.
+fn stage(path: &Path, stop: &Stop) -> String {
+    let others = || path.stops.iter().filter(|s| s.stage == stop.stage);
+    let name = path::name(&stop.stage);
+    match (others().any(|s| s.process != stop.process), fact(stop, "client"), stop.attempt) {
+        (true, ..) => format!("{name}, {}", stop.process),
+        (_, Some(client), _) if others().count() > 1 => format!("{name}, {client}"),
+        (.., 2..) => format!("{name}, {}", stop.attempt),
+        _ => name,
+    }
+}
+
+/// The stages at which the request carried something, each once.
+fn stages(path: &Path) -> Vec<(String, &Stop)> {
+    let carried = |s: &&Stop| s.passed && s.before.or(s.after).is_some_and(|n| n > 0);
+    let mut out: Vec<(String, &Stop)> = Vec::new();
+    for stop in path.stops.iter().filter(carried) {
+        let name = stage(path, stop);
+        if out.iter().all(|(known, _)| *known != name) {
+            out.push((name, stop));
+        }
+    }
+    out
+}
+
+/// Which request, and what it carried at which of its stages.
+fn request(props: &Props) -> Html {
+    let t = props.ui.t;
+    let shown = &props.path.request;
+    let choose = |carried: fn(u64, Option<u64>) -> Carried| {
+        let (view, now) = (props.ui.view.clone(), shown.trace);
+        Callback::from(move |e: Event| {
+            if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
+                view.dispatch(ViewAction::Carried(carried(now, select.value().parse().ok())));
+            }
+        })
+    };
+    let other = choose(|_, trace| Carried { trace, span: None });
+    let at = choose(|now, span| Carried { trace: Some(now), span });
+    let newer = props.value.as_ref().and_then(|v| v.newer.clone()).map(|(key, revision)| {
+        let view = props.ui.view.clone();
+        let open = Callback::from(move |_: MouseEvent| {
+            view.dispatch(ViewAction::Key(Some(key.as_slice().into())));
+            view.dispatch(ViewAction::Subject(Subject::Stored));
+        });
+        html! { <button class="btn sm" data-do="newer" onclick={open}>{ t.f("bytes.newer", &[("n", revision.to_string())]) }</button> }
+    });
+    let older = Some(shown).filter(|r| r.trace > 0 && !props.requests.iter().any(|o| o.trace == r.trace));
+    html! {
+        <>
+            <select class="pick wide mono" lang="en" aria-label={t.s("source.request")} data-do="request" onchange={other}>
+                { for older.into_iter().chain(props.requests.iter()).map(|r| html! {
+                    <option value={r.trace.to_string()} selected={r.trace == shown.trace}>{ format!("{} {} · {}", r.verb, r.target, r.client) }</option>
+                }) }
+            </select>
+            <label class="lab">{ t.s("bytes.station") }{ " " }<select class="pick mono" data-do="station" onchange={at}>
+                <option value="" selected={props.carried.span.is_none()}>{ t.s("bytes.station.last") }</option>
+                { for stages(&props.path).into_iter().map(|(name, s)| html! { <option lang="en" value={s.span.to_string()} selected={props.carried.span == Some(s.span)}>{ name }</option> }) }
+            </select></label>
+            { for newer }
+        </>
+    }
+}
+
+/// Which key, at which of its revisions.
+fn stored(props: &Props) -> Html {
+    let t = props.ui.t;
+    let view = props.ui.view.clone();
+    let key = Callback::from(move |e: Event| {
+        if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
+            let text = input.value();
+            let key = (!text.is_empty()).then(|| Rc::from(text.as_bytes()));
+            view.dispatch(ViewAction::Key(key));
+        }
+    });
+    let view = props.ui.view.clone();
+    let at = Callback::from(move |e: Event| {
+        if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
+            view.dispatch(ViewAction::Revision(select.value().parse().ok()));
+        }
+    });
+    let view = props.ui.view.clone();
+    let typing = Callback::from(move |e| view.dispatch(ViewAction::Typing(typed(&e))));
+    let name = props.typing.clone().or(props.key_name.as_deref().map(key_text)).unwrap_or_default();
+    let revisions: Vec<i64> = props
+        .life
+        .iter()
+        .filter(|k| Some(k.key.as_slice()) == props.key_name.as_deref())
+        .flat_map(|k| k.history.iter().rev().filter(|r| r.version > 0).map(|r| r.mod_revision))
+        .collect();
+    let shown = props.revision.or(revisions.first().copied());
+    html! {
+        <>
+            <input class="prefix mono" lang="en" aria-label={t.s("keys.key")} value={name} oninput={typing} onchange={key} list="offered" autocomplete="off" spellcheck="false" placeholder={"/registry/…"} />
+            <datalist id="offered">{ for props.offered.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }</datalist>
+            if !revisions.is_empty() {
+                <label class="lab">{ t.s("bytes.revision") }{ " " }<select class="pick mono" onchange={at}>
+                    { for revisions.iter().map(|r| html! { <option value={r.to_string()} selected={Some(*r) == shown}>{ *r }</option> }) }
+                </select></label>
+            }
+        </>
+    }
+}
+
+/// The longest text that stands in the field itself, bytes: a browser lays all of it out at every key.
+const WRITTEN: usize = 64 * 1024;
+
+#[derive(Properties, PartialEq)]
+struct OwnProps {
+    ui: Ui,
+    own: Rc<Own>,
+    /// Something is shown below: leave it room.
+    small: bool,
+}
+
+/// Paste, drop or choose a file; the key and the configuration where they are needed.
+#[component(OwnBytes)]
+fn own_bytes(props: &OwnProps) -> Html {
+    let t = props.ui.t;
+    let set = {
+        let (view, own) = (props.ui.view.clone(), props.own.clone());
+        move |f: &dyn Fn(&mut Own)| {
+            let mut next = (*own).clone();
+            f(&mut next);
+            view.dispatch(ViewAction::Own(next.into()));
+        }
+    };
+    let bring = {
+        let set = set.clone();
+        move |data: Rc<[u8]>| set(&|o| (o.data, o.number) = (data.clone(), o.number + 1))
+    };
+    let write = {
+        let bring = bring.clone();
+        Callback::from(move |e: InputEvent| bring(typed(&e).as_bytes().into()))
+    };
+    // What is too long to be written out never gets into the field.
+    let paste = {
+        let bring = bring.clone();
+        Callback::from(move |e: Event| {
+            let data = host::pasted(&e);
+            if data.len() > WRITTEN {
+                e.prevent_default();
+                bring(data.into());
+            }
+        })
+    };
+    let key = {
+        let set = set.clone();
+        Callback::from(move |e: InputEvent| {
+            let text = typed(&e);
+            set(&|o| o.key = text.clone());
+        })
+    };
+    let config = {
+        let set = set.clone();
+        Callback::from(move |e: InputEvent| {
+            let text = typed(&e);
+            set(&|o| o.config = text.clone());
+        })
+    };
+    let take = move |value: wasm_bindgen::JsValue| {
+        if let Ok(array) = value.dyn_into::<js_sys::Uint8Array>() {
+            bring(array.to_vec().into());
+        }
+    };
+    let drop = {
+        let take = take.clone();
+        Callback::from(move |e: DragEvent| {
+            e.prevent_default();
+            host::then(host::dropped(&e), take.clone());
+        })
+    };
+    let over = Callback::from(|e: DragEvent| e.prevent_default());
+    let pick = Callback::from(move |_: MouseEvent| host::then(host::pick(), take.clone()));
+    // What is long or no text is not written into the field; its length stands beside it.
+    let short = Some(&*props.own.data).filter(|d| d.len() <= WRITTEN);
+    let text = short
+        .and_then(|d| std::str::from_utf8(d).ok())
+        .filter(|t| !t.contains('\0'))
+        .unwrap_or_default()
+        .to_string();
+    let file = text.is_empty() && !props.own.data.is_empty();
+    html! {
+        <div class={classes!("own", props.small.then_some("small"))} ondrop={drop} ondragover={over}>
+            <label><span class="lab">{ t.s("own.bytes") }{ if file { format!(" · {}", t.f("own.file", &[("n", num(props.own.data.len() as u64))])) } else { String::new() } }</span>
+                <textarea class="mono area" data-do="paste" lang="en" spellcheck="false" value={text} oninput={write} onpaste={paste} placeholder={"00000000  6b 38 73 00 …  |k8s.…|"} /></label>
+            <div class="more">
+                <button class="btn sm" onclick={pick}>{ t.s("own.open") }</button>
+                <label><span class="lab">{ t.s("own.key") }</span><input class="mono" lang="en" spellcheck="false" value={props.own.key.clone()} oninput={key} placeholder={"/registry/secrets/default/…"} /></label>
+                <label><span class="lab">{ t.s("own.config") }</span><textarea class="mono area" data-do="config" lang="en" spellcheck="false" value={props.own.config.clone()} oninput={config} placeholder={"kind: EncryptionConfiguration"} /></label>
+            </div>
+        </div>
+    }
+}
+
+/// What each stage found; the one that failed says why.
+fn steps(props: &Props, value: &Value) -> Html {
+    let t = props.ui.t;
+    let one = |s: &Step| {
+        let name = match s.stage.as_str() {
+            "input" => t.s("step.input"),
+            "row" => t.s("step.row"),
+            "transformer" => t.s("step.transformer"),
+            "codec" => t.s("step.codec"),
+            _ => t.s("step.decode"),
+        };
+        html! {
+            <li class={s.error.as_ref().map(|_| "bad")} data-step={s.stage.clone()}>
+                <span class="lab">{ if s.error.is_some() { "✕ " } else { "✓ " } }{ name }</span>
+                <b class="mono" lang="en">{ &s.found }</b>
+                if let Some(why) = &s.error { <code lang="en">{ why }</code> } else { <span class="lab">{ t.f("bytes", &[("n", num(s.after))]) }</span> }
+            </li>
+        }
+    };
+    let failed = value.steps.iter().find(|s| s.error.is_some());
+    let hint = failed.and_then(|s| match s.stage.as_str() {
+        _ if s.missing > 0 => Some(t.f("hint.cut", &[("n", num(s.missing))])),
+        // What seal says of ciphertext that ends within a block.
+        "transformer" if s.error.as_ref().is_some_and(|e| e.contains("block size")) => {
+            Some(t.s("hint.blocks").into())
+        }
+        "transformer" => Some(t.s("hint.transformer").into()),
+        "codec" => Some(t.s("hint.codec").into()),
+        "input" => Some(t.s("hint.input").into()),
+        _ => None,
+    });
+    html! {
+        <>
+            <ol class="plain crumbs" aria-label={t.s("bytes.steps")} aria-live="polite">{ for value.steps.iter().map(one) }</ol>
+            if let Some(hint) = hint { <p class="padx ink2">{ hint }</p> }
+        </>
+    }
+}
+
+/// What the bytes are: those of a request lie on a disk only when it has been carried out.
+fn heads(props: &Props) -> [&'static str; 2] {
+    let passed = |stage| props.path.stops.iter().any(|s| s.passed && s.stage == stage);
+    let kept = passed("apply") && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
+    match props.subject {
+        Subject::Request if props.carried.span.is_some() => ["bytes.sealed.then", "inspector.bytes"],
+        Subject::Request if kept => ["bytes.sealed", "bytes.stored"],
+        Subject::Request if passed("transformer") => ["bytes.sealed.then", "bytes.stored.then"],
+        Subject::Request => ["bytes.sealed.then", "inspector.bytes"],
+        Subject::Stored | Subject::Own => ["bytes.sealed", "bytes.stored"],
+    }
+}
+
+/// With less room, px, ciphertext stands above its plaintext, eight bytes a row.
+const NARROW: i32 = 480;
+
+fn layers(props: &Props, value: &Ptr<Value>) -> Html {
+    let t = props.ui.t;
+    let at = |form: Form| value.layers.iter().position(|l| l.form == form);
+    let sealed = at(Form::Stored);
+    let plain = at(Form::Protobuf).or(at(Form::Json)).or(at(Form::Http)).or(at(Form::Text));
+    // Without a plaintext the stored bytes are all there is to see.
+    let (plain, sealed) = match (plain, sealed) {
+        (Some(plain), sealed) => (plain, sealed),
+        (None, Some(sealed)) => (sealed, None),
+        (None, None) => match value.layers.len() {
+            0 => return Html::default(),
+            n => (n - 1, None),
+        },
+    };
+    let (yours, added) = count(value);
+    let view = props.ui.view.clone();
+    let text = Callback::from(move |i| view.dispatch(ViewAction::Readable(i == 0)));
+    let [hidden, open] = heads(props);
+    let alone = |index, head| {
+        html! {
+            <div class="padx"><p class="lab">{ t.s(head) }</p>
+                <Hex<Value> ui={props.ui.clone()} at={LayerRef { window: value.clone(), fields, layer, index }} label={t.s(head)} rows={if sealed.is_some() { 5 } else { 10 }} wide={8} /></div>
+        }
+    };
+    html! {
+        <div class="bybody">
+            if props.room < NARROW {
+                { for sealed.map(|index| alone(index, hidden)) }
+                { alone(plain, if sealed.is_some() { "bytes.plain" } else { open }) }
+            } else {
+                <div class="scroll bycol"><Blocks ui={props.ui.clone()} value={value.clone()} {plain} {sealed} heads={[hidden, open]} rows={props.rows} /></div>
+            }
+            <div class="bytree">
+                <div class="ph"><b>{ t.s("inspector.below") }</b><span class="lab cut">{ t.f("tree.count", &[("yours", num(yours)), ("added", num(added))]) }</span><span class="sp" />
+                    if readable(value).is_some() { <Seg label={t.s("inspector.tree")} options={vec![t.s("bytes.text").into(), t.s("inspector.tree").into()]} chosen={usize::from(!props.readable)} choose={text} /> }</div>
+                if let (true, Some(index)) = (props.readable, readable(value)) {
+                    <Text<Value> ui={props.ui.clone()} at={LayerRef { window: value.clone(), fields, layer, index }} label={value.title.clone()} numbers={true} />
+                } else {
+                    <Tree ui={props.ui.clone()} rows={props.rows} value={value.clone()} />
+                }
+                <Footer ui={props.ui.clone()} subject={Some(value.clone())} />
+            </div>
+        </div>
+    }
+}

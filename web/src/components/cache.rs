@@ -1,0 +1,217 @@
+//! The watch cache of a resource: its ring with the watchers' tracks, its store, and beside it how reads were answered.
+
+use protocol::Input;
+use protocol::window::Now;
+use protocol::window::cache::{Cache, CacheWatcher, Closed};
+use yew::prelude::*;
+
+use super::glossary::Prose;
+use super::reads::Reads;
+use super::ring::{self, TRACKS};
+use crate::actions::ask;
+use crate::host;
+use crate::i18n::{duration, num};
+use crate::state::Ptr;
+use crate::state::view::ViewAction;
+use crate::ui::{Twin, Ui};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub cache: Option<Ptr<Cache>>,
+    /// The resource that is asked for.
+    pub name: String,
+    /// The table instead of the drawing.
+    /// Virtual time, ns.
+    pub now: u64,
+    pub table: bool,
+    /// The reflectors are paused.
+    pub held: bool,
+    pub paused: bool,
+}
+
+/// The stage at which every cache takes in what etcd's watch says.
+const REFLECTOR: &str = "reflector";
+
+/// Whether no cache takes in anything new.
+pub fn held(now: &Now) -> bool {
+    now.holds.iter().any(|hold| hold.trace.is_none() && hold.stage == REFLECTOR)
+}
+
+#[component(CacheView)]
+pub fn cache_view(props: &Props) -> Html {
+    let t = props.ui.t;
+    let chosen = use_state(|| None::<u64>);
+    let Some(c) = props.cache.as_ref().filter(|c| c.name == props.name) else {
+        return html! { <p class="pad ink2">{ t.s("cache.none") }</p> };
+    };
+    let paused = props.paused;
+    let view = props.ui.view.clone();
+    let pick = Callback::from(move |e: Event| {
+        if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
+            view.dispatch(ViewAction::Cache(select.value()));
+        }
+    });
+    // An event is known by its revision: the ring moves on below it.
+    let at = chosen.and_then(|r| c.events.iter().position(|e| e.revision == r));
+    let choose = {
+        let (chosen, cache) = (chosen.clone(), c.clone());
+        Callback::from(move |i: usize| chosen.set(cache.events.get(i).map(|e| e.revision)))
+    };
+    let held = props.held;
+    let hold = Callback::from(move |_: MouseEvent| {
+        let (trace, stage) = (None, REFLECTOR.to_string());
+        host::input(if held { Input::Release { trace, stage } } else { Input::Hold { trace, stage } });
+    });
+    html! {
+        <div class="wc">
+            <div class="ph">
+                <select class="pick mono" lang="en" aria-label={t.s("cache.resource")} onchange={pick}>
+                    { for c.all.iter().map(|r| html! {
+                        <option value={r.name.clone()} selected={r.name == c.name}>{ format!("{} ({})", r.name, r.objects) }</option>
+                    }) }
+                </select>
+                <span class="cut">{ window_text(props, c) }</span><span class="sp" />
+                <button class="btn sm" data-do="hold-reflector" aria-pressed={props.held.to_string()} onclick={hold}>{ t.s("cache.hold") }</button>
+                <button class="btn sm" data-do="restart-server" onclick={Callback::from(move |_| ask::restart_server(paused))}>{ t.s("cache.restart") }</button>
+                <Twin ui={props.ui.clone()} table={props.table} />
+            </div>
+            <div class="wcbody">
+                if props.table { { table(props, c) } } else { { drawing(props, c, at, &choose) } }
+                <Reads ui={props.ui.clone()} cache={c.clone()} paused={props.paused} />
+            </div>
+        </div>
+    }
+}
+
+/// From where a watch may start, and why the cache cannot answer if it cannot.
+fn window_text(props: &Props, c: &Cache) -> String {
+    let t = props.ui.t;
+    if !c.ready {
+        return t.f("cache.filling", &[("why", c.error.clone())]);
+    }
+    t.f("cache.window", &[("from", num(c.oldest)), ("to", num(c.revision))])
+}
+
+fn drawing(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<usize>) -> Html {
+    let t = props.ui.t;
+    let last = c.events.len().saturating_sub(1);
+    let onkeydown = {
+        let choose = choose.clone();
+        let count = c.events.len();
+        Callback::from(move |e: KeyboardEvent| {
+            let next = match (e.key().as_str(), at) {
+                _ if count == 0 || e.ctrl_key() || e.alt_key() || e.meta_key() => return,
+                ("ArrowRight" | "ArrowUp", Some(at)) => (at + 1).min(last),
+                ("ArrowLeft" | "ArrowDown", Some(at)) => at.saturating_sub(1),
+                ("ArrowRight" | "ArrowLeft" | "ArrowUp" | "ArrowDown" | "End", _) => last,
+                ("Home", _) => 0,
+                _ => return,
+            };
+            e.prevent_default();
+            choose.emit(next);
+        })
+    };
+    let event = at.and_then(|i| c.events.get(i));
+    let said = match event {
+        Some(e) => t.f(
+            "cache.event",
+            &[
+                ("revision", num(e.revision)),
+                ("change", ring::change(e).to_string()),
+                ("key", e.key.clone()),
+                ("age", duration(props.now.saturating_sub(e.time))),
+            ],
+        ),
+        None => t.f("cache.events", &[("n", num(c.count)), ("capacity", num(c.capacity))]),
+    };
+    let shown = c.store.iter().take(3);
+    html! {
+        <section class="scroll ringside" aria-label={t.s("cache.drawing")}>
+            <ol class="plain watchers" aria-label={t.s("cache.watchers")}>
+                <li class="lab">{ t.f("cache.watching", &[("n", num(c.watchers.len() as u64))]) }<br />
+                    { t.f("cache.reflector", &[("loaded", num(c.loaded)), ("etcd", num(c.etcd))]) }</li>
+                { for c.watchers.iter().take(TRACKS).map(|w| watcher(props, c, w)) }
+                if c.watchers.len() > TRACKS {
+                    <li class="lab">{ t.f("cache.more", &[("n", num((c.watchers.len() - TRACKS) as u64))]) }</li>
+                }
+                { for c.gone.iter().map(|w| watcher(props, c, w)) }
+            </ol>
+            <div class="ringbox">
+                <div class="ringhold" tabindex="0" role="slider" aria-label={t.s("cache.ring")} aria-valuemin="0" aria-valuemax={last.to_string()}
+                    aria-valuenow={at.unwrap_or(last).to_string()} aria-valuetext={said.clone()} {onkeydown}>
+                    { ring::ring(t, c, at, choose) }
+                    <div class="storetext">
+                        <b>{ t.f("cache.store", &[("n", num(c.objects))]) }</b>
+                        { for shown.map(|(key, revision)| html! {
+                            <span class="so mono" lang="en" title={key.clone()}><span class="cut">{ key.rsplit('/').next().unwrap_or(key).to_string() }</span>{ *revision }</span>
+                        }) }
+                        if c.objects > 3 { <span class="lab">{ t.f("cache.more", &[("n", num(c.objects - 3))]) }</span> }
+                        <span class="lab" lang="en">{ "resourceVersion " }<b>{ c.revision }</b></span>
+                    </div>
+                </div>
+                <p class="evline mono">{ said }</p>
+                <p class="legend">
+                    <span><i class="lg added" /><span lang="en">{ "ADDED" }</span></span><span><i class="lg modified" /><span lang="en">{ "MODIFIED" }</span></span>
+                    <span><i class="lg deleted" /><span lang="en">{ "DELETED" }</span></span><span><i class="lg free" />{ t.s("cache.free") }</span>
+                </p>
+                <p class="lab"><Prose ui={props.ui.clone()} text={t.s("cache.full")} /></p>
+            </div>
+        </section>
+    }
+}
+
+fn place(props: &Props, c: &Cache, w: &CacheWatcher) -> String {
+    let t = props.ui.t;
+    if let Some((why, at)) = w.closed {
+        let key = match why {
+            Closed::Client => "cache.closed.client",
+            Closed::Deadline => "cache.closed.deadline",
+            Closed::Slow => "cache.closed.slow",
+            Closed::Reloaded => "cache.closed.reloaded",
+        };
+        return t.f(key, &[("ago", duration(props.now.saturating_sub(at)))]);
+    }
+    if w.queue.is_empty() && w.read >= c.revision {
+        return t.f("cache.current", &[("n", num(c.revision))]);
+    }
+    t.f("cache.behind", &[("read", num(w.read)), ("n", num(w.queue.len() as u64)), ("of", num(w.capacity))])
+}
+
+fn watcher(props: &Props, c: &Cache, w: &CacheWatcher) -> Html {
+    let gone = w.closed.is_some();
+    html! {
+        <li class={classes!("watcher", gone.then_some("gone"))} key={w.id.to_string()}>
+            <span class="letter mono">{ if gone { "✕".to_string() } else { w.id.to_string() } }</span>
+            <span class="who"><b lang="en">{ &w.client }</b>
+                <span class="lab" lang="en">{ [w.agent.as_str(), w.selectors.as_str()].join(" ") }</span>
+                <span class="lab">{ place(props, c, w) }</span>
+                if !gone { <span class="queue" aria-hidden="true">{ for (0..w.capacity.min(10)).map(|n| html! { <i class={((n as usize) < w.queue.len()).then_some("full")} /> }) }</span> }
+            </span>
+        </li>
+    }
+}
+
+fn table(props: &Props, c: &Cache) -> Html {
+    let t = props.ui.t;
+    html! {
+        <section class="scroll" tabindex="0" role="group" aria-label={t.s("cache.table")}>
+            <div class="sec wide"><h3>{ t.s("cache.watchers") }</h3>
+                <table class="tbl"><thead><tr><th>{ t.s("cache.client") }</th><th lang="en">{ "User-Agent" }</th><th>{ t.s("cache.watches") }</th><th class="r">{ t.s("cache.read") }</th><th class="r">{ t.s("cache.queued") }</th><th class="r">{ t.s("cache.sent") }</th></tr></thead>
+                    <tbody>{ for c.watchers.iter().chain(&c.gone).map(|w| html! {
+                        <tr><td lang="en"><b>{ &w.client }</b>if w.closed.is_some() { <br /><span class="lab" lang={t.0.tag()}>{ place(props, c, w) }</span> }</td><td lang="en">{ &w.agent }</td><td class="mono" lang="en">{ format!("{} {}", w.key, w.selectors) }</td>
+                            <td class="r">{ w.read }</td><td class="r">{ format!("{}/{}", w.queue.len(), w.capacity) }</td><td class="r">{ num(w.sent) }</td></tr>
+                    }) }</tbody></table></div>
+            <div class="sec wide"><h3>{ t.f("cache.events", &[("n", num(c.count)), ("capacity", num(c.capacity))]) }</h3>
+                <table class="tbl"><thead><tr><th class="r">{ t.s("start.revision") }</th><th>{ t.s("cache.change") }</th><th>{ t.s("keys.key") }</th><th class="r">{ t.s("cache.age") }</th></tr></thead>
+                    <tbody>{ for c.events.iter().rev().map(|e| html! {
+                        <tr><td class="r">{ e.revision }</td><td lang="en">{ ring::change(e) }</td><td class="mono" lang="en">{ &e.key }</td><td class="r">{ duration(props.now.saturating_sub(e.time)) }</td></tr>
+                    }) }</tbody></table></div>
+            <div class="sec wide"><h3>{ t.f("cache.store", &[("n", num(c.objects))]) }</h3>
+                <table class="tbl"><thead><tr><th>{ t.s("keys.key") }</th><th class="r" lang="en">{ "resourceVersion" }</th></tr></thead>
+                    <tbody>{ for c.store.iter().map(|(key, revision)| html! { <tr><td class="mono" lang="en">{ key }</td><td class="r">{ *revision }</td></tr> }) }</tbody></table>
+                if c.objects as usize > c.store.len() { <p class="lab">{ t.f("cache.more", &[("n", num(u64::from(c.objects) - c.store.len() as u64))]) }</p> }
+            </div>
+        </section>
+    }
+}

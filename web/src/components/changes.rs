@@ -1,0 +1,41 @@
+//! What a stage did to the object, field by field.
+
+use protocol::window::Change;
+use yew::prelude::*;
+
+use super::tree::{origin_class, origin_key};
+use crate::i18n::num;
+use crate::state::link::{Hot, LinkAction};
+use crate::ui::Ui;
+
+/// A table of the changes; a click on one follows its field.
+pub fn changes(ui: &Ui, hot: &Hot, changes: &[Change]) -> Html {
+    let t = ui.t;
+    // Most stages only add; a column of dashes would say nothing.
+    let before = changes.iter().any(|c| c.before.is_some());
+    html! {
+        <div class="sec">
+            <div class="row under"><h3>{ t.s("station.changes") }</h3><span class="sp" />
+                <span class="lab">{ t.f("station.fields", &[("n", num(changes.len() as u64))]) }</span></div>
+            <table class="tbl diffs">
+                <thead><tr><th>{ t.s("tree.field") }</th>
+                    if before { <th>{ t.s("station.before") }</th> }
+                    <th>{ if before { t.s("station.after") } else { t.s("station.added") } }</th><th>{ t.s("station.by") }</th></tr></thead>
+                <tbody>
+                    { for changes.iter().map(|c| {
+                        let (link, path) = (ui.link.clone(), c.path.clone());
+                        let click = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Toggle(path.as_str().into())));
+                        html! {
+                            <tr class={classes!(hot.is(&c.path).then_some("selr"))} onclick={click}>
+                                <td>if c.path.is_empty() { { t.s("inspector.value") } } else { <code lang="en">{ &c.path }</code> }</td>
+                                if before { <td class="v" lang="en">{ c.before.as_deref().unwrap_or("–") }</td> }
+                                <td class="v" lang="en">{ c.after.as_deref().unwrap_or("–") }</td>
+                                <td><span class={classes!("swatch", origin_class(c.origin))} aria-hidden="true" />{ t.s(origin_key(c.origin)) }</td>
+                            </tr>
+                        }
+                    }) }
+                </tbody>
+            </table>
+        </div>
+    }
+}

@@ -1,0 +1,58 @@
+//! All keys, beside the page.
+
+use yew::prelude::*;
+
+use crate::components::glossary::Prose;
+use crate::state::view::{Panel, ViewAction};
+use crate::ui::Ui;
+
+/// Keys and the locale key of what they do, as crate::keys handles them.
+pub const KEYS: [(&str, &str); 28] = [
+    ("→", "key.next"),
+    ("←", "key.previous"),
+    (".", "key.event"),
+    (",", "key.back"),
+    ("Ctrl ⏎", "key.primary"),
+    ("Ctrl K", "palette.title"),
+    ("Space", "key.run"),
+    ("Home", "key.first"),
+    ("End", "key.last"),
+    ("Esc", "key.escape"),
+    ("1 … 8", "key.views"),
+    ("`", "key.terminal"),
+    ("Ctrl `", "key.terminal.next"),
+    ("F", "key.field"),
+    ("Shift F", "key.field.back"),
+    ("[ ]", "key.group"),
+    ("G", "key.go"),
+    ("↑ ↓ ← →", "key.cursor"),
+    ("⏎", "key.pin"),
+    ("C", "key.copy"),
+    ("\\", "key.even"),
+    ("T", "key.table"),
+    ("D X U", "key.message"),
+    ("K", "key.link"),
+    ("L", "lesson.title"),
+    ("Y", "key.inspector"),
+    ("F6", "key.region"),
+    ("?", "key.help"),
+];
+
+/// The panel's content.
+pub fn help(ui: &Ui) -> Html {
+    let t = ui.t;
+    let view = ui.view.clone();
+    let words = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Words))));
+    html! {
+        <>
+            <p><Prose ui={ui.clone()} text={t.s("help.text")} /></p>
+            <p><button class="l" onclick={words}>{ t.s("words.title") }</button></p>
+            <dl class="keys">
+                { for KEYS.iter().map(|(key, what)| html! {
+                    <div><dt><kbd>{ *key }</kbd></dt><dd>{ t.f(what, &[]) }</dd></div>
+                }) }
+            </dl>
+            <p class="lab">{ t.s("help.scope") }</p>
+        </>
+    }
+}

@@ -1,0 +1,228 @@
+//! Layers of a value on one scale of bytes: what lies in what, from the row on disk to the single field.
+
+use protocol::window::{Form, Layer, Role, Value};
+use yew::prelude::*;
+
+use super::tree::origin_class;
+use crate::i18n::num;
+use crate::state::Ptr;
+use crate::state::link::{Hot, LinkAction, use_hot};
+use crate::ui::Ui;
+
+/// A stretch of the scale.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Block {
+    pub name: String,
+    pub start: u32,
+    pub end: u32,
+    /// Index into the value's fields.
+    pub field: Option<u32>,
+}
+
+/// One row: its name and its stretches, in order.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub name: String,
+    pub blocks: Vec<Block>,
+}
+
+/// Where the plaintext begins in a layer that carries it.
+pub fn inner(layer: &Layer) -> u32 {
+    if layer.block > 0 {
+        return layer.block_start;
+    }
+    let holds = |p: &&protocol::window::Part| matches!(p.name.as_str(), "ciphertext" | "value");
+    layer.parts.iter().find(holds).map_or(0, |p| p.start)
+}
+
+/// What a field is called in the drawing: of `annotations["a.b/c"]` the key.
+pub fn label(path: &str, name: &str) -> String {
+    match path.strip_suffix("\"]").and_then(|p| p.rsplit_once("[\"")) {
+        Some((_, key)) => key.to_string(),
+        None => name.to_string(),
+    }
+}
+
+/// The rows of a value; offsets count on the scale of its outermost layer.
+pub fn rows(value: &Value) -> (u32, Vec<Row>) {
+    let by = |form: Form| value.layers.iter().find(|l| l.form == form);
+    let (message, stored) = (by(Form::Message), by(Form::Stored));
+    let encoded = by(Form::Protobuf).or(by(Form::Json));
+    let Some(outer) = message.or(stored).or(encoded) else { return (0, Vec::new()) };
+    let mut rows = Vec::new();
+    let parts = |l: &Layer, shift: u32| {
+        l.parts
+            .iter()
+            .map(|p| Block { name: p.name.clone(), start: p.start + shift, end: p.end + shift, field: None })
+            .collect()
+    };
+    if let Some(m) = message {
+        // The value's own parts have a row of their own.
+        let inside = |p: &&protocol::window::Part| !matches!(p.name.as_str(), "head" | "tail");
+        let (a, b) = (
+            m.parts.iter().filter(inside).map(|p| p.start).min().unwrap_or(0),
+            m.parts.iter().filter(inside).map(|p| p.end).max().unwrap_or(m.total),
+        );
+        let block = |name: &str, start, end| Block { name: name.to_string(), start, end, field: None };
+        let all = vec![block("", 0, a), block("value", a, b), block("", b, m.total)];
+        rows.push(Row {
+            name: m.name.clone(),
+            blocks: all.into_iter().filter(|b| b.end > b.start).collect(),
+        });
+    }
+    let mut shift = 0;
+    if let Some(s) = stored {
+        let at = message.map_or(0, |m| m.parts.iter().find(|p| p.name == "prefix").map_or(0, |p| p.start));
+        rows.push(Row { name: s.name.clone(), blocks: parts(s, at) });
+        shift = at + inner(s);
+    } else if let Some(m) = message {
+        shift = inner(m);
+    }
+    let Some(encoded) = encoded else { return (outer.total, rows) };
+    let deepest = value.fields.iter().map(|f| f.depth).max().unwrap_or(0).min(4);
+    let mut spans: Vec<Option<(u32, u32)>> = vec![None; value.fields.len()];
+    for m in encoded.marks.iter().filter(|m| matches!(m.role, Role::Value | Role::Tag)) {
+        if let Some(span) = spans.get_mut(m.field as usize) {
+            let (a, b) = span.unwrap_or((m.start, m.end));
+            *span = Some((a.min(m.start), b.max(m.end)));
+        }
+    }
+    for depth in 0..=deepest {
+        let mut blocks: Vec<Block> = value
+            .fields
+            .iter()
+            .zip(&spans)
+            .enumerate()
+            .filter(|(_, (f, _))| f.depth == depth)
+            .filter_map(|(i, (f, span))| {
+                let (start, end) = (*span)?;
+                Some(Block {
+                    name: label(&f.path, &f.name),
+                    start: start + shift,
+                    end: end + shift,
+                    field: Some(i as u32),
+                })
+            })
+            .collect();
+        if blocks.is_empty() {
+            continue;
+        }
+        blocks.sort_by_key(|b| b.start);
+        let name = if depth == 0 { encoded.name.clone() } else { String::new() };
+        rows.push(Row { name, blocks });
+    }
+    (outer.total, rows)
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub value: Ptr<Value>,
+    /// Room for the scale, px.
+    pub width: i32,
+}
+
+#[component(Icicle)]
+pub fn icicle(props: &Props) -> Html {
+    let Props { ui, value, width } = props;
+    let laid = use_memo(value.clone(), |value| rows(value));
+    let hot = use_hot();
+    let (total @ 1.., rows) = &*laid else { return Html::default() };
+    let scale = f64::from(*width) / f64::from(*total);
+    // Below a pixel and a half nothing can be told apart, nor pointed at.
+    let seen = |b: &&Block| f64::from(b.end - b.start) * scale >= 1.5;
+    html! {
+        <div class="icicle" aria-hidden="true">
+            { for rows.iter().map(|row| html! {
+                <div class="ir"><span class="lab cut" lang="en" title={row.name.clone()}>{ &row.name }</span>
+                    <span class="ib" style={format!("width:{width}px")}>{ for row.blocks.iter().filter(seen).map(|b| {
+                        let hot = hot.among(b.field.iter().map(|i| &*value.fields[*i as usize].path));
+                        html! { <BlockView ui={ui.clone()} {hot} value={value.clone()} block={b.clone()} {scale} /> }
+                    }) }</span></div>
+            }) }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct BlockProps {
+    ui: Ui,
+    hot: Hot,
+    value: Ptr<Value>,
+    block: Block,
+    /// Pixels of a byte.
+    scale: f64,
+}
+
+#[component(BlockView)]
+fn block_view(BlockProps { ui, hot, value, block: b, scale }: &BlockProps) -> Html {
+    let wide = f64::from(b.end - b.start) * scale;
+    let style = format!("left:{:.1}px;width:{:.1}px", f64::from(b.start) * scale, wide);
+    let size = num(b.end - b.start);
+    let label = [format!("{} {size}", b.name), b.name.clone()]
+        .into_iter()
+        .find(|l| l.len() as f64 * 6.4 + 8.0 < wide);
+    let title = format!("{} {:x}–{:x}, {size}", b.name, b.start, b.end.saturating_sub(1));
+    let Some(field) = b.field.and_then(|i| value.fields.get(i as usize)).filter(|f| !f.path.is_empty())
+    else {
+        return html! { <i style={style} title={title}>{ label }</i> };
+    };
+    let (hue, pattern) = hot.look(&field.path);
+    let path: std::rc::Rc<str> = field.path.as_str().into();
+    let (link, over) = (ui.link.clone(), path.clone());
+    let enter = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(Some(over.clone()))));
+    let link = ui.link.clone();
+    let click = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Toggle(path.clone())));
+    let origin = (hue == 0 && field.leaf).then(|| origin_class(field.origin));
+    html! {
+        <i class={classes!("f", origin, hot.is(&field.path).then_some("hot"))} style={style} title={title} data-h={(hue > 0).then(|| hue.to_string())}
+            data-p={(hue > 0).then(|| pattern.to_string())} onmouseenter={enter} onclick={click}>{ label }</i>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::window::{Field, Mark, Part};
+
+    #[test]
+    fn a_field_lies_where_its_bytes_are_in_the_outermost_layer() {
+        let part = |name: &str, start, end| Part { name: name.into(), start, end };
+        let value = Value {
+            fields: vec![Field { path: "kind".into(), name: "kind".into(), leaf: true, ..Field::default() }],
+            layers: vec![
+                Layer {
+                    form: Form::Protobuf,
+                    total: 32,
+                    marks: vec![Mark { field: 0, start: 4, end: 9, role: Role::Value }],
+                    ..Layer::default()
+                },
+                Layer {
+                    form: Form::Stored,
+                    total: 71,
+                    block: 16,
+                    block_start: 39,
+                    parts: vec![part("prefix", 0, 23), part("iv", 23, 39), part("ciphertext", 39, 71)],
+                    ..Layer::default()
+                },
+                Layer {
+                    form: Form::Message,
+                    total: 100,
+                    parts: vec![
+                        part("head", 0, 20),
+                        part("prefix", 20, 43),
+                        part("ciphertext", 59, 91),
+                        part("tail", 91, 100),
+                    ],
+                    ..Layer::default()
+                },
+            ],
+            ..Value::default()
+        };
+        let (total, rows) = rows(&value);
+        assert_eq!((total, rows.len()), (100, 3));
+        let field = &rows[2].blocks[0];
+        assert_eq!((field.start, field.end), (20 + 39 + 4, 20 + 39 + 9));
+        assert_eq!(rows[0].blocks[1], Block { name: "value".into(), start: 20, end: 91, field: None });
+    }
+}

@@ -1,0 +1,320 @@
+//! The keys in byte order with their revisions, and the life of the chosen one. Only the rows in sight are asked for.
+
+use std::rc::Rc;
+
+use protocol::window::axis::Axis;
+use protocol::window::{Change, Key, KeyRow, Keys, Origin, Value};
+use yew::prelude::*;
+
+use super::axis::AxisView;
+use super::changes::changes;
+use crate::i18n::num;
+use crate::state::Ptr;
+use crate::state::link::{Hot, use_hot};
+use crate::state::view::ViewAction;
+use crate::ui::{Ui, key_text};
+
+/// Height of a row, px.
+const ROW: i32 = 24;
+/// etcd's answer to who reads before the last compaction.
+const COMPACTED: &str = "etcdserver: mvcc: required revision has been compacted";
+/// Rows asked for at once.
+pub const COUNT: u16 = 400;
+/// Rows are drawn in steps, so that most scrolling changes nothing.
+const STEP: u32 = 2;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub keys: Ptr<Keys>,
+    pub life: Option<Ptr<Key>>,
+    pub chosen: Option<Rc<[u8]>>,
+    pub revision: Option<i64>,
+    pub prefix: String,
+    /// Keys are grouped by their paths, and these groups are open.
+    pub groups: Option<Vec<Vec<u8>>>,
+    /// The chosen key's value at the revision that is looked at.
+    pub value: Option<Ptr<Value>>,
+    pub axis: Ptr<Axis>,
+    /// The revision that everything is read at; `None`: the newest.
+    pub at: Option<i64>,
+    /// The newest revision that has happened.
+    pub latest: i64,
+    /// When looking back: the event that is now.
+    pub now: Option<u64>,
+    pub table: bool,
+    /// Keys that would be in sight at once without the axis, at most.
+    pub rows: u32,
+}
+
+#[component(Keyspace)]
+pub fn keyspace(props: &Props) -> Html {
+    let t = props.ui.t;
+    let keys = &props.keys;
+    let view = props.ui.view.clone();
+    let prefix = Callback::from(move |e: InputEvent| {
+        if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
+            view.dispatch(ViewAction::Prefix(input.value()));
+        }
+    });
+    let grouped = props.groups.is_some();
+    let view = props.ui.view.clone();
+    let group = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Grouped(!grouped)));
+    let hot = use_hot();
+    html! {
+        <div class="ks">
+            <section class="kcol" aria-label={t.s("keys.label")}>
+                <div class="ph"><b>{ t.s("keys.title") }</b>
+                    <input class="prefix mono" lang="en" aria-label={t.s("keys.prefix")} value={props.prefix.clone()} oninput={prefix} spellcheck="false" />
+                    <span class="lab">{ t.f("keys.count", &[("n", num(keys.keys)), ("revision", num(keys.revision))]) }</span>
+                    <button class="btn sm" data-do="group" aria-pressed={grouped.to_string()} onclick={group}>{ t.s("keys.group") }</button>
+                </div>
+                <div class="kr head" aria-hidden="true"><span>{ t.s("keys.key") }</span><span class="r" lang="en">{ "create" }</span><span class="r" lang="en">{ "mod" }</span>
+                    <span class="r" lang="en">{ "version" }</span><span class="r">{ t.s("tree.bytes") }</span></div>
+                if props.at.is_some_and(|at| at.unsigned_abs() < keys.compacted) {
+                    <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
+                }
+                <KeyGrid prefix={props.prefix.clone()} ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
+            </section>
+            { history(props, &hot) }
+            <AxisView ui={props.ui.clone()} axis={props.axis.clone()} at={props.at} table={props.table}
+                latest={props.latest} now={props.now} life={props.life.clone().filter(|k| props.chosen.as_deref() == Some(k.key.as_slice()))} />
+        </div>
+    }
+}
+
+#[derive(Clone, Properties, PartialEq)]
+struct GridProps {
+    prefix: String,
+    ui: Ui,
+    keys: Ptr<Keys>,
+    chosen: Option<Rc<[u8]>>,
+    groups: Option<Vec<Vec<u8>>>,
+    rows: u32,
+}
+
+impl GridProps {
+    fn open(&self, group: &[u8]) -> bool {
+        self.groups.iter().flatten().any(|open| open == group)
+    }
+}
+
+#[component(KeyGrid)]
+fn key_grid(props: &GridProps) -> Html {
+    let t = props.ui.t;
+    let node = use_node_ref();
+    let cursor = use_state(|| 0u32);
+    // The first row in sight, in steps.
+    let top = use_state_eq(|| 0u32);
+    let keys = &props.keys;
+    // Another prefix is another list, which begins at its top.
+    {
+        let (node, cursor, scrolled) = (node.clone(), cursor.setter(), *top > 0);
+        use_effect_with(props.prefix.clone(), move |_| {
+            if let Some(element) = node.cast::<web_sys::Element>().filter(|_| scrolled) {
+                element.set_scroll_top(0);
+                cursor.set(0);
+            }
+        });
+    }
+    // A key that was chosen elsewhere is brought into sight.
+    {
+        let (node, cursor, found) = (node.clone(), cursor.clone(), keys.found.clone());
+        use_effect_with(found.as_ref().map(|(key, _)| key.clone()), move |_| {
+            if let (Some((_, place)), Some(element)) = (found, node.cast::<web_sys::Element>()) {
+                let (y, top, high) = (place as i32 * ROW, element.scroll_top(), element.client_height());
+                if y < top || y + ROW > top + high {
+                    element.set_scroll_top(y - high / 2);
+                }
+                cursor.set(place);
+            }
+        });
+    }
+    let (view, in_sight) = (props.ui.view.clone(), top.clone());
+    let onscroll = Callback::from(move |e: Event| {
+        let Some(element) = e.target_dyn_into::<web_sys::Element>() else { return };
+        let top = (element.scroll_top() / ROW).max(0) as u32;
+        let step = top / STEP * STEP;
+        in_sight.set(step);
+        // Those in sight begin in the second quarter of what is asked for: the next answer comes before they run out.
+        let quarter = u32::from(COUNT) / 4;
+        view.dispatch(ViewAction::FirstKey((top / quarter).saturating_sub(1) * quarter));
+    });
+    // The cursor has jumped to a row that is still on its way: its key is chosen when it comes.
+    let awaited = use_state(|| u32::MAX);
+    if let Some(row) = awaited.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
+        awaited.set(u32::MAX);
+        if row.below == 0 {
+            props.ui.view.dispatch(ViewAction::Key(Some(row.key.as_slice().into())));
+        }
+    }
+    let onkeydown = {
+        let (cursor, keys, view, node) =
+            (cursor.clone(), props.keys.clone(), props.ui.view.clone(), node.clone());
+        let props = props.clone();
+        Callback::from(move |e: KeyboardEvent| {
+            if e.alt_key() || e.ctrl_key() || e.meta_key() || keys.total == 0 {
+                return;
+            }
+            let last = keys.total - 1;
+            let next = match e.key().as_str() {
+                "ArrowDown" => *cursor + 1,
+                "ArrowUp" => cursor.saturating_sub(1),
+                "PageDown" => *cursor + 20,
+                "PageUp" => cursor.saturating_sub(20),
+                "Home" => 0,
+                "End" => last,
+                "Enter" => *cursor,
+                "ArrowRight" | "ArrowLeft" if props.groups.is_some() => *cursor,
+                _ => return,
+            }
+            .min(last);
+            e.prevent_default();
+            cursor.set(next);
+            if let Some(row) = next.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
+                let turn = if props.open(&row.key) { "ArrowLeft" } else { "ArrowRight" };
+                if row.below == 0 {
+                    view.dispatch(ViewAction::Key(Some(row.key.as_slice().into())));
+                } else if e.key() == "Enter" || e.key() == turn {
+                    view.dispatch(ViewAction::Group(row.key.clone()));
+                }
+            } else {
+                awaited.set(next);
+            }
+            if let Some(element) = node.cast::<web_sys::Element>() {
+                let (y, high) = (next as i32 * ROW, element.client_height());
+                if y < element.scroll_top() {
+                    element.set_scroll_top(y);
+                } else if y + ROW > element.scroll_top() + high {
+                    element.set_scroll_top(y + ROW - high);
+                }
+            }
+        })
+    };
+    let chosen_at = keys.rows.iter().position(|r| props.chosen.as_deref() == Some(r.key.as_slice()));
+    let chosen_at = chosen_at.map(|i| keys.first + i as u32);
+    let from = top.saturating_sub(STEP).max(keys.first);
+    let shown = (props.rows + 2 * STEP) as usize;
+    let rows = (from..).zip(keys.rows.iter().skip((from - keys.first) as usize)).take(shown);
+    html! {
+        <div class="scroll fill" ref={node} {onscroll} {onkeydown} role={if props.groups.is_some() { "treegrid" } else { "grid" }} tabindex="0" aria-label={t.s("keys.grid")}
+            aria-rowcount={keys.total.to_string()} aria-activedescendant={chosen_at.map(|i| format!("k{i}"))}>
+            <div role="presentation" style={format!("height:{}px", keys.total as i32 * ROW)}>
+                // Moved within a box that stays as it is, nothing around them is laid out.
+                <div role="presentation" style={format!("translate:0 {}px", from as i32 * ROW)}>{ for rows.map(|(at, row)| key_row(props, at, row, &cursor)) }</div>
+            </div>
+        </div>
+    }
+}
+
+fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32>) -> Html {
+    if row.below > 0 {
+        return group_row(props, at, row, cursor);
+    }
+    let on = props.chosen.as_deref() == Some(row.key.as_slice());
+    let name = if props.groups.is_some() { last(&row.key) } else { &row.key[..] };
+    let (view, key, cursor) = (props.ui.view.clone(), row.key.clone(), cursor.clone());
+    let click = Callback::from(move |_: MouseEvent| {
+        cursor.set(at);
+        view.dispatch(ViewAction::Key(Some(key.as_slice().into())));
+    });
+    html! {
+        <div class={classes!("kr", on.then_some("on"))} role="row" id={on.then(|| format!("k{at}"))} aria-selected={on.to_string()}
+            aria-rowindex={(at + 1).to_string()} onclick={click}>
+            <span class="mono name" role="gridcell" lang="en" title={key_text(&row.key)} style={indent(props, row)}><bdi>{ key_text(name) }</bdi></span>
+            <span class="r" role="gridcell">{ row.create_revision }</span><span class="r" role="gridcell">{ row.mod_revision }</span>
+            <span class="r" role="gridcell">{ row.version }</span><span class="r" role="gridcell">{ num(row.size) }</span>
+        </div>
+    }
+}
+
+/// What a key or a group is called in the one that it lies in.
+fn last(key: &[u8]) -> &[u8] {
+    let end = key.len().saturating_sub(1);
+    let from = key[..end].iter().rposition(|b| *b == b'/').map_or(0, |i| i + 1);
+    &key[from..]
+}
+
+fn indent(props: &GridProps, row: &KeyRow) -> Option<String> {
+    props
+        .groups
+        .as_ref()
+        .map(|_| format!("padding-left:{}px", row.depth * 14 + u16::from(row.below == 0) * 14))
+}
+
+/// Keys that begin alike: a click opens or closes them.
+fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32>) -> Html {
+    let t = props.ui.t;
+    let (open, here) = (props.open(&row.key), **cursor == at);
+    let (view, key, cursor) = (props.ui.view.clone(), row.key.clone(), cursor.clone());
+    let click = Callback::from(move |_: MouseEvent| {
+        cursor.set(at);
+        view.dispatch(ViewAction::Group(key.clone()));
+    });
+    html! {
+        <div class={classes!("kr", "group", here.then_some("at"))} role="row" aria-expanded={open.to_string()}
+            aria-level={(row.depth + 1).to_string()} aria-rowindex={(at + 1).to_string()} onclick={click}>
+            <span class="mono cut" role="gridcell" lang="en" title={key_text(&row.key)} style={indent(props, row)}><span class="tw" aria-hidden="true">{ if open { "▾" } else { "▸" } }</span>{ key_text(last(&row.key)) }</span>
+            <span class="r" role="gridcell">{ t.f("keys.below", &[("n", num(row.below))]) }</span>
+        </div>
+    }
+}
+
+fn history(props: &Props, hot: &Hot) -> Html {
+    let t = props.ui.t;
+    let (Some(key), Some(chosen)) = (&props.life, &props.chosen) else {
+        return html! { <section class="kcol empty"><p class="ink2">{ t.s("keys.choose") }</p></section> };
+    };
+    if key.key != **chosen {
+        return html! { <section class="kcol empty" /> };
+    }
+    // What was in force at the revision that is looked at.
+    let there = key.history.iter().rfind(|r| props.revision.is_none_or(|at| r.mod_revision <= at));
+    let at = there.map(|r| r.mod_revision);
+    // What this revision changed, once its value is here; who owns which field is the server's own record.
+    let now = props.value.as_ref().filter(|v| v.revision == at);
+    let own = now.iter().flat_map(|v| &v.changes).filter(|c| c.origin != Origin::ManagedFields);
+    let own: Vec<Change> = own.cloned().collect();
+    html! {
+        <div class="kcol">
+            <div class="ph"><code class="cut" lang="en" title={key_text(&key.key)}>{ key_text(&key.key) }</code></div>
+            if key.compacted > 0 {
+                <p class="lab padx">{ t.f("history.compacted", &[("revision", num(key.compacted as u64))]) }</p>
+            }
+            <div class="scroll fill" tabindex="0" role="group" aria-label={t.s("history.label")}>
+                <table class="tbl hist">
+                    <thead><tr><th class="r" lang="en">{ "mod" }</th><th class="r" lang="en">{ "create" }</th><th class="r" lang="en">{ "version" }</th><th>{ t.s("history.begins") }</th><th class="r">{ t.s("tree.bytes") }</th></tr></thead>
+                    <tbody>
+                        { for key.history.iter().enumerate().map(|(n, row)| {
+                            let write = key.writes.get(key.history.len() - 1 - n).filter(|w| w.client.len() + w.fields.len() > 0);
+                            let on = at == Some(row.mod_revision);
+                            let tomb = row.version == 0;
+                            let (view, revision) = (props.ui.view.clone(), row.mod_revision);
+                            let click = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Revision(Some(revision))));
+                            html! {
+                                <tr class={classes!(on.then_some("selr"), tomb.then_some("tomb"))}>
+                                    <td class="r"><button class="l mono" aria-pressed={on.to_string()} onclick={click} disabled={tomb}>{ row.mod_revision }</button></td>
+                                    <td class="r">{ row.create_revision }</td><td class="r">{ row.version }</td>
+                                    <td class="wrap" lang="en"><code>{ if tomb { format!("◇ {}", t.s("history.tombstone")) } else { row.prefix.clone() } }</code>
+                                        if let Some(write) = write { <p class="lab"><b>{ &write.client }</b>{ " " }{ &write.fields }</p> }</td>
+                                    <td class="r">{ num(row.size) }</td>
+                                </tr>
+                            }
+                        }) }
+                    </tbody>
+                </table>
+                <dl class="facts padx">
+                    { for there.map(|row| html! {
+                        <>
+                            <div><dt lang="en">{ "create_revision" }</dt><dd>{ row.create_revision }{ " " }<span class="dimtext">{ t.s("history.create") }</span></dd></div>
+                            <div><dt lang="en">{ "mod_revision" }</dt><dd>{ row.mod_revision }{ " " }<span class="dimtext">{ t.s("history.mod") }</span></dd></div>
+                            <div><dt lang="en">{ "version" }</dt><dd>{ row.version }{ " " }<span class="dimtext">{ t.s("history.version") }</span></dd></div>
+                            <div><dt lang="en">{ "lease" }</dt><dd>{ format!("{:x}", row.lease) }</dd></div>
+                        </>
+                    }) }
+                </dl>
+                if !own.is_empty() { { changes(&props.ui, hot, &own) } }
+            </div>
+        </div>
+    }
+}

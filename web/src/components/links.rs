@@ -1,0 +1,125 @@
+//! Links between members, each one way: slower, lossy, cut, or with messages of a type held back; and what follows.
+
+use protocol::window::net::{HoldRule, Messages};
+use protocol::window::{Cluster, Link};
+use protocol::{Fault, Input};
+use yew::prelude::*;
+
+use super::consensus::fault;
+use super::follows;
+use super::glossary::Prose;
+use crate::host;
+use crate::i18n::{T, duration};
+use crate::ui::Ui;
+
+/// What can be added to a link's latency, ns.
+const SLOWER: [u64; 5] = [0, 10_000_000, 100_000_000, 500_000_000, 2_000_000_000];
+/// How many of a thousand messages a link may lose.
+const LOSS: [u64; 5] = [0, 10, 100, 300, 700];
+/// Types of messages that can be held, with what they carry; the empty one is all.
+const KINDS: [(&str, &str); 10] = [
+    ("MsgApp", "hold.append"),
+    ("MsgAppResp", "hold.has"),
+    ("MsgHeartbeat", "hold.heartbeat"),
+    ("MsgHeartbeatResp", "hold.alive"),
+    ("MsgPreVote", "hold.asks.before"),
+    ("MsgPreVoteResp", "hold.votes"),
+    ("MsgVote", "hold.asks"),
+    ("MsgVoteResp", "hold.votes"),
+    ("MsgSnap", "hold.snapshot"),
+    ("", "hold.all"),
+];
+
+pub fn links(ui: &Ui, c: &Cluster, messages: &Messages) -> Html {
+    let t = ui.t;
+    if c.links.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <section class="sec wide" aria-label={t.s("links.title")}>
+            <h3>{ t.s("links.title") }</h3>
+            <table class="tbl links"><thead><tr><th>{ t.s("links.ends") }</th><th class="r">{ t.s("links.latency") }</th><th>{ t.s("links.slower") }</th><th>{ t.s("links.loss") }</th><th>{ t.s("links.holds") }</th><th>{ t.s("links.follows") }</th><th><span class="vh">{ t.s("table.actions") }</span></th></tr></thead>
+                <tbody>{ for c.links.iter().map(|l| row(t, c, l, messages)) }</tbody></table>
+            <p class="lab"><Prose ui={ui.clone()} text={t.s("links.hint")} /></p>
+        </section>
+    }
+}
+
+fn row(t: T, c: &Cluster, l: &Link, messages: &Messages) -> Html {
+    let (from, to, both) = (l.from.clone(), l.to.clone(), false);
+    let turn = if l.cut { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } };
+    let rules: Vec<HoldRule> =
+        messages.rules.iter().filter(|r| r.from == l.from && r.to == l.to).cloned().collect();
+    let held = rules.first().map(|r| r.kind.as_str());
+    let share = |n: u64| if n == 0 { "–".to_string() } else { format!("{}%", n / 10) };
+    let more = |n: u64| if n == 0 { "–".to_string() } else { format!("+{}", duration(n)) };
+    html! {
+        <tr><td lang="en" class="nowrap">{ format!("{} → {}", l.from, l.to) }</td><td class="r">{ duration(l.latency) }</td>
+            <td>{ choice(t.f("links.slower.label", &ends(l)), &SLOWER, l.delay, more, change(l, |delay, l| (delay, l.loss))) }</td>
+            <td>{ choice(t.f("links.loss.label", &ends(l)), &LOSS, u64::from(l.loss), share, change(l, |loss, l| (l.delay, loss as u16))) }</td>
+            <td>{ hold(t, l, &rules) }</td>
+            <td class="wrap lab">if l.cut { <span class="tag bad">{ "✕ " }{ t.s("links.cut") }</span>{ " " } } else if held.is_some() { <span class="tag">{ "❙❙ " }{ t.s("net.held") }</span>{ " " } }
+                { follows::link(t, c, l, held) }</td>
+            <td class="r"><button class="btn sm" onclick={fault(turn)} data-do="link">{ if l.cut { t.s("fault.heal") } else { t.s("fault.cut") } }</button></td></tr>
+    }
+}
+
+fn ends(l: &Link) -> [(&'static str, String); 2] {
+    [("from", l.from.clone()), ("to", l.to.clone())]
+}
+
+/// Another delay or loss of a link, from the number chosen.
+fn change(l: &Link, state: fn(u64, &Link) -> (u64, u16)) -> Callback<u64> {
+    let link = l.clone();
+    Callback::from(move |n: u64| {
+        let (delay, loss) = state(n, &link);
+        let (from, to) = (link.from.clone(), link.to.clone());
+        host::input(Input::Fault(Fault::Link { from, to, delay, loss }));
+    })
+}
+
+/// What was chosen in a field.
+fn chosen(e: &Event) -> Option<String> {
+    e.target_dyn_into::<web_sys::HtmlSelectElement>().map(|s| s.value())
+}
+
+/// A few numbers to choose from.
+fn choice(label: String, values: &[u64], now: u64, text: fn(u64) -> String, choose: Callback<u64>) -> Html {
+    let onchange = Callback::from(move |e: Event| {
+        if let Some(value) = chosen(&e).and_then(|value| value.parse().ok()) {
+            choose.emit(value);
+        }
+    });
+    html! {
+        <select class="sm" aria-label={label} {onchange}>
+            { for values.iter().map(|n| html! { <option value={n.to_string()} selected={*n == now}>{ text(*n) }</option> }) }
+        </select>
+    }
+}
+
+/// Holds every message of a type on a link, or lets them go.
+fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
+    let (link, old) = (l.clone(), rules.to_vec());
+    let onchange = Callback::from(move |e: Event| {
+        for HoldRule { from, to, kind } in old.clone() {
+            host::input(Input::Fault(Fault::ReleaseMessages { from, to, kind }));
+        }
+        if let Some(kind) = chosen(&e).filter(|kind| kind != "-") {
+            let kind = if kind == "*" { String::new() } else { kind };
+            host::input(Input::Fault(Fault::HoldMessages {
+                from: link.from.clone(),
+                to: link.to.clone(),
+                kind,
+            }));
+        }
+    });
+    let held = |kind: &str| rules.first().is_some_and(|r| r.kind == kind);
+    html! {
+        <select class="sm holds" aria-label={t.f("links.holds.label", &ends(l))} data-hold={format!("{}-{}", l.from, l.to)} {onchange}>
+            <option value="-" selected={rules.is_empty()}>{ "–" }</option>
+            { for KINDS.iter().map(|(kind, what)| html! {
+                <option value={if kind.is_empty() { "*" } else { *kind }} selected={held(kind)}>{ [*kind, &t.f(what, &[])].join(" ").trim().to_string() }</option>
+            }) }
+        </select>
+    }
+}

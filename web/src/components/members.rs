@@ -1,0 +1,70 @@
+//! Which member has the followed request's log entry: when it reached each WAL, and when each applied it.
+
+use protocol::window::{Cluster, Path, Stop};
+use yew::prelude::*;
+
+use super::start::role_key;
+use crate::i18n::{T, duration};
+
+/// When a member had passed one of some stages, ns after the request began.
+fn passed(path: &Path, member: &str, stages: &[&str]) -> Option<u64> {
+    let mine = |s: &&Stop| s.process == member && s.passed && stages.contains(&s.stage.as_str());
+    path.stops.iter().rev().find(mine).map(|s| s.end.unwrap_or(s.start).saturating_sub(path.request.start))
+}
+
+/// The log entry's index, once a member has given it one.
+fn index(path: &Path) -> Option<u64> {
+    path.stops.iter().find_map(|s| crate::decision::fact(s, "index")?.parse().ok())
+}
+
+/// A row a member; members that have not got it yet say so.
+pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
+    let index = index(path);
+    // Of a transaction that changes nothing only one member's work is in the trace; how far each is, it says itself.
+    let time = |at: Option<u64>, reached: u64| match at {
+        Some(ns) => html! { <td class="r">{ "+" }{ duration(ns) }</td> },
+        None if index.is_some_and(|index| index <= reached) => {
+            html! { <td class="r">{ t.s("members.yes") }</td> }
+        }
+        None => html! { <td class="r dimtext">{ t.s("members.not") }</td> },
+    };
+    html! {
+        <div class="sec">
+            <table class="tbl">
+                <thead><tr><th>{ t.s("members.member") }</th><th>{ t.s("start.state") }</th>
+                    <th class="r">{ t.s("members.wal") }</th><th class="r">{ t.s("members.applied") }</th></tr></thead>
+                <tbody>
+                    { for cluster.members.iter().map(|m| html! {
+                        <tr><td lang="en"><b>{ &m.name }</b></td><td>{ t.s(role_key(m.role)) }</td>
+                            { time(passed(path, &m.name, &["append"]), m.last_index) }{ time(passed(path, &m.name, &["apply", "mvcc"]), m.applied) }</tr>
+                    }) }
+                </tbody>
+            </table>
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::window::Request;
+
+    #[test]
+    fn times_count_from_the_request() {
+        let stop = |stage: &str, process: &str, end, passed| Stop {
+            stage: stage.into(),
+            process: process.into(),
+            end,
+            passed,
+            ..Stop::default()
+        };
+        let path = Path {
+            request: Request { start: 100, ..Request::default() },
+            stops: vec![stop("append", "m1", Some(350), true), stop("append", "m2", None, false)],
+            ..Path::default()
+        };
+        assert_eq!(passed(&path, "m1", &["append"]), Some(250));
+        assert_eq!(passed(&path, "m2", &["append"]), None);
+        assert_eq!(passed(&path, "m1", &["apply", "mvcc"]), None);
+    }
+}

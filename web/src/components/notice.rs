@@ -1,0 +1,59 @@
+//! Lines above the stage: what a person must know, and the future that was left.
+
+use yew::prelude::*;
+
+use crate::actions::world;
+use crate::host;
+use crate::i18n::num;
+use crate::state::session::{Notice, Session, SessionAction};
+use crate::ui::{Ui, icon};
+
+/// All of them.
+pub fn notices(ui: &Ui, session: &Session) -> Html {
+    let guest = session.guest && !crate::state::address::embedded();
+    html! { <div class="notices">{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }</div> }
+}
+
+/// The world is a link's: the person's own is one press away.
+fn guest(ui: &Ui) -> Html {
+    html! {
+        <div class="notice left" data-cell="guest"><span>{ ui.t.s("world.guest") }</span><span class="sp" />
+            <button class="btn sm" data-do="own" onclick={Callback::from(|_: MouseEvent| host::leave())}>{ ui.t.s("world.own") }</button></div>
+    }
+}
+
+/// What a person must know, with the engine's own words.
+fn notice(ui: &Ui, notice: &Notice) -> Html {
+    let (dispatch, key) = (ui.session.clone(), notice.key);
+    let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Heard(key)));
+    // What helps.
+    let help: Option<(_, fn())> = match notice.key {
+        "notice.unsaved" => Some(("world.export", world::export)),
+        "notice.outdated" => Some(("do.reload", host::reload)),
+        "notice.replaced" => Some(("world.before", host::before)),
+        _ => None,
+    };
+    html! {
+        <div class={classes!("notice", if key == "notice.replaced" { "left" } else { "err" })} role="alert" key={key}>
+            <span>{ ui.t.f(notice.key, &[]) }</span><code lang="en">{ &notice.text }</code><span class="sp" />
+            if let Some((name, act)) = help { <button class="btn sm" onclick={Callback::from(move |_: MouseEvent| act())}>{ ui.t.f(name, &[]) }</button> }
+            <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
+        </div>
+    }
+}
+
+/// The future that was left: what was typed first in it, and the way there.
+fn left(ui: &Ui, session: &Session) -> Html {
+    let Some((end, typed)) = &session.left else {
+        return Html::default();
+    };
+    let dispatch = ui.session.clone();
+    let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::Left(None)));
+    html! {
+        <div class="notice left">
+            <span>{ ui.t.f("left.text", &[("event", num(*end))]) }</span>if !typed.is_empty() { <span class="lab">{ ui.t.s("left.typed") }</span><code lang="en">{ typed }</code> }<span class="sp" />
+            <button class="btn sm" data-do="reopen" onclick={Callback::from(|_: MouseEvent| host::reopen())}>{ ui.t.s("left.reopen") }</button>
+            <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
+        </div>
+    }
+}

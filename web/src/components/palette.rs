@@ -1,0 +1,380 @@
+//! The command palette (Ctrl K): every action by its name, with its key. What is chosen is done, and the palette is gone.
+
+use protocol::window::RaftRole;
+use protocol::{Fault, Input};
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use crate::actions::{ask, encrypt, lesson, open, step, world};
+use crate::components::nowbar;
+use crate::host;
+use crate::i18n::{Lang, T, num};
+use crate::keys::{self, Keys, reveal};
+use crate::state::link::use_hot;
+use crate::state::prefs::{Prefs, PrefsAction, Theme};
+use crate::state::session::Session;
+use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
+use crate::ui::{Ui, typed};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub session: UseReducerHandle<Session>,
+    pub view: UseReducerHandle<View>,
+    pub prefs: UseReducerHandle<Prefs>,
+    pub keys: Keys,
+}
+
+/// Keys as they are written and as they are pressed, with Shift or without, and what they do.
+const PRESSED: [(&str, &str, bool, &str); 18] = [
+    ("→", "ArrowRight", false, "key.next"),
+    ("←", "ArrowLeft", false, "key.previous"),
+    (".", ".", false, "key.event"),
+    (",", ",", false, "key.back"),
+    ("Home", "Home", false, "key.first"),
+    ("End", "End", false, "key.last"),
+    ("Space", " ", false, "key.run"),
+    ("T", "t", false, "key.table"),
+    ("\\", "\\", false, "key.even"),
+    ("`", "`", false, "key.terminal"),
+    ("F", "f", false, "key.field"),
+    ("Shift F", "f", true, "key.field.back"),
+    ("C", "c", false, "palette.copy"),
+    ("Shift C", "c", true, "palette.copy.path"),
+    ("[", "[", false, "palette.out"),
+    ("]", "]", false, "palette.into"),
+    ("G", "g", false, "key.go"),
+    ("Y", "y", false, "key.inspector"),
+];
+
+/// The keys of buttons.
+const BUTTONS: [(&str, &str); 5] =
+    [("save", "Ctrl S"), ("deliver", "D"), ("drop", "X"), ("duplicate", "U"), ("link", "K")];
+
+/// One thing that can be done.
+struct Action {
+    name: String,
+    /// Other words that find it.
+    find: String,
+    key: &'static str,
+    act: Box<dyn Fn()>,
+}
+
+fn actions(props: &Props, field: bool) -> Vec<Action> {
+    let t = props.ui.t;
+    let mut all: Vec<Action> = Vec::new();
+    let mut add = |name: String, key: &'static str, act: Box<dyn Fn()>| {
+        all.push(Action { name, find: String::new(), key, act });
+    };
+    let view = |action: fn() -> ViewAction| {
+        let view = props.ui.view.clone();
+        Box::new(move || view.dispatch(action())) as Box<dyn Fn()>
+    };
+    {
+        let (ui, session, view) = (props.ui.clone(), props.session.clone(), props.view.clone());
+        let (name, _) = nowbar::button(t, &props.session, props.view.doc.is_script());
+        add(name, "Ctrl ⏎", Box::new(move || nowbar::press(&ui, &session, &view)));
+    }
+    for (at, view_kind) in ViewKind::ALL.into_iter().enumerate() {
+        let view = props.ui.view.clone();
+        let key = ["1", "2", "3", "4", "5", "6", "7", "8"][at];
+        let name = t.f("palette.view", &[("view", t.s(view_kind.key()).to_string())]);
+        add(name, key, Box::new(move || view.dispatch(ViewAction::Show(view_kind))));
+    }
+    // A field is copied and has neighbours when there is one.
+    let about_field = |name: &str| name.starts_with("palette.");
+    for (shown, key, shift, name) in PRESSED.into_iter().filter(|(.., name)| field || !about_field(name)) {
+        let keys = props.keys.clone();
+        add(t.f(name, &[]), shown, Box::new(move || _ = keys.press(key, shift)));
+    }
+    let keys = props.keys.clone();
+    add(t.f("key.terminal.next", &[]), "Ctrl `", Box::new(move || keys.terminal(Some(0))));
+    let keys = props.keys.clone();
+    add(t.f("key.escape", &[]), "Esc", Box::new(move || keys.escape()));
+    add(t.f("key.region", &[]), "F6", Box::new(|| keys::next_region(true)));
+    add(t.s("source.own").to_string(), "", {
+        let view = props.ui.view.clone();
+        Box::new(move || {
+            view.dispatch(ViewAction::Subject(Subject::Own));
+            view.dispatch(ViewAction::Show(ViewKind::Bytes));
+        })
+    });
+    let panels = [
+        (Panel::Files, "panel.files", ""),
+        (Panel::Configuration, "panel.configuration", ""),
+        (Panel::World, "world.title", ""),
+        (Panel::Words, "words.title", ""),
+        (Panel::Help, "help.title", "?"),
+    ];
+    for (panel, name, key) in panels {
+        let view = props.ui.view.clone();
+        add(t.f(name, &[]), key, Box::new(move || view.dispatch(ViewAction::Panel(Some(panel)))));
+    }
+    for (name, what) in open::ready() {
+        let ui = props.ui.clone();
+        let label = t.f("palette.open", &[("name", name.to_string()), ("what", t.f(what, &[]))]);
+        add(label, "", Box::new(move || open::open(&ui, name)));
+    }
+    let paused = props.session.paused();
+    match props.session.cluster.encryption.is_empty() {
+        _ if !props.session.served() => {}
+        true => add(
+            t.s("encryption.open").to_string(),
+            "",
+            Box::new(move || encrypt::turn(Some(encrypt::FIRST.to_string()), paused)),
+        ),
+        false => add(t.s("encryption.off").to_string(), "", Box::new(move || encrypt::turn(None, paused))),
+    }
+    add(t.s("cache.restart").to_string(), "", Box::new(move || ask::restart_server(paused)));
+    add(t.s("terminal.new").to_string(), "", view(|| ViewAction::NewTerm));
+    add(t.s("lesson.file").to_string(), "", Box::new(lesson::pick));
+    if props.session.lesson.is_some() {
+        add(t.s("lesson.leave").to_string(), "", Box::new(host::leave));
+    } else if props.session.guest {
+        add(t.s("world.own").to_string(), "", Box::new(host::leave));
+    }
+    for lang in Lang::ALL.into_iter().filter(|l| *l != props.prefs.lang) {
+        let prefs = props.prefs.dispatcher();
+        add(lang.own_name().to_string(), "", Box::new(move || prefs.dispatch(PrefsAction::Lang(lang))));
+    }
+    for theme in Theme::ALL.into_iter().filter(|theme| *theme != props.prefs.theme) {
+        let prefs = props.prefs.dispatcher();
+        let name = t.f("theme.label", &[("name", t.f(&format!("theme.{}", theme.name()), &[]))]);
+        add(name, "", Box::new(move || prefs.dispatch(PrefsAction::Theme(theme))));
+    }
+    all.extend(named_otherwise(props));
+    all
+}
+
+/// What people call by other names than the page does, in their language or in English.
+fn named_otherwise(props: &Props) -> Vec<Action> {
+    let t = props.ui.t;
+    let mut all = Vec::new();
+    let words = |find: &str| [t, T(Lang::En)].map(|t| t.f(find, &[])).join(" ");
+    let lessons = props.ui.view.clone();
+    all.push(Action {
+        name: t.s("lesson.title").to_string(),
+        find: words("find.learn"),
+        key: "L",
+        act: Box::new(move || lessons.dispatch(ViewAction::Panel(Some(Panel::Lesson)))),
+    });
+    let mut add = |find: &str, name: String, act: Box<dyn Fn()>| {
+        all.push(Action { name, find: words(find), key: "", act });
+    };
+    let panel = |then: fn()| {
+        let view = props.ui.view.clone();
+        Box::new(move || {
+            view.dispatch(ViewAction::Panel(Some(Panel::World)));
+            then();
+        })
+    };
+    add("find.share", t.s("world.share").to_string(), panel(host::share));
+    add("find.export", t.s("world.export").to_string(), Box::new(world::export));
+    add("find.import", t.s("world.import").to_string(), Box::new(world::import));
+    // What forgets this world is pressed where it says so.
+    add("find.reset", t.s("world.reset").to_string(), panel(|| {}));
+    let place = format!("{}?embed={}", host::place(), props.view.view_kind.key().trim_start_matches("view."));
+    let code = format!("<iframe src=\"{place}\" width=\"900\" height=\"600\"></iframe>");
+    add(
+        "find.embed",
+        t.s("palette.embed").to_string(),
+        Box::new(move || host::then(host::copy(&code), |_| {})),
+    );
+    let (cluster, paused) = (&props.session.cluster, props.session.paused());
+    let revision = props.session.ran.revision;
+    let compact = format!("etcdctl compact {revision}");
+    add(
+        "find.compact",
+        t.f("palette.compact", &[("n", num(revision))]),
+        Box::new(move || ask::run(&compact, paused)),
+    );
+    let leader = cluster.members.iter().find(|m| m.role == RaftRole::Leader).map(|m| &m.name);
+    for (process, alive) in cluster.processes.iter().map(|p| (&p.name, p.alive)) {
+        let name = match alive {
+            true if leader == Some(process) => t.f("fault.leader", &[("process", process.clone())]),
+            true => format!("{}: {process}", t.s("fault.crash")),
+            false => format!("{}: {process}", t.s("fault.restart")),
+        };
+        let process = process.clone();
+        let fault = if alive { Fault::Crash { process } } else { Fault::Restart { process } };
+        add("find.crash", name, Box::new(move || host::input(Input::Fault(fault.clone()))));
+    }
+    for p in cluster.processes.iter().filter(|p| p.alive) {
+        let process = p.name.clone();
+        let name = t.s(if p.paused { "fault.resume" } else { "fault.pause" });
+        let name = format!("{name}: {process}");
+        let fault = if p.paused { Fault::Resume { process } } else { Fault::Pause { process } };
+        add("find.pause", name, Box::new(move || host::input(Input::Fault(fault.clone()))));
+    }
+    for m in cluster.members.iter().filter(|m| m.role == RaftRole::Follower) {
+        let fault = Fault::Lead { process: m.name.clone() };
+        let name = format!("{}: {}", t.s("fault.lead"), m.name);
+        add("find.lead", name, Box::new(move || host::input(Input::Fault(fault.clone()))));
+    }
+    // Both directions of a link at once; one alone is cut in Consensus.
+    for l in cluster.links.iter().filter(|l| l.from < l.to) {
+        let (from, to, both) = (l.from.clone(), l.to.clone(), true);
+        let back = cluster.links.iter().any(|b| b.from == l.to && b.to == l.from && b.cut);
+        let name = t.s(if l.cut || back { "fault.heal" } else { "fault.cut" });
+        let name = format!("{name}: {from} – {to}");
+        let fault =
+            if l.cut || back { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } };
+        add("find.network", name, Box::new(move || host::input(Input::Fault(fault.clone()))));
+    }
+    for (speed, shown) in step::SPEEDS.into_iter().filter(|(speed, _)| *speed != props.view.speed) {
+        let (ui, session) = (props.ui.clone(), props.session.clone());
+        let name = format!("{}: {shown}", t.s("clock.speed"));
+        add("find.speed", name, Box::new(move || step::speed(&ui, &session, speed)));
+    }
+    all
+}
+
+/// A button in sight: its words, what they are about, and the button itself.
+#[derive(Clone, PartialEq)]
+struct Button {
+    name: String,
+    place: String,
+    key: &'static str,
+    element: web_sys::HtmlElement,
+}
+
+/// What can be pressed on the screen. Of several with the same words none is taken: nobody could tell them apart here.
+fn buttons() -> Vec<Button> {
+    let document = web_sys::window().and_then(|w| w.document());
+    let all = document.and_then(|d| {
+        d.query_selector_all("button.btn:enabled,button[data-do]:enabled:not([data-do=palette])").ok()
+    });
+    let said = |e: &web_sys::Element| e.get_attribute("aria-label");
+    let read = |at| {
+        let element: web_sys::HtmlElement = all.as_ref()?.item(at)?.dyn_into().ok()?;
+        let apart = element.closest("#region-now,.steps").ok()?.is_some() || element.offset_width() == 0;
+        let place = element.parent_element().and_then(|e| e.closest("[aria-label]").ok()?);
+        let name = said(&element).or_else(|| element.text_content())?;
+        let what = element.get_attribute("data-do");
+        let key = BUTTONS.iter().find(|(it, _)| what.as_deref() == Some(it)).map_or("", |(_, key)| key);
+        let place = place.and_then(|e| said(&e)).unwrap_or_default();
+        (!apart).then_some(Button { name, place, key, element })
+    };
+    let found: Vec<Button> = (0..all.as_ref().map_or(0, |all| all.length())).filter_map(read).collect();
+    found.iter().filter(|a| found.iter().filter(|b| a.name == b.name).count() == 1).cloned().collect()
+}
+
+/// Whether every word typed is in the name.
+fn fits(name: &str, typed: &str) -> bool {
+    let name = name.to_lowercase();
+    typed.to_lowercase().split_whitespace().all(|word| name.contains(word))
+}
+
+#[component(Palette)]
+pub fn palette(props: &Props) -> Html {
+    let t = props.ui.t;
+    let hot = use_hot();
+    let text = use_state(String::new);
+    let chosen = use_state(|| 0usize);
+    let field = use_node_ref();
+    // The focus comes here and goes back to where it was.
+    {
+        let field = field.clone();
+        use_effect_with((), move |_| {
+            let active = web_sys::window().and_then(|w| w.document()).and_then(|d| d.active_element());
+            if let Some(field) = field.cast::<web_sys::HtmlElement>() {
+                let _ = field.focus();
+            }
+            move || {
+                // An action may have taken it elsewhere.
+                let here = web_sys::window().and_then(|w| w.document()).and_then(|d| d.active_element());
+                let free = here
+                    .is_none_or(|e| e.tag_name() == "BODY" || e.closest(".palette").ok().flatten().is_some());
+                let back = active.filter(|_| free).and_then(|a| a.dyn_into::<web_sys::HtmlElement>().ok());
+                if let Some(element) = back {
+                    let _ = element.focus();
+                }
+            }
+        });
+    }
+    use_effect_with(*chosen, |at| reveal(&format!("#do-{at}")));
+    let buttons = use_memo((), |()| buttons());
+    let mut all = actions(props, hot.link.hot().is_some());
+    let others = buttons.iter().filter(|b| !all.iter().any(|a| a.name == b.name)).map(|b| {
+        let element = b.element.clone();
+        let name = format!("{}: {}", b.place, b.name);
+        Action { name, find: String::new(), key: b.key, act: Box::new(move || element.click()) }
+    });
+    let others: Vec<Action> = others.collect();
+    all.extend(others);
+    let list: Vec<Action> =
+        all.into_iter().filter(|a| fits(&format!("{} {}", a.name, a.find), &text)).collect();
+    let count = list.len();
+    let at = (*chosen).min(count.saturating_sub(1));
+    let close = {
+        let view = props.ui.view.clone();
+        move || view.dispatch(ViewAction::Palette(false))
+    };
+    let oninput = {
+        let (text, chosen) = (text.clone(), chosen.clone());
+        Callback::from(move |e: InputEvent| {
+            text.set(typed(&e));
+            chosen.set(0);
+        })
+    };
+    let names: Vec<(String, &'static str)> = list.iter().map(|a| (a.name.clone(), a.key)).collect();
+    let list = std::rc::Rc::new(list);
+    let act = {
+        let (close, list) = (close.clone(), list.clone());
+        Callback::from(move |at: usize| {
+            close();
+            if let Some(action) = list.get(at) {
+                (action.act)();
+            }
+        })
+    };
+    let onkeydown = {
+        let (act, close, chosen) = (act.clone(), close.clone(), chosen.clone());
+        Callback::from(move |e: KeyboardEvent| {
+            if e.is_composing() {
+                return;
+            }
+            match e.key().as_str() {
+                "ArrowDown" => chosen.set((at + 1) % count.max(1)),
+                "ArrowUp" => chosen.set((at + count.max(1) - 1) % count.max(1)),
+                "Enter" => act.emit(at),
+                "Escape" | "Tab" => close(),
+                _ => return,
+            }
+            e.prevent_default();
+            e.stop_propagation();
+        })
+    };
+    let away = Callback::from(move |_: FocusEvent| close());
+    html! {
+        <div class="palette" role="dialog" aria-label={t.s("palette.title")} onfocusout={away}>
+            <input ref={field} type="text" role="combobox" aria-expanded="true" aria-controls="do" aria-autocomplete="list"
+                aria-activedescendant={format!("do-{at}")} aria-label={t.s("palette.title")} placeholder={t.s("palette.hint")}
+                value={(*text).clone()} {oninput} {onkeydown} />
+            <ul id="do" role="listbox" aria-label={t.s("palette.title")}>
+                { for names.into_iter().enumerate().map(|(i, (name, key))| {
+                    let act = act.clone();
+                    // The field keeps the focus, so that leaving it closes the palette.
+                    let pick = Callback::from(move |e: MouseEvent| { e.prevent_default(); act.emit(i); });
+                    html! {
+                        <li id={format!("do-{i}")} role="option" aria-selected={(i == at).to_string()} onmousedown={pick}>
+                            <span>{ name }</span>if !key.is_empty() { <kbd>{ key }</kbd> }</li>
+                    }
+                }) }
+                if count == 0 { <li class="lab" role="option" aria-selected="false">{ t.s("palette.none") }</li> }
+            </ul>
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::fits;
+
+    #[test]
+    fn every_word_counts() {
+        assert!(fits("View: Watch cache", "cache view"));
+        assert!(!fits("View: Watch cache", "cache bytes"));
+        assert!(fits("anything", ""));
+    }
+}

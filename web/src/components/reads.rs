@@ -1,0 +1,160 @@
+//! How a list, get or watch was answered: by whom, from what, how fresh, why; and the same list, asked differently.
+
+use protocol::window::cache::{Cache, Read, Rule};
+use yew::prelude::*;
+
+use crate::actions::ask;
+use crate::i18n::num;
+use crate::state::Ptr;
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub cache: Ptr<Cache>,
+    pub paused: bool,
+}
+
+/// The locale key of the rule's reason.
+fn why(rule: Rule) -> &'static str {
+    match rule {
+        Rule::Latest => "why.latest",
+        Rule::Any => "why.any",
+        Rule::AtLeast => "why.at-least",
+        Rule::Exact => "why.exact",
+        Rule::Continue => "why.continue",
+        Rule::Quorum => "why.quorum",
+        Rule::State => "why.state",
+        Rule::Events => "why.events",
+    }
+}
+
+/// From what the answer was made.
+fn source(r: &Read) -> &'static str {
+    match (r.by.as_str(), r.rule) {
+        ("etcd", _) => "from.etcd",
+        (_, Rule::Exact | Rule::Continue) => "from.past",
+        (_, Rule::State) => "from.state",
+        (_, Rule::Events) => "from.ring",
+        _ => "from.store",
+    }
+}
+
+#[component(Reads)]
+pub fn reads(props: &Props) -> Html {
+    let t = props.ui.t;
+    let c = &props.cache;
+    let chosen = use_state(|| None::<u64>);
+    // The questions stay the same while others write, so that their answers stay beside them.
+    let exact = *use_memo((c.name.clone(), c.revision > 0), |_| c.revision.max(1));
+    let read = chosen.and_then(|id| c.reads.iter().find(|r| r.trace == id)).or(c.reads.first());
+    html! {
+        <section class="answers scroll" tabindex="0" aria-label={t.s("reads.label")}>
+            if let Some(r) = read { { answer(props, r) } } else { <p class="pad ink2">{ t.s("reads.none") }</p> }
+            { others(props, exact) }
+            if c.reads.len() > 1 {
+                <div class="sec wide"><h3>{ t.s("reads.title") }</h3>
+                    <ul class="plain">{ for c.reads.iter().map(|r| {
+                        let (chosen, id) = (chosen.clone(), r.trace);
+                        let on = read.is_some_and(|x| x.trace == id);
+                        html! {
+                            <li><button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} onclick={Callback::from(move |_| chosen.set(Some(id)))}>
+                                <span lang="en">{ &r.client }</span><code class="cut" lang="en">{ format!("{} {}", r.verb, r.target) }</code>
+                                <span class="lab" lang="en">{ if r.code >= 400 { r.code.to_string() } else { r.by.clone() } }</span></button></li>
+                        }
+                    }) }</ul></div>
+            }
+        </section>
+    }
+}
+
+fn fresh(props: &Props, r: &Read) -> String {
+    let t = props.ui.t;
+    let n = |n: Option<u64>| n.map(num).unwrap_or_default();
+    match (r.rule, r.etcd, r.stood) {
+        (Rule::Latest, Some(_), Some(_)) if !r.waited.is_empty() => {
+            t.f("fresh.waited", &[("etcd", n(r.etcd)), ("stood", n(r.stood)), ("waited", r.waited.clone())])
+        }
+        (Rule::Latest, Some(_), _) => t.f("fresh.there", &[("etcd", n(r.etcd))]),
+        (Rule::Any, ..) => t.f("fresh.any", &[("revision", n(r.revision))]),
+        (Rule::AtLeast, ..) => t.f("fresh.at-least", &[("revision", n(r.revision))]),
+        (Rule::Exact | Rule::Continue, ..) => t.f("fresh.exact", &[("revision", n(r.revision))]),
+        (Rule::State | Rule::Events, ..) => t.s("fresh.watch").to_string(),
+        _ => t.f("fresh.latest", &[("revision", n(r.revision))]),
+    }
+}
+
+fn answer(props: &Props, r: &Read) -> Html {
+    let t = props.ui.t;
+    let refused = r.code >= 400;
+    let by = match r.by.as_str() {
+        "etcd" => t.s("by.etcd").to_string(),
+        "" => t.s("by.nobody").to_string(),
+        _ if r.etcd.is_some() => t.f("by.asked", &[("name", props.cache.name.clone())]),
+        _ => t.f("by.cache", &[("name", props.cache.name.clone())]),
+    };
+    let verb = if r.verb == "watch" { "WATCH" } else { "GET" };
+    html! {
+        <div class="sec wide" aria-live="polite">
+            <h3 class="asked"><code lang="en">{ format!("{verb} {}", r.target) }</code></h3>
+            <p class="lab"><span lang="en">{ &r.client }</span>
+                if r.code > 0 { { " · " }<span class={classes!("tag", refused.then_some("bad"))}>{ if refused { "✕ " } else { "" } }{ r.code }</span> }
+                if let Some(n) = r.items { { " · " }{ t.f("reads.items", &[("n", num(n))]) } }
+            </p>
+            if !r.error.is_empty() {
+                <p class="err"><code lang="en">{ &r.error }</code></p>
+                if matches!(r.code, 410 | 504) { <p>{ if r.code == 410 { t.f("refused.410", &[("oldest", num(props.cache.oldest))]) } else { t.s("refused.504").to_string() } }</p> }
+            }
+            <dl class="facts">
+                if !refused || !r.by.is_empty() { <div><dt>{ t.s("reads.by") }</dt><dd>{ by }</dd></div> }
+                if !refused && !r.by.is_empty() {
+                    <div><dt>{ t.s("reads.from") }</dt><dd>{ t.f(source(r), &[]) }</dd></div>
+                    <div><dt>{ t.s("reads.fresh") }</dt><dd>{ fresh(props, r) }</dd></div>
+                }
+                <div><dt>{ t.s("reads.why") }</dt><dd>{ t.f(why(r.rule), &[]) }</dd></div>
+            </dl>
+        </div>
+    }
+}
+
+/// The questions that differ only in their resourceVersion (`exact` is a revision that was the newest): each is really asked, in
+/// the first terminal.
+fn others(props: &Props, exact: u64) -> Html {
+    let t = props.ui.t;
+    let c = &props.cache;
+    let old = c.oldest.saturating_sub(1);
+    let questions = [
+        ("–".to_string(), String::new(), "rule.latest"),
+        ("0".to_string(), "?resourceVersion=0".to_string(), "rule.any"),
+        (exact.to_string(), format!("?resourceVersion={exact}"), "rule.at-least"),
+        (
+            format!("{exact} Exact"),
+            format!("?resourceVersion={exact}&resourceVersionMatch=Exact"),
+            "rule.exact",
+        ),
+        ("999999".to_string(), "?resourceVersion=999999".to_string(), "rule.future"),
+        (format!("watch {old}"), format!("?watch=1&resourceVersion={old}&timeoutSeconds=5"), "rule.old"),
+    ];
+    // Before the cache was loaded anew or has dropped an event, nothing is too old.
+    let none_old = old == 0;
+    html! {
+        <div class="sec wide"><h3>{ t.s("reads.other") }</h3>
+            <table class="tbl ask"><thead><tr><th lang="en">{ "resourceVersion" }</th><th>{ t.s("reads.rule") }</th><th class="r">{ t.s("reads.got") }</th><th><span class="vh">{ t.s("table.actions") }</span></th></tr></thead>
+                <tbody>{ for questions.into_iter().map(|(name, query, rule)| {
+                    let target = format!("{}{query}", c.path);
+                    // The last answer to this very question, if it was asked.
+                    let got = c.reads.iter().find(|r| r.target == target);
+                    let paused = props.paused;
+                    let off = none_old && rule == "rule.old";
+                    let (name, rule) = if off { ("watch".to_string(), "rule.old.none") } else { (name, rule) };
+                    let click = Callback::from(move |_: MouseEvent| ask::raw(&target, paused));
+                    html! {
+                        <tr><td class="mono" lang="en">{ name.clone() }</td><td class="wrap">{ t.f(rule, &[]) }</td>
+                            <td class="r">{ got.map(|r| if r.code >= 400 { format!("✕ {}", r.code) } else { r.revision.map(num).unwrap_or_default() }).unwrap_or_default() }</td>
+                            <td class="r"><button class="btn sm" disabled={off} aria-label={t.f("reads.ask.label", &[("version", name.clone())])} onclick={click}>{ t.s("reads.ask") }</button></td></tr>
+                    }
+                }) }</tbody></table>
+            <p class="lab">{ t.s("why.quorum") }</p>
+        </div>
+    }
+}

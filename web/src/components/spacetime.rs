@@ -1,0 +1,291 @@
+//! Messages between members over time: one line a member, one column an event, so that microseconds and seconds can both be
+//! read. Held messages wait on their link and can be delivered, dropped or sent twice.
+
+use protocol::Fault;
+use protocol::window::Cluster;
+use protocol::window::net::{Fate, Message, Messages};
+use yew::prelude::*;
+
+use super::consensus::fault;
+use crate::actions::step;
+use crate::i18n::{T, duration, num};
+use crate::state::Ptr;
+use crate::state::view::ViewAction;
+use crate::ui::Ui;
+
+/// Distance of two members' lines, px.
+const LANE: f64 = 56.0;
+/// How far before its receiver's line a message ends that has not arrived, of the distance of two lines.
+const SHORT: f64 = 0.45;
+/// Its way to the right, of a column, when its receiver is the next member, and when it is a further one: flatter or steeper than what
+/// arrives, so that they do not lie on each other.
+const FLAT: f64 = 1.6;
+const STEEP: f64 = 0.3;
+/// Width of a letter, px.
+const LETTER: f64 = 6.2;
+/// Held messages that are listed, oldest first.
+const HELD: usize = 6;
+const TOP: f64 = 18.0;
+const LEFT: f64 = 28.0;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub cluster: Ptr<Cluster>,
+    pub messages: Ptr<Messages>,
+    /// The event at which the last leader was elected.
+    pub election: Option<u64>,
+    /// With heartbeats and their answers.
+    pub beats: bool,
+    pub table: bool,
+    pub width: f64,
+}
+
+/// The moments at which something was sent or arrived, each once, in order.
+pub fn moments(m: &Messages) -> Vec<u64> {
+    let arrived = |x: &Message| match x.fate {
+        Fate::Arrives(at) => Some(at),
+        _ => None,
+    };
+    let mut all: Vec<u64> = m.list.iter().flat_map(|x| [Some(x.sent), arrived(x)]).flatten().collect();
+    all.sort_unstable();
+    all.dedup();
+    all
+}
+
+/// What a message says, in its own terms.
+fn says(t: T, m: &Message) -> String {
+    let mut words = vec![m.kind.clone(), t.f("start.term.plain", &[("n", num(m.term))])];
+    if m.entries > 0 && m.kind == "MsgApp" {
+        let last = m.index + u64::from(m.entries);
+        words.push(if m.entries == 1 {
+            t.f("net.entry", &[("n", num(last))])
+        } else {
+            t.f("net.entries", &[("from", num(m.index + 1)), ("to", num(last))])
+        });
+    } else if m.kind == "MsgAppResp" {
+        words.push(t.f(if m.reject { "net.rejects" } else { "net.has" }, &[("n", num(m.index))]));
+    }
+    words.join(" · ")
+}
+
+fn fate(t: T, m: &Message, now: u64) -> String {
+    match m.fate {
+        Fate::Arrives(at) if at > now => t.s("net.flying").to_string(),
+        Fate::Arrives(at) => t.f("net.arrived", &[("time", duration(at - m.sent))]),
+        Fate::Lost => t.s("net.lost").to_string(),
+        Fate::Held => t.s("net.held").to_string(),
+        Fate::Dropped => t.s("net.dropped").to_string(),
+    }
+}
+
+#[component(SpaceTime)]
+pub fn space_time(props: &Props) -> Html {
+    let t = props.ui.t;
+    let chosen = use_state(|| None::<u64>);
+    let m = &props.messages;
+    let view = props.ui.view.clone();
+    let beats = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Beats));
+    let election = |event| {
+        let ui = props.ui.clone();
+        Callback::from(move |_: MouseEvent| step::to(&ui, event))
+    };
+    let at = chosen.and_then(|id| m.list.iter().position(|x| x.id == id));
+    let last = m.list.len().saturating_sub(1);
+    let onkeydown = {
+        let (chosen, messages) = (chosen.clone(), m.clone());
+        Callback::from(move |e: KeyboardEvent| {
+            let next = match (e.key().as_str(), at) {
+                _ if messages.list.is_empty() || e.ctrl_key() || e.alt_key() || e.meta_key() => return,
+                ("ArrowRight", Some(at)) => (at + 1).min(last),
+                ("ArrowLeft", Some(at)) => at.saturating_sub(1),
+                ("ArrowRight" | "ArrowLeft" | "End", _) => last,
+                ("Home", _) => 0,
+                _ => return,
+            };
+            e.prevent_default();
+            chosen.set(messages.list.get(next).map(|x| x.id));
+        })
+    };
+    let said = at
+        .and_then(|i| m.list.get(i))
+        .map(|x| format!("{} → {} · {} · {}", x.from, x.to, says(t, x), fate(t, x, m.now)));
+    html! {
+        <section class="sec wide" aria-label={t.s("net.title")}>
+            <div class="row under"><h3>{ t.s("net.title") }</h3><span class="sp" />
+                if let Some(event) = props.election { <button class="btn sm" data-do="election" onclick={election(event)}>{ t.s("net.election") }</button> }
+                <button class="btn sm" aria-pressed={props.beats.to_string()} onclick={beats}>{ t.s("net.beats") }</button></div>
+            { for m.held.iter().take(HELD).map(|x| held(t, x)) }
+            if !m.held.is_empty() { <p class="lab">{ t.s("net.duplicate.hint") }</p> }
+            if m.held.len() > HELD { <p class="lab">{ t.f("cache.more", &[("n", num((m.held.len() - HELD) as u64))]) }</p> }
+            if props.table { { table(t, m) } } else {
+                <div class="space" tabindex="0" role="slider" aria-label={t.s("net.one")} aria-valuemin="0" aria-valuemax={last.to_string()}
+                    aria-valuenow={at.unwrap_or(last).to_string()} aria-valuetext={said.clone().unwrap_or_else(|| t.f("net.count", &[("n", num(m.list.len() as u64))]))} {onkeydown}>
+                    { drawing(props, *chosen, &chosen) }
+                </div>
+                <p class="evline mono">{ said.unwrap_or_else(|| t.s("net.hint").to_string()) }</p>
+            }
+        </section>
+    }
+}
+
+/// Where a message begins and ends, px.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Line {
+    from: (f64, f64),
+    to: (f64, f64),
+}
+
+/// The line of a message that has not arrived: it points at its receiver and ends before it, on nobody's line.
+fn short(from: (f64, f64), receiver: f64, step: f64) -> Line {
+    let (way, gap) = (receiver - from.1, LANE * SHORT);
+    let part = 1.0 - gap / way.abs().max(LANE);
+    let right = if way.abs() > LANE { STEEP } else { FLAT };
+    Line { from, to: (from.0 + step * right * part, from.1 + way * part) }
+}
+
+/// Names along one side of a member's line: left and right edge of each, px, with what it says.
+type Names = Vec<(f64, f64, String)>;
+
+/// A name where the line begins, if there is room beside those that stand there already, none of which says the same of the same
+/// moment. Gives its left edge.
+fn place(names: &mut Names, x: f64, text: &str, width: f64) -> Option<f64> {
+    let wide = text.len() as f64 * LETTER;
+    let sides = [(x + 4.0, x + 4.0 + wide), (x - 4.0 - wide, x - 4.0)];
+    if names.iter().any(|(a, b, said)| said == text && sides.contains(&(*a, *b))) {
+        return None;
+    }
+    let free = |(a, b): &(f64, f64)| {
+        *a > LEFT && *b < width && names.iter().all(|(c, d, _)| b + 4.0 < *c || *a > d + 4.0)
+    };
+    let (left, right) = sides.into_iter().find(free)?;
+    names.push((left, right, text.to_string()));
+    Some(left)
+}
+
+/// What it is called in the drawing.
+fn name(m: &Message) -> String {
+    let kind = m.kind.trim_start_matches("Msg");
+    match m.entries {
+        n if n > 0 && m.kind == "MsgApp" => format!("{kind} {}", m.index + u64::from(n)),
+        _ => kind.to_string(),
+    }
+}
+
+fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>) -> Html {
+    let m = &props.messages;
+    let times = moments(m);
+    let names: Vec<&str> = props.cluster.members.iter().map(|m| m.name.as_str()).collect();
+    let row = |name: &str| names.iter().position(|n| *n == name).unwrap_or(0);
+    let lane = |name: &str| TOP + LANE * row(name) as f64;
+    let step = (props.width - LEFT - 16.0) / times.len().max(1) as f64;
+    let x = |time: u64| LEFT + step * (times.partition_point(|t| *t < time) as f64 + 0.5);
+    let high = TOP + LANE * names.len().saturating_sub(1) as f64 + 30.0;
+    // Times stand where there is room for them.
+    let every = (64.0 / step.max(0.1)).ceil().max(1.0) as usize;
+    // Names stand above their member's line or below it, where the message does not go.
+    let mut taken = vec![Vec::new(); names.len() * 2 + 2];
+    let mut labels = Vec::new();
+    let lines: Vec<Html> = m.list.iter().map(|msg| {
+        let from = (x(msg.sent), lane(&msg.from));
+        let mut waits = short(from, lane(&msg.to), step);
+        waits.to.0 = waits.to.0.min(props.width - 8.0);
+        let (class, mark, line) = match msg.fate {
+            Fate::Arrives(at) if at <= m.now => ("msg", "", Line { from, to: (x(at), lane(&msg.to)) }),
+            Fate::Arrives(_) => ("msg fly", "›", waits),
+            Fate::Held => ("msg held", "‖", waits),
+            Fate::Lost | Fate::Dropped => ("msg lost", "✕", waits),
+        };
+        let plain = msg.kind.starts_with("MsgHeartbeat") || msg.kind == "MsgAppResp";
+        let class = classes!(class, plain.then_some("dim"), (on == Some(msg.id)).then_some("on"));
+        let (down, text) = (line.to.1 >= from.1, name(msg));
+        let side = row(&msg.from) * 2 + usize::from(down);
+        if !plain && let Some(left) = place(&mut taken[side], from.0, &text, props.width) {
+            let y = from.1 + if down { -6.0 } else { 14.0 };
+            labels.push(html! { <text x={left.to_string()} y={y.to_string()}>{ text }</text> });
+        }
+        if !mark.is_empty() {
+            labels.push(html! { <text class={class.clone()} x={line.to.0.to_string()} y={(line.to.1 + 4.0).to_string()} text-anchor="middle">{ mark }</text> });
+        }
+        let (pick, id) = (chosen.clone(), msg.id);
+        let click = Callback::from(move |_: MouseEvent| pick.set(Some(id)));
+        let draw = |class| html! { <line {class} x1={from.0.to_string()} y1={from.1.to_string()} x2={line.to.0.to_string()} y2={line.to.1.to_string()} /> };
+        html! {
+            <g {class} onclick={click}>{ draw("hit") }{ draw("") }
+                if mark.is_empty() { <circle cx={line.to.0.to_string()} cy={line.to.1.to_string()} r="2.5" /> }</g>
+        }
+    }).collect();
+    html! {
+        <svg class="st1" width={props.width.to_string()} height={high.to_string()} aria-hidden="true">
+            { for names.iter().map(|n| html! { <><text class="ink" x="0" y={(lane(n) + 4.0).to_string()}>{ n.to_string() }</text><line class="lane" x1={LEFT.to_string()} x2={props.width.to_string()} y1={lane(n).to_string()} y2={lane(n).to_string()} /></> }) }
+            { for times.iter().enumerate().step_by(every).map(|(i, time)| html! {
+                <text x={(LEFT + step * (i as f64 + 0.5)).to_string()} y={(high - 4.0).to_string()} text-anchor="middle">{ format!("{:.4}", *time as f64 / 1e9) }</text>
+            }) }
+            { for lines }<g class="names">{ for labels }</g>
+        </svg>
+    }
+}
+
+/// A message that is held back: what it says, and what each choice does.
+fn held(t: T, m: &Message) -> Html {
+    let args = [("from", m.from.clone()), ("to", m.to.clone())];
+    let then = match m.kind.as_str() {
+        "MsgApp" if m.entries > 0 => "then.append",
+        "MsgApp" => "then.commit",
+        "MsgHeartbeat" => "then.heartbeat",
+        "MsgAppResp" => "follows.hold.has",
+        "MsgHeartbeatResp" => "follows.hold.alive",
+        "MsgVote" | "MsgPreVote" | "MsgVoteResp" | "MsgPreVoteResp" => "then.vote",
+        _ => "then.other",
+    };
+    html! {
+        <div class="heldmsg"><span aria-hidden="true">{ "❙❙" }</span>
+            <span><b class="mono" lang="en">{ format!("{} → {}", m.from, m.to) }</b>{ " " }{ says(t, m) }<br /><span class="lab">{ t.f(then, &args) }</span></span>
+            <span class="sp" />
+            <button class="btn sm" onclick={fault(Fault::Deliver { message: m.id })} data-do="deliver">{ t.s("net.deliver") }</button>
+            <button class="btn sm" onclick={fault(Fault::Drop { message: m.id })} data-do="drop">{ t.s("net.drop") }</button>
+            <button class="btn sm" onclick={fault(Fault::Duplicate { message: m.id })} data-do="duplicate">{ t.s("net.duplicate") }</button>
+        </div>
+    }
+}
+
+fn table(t: T, m: &Messages) -> Html {
+    html! {
+        <table class="tbl"><thead><tr><th>{ t.s("net.sent") }</th><th>{ t.s("links.from") }</th><th>{ t.s("links.to") }</th><th>{ t.s("net.message") }</th><th class="r">{ t.s("tree.bytes") }</th><th>{ t.s("net.fate") }</th></tr></thead>
+            <tbody>{ for m.list.iter().rev().map(|x| html! {
+                <tr><td class="mono">{ format!("{:.6}", x.sent as f64 / 1e9) }</td><td lang="en">{ &x.from }</td><td lang="en">{ &x.to }</td><td>{ says(t, x) }</td><td class="r">{ num(x.size) }</td><td>{ fate(t, x, m.now) }</td></tr>
+            }) }</tbody></table>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_moment_has_one_column() {
+        let message = |sent, fate| Message { sent, fate, ..Message::default() };
+        let list = vec![message(5, Fate::Arrives(9)), message(5, Fate::Arrives(8)), message(7, Fate::Lost)];
+        assert_eq!(moments(&Messages { list, ..Messages::default() }), [5, 7, 8, 9]);
+    }
+
+    #[test]
+    fn what_is_lost_ends_before_its_receiver_on_nobodys_line() {
+        let lanes = |to: f64| (short((0.0, 0.0), to * LANE, 10.0).to.1 / LANE * 100.0).round();
+        assert_eq!([1.0, 2.0, -2.0].map(lanes), [55.0, 155.0, -155.0]);
+    }
+
+    #[test]
+    fn names_do_not_cover_each_other() {
+        let mut names = Names::new();
+        assert_eq!(place(&mut names, 100.0, "PreVote", 300.0), Some(104.0));
+        assert_eq!(
+            place(&mut names, 100.0, "PreVote", 300.0),
+            None,
+            "one name for two messages of one moment"
+        );
+        assert_eq!(place(&mut names, 110.0, "PreVoteResp", 300.0), None);
+        // At the right edge a name stands left of its line.
+        assert_eq!(place(&mut names, 290.0, "0123456789", 300.0), Some(224.0));
+    }
+}

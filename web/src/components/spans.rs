@@ -1,0 +1,55 @@
+//! The trace strip as a table: the same spans, newest first. Choosing one goes to its stage.
+
+use protocol::window::{Strip, StripSpan};
+use yew::prelude::*;
+
+use crate::actions::step;
+use crate::i18n::{duration, num};
+use crate::path;
+use crate::state::Ptr;
+use crate::state::view::ViewAction;
+use crate::ui::Ui;
+
+/// Rows, at most: the strip of a whole world may have thousands of spans.
+const ROWS: usize = 100;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub strip: Ptr<Strip>,
+    /// Spans are stages of one request, not whole requests.
+    pub following: bool,
+    /// The span of the current stage.
+    pub current: Option<u64>,
+}
+
+#[component(SpanTable)]
+pub fn span_table(props: &Props) -> Html {
+    let (t, strip) = (props.ui.t, &props.strip);
+    // Counted as the drawing counts: from the request, or from the world's beginning.
+    let begins = |s: &StripSpan| match props.following {
+        true => format!("+{}\u{a0}µs", num(s.start.saturating_sub(strip.start) / 1_000)),
+        false => duration(s.start),
+    };
+    let mut spans: Vec<&StripSpan> = strip.spans.iter().filter(|s| !s.waiting).collect();
+    spans.sort_by_key(|s| core::cmp::Reverse(s.start));
+    // Not every view has the switch.
+    let view = props.ui.view.clone();
+    let drawing = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Table(false)));
+    html! {
+        <section class="trace scroll" id="region-trace" aria-label={t.s("strip.region")} tabindex="-1">
+            <table class="tbl spans"><thead><tr><th>{ t.s("start.process") }</th><th>{ t.s(if props.following { "strip.station" } else { "strip.request" }) }</th><th class="r">{ t.s("strip.begins") }</th><th class="r">{ t.s("strip.took") }</th><th class="r"><button class="l" onclick={drawing}>{ t.s("twin.drawing") }</button></th></tr></thead>
+                <tbody>{ for spans.iter().take(ROWS).map(|s| {
+                    let (event, ui) = (s.event, props.ui.clone());
+                    let name = if props.following { path::name(&s.stage) } else { s.stage.clone() };
+                    let now = props.current == Some(s.span);
+                    html! {
+                        <tr key={s.span.to_string()} aria-current={now.then_some("step")}><td lang="en">{ &s.process }</td>
+                            <td lang="en"><button class="l" onclick={Callback::from(move |_: MouseEvent| step::to(&ui, event))}>{ name }</button></td>
+                            <td class="r">{ begins(s) }</td><td class="r">{ s.end.map_or_else(|| t.s("strip.lasts").into(), |end| duration(end.saturating_sub(s.start))) }</td><td /></tr>
+                    }
+                }) }</tbody></table>
+            if spans.len() > ROWS { <p class="lab padx">{ t.f("cache.more", &[("n", num((spans.len() - ROWS) as u64))]) }</p> }
+        </section>
+    }
+}

@@ -1,0 +1,261 @@
+//! The trace strip: spans over virtual time, a lane for the clients, one for the API server, a thin one a member. What lies
+//! right of now is hatched: it has not run. A click goes to a span's stage.
+//!
+//! While no request is followed time moves on under the cursor: spans of one colour are one path then, since each element that moves
+//! costs the browser more than what it shows.
+
+use core::fmt::Write as _;
+
+use protocol::window::{Strip, StripSpan};
+use yew::prelude::*;
+
+use crate::actions::step;
+use crate::i18n::duration;
+use crate::path;
+use crate::state::Ptr;
+use crate::ui::Ui;
+use crate::windows::STRIP;
+
+const LEFT: f64 = 200.0;
+const LABELS: f64 = 184.0;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub strip: Ptr<Strip>,
+    pub width: i32,
+    /// Only the axis and the cursor: on a low screen.
+    pub low: bool,
+    pub past: bool,
+    pub even: bool,
+    pub following: bool,
+    /// How many members the cluster has.
+    pub members: usize,
+    /// The span of the current stage.
+    pub current: Option<u64>,
+    /// Virtual time of the furthest event drawn; when looking back it is right of now.
+    pub event: u64,
+}
+
+/// Top and height of a span's lane.
+fn lane(process: &str, members: &[&str]) -> (f64, f64) {
+    match process {
+        "kube-apiserver" => (18.0, 12.0),
+        p => match members.iter().position(|m| *m == p) {
+            Some(i) => (34.0 + 6.0 * i.min(2) as f64, 5.0),
+            None => (4.0, 12.0),
+        },
+    }
+}
+
+/// A step of the axis that gives at most about ten labels: 1, 2 or 5 times a power of ten.
+fn tick(range: u64) -> u64 {
+    let mut step = 1;
+    for factor in [2u64, 5, 2].into_iter().map(|f| if f == 5 { (5, 2) } else { (2, 1) }).cycle() {
+        if range / step <= 10 {
+            break;
+        }
+        step = step * factor.0 / factor.1;
+    }
+    step.max(1)
+}
+
+#[component(TraceStrip)]
+pub fn trace_strip(props: &Props) -> Html {
+    let t = props.ui.t;
+    let strip = &props.strip;
+    let width = f64::from(props.width.max(400));
+    let now_x = LEFT + (width - LEFT) * if props.following { 0.62 } else { 0.82 };
+    let still = props.following || props.even;
+    let elapsed = if still { strip.now.saturating_sub(strip.start).max(1) } else { STRIP };
+    // Equal steps: every span's edge is one step from the last.
+    let mut edges: Vec<u64> = Vec::new();
+    if props.even {
+        edges = strip
+            .spans
+            .iter()
+            .flat_map(|s| [s.start, s.end.unwrap_or(strip.now)])
+            .chain([strip.start, strip.now])
+            .collect();
+        edges.sort_unstable();
+        edges.dedup();
+    }
+    let x = |at: u64| -> f64 {
+        let part = if props.even {
+            edges.partition_point(|e| *e < at) as f64 / (edges.len().max(2) - 1) as f64
+        } else {
+            1.0 + (at as f64 - strip.now as f64) / elapsed as f64
+        };
+        ((now_x - LEFT) * part).round()
+    };
+    let names: Vec<String> = (1..=props.members.max(1)).map(|n| format!("m{n}")).collect();
+    let members: Vec<&str> = names.iter().map(String::as_str).collect();
+    let step = tick(elapsed * 2);
+    // Counted from the request's start, or at round times when none is followed.
+    let first = if props.following { 0 } else { step - strip.start % step };
+    let ticks: Vec<u64> = (0..24u64)
+        .map(|i| strip.start + first + i * step)
+        .take_while(|at| !props.even && x(*at) < width - LEFT - 40.0)
+        .collect();
+    let lines: String = ticks.iter().map(|at| format!("M{} 0v64", x(*at))).collect();
+    let (ui, shown) = (props.ui.clone(), strip.clone());
+    let open = Callback::from(move |e: MouseEvent| {
+        let span = e.target_dyn_into::<web_sys::Element>().and_then(|at| at.closest("[data-past]").ok()?);
+        let event = span.and_then(|span| span.get_attribute("data-past")?.parse().ok());
+        let ago = (now_x - f64::from(e.client_x())) / (now_x - LEFT) * elapsed as f64;
+        if let Some(event) = event.or_else(|| under(&shown, shown.now.saturating_sub(ago as u64))) {
+            step::to(&ui, event);
+        }
+    });
+    let since = if props.following { format!("+{}", duration(elapsed)) } else { duration(strip.now) };
+    let starts = starts(strip, &members);
+    // Room for the sentence right of now, px.
+    let said = if props.past { 360.0 } else { 220.0 };
+    let label_y = if props.low { "16" } else { "60" };
+    html! {
+        <section class="trace" id="region-trace" aria-label={t.s("strip.region")} tabindex="-1">
+            <svg width={width.to_string()} height="64" role="img" aria-label={t.f("strip.label", &[("n", strip.spans.len().to_string())])}>
+                <defs>
+                    <pattern id="nyet" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                        <line x1="0" y1="0" x2="0" y2="6" stroke="var(--line)" stroke-width="1.5" />
+                    </pattern>
+                </defs>
+                <line x1={LABELS.to_string()} x2={LABELS.to_string()} y1="0" y2="64" stroke="var(--line)" />
+                if !props.low {
+                    <text x="12" y="14" lang="en">{ "kubectl" }</text>
+                    <text x="12" y="28" lang="en">{ "kube-apiserver" }</text>
+                    <text x="12" y="47" lang="en">{ members.join(" ") }</text>
+                }
+                <rect x={now_x.to_string()} y="0" width={(width - now_x).to_string()} height="64" fill="url(#nyet)" />
+                <svg x={LEFT.to_string()} width={(width - LEFT).to_string()} height="64"><g onclick={open}>
+                    <path d={lines} stroke="var(--line)" />
+                    <g>{ for ticks.into_iter().filter(|at| (x(*at) - (now_x - LEFT)).abs() > 50.0).map(|at| {
+                        let since = at - strip.start;
+                        let label = match (props.following, since) {
+                            (true, 0) => "+0".to_string(),
+                            (true, _) => format!("+{}", duration(since)),
+                            _ => duration(at),
+                        };
+                        html! { <text key={at.to_string()} x={(x(at) + 4.0).to_string()} y={label_y}>{ label }</text> }
+                    }) }</g>
+                    if !props.low && still { { for strip.spans.iter().map(|s| span(props, s, &members, &starts, &x)) } }
+                    if !props.low && !still { { passing(strip, &members, &starts, &x) } }
+                </g></svg>
+                <path d={format!("M{} 0h10l-5 6z", now_x - 5.0)} fill={if props.past { "var(--ink)" } else { "var(--now)" }} />
+                <line x1={now_x.to_string()} x2={now_x.to_string()} y1="0" y2="64" stroke={if props.past { "var(--ink)" } else { "var(--now)" }} stroke-width="1.5" />
+                <text class={if props.past { "strong ink" } else { "strong now" }} x={(now_x + 8.0).to_string()} y={if props.low { "16" } else { "14" }}>{ since }</text>
+                if width - now_x > said && !props.low {
+                    <text x={(now_x + 8.0).to_string()} y="30">{ if props.past { t.s("strip.past") } else { t.s("strip.future") } }</text>
+                }
+            </svg>
+        </section>
+    }
+}
+
+/// When spans begin, by lane: a label ends where the next span covers it.
+fn starts(strip: &Strip, members: &[&str]) -> Vec<(u32, u64)> {
+    let key = |s: &StripSpan| (lane(&s.process, members).0 as u32, s.start);
+    let mut all: Vec<(u32, u64)> = strip.spans.iter().filter(|s| !s.waiting).map(key).collect();
+    all.sort_unstable();
+    all
+}
+
+/// The event of the span that a moment lies in: the last that had begun.
+fn under(strip: &Strip, time: u64) -> Option<u64> {
+    strip.spans.iter().filter(|s| s.start <= time).max_by_key(|s| s.start).map(|s| s.event)
+}
+
+/// Whole requests, as they pass by.
+fn passing(strip: &Strip, members: &[&str], starts: &[(u32, u64)], x: &impl Fn(u64) -> f64) -> Html {
+    let mut paths =
+        [("var(--line2)", String::new()), ("var(--ink2)", String::new()), ("var(--ink)", String::new())];
+    let mut names = Vec::new();
+    for s in &strip.spans {
+        let (top, high) = lane(&s.process, members);
+        let (left, right) = (x(s.start), x(s.end.unwrap_or(strip.now)));
+        let wide = (right - left - 1.0).max(2.0);
+        let colour = if s.waiting { 0 } else { 2 - usize::from(s.process == "kube-apiserver") };
+        let _ = write!(paths[colour].1, "M{left} {top}h{wide}v{high}h-{wide}z");
+        if fits(s, (top, high), (left, wide), &s.stage, starts, x) {
+            names.push(html! { <text key={s.span.to_string()} x={(left + 5.0).to_string()} y={(top + 10.0).to_string()} lang="en" class="inbar" style="fill:var(--s0)">{ &s.stage }</text> });
+        }
+    }
+    html! { <>{ for paths.into_iter().map(|(fill, d)| html! { <path class="span" {fill} {d} /> }) }<g>{ for names }</g></> }
+}
+
+/// Whether a name has room in its span, before the next one of its lane.
+fn fits(
+    s: &StripSpan,
+    (top, high): (f64, f64),
+    (left, wide): (f64, f64),
+    name: &str,
+    starts: &[(u32, u64)],
+    x: &impl Fn(u64) -> f64,
+) -> bool {
+    let next = starts.get(starts.partition_point(|k| *k <= (top as u32, s.start)));
+    let free = next.filter(|(lane, _)| *lane == top as u32).map_or(f64::MAX, |(_, at)| x(*at));
+    high > 8.0 && !s.waiting && wide.min(free - left) > 10.0 + name.len() as f64 * 6.4
+}
+
+fn span(
+    props: &Props,
+    s: &StripSpan,
+    members: &[&str],
+    starts: &[(u32, u64)],
+    x: &impl Fn(u64) -> f64,
+) -> Html {
+    let now = props.strip.now;
+    let (top, high) = lane(&s.process, members);
+    let (left, right) = (x(s.start), x(s.end.unwrap_or(now)));
+    let wide = (right - left - 1.0).max(1.5);
+    // A stage of the followed request, or a request as a whole.
+    let name = if props.following { path::name(&s.stage) } else { s.stage.clone() };
+    let room = fits(s, (top, high), (left, wide), &name, starts, x);
+    let current = props.current == Some(s.span) && !props.past;
+    let fill = match (current && !s.waiting, s.waiting, s.process == "kube-apiserver") {
+        (true, _, _) => "var(--now)",
+        (_, true, _) => "var(--line2)",
+        (_, _, true) => "var(--ink2)",
+        _ => "var(--ink)",
+    };
+    let took = duration(s.end.unwrap_or(now).saturating_sub(s.start));
+    html! {
+        <g key={s.span.to_string()} data-past={s.event.to_string()} class="span">
+            <rect x={left.to_string()} y={top.to_string()} width={wide.to_string()} height={high.to_string()} {fill}><title>{ format!("{name} {took}") }</title></rect>
+            if room {
+                <text x={(left + 5.0).to_string()} y={(top + 10.0).to_string()} lang="en" class="inbar" style="fill:var(--s0)">{ name }</text>
+            }
+        </g>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn ticks_are_round() {
+        assert_eq!(tick(1_000), 100);
+        assert_eq!(tick(2_000_000), 200_000);
+        assert_eq!(tick(4), 1);
+        assert!([1u64, 2, 5].contains(&(tick(1_234_567_890) / 100_000_000)));
+    }
+
+    #[test]
+    fn labels_end_where_the_next_span_begins() {
+        let span = |start, waiting| StripSpan {
+            process: "kube-apiserver".into(),
+            start,
+            waiting,
+            ..StripSpan::default()
+        };
+        let strip = Strip { spans: vec![span(5, true), span(9, false), span(3, false)], ..Strip::default() };
+        assert_eq!(starts(&strip, &["m1"]), [(18, 3), (18, 9)]);
+    }
+
+    #[test]
+    fn members_have_thin_lanes() {
+        assert_eq!(lane("m2", &["m1", "m2"]), (40.0, 5.0));
+        assert_eq!(lane("kubectl", &["m1"]), (4.0, 12.0));
+    }
+}

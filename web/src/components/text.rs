@@ -1,0 +1,195 @@
+//! A layer that is text (YAML, JSON, an HTTP message), with its fields underlined. Lines are those of the text.
+
+use std::rc::Rc;
+
+use gloo::timers::callback::Timeout;
+use protocol::window::{Field, Layer, Origin, Role};
+use yew::prelude::*;
+
+use super::hex::LayerRef;
+use super::sight::use_sight;
+use crate::state::Ptr;
+use crate::state::link::{Hot, LinkAction, use_hot};
+use crate::ui::Ui;
+
+/// Longer texts are shown up to here and say so.
+const LINES: usize = 400;
+const BYTES: usize = 32 * 1024;
+/// Lines that are drawn at once, and the milliseconds after which those below them follow.
+const FIRST: (usize, u32) = (32, 200);
+
+#[derive(Properties)]
+pub struct Props<W: 'static> {
+    pub ui: Ui,
+    pub at: LayerRef<W>,
+    pub label: AttrValue,
+    pub numbers: bool,
+}
+
+impl<W> PartialEq for Props<W> {
+    fn eq(&self, other: &Self) -> bool {
+        self.ui == other.ui
+            && self.at == other.at
+            && self.label == other.label
+            && self.numbers == other.numbers
+    }
+}
+
+/// A stretch of a line: its text and the field it belongs to.
+struct Piece {
+    text: AttrValue,
+    field: Option<(Rc<str>, Origin)>,
+    tag: bool,
+}
+
+/// How many bytes of a text are shown.
+fn shown(data: &[u8]) -> usize {
+    let mut ends = data.iter().enumerate().filter(|(_, b)| **b == b'\n');
+    ends.nth(LINES - 1).map_or(data.len(), |(i, _)| i + 1).min(BYTES)
+}
+
+/// Cuts a layer's text into lines of pieces. Marks of inner fields win over those around them.
+fn lines(layer: &Layer, fields: &[Field]) -> Vec<Ptr<Vec<Piece>>> {
+    let base = layer.at as usize;
+    let data = &layer.data[..shown(&layer.data)];
+    let mut owner: Vec<Option<(&Field, bool)>> = vec![None; data.len()];
+    for mark in layer.marks.iter().filter(|m| matches!(m.role, Role::Value | Role::Tag)) {
+        let Some(field) = fields.get(mark.field as usize).filter(|f| f.leaf) else { continue };
+        let start = (mark.start as usize).clamp(base, base + owner.len()) - base;
+        let end = (mark.end as usize).clamp(base, base + owner.len()) - base;
+        for slot in owner.get_mut(start..end).unwrap_or_default() {
+            *slot = Some((field, mark.role == Role::Tag));
+        }
+    }
+    let mut lines = vec![Vec::new()];
+    let mut from = 0;
+    for i in 0..=data.len() {
+        let ends = i == data.len() || data[i] == b'\n';
+        let changes = i > from
+            && i < data.len()
+            && owner[i].map(|(f, t)| (&f.path, t)) != owner[from].map(|(f, t)| (&f.path, t));
+        if (ends || changes) && i > from {
+            let (field, tag) =
+                owner[from].map_or((None, false), |(f, t)| (Some((f.path.as_str().into(), f.origin)), t));
+            let text = String::from_utf8_lossy(&data[from..i]).into_owned().into();
+            lines.last_mut().expect("never empty").push(Piece { text, field, tag });
+            from = i;
+        }
+        if ends && i < data.len() {
+            lines.push(Vec::new());
+            from = i + 1;
+        }
+    }
+    if lines.last().is_some_and(Vec::is_empty) {
+        lines.pop();
+    }
+    lines.into_iter().map(Ptr::new).collect()
+}
+
+/// Scrolls a pane to its first hot line; what the pane lies in stays where it is.
+fn reveal(pane: &web_sys::Element) {
+    let Some(element) = pane.query_selector(".yl.hot").ok().flatten() else { return };
+    let (outer, inner) = (pane.get_bounding_client_rect(), element.get_bounding_client_rect());
+    let by = (inner.top() - outer.top()).min((inner.bottom() - outer.bottom()).max(0.0));
+    pane.set_scroll_top(pane.scroll_top() + by as i32);
+}
+
+#[component(Text)]
+pub fn text<W: 'static>(props: &Props<W>) -> Html {
+    let hot = use_hot();
+    // The text with the field may come later.
+    let node = use_node_ref();
+    let has = (props.at.fields)(&props.at.window).iter().any(|f| hot.is(&f.path));
+    use_sight(&node, has, |pane, _| reveal(pane));
+    let all = use_state_eq(|| has);
+    let rest = all.setter();
+    use_effect_with((), move |()| {
+        let later = Timeout::new(FIRST.1, move || rest.set(true));
+        move || drop(later)
+    });
+    let window = &props.at.window;
+    let lines = use_memo(props.at.clone(), |at| {
+        (at.layer)(&at.window, at.index).map_or_else(Vec::new, |layer| lines(layer, (at.fields)(&at.window)))
+    });
+    let Some(layer) = (props.at.layer)(window, props.at.index) else { return Html::default() };
+    let more = layer.data.len() - shown(&layer.data);
+    html! {
+        <div ref={node} class={classes!("yaml", "scroll", props.numbers.then_some("numbered"))} role="region" tabindex="0" aria-label={props.label.clone()} lang="en">
+            { for lines.iter().take(if *all || has { LINES } else { FIRST.0 }).enumerate().map(|(n, pieces)| {
+                let hot = hot.among(pieces.iter().flat_map(|p| &p.field).map(|(path, _)| &**path));
+                html! { <Line ui={props.ui.clone()} pieces={pieces.clone()} {hot} number={props.numbers.then_some(n + 1)} alone={lines.len() == 1} /> }
+            }) }
+            if more > 0 {
+                <div class="lab">{ props.ui.t.f("text.more", &[("n", crate::i18n::num(more as u64))]) }</div>
+            }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct LineProps {
+    ui: Ui,
+    pieces: Ptr<Vec<Piece>>,
+    hot: Hot,
+    number: Option<usize>,
+    alone: bool,
+}
+
+#[component(Line)]
+fn line(props: &LineProps) -> Html {
+    let LineProps { pieces, hot, .. } = props;
+    // A line that holds everything says nothing by being hot.
+    let lit = pieces.iter().flat_map(|p| &p.field).find(|(path, _)| !props.alone && hot.is(path));
+    let hue = lit.map_or(0, |(path, _)| hot.look(path).0);
+    let indent = pieces.first().map_or(0, |p| p.text.len() - p.text.trim_start_matches([' ', '-']).len()) + 2;
+    html! {
+        <div class={classes!("yl", lit.is_some().then_some("hot"))} data-h={(hue > 0).then(|| hue.to_string())} style={format!("--in:{indent}ch")}>
+            if let Some(number) = props.number { <span class="g" aria-hidden="true">{ number }</span> }
+            { for pieces.iter().map(|piece| self::piece(props, hot, piece)) }
+        </div>
+    }
+}
+
+fn piece(props: &LineProps, hot: &Hot, piece: &Piece) -> Html {
+    let Some((field, origin)) = piece.field.as_ref().filter(|_| !piece.tag) else {
+        return html! { <span class="k">{ &piece.text }</span> };
+    };
+    let (hue, pattern) = hot.look(field);
+    let path = field.clone();
+    let (link, over) = (props.ui.link.clone(), path.clone());
+    let enter = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(Some(over.clone()))));
+    let link = props.ui.link.clone();
+    let leave = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Over(None)));
+    let link = props.ui.link.clone();
+    let click = Callback::from(move |_: MouseEvent| link.dispatch(LinkAction::Toggle(path.clone())));
+    // A certificate or a token is one word of a thousand letters: it begins where its name ends.
+    let long = piece.text.len() > 64 && !piece.text.contains(' ');
+    let origin = (hue == 0).then(|| super::tree::origin_class(*origin));
+    html! {
+        <span class={classes!(if hue > 0 { "u" } else { "u0" }, origin, long.then_some("long"), hot.is(field).then_some("hot"))}
+            data-f={field.clone()} data-h={(hue > 0).then(|| hue.to_string())} data-p={(hue > 0).then(|| pattern.to_string())}
+            onmouseenter={enter} onmouseleave={leave} onclick={click}>{ &piece.text }</span>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::window::Mark;
+
+    #[test]
+    fn a_text_is_cut_at_its_fields_and_lines() {
+        let fields = [Field { path: "kind".into(), leaf: true, ..Field::default() }];
+        let data = b"kind: Pod\nspec:\n".to_vec();
+        let marks = vec![
+            Mark { field: 0, start: 0, end: 4, role: Role::Tag },
+            Mark { field: 0, start: 6, end: 9, role: Role::Value },
+        ];
+        let layer = Layer { total: 16, data, marks, ..Layer::default() };
+        let lines = lines(&layer, &fields);
+        assert_eq!(lines.len(), 2);
+        let texts: Vec<&str> = lines[0].iter().map(|p| p.text.as_str()).collect();
+        assert_eq!(texts, ["kind", ": ", "Pod"]);
+        assert!(lines[0][2].field.is_some() && !lines[0][2].tag);
+    }
+}
