@@ -22,9 +22,9 @@ mod executor;
 mod latency;
 mod net;
 mod process;
+mod recorder;
 mod rng;
 mod time;
-mod trace;
 
 pub use core::time::Duration;
 pub use disk::Disk;
@@ -35,11 +35,11 @@ pub use net::{
     MessageRecord, Net, Packet,
 };
 pub use process::{Process, Task};
-pub use rng::Rng;
-pub use time::{EPOCH_UNIX_NANOS, Time};
-pub use trace::{
+pub use recorder::{
     Breakpoint, Ctx, Detail, Hold, Passing, Span, SpanId, SpanRecord, Stage, Trace, TraceId, TraceRecord,
 };
+pub use rng::Rng;
+pub use time::{EPOCH_UNIX_NANOS, Time};
 
 #[cfg(test)]
 mod tests;
