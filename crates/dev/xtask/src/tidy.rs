@@ -1,9 +1,11 @@
-//! `cargo xtask tidy`: the house rules that a machine can check. Every finding names the file, the line and the rule.
+//! `cargo xtask tidy`: checks the project's conventions. Each finding names the file, the line and the rule.
 
 mod contrast;
-mod house;
-mod text;
-mod words;
+mod cycles;
+mod i18n;
+mod layout;
+mod references;
+mod source;
 
 use std::path::PathBuf;
 
@@ -11,7 +13,7 @@ use crate::sh::{self, Result, cmd, root};
 
 /// One tracked text file.
 pub struct File {
-    /// Path from the repository's top, with `/`.
+    /// Path relative to the repository root, separated by `/`.
     pub name: String,
     pub text: String,
 }
@@ -33,17 +35,18 @@ impl Report {
     }
 }
 
-/// Checks every rule; fails when one is broken.
+/// Runs every check, and fails if any reports an error.
 pub fn tidy() -> Result {
     let files = tracked()?;
     let mut report = Report::default();
-    house::dependencies(&files, &mut report);
-    house::ambient(&files, &mut report);
-    house::sizes(&files, &mut report);
-    text::outside(&files, &mut report);
-    text::links(&files, &mut report);
-    words::locales(&files, &mut report);
-    words::page_strings(&files, &mut report);
+    layout::check(&layout::workspace()?, &mut report);
+    cycles::check(&files, &mut report);
+    source::determinism(&files, &mut report);
+    source::sizes(&files, &mut report);
+    references::outside(&files, &mut report);
+    references::links(&files, &mut report);
+    i18n::locales(&files, &mut report);
+    i18n::page_strings(&files, &mut report);
     contrast::contrast(&files, &mut report);
     for warning in &report.warnings {
         eprintln!("warning: {warning}");

@@ -1,5 +1,4 @@
-//! The contrast of every pair of colours that the page puts on one another, computed from the tokens themselves
-//! (WCAG 2.2, relative luminance and contrast ratio).
+//! Checks the WCAG 2.2 contrast ratio of each foreground and background pair in the colour tokens.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +6,7 @@ use super::{File, Report};
 
 const TOKENS: &str = "static/styles/10-tokens.css";
 
-/// Text and what it stands on; 4.5 is wanted.
+/// Text colours with their backgrounds. The minimum ratio is 4.5.
 const TEXT: [(&str, &[&str]); 10] = [
     ("ink", &["s0", "s1", "s2", "s3", "now-bg", "bad-bg", "ok-bg", "warn-bg"]),
     ("ink2", &["s0", "s1", "s2", "s3", "now-bg", "bad-bg"]),
@@ -38,7 +37,11 @@ pub fn contrast(files: &[File], report: &mut Report) {
         let mut check = |what: String, a: Option<Rgb>, b: Option<Rgb>, wanted: f64| match (a, b) {
             (Some(a), Some(b)) if ratio(a, b) >= wanted => {}
             (Some(a), Some(b)) => {
-                report.error(TOKENS, 1, format!("{theme}: {what} is {:.2}, {wanted} is wanted", ratio(a, b)));
+                report.error(
+                    TOKENS,
+                    1,
+                    format!("{theme}: {what} is {:.2}, {wanted} is required", ratio(a, b)),
+                );
             }
             _ => report.error(TOKENS, 1, format!("{theme}: {what}: a token is missing")),
         };
@@ -59,7 +62,7 @@ pub fn contrast(files: &[File], report: &mut Report) {
     }
 }
 
-/// `--name:#rrggbb` pairs.
+/// Parses `--name:#rrggbb` pairs.
 fn tokens(text: &str) -> BTreeMap<String, Rgb> {
     text.split("--")
         .filter_map(|part| {
@@ -91,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn the_design_names_the_ratio_of_ink_on_s0() {
+    fn ratio_is_computed_from_tokens() {
         let colours = tokens(":root{--s0:#ffffff; --ink:#17191c;}");
         assert!((ratio(colours["ink"], colours["s0"]) - 17.6).abs() < 0.05);
     }

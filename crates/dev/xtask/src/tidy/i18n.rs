@@ -1,5 +1,5 @@
-//! The page's words: every locale has every key with the same variables; Korean particles that depend on the sound
-//! before them never touch a variable; the page's own code holds no sentence.
+//! Checks that all locales have the same keys and variables and follow the typography rules, and that the
+//! page's code has no untranslated text.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use super::{File, Report};
 
 const LOCALES: [&str; 3] = ["en", "ko", "ja"];
 
-/// Particles with two forms, which may not follow a variable: nobody knows how it is read.
+/// Korean particles whose form depends on the preceding sound, so they cannot follow a variable.
 const TWO_FORM: [&str; 11] = ["은", "는", "이", "가", "을", "를", "과", "와", "으로", "로", "이라"];
 
 pub fn locales(files: &[File], report: &mut Report) {
@@ -20,7 +20,7 @@ pub fn locales(files: &[File], report: &mut Report) {
         };
         match serde_json::from_str::<BTreeMap<String, String>>(&file.text) {
             Ok(map) => {
-                check_words(locale, &name, &map, report);
+                check_typography(locale, &name, &map, report);
                 all.insert(locale, map);
             }
             Err(why) => report.error(&name, why.line(), why.to_string()),
@@ -48,7 +48,7 @@ pub fn locales(files: &[File], report: &mut Report) {
     }
 }
 
-fn check_words(locale: &str, name: &str, map: &BTreeMap<String, String>, report: &mut Report) {
+fn check_typography(locale: &str, name: &str, map: &BTreeMap<String, String>, report: &mut Report) {
     for (key, text) in map {
         if text.contains(['!', '！']) && !text.contains("!=") {
             report.error(name, 1, format!("{key:?} has an exclamation mark"));
@@ -70,7 +70,7 @@ fn check_words(locale: &str, name: &str, map: &BTreeMap<String, String>, report:
     }
 }
 
-/// The names in braces, sorted; of `{n|one|many}` the name is `n`.
+/// Returns the sorted variable names of a message. The name in `{n|one|many}` is `n`.
 fn variables(text: &str) -> Vec<String> {
     let mut names: Vec<String> = text
         .split('{')
@@ -83,8 +83,7 @@ fn variables(text: &str) -> Vec<String> {
     names
 }
 
-/// A quoted text inside `html!` is a sentence that nobody can translate. Texts of the originals (`code`) and single
-/// marks are let through by having no lower-case word of three letters with a space beside it.
+/// Reports literal text in `html!` and message keys that are missing from the English locale.
 pub fn page_strings(files: &[File], report: &mut Report) {
     for file in files.iter().filter(|f| f.name.starts_with("web/src/") && f.name.ends_with(".rs")) {
         if file.name.ends_with("tests.rs") {
@@ -123,9 +122,9 @@ pub fn page_strings(files: &[File], report: &mut Report) {
     }
 }
 
-/// A literal child of html!: `{ "…" }` or `{"…"}`.
+/// Returns a literal child of `html!`: `{ "…" }` or `{"…"}`.
 fn braced(code: &str) -> Option<&str> {
-    // Names of the originals stay English and say so; what is an attribute's value is not a child.
+    // Upstream's names are not translated, and are marked as English.
     if code.contains("lang=\"en\"") {
         return None;
     }
@@ -139,7 +138,7 @@ fn braced(code: &str) -> Option<&str> {
     rest[end + 1..].trim_start().starts_with('}').then_some(&rest[..end])
 }
 
-/// The literal keys of `t.s("…")` and `t.f("…", …)` on one line.
+/// Returns the literal keys of `t.s("…")` and `t.f("…", …)` on one line.
 fn keys(line: &str) -> Vec<&str> {
     ["t.s(\"", "t.f(\""]
         .iter()
@@ -159,7 +158,7 @@ mod tests {
             ("bad".to_string(), "{key}를 씁니다".to_string()),
             ("good".to_string(), "{key} 필드를 씁니다, {rev}까지".to_string()),
         ]);
-        check_words("ko", "ko.json", &map, &mut report);
+        check_typography("ko", "ko.json", &map, &mut report);
         assert_eq!(report.errors, ["ko.json:1: \"bad\": the particle 를 touches a variable"]);
     }
 

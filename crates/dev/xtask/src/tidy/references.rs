@@ -1,12 +1,12 @@
-//! Nothing refers outside the repository; the links of the documents resolve.
+//! Checks that no file refers to a path outside the repository, and that Markdown links resolve.
 
 use super::{File, Report};
 use crate::sh::root;
 
 pub fn outside(files: &[File], report: &mut Report) {
-    // Put together here, so that this file does not find itself.
+    // Concatenated so that this file passes the check.
     let words = [concat!("/", "work/"), concat!("..", "/shared"), concat!("/", "root/")];
-    // What the originals printed names the home folder of the world it was printed in.
+    // Recordings contain the home directory of the sandbox they were made in.
     for file in files.iter().filter(|f| !f.name.starts_with("tests/golden/")) {
         for (number, line) in file.text.lines().enumerate() {
             for word in words {
@@ -18,7 +18,7 @@ pub fn outside(files: &[File], report: &mut Report) {
     }
 }
 
-/// Relative links of Markdown files: the file must be there.
+/// Reports relative Markdown links to files that do not exist.
 pub fn links(files: &[File], report: &mut Report) {
     for file in files.iter().filter(|f| f.name.ends_with(".md")) {
         let dir = match file.name.rfind('/') {
@@ -39,14 +39,14 @@ pub fn links(files: &[File], report: &mut Report) {
                     continue;
                 }
                 if !dir.join(path).exists() {
-                    report.error(&file.name, number + 1, format!("the link {link:?} leads nowhere"));
+                    report.error(&file.name, number + 1, format!("the link {link:?} is broken"));
                 }
             }
         }
     }
 }
 
-/// What stands in `](…)` on one line.
+/// Returns the targets of the Markdown links on one line.
 fn targets(line: &str) -> Vec<&str> {
     line.split("](")
         .skip(1)

@@ -1,0 +1,97 @@
+//! Checks the dependencies between crates against the layout in ARCHITECTURE.md.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use super::Report;
+use crate::sh::{self, Result, cargo};
+
+/// A crate may depend on its own group and on the groups before it.
+const GROUPS: [&str; 6] = ["base", "etcd", "kubernetes", "terminal", "app", "dev"];
+
+/// Crates that only the listed crates and the `app` and `dev` groups may use. Clients reach a server over
+/// the simulated network.
+const RESTRICTED: [(&str, &[&str]); 5] = [
+    ("etcd/raft", &["etcd/server", "etcd/checker"]),
+    ("etcd/mvcc", &["etcd/server", "etcd/checker"]),
+    ("etcd/server", &["etcd/checker"]),
+    ("kubernetes/storage", &["kubernetes/apiserver"]),
+    ("kubernetes/apiserver", &[]),
+];
+
+/// The page and the crates of plain types that it shares with the engine. They depend only on each other.
+const PAGE: [&str; 3] = ["web", "app/protocol", "base/trace"];
+
+/// Third-party crates that need a browser. Only `web` may use them.
+const BROWSER: [&str; 6] = ["yew", "web-sys", "js-sys", "wasm-bindgen", "wasm-bindgen-futures", "gloo"];
+
+/// The dependencies of each crate, excluding dev-dependencies. A workspace crate is named by its directory
+/// (`etcd/raft`, `web`), any other by its package.
+pub type Workspace = BTreeMap<String, Vec<String>>;
+
+/// Reads the workspace with `cargo metadata`.
+pub fn workspace() -> Result<Workspace> {
+    let json = sh::output(&mut cargo(&["metadata", "--no-deps", "--format-version", "1"]))?;
+    let metadata: serde_json::Value = serde_json::from_str(&json).map_err(|e| e.to_string())?;
+    let directory = |path: &serde_json::Value| {
+        let path = Path::new(path.as_str()?).strip_prefix(metadata["workspace_root"].as_str()?).ok()?;
+        let path = path.to_string_lossy().replace('\\', "/");
+        Some(path.trim_start_matches("crates/").trim_end_matches("/Cargo.toml").to_owned())
+    };
+    let package = |package: &serde_json::Value| {
+        let dependencies = package["dependencies"].as_array()?.iter().filter(|d| d["kind"] != "dev");
+        let names = dependencies.map(|d| directory(&d["path"]).or(d["name"].as_str().map(str::to_owned)));
+        Some((directory(&package["manifest_path"])?, names.collect::<Option<_>>()?))
+    };
+    let packages = metadata["packages"].as_array().and_then(|all| all.iter().map(package).collect());
+    packages.ok_or_else(|| "unexpected output from cargo metadata".into())
+}
+
+/// Reports crates outside the groups and forbidden dependencies.
+pub fn check(workspace: &Workspace, report: &mut Report) {
+    for (name, dependencies) in workspace {
+        let manifest = format!("{}{name}/Cargo.toml", if name == "web" { "" } else { "crates/" });
+        if name != "web" && group(name).is_none() {
+            report.error(&manifest, 1, format!("a crate belongs in one of the groups {GROUPS:?}"));
+        }
+        for dependency in dependencies.iter().filter(|d| !is_allowed(name, d)) {
+            report.error(&manifest, 1, format!("{name} may not depend on {dependency}"));
+        }
+    }
+}
+
+fn group(name: &str) -> Option<usize> {
+    let (group, _) = name.split_once('/')?;
+    GROUPS.iter().position(|g| *g == group)
+}
+
+fn is_allowed(name: &str, dependency: &str) -> bool {
+    if group(dependency).is_none() {
+        return name == "web" || !BROWSER.contains(&dependency);
+    }
+    if PAGE.contains(&name) && !PAGE.contains(&dependency) {
+        return false;
+    }
+    match RESTRICTED.iter().find(|(restricted, _)| *restricted == dependency) {
+        Some((_, users)) => users.contains(&name) || group(name) >= group("app/"),
+        None => name == "web" || group(dependency) <= group(name),
+    }
+}
+
+#[test]
+fn dependencies_point_down_and_clients_do_not_link_servers() {
+    for (name, dependency, allowed) in [
+        ("etcd/raft", "base/wire", true),
+        ("base/wire", "etcd/client", false),
+        ("terminal/kubectl", "kubernetes/client", true),
+        ("terminal/kubectl", "kubernetes/apiserver", false),
+        ("kubernetes/storage", "etcd/server", false),
+        ("app/cluster", "etcd/server", true),
+        ("app/protocol", "base/sim", false),
+        ("app/engine", "js-sys", false),
+        ("web", "app/protocol", true),
+        ("web", "app/session", false),
+    ] {
+        assert_eq!(is_allowed(name, dependency), allowed, "{name} -> {dependency}");
+    }
+}
