@@ -2,7 +2,7 @@
 
 use crate::process::{ProcId, ProcState};
 use crate::{
-    Disk, Latencies, Net, Process, Rng, Time, Trace, disk::DiskState, net::NetState, trace::TraceState,
+    Disk, Latencies, Net, Process, Rng, Time, Trace, disk::DiskState, net::NetState, recorder::TraceState,
 };
 use core::future::Future;
 use core::pin::Pin;
