@@ -51,7 +51,6 @@ pub enum RevisionError {
     #[error(
         "operation {later} at revision {later_revision} began after operation {earlier} had returned with revision {earlier_revision}"
     )]
-    /// An operation began after another had returned, and is at an earlier revision.
     Backwards {
         /// Index of the one that returned first.
         earlier: usize,
@@ -62,6 +61,16 @@ pub enum RevisionError {
         /// The revision it was answered with: a lower one.
         later_revision: i64,
     },
+}
+
+/// No linearization was found for the operations on a key.
+#[derive(Debug, thiserror::Error)]
+#[error("key {key:?}: {verdict:?}")]
+pub struct LinearizabilityError {
+    /// The first key that failed the check.
+    pub key: Bytes,
+    /// A violation, or [`Verdict::Unknown`] if the search reached its step limit.
+    pub verdict: Verdict,
 }
 
 impl History {
@@ -85,7 +94,7 @@ impl History {
     ///
     /// # Errors
     /// The key and what was found.
-    pub fn check_linearizable(&self, max_steps: u64) -> Result<(), (Bytes, Verdict)> {
+    pub fn check_linearizable(&self, max_steps: u64) -> Result<(), LinearizabilityError> {
         let mut keys: BTreeMap<Bytes, Vec<Operation<RegisterInput, RegisterOutput>>> = BTreeMap::new();
         for n in &self.0.borrow().all {
             // A read without an answer says nothing.
@@ -94,9 +103,9 @@ impl History {
             }
         }
         for (key, ops) in keys {
-            let v = linearizability::check(&Register, &ops, max_steps);
-            if !v.is_ok() {
-                return Err((key, v));
+            let verdict = linearizability::check(&Register, &ops, max_steps);
+            if !verdict.is_ok() {
+                return Err(LinearizabilityError { key, verdict });
             }
         }
         Ok(())
@@ -240,21 +249,16 @@ impl NotingClient {
         new: Bytes,
     ) -> Result<bool, Status> {
         let i = self.begin(key, RegisterInput::Cas { expected: expected.clone(), new: new.clone() });
-        let compare = match expected {
-            Some(v) => Compare {
-                result: CompareResult::Equal as i32,
-                target: CompareTarget::Value as i32,
-                key: key.clone(),
-                target_union: Some(TargetUnion::Value(v)),
-                ..Default::default()
-            },
-            None => Compare {
-                result: CompareResult::Equal as i32,
-                target: CompareTarget::Version as i32,
-                key: key.clone(),
-                target_union: Some(TargetUnion::Version(0)),
-                ..Default::default()
-            },
+        let (target, operand) = match expected {
+            Some(v) => (CompareTarget::Value, TargetUnion::Value(v)),
+            None => (CompareTarget::Version, TargetUnion::Version(0)),
+        };
+        let compare = Compare {
+            result: CompareResult::Equal as i32,
+            target: target as i32,
+            key: key.clone(),
+            target_union: Some(operand),
+            ..Default::default()
         };
         let put = PutRequest { key: key.clone(), value: new, ..Default::default() };
         let put = RequestOp { request: Some(request_op::Request::RequestPut(put)) };

@@ -238,7 +238,7 @@ impl Channel {
         self.conn.close();
         let calls = core::mem::take(&mut *self.calls.borrow_mut());
         for tx in calls.into_values() {
-            let lost = Status::new(Code::Unavailable, "error reading from server: EOF");
+            let lost = connection_lost();
             let _ = tx.unbounded_send(Incoming::End(Err(lost))); // the caller may have given up
         }
     }
@@ -275,10 +275,7 @@ impl Call {
     /// Sends a message's bytes.
     pub(crate) fn send(&self, message: Bytes, ctx: Option<Ctx>) -> Result<(), Status> {
         let frames = Frame::data(self.stream, message, false);
-        self.channel
-            .conn
-            .send_now(http2::join(&frames), ctx)
-            .map_err(|_| Status::new(Code::Unavailable, "error reading from server: EOF"))
+        self.channel.conn.send_now(http2::join(&frames), ctx).map_err(|_| connection_lost())
     }
 
     /// Says that no more messages follow.
@@ -297,4 +294,9 @@ impl Drop for Call {
             let _ = self.channel.conn.send_now(Frame::cancel(self.stream).encode(), None); // nothing to cancel then
         }
     }
+}
+
+/// Returns the status that grpc-go reports when the connection closes during a call.
+pub(crate) fn connection_lost() -> Status {
+    Status::new(Code::Unavailable, "error reading from server: EOF")
 }

@@ -1,5 +1,6 @@
 //! Renewing leases (clientv3 `lease.go`): once, or every third of the TTL while somebody holds the [`KeepAlive`].
 
+use crate::connection::connection_lost;
 use crate::{Client, Stream};
 use core::time::Duration;
 use sim::{Ctx, Time};
@@ -33,7 +34,7 @@ async fn once(client: &Client, ctx: Option<Ctx>, id: i64) -> Result<LeaseKeepAli
     let stream: LeaseStream = Stream::open(client, ctx, PATH).await?;
     stream.send(&LeaseKeepAliveRequest { id })?;
     stream.close_send();
-    stream.recv().await?.ok_or_else(|| Status::new(Code::Unavailable, "error reading from server: EOF"))
+    stream.recv().await?.ok_or_else(connection_lost)
 }
 
 /// A lease kept alive: [`KeepAlive::recv`] sends the renewals as it waits and hands out their answers.
@@ -88,9 +89,8 @@ impl KeepAlive {
         if self.stream.is_none() {
             self.stream = Some(Stream::open(&self.client, self.ctx, PATH).await?);
         }
-        let lost = || Status::new(Code::Unavailable, "error reading from server: EOF");
-        let stream = self.stream.as_ref().ok_or_else(lost)?;
+        let stream = self.stream.as_ref().ok_or_else(connection_lost)?;
         stream.send(&LeaseKeepAliveRequest { id: self.id })?;
-        stream.recv().await?.ok_or_else(lost)
+        stream.recv().await?.ok_or_else(connection_lost)
     }
 }

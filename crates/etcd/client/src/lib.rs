@@ -17,6 +17,7 @@ mod connection;
 pub mod http2;
 mod lease;
 mod retry;
+mod rpc;
 mod stream;
 mod urls;
 mod watch;
@@ -120,39 +121,6 @@ impl Client {
         })
     }
 
-    /// KV.Range. Repeated on Unavailable.
-    pub async fn range(&self, ctx: Option<Ctx>, req: RangeRequest) -> Result<RangeResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.KV/Range", RetryPolicy::Repeatable, req).await
-    }
-
-    /// KV.Put. Not repeated once it may have been received.
-    pub async fn put(&self, ctx: Option<Ctx>, req: PutRequest) -> Result<PutResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.KV/Put", RetryPolicy::NonRepeatable, req).await
-    }
-
-    /// KV.DeleteRange. Not repeated once it may have been received.
-    pub async fn delete_range(
-        &self,
-        ctx: Option<Ctx>,
-        req: DeleteRangeRequest,
-    ) -> Result<DeleteRangeResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.KV/DeleteRange", RetryPolicy::NonRepeatable, req).await
-    }
-
-    /// KV.Txn. Not repeated once it may have been received.
-    pub async fn txn(&self, ctx: Option<Ctx>, req: TxnRequest) -> Result<TxnResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.KV/Txn", RetryPolicy::NonRepeatable, req).await
-    }
-
-    /// KV.Compact. Not repeated once it may have been received.
-    pub async fn compact(
-        &self,
-        ctx: Option<Ctx>,
-        req: CompactionRequest,
-    ) -> Result<CompactionResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.KV/Compact", RetryPolicy::NonRepeatable, req).await
-    }
-
     /// Opens a Watch stream: the raw messages of the API. [`Client::watcher`] is the comfortable form.
     pub async fn watch(&self, ctx: Option<Ctx>) -> Result<Watch, Status> {
         Watch::open(self, ctx).await
@@ -161,42 +129,6 @@ impl Client {
     /// Watches a key or range, going on by itself after a lost connection (clientv3's `Watch`).
     pub fn watcher(&self, ctx: Option<Ctx>, options: WatchOptions) -> Watcher {
         Watcher::new(self.clone(), ctx, options)
-    }
-
-    /// Lease.LeaseGrant. Repeated on Unavailable.
-    pub async fn lease_grant(
-        &self,
-        ctx: Option<Ctx>,
-        req: LeaseGrantRequest,
-    ) -> Result<LeaseGrantResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Lease/LeaseGrant", RetryPolicy::Repeatable, req).await
-    }
-
-    /// Lease.LeaseRevoke. Repeated on Unavailable.
-    pub async fn lease_revoke(
-        &self,
-        ctx: Option<Ctx>,
-        req: LeaseRevokeRequest,
-    ) -> Result<LeaseRevokeResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Lease/LeaseRevoke", RetryPolicy::Repeatable, req).await
-    }
-
-    /// Lease.LeaseTimeToLive. Repeated on Unavailable.
-    pub async fn lease_time_to_live(
-        &self,
-        ctx: Option<Ctx>,
-        req: LeaseTimeToLiveRequest,
-    ) -> Result<LeaseTimeToLiveResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Lease/LeaseTimeToLive", RetryPolicy::Repeatable, req).await
-    }
-
-    /// Lease.LeaseLeases. Repeated on Unavailable.
-    pub async fn lease_leases(
-        &self,
-        ctx: Option<Ctx>,
-        req: LeaseLeasesRequest,
-    ) -> Result<LeaseLeasesResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Lease/LeaseLeases", RetryPolicy::Repeatable, req).await
     }
 
     /// Renews a lease once (clientv3's `KeepAliveOnce`).
@@ -214,98 +146,6 @@ impl Client {
     /// Renews a lease every third of its TTL until the [`KeepAlive`] is dropped (clientv3's `KeepAlive`).
     pub fn lease_keep_alive(&self, ctx: Option<Ctx>, id: i64) -> KeepAlive {
         KeepAlive::new(self.clone(), ctx, id)
-    }
-
-    /// Cluster.MemberAdd.
-    pub async fn member_add(
-        &self,
-        ctx: Option<Ctx>,
-        req: MemberAddRequest,
-    ) -> Result<MemberAddResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Cluster/MemberAdd", RetryPolicy::NonRepeatable, req).await
-    }
-
-    /// Cluster.MemberRemove.
-    pub async fn member_remove(
-        &self,
-        ctx: Option<Ctx>,
-        req: MemberRemoveRequest,
-    ) -> Result<MemberRemoveResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Cluster/MemberRemove", RetryPolicy::NonRepeatable, req).await
-    }
-
-    /// Cluster.MemberUpdate.
-    pub async fn member_update(
-        &self,
-        ctx: Option<Ctx>,
-        req: MemberUpdateRequest,
-    ) -> Result<MemberUpdateResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Cluster/MemberUpdate", RetryPolicy::NonRepeatable, req).await
-    }
-
-    /// Cluster.MemberPromote.
-    pub async fn member_promote(
-        &self,
-        ctx: Option<Ctx>,
-        req: MemberPromoteRequest,
-    ) -> Result<MemberPromoteResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Cluster/MemberPromote", RetryPolicy::NonRepeatable, req).await
-    }
-
-    /// Cluster.MemberList. Repeated on Unavailable.
-    pub async fn member_list(
-        &self,
-        ctx: Option<Ctx>,
-        req: MemberListRequest,
-    ) -> Result<MemberListResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Cluster/MemberList", RetryPolicy::Repeatable, req).await
-    }
-
-    /// Maintenance.Status. Repeated on Unavailable.
-    pub async fn status(&self, ctx: Option<Ctx>, req: StatusRequest) -> Result<StatusResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Maintenance/Status", RetryPolicy::Repeatable, req).await
-    }
-
-    /// Maintenance.Alarm. Repeated on Unavailable.
-    pub async fn alarm(&self, ctx: Option<Ctx>, req: AlarmRequest) -> Result<AlarmResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Maintenance/Alarm", RetryPolicy::Repeatable, req).await
-    }
-
-    /// Maintenance.HashKV. Repeated on Unavailable.
-    pub async fn hash_kv(&self, ctx: Option<Ctx>, req: HashKVRequest) -> Result<HashKVResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Maintenance/HashKV", RetryPolicy::Repeatable, req).await
-    }
-
-    /// Maintenance.Hash. Repeated on Unavailable.
-    pub async fn hash(&self, ctx: Option<Ctx>, req: HashRequest) -> Result<HashResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Maintenance/Hash", RetryPolicy::Repeatable, req).await
-    }
-
-    /// Maintenance.Defragment. Not repeated once it may have been received.
-    pub async fn defragment(
-        &self,
-        ctx: Option<Ctx>,
-        req: DefragmentRequest,
-    ) -> Result<DefragmentResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Maintenance/Defragment", RetryPolicy::NonRepeatable, req).await
-    }
-
-    /// Maintenance.MoveLeader. Repeated on Unavailable.
-    pub async fn move_leader(
-        &self,
-        ctx: Option<Ctx>,
-        req: MoveLeaderRequest,
-    ) -> Result<MoveLeaderResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Maintenance/MoveLeader", RetryPolicy::Repeatable, req).await
-    }
-
-    /// Maintenance.Downgrade. Not repeated once it may have been received.
-    pub async fn downgrade(
-        &self,
-        ctx: Option<Ctx>,
-        req: DowngradeRequest,
-    ) -> Result<DowngradeResponse, Status> {
-        self.unary(ctx, "/etcdserverpb.Maintenance/Downgrade", RetryPolicy::NonRepeatable, req).await
     }
 
     /// Maintenance.Snapshot: a stream of the backend file's bytes.

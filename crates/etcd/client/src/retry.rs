@@ -3,7 +3,7 @@
 //! A read is repeated while the answer is Unavailable; a write is not, since it may have happened. Either is repeated when
 //! the *server's* own deadline passed but the caller's has not. After every quorum of attempts the client waits 25 ms ± 10 %.
 
-use crate::connection::Incoming;
+use crate::connection::{Incoming, connection_lost};
 use crate::{Client, MAX_CALL_RECV, MAX_CALL_SEND, deadline_exceeded};
 use core::cell::{Cell, RefCell};
 use core::time::Duration;
@@ -152,7 +152,7 @@ async fn once<Resp: prost::Message + Default>(
                     )
                 });
             }
-            None => return Err(Status::new(Code::Unavailable, "error reading from server: EOF")),
+            None => return Err(connection_lost()),
         }
     }
 }

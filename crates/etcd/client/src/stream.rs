@@ -1,13 +1,13 @@
 //! A streaming call: messages both ways until either side ends it.
 
-use crate::connection::{Call, Incoming};
+use crate::connection::{Call, Incoming, connection_lost};
 use crate::{Client, MAX_CALL_RECV};
 use core::cell::RefCell;
 use core::marker::PhantomData;
 use futures::StreamExt;
 use sim::Ctx;
 use wire::grpc::{Messages, encode_message, request_headers};
-use wire::rpc::{Code, Status};
+use wire::rpc::Status;
 
 /// An open streaming call. Dropping it cancels it at the server.
 pub struct Stream<Req, Resp> {
@@ -74,7 +74,7 @@ impl<Req: prost::Message, Resp: prost::Message + Default> Stream<Req, Resp> {
                     self.call.borrow().ended.set(true);
                     return status.map(|()| None);
                 }
-                None => return Err(Status::new(Code::Unavailable, "error reading from server: EOF")),
+                None => return Err(connection_lost()),
             }
         }
     }

@@ -103,7 +103,6 @@ pub struct Watcher {
     ctx: Option<Ctx>,
     options: WatchOptions,
     stream: Option<Watch>,
-    watch_id: Option<i64>,
     next_revision: i64,
     created: bool,
     ended: bool,
@@ -121,7 +120,6 @@ impl Watcher {
             next_revision: options.start_revision,
             options,
             stream: None,
-            watch_id: None,
             created: false,
             ended: false,
             progress_wanted: false,
@@ -166,11 +164,6 @@ impl Watcher {
         self.last_ctx
     }
 
-    /// The first revision that was not seen yet.
-    pub fn next_revision(&self) -> i64 {
-        self.next_revision
-    }
-
     /// The next response with events, progress, or a cancellation (`canceled`, with `compact_revision` when history is gone);
     /// `None` after the last. Dropping the future loses nothing.
     ///
@@ -181,7 +174,6 @@ impl Watcher {
             if self.stream.is_none() {
                 match Watch::open(&self.client, self.ctx).await {
                     Ok(s) => {
-                        self.watch_id = None;
                         self.fragments.clear();
                         let created = s.create(self.create_request());
                         self.stream = Some(s);
@@ -233,7 +225,6 @@ impl Watcher {
     fn take(&mut self, mut resp: WatchResponse) -> Option<WatchResponse> {
         let revision = resp.header.as_ref().map_or(0, |h| h.revision);
         if resp.created && !resp.canceled {
-            self.watch_id = Some(resp.watch_id);
             self.backoff = Duration::from_millis(1);
             if self.next_revision == 0 {
                 self.next_revision = revision + 1;

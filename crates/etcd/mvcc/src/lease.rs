@@ -7,13 +7,14 @@
 use crate::backend::{Bucket, Write};
 use crate::range::KeyRange;
 use crate::store::Store;
+use crate::txn::header;
 use crate::write_txn::WriteTxn;
 use bytes::Bytes;
 use prost::Message;
 use std::collections::{BTreeMap, BTreeSet};
 use wire::etcdserverpb::{
     LeaseCheckpointRequest, LeaseCheckpointResponse, LeaseGrantRequest, LeaseGrantResponse,
-    LeaseRevokeRequest, LeaseRevokeResponse, ResponseHeader,
+    LeaseRevokeRequest, LeaseRevokeResponse,
 };
 use wire::leasepb;
 use wire::rpc::{Status, errors};
@@ -51,11 +52,6 @@ impl Lease {
     /// Seconds granted.
     pub fn ttl(&self) -> i64 {
         self.ttl
-    }
-
-    /// When it expires; `None` on a member that does not count time.
-    pub fn expiry(&self) -> Option<u64> {
-        self.expiry
     }
 
     /// Nanoseconds left, negative when it has expired; the largest number on a member that does not count time.
@@ -279,10 +275,6 @@ impl Lessor {
 }
 
 impl Store {
-    fn lease_header(&self) -> Option<ResponseHeader> {
-        Some(ResponseHeader { revision: self.current_rev, ..ResponseHeader::default() })
-    }
-
     /// Grants a lease. The id is chosen before the request goes through Raft.
     ///
     /// # Errors
@@ -304,7 +296,7 @@ impl Store {
         if self.lessor.primary {
             self.lessor.refresh(r.id, now, 0);
         }
-        Ok(LeaseGrantResponse { header: self.lease_header(), id: r.id, ttl, error: String::new() })
+        Ok(LeaseGrantResponse { header: header(self.current_rev), id: r.id, ttl, error: String::new() })
     }
 
     /// Revokes a lease: its keys are deleted in order and in one revision.
@@ -322,7 +314,7 @@ impl Store {
         txn.s.lessor.forget(r.id);
         txn.s.tx.push(Write::Delete(Bucket::Lease, row_key(r.id)));
         txn.end();
-        Ok(LeaseRevokeResponse { header: self.lease_header() })
+        Ok(LeaseRevokeResponse { header: header(self.current_rev) })
     }
 
     /// Notes the remaining time of leases. etcd proposes this only with the feature LeaseCheckpoint, off by default.
@@ -339,7 +331,7 @@ impl Store {
                 self.tx.push(l.row());
             }
         }
-        Ok(LeaseCheckpointResponse { header: self.lease_header() })
+        Ok(LeaseCheckpointResponse { header: header(self.current_rev) })
     }
 }
 

@@ -14,8 +14,7 @@
 
 pub mod backend;
 pub mod bolt;
-pub mod check;
-mod compact;
+mod compaction;
 mod hash;
 mod index;
 mod key_index;
@@ -24,17 +23,16 @@ mod range;
 mod revision;
 mod store;
 pub mod txn;
+pub mod validate;
 mod watch;
 mod write_txn;
 
 pub use backend::{Backend, Bucket, Write};
-pub use compact::{COMPACTION_BATCH, CompactionStep};
+pub use compaction::{COMPACTION_BATCH, CompactionStep};
 pub use hash::KeyValueHash;
 pub use key_index::{Generation, KeyIndex};
 pub use lease::{Lessor, Renewal};
 pub use range::{KeyRange, prefix_end};
 pub use revision::{BucketKey, Revision};
 pub use store::{Config, Counters, Row, Store};
-pub use watch::{
-    INVALID_WATCH_ID, MAX_WATCHERS_PER_SYNC, StreamId, WATCH_BATCH_MAX_REVS, WatcherState, WatcherView,
-};
+pub use watch::{INVALID_WATCH_ID, MAX_WATCHERS_PER_SYNC, StreamId, WATCH_BATCH_MAX_REVS};

@@ -1,7 +1,7 @@
 //! The store of one member: index, rows, leases, watchers, and the writes that wait for the backend.
 
 use crate::backend::{Backend, BatchTx, Bucket, Write, meta};
-use crate::compact::Compaction;
+use crate::compaction::Compaction;
 use crate::hash::KeyValueHash;
 use crate::index::TreeIndex;
 use crate::key_index::KeyIndex;
@@ -30,7 +30,7 @@ impl Default for Config {
     fn default() -> Config {
         Config {
             min_lease_ttl: 2,
-            watch_fragment_bytes: crate::check::MAX_REQUEST_BYTES + crate::check::GRPC_OVERHEAD_BYTES,
+            watch_fragment_bytes: crate::validate::MAX_REQUEST_BYTES + crate::validate::GRPC_OVERHEAD_BYTES,
             watch_buffer: 128,
         }
     }

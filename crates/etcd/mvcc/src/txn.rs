@@ -150,7 +150,7 @@ pub fn remove_needless_ranges(r: &mut TxnRequest) {
     }
 }
 
-fn header(revision: i64) -> Option<ResponseHeader> {
+pub(crate) fn header(revision: i64) -> Option<ResponseHeader> {
     Some(ResponseHeader { revision, ..ResponseHeader::default() })
 }
 
@@ -159,31 +159,19 @@ fn branch(r: &TxnRequest, holds: bool) -> &[RequestOp] {
 }
 
 fn compare_kv(c: &Compare, kv: &KeyValue) -> bool {
-    let u = &c.target_union;
-    // A given value of another kind than the target counts as not given.
-    let given = |v: Option<i64>| v.unwrap_or(0);
-    let ord = match CompareTarget::try_from(c.target) {
-        Ok(CompareTarget::Value) => match u {
-            Some(TargetUnion::Value(v)) => kv.value.cmp(v),
-            _ => kv.value.cmp(&Bytes::new()),
-        },
-        Ok(CompareTarget::Create) => kv.create_revision.cmp(&given(match u {
-            Some(TargetUnion::CreateRevision(v)) => Some(*v),
-            _ => None,
-        })),
-        Ok(CompareTarget::Mod) => kv.mod_revision.cmp(&given(match u {
-            Some(TargetUnion::ModRevision(v)) => Some(*v),
-            _ => None,
-        })),
-        Ok(CompareTarget::Version) => kv.version.cmp(&given(match u {
-            Some(TargetUnion::Version(v)) => Some(*v),
-            _ => None,
-        })),
-        Ok(CompareTarget::Lease) => kv.lease.cmp(&given(match u {
-            Some(TargetUnion::Lease(v)) => Some(*v),
-            _ => None,
-        })),
-        Err(_) => std::cmp::Ordering::Equal,
+    // If the operand does not match the target, the comparison uses the zero value.
+    let ord = match (CompareTarget::try_from(c.target), &c.target_union) {
+        (Ok(CompareTarget::Value), Some(TargetUnion::Value(v))) => kv.value.cmp(v),
+        (Ok(CompareTarget::Value), _) => kv.value.cmp(&Bytes::new()),
+        (Ok(CompareTarget::Create), Some(TargetUnion::CreateRevision(v))) => kv.create_revision.cmp(v),
+        (Ok(CompareTarget::Create), _) => kv.create_revision.cmp(&0),
+        (Ok(CompareTarget::Mod), Some(TargetUnion::ModRevision(v))) => kv.mod_revision.cmp(v),
+        (Ok(CompareTarget::Mod), _) => kv.mod_revision.cmp(&0),
+        (Ok(CompareTarget::Version), Some(TargetUnion::Version(v))) => kv.version.cmp(v),
+        (Ok(CompareTarget::Version), _) => kv.version.cmp(&0),
+        (Ok(CompareTarget::Lease), Some(TargetUnion::Lease(v))) => kv.lease.cmp(v),
+        (Ok(CompareTarget::Lease), _) => kv.lease.cmp(&0),
+        (Err(_), _) => std::cmp::Ordering::Equal,
     };
     match CompareResult::try_from(c.result) {
         Ok(CompareResult::Equal) => ord.is_eq(),

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};
 use wire::etcdserverpb::request_op::Request;
 use wire::etcdserverpb::{DeleteRangeRequest, PutRequest, RangeRequest, RequestOp, TxnRequest};
-use wire::rpc::{Error, Status, errors};
+use wire::rpc::{Status, errors};
 
 /// Default of `--max-txn-ops`.
 pub const MAX_TXN_OPS: u32 = 128;
@@ -20,7 +20,13 @@ pub const GRPC_OVERHEAD_BYTES: u64 = 512 * 1024;
 /// # Errors
 /// `key is not provided`, `invalid sort option`.
 pub fn range_request(r: &RangeRequest) -> Result<(), Status> {
-    check_range(r).map_err(Status::from)
+    if r.key.is_empty() {
+        return Err(errors::EMPTY_KEY.into());
+    }
+    if SortOrder::try_from(r.sort_order).is_err() || SortTarget::try_from(r.sort_target).is_err() {
+        return Err(errors::INVALID_SORT_OPTION.into());
+    }
+    Ok(())
 }
 
 /// Checks a put.
@@ -28,7 +34,16 @@ pub fn range_request(r: &RangeRequest) -> Result<(), Status> {
 /// # Errors
 /// `key is not provided`, `value is provided`, `lease is provided`.
 pub fn put_request(r: &PutRequest) -> Result<(), Status> {
-    check_put(r).map_err(Status::from)
+    if r.key.is_empty() {
+        return Err(errors::EMPTY_KEY.into());
+    }
+    if r.ignore_value && !r.value.is_empty() {
+        return Err(errors::VALUE_PROVIDED.into());
+    }
+    if r.ignore_lease && r.lease != 0 {
+        return Err(errors::LEASE_PROVIDED.into());
+    }
+    Ok(())
 }
 
 /// Checks a deletion.
@@ -36,7 +51,7 @@ pub fn put_request(r: &PutRequest) -> Result<(), Status> {
 /// # Errors
 /// `key is not provided`.
 pub fn delete_request(r: &DeleteRangeRequest) -> Result<(), Status> {
-    check_delete(r).map_err(Status::from)
+    if r.key.is_empty() { Err(errors::EMPTY_KEY.into()) } else { Ok(()) }
 }
 
 /// Checks a transaction: sizes (with what nesting leaves of `max_ops`), keys, kinds, and overlaps of puts with puts and
@@ -52,47 +67,20 @@ pub fn txn_request(r: &TxnRequest, max_ops: u32) -> Result<(), Status> {
     Ok(())
 }
 
-fn check_range(r: &RangeRequest) -> Result<(), Error> {
-    if r.key.is_empty() {
-        return Err(errors::EMPTY_KEY);
-    }
-    if SortOrder::try_from(r.sort_order).is_err() || SortTarget::try_from(r.sort_target).is_err() {
-        return Err(errors::INVALID_SORT_OPTION);
-    }
-    Ok(())
-}
-
-fn check_put(r: &PutRequest) -> Result<(), Error> {
-    if r.key.is_empty() {
-        return Err(errors::EMPTY_KEY);
-    }
-    if r.ignore_value && !r.value.is_empty() {
-        return Err(errors::VALUE_PROVIDED);
-    }
-    if r.ignore_lease && r.lease != 0 {
-        return Err(errors::LEASE_PROVIDED);
-    }
-    Ok(())
-}
-
-fn check_delete(r: &DeleteRangeRequest) -> Result<(), Error> {
-    if r.key.is_empty() { Err(errors::EMPTY_KEY) } else { Ok(()) }
-}
-
-fn check_txn(r: &TxnRequest, max_ops: u32) -> Result<(), Error> {
+fn check_txn(r: &TxnRequest, max_ops: u32) -> Result<(), Status> {
     let ops = r.compare.len().max(r.success.len()).max(r.failure.len());
     let Some(left) = u32::try_from(ops).ok().and_then(|ops| max_ops.checked_sub(ops)) else {
-        return Err(errors::TOO_MANY_OPS);
+        return Err(errors::TOO_MANY_OPS.into());
     };
     if r.compare.iter().any(|c| c.key.is_empty()) {
-        return Err(errors::EMPTY_KEY);
+        return Err(errors::EMPTY_KEY.into());
     }
     r.success.iter().chain(&r.failure).try_for_each(|op| match &op.request {
-        Some(Request::RequestRange(r)) => check_range(r),
-        Some(Request::RequestPut(r)) => check_put(r),
-        Some(Request::RequestDeleteRange(r)) => check_delete(r),
+        Some(Request::RequestRange(r)) => range_request(r),
+        Some(Request::RequestPut(r)) => put_request(r),
+        Some(Request::RequestDeleteRange(r)) => delete_request(r),
         Some(Request::RequestTxn(r)) => check_txn(r, left),
-        None => Err(errors::KEY_NOT_FOUND),
+        None => Err(errors::KEY_NOT_FOUND.into()),
     })
 }
 
@@ -107,7 +95,7 @@ impl Deletes {
     }
 }
 
-fn check_intervals(ops: &[RequestOp]) -> Result<(BTreeSet<Bytes>, Deletes), Error> {
+fn check_intervals(ops: &[RequestOp]) -> Result<(BTreeSet<Bytes>, Deletes), Status> {
     let mut dels = Deletes::default();
     for op in ops {
         if let Some(Request::RequestDeleteRange(d)) = &op.request {
@@ -121,14 +109,14 @@ fn check_intervals(ops: &[RequestOp]) -> Result<(BTreeSet<Bytes>, Deletes), Erro
         let (else_puts, else_dels) = check_intervals(&t.failure)?;
         for k in &then_puts {
             if puts.contains(k) || dels.intersects(k) {
-                return Err(errors::DUPLICATE_KEY);
+                return Err(errors::DUPLICATE_KEY.into());
             }
             puts.insert(k.clone());
         }
         for k in &else_puts {
             // Only one of the two branches will run, so they may share a key.
             if (puts.contains(k) && !then_puts.contains(k)) || dels.intersects(k) {
-                return Err(errors::DUPLICATE_KEY);
+                return Err(errors::DUPLICATE_KEY.into());
             }
             puts.insert(k.clone());
         }
@@ -138,7 +126,7 @@ fn check_intervals(ops: &[RequestOp]) -> Result<(BTreeSet<Bytes>, Deletes), Erro
     for op in ops {
         let Some(Request::RequestPut(p)) = &op.request else { continue };
         if dels.intersects(&p.key) || !puts.insert(p.key.clone()) {
-            return Err(errors::DUPLICATE_KEY);
+            return Err(errors::DUPLICATE_KEY.into());
         }
     }
     Ok((puts, dels))

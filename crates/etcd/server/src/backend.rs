@@ -74,10 +74,7 @@ impl DiskBackend {
 
     /// Writes the rows that are left to a new file and puts it in the old one's place.
     pub fn rewrite(&mut self) {
-        let all = record(&self.rows.snapshot());
-        let mut whole = BytesMut::new();
-        all.iter().for_each(|p| whole.extend_from_slice(p));
-        self.disk.replace(FILE, whole.freeze());
+        self.disk.replace(FILE, record(&self.rows.snapshot()).concat().into());
     }
 
     /// As etcd's defragmentation: the rows in a new file, whose size is what they need.

@@ -4,24 +4,15 @@
 //! the end, as in etcd's own Procfile. [`Shared`] holds what the world knows about the members from outside, so that it
 //! survives their crashes: logs, side tables of the trace, and how far everybody's backend is durable.
 
-use crate::member::{
-    EntryView, LogLine, Member, MemberStatus, Peer, QUOTA_BACKEND_BYTES, Retention, push_line,
-};
+use crate::member::{EntryView, LogLine, Member, MemberStatus, Peer, Shared};
 use crate::metrics::Figures;
 use crate::wal::Wal;
-use crate::{Tuning, id};
+use crate::{ClusterConfig, api, id};
 use bytes::Bytes;
-use core::cell::RefCell;
 use etcd_client::Client;
-use sim::{Ctx, Process, Sim, Span};
-use std::collections::BTreeMap;
+use sim::{Process, Sim};
 use std::rc::Rc;
-use wire::raftpb::{Entry, HardState};
-
-/// Payloads that are remembered so that members share them.
-const SHARED_PAYLOADS: usize = 8192;
-/// Revisions whose trace contexts are remembered.
-const FOLLOWED_REVISIONS: usize = 4096;
+use wire::raftpb::HardState;
 
 /// Name, client URL and peer URL of member `index`.
 fn place(index: u32) -> (String, String, String) {
@@ -32,111 +23,10 @@ fn place(index: u32) -> (String, String, String) {
     (format!("m{}", index + 1), url("2379"), url("2380"))
 }
 
-/// What a cluster is started with.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ClusterConfig {
-    /// How many members: 1, 3 or 5 (any number up to 9 works).
-    pub members: u32,
-    /// `--initial-cluster-token`.
-    pub token: String,
-    /// `--quota-backend-bytes`.
-    pub quota_backend_bytes: u64,
-    /// `--auto-compaction-retention`, as `--auto-compaction-mode` reads it.
-    pub retention: Option<Retention>,
-    /// Times and limits.
-    pub tuning: Tuning,
-}
-
-impl Default for ClusterConfig {
-    /// Three members, etcd's own defaults.
-    fn default() -> ClusterConfig {
-        ClusterConfig {
-            members: 3,
-            token: "etcd-cluster".into(),
-            quota_backend_bytes: QUOTA_BACKEND_BYTES,
-            retention: None,
-            tuning: Tuning::default(),
-        }
-    }
-}
-
-/// See the module's text.
-pub(crate) struct Shared {
-    pub sim: Sim,
-    pub cluster_id: u64,
-    pub quota: u64,
-    pub retention: Option<Retention>,
-    pub tuning: Tuning,
-    /// Everybody who was ever started; a member's index is its place here.
-    peers: RefCell<Vec<Rc<Peer>>>,
-    payloads: RefCell<BTreeMap<(u64, u64), Bytes>>,
-    revisions: RefCell<BTreeMap<i64, Ctx>>,
-    /// Spans of requests that are about to be appended, by request id.
-    pub append_spans: RefCell<BTreeMap<u64, Span>>,
-}
-
-impl Shared {
-    /// Member `index`.
-    pub(crate) fn peer(&self, index: usize) -> Rc<Peer> {
-        self.peers.borrow()[index].clone()
-    }
-
-    /// The member with this id, if it was ever started.
-    pub(crate) fn peer_by_id(&self, id: u64) -> Option<Rc<Peer>> {
-        self.peers.borrow().iter().find(|p| p.id == id).cloned()
-    }
-
-    /// Everybody.
-    pub(crate) fn peers(&self) -> Vec<Rc<Peer>> {
-        self.peers.borrow().clone()
-    }
-
-    pub(crate) fn log(&self, index: usize, level: &'static str, text: String) {
-        let line = LogLine { time: self.sim.now(), level, text };
-        push_line(&mut self.peer(index).log.borrow_mut(), line);
-    }
-
-    /// Remembers the payloads that a leader sends.
-    pub(crate) fn note_payloads(&self, entries: &[Entry]) {
-        let mut known = self.payloads.borrow_mut();
-        for e in entries {
-            if let Some(d) = e.data.as_ref().filter(|d| d.len() >= 256) {
-                known.entry((e.index, e.term)).or_insert_with(|| d.clone());
-            }
-        }
-        while known.len() > SHARED_PAYLOADS {
-            known.pop_first();
-        }
-    }
-
-    /// Replaces payloads that just arrived by the leader's own bytes, which are the same, so that they are held once.
-    pub(crate) fn share_payloads(&self, entries: &mut [Entry]) {
-        let known = self.payloads.borrow();
-        for e in entries {
-            if let Some(d) = known.get(&(e.index, e.term))
-                && e.data.as_ref() == Some(d)
-            {
-                e.data = Some(d.clone());
-            }
-        }
-    }
-
-    /// Remembers which request made the revisions after `before` up to `revision`.
-    pub(crate) fn note_revision(&self, revision: i64, before: i64, ctx: Ctx) {
-        if revision > before {
-            let mut known = self.revisions.borrow_mut();
-            known.entry(revision).or_insert(ctx);
-            while known.len() > FOLLOWED_REVISIONS {
-                known.pop_first();
-            }
-        }
-    }
-
-    /// The request that made a revision, if it is followed.
-    pub(crate) fn revision_ctx(&self, revision: i64) -> Option<Ctx> {
-        self.revisions.borrow().get(&revision).copied()
-    }
-}
+/// No running member knows the peer URL given to [`Cluster::join`].
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[error("error validating peerURLs: member count is unequal")]
+pub struct UnknownPeerUrl;
 
 /// A running cluster. Clones are handles to the same one.
 #[derive(Clone)]
@@ -156,7 +46,7 @@ impl Cluster {
             let id = id::member_id(core::slice::from_ref(&peer_url), &config.token);
             Rc::new(Peer::new(sim.process(&name), id, client_url, peer_url, false))
         };
-        Cluster::of(sim, &config, (0..config.members).map(peer).collect())
+        Cluster::with_peers(sim, &config, (0..config.members).map(peer).collect())
     }
 
     /// One member called `name`, as the process `place`.
@@ -165,25 +55,31 @@ impl Cluster {
         let id = id::member_id(core::slice::from_ref(&peer_url), &config.token);
         let mut peer = Peer::new(sim.process(place), id, client_url, peer_url, false);
         peer.name = name.to_owned();
-        Cluster::of(sim, &config, vec![Rc::new(peer)])
+        Cluster::with_peers(sim, &config, vec![Rc::new(peer)])
     }
 
-    fn of(sim: &Sim, config: &ClusterConfig, peers: Vec<Rc<Peer>>) -> Cluster {
-        let ids: Vec<u64> = peers.iter().map(|p| p.id).collect();
-        let shared = Rc::new(Shared {
-            sim: sim.clone(),
-            cluster_id: id::cluster_id(&ids),
-            quota: config.quota_backend_bytes,
-            retention: config.retention,
-            tuning: config.tuning,
-            payloads: RefCell::default(),
-            revisions: RefCell::default(),
-            append_spans: RefCell::default(),
-            peers: RefCell::new(peers),
-        });
-        let cluster = Cluster { shared };
-        (0..cluster.len()).for_each(|index| Member::start(&cluster.shared, index));
+    fn with_peers(sim: &Sim, config: &ClusterConfig, peers: Vec<Rc<Peer>>) -> Cluster {
+        let cluster = Cluster { shared: Rc::new(Shared::new(sim, config.clone(), peers)) };
+        (0..cluster.len()).for_each(|index| cluster.start_member(index));
         cluster
+    }
+
+    /// Opens a member's ports, loads its disk and serves requests. The process exits if the disk is unreadable.
+    fn start_member(&self, index: usize) {
+        let shared = self.shared.clone();
+        let ports = api::listen(&shared, index);
+        self.process(index).spawn(async move {
+            match Member::load(&shared, index).await {
+                Ok((member, wal)) => {
+                    member.run(wal);
+                    api::serve(&member, ports);
+                }
+                Err(e) => {
+                    shared.log(index, "fatal", e.to_string());
+                    shared.peer(index).process.crash();
+                }
+            }
+        });
     }
 
     /// Starts a new member that the cluster was told of (`member add`) with this peer URL; it gets the log or a snapshot from
@@ -191,18 +87,18 @@ impl Cluster {
     ///
     /// # Errors
     /// When no running member knows that URL, in etcd's words.
-    pub fn join(&self, peer_url: &str) -> Result<usize, String> {
+    pub fn join(&self, peer_url: &str) -> Result<usize, UnknownPeerUrl> {
         let index = self.len();
         let known = self.shared.peers().iter().find_map(|p| {
             let m = p.running.borrow().clone()?;
             let members = m.membership.borrow();
             members.members.values().find(|i| i.peer_urls.iter().any(|u| u == peer_url)).map(|i| i.id)
         });
-        let id = known.ok_or("error validating peerURLs: member count is unequal")?;
+        let id = known.ok_or(UnknownPeerUrl)?;
         let (name, client_url, _) = place(u32::try_from(index).unwrap_or(u32::MAX));
         let peer = Peer::new(self.shared.sim.process(&name), id, client_url, peer_url.to_owned(), true);
         self.shared.peers.borrow_mut().push(Rc::new(peer));
-        Member::start(&self.shared, index);
+        self.start_member(index);
         Ok(index)
     }
 
@@ -232,8 +128,8 @@ impl Cluster {
     }
 
     /// Times and limits of all members.
-    pub fn tuning(&self) -> Tuning {
-        self.shared.tuning
+    pub fn tuning(&self) -> &ClusterConfig {
+        &self.shared.config
     }
 
     /// Client URLs of all members.
@@ -282,7 +178,7 @@ impl Cluster {
         let p = self.process(index);
         if !p.alive() {
             p.restart();
-            Member::start(&self.shared, index);
+            self.start_member(index);
         }
     }
 

@@ -7,9 +7,29 @@ const REQUEST_MARGIN: Duration = Duration::from_secs(5);
 /// Longest election timeout.
 const MAX_ELECTION: Duration = Duration::from_secs(50);
 
-/// See the module's text.
+/// Default of `--quota-backend-bytes`.
+pub const QUOTA_BACKEND_BYTES: u64 = 2_147_483_648;
+
+/// What of the history is kept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Tuning {
+pub enum Retention {
+    /// `--auto-compaction-mode=periodic`: as long as this.
+    Time(Duration),
+    /// `--auto-compaction-mode=revision`: so many revisions.
+    Revisions(i64),
+}
+
+/// The configuration of a cluster. All members use the same settings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClusterConfig {
+    /// The initial number of members, 1 to 9.
+    pub members: u32,
+    /// `--initial-cluster-token`
+    pub token: String,
+    /// `--quota-backend-bytes`
+    pub quota_backend_bytes: u64,
+    /// `--auto-compaction-retention`; `None` disables automatic compaction.
+    pub retention: Option<Retention>,
     /// `--heartbeat-interval`, also called a tick.
     pub heartbeat: Duration,
     /// `--election-timeout`: how long a follower waits for its leader, at least; at most twice as long.
@@ -24,20 +44,24 @@ pub struct Tuning {
     pub max_request_bytes: u64,
 }
 
-impl Default for Tuning {
-    fn default() -> Tuning {
-        Tuning {
+impl Default for ClusterConfig {
+    fn default() -> ClusterConfig {
+        ClusterConfig {
+            members: 3,
+            token: "etcd-cluster".into(),
+            quota_backend_bytes: QUOTA_BACKEND_BYTES,
+            retention: None,
             heartbeat: Duration::from_millis(100),
             election: Duration::from_secs(1),
             snapshot_count: 10_000,
             catch_up_entries: 5000,
-            max_txn_ops: mvcc::check::MAX_TXN_OPS,
-            max_request_bytes: mvcc::check::MAX_REQUEST_BYTES,
+            max_txn_ops: mvcc::validate::MAX_TXN_OPS,
+            max_request_bytes: mvcc::validate::MAX_REQUEST_BYTES,
         }
     }
 }
 
-impl Tuning {
+impl ClusterConfig {
     /// What etcd says of times that do not fit together.
     ///
     /// # Errors
@@ -75,7 +99,7 @@ impl Tuning {
 
     /// Largest message a member takes.
     pub(crate) fn max_message_bytes(&self) -> u64 {
-        self.max_request_bytes.saturating_add(mvcc::check::GRPC_OVERHEAD_BYTES)
+        self.max_request_bytes.saturating_add(mvcc::validate::GRPC_OVERHEAD_BYTES)
     }
 
     /// What the store is told: the shortest lease is one and a half election timeouts, in whole seconds.

@@ -59,12 +59,12 @@ impl ClusterConfig {
                         n => u64::try_from(n).unwrap_or(u64::MAX),
                     };
                 }
-                "heartbeat-interval" => self.tuning.heartbeat = Duration::from_millis(number(name, value)?),
-                "election-timeout" => self.tuning.election = Duration::from_millis(number(name, value)?),
-                "snapshot-count" => self.tuning.snapshot_count = number(name, value)?,
-                "snapshot-catchup-entries" => self.tuning.catch_up_entries = number(name, value)?,
-                "max-txn-ops" => self.tuning.max_txn_ops = number(name, value)?,
-                "max-request-bytes" => self.tuning.max_request_bytes = number(name, value)?,
+                "heartbeat-interval" => self.heartbeat = Duration::from_millis(number(name, value)?),
+                "election-timeout" => self.election = Duration::from_millis(number(name, value)?),
+                "snapshot-count" => self.snapshot_count = number(name, value)?,
+                "snapshot-catchup-entries" => self.catch_up_entries = number(name, value)?,
+                "max-txn-ops" => self.max_txn_ops = number(name, value)?,
+                "max-request-bytes" => self.max_request_bytes = number(name, value)?,
                 "auto-compaction-mode" if matches!(value, "periodic" | "revision") => mode = value,
                 "auto-compaction-mode" => return Err(format!("unknown auto-compaction-mode {value:?}")),
                 "auto-compaction-retention" => keep = value,
@@ -75,7 +75,7 @@ impl ClusterConfig {
             }
         }
         self.retention = retention(mode, keep)?;
-        self.tuning.check()?;
+        self.check()?;
         Ok(self)
     }
 }
@@ -158,26 +158,26 @@ mod tests {
 
     #[test]
     fn times_and_limits() {
-        let tuning = |line: &str| ClusterConfig::default().with_flags(line).map(|c| c.tuning);
-        let slow = tuning("--heartbeat-interval=500 --election-timeout=5000").unwrap();
+        let config = |line: &str| ClusterConfig::default().with_flags(line);
+        let slow = config("--heartbeat-interval=500 --election-timeout=5000").unwrap();
         assert_eq!((slow.election_ticks(), slow.request_timeout()), (10, Duration::from_secs(15)));
         assert_eq!(slow.store().min_lease_ttl, 8);
-        assert_eq!(crate::Tuning::default().store(), mvcc::Config::default());
+        assert_eq!(ClusterConfig::default().store(), mvcc::Config::default());
         assert_eq!(
-            tuning("--heartbeat-interval=300"),
+            config("--heartbeat-interval=300"),
             Err("--election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[300ms]"
                 .into())
         );
         assert_eq!(
-            tuning("--election-timeout=60000"),
+            config("--election-timeout=60000"),
             Err("--election-timeout[60000ms] is too long, and should be set less than 50000ms".into())
         );
         assert_eq!(
-            tuning("--heartbeat-interval 0"),
+            config("--heartbeat-interval 0"),
             Err("--heartbeat-interval must be >0 (set to 0ms)".into())
         );
         assert_eq!(
-            tuning("--snapshot-count=-1"),
+            config("--snapshot-count=-1"),
             Err("invalid value \"-1\" for flag -snapshot-count: parse error".into())
         );
     }

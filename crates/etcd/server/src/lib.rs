@@ -19,17 +19,15 @@ mod config;
 mod flags;
 pub mod id;
 mod member;
-pub mod membership;
+mod membership;
 pub mod metrics;
 mod notify;
 mod snapshot;
 mod standalone;
 pub mod wal;
 
-pub use cluster::{Cluster, ClusterConfig};
-pub use config::Tuning;
-pub use member::{
-    CLUSTER_VERSION, EntryView, FollowerView, LogLine, MemberStatus, QUOTA_BACKEND_BYTES, Retention, VERSION,
-};
+pub use cluster::{Cluster, UnknownPeerUrl};
+pub use config::{ClusterConfig, QUOTA_BACKEND_BYTES, Retention};
+pub use member::{CLUSTER_VERSION, EntryView, FollowerView, LogLine, MemberStatus, VERSION};
 pub use snapshot::{SnapshotStatus, hash_of};
 pub use standalone::{Alone, Running};

@@ -307,14 +307,9 @@ impl Wal {
 
     /// The frame of an entry as it stands in the log, for showing.
     pub fn entry_frame(&self, e: &Entry) -> Bytes {
-        let mut out = Vec::new();
-        let mut crc = 0;
         let mut rope = Rope::default();
-        frame(&mut rope, &mut crc, ENTRY, &entry_head(e), e.data.as_ref());
-        for p in rope.finish() {
-            out.extend_from_slice(&p);
-        }
-        out.into()
+        frame(&mut rope, &mut 0, ENTRY, &entry_head(e), e.data.as_ref());
+        rope.finish().concat().into()
     }
 }
 

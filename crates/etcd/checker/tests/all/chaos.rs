@@ -133,8 +133,8 @@ fn run(seed: u64) -> (usize, usize, usize) {
     if let Err(e) = checker::replicas::compare(&cluster) {
         panic!("seed {seed}: {e}");
     }
-    if let Err((key, v)) = history.check_linearizable(5_000_000) {
-        panic!("seed {seed}: {key:?}: {v:?}");
+    if let Err(e) = history.check_linearizable(5_000_000) {
+        panic!("seed {seed}: {e}");
     }
     if let Err(e) = history.check_revisions() {
         panic!("seed {seed}: {e}");
@@ -178,7 +178,6 @@ fn stale_reads_are_found() {
         assert_eq!(reader.read_serializable(&k).await.unwrap(), None);
     })
     .unwrap();
-    let (found, _) = history.check_linearizable(1000).unwrap_err();
-    assert_eq!(found, key);
+    assert_eq!(history.check_linearizable(1000).unwrap_err().key, key);
     assert!(history.check_revisions().is_err());
 }

@@ -11,7 +11,7 @@ mod record;
 
 pub use record::{RecordError, decode_records, encode_record};
 
-use crate::revision::{BucketKey, Revision};
+use crate::revision::BucketKey;
 use bytes::Bytes;
 use pages::Pages;
 use prost::Message;
@@ -122,15 +122,6 @@ impl Write {
             Write::Put(_, k, _) | Write::Delete(_, k) => k.clone(),
         }
     }
-
-    /// The bytes of the row's value; `None` for a deletion.
-    pub fn value(&self) -> Option<Bytes> {
-        match self {
-            Write::Row(_, kv) => Some(kv.encode_to_vec().into()),
-            Write::Put(_, _, v) => Some(v.clone()),
-            Write::DeleteRow(_) | Write::Delete(..) => None,
-        }
-    }
 }
 
 /// The writes since the last commit, in order.
@@ -162,11 +153,6 @@ impl BatchTx {
     /// Operations that wait. etcd commits at 10,000.
     pub fn pending(&self) -> u64 {
         self.writes.len() as u64
-    }
-
-    /// The writes that wait, in order.
-    pub fn writes(&self) -> &[Write] {
-        &self.writes
     }
 
     /// Whether something asked for a commit at once (a compaction before it begins and after each of its batches).
@@ -248,11 +234,6 @@ impl Backend {
     /// Rows of bucket `key`, in the order of their revisions.
     pub fn rows(&self) -> impl DoubleEndedIterator<Item = (BucketKey, &Rc<KeyValue>)> {
         self.rows.iter().map(|(k, kv)| (*k, kv))
-    }
-
-    /// Rows of bucket `key` from a revision on.
-    pub fn rows_from(&self, rev: Revision) -> impl DoubleEndedIterator<Item = (BucketKey, &Rc<KeyValue>)> {
-        self.rows.range(BucketKey { rev, tombstone: false }..).map(|(k, kv)| (*k, kv))
     }
 
     /// Rows of any bucket but `key`, in the order of their keys.

@@ -1,7 +1,7 @@
 //! Numbers of a real etcd 3.6.14.
 
 use super::*;
-use crate::compact::{COMPACTION_BATCH, CompactionStep};
+use crate::compaction::{COMPACTION_BATCH, CompactionStep};
 use crate::range::prefix_end;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};

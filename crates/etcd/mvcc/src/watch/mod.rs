@@ -15,10 +15,11 @@ mod stream;
 use crate::range::KeyRange;
 use crate::revision::Revision;
 use crate::store::Store;
+use crate::txn::header;
 use crate::write_txn::Change;
 use group::Group;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use wire::etcdserverpb::{ResponseHeader, WatchResponse};
+use wire::etcdserverpb::WatchResponse;
 use wire::mvccpb::event::EventType;
 use wire::mvccpb::{Event, KeyValue};
 
@@ -38,30 +39,13 @@ type Key = (StreamId, i64);
 
 /// Where a watcher stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum WatcherState {
+enum WatcherState {
     /// Waits for new changes.
     Synced,
     /// Still needs history.
     Unsynced,
     /// Was told that its history is compacted; gets nothing more.
     Compacted,
-}
-
-/// A watcher as others may look at it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WatcherView {
-    /// The client's stream that it was made on.
-    pub stream: StreamId,
-    /// Its id on the stream.
-    pub id: i64,
-    /// What it watches.
-    pub range: KeyRange,
-    /// First revision asked for; 0: from then on.
-    pub start_revision: i64,
-    /// Next revision it may get.
-    pub min_revision: i64,
-    /// Where it stands.
-    pub state: WatcherState,
 }
 
 #[derive(Debug)]
@@ -198,10 +182,6 @@ impl Watchers {
         self.cursor = chosen.last().copied();
         chosen
     }
-}
-
-fn header(revision: i64) -> Option<ResponseHeader> {
-    Some(ResponseHeader { revision, ..ResponseHeader::default() })
 }
 
 /// The event of a row; a tombstone's revision is not in the row and is put in.
@@ -352,22 +332,9 @@ impl Store {
         self.unsynced_watchers()
     }
 
-    /// All watchers, in the order of their streams and ids.
-    pub fn watchers(&self) -> Vec<WatcherView> {
-        let mut out = Vec::new();
-        for (stream, s) in &self.watchers.streams {
-            for (id, w) in &s.watchers {
-                out.push(WatcherView {
-                    stream: *stream,
-                    id: *id,
-                    range: w.range.clone(),
-                    start_revision: w.start_rev,
-                    min_revision: w.min_rev,
-                    state: w.state,
-                });
-            }
-        }
-        out
+    /// Returns the number of watchers on all streams.
+    pub fn watchers(&self) -> usize {
+        self.watchers.streams.values().map(|s| s.watchers.len()).sum()
     }
 }
 

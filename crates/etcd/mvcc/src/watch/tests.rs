@@ -279,7 +279,7 @@ fn a_closed_stream_is_gone() {
     w.create(on("k"));
     w.s.close_watch_stream(w.stream);
     w.put("k", "v");
-    assert_eq!((w.s.watchers().len(), w.s.unsynced_watchers(), w.s.watch_streams()), (0, 0, 0));
+    assert_eq!((w.s.watchers(), w.s.unsynced_watchers(), w.s.watch_streams()), (0, 0, 0));
     assert_eq!(w.s.take_ready_watch_streams(), [StreamId(0); 0]);
     w.create(on("k"));
     assert_eq!(w.lines(), [""; 0]);

@@ -3,7 +3,7 @@
 
 use base64::Engine;
 use bytes::Bytes;
-use mvcc::{CompactionStep, Config, Store, StreamId, check};
+use mvcc::{CompactionStep, Config, Store, StreamId, validate};
 use prost::Message;
 use std::collections::BTreeMap;
 use std::fmt::Debug;
@@ -98,13 +98,15 @@ impl Replay {
 
     fn line(&mut self, l: &Line) -> bool {
         match l.op.as_str() {
-            "put" => self.check(l, |s, q: &PutRequest| check::put_request(q).and_then(|()| s.put(q))),
-            "range" => self.check(l, |s, q: &RangeRequest| check::range_request(q).and_then(|()| s.range(q))),
+            "put" => self.check(l, |s, q: &PutRequest| validate::put_request(q).and_then(|()| s.put(q))),
+            "range" => {
+                self.check(l, |s, q: &RangeRequest| validate::range_request(q).and_then(|()| s.range(q)))
+            }
             "delete_range" => self.check(l, |s, q: &DeleteRangeRequest| {
-                check::delete_request(q).and_then(|()| s.delete_range(q))
+                validate::delete_request(q).and_then(|()| s.delete_range(q))
             }),
             "txn" => self.check(l, |s, q: &TxnRequest| {
-                check::txn_request(q, check::MAX_TXN_OPS).and_then(|()| s.txn(q))
+                validate::txn_request(q, validate::MAX_TXN_OPS).and_then(|()| s.txn(q))
             }),
             "compact" => {
                 let ok = self.check(l, |s, q: &CompactionRequest| s.compact(q));

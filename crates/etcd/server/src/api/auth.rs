@@ -2,16 +2,34 @@
 
 use super::Call;
 use super::kv::mismatched;
-use crate::auth::{Answer, AuthInfo, password};
+use crate::auth::{Answer, AuthInfo, password, token};
 use crate::member::{Applied, Member};
 use sim::Ctx;
 use std::rc::Rc;
 use wire::etcdserverpb::*;
-use wire::rpc::{Code, Status};
+use wire::rpc::{Code, Status, errors};
 
 /// Letters of a simple token before its index.
 const TOKEN_LETTERS: &[u8; 52] = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const TOKEN_LENGTH: usize = 16;
+
+impl Member {
+    /// Who presents a token: nobody without one, or while authentication is off. A token that is not known here yet is waited
+    /// for.
+    ///
+    /// # Errors
+    /// `etcdserver: invalid auth token`
+    pub(crate) async fn who(&self, token: Option<&str>) -> Result<AuthInfo, Status> {
+        let Some(token) = token.filter(|_| self.auth.borrow().enabled()) else {
+            return Ok(AuthInfo::default());
+        };
+        let index = token::index(token).ok_or(errors::INVALID_AUTH_TOKEN)?;
+        let applied = self.raft.apply.until(|| self.raft.applied.get() >= index);
+        let _ = self.sim.timeout(self.shared.config.request_timeout(), applied).await; // then it is unknown
+        let who = self.auth.borrow_mut().token_user(token, self.sim.now());
+        who.ok_or(errors::INVALID_AUTH_TOKEN.into())
+    }
+}
 
 async fn ask(
     m: &Member,

@@ -9,6 +9,7 @@ use base64::engine::DecodePaddingMode;
 use base64::engine::general_purpose::{GeneralPurpose, GeneralPurposeConfig, STANDARD};
 use bytes::{BufMut, Bytes, BytesMut};
 use etcd_client::http2;
+use prost::encoding::{decode_varint, encode_varint};
 use serde_json::Value;
 use sim::Conn;
 use std::rc::Rc;
@@ -99,14 +100,6 @@ fn invalid(text: impl Into<String>) -> Status {
     Status::new(Code::InvalidArgument, text)
 }
 
-fn varint(mut n: u64, out: &mut Vec<u8>) {
-    while n >= 0x80 {
-        out.push(n as u8 | 0x80);
-        n >>= 7;
-    }
-    out.push(n as u8);
-}
-
 /// `prevKv` for `prev_kv`
 fn camel(name: &str) -> String {
     let mut up = false;
@@ -171,7 +164,7 @@ fn field(f: &'static Field, v: &Value, out: &mut Vec<u8>) -> Result<(), Wrong> {
         field: f.name,
         said: ("", format!("invalid value for {kind} field {}: {v}", camel(f.name))),
     };
-    let tag = |wire: u32, out: &mut Vec<u8>| varint(u64::from(f.number << 3 | wire), out);
+    let tag = |wire: u32, out: &mut Vec<u8>| encode_varint(u64::from(f.number << 3 | wire), out);
     let number = |kind: &str| -> Result<u64, Wrong> {
         let text = match v {
             Value::String(s) => s.clone(),
@@ -181,7 +174,7 @@ fn field(f: &'static Field, v: &Value, out: &mut Vec<u8>) -> Result<(), Wrong> {
     };
     let block = |bytes: &[u8], out: &mut Vec<u8>| {
         tag(2, out);
-        varint(bytes.len() as u64, out);
+        encode_varint(bytes.len() as u64, out);
         out.extend_from_slice(bytes);
     };
     let n = match f.kind {
@@ -217,29 +210,16 @@ fn field(f: &'static Field, v: &Value, out: &mut Vec<u8>) -> Result<(), Wrong> {
         Kind::Uint32 => number("uint32")?,
     };
     tag(0, out);
-    varint(n, out);
+    encode_varint(n, out);
     Ok(())
-}
-
-fn read_varint(bytes: &mut &[u8]) -> Option<u64> {
-    let (mut n, mut shift) = (0u64, 0);
-    loop {
-        let (b, rest) = bytes.split_first()?;
-        *bytes = rest;
-        n |= u64::from(b & 0x7f).checked_shl(shift)?;
-        if b & 0x80 == 0 {
-            return Some(n);
-        }
-        shift += 7;
-    }
 }
 
 /// A message's bytes as JSON; zeros are left out. Our own members make them, so they are whole.
 fn decode(m: &'static Message, mut bytes: &[u8]) -> Option<String> {
     let mut values: Vec<Vec<String>> = vec![Vec::new(); m.fields.len()];
     while !bytes.is_empty() {
-        let tag = read_varint(&mut bytes)?;
-        let n = read_varint(&mut bytes)?;
+        let tag = decode_varint(&mut bytes).ok()?;
+        let n = decode_varint(&mut bytes).ok()?;
         let inner = if tag & 7 == 2 {
             let (inner, rest) = bytes.split_at_checked(usize::try_from(n).ok()?)?;
             bytes = rest;
@@ -409,7 +389,7 @@ async fn call(m: &Rc<Member>, req: &Request, conn: &Conn, path: &str) -> Result<
     };
     let mut bytes = Vec::new();
     encode(request, &body, &mut bytes).map_err(|w| w.told(text.trim()))?;
-    let broken = || Status::new(Code::Internal, "the answer cannot be read");
+    let broken = || Status::new(Code::Internal, "malformed response");
     let mut call = Call::open(m, path, &bytes, req).await?;
     if !method.server_streaming {
         let answer = call.next().await?.ok_or_else(broken)?;

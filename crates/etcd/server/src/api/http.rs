@@ -281,7 +281,7 @@ pub(super) async fn post_to_leader(m: &Rc<Member>, path: &str, body: Vec<u8>) ->
             parser.push(&conn.recv().await?.body);
         }
     };
-    m.sim.timeout(m.shared.tuning.request_timeout(), exchange).await.ok().flatten()
+    m.sim.timeout(m.shared.config.request_timeout(), exchange).await.ok().flatten()
 }
 
 impl Member {
@@ -321,7 +321,7 @@ impl Member {
             ("etcd_server_is_learner", i64::from(self.is_learner())),
             ("etcd_server_proposals_committed_total", self.raft.committed.get() as i64),
             ("etcd_server_proposals_applied_total", self.raft.applied.get() as i64),
-            ("etcd_server_quota_backend_bytes", self.shared.quota as i64),
+            ("etcd_server_quota_backend_bytes", self.shared.config.quota_backend_bytes as i64),
             ("etcd_mvcc_db_total_size_in_bytes", backend.rows().size() as i64),
             ("etcd_mvcc_db_total_size_in_use_in_bytes", backend.rows().size_in_use() as i64),
             ("etcd_mvcc_put_total", c.puts as i64),
@@ -335,7 +335,7 @@ impl Member {
             ("etcd_debugging_mvcc_total_put_size_in_bytes", c.put_bytes as i64),
             ("etcd_debugging_mvcc_db_compaction_keys_total", c.compacted as i64),
             ("etcd_debugging_mvcc_watch_stream_total", i64::from(store.watch_streams())),
-            ("etcd_debugging_mvcc_watcher_total", store.watchers().len() as i64),
+            ("etcd_debugging_mvcc_watcher_total", store.watchers() as i64),
             ("etcd_debugging_mvcc_slow_watcher_total", i64::from(store.unsynced_watchers())),
         ];
         samples.extend(plain.map(|(name, value)| Sample(name, String::new(), value)));

@@ -5,11 +5,11 @@ use crate::member::{Applied, Member, put_cost, txn_cost};
 use sim::{Ctx, Stage};
 use std::rc::Rc;
 use wire::etcdserverpb::*;
-use wire::rpc::{Code, Status, errors};
+use wire::rpc::{Code, Status};
 
 /// What cannot happen unless the apply loop answers a request with another's answer.
 pub(super) fn mismatched() -> Status {
-    Status::new(Code::Internal, "etcdserver: answer of another kind")
+    Status::new(Code::Internal, "etcdserver: unexpected apply result")
 }
 
 fn fill(m: &Member, header: &mut Option<ResponseHeader>) {
@@ -23,7 +23,7 @@ pub(super) async fn range(
     ctx: Option<Ctx>,
     r: RangeRequest,
 ) -> Result<RangeResponse, Status> {
-    mvcc::check::range_request(&r)?;
+    mvcc::validate::range_request(&r)?;
     if !r.serializable {
         let span = ctx.map(|c| m.sim.trace().span(&c, "read index", None, m.name()));
         m.linearizable_read().await?;
@@ -51,7 +51,7 @@ pub(super) async fn put(
     r: PutRequest,
 ) -> Result<PutResponse, Status> {
     m.check_quota(put_cost(&r)).await?;
-    mvcc::check::put_request(&r)?;
+    mvcc::validate::put_request(&r)?;
     let req = InternalRaftRequest { put: Some(r), ..Default::default() };
     let Applied::Put(mut resp) = m.raft_request_of(who, ctx, req).await? else { return Err(mismatched()) };
     fill(m, &mut resp.header);
@@ -64,7 +64,7 @@ pub(super) async fn delete_range(
     ctx: Option<Ctx>,
     r: DeleteRangeRequest,
 ) -> Result<DeleteRangeResponse, Status> {
-    mvcc::check::delete_request(&r)?;
+    mvcc::validate::delete_request(&r)?;
     let req = InternalRaftRequest { delete_range: Some(r), ..Default::default() };
     let Applied::DeleteRange(mut resp) = m.raft_request_of(who, ctx, req).await? else {
         return Err(mismatched());
@@ -80,7 +80,7 @@ pub(super) async fn txn(
     r: TxnRequest,
 ) -> Result<TxnResponse, Status> {
     m.check_quota(txn_cost(&r)).await?;
-    mvcc::check::txn_request(&r, m.shared.tuning.max_txn_ops)?;
+    mvcc::validate::txn_request(&r, m.shared.config.max_txn_ops)?;
     let mut resp = if mvcc::txn::is_readonly(&r) {
         if !mvcc::txn::is_serializable(&r) {
             m.linearizable_read().await?;
@@ -117,9 +117,4 @@ pub(super) async fn compact(
     }
     fill(m, &mut resp.header);
     Ok(resp)
-}
-
-/// The text of an error as the gRPC layer has it; used where an error becomes part of a message.
-pub(super) fn no_leader() -> Status {
-    errors::NO_LEADER.into()
 }

@@ -1,7 +1,7 @@
 //! Service Lease (etcd `server/etcdserver/api/v3rpc/lease.go`, `server/etcdserver/v3_server.go`,
 //! `server/lease/leasehttp`): grants and revocations go through Raft, renewals and remaining times through the leader.
 
-use super::kv::{mismatched, no_leader};
+use super::kv::mismatched;
 use super::{Call, http};
 use crate::auth::AuthInfo;
 use crate::member::{Applied, Member};
@@ -78,7 +78,6 @@ pub(super) async fn leases(
 pub(super) async fn keep_alive(call: &mut Call) -> Result<(), Status> {
     let m = call.m.clone();
     while let Some((req, ctx)) = call.next::<LeaseKeepAliveRequest>().await? {
-        // Filled before the renewal.
         let who = m.who(call.token.as_deref()).await?;
         require_user(&m, &who)?;
         m.auth.borrow().may_use_lease(&who, req.id, m.store.borrow().lessor())?;
@@ -95,7 +94,7 @@ pub(super) async fn keep_alive(call: &mut Call) -> Result<(), Status> {
 
 /// Renews a lease here or at the leader.
 async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
-    let deadline = m.sim.now() + m.shared.tuning.request_timeout();
+    let deadline = m.sim.now() + m.shared.config.request_timeout();
     while m.sim.now() < deadline {
         if m.is_leader() {
             match renew_here(m, id).await {
@@ -113,7 +112,7 @@ async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
             _ => m.sim.sleep(RETRY).await,
         }
     }
-    Err(if m.raft.lead.get() == raft::NONE { no_leader() } else { errors::TIMEOUT.into() })
+    Err(if m.raft.lead.get() == raft::NONE { errors::NO_LEADER } else { errors::TIMEOUT }.into())
 }
 
 /// Renews as the primary; `None` when it is not (any more).
@@ -147,7 +146,7 @@ pub(super) async fn time_to_live(
     if r.keys {
         may_read_keys(m, who, r.id)?;
     }
-    let deadline = m.sim.now() + m.shared.tuning.request_timeout();
+    let deadline = m.sim.now() + m.shared.config.request_timeout();
     while m.sim.now() < deadline {
         if m.is_leader() && m.store.borrow().lessor().is_primary() {
             return Ok(time_to_live_here(m, &r));
@@ -162,7 +161,7 @@ pub(super) async fn time_to_live(
         }
         m.sim.sleep(RETRY).await;
     }
-    Err(if m.raft.lead.get() == raft::NONE { no_leader() } else { errors::TIMEOUT.into() })
+    Err(if m.raft.lead.get() == raft::NONE { errors::NO_LEADER } else { errors::TIMEOUT }.into())
 }
 
 /// Answers as the primary. An unknown lease has TTL -1, which is no error.

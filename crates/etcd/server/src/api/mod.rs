@@ -11,8 +11,7 @@ mod lease;
 mod maintenance;
 mod watch;
 
-use crate::cluster::Shared;
-use crate::member::Member;
+use crate::member::{Member, Shared};
 use bytes::Bytes;
 use core::time::Duration;
 use etcd_client::deadline_exceeded;
@@ -149,7 +148,7 @@ fn open(m: &Rc<Member>, conn: &Conn, stream: u32, headers: &Headers) -> Open {
     let token = header(headers, "token").map(|t| t.trim_start_matches("Bearer ").to_owned());
     let (m, conn) = (m.clone(), conn.clone());
     let process = m.process.clone();
-    let largest = u32::try_from(m.shared.tuning.max_message_bytes()).unwrap_or(u32::MAX);
+    let largest = u32::try_from(m.shared.config.max_message_bytes()).unwrap_or(u32::MAX);
     let call = Call { m, conn, stream, path, requires_leader, token, incoming, started: false };
     let task = process.spawn(run(call, timeout));
     Open { tx, messages: Messages::new(largest), task }
@@ -248,7 +247,7 @@ async fn no_leader_for_long(m: &Member, required: bool) {
         if !required {
             core::future::pending::<()>().await;
         }
-        m.sim.sleep(m.shared.tuning.election).await;
+        m.sim.sleep(m.shared.config.election).await;
         without = if m.raft.lead.get() == raft::NONE { without + 1 } else { 0 };
         if without >= MAX_NO_LEADER {
             return;

@@ -100,7 +100,7 @@ async fn refused(call: &Call, req: &WatchRequest) -> Result<Option<WatchResponse
         watch_id: mvcc::INVALID_WATCH_ID,
         canceled: true,
         created: true,
-        cancel_reason: format!("rpc error: code = {} desc = {}", s.code.name(), s.message),
+        cancel_reason: s.to_string(),
         ..WatchResponse::default()
     }))
 }

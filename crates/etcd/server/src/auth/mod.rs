@@ -6,7 +6,7 @@
 
 pub(crate) mod password;
 mod permission;
-mod token;
+pub(crate) mod token;
 
 use bytes::Bytes;
 use mvcc::backend::BatchTx;
@@ -114,11 +114,6 @@ impl AuthStore {
     pub(crate) fn now(&self, who: &AuthInfo) -> AuthInfo {
         let revision = if who.user.is_empty() { 0 } else { self.revision };
         AuthInfo { user: who.user.clone(), revision }
-    }
-
-    /// The user behind a token, and the index that must be applied before the token is known here.
-    pub(crate) fn token_index(token: &str) -> Option<u64> {
-        token::index(token)
     }
 
     /// Who presents a token; `None` if it is unknown or has expired.

@@ -13,7 +13,7 @@ const TTL: Duration = Duration::from_secs(300);
 pub(super) struct Tokens(BTreeMap<String, (String, Time)>);
 
 /// The index in a token: nobody knows it before that entry is applied.
-pub(super) fn index(token: &str) -> Option<u64> {
+pub(crate) fn index(token: &str) -> Option<u64> {
     match token.split('.').collect::<Vec<_>>()[..] {
         [_, index] => index.parse().ok(),
         _ => None,

@@ -77,7 +77,7 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     if e.payload().is_empty() {
         m.raft.first_commit_in_term.notify();
         if m.is_leader() {
-            let election = m.shared.tuning.election;
+            let election = m.shared.config.election;
             let extend = u64::try_from(election.as_nanos()).unwrap_or(0);
             m.store.borrow_mut().lessor_mut().promote(m.nanos(), extend);
             m.lease_wake.notify();

@@ -2,19 +2,11 @@
 
 use super::Member;
 use crate::auth::AuthInfo;
+use crate::config::Retention;
 use core::time::Duration;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use wire::etcdserverpb::{CompactionRequest, InternalRaftRequest};
-
-/// What of the history is kept.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Retention {
-    /// `--auto-compaction-mode=periodic`: as long as this.
-    Time(Duration),
-    /// `--auto-compaction-mode=revision`: so many revisions.
-    Revisions(i64),
-}
 
 const HOUR: Duration = Duration::from_secs(3600);
 /// How often revisions are counted.
@@ -68,6 +60,6 @@ async fn compact(m: &Rc<Member>, revision: i64) -> bool {
     let request = InternalRaftRequest { compaction, ..Default::default() };
     match m.raft_request_of(&AuthInfo::root(), None, request).await {
         Ok(_) => true,
-        Err(why) => why.message.contains("has been compacted"),
+        Err(status) => status.is(wire::rpc::errors::COMPACTED),
     }
 }

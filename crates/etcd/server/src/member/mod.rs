@@ -18,17 +18,18 @@ mod lease_expiry;
 mod propose;
 mod raft_loop;
 mod read_index;
+mod shared;
 mod status;
 
-pub use compactor::Retention;
 pub(crate) use propose::{Applied, Outcome, put_cost, txn_cost};
+pub use shared::LogLine;
+pub(crate) use shared::{Peer, Shared};
 pub use status::{EntryView, FollowerView, MemberStatus};
 
 use crate::auth::AuthStore;
 use crate::backend::DiskBackend;
-use crate::cluster::Shared;
 use crate::id::IdGenerator;
-use crate::membership::{MemberInfo, Membership};
+use crate::membership::Membership;
 use crate::metrics::Metrics;
 use crate::notify::Notify;
 use crate::wal::Wal;
@@ -38,7 +39,7 @@ use mvcc::{Bucket, Store, StreamId};
 use prost::Message as _;
 use raft::{MemoryStorage, RawNode, StateRole};
 use sim::{Process, Sim, Span, Time};
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use wire::etcdserverpb::{AlarmMember, Metadata, ResponseHeader};
 use wire::raftpb::{ConfState, Entry, Snapshot, SnapshotMetadata};
@@ -47,11 +48,6 @@ use wire::raftpb::{ConfState, Entry, Snapshot, SnapshotMetadata};
 pub const VERSION: &str = "3.6.14";
 /// The version the cluster agrees on, and that of the storage format.
 pub const CLUSTER_VERSION: &str = "3.6.0";
-/// Default of `--quota-backend-bytes`.
-pub const QUOTA_BACKEND_BYTES: u64 = 2_147_483_648;
-/// Log lines that are kept for looking at.
-const LOG_LINES: usize = 500;
-
 /// What the Raft loop tells the others.
 #[derive(Default)]
 pub(crate) struct RaftCells {
@@ -133,25 +129,8 @@ pub enum StartError {
 }
 
 impl Member {
-    /// Reads the disk and starts the tasks. A member whose disk is empty begins a new cluster with the others of
-    /// `shared.peers`.
-    pub(crate) fn start(shared: &Rc<Shared>, index: usize) {
-        let (shared, process) = (shared.clone(), shared.peer(index).process.clone());
-        let task = process.clone();
-        let ports = crate::api::listen(&shared, index);
-        process.spawn(async move {
-            match Member::load(&shared, index).await {
-                Ok((member, wal)) => member.run(wal, ports),
-                Err(e) => {
-                    shared.log(index, "fatal", format!("{e}"));
-                    // A member that cannot read its disk ends; the others go on without it.
-                    task.sim().process(task.name()).crash();
-                }
-            }
-        });
-    }
-
-    async fn load(shared: &Rc<Shared>, index: usize) -> Result<(Rc<Member>, Wal), StartError> {
+    /// Recovers a member from its WAL and backend. With an empty disk, an initial member bootstraps a new cluster.
+    pub(crate) async fn load(shared: &Rc<Shared>, index: usize) -> Result<(Rc<Member>, Wal), StartError> {
         let sim = shared.sim.clone();
         let peer = shared.peer(index);
         let (process, id) = (peer.process.clone(), peer.id);
@@ -183,7 +162,7 @@ impl Member {
         let logs = shared.clone();
         let mut node = RawNode::new(raft::Config {
             id,
-            election_tick: shared.tuning.election_ticks(),
+            election_tick: shared.config.election_ticks(),
             heartbeat_tick: 1,
             storage: storage.clone(),
             applied: 0,
@@ -200,11 +179,11 @@ impl Member {
         });
         if bootstrap && !peer.joined {
             let first = shared.peers().into_iter().filter(|p| !p.joined);
-            let mut list: Vec<_> = first.map(|p| (p.id, p.info(false).to_json())).collect();
+            let mut list: Vec<_> = first.map(|p| (p.id, p.info().to_json())).collect();
             list.sort_by_key(|(id, _)| *id);
             node.bootstrap(&list);
         }
-        let mut store = Store::restore(shared.tuning.store(), backend.rows());
+        let mut store = Store::restore(shared.config.store(), backend.rows());
         let auth = AuthStore::restore(backend.rows(), store.batch_tx());
         let u64_of = |key: &[u8]| {
             let v = backend.rows().get(Bucket::Meta, key);
@@ -251,7 +230,8 @@ impl Member {
         Ok((member, wal))
     }
 
-    fn run(self: Rc<Self>, wal: Wal, ports: crate::api::Ports) {
+    /// Spawns the member's background tasks.
+    pub(crate) fn run(self: &Rc<Self>, wal: Wal) {
         *self.shared.peer(self.index).running.borrow_mut() = Some(self.clone());
         let p = self.process.clone();
         let inbox = self.sim.net().bind(&p, p.name());
@@ -262,14 +242,13 @@ impl Member {
         p.spawn(apply::apply_loop(self.clone(), rx));
         p.spawn(backend_loop::commit_loop(self.clone()));
         p.spawn(lease_expiry::expiry_loop(self.clone()));
-        if let Some(keep) = self.shared.retention {
+        if let Some(keep) = self.shared.config.retention {
             p.spawn(compactor::compaction_loop(self.clone(), keep));
         }
         p.spawn(backend_loop::watch_sync_loop(self.clone()));
         p.spawn(read_index::read_loop(self.clone()));
         p.spawn(propose::publish(self.clone()));
         p.spawn(propose::monitor_version(self.clone()));
-        crate::api::serve(&self, ports);
     }
 
     pub(crate) fn name(&self) -> &str {
@@ -315,60 +294,6 @@ impl Member {
     /// Nanoseconds as the lessor counts them: since the world's start, which a restart does not change.
     pub(crate) fn nanos(&self) -> u64 {
         self.sim.now().0
-    }
-}
-
-/// A line of a member's log.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LogLine {
-    /// When.
-    pub time: Time,
-    /// `DEBUG`, `INFO`, `WARN`, `ERROR`, `fatal`.
-    pub level: &'static str,
-    /// What.
-    pub text: String,
-}
-
-/// Appends to a bounded log.
-pub(crate) fn push_line(log: &mut VecDeque<LogLine>, line: LogLine) {
-    if log.len() >= LOG_LINES {
-        log.pop_front();
-    }
-    log.push_back(line);
-}
-
-/// What the world knows of a member from outside, so that it survives its crashes.
-pub(crate) struct Peer {
-    pub name: String,
-    pub id: u64,
-    pub peer_url: String,
-    pub client_url: String,
-    pub process: Process,
-    /// It joined a running cluster: it gets the log from the others instead of beginning one.
-    pub joined: bool,
-    pub running: RefCell<Option<Rc<Member>>>,
-    /// The index up to which its backend is durable.
-    pub durable: Cell<u64>,
-    pub log: RefCell<VecDeque<LogLine>>,
-}
-
-impl Peer {
-    pub fn new(process: Process, id: u64, client_url: String, peer_url: String, joined: bool) -> Peer {
-        let name = process.name().to_owned();
-        let (running, durable, log) = Default::default();
-        Peer { name, id, peer_url, client_url, process, joined, running, durable, log }
-    }
-
-    /// The member as the log has it: at bootstrap without client URLs, which it publishes itself.
-    pub fn info(&self, published: bool) -> MemberInfo {
-        MemberInfo {
-            id: self.id,
-            peer_urls: vec![self.peer_url.clone()],
-            is_learner: false,
-            name: self.name.clone(),
-            client_urls: if published { vec![self.client_url.clone()] } else { Vec::new() },
-            is_promote: false,
-        }
     }
 }
 

@@ -93,7 +93,7 @@ impl Member {
         let id = self.ids.next_id();
         req.header = Some(RequestHeader { id, username: who.user.clone(), auth_revision: who.revision });
         let data: Bytes = req.encode_to_vec().into();
-        if data.len() as u64 > self.shared.tuning.max_request_bytes {
+        if data.len() as u64 > self.shared.config.max_request_bytes {
             return Err(errors::REQUEST_TOO_LARGE.into());
         }
         let (tx, mut rx) = oneshot::channel();
@@ -111,7 +111,7 @@ impl Member {
             span.end();
             self.sim.trace().link(id, next);
         }
-        let left = |m: &Member| (start + m.shared.tuning.request_timeout()).since(m.sim.now());
+        let left = |m: &Member| (start + m.shared.config.request_timeout()).since(m.sim.now());
         let known = self.raft.soft.until(|| self.raft.lead.get() != raft::NONE);
         if self.sim.timeout(left(self), known).await.is_err() {
             self.metrics.proposals_failed.inc();
@@ -143,7 +143,7 @@ impl Member {
 
     /// Why a request that began at `start` may have timed out.
     fn timeout_error(&self, start: Time) -> wire::rpc::Error {
-        let election = self.shared.tuning.election;
+        let election = self.shared.config.election;
         if let Some(elected) = self.raft.elected_at.get() {
             let lost = Time(elected.0.saturating_sub(2 * u64::try_from(election.as_nanos()).unwrap_or(0)));
             if start > lost && start < elected {
@@ -165,7 +165,7 @@ impl Member {
 
     /// Refuses a write that would need more space than the quota leaves, and raises the alarm.
     pub(crate) async fn check_quota(&self, cost: u64) -> Result<(), Status> {
-        if cost == 0 || self.backend.borrow().rows().size() + cost < self.shared.quota {
+        if cost == 0 || self.backend.borrow().rows().size() + cost < self.shared.config.quota_backend_bytes {
             return Ok(());
         }
         let alarm = AlarmRequest {
@@ -209,7 +209,7 @@ pub(super) async fn publish(m: Rc<Member>) {
         if m.raft_request(None, req).await.is_ok() {
             return;
         }
-        m.sim.sleep(m.shared.tuning.heartbeat).await;
+        m.sim.sleep(m.shared.config.heartbeat).await;
     }
 }
 

@@ -3,8 +3,7 @@
 //! Order of one Ready: leader and role are noted; committed entries go to the apply loop; a leader sends its messages; hard
 //! state and entries are written to the WAL and synced; they join the log in memory; a follower sends its messages; advance.
 
-use super::{Apply, Member};
-use crate::cluster::Shared;
+use super::{Apply, Member, Shared};
 use crate::wal::Wal;
 use bytes::Bytes;
 use core::time::Duration;
@@ -25,7 +24,7 @@ const TRIM_EVERY: u64 = 100;
 
 pub(super) async fn tick_loop(m: Rc<Member>) {
     m.check_peers();
-    let ticks = m.shared.tuning.election_ticks();
+    let ticks = m.shared.config.election_ticks();
     // A fresh member does not wait for a whole election timeout.
     if m.shared.peers().len() == 1 {
         for _ in 0..ticks - 1 {
@@ -50,7 +49,7 @@ pub(super) async fn tick_loop(m: Rc<Member>) {
     }
     loop {
         m.raft.wake.notify();
-        m.sim.sleep(m.shared.tuning.heartbeat).await;
+        m.sim.sleep(m.shared.config.heartbeat).await;
         m.check_peers();
         m.node.borrow_mut().tick();
     }
@@ -253,15 +252,15 @@ fn with_state(m: &Member, mut msg: Message) -> Message {
 /// Forgets entries that every member has applied and written, and those that only a member far behind lacks: it will get a
 /// snapshot.
 fn trim(m: &Member, wal: &mut Wal) {
-    let (here, tuning) = (m.shared.peer(m.index).durable.get(), m.shared.tuning);
-    if here.saturating_sub(tuning.catch_up_entries) <= m.log_release.get() + TRIM_EVERY {
+    let (here, config) = (m.shared.peer(m.index).durable.get(), &m.shared.config);
+    if here.saturating_sub(config.catch_up_entries) <= m.log_release.get() + TRIM_EVERY {
         return;
     }
     let peers = m.shared.peers();
     let in_use = peers.iter().filter(|p| m.membership.borrow().members.contains_key(&p.id));
     let everywhere = in_use.map(|p| p.durable.get()).min().unwrap_or(0);
-    let kept = here.saturating_sub(tuning.snapshot_count);
-    let index = everywhere.max(kept).saturating_sub(tuning.catch_up_entries);
+    let kept = here.saturating_sub(config.snapshot_count);
+    let index = everywhere.max(kept).saturating_sub(config.catch_up_entries);
     if index > m.log_release.get() + TRIM_EVERY && index >= m.storage.first_index() {
         m.log_release.set(index);
         m.storage.set_conf_state(index, m.conf_state.borrow().clone());

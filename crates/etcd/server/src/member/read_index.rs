@@ -4,7 +4,6 @@
 //! when this member has applied that far all of them may read.
 
 use super::Member;
-use crate::auth::{AuthInfo, AuthStore};
 use crate::notify::Notify;
 use bytes::Bytes;
 use core::cell::RefCell;
@@ -37,22 +36,6 @@ impl ReadState {
 }
 
 impl Member {
-    /// Who presents a token: nobody without one, or while authentication is off. A token that is not known here yet is waited
-    /// for.
-    ///
-    /// # Errors
-    /// `etcdserver: invalid auth token`
-    pub(crate) async fn who(&self, token: Option<&str>) -> Result<AuthInfo, Status> {
-        let Some(token) = token.filter(|_| self.auth.borrow().enabled()) else {
-            return Ok(AuthInfo::default());
-        };
-        let index = AuthStore::token_index(token).ok_or(errors::INVALID_AUTH_TOKEN)?;
-        let applied = self.raft.apply.until(|| self.raft.applied.get() >= index);
-        let _ = self.sim.timeout(self.shared.tuning.request_timeout(), applied).await; // then it is unknown
-        let who = self.auth.borrow_mut().token_user(token, self.sim.now());
-        who.ok_or(errors::INVALID_AUTH_TOKEN.into())
-    }
-
     /// Returns when this member has applied everything that was committed when this was called.
     ///
     /// # Errors
@@ -97,7 +80,7 @@ async fn current_index(m: &Member) -> Result<u64, Status> {
         m.raft.wake.notify();
     };
     ask();
-    let timeout = m.sim.sleep(m.shared.tuning.request_timeout()).fuse();
+    let timeout = m.sim.sleep(m.shared.config.request_timeout()).fuse();
     let changed = m.raft.leader_changed.past(leader_changed).fuse();
     let first = m.raft.first_commit_in_term.past(first_commit).fuse();
     pin_mut!(timeout, changed, first);

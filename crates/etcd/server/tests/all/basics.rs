@@ -187,11 +187,7 @@ fn maintenance() {
     let leader = w.cluster.leader().unwrap();
     let to = (leader + 1) % 3;
     let id = w.cluster.member_id(to);
-    let c = etcd_client::Client::new(
-        &w.sim,
-        &w.sim.process("client"),
-        vec![w.cluster.client_urls()[leader].clone()],
-    );
+    let c = through(&w, leader);
     w.block(async move { c.move_leader(None, MoveLeaderRequest { target_id: id }).await }).unwrap();
     assert_eq!(w.cluster.leader(), Some(to));
 }

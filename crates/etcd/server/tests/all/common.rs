@@ -74,3 +74,16 @@ pub fn get(k: &str) -> RangeRequest {
 pub fn op_put(k: &str, v: &str) -> RequestOp {
     RequestOp { request: Some(request_op::Request::RequestPut(put(k, v))) }
 }
+
+/// Hashes of all running members at the same revision.
+pub fn hashes_agree(w: &World) {
+    w.run(Duration::from_secs(1));
+    let hashes: Vec<_> =
+        (0..w.cluster.len()).filter_map(|i| w.cluster.with_store(i, |s| s.hash_by_rev(0).unwrap())).collect();
+    assert!(hashes.iter().all(|h| *h == hashes[0]), "{hashes:?}");
+}
+
+/// The process of the client is not the one that crashes.
+pub fn through(w: &World, member: usize) -> Client {
+    Client::new(&w.sim, &w.sim.process("client"), vec![w.cluster.client_urls()[member].clone()])
+}

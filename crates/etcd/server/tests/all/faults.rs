@@ -8,19 +8,6 @@ use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, errors};
 
-/// Hashes of all running members at the same revision.
-fn hashes_agree(w: &World) {
-    w.run(Duration::from_secs(1));
-    let hashes: Vec<_> =
-        (0..w.cluster.len()).filter_map(|i| w.cluster.with_store(i, |s| s.hash_by_rev(0).unwrap())).collect();
-    assert!(hashes.iter().all(|h| *h == hashes[0]), "{hashes:?}");
-}
-
-/// The process of the client is not the one that crashes.
-fn through(w: &World, member: usize) -> etcd_client::Client {
-    etcd_client::Client::new(&w.sim, &w.sim.process("client"), vec![w.cluster.client_urls()[member].clone()])
-}
-
 #[test]
 fn the_leader_crashes_at_each_stage_and_nothing_acknowledged_is_lost() {
     let stages = [

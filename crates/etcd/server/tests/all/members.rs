@@ -23,13 +23,6 @@ fn remove(w: &World, id: u64) -> Result<MemberRemoveResponse, Status> {
     w.block(async move { c.member_remove(None, MemberRemoveRequest { id }).await })
 }
 
-fn hashes_agree(w: &World) {
-    w.run(Duration::from_secs(1));
-    let hash = |i| w.cluster.with_store(i, |s| s.hash_by_rev(0).unwrap());
-    let all: Vec<_> = (0..w.cluster.len()).filter_map(hash).collect();
-    assert!(all.iter().all(|h| *h == all[0]), "{all:?}");
-}
-
 #[test]
 fn a_learner_catches_up_by_a_snapshot_and_gets_a_vote() {
     for seed in 0..4 {
@@ -46,7 +39,7 @@ fn a_learner_catches_up_by_a_snapshot_and_gets_a_vote() {
         assert_eq!(promote(&w, id).unwrap_err(), errors::LEARNER_NOT_READY.status(), "seed {seed}");
         assert_eq!(add(&w, "http://h:1", true).unwrap_err(), errors::TOO_MANY_LEARNERS.status());
         assert_eq!(
-            w.cluster.join("http://h:1"),
+            w.cluster.join("http://h:1").map_err(|e| e.to_string()),
             Err("error validating peerURLs: member count is unequal".into())
         );
         let index = w.cluster.join(FOURTH).unwrap();
@@ -57,11 +50,7 @@ fn a_learner_catches_up_by_a_snapshot_and_gets_a_vote() {
         hashes_agree(&w);
 
         // A learner answers only what needs no majority.
-        let at = etcd_client::Client::new(
-            &w.sim,
-            &w.sim.process("client"),
-            vec![w.cluster.client_urls()[index].clone()],
-        );
+        let at = through(&w, index);
         w.block(async move {
             let refused = errors::NOT_SUPPORTED_FOR_LEARNER.status();
             assert_eq!(at.put(None, put("a", "1")).await.unwrap_err(), refused);

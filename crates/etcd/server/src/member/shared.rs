@@ -1,0 +1,157 @@
+//! Simulation state that outlives member crashes: addresses, log output and the side tables of the trace.
+//!
+//! Real members share nothing, so this has no upstream counterpart.
+
+use super::Member;
+use crate::config::ClusterConfig;
+use crate::membership::MemberInfo;
+use bytes::Bytes;
+use core::cell::{Cell, RefCell};
+use sim::{Ctx, Process, Sim, Span, Time};
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+use wire::raftpb::Entry;
+
+/// Payloads that are remembered so that members share them.
+const SHARED_PAYLOADS: usize = 8192;
+/// Revisions whose trace contexts are remembered.
+const FOLLOWED_REVISIONS: usize = 4096;
+/// Log lines that are kept for looking at.
+const LOG_LINES: usize = 500;
+
+pub(crate) struct Shared {
+    pub sim: Sim,
+    pub cluster_id: u64,
+    pub config: ClusterConfig,
+    /// Everybody who was ever started; a member's index is its place here.
+    pub peers: RefCell<Vec<Rc<Peer>>>,
+    payloads: RefCell<BTreeMap<(u64, u64), Bytes>>,
+    revisions: RefCell<BTreeMap<i64, Ctx>>,
+    /// Spans of requests that are about to be appended, by request id.
+    pub append_spans: RefCell<BTreeMap<u64, Span>>,
+}
+
+impl Shared {
+    pub(crate) fn new(sim: &Sim, config: ClusterConfig, peers: Vec<Rc<Peer>>) -> Shared {
+        let ids: Vec<u64> = peers.iter().map(|p| p.id).collect();
+        Shared {
+            sim: sim.clone(),
+            cluster_id: crate::id::cluster_id(&ids),
+            config,
+            peers: RefCell::new(peers),
+            payloads: RefCell::default(),
+            revisions: RefCell::default(),
+            append_spans: RefCell::default(),
+        }
+    }
+
+    /// Member `index`.
+    pub(crate) fn peer(&self, index: usize) -> Rc<Peer> {
+        self.peers.borrow()[index].clone()
+    }
+
+    /// The member with this id, if it was ever started.
+    pub(crate) fn peer_by_id(&self, id: u64) -> Option<Rc<Peer>> {
+        self.peers.borrow().iter().find(|p| p.id == id).cloned()
+    }
+
+    /// Everybody.
+    pub(crate) fn peers(&self) -> Vec<Rc<Peer>> {
+        self.peers.borrow().clone()
+    }
+
+    pub(crate) fn log(&self, index: usize, level: &'static str, text: String) {
+        let line = LogLine { time: self.sim.now(), level, text };
+        let peer = self.peer(index);
+        let mut log = peer.log.borrow_mut();
+        if log.len() >= LOG_LINES {
+            log.pop_front();
+        }
+        log.push_back(line);
+    }
+
+    /// Remembers the payloads that a leader sends.
+    pub(crate) fn note_payloads(&self, entries: &[Entry]) {
+        let mut known = self.payloads.borrow_mut();
+        for e in entries {
+            if let Some(d) = e.data.as_ref().filter(|d| d.len() >= 256) {
+                known.entry((e.index, e.term)).or_insert_with(|| d.clone());
+            }
+        }
+        while known.len() > SHARED_PAYLOADS {
+            known.pop_first();
+        }
+    }
+
+    /// Replaces payloads that just arrived by the leader's own bytes, which are the same, so that they are held once.
+    pub(crate) fn share_payloads(&self, entries: &mut [Entry]) {
+        let known = self.payloads.borrow();
+        for e in entries {
+            if let Some(d) = known.get(&(e.index, e.term))
+                && e.data.as_ref() == Some(d)
+            {
+                e.data = Some(d.clone());
+            }
+        }
+    }
+
+    /// Remembers which request made the revisions after `before` up to `revision`.
+    pub(crate) fn note_revision(&self, revision: i64, before: i64, ctx: Ctx) {
+        if revision > before {
+            let mut known = self.revisions.borrow_mut();
+            known.entry(revision).or_insert(ctx);
+            while known.len() > FOLLOWED_REVISIONS {
+                known.pop_first();
+            }
+        }
+    }
+
+    /// The request that made a revision, if it is followed.
+    pub(crate) fn revision_ctx(&self, revision: i64) -> Option<Ctx> {
+        self.revisions.borrow().get(&revision).copied()
+    }
+}
+
+/// A line of a member's log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogLine {
+    /// When.
+    pub time: Time,
+    /// `DEBUG`, `INFO`, `WARN`, `ERROR`, `fatal`.
+    pub level: &'static str,
+    /// What.
+    pub text: String,
+}
+
+/// What the world knows of a member from outside, so that it survives its crashes.
+pub(crate) struct Peer {
+    pub name: String,
+    pub id: u64,
+    pub peer_url: String,
+    pub client_url: String,
+    pub process: Process,
+    /// It joined a running cluster: it gets the log from the others instead of beginning one.
+    pub joined: bool,
+    pub running: RefCell<Option<Rc<Member>>>,
+    /// The index up to which its backend is durable.
+    pub durable: Cell<u64>,
+    pub log: RefCell<VecDeque<LogLine>>,
+}
+
+impl Peer {
+    pub fn new(process: Process, id: u64, client_url: String, peer_url: String, joined: bool) -> Peer {
+        let name = process.name().to_owned();
+        let (running, durable, log) = Default::default();
+        Peer { name, id, peer_url, client_url, process, joined, running, durable, log }
+    }
+
+    /// The member as the log has it: at bootstrap without client URLs, which it publishes itself.
+    pub fn info(&self) -> MemberInfo {
+        MemberInfo {
+            id: self.id,
+            peer_urls: vec![self.peer_url.clone()],
+            name: self.name.clone(),
+            ..MemberInfo::default()
+        }
+    }
+}
