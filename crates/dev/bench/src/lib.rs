@@ -3,7 +3,7 @@
 
 #![warn(missing_docs)]
 
-use apiserver::client::HttpClient;
+use kube_client::transport::HttpClient;
 use protocol::Config;
 use session::World;
 use sim::Detail;

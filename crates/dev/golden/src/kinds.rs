@@ -2,8 +2,8 @@
 //! every one of them is what the tests of `kube` and `apiserver` assert (`corpus`, `generated`, `stored`).
 
 use crate::folder;
+use api::validation::{Checked, checked};
 use apimachinery::catalog::{self, Gvk, StorageForm};
-use apimachinery::validation::{Checked, checked};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io::Read;

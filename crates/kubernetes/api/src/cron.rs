@@ -1,6 +1,6 @@
 //! Cron schedules as `github.com/robfig/cron` reads them: five fields, or a descriptor as `@hourly`, `@every 90m`.
 
-use crate::time::{civil, parse_duration};
+use apimachinery::time::{civil, parse_duration};
 
 /// Least and greatest value of minute, hour, day, month, weekday; names from the least on.
 const FIELDS: [(u64, u64, &str); 5] = [
@@ -96,7 +96,7 @@ fn number(text: &str) -> Result<u64, String> {
     match text.parse::<i64>() {
         Ok(n) => u64::try_from(n).map_err(|_| format!("negative number ({n}) not allowed: {text}")),
         Err(_) => {
-            let q = crate::json::go_quote(text);
+            let q = apimachinery::json::go_quote(text);
             Err(format!("failed to parse int from {text}: strconv.Atoi: parsing {q}: invalid syntax"))
         }
     }
@@ -148,7 +148,7 @@ fn range(expr: &str, (min, max, names): (u64, u64, &str)) -> Result<u64, String>
 #[cfg(test)]
 mod tests {
     use super::Schedule;
-    use crate::time::{Time, from_civil};
+    use apimachinery::time::{Time, from_civil};
 
     fn fault(spec: &str) -> Option<String> {
         Schedule::parse(spec).err()

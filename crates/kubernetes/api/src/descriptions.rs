@@ -1,10 +1,10 @@
 //! What types and fields are for, in a sentence each: this project's own words, shown by `kubectl explain`.
 
-use crate::schema::Type;
+use apimachinery::schema::Type;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-static DATA: &str = include_str!("../data/about.tsv");
+static DATA: &str = include_str!("../data/descriptions.tsv");
 
 /// Texts by type (`core/v1.Pod`) and field; the type's own has an empty field.
 fn texts() -> &'static BTreeMap<(&'static str, &'static str), &'static str> {
@@ -39,7 +39,7 @@ pub fn of_field(ty: &Type, field: &str) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
-    use crate::schema::schema;
+    use apimachinery::schema::schema;
 
     #[test]
     fn texts_are_about_what_is_there() {

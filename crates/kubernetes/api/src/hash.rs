@@ -4,9 +4,9 @@
 //! Not modelled here: quantities beyond 18 digits and times inside a template, whose Go form is internal to big numbers
 //! and time zones; their hash is another one than the original's.
 
-use crate::json::Json;
-use crate::quantity::{Format, Quantity};
-use crate::schema::{Field, Kind, Type, schema};
+use apimachinery::json::Json;
+use apimachinery::quantity::{Format, Quantity};
+use apimachinery::schema::{Field, Kind, Type, schema};
 use std::fmt::Write;
 
 /// The letters of generated names (`k8s.io/apimachinery/pkg/util/rand`).
@@ -158,7 +158,7 @@ mod tests {
     #[test]
     fn templates_have_the_hashes_of_the_original() {
         let template = |image: &str| {
-            crate::json!({
+            apimachinery::json!({
                 "metadata": {"labels": {"app": "web"}},
                 "spec": {
                     "containers": [{
@@ -182,7 +182,7 @@ mod tests {
         let port = |name: &str, port: i64, protocol: &str| {
             deep_hash(
                 "core/v1.EndpointPort",
-                &crate::json!({"name": name, "port": port, "protocol": protocol}),
+                &apimachinery::json!({"name": name, "port": port, "protocol": protocol}),
             )
         };
         let ports = [

@@ -1,9 +1,9 @@
 //! Internal types as JSON: some error texts show a value of the API server's internal type, whose JSON has Go's names,
 //! Go's order and every zero value. The table is made from the Go types (`data/internal.tsv`).
 
-use crate::codec::json::{to_text, value_text};
-use crate::json::{append_string, indent_text};
-use crate::object::{Struct, Value};
+use apimachinery::codec::json::{to_text, value_text};
+use apimachinery::json::{append_string, indent_text};
+use apimachinery::object::{Struct, Value};
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
@@ -187,7 +187,7 @@ fn write_value(out: &mut Vec<u8>, kind: &Kind, v: Option<&Value>, parent: Option
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::json;
+    use apimachinery::json;
 
     #[test]
     fn go_names_and_zero_values() {

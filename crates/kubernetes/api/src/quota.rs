@@ -1,10 +1,10 @@
 //! What a ResourceQuota counts: which of its resources an object uses, how much, and whether its scopes take it
 //! (`pkg/quota/v1/evaluator/core`, `k8s.io/apiserver/pkg/quota/v1/generic`).
 
-use crate::object::Struct;
-use crate::quantity::{Format, Quantity};
 use crate::resources::{ResourceList, is_native, list_at, of_pod, qos_class};
-use crate::time::Time;
+use apimachinery::object::Struct;
+use apimachinery::quantity::{Format, Quantity};
+use apimachinery::time::Time;
 use std::collections::{BTreeMap, BTreeSet};
 
 const BY_CLASS: &str = ".storageclass.storage.k8s.io/";

@@ -1,8 +1,8 @@
 //! Resource names and sums over a Pod's containers (`k8s.io/component-helpers/resource`, `pkg/apis/core/helper`,
 //! `pkg/apis/core/helper/qos`).
 
-use crate::object::{Struct, Value};
-use crate::quantity::Quantity;
+use apimachinery::object::{Struct, Value};
+use apimachinery::quantity::Quantity;
 use std::collections::BTreeMap;
 
 /// Amounts by resource name: `cpu`, `memory`.

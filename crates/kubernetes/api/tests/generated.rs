@@ -3,14 +3,14 @@
 //!
 //! `ETCDSCOPE_CASES=file.jsonl.gz` replays another file of the same form and only counts.
 
+use api::{defaults, strategy, validation};
 use apimachinery::catalog::{Gvk, by_kind};
 use apimachinery::codec::json::{FieldValidation, decode_text, encode};
 use apimachinery::codec::{base64_decode, proto};
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
-use apimachinery::status::Status;
 use apimachinery::time::Time;
-use apimachinery::{defaults, strategy, validation};
 use std::collections::BTreeMap;
 use std::io::Read;
 
@@ -35,7 +35,7 @@ const EXACT: &[&str] = &[
 ];
 
 /// The object, or the refusal.
-type Outcome<T> = Result<T, Box<Status>>;
+type Outcome<T> = Result<T, ApiError>;
 
 fn gvk(text: &str) -> Gvk {
     let (av, kind) = text.rsplit_once('/').unwrap();
@@ -49,7 +49,7 @@ fn decode(gvk: &Gvk, text: &str) -> Outcome<Struct> {
             defaults::apply(&mut s);
             Ok(s)
         }
-        Err(e) => Err(Box::new(Status::bad_request(e.to_string()))),
+        Err(e) => Err(ApiError::bad_request(e.to_string())),
     }
 }
 
@@ -59,9 +59,9 @@ fn namespace(gvk: &Gvk, s: &mut Struct) -> Outcome<()> {
         s.set_at("metadata.namespace", want);
     }
     if s.namespace() != want {
-        return Err(Box::new(Status::bad_request(
+        return Err(ApiError::bad_request(
             "the namespace of the provided object does not match the namespace sent on the request",
-        )));
+        ));
     }
     Ok(())
 }
@@ -139,7 +139,8 @@ fn refused(gvk: &Gvk, s: &Struct, errors: &[apimachinery::field::FieldError]) ->
     }
     // The internal Event is core's in both groups.
     let group = if gvk.kind == "Event" { "" } else { gvk.group.as_str() };
-    Err(Box::new(Status::invalid(group, &gvk.kind, s.name(), errors)))
+    let causes: Vec<_> = errors.iter().cloned().map(Into::into).collect();
+    Err(ApiError::invalid(group, &gvk.kind, s.name(), &causes))
 }
 
 fn update(gvk: &Gvk, s: &mut Struct, old: &str, subresource: &str) -> Outcome<()> {
@@ -163,8 +164,8 @@ fn answer(case: &Json, gvk: &Gvk) -> Outcome<Struct> {
 }
 
 /// A Status without its kind, which the recordings leave out.
-fn without_kind(s: &Status) -> Json {
-    let mut j = s.to_json();
+fn without_kind(s: &ApiError) -> Json {
+    let mut j = s.to_value();
     j.remove_at("kind");
     j.remove_at("apiVersion");
     j
@@ -196,7 +197,7 @@ fn check(case: &Json) -> Option<Result<(), String>> {
         (Err(s), _, Some(w)) => {
             let (ours, want) = (s.message.as_str(), w.str_at("message"));
             if ours == want {
-                Err(format!("status\n ours {}\n want {}", s.to_json().to_text(), w.to_text()))
+                Err(format!("status\n ours {}\n want {}", s.to_value().to_text(), w.to_text()))
             } else {
                 Err(format!("status\n ours {ours}\n want {want}"))
             }
@@ -210,7 +211,7 @@ fn as_the_original_answered() {
     let other = std::env::var("ETCDSCOPE_CASES").ok();
     let data = match &other {
         Some(f) => std::fs::read(f).unwrap(),
-        None => include_bytes!("../../../../../tests/golden/generated/cases.jsonl.gz").to_vec(),
+        None => include_bytes!("../../../../tests/golden/generated/cases.jsonl.gz").to_vec(),
     };
     let mut text = String::new();
     flate2::read::GzDecoder::new(&data[..]).read_to_string(&mut text).unwrap();

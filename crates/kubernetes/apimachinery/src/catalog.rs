@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-static DATA: &str = include_str!("../data/catalogue.tsv");
+static DATA: &str = include_str!("../data/catalog.tsv");
 
 /// Group, version and kind: what an object says of itself (`schema.GroupVersionKind`).
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,11 +1,11 @@
 //! `metav1.Status` failures: what every refused request is answered with, in the original's words.
 
-use apimachinery::json::{append_string, go_quote};
+use crate::json::{Json, append_string, go_quote};
 use std::fmt;
 
 /// One cause in `details.causes`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Cause {
+pub struct StatusCause {
     /// Machine-readable, as `FieldValueInvalid`.
     pub reason: String,
     /// What is wrong, without the field's path.
@@ -16,7 +16,7 @@ pub struct Cause {
 
 /// `status.details`: what the failure is about, for programs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Details {
+pub struct StatusDetails {
     /// Name of the object, or of the operation for server timeouts.
     pub name: String,
     /// API group of the resource; empty: core.
@@ -26,7 +26,7 @@ pub struct Details {
     /// Only in successes of deletion.
     pub uid: String,
     /// One for each field that is wrong.
-    pub causes: Vec<Cause>,
+    pub causes: Vec<StatusCause>,
     /// When to try again; 0: no word about it. Also sent as the header `Retry-After`.
     pub retry_after_seconds: i64,
 }
@@ -41,7 +41,7 @@ pub struct ApiError {
     /// What kubectl prints behind `Error from server (…):`.
     pub message: String,
     /// `None` prints no `details` at all.
-    pub details: Option<Box<Details>>,
+    pub details: Option<Box<StatusDetails>>,
     /// `metadata.continue`: a token that continues an expired list inconsistently.
     pub continue_token: Option<String>,
 }
@@ -59,54 +59,43 @@ pub fn qualified(group: &str, resource: &str) -> String {
     if group.is_empty() { resource.to_owned() } else { format!("{resource}.{group}") }
 }
 
-/// One validation error: `field: Type: "value": detail`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FieldFault {
-    /// `spec.containers[0].image`
-    pub field: String,
-    /// As `FieldValueInvalid`.
-    pub reason: String,
-    /// `Required value: …`: the text without the field's path.
-    pub body: String,
-}
-
-impl fmt::Display for FieldFault {
+impl fmt::Display for StatusCause {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.field, self.body)
+        write!(f, "{}: {}", self.field, self.message)
     }
 }
 
-impl From<apimachinery::field::FieldError> for FieldFault {
-    fn from(e: apimachinery::field::FieldError) -> FieldFault {
-        FieldFault { body: e.body(), reason: e.error_type.reason().to_owned(), field: e.field }
+impl From<crate::field::FieldError> for StatusCause {
+    fn from(e: crate::field::FieldError) -> StatusCause {
+        StatusCause { message: e.body(), reason: e.error_type.reason().to_owned(), field: e.field }
     }
 }
 
-impl FieldFault {
+impl StatusCause {
     /// `field.Invalid`; `value` is printed as it is.
-    pub fn invalid(field: &str, value: &str, detail: &str) -> FieldFault {
-        FieldFault {
+    pub fn invalid(field: &str, value: &str, detail: &str) -> StatusCause {
+        StatusCause {
             field: field.into(),
             reason: "FieldValueInvalid".into(),
-            body: format!("Invalid value: {value}: {detail}"),
+            message: format!("Invalid value: {value}: {detail}"),
         }
     }
 
     /// `field.Forbidden`.
-    pub fn forbidden(field: &str, detail: &str) -> FieldFault {
-        FieldFault {
+    pub fn forbidden(field: &str, detail: &str) -> StatusCause {
+        StatusCause {
             field: field.into(),
             reason: "FieldValueForbidden".into(),
-            body: format!("Forbidden: {detail}"),
+            message: format!("Forbidden: {detail}"),
         }
     }
 
     /// `field.Required`.
-    pub fn required(field: &str, detail: &str) -> FieldFault {
-        FieldFault {
+    pub fn required(field: &str, detail: &str) -> StatusCause {
+        StatusCause {
             field: field.into(),
             reason: "FieldValueRequired".into(),
-            body: if detail.is_empty() {
+            message: if detail.is_empty() {
                 "Required value".into()
             } else {
                 format!("Required value: {detail}")
@@ -115,12 +104,12 @@ impl FieldFault {
     }
 
     /// `field.NotSupported`, with the value quoted and the supported values as given.
-    pub fn not_supported(field: &str, value: &str, supported: &[&str]) -> FieldFault {
+    pub fn not_supported(field: &str, value: &str, supported: &[&str]) -> StatusCause {
         let list: Vec<String> = supported.iter().map(|s| format!("{s:?}")).collect();
-        FieldFault {
+        StatusCause {
             field: field.into(),
             reason: "FieldValueNotSupported".into(),
-            body: format!("Unsupported value: {value}: supported values: {}", list.join(", ")),
+            message: format!("Unsupported value: {value}: supported values: {}", list.join(", ")),
         }
     }
 }
@@ -142,13 +131,18 @@ impl ApiError {
         ApiError { code, reason, message: message.into(), details: None, continue_token: None }
     }
 
-    fn with(mut self, details: Details) -> ApiError {
+    fn with(mut self, details: StatusDetails) -> ApiError {
         self.details = Some(Box::new(details));
         self
     }
 
-    fn about(group: &str, resource: &str, name: &str) -> Details {
-        Details { name: name.into(), group: group.into(), kind: resource.into(), ..Details::default() }
+    fn about(group: &str, resource: &str, name: &str) -> StatusDetails {
+        StatusDetails {
+            name: name.into(),
+            group: group.into(),
+            kind: resource.into(),
+            ..StatusDetails::default()
+        }
     }
 
     /// 404 for an object.
@@ -160,7 +154,7 @@ impl ApiError {
     /// 404 for a path below an API group that nobody serves.
     pub fn no_such_resource() -> ApiError {
         ApiError::new(404, "NotFound", "the server could not find the requested resource")
-            .with(Details::default())
+            .with(StatusDetails::default())
     }
 
     /// 409 at create.
@@ -187,15 +181,12 @@ impl ApiError {
     }
 
     /// 422 with the faults as causes; `kind` is a kind or, for some errors, a resource.
-    pub fn invalid(group: &str, kind: &str, name: &str, faults: &[FieldFault]) -> ApiError {
-        let causes = faults
-            .iter()
-            .map(|f| Cause { reason: f.reason.clone(), message: f.body.clone(), field: f.field.clone() })
-            .collect();
+    pub fn invalid(group: &str, kind: &str, name: &str, faults: &[StatusCause]) -> ApiError {
+        let causes = faults.to_vec();
         let what = qualified(group, kind);
-        let text = aggregate(faults.iter().map(FieldFault::to_string));
+        let text = aggregate(faults.iter().map(StatusCause::to_string));
         ApiError::new(422, "Invalid", format!("{what} {} is invalid: {text}", go_quote(name)))
-            .with(Details { causes, ..Self::about(group, kind, name) })
+            .with(StatusDetails { causes, ..Self::about(group, kind, name) })
     }
 
     /// 400: the request cannot be understood.
@@ -215,7 +206,7 @@ impl ApiError {
             "MethodNotAllowed",
             "the server does not allow this method on the requested resource",
         )
-        .with(Details::default())
+        .with(StatusDetails::default())
     }
 
     /// 406: no form of the answer that the client accepts; these there are.
@@ -236,12 +227,13 @@ impl ApiError {
     /// 406 from the router: no form of the route is accepted. Printed indented, as everything without a negotiated form.
     pub fn no_representation(media_types: &[&str]) -> ApiError {
         let text = format!("406: Not Acceptable\n\nAvailable representations: {}", media_types.join(", "));
-        ApiError::new(406, "NotAcceptable", text).with(Details::default())
+        ApiError::new(406, "NotAcceptable", text).with(StatusDetails::default())
     }
 
     /// 415 from the router: the route does not take such a body.
     pub fn route_takes_no_such_body() -> ApiError {
-        ApiError::new(415, "UnsupportedMediaType", "415: Unsupported Media Type").with(Details::default())
+        ApiError::new(415, "UnsupportedMediaType", "415: Unsupported Media Type")
+            .with(StatusDetails::default())
     }
 
     /// 413: the body is longer than 3 MiB, or a patch has too many operations.
@@ -251,9 +243,9 @@ impl ApiError {
 
     /// 500: something that a request should not be able to cause.
     pub fn internal(text: &str) -> ApiError {
-        let causes = vec![Cause { message: text.into(), ..Cause::default() }];
+        let causes = vec![StatusCause { message: text.into(), ..StatusCause::default() }];
         ApiError::new(500, "InternalError", format!("Internal error occurred: {text}"))
-            .with(Details { causes, ..Details::default() })
+            .with(StatusDetails { causes, ..StatusDetails::default() })
     }
 
     /// 500 with the text as it is and no reason: any error the original does not know.
@@ -263,21 +255,21 @@ impl ApiError {
 
     /// 504: the request's deadline passed.
     pub fn timeout(text: &str) -> ApiError {
-        ApiError::new(504, "Timeout", format!("Timeout: {text}")).with(Details::default())
+        ApiError::new(504, "Timeout", format!("Timeout: {text}")).with(StatusDetails::default())
     }
 
     /// 504: a resourceVersion from the future. From the watch cache it asks to come back after a second.
     pub fn too_large_resource_version(wanted: u64, current: u64, retry: i64) -> ApiError {
-        let causes = vec![Cause {
+        let causes = vec![StatusCause {
             reason: "ResourceVersionTooLarge".into(),
             message: "Too large resource version".into(),
             field: String::new(),
         }];
         let text = format!("Timeout: Too large resource version: {wanted}, current: {current}");
-        ApiError::new(504, "Timeout", text).with(Details {
+        ApiError::new(504, "Timeout", text).with(StatusDetails {
             causes,
             retry_after_seconds: retry,
-            ..Details::default()
+            ..StatusDetails::default()
         })
     }
 
@@ -289,7 +281,72 @@ impl ApiError {
     /// 429: an eviction that a budget forbids now, or a cache that is being filled.
     pub fn too_many_requests(text: &str, retry_after_seconds: i64) -> ApiError {
         ApiError::new(429, "TooManyRequests", text)
-            .with(Details { retry_after_seconds, ..Details::default() })
+            .with(StatusDetails { retry_after_seconds, ..StatusDetails::default() })
+    }
+
+    /// Builds the error a client reports for a response that carries no Status (`NewGenericServerResponse`).
+    pub fn generic_server_response(
+        code: u16,
+        verb: &str,
+        (group, resource): (&str, &str),
+        name: &str,
+        server_message: &str,
+    ) -> ApiError {
+        let plain = |r: &'static str, m: &str| (r, m.to_string());
+        let (reason, mut message) = match code {
+            409 if verb == "POST" => plain("AlreadyExists", "the server reported a conflict"),
+            409 => plain("Conflict", "the server reported a conflict"),
+            404 => plain("NotFound", "the server could not find the requested resource"),
+            400 => plain("BadRequest", "the server rejected our request for an unknown reason"),
+            401 => plain("Unauthorized", "the server has asked for the client to provide credentials"),
+            403 => plain("Forbidden", server_message),
+            406 if server_message.is_empty() || server_message == "unknown" => plain(
+                "NotAcceptable",
+                "the server was unable to respond with a content type that the client supports",
+            ),
+            406 => plain("NotAcceptable", server_message),
+            415 => plain("UnsupportedMediaType", server_message),
+            405 => {
+                plain("MethodNotAllowed", "the server does not allow this method on the requested resource")
+            }
+            422 => plain("Invalid", "the server rejected our request due to an error in our request"),
+            503 => plain("ServiceUnavailable", "the server is currently unable to handle the request"),
+            504 => plain(
+                "Timeout",
+                "the server was unable to return a response in the time allotted, but may still be processing the request",
+            ),
+            429 => plain(
+                "TooManyRequests",
+                "the server has received too many requests and has asked us to try again later",
+            ),
+            c if c >= 500 => (
+                "InternalError",
+                format!(
+                    "an error on the server ({}) has prevented the request from succeeding",
+                    go_quote(server_message)
+                ),
+            ),
+            c => (
+                "",
+                format!("the server responded with the status code {c} but did not return more information"),
+            ),
+        };
+        if !(group.is_empty() && resource.is_empty()) {
+            let tail = if name.is_empty() { String::new() } else { format!(" {name}") };
+            message = format!("{message} ({} {}{tail})", verb.to_lowercase(), qualified(group, resource));
+        }
+        let causes = vec![StatusCause {
+            reason: "UnexpectedServerResponse".into(),
+            message: server_message.into(),
+            field: String::new(),
+        }];
+        ApiError::new(code, reason, message)
+            .with(StatusDetails { causes, ..Self::about(group, resource, name) })
+    }
+
+    /// Returns the Status object as a JSON tree.
+    pub fn to_value(&self) -> Json {
+        Json::parse(&self.to_json()).unwrap_or_default()
     }
 
     /// `Retry-After` of the answer, in seconds.
@@ -322,19 +379,19 @@ pub fn deleted_status(group: &str, resource: &str, name: &str, uid: &str) -> Vec
     let mut out =
         b"{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Success\",\"details\":"
             .to_vec();
-    let details = Details {
+    let details = StatusDetails {
         name: name.into(),
         group: group.into(),
         kind: resource.into(),
         uid: uid.into(),
-        ..Details::default()
+        ..StatusDetails::default()
     };
     details.print(&mut out);
     out.push(b'}');
     out
 }
 
-impl Details {
+impl StatusDetails {
     fn print(&self, out: &mut Vec<u8>) {
         let start = out.len();
         member(out, "name", &self.name);
@@ -396,12 +453,18 @@ mod tests {
 
     #[test]
     fn status_with_causes() {
-        let fault = FieldFault::invalid("metadata.resourceVersion", "0", "must be specified for an update");
+        let fault = StatusCause::invalid("metadata.resourceVersion", "0", "must be specified for an update");
         let e = ApiError::invalid("coordination.k8s.io", "leases", "new", &[fault]);
         assert_eq!(
             String::from_utf8(e.to_json()).unwrap(),
             r#"{"kind":"Status","apiVersion":"v1","metadata":{},"status":"Failure","message":"leases.coordination.k8s.io \"new\" is invalid: metadata.resourceVersion: Invalid value: 0: must be specified for an update","reason":"Invalid","details":{"name":"new","group":"coordination.k8s.io","kind":"leases","causes":[{"reason":"FieldValueInvalid","message":"Invalid value: 0: must be specified for an update","field":"metadata.resourceVersion"}]},"code":422}"#
         );
+    }
+
+    #[test]
+    fn generic_response_names_the_request() {
+        let error = ApiError::generic_server_response(404, "GET", ("", "pods"), "a", "");
+        assert_eq!(error.message, "the server could not find the requested resource (get pods a)");
     }
 
     #[test]

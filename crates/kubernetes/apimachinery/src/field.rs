@@ -212,7 +212,7 @@ impl FieldError {
         FieldError::make(ErrorType::NotSupported, path, value.into(), detail)
     }
     /// `field.TooLong`, in bytes; a negative limit is unknown.
-    pub(crate) fn too_long(path: &Path, max: i64) -> FieldError {
+    pub fn too_long(path: &Path, max: i64) -> FieldError {
         FieldError::make(ErrorType::TooLong, path, BadValue::Omit, at_most(max))
     }
     /// `field.TooMany`; a negative count is not shown.
@@ -262,14 +262,7 @@ impl fmt::Display for FieldError {
 
 /// `ErrorList.ToAggregate().Error()`: one error as it is, several different ones in brackets.
 pub fn aggregate(errors: &[FieldError]) -> String {
-    let mut seen: Vec<String> = Vec::new();
-    for e in errors {
-        let t = e.to_string();
-        if !seen.contains(&t) {
-            seen.push(t);
-        }
-    }
-    if seen.len() == 1 { seen.remove(0) } else { format!("[{}]", seen.join(", ")) }
+    crate::errors::aggregate(errors.iter().map(ToString::to_string))
 }
 
 #[cfg(test)]

@@ -5,29 +5,21 @@
 
 #![warn(missing_docs)]
 
-pub mod about;
 pub mod catalog;
 pub mod codec;
-pub mod cron;
-pub mod defaults;
 pub mod diff;
+pub mod duration;
+pub mod errors;
 pub mod field;
-pub mod hash;
-pub mod image;
-pub mod internal;
 pub mod json;
 pub mod jsonpath;
 pub mod klog;
+pub mod managedfields;
 pub mod meta;
 pub mod object;
 pub mod patch;
 pub mod quantity;
-pub mod quota;
-pub mod resources;
 pub mod schema;
 pub mod selector;
-pub mod status;
-pub mod strategy;
 pub mod time;
-pub mod validation;
 pub mod yaml;

@@ -90,7 +90,7 @@ impl Quantity {
         self.amount().value.signum() as i32
     }
     /// `RoundUp(Milli)`: nothing finer than a thousandth.
-    pub(crate) fn rounded_up_to_milli(&self) -> Quantity {
+    pub fn rounded_up_to_milli(&self) -> Quantity {
         let mut a = self.amount();
         if a.scale >= -3 {
             return self.clone();

@@ -15,7 +15,7 @@ pub struct TypeId(pub u16);
 
 /// A field of a type: its place in JSON order, inlined structs flattened.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) struct FieldId(pub u16);
+pub struct FieldId(pub u16);
 
 /// What a field holds (behind a pointer or not: see [`Field::pointer`]).
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -101,7 +101,7 @@ impl Kind {
 /// A field of a struct type.
 #[derive(Debug)]
 pub struct Field {
-    pub(crate) id: FieldId,
+    pub id: FieldId,
     /// Protobuf field number inside the innermost wrapper; 0: no protobuf form.
     pub number: u32,
     /// The name in JSON.
@@ -138,7 +138,7 @@ pub struct Field {
 
 impl Field {
     /// Go's name of the field: the JSON name with a capital, or another one (`TTY`, `ObjectMeta`).
-    pub(crate) fn go_name(&self) -> String {
+    pub fn go_name(&self) -> String {
         if !self.go_name.is_empty() {
             return self.go_name.to_owned();
         }
@@ -153,7 +153,7 @@ impl Field {
         elem_of_go_type(self.go_type)
     }
     /// True when Go's zero value is "nothing": pointers, lists, maps and byte slices.
-    pub(crate) fn nilable(&self) -> bool {
+    pub fn nilable(&self) -> bool {
         self.pointer || matches!(self.kind, Kind::List(_) | Kind::WrappedList(_) | Kind::Map(_) | Kind::Bytes)
     }
 }
@@ -206,11 +206,11 @@ impl Type {
         self.names.candidates(name).map(|i| &self.fields[i]).find(|f| f.name == name)
     }
     /// The field of that id.
-    pub(crate) fn field_by_id(&self, id: FieldId) -> &Field {
+    pub fn field_by_id(&self, id: FieldId) -> &Field {
         &self.fields[usize::from(id.0)]
     }
     /// The Go name without its package: `Pod`.
-    pub(crate) fn go_name(&self) -> &'static str {
+    pub fn go_name(&self) -> &'static str {
         self.go_name
     }
 }

@@ -70,7 +70,7 @@ pub fn civil(secs: i64) -> (i64, u32, u32, u32, u32, u32) {
 }
 
 /// Unix time of a civil date in UTC.
-pub(crate) fn from_civil(y: i64, m: u32, d: u32, h: u32, mi: u32, s: u32) -> i64 {
+pub fn from_civil(y: i64, m: u32, d: u32, h: u32, mi: u32, s: u32) -> i64 {
     let y = y - i64::from(m <= 2);
     let era = y.div_euclid(400);
     let yoe = y.rem_euclid(400);

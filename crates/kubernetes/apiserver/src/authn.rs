@@ -5,17 +5,12 @@
 //! TLS layer would learn from the certificate (common name and organizations) stands in the header
 //! [`CERTIFICATE_SUBJECT`], written as `CN=kubernetes-admin,O=system:masters`. A request with neither is anonymous.
 
-use crate::errors::ApiError;
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
+use kube_client::transport::CERTIFICATE_SUBJECT;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use wire::http::Request;
-
-/// Stands for the subject of the client's certificate. No real client sends it.
-pub const CERTIFICATE_SUBJECT: &str = "X-Etcdscope-Client-Certificate-Subject";
-
-/// Stands for a connection over TLS that speaks HTTP/1.1 all the same. No real client sends it.
-pub const OVER_TLS: &str = "X-Etcdscope-Over-Tls";
 
 /// Who sends a request, as authorization and audit know him.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -5,10 +5,10 @@
 
 use crate::admission::{all, find};
 use crate::authn::User;
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::request::RequestInfo;
 use crate::server::Server;
+use apimachinery::errors::ApiError;
 use apimachinery::object::Struct;
 use std::rc::Rc;
 
@@ -122,7 +122,7 @@ async fn rbac(server: &Rc<Server>, user: &User, ask: &Ask) -> Decision {
     let reason = if missing.is_empty() {
         String::new()
     } else {
-        format!("RBAC: {}", crate::errors::aggregate(missing))
+        format!("RBAC: {}", apimachinery::errors::aggregate(missing))
     };
     Decision { allowed: false, reason }
 }

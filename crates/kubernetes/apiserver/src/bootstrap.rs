@@ -6,7 +6,6 @@
 
 use crate::admission::{self, Attributes, Verb};
 use crate::authn::User;
-use crate::errors::ApiError;
 use crate::handlers::track_fields;
 use crate::object::Object;
 use crate::registry::{Creation, NewObject, Registry, Updating};
@@ -14,6 +13,7 @@ use crate::server::Server;
 use crate::storage::Changed;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -110,7 +110,7 @@ async fn ensure(server: &Rc<Server>, line: &Line) -> Result<(), ApiError> {
     let decoded = apimachinery::codec::json::decode(&gvk, &line.object, FieldValidation::Ignore);
     let (mut s, _) = decoded.map_err(|e| ApiError::bad_request(e.to_string()))?;
     s.set_gvk(&gvk);
-    apimachinery::defaults::apply(&mut s);
+    api::defaults::apply(&mut s);
     if s.name() == TOKEN_TRACKING {
         let now = apimachinery::time::Time::from_unix(server.env.unix_seconds()).to_rfc3339();
         s.set("data", BTreeMap::from([("since".to_owned(), now[..10].to_owned())]));

@@ -120,7 +120,7 @@ fn hpa_to_v2(s: &Struct, to: &Gvk) -> Struct {
         let m = cpu_metric("current", "averageUtilization", percent, false);
         out.set_at("status.currentMetrics", Json::Arr(vec![m]));
     }
-    apimachinery::defaults::apply(&mut out);
+    api::defaults::apply(&mut out);
     out
 }
 

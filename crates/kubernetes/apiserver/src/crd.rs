@@ -1,12 +1,12 @@
 //! Custom resources: what a CustomResourceDefinition makes of objects (pruning, defaults, checks by its schema).
 
-use crate::errors::FieldFault;
 use crate::object::Object;
 use crate::registry::Info;
 use crate::rules;
 use crate::schema::{self, DEPTH, ROOT_MEMBERS};
 use crate::server::version_priority;
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::StatusCause;
 use apimachinery::json::Json;
 
 /// One served version of a custom resource.
@@ -207,18 +207,18 @@ impl Crd {
     }
 
     /// Checks an object against the schema.
-    pub fn validate(&self, obj: &Object) -> Vec<FieldFault> {
+    pub fn validate(&self, obj: &Object) -> Vec<StatusCause> {
         self.validated(obj, None)
     }
 
-    fn validated(&self, obj: &Object, old: Option<&Object>) -> Vec<FieldFault> {
+    fn validated(&self, obj: &Object, old: Option<&Object>) -> Vec<StatusCause> {
         let mut faults = Vec::new();
         let Object::Custom(j) = obj else { return faults };
         if let Some(m) = metadata_of(j) {
             let path = apimachinery::field::Path::new("metadata");
             let name = apimachinery::meta::name_is_dns_subdomain;
             let found = apimachinery::meta::validate_object_meta(&m, self.namespaced, name, &path);
-            faults.extend(found.into_iter().map(FieldFault::from));
+            faults.extend(found.into_iter().map(StatusCause::from));
         }
         let schema = self.schema();
         if !schema.is_null() {
@@ -238,14 +238,14 @@ impl Crd {
 
 impl Crd {
     /// Checks a changed object: what may not change in its metadata, and all that holds for a new one.
-    pub fn validate_update(&self, new: &Object, old: &Object) -> Vec<FieldFault> {
+    pub fn validate_update(&self, new: &Object, old: &Object) -> Vec<StatusCause> {
         let mut faults = Vec::new();
         if let (Object::Custom(n), Object::Custom(o)) = (new, old)
             && let (Some(n), Some(o)) = (metadata_of(n), metadata_of(o))
         {
             let path = apimachinery::field::Path::new("metadata");
             let found = apimachinery::meta::validate_object_meta_update(&n, &o, &path);
-            faults.extend(found.into_iter().map(FieldFault::from));
+            faults.extend(found.into_iter().map(StatusCause::from));
         }
         faults.extend(self.validated(new, Some(old)));
         faults

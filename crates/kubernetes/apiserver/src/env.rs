@@ -3,7 +3,7 @@
 use crate::flags::Flags;
 use crate::metrics::Metrics;
 use crate::object::Object;
-use apimachinery::hash::SAFE_LETTERS;
+use api::hash::SAFE_LETTERS;
 use bytes::Bytes;
 use sim::{Ctx, Process, Rng, Sim, Span, Stage};
 use std::rc::Rc;

@@ -2,9 +2,9 @@
 
 use crate::admission::{Attributes, Verb};
 use crate::authz::{self, Ask};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
+use apimachinery::errors::ApiError;
 use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
 use std::collections::{BTreeMap, BTreeSet};

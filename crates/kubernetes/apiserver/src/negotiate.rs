@@ -1,7 +1,7 @@
 //! Content negotiation: in which form the client wants its answer and sends its body.
 
-use crate::errors::ApiError;
 use crate::request::Query;
+use apimachinery::errors::ApiError;
 use wire::http::Request;
 
 /// Form of the bytes.

@@ -3,7 +3,7 @@
 //! What a rule costs is bounded but not counted as the original counts it, and a definition's rules are read when an object is
 //! checked, not when the definition is made. A rule with a function that is not modelled holds.
 
-use crate::errors::FieldFault;
+use apimachinery::errors::StatusCause;
 use apimachinery::json::{Json, go_quote};
 use cel::{EvalError, Program, Scope, Value};
 use std::collections::BTreeMap;
@@ -46,7 +46,7 @@ pub(crate) fn any(schema: &Json) -> bool {
 }
 
 /// Whether faults of the schema keep the rules from being asked; then one fault more says so.
-pub(crate) fn blocked(faults: &[FieldFault]) -> Option<FieldFault> {
+pub(crate) fn blocked(faults: &[StatusCause]) -> Option<StatusCause> {
     const BLOCK: [&str; 5] = [
         "FieldValueNotSupported",
         "FieldValueRequired",
@@ -57,7 +57,7 @@ pub(crate) fn blocked(faults: &[FieldFault]) -> Option<FieldFault> {
     let text = "some validation rules were not checked because the object was invalid; correct the existing errors to \
                 complete validation";
     let blocks = faults.iter().any(|f| BLOCK.contains(&f.reason.as_str()));
-    blocks.then(|| FieldFault::invalid("<nil>", "null", text))
+    blocks.then(|| StatusCause::invalid("<nil>", "null", text))
 }
 
 /// A property's name as rules write it.
@@ -132,11 +132,11 @@ fn root(v: &Json, schema: &Json) -> Value {
 }
 
 /// Asks all rules of a schema about an object.
-pub(crate) fn check(new: &Json, old: Option<&Json>, schema: &Json, faults: &mut Vec<FieldFault>) {
+pub(crate) fn check(new: &Json, old: Option<&Json>, schema: &Json, faults: &mut Vec<StatusCause>) {
     walk(new, old, schema, "", faults, 0);
 }
 
-fn walk(v: &Json, old: Option<&Json>, schema: &Json, path: &str, faults: &mut Vec<FieldFault>, depth: u32) {
+fn walk(v: &Json, old: Option<&Json>, schema: &Json, path: &str, faults: &mut Vec<StatusCause>, depth: u32) {
     if depth > DEPTH || v.is_null() {
         return;
     }
@@ -189,7 +189,7 @@ fn ask(
     old: Option<&Json>,
     schema: &Json,
     path: &str,
-) -> Option<FieldFault> {
+) -> Option<StatusCause> {
     let source = rule.str_at("rule");
     let (kind, shown) = (schema.str_at("type"), if path.is_empty() { "<nil>" } else { path });
     let message = rule.str_at("message").trim();
@@ -197,7 +197,7 @@ fn ask(
     let program = match Program::new(source) {
         Ok(p) => p,
         Err(e) => {
-            return Some(FieldFault::invalid(shown, &go_quote(kind), &format!("rule compile error: {e}")));
+            return Some(StatusCause::invalid(shown, &go_quote(kind), &format!("rule compile error: {e}")));
         }
     };
     let before = program.names().contains("oldSelf");
@@ -210,7 +210,7 @@ fn ask(
         _ if !before && old == Some(v) => None,
         Err(e) => {
             let text = format!("{} evaluating rule: {called}", why(&e));
-            Some(FieldFault::invalid(shown, &go_quote(kind), &text))
+            Some(StatusCause::invalid(shown, &go_quote(kind), &text))
         }
         Ok(_) => {
             let own = Program::new(rule.str_at("messageExpression")).ok().and_then(|p| p.eval(names).ok());
@@ -228,19 +228,19 @@ fn ask(
                 other => other.to_text(),
             };
             Some(match rule.str_at("reason") {
-                "FieldValueForbidden" => FieldFault::forbidden(&field, &detail),
-                "FieldValueRequired" => FieldFault::required(&field, &detail),
-                "FieldValueDuplicate" => FieldFault {
+                "FieldValueForbidden" => StatusCause::forbidden(&field, &detail),
+                "FieldValueRequired" => StatusCause::required(&field, &detail),
+                "FieldValueDuplicate" => StatusCause {
                     field,
                     reason: "FieldValueDuplicate".into(),
-                    body: format!("Duplicate value: {value}"),
+                    message: format!("Duplicate value: {value}"),
                 },
-                _ if matches!(v, Json::Obj(_) | Json::Arr(_)) => FieldFault {
+                _ if matches!(v, Json::Obj(_) | Json::Arr(_)) => StatusCause {
                     field,
                     reason: "FieldValueInvalid".into(),
-                    body: format!("Invalid value: {detail}"),
+                    message: format!("Invalid value: {detail}"),
                 },
-                _ => FieldFault::invalid(&field, &value, &detail),
+                _ => StatusCause::invalid(&field, &value, &detail),
             })
         }
     }

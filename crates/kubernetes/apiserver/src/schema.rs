@@ -1,7 +1,7 @@
 //! What a custom resource's schema demands of a value (`kube-openapi/pkg/validation/validate`), in the order of the original.
 
-use crate::errors::FieldFault;
 use crate::formats;
+use apimachinery::errors::StatusCause;
 use apimachinery::json::{Json, go_quote};
 
 /// Members of an object that a schema need not describe.
@@ -12,12 +12,12 @@ pub(crate) const DEPTH: u32 = 200;
 /// What was found wrong, and how much was right: of several alternatives the best one is told about.
 #[derive(Default)]
 struct Found {
-    faults: Vec<FieldFault>,
+    faults: Vec<StatusCause>,
     right: u32,
 }
 
 impl Found {
-    fn add(&mut self, fault: FieldFault) {
+    fn add(&mut self, fault: StatusCause) {
         if !self.faults.contains(&fault) {
             self.faults.push(fault);
         }
@@ -38,7 +38,7 @@ struct Place<'a> {
 }
 
 /// Checks a whole object. What is wrong but was so in the old object, and is the same, is let through.
-pub(crate) fn check(object: &Json, old: Option<&Json>, schema: &Json) -> Vec<FieldFault> {
+pub(crate) fn check(object: &Json, old: Option<&Json>, schema: &Json) -> Vec<StatusCause> {
     Place { value: object, old, path: "", depth: 0 }.check(schema).faults
 }
 
@@ -62,21 +62,21 @@ impl Place<'_> {
         }
     }
 
-    fn invalid(&self, value: &str, demand: &str) -> FieldFault {
-        FieldFault::invalid(self.field(), value, &format!("{} in body should {demand}", self.path))
+    fn invalid(&self, value: &str, demand: &str) -> StatusCause {
+        StatusCause::invalid(self.field(), value, &format!("{} in body should {demand}", self.path))
     }
 
     /// A fault of a whole that no field is named for.
-    fn whole(text: String) -> FieldFault {
-        FieldFault::invalid("<nil>", "\"\"", &text)
+    fn whole(text: String) -> StatusCause {
+        StatusCause::invalid("<nil>", "\"\"", &text)
     }
 
-    fn mistyped(&self, wanted: &str, is: &str) -> FieldFault {
+    fn mistyped(&self, wanted: &str, is: &str) -> StatusCause {
         let is = go_quote(is);
-        FieldFault {
+        StatusCause {
             field: self.field().to_owned(),
             reason: "FieldValueTypeInvalid".into(),
-            body: format!("Invalid value: {is}: {} in body must be of type {wanted}: {is}", self.path),
+            message: format!("Invalid value: {is}: {} in body must be of type {wanted}: {is}", self.path),
         }
     }
 
@@ -104,7 +104,7 @@ impl Place<'_> {
             let texts: Vec<String> =
                 allowed.iter().map(|v| v.as_str().map_or_else(|| v.to_text(), str::to_owned)).collect();
             let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
-            found.add(FieldFault::not_supported(self.field(), &shown(self.value), &texts));
+            found.add(StatusCause::not_supported(self.field(), &shown(self.value), &texts));
         }
         if let Json::Obj(_) = self.value {
             found.merge(self.members(schema));
@@ -116,7 +116,7 @@ impl Place<'_> {
         found
     }
 
-    fn of_type(&self, schema: &Json) -> Option<FieldFault> {
+    fn of_type(&self, schema: &Json) -> Option<StatusCause> {
         let format = formats::known(schema.str_at("format")).unwrap_or_default();
         let either = schema.bool_at("x-kubernetes-int-or-string") == Some(true);
         let wanted = if either { "integer,string" } else { schema.str_at("type") };
@@ -193,14 +193,14 @@ impl Place<'_> {
     }
 
     /// The first demand on a text that is not met, and its format.
-    fn text(&self, s: &str, schema: &Json) -> Vec<FieldFault> {
+    fn text(&self, s: &str, schema: &Json) -> Vec<StatusCause> {
         let length = s.chars().count() as i64;
         let mut faults = Vec::new();
         if let Some(max) = schema.int_at("maxLength").filter(|m| length > *m) {
-            faults.push(FieldFault {
+            faults.push(StatusCause {
                 field: self.field().to_owned(),
                 reason: "FieldValueTooLong".into(),
-                body: format!("Too long: may not be more than {max} bytes"),
+                message: format!("Too long: may not be more than {max} bytes"),
             });
         } else if let Some(min) = schema.int_at("minLength").filter(|m| length < *m) {
             faults.push(self.invalid(&go_quote(s), &format!("be at least {min} chars long")));
@@ -216,7 +216,7 @@ impl Place<'_> {
         faults
     }
 
-    fn number(&self, schema: &Json) -> Vec<FieldFault> {
+    fn number(&self, schema: &Json) -> Vec<StatusCause> {
         let n = number(Some(self.value)).unwrap_or_default();
         let value = self.value.to_text();
         let mut faults = Vec::new();
@@ -245,12 +245,12 @@ impl Place<'_> {
         faults
     }
 
-    fn too_many(&self, actual: usize, max: i64) -> FieldFault {
+    fn too_many(&self, actual: usize, max: i64) -> StatusCause {
         let noun = if max == 1 { "item" } else { "items" };
-        FieldFault {
+        StatusCause {
             field: self.field().to_owned(),
             reason: "FieldValueTooMany".into(),
-            body: format!("Too many: {actual}: must have at most {max} {noun}"),
+            message: format!("Too many: {actual}: must have at most {max} {noun}"),
         }
     }
 
@@ -302,7 +302,7 @@ impl Place<'_> {
         }
         for name in schema.items_at("required").iter().filter_map(Json::as_str) {
             if !map.contains_key(name) && !implied(name) {
-                found.add(FieldFault::required(&at(name), ""));
+                found.add(StatusCause::required(&at(name), ""));
             }
         }
         found

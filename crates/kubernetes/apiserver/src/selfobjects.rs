@@ -2,13 +2,13 @@
 //! range of node ports, the service network.
 
 use crate::bootstrap::{create, put_internal, update};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::registry::ipalloc::{self, Cidr};
 use crate::server::Server;
 use crate::storage::{Codec, LeaseManager, Store};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
@@ -85,7 +85,7 @@ fn typed(text: &Json) -> Option<(Gvk, Struct)> {
     let gvk = Gvk::from_api_version(text.str_at("apiVersion"), text.str_at("kind"));
     let (mut s, _) = apimachinery::codec::json::decode(&gvk, text, FieldValidation::Ignore).ok()?;
     s.set_gvk(&gvk);
-    apimachinery::defaults::apply(&mut s);
+    api::defaults::apply(&mut s);
     Some((gvk, s))
 }
 

@@ -1,7 +1,7 @@
 //! Which resources a server has (`discovery.ServerPreferredResources`): two requests for aggregated discovery.
 
-use super::api::{Api, Fault};
-use super::resource::Resource;
+use crate::resource::Resource;
+use crate::rest::{Api, Fault};
 
 const AGGREGATED: &str = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 

@@ -4,9 +4,9 @@
 //! Not modelled here: merging of similar events with different messages (after ten in ten minutes), and the limit of 25
 //! events per object.
 
-use super::api::Api;
-use super::resource::resources;
-use super::{now_micro, now_text, object};
+use crate::resource::resources;
+use crate::rest::Api;
+use crate::{now_micro, now_text, object};
 use apimachinery::json::Json;
 use futures::StreamExt;
 use futures::channel::mpsc;
@@ -32,7 +32,7 @@ impl Stamp {
 }
 
 /// A reference to what an event is about.
-pub(crate) fn reference(obj: &Json, api_version: &str, kind: &str) -> Json {
+pub fn reference(obj: &Json, api_version: &str, kind: &str) -> Json {
     let text = |path: &str| match obj.str_at(path) {
         "" => Json::Null,
         s => s.into(),

@@ -3,9 +3,9 @@
 //! As client-go 1.36 does, it asks for `sendInitialEvents` and takes the bookmark annotated `k8s.io/initial-events-end` as
 //! the end of the list. A server that refuses that (one without watch caches) is listed and then watched.
 
-use super::api::{Api, Fault};
-use super::resource::{Resource, key_of};
-use super::signal::Signal;
+use crate::resource::{Resource, key_of};
+use crate::rest::{Api, Fault};
+use crate::signal::Signal;
 use apimachinery::json::Json;
 use sim::Duration;
 use std::cell::{Cell, RefCell};

@@ -1,21 +1,22 @@
 //! What every component here is built of: an API client, informers, a work queue, an event recorder.
 
-mod api;
 mod discovery;
 mod events;
 mod informer;
-mod queue;
 mod resource;
+mod rest;
 mod signal;
+pub mod transport;
+mod workqueue;
 
-pub use api::{Api, Fault, Identity};
 pub use discovery::Discovered;
-pub(crate) use events::reference;
+pub use events::reference;
 pub use events::{CoreRecorder, SeriesRecorder};
 pub use informer::{Change, Informer};
-pub use queue::Queue;
 pub use resource::{Resource, key_of, owner_reference, resources, split_key};
+pub use rest::{Api, Fault, Identity};
 pub use signal::Signal;
+pub use workqueue::Queue;
 
 use apimachinery::json::Json;
 use apimachinery::time::Time;

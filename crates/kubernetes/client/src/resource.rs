@@ -1,6 +1,6 @@
 //! Names of resources, and how objects are named and refer to each other.
 
-use super::object;
+use crate::object;
 use apimachinery::json::Json;
 
 /// A resource of the API.
@@ -51,7 +51,7 @@ impl Resource {
 
 /// The resources that the components use.
 pub mod resources {
-    use super::Resource;
+    use crate::Resource;
 
     fn make(group: &str, version: &str, plural: &str, kind: &str, namespaced: bool) -> Resource {
         Resource {

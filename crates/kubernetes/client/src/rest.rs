@@ -4,9 +4,9 @@
 //! owner of the process (`--use-service-account-credentials`), which first makes the ServiceAccount; after a 401 it is asked
 //! for once more.
 
-use super::resource::{Resource, resources};
+use crate::resource::{Resource, resources};
+use crate::transport::{ClientError, HttpClient, ResponseStream};
 use apimachinery::json::{Json, Map};
-use apiserver::client::{ClientError, HttpClient, ResponseStream};
 use sim::{Process, Sim};
 use std::cell::RefCell;
 use std::rc::Rc;

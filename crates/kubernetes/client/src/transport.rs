@@ -8,7 +8,11 @@ use sim::{Conn, ConnectError, Ctx, Process, Sim};
 use std::collections::VecDeque;
 use wire::http::{Event, Limits, ParseError, Parser, Request, Response, ResponseHead, Version};
 
-pub use crate::authn::{CERTIFICATE_SUBJECT, OVER_TLS};
+/// Stands for the subject of the client's certificate. No real client sends it.
+pub const CERTIFICATE_SUBJECT: &str = "X-Etcdscope-Client-Certificate-Subject";
+
+/// Stands for a connection over TLS that speaks HTTP/1.1 all the same. No real client sends it.
+pub const OVER_TLS: &str = "X-Etcdscope-Over-Tls";
 
 /// Why there is no answer.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

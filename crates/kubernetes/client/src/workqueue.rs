@@ -1,6 +1,6 @@
 //! client-go's work queue: keys wait once, are worked on by one worker at a time, and come again later after a failure.
 
-use super::signal::Signal;
+use crate::signal::Signal;
 use sim::{Duration, Process, Time};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -138,7 +138,7 @@ impl Queue {
     pub async fn work<F, Fut>(&self, sync: F)
     where
         F: Fn(String) -> Fut,
-        Fut: Future<Output = Result<(), super::Fault>>,
+        Fut: Future<Output = Result<(), crate::Fault>>,
     {
         self.work_at_most(u32::MAX, sync).await;
     }
@@ -147,7 +147,7 @@ impl Queue {
     pub async fn work_at_most<F, Fut>(&self, retries: u32, sync: F)
     where
         F: Fn(String) -> Fut,
-        Fut: Future<Output = Result<(), super::Fault>>,
+        Fut: Future<Output = Result<(), crate::Fault>>,
     {
         loop {
             let key = self.next().await;

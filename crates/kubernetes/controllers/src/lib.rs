@@ -12,13 +12,12 @@
 
 #![warn(missing_docs)]
 
-pub mod client;
 pub mod kubelet;
 mod manager;
 mod patch;
 pub mod scheduler;
 
-use client::{Api, Identity};
+use kube_client::{Api, Identity};
 use kubelet::{Images, Kubelet, Profile, Settings};
 use manager::Manager;
 use scheduler::Scheduler;

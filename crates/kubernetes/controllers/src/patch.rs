@@ -1,7 +1,7 @@
 //! Patches of a status.
 
-use crate::client::object;
 use apimachinery::json::Json;
+use kube_client::object;
 
 /// A strategic merge patch that sets one field of a Pod's or Node's status.
 pub fn status(old: &Json, field: &str, value: Json) -> Json {

@@ -1,5 +1,5 @@
 // Internaltypes prints how the API server's internal types differ from the versioned ones in names and order of fields:
-// some error texts show an internal value as JSON, which has Go's names. The table is crates/kubernetes/apimachinery/data/internal.tsv:
+// some error texts show an internal value as JSON, which has Go's names. The table is crates/kubernetes/api/data/internal.tsv:
 //
 //	T  schema name of the versioned type
 //	F  Go name, JSON name in the versioned type (^name: in the parent of the parent; empty: has none), kind

@@ -1,6 +1,6 @@
 //! What other fields decide in the defaults of kinds that run nothing, and what their conversion to the internal type changes.
 
-use crate::object::{Struct, Value};
+use apimachinery::object::{Struct, Value};
 
 /// The label that carries a Namespace's name.
 pub(super) fn namespace(s: &mut Struct) {

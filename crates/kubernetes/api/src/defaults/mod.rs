@@ -8,8 +8,8 @@ mod core;
 mod pod;
 mod workloads;
 
-use crate::object::{Struct, Value};
-use crate::schema::{Field, FieldId, Kind, Type, TypeId, schema};
+use apimachinery::object::{Struct, Value};
+use apimachinery::schema::{Field, FieldId, Kind, Type, TypeId, schema};
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
@@ -131,17 +131,18 @@ fn code(t: &Type) -> Option<Code> {
 fn fixed(t: &Type) -> Option<Struct> {
     let mut s = Struct::new(t.id);
     for f in t.fields.iter().filter(|f| !f.default.is_empty() && !f.default.starts_with("ref(")) {
-        if let Ok(json) = crate::json::Json::parse(f.default.as_bytes())
+        if let Ok(json) = apimachinery::json::Json::parse(f.default.as_bytes())
             && !matches!(f.kind, Kind::Struct(_))
-            && let Ok(v) = crate::codec::json::decode_kind(&f.kind, &json)
+            && let Ok(v) = apimachinery::codec::json::decode_kind(&f.kind, &json)
         {
             s.set_id(f.id, v);
         }
     }
     for line in DATA.lines() {
         let Some(json) = line.strip_prefix(t.name).and_then(|l| l.strip_prefix('\t')) else { continue };
-        let json = crate::json::Json::parse(json.as_bytes()).expect("JSON");
-        let Ok(Value::Struct(more)) = crate::codec::json::decode_kind(&Kind::Struct(t.id), &json) else {
+        let json = apimachinery::json::Json::parse(json.as_bytes()).expect("JSON");
+        let Ok(Value::Struct(more)) = apimachinery::codec::json::decode_kind(&Kind::Struct(t.id), &json)
+        else {
             panic!("the defaults of {} do not fit", t.name);
         };
         fill(&mut s, &more);

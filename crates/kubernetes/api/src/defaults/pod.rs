@@ -3,8 +3,8 @@
 
 use super::part;
 use crate::image;
-use crate::object::{Struct, Value};
 use crate::resources::{self, ResourceList};
+use apimachinery::object::{Struct, Value};
 
 pub(super) fn pod(s: &mut Struct) {
     drop_init_container_annotations(s);

@@ -1,7 +1,7 @@
 //! What other fields decide in the defaults of workloads and autoscalers.
 
 use super::part;
-use crate::object::{Struct, Value};
+use apimachinery::object::{Struct, Value};
 
 const ROLLBACK_TO: &str = "deprecated.deployment.rollback.to";
 const TEMPLATE_GENERATION: &str = "deprecated.daemonset.template.generation";

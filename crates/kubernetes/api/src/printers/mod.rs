@@ -2,14 +2,11 @@
 
 mod apps;
 mod core;
-pub mod duration;
 mod pod;
 mod rest;
 
-pub use duration::human;
-
-use crate::registry::Registry;
 use apimachinery::catalog::Gvk;
+use apimachinery::duration::human;
 use apimachinery::json::{Json, append_string};
 use apimachinery::jsonpath::{Template, text_of};
 
@@ -69,10 +66,7 @@ fn describe(name: &str) -> String {
 
 impl Printer {
     /// The printer of a resource in a version.
-    pub fn of(registry: &Registry, gvk: &Gvk) -> Printer {
-        if let Some(v) = registry.crd.as_ref().and_then(|c| c.served(&gvk.version)) {
-            return Printer::custom(&v.columns);
-        }
+    pub fn builtin(gvk: &Gvk) -> Printer {
         let found = match gvk.group.as_str() {
             "" | "events.k8s.io" => core::lookup(&gvk.kind),
             group => apps::lookup(group, &gvk.kind).or_else(|| rest::lookup(group, &gvk.kind)),
@@ -82,7 +76,7 @@ impl Printer {
     }
 
     /// The printer of a custom resource: its own columns, or the age.
-    fn custom(list: &[Json]) -> Printer {
+    pub fn custom(list: &[Json]) -> Printer {
         let mut shown = columns(&[("Name", "string", false)]);
         let mut paths = Vec::new();
         for c in list {

@@ -120,7 +120,7 @@ fn network(kind: &str) -> Option<(&'static [Short], Cells)> {
         "IPAddress" => (&[("Name", "string", false), ("ParentRef", "string", false)], |o, _| {
             let parent = match o.at("spec.parentRef") {
                 Some(p) if !p.is_null() => {
-                    let resource = crate::errors::qualified(p.str_at("group"), p.str_at("resource"));
+                    let resource = apimachinery::errors::qualified(p.str_at("group"), p.str_at("resource"));
                     let ns = match p.str_at("namespace") {
                         "" => String::new(),
                         n => format!("/{n}"),

@@ -3,8 +3,8 @@
 
 use super::pod::drop_disabled;
 use super::{keep, same};
-use crate::object::Struct;
-use crate::time::Time;
+use apimachinery::object::Struct;
+use apimachinery::time::Time;
 
 pub(super) fn create_deployment(s: &mut Struct, _: Time) {
     s.remove("status");

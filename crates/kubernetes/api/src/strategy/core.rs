@@ -1,8 +1,8 @@
 //! Namespaces, Nodes, Secrets, ServiceAccounts and Services, and the kinds whose strategies prepare nothing.
 
 use super::{keep, same};
-use crate::object::Struct;
-use crate::time::Time;
+use apimachinery::object::Struct;
+use apimachinery::time::Time;
 use std::collections::BTreeSet;
 
 pub(super) fn create_nothing(_: &mut Struct, _: Time) {}

@@ -8,9 +8,9 @@ mod core;
 mod others;
 mod pod;
 
-use crate::catalog::Gvk;
-use crate::object::{Struct, Value};
-use crate::time::Time;
+use apimachinery::catalog::Gvk;
+use apimachinery::object::{Struct, Value};
+use apimachinery::time::Time;
 
 /// Preparation of one kind.
 struct Strategy {

@@ -3,8 +3,8 @@
 
 use super::pod::drop_disabled;
 use super::{keep, same};
-use crate::object::Struct;
-use crate::time::Time;
+use apimachinery::object::Struct;
+use apimachinery::time::Time;
 
 /// Kind, generation of a new object, the part whose changes the generation counts (none if empty).
 const GENERATIONS: &[(&str, i64, &str)] = &[

@@ -1,9 +1,9 @@
 //! Pods: the status of a new one, the generation, what belongs to which subresource, fields of features that are off.
 
 use super::{keep, keep_meta_for_status, same};
-use crate::object::{Struct, Value};
 use crate::resources::qos_class;
-use crate::time::Time;
+use apimachinery::object::{Struct, Value};
+use apimachinery::time::Time;
 use std::collections::BTreeMap;
 
 pub(super) fn create(pod: &mut Struct, now: Time) {

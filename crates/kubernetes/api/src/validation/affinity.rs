@@ -3,10 +3,10 @@
 use super::Errors;
 use super::options::Options;
 use super::util::{all, label_selector, named, one_of, positive, qualified_name};
-use crate::field::{BadValue, FieldError, Path};
 use crate::internal;
-use crate::meta::{is_valid_label_value, name_is_dns_label, name_is_dns_subdomain};
-use crate::object::{Struct, Value};
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::meta::{is_valid_label_value, name_is_dns_label, name_is_dns_subdomain};
+use apimachinery::object::{Struct, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";

@@ -3,11 +3,11 @@
 use super::options::Options;
 use super::util::{immutable, named, non_negative, object_meta, object_meta_update};
 use super::{Errors, podspec};
-use crate::field::{BadValue, FieldError, Path};
 use crate::internal;
-use crate::meta::{is_valid_percent, name_is_dns_subdomain};
-use crate::object::{Struct, Value};
-use crate::selector::labels::Selector;
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::meta::{is_valid_percent, name_is_dns_subdomain};
+use apimachinery::object::{Struct, Value};
+use apimachinery::selector::labels::Selector;
 
 const ROLLBACK_TO: &str = "deprecated.deployment.rollback.to";
 
@@ -174,7 +174,7 @@ pub(super) fn amount(v: Option<&Value>) -> i64 {
 }
 
 pub(super) fn shown(v: Option<&Value>) -> BadValue {
-    v.map_or(BadValue::Raw("0".into()), |v| BadValue::Raw(crate::codec::json::value_text(v)))
+    v.map_or(BadValue::Raw("0".into()), |v| BadValue::Raw(apimachinery::codec::json::value_text(v)))
 }
 
 fn rolling_update(out: &mut Errors, r: &Struct, path: &Path) {

@@ -3,11 +3,11 @@
 use super::Errors;
 use super::resources::quantity_value;
 use super::util::{all, label_selector, named, required};
-use crate::field::{FieldError, Path};
-use crate::meta::{
+use apimachinery::field::{FieldError, Path};
+use apimachinery::meta::{
     is_dns1123_subdomain, name_is_dns_label, name_is_dns_subdomain, validate_annotations, validate_labels,
 };
-use crate::object::{Struct, Value};
+use apimachinery::object::{Struct, Value};
 
 /// `ValidatePersistentVolumeClaimTemplate`
 pub(super) fn template(out: &mut Errors, t: &Struct, path: &Path) {
@@ -99,7 +99,7 @@ pub(super) fn spec(out: &mut Errors, s: &Struct, path: &Path) {
         };
         if let Some(m) = m {
             // The original shows the path as the bad value: a struct without exported fields.
-            out.push(FieldError::invalid(path, crate::field::BadValue::Raw("{}".into()), m));
+            out.push(FieldError::invalid(path, apimachinery::field::BadValue::Raw("{}".into()), m));
         }
     }
     let v = s.str_at("volumeAttributesClassName");

@@ -5,9 +5,9 @@ use super::probes::{lifecycle, probes};
 use super::util::{all_int, dns_label, named, required, required_one_of};
 use super::volumes::{Sources, local_descending_path, no_backsteps, pull_policy};
 use super::{Errors, env, resources, security};
-use crate::field::{FieldError, Path};
-use crate::meta::{is_valid_port_name, is_valid_port_num};
-use crate::object::{Struct, Value};
+use apimachinery::field::{FieldError, Path};
+use apimachinery::meta::{is_valid_port_name, is_valid_port_num};
+use apimachinery::object::{Struct, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What the containers of one Pod share.

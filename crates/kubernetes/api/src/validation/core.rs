@@ -2,10 +2,10 @@
 
 use super::Errors;
 use super::util::{immutable, kube_finalizer, named, object_meta, object_meta_update, qualified_name};
-use crate::field::{FieldError, Path};
-use crate::json::Json;
-use crate::meta::{is_config_map_key, name_is_dns_label, name_is_dns_subdomain};
-use crate::object::{Struct, Value};
+use apimachinery::field::{FieldError, Path};
+use apimachinery::json::Json;
+use apimachinery::meta::{is_config_map_key, name_is_dns_label, name_is_dns_subdomain};
+use apimachinery::object::{Struct, Value};
 
 /// `MaxSecretSize`, also of ConfigMaps: 1 MiB of values.
 const MAX_SIZE: usize = 1024 * 1024;

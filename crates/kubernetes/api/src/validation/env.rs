@@ -3,9 +3,9 @@
 use super::Errors;
 use super::util::{all, dns_label, qualified_name, required};
 use super::volumes::no_backsteps;
-use crate::field::{FieldError, Path};
-use crate::meta::{is_config_map_key, is_relaxed_env_var_name, name_is_dns_subdomain};
-use crate::object::Struct;
+use apimachinery::field::{FieldError, Path};
+use apimachinery::meta::{is_config_map_key, is_relaxed_env_var_name, name_is_dns_subdomain};
+use apimachinery::object::Struct;
 
 const FIELDS: &[&str] = &[
     "metadata.name",

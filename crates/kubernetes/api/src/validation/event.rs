@@ -2,11 +2,11 @@
 
 use super::Errors;
 use super::util::{dns_subdomain, object_meta, object_meta_update, qualified_name};
-use crate::field::{BadValue, FieldError, Path};
 use crate::internal;
-use crate::json::Json;
-use crate::meta::name_is_dns_subdomain;
-use crate::object::{Struct, Value};
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::json::Json;
+use apimachinery::meta::name_is_dns_subdomain;
+use apimachinery::object::{Struct, Value};
 
 fn is_core(s: &Struct) -> bool {
     s.ty().name == "core/v1.Event"

@@ -2,11 +2,11 @@
 
 use super::Errors;
 use super::util::named;
-use crate::field::{FieldError, Path};
-use crate::meta::{
+use apimachinery::field::{FieldError, Path};
+use apimachinery::meta::{
     is_qualified_name, name_is_dns_subdomain, validate_object_meta, validate_object_meta_update,
 };
-use crate::object::Struct;
+use apimachinery::object::Struct;
 
 /// `ValidateLease`
 pub(super) fn create(s: &Struct) -> Errors {

@@ -28,11 +28,11 @@ mod util;
 mod volumes;
 mod volumes_legacy;
 
-use crate::catalog::{Gvk, by_kind};
-use crate::field::{FieldError, Path};
-use crate::meta::{name_is_path_segment, validate_object_meta, validate_object_meta_update};
-use crate::object::Struct;
-use crate::schema::schema;
+use apimachinery::catalog::{Gvk, by_kind};
+use apimachinery::field::{FieldError, Path};
+use apimachinery::meta::{name_is_path_segment, validate_object_meta, validate_object_meta_update};
+use apimachinery::object::Struct;
+use apimachinery::schema::schema;
 
 /// What is found wrong, in the original's order.
 pub type Errors = Vec<FieldError>;

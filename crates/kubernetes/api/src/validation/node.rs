@@ -4,12 +4,12 @@ use super::Errors;
 use super::util::{
     cidr, named, non_negative_quantity, object_meta, object_meta_update, positive, qualified_name, required,
 };
-use crate::field::{BadValue, FieldError, Path};
 use crate::internal;
-use crate::json::{Json, go_quote};
-use crate::meta::{is_config_map_key, is_valid_label_value, name_is_dns_label, name_is_dns_subdomain};
-use crate::object::Struct;
 use crate::resources;
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::json::{Json, go_quote};
+use apimachinery::meta::{is_config_map_key, is_valid_label_value, name_is_dns_label, name_is_dns_subdomain};
+use apimachinery::object::Struct;
 
 const TAINTS: &str = "scheduler.alpha.kubernetes.io/taints";
 const AVOID_PODS: &str = "scheduler.alpha.kubernetes.io/preferAvoidPods";
@@ -179,7 +179,7 @@ fn is_integer(name: &str) -> bool {
     let extended = name.contains('/')
         && !resources::is_native(name)
         && !name.starts_with("requests.")
-        && crate::meta::is_qualified_name(&format!("requests.{name}")).is_empty();
+        && apimachinery::meta::is_qualified_name(&format!("requests.{name}")).is_empty();
     counted.contains(&name) || extended
 }
 

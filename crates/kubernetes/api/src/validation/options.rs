@@ -5,9 +5,9 @@ use super::resources::{divides_huge_pages, has_indivisible};
 use super::security::host_sysctl;
 use super::volumes::local_non_reserved_path;
 use super::{Errors, util};
-use crate::field::Path;
-use crate::object::Struct;
 use crate::resources;
+use apimachinery::field::Path;
+use apimachinery::object::Struct;
 
 /// Lists of containers in the order the original visits them.
 pub(super) const CONTAINER_LISTS: [&str; 3] = ["initContainers", "containers", "ephemeralContainers"];

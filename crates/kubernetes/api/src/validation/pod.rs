@@ -3,10 +3,11 @@
 use super::options::Options;
 use super::util::{object_meta, object_meta_update};
 use super::{Errors, affinity, containers, podmeta, podspec, podstatus, resize};
-use crate::field::{FieldError, Path};
-use crate::meta::{inclusive_range_error, name_is_dns_subdomain};
-use crate::object::{Struct, Value};
-use crate::{diff, internal};
+use crate::internal;
+use apimachinery::diff;
+use apimachinery::field::{FieldError, Path};
+use apimachinery::meta::{inclusive_range_error, name_is_dns_subdomain};
+use apimachinery::object::{Struct, Value};
 
 /// `ValidatePodCreate`
 pub(super) fn create(pod: &Struct) -> Errors {
@@ -205,7 +206,7 @@ fn ephemeral_containers(out: &mut Errors, new: &Struct, old: &Struct, opts: &Opt
     }
     let path = Path::new("spec").child("ephemeralContainers");
     for o in old.structs_at("spec.ephemeralContainers") {
-        let name = crate::json::go_quote(o.str_at("name"));
+        let name = apimachinery::json::go_quote(o.str_at("name"));
         let n =
             new.structs_at("spec.ephemeralContainers").rev().find(|c| c.str_at("name") == o.str_at("name"));
         let m = match n {

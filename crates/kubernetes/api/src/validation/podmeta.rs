@@ -4,9 +4,9 @@ use super::Errors;
 use super::affinity::tolerations;
 use super::options::{Options, visit};
 use super::security::seccomp_annotation;
-use crate::field::{FieldError, Path};
-use crate::json::{Json, go_quote};
-use crate::object::{Struct, Value};
+use apimachinery::field::{FieldError, Path};
+use apimachinery::json::{Json, go_quote};
+use apimachinery::object::{Struct, Value};
 use std::collections::BTreeMap;
 
 pub(super) const MIRROR: &str = "kubernetes.io/config.mirror";
@@ -182,6 +182,6 @@ fn mismatch(out: &mut Errors, what: &str, annotation: &str, profile: &Struct, sa
 /// Labels and annotations of a template.
 pub(super) fn template_meta(out: &mut Errors, t: &Struct, path: &Path) {
     let labels = t.struct_at("metadata").map(|m| m.str_map_at("labels")).unwrap_or_default();
-    out.extend(crate::meta::validate_labels(&labels, &path.child("labels")));
-    out.extend(crate::meta::validate_annotations(&t.annotations(), &path.child("annotations")));
+    out.extend(apimachinery::meta::validate_labels(&labels, &path.child("labels")));
+    out.extend(apimachinery::meta::validate_annotations(&t.annotations(), &path.child("annotations")));
 }

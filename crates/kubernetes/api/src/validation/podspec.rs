@@ -4,12 +4,12 @@ use super::containers::{Pod, containers, ephemeral_containers, init_containers};
 use super::options::{Options, visit};
 use super::util::{all, dns_label, dns_subdomain, ip, list_value, one_of, qualified_name, required_one_of};
 use super::{Errors, affinity, podmeta, resources, security, volumes};
-use crate::field::{BadValue, FieldError, Path};
 use crate::internal;
-use crate::meta::{
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::meta::{
     inclusive_range_error, is_dns1123_subdomain_with_underscore, name_is_dns_subdomain, validate_labels,
 };
-use crate::object::Struct;
+use apimachinery::object::Struct;
 use std::collections::BTreeSet;
 
 /// `ValidatePodTemplateSpec`

@@ -7,10 +7,10 @@ use super::util::{
     qualified_name,
 };
 use super::{Errors, podmeta};
-use crate::field::{BadValue, FieldError, Path};
 use crate::internal;
-use crate::meta::{is_valid_user_id, name_is_dns_subdomain};
-use crate::object::{Struct, Value};
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::meta::{is_valid_user_id, name_is_dns_subdomain};
+use apimachinery::object::{Struct, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Status list and the spec's list of containers.

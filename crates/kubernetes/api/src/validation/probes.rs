@@ -3,9 +3,9 @@
 use super::Errors;
 use super::containers::Pod;
 use super::util::{all, all_int, named, non_negative, one_of, required};
-use crate::field::{FieldError, Path};
-use crate::meta::{is_http_header_name, is_valid_port_name, is_valid_port_num};
-use crate::object::{Struct, Value};
+use apimachinery::field::{FieldError, Path};
+use apimachinery::meta::{is_http_header_name, is_valid_port_name, is_valid_port_num};
+use apimachinery::object::{Struct, Value};
 
 /// A container's three probes.
 pub(super) fn probes(out: &mut Errors, c: &Struct, pod: &Pod, path: &Path) {

@@ -6,8 +6,8 @@ use super::env::{container_resource_selector, object_field_selector};
 use super::options::Options;
 use super::util::required;
 use super::volumes::{key_to_path, local_non_reserved_path, mode};
-use crate::field::{FieldError, Path};
-use crate::object::Struct;
+use apimachinery::field::{FieldError, Path};
+use apimachinery::object::Struct;
 use std::collections::BTreeSet;
 
 const FIELDS: &[&str] =

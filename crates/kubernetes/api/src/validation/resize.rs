@@ -3,9 +3,9 @@
 use super::options::Options;
 use super::util::{named, object_meta_update};
 use super::{Errors, pod, podmeta};
-use crate::field::{FieldError, Path};
-use crate::object::Struct;
 use crate::resources::{list_at, qos_class};
+use apimachinery::field::{FieldError, Path};
+use apimachinery::object::Struct;
 
 pub(super) fn validate(out: &mut Errors, new: &Struct, old: &Struct, opts: &Options) {
     object_meta_update(out, new, old);
@@ -141,7 +141,7 @@ fn take_cpu_and_memory(c: &mut Struct, old: &Struct) {
         for k in ["cpu", "memory"] {
             match before.get(k) {
                 Some(q) => {
-                    m.insert(k.to_owned(), crate::object::Value::Quantity(q.clone()));
+                    m.insert(k.to_owned(), apimachinery::object::Value::Quantity(q.clone()));
                 }
                 None => {
                     m.remove(k);

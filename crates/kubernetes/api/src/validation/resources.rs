@@ -3,12 +3,12 @@
 use super::Errors;
 use super::options::Options;
 use super::util::{dns_label, non_negative_quantity};
-use crate::field::{BadValue, FieldError, Path};
-use crate::json::Json;
-use crate::meta::is_qualified_name;
-use crate::object::Struct;
-use crate::quantity::Quantity;
 use crate::resources::{ResourceList, is_huge_page, is_native, is_overcommit_allowed, list_at};
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::json::Json;
+use apimachinery::meta::is_qualified_name;
+use apimachinery::object::Struct;
+use apimachinery::quantity::Quantity;
 use std::collections::BTreeSet;
 
 const INTEGERS: &[&str] = &[

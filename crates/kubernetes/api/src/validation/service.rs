@@ -5,10 +5,10 @@ use super::util::{
     all_int, cidr, dns_label, dns_subdomain, ip, list_value, named, object_meta, object_meta_update, one_of,
     parse_ip_sloppy, qualified_name, required_one_of,
 };
-use crate::field::{BadValue, FieldError, Path};
 use crate::internal;
-use crate::meta::{is_valid_port_name, is_valid_port_num, name_is_dns_label, validate_labels};
-use crate::object::{Struct, Value};
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::meta::{is_valid_port_name, is_valid_port_num, name_is_dns_label, validate_labels};
+use apimachinery::object::{Struct, Value};
 use std::net::IpAddr;
 
 const SOURCE_RANGES: &str = "service.beta.kubernetes.io/load-balancer-source-ranges";

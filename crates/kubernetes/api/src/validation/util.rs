@@ -1,11 +1,11 @@
 //! Checks that many kinds share, each appending what it finds.
 
 use super::Errors;
-use crate::field::{BadValue, FieldError, Path};
-use crate::json::Json;
-use crate::meta;
-use crate::object::{Struct, Value};
-use crate::quantity::Quantity;
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::json::Json;
+use apimachinery::meta;
+use apimachinery::object::{Struct, Value};
+use apimachinery::quantity::Quantity;
 
 /// `must be greater than or equal to 0`
 pub(super) const IS_NEGATIVE: &str = "must be greater than or equal to 0";

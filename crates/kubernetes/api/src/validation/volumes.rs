@@ -3,10 +3,10 @@
 use super::options::Options;
 use super::util::{all, dns_label, named, required, required_one_of};
 use super::{Errors, claim, projected, volumes_legacy as legacy};
-use crate::field::{FieldError, Path};
-use crate::json::go_quote;
-use crate::meta::{inclusive_range_error, is_dns1123_subdomain, name_is_dns_subdomain};
-use crate::object::Struct;
+use apimachinery::field::{FieldError, Path};
+use apimachinery::json::go_quote;
+use apimachinery::meta::{inclusive_range_error, is_dns1123_subdomain, name_is_dns_subdomain};
+use apimachinery::object::Struct;
 use std::collections::{BTreeMap, BTreeSet};
 
 const FILE_MODE: &str = "must be a number between 0 and 0777 (octal), both inclusive";

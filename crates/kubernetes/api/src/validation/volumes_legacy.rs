@@ -3,8 +3,8 @@
 use super::Errors;
 use super::util::{child2, dns_label, list_value, named, required};
 use super::volumes::{byte, local_descending_path};
-use crate::field::{FieldError, Path};
-use crate::object::Struct;
+use apimachinery::field::{FieldError, Path};
+use apimachinery::object::Struct;
 
 pub(super) fn git_repo(out: &mut Errors, s: &Struct, path: &Path) {
     required(out, s, "repository", path);

@@ -10,7 +10,7 @@ use super::typed::{field_set, merge, with_parents, without};
 use super::{
     Entry, ManagerId, Managers, NEVER_TRACKED, Owned, Update, apply_update, compare, decode, encode,
 };
-use apimachinery::json::{Json, go_quote};
+use crate::json::{Json, go_quote};
 use std::collections::BTreeMap;
 use std::mem::take;
 
@@ -85,7 +85,7 @@ pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
     if managers.is_empty() {
         // What an empty object of the kind prints, as `selector: null`, is owned by nobody.
         let empty = match r.shape {
-            Shape::Struct(t) => apimachinery::codec::json::encode(&apimachinery::object::Struct::new(t.id)),
+            Shape::Struct(t) => crate::codec::json::encode(&crate::object::Struct::new(t.id)),
             _ => Json::obj(),
         };
         let before = Update { manager: BEFORE, new: &live, live: &empty, ..*r };

@@ -2,7 +2,7 @@
 
 use super::set::{PathElement, Scalar, Set};
 use super::shape::{ListRule, Shape};
-use apimachinery::json::Json;
+use crate::json::Json;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Result of a comparison; no path is in two of the sets.

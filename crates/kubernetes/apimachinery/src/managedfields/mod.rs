@@ -17,7 +17,7 @@ pub use set::{PathElement, Scalar, Set};
 pub use shape::{ListRule, Shape};
 pub use validate::validate;
 
-use apimachinery::json::Json;
+use crate::json::Json;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::mem::take;

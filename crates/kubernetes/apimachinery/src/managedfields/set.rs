@@ -4,7 +4,7 @@
 //!   {"f:data":{".":{},"f:a":{}}}     members: data, data.a
 //! ```
 
-use apimachinery::json::{Json, append_string};
+use crate::json::{Json, append_string};
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;

@@ -1,7 +1,7 @@
 //! How a value is tracked: leaf, struct, map or list, from the schema of built-in kinds or of a custom resource.
 
-use apimachinery::json::Json;
-use apimachinery::schema::{Field, Kind, Type, schema};
+use crate::json::Json;
+use crate::schema::{Field, Kind, Type, schema};
 
 /// How the items of a list are told apart.
 #[derive(Clone, Debug, PartialEq)]

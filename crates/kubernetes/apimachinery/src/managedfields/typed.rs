@@ -5,7 +5,7 @@
 use super::compare::name_item;
 use super::set::{PathElement, Set};
 use super::shape::{ListRule, Shape};
-use apimachinery::json::{Json, Map};
+use crate::json::{Json, Map};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Every leaf and every item that an object mentions.

@@ -3,9 +3,9 @@
 use super::compare::name_item;
 use super::set::PathElement;
 use super::shape::{ListRule, Shape};
-use apimachinery::json::{Json, go_quote};
-use apimachinery::patch::go_value;
-use apimachinery::schema::{Field, Kind, schema};
+use crate::json::{Json, go_quote};
+use crate::patch::go_value;
+use crate::schema::{Field, Kind, schema};
 use std::collections::BTreeSet;
 
 /// Path and text of each fault.

@@ -21,7 +21,7 @@ fn named(s: &str) -> BadValue {
 }
 
 /// `ValidateLabels`
-pub(crate) fn validate_labels(labels: &BTreeMap<String, String>, path: &Path) -> Vec<FieldError> {
+pub fn validate_labels(labels: &BTreeMap<String, String>, path: &Path) -> Vec<FieldError> {
     let mut out = Vec::new();
     for (k, v) in labels {
         out.extend(is_qualified_name(k).into_iter().map(|m| FieldError::invalid(path, k, m)));
@@ -31,7 +31,7 @@ pub(crate) fn validate_labels(labels: &BTreeMap<String, String>, path: &Path) ->
 }
 
 /// `ValidateAnnotations`
-pub(crate) fn validate_annotations(annotations: &BTreeMap<String, String>, path: &Path) -> Vec<FieldError> {
+pub fn validate_annotations(annotations: &BTreeMap<String, String>, path: &Path) -> Vec<FieldError> {
     let mut out = Vec::new();
     for k in annotations.keys() {
         out.extend(is_qualified_name(&k.to_lowercase()).into_iter().map(|m| FieldError::invalid(path, k, m)));
@@ -44,7 +44,7 @@ pub(crate) fn validate_annotations(annotations: &BTreeMap<String, String>, path:
 }
 
 /// `ValidateLabelSelector` of a `meta/v1.LabelSelector` struct.
-pub(crate) fn validate_label_selector(s: &Struct, path: &Path) -> Vec<FieldError> {
+pub fn validate_label_selector(s: &Struct, path: &Path) -> Vec<FieldError> {
     let mut out = validate_labels(&s.str_map_at("matchLabels"), &path.child("matchLabels"));
     for (i, e) in s.structs_at("matchExpressions").enumerate() {
         let p = path.child("matchExpressions").index(i);
@@ -267,11 +267,7 @@ pub fn validate_object_meta_update(new: &Struct, old: &Struct, path: &Path) -> V
 }
 
 /// `ValidateImmutableField`
-pub(crate) fn validate_immutable(
-    new: Option<&Value>,
-    old: Option<&Value>,
-    path: &Path,
-) -> Option<FieldError> {
+pub fn validate_immutable(new: Option<&Value>, old: Option<&Value>, path: &Path) -> Option<FieldError> {
     let empty = |v: Option<&Value>| match v {
         None => true,
         Some(Value::List(l)) => l.is_empty(),

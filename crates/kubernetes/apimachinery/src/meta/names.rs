@@ -25,7 +25,7 @@ fn max_bytes_error(n: usize) -> String {
     format!("must be no more than {n} bytes")
 }
 /// `must be between 1 and 65535, inclusive`
-pub(crate) fn inclusive_range_error(lo: i64, hi: i64) -> String {
+pub fn inclusive_range_error(lo: i64, hi: i64) -> String {
     format!("must be between {lo} and {hi}, inclusive")
 }
 
@@ -93,7 +93,7 @@ fn subdomain(s: &str, too_long: String) -> Vec<String> {
 }
 
 /// A subdomain whose labels may begin with an underscore and hold some (a DNS search path).
-pub(crate) fn is_dns1123_subdomain_with_underscore(s: &str) -> Vec<String> {
+pub fn is_dns1123_subdomain_with_underscore(s: &str) -> Vec<String> {
     const LABEL: &str = "_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?";
     let label = |l: &str| {
         bounded(l.strip_prefix('_').unwrap_or(l), lower_alnum, |c| lower_alnum(c) || matches!(c, b'-' | b'_'))
@@ -113,7 +113,7 @@ pub(crate) fn is_dns1123_subdomain_with_underscore(s: &str) -> Vec<String> {
 }
 
 /// RFC 1035 label (a Service's name until 1.33; its port names).
-pub(crate) fn is_dns1035_label(s: &str) -> Vec<String> {
+pub fn is_dns1035_label(s: &str) -> Vec<String> {
     let mut out = Vec::new();
     if s.len() > 63 {
         out.push(max_len_error(63));
@@ -129,7 +129,7 @@ pub(crate) fn is_dns1035_label(s: &str) -> Vec<String> {
 }
 
 /// `*.example.com`
-pub(crate) fn is_wildcard_dns1123_subdomain(s: &str) -> Vec<String> {
+pub fn is_wildcard_dns1123_subdomain(s: &str) -> Vec<String> {
     let mut out = Vec::new();
     if s.len() > 253 {
         out.push(max_len_error(253));
@@ -240,7 +240,7 @@ pub fn is_env_var_name(s: &str) -> Vec<String> {
 }
 
 /// An environment variable's name, relaxed form (default since 1.32): printable ASCII without `=`.
-pub(crate) fn is_relaxed_env_var_name(s: &str) -> Vec<String> {
+pub fn is_relaxed_env_var_name(s: &str) -> Vec<String> {
     let mut out = Vec::new();
     if s.is_empty() {
         out.push("environment variable name must be non-empty".into());
@@ -261,7 +261,7 @@ pub(crate) fn is_in_range(v: i64, lo: i64, hi: i64) -> Vec<String> {
     if (lo..=hi).contains(&v) { Vec::new() } else { vec![inclusive_range_error(lo, hi)] }
 }
 /// User and group ids: `0..=2147483647`.
-pub(crate) fn is_valid_user_id(id: i64) -> Vec<String> {
+pub fn is_valid_user_id(id: i64) -> Vec<String> {
     is_in_range(id, 0, i64::from(i32::MAX))
 }
 
@@ -287,7 +287,7 @@ pub fn is_valid_port_name(s: &str) -> Vec<String> {
 }
 
 /// `25%`
-pub(crate) fn is_valid_percent(s: &str) -> Vec<String> {
+pub fn is_valid_percent(s: &str) -> Vec<String> {
     let ok = s.strip_suffix('%').is_some_and(|n| !n.is_empty() && n.bytes().all(|c| c.is_ascii_digit()));
     if ok {
         return Vec::new();
@@ -300,7 +300,7 @@ pub(crate) fn is_valid_percent(s: &str) -> Vec<String> {
 }
 
 /// An HTTP header's name.
-pub(crate) fn is_http_header_name(s: &str) -> Vec<String> {
+pub fn is_http_header_name(s: &str) -> Vec<String> {
     if !s.is_empty() && s.bytes().all(|c| c.is_ascii_alphanumeric() || c == b'-') {
         return Vec::new();
     }
@@ -337,11 +337,11 @@ fn mask(name: &str, prefix: bool) -> String {
 pub fn name_is_dns_subdomain(name: &str, prefix: bool) -> Vec<String> {
     is_dns1123_subdomain(&mask(name, prefix))
 }
-pub(crate) fn name_is_dns_label(name: &str, prefix: bool) -> Vec<String> {
+pub fn name_is_dns_label(name: &str, prefix: bool) -> Vec<String> {
     is_dns1123_label(&mask(name, prefix))
 }
 /// RBAC: anything that is a path segment.
-pub(crate) fn name_is_path_segment(name: &str, prefix: bool) -> Vec<String> {
+pub fn name_is_path_segment(name: &str, prefix: bool) -> Vec<String> {
     if prefix {
         return is_path_segment_name(name).into_iter().filter(|m| !m.starts_with("may not be")).collect();
     }

@@ -115,7 +115,7 @@ impl Struct {
     pub(crate) fn get_id(&self, id: FieldId) -> Option<&Value> {
         self.pos(id).ok().map(|i| &self.fields()[i].1)
     }
-    pub(crate) fn get_id_mut(&mut self, id: FieldId) -> Option<&mut Value> {
+    pub fn get_id_mut(&mut self, id: FieldId) -> Option<&mut Value> {
         self.pos(id).ok().map(|i| &mut self.fields_mut()[i].1)
     }
     /// The value of the field `name` (one name, no path), if set.
@@ -127,7 +127,7 @@ impl Struct {
         self.get_id_mut(self.field(name)?.id)
     }
     /// Sets a field without checking its kind. A zero scalar that is no pointer, and Null, remove the entry.
-    pub(crate) fn set_id(&mut self, id: FieldId, v: Value) {
+    pub fn set_id(&mut self, id: FieldId, v: Value) {
         let f = self.ty().field_by_id(id);
         let drop = match &v {
             Value::Null => true,
@@ -170,7 +170,7 @@ impl Struct {
     }
 
     /// The field's value, made empty if it is not set (a struct, list, map, or zero behind a pointer).
-    pub(crate) fn entry(&mut self, f: &Field) -> &mut Value {
+    pub fn entry(&mut self, f: &Field) -> &mut Value {
         let i = match self.pos(f.id) {
             Ok(i) => i,
             Err(i) => {
@@ -259,7 +259,7 @@ impl Value {
     }
 
     /// Nothing worth printing or comparing when not behind a pointer.
-    pub(crate) fn is_zero(&self, kind: &Kind) -> bool {
+    pub fn is_zero(&self, kind: &Kind) -> bool {
         match self {
             Value::Struct(s) => s.iter().all(|(f, v)| !f.pointer && v.is_zero(&f.kind)),
             Value::List(l) => l.is_empty(),
@@ -298,7 +298,7 @@ impl Value {
     pub fn as_quantity(&self) -> Option<&Quantity> {
         if let Value::Quantity(q) = self { Some(q) } else { None }
     }
-    pub(crate) fn as_list(&self) -> Option<&[Value]> {
+    pub fn as_list(&self) -> Option<&[Value]> {
         if let Value::List(l) = self { Some(l) } else { None }
     }
     pub(crate) fn as_list_mut(&mut self) -> Option<&mut Vec<Value>> {
@@ -307,13 +307,13 @@ impl Value {
     pub(crate) fn as_map(&self) -> Option<&BTreeMap<String, Value>> {
         if let Value::Map(m) = self { Some(m) } else { None }
     }
-    pub(crate) fn as_map_mut(&mut self) -> Option<&mut BTreeMap<String, Value>> {
+    pub fn as_map_mut(&mut self) -> Option<&mut BTreeMap<String, Value>> {
         if let Value::Map(m) = self { Some(m) } else { None }
     }
-    pub(crate) fn as_struct(&self) -> Option<&Struct> {
+    pub fn as_struct(&self) -> Option<&Struct> {
         if let Value::Struct(s) = self { Some(s) } else { None }
     }
-    pub(crate) fn as_struct_mut(&mut self) -> Option<&mut Struct> {
+    pub fn as_struct_mut(&mut self) -> Option<&mut Struct> {
         if let Value::Struct(s) = self { Some(s) } else { None }
     }
 }

@@ -145,7 +145,7 @@ impl Struct {
         self.at(path).and_then(Value::as_time).filter(|t| !t.is_zero())
     }
     /// The quantity at a path.
-    pub(crate) fn quantity_at(&self, path: &str) -> Option<&Quantity> {
+    pub fn quantity_at(&self, path: &str) -> Option<&Quantity> {
         self.at(path).and_then(Value::as_quantity)
     }
     /// The struct at a path; `None` where nothing is set in it.
@@ -156,7 +156,7 @@ impl Struct {
             _ => None,
         }
     }
-    pub(crate) fn struct_at_mut(&mut self, path: &str) -> Option<&mut Struct> {
+    pub fn struct_at_mut(&mut self, path: &str) -> Option<&mut Struct> {
         if path.is_empty() {
             return Some(self);
         }
@@ -236,7 +236,7 @@ impl Struct {
 
     /// The struct at a path, made empty (with everything on the way) if it is not set. `None` if the path does not
     /// lead to a struct.
-    pub(crate) fn ensure_struct(&mut self, path: &str) -> Option<&mut Struct> {
+    pub fn ensure_struct(&mut self, path: &str) -> Option<&mut Struct> {
         match self.ensure_container(&parse_path(path))? {
             (Slot::Struct(s), _) => Some(s),
             _ => None,

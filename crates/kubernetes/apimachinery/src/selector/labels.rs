@@ -177,7 +177,7 @@ impl Selector {
         Selector { requirements, nothing: false }
     }
     /// `metav1.LabelSelectorAsSelector`: nil selects nothing, empty everything.
-    pub(crate) fn from_label_selector(s: Option<&Struct>) -> Result<Selector, String> {
+    pub fn from_label_selector(s: Option<&Struct>) -> Result<Selector, String> {
         let Some(s) = s else { return Ok(Selector::nothing()) };
         let mut requirements = Vec::new();
         for (k, v) in s.str_map_at("matchLabels") {

@@ -1,5 +1,4 @@
 //! Kinds, codecs, rules and patches, held to what the originals answered.
 
 mod corpus;
-mod generated;
 mod patch;

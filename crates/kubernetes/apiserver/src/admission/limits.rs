@@ -1,12 +1,12 @@
 //! LimitRanger: defaults for containers from the namespace's LimitRanges, and their bounds.
 
 use super::{Attributes, Verb, all};
-use crate::errors::{ApiError, aggregate};
 use crate::object::Object;
 use crate::server::Server;
+use api::resources::{self, ResourceList};
+use apimachinery::errors::{ApiError, aggregate};
 use apimachinery::object::{Struct, Value};
 use apimachinery::quantity::Quantity;
-use apimachinery::resources::{self, ResourceList};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -15,9 +15,9 @@ mod webhook;
 
 use crate::authn::User;
 use crate::env::Note;
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
+use apimachinery::errors::ApiError;
 use sim::{Ctx, Stage};
 use std::rc::Rc;
 

@@ -1,8 +1,8 @@
 //! NamespaceLifecycle: nothing is created in a namespace that is missing or terminating; some namespaces stay.
 
 use super::{Attributes, Verb, find};
-use crate::errors::{ApiError, Cause};
 use crate::server::Server;
+use apimachinery::errors::{ApiError, StatusCause};
 use sim::Ctx;
 use std::rc::Rc;
 
@@ -29,7 +29,7 @@ pub(super) async fn lifecycle(server: &Rc<Server>, ctx: Option<Ctx>, a: &Attribu
         );
         let mut e = ApiError::forbidden(&a.group, &a.resource, &a.name, &why);
         if let Some(d) = e.details.as_mut() {
-            d.causes.push(Cause {
+            d.causes.push(StatusCause {
                 reason: "NamespaceTerminating".into(),
                 message: format!("namespace {} is being terminated", a.namespace),
                 field: "metadata.namespace".into(),

@@ -1,9 +1,9 @@
 //! Priority, DefaultTolerationSeconds and TaintNodesByCondition.
 
 use super::{Attributes, Verb, all, find};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
+use apimachinery::errors::ApiError;
 use apimachinery::object::Struct;
 use sim::Ctx;
 use std::rc::Rc;

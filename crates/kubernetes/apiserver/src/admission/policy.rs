@@ -5,11 +5,11 @@
 
 use super::asked::Asked;
 use super::{Attributes, all, find};
-use crate::errors::{ApiError, Cause};
 use crate::object::Object;
 use crate::rules::{Names, why};
 use crate::server::Server;
 use apimachinery::catalog::{self, Gvk};
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
 use cel::{EvalError, Program, Value};
 use sim::Ctx;
@@ -76,7 +76,7 @@ fn denied(a: &Attributes, text: String, reason: &str) -> ApiError {
         _ => (422, "Invalid"),
     };
     if let Some(d) = &mut e.details {
-        d.causes.push(Cause { reason: String::new(), message: text, field: String::new() });
+        d.causes.push(StatusCause { reason: String::new(), message: text, field: String::new() });
     }
     e
 }

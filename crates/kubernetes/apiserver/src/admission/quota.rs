@@ -3,14 +3,14 @@
 //! A quota counts once the controller has written its status (`k8s.io/apiserver/pkg/admission/plugin/resourcequota`).
 
 use super::{Attributes, Verb, all};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
 use crate::storage::{Changed, StorageError, UpdateOptions};
+use api::quota;
+use api::resources::{ResourceList, list_at};
+use apimachinery::errors::ApiError;
 use apimachinery::object::{Struct, Value};
 use apimachinery::quantity::{Format, Quantity};
-use apimachinery::quota;
-use apimachinery::resources::{ResourceList, list_at};
 use apimachinery::time::Time;
 use sim::Ctx;
 use std::rc::Rc;

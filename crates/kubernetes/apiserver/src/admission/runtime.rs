@@ -1,9 +1,9 @@
 //! RuntimeClass: what a Pod's runtime needs besides the Pod itself, and on which nodes it is.
 
 use super::{Attributes, Verb, find};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
+use apimachinery::errors::ApiError;
 use apimachinery::object::Struct;
 use sim::Ctx;
 use std::rc::Rc;

@@ -1,9 +1,9 @@
 //! ServiceAccount: a Pod without an account gets `default` and, unless that is switched off, the token volume.
 
 use super::{Attributes, Verb, find};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::{Struct, Value};
 use sim::{Ctx, Duration};

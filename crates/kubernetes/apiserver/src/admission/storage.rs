@@ -1,9 +1,9 @@
 //! DefaultStorageClass, DefaultIngressClass, StorageObjectInUseProtection and PersistentVolumeClaimResize.
 
 use super::{Attributes, Verb, all};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
+use apimachinery::errors::ApiError;
 use apimachinery::object::Struct;
 use std::rc::Rc;
 
@@ -82,7 +82,7 @@ pub(super) fn resize(
     if !a.core("persistentvolumeclaims") || !a.subresource.is_empty() {
         return Ok(());
     }
-    let asked = |o: &Struct| apimachinery::resources::list_at(o, "spec.resources.requests").remove("storage");
+    let asked = |o: &Struct| api::resources::list_at(o, "spec.resources.requests").remove("storage");
     if asked(new) <= asked(old) {
         return Ok(());
     }

@@ -5,11 +5,11 @@
 
 use super::asked::Asked;
 use super::{Attributes, all, find};
-use crate::client::{ClientError, HttpClient};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
+use apimachinery::errors::ApiError;
 use apimachinery::json::{Json, go_quote};
+use kube_client::transport::{ClientError, HttpClient};
 use sim::Ctx;
 use std::rc::Rc;
 use std::time::Duration;

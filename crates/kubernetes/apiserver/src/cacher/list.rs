@@ -1,9 +1,9 @@
 //! Lists from the cache: fresh enough, at an exact resourceVersion from the ring's past, or not at all (then from etcd).
 
 use super::{Cached, Cacher};
-use crate::errors::ApiError;
 use crate::selector::Selectors;
 use crate::storage::{ListResult, continue_token};
+use apimachinery::errors::ApiError;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

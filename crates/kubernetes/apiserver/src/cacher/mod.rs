@@ -21,11 +21,11 @@ pub use view::{CacheView, RingEventView, WatcherView};
 pub use watcher::{CacheWatch, ClientEvent, Closed, WatchStart};
 
 use crate::env::Env;
-use crate::errors::ApiError;
 use crate::metrics::{Labels, group_resource};
 use crate::object::Object;
 use crate::selector::Attributes;
 use crate::storage::{Store, StoredEvent};
+use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use futures::channel::{mpsc, oneshot};
 use sim::Time;

@@ -111,7 +111,7 @@ async fn follow(
             return;
         }
         enum Next {
-            Event(Box<Result<crate::storage::StoredEvent, crate::errors::ApiError>>),
+            Event(Box<Result<crate::storage::StoredEvent, apimachinery::errors::ApiError>>),
             AskProgress,
         }
         let next = {

@@ -1,10 +1,10 @@
 //! One client's watch on the cache: a bounded channel, the selection, and what it has already been sent.
 
 use super::{Cached, Cacher, RingEvent};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::selector::Selectors;
 use crate::storage::EventType;
+use apimachinery::errors::ApiError;
 use sim::{Ctx, Time};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -210,8 +210,8 @@ impl Cacher {
             sent: Cell::new(0),
             read: Cell::new(0),
             client: start.client.clone(),
-            labels: show(&start.selectors.labels),
-            fields: show(&start.selectors.fields),
+            labels: start.selectors.labels.to_string(),
+            fields: start.selectors.fields.to_string(),
             reader: RefCell::default(),
             writer: RefCell::default(),
         });
@@ -338,26 +338,6 @@ impl Cacher {
             ctx: e.ctx,
         })
     }
-}
-
-fn show(requirements: &[crate::selector::Requirement]) -> String {
-    let texts: Vec<String> = requirements
-        .iter()
-        .map(|r| {
-            use crate::selector::Op;
-            match r.op {
-                Op::In if r.values.len() == 1 => format!("{}={}", r.key, r.values[0]),
-                Op::In => format!("{} in ({})", r.key, r.values.join(",")),
-                Op::NotIn if r.values.len() == 1 => format!("{}!={}", r.key, r.values[0]),
-                Op::NotIn => format!("{} notin ({})", r.key, r.values.join(",")),
-                Op::Exists => r.key.clone(),
-                Op::DoesNotExist => format!("!{}", r.key),
-                Op::GreaterThan => format!("{}>{}", r.key, r.values.join("")),
-                Op::LessThan => format!("{}<{}", r.key, r.values.join("")),
-            }
-        })
-        .collect();
-    texts.join(",")
 }
 
 fn next_bookmark(now: Time, deadline: Time) -> Time {

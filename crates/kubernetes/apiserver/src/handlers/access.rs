@@ -3,8 +3,8 @@
 use super::{Call, decode, raw_response};
 use crate::authn::{User, user_json};
 use crate::authz::{self, Ask};
-use crate::errors::{ApiError, FieldFault};
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::{Json, go_quote};
 use apimachinery::object::Struct;
 use wire::http::Response;
@@ -61,7 +61,7 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
                     status.set_at("authenticated", Json::Bool(true));
                     status.set_at("user", user_json(&user));
                     if s.list_at("spec.audiences").is_empty() {
-                        status.set_at("audiences", Json::Arr(vec![Json::from(super::ISSUER)]));
+                        status.set_at("audiences", Json::Arr(vec![Json::from(api::serviceaccount::ISSUER)]));
                     }
                     s.set("status", status);
                 }
@@ -135,8 +135,9 @@ fn check(kind: &str, namespace: &str, s: &Struct) -> Result<(), ApiError> {
         (s.struct_at("spec.resourceAttributes"), s.struct_at("spec.nonResourceAttributes"));
     let local = kind == "LocalSubjectAccessReview";
     let mut faults = Vec::new();
-    let mut wrong = |field: &str, value: &str, why: &str| faults.push(FieldFault::invalid(field, value, why));
-    let shown = path.map_or_else(|| "null".to_owned(), apimachinery::internal::json);
+    let mut wrong =
+        |field: &str, value: &str, why: &str| faults.push(StatusCause::invalid(field, value, why));
+    let shown = path.map_or_else(|| "null".to_owned(), api::internal::json);
     if resource.is_some() && path.is_some() {
         wrong(
             "spec.nonResourceAttributes",

@@ -5,12 +5,12 @@ use super::update::check_name;
 use super::{Call, Scope, decode, fields, respond};
 use crate::admission::{self, Attributes, Verb};
 use crate::env::Note;
-use crate::errors::{ApiError, FieldFault};
 use crate::object::Object;
 use crate::registry::prepare::match_namespace;
 use crate::registry::{NewObject, Updating, dedup_owners};
 use crate::request::WriteQuery;
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
 use sim::Stage;
 use wire::http::Response;
@@ -90,7 +90,7 @@ pub async fn apply(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
     let options = WriteQuery::parse(&call.query, "PatchOptions")?;
     if options.field_manager.is_empty() {
-        let fault = FieldFault::required("fieldManager", "is required for apply patch");
+        let fault = StatusCause::required("fieldManager", "is required for apply patch");
         return Err(ApiError::invalid("meta.k8s.io", "PatchOptions", "", &[fault]));
     }
     let manifest = manifest(call, scope)?;

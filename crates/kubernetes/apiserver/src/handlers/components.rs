@@ -1,10 +1,10 @@
 //! `componentstatuses`: nothing is stored, each request looks how etcd, the scheduler and the controller manager are.
 
 use super::{Call, Scope, page_not_found, respond};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::storage::ListResult;
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use std::rc::Rc;

@@ -2,12 +2,12 @@
 
 use super::{Call, Scope, decode, respond};
 use crate::admission::{self, Verb};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::registry::prepare::match_namespace;
 use crate::registry::{Creation, dedup_owners, wipe_system_fields};
 use crate::request::WriteQuery;
 use crate::storage::is_too_large;
+use apimachinery::errors::ApiError;
 use wire::http::Response;
 
 pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {

@@ -2,11 +2,11 @@
 
 use super::{Call, Scope};
 use crate::env::Note;
-use crate::errors::ApiError;
 use crate::negotiate::Media;
 use crate::object::Object;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{DecodeError, FieldValidation};
+use apimachinery::errors::ApiError;
 use apimachinery::json::{Json, JsonLike, View, go_quote, parse_node};
 use apimachinery::object::Struct;
 use sim::Stage;
@@ -104,7 +104,7 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
     let span = call.server.env.stage(call.ctx, Stage::Default).await;
     span.came_as(&obj);
     match (&mut obj, &scope.registry.crd) {
-        (Object::Typed(s), _) => apimachinery::defaults::apply(s),
+        (Object::Typed(s), _) => api::defaults::apply(s),
         (Object::Custom(j), Some(crd)) => {
             crd.prune_and_default(&gvk.version, j);
         }

@@ -2,11 +2,11 @@
 
 use super::{Call, Scope, decode, respond};
 use crate::admission::{self, Verb};
-use crate::errors::{ApiError, deleted_status};
 use crate::negotiate::Media;
 use crate::registry::{DeleteOptions, ReadOptions, returns_deleted_object};
 use crate::request::ListQuery;
 use crate::storage::ListResult;
+use apimachinery::errors::{ApiError, deleted_status};
 use apimachinery::json::Json;
 use wire::http::Response;
 

@@ -1,14 +1,14 @@
 //! managedFields of a request's object.
 
 use super::{Call, Scope};
-use crate::errors::{ApiError, Cause, Details};
-use crate::managedfields::{self, Entry, Set, Shape, Update};
 use crate::object::Object;
 use crate::registry::{Registry, strategy};
 use crate::request::WriteQuery;
 use crate::server::Server;
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
 use apimachinery::json::Json;
+use apimachinery::managedfields::{self, Entry, Set, Shape, Update};
 use apimachinery::object::{Struct, Value};
 use std::rc::Rc;
 
@@ -214,9 +214,10 @@ impl Call {
         };
         managedfields::apply(&apply).map_err(|c| {
             let mut e = ApiError::new(409, "Conflict", c.message());
-            let cause = |(message, field)| Cause { reason: "FieldManagerConflict".into(), message, field };
+            let cause =
+                |(message, field)| StatusCause { reason: "FieldManagerConflict".into(), message, field };
             let causes = c.causes().into_iter().map(cause).collect();
-            e.details = Some(Box::new(Details { causes, ..Details::default() }));
+            e.details = Some(Box::new(StatusDetails { causes, ..StatusDetails::default() }));
             e
         })
     }

@@ -2,7 +2,7 @@
 
 use super::{Call, Scope, respond};
 use crate::env::Note;
-use crate::errors::ApiError;
+use apimachinery::errors::ApiError;
 use sim::Stage;
 use wire::http::Response;
 

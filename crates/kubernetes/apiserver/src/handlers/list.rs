@@ -2,9 +2,9 @@
 
 use super::{Call, Scope, respond};
 use crate::env::Note;
-use crate::errors::ApiError;
 use crate::registry::ReadOptions;
 use crate::request::ListQuery;
+use apimachinery::errors::ApiError;
 use sim::Stage;
 use wire::http::Response;
 

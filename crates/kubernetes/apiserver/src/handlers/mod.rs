@@ -21,18 +21,16 @@ pub use decode::decode_typed;
 pub use fields::track_fields;
 pub(crate) use patch::APPLY;
 pub use respond::{error_response, page_not_found, raw_response};
-pub(crate) use token::ISSUER;
-pub use token::token_header;
 
 use crate::admission::{Attributes, Verb};
 use crate::authn::User;
-use crate::errors::ApiError;
 use crate::negotiate::{self, Output};
 use crate::registry::Registry;
 use crate::request::{ListQuery, Query, RequestInfo};
 use crate::selector::Selectors;
 use crate::server::Server;
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::ApiError;
 use sim::{Conn, Ctx};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -92,7 +90,7 @@ impl Call {
 
     /// The field manager of the request.
     pub fn manager(&self, field_manager: &str) -> String {
-        crate::managedfields::manager_name(field_manager, self.req.header("user-agent").unwrap_or(""))
+        apimachinery::managedfields::manager_name(field_manager, self.req.header("user-agent").unwrap_or(""))
     }
 
     /// For admission.

@@ -3,12 +3,12 @@
 use super::{Call, Scope, decode, respond};
 use crate::admission::{self, Attributes, Verb};
 use crate::env::Note;
-use crate::errors::{ApiError, FieldFault};
 use crate::object::Object;
 use crate::registry::{NewObject, Updating, dedup_owners};
 use crate::request::{FieldValidation, WriteQuery};
 use crate::storage::is_too_large;
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::{Json, append_string, go_quote};
 use apimachinery::object::Value;
 use apimachinery::patch::{PatchError, PatchType, go_value};
@@ -241,7 +241,7 @@ pub(super) fn reread(
 
 /// 422 that shows what could not be read.
 fn strict_error(shown: &str, text: &str) -> ApiError {
-    let fault = FieldFault::invalid("patch", &go_quote(shown), text);
+    let fault = StatusCause::invalid("patch", &go_quote(shown), text);
     ApiError::invalid("", "", "", &[fault])
 }
 
@@ -265,7 +265,7 @@ pub async fn patch(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let kind = patch_type(call, scope.registry.crd.is_some())?;
     let options = WriteQuery::parse(&call.query, "PatchOptions")?;
     if options.force {
-        let fault = FieldFault::forbidden("force", "may not be specified for non-apply patch");
+        let fault = StatusCause::forbidden("force", "may not be specified for non-apply patch");
         return Err(ApiError::invalid("meta.k8s.io", "PatchOptions", "", &[fault]));
     }
     let body = parse_body(&call.req.body, kind)?;

@@ -4,12 +4,12 @@
 use super::{Call, Scope};
 use crate::cacher::ClientEvent;
 use crate::env::Note;
-use crate::errors::ApiError;
 use crate::negotiate::{As, Media, Output};
 use crate::object::Object;
-use crate::printers;
 use crate::storage::{EventType, ListResult};
+use api::printers;
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::ApiError;
 use apimachinery::json::{Json, append_string, indent_text};
 use apimachinery::object::{Struct, Value};
 use bytes::Bytes;
@@ -289,7 +289,10 @@ fn metadata_text(obj: &Object) -> Vec<u8> {
 
 /// A Table of objects.
 fn table(call: &Call, scope: &Scope, items: &[Rc<Object>], meta: &ListMeta, columns: bool) -> Vec<u8> {
-    let printer = printers::Printer::of(&scope.registry, &scope.gvk);
+    let printer = match scope.registry.crd.as_ref().and_then(|crd| crd.served(&scope.gvk.version)) {
+        Some(version) => printers::Printer::custom(&version.columns),
+        None => printers::Printer::builtin(&scope.gvk),
+    };
     let now = call.server.env.unix_seconds();
     let mut out = b"{\"kind\":\"Table\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":".to_vec();
     out.extend(meta.text());

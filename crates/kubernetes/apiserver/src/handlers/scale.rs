@@ -3,11 +3,11 @@
 use super::patch;
 use super::{Call, Scope, decode, respond};
 use crate::admission::{self, Attributes, Verb};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::registry::{NewObject, Updating};
 use crate::request::WriteQuery;
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use apimachinery::patch::PatchType;
@@ -110,7 +110,7 @@ impl NewObject for SetReplicas<'_> {
         obj.set_str("metadata.resourceVersion", rv);
         let wanted = scale.int_at("spec.replicas").unwrap_or(0);
         if wanted < 0 {
-            let fault = crate::errors::FieldFault::invalid(
+            let fault = apimachinery::errors::StatusCause::invalid(
                 "spec.replicas",
                 &wanted.to_string(),
                 "must be greater than or equal to 0",

@@ -3,10 +3,10 @@
 
 use super::{Call, Scope, decode, respond, scale};
 use crate::admission::{self, Verb};
-use crate::errors::{ApiError, Details};
 use crate::object::Object;
 use crate::registry::{DeleteOptions, NewObject, Updating};
 use crate::request::WriteQuery;
+use apimachinery::errors::{ApiError, StatusDetails};
 use apimachinery::object::Struct;
 use wire::http::Response;
 
@@ -46,10 +46,10 @@ impl NewObject for Bind<'_> {
         let Some(old) = existing else { return Err(ApiError::not_found("", "pods", name)) };
         let conflict = |why: String| {
             let mut e = ApiError::conflict("", "pods/binding", name, &why);
-            e.details = Some(Box::new(Details {
+            e.details = Some(Box::new(StatusDetails {
                 name: name.clone(),
                 kind: "pods/binding".into(),
-                ..Details::default()
+                ..StatusDetails::default()
             }));
             e
         };
@@ -105,7 +105,7 @@ async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         return Err(ApiError::bad_request("name in URL does not match name in Binding object".to_string()));
     }
     if binding.str_at("target.name").is_empty() {
-        let fault = crate::errors::FieldFault::required("target.name", "");
+        let fault = apimachinery::errors::StatusCause::required("target.name", "");
         return Err(ApiError::invalid("", "Binding", name, &[fault]));
     }
     let attributes = call.attributes(scope, Verb::Create, name, options.dry_run);
@@ -151,8 +151,8 @@ async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
             );
             let healthy = s.int_at("status.currentHealthy").unwrap_or(0);
             let desired = s.int_at("status.desiredHealthy").unwrap_or(0);
-            e.details = Some(Box::new(Details {
-                causes: vec![crate::errors::Cause {
+            e.details = Some(Box::new(StatusDetails {
+                causes: vec![apimachinery::errors::StatusCause {
                     reason: "DisruptionBudget".into(),
                     message: format!(
                         "The disruption budget {} needs {desired} healthy pods and has {healthy} currently",
@@ -160,7 +160,7 @@ async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
                     ),
                     field: String::new(),
                 }],
-                ..Details::default()
+                ..StatusDetails::default()
             }));
             return Err(e);
         }

@@ -6,22 +6,20 @@
 use super::sub::sub_body;
 use super::{Call, Scope, respond};
 use crate::authn::User;
-use crate::errors::{ApiError, FieldFault};
 use crate::object::Object;
+use api::serviceaccount::{ISSUER, token_header};
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use sha2::Digest;
 use wire::http::Response;
 
 const HOUR: i64 = 3600;
 const SHORTEST: i64 = 600;
 const LONGEST: i64 = 1 << 32;
-/// Who issues the tokens, and whom they are for unless the request says so.
-pub(crate) const ISSUER: &str = "https://kubernetes.default.svc";
 
 fn check(seconds: i64) -> Result<(), ApiError> {
     let why = match seconds {
@@ -29,14 +27,8 @@ fn check(seconds: i64) -> Result<(), ApiError> {
         s if s > LONGEST => "may not specify a duration larger than 2^32 seconds",
         _ => return Ok(()),
     };
-    let fault = FieldFault::invalid("spec.expirationSeconds", &seconds.to_string(), why);
+    let fault = StatusCause::invalid("spec.expirationSeconds", &seconds.to_string(), why);
     Err(ApiError::invalid("authentication.k8s.io", "TokenRequest", "", &[fault]))
-}
-
-/// The first part of every token: how it is signed, and with which key.
-pub fn token_header() -> String {
-    let key = URL_SAFE_NO_PAD.encode(sha2::Sha256::digest(ISSUER));
-    format!("{{\"alg\":\"RS256\",\"kid\":\"{key}\"}}")
 }
 
 /// Header, claims and signature of a token.

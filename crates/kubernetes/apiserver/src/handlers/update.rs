@@ -2,12 +2,12 @@
 
 use super::{Call, Scope, decode, respond};
 use crate::admission::{self, Attributes, Verb};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::registry::prepare::match_namespace;
 use crate::registry::{NewObject, Updating, dedup_owners};
 use crate::request::WriteQuery;
 use crate::storage::is_too_large;
+use apimachinery::errors::ApiError;
 use wire::http::Response;
 
 /// The body of a PUT, made anew for each attempt.

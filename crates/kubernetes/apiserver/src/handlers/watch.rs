@@ -3,13 +3,13 @@
 use super::{Answer, Call, Scope, respond};
 use crate::cacher::{ClientEvent, WatchStart};
 use crate::env::Note;
-use crate::errors::ApiError;
 use crate::negotiate::Output;
 use crate::object::Object;
 use crate::registry::parse_watch_version;
 use crate::request::ListQuery;
 use crate::selector::{Attributes, Selectors};
 use crate::storage::{EventType, ReadAt};
+use apimachinery::errors::ApiError;
 use futures::{FutureExt, pin_mut, select_biased};
 use sim::{Conn, Stage, Time};
 use std::rc::Rc;
@@ -37,10 +37,10 @@ pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Answer, Ap
     let query = ListQuery::parse(&call.query, true)?;
     let mut selectors = call.selectors(scope, &query)?;
     if !call.info.name.is_empty() {
-        selectors.fields.push(crate::selector::Requirement {
-            key: "metadata.name".into(),
-            op: crate::selector::Op::In,
-            values: vec![call.info.name.clone()],
+        selectors.fields.requirements.push(apimachinery::selector::fields::Requirement {
+            field: "metadata.name".into(),
+            negated: false,
+            value: call.info.name.clone(),
         });
     }
     let version = parse_watch_version(&query.resource_version)?;

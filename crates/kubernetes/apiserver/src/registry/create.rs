@@ -4,11 +4,11 @@ use super::ipalloc::{self, EtcdPool};
 use super::{Registry, csr, fill_system_fields, meta, prepare, service, strategy, warnings};
 use crate::admission::{self, Attributes};
 use crate::env::Note;
-use crate::errors::ApiError;
 use crate::escalation;
 use crate::object::Object;
 use crate::server::Server;
 use crate::storage::{Operation, StorageError};
+use apimachinery::errors::ApiError;
 use sim::{Ctx, Stage};
 use std::rc::Rc;
 

@@ -4,10 +4,10 @@ use super::Registry;
 use crate::admission::{self, Attributes};
 use crate::crdcontroller::CLEANUP;
 use crate::env::Note;
-use crate::errors::{ApiError, FieldFault};
 use crate::object::Object;
 use crate::server::Server;
 use crate::storage::{Changed, Operation, Preconditions, StorageError, UpdateOptions};
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use sim::{Ctx, Stage};
@@ -52,13 +52,13 @@ impl DeleteOptions {
             Some(other) => {
                 let value = apimachinery::json::go_quote(other);
                 let supported = ["Foreground", "Background", "Orphan", "nil"];
-                faults.push(FieldFault::not_supported("propagationPolicy", &value, &supported));
+                faults.push(StatusCause::not_supported("propagationPolicy", &value, &supported));
                 None
             }
         };
         let orphan_dependents = j.bool_at("orphanDependents");
         if let (Some(p), Some(_)) = (j.get("propagationPolicy"), orphan_dependents) {
-            faults.push(FieldFault::invalid(
+            faults.push(StatusCause::invalid(
                 "propagationPolicy",
                 &p.to_text(),
                 "orphanDependents and deletionPropagation cannot be both set",
@@ -162,7 +162,7 @@ impl Registry {
     fn check_preconditions(&self, obj: &Object, options: &DeleteOptions) -> Result<(), ApiError> {
         let p = &options.preconditions;
         let conflict = |why: String| ApiError {
-            details: Some(Box::new(crate::errors::Details {
+            details: Some(Box::new(apimachinery::errors::StatusDetails {
                 name: obj.name().to_owned(),
                 group: self.info.group.clone(),
                 kind: self.info.hub.kind.clone(),

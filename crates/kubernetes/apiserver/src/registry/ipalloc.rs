@@ -4,11 +4,11 @@
 
 use super::Info;
 use super::service::{self, Pool, Refusal};
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::server::Server;
 use crate::storage::{Changed, Operation, Preconditions, StorageError, UpdateOptions};
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::ApiError;
 use apimachinery::object::{Struct, Value};
 use sim::Ctx;
 use std::rc::Rc;

@@ -24,9 +24,9 @@ pub use update::{NewObject, Updated, Updating};
 use crate::cacher::Cacher;
 use crate::crd::Crd;
 use crate::env::Env;
-use crate::errors::ApiError;
 use crate::storage::Store;
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::ApiError;
 use std::rc::Rc;
 
 /// What a resource is.
@@ -59,7 +59,7 @@ pub struct Registry {
 impl Registry {
     /// Group and resource as errors name them.
     pub fn qualified(&self) -> String {
-        crate::errors::qualified(&self.info.group, &self.info.resource)
+        apimachinery::errors::qualified(&self.info.group, &self.info.resource)
     }
 
     /// Key of an object, without the path prefix.

@@ -4,7 +4,7 @@
 //! Found are errors of syntax, names that there are not, and values of the wrong kind where that can be told from the expression
 //! alone. Functions that there are not, and fields that a kind does not have, are found when the policy is asked.
 
-use crate::errors::FieldFault;
+use apimachinery::errors::StatusCause;
 use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
 use cel::Program;
@@ -33,7 +33,7 @@ const NAMES: [&str; 16] = [
 const OPERAND: &str = "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
 
 /// What is wrong with the expressions of an object, if it is a policy.
-pub(super) fn compile(s: &Struct) -> Vec<FieldFault> {
+pub(super) fn compile(s: &Struct) -> Vec<StatusCause> {
     if s.gvk().kind != "ValidatingAdmissionPolicy" {
         return Vec::new();
     }
@@ -53,7 +53,7 @@ pub(super) fn compile(s: &Struct) -> Vec<FieldFault> {
             }
             if let Some(why) = wrong(source, wanted, parameters) {
                 let path = format!("spec.{list}[{i}].{field}");
-                faults.push(FieldFault::invalid(&path, &go_quote(source), &why));
+                faults.push(StatusCause::invalid(&path, &go_quote(source), &why));
             }
         }
     }

@@ -4,12 +4,12 @@
 
 use super::service::{self, Pool, Refusal};
 use super::{Info, meta, strategy, warnings};
-use crate::errors::{ApiError, FieldFault};
 use crate::handlers::decode_typed;
 use crate::negotiate::Media;
 use crate::object::Object;
 use crate::request::FieldValidation;
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::{ApiError, StatusCause};
 use futures::FutureExt;
 
 /// What a server would draw at random or read from the clock.
@@ -56,7 +56,7 @@ pub fn decode(
     validation: FieldValidation,
 ) -> Result<(Object, Vec<String>), ApiError> {
     let (mut s, warned) = decode_typed(body, media, gvk, validation)?;
-    apimachinery::defaults::apply(&mut s);
+    api::defaults::apply(&mut s);
     let info = Info::of_kind(gvk).ok_or_else(ApiError::no_such_resource)?;
     Ok((Object::Typed(crate::convert::to_version(s, &info.hub)), warned))
 }
@@ -87,7 +87,7 @@ pub fn match_namespace(info: &Info, namespace: &str, obj: &mut Object) -> Result
 ///
 /// # Errors
 /// 422 if there is any fault.
-pub fn refuse(info: &Info, name: &str, faults: &[FieldFault]) -> Result<(), ApiError> {
+pub fn refuse(info: &Info, name: &str, faults: &[StatusCause]) -> Result<(), ApiError> {
     if faults.is_empty() {
         return Ok(());
     }

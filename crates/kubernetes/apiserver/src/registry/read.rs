@@ -2,11 +2,11 @@
 
 use super::Registry;
 use crate::cacher::CacheList;
-use crate::errors::ApiError;
 use crate::object::Object;
 use crate::request::ListQuery;
 use crate::selector::{Attributes, Selectors};
 use crate::storage::{ListOptions, ListResult, Operation, ReadAt, StorageError};
+use apimachinery::errors::ApiError;
 use sim::Ctx;
 use std::rc::Rc;
 

@@ -1,9 +1,9 @@
 //! Strategies: what a kind does to its objects before they are checked and stored.
 
 use super::{Info, policies};
-use crate::errors::FieldFault;
 use crate::object::Object;
 use apimachinery::catalog::Gvk;
+use apimachinery::errors::StatusCause;
 use apimachinery::object::Struct;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -51,11 +51,7 @@ fn has_status(info: &Info) -> bool {
 /// `PrepareForCreate`.
 pub fn prepare_for_create(info: &Info, obj: &mut Object, unix_seconds: i64) {
     if let Object::Typed(s) = obj {
-        apimachinery::strategy::prepare_for_create(
-            &info.hub,
-            s,
-            apimachinery::time::Time::from_unix(unix_seconds),
-        );
+        api::strategy::prepare_for_create(&info.hub, s, apimachinery::time::Time::from_unix(unix_seconds));
     }
 }
 
@@ -63,7 +59,7 @@ pub fn prepare_for_create(info: &Info, obj: &mut Object, unix_seconds: i64) {
 /// changes.
 pub fn before_update(info: &Info, subresource: &str, new: &mut Object, old: &Object) {
     if let (Object::Typed(n), Object::Typed(o)) = (new, old) {
-        apimachinery::strategy::prepare_for_update(&info.hub, n, o, subresource);
+        api::strategy::prepare_for_update(&info.hub, n, o, subresource);
     }
 }
 
@@ -94,8 +90,8 @@ pub fn canonicalize(info: &Info, obj: &mut Object) {
     }
 }
 
-fn faults(list: Vec<apimachinery::field::FieldError>) -> Vec<FieldFault> {
-    list.into_iter().map(FieldFault::from).collect()
+fn faults(list: Vec<apimachinery::field::FieldError>) -> Vec<StatusCause> {
+    list.into_iter().map(StatusCause::from).collect()
 }
 
 /// The object in the version whose rules hold: those of Events depend on the group that was asked for.
@@ -108,11 +104,11 @@ fn judged<'a>(group: &str, s: &'a Struct) -> Cow<'a, Struct> {
 }
 
 /// Validation of a prepared new object; `group` is the request's.
-pub fn validate_create(info: &Info, group: &str, obj: &Object) -> Vec<FieldFault> {
+pub fn validate_create(info: &Info, group: &str, obj: &Object) -> Vec<StatusCause> {
     let Object::Typed(s) = obj else { return Vec::new() };
     let s = judged(group, s);
     let gvk = if s.gvk().group == info.hub.group { info.hub.clone() } else { s.gvk() };
-    let found = faults(apimachinery::validation::validate_create(&gvk, &s));
+    let found = faults(api::validation::validate_create(&gvk, &s));
     if found.is_empty() { policies::compile(&s) } else { found }
 }
 
@@ -123,16 +119,16 @@ pub fn validate_update(
     subresource: &str,
     new: &Object,
     old: &Object,
-) -> Vec<FieldFault> {
+) -> Vec<StatusCause> {
     let (Object::Typed(n), Object::Typed(o)) = (new, old) else { return Vec::new() };
     let (n, o) = (judged(group, n), judged(group, o));
     let gvk = if n.gvk().group == info.hub.group { info.hub.clone() } else { n.gvk() };
-    let found = faults(apimachinery::validation::validate_update(&gvk, &n, &o, subresource));
+    let found = faults(api::validation::validate_update(&gvk, &n, &o, subresource));
     if found.is_empty() && n.at("spec") != o.at("spec") { policies::compile(&n) } else { found }
 }
 
 /// Paths that the strategy resets, which therefore no manager owns by such a request.
-pub fn reset_fields(info: &Info, subresource: &str) -> crate::managedfields::Set {
+pub fn reset_fields(info: &Info, subresource: &str) -> apimachinery::managedfields::Set {
     let key = (info.group.as_str(), info.resource.as_str());
     let paths: &[&str] = match (subresource, key) {
         ("status", ("", "pods")) => &["spec", "metadata.deletionTimestamp", "metadata.ownerReferences"],
@@ -142,5 +138,5 @@ pub fn reset_fields(info: &Info, subresource: &str) -> crate::managedfields::Set
         ("", _) if has_status(info) => &["status"],
         _ => &[],
     };
-    crate::managedfields::Set::of_fields(paths)
+    apimachinery::managedfields::Set::of_fields(paths)
 }

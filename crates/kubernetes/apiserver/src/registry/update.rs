@@ -4,11 +4,11 @@ use super::ipalloc::{self, EtcdPool};
 use super::{Registry, csr, delete::DeleteOptions, prepare, service, strategy, warnings};
 use crate::admission::{self, Attributes, Verb};
 use crate::env::Note;
-use crate::errors::{ApiError, FieldFault};
 use crate::escalation;
 use crate::object::Object;
 use crate::server::Server;
 use crate::storage::{Operation, Preconditions, StorageError, UpdateOptions};
+use apimachinery::errors::{ApiError, StatusCause};
 use sim::{Ctx, Stage};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -193,7 +193,7 @@ impl Registry {
         if given == 0 {
             if !strategy::allow_unconditional_update(info, self.crd.is_some()) {
                 let fault =
-                    FieldFault::invalid("metadata.resourceVersion", "0", "must be specified for an update");
+                    StatusCause::invalid("metadata.resourceVersion", "0", "must be specified for an update");
                 return Err(ApiError::invalid(&info.group, &info.resource, old.name(), &[fault]));
             }
             obj.copy_from(old, "metadata.resourceVersion");

@@ -1,7 +1,7 @@
 //! ListOptions and the options of writes, read from the query and checked as the original checks them.
 
 use super::Query;
-use crate::errors::{ApiError, FieldFault};
+use apimachinery::errors::{ApiError, StatusCause};
 
 /// `resourceVersionMatch`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -73,10 +73,10 @@ impl ListQuery {
         Ok(out)
     }
 
-    fn list_faults(&self, given: &str) -> Vec<FieldFault> {
+    fn list_faults(&self, given: &str) -> Vec<StatusCause> {
         let mut faults = Vec::new();
         let forbid =
-            |f: &mut Vec<FieldFault>, field: &str, text: &str| f.push(FieldFault::forbidden(field, text));
+            |f: &mut Vec<StatusCause>, field: &str, text: &str| f.push(StatusCause::forbidden(field, text));
         let rule = "resourceVersionMatch";
         if !given.is_empty() {
             if self.resource_version.is_empty() {
@@ -90,7 +90,7 @@ impl ListQuery {
                 forbid(&mut faults, rule, "resourceVersionMatch is forbidden when continue is provided");
             }
             if self.match_rule == MatchRule::Unset {
-                faults.push(FieldFault::not_supported(rule, &quoted(given), &["Exact", "NotOlderThan", ""]));
+                faults.push(StatusCause::not_supported(rule, &quoted(given), &["Exact", "NotOlderThan", ""]));
             }
             if self.match_rule == MatchRule::Exact && self.resource_version == "0" {
                 forbid(
@@ -106,10 +106,10 @@ impl ListQuery {
         faults
     }
 
-    fn watch_faults(&self, given: &str) -> Vec<FieldFault> {
+    fn watch_faults(&self, given: &str) -> Vec<StatusCause> {
         let mut faults = Vec::new();
         let rule = "resourceVersionMatch";
-        let mut forbid = |text: &str| faults.push(FieldFault::forbidden(rule, text));
+        let mut forbid = |text: &str| faults.push(StatusCause::forbidden(rule, text));
         if self.send_initial_events.is_some() && given.is_empty() {
             forbid("sendInitialEvents requires setting resourceVersionMatch to NotOlderThan");
         }
@@ -123,7 +123,7 @@ impl ListQuery {
             forbid("resourceVersionMatch is forbidden when continue is provided");
         }
         if self.match_rule != MatchRule::NotOlderThan {
-            faults.push(FieldFault::not_supported(rule, &quoted(given), &["NotOlderThan"]));
+            faults.push(StatusCause::not_supported(rule, &quoted(given), &["NotOlderThan"]));
         }
         faults
     }
@@ -173,15 +173,15 @@ impl WriteQuery {
         }
         let manager = q.text("fieldManager");
         if manager.len() > 128 {
-            faults.push(FieldFault {
+            faults.push(StatusCause {
                 field: "fieldManager".into(),
                 reason: "FieldValueTooLong".into(),
-                body: "Too long: may not be more than 128 bytes".into(),
+                message: "Too long: may not be more than 128 bytes".into(),
             });
         }
         if manager.chars().any(char::is_control) {
             let text = "should only contain printable characters".to_owned();
-            faults.push(FieldFault::invalid("fieldManager", &quoted(manager), &text));
+            faults.push(StatusCause::invalid("fieldManager", &quoted(manager), &text));
         }
         let field_validation = match q.text("fieldValidation") {
             "" | "Warn" => FieldValidation::Warn,
@@ -189,7 +189,7 @@ impl WriteQuery {
             "Strict" => FieldValidation::Strict,
             other => {
                 let supported = ["", "Ignore", "Strict", "Warn"];
-                faults.push(FieldFault::not_supported("fieldValidation", &quoted(other), &supported));
+                faults.push(StatusCause::not_supported("fieldValidation", &quoted(other), &supported));
                 FieldValidation::Warn
             }
         };
@@ -206,12 +206,12 @@ impl WriteQuery {
 }
 
 /// Only `All` is a dry run.
-pub fn dry_run_fault(given: &[&str]) -> Option<FieldFault> {
+pub fn dry_run_fault(given: &[&str]) -> Option<StatusCause> {
     if given.iter().all(|v| *v == "All") {
         return None;
     }
     let list: Vec<String> = given.iter().map(|v| quoted(v)).collect();
-    Some(FieldFault::not_supported("dryRun", &format!("[{}]", list.join(",")), &["All"]))
+    Some(StatusCause::not_supported("dryRun", &format!("[{}]", list.join(",")), &["All"]))
 }
 
 #[cfg(test)]

@@ -2,16 +2,17 @@
 //! pass requests through and are named in the trace of the stage HTTP.
 
 use super::{Server, discovery, nonresource, routes};
-use crate::authn::{Authenticated, CERTIFICATE_SUBJECT, User};
+use crate::authn::{Authenticated, User};
 use crate::authz::{self, Ask};
 use crate::env::Note;
-use crate::errors::ApiError;
 use crate::handlers::{self, APPLY, Answer, Call};
 use crate::request::{Query, RequestInfo};
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::Value;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use kube_client::transport::CERTIFICATE_SUBJECT;
 use sim::{Conn, Ctx, Stage};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

@@ -1,9 +1,9 @@
 //! Connections: one task each, requests one after the other.
 
 use super::{Server, chain};
-use crate::authn::OVER_TLS;
 use crate::handlers::Answer;
 use bytes::Bytes;
+use kube_client::transport::OVER_TLS;
 use sim::{Conn, Ctx, Listener};
 use std::rc::Rc;
 use wire::http::{Limits, Parser, Request, Response, Version};

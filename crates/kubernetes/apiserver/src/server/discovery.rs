@@ -1,9 +1,9 @@
 //! Discovery: which groups, versions and resources are served; also the aggregated form that kubectl asks for.
 
 use super::Server;
-use crate::errors::ApiError;
 use crate::handlers::{Call, raw_response};
 use apimachinery::catalog::{self, Resource};
+use apimachinery::errors::ApiError;
 use apimachinery::json::append_string;
 use std::rc::Rc;
 use wire::http::Response;

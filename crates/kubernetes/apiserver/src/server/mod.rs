@@ -14,7 +14,6 @@ use crate::authn::Authenticator;
 use crate::cacher::{CacheView, Cacher};
 use crate::crd::Crd;
 use crate::env::Env;
-use crate::errors::ApiError;
 use crate::files::Files;
 use crate::flags::Flags;
 use crate::handlers::Scope;
@@ -24,6 +23,7 @@ use crate::registry::{Info, Registry};
 use crate::request::RequestInfo;
 use crate::storage::{Codec, LeaseManager, Seals, Store};
 use apimachinery::catalog::{self, Gvk, Resource, StorageForm};
+use apimachinery::errors::ApiError;
 use encryption::{EncryptionConfiguration, TransformerMap};
 use etcd_client::Client;
 use sim::{Duration, Process, Sim, Time};
@@ -232,7 +232,7 @@ impl Server {
             seals: self.seals.clone(),
             leases: LeaseManager::default(),
         });
-        let qualified = crate::errors::qualified(group, &r.resource);
+        let qualified = apimachinery::errors::qualified(group, &r.resource);
         let cached = self.env.flags.watch_cache
             && !(group.is_empty() && r.resource == "events")
             && !self.env.flags.uncached.contains(&qualified);

@@ -1,8 +1,9 @@
 //! `/version`, `/healthz`, `/livez`, `/readyz`, `/metrics`, and the paths that are named as not modelled.
 
 use super::Server;
-use crate::errors::ApiError;
-use crate::handlers::{Call, ISSUER, raw_response};
+use crate::handlers::{Call, raw_response};
+use api::serviceaccount::ISSUER;
+use apimachinery::errors::ApiError;
 use sim::Duration;
 use std::rc::Rc;
 use wire::http::Response;

@@ -2,8 +2,8 @@
 //! says less; every operation's parameters are not modelled here: of a path only its `get` is told, with the kind it answers.
 
 use super::Server;
-use crate::errors::ApiError;
 use apimachinery::catalog;
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::schema::{Field, Kind, Type, TypeId, schema};
 use std::collections::{BTreeMap, BTreeSet};
@@ -169,14 +169,14 @@ fn field_schema(f: &Field, needed: &mut Needed) -> Json {
 
 fn type_schema(ty: &Type, needed: &mut Needed) -> Json {
     let mut out = obj([("type", text("object"))]);
-    if let Some(t) = apimachinery::about::of_type(ty) {
+    if let Some(t) = api::descriptions::of_type(ty) {
         out.set_at("description", text(t));
     }
     let mut properties = BTreeMap::new();
     let mut required = Vec::new();
     for f in &ty.fields {
         let mut field = field_schema(f, needed);
-        if let Some(t) = apimachinery::about::of_field(ty, f.name) {
+        if let Some(t) = api::descriptions::of_field(ty, f.name) {
             field.set_at("description", text(t));
         }
         properties.insert(f.name.to_owned(), field);

@@ -1,7 +1,7 @@
 //! Paths that nobody serves.
 
-use crate::errors::ApiError;
 use crate::handlers::{Call, page_not_found};
+use apimachinery::errors::ApiError;
 use wire::http::Response;
 
 /// 404: a Status below `/api` and `/apis`, plain text elsewhere.

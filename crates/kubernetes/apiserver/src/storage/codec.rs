@@ -101,7 +101,7 @@ impl Codec {
                         .map_err(|e| e.to_string())?
                         .0
                 };
-                apimachinery::defaults::apply(&mut s);
+                api::defaults::apply(&mut s);
                 Ok(Object::Typed(convert::to_version(s, hub)))
             }
         }

@@ -1,6 +1,6 @@
 //! Errors of the storage and the Status each becomes, by operation.
 
-use crate::errors::ApiError;
+use apimachinery::errors::ApiError;
 use wire::rpc::{Code, Status, errors as etcd};
 
 /// Why a storage operation failed.
@@ -61,8 +61,7 @@ pub fn etcd_text(s: &Status) -> String {
 
 /// Whether the request was too large for etcd or for its client; then the request is tried once without managedFields.
 pub fn is_too_large(e: &ApiError) -> bool {
-    e.message == etcd::REQUEST_TOO_LARGE.text
-        || e.message.contains("trying to send message larger than max")
+    e.message == etcd::REQUEST_TOO_LARGE.text || e.message.contains("trying to send message larger than max")
 }
 
 /// Whether an etcd error says that the revision is compacted.

@@ -1,10 +1,10 @@
 //! GetList: pages of a prefix, read at one revision, selected after decoding.
 
 use super::{StorageError, Store, continue_token, error, prefix_end};
-use crate::errors::ApiError;
 use crate::metrics::group_resource;
 use crate::object::Object;
 use crate::request::{ListQuery, MatchRule};
+use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use sim::Ctx;
 use std::rc::Rc;

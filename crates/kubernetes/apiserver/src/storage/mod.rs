@@ -123,7 +123,7 @@ impl Store {
     }
 
     fn count_seals(&self, steps: &[SealStep]) {
-        let resource = crate::errors::qualified(&self.group, &self.resource);
+        let resource = apimachinery::errors::qualified(&self.group, &self.resource);
         for s in steps {
             let direction = match s.direction {
                 Direction::FromStorage => "from_storage",

@@ -1,9 +1,9 @@
 //! Watch on etcd: what uncached resources' clients get, and what feeds the watch cache.
 
 use super::{ListOptions, ReadAt, State, StorageError, Store, error, prefix_end};
-use crate::errors::ApiError;
 use crate::metrics::group_resource;
 use crate::object::Object;
+use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use etcd_client::{WatchOptions, Watcher};
 use sim::Ctx;

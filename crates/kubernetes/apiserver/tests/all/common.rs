@@ -1,10 +1,10 @@
 //! A world for tests: an etcd cluster, one API server, a client with an administrator's certificate.
 
 use apimachinery::json::Json;
-use apiserver::client::{HttpClient, ResponseStream};
 use apiserver::{ApiServer, ApiServerHandle, Files, Flags};
 use bytes::Bytes;
 use etcd_server::{Cluster, ClusterConfig};
+use kube_client::transport::{HttpClient, ResponseStream};
 use sim::Sim;
 use std::cell::RefCell;
 use std::collections::BTreeMap;

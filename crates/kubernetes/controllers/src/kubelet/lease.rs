@@ -1,8 +1,8 @@
 //! The node's lease in kube-node-lease, renewed every ten seconds.
 
 use super::Kubelet;
-use crate::client::{Fault, now_micro, object, resources};
 use apimachinery::json::Json;
+use kube_client::{Fault, now_micro, object, resources};
 use sim::Duration;
 use std::rc::Rc;
 

@@ -15,8 +15,8 @@ mod volumes;
 
 pub use status::{ContainerState, Containers, PodRuntime, pod_status};
 
-use crate::client::{Api, Change, CoreRecorder, Informer, Signal, resources};
 use apimachinery::json::Json;
+use kube_client::{Api, Change, CoreRecorder, Informer, Signal, resources};
 use sim::Duration;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,8 +1,8 @@
 //! The Node: registered at the start, its conditions reported every five minutes, its images soon after they change.
 
 use super::Kubelet;
-use crate::client::{Fault, now_text, object, resources};
 use apimachinery::json::Json;
+use kube_client::{Fault, now_text, object, resources};
 use sim::Duration;
 use std::rc::Rc;
 

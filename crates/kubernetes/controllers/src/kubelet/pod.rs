@@ -2,10 +2,10 @@
 
 use super::status::{ContainerState, PodRuntime, full_image_name, pod_status};
 use super::{Kubelet, Profile, Worker, program};
-use crate::client::{Fault, now_text, object, reference, resources};
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use apimachinery::patch::create_two_way;
+use kube_client::{Fault, now_text, object, reference, resources};
 use sim::Duration;
 use std::rc::Rc;
 

@@ -1,8 +1,8 @@
 //! The status of a Pod, from its spec and from what its containers do.
 
 use super::Profile;
-use crate::client::object;
 use apimachinery::json::Json;
+use kube_client::object;
 
 /// What a container does.
 #[derive(Clone, Debug, PartialEq, Eq)]

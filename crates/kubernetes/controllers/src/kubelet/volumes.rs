@@ -2,8 +2,8 @@
 
 use super::pod::Interrupted;
 use super::{Kubelet, Worker};
-use crate::client::{Resource, reference, resources};
 use apimachinery::json::Json;
+use kube_client::{Resource, reference, resources};
 use sim::Duration;
 
 /// Between the first two tries; it doubles up to [`LONGEST`].

@@ -5,10 +5,10 @@
 
 use super::pods::condition;
 use super::{Context, spawn};
-use crate::client::{
+use apimachinery::json::Json;
+use kube_client::{
     Api, Change, CoreRecorder, Fault, Queue, Resource, key_of, now_text, object, reference, resources,
 };
-use apimachinery::json::Json;
 use sim::Duration;
 use std::rc::Rc;
 

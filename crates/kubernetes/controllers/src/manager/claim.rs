@@ -2,9 +2,9 @@
 //! controller, and releases what is its own and matches no longer.
 
 use super::pods::{controller_of, deleting, strings};
-use crate::client::{Api, Fault, Resource, object, owner_reference};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
+use kube_client::{Api, Fault, Resource, object, owner_reference};
 use std::rc::Rc;
 
 /// The controller that claims.

@@ -4,15 +4,15 @@ use super::job::outcome;
 use super::owners::Owners;
 use super::pods::{controlled_by, controller_of, deleting, seconds};
 use super::{Context, spawn};
-use crate::client::{
-    Api, Change, CoreRecorder, Fault, Informer, key_of, object, owner_reference, reference, resources,
-    split_key,
-};
-use apimachinery::cron::Schedule;
+use api::cron::Schedule;
 use apimachinery::json::Json;
 use apimachinery::time::Time;
 use jiff::Timestamp;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
+use kube_client::{
+    Api, Change, CoreRecorder, Fault, Informer, key_of, object, owner_reference, reference, resources,
+    split_key,
+};
 use sim::Duration;
 use std::rc::Rc;
 

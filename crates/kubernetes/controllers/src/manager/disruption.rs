@@ -2,12 +2,12 @@
 
 use super::pods::{condition, controller_of, deleting, ready_since, scaled, seconds, strings};
 use super::{Context, spawn};
-use crate::client::{
+use apimachinery::json::{Json, Map};
+use apimachinery::selector::labels::Selector;
+use kube_client::{
     Api, Change, CoreRecorder, Fault, Informer, Queue, key_of, now_text, object, reference, resources,
     split_key,
 };
-use apimachinery::json::{Json, Map};
-use apimachinery::selector::labels::Selector;
 use sim::Duration;
 use std::collections::BTreeMap;
 use std::rc::Rc;

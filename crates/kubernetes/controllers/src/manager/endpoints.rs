@@ -4,11 +4,11 @@
 
 use super::pods::{deleting, pod_prefix, ready_since, strings, terminal};
 use super::{Context, spawn};
-use crate::client::{
+use api::hash::deep_hash;
+use apimachinery::json::{Json, Map};
+use kube_client::{
     Api, Change, Fault, Informer, Queue, key_of, object, owner_reference, resources, split_key,
 };
-use apimachinery::hash::deep_hash;
-use apimachinery::json::{Json, Map};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::BTreeMap;

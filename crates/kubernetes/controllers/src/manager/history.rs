@@ -1,9 +1,9 @@
 //! Old Pod templates of StatefulSets and DaemonSets, kept in ControllerRevisions (`pkg/controller/history`).
 
 use super::pods::seconds;
-use crate::client::{Fault, Resource, object, owner_reference, resources};
-use apimachinery::hash::{FNV32_BASIS, safe_encode};
+use api::hash::{FNV32_BASIS, safe_encode};
 use apimachinery::json::Json;
+use kube_client::{Fault, Resource, object, owner_reference, resources};
 use std::rc::Rc;
 
 /// The label of Pods that names their revision's hash.
@@ -94,7 +94,7 @@ pub(super) fn revision(
 /// # Errors
 /// Those of the update.
 pub(super) async fn renumber(
-    api: &crate::client::Api,
+    api: &kube_client::Api,
     revision: &Json,
     number: i64,
 ) -> Result<Rc<Json>, Fault> {

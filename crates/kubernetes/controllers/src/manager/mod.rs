@@ -29,7 +29,7 @@ mod volumes;
 mod written;
 
 use crate::Switches;
-use crate::client::{Api, Identity, Informer, Resource, resources};
+use kube_client::{Api, Identity, Informer, Resource, resources};
 use sim::{Duration, Process};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

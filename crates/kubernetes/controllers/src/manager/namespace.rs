@@ -3,8 +3,8 @@
 
 use super::pods::{deleting, seconds, terminal};
 use super::{Context, spawn};
-use crate::client::{Api, Discovered, Fault, Queue, now_text, object, resources};
 use apimachinery::json::Json;
+use kube_client::{Api, Discovered, Fault, Queue, now_text, object, resources};
 use sim::Duration;
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -3,10 +3,10 @@
 //! Not modelled here: nodes whose kubelet is silent, eviction of their Pods.
 
 use super::{Context, spawn};
-use crate::client::{Api, Change, CoreRecorder, Fault, Queue, object, resources};
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use apimachinery::patch::create_two_way;
+use kube_client::{Api, Change, CoreRecorder, Fault, Queue, object, resources};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -134,7 +134,7 @@ async fn taint(context: &Context, api: &Api, name: &str) -> Result<(), Fault> {
         old.iter().filter(|t| !ours(t) || wanted.contains(&t.str_at("key"))).cloned().collect();
     for key in wanted.iter().filter(|k| !has.contains(*k)) {
         let mut t = object([("key", (*key).into()), ("effect", "NoSchedule".into())]);
-        t.set_at("timeAdded", crate::client::now_text(api.sim()));
+        t.set_at("timeAdded", kube_client::now_text(api.sim()));
         taints.push(t);
     }
     let mut new = (*node).clone();

@@ -3,9 +3,9 @@
 
 use super::Context;
 use super::pods::{controller_of, strings};
-use crate::client::{Change, Informer, Queue, Resource, key_of};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
+use kube_client::{Change, Informer, Queue, Resource, key_of};
 use sim::Duration;
 use std::rc::Rc;
 

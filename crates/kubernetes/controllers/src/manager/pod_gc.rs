@@ -6,8 +6,8 @@
 
 use super::pods::{deleting, seconds, terminal};
 use super::{Context, spawn};
-use crate::client::{Api, Change, Fault, Informer, Queue, now_text, object, resources};
 use apimachinery::json::Json;
+use kube_client::{Api, Change, Fault, Informer, Queue, now_text, object, resources};
 use sim::{Duration, Time};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -1,9 +1,9 @@
 //! What controllers that own Pods share (`pkg/controller/controller_utils.go`): which Pods are active, ready, available;
 //! creating them from a template, with the events that tell of it; which of them go first.
 
-use crate::client::{Api, CoreRecorder, Fault, Resource, object, owner_reference, reference, resources};
 use apimachinery::json::Json;
 use apimachinery::time::Time;
+use kube_client::{Api, CoreRecorder, Fault, Resource, object, owner_reference, reference, resources};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::rc::Rc;

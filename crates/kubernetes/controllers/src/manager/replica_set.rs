@@ -8,12 +8,12 @@ use super::pods::{
     ready_since, sort_for_deletion, strings, terminal,
 };
 use super::{Context, spawn};
-use crate::client::{
-    Api, Change, CoreRecorder, Fault, Informer, Resource, key_of, now_text, object, resources, split_key,
-};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use futures::future::join_all;
+use kube_client::{
+    Api, Change, CoreRecorder, Fault, Informer, Resource, key_of, now_text, object, resources, split_key,
+};
 use sim::Duration;
 use std::rc::Rc;
 

@@ -2,14 +2,14 @@
 //! quota is new or changed, and when something has gone or ended.
 
 use super::{Context, spawn};
-use crate::client::{Api, Change, Fault, Informer, Queue, Resource, key_of, resources, split_key};
+use api::quota;
+use api::resources::{ResourceList, list_at};
 use apimachinery::codec::json::{FieldValidation, decode};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use apimachinery::quantity::{Format, Quantity};
-use apimachinery::quota;
-use apimachinery::resources::{ResourceList, list_at};
 use apimachinery::time::Time;
+use kube_client::{Api, Change, Fault, Informer, Queue, Resource, key_of, resources, split_key};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;

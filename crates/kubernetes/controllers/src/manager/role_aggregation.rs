@@ -1,9 +1,9 @@
 //! ClusterRoles with an `aggregationRule` get the rules of the roles it selects (`pkg/controller/clusterroleaggregation`).
 
 use super::{Context, spawn};
-use crate::client::{Informer, Queue, object, resources};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
+use kube_client::{Informer, Queue, object, resources};
 use std::rc::Rc;
 
 /// Whether a role's rules are those of others.

@@ -2,8 +2,8 @@
 
 use super::service_account::terminating;
 use super::{Context, spawn};
-use crate::client::{Change, Queue, object, resources};
 use apimachinery::json::Json;
+use kube_client::{Change, Queue, object, resources};
 use std::rc::Rc;
 
 pub(super) const NAME: &str = "kube-root-ca.crt";

@@ -1,7 +1,7 @@
 //! Every active namespace has a ServiceAccount `default`.
 
 use super::{Context, spawn};
-use crate::client::{Change, Queue, object, resources};
+use kube_client::{Change, Queue, object, resources};
 use std::rc::Rc;
 
 const NAME: &str = "default";
@@ -55,6 +55,6 @@ pub(super) fn start(context: &Rc<Context>) {
 }
 
 /// The namespace is being emptied, or gone.
-pub(super) fn terminating(f: &crate::client::Fault) -> bool {
+pub(super) fn terminating(f: &kube_client::Fault) -> bool {
     f.not_found() || f.namespace_terminating()
 }

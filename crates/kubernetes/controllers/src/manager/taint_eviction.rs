@@ -3,11 +3,11 @@
 
 use super::pods::deleting;
 use super::{Context, spawn};
-use crate::client::{
-    Api, Change, CoreRecorder, Fault, Informer, Queue, key_of, now_text, object, resources, split_key,
-};
 use crate::scheduler::tolerates;
 use apimachinery::json::Json;
+use kube_client::{
+    Api, Change, CoreRecorder, Fault, Informer, Queue, key_of, now_text, object, resources, split_key,
+};
 use sim::{Duration, Time};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -2,9 +2,9 @@
 //! (`pkg/controller/serviceaccount`, tokens controller).
 
 use super::Context;
-use crate::client::{Api, Change, Fault, Queue, key_of, object, resources, split_key};
 use apimachinery::codec::base64_encode;
 use apimachinery::json::Json;
+use kube_client::{Api, Change, Fault, Queue, key_of, object, resources, split_key};
 use std::rc::Rc;
 
 const TYPE: &str = "kubernetes.io/service-account-token";
@@ -102,5 +102,5 @@ fn token(api: &Api, ns: &str, secret: &str, account: &Json) -> String {
     let mut signature = [0; 256];
     api.sim().rng("secret tokens").fill(&mut signature);
     let part = |b: &[u8]| base64_encode(b).trim_end_matches('=').replace('+', "-").replace('/', "_");
-    [part(apiserver::token_header().as_bytes()), part(&claims.to_vec()), part(&signature)].join(".")
+    [part(api::serviceaccount::token_header().as_bytes()), part(&claims.to_vec()), part(&signature)].join(".")
 }

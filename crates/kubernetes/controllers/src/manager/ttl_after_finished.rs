@@ -3,8 +3,8 @@
 use super::job::outcome;
 use super::pods::{condition, deleting, seconds};
 use super::{Context, spawn};
-use crate::client::{Api, Change, Fault, Queue, key_of, object, resources, split_key};
 use apimachinery::json::Json;
+use kube_client::{Api, Change, Fault, Queue, key_of, object, resources, split_key};
 use sim::Duration;
 use std::rc::Rc;
 

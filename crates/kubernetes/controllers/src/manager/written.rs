@@ -1,8 +1,8 @@
 //! What a controller wrote and its informers have not shown yet (`pkg/controller/util/consistency`): until they do, it would
 //! look at a world without its own work.
 
-use crate::client::{Fault, Informer};
 use apimachinery::json::Json;
+use kube_client::{Fault, Informer};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;

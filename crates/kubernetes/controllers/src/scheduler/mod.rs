@@ -21,10 +21,10 @@ pub use filter::{FitError, NodeState, Refusal, filter, fit_error, matches_node, 
 pub use resources::{Requests, node_allocatable, pod_requests};
 pub use score::score;
 
-use crate::client::{
+use apimachinery::json::Json;
+use kube_client::{
     Api, Change, Fault, Informer, SeriesRecorder, key_of, now_text, object, resources as known,
 };
-use apimachinery::json::Json;
 use queue::SchedulingQueue;
 use sim::Duration;
 use std::cell::RefCell;
@@ -315,7 +315,7 @@ impl Scheduler {
 }
 
 fn about(pod: &Json) -> Json {
-    crate::client::reference(pod, "v1", "Pod")
+    kube_client::reference(pod, "v1", "Pod")
 }
 
 fn responsible(pod: &Json) -> bool {

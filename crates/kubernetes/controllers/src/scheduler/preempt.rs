@@ -4,8 +4,8 @@
 
 use super::filter::NodeState;
 use super::{Scheduler, about, known};
-use crate::client::{Fault, now_text, object};
 use apimachinery::json::Json;
+use kube_client::{Fault, now_text, object};
 use std::rc::Rc;
 
 /// A node that takes a Pod when others leave it.

@@ -1,7 +1,7 @@
 //! The scheduling queue: active Pods by priority and time, those that wait out a failure, those that nothing fits.
 
 use super::backoff;
-use crate::client::Signal;
+use kube_client::Signal;
 use sim::{Duration, Process, Time};
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};

@@ -2,8 +2,8 @@
 //! that the volumes can be used on.
 
 use super::filter::matches_term;
-use crate::client::{Api, Informer, resources};
 use apimachinery::json::Json;
+use kube_client::{Api, Informer, resources};
 use std::rc::Rc;
 
 /// What the scheduler knows about volumes.

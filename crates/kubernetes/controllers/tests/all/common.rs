@@ -1,11 +1,11 @@
 //! A world for tests: an etcd cluster, one API server, the components, a client with an administrator's certificate.
 
 use apimachinery::json::Json;
-use apiserver::client::HttpClient;
 use apiserver::{ApiServer, ApiServerHandle, Flags, NoFiles};
 use bytes::Bytes;
 use controllers::{Config, Controllers};
 use etcd_server::{Cluster, ClusterConfig};
+use kube_client::transport::HttpClient;
 use sim::Sim;
 use std::rc::Rc;
 use std::time::Duration;

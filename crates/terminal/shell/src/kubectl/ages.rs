@@ -1,8 +1,8 @@
 //! How long ago things happened, as kubectl writes it.
 
+use apimachinery::duration::human;
 use apimachinery::json::Json;
 use apimachinery::time::Time;
-use apiserver::printers::duration::human;
 
 /// The age of a time in an object; `now`: nanoseconds of Unix time.
 pub(crate) fn since(now: i64, o: &Json, path: &str) -> String {

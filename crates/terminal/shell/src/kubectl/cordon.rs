@@ -140,7 +140,7 @@ pub(crate) async fn drain(call: &Call) -> Done {
 
 /// Errors as one text.
 fn together(errors: &[Problem]) -> String {
-    apiserver::errors::aggregate(errors.iter().map(Problem::message))
+    apimachinery::errors::aggregate(errors.iter().map(Problem::message))
 }
 
 /// What is done with a Pod of the node.

@@ -4,7 +4,7 @@ use super::Call;
 use super::errors::Problem;
 use crate::tools::curl::parse_url;
 use apimachinery::json::{Json, go_quote};
-use apiserver::client::HttpClient;
+use kube_client::transport::HttpClient;
 use wire::http::Request;
 
 /// One object of a file.

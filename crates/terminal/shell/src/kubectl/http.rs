@@ -7,9 +7,9 @@ use super::errors::Problem;
 use super::flags::Flags;
 use super::log::Log;
 use crate::Cmd;
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
-use apimachinery::status::Status;
-use apiserver::client::{ClientError, HttpClient, ResponseStream};
+use kube_client::transport::{ClientError, HttpClient, ResponseStream};
 use sim::{Ctx, Stage};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
@@ -415,8 +415,9 @@ fn refused(req: &Request, answer: &Response, about: Option<&Info>) -> Problem {
     let (group, resource, name) = about.map_or(("", "", ""), |i| {
         (i.resource.group.as_str(), i.resource.resource.as_str(), if i.list { "" } else { i.name.as_str() })
     });
-    let s = Status::generic(answer.status, &req.method, (group, resource), name, text.trim(), 0, true);
-    Problem::Status(s.to_json())
+    let s =
+        ApiError::generic_server_response(answer.status, &req.method, (group, resource), name, text.trim());
+    Problem::Status(s.to_value())
 }
 
 /// A Status as kubectl's `CheckErr` words it; `doing` is `error when creating "x.yaml": ` or empty.

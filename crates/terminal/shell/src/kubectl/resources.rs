@@ -8,8 +8,8 @@ use super::documents::Document;
 use super::errors::Problem;
 use super::{Call, Fail};
 use apimachinery::catalog::{self, Gvk, Resource, StorageForm};
+use apimachinery::errors::ApiError;
 use apimachinery::json::{Json, go_quote};
-use apimachinery::status::Status;
 use wire::http::Request;
 pub(crate) use wire::http::escape;
 
@@ -123,9 +123,9 @@ impl Call {
             let req = Request::new("GET", path).with_header("Accept", AGGREGATED);
             lists.push(self.http.call(req, "", None).await.map_err(|p| match p {
                 // Of this refusal the original reads no Status.
-                Problem::Status(s) if s.str_at("reason") == "Unauthorized" => {
-                    Problem::Status(Status::generic(401, "GET", ("", ""), "", "unknown", 0, true).to_json())
-                }
+                Problem::Status(s) if s.str_at("reason") == "Unauthorized" => Problem::Status(
+                    ApiError::generic_server_response(401, "GET", ("", ""), "", "unknown").to_value(),
+                ),
                 p => p,
             })?);
         }

@@ -5,7 +5,7 @@ use super::builder::Info;
 use super::errors::Problem;
 use super::options::{LAST_APPLIED, last_applied};
 use apimachinery::json::Json;
-use apiserver::managedfields::{PathElement, Set};
+use apimachinery::managedfields::{PathElement, Set};
 
 const MANAGER: &str = "kubectl";
 /// Keeps the annotation of `kubectl apply` without `--server-side`.

@@ -2,7 +2,7 @@
 
 use super::{Call, Fail};
 use apimachinery::json::Json;
-use apiserver::client::ResponseStream;
+use kube_client::transport::ResponseStream;
 use wire::http::Request;
 
 /// An open watch.

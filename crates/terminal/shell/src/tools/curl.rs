@@ -6,7 +6,7 @@
 use super::opts::{Opt, Opts};
 use super::{command, curlrc};
 use crate::{Cmd, Commands, Exit, Output, Ran};
-use apiserver::client::{CERTIFICATE_SUBJECT, ClientError, HttpClient, OVER_TLS};
+use kube_client::transport::{CERTIFICATE_SUBJECT, ClientError, HttpClient, OVER_TLS};
 use sim::{ConnectError, Duration};
 use std::collections::BTreeMap;
 use wire::http::{Request, escape};

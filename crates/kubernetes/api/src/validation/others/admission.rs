@@ -2,9 +2,9 @@
 
 use super::super::Errors;
 use super::super::util::{all, list_value};
-use crate::field::{FieldError, Path};
-use crate::meta::{is_dns1035_label, is_dns1123_subdomain};
-use crate::object::{Struct, Value};
+use apimachinery::field::{FieldError, Path};
+use apimachinery::meta::{is_dns1035_label, is_dns1123_subdomain};
+use apimachinery::object::{Struct, Value};
 
 const OPERATIONS: [&str; 5] = ["*", "CONNECT", "CREATE", "DELETE", "UPDATE"];
 

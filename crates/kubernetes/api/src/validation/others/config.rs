@@ -3,15 +3,15 @@
 use super::super::util::{all, named, non_negative_quantity, one_of, required_one_of};
 use super::super::{Errors, claim as claims, resources};
 use super::{is_stored, part, shown};
-use crate::field::{BadValue, FieldError, Path};
 use crate::internal;
-use crate::json::Json;
-use crate::meta::{
+use crate::resources::{ResourceList, list_at};
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::json::Json;
+use apimachinery::meta::{
     is_dns1035_label, is_dns1123_subdomain, is_path_segment_name, is_qualified_name, name_is_dns_subdomain,
 };
-use crate::object::{Struct, Value};
-use crate::quantity::Quantity;
-use crate::resources::{ResourceList, list_at};
+use apimachinery::object::{Struct, Value};
+use apimachinery::quantity::Quantity;
 use std::collections::BTreeSet;
 
 const RBAC: &str = "rbac.authorization.k8s.io";
@@ -233,7 +233,7 @@ pub(super) fn claim_update(out: &mut Errors, new: &Struct, old: &Struct) {
         }
     }
     if changed != *o {
-        let d = crate::diff::unified(&internal::pretty(o), &internal::pretty(&changed));
+        let d = apimachinery::diff::unified(&internal::pretty(o), &internal::pretty(&changed));
         let m = format!(
             "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n{d}"
         );
@@ -283,7 +283,7 @@ pub(super) fn volume_update(out: &mut Errors, new: &Struct, old: &Struct) {
     let (n, o) = (source(n), source(o));
     if n != o {
         let text = |s: &Struct| internal::pretty_part(s, "core/v1.PersistentVolumeSource");
-        let d = crate::diff::unified(&text(&o), &text(&n));
+        let d = apimachinery::diff::unified(&text(&o), &text(&n));
         let p = Path::new("spec").child("persistentvolumesource");
         out.push(FieldError::forbidden(
             &p,

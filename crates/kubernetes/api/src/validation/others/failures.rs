@@ -2,9 +2,9 @@
 
 use super::super::Errors;
 use super::super::util::{named, qualified_name};
-use crate::field::{BadValue, FieldError, Path};
-use crate::json::go_quote;
-use crate::object::{Struct, Value};
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::json::go_quote;
+use apimachinery::object::{Struct, Value};
 
 /// A text that must be one of a few.
 fn one_of(out: &mut Errors, s: &Struct, field: &str, path: &Path, valid: &[&str]) {

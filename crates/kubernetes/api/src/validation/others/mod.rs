@@ -12,10 +12,10 @@ use super::Errors;
 use super::util::{
     all, all_int, immutable, ip, label_selector, object_meta, object_meta_update, qualified_name,
 };
-use crate::field::{BadValue, FieldError, Path};
-use crate::meta::{self, NameFn};
-use crate::object::{Struct, Value};
-use crate::schema::{Kind, TypeId, schema};
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::meta::{self, NameFn};
+use apimachinery::object::{Struct, Value};
+use apimachinery::schema::{Kind, TypeId, schema};
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 

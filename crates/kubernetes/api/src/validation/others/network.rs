@@ -3,12 +3,12 @@
 use super::super::Errors;
 use super::super::util::{all, all_int, cidr, ip, parse_cidr_sloppy, parse_ip_sloppy};
 use super::{is_stored, part, shown};
-use crate::field::{FieldError, Path};
-use crate::meta::{
+use apimachinery::field::{FieldError, Path};
+use apimachinery::meta::{
     is_dns1123_subdomain, is_valid_port_name, is_valid_port_num, is_wildcard_dns1123_subdomain,
     name_is_dns_label,
 };
-use crate::object::{Struct, Value};
+use apimachinery::object::{Struct, Value};
 
 const CLASS: &str = "kubernetes.io/ingress.class";
 

@@ -3,9 +3,9 @@
 use super::super::util::named;
 use super::super::{Errors, resources};
 use super::shown;
-use crate::field::{BadValue, FieldError, Path};
-use crate::object::{Struct, Value};
 use crate::resources::list_at;
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::object::{Struct, Value};
 
 const PODS: &str = "CrossNamespacePodAffinity";
 const SCOPES: [&str; 7] = [

@@ -6,11 +6,11 @@ use super::super::util::{all, label_selector, named, non_negative};
 use super::super::{Errors, claim, podmeta, podspec};
 use super::{is_stored, part, shown};
 use crate::cron::Schedule;
-use crate::field::{BadValue, FieldError, Path};
 use crate::internal;
-use crate::meta::{is_dns1123_label, is_valid_percent, validate_annotations, validate_labels};
-use crate::object::{Struct, Value};
-use crate::selector::labels::Selector;
+use apimachinery::field::{BadValue, FieldError, Path};
+use apimachinery::meta::{is_dns1123_label, is_valid_percent, validate_annotations, validate_labels};
+use apimachinery::object::{Struct, Value};
+use apimachinery::selector::labels::Selector;
 use std::collections::{BTreeMap, BTreeSet};
 
 const SELECTOR: &str = "`selector` does not match template `labels`";

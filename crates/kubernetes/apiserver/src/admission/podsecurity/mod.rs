@@ -3,9 +3,9 @@
 mod checks;
 
 use super::{Attributes, Verb, all, find};
-use crate::errors::{ApiError, FieldFault};
 use crate::object::Object;
 use crate::server::Server;
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
 use checks::{PodLike, Violation, violations};
@@ -58,7 +58,7 @@ impl Standard {
 struct Policy {
     enforce: Standard,
     warn: Standard,
-    faults: Vec<FieldFault>,
+    faults: Vec<StatusCause>,
 }
 
 impl Policy {
@@ -67,7 +67,7 @@ impl Policy {
         let mut read = |mode: &str, wrong: Level| {
             let mut standard = Standard { level: Level::Privileged, minor: None };
             let mut refuse = |key: &str, value: &str, why: &str| {
-                faults.push(FieldFault::invalid(&format!("metadata.labels[{key}]"), &go_quote(value), why));
+                faults.push(StatusCause::invalid(&format!("metadata.labels[{key}]"), &go_quote(value), why));
             };
             let key = format!("{PREFIX}{mode}");
             let level = labels.get(&key);

@@ -4,7 +4,7 @@ use super::{
     family_of, headless_without_selector, invalid, keep, kind, list_text, needs_cluster_ip, same_strs,
     set_strs, strs,
 };
-use crate::errors::{ApiError, FieldFault};
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
 
@@ -13,7 +13,7 @@ fn valid_ip(ip: &str) -> bool {
 }
 
 /// Checks of the linked address fields, before anything is taken.
-fn check_ip_fields(s: &Struct) -> Vec<FieldFault> {
+fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
     let mut faults = Vec::new();
     if !needs_cluster_ip(s) {
         return faults;
@@ -24,8 +24,8 @@ fn check_ip_fields(s: &Struct) -> Vec<FieldFault> {
     let field = "spec.clusterIPs";
     if !ip.is_empty() {
         match ips.first() {
-            None => faults.push(FieldFault::required(field, "")),
-            Some(first) if first != ip => faults.push(FieldFault::invalid(
+            None => faults.push(StatusCause::required(field, "")),
+            Some(first) if first != ip => faults.push(StatusCause::invalid(
                 field,
                 &list_text(&ips),
                 "first value must match `clusterIP`",
@@ -33,7 +33,7 @@ fn check_ip_fields(s: &Struct) -> Vec<FieldFault> {
             Some(_) => {}
         }
     } else if !ips.is_empty() {
-        faults.push(FieldFault::invalid(
+        faults.push(StatusCause::invalid(
             field,
             &list_text(&ips),
             "must be empty when `clusterIP` is not specified",
@@ -42,20 +42,20 @@ fn check_ip_fields(s: &Struct) -> Vec<FieldFault> {
     for (i, f) in families.iter().enumerate() {
         let path = format!("spec.ipFamilies[{i}]");
         if f != "IPv4" && f != "IPv6" {
-            faults.push(FieldFault::not_supported(&path, &go_quote(f), &["IPv4", "IPv6"]));
+            faults.push(StatusCause::not_supported(&path, &go_quote(f), &["IPv4", "IPv6"]));
         }
         if families[..i].contains(f) {
-            faults.push(FieldFault {
+            faults.push(StatusCause {
                 field: path,
                 reason: "FieldValueDuplicate".into(),
-                body: format!("Duplicate value: {}", go_quote(f)),
+                message: format!("Duplicate value: {}", go_quote(f)),
             });
         }
     }
     let policy = s.str_at("spec.ipFamilyPolicy");
     let policies = ["PreferDualStack", "RequireDualStack", "SingleStack"];
     if s.has("spec.ipFamilyPolicy") && !policies.contains(&policy) {
-        faults.push(FieldFault::not_supported("spec.ipFamilyPolicy", &go_quote(policy), &policies));
+        faults.push(StatusCause::not_supported("spec.ipFamilyPolicy", &go_quote(policy), &policies));
     }
     let mut bad = false;
     for (i, ip) in ips.iter().enumerate() {
@@ -63,11 +63,11 @@ fn check_ip_fields(s: &Struct) -> Vec<FieldFault> {
             if ips.len() > 1 {
                 bad = true;
                 let why = "'None' must be the first and only value";
-                faults.push(FieldFault::invalid(field, &list_text(&ips), why));
+                faults.push(StatusCause::invalid(field, &list_text(&ips), why));
             }
         } else if !valid_ip(ip) {
             bad = true;
-            faults.push(FieldFault::invalid(
+            faults.push(StatusCause::invalid(
                 &format!("spec.clusterIPs[{i}]"),
                 &go_quote(ip),
                 "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)",
@@ -75,7 +75,7 @@ fn check_ip_fields(s: &Struct) -> Vec<FieldFault> {
         }
     }
     if ips.len() > 2 {
-        faults.push(FieldFault::invalid(field, &list_text(&ips), "may only hold up to 2 values"));
+        faults.push(StatusCause::invalid(field, &list_text(&ips), "may only hold up to 2 values"));
     }
     if bad {
         return faults;
@@ -83,12 +83,12 @@ fn check_ip_fields(s: &Struct) -> Vec<FieldFault> {
     let count = |f: &str| ips.iter().filter(|ip| family_of(ip) == f).count();
     if ips.len() > 1 && (count("IPv4") != 1 || count("IPv6") != 1) {
         let why = "may specify no more than one IP for each IP family";
-        faults.push(FieldFault::invalid(field, &list_text(&ips), why));
+        faults.push(StatusCause::invalid(field, &list_text(&ips), why));
     }
     if ip != "None" {
         for (i, (ip, family)) in ips.iter().zip(&families).enumerate() {
             if family_of(ip) != family && ["IPv4", "IPv6"].contains(&family.as_str()) {
-                faults.push(FieldFault::invalid(
+                faults.push(StatusCause::invalid(
                     &format!("spec.clusterIPs[{i}]"),
                     &go_quote(ip),
                     &format!("expected an {family} value as indicated by `ipFamilies[{i}]`"),
@@ -129,7 +129,7 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
     invalid(&name, check_ip_fields(s))?;
     let policy = s.str_at("spec.ipFamilyPolicy").to_owned();
     let single = policy == "SingleStack";
-    let policy_fault = |why: &str| FieldFault::invalid("spec.ipFamilyPolicy", &go_quote(&policy), why);
+    let policy_fault = |why: &str| StatusCause::invalid("spec.ipFamilyPolicy", &go_quote(&policy), why);
     let mut faults = Vec::new();
     if let Some(old) = old {
         for (path, what) in
@@ -163,7 +163,7 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
             if family_of(ip) == "IPv4" {
                 families.push("IPv4".to_owned());
             } else {
-                faults.push(FieldFault::invalid(
+                faults.push(StatusCause::invalid(
                     &format!("spec.clusterIPs[{i}]"),
                     &list_text(&ips),
                     "IPv6 is not configured on this cluster",
@@ -188,7 +188,7 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
         faults.push(policy_fault("this cluster is not configured for dual-stack services"));
     }
     for (i, f) in families.iter().enumerate().filter(|(_, f)| *f != "IPv4") {
-        faults.push(FieldFault::invalid(
+        faults.push(StatusCause::invalid(
             &format!("spec.ipFamilies[{i}]"),
             &go_quote(f),
             "not configured on this cluster",

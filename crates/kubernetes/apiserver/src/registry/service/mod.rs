@@ -7,7 +7,7 @@
 mod families;
 mod take;
 
-use crate::errors::{ApiError, FieldFault};
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
 use families::{init_families, unchanged_preference};
@@ -191,7 +191,7 @@ fn keep_allocated(new: &mut Struct, old: &Struct) {
     }
 }
 
-fn invalid(name: &str, faults: Vec<FieldFault>) -> Result<(), ApiError> {
+fn invalid(name: &str, faults: Vec<StatusCause>) -> Result<(), ApiError> {
     if faults.is_empty() { Ok(()) } else { Err(ApiError::invalid("", "Service", name, &faults)) }
 }
 

@@ -1,7 +1,7 @@
 //! Addresses and ports taken from the pool.
 
 use super::{Pool, Refusal, allocates_node_ports, list_text, needs_cluster_ip, set_strs, strs};
-use crate::errors::{ApiError, FieldFault};
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::object::Struct;
 use std::collections::BTreeSet;
 
@@ -23,7 +23,7 @@ pub(super) async fn take_ips(pool: &mut impl Pool, s: &mut Struct) -> Result<(),
                 } else {
                     format!("failed to allocate IP {wanted}: {why}")
                 };
-                let fault = FieldFault::invalid("spec.clusterIPs", &list_text(&ips), &why);
+                let fault = StatusCause::invalid("spec.clusterIPs", &list_text(&ips), &why);
                 ApiError::invalid("", "Service", &name, &[fault])
             }
             Refusal::Other(e) => e,
@@ -40,7 +40,7 @@ fn port_refused(name: &str, index: usize, port: i64, e: Refusal) -> ApiError {
     match e {
         Refusal::Field(why) => {
             let field = format!("spec.ports[{index}].nodePort");
-            ApiError::invalid("", "Service", name, &[FieldFault::invalid(&field, &port.to_string(), &why)])
+            ApiError::invalid("", "Service", name, &[StatusCause::invalid(&field, &port.to_string(), &why)])
         }
         Refusal::Other(e) => e,
     }

@@ -1,10 +1,10 @@
 //! One Pod on each node that should have one, none on the others (`podsShouldBeOnNode`, `syncNodes`).
 
 use super::{ByNode, Look, nodes, revisions};
-use crate::client::{Fault, key_of};
 use crate::manager::pods::{available, deleting, pod_prefix, ready_since};
 use apimachinery::json::Json;
 use futures::future::join_all;
+use kube_client::{Fault, key_of};
 use sim::{Duration, Time};
 use std::rc::Rc;
 

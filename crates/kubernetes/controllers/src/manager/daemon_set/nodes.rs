@@ -1,10 +1,10 @@
 //! Which nodes a DaemonSet's Pods fit, and what they get to be scheduled there.
 
-use crate::client::object;
 use crate::manager::history::REVISION_LABEL;
 use crate::manager::pods::seconds;
 use crate::scheduler::{matches_node, tolerates};
 use apimachinery::json::Json;
+use kube_client::object;
 use std::rc::Rc;
 
 const AFFINITY: &str = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution";

@@ -1,11 +1,11 @@
 //! The revisions of a DaemonSet's template, and the status that counts its Pods.
 
 use super::{Look, nodes};
-use crate::client::{Fault, key_of, resources, split_key};
 use crate::manager::history::{self, REVISION_LABEL, number};
 use crate::manager::pods::{available, ready_since};
-use apimachinery::hash::pod_template_hash;
+use api::hash::pod_template_hash;
 use apimachinery::json::Json;
+use kube_client::{Fault, key_of, resources, split_key};
 use sim::Duration;
 use std::rc::Rc;
 

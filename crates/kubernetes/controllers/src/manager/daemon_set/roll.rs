@@ -2,9 +2,9 @@
 //! allows (`update.go`).
 
 use super::{Look, nodes, revisions};
-use crate::client::Fault;
 use crate::manager::pods::{available, deleting, scaled};
 use apimachinery::json::Json;
+use kube_client::Fault;
 use std::rc::Rc;
 
 /// The new and the old Pod of a node.

@@ -12,11 +12,11 @@ use super::claim::Owner;
 use super::owners::Owners;
 use super::pods::{controller_of, deleting, terminal};
 use super::{Context, spawn};
-use crate::client::{
-    Api, Change, CoreRecorder, Fault, Informer, Resource, key_of, reference, resources, split_key,
-};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
+use kube_client::{
+    Api, Change, CoreRecorder, Fault, Informer, Resource, key_of, reference, resources, split_key,
+};
 use sim::Duration;
 use std::rc::Rc;
 

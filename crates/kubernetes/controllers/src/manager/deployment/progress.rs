@@ -2,9 +2,9 @@
 
 use super::sets::{active, complete, deadline, max_unavailable, sum, wanted};
 use super::{Sets, Sync};
-use crate::client::{Fault, key_of, now_text, object};
 use crate::manager::pods::seconds;
 use apimachinery::json::Json;
+use kube_client::{Fault, key_of, now_text, object};
 use sim::Duration;
 use std::rc::Rc;
 

@@ -5,10 +5,10 @@ use super::sets::{
     max_surge, new_set_replicas, revision, same_template, wanted,
 };
 use super::{Sets, Sync, progress};
-use crate::client::{Fault, object, owner_reference};
 use crate::manager::pods::{controlled_by, strings};
-use apimachinery::hash::pod_template_hash;
+use api::hash::pod_template_hash;
 use apimachinery::json::Json;
+use kube_client::{Fault, object, owner_reference};
 use std::rc::Rc;
 
 /// Annotations that a ReplicaSet does not get from its Deployment.

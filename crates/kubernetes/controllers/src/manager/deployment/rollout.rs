@@ -7,8 +7,8 @@ use super::sets::{
     new_set_replicas, proportion, sum, wanted,
 };
 use super::{Sets, Sync};
-use crate::client::Fault;
 use apimachinery::json::Json;
+use kube_client::Fault;
 use std::cmp::Reverse;
 use std::rc::Rc;
 

@@ -1,8 +1,8 @@
 //! Who depends on whom, by uid, as the informers saw it.
 
-use crate::client::Resource;
 use crate::manager::pods::deleting;
 use apimachinery::json::Json;
+use kube_client::Resource;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An object waits with this finalizer until what blocks it is gone.

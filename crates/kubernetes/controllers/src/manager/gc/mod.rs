@@ -7,9 +7,9 @@
 mod graph;
 
 use super::{Context, spawn};
-use crate::client::{Api, Change, CoreRecorder, Fault, Informer, Queue, Resource, object, resources};
 use apimachinery::json::Json;
 use graph::{FOREGROUND, Graph, Node, ORPHAN, Todo, blocks};
+use kube_client::{Api, Change, CoreRecorder, Fault, Informer, Queue, Resource, object, resources};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;

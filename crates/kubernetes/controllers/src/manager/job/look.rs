@@ -4,13 +4,13 @@ use super::backoff::Backoff;
 use super::indexes::{Indexes, annotation, index};
 use super::policy::{self, judge};
 use super::{Controller, TRACKING, tracked};
-use crate::client::{Fault, now_text, object, reference, resources, split_key};
 use crate::manager::claim::Owner;
 use crate::manager::pods::{
     PodControl, active, condition, controller_of, deleting, ready_since, seconds, terminal,
 };
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
+use kube_client::{Fault, now_text, object, reference, resources, split_key};
 use sim::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -15,12 +15,10 @@ use super::owners::Owners;
 use super::pods::{PodControl, condition, controller_of, deleting, strings};
 use super::written::Written;
 use super::{Context, spawn};
-use crate::client::{
-    Api, Change, CoreRecorder, Fault, Informer, Queue, key_of, object, resources, split_key,
-};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use backoff::Backoff;
+use kube_client::{Api, Change, CoreRecorder, Fault, Informer, Queue, key_of, object, resources, split_key};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};

@@ -5,10 +5,10 @@ use super::indexes::index;
 use super::look::{Look, count, uid};
 use super::policy::judge;
 use super::release;
-use crate::client::Fault;
 use crate::manager::pods::deleting;
 use apimachinery::json::Json;
 use futures::future::join_all;
+use kube_client::Fault;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

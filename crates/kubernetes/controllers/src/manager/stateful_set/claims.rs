@@ -3,9 +3,9 @@
 
 use super::identity::{in_range, ordinal};
 use super::update::Update;
-use crate::client::{Fault, Resource, owner_reference, resources};
 use crate::manager::pods::deleting;
 use apimachinery::json::{Json, Map};
+use kube_client::{Fault, Resource, owner_reference, resources};
 
 const RETENTION: &str = "spec.persistentVolumeClaimRetentionPolicy";
 

@@ -1,10 +1,10 @@
 //! Who a Pod of a StatefulSet is: its name, its number, its labels and its volumes, which a replacement gets again.
 
 use super::claims;
-use crate::client::{Resource, object};
 use crate::manager::history::REVISION_LABEL;
 use crate::manager::pods::{from_template, pod_prefix};
 use apimachinery::json::Json;
+use kube_client::{Resource, object};
 
 const POD_NAME: &str = "metadata.labels[\"statefulset.kubernetes.io/pod-name\"]";
 const POD_INDEX: &str = "metadata.labels[\"apps.kubernetes.io/pod-index\"]";

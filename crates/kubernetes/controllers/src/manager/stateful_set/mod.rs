@@ -11,9 +11,9 @@ use super::owners::Owners;
 use super::pods::{controller_of, ready_since};
 use super::written::Written;
 use super::{Context, spawn};
-use crate::client::{Api, Change, CoreRecorder, Fault, Informer, key_of, resources, split_key};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
+use kube_client::{Api, Change, CoreRecorder, Fault, Informer, key_of, resources, split_key};
 use sim::Duration;
 use std::rc::Rc;
 

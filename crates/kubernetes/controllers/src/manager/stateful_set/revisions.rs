@@ -2,9 +2,9 @@
 
 use super::identity::revision;
 use super::update::Update;
-use crate::client::{Fault, resources};
 use crate::manager::history;
 use apimachinery::json::Json;
+use kube_client::{Fault, resources};
 use std::rc::Rc;
 
 const HASH: &str = "controller.kubernetes.io/hash";

@@ -4,10 +4,10 @@
 use super::Controller;
 use super::identity::{self, in_range, ordinal, revision, start, wanted};
 use super::revisions::Revisions;
-use crate::client::{Api, CoreRecorder, Fault, Informer, Resource, key_of, object, reference, resources};
 use crate::manager::history;
 use crate::manager::pods::{available, deleting, ready_since};
 use apimachinery::json::Json;
+use kube_client::{Api, CoreRecorder, Fault, Informer, Resource, key_of, object, reference, resources};
 use std::rc::Rc;
 
 /// A status that lost a race is written again so often.

@@ -9,10 +9,10 @@ mod protect;
 
 use super::written::Written;
 use super::{Context, spawn};
-use crate::client::{
+use apimachinery::json::Json;
+use kube_client::{
     Api, Change, CoreRecorder, Fault, Informer, Queue, Resource, key_of, reference, resources, split_key,
 };
-use apimachinery::json::Json;
 use sim::Duration;
 use std::rc::Rc;
 

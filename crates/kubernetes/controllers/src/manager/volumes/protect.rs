@@ -1,9 +1,9 @@
 //! Finalizers that keep a claim while a Pod uses it, and a volume while it is bound.
 
-use crate::client::{Api, Fault, Informer, Queue, Resource, key_of, resources, split_key};
 use crate::manager::pods::deleting;
 use crate::manager::{Context, spawn};
 use apimachinery::json::Json;
+use kube_client::{Api, Fault, Informer, Queue, Resource, key_of, resources, split_key};
 use std::rc::Rc;
 
 const CLAIM: &str = "kubernetes.io/pvc-protection";

@@ -5,10 +5,10 @@ use super::Asked;
 use super::parts::{date, int, plain, truth};
 use super::pod::template;
 use super::sheet::Sheet;
+use apimachinery::duration::human;
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use apimachinery::time::Time;
-use apiserver::printers::duration::human;
 
 fn selector(s: Option<&Json>) -> String {
     match Selector::from_json(s) {

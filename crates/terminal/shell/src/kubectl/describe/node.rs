@@ -4,11 +4,11 @@ use super::super::errors::Problem;
 use super::Asked;
 use super::parts::{date, joined, or, plain};
 use super::sheet::{Sheet, put};
+use api::resources::{ResourceList, is_huge_page, of_pod};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
-use apimachinery::resources::{ResourceList, is_huge_page, of_pod};
 use std::collections::BTreeMap;
 
 pub(crate) async fn node(a: &Asked<'_>) -> Result<String, Problem> {

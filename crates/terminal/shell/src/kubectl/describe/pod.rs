@@ -106,7 +106,7 @@ fn qos(o: &Json) -> String {
                 apimachinery::codec::json::decode(&Gvk::new("", "v1", "Pod"), o, FieldValidation::Ignore);
             typed
                 .ok()
-                .and_then(|(p, _)| p.struct_at("spec").map(apimachinery::resources::qos_class))
+                .and_then(|(p, _)| p.struct_at("spec").map(api::resources::qos_class))
                 .unwrap_or("BestEffort")
                 .to_owned()
         }

@@ -5,7 +5,7 @@ use super::Asked;
 use super::parts::{date, label_text};
 use super::sheet::{Sheet, put};
 use apimachinery::codec::base64_decode;
-use apiserver::printers::duration::human;
+use apimachinery::duration::human;
 
 /// The elements of a DER sequence: tag and content. What is cut off ends it.
 fn elements(mut der: &[u8]) -> Vec<(u8, &[u8])> {

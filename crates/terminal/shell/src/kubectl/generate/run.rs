@@ -117,7 +117,7 @@ fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), Fail> {
     if image.is_empty() {
         return Err(Fail::error("--image is required"));
     }
-    if !apimachinery::image::is_reference(image) {
+    if !api::image::is_reference(image) {
         return Err(Fail::error(format!("Invalid image name {}: invalid reference format", go_quote(image))));
     }
     if flags.on("tty") && !stdin {
