@@ -1,4 +1,4 @@
-//! What clients asked and got: a client that notes it, and what etcd's revisions promise about it.
+//! Records the operations of concurrent clients and checks them against etcd's consistency guarantees.
 
 use crate::linearizability::{self, Operation, Verdict};
 use crate::register::{Register, RegisterInput, RegisterOutput};
@@ -11,20 +11,20 @@ use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status};
 
-/// One noted operation on one key.
+/// A recorded operation on a single key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Noted {
-    /// Operations on different keys are checked apart.
+    /// The key. Each key is checked independently.
     pub key: Bytes,
-    /// The operation. Its times count calls and returns of the whole history, so that no two are the same.
+    /// The operation. Its timestamps come from a logical clock, so they are unique within the history.
     pub op: Operation<RegisterInput, RegisterOutput>,
-    /// The revision in the answer's header; 0 if there was no answer.
+    /// The revision in the response header, or 0 if there was no response.
     pub revision: i64,
-    /// Whether it changed the store.
+    /// Whether the operation changed the store.
     pub wrote: bool,
 }
 
-/// What several clients asked and got, in the order of their calls.
+/// The operations of all clients, in call order. Clones share the same history.
 #[derive(Clone, Default)]
 pub struct History(Rc<RefCell<Notes>>);
 
@@ -41,24 +41,24 @@ impl Notes {
     }
 }
 
-/// A revision that breaks etcd's promises.
+/// A violation of etcd's revision guarantees.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RevisionError {
     /// Two acknowledged writes have the same revision.
     #[error("operations {0} and {1} both wrote revision {2}")]
     Twice(usize, usize, i64),
-    /// An operation began after another had returned, and is at an earlier revision.
+    /// An operation started after another had returned, but was ordered before it.
     #[error(
         "operation {later} at revision {later_revision} began after operation {earlier} had returned with revision {earlier_revision}"
     )]
     Backwards {
-        /// Index of the one that returned first.
+        /// Index of the operation that returned first.
         earlier: usize,
-        /// The revision it was answered with.
+        /// The revision of the earlier operation.
         earlier_revision: i64,
-        /// Index of the one that began later.
+        /// Index of the operation that started later.
         later: usize,
-        /// The revision it was answered with: a lower one.
+        /// The revision of the later operation.
         later_revision: i64,
     },
 }
@@ -74,30 +74,26 @@ pub struct LinearizabilityError {
 }
 
 impl History {
-    /// Nothing noted yet.
+    /// Creates an empty history.
     pub fn new() -> History {
         History::default()
     }
 
-    /// A client whose operations are noted here as those of client `number`.
+    /// Wraps `client` so that its operations are recorded under the client ID `number`.
     pub fn client(&self, number: u32, client: Client) -> NotingClient {
         NotingClient { history: self.clone(), number, client }
     }
 
-    /// Everything noted, in the order of the calls.
+    /// Returns the recorded operations in call order.
     pub fn noted(&self) -> Vec<Noted> {
         self.0.borrow().all.clone()
     }
 
-    /// Whether the operations on each key could have happened one after the other. The first key for which they could not
-    /// comes back with the verdict.
-    ///
-    /// # Errors
-    /// The key and what was found.
+    /// Checks that the operations on each key are linearizable, searching at most `max_steps` steps per key.
     pub fn check_linearizable(&self, max_steps: u64) -> Result<(), LinearizabilityError> {
         let mut keys: BTreeMap<Bytes, Vec<Operation<RegisterInput, RegisterOutput>>> = BTreeMap::new();
         for n in &self.0.borrow().all {
-            // A read without an answer says nothing.
+            // A read without a response does not constrain the order.
             if n.op.output.is_some() || n.op.input != RegisterInput::Read {
                 keys.entry(n.key.clone()).or_default().push(n.op.clone());
             }
@@ -111,10 +107,7 @@ impl History {
         Ok(())
     }
 
-    /// What the revisions in the answers promise: every write has its own, and none goes back in time.
-    ///
-    /// # Errors
-    /// The first that breaks it.
+    /// Checks that every write has a unique revision and that revisions respect real-time order.
     pub fn check_revisions(&self) -> Result<(), RevisionError> {
         let all = &self.0.borrow().all;
         let mut by_revision: BTreeMap<i64, usize> = BTreeMap::new();
@@ -151,7 +144,7 @@ impl History {
     }
 }
 
-/// An etcd client whose operations on single keys are noted; see [`History::client`].
+/// An etcd client that records its operations. Created by [`History::client`].
 #[derive(Clone)]
 pub struct NotingClient {
     history: History,
@@ -178,7 +171,7 @@ impl NotingClient {
         n.wrote = wrote;
     }
 
-    /// An operation that surely did not happen is taken out of account.
+    /// Excludes a failed operation from the check if the status proves that it had no effect.
     fn refused(&self, i: usize, status: &Status) {
         let surely = !matches!(
             status.code,
@@ -189,18 +182,12 @@ impl NotingClient {
         }
     }
 
-    /// Reads a key, linearizably.
-    ///
-    /// # Errors
-    /// The call's.
+    /// Reads a key with a linearizable read.
     pub async fn read(&self, key: &Bytes) -> Result<Option<Bytes>, Status> {
         self.range(key, false).await
     }
 
-    /// Reads a key from whichever member answers, perhaps stale; noted as if it were a linearizable read.
-    ///
-    /// # Errors
-    /// The call's.
+    /// Reads a key with a serializable read, which may be stale. It is checked like a linearizable read.
     pub async fn read_serializable(&self, key: &Bytes) -> Result<Option<Bytes>, Status> {
         self.range(key, true).await
     }
@@ -215,9 +202,6 @@ impl NotingClient {
     }
 
     /// Writes a key.
-    ///
-    /// # Errors
-    /// The call's.
     pub async fn write(&self, key: &Bytes, value: Bytes) -> Result<(), Status> {
         let i = self.begin(key, RegisterInput::Write(value.clone()));
         let req = PutRequest { key: key.clone(), value, ..Default::default() };
@@ -227,9 +211,6 @@ impl NotingClient {
     }
 
     /// Deletes a key.
-    ///
-    /// # Errors
-    /// The call's.
     pub async fn delete(&self, key: &Bytes) -> Result<(), Status> {
         let i = self.begin(key, RegisterInput::Delete);
         let req = DeleteRangeRequest { key: key.clone(), ..Default::default() };
@@ -238,10 +219,7 @@ impl NotingClient {
         Ok(())
     }
 
-    /// Puts `new` if the value is `expected`, in one transaction.
-    ///
-    /// # Errors
-    /// The call's.
+    /// Atomically writes `new` if the current value is `expected`. Returns whether the write happened.
     pub async fn compare_and_swap(
         &self,
         key: &Bytes,

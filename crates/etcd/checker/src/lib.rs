@@ -1,12 +1,10 @@
-//! Whether a cluster kept its promises, told from outside: from what clients asked and got, and from looks at the members.
+//! Correctness checks for a simulated etcd cluster, based on client histories and member status.
 //!
-//! * [`linearizability`]: whether a history of concurrent operations could have happened one after the other
-//!   (Wing and Gong's search with Lowe's memory, as porcupine does it), for any sequential [`Model`]; [`Register`] is the
-//!   model of one key.
-//! * [`history`]: a client that notes what it asks and gets, and what etcd's revisions promise about it.
-//! * [`watch`]: ordered, unique, reliable, atomic: what a watch stream promises.
-//! * [`raft`]: one leader per term, logs that agree, commits that stay.
-//! * [`replicas`]: members whose stores are equal.
+//! - [`linearizability`]: checks a concurrent history against a sequential [`Model`], such as [`Register`].
+//! - [`history`]: records client operations and checks their revisions.
+//! - [`watch`]: checks that watch events are ordered, unique, reliable and atomic.
+//! - [`raft`]: checks Raft's safety properties.
+//! - [`replicas`]: checks that the members' stores are identical.
 
 #![warn(missing_docs)]
 

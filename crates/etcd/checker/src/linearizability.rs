@@ -1,27 +1,27 @@
-//! The search for a sequential order of a concurrent history.
+//! A linearizability checker: Wing and Gong's algorithm with Lowe's memoization, as used by Porcupine.
 //!
-//! Calls and returns stand in one list, ordered by time. The search takes a call whose operation may come next, removes it
-//! with its return and goes on from the list's beginning; at a return nothing more can be taken, so it puts the last one back
-//! and tries the next. A set of (operations taken, state) pairs keeps it from trying the same twice. It is a loop with a stack
-//! of its own, so that long histories cost no call stack.
+//! Calls and returns form one list, ordered by time. The search picks a call that the model accepts, removes
+//! it together with its return, and restarts from the head. When it reaches a return, it backtracks. A cache
+//! of (linearized operations, state) pairs prunes repeated work. The stack is explicit, so long histories
+//! cannot overflow the call stack.
 
 use core::fmt::Debug;
 use std::collections::BTreeSet;
 
-/// What one operation at a time may do.
+/// The sequential specification of a system.
 pub trait Model {
     /// The state between operations.
     type State: Clone + Ord;
-    /// What is asked.
+    /// The request.
     type Input: Debug;
-    /// What is answered.
+    /// The response.
     type Output: Debug;
 
-    /// The state at the beginning.
+    /// Returns the initial state.
     fn init(&self) -> Self::State;
 
-    /// The state after `input` was answered with `output` (`None`: the answer is not known, any will do); `None` if the model
-    /// cannot answer so.
+    /// Returns the next state, or `None` if `output` is not a valid response to `input`. An unknown output
+    /// (`None`) matches any response.
     fn step(
         &self,
         state: &Self::State,
@@ -33,37 +33,37 @@ pub trait Model {
 /// One operation of a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation<I, O> {
-    /// Who asked.
+    /// The client ID.
     pub client: u32,
-    /// What was asked.
+    /// The request.
     pub input: I,
-    /// When.
+    /// The time of the call.
     pub call: u64,
-    /// The answer; `None` if it is not known whether and how the operation took place.
+    /// The response, or `None` if the outcome is unknown.
     pub output: Option<O>,
-    /// When it came; what is not known may take effect at any later time, so this is not looked at then.
+    /// The time of the return. Ignored if the outcome is unknown: the operation may then take effect at any
+    /// later time.
     pub ret: u64,
 }
 
-/// What was found.
+/// The result of a linearizability check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// An order, as indexes into the history.
+    /// A valid sequential order, as indexes into the history.
     Linearizable(Vec<usize>),
-    /// There is none. The longest beginning of an order that was found, and the operation whose return came before it could be
-    /// placed.
+    /// No valid order exists.
     Violation {
-        /// Indexes of the operations that could be ordered.
+        /// The longest partial linearization found, as indexes into the history.
         longest: Vec<usize>,
-        /// Index of the one that then fits nowhere.
+        /// Index of the operation that returned before it could be linearized.
         stuck: usize,
     },
-    /// The search was given up after so many steps.
+    /// The search reached this step limit without a result.
     Unknown(u64),
 }
 
 impl Verdict {
-    /// Whether an order was found.
+    /// Returns whether a valid order was found.
     pub fn is_ok(&self) -> bool {
         matches!(self, Verdict::Linearizable(_))
     }
@@ -71,7 +71,7 @@ impl Verdict {
 
 const NIL: usize = usize::MAX;
 
-/// A list of calls (`op`) and returns (`op + n`), linked both ways, with a head at the end of the arrays.
+/// A doubly linked list of calls (`op`) and returns (`op + n`). The last slot is the sentinel head.
 struct List {
     next: Vec<usize>,
     prev: Vec<usize>,
@@ -103,7 +103,7 @@ impl List {
         }
     }
 
-    /// Puts an element back where it was; the reverse of the last [`List::unlink`].
+    /// Undoes the most recent [`List::unlink`].
     fn relink(&mut self, e: usize) {
         let (p, n) = (self.prev[e], self.next[e]);
         self.next[p] = e;
@@ -113,13 +113,13 @@ impl List {
     }
 }
 
-/// Looks for an order of `history`, for at most `max_steps` steps.
+/// Searches for a linearization of `history`, for at most `max_steps` steps.
 pub fn check<M: Model>(model: &M, history: &[Operation<M::Input, M::Output>], max_steps: u64) -> Verdict {
     let n = history.len();
     let mut order: Vec<usize> = (0..2 * n).collect();
     let time = |e: usize| {
         let op = &history[e % n.max(1)];
-        // Of things at the same time calls come first: they overlap then.
+        // At equal times calls sort before returns, so the operations count as concurrent.
         if e < n {
             (op.call, 0)
         } else if op.output.is_none() {
@@ -158,7 +158,7 @@ pub fn check<M: Model>(model: &M, history: &[Operation<M::Input, M::Output>], ma
             at = list.next[at];
             continue;
         }
-        // Only what is not known is left to return: it need not have happened.
+        // All remaining operations have unknown outcomes and may never have taken effect.
         if history[at - n].output.is_none() {
             break;
         }
@@ -211,7 +211,7 @@ mod tests {
     fn overlapping_operations_may_take_either_order() {
         let h = [w(1, "a", 0, 10), w(2, "b", 0, 10), r(3, Some("a"), 11, 12)];
         assert_eq!(verdict(&h), Verdict::Linearizable(vec![1, 0, 2]));
-        // but two readers must agree
+        // Readers must observe the same order.
         let h = [w(1, "a", 0, 100), r(2, Some("a"), 1, 2), r(3, None, 3, 4)];
         assert!(matches!(verdict(&h), Verdict::Violation { .. }));
     }
@@ -223,7 +223,7 @@ mod tests {
         assert!(verdict(&lost(None)).is_ok());
         let early = [r(2, Some("a"), 0, 1), op(1, In::Write("a".into()), 5, None, 0)];
         assert!(!verdict(&early).is_ok());
-        // once it was seen it stays
+        // Once observed, the write cannot disappear.
         let h = [op(1, In::Write("a".into()), 0, None, 0), r(2, Some("a"), 1, 2), r(2, None, 3, 4)];
         assert!(!verdict(&h).is_ok());
     }

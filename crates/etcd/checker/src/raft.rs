@@ -1,52 +1,51 @@
-//! Raft's invariants, observed: looks at the members are shown to an [`Observer`], which remembers enough to tell when two of
-//! them cannot both be true.
+//! Checks Raft's safety properties across successive samples of member status.
 
 use ::raft::StateRole;
 use etcd_server::{EntryView, MemberStatus};
 use std::collections::BTreeMap;
 
-/// A broken invariant.
+/// A violation of a Raft invariant.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Broken {
     /// Election safety: at most one leader per term.
     #[error("term {term} has two leaders: {first:x} and {second:x}")]
     TwoLeaders {
-        /// The term that both lead.
+        /// The term with two leaders.
         term: u64,
-        /// Who was seen leading first.
+        /// The leader observed first.
         first: u64,
-        /// Who was seen then.
+        /// The conflicting leader.
         second: u64,
     },
-    /// A member's term went back.
+    /// A member's term decreased.
     #[error("member {0:x} went from term {1} back to {2}")]
     TermBack(u64, u64, u64),
-    /// State machine safety: a committed entry is for ever.
+    /// State machine safety: a committed entry never changes.
     #[error("index {index} is committed with term {first} and with term {second}")]
     CommittedDiffers {
-        /// Where the logs differ.
+        /// The index at which the logs differ.
         index: u64,
         /// The term seen first.
         first: u64,
-        /// The other.
+        /// The conflicting term.
         second: u64,
     },
     /// Leader completeness: a leader has every entry committed in earlier terms.
     #[error("leader {leader:x} of term {term} lacks committed index {index}")]
     LeaderLacks {
-        /// Id of the member that leads.
+        /// The leader's member ID.
         leader: u64,
-        /// The term it leads.
+        /// The leader's term.
         term: u64,
-        /// The entry that its log does not have.
+        /// The committed index that is missing from the leader's log.
         index: u64,
     },
-    /// A member applied more than is committed.
+    /// A member's applied index exceeds its commit index.
     #[error("member {0:x} applied index {1} and knows {2} to be committed")]
     AppliedAhead(u64, u64, u64),
 }
 
-/// Remembers what was seen.
+/// Accumulates the leaders, terms and committed entries observed so far.
 #[derive(Clone, Debug, Default)]
 pub struct Observer {
     leaders: BTreeMap<u64, u64>,
@@ -55,20 +54,17 @@ pub struct Observer {
 }
 
 impl Observer {
-    /// Nothing seen yet.
+    /// Creates an observer with no samples.
     pub fn new() -> Observer {
         Observer::default()
     }
 
-    /// Indexes that were seen committed.
+    /// Returns the number of committed entries observed.
     pub fn committed(&self) -> usize {
         self.committed.len()
     }
 
-    /// Takes a look at all members that run, with as much of their logs as was asked for.
-    ///
-    /// # Errors
-    /// The first invariant that this look breaks.
+    /// Checks a sample against all earlier ones. Only the log entries included in each status are compared.
     pub fn observe<'a>(&mut self, members: impl IntoIterator<Item = &'a MemberStatus>) -> Result<(), Broken> {
         let members: Vec<&MemberStatus> = members.into_iter().collect();
         for m in &members {

@@ -3,34 +3,34 @@
 use crate::linearizability::Model;
 use bytes::Bytes;
 
-/// One key that holds a value or nothing.
+/// A single key with an optional value.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Register;
 
-/// What is asked of a key.
+/// An operation on a register.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RegisterInput {
-    /// Its value.
+    /// Read the value.
     Read,
     /// Put a value.
     Write(Bytes),
-    /// Leave the key without a value.
+    /// Delete the value.
     Delete,
-    /// Put `new` if the value is `expected` (`None`: there is none).
+    /// Compare and swap.
     Cas {
-        /// The value it must have.
+        /// The expected value, or `None` if the key must not exist.
         expected: Option<Bytes>,
-        /// The value it gets.
+        /// The value to write.
         new: Bytes,
     },
 }
 
-/// What is answered.
+/// The result of an operation on a register.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RegisterOutput {
     /// A read's value.
     Value(Option<Bytes>),
-    /// A write or delete is done.
+    /// A write or delete succeeded.
     Done,
     /// Whether the value was as expected.
     Swapped(bool),

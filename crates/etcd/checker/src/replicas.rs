@@ -1,4 +1,4 @@
-//! Members whose stores are equal, by the hash etcd itself compares (`Maintenance.HashKV`).
+//! Compares the members' stores by hash, like etcd's corruption check (`Maintenance.HashKV`).
 
 use etcd_server::Cluster;
 use mvcc::KeyValueHash;
@@ -7,11 +7,11 @@ use mvcc::KeyValueHash;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{first} and {second} differ at revision {revision}: hashes {first_hash} and {second_hash}")]
 pub struct Differ {
-    /// Name of a member.
+    /// Name of the first member.
     pub first: String,
     /// Hash of its store, as `etcdctl endpoint hashkv` prints it.
     pub first_hash: u32,
-    /// Name of another.
+    /// Name of the second member.
     pub second: String,
     /// Hash of its store.
     pub second_hash: u32,
@@ -19,10 +19,9 @@ pub struct Differ {
     pub revision: i64,
 }
 
-/// Compares the running members with one another at the highest revision that all of them have. The hashes, by member.
+/// Compares the running members at their highest common revision and returns each member's hash.
 ///
-/// # Errors
-/// Two members that differ. Members that are compacted differently cannot be compared and are passed over, as etcd does.
+/// As in etcd, members with different compact revisions are not compared.
 pub fn compare(cluster: &Cluster) -> Result<Vec<(String, KeyValueHash)>, Differ> {
     let members: Vec<usize> = (0..cluster.len()).filter(|i| cluster.process(*i).alive()).collect();
     let revision = members.iter().filter_map(|i| cluster.with_store(*i, mvcc::Store::revision)).min();

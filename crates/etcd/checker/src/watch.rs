@@ -1,43 +1,41 @@
-//! What a watch promises (etcd's API guarantees): events come in the order of their revisions, each once, none is left out, and
-//! all of one revision come together.
+//! Checks etcd's watch guarantees: events are ordered by revision, delivered once and never skipped, and a
+//! revision is never split across responses.
 
 use mvcc::{KeyRange, Revision, Store};
 use wire::etcdserverpb::WatchResponse;
 use wire::mvccpb::event::EventType;
 
-/// A broken promise.
+/// A violation of a watch guarantee.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Broken {
-    /// Ordered, unique: an event is not after the one before it.
+    /// Ordered: an event has a lower revision than its predecessor.
     #[error("event {index} of revision {revision} comes after revision {after}")]
     Order {
-        /// Its number.
+        /// Position of the event in the stream.
         index: usize,
-        /// The revision that it reports.
+        /// The event's revision.
         revision: i64,
-        /// The revision before it.
+        /// The previous event's revision.
         after: i64,
     },
     /// Atomic: events of one revision are in two responses.
     #[error("revision {0} is split between two responses")]
     Split(i64),
-    /// Reliable: an event is missing, or is not what happened.
+    /// Reliable and unique: an event is missing, duplicated or different from the stored change.
     #[error("event {index} is {got}, should be {want}")]
     Differs {
-        /// Its number.
+        /// Position of the event in the stream.
         index: usize,
-        /// What came (`nothing`, or an event in short).
+        /// A summary of the received event, or `nothing`.
         got: String,
-        /// What the store knows.
+        /// A summary of the expected event, or `nothing`.
         want: String,
     },
 }
 
-/// Compares what a watcher of `range` got with the store's history from `start` up to the last revision it got. Responses are
-/// those of one watcher, without filters, in the order of their arrival.
+/// Compares the received events with the store's history from revision `start`, and returns their count.
 ///
-/// # Errors
-/// The first broken promise.
+/// `responses` must come from one unfiltered watcher of `range`, in arrival order.
 pub fn check(
     store: &Store,
     range: &KeyRange,

@@ -1,14 +1,15 @@
-//! Service Auth as clients call it.
+//! Password authentication.
 
 use crate::Client;
 use wire::etcdserverpb::*;
 use wire::rpc::{Status, errors};
 
 impl Client {
-    /// The same client in the name of a user. Where authentication is off it stays as it is, as with clientv3.
+    /// Authenticates and returns a client that sends the user's token. Like clientv3, returns an unchanged
+    /// client if authentication is disabled.
     ///
     /// # Errors
-    /// A name or password that is wrong; no answer.
+    /// The credentials are invalid or the call fails.
     pub async fn login(&self, name: &str, password: &str) -> Result<Client, Status> {
         let req = AuthenticateRequest { name: name.to_owned(), password: password.to_owned() };
         match self.authenticate(None, req).await {

@@ -1,4 +1,4 @@
-//! Connections: one to each endpoint, kept up by a task that dials again with grpc-go's backoff.
+//! Maintains one connection per endpoint and reconnects with grpc-go's exponential backoff.
 //!
 //! ```text
 //!   connecting ──ok──▶ ready ──lost──▶ connecting (at once)
@@ -18,9 +18,8 @@ use std::rc::{Rc, Weak};
 use wire::grpc::{Frame, Headers, header, trailers_status};
 use wire::rpc::{Code, Status};
 
-/// First wait after a failed connection attempt (grpc-go `backoff.DefaultConfig`).
+/// Initial reconnect delay (grpc-go `backoff.DefaultConfig`).
 const BASE_DELAY: Duration = Duration::from_secs(1);
-/// Longest wait.
 const MAX_DELAY: Duration = Duration::from_secs(120);
 
 enum State {
@@ -34,7 +33,7 @@ struct Endpoint {
     state: State,
 }
 
-/// Every endpoint of a client with its connection.
+/// A client's endpoints and their connections, balanced round-robin.
 pub(crate) struct Endpoints {
     pub(crate) sim: Sim,
     pub(crate) rng: Rng,
@@ -43,7 +42,7 @@ pub(crate) struct Endpoints {
     waiting: RefCell<Vec<Waker>>,
 }
 
-/// `host:port` of an endpoint that may be given as a URL.
+/// Extracts `host:port` from an endpoint, which may be a URL.
 pub(crate) fn address(endpoint: &str) -> String {
     let rest = endpoint.split_once("://").map_or(endpoint, |(_, rest)| rest);
     rest.split('/').next().unwrap_or(rest).to_owned()
@@ -54,7 +53,7 @@ impl Endpoints {
         let rng = sim.rng(&format!("etcd-client/{}", process.name()));
         let list: Vec<Endpoint> =
             endpoints.iter().map(|e| Endpoint { addr: address(e), state: State::Connecting }).collect();
-        // grpc-go's round robin starts at a random place.
+        // grpc-go's round-robin picker starts at a random index.
         let start = rng.below(list.len() as u64) as usize;
         let this = Rc::new(Endpoints {
             sim: sim.clone(),
@@ -77,7 +76,7 @@ impl Endpoints {
         self.list.borrow().len()
     }
 
-    /// Why the last attempt to connect failed, as grpc-go words it; `None` while some endpoint is connected.
+    /// Returns grpc-go's message for a failed connection attempt, or `None` if any endpoint is connected.
     pub(crate) fn error(&self) -> Option<String> {
         let list = self.list.borrow();
         if list.iter().any(|e| matches!(e.state, State::Ready(_))) {
@@ -96,7 +95,8 @@ impl Endpoints {
         waiting.into_iter().for_each(Waker::wake);
     }
 
-    /// The next connection in turn; waits until there is one (gRPC's wait-for-ready, which clientv3 turns on).
+    /// Returns the next ready connection, waiting for one if necessary (gRPC's wait-for-ready, which clientv3
+    /// enables).
     pub(crate) async fn pick(&self) -> Rc<Channel> {
         core::future::poll_fn(|cx| {
             let list = self.list.borrow();
@@ -165,15 +165,14 @@ async fn keep_connected(endpoints: Weak<Endpoints>, sim: Sim, process: Process, 
     }
 }
 
-/// What arrives on one call.
 pub(crate) enum Incoming {
-    /// A part of the answer's messages, with the trace context beside it.
+    /// A chunk of response data and its trace context.
     Data(Bytes, Option<Ctx>),
-    /// The call is over.
+    /// The final status.
     End(Result<(), Status>),
 }
 
-/// One connection with the calls it carries.
+/// A connection and the calls multiplexed over it.
 pub(crate) struct Channel {
     conn: Conn,
     addr: String,
@@ -181,7 +180,7 @@ pub(crate) struct Channel {
     calls: RefCell<BTreeMap<u32, mpsc::UnboundedSender<Incoming>>>,
 }
 
-/// A call's place on its connection. Dropping it before the answer ended cancels the call at the server.
+/// One HTTP/2 stream. Dropping it before the response ends cancels the call on the server.
 pub(crate) struct Call {
     channel: Rc<Channel>,
     stream: u32,
@@ -199,8 +198,8 @@ impl Channel {
         &self.addr
     }
 
-    /// Opens a call: sends its HEADERS, and with `message` also the only message. `None` if the connection is gone, in which
-    /// case nothing was sent.
+    /// Starts a call by sending its headers and, for a unary call, its `message`. Returns `None`, having sent
+    /// nothing, if the connection is closed.
     pub(crate) fn open(
         self: &Rc<Self>,
         headers: Headers,
@@ -226,7 +225,7 @@ impl Channel {
         })
     }
 
-    /// Hands what arrives to the calls until the connection ends.
+    /// Dispatches incoming frames to their calls until the connection closes.
     async fn read(&self) {
         while let Some(frame) = self.conn.recv().await {
             let ctx = frame.ctx;
@@ -272,13 +271,12 @@ impl Channel {
 }
 
 impl Call {
-    /// Sends a message's bytes.
     pub(crate) fn send(&self, message: Bytes, ctx: Option<Ctx>) -> Result<(), Status> {
         let frames = Frame::data(self.stream, message, false);
         self.channel.conn.send_now(http2::join(&frames), ctx).map_err(|_| connection_lost())
     }
 
-    /// Says that no more messages follow.
+    /// Half-closes the stream: no more messages will be sent.
     pub(crate) fn close_send(&self) {
         if !self.half_closed.replace(true) {
             let end = Frame::Data { stream: self.stream, data: Bytes::new(), end_stream: true };

@@ -1,12 +1,12 @@
-//! A connection that carries gRPC calls: HTTP/2 frames in and out of the network's stream.
+//! Batches HTTP/2 frames for the simulated network. Used by both the client and the server.
 //!
-//! Like grpc-go's writer, frames that are ready together leave together: one write to the stream holds whole frames,
-//! one behind the other, and the reader cuts them apart by their 24-bit length.
+//! Like grpc-go, the sender combines the frames that are ready into one write. A write always contains
+//! complete frames.
 
 use bytes::{Bytes, BytesMut};
 use wire::grpc::{Frame, FrameError};
 
-/// The bytes of several frames, one behind the other.
+/// Encodes and concatenates frames.
 pub fn join(frames: &[Frame]) -> Bytes {
     if let [one] = frames {
         return one.encode();
@@ -18,10 +18,10 @@ pub fn join(frames: &[Frame]) -> Bytes {
     out.freeze()
 }
 
-/// Cuts bytes written by [`join`] into frames; DATA stays a shared slice.
+/// Decodes the output of [`join`] without copying DATA payloads.
 ///
 /// # Errors
-/// [`FrameError::Length`] when the last frame is not whole, or what [`Frame::decode`] finds wrong.
+/// A frame is truncated or invalid.
 pub fn split(mut bytes: Bytes) -> Result<Vec<Frame>, FrameError> {
     let mut out = Vec::new();
     while !bytes.is_empty() {

@@ -1,4 +1,4 @@
-//! Renewing leases (clientv3 `lease.go`): once, or every third of the TTL while somebody holds the [`KeepAlive`].
+//! Lease keep-alives (clientv3 `lease.go`).
 
 use crate::connection::connection_lost;
 use crate::{Client, Stream};
@@ -8,9 +8,9 @@ use wire::etcdserverpb::{LeaseKeepAliveRequest, LeaseKeepAliveResponse};
 use wire::rpc::{Code, Status, errors};
 
 const PATH: &str = "/etcdserverpb.Lease/LeaseKeepAlive";
-/// Wait before the stream is opened again (clientv3 `retryConnWait`), and the shortest time between renewals.
+/// Delay before reopening the stream (clientv3 `retryConnWait`), and the minimum interval between renewals.
 const RETRY_WAIT: Duration = Duration::from_millis(500);
-/// TTL that is assumed until the first answer (clientv3 `defaultTTL`).
+/// TTL in seconds that is assumed until the first response (clientv3 `defaultTTL`).
 const FIRST_TTL: i64 = 5;
 
 type LeaseStream = Stream<LeaseKeepAliveRequest, LeaseKeepAliveResponse>;
@@ -37,14 +37,14 @@ async fn once(client: &Client, ctx: Option<Ctx>, id: i64) -> Result<LeaseKeepAli
     stream.recv().await?.ok_or_else(connection_lost)
 }
 
-/// A lease kept alive: [`KeepAlive::recv`] sends the renewals as it waits and hands out their answers.
+/// Keeps a lease alive. Renewals are only sent while [`KeepAlive::recv`] is being awaited.
 pub struct KeepAlive {
     client: Client,
     ctx: Option<Ctx>,
     id: i64,
     stream: Option<LeaseStream>,
     next: Time,
-    /// When the lease is given up for lost.
+    /// The lease is considered lost if it has not been renewed by this time.
     deadline: Time,
     ended: bool,
 }
@@ -56,7 +56,8 @@ impl KeepAlive {
         KeepAlive { client, ctx, id, stream: None, next: now, deadline, ended: false }
     }
 
-    /// The answer to the next renewal; `None` once the lease is gone or no answer came within its TTL.
+    /// Waits until the next renewal is due, sends it and returns the response. Returns `None` if the lease no
+    /// longer exists or no response arrives within its TTL.
     pub async fn recv(&mut self) -> Option<LeaseKeepAliveResponse> {
         while !self.ended {
             let sim = self.client.sim().clone();

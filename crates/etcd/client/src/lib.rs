@@ -35,9 +35,9 @@ use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status};
 
-/// Largest message the client sends: 2 MiB, clientv3's default.
+/// Maximum request size in bytes (clientv3's default).
 pub const MAX_CALL_SEND: usize = 2 * 1024 * 1024;
-/// Largest message the client receives: no limit but the format's, clientv3's default.
+/// Maximum response size in bytes (clientv3's default).
 pub const MAX_CALL_RECV: u32 = i32::MAX as u32;
 
 /// A client of an etcd cluster. Clones are cheap and share their connections; the connections close with the last clone.
@@ -50,8 +50,8 @@ pub struct Client {
 }
 
 impl Client {
-    /// A client that runs in `process` and talks to `endpoints` (`host:port`, or URLs of them). Starts to connect to all of
-    /// them at once; calls wait until one is connected.
+    /// Creates a client in `process` and starts connecting to all `endpoints` (`host:port` or URLs). Calls
+    /// wait until one is connected.
     pub fn new(sim: &Sim, process: &Process, endpoints: Vec<String>) -> Client {
         Client {
             endpoints: Endpoints::new(sim, process, endpoints),
@@ -61,26 +61,27 @@ impl Client {
         }
     }
 
-    /// The same client with a deadline for every call: Go's `context.WithTimeout`. A call that takes longer fails with
-    /// DeadlineExceeded, `context deadline exceeded`. Streams are not affected.
+    /// Returns a client whose unary calls fail with `DeadlineExceeded` after `timeout`, like Go's
+    /// `context.WithTimeout`. Streams are not affected.
     pub fn with_timeout(&self, timeout: Duration) -> Client {
         Client { timeout: Some(timeout), ..self.clone() }
     }
 
-    /// The same client whose calls fail with `etcdserver: no leader` when the member that gets them knows none
-    /// (clientv3's `WithRequireLeader`).
+    /// Returns a client whose calls fail with `etcdserver: no leader` if the member has no leader (clientv3
+    /// `WithRequireLeader`).
     pub fn require_leader(&self) -> Client {
         let mut metadata = self.metadata.to_vec();
         metadata.push(("hasleader".into(), "true".into()));
         Client { metadata: metadata.into(), ..self.clone() }
     }
 
-    /// The same client, which tells of every attempt of a unary call that failed, as clientv3 logs them.
+    /// Returns a client that invokes `callback` for each failed attempt of a unary call, where clientv3 would
+    /// log it.
     pub fn on_failed_attempt(&self, told: Rc<dyn Fn(FailedAttempt)>) -> Client {
         Client { failures: Some(told), ..self.clone() }
     }
 
-    /// The same client whose calls carry an authentication token.
+    /// Returns a client that sends an authentication token with each call.
     pub(crate) fn with_token(&self, token: String) -> Client {
         let mut metadata = self.metadata.to_vec();
         metadata.retain(|(name, _)| name != "token");
@@ -88,7 +89,7 @@ impl Client {
         Client { metadata: metadata.into(), ..self.clone() }
     }
 
-    /// The endpoints, as `host:port`, in the order given.
+    /// Returns the endpoints as `host:port`, in the order given.
     pub fn endpoints(&self) -> Vec<String> {
         self.endpoints.addresses()
     }
@@ -101,7 +102,7 @@ impl Client {
         &self.metadata
     }
 
-    /// A unary call, with deadline and retries.
+    /// Makes a unary call with the client's timeout and the given retry policy.
     async fn unary<Req: prost::Message, Resp: prost::Message + Default>(
         &self,
         ctx: Option<Ctx>,
@@ -121,20 +122,20 @@ impl Client {
         })
     }
 
-    /// Opens a Watch stream: the raw messages of the API. [`Client::watcher`] is the comfortable form.
+    /// Opens a raw Watch stream. Most callers should use [`Client::watcher`].
     pub async fn watch(&self, ctx: Option<Ctx>) -> Result<Watch, Status> {
         Watch::open(self, ctx).await
     }
 
-    /// Watches a key or range, going on by itself after a lost connection (clientv3's `Watch`).
+    /// Watches a key or range and resumes automatically after a lost connection (clientv3 `Watch`).
     pub fn watcher(&self, ctx: Option<Ctx>, options: WatchOptions) -> Watcher {
         Watcher::new(self.clone(), ctx, options)
     }
 
-    /// Renews a lease once (clientv3's `KeepAliveOnce`).
+    /// Renews a lease once (clientv3 `KeepAliveOnce`).
     ///
     /// # Errors
-    /// `etcdserver: requested lease not found` when the answer's TTL is not positive.
+    /// `etcdserver: requested lease not found` if the returned TTL is not positive.
     pub async fn lease_keep_alive_once(
         &self,
         ctx: Option<Ctx>,
@@ -148,7 +149,7 @@ impl Client {
         KeepAlive::new(self.clone(), ctx, id)
     }
 
-    /// Maintenance.Snapshot: a stream of the backend file's bytes.
+    /// Streams a snapshot of the member's database file.
     pub async fn snapshot(
         &self,
         ctx: Option<Ctx>,
@@ -160,7 +161,7 @@ impl Client {
     }
 }
 
-/// What a call gets when its own deadline passed: the text of Go's `context.DeadlineExceeded`.
+/// Returns the status that corresponds to Go's `context.DeadlineExceeded`.
 pub fn deadline_exceeded() -> Status {
     Status::new(Code::DeadlineExceeded, "context deadline exceeded")
 }

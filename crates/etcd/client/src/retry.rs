@@ -1,7 +1,8 @@
-//! Unary calls and when they are repeated (clientv3 `retry_interceptor.go`).
+//! Retries of unary calls (clientv3 `retry_interceptor.go`).
 //!
-//! A read is repeated while the answer is Unavailable; a write is not, since it may have happened. Either is repeated when
-//! the *server's* own deadline passed but the caller's has not. After every quorum of attempts the client waits 25 ms ± 10 %.
+//! Reads are retried on `Unavailable`. Writes are not, because they may have been applied. Both are retried
+//! if the server's deadline expired but the caller's has not. The client backs off for 25 ms ± 10% each time
+//! it has tried a quorum of endpoints.
 
 use crate::connection::{Incoming, connection_lost};
 use crate::{Client, MAX_CALL_RECV, MAX_CALL_SEND, deadline_exceeded};
@@ -12,34 +13,33 @@ use sim::{Ctx, Time};
 use wire::grpc::{Messages, PREFIX_LEN, encode_message, request_headers};
 use wire::rpc::{Code, Status, errors};
 
-/// Attempts of one call (clientv3 `defaultUnaryMaxRetries`).
+/// Maximum attempts per call (clientv3 `defaultUnaryMaxRetries`).
 const MAX_ATTEMPTS: u32 = 100;
-/// Wait between rounds of attempts (clientv3 `defaultBackoffWaitBetween`).
+/// Backoff between rounds of attempts (clientv3 `defaultBackoffWaitBetween`).
 const WAIT_BETWEEN: Duration = Duration::from_millis(25);
 
-/// Whether a call may be repeated after it may have been received.
+/// Whether a call can be retried once the server may have received it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RetryPolicy {
-    /// Reading, or doing it twice is as good as once.
+    /// The call is idempotent and is retried on `Unavailable`.
     Repeatable,
-    /// Writing.
+    /// The call changes state and is not retried on `Unavailable`.
     NonRepeatable,
 }
 
-/// An attempt of a call that failed.
+/// A failed attempt of a unary call.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FailedAttempt {
-    /// `/etcdserverpb.KV/Range`
+    /// The gRPC method, such as `/etcdserverpb.KV/Range`.
     pub method: &'static str,
-    /// How many attempts failed before it.
+    /// The attempt number, from 0.
     pub attempt: u32,
-    /// `host:port` of the member that was asked; `None` when no connection came about.
+    /// The member's `host:port`, or `None` if no connection was established.
     pub peer: Option<String>,
-    /// Why it failed, in the words of the member or of grpc-go.
+    /// The error from the server or the transport.
     pub status: Status,
 }
 
-/// How far a call is.
 pub(crate) struct Attempt {
     method: &'static str,
     number: Cell<u32>,
@@ -51,7 +51,7 @@ impl Attempt {
         Attempt { method, number: Cell::new(0), peer: RefCell::default() }
     }
 
-    /// Tells who wants to know.
+    /// Reports the failure to the client's callback, if any.
     pub(crate) fn failed(&self, client: &Client, status: &Status) {
         if let Some(told) = &client.failures {
             told(FailedAttempt {
@@ -98,7 +98,7 @@ pub(crate) async fn unary<Req: prost::Message, Resp: prost::Message + Default>(
     Err(last)
 }
 
-/// ± 10 %.
+/// Applies ±10% jitter.
 fn jittered(client: &Client, d: Duration) -> Duration {
     d * (900 + client.endpoints.rng.below(201) as u32) / 1000
 }
@@ -110,7 +110,7 @@ fn safe(client: &Client, policy: RetryPolicy, status: &Status) -> bool {
     policy == RetryPolicy::Repeatable && status.code == Code::Unavailable
 }
 
-/// One attempt. A call that did not reach the wire goes to the next connection (gRPC's transparent retry).
+/// Makes one attempt. A request that was never sent moves to the next connection (gRPC's transparent retry).
 async fn once<Resp: prost::Message + Default>(
     client: &Client,
     ctx: Option<Ctx>,

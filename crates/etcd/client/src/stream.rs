@@ -1,4 +1,4 @@
-//! A streaming call: messages both ways until either side ends it.
+//! Bidirectional streaming calls.
 
 use crate::connection::{Call, Incoming, connection_lost};
 use crate::{Client, MAX_CALL_RECV};
@@ -21,7 +21,7 @@ pub struct Stream<Req, Resp> {
 }
 
 impl<Req: prost::Message, Resp: prost::Message + Default> Stream<Req, Resp> {
-    /// Opens a call of `path` on the next connection; waits until there is one.
+    /// Starts a call to `path`, waiting for a connection if necessary.
     pub(crate) async fn open(
         client: &Client,
         ctx: Option<Ctx>,
@@ -42,23 +42,20 @@ impl<Req: prost::Message, Resp: prost::Message + Default> Stream<Req, Resp> {
         }
     }
 
-    /// Sends one message.
+    /// Sends a request.
     ///
     /// # Errors
-    /// Unavailable when the connection is gone.
+    /// `Unavailable` if the connection is closed.
     pub fn send(&self, req: &Req) -> Result<(), Status> {
         self.call.borrow().send(encode_message(req), self.ctx)
     }
 
-    /// Says that no more messages follow.
+    /// Half-closes the stream: no more messages will be sent.
     pub fn close_send(&self) {
         self.call.borrow().close_send();
     }
 
-    /// The next message; `None` when the server ended the call without an error. Only one task may wait here at a time.
-    ///
-    /// # Errors
-    /// The status with which the call ended.
+    /// Receives the next message, or `None` if the call ended successfully. Only one task may wait at a time.
     pub async fn recv(&self) -> Result<Option<Resp>, Status> {
         loop {
             if let Some(m) = self.messages.borrow_mut().next_message()? {
@@ -79,7 +76,7 @@ impl<Req: prost::Message, Resp: prost::Message + Default> Stream<Req, Resp> {
         }
     }
 
-    /// The trace context that came beside the message received last.
+    /// Returns the trace context of the last message received.
     pub fn last_ctx(&self) -> Option<Ctx> {
         self.last_ctx.get()
     }

@@ -1,4 +1,4 @@
-//! Watching: the raw stream, and a watcher that goes on where it was after a lost connection.
+//! Raw Watch streams, and watchers that resume after a lost connection.
 
 use crate::{Client, Stream};
 use bytes::Bytes;
@@ -10,10 +10,10 @@ use wire::etcdserverpb::*;
 use wire::mvccpb::Event;
 use wire::rpc::{Code, Status, errors};
 
-/// Longest wait between attempts to open the stream again (clientv3 `watch.go`).
+/// Maximum delay before reopening the stream (clientv3 `watch.go`).
 const MAX_BACKOFF: Duration = Duration::from_millis(100);
 
-/// An open Watch stream: requests and responses as the API has them. One stream may carry many watchers.
+/// A raw Watch stream, which can carry many watchers.
 pub struct Watch {
     stream: Stream<WatchRequest, WatchResponse>,
 }
@@ -26,78 +26,69 @@ impl Watch {
     /// Sends a request.
     ///
     /// # Errors
-    /// Unavailable when the connection is gone.
+    /// `Unavailable` if the connection is closed.
     pub fn send(&self, req: WatchRequest) -> Result<(), Status> {
         self.stream.send(&req)
     }
 
-    /// Sends a create request.
-    ///
-    /// # Errors
-    /// As [`Watch::send`].
+    /// Creates a watcher on this stream.
     pub fn create(&self, req: WatchCreateRequest) -> Result<(), Status> {
         self.send(WatchRequest { request_union: Some(RequestUnion::CreateRequest(req)) })
     }
 
-    /// Sends a cancel request for one watcher.
-    ///
-    /// # Errors
-    /// As [`Watch::send`].
+    /// Cancels a watcher on this stream.
     pub fn cancel(&self, watch_id: i64) -> Result<(), Status> {
         self.send(WatchRequest {
             request_union: Some(RequestUnion::CancelRequest(WatchCancelRequest { watch_id })),
         })
     }
 
-    /// Asks how far the stream is.
-    ///
-    /// # Errors
-    /// As [`Watch::send`].
+    /// Requests a progress notification, which arrives as a response without events.
     pub fn request_progress(&self) -> Result<(), Status> {
         self.send(WatchRequest {
             request_union: Some(RequestUnion::ProgressRequest(WatchProgressRequest {})),
         })
     }
 
-    /// The next response. Only one task may wait here at a time.
+    /// Receives the next response. Only one task may wait at a time.
     ///
     /// # Errors
-    /// The status with which the stream ended; Unavailable when the connection was lost; Canceled
-    /// (`etcdserver: watch canceled`) when the server ended it without an error.
+    /// The stream's final status: `Unavailable` if the connection was lost, `Canceled` if the server closed
+    /// the stream normally.
     pub async fn recv(&self) -> Result<WatchResponse, Status> {
         self.stream.recv().await?.ok_or_else(|| errors::WATCH_CANCELED.status())
     }
 
-    /// The trace context of the write whose events came last, when it is being followed.
+    /// Returns the trace context of the write behind the latest events, if it is traced.
     pub fn last_ctx(&self) -> Option<Ctx> {
         self.stream.last_ctx()
     }
 }
 
-/// What to watch (clientv3's `With…` options of `Watch`).
+/// Options of a watch (clientv3's `With…` options).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WatchOptions {
-    /// First key of the range, or the only one.
+    /// The key, or the start of the range.
     pub key: Bytes,
-    /// End of the range, exclusive; empty: only `key`; one zero byte: everything from `key` on.
+    /// The exclusive end of the range. Empty selects only `key`; `\0` selects all keys from `key` onwards.
     pub range_end: Bytes,
-    /// First revision wanted, inclusive; 0: from now on.
+    /// The first revision to deliver, or 0 to start with the next change.
     pub start_revision: i64,
-    /// Leave put events out.
+    /// Filter out put events.
     pub no_put: bool,
-    /// Leave delete events out.
+    /// Filter out delete events.
     pub no_delete: bool,
-    /// Ask for each pair as it was before, too.
+    /// Include the previous key-value pair in each event.
     pub prev_kv: bool,
-    /// Ask for an empty response now and then.
+    /// Receive periodic progress notifications.
     pub progress_notify: bool,
-    /// Hand the response that says "created" to the receiver (once; not after a lost connection).
+    /// Receive the initial `created` response. It is not repeated after reconnecting.
     pub created_notify: bool,
-    /// Allow the server to split large responses; they are put together again here.
+    /// Allow the server to fragment large responses. The client reassembles them.
     pub fragment: bool,
 }
 
-/// One watch that survives lost connections: it is opened again after the last revision it has seen.
+/// A watch that reconnects automatically and resumes after the last revision it received.
 pub struct Watcher {
     client: Client,
     ctx: Option<Ctx>,
@@ -149,7 +140,7 @@ impl Watcher {
         }
     }
 
-    /// Asks for a progress response, which arrives as a response without events.
+    /// Requests a progress notification, which arrives as a response without events.
     pub fn request_progress(&mut self) {
         match &self.stream {
             Some(s) => {
@@ -159,16 +150,16 @@ impl Watcher {
         }
     }
 
-    /// The trace context of the write whose events came last, when it is being followed.
+    /// Returns the trace context of the write behind the latest events, if it is traced.
     pub fn last_ctx(&self) -> Option<Ctx> {
         self.last_ctx
     }
 
-    /// The next response with events, progress, or a cancellation (`canceled`, with `compact_revision` when history is gone);
-    /// `None` after the last. Dropping the future loses nothing.
+    /// Receives events, a progress notification or a cancellation, or `None` once the watch has ended. A
+    /// watch canceled by compaction has `compact_revision` set. This method is cancellation safe.
     ///
     /// # Errors
-    /// What ends a watch for good: `etcdserver: no leader`, and whatever is neither Unavailable nor Internal.
+    /// `etcdserver: no leader` and any code other than `Unavailable` or `Internal` end the watch.
     pub async fn recv(&mut self) -> Option<Result<WatchResponse, Status>> {
         while !self.ended {
             if self.stream.is_none() {
@@ -221,7 +212,7 @@ impl Watcher {
         status
     }
 
-    /// Keeps account of a response; what the receiver shall see comes back.
+    /// Updates the resume revision and reassembles fragments. Returns the response to deliver, if any.
     fn take(&mut self, mut resp: WatchResponse) -> Option<WatchResponse> {
         let revision = resp.header.as_ref().map_or(0, |h| h.revision);
         if resp.created && !resp.canceled {
@@ -248,7 +239,7 @@ impl Watcher {
         }
         match resp.events.last().and_then(|e| e.kv.as_ref()) {
             Some(kv) => self.next_revision = kv.mod_revision + 1,
-            // progress: everything up to the header's revision was seen
+            // Progress notification: all events up to the header's revision have been received.
             None => self.next_revision = self.next_revision.max(revision + 1),
         }
         Some(resp)

@@ -1,5 +1,6 @@
-//! Speed of the store alone: `cargo bench -p etcdscope-mvcc`. The goal is 500,000 puts a second on a machine that does nothing
-//! else. It prints rows of `cargo xtask bench`: `name<TAB>value<TAB>goal`.
+//! Benchmarks the store in isolation: `cargo bench -p etcdscope-mvcc`.
+//!
+//! Prints `name<TAB>value<TAB>target` rows for `cargo xtask bench`.
 
 use bytes::Bytes;
 use mvcc::{Backend, Config, Store};
@@ -21,7 +22,7 @@ fn key(i: u64) -> Bytes {
 fn main() {
     let value = Bytes::from(vec![b'v'; 1500]);
     let n = 1_000_000;
-    // As members get them: requests whose key and value are slices of what came in.
+    // Share one value buffer, as requests decoded from a Raft entry do.
     let requests: Vec<PutRequest> =
         (0..n).map(|i| PutRequest { key: key(i), value: value.clone(), ..PutRequest::default() }).collect();
     let mut s = Store::new(Config::default());

@@ -1,11 +1,12 @@
-//! The bbolt file that holds a backend: what `etcdctl snapshot save` writes (go.etcd.io/bbolt 1.4, version 2 of the format).
+//! Reads and writes bbolt files (bbolt 1.4, format version 2), as produced by `etcdctl snapshot save`.
 //!
 //! ```text
-//!   page 0, 1   meta: magic, version, page size, root, freelist, pages, transaction, FNV-1a
-//!   page 2      the freelist, empty
-//!   page 3 …    branches and leaves; the root leaf holds the buckets: their own root page, or if small all their rows
+//! page 0, 1   meta: magic, version, page size, root, freelist, page count, transaction ID, FNV-1a
+//! page 2      the freelist, empty
+//! page 3 …    branches and leaves; the root leaf maps each bucket to its root page or its inline rows
 //! ```
-//! A written file is as after a defragmentation: leaves filled to nine tenths, nothing free.
+//!
+//! Files are written defragmented: leaves are 90% full and there are no free pages.
 
 use crate::backend::{Backend, Bucket};
 use bytes::Bytes;
@@ -19,22 +20,22 @@ const BRANCH: u16 = 1;
 const LEAF: u16 = 2;
 const META: u16 = 4;
 const FREELIST: u16 = 16;
-/// Flag of a leaf's element that is a bucket.
+/// Marks a leaf element as a bucket.
 const IS_BUCKET: u32 = 1;
-/// A bucket whose page would be smaller lives in its parent's value.
+/// Buckets up to this size are stored inline in their parent.
 const INLINE: usize = PAGE / 4;
-/// Fewest elements in a page.
+/// Minimum number of keys per page.
 const MIN_KEYS: usize = 2;
-/// Levels of a tree that are read; a file of the largest size has fewer.
+/// Maximum tree depth when reading. Valid files are shallower.
 const MAX_DEPTH: u32 = 32;
 
-/// Why a file cannot be read.
+/// An error reading a bbolt file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BoltError {
-    /// Neither meta page is whole.
+    /// Neither meta page is valid, or the tree is too deep.
     #[error("invalid database")]
     Invalid,
-    /// A page or an element lies outside the file.
+    /// A page or element extends past the end of the file.
     #[error("file size too small")]
     TooSmall,
 }
@@ -52,7 +53,7 @@ fn size(elements: &[Element]) -> usize {
     HEAD + elements.iter().map(|e| ELEMENT + e.key.len() + e.value.len()).sum::<usize>()
 }
 
-/// How many of the elements go into the next page.
+/// Returns how many elements go into the next page.
 fn split(elements: &[Element]) -> usize {
     if elements.len() <= MIN_KEYS * 2 || size(elements) < PAGE {
         return elements.len();
@@ -75,7 +76,7 @@ fn page(id: u64, flags: u16, elements: &[Element]) -> Vec<u8> {
     out.extend_from_slice(&((size(elements).div_ceil(PAGE) - 1) as u32).to_le_bytes());
     let mut data = ELEMENT * elements.len();
     for (i, e) in elements.iter().enumerate() {
-        // Positions count from the element itself.
+        // Offsets are relative to the element header.
         let at = (data - i * ELEMENT) as u32;
         data += e.key.len();
         if flags == BRANCH {
@@ -98,7 +99,7 @@ fn page(id: u64, flags: u16, elements: &[Element]) -> Vec<u8> {
     out
 }
 
-/// Pages from 3 on, in the order they are written.
+/// Appends data pages, starting at page 3.
 struct Writer {
     out: Vec<u8>,
 }
@@ -115,7 +116,7 @@ impl Writer {
         id
     }
 
-    /// Writes a tree over the elements of its leaves; its root page.
+    /// Builds a B+ tree bottom-up and returns its root page ID.
     fn tree(&mut self, leaves: Vec<Element>) -> u64 {
         let mut level = leaves;
         let mut flags = LEAF;
@@ -149,7 +150,7 @@ fn meta(id: u64, root: u64, pages: u64) -> Vec<u8> {
     for n in [MAGIC, VERSION, PAGE as u32, 0] {
         out.extend_from_slice(&n.to_le_bytes());
     }
-    // root bucket and its sequence, freelist, pages, transaction: the later one counts
+    // Root page, bucket sequence, freelist page, page count, transaction ID (the higher one wins).
     for n in [root, 0, 2, pages, id + 1] {
         out.extend_from_slice(&n.to_le_bytes());
     }
@@ -164,7 +165,7 @@ fn checksum(b: &[u8]) -> u64 {
     b.iter().fold(0xcbf2_9ce4_8422_2325, |h, b| (h ^ u64::from(*b)).wrapping_mul(0x0000_0100_0000_01b3))
 }
 
-/// The file of a backend.
+/// Serializes a backend as a bbolt file.
 pub fn write(backend: &Backend) -> Bytes {
     let mut w = Writer { out: vec![0; 3 * PAGE] };
     let mut buckets = Vec::new();
@@ -205,7 +206,7 @@ fn u64_at(b: &[u8], at: usize) -> Result<u64, BoltError> {
 }
 
 impl Reader<'_> {
-    /// The elements of the leaves below a page, in order.
+    /// Appends the leaf elements under `page` to `out`, in key order.
     fn leaves(&self, page: Bytes, depth: u32, out: &mut Vec<Element>) -> Result<(), BoltError> {
         let flags = u16::from_le_bytes(number(&page, 8)?);
         let count = u16::from_le_bytes(number(&page, 10)?);
@@ -231,7 +232,7 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// From a page to the end of the file: its overflow is in there.
+    /// Returns the bytes from a page to the end of the file, which include its overflow pages.
     fn page(&self, id: u64) -> Result<Bytes, BoltError> {
         let at = usize::try_from(id).ok().and_then(|id| id.checked_mul(self.page_size));
         let at = at.filter(|at| id > 1 && *at < self.file.len()).ok_or(BoltError::TooSmall)?;
@@ -239,12 +240,9 @@ impl Reader<'_> {
     }
 }
 
-/// Reads the buckets of a file and their rows. Buckets in buckets, which etcd has not, are left out.
-///
-/// # Errors
-/// A file that is damaged or none of bbolt's.
+/// Reads all top-level buckets of a bbolt file. Nested buckets, which etcd does not use, are skipped.
 pub fn read(file: &Bytes) -> Result<Vec<Rows>, BoltError> {
-    // The second meta page stands behind the first page, whose size the first meta knows; both are tried at 4096.
+    // The second meta page is only looked for at the default page size.
     let meta = |at: usize| -> Option<(u64, u64, usize)> {
         let m = file.get(at + HEAD..at + HEAD + 64)?;
         let whole = u32_at(m, 0).ok()? as u32 == MAGIC && u64_at(m, 56).ok()? == checksum(&m[..56]);
@@ -307,7 +305,7 @@ mod tests {
         let file = write(&backend(300, 100));
         assert_eq!(read(&Bytes::new()), Err(BoltError::Invalid));
         assert_eq!(read(&file.slice(..8192)).err(), Some(BoltError::TooSmall));
-        // No byte changed anywhere may make the reader panic.
+        // Corruption must never cause a panic.
         for at in (0..file.len()).step_by(7) {
             let mut bad = file.to_vec();
             bad[at] ^= 0xff;

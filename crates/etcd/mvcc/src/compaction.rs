@@ -1,5 +1,5 @@
-//! Compaction: history below a revision is given up at once and taken away in batches
-//! (etcd `server/storage/mvcc/kvstore.go`, `kvstore_compaction.go`).
+//! Compaction makes old revisions unreadable immediately, then deletes their rows in batches (etcd
+//! `server/storage/mvcc/kvstore.go`, `kvstore_compaction.go`).
 
 use crate::backend::{Bucket, Write, meta};
 use crate::hash::{KeyValueHash, KvHasher};
@@ -10,37 +10,39 @@ use std::collections::BTreeSet;
 use wire::etcdserverpb::{CompactionRequest, CompactionResponse, ResponseHeader};
 use wire::rpc::{Error, Status, errors};
 
-/// Revisions per batch of a compaction in etcd; between two batches it pauses for 10 ms.
+/// Rows scanned per batch: the default of `--compaction-batch-limit`.
 pub const COMPACTION_BATCH: u32 = 1000;
 
-/// A compaction that was accepted and is not finished.
+/// A scheduled compaction that has not finished.
 #[derive(Debug)]
 pub(crate) struct Compaction {
     rev: i64,
     previous: i64,
-    // The one before had finished when this was accepted: only then its hash covers all it should.
+    // The hash is only valid if the previous compaction had finished when this one was scheduled.
     previous_completed: bool,
     keep: Option<BTreeSet<Revision>>,
     last: Revision,
     hasher: Option<KvHasher>,
 }
 
-/// What a step of compaction did.
+/// The result of [`Store::compaction_step`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CompactionStep {
-    /// No compaction is under way.
+    /// No compaction is in progress.
     Idle,
-    /// A batch was taken away, more is left.
+    /// One batch was processed and more remain.
     More,
     /// The compaction to this revision is finished.
     Finished(i64),
 }
 
 impl Store {
-    /// Accepts a compaction: reads below its revision fail from now on, the rows go with [`Store::compaction_step`].
+    /// Schedules a compaction. Reads below its revision fail from now on; [`Store::compaction_step`] deletes
+    /// the rows.
     ///
     /// # Errors
-    /// Compacted: the revision is not above the last compaction. Future revision: it is above the current one.
+    /// [`errors::COMPACTED`] if the revision is at or below the compact revision, [`errors::FUTURE_REV`] if
+    /// it is above the current revision.
     pub fn compact(&mut self, r: &CompactionRequest) -> Result<CompactionResponse, Status> {
         self.schedule_compaction(r.revision)?;
         let header = ResponseHeader { revision: self.current_rev, ..ResponseHeader::default() };
@@ -70,18 +72,18 @@ impl Store {
         Ok(())
     }
 
-    /// Whether rows of an accepted compaction are still there.
+    /// Returns whether a scheduled compaction has not finished.
     pub fn compaction_pending(&self) -> bool {
         !self.compactions.is_empty()
     }
 
-    /// Revision of the last compaction whose rows are gone.
+    /// Returns the revision of the last finished compaction.
     pub fn finished_compaction(&self) -> Option<i64> {
         self.finished_compact
     }
 
-    /// Takes away up to `limit` rows' worth of history ([`COMPACTION_BATCH`] in etcd) of the oldest compaction that is
-    /// not finished.
+    /// Advances the oldest unfinished compaction by scanning up to `limit` rows and deleting the superseded
+    /// ones.
     pub fn compaction_step(&mut self, limit: u32) -> CompactionStep {
         let Some(job) = self.compactions.front_mut() else { return CompactionStep::Idle };
         let keep = job.keep.get_or_insert_with(|| self.index.compact(job.rev));

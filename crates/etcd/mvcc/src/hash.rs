@@ -1,5 +1,7 @@
-//! Hashes by which members find out that they differ (etcd `server/storage/mvcc/hash.go`): CRC-32C over the name of
-//! bucket `key` and the rows up to a revision, as they will be after the compactions that were accepted.
+//! Store hashes for detecting corruption (etcd `server/storage/mvcc/hash.go`).
+//!
+//! The hash is a CRC-32C over the bucket name `key` and the rows up to a revision. It excludes rows that a
+//! scheduled compaction will delete.
 
 use crate::revision::{BucketKey, Revision};
 use crate::store::{Row, Store};
@@ -8,7 +10,7 @@ use prost::Message;
 use std::collections::BTreeSet;
 use wire::rpc::{Status, errors};
 
-/// Hashes of compactions that are remembered.
+/// Number of compaction hashes to keep.
 const STORED: usize = 10;
 
 /// A hash of the history.
@@ -16,9 +18,9 @@ const STORED: usize = 10;
 pub struct KeyValueHash {
     /// The CRC-32C.
     pub hash: u32,
-    /// The compaction it assumes; -1: none.
+    /// The compact revision when the hash was computed, or -1 if there was none.
     pub compact_revision: i64,
-    /// The revision it goes up to.
+    /// The highest revision included.
     pub revision: i64,
 }
 
@@ -58,8 +60,8 @@ impl KvHasher {
 }
 
 impl Store {
-    /// The hash up to `rev` (0: all), and the store's revision. For a revision that was itself a compaction, the hash
-    /// taken during it, which assumes the compaction before.
+    /// Returns the hash up to `rev` (0 for the latest) and the current revision. If `rev` was recently
+    /// compacted to, returns the hash computed during that compaction.
     ///
     /// # Errors
     /// The revision is compacted or in the future.

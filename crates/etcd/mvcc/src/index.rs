@@ -1,4 +1,4 @@
-//! All keys in order, each with its life (etcd `server/storage/mvcc/index.go`).
+//! The in-memory B-tree that maps each key to its revisions (etcd `server/storage/mvcc/index.go`).
 
 use crate::key_index::{Found, KeyIndex};
 use crate::range::KeyRange;
@@ -8,10 +8,10 @@ use std::borrow::Borrow;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Longest key that stands in the tree itself.
+/// Maximum length of a key that is stored inline in a tree node.
 const INLINE: usize = 62;
 
-/// A key of the tree. Most stand in the tree's nodes, so that a search touches little memory.
+/// An index key. Short keys are stored inline to avoid pointer chasing during searches.
 #[derive(Debug)]
 enum Key {
     Inline(u8, [u8; INLINE]),
@@ -77,8 +77,8 @@ impl TreeIndex {
         self.keys.get(key)
     }
 
-    /// Records a put; answers with what the key was before. A new key is copied, so that the index does not hold on to
-    /// the request that first named it.
+    /// Records a put and returns the key's previous version. New keys are copied so that the index does not
+    /// retain the request buffer.
     pub(crate) fn put(&mut self, key: &[u8], rev: Revision) -> Option<Found> {
         if let Some(ki) = self.keys.get_mut(key) {
             let before = ki.get(rev.main);
@@ -99,12 +99,13 @@ impl TreeIndex {
         self.keys.insert(Key::new(key), ki);
     }
 
-    /// All keys in the range, those that are deleted included.
+    /// Iterates over the keys in `range`, including deleted ones.
     pub(crate) fn visit(&self, range: &KeyRange) -> impl Iterator<Item = (&[u8], &KeyIndex)> {
         range.bounds().into_iter().flat_map(|b| self.keys.range::<[u8], _>(b).map(|(k, ki)| (k.bytes(), ki)))
     }
 
-    /// Revisions of the keys that exist at `at`, in key order, at most `limit` of them (0: all), and how many there are.
+    /// Returns the revisions of up to `limit` keys (0 for all) that exist at `at`, in key order, and the
+    /// total count.
     pub(crate) fn revisions(&self, range: &KeyRange, at: i64, limit: i64) -> (Vec<Revision>, i64) {
         if let KeyRange::Single(key) = range {
             let found = self.get(key, at);
@@ -121,12 +122,12 @@ impl TreeIndex {
         (revs, total)
     }
 
-    /// How many keys of the range exist at `at`.
+    /// Counts the keys in `range` that exist at revision `at`.
     pub(crate) fn count(&self, range: &KeyRange, at: i64) -> i64 {
         self.visit(range).filter(|(_, ki)| ki.get(at).is_some()).count() as i64
     }
 
-    /// The keys of the range that exist at `at`.
+    /// Returns the keys in `range` that exist at revision `at`.
     pub(crate) fn keys_at(&self, range: &KeyRange, at: i64) -> Vec<Bytes> {
         if let KeyRange::Single(key) = range {
             return self.get(key, at).map(|_| key.clone()).into_iter().collect();
@@ -137,7 +138,7 @@ impl TreeIndex {
             .collect()
     }
 
-    /// Forgets what a compaction takes; answers with the revisions at or below `at` that stay.
+    /// Compacts the index and returns the surviving revisions at or below `at`.
     pub(crate) fn compact(&mut self, at: i64) -> BTreeSet<Revision> {
         let mut available = BTreeSet::new();
         self.keys.retain(|_, ki| {
@@ -147,7 +148,7 @@ impl TreeIndex {
         available
     }
 
-    /// The revisions a compaction at `at` would leave, tombstones not counted.
+    /// Returns the revisions that would survive a compaction at `at`, excluding tombstones.
     pub(crate) fn keep(&self, at: i64) -> BTreeSet<Revision> {
         let mut available = BTreeSet::new();
         for ki in self.keys.values() {

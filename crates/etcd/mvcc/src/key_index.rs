@@ -1,38 +1,38 @@
-//! The life of one key: its revisions, grouped into generations that end with a tombstone
-//! (etcd `server/storage/mvcc/key_index.go`).
+//! The revision history of one key, grouped into generations (etcd `server/storage/mvcc/key_index.go`).
 //!
-//! Put at 2 and 3, deleted at 4, put at 5 gives two generations, {2, 3, 4(t)} and {5}. Between a tombstone and the next
-//! put stands an empty generation. The generation gives a revision its create revision and version.
+//! Puts at revisions 2 and 3, a delete at 4 and a put at 5 produce two generations: {2, 3, 4(t)} and {5}. A
+//! tombstone closes a generation and opens an empty one. The generation determines a key's create revision
+//! and version.
 
 use crate::revision::Revision;
 use std::collections::BTreeSet;
 
-/// A stretch of a key's life, from its creation to its deletion.
+/// The revisions of a key from one creation to the next deletion.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Generation {
-    /// Revision of the put that opened it; zero when compaction has left only the tombstone.
+    /// The create revision. Zero if the generation was restored from only its tombstone.
     pub created: Revision,
-    /// Changes so far, those compacted away included.
+    /// The number of changes, including compacted ones.
     pub ver: i64,
-    /// Revisions that are left, ascending; in all generations but the last one, the last is the tombstone.
+    /// Uncompacted revisions, ascending. Every generation except the last ends with a tombstone.
     pub revs: Vec<Revision>,
 }
 
 impl Generation {
-    /// Position of the last revision with main ≤ `at`.
+    /// Returns the position of the last revision with main ≤ `at`.
     fn last_at(&self, at: i64) -> Option<usize> {
         self.revs.partition_point(|r| r.main <= at).checked_sub(1)
     }
 }
 
-/// The life of one key.
+/// The revision history of one key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeyIndex {
     modified: Revision,
     generations: Vec<Generation>,
 }
 
-/// What a key was at some revision.
+/// A key's metadata at a given revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Found {
     pub modified: Revision,
@@ -41,24 +41,24 @@ pub(crate) struct Found {
 }
 
 impl KeyIndex {
-    /// A key whose oldest row in the backend is this one.
+    /// Creates the index of a key from its oldest backend row.
     pub(crate) fn restored(created: Revision, modified: Revision, ver: i64) -> KeyIndex {
         KeyIndex { modified, generations: vec![Generation { created, ver, revs: vec![modified] }] }
     }
 
-    /// A key whose oldest row in the backend is a tombstone.
+    /// Creates the index of a key whose oldest backend row is a tombstone.
     pub(crate) fn restored_tombstone(rev: Revision) -> KeyIndex {
         let mut ki = KeyIndex::restored(Revision::default(), rev, 1);
         ki.generations.push(Generation::default());
         ki
     }
 
-    /// Its last change, deletions included.
+    /// Returns the revision of the last put or delete.
     pub fn modified(&self) -> Revision {
         self.modified
     }
 
-    /// Its generations, oldest first; the last one is empty while the key is deleted.
+    /// Returns the generations, oldest first. The last one is empty if the key is deleted.
     pub fn generations(&self) -> &[Generation] {
         &self.generations
     }
@@ -78,7 +78,7 @@ impl KeyIndex {
         self.modified = rev;
     }
 
-    /// Records a deletion; false when the key is not there to be deleted.
+    /// Records a deletion. Returns false if the key does not exist.
     pub(crate) fn tombstone(&mut self, rev: Revision) -> bool {
         if self.generations.last().is_none_or(|g| g.revs.is_empty()) {
             return false;
@@ -88,12 +88,12 @@ impl KeyIndex {
         true
     }
 
-    /// The put that was in force at main revision `at`; `None` where the key was not there.
+    /// Returns the put that is visible at revision `at`, or `None` if the key did not exist then.
     pub fn put_at(&self, at: i64) -> Option<Revision> {
         self.get(at).map(|found| found.modified)
     }
 
-    /// What the key was at main revision `at`.
+    /// Returns the key's metadata as of revision `at`.
     pub(crate) fn get(&self, at: i64) -> Option<Found> {
         let g = self.generation_at(at)?;
         let n = g.last_at(at)?;
@@ -101,7 +101,7 @@ impl KeyIndex {
         Some(Found { modified: g.revs[n], created: g.created, version })
     }
 
-    /// The generation that covers `at`; `None` in the gap between two.
+    /// Returns the generation that covers `at`, or `None` if the key did not exist then.
     fn generation_at(&self, at: i64) -> Option<&Generation> {
         let last = self.generations.len().checked_sub(1)?;
         for (i, g) in self.generations.iter().enumerate().rev() {
@@ -116,7 +116,7 @@ impl KeyIndex {
         None
     }
 
-    /// Forgets what a compaction at `at` takes, and adds to `available` the revision it leaves at or below `at`.
+    /// Drops superseded revisions and adds the surviving ones at or below `at` to `available`.
     pub(crate) fn compact(&mut self, at: i64, available: &mut BTreeSet<Revision>) {
         let (g, r) = self.cut(at);
         if let Some(r) = r {
@@ -124,14 +124,15 @@ impl KeyIndex {
             self.generations[g].revs.drain(..r);
         }
         self.generations.drain(..g);
-        // A transaction may delete a key and put it again, so that two generations meet in one revision. etcd's compaction
-        // at that revision keeps the tombstone only, and the member dies when the key is read; here the put stays too.
+        // A transaction may delete and recreate a key, so two generations can share a main revision.
+        // Compacting at that revision in etcd keeps only the tombstone, and a later read crashes the member.
+        // Keep the put as well.
         let later = self.generations.iter().skip(1);
         available.extend(later.filter_map(|g| g.last_at(at).map(|r| g.revs[r])));
     }
 
-    /// Adds to `available` the revision that a compaction at `at` would leave, unless that is a tombstone: hashes leave
-    /// it out, since older versions of etcd removed it.
+    /// Adds the revision that would survive a compaction at `at` to `available`. Skips tombstones, which
+    /// hashes exclude for compatibility with older etcd versions.
     pub(crate) fn keep(&self, at: i64, available: &mut BTreeSet<Revision>) {
         if self.is_empty() {
             return;
@@ -145,7 +146,7 @@ impl KeyIndex {
         }
     }
 
-    /// The generation a compaction at `at` begins with, and in it the revision that stays.
+    /// Returns the positions of the first generation and revision that survive a compaction at `at`.
     fn cut(&self, at: i64) -> (usize, Option<usize>) {
         let last = self.generations.len() - 1;
         let older = |g: &Generation| g.revs.last().is_some_and(|tomb| tomb.main < at);
@@ -153,7 +154,7 @@ impl KeyIndex {
         (g, self.generations[g].last_at(at))
     }
 
-    /// Nothing is left of the key.
+    /// Returns whether all revisions have been compacted.
     pub(crate) fn is_empty(&self) -> bool {
         matches!(&self.generations[..], [g] if g.revs.is_empty())
     }

@@ -1,8 +1,8 @@
-//! Leases: keys that go away together when nobody renews them (etcd `server/lease/lessor.go`).
+//! Leases: attached keys are deleted when the lease expires or is revoked (etcd `server/lease/lessor.go`).
 //!
-//! Every member knows all leases and what is attached to them; only the leader's member, the primary, counts time. It
-//! finds expired leases and proposes to revoke them, so that their keys go away at the same revision everywhere. Time is
-//! passed in: nanoseconds since some beginning that does not change.
+//! Every member knows all leases, but only the leader's lessor (the primary) tracks expiry. It revokes
+//! expired leases through Raft, so their keys are deleted at the same revision on every member. Times are
+//! nanoseconds since a fixed epoch and are passed in by the caller.
 
 use crate::backend::{Bucket, Write};
 use crate::range::KeyRange;
@@ -19,42 +19,42 @@ use wire::etcdserverpb::{
 use wire::leasepb;
 use wire::rpc::{Status, errors};
 
-/// Longest lease in seconds.
+/// Maximum lease TTL in seconds.
 pub const MAX_LEASE_TTL: i64 = 9_000_000_000;
-/// How often etcd looks for expired leases.
+/// Interval between scans for expired leases.
 pub const EXPIRY_SCAN_NANOS: u64 = 500_000_000;
-/// Most leases etcd revokes after one scan.
+/// Maximum number of leases revoked per scan.
 pub const EXPIRED_PER_SCAN: u32 = 500;
-/// A lease that was found expired is found again after this time if it is still there; etcd sets it to the server's
-/// request timeout.
+/// Delay before an expired lease that has not been revoked is reported again. etcd uses its request timeout.
 pub const EXPIRED_RETRY_NANOS: u64 = 7_000_000_000;
-/// Leases the primary may revoke in a second.
+/// Maximum revocations per second.
 const REVOKE_RATE: i64 = 1000;
 const SECOND: i64 = 1_000_000_000;
 
-/// Keys that live as long as somebody renews it.
+/// A TTL and the keys attached to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lease {
     id: i64,
     ttl: i64,
     remaining_ttl: i64,
-    // None: forever, since this member is not the primary.
+    // `None` unless this lessor is the primary.
     expiry: Option<u64>,
     items: BTreeSet<Bytes>,
 }
 
 impl Lease {
-    /// As granted; etcdctl prints it in hexadecimal.
+    /// Returns the lease ID, which etcdctl prints in hexadecimal.
     pub fn id(&self) -> i64 {
         self.id
     }
 
-    /// Seconds granted.
+    /// Returns the granted TTL in seconds.
     pub fn ttl(&self) -> i64 {
         self.ttl
     }
 
-    /// Nanoseconds left, negative when it has expired; the largest number on a member that does not count time.
+    /// Returns the nanoseconds until expiry: negative if expired, `i64::MAX` if this lessor is not the
+    /// primary.
     pub fn remaining(&self, now: u64) -> i64 {
         match self.expiry {
             None => i64::MAX,
@@ -62,7 +62,7 @@ impl Lease {
         }
     }
 
-    /// The attached keys in order.
+    /// Iterates over the attached keys in order.
     pub fn keys(&self) -> impl Iterator<Item = &Bytes> {
         self.items.iter()
     }
@@ -83,16 +83,16 @@ fn row_key(id: i64) -> Bytes {
     Bytes::copy_from_slice(&id.to_be_bytes())
 }
 
-/// The answer to a renewal.
+/// The result of [`Lessor::renew`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Renewal {
-    /// Renewed, for so many seconds.
+    /// The lease was renewed for this many seconds.
     Ttl(i64),
-    /// There is no such lease: the client is told a TTL of 0.
+    /// The lease does not exist. The client receives a TTL of 0.
     NotFound,
-    /// This member does not count time: ask the leader.
+    /// This lessor is not the primary. Forward the request to the leader.
     NotPrimary,
-    /// It has expired and will be revoked: ask again when it is gone or the leader has changed.
+    /// The lease has expired. Retry after it is revoked or the leader changes.
     Expired,
 }
 
@@ -101,7 +101,7 @@ pub enum Renewal {
 pub struct Lessor {
     leases: BTreeMap<i64, Lease>,
     items: BTreeMap<Bytes, i64>,
-    // When to look at a lease next, and the same by time.
+    // The time of each lease's next expiry check, indexed by ID and by time.
     due: BTreeMap<i64, u64>,
     by_time: BTreeSet<(u64, i64)>,
     primary: bool,
@@ -109,12 +109,12 @@ pub struct Lessor {
 }
 
 impl Lessor {
-    /// No leases; shorter ones than `min_ttl` seconds will be made that long.
+    /// Creates an empty lessor that raises shorter TTLs to `min_ttl` seconds.
     pub fn new(min_ttl: i64) -> Lessor {
         Lessor { min_ttl, ..Lessor::default() }
     }
 
-    /// Whether this member counts time.
+    /// Returns whether this lessor tracks expiry.
     pub fn is_primary(&self) -> bool {
         self.primary
     }
@@ -123,24 +123,24 @@ impl Lessor {
         self.primary = primary;
     }
 
-    /// Whether there is such a lease.
+    /// Returns whether the lease exists.
     pub fn contains(&self, id: i64) -> bool {
         self.leases.contains_key(&id)
     }
 
-    /// The lease of that id, unless it was revoked.
+    /// Looks up a lease by ID.
     pub fn get(&self, id: i64) -> Option<&Lease> {
         self.leases.get(&id)
     }
 
-    /// All leases, those that expire first first.
+    /// Returns all leases, ordered by expiry.
     pub fn leases(&self) -> Vec<&Lease> {
         let mut all: Vec<&Lease> = self.leases.values().collect();
         all.sort_by_key(|l| l.expiry.unwrap_or(u64::MAX));
         all
     }
 
-    /// The lease a key is attached to; 0: none.
+    /// Returns the ID of the lease that `key` is attached to, or 0.
     pub fn lease_of(&self, key: &[u8]) -> i64 {
         self.items.get(key).copied().unwrap_or(0)
     }
@@ -159,7 +159,7 @@ impl Lessor {
         }
     }
 
-    /// Takes a lease from its row in the backend; rows that are not leases are left out.
+    /// Restores a lease from its backend row. Ignores malformed rows.
     pub(crate) fn recover(&mut self, row: &Bytes) {
         let Ok(l) = leasepb::Lease::decode(row.clone()) else { return };
         let ttl = l.ttl.max(self.min_ttl);
@@ -168,8 +168,8 @@ impl Lessor {
         self.leases.insert(l.id, lease);
     }
 
-    /// The member has become the leader: all leases start anew, `extend` nanoseconds longer (an election timeout). Many
-    /// that would expire in the same second are spread.
+    /// Makes this lessor the primary and restarts every TTL, adding `extend` nanoseconds (one election
+    /// timeout). Expiries are spread out if too many fall within one second.
     pub fn promote(&mut self, now: u64, extend: u64) {
         self.primary = true;
         let ids: Vec<i64> = self.leases.keys().copied().collect();
@@ -201,7 +201,7 @@ impl Lessor {
         }
     }
 
-    /// The member is no longer the leader: it stops counting time.
+    /// Stops tracking expiry after the member loses leadership.
     pub fn demote(&mut self) {
         self.primary = false;
         for l in self.leases.values_mut() {
@@ -232,7 +232,7 @@ impl Lessor {
         }
     }
 
-    /// Renews a lease. This does not go through Raft: only the primary can, others send it to the leader.
+    /// Renews a lease. Renewals bypass Raft, so only the primary can handle them.
     pub fn renew(&mut self, id: i64, now: u64) -> Renewal {
         if !self.primary {
             return Renewal::NotPrimary;
@@ -246,8 +246,8 @@ impl Lessor {
         Renewal::Ttl(ttl)
     }
 
-    /// At most `limit` leases that have expired and are to be revoked. One that is not revoked is reported again after
-    /// `retry` nanoseconds. Empty on a member that is not the primary.
+    /// Returns up to `limit` expired leases, or none if this lessor is not the primary. A lease that is not
+    /// revoked is returned again after `retry` nanoseconds.
     pub fn expired(&mut self, now: u64, limit: u32, retry: u64) -> Vec<i64> {
         let mut out = Vec::new();
         while self.primary && (out.len() as u64) < u64::from(limit) {
@@ -268,17 +268,17 @@ impl Lessor {
         out
     }
 
-    /// When [`Lessor::expired`] may next have something to report.
+    /// Returns the earliest time at which [`Lessor::expired`] can return a lease.
     pub fn next_expiry(&self) -> Option<u64> {
         self.by_time.first().map(|(t, _)| *t)
     }
 }
 
 impl Store {
-    /// Grants a lease. The id is chosen before the request goes through Raft.
+    /// Grants a lease. The ID must be assigned before the request is proposed.
     ///
     /// # Errors
-    /// Too large a TTL, an id in use, or the id 0.
+    /// The TTL is too large, or the ID is 0 or already in use.
     pub fn lease_grant(&mut self, r: &LeaseGrantRequest, now: u64) -> Result<LeaseGrantResponse, Status> {
         if r.id == 0 {
             return Err(errors::LEASE_NOT_FOUND.into());
@@ -299,10 +299,10 @@ impl Store {
         Ok(LeaseGrantResponse { header: header(self.current_rev), id: r.id, ttl, error: String::new() })
     }
 
-    /// Revokes a lease: its keys are deleted in order and in one revision.
+    /// Revokes a lease and deletes its keys, in key order and in one revision.
     ///
     /// # Errors
-    /// There is no such lease.
+    /// The lease does not exist.
     pub fn lease_revoke(&mut self, r: &LeaseRevokeRequest) -> Result<LeaseRevokeResponse, Status> {
         let Some(l) = self.lessor.get(r.id) else { return Err(errors::LEASE_NOT_FOUND.into()) };
         let keys: Vec<Bytes> = l.keys().cloned().collect();
@@ -317,10 +317,8 @@ impl Store {
         Ok(LeaseRevokeResponse { header: header(self.current_rev) })
     }
 
-    /// Notes the remaining time of leases. etcd proposes this only with the feature LeaseCheckpoint, off by default.
-    ///
-    /// # Errors
-    /// None; ids that are not there are passed over.
+    /// Persists the remaining TTLs of leases, ignoring unknown IDs. Never fails. etcd only proposes this if
+    /// the `LeaseCheckpoint` feature gate is enabled.
     pub fn lease_checkpoint(
         &mut self,
         r: &LeaseCheckpointRequest,

@@ -1,14 +1,65 @@
-//! etcd's multi-version store: revisions, key index, transactions, compaction, watch and leases.
+//! etcd's multi-version concurrency control (MVCC) key-value store, with transactions, watches and leases.
 //!
-//! A [`Store`] is what one member holds in memory. It is synchronous and knows no clock, disk or network: requests and
-//! answers are the wire's own messages, time is passed in as nanoseconds, and what etcd would write into its backend
-//! comes out as an ordered list of [`Write`]s which the member commits every 100 ms or 10,000 operations
-//! ([`Store::take_writes`]). A [`Backend`] is the committed state, and [`Store::restore`] builds a store from it.
+//! The store never overwrites a value. Each write transaction increments a store-wide *revision* and adds
+//! rows keyed by that revision; a delete adds a *tombstone*. An in-memory index maps each key to its
+//! revisions.
 //!
-//! Values are never copied: a stored value is the slice of the Raft entry that brought it.
+//! ```text
+//! request       key index of "foo"        backend, bucket "key"
 //!
-//! Upstream: `server/storage/mvcc`, `server/etcdserver/txn`, `server/lease`, and the checks of
-//! `server/etcdserver/api/v3rpc` (etcd 3.6).
+//! put foo v1    generation 1 ┬ 2 ───────▶ 2_0   foo=v1  create=2 mod=2 version=1
+//! put foo v2                 ├ 3 ───────▶ 3_0   foo=v2  create=2 mod=3 version=2
+//! del foo                    └ 4 ───────▶ 4_0t  foo     (tombstone)
+//! put foo v3    generation 2 ─ 5 ───────▶ 5_0   foo=v3  create=5 mod=5 version=1
+//! ```
+//!
+//! A read at revision R finds the key's latest revision at or below R in the index, then fetches that row. A
+//! watch replays rows in revision order. Compacting at R deletes the rows that only reads below R could
+//! return. Kubernetes exposes a key's mod revision as the object's `resourceVersion`.
+//!
+//! # Example
+//!
+//! ```
+//! use mvcc::{Backend, CompactionStep, Config, Store};
+//! use wire::etcdserverpb::{CompactionRequest, DeleteRangeRequest, PutRequest, RangeRequest};
+//! use wire::rpc::errors;
+//!
+//! let put = |v: &'static str| PutRequest { key: "foo".into(), value: v.into(), ..Default::default() };
+//! let get = |revision| RangeRequest { key: "foo".into(), revision, ..Default::default() };
+//!
+//! // An empty store is at revision 1, so these writes are revisions 2 to 5.
+//! let mut store = Store::new(Config::default());
+//! store.put(&put("v1"))?;
+//! store.put(&put("v2"))?;
+//! store.delete_range(&DeleteRangeRequest { key: "foo".into(), ..Default::default() })?;
+//! store.put(&put("v3"))?;
+//!
+//! // Past revisions remain readable. Revision 0 means the latest.
+//! assert_eq!(store.range(&get(3))?.kvs[0].value, "v2");
+//! assert!(store.range(&get(4))?.kvs.is_empty());
+//! let latest = store.range(&get(0))?.kvs.remove(0);
+//! assert_eq!((latest.create_revision, latest.version), (5, 1));
+//!
+//! // Compaction rejects older reads immediately and deletes their rows in batches.
+//! store.compact(&CompactionRequest { revision: 5, physical: false })?;
+//! assert!(store.range(&get(3)).unwrap_err().is(errors::COMPACTED));
+//! assert_eq!(store.compaction_step(1000), CompactionStep::Finished(5));
+//!
+//! // After a restart, the index is rebuilt from the committed rows.
+//! let mut backend = Backend::new();
+//! backend.commit(store.take_writes());
+//! assert_eq!(backend.rows().count(), 1);
+//! assert_eq!(Store::restore(Config::default(), &backend).range(&get(0))?.kvs, [latest]);
+//! # Ok::<(), wire::rpc::Status>(())
+//! ```
+//!
+//! # Design
+//!
+//! [`Store`] is synchronous and does no I/O. It takes etcd's protobuf messages, receives the time as an
+//! argument, and buffers [`Write`]s that the server commits to a [`Backend`]. Values are not copied: each is
+//! a slice of the Raft entry that wrote it.
+//!
+//! Upstream (etcd 3.6): `server/storage/mvcc`, `server/etcdserver/txn` and `server/lease`.
 
 #![warn(missing_docs)]
 

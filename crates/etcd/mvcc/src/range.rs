@@ -1,9 +1,8 @@
-//! Which keys a request selects: `key` and `range_end` as every etcd request has them.
+//! Key ranges, as given by the `key` and `range_end` fields of a request.
 
 use bytes::Bytes;
 use std::ops::Bound;
 
-/// Both ends of a range for an ordered map.
 type Bounds<'a> = (Bound<&'a [u8]>, Bound<&'a [u8]>);
 
 /// The keys a pair (`key`, `range_end`) selects.
@@ -13,12 +12,12 @@ pub enum KeyRange {
     Single(Bytes),
     /// Range end of one zero byte: this key and everything after it.
     From(Bytes),
-    /// From the first (inclusive) to the second (exclusive); empty when they are the wrong way round.
+    /// The half-open range `[start, end)`. Empty if `start >= end`.
     Until(Bytes, Bytes),
 }
 
 impl KeyRange {
-    /// The range of a request.
+    /// Interprets the `key` and `range_end` of a request.
     pub fn new(key: &Bytes, range_end: &Bytes) -> KeyRange {
         match &range_end[..] {
             [] => KeyRange::Single(key.clone()),
@@ -27,14 +26,14 @@ impl KeyRange {
         }
     }
 
-    /// The first key it could select.
+    /// Returns the start of the range.
     pub fn key(&self) -> &Bytes {
         match self {
             KeyRange::Single(k) | KeyRange::From(k) | KeyRange::Until(k, _) => k,
         }
     }
 
-    /// Whether it selects this key.
+    /// Returns whether the range contains `key`.
     pub fn contains(&self, key: &[u8]) -> bool {
         match self {
             KeyRange::Single(k) => key == k,
@@ -43,7 +42,7 @@ impl KeyRange {
         }
     }
 
-    /// Bounds for an ordered map; `None` when nothing can be selected.
+    /// Returns bounds for an ordered map, or `None` if the range is empty.
     pub(crate) fn bounds(&self) -> Option<Bounds<'_>> {
         match self {
             KeyRange::Single(k) => Some((Bound::Included(k), Bound::Included(k))),
@@ -54,8 +53,10 @@ impl KeyRange {
     }
 }
 
-/// The range end that selects all keys with this prefix: the prefix with its last byte that is not 0xFF raised by one,
-/// and one zero byte ("everything from the key on") when there is none. For the empty prefix ask for key `\0`.
+/// Returns the range end that selects all keys with `prefix` (clientv3 `GetPrefixRangeEnd`).
+///
+/// Drops trailing 0xFF bytes and increments the last remaining byte. If none remains, returns `\0`, which
+/// means no upper bound.
 pub fn prefix_end(prefix: &[u8]) -> Bytes {
     for (i, b) in prefix.iter().enumerate().rev() {
         if *b < 0xff {

@@ -1,10 +1,13 @@
-//! Revisions and the keys of bucket `key`: 8 bytes main, `_`, 8 bytes sub, big-endian, and `t` for a tombstone
-//! (etcd `server/storage/mvcc/revision.go`). Byte order of the keys is the order of the revisions.
+//! Revisions and their encoding as keys of the `key` bucket (etcd `server/storage/mvcc/revision.go`).
+//!
+//! A key is the main revision (8 bytes, big-endian), `_`, the sub revision (8 bytes), and `t` for a
+//! tombstone. Keys therefore sort in revision order.
 
 use bytes::Bytes;
 use std::fmt;
 
-/// When a change happened: `main` counts write transactions of the store, `sub` the changes inside one, from 0.
+/// The logical time of a change. `main` counts write transactions; `sub` counts the changes within one, from
+/// 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Revision {
     /// Shared by all changes of one transaction.
@@ -14,12 +17,12 @@ pub struct Revision {
 }
 
 impl Revision {
-    /// The revision `main`, `sub`.
+    /// Creates a revision.
     pub const fn new(main: i64, sub: i64) -> Revision {
         Revision { main, sub }
     }
 
-    /// The 17 bytes of this revision.
+    /// Encodes the revision as 17 bytes.
     pub fn to_bytes(self) -> [u8; 17] {
         let mut b = [b'_'; 17];
         b[..8].copy_from_slice(&self.main.to_be_bytes());
@@ -39,12 +42,12 @@ impl fmt::Display for Revision {
 pub struct BucketKey {
     /// The revision of the row.
     pub rev: Revision,
-    /// The row says that its key was deleted.
+    /// Whether the row records a deletion.
     pub tombstone: bool,
 }
 
 impl BucketKey {
-    /// 17 bytes, or 18 for a tombstone.
+    /// Encodes the key as 17 bytes, or 18 for a tombstone.
     pub fn to_bytes(self) -> Bytes {
         let b = self.rev.to_bytes();
         if !self.tombstone {
@@ -55,7 +58,7 @@ impl BucketKey {
         Bytes::copy_from_slice(&t)
     }
 
-    /// Reads such a key; `None` when the length, the separator, the mark or a sign is wrong.
+    /// Decodes a key. Returns `None` if it is malformed or has a negative revision.
     pub fn from_bytes(b: &[u8]) -> Option<BucketKey> {
         let tombstone = match b.len() {
             17 => false,

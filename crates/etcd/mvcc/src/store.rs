@@ -1,4 +1,4 @@
-//! The store of one member: index, rows, leases, watchers, and the writes that wait for the backend.
+//! The store's state and its recovery from the backend (etcd `server/storage/mvcc/kvstore.go`).
 
 use crate::backend::{Backend, BatchTx, Bucket, Write, meta};
 use crate::compaction::Compaction;
@@ -15,14 +15,14 @@ use std::rc::Rc;
 use wire::mvccpb::KeyValue;
 use wire::rpc::{Error, errors};
 
-/// What a member's flags decide about its store.
+/// Store settings, derived from the server's flags.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// Shortest lease in seconds; etcd takes one and a half election timeouts, rounded up.
+    /// Minimum lease TTL in seconds. etcd uses 1.5 election timeouts, rounded up.
     pub min_lease_ttl: i64,
-    /// Watch responses of this many bytes are split for watchers that allow it: `--max-request-bytes` and 512 KiB.
+    /// Size in bytes at which watch responses are fragmented, if the watcher allows it.
     pub watch_fragment_bytes: u64,
-    /// Event responses that may wait in one watch stream before its watchers are put aside as slow.
+    /// Number of responses that a watch stream buffers before its watchers become unsynced.
     pub watch_buffer: u32,
 }
 
@@ -36,16 +36,16 @@ impl Default for Config {
     }
 }
 
-/// A row of bucket `key`.
+/// Puts a row in the `key` bucket.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// The pair; a tombstone has only its key.
+    /// The key-value pair. A tombstone has only the key.
     pub kv: Rc<KeyValue>,
     /// The key was deleted at this revision.
     pub tombstone: bool,
 }
 
-/// What etcd counts as metrics.
+/// Counters behind etcd's MVCC metrics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counters {
     /// `etcd_mvcc_put_total`
@@ -92,7 +92,7 @@ pub(crate) struct Found {
 }
 
 impl Store {
-    /// An empty store: revision 1, nothing compacted.
+    /// Creates an empty store at revision 1.
     pub fn new(config: Config) -> Store {
         Store {
             config,
@@ -111,15 +111,15 @@ impl Store {
         }
     }
 
-    /// The store a member has after a start with this backend: index and leases rebuilt from the rows, a compaction that
-    /// was not finished scheduled again.
+    /// Rebuilds the index and leases from a backend, and reschedules any unfinished compaction.
     pub fn restore(config: Config, backend: &Backend) -> Store {
         let mut s = Store::new(config);
         s.load(backend);
         s
     }
 
-    /// Replaces the content by a snapshot from the leader. Watchers stay and catch up from where they were.
+    /// Replaces the contents with a snapshot from the leader. Existing watchers catch up from the new
+    /// history.
     pub fn restore_snapshot(&mut self, backend: &Backend) {
         let primary = self.lessor.is_primary();
         let watchers = std::mem::take(&mut self.watchers);
@@ -176,81 +176,83 @@ impl Store {
         let scheduled = self.scheduled_compact.unwrap_or(0);
         self.current_rev = self.current_rev.max(self.compact_rev).max(scheduled);
         for (key, id) in leases {
-            // A lease that is gone leaves its keys behind, as in etcd.
+            // As in etcd, keys whose lease no longer exists are kept.
             self.lessor.attach(id, &key);
         }
         if scheduled > 0 && scheduled > self.compact_rev {
-            // It may be refused only when it is done already.
+            // This can only fail if the compaction has already finished.
             let _ = self.schedule_compaction(scheduled);
         }
     }
 
-    /// Revision of the last write transaction; 1 when there was none.
+    /// Returns the revision of the last write transaction, or 1 for a new store.
     pub fn revision(&self) -> i64 {
         self.current_rev
     }
 
-    /// Last compaction that was accepted; -1 when there was none. Reads below it fail.
+    /// Returns the revision of the last scheduled compaction, or -1. Reads below it fail.
     pub fn compact_revision(&self) -> i64 {
         self.compact_rev
     }
 
-    /// The leases.
+    /// Returns the lessor.
     pub fn lessor(&self) -> &Lessor {
         &self.lessor
     }
 
-    /// The leases, for what goes around Raft: renewals, promotion, expiry.
+    /// Returns the lessor for operations that bypass Raft: renewal, promotion and expiry.
     pub fn lessor_mut(&mut self) -> &mut Lessor {
         &mut self.lessor
     }
 
-    /// What was counted since the start.
+    /// Returns the metric counters.
     pub fn counters(&self) -> Counters {
         self.counters
     }
 
-    /// The life of a key: what the index knows.
+    /// Returns the revision history of `key`.
     pub fn key_index(&self, key: &[u8]) -> Option<&KeyIndex> {
         self.index.key_index(key)
     }
 
-    /// Lives of all keys in a range, in key order, deleted keys included.
+    /// Iterates over the histories of the keys in `range`, in key order, including deleted keys.
     pub fn key_indexes(&self, range: &KeyRange) -> impl Iterator<Item = (&[u8], &KeyIndex)> {
         self.index.visit(range)
     }
 
-    /// What was written at exactly this revision; `None`: nothing, or it was compacted.
+    /// Returns the row written at exactly `rev`, unless it has been compacted.
     pub fn row(&self, rev: Revision) -> Option<&Row> {
         self.rows.get(&rev)
     }
 
-    /// Rows from a revision on, in order.
+    /// Iterates over the rows from `rev` onwards, in revision order.
     pub fn rows_from(&self, rev: Revision) -> impl DoubleEndedIterator<Item = (Revision, &Row)> {
         self.rows.range(rev..).map(|(r, row)| (*r, row))
     }
 
-    /// The batch that waits for the next commit, for the member's own rows (consistent index, members, alarms).
+    /// Returns the uncommitted batch, so that the server can add its own rows (consistent index, members,
+    /// alarms).
     pub fn batch_tx(&mut self) -> &mut BatchTx {
         &mut self.tx
     }
 
-    /// Operations that wait for the next commit.
+    /// Returns the number of uncommitted writes.
     pub fn pending_writes(&self) -> u64 {
         self.tx.pending()
     }
 
-    /// Whether something asked for a commit at once.
+    /// Returns whether an immediate commit was requested. Compaction requests one when it is scheduled and
+    /// between batches.
     pub fn commit_forced(&self) -> bool {
         self.tx.commit_forced()
     }
 
-    /// The writes since the last commit, in order, for the member to commit.
+    /// Removes and returns the uncommitted writes, in order.
     pub fn take_writes(&mut self) -> Vec<Write> {
         self.tx.take()
     }
 
-    /// Reads keys as of `rev` (0 or less: `current`), as `rangeKeys` in etcd.
+    /// Reads keys as of `rev`, or as of `current` if `rev <= 0` (etcd `rangeKeys`).
     pub(crate) fn range_keys(
         &self,
         range: &KeyRange,
@@ -274,7 +276,7 @@ impl Store {
         Ok(Found { kvs, count, rev: current })
     }
 
-    /// The pair of one key at a revision, if it is there and not compacted.
+    /// Reads one key as of `rev`. Returns `None` if the key did not exist or the revision is unavailable.
     pub(crate) fn get_at(&self, key: &[u8], rev: i64) -> Option<KeyValue> {
         if rev < self.compact_rev || rev > self.current_rev {
             return None;

@@ -1,7 +1,7 @@
-//! Requests as etcd applies them: range, put, delete range, transaction (etcd `server/etcdserver/txn/txn.go`).
+//! Applies Range, Put, DeleteRange and Txn requests (etcd `server/etcdserver/txn/txn.go`).
 //!
-//! Answers carry a header with the revision only; cluster, member and term are the member's to fill in. Requests are
-//! expected to have passed [`crate::check`].
+//! Requests must have passed [`crate::validate`]. Response headers contain only the revision; the server adds
+//! the cluster ID, member ID and term.
 
 use crate::range::KeyRange;
 use crate::store::{Found, Store};
@@ -19,7 +19,7 @@ use wire::mvccpb::KeyValue;
 use wire::rpc::{Error, Status, errors};
 
 impl Store {
-    /// Reads a range.
+    /// Reads a range of keys.
     ///
     /// # Errors
     /// The revision is compacted or in the future.
@@ -34,7 +34,7 @@ impl Store {
     /// Puts a key.
     ///
     /// # Errors
-    /// The lease is not there, or `ignore_value`/`ignore_lease` finds no key.
+    /// The lease does not exist, or `ignore_value` or `ignore_lease` is set and the key does not exist.
     pub fn put(&mut self, r: &PutRequest) -> Result<PutResponse, Status> {
         if r.lease != 0 && !self.lessor.contains(r.lease) {
             return Err(errors::LEASE_NOT_FOUND.into());
@@ -45,10 +45,7 @@ impl Store {
         Ok(resp?)
     }
 
-    /// Deletes a range. Deleting nothing leaves the revision as it is.
-    ///
-    /// # Errors
-    /// None today; the type leaves room for the member's.
+    /// Deletes a range of keys. The revision only advances if a key was deleted. Never fails.
     pub fn delete_range(&mut self, r: &DeleteRangeRequest) -> Result<DeleteRangeResponse, Status> {
         let mut txn = WriteTxn::begin(self);
         let resp = execute_delete(&mut txn, r);
@@ -56,12 +53,12 @@ impl Store {
         Ok(resp?)
     }
 
-    /// Runs a transaction. All compares, those of nested transactions included, are evaluated before anything is
-    /// written; then the operations of the chosen branch run in order and see each other.
+    /// Runs a transaction. All comparisons, including nested ones, are evaluated before any write. The
+    /// selected operations then run in order and see each other's changes.
     ///
     /// # Errors
-    /// A put of the chosen path has a lease that is not there, or ignores value or lease of a key that is not there; a
-    /// range of it asks for a compacted or future revision. Nothing is changed then.
+    /// Fails without changing the store if a selected put or range would fail; see [`Store::put`] and
+    /// [`Store::range`].
     pub fn txn(&mut self, r: &TxnRequest) -> Result<TxnResponse, Status> {
         let mut path = Vec::new();
         self.compare_to_path(r, &mut path);
@@ -74,7 +71,7 @@ impl Store {
         Ok(resp)
     }
 
-    /// The outcomes of all compares on the way, outer ones before inner ones.
+    /// Appends the branch taken by each transaction to `path`, in pre-order.
     fn compare_to_path(&self, r: &TxnRequest, path: &mut Vec<bool>) {
         let holds = r.compare.iter().all(|c| self.compare(c));
         path.push(holds);
@@ -89,13 +86,13 @@ impl Store {
         let range = KeyRange::new(&c.key, &c.range_end);
         let Ok(found) = self.range_keys(&range, self.current_rev, 0, 0, false) else { return false };
         if found.kvs.is_empty() {
-            // The value of a key that is not there is not comparable, whatever the operator.
+            // A value comparison on a missing key fails for every operator.
             return c.target != CompareTarget::Value as i32 && compare_kv(c, &KeyValue::default());
         }
         found.kvs.iter().all(|kv| compare_kv(c, kv))
     }
 
-    /// Looks for what would make the chosen path fail, before anything is written.
+    /// Checks that the selected operations can succeed before any of them runs.
     fn check_path(&self, r: &TxnRequest, path: &mut impl Iterator<Item = bool>) -> Result<(), Error> {
         for op in branch(r, path.next().unwrap_or(false)) {
             match &op.request {
@@ -125,12 +122,12 @@ impl Store {
     }
 }
 
-/// Whether the transaction only reads: then it goes the way of a range, not through Raft.
+/// Returns whether the transaction only reads, in which case it bypasses the Raft log.
 pub fn is_readonly(r: &TxnRequest) -> bool {
     r.success.iter().chain(&r.failure).all(|op| matches!(op.request, Some(Request::RequestRange(_))))
 }
 
-/// Whether it only reads and every read allows an answer from this member at once.
+/// Returns whether every operation is a serializable read.
 pub fn is_serializable(r: &TxnRequest) -> bool {
     r.success
         .iter()
@@ -138,7 +135,7 @@ pub fn is_serializable(r: &TxnRequest) -> bool {
         .all(|op| matches!(&op.request, Some(Request::RequestRange(r)) if r.serializable))
 }
 
-/// Drops the reads of a transaction whose answer nobody waits for, as members do that did not propose it.
+/// Removes the reads from a transaction. Members do this if no local client is waiting for the response.
 pub fn remove_needless_ranges(r: &mut TxnRequest) {
     for ops in [&mut r.success, &mut r.failure] {
         ops.retain(|op| !matches!(op.request, Some(Request::RequestRange(_))));
@@ -190,8 +187,8 @@ fn execute_range(
         || r.max_mod_revision != 0
         || r.min_create_revision != 0
         || r.max_create_revision != 0;
-    // Sorting and filters need everything; else one more than the limit, to know whether there is more. A sort target
-    // without an order does not count as sorting here: so only the first keys are sorted then.
+    // Sorting and filtering need all keys. Otherwise fetch one extra key to compute `more`. As in etcd, a
+    // sort target without a sort order only sorts the keys fetched.
     let limit = if r.sort_order != SortOrder::None as i32 || filtered || r.limit <= 0 {
         0
     } else {
@@ -241,8 +238,8 @@ fn execute_put(txn: &mut WriteTxn<'_>, r: &PutRequest) -> Result<PutResponse, Er
     }
     let (mut value, mut lease) = (r.value.clone(), r.lease);
     if r.ignore_value || r.ignore_lease {
-        // Inside a transaction this can still fail after writes, when a deletion "from the key on" came before: the
-        // overlap check does not see those. etcd panics there; here the transaction ends with what it did so far.
+        // This can fail mid-transaction after an open-ended delete, which the overlap check misses. etcd
+        // panics; here the transaction ends and keeps its earlier writes.
         let Some(kv) = &prev else { return Err(errors::KEY_NOT_FOUND) };
         if r.ignore_value {
             value = kv.value.clone();
@@ -286,6 +283,6 @@ fn execute_txn(
         };
         responses.push(ResponseOp { response });
     }
-    // Nested answers have an empty header.
+    // Nested responses have an empty header.
     Ok(TxnResponse { header: Some(ResponseHeader::default()), succeeded, responses })
 }

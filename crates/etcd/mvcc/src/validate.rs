@@ -1,5 +1,4 @@
-//! What a member refuses before it proposes anything: the request checks of etcd's gRPC layer
-//! (etcd `server/etcdserver/api/v3rpc/key.go`).
+//! Request validation that runs before a request is proposed (etcd `server/etcdserver/api/v3rpc/key.go`).
 
 use bytes::Bytes;
 use std::collections::BTreeSet;
@@ -12,13 +11,13 @@ use wire::rpc::{Status, errors};
 pub const MAX_TXN_OPS: u32 = 128;
 /// Default of `--max-request-bytes`, compared with the encoded `InternalRaftRequest`.
 pub const MAX_REQUEST_BYTES: u64 = 1_572_864;
-/// What gRPC messages may have above `--max-request-bytes`.
+/// How many bytes a gRPC message may exceed `--max-request-bytes` by.
 pub const GRPC_OVERHEAD_BYTES: u64 = 512 * 1024;
 
-/// Checks a range.
+/// Validates a range request.
 ///
 /// # Errors
-/// `key is not provided`, `invalid sort option`.
+/// `key is not provided` or `invalid sort option`.
 pub fn range_request(r: &RangeRequest) -> Result<(), Status> {
     if r.key.is_empty() {
         return Err(errors::EMPTY_KEY.into());
@@ -29,10 +28,10 @@ pub fn range_request(r: &RangeRequest) -> Result<(), Status> {
     Ok(())
 }
 
-/// Checks a put.
+/// Validates a put request.
 ///
 /// # Errors
-/// `key is not provided`, `value is provided`, `lease is provided`.
+/// `key is not provided`, `value is provided` or `lease is provided`.
 pub fn put_request(r: &PutRequest) -> Result<(), Status> {
     if r.key.is_empty() {
         return Err(errors::EMPTY_KEY.into());
@@ -46,7 +45,7 @@ pub fn put_request(r: &PutRequest) -> Result<(), Status> {
     Ok(())
 }
 
-/// Checks a deletion.
+/// Validates a delete request.
 ///
 /// # Errors
 /// `key is not provided`.
@@ -54,12 +53,11 @@ pub fn delete_request(r: &DeleteRangeRequest) -> Result<(), Status> {
     if r.key.is_empty() { Err(errors::EMPTY_KEY.into()) } else { Ok(()) }
 }
 
-/// Checks a transaction: sizes (with what nesting leaves of `max_ops`), keys, kinds, and overlaps of puts with puts and
-/// deletions in each branch.
+/// Validates a transaction and each of its operations. Nested transactions share the `max_ops` limit.
 ///
 /// # Errors
-/// As the others, and `too many operations in txn request`, `key not found` for an empty operation, `duplicate key given
-/// in txn request`.
+/// `too many operations in txn request`, `key not found` for an empty operation, `duplicate key given in txn
+/// request` if a put overlaps another write in its branch, or the error of an invalid operation.
 pub fn txn_request(r: &TxnRequest, max_ops: u32) -> Result<(), Status> {
     check_txn(r, max_ops)?;
     check_intervals(&r.success)?;
@@ -84,8 +82,8 @@ fn check_txn(r: &TxnRequest, max_ops: u32) -> Result<(), Status> {
     })
 }
 
-/// Deleted ranges with the range end as it was sent. A deletion "from the key on" has a range end of one zero byte, and
-/// etcd compares with that byte: so it overlaps with nothing.
+/// The ranges that a branch deletes. As in etcd, the range end `\0` is compared literally, so an open-ended
+/// delete overlaps nothing.
 #[derive(Default)]
 struct Deletes(Vec<(Bytes, Bytes)>);
 

@@ -9,14 +9,13 @@ use std::rc::Rc;
 use wire::mvccpb::KeyValue;
 use wire::rpc::Error;
 
-/// A change of the transaction.
 #[derive(Debug)]
 pub(crate) struct Change {
     pub kv: Rc<KeyValue>,
     pub tombstone: bool,
 }
 
-/// An open write transaction. Without changes it leaves no trace.
+/// An open write transaction. It only creates a revision if it changes a key.
 pub(crate) struct WriteTxn<'a> {
     pub(crate) s: &'a mut Store,
     begin: i64,
@@ -32,7 +31,7 @@ impl<'a> WriteTxn<'a> {
         WriteTxn { s, begin, changes: Vec::new(), puts: 0, deletes: 0, ranges: 0 }
     }
 
-    /// The revision reads see: with changes, the transaction's own.
+    /// Returns the revision to read at, which includes this transaction's changes.
     fn read_rev(&self) -> i64 {
         self.begin + i64::from(!self.changes.is_empty())
     }
@@ -48,7 +47,7 @@ impl<'a> WriteTxn<'a> {
         self.s.range_keys(range, self.read_rev(), rev, limit, count_only)
     }
 
-    /// Puts a key; answers with the transaction's revision.
+    /// Puts a key and returns the transaction's revision.
     pub(crate) fn put(&mut self, key: &Bytes, value: Bytes, lease: i64) -> i64 {
         self.puts += 1;
         let main = self.begin + 1;
@@ -80,7 +79,7 @@ impl<'a> WriteTxn<'a> {
         main
     }
 
-    /// Deletes a range; answers with the number of keys and the revision to report.
+    /// Deletes a range. Returns the number of deleted keys and the revision to report.
     pub(crate) fn delete_range(&mut self, range: &KeyRange) -> (i64, i64) {
         self.deletes += 1;
         let keys = self.s.index.keys_at(range, self.read_rev());
@@ -111,8 +110,8 @@ impl<'a> WriteTxn<'a> {
         self.s.tx.push(Write::Row(BucketKey { rev, tombstone }, kv.clone()));
     }
 
-    /// Ends the transaction: the revision moves if there were changes, and watchers are told. Answers with the store's
-    /// revision.
+    /// Ends the transaction, advancing the revision and notifying watchers if it changed a key. Returns the
+    /// current revision.
     pub(crate) fn end(self) -> i64 {
         let WriteTxn { s, begin, changes, puts, deletes, ranges } = self;
         let c = &mut s.counters;

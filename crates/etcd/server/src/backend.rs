@@ -1,11 +1,10 @@
-//! The backend on disk: what was applied, written in batches.
+//! Persists the backend on the simulated disk.
 //!
-//! etcd commits its bbolt file every 100 ms or 10,000 operations. Here a commit is one record appended to a file of records
-//! (`mvcc::backend`), made durable by an fsync, so that a crash leaves whole batches only: the rows of applied entries and
-//! the `consistent_index` up to which they were applied are in the same batch. Not modelled here: the pages of a bbolt file.
+//! Each commit appends one record (see [`mvcc::backend`]), so a crash leaves only complete batches. A batch
+//! contains both the applied rows and the matching `consistent_index`. The file is rewritten once it consists
+//! mostly of obsolete rows.
 //!
-//! A value of some size is appended as the slice that the store and the WAL hold already. When most of the file is rows that
-//! were replaced since, it is rewritten.
+//! Not modelled here: bbolt pages on disk.
 
 use bytes::{BufMut, Bytes, BytesMut};
 use mvcc::{Backend, Bucket, Write};
@@ -15,22 +14,19 @@ use wire::mvccpb::KeyValue;
 
 /// The file's name on a member's disk.
 pub const FILE: &str = "member/snap/db.records";
-/// Values from this size on are shared slices.
+/// Payloads of at least this many bytes are shared instead of copied.
 const SHARED_FROM: usize = 256;
-/// A file is rewritten when it is longer than this and than twice its rows.
+/// The file is rewritten when it exceeds both this size and twice the size in use.
 const REWRITE_BYTES: u64 = 512 << 10;
 
-/// The committed rows and the file they are in.
+/// The committed rows and the disk that stores them.
 pub struct DiskBackend {
     disk: Disk,
     rows: Backend,
 }
 
 impl DiskBackend {
-    /// Reads the file; a record torn off by a crash is cut away. An absent file is an empty backend.
-    ///
-    /// # Errors
-    /// A whole record that makes no sense.
+    /// Loads the backend and truncates any torn record. A missing file is an empty backend.
     pub fn open(disk: &Disk) -> Result<DiskBackend, mvcc::backend::RecordError> {
         let mut rows = Backend::new();
         let bytes = disk.read(FILE);
@@ -41,15 +37,12 @@ impl DiskBackend {
         Ok(DiskBackend { disk: disk.clone(), rows })
     }
 
-    /// The committed rows.
+    /// Returns the committed rows.
     pub fn rows(&self) -> &Backend {
         &self.rows
     }
 
-    /// Replaces all rows by those of a snapshot, durably.
-    ///
-    /// # Errors
-    /// Bytes that are no record.
+    /// Durably replaces all rows with those of a snapshot.
     pub fn install(&mut self, record: &Bytes) -> Result<(), mvcc::backend::RecordError> {
         let mut rows = Backend::new();
         mvcc::backend::decode_records(record, &mut rows)?;
@@ -58,7 +51,7 @@ impl DiskBackend {
         Ok(())
     }
 
-    /// Appends a batch. Durable only after an fsync of [`FILE`]. How many bytes were appended.
+    /// Appends a batch and returns its size in bytes. It is durable only after an fsync of [`FILE`].
     pub fn commit(&mut self, writes: Vec<Write>) -> u64 {
         let before = self.disk.len(FILE);
         for part in record(&writes) {
@@ -72,19 +65,19 @@ impl DiskBackend {
         len - before
     }
 
-    /// Writes the rows that are left to a new file and puts it in the old one's place.
+    /// Replaces the file with one that contains only the live rows.
     pub fn rewrite(&mut self) {
         self.disk.replace(FILE, record(&self.rows.snapshot()).concat().into());
     }
 
-    /// As etcd's defragmentation: the rows in a new file, whose size is what they need.
+    /// Rewrites the file and releases its free pages.
     pub fn defragment(&mut self) {
         self.rewrite();
         self.rows.defragment();
     }
 }
 
-/// A batch as `mvcc::backend::encode_record` has it, in parts: large values are not copied.
+/// Encodes a batch like [`mvcc::backend::encode_record`], but in chunks, so that large values are not copied.
 pub fn record(writes: &[Write]) -> Vec<Bytes> {
     let mut parts = Vec::new();
     let mut open = BytesMut::new();
@@ -124,7 +117,7 @@ fn put(out: &mut BytesMut, b: &[u8]) {
     out.extend_from_slice(b);
 }
 
-/// A pair's message behind its length.
+/// Appends a length-prefixed `KeyValue` message.
 fn put_row(parts: &mut Vec<Bytes>, open: &mut BytesMut, kv: &KeyValue) {
     use prost::Message;
     open.put_u32(u32::try_from(kv.encoded_len()).expect("rows stay below 4 GiB"));
@@ -136,7 +129,7 @@ fn put_row(parts: &mut Vec<Bytes>, open: &mut BytesMut, kv: &KeyValue) {
     head.encode_raw(open);
     encode_varint(5 << 3 | 2, open);
     encode_varint(kv.value.len() as u64, open);
-    // Copied to its own length: it stays as long as the file.
+    // Copy to an exact-size buffer, because the disk retains it.
     parts.push(Bytes::copy_from_slice(open));
     open.clear();
     parts.push(kv.value.clone());

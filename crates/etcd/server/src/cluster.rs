@@ -1,8 +1,7 @@
-//! A cluster of 1, 3 or 5 members on the simulated network.
+//! Starts, inspects and injects faults into a cluster on the simulated network.
 //!
-//! Members are called m1 … m5. Client URLs are `http://127.0.0.1:2379`, `:22379`, `:32379`, …, peer URLs the same with 80 at
-//! the end, as in etcd's own Procfile. [`Shared`] holds what the world knows about the members from outside, so that it
-//! survives their crashes: logs, side tables of the trace, and how far everybody's backend is durable.
+//! Members are named m1, m2, … and addressed by index from 0. As in etcd's Procfile, their client ports are
+//! 2379, 22379, 32379, … and their peer ports are 2380, 22380, 32380, ….
 
 use crate::member::{EntryView, LogLine, Member, MemberStatus, Peer, Shared};
 use crate::metrics::Figures;
@@ -14,7 +13,7 @@ use sim::{Process, Sim};
 use std::rc::Rc;
 use wire::raftpb::HardState;
 
-/// Name, client URL and peer URL of member `index`.
+/// Returns the name, client URL and peer URL of member `index`.
 fn place(index: u32) -> (String, String, String) {
     let url = |port: &str| match index {
         0 => format!("http://127.0.0.1:{port}"),
@@ -28,17 +27,17 @@ fn place(index: u32) -> (String, String, String) {
 #[error("error validating peerURLs: member count is unequal")]
 pub struct UnknownPeerUrl;
 
-/// A running cluster. Clones are handles to the same one.
+/// A handle to a running cluster. Clones refer to the same cluster.
 #[derive(Clone)]
 pub struct Cluster {
     shared: Rc<Shared>,
 }
 
 impl Cluster {
-    /// Starts the members, each from its disk: empty disks begin a new cluster.
+    /// Starts each member from its disk. Members with empty disks bootstrap a new cluster.
     ///
     /// # Panics
-    /// With no member or more than nine.
+    /// If `config.members` is not between 1 and 9.
     pub fn start(sim: &Sim, config: ClusterConfig) -> Cluster {
         assert!((1..=9).contains(&config.members), "a cluster has 1 to 9 members");
         let peer = |i| {
@@ -49,7 +48,7 @@ impl Cluster {
         Cluster::with_peers(sim, &config, (0..config.members).map(peer).collect())
     }
 
-    /// One member called `name`, as the process `place`.
+    /// Starts a single-member cluster in the process `process_name`.
     pub(crate) fn alone(sim: &Sim, place: &str, name: &str, client_url: String, peer_url: String) -> Cluster {
         let config = ClusterConfig { members: 1, ..ClusterConfig::default() };
         let id = id::member_id(core::slice::from_ref(&peer_url), &config.token);
@@ -82,11 +81,8 @@ impl Cluster {
         });
     }
 
-    /// Starts a new member that the cluster was told of (`member add`) with this peer URL; it gets the log or a snapshot from
-    /// the others. Its index.
-    ///
-    /// # Errors
-    /// When no running member knows that URL, in etcd's words.
+    /// Starts a member that was registered with `member add`, and returns its index. It catches up from the
+    /// leader's log or a snapshot.
     pub fn join(&self, peer_url: &str) -> Result<usize, UnknownPeerUrl> {
         let index = self.len();
         let known = self.shared.peers().iter().find_map(|p| {
@@ -102,59 +98,60 @@ impl Cluster {
         Ok(index)
     }
 
-    /// Number of members.
+    /// Returns the number of members, including stopped and removed ones.
     pub fn len(&self) -> usize {
         self.shared.peers.borrow().len()
     }
 
-    /// Never: a cluster has members.
+    /// Always returns false.
     pub fn is_empty(&self) -> bool {
         self.shared.peers.borrow().is_empty()
     }
 
-    /// The cluster's id.
+    /// Returns the cluster ID.
     pub fn id(&self) -> u64 {
         self.shared.cluster_id
     }
 
-    /// Id of member `index` (0 is m1).
+    /// Returns the ID of member `index`.
     pub fn member_id(&self, index: usize) -> u64 {
         self.shared.peer(index).id
     }
 
-    /// The process of member `index`.
+    /// Returns the process of member `index`.
     pub fn process(&self, index: usize) -> Process {
         self.shared.peer(index).process.clone()
     }
 
-    /// Times and limits of all members.
+    /// Returns the configuration that the cluster was started with.
     pub fn tuning(&self) -> &ClusterConfig {
         &self.shared.config
     }
 
-    /// Client URLs of all members.
+    /// Returns the client URLs of all members.
     pub fn client_urls(&self) -> Vec<String> {
         self.shared.peers().iter().map(|p| p.client_url.clone()).collect()
     }
 
-    /// A client of all members that runs in `process`.
+    /// Creates a client in `process` that connects to all members.
     pub fn client(&self, process: &Process) -> Client {
         Client::new(&self.shared.sim, process, self.client_urls())
     }
 
-    /// The request that made a revision, while its trace is kept.
+    /// Returns the trace context of the request that created `revision`, if it is still known.
     pub fn request_of_revision(&self, revision: i64) -> Option<sim::Ctx> {
         self.shared.revision_ctx(revision)
     }
 
-    /// What a stopped member's disk holds: its hard state, and at most `window` entries of its log's end.
+    /// Reads the hard state and the last `window` entries from a member's WAL. Works while the member is
+    /// stopped.
     pub fn on_disk(&self, index: usize, window: usize) -> Option<(HardState, Vec<EntryView>)> {
         let contents = Wal::read(&self.shared.sim.disk(self.process(index).name())).ok()?;
         let skip = contents.entries.len().saturating_sub(window);
         Some((contents.hard_state, contents.entries[skip..].iter().map(EntryView::of).collect()))
     }
 
-    /// Kills a member: what it had not synced is lost or torn.
+    /// Kills a member. Its unsynced writes are lost or torn.
     pub fn crash(&self, index: usize) {
         let peer = self.shared.peer(index);
         peer.process.crash();
@@ -162,7 +159,7 @@ impl Cluster {
         drop(gone);
     }
 
-    /// Stops a member in order: what it has written stays, and it hands leadership over to another member first if it can.
+    /// Commits a member's backend and stops it without losing writes.
     pub fn stop(&self, index: usize) {
         let peer = self.shared.peer(index);
         if let Some(m) = peer.running.borrow().as_ref() {
@@ -173,7 +170,7 @@ impl Cluster {
         drop(gone);
     }
 
-    /// Starts a crashed or stopped member from its disk. Nothing happens when it runs.
+    /// Restarts a member from its disk. Does nothing if it is running.
     pub fn restart(&self, index: usize) {
         let p = self.process(index);
         if !p.alive() {
@@ -182,17 +179,17 @@ impl Cluster {
         }
     }
 
-    /// Freezes a member.
+    /// Pauses a member's process, like SIGSTOP.
     pub fn pause(&self, index: usize) {
         self.process(index).pause();
     }
 
-    /// Lets a frozen member go on.
+    /// Resumes a paused member.
     pub fn resume(&self, index: usize) {
         self.process(index).resume();
     }
 
-    /// The member that leads, as far as the members themselves believe: of several the one with the highest term.
+    /// Returns the index of the leader. If several members claim leadership, the highest term wins.
     pub fn leader(&self) -> Option<usize> {
         (0..self.len())
             .filter_map(|i| {
@@ -206,7 +203,7 @@ impl Cluster {
             .map(|(_, i)| i)
     }
 
-    /// Asks the leader to hand over to member `to`. False when there is no leader.
+    /// Starts a leadership transfer to member `to`. Returns false if there is no leader.
     pub fn transfer_leader(&self, to: usize) -> bool {
         let Some(leader) = self.leader() else { return false };
         let Some(m) = self.shared.peer(leader).running.borrow().clone() else { return false };
@@ -215,27 +212,27 @@ impl Cluster {
         true
     }
 
-    /// The state of member `index` with at most `window` entries of its log; `None` while it does not run.
+    /// Returns a running member's status, including its last `window` log entries.
     pub fn status(&self, index: usize, window: u64) -> Option<MemberStatus> {
         self.shared.peer(index).running.borrow().as_ref().map(|m| m.view(window))
     }
 
-    /// Index of the last entry that a member has applied; `None` while it does not run.
+    /// Returns a running member's applied index.
     pub fn applied(&self, index: usize) -> Option<u64> {
         self.shared.peer(index).running.borrow().as_ref().map(|m| m.raft.applied.get())
     }
 
-    /// The states of all members that run.
+    /// Returns [`Cluster::status`] for every member.
     pub fn statuses(&self, window: u64) -> Vec<Option<MemberStatus>> {
         (0..self.len()).map(|i| self.status(i, window)).collect()
     }
 
-    /// The last lines of a member's log, over its restarts.
+    /// Returns a member's recent log output, across restarts.
     pub fn log(&self, index: usize) -> Vec<LogLine> {
         self.shared.peer(index).log.borrow().iter().cloned().collect()
     }
 
-    /// A running member's database as a file of bbolt's.
+    /// Exports a running member's database as a bbolt file.
     pub(crate) fn saved(&self, index: usize) -> Option<Bytes> {
         let member = self.shared.peer(index).running.borrow().clone()?;
         member.commit();
@@ -243,12 +240,12 @@ impl Cluster {
         Some(mvcc::bolt::write(backend.rows()))
     }
 
-    /// Looks into a member's store; `None` while it does not run.
+    /// Calls `f` with a member's store. Returns `None` if the member is not running.
     pub fn with_store<T>(&self, index: usize, f: impl FnOnce(&mvcc::Store) -> T) -> Option<T> {
         self.shared.peer(index).running.borrow().as_ref().map(|m| f(&m.store.borrow()))
     }
 
-    /// What is drawn of a member over time; `None` while it does not run.
+    /// Samples a running member's metrics for charts.
     pub fn figures(&self, index: usize) -> Option<Figures> {
         self.shared.peer(index).running.borrow().as_ref().map(|m| m.figures())
     }

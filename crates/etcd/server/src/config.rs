@@ -1,21 +1,20 @@
-//! Times and limits of a member that flags set, with etcd's own defaults (etcd `server/embed/config.go`).
+//! Cluster configuration, with etcd's defaults (etcd `server/embed/config.go`).
 
 use core::time::Duration;
 
-/// What a request may take beside two elections.
+/// Added to two election timeouts to obtain the request timeout.
 const REQUEST_MARGIN: Duration = Duration::from_secs(5);
-/// Longest election timeout.
 const MAX_ELECTION: Duration = Duration::from_secs(50);
 
 /// Default of `--quota-backend-bytes`.
 pub const QUOTA_BACKEND_BYTES: u64 = 2_147_483_648;
 
-/// What of the history is kept.
+/// How much history automatic compaction keeps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Retention {
-    /// `--auto-compaction-mode=periodic`: as long as this.
+    /// `--auto-compaction-mode=periodic`: keep the revisions of this period.
     Time(Duration),
-    /// `--auto-compaction-mode=revision`: so many revisions.
+    /// `--auto-compaction-mode=revision`: keep this many revisions.
     Revisions(i64),
 }
 
@@ -32,11 +31,11 @@ pub struct ClusterConfig {
     pub retention: Option<Retention>,
     /// `--heartbeat-interval`, also called a tick.
     pub heartbeat: Duration,
-    /// `--election-timeout`: how long a follower waits for its leader, at least; at most twice as long.
+    /// `--election-timeout`. Each member randomizes it to between one and two times this value.
     pub election: Duration,
-    /// `--snapshot-count`: a member that lacks more entries than these gets a snapshot instead.
+    /// `--snapshot-count`: how many entries are retained for a lagging member before it needs a snapshot.
     pub snapshot_count: u64,
-    /// `--snapshot-catchup-entries`: entries kept in memory behind what every member has.
+    /// `--snapshot-catchup-entries`: how many extra entries are kept after log compaction.
     pub catch_up_entries: u64,
     /// `--max-txn-ops`
     pub max_txn_ops: u32,
@@ -62,10 +61,7 @@ impl Default for ClusterConfig {
 }
 
 impl ClusterConfig {
-    /// What etcd says of times that do not fit together.
-    ///
-    /// # Errors
-    /// Its sentence (`Config.Validate`).
+    /// Validates the heartbeat interval and election timeout (etcd `Config.Validate`).
     pub(crate) fn check(&self) -> Result<(), String> {
         let [heartbeat, election] = [self.heartbeat, self.election].map(|d| d.as_millis());
         for (name, value) in [("heartbeat-interval", heartbeat), ("election-timeout", election)] {
@@ -87,22 +83,22 @@ impl ClusterConfig {
         Ok(())
     }
 
-    /// Heartbeats after which an election starts.
+    /// Returns the election timeout in ticks.
     pub(crate) fn election_ticks(&self) -> u32 {
         u32::try_from(self.election.as_nanos() / self.heartbeat.as_nanos()).unwrap_or(u32::MAX)
     }
 
-    /// Longest that a request waits for its entry to be applied: 5 s and two election timeouts.
+    /// Returns how long a proposal waits to be applied.
     pub(crate) fn request_timeout(&self) -> Duration {
         REQUEST_MARGIN + 2 * self.election
     }
 
-    /// Largest message a member takes.
+    /// Returns the maximum size of an incoming gRPC message.
     pub(crate) fn max_message_bytes(&self) -> u64 {
         self.max_request_bytes.saturating_add(mvcc::validate::GRPC_OVERHEAD_BYTES)
     }
 
-    /// What the store is told: the shortest lease is one and a half election timeouts, in whole seconds.
+    /// Derives the store's settings. The minimum lease TTL is 1.5 election timeouts, rounded up to seconds.
     pub(crate) fn store(&self) -> mvcc::Config {
         let shortest = self.heartbeat * (3 * self.election_ticks() / 2);
         mvcc::Config {

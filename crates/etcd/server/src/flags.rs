@@ -1,4 +1,4 @@
-//! The flags of `etcd` that change what a cluster here does (etcd `server/config`, `server/embed`).
+//! Parses the `etcd` flags that the simulation supports (etcd `server/config`, `server/embed`).
 
 use crate::{ClusterConfig, Retention};
 use core::time::Duration;
@@ -39,10 +39,8 @@ trusted-ca-file unsafe-no-fsync v2-deprecation wal-dir warning-apply-duration wa
 watch-progress-notify-interval";
 
 impl ClusterConfig {
-    /// Takes over the flags of an etcd command line. `--quota-backend-bytes=0` is the default, a negative one no limit.
-    ///
-    /// # Errors
-    /// A flag that is not modelled here or unknown, or a value that is no number.
+    /// Applies the flags of an etcd command line. A quota of 0 selects the default; a negative quota disables
+    /// the limit.
     pub fn with_flags(mut self, line: &str) -> Result<ClusterConfig, String> {
         let mut words = line.split_whitespace();
         let (mut mode, mut keep) = ("periodic", "0");
@@ -80,12 +78,12 @@ impl ClusterConfig {
     }
 }
 
-/// The number that a flag was given.
 fn number<T: core::str::FromStr>(name: &str, value: &str) -> Result<T, String> {
     value.parse().map_err(|_| format!("invalid value {value:?} for flag -{name}: parse error"))
 }
 
-/// `parseCompactionRetention`: a number means hours, or revisions.
+/// Parses the retention (etcd `parseCompactionRetention`). A plain number means hours or revisions, depending
+/// on the mode.
 fn retention(mode: &str, text: &str) -> Result<Option<Retention>, String> {
     let number = text.parse::<i64>().ok().filter(|n| *n >= 0);
     let time = match number {
@@ -95,7 +93,7 @@ fn retention(mode: &str, text: &str) -> Result<Option<Retention>, String> {
         None => duration(text)
             .ok_or_else(|| format!("error parsing CompactionRetention: time: invalid duration {text:?}"))?,
     };
-    // As there, a time is so many nanoseconds where revisions are meant.
+    // As in etcd, revision mode reads a duration as its number of nanoseconds.
     Ok(Some(match mode {
         "revision" => Retention::Revisions(i64::try_from(time.as_nanos()).unwrap_or(i64::MAX)),
         _ => Retention::Time(time),

@@ -1,10 +1,9 @@
-//! Identifiers as etcd derives them: members and clusters by SHA-1, requests and leases from a member's generator
-//! (etcd `server/etcdserver/api/membership`, `pkg/idutil`).
+//! Generates member, cluster, request and lease IDs (etcd `server/etcdserver/api/membership`, `pkg/idutil`).
 
 use core::cell::Cell;
 use sha1::{Digest, Sha1};
 
-/// First eight bytes, big-endian, of a SHA-1.
+/// Returns the first eight bytes of the SHA-1 of `data`, big-endian.
 fn first8(data: &[u8]) -> u64 {
     let sum = Sha1::digest(data);
     let mut b = [0; 8];
@@ -12,34 +11,34 @@ fn first8(data: &[u8]) -> u64 {
     u64::from_be_bytes(b)
 }
 
-/// Id of a member that a cluster is started with: of its sorted peer URLs and the cluster's token.
+/// Derives the ID of an initial member from its peer URLs and the cluster token.
 pub fn member_id(peer_urls: &[String], token: &str) -> u64 {
     let mut urls = peer_urls.to_vec();
     urls.sort();
     first8(format!("{}{token}", urls.concat()).as_bytes())
 }
 
-/// Id of a member that joins later: of its sorted peer URLs and the time in seconds.
+/// Derives the ID of an added member from its peer URLs and the current time.
 pub fn joining_id(peer_urls: &[String], unix_seconds: i64) -> u64 {
     member_id(peer_urls, &unix_seconds.to_string())
 }
 
-/// Id of a cluster: of the ids of the members it is started with.
+/// Derives the cluster ID from the IDs of the initial members.
 pub fn cluster_id(members: &[u64]) -> u64 {
     let mut ids = members.to_vec();
     ids.sort_unstable();
     first8(&ids.iter().flat_map(|id| id.to_be_bytes()).collect::<Vec<u8>>())
 }
 
-/// Makes ids that are unique in a cluster: low 16 bits of the member, 40 bits of the start in milliseconds, 8 bits of count;
-/// then one more for each id.
+/// Generates cluster-unique IDs: the low 16 bits of the member ID, 40 bits of the start time in milliseconds,
+/// and an 8-bit counter that overflows into the time.
 pub struct IdGenerator {
     prefix: u64,
     suffix: Cell<u64>,
 }
 
 impl IdGenerator {
-    /// A generator of the member `member`, started at `unix_millis`.
+    /// Creates the generator of a member that started at `unix_millis`.
     pub fn new(member: u64, unix_millis: u64) -> IdGenerator {
         IdGenerator {
             prefix: (member & 0xffff) << 48,
@@ -47,7 +46,7 @@ impl IdGenerator {
         }
     }
 
-    /// An id that no member has given before.
+    /// Returns a new ID.
     pub fn next_id(&self) -> u64 {
         self.suffix.set(self.suffix.get() + 1);
         self.prefix | (self.suffix.get() & ((1 << 48) - 1))

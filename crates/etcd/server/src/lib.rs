@@ -1,4 +1,4 @@
-//! An etcd member (raft, mvcc, disk), the cluster and its client API.
+//! The etcd server: combines [`raft`], [`mvcc`] and a write-ahead log behind etcd's gRPC and HTTP APIs.
 //!
 //! ```text
 //!   client ── gRPC frames ──▶ server ── InternalRaftRequest ──▶ raft ── raftpb packets ──▶ other members
@@ -7,7 +7,9 @@
 //!                                                        └──▶ mvcc ──▶ backend (every 100 ms or 10,000 operations)
 //! ```
 //!
-//! Nothing here knows a real clock, socket or file: time, randomness, network and disks are [`sim`]'s.
+//! [`Cluster`] starts and controls the members. A write passes through `api/kv.rs`, `member/propose.rs`,
+//! `member/raft_loop.rs`, `member/apply.rs` and `member/backend_loop.rs`. A linearizable read waits in
+//! `member/read_index.rs`. Time, randomness, network and disks come from [`sim`].
 
 #![warn(missing_docs)]
 

@@ -1,7 +1,7 @@
-//! Who the cluster's members are, as every member knows it from the Raft log (etcd `server/etcdserver/api/membership`).
+//! Cluster membership, as replicated through Raft (etcd `server/etcdserver/api/membership`).
 //!
-//! Initial members come as configuration changes whose context is the member as JSON; their names and client URLs follow as
-//! requests when they have started. The rows of buckets `members` and `cluster` hold the same.
+//! Members are added by configuration changes whose context is a JSON [`MemberInfo`]. Each member publishes
+//! its name and client URLs once it starts. The state is persisted in the `members` and `cluster` buckets.
 
 use bytes::Bytes;
 use mvcc::{Backend, Bucket};
@@ -14,45 +14,41 @@ use wire::etcdserverpb::Member;
 pub struct MemberInfo {
     /// Decimal in JSON, though logs print it in hexadecimal.
     pub id: u64,
-    /// Where Raft reaches it.
     #[serde(rename = "peerURLs", deserialize_with = "nullable")]
     pub peer_urls: Vec<String>,
     /// Receives the log, does not vote.
     #[serde(rename = "isLearner", default, skip_serializing_if = "core::ops::Not::not")]
     pub is_learner: bool,
-    /// Human name; empty until it has started once.
+    /// Empty until the member has started.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub name: String,
-    /// Where clients reach it.
     #[serde(rename = "clientURLs", default, skip_serializing_if = "Vec::is_empty")]
     pub client_urls: Vec<String>,
-    /// In a change of the configuration: the learner with this id gets a vote.
+    /// Marks a configuration change that promotes a learner.
     #[serde(rename = "isPromote", default, skip_serializing_if = "core::ops::Not::not")]
     pub is_promote: bool,
 }
 
-/// Go writes an absent list as `null`.
+/// Accepts `null`, which is how Go encodes a nil slice.
 fn nullable<'de, D: serde::Deserializer<'de>>(d: D) -> Result<Vec<String>, D::Error> {
     Ok(Option::deserialize(d)?.unwrap_or_default())
 }
 
 impl MemberInfo {
-    /// As the `/members` path of a peer answers, and as a change of the configuration carries it.
+    /// Encodes the member for `/members`, configuration changes and the backend.
     pub fn to_json(&self) -> Bytes {
         serde_json::to_vec(self).unwrap_or_default().into()
     }
 
-    /// Reads the JSON.
     pub fn from_json(json: &[u8]) -> Option<MemberInfo> {
         serde_json::from_slice(json).ok()
     }
 
-    /// The row's key in bucket `members`: the id in hexadecimal without padding.
+    /// Returns the key in the `members` bucket: the ID in unpadded hexadecimal.
     pub fn row_key(&self) -> Bytes {
         format!("{:x}", self.id).into()
     }
 
-    /// The message of the client API.
     pub fn to_member(&self) -> Member {
         Member {
             id: self.id,
@@ -67,16 +63,15 @@ impl MemberInfo {
 /// The members and the version they agreed on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Membership {
-    /// By id.
     pub members: BTreeMap<u64, MemberInfo>,
-    /// Ids that were removed and never come back.
+    /// IDs of removed members, which cannot be reused.
     pub removed: BTreeSet<u64>,
-    /// `3.6.0` once the first leader has set it.
+    /// Set by the first leader.
     pub cluster_version: Option<String>,
 }
 
 impl Membership {
-    /// What a backend says.
+    /// Loads the membership from a backend.
     pub fn restore(backend: &Backend) -> Membership {
         let members = backend
             .bucket(Bucket::Members)
@@ -90,17 +85,16 @@ impl Membership {
         Membership { members, removed, cluster_version }
     }
 
-    /// The members that have a vote.
     pub fn voters(&self) -> impl Iterator<Item = &MemberInfo> {
         self.members.values().filter(|m| !m.is_learner)
     }
 
-    /// How many voters have told their name, which they do when they start.
+    /// Counts the voters that have published their name.
     pub fn started(&self) -> usize {
         self.voters().filter(|m| !m.name.is_empty()).count()
     }
 
-    /// The members in the order of their ids, as MemberList answers.
+    /// Returns the members ordered by ID, as in `MemberList`.
     pub fn list(&self) -> Vec<Member> {
         self.members.values().map(MemberInfo::to_member).collect()
     }

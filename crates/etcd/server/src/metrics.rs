@@ -1,11 +1,11 @@
-//! What a member counts, under etcd's metric names, as Prometheus text.
+//! A member's Prometheus metrics, with etcd's names and help texts.
 
 use core::cell::{Cell, RefCell};
 use core::fmt::Write;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-/// A count that goes up, or a level.
+/// A counter or gauge.
 #[derive(Default)]
 pub struct Counter(Cell<u64>);
 
@@ -20,12 +20,12 @@ impl Counter {
         self.add(1);
     }
 
-    /// Takes one away.
+    /// Subtracts one.
     pub fn dec(&self) {
         self.0.set(self.0.get().saturating_sub(1));
     }
 
-    /// The value.
+    /// Returns the current value.
     pub fn get(&self) -> u64 {
         self.0.get()
     }
@@ -71,7 +71,7 @@ fn seconds(nanos: u64) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// What is drawn of a member over time, by the names that `/metrics` has for it. Durations: seconds, and how many.
+/// The metrics that the UI charts. Histograms are given as (sum in seconds, count).
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Figures {
     /// `etcd_server_proposals_committed_total`
@@ -84,7 +84,7 @@ pub struct Figures {
     pub db_size: u64,
 }
 
-/// The counts of one member since its start.
+/// A member's counters since it last started.
 #[derive(Default)]
 pub struct Metrics {
     pub(crate) leader_changes: Counter,
@@ -108,7 +108,7 @@ pub struct Metrics {
     pub(crate) handled: RefCell<BTreeMap<(String, String, &'static str), u64>>,
 }
 
-/// What a member tells: name, type, and etcd's words for it, in the order of names.
+/// Name, type and help text of each metric family, sorted by name.
 const FAMILIES: &[(&str, &str, &str)] = &[
     (
         "etcd_cluster_version",
@@ -221,7 +221,7 @@ fn number(n: i64) -> String {
     text.split_once('e').map_or(text.clone(), |(digits, exponent)| format!("{digits}e+{exponent:0>2}"))
 }
 
-/// How a call of gRPC goes.
+/// Returns the `grpc_type` label of a method.
 fn call_type(method: &str) -> &'static str {
     match method {
         "Watch" | "LeaseKeepAlive" => "bidi_stream",

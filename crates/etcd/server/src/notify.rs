@@ -1,9 +1,9 @@
-//! Waking tasks of one process when something changed.
+//! Change notification between the tasks of one process.
 
 use core::cell::{Cell, RefCell};
 use core::task::{Poll, Waker};
 
-/// A counter that tasks can wait on. It never loses a change: whoever waits says which count it has seen.
+/// An awaitable counter. Waiters pass the last count they saw, so no notification is lost.
 #[derive(Default)]
 pub struct Notify {
     count: Cell<u64>,
@@ -11,24 +11,24 @@ pub struct Notify {
 }
 
 impl Notify {
-    /// How many changes there were.
+    /// Returns the number of notifications so far.
     pub fn count(&self) -> u64 {
         self.count.get()
     }
 
-    /// Counts a change and wakes everybody who waits.
+    /// Increments the count and wakes all waiters.
     pub fn notify(&self) {
         self.count.set(self.count.get() + 1);
         self.waiting.borrow_mut().drain(..).for_each(Waker::wake);
     }
 
-    /// Waits until there were more than `seen` changes; how many there are then.
+    /// Waits until the count exceeds `seen` and returns the new count.
     pub async fn past(&self, seen: u64) -> u64 {
         core::future::poll_fn(|cx| {
             if self.count.get() > seen {
                 return Poll::Ready(self.count.get());
             }
-            // A task that waits for other things too comes by again and again.
+            // A task that selects over several futures polls repeatedly. Avoid piling up its wakers.
             let mut waiting = self.waiting.borrow_mut();
             if !waiting.last().is_some_and(|last| last.will_wake(cx.waker())) {
                 waiting.push(cx.waker().clone());
@@ -38,7 +38,7 @@ impl Notify {
         .await
     }
 
-    /// Waits until `done` says so, asking again after every change.
+    /// Waits until `done` returns true, checking after each notification.
     pub async fn until(&self, mut done: impl FnMut() -> bool) {
         let mut seen = self.count();
         while !done() {

@@ -1,4 +1,4 @@
-//! Saved snapshots: what `etcdutl snapshot status` tells of a file (etcd `etcdutl/snapshot/v3_snapshot.go`).
+//! Reads snapshot files for `etcdutl` (etcd `etcdutl/snapshot/v3_snapshot.go`).
 
 use bytes::Bytes;
 use mvcc::backend::Backend;
@@ -7,13 +7,9 @@ use prost::Message;
 use std::collections::BTreeSet;
 use wire::mvccpb::KeyValue;
 
-/// Bytes of a page of the file.
 const PAGE: u64 = 4096;
 
-/// The hash that the member whose database this is gives for a revision (0: the last).
-///
-/// # Errors
-/// No database of etcd, or a revision that it does not have.
+/// Computes the key-value hash of a database file up to `rev`, or up to the latest revision if `rev` is 0.
 pub fn hash_of(file: &Bytes, rev: i64) -> Result<KeyValueHash, String> {
     let mut backend = Backend::new();
     backend.commit(crate::standalone::rows(file)?);
@@ -21,31 +17,28 @@ pub fn hash_of(file: &Bytes, rev: i64) -> Result<KeyValueHash, String> {
     store.hash_by_rev(rev).map(|h| h.0).map_err(|s| s.message.trim_start_matches("etcdserver: ").to_owned())
 }
 
-/// What a snapshot holds.
+/// The output of `etcdutl snapshot status`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SnapshotStatus {
     /// CRC-32C over the names and rows of all buckets.
     pub hash: u32,
     /// The last revision.
     pub revision: i64,
-    /// Keys that are not deleted.
+    /// Number of live keys.
     pub total_keys: u64,
-    /// Bytes of the pages.
+    /// Database size in bytes.
     pub total_size: u64,
     /// Version of the storage format; empty before 3.6.
     pub version: String,
 }
 
 impl SnapshotStatus {
-    /// Reads a snapshot file.
-    ///
-    /// # Errors
-    /// A file that is damaged or no snapshot.
+    /// Summarizes a snapshot file.
     pub fn of(file: &Bytes) -> Result<SnapshotStatus, bolt::BoltError> {
         if file.len() < PAGE as usize {
             return Err(bolt::BoltError::Invalid);
         }
-        // A saved snapshot ends with its SHA-256, which is no page.
+        // Round down to whole pages to exclude the trailing SHA-256.
         let total_size = file.len() as u64 / PAGE * PAGE;
         let mut s = SnapshotStatus { total_size, ..SnapshotStatus::default() };
         let mut keys = BTreeSet::new();

@@ -1,4 +1,4 @@
-//! A member that somebody starts beside the world's cluster: `etcd --data-dir …` typed into a terminal.
+//! A single-member cluster started by running `etcd --data-dir …` in the terminal.
 
 use crate::{Cluster, backend};
 use bytes::Bytes;
@@ -9,7 +9,7 @@ use sim::{Process, Sim};
 use std::rc::Rc;
 use wire::mvccpb::KeyValue;
 
-/// What it is started with.
+/// The configuration of a standalone member.
 #[derive(Clone, Debug)]
 pub struct Alone {
     /// `--name`
@@ -18,16 +18,16 @@ pub struct Alone {
     pub client_url: String,
     /// The first of `--listen-peer-urls`.
     pub peer_url: String,
-    /// `member/snap/db` of its data folder: the keys, leases, users and roles that it begins with.
+    /// The contents of `member/snap/db` in the data directory, if that file exists.
     pub saved: Option<Bytes>,
 }
 
-/// A running one. It ends when this is dropped.
+/// A running standalone member. Dropping it stops the member.
 pub struct Running {
     cluster: Cluster,
 }
 
-/// The rows of a file that a new cluster takes over: who was a member of the old one is not among them.
+/// Reads the rows to restore from a database file. The old cluster's membership is omitted.
 pub(crate) fn rows(file: &Bytes) -> Result<Vec<Write>, String> {
     let mut out = Vec::new();
     for (name, rows) in bolt::read(file).map_err(|e| e.to_string())? {
@@ -53,10 +53,10 @@ pub(crate) fn rows(file: &Bytes) -> Result<Vec<Write>, String> {
 }
 
 impl Alone {
-    /// Starts it as a process of its own, with a disk of its own.
+    /// Starts the member in a new process with its own disk.
     ///
     /// # Errors
-    /// A file that is no database of etcd.
+    /// The database file is invalid.
     pub fn start(self, sim: &Sim) -> Result<Running, String> {
         let place = format!("{}@{}", self.name, sim.unix_nanos());
         if let Some(file) = &self.saved {
@@ -71,12 +71,12 @@ impl Alone {
 }
 
 impl Running {
-    /// The file `member/snap/db` as it is now.
+    /// Exports the current database as a bbolt file.
     pub fn saved(&self) -> Option<Bytes> {
         self.cluster.saved(0)
     }
 
-    /// What it has logged.
+    /// Returns the member's recent log output.
     pub fn log(&self) -> Vec<crate::LogLine> {
         self.cluster.log(0)
     }

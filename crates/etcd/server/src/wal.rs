@@ -5,15 +5,15 @@
 //!   length  │ top byte 0x80 | padding bytes, 0 without padding │ 56 bits: bytes of the record │
 //!   Record  │ type: 1 metadata 2 entry 3 state 4 crc 5 snapshot │ crc │ data │
 //! ```
-//! The crc of a record is the CRC-32C of the data of all records so far; a file begins with a record that carries it over
-//! from the file before. Files are called `%016x-%016x.wal`: a running number, and the first index they may hold.
 //!
-//! A payload above a few hundred bytes is appended as a slice of its own, so the log shares it with everything else that
-//! holds the entry. Not modelled here: preallocation of 64 MB per file; a file is cut when it passes [`SEGMENT_BYTES`].
+//! A record's crc is the running CRC-32C of the data of all records so far. Each segment file starts with a
+//! record that carries it over from the previous one. Segments are named `%016x-%016x.wal`, by sequence
+//! number and first index. Large payloads are shared with the Raft log instead of copied.
 //!
-//! A file that was cut also begins with a marker of the entry before its first one (record type 5 with the configuration),
-//! so that older files may go when every member has what they hold; etcd keeps that in snapshot files, which are not modelled
-//! here.
+//! Each segment also starts with a snapshot record for the preceding entry, including the Raft configuration,
+//! so that older segments can be deleted.
+//!
+//! Not modelled here: `.snap` files and segment preallocation.
 
 use bytes::{BufMut, Bytes, BytesMut};
 use prost::Message;
@@ -23,51 +23,51 @@ use wire::etcdserverpb::Metadata;
 use wire::raftpb::{ConfState, Entry, HardState};
 use wire::walpb::{Record, Snapshot};
 
-/// Type of the record that says whose log it is: `etcdserverpb.Metadata`.
+/// Type of a record with an `etcdserverpb.Metadata`: the member and cluster IDs.
 pub const METADATA: i64 = 1;
 /// Type of a record with a `raftpb.Entry`.
 pub const ENTRY: i64 = 2;
 /// Type of a record with a `raftpb.HardState`.
 pub const STATE: i64 = 3;
-/// Type of the record that a file begins with: the checksum so far.
+/// Type of a segment's first record, which holds the running checksum.
 pub const CRC: i64 = 4;
 /// Type of a record with a `walpb.Snapshot`.
 pub const SNAPSHOT: i64 = 5;
 
-/// A file that is longer is followed by a new one (etcd: 64,000,000).
+/// Size at which a new segment is started. etcd uses 64,000,000 bytes.
 pub const SEGMENT_BYTES: u64 = 1 << 20;
-/// Payloads from this size on are shared slices.
+/// Payloads of at least this many bytes are shared instead of copied.
 const SHARED_FROM: usize = 256;
 const DIR: &str = "member/wal/";
 
-/// Why a log cannot be read.
+/// An error reading the WAL.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WalError {
     /// A record that had been synced does not match its checksum.
     #[error("walpb: crc mismatch")]
     CrcMismatch,
-    /// A frame or a message that makes no sense.
+    /// An invalid frame or record, with its file name and byte offset.
     #[error("wal: malformed record at byte {1} of {0}")]
     Malformed(String, u64),
-    /// The file does not begin with metadata of this member.
+    /// The WAL belongs to a different member or cluster.
     #[error("wal: conflicting metadata found")]
     MetadataConflict,
 }
 
-/// What a log holds.
+/// The state recovered from a WAL.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Contents {
-    /// Whose log it is.
+    /// The member and cluster IDs.
     pub metadata: Option<Metadata>,
-    /// The entry before the first one, with the configuration then.
+    /// The index, term and configuration that precede the first entry.
     pub snapshot: Snapshot,
-    /// Term, vote and commit index as written last.
+    /// The last term, vote and commit index written.
     pub hard_state: HardState,
     /// The entries in order.
     pub entries: Vec<Entry>,
 }
 
-/// An open log that is written to.
+/// A WAL that is open for appending.
 pub struct Wal {
     disk: Disk,
     metadata: Metadata,
@@ -76,11 +76,11 @@ pub struct Wal {
     crc: u32,
     last_index: u64,
     state: HardState,
-    /// Files with the first index each may hold, oldest first.
+    /// Segment names and their first indexes, oldest first.
     segments: Vec<(String, u64)>,
 }
 
-/// Parts to append, in order: small ones are joined.
+/// Chunks to append. Small writes are coalesced; large payloads are shared.
 #[derive(Default)]
 struct Rope {
     parts: Vec<Bytes>,
@@ -138,7 +138,7 @@ fn frame(rope: &mut Rope, crc: &mut u32, kind: i64, head: &[u8], payload: Option
     rope.open.put_bytes(0, padding);
 }
 
-/// An entry's bytes before its payload.
+/// Encodes the fields of an entry that precede its payload.
 fn entry_head(e: &Entry) -> BytesMut {
     let mut head = BytesMut::new();
     varint_field(&mut head, 1, e.r#type as u64);
@@ -152,7 +152,7 @@ fn entry_head(e: &Entry) -> BytesMut {
 }
 
 impl Wal {
-    /// Makes the log of a new member; whatever stood there is removed.
+    /// Creates a new WAL, removing any existing segments.
     pub async fn create(disk: &Disk, metadata: Metadata) -> Wal {
         for f in disk.list().into_iter().filter(|f| f.starts_with(DIR)) {
             disk.remove(&f);
@@ -173,11 +173,8 @@ impl Wal {
         wal
     }
 
-    /// Reads the log of a member that ran before and opens it to go on. A frame torn off at the end by a crash is cut away.
-    /// `None` when there is none that a member could start from (it crashed before its first write was durable).
-    ///
-    /// # Errors
-    /// See [`WalError`].
+    /// Reads an existing WAL, truncates a torn final frame and opens it for appending. Returns `None` if
+    /// there is no WAL or no entry ever became durable.
     pub fn open(disk: &Disk, metadata: Metadata) -> Result<Option<(Wal, Contents)>, WalError> {
         let files: Vec<String> = disk.list().into_iter().filter(|f| f.starts_with(DIR)).collect();
         let mut contents = Contents::default();
@@ -216,10 +213,7 @@ impl Wal {
         Ok(Some((wal, contents)))
     }
 
-    /// What a log holds, without opening it: what a member that is stopped will know when it starts again.
-    ///
-    /// # Errors
-    /// See [`WalError`].
+    /// Reads a WAL without modifying it.
     pub fn read(disk: &Disk) -> Result<Contents, WalError> {
         let files: Vec<String> = disk.list().into_iter().filter(|f| f.starts_with(DIR)).collect();
         let mut contents = Contents::default();
@@ -230,7 +224,7 @@ impl Wal {
         Ok(contents)
     }
 
-    /// Writes the beginning of a file.
+    /// Writes the initial records of a segment.
     fn head(&mut self, marker: &Snapshot, with_state: bool) {
         let mut rope = Rope::default();
         frame(&mut rope, &mut self.crc, CRC, &[], None);
@@ -244,7 +238,8 @@ impl Wal {
         }
     }
 
-    /// Appends entries, then the hard state. Durable only after [`Wal::sync`]. How many bytes were appended.
+    /// Appends entries, then the hard state, and returns the bytes written. They are durable only after
+    /// [`Wal::sync`].
     pub fn save(&mut self, hard_state: Option<HardState>, entries: &[Entry]) -> u64 {
         let before = self.disk.len(&self.file);
         let mut rope = Rope::default();
@@ -262,17 +257,17 @@ impl Wal {
         self.disk.len(&self.file) - before
     }
 
-    /// Makes what was appended durable.
+    /// Flushes appended records to disk.
     pub async fn sync(&self) {
         self.disk.fsync(&self.file).await;
     }
 
-    /// Whether the file has grown so long that [`Wal::cut`] is due.
+    /// Returns whether the current segment has reached [`SEGMENT_BYTES`].
     pub fn is_full(&self) -> bool {
         self.disk.len(&self.file) >= SEGMENT_BYTES
     }
 
-    /// Goes on in a new file. `term` is the last entry's.
+    /// Starts a new segment. `term` is the term of the last entry.
     pub async fn cut(&mut self, term: u64, conf_state: &ConfState) {
         self.sync().await;
         self.seq += 1;
@@ -283,7 +278,7 @@ impl Wal {
         self.sync().await;
     }
 
-    /// Goes on behind a snapshot that replaces everything up to `index`: older files go.
+    /// Starts a new segment after a snapshot at `index` and deletes the older segments.
     pub async fn install(&mut self, index: u64, term: u64, conf_state: &ConfState) {
         self.last_index = index;
         self.cut(term, conf_state).await;
@@ -300,12 +295,12 @@ impl Wal {
         }
     }
 
-    /// The name of the file that is written to.
+    /// Returns the name of the current segment.
     pub fn file(&self) -> &str {
         &self.file
     }
 
-    /// The frame of an entry as it stands in the log, for showing.
+    /// Encodes an entry's frame for display. Its checksum covers only this entry.
     pub fn entry_frame(&self, e: &Entry) -> Bytes {
         let mut rope = Rope::default();
         frame(&mut rope, &mut 0, ENTRY, &entry_head(e), e.data.as_ref());
@@ -313,7 +308,7 @@ impl Wal {
     }
 }
 
-/// Reads one file into `contents`; how many of its bytes are good.
+/// Reads one segment into `contents` and returns the length of its valid prefix.
 fn read_file(
     name: &str,
     bytes: &Bytes,
@@ -364,7 +359,7 @@ fn read_file(
             STATE => contents.hard_state = HardState::decode(data).map_err(|_| malformed())?,
             SNAPSHOT => {
                 let s = Snapshot::decode(data).map_err(|_| malformed())?;
-                // Only the oldest file's marker says where the entries begin.
+                // Only the oldest segment's snapshot record determines the first index.
                 if first {
                     contents.snapshot = s;
                 }

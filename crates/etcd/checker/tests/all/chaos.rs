@@ -1,4 +1,4 @@
-//! Clusters under crashes, freezes, partitions, lossy and slow links, checked from outside.
+//! Randomized fault injection: crashes, pauses, partitions, and lossy or slow links.
 
 use bytes::Bytes;
 use checker::history::History;
@@ -14,7 +14,8 @@ use wire::etcdserverpb::WatchResponse;
 const CLIENTS: u32 = 4;
 const KEYS: u64 = 3;
 
-/// Runs a world of `seed` for half a virtual minute of trouble; what the clients did in numbers.
+/// Injects faults for about 30 virtual seconds. Returns the numbers of requests, responses and committed
+/// entries.
 fn run(seed: u64) -> (usize, usize, usize) {
     let sim = Sim::new(seed);
     sim.trace().set_detail(sim::Detail::Off);
@@ -98,7 +99,7 @@ fn run(seed: u64) -> (usize, usize, usize) {
                 others.iter().for_each(|o| sim.net().heal(&names[victim], o));
             }
             3 => {
-                // one way only: it is heard and hears nothing
+                // Asymmetric partition: the member can send but not receive.
                 let cut = LinkState { cut: true, ..LinkState::default() };
                 others.iter().for_each(|o| sim.net().set_link(o, &names[victim], cut.clone()));
                 look(sim.now() + length);

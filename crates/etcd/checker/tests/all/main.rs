@@ -1,4 +1,4 @@
-//! Clusters that break, checked from outside.
+//! Fault-injection tests for etcd clusters.
 
 mod chaos;
 mod stages;

@@ -1,5 +1,5 @@
-//! A write is followed to each stage from the proposal to the answer, and there something breaks: the leader dies, freezes
-//! or is cut off, messages are lost, doubled or held back. Whatever the client was told must be true in the end.
+//! Injects each kind of fault at each stage of a write, and checks that the client's result is consistent
+//! with the final state.
 
 use checker::raft::Observer;
 use etcd_server::{Cluster, ClusterConfig};
@@ -22,18 +22,18 @@ const STAGES: [Stage; 8] = [
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Trouble {
-    /// The leader dies, loses or tears what it had not synced, and starts again from its disk.
+    /// The leader crashes, loses or tears its unsynced writes, and restarts from disk.
     Crash,
-    /// Every member dies at once.
+    /// All members crash at once.
     PowerCut,
     Freeze,
-    /// The leader hears nothing and is not heard.
+    /// The leader can neither send nor receive.
     Cut,
-    /// It is heard and hears nothing.
+    /// The leader can send but not receive.
     Deaf,
-    /// It hears and is not heard.
+    /// The leader can receive but not send.
     Mute,
-    /// A third of all messages is lost, some arrive twice or late.
+    /// 30% of messages are lost; others are duplicated or reordered.
     BadLinks,
     /// Appends are held; later the even ones are delivered twice and the others dropped.
     Held,
@@ -69,7 +69,7 @@ impl World {
         }
     }
 
-    /// Runs until there is a leader that everybody knows.
+    /// Runs until all members know a leader and have applied the committed entries.
     fn settle(&mut self) {
         let end = self.sim.now() + Duration::from_secs(30);
         loop {
@@ -86,7 +86,7 @@ impl World {
         }
     }
 
-    /// Links between one member and the others, there and back.
+    /// Sets the outbound (`to`) and inbound (`from`) links of a member.
     fn links(&self, member: usize, to: &LinkState, from: &LinkState) {
         let name = |i: usize| format!("m{}", i + 1);
         for other in (0..self.cluster.len()).filter(|i| *i != member) {
@@ -148,7 +148,7 @@ fn put(value: &'static str) -> PutRequest {
     PutRequest { key: "k".into(), value: value.into(), ..PutRequest::default() }
 }
 
-/// What the client was told, and the value in the end.
+/// Injects a fault when a write reaches `stage`, checks the final state, and returns the client's result.
 fn break_at(seed: u64, members: u32, stage: Stage, trouble: Trouble) -> Result<(), Status> {
     let sim = Sim::new(seed);
     let cluster = Cluster::start(&sim, ClusterConfig { members, ..ClusterConfig::default() });

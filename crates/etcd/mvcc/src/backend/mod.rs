@@ -1,10 +1,8 @@
-//! The backend: ordered rows in buckets, and the writes that wait for the next commit.
+//! The storage backend: buckets of ordered rows, updated in batches (etcd `server/storage/backend`).
 //!
-//! etcd keeps its rows in a bbolt file and commits a batch every 100 ms or 10,000 operations (`server/storage/backend`).
-//! Here a [`BatchTx`] gathers the [`Write`]s of a batch in order and a [`Backend`] holds what was committed. Rows of
-//! bucket `key` stay messages whose value is shared with the Raft entry; their bytes are made on demand.
-//!
-//! [`crate::bolt`] writes the file; its size while it grows is [`pages`]'s model.
+//! etcd stores rows in a bbolt file and commits every 100 ms or 10,000 operations. Here a [`BatchTx`] buffers
+//! [`Write`]s and a [`Backend`] holds the committed rows. Rows of the `key` bucket are encoded on demand, so
+//! their values share memory with the Raft entry. [`crate::bolt`] exports a real bbolt file.
 
 mod pages;
 mod record;
@@ -25,7 +23,7 @@ use wire::mvccpb::KeyValue;
 pub enum Bucket {
     /// Encoded AlarmMember → empty.
     Alarm = 0,
-    /// Whether authentication is on, and its revision.
+    /// Whether authentication is enabled, and the auth revision.
     Auth = 1,
     /// Role name → encoded authpb.Role.
     AuthRoles = 2,
@@ -46,7 +44,7 @@ pub enum Bucket {
 }
 
 impl Bucket {
-    /// All of them, in the order of the file.
+    /// All buckets, in file order.
     pub const ALL: [Bucket; 10] = [
         Bucket::Alarm,
         Bucket::Auth,
@@ -60,7 +58,7 @@ impl Bucket {
         Bucket::Meta,
     ];
 
-    /// The name in the file.
+    /// Returns the bucket's name in the bbolt file.
     pub fn name(self) -> &'static str {
         match self {
             Bucket::Alarm => "alarm",
@@ -77,11 +75,11 @@ impl Bucket {
     }
 }
 
-/// Keys of bucket `meta` that the store itself writes.
+/// Keys of the `meta` bucket.
 pub mod meta {
-    /// Last compaction that was asked for: 17 revision bytes.
+    /// Revision of the last scheduled compaction, 17 bytes.
     pub const SCHEDULED_COMPACT: &[u8] = b"scheduledCompactRev";
-    /// Last compaction that was carried out: 17 revision bytes.
+    /// Revision of the last finished compaction, 17 bytes.
     pub const FINISHED_COMPACT: &[u8] = b"finishedCompactRev";
     /// Last Raft index applied: 8 bytes big-endian. Written by the member.
     pub const CONSISTENT_INDEX: &[u8] = b"consistent_index";
@@ -96,18 +94,18 @@ pub mod meta {
 /// One row put into or deleted from the backend.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Write {
-    /// A row of bucket `key`.
+    /// Puts a row in the `key` bucket.
     Row(BucketKey, Rc<KeyValue>),
-    /// Compaction takes a row of bucket `key`.
+    /// Deletes a row from the `key` bucket, during compaction.
     DeleteRow(BucketKey),
-    /// A row of another bucket.
+    /// Puts a row in another bucket.
     Put(Bucket, Bytes, Bytes),
-    /// Deletes a row of another bucket.
+    /// Deletes a row from another bucket.
     Delete(Bucket, Bytes),
 }
 
 impl Write {
-    /// Where the row lies.
+    /// Returns the bucket that the write modifies.
     pub fn bucket(&self) -> Bucket {
         match self {
             Write::Row(..) | Write::DeleteRow(_) => Bucket::Key,
@@ -115,7 +113,7 @@ impl Write {
         }
     }
 
-    /// The bytes of the row's key.
+    /// Returns the encoded row key.
     pub fn key(&self) -> Bytes {
         match self {
             Write::Row(k, _) | Write::DeleteRow(k) => k.to_bytes(),
@@ -132,12 +130,12 @@ pub struct BatchTx {
 }
 
 impl BatchTx {
-    /// Puts a row of any bucket but `key`.
+    /// Puts a row in any bucket except `key`.
     pub fn put(&mut self, bucket: Bucket, key: impl Into<Bytes>, value: impl Into<Bytes>) {
         self.writes.push(Write::Put(bucket, key.into(), value.into()));
     }
 
-    /// Deletes a row of any bucket but `key`.
+    /// Deletes a row from any bucket except `key`.
     pub fn delete(&mut self, bucket: Bucket, key: impl Into<Bytes>) {
         self.writes.push(Write::Delete(bucket, key.into()));
     }
@@ -150,12 +148,13 @@ impl BatchTx {
         self.force = true;
     }
 
-    /// Operations that wait. etcd commits at 10,000.
+    /// Returns the number of uncommitted writes.
     pub fn pending(&self) -> u64 {
         self.writes.len() as u64
     }
 
-    /// Whether something asked for a commit at once (a compaction before it begins and after each of its batches).
+    /// Returns whether an immediate commit was requested. Compaction requests one when it is scheduled and
+    /// between batches.
     pub fn commit_forced(&self) -> bool {
         self.force
     }
@@ -166,9 +165,9 @@ impl BatchTx {
     }
 }
 
-/// Bytes of a bbolt page.
+/// The bbolt page size in bytes.
 const PAGE: u64 = 4096;
-/// Bytes of a page's head, and of each row in a leaf page beside its key and value.
+/// Sizes in bytes of a page header and of a leaf element header.
 const PAGE_HEAD: u64 = 16;
 const LEAF_ELEMENT: u64 = 16;
 
@@ -179,12 +178,12 @@ pub struct Backend {
     others: BTreeMap<(Bucket, Bytes), Bytes>,
     bytes: u64,
     pages: Pages,
-    /// Bytes of the file since it was defragmented, until something is written.
+    /// The exact file size after defragmentation. Cleared by the next write.
     exact: Option<u64>,
 }
 
 impl Backend {
-    /// An empty backend.
+    /// Creates an empty backend.
     pub fn new() -> Backend {
         Backend::default()
     }
@@ -226,23 +225,23 @@ impl Backend {
         self.pages.commit();
     }
 
-    /// A row of any bucket but `key`.
+    /// Returns a value from any bucket except `key`.
     pub fn get(&self, bucket: Bucket, key: &[u8]) -> Option<&Bytes> {
         self.others.get(&(bucket, Bytes::copy_from_slice(key)))
     }
 
-    /// Rows of bucket `key`, in the order of their revisions.
+    /// Iterates over the `key` bucket in revision order.
     pub fn rows(&self) -> impl DoubleEndedIterator<Item = (BucketKey, &Rc<KeyValue>)> {
         self.rows.iter().map(|(k, kv)| (*k, kv))
     }
 
-    /// Rows of any bucket but `key`, in the order of their keys.
+    /// Iterates over any bucket except `key`, in key order.
     pub fn bucket(&self, bucket: Bucket) -> impl Iterator<Item = (&Bytes, &Bytes)> {
         let from = (bucket, Bytes::new());
         self.others.range(from..).take_while(move |((b, _), _)| *b == bucket).map(|((_, k), v)| (k, v))
     }
 
-    /// All rows of a bucket as bytes, in order.
+    /// Iterates over a bucket's encoded keys and values, in key order.
     pub fn encoded(&self, bucket: Bucket) -> Box<dyn Iterator<Item = (Bytes, Bytes)> + '_> {
         if bucket == Bucket::Key {
             return Box::new(self.rows().map(|(k, kv)| (k.to_bytes(), kv.encode_to_vec().into())));
@@ -250,7 +249,7 @@ impl Backend {
         Box::new(self.bucket(bucket).map(|(k, v)| (k.clone(), v.clone())))
     }
 
-    /// The whole content as writes, in the order of the file: a snapshot to send or save.
+    /// Returns the writes that recreate this backend, in file order.
     pub fn snapshot(&self) -> Vec<Write> {
         let mut out = Vec::with_capacity(self.rows.len() + self.others.len());
         for b in Bucket::ALL {
@@ -263,7 +262,8 @@ impl Backend {
         out
     }
 
-    /// `Maintenance.Hash`: CRC-32C over every bucket's name and rows, but for what differs between members in `meta`.
+    /// Computes `Maintenance.Hash`: the CRC-32C of all bucket names and rows, excluding member-specific
+    /// `meta` keys.
     pub fn hash(&self) -> u32 {
         let mut h = 0;
         for b in Bucket::ALL {
@@ -280,12 +280,12 @@ impl Backend {
         h
     }
 
-    /// Bytes of the backend file: its pages never become fewer, until it is defragmented.
+    /// Returns the file size in bytes. Only defragmentation shrinks the file.
     pub fn size(&self) -> u64 {
         self.exact.unwrap_or_else(|| self.pages.bytes().max(self.size_in_use()))
     }
 
-    /// Estimated bytes of the pages that hold rows. Leaf pages are counted as filled to nine tenths.
+    /// Estimates the bytes in use, assuming that leaf pages are 90% full.
     pub fn size_in_use(&self) -> u64 {
         if let Some(size) = self.exact {
             return size - 2 * PAGE;

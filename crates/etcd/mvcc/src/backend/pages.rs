@@ -1,7 +1,8 @@
-//! How large the bbolt file of a backend is: which pages its commits take.
+//! Models bbolt's page allocation to estimate the size of the database file.
 //!
-//! Revisions only grow, so rows of bucket `key` go to the last leaf. A commit writes that leaf anew, to free pages or behind the
-//! last one; the pages it had are free two commits later, since readers may still look at them. The other buckets are small and counted as a few pages.
+//! Revisions only increase, so new rows of the `key` bucket go to the last leaf. Each commit copies that leaf
+//! to free pages or to the end of the file. The old pages are freed two commits later, because readers may
+//! still use them. The other buckets count as a fixed number of pages.
 
 use crate::revision::BucketKey;
 
@@ -9,22 +10,21 @@ const PAGE: u64 = 4096;
 const HEAD: u64 = 16;
 /// Two meta pages, the freelist, the root, the small buckets.
 const FIXED: u64 = 6;
-/// Fewest rows in a page.
+/// Minimum number of keys per page.
 const MIN_KEYS: usize = 2;
 
 /// First page and number of pages.
 type Span = (u64, u64);
 
-/// See the module's text.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Pages {
-    /// Rows of the last leaf, with the bytes each takes.
+    /// Rows of the last leaf, with their sizes in bytes.
     leaf: Vec<(BucketKey, u64)>,
     at: Span,
     free: Vec<Span>,
-    /// Given up by the last commit, and by the one before.
+    /// Pages released by the last two commits, newest first.
     pending: [Vec<Span>; 2],
-    /// Pages of the file.
+    /// File size in pages.
     end: u64,
 }
 
@@ -41,7 +41,7 @@ impl Pages {
         (self.end.max(FIXED)) * PAGE
     }
 
-    /// The file has at least so many pages; those that hold no rows are free.
+    /// Extends the file with free pages until it has at least `pages` pages.
     pub(super) fn reach(&mut self, pages: u64) {
         if pages > self.end {
             self.free.push((self.end, pages - self.end));
@@ -49,7 +49,7 @@ impl Pages {
         }
     }
 
-    /// Writes the last leaf, split into as many as it needs.
+    /// Rewrites the last leaf, splitting it as needed.
     pub(super) fn commit(&mut self) {
         self.end = self.end.max(FIXED);
         self.free.append(&mut self.pending[1]);
@@ -89,8 +89,8 @@ fn bytes_of(rows: &[(BucketKey, u64)]) -> u64 {
     rows.iter().map(|(_, bytes)| bytes).sum()
 }
 
-/// How many of the rows that are left go into the next leaf (bbolt's `splitIndex`, filled to nine tenths); `all` is their page's
-/// length if all did.
+/// Returns how many rows go into the next leaf at 90% fill (bbolt's `splitIndex`). `all` is the unsplit size
+/// in bytes.
 fn split(rows: &[(BucketKey, u64)], all: u64) -> usize {
     if rows.len() <= MIN_KEYS * 2 || all < PAGE {
         return rows.len();
@@ -119,7 +119,7 @@ mod tests {
             p.commit();
             sizes.push(p.end - FIXED);
         }
-        // Three values do not fit where one was.
+        // The freed pages are too few to hold the grown leaf.
         assert_eq!(sizes[..3], [220, 220 + 440, 220 + 440 + 660]);
     }
 }

@@ -1,8 +1,12 @@
-//! A committed batch as one record of a file: for disks that only append.
+//! Encodes committed batches as records of an append-only file.
 //!
-//! A record is a CRC-32C of the rest, the length of the body, and the body: for each write its bucket (1 byte), 1 for a
-//! put or 0 for a deletion, the length of the key and the key, and for a put the length of the value and the value.
-//! Numbers are 4 bytes big-endian. A record that was torn by a crash is the end of the file.
+//! ```text
+//! record  │ CRC-32C of the rest │ body length │ write … │
+//! put     │ bucket (1 byte) │ 0x01 │ key length │ key │ value length │ value │
+//! delete  │ bucket (1 byte) │ 0x00 │ key length │ key │
+//! ```
+//!
+//! Checksums and lengths are 4 bytes, big-endian. Reading stops at a record that was torn by a crash.
 
 use super::{Backend, Bucket, Write};
 use crate::revision::BucketKey;
@@ -11,15 +15,15 @@ use prost::Message;
 use std::rc::Rc;
 use wire::mvccpb::KeyValue;
 
-/// Why bytes are not records.
+/// An error decoding a record file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RecordError {
-    /// The checksum is right, what it covers is not.
+    /// The record at this byte offset has a valid checksum but an invalid body.
     #[error("backend: malformed record at byte {0}")]
     Malformed(u64),
 }
 
-/// One batch as a record.
+/// Encodes a batch as one record.
 pub fn encode_record(writes: &[Write]) -> Bytes {
     let mut out = BytesMut::new();
     out.put_bytes(0, 8);
@@ -54,10 +58,8 @@ pub fn encode_record(writes: &[Write]) -> Bytes {
     out.freeze()
 }
 
-/// Commits all whole records of a file to a backend; answers with the bytes they take. What follows was torn.
-///
-/// # Errors
-/// [`RecordError::Malformed`] when a record with a right checksum makes no sense: then the file is not ours.
+/// Commits every complete record in `file` to a backend. Returns the number of bytes consumed; the remainder
+/// is a torn write.
 pub fn decode_records(file: &Bytes, into: &mut Backend) -> Result<u64, RecordError> {
     let mut at = 0usize;
     while let Some(head) = file.get(at..at + 8) {
@@ -146,7 +148,7 @@ mod tests {
             b[i] ^= 0x55;
             assert_eq!(decode_records(&b.into(), &mut Backend::new()), Ok(0));
         }
-        // A record with a right checksum around nonsense.
+        // A valid checksum over an invalid body.
         let mut b = b"\0\0\0\0\0\0\0\x02\x63\x01".to_vec();
         let crc = crc32c::crc32c(&b[4..]);
         b[..4].copy_from_slice(&crc.to_be_bytes());

@@ -47,7 +47,7 @@ fn a_revoke_deletes_all_keys_in_one_revision_in_order() {
         .collect();
     assert_eq!(rows, ["7_0 a true", "7_1 b true", "7_2 c true"]);
     assert!(!s.lessor().contains(7));
-    // Without keys the revision stays.
+    // Revoking a lease without keys does not create a revision.
     grant(&mut s, 8, 60, 0).unwrap();
     assert_eq!(s.lease_revoke(&LeaseRevokeRequest { id: 8 }).unwrap().header.unwrap().revision, 7);
 }
@@ -63,7 +63,7 @@ fn time_on_the_primary() {
     assert_eq!(l.renew(2, 2 * S), Renewal::Ttl(3));
     assert_eq!(l.get(2).unwrap().remaining(4 * S), S as i64);
     assert_eq!(l.expired(5 * S, EXPIRED_PER_SCAN, EXPIRED_RETRY_NANOS), [1, 2]);
-    // Not again until the retry, and not renewable.
+    // Expired leases cannot be renewed and are only reported again after the retry delay.
     assert_eq!(l.expired(6 * S, EXPIRED_PER_SCAN, EXPIRED_RETRY_NANOS), [0i64; 0]);
     assert_eq!(l.renew(1, 6 * S), Renewal::Expired);
     assert_eq!(l.expired(12 * S, 1, EXPIRED_RETRY_NANOS), [1]);
@@ -71,7 +71,7 @@ fn time_on_the_primary() {
     l.demote();
     assert_eq!(l.renew(1, 6 * S), Renewal::NotPrimary);
     assert_eq!((l.get(1).unwrap().remaining(9), l.next_expiry()), (i64::MAX, None));
-    // A new leader gives every lease its full time, and an election timeout more.
+    // A new leader resets each lease to its TTL plus one election timeout.
     l.promote(100 * S, S);
     assert_eq!(l.get(1).unwrap().remaining(100 * S), 6 * S as i64);
     assert_eq!(l.leases().iter().map(|l| l.id()).collect::<Vec<_>>(), [2, 1]);

@@ -1,4 +1,4 @@
-//! Numbers of a real etcd 3.6.14.
+//! Expected values are taken from etcd 3.6.14.
 
 use super::*;
 use crate::compaction::{COMPACTION_BATCH, CompactionStep};
@@ -184,17 +184,17 @@ fn compares() {
     assert!(!holds("a", "", T::Version, R::Greater, Some(U::Version(1))));
     assert!(holds("b", "", T::Mod, R::Equal, Some(U::ModRevision(3))));
     assert!(holds("b", "", T::Create, R::NotEqual, Some(U::CreateRevision(2))));
-    // A key that is not there: its value compares with nothing, the rest is 0.
+    // For a missing key, value comparisons fail and the other targets are 0.
     for r in [R::Equal, R::NotEqual, R::Less, R::Greater] {
         assert!(!holds("x", "", T::Value, r, Some(U::Value(b("")))));
     }
     assert!(holds("x", "", T::Mod, R::Equal, None));
     assert!(holds("x", "", T::Lease, R::Equal, Some(U::Lease(0))));
-    // Every key of a range.
+    // The comparison must hold for every key in the range.
     assert!(holds("a", "c", T::Version, R::Equal, Some(U::Version(1))));
     assert!(!holds("a", "c", T::Mod, R::Equal, Some(U::ModRevision(2))));
     assert!(!holds("m", "n", T::Version, R::Greater, Some(U::Version(0))));
-    // A value of another kind than the target counts as absent.
+    // An operand that does not match the target counts as 0.
     assert!(!holds("a", "", T::Version, R::Equal, Some(U::ModRevision(1))));
 }
 
@@ -249,7 +249,8 @@ fn compaction_and_its_errors() {
     assert_eq!(compact(&mut s, 5), Err(future));
     assert_eq!(compact(&mut s, 3), Ok(4));
     assert!(s.commit_forced() && s.compaction_pending());
-    // Reads below fail at once, a read at the revision works, before and after the rows are gone.
+    // Reads below the compact revision fail and reads at it succeed, both before and after the rows are
+    // deleted.
     for _ in 0..2 {
         let e = s.range(&RangeRequest { key: b("k"), revision: 2, ..Default::default() }).unwrap_err();
         assert_eq!(e.message, compacted);
@@ -263,8 +264,7 @@ fn compaction_and_its_errors() {
     assert_eq!(s.finished_compaction(), Some(3));
 }
 
-/// The history of a real snapshot file: foo=bar, foo=baz, del foo, k1, k2 with a lease, t1 and t2 in one transaction,
-/// compacted at 3.
+/// Recreates the history of a snapshot taken from real etcd.
 fn snapshot_store() -> Store {
     let mut s = store();
     s.lease_grant(&LeaseGrantRequest { ttl: 3600, id: 0x2175_a22d_df5a_d807 }, 0).unwrap();
@@ -290,7 +290,7 @@ fn hashes_of_a_real_member() {
     );
     assert_eq!(s.hash_by_rev(2).unwrap_err(), errors::COMPACTED.status());
     assert_eq!(s.hash_by_rev(8).unwrap_err(), errors::FUTURE_REV.status());
-    // At 3 stands the hash that was taken during the compaction, when nothing was compacted before.
+    // Revision 3 returns the hash computed during the first compaction.
     assert_eq!(s.hash_by_rev(3).unwrap().0.compact_revision, -1);
 }
 
@@ -349,7 +349,7 @@ fn a_compaction_that_a_crash_interrupted_goes_on() {
     let rows = |s: &Store| s.rows_from(Revision::default()).map(|(r, _)| r).collect::<Vec<_>>();
     assert_eq!(rows(&r), rows(&s));
     assert_eq!(r.hash_by_rev(0).unwrap(), s.hash_by_rev(0).unwrap());
-    // A revision may live only in the marks.
+    // The current revision may be recorded only in the compaction markers.
     let mut b2 = Backend::new();
     b2.commit([Write::Put(
         Bucket::Meta,

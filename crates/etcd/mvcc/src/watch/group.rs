@@ -1,12 +1,11 @@
-//! Watchers by what they watch, so that a change finds those it concerns.
+//! An index of watchers by key range (etcd `server/storage/mvcc/watcher_group.go`).
 
 use super::Key;
 use crate::range::KeyRange;
 use bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Watchers of single keys by key, and of ranges by range; ranges are tried one after the other, those that begin after
-/// the key excepted.
+/// Single keys are looked up directly. Ranges are scanned in order of their start key.
 #[derive(Debug, Default)]
 pub(super) struct Group {
     single: BTreeMap<Bytes, BTreeSet<Key>>,
@@ -47,7 +46,7 @@ impl Group {
         }
     }
 
-    /// The watchers that a change of this key concerns; each once, since a watcher has one range.
+    /// Iterates over the watchers whose range contains `key`, each exactly once.
     pub(super) fn matching<'a>(&'a self, key: &'a Bytes) -> impl Iterator<Item = Key> + 'a {
         let single = self.single.get(key).into_iter().flatten();
         let ranges = self.ranges.iter().take_while(move |((begin, _), _)| begin <= key);
@@ -55,7 +54,7 @@ impl Group {
         single.chain(ranges).copied()
     }
 
-    /// All watchers; none is left.
+    /// Removes and returns all watchers.
     pub(super) fn take(&mut self) -> Vec<Key> {
         let g = std::mem::take(self);
         g.single.into_values().chain(g.ranges.into_values()).flatten().collect()

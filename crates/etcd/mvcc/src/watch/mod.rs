@@ -1,13 +1,12 @@
-//! Watch: streams of watchers, each told of every change of its keys, in order and once.
+//! Watches: delivers every change to the matching watchers, in order and exactly once.
 //!
-//! A watcher is *synced* when it only waits for what comes, *unsynced* while it still needs history. A write transaction
-//! tells the synced ones at once; [`Store::sync_watchers`], called every 100 ms while there are unsynced ones, reads
-//! history for the others in batches. A stream whose reader is slow makes its watchers unsynced instead of losing or
-//! piling up events. What is to be sent waits in the stream until the member takes it ([`Store::take_watch_responses`]).
+//! A *synced* watcher is up to date and is notified by each write transaction. An *unsynced* watcher is
+//! behind, and [`Store::sync_watchers`] replays history to it in batches. When a stream's buffer is full, its
+//! watchers become unsynced, so a slow reader neither loses events nor uses unbounded memory. The server
+//! drains the buffer with [`Store::take_watch_responses`].
 //!
-//! Upstream: `server/storage/mvcc/watchable_store.go`, `watcher_group.go`, `watcher.go`, and the stream's messages of
-//! `server/etcdserver/api/v3rpc/watch.go`. Go visits the watchers of a revision in random order, here they are in the
-//! order of their streams and ids.
+//! Upstream: `server/storage/mvcc/watchable_store.go`. etcd notifies watchers in random order; here the order
+//! is by stream and watch ID.
 
 mod group;
 mod stream;
@@ -23,28 +22,27 @@ use wire::etcdserverpb::WatchResponse;
 use wire::mvccpb::event::EventType;
 use wire::mvccpb::{Event, KeyValue};
 
-/// Most unsynced watchers that one pass of [`Store::sync_watchers`] takes in etcd.
+/// Maximum number of watchers that etcd syncs in one pass.
 pub const MAX_WATCHERS_PER_SYNC: u32 = 512;
-/// Most revisions one response brings to an unsynced watcher.
+/// Maximum number of revisions in one response to an unsynced watcher.
 pub const WATCH_BATCH_MAX_REVS: u32 = 1000;
-/// The id that stands for no watcher, or for all of a stream.
+/// The watch ID of a response that applies to no watcher, or to the whole stream.
 pub const INVALID_WATCH_ID: i64 = -1;
 
-/// A watch stream of a store.
+/// Identifies a watch stream within a store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct StreamId(pub u64);
 
-/// A watcher: its stream and its id there.
+/// Identifies a watcher by stream and watch ID.
 type Key = (StreamId, i64);
 
-/// Where a watcher stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum WatcherState {
-    /// Waits for new changes.
+    /// Up to date.
     Synced,
-    /// Still needs history.
+    /// Catching up on past revisions.
     Unsynced,
-    /// Was told that its history is compacted; gets nothing more.
+    /// Canceled because its next revision was compacted.
     Compacted,
 }
 
@@ -57,7 +55,7 @@ struct Watcher {
     no_delete: bool,
     prev_kv: bool,
     fragment: bool,
-    // Wants periodic progress, and none of its events was sent since the last tick.
+    // `Some` if progress notifications are enabled; true if no event was sent since the last tick.
     progress: Option<bool>,
     state: WatcherState,
 }
@@ -73,7 +71,7 @@ struct Stream {
     next_id: i64,
     watchers: BTreeMap<i64, Watcher>,
     out: VecDeque<Outgoing>,
-    // Of those in `out`, the ones that came through etcd's watch channel: they are limited.
+    // Number of non-control responses in `out`. Only these count against the buffer size.
     queued: u32,
 }
 
@@ -96,7 +94,7 @@ pub(crate) struct Watchers {
     ready: BTreeSet<StreamId>,
 }
 
-/// Events for one watcher out of history.
+/// Past events collected for one unsynced watcher.
 #[derive(Default)]
 struct Batch {
     events: Vec<Event>,
@@ -148,7 +146,7 @@ impl Watchers {
         w.state = state;
     }
 
-    /// The store's content was replaced: every synced watcher needs history again.
+    /// Marks all synced watchers as unsynced after a snapshot restore.
     pub(crate) fn restored(&mut self) {
         for key in self.synced.take() {
             if let Some(w) = self.watcher(key) {
@@ -169,7 +167,7 @@ impl Watchers {
         self.streams.get(&stream).is_some_and(|s| s.queued < buffer.max(1))
     }
 
-    /// The next watchers to sync, going round so that all get their turn.
+    /// Selects the next watchers to sync, round-robin.
     fn choose(&mut self, max: u32) -> Vec<Key> {
         let max = max.max(1) as usize;
         if self.unsynced.len() <= max {
@@ -184,7 +182,7 @@ impl Watchers {
     }
 }
 
-/// The event of a row; a tombstone's revision is not in the row and is put in.
+/// Converts a row to an event. Tombstone rows store no mod revision, so it is set here.
 fn event(kv: &KeyValue, tombstone: bool, rev: i64) -> Event {
     let mut kv = kv.clone();
     if tombstone {
@@ -195,7 +193,7 @@ fn event(kv: &KeyValue, tombstone: bool, rev: i64) -> Event {
 }
 
 impl Store {
-    /// Tells the synced watchers of the changes of one write transaction.
+    /// Notifies synced watchers of the changes in one write transaction.
     pub(crate) fn notify(&mut self, rev: i64, changes: &[Change]) {
         if self.watchers.synced.is_empty() {
             return;
@@ -218,7 +216,7 @@ impl Store {
                     w.min_rev = rev + 1;
                 }
             } else {
-                // Slow: history will bring this revision.
+                // The buffer is full. A later sync will replay this revision.
                 if let Some(w) = self.watchers.watcher(key) {
                     w.min_rev = rev;
                 }
@@ -227,7 +225,7 @@ impl Store {
         }
     }
 
-    /// Queues events for a watcher; false when its stream has no room. Filters come first: nothing left is nothing sent.
+    /// Filters and queues events for a watcher. Returns false if the stream's buffer is full.
     fn send_events(&mut self, key: Key, mut events: Vec<Event>, rev: i64) -> bool {
         let buffer = self.config.watch_buffer;
         let Some(w) = self.watchers.watcher(key) else { return true };
@@ -262,14 +260,13 @@ impl Store {
         true
     }
 
-    /// Watchers that still need history.
+    /// Returns the number of unsynced watchers.
     pub fn unsynced_watchers(&self) -> u32 {
         self.watchers.unsynced.len() as u32
     }
 
-    /// Brings history to at most `max_watchers` unsynced watchers ([`MAX_WATCHERS_PER_SYNC`] in etcd), at most
-    /// [`WATCH_BATCH_MAX_REVS`] revisions to each, and cancels those whose history is compacted. Answers with the number
-    /// that is still unsynced; etcd calls this every 100 ms, and at once again while that number falls.
+    /// Replays up to [`WATCH_BATCH_MAX_REVS`] revisions to each of up to `max_watchers` unsynced watchers,
+    /// and cancels those whose next revision is compacted. Returns the number still unsynced.
     pub fn sync_watchers(&mut self, max_watchers: u32) -> u32 {
         if self.watchers.unsynced.is_empty() {
             return 0;

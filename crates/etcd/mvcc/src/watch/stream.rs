@@ -1,4 +1,5 @@
-//! The messages of one watch stream: create, cancel and progress requests in, responses out.
+//! Handles the create, cancel and progress requests of a watch stream (etcd
+//! `server/etcdserver/api/v3rpc/watch.go`).
 
 use super::{INVALID_WATCH_ID, Key, Stream, StreamId, Watcher, WatcherState, header};
 use crate::range::KeyRange;
@@ -11,7 +12,7 @@ use wire::etcdserverpb::watch_request::RequestUnion;
 use wire::etcdserverpb::{ResponseHeader, WatchCreateRequest, WatchRequest, WatchResponse};
 use wire::rpc::errors;
 
-/// Why a stream refuses a watcher, in etcd's words.
+/// etcd's reasons for rejecting a watcher.
 const EMPTY_WATCHER_RANGE: &str = "mvcc: watcher range is empty";
 const DUPLICATE_WATCH_ID: &str = "mvcc: duplicate watch ID provided on the WatchStream";
 
@@ -24,7 +25,7 @@ impl Store {
         id
     }
 
-    /// Closes a watch stream with all its watchers; what waits in it is dropped.
+    /// Closes a watch stream, dropping its watchers and queued responses.
     pub fn close_watch_stream(&mut self, stream: StreamId) {
         let ids: Vec<i64> = match self.watchers.streams.get(&stream) {
             Some(s) => s.watchers.keys().copied().collect(),
@@ -37,12 +38,12 @@ impl Store {
         self.watchers.ready.remove(&stream);
     }
 
-    /// Open watch streams.
+    /// Returns the number of open watch streams.
     pub fn watch_streams(&self) -> u32 {
         self.watchers.streams.len() as u32
     }
 
-    /// Handles one message of the client. Answers wait in the stream. Messages that ask for nothing are passed over.
+    /// Handles a client request and queues any response on the stream. Ignores empty requests.
     pub fn watch_request(&mut self, stream: StreamId, r: &WatchRequest) {
         if !self.watchers.streams.contains_key(&stream) {
             return;
@@ -67,7 +68,7 @@ impl Store {
             };
             s.watchers.queue(stream, response, false, true);
         };
-        // The smallest key there is stands for none.
+        // An empty key means the smallest possible key.
         let key = if r.key.is_empty() { Bytes::from_static(&[0]) } else { r.key.clone() };
         if r.start_revision < 0 {
             return refuse(self, errors::COMPACTED.text.into());
@@ -116,7 +117,7 @@ impl Store {
         self.watchers.queue(stream, response, false, true);
     }
 
-    /// Canceling an id that is not there is not answered.
+    /// Cancels a watcher. An unknown ID gets no response.
     fn cancel_watcher(&mut self, stream: StreamId, watch_id: i64) {
         if self.remove_watcher((stream, watch_id)) {
             let header = header(self.current_rev);
@@ -138,8 +139,8 @@ impl Store {
         true
     }
 
-    /// A progress request: answered only when all watchers of the stream are synced and none waits for a revision to
-    /// come.
+    /// Responds to a progress request, unless a watcher on the stream is unsynced or starts at a future
+    /// revision.
     fn progress_all(&mut self, stream: StreamId) {
         let Some(s) = self.watchers.streams.get(&stream) else { return };
         let all = s.watchers.values().all(|w| self.in_step(w));
@@ -160,8 +161,8 @@ impl Store {
         }
     }
 
-    /// The stream's progress interval has passed (10 minutes and a little in etcd): watchers that asked for it and got no
-    /// event since the last time are told the revision.
+    /// Sends a progress notification to each watcher that enabled them and has had no event since the last
+    /// tick. etcd ticks about every 10 minutes.
     pub fn progress_tick(&mut self, stream: StreamId) {
         let Some(s) = self.watchers.streams.get_mut(&stream) else { return };
         let mut due = Vec::new();
@@ -180,12 +181,12 @@ impl Store {
         }
     }
 
-    /// Streams that have got something to send since this was last asked.
+    /// Returns the streams that have queued a response since the last call.
     pub fn take_ready_watch_streams(&mut self) -> Vec<StreamId> {
         std::mem::take(&mut self.watchers.ready).into_iter().collect()
     }
 
-    /// Takes what waits in a stream, in order. `member` fills in who answers: its cluster, member and term are used.
+    /// Drains a stream's responses in order, copying the cluster ID, member ID and term from `member`.
     pub fn take_watch_responses(&mut self, stream: StreamId, member: &ResponseHeader) -> Vec<WatchResponse> {
         let Some(s) = self.watchers.streams.get_mut(&stream) else { return Vec::new() };
         self.watchers.ready.remove(&stream);
@@ -205,7 +206,7 @@ impl Store {
     }
 }
 
-/// Cuts a response that is too large into several, all but the last marked.
+/// Splits an oversized response. Every part except the last has `fragment` set.
 fn fragments(mut response: WatchResponse, max: u64, out: &mut Vec<WatchResponse>) {
     if (response.encoded_len() as u64) < max || response.events.len() < 2 {
         out.push(response);

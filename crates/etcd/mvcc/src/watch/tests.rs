@@ -53,7 +53,7 @@ impl World {
         self.s.take_watch_responses(self.stream, &ResponseHeader::default())
     }
 
-    /// Responses in a short form.
+    /// Drains the responses and summarizes each on one line.
     fn lines(&mut self) -> Vec<String> {
         self.take().iter().map(line).collect()
     }
@@ -99,7 +99,7 @@ fn line(r: &WatchResponse) -> String {
     s
 }
 
-/// As it was recorded from etcd 3.6.14, with smaller revisions.
+/// Recorded from etcd 3.6.14, with the revisions renumbered.
 #[test]
 fn a_recorded_stream() {
     let mut w = World::new();

@@ -1,4 +1,4 @@
-//! The store, held to a model and to recordings.
+//! Tests the store against a reference model and against recordings of etcd.
 
 mod model;
 mod recorded;

@@ -1,6 +1,7 @@
-//! Seeded sequences against a naive model: a list of whole snapshots, one per revision, and a list of all events.
-//! Checked after every step: reads at any revision, what a restart from the backend gives, and that every watcher gets
-//! every event of its keys once and in order, whatever the pace of reader, history and compaction.
+//! Compares seeded random operations with a naive model that keeps a full snapshot per revision.
+//!
+//! Covers historical reads, recovery from the backend, and ordered, exactly-once watch delivery with slow
+//! readers and concurrent compaction.
 
 use bytes::Bytes;
 use mvcc::{Backend, CompactionStep, Config, KeyRange, Revision, Store, StreamId};
@@ -10,7 +11,7 @@ use wire::etcdserverpb::watch_request::RequestUnion;
 use wire::etcdserverpb::*;
 use wire::mvccpb::KeyValue;
 
-/// xorshift64*: enough for tests.
+/// An xorshift64* generator.
 struct Rng(u64);
 
 impl Rng {

@@ -1,5 +1,5 @@
-//! Replays what a real etcd 3.6.14 answered (`tests/golden/mvcc`, made by `tests/conformance/mvcc`): every answer must be
-//! the same, byte for byte, and so must every error, hash, and event of every watcher.
+//! Replays the etcd 3.6.14 recordings in `tests/golden/mvcc` (made by `tests/conformance/mvcc`). Responses,
+//! errors, hashes and watch events must match byte for byte.
 
 use base64::Engine;
 use bytes::Bytes;
@@ -134,7 +134,7 @@ impl Replay {
                 })
             }),
             "watch" => {
-                // Stream 2 is a new one each time.
+                // Stream 2 is reopened for each watch.
                 if l.stream == 2 || !self.streams.contains_key(&l.stream) {
                     let id = self.s.new_watch_stream();
                     self.streams.insert(l.stream, id);

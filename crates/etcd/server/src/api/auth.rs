@@ -1,4 +1,4 @@
-//! Service Auth (etcd `server/etcdserver/v3_server.go`): everything goes through the log, reads too.
+//! The Auth service (etcd `server/etcdserver/v3_server.go`). All requests, including reads, go through Raft.
 
 use super::Call;
 use super::kv::mismatched;
@@ -9,13 +9,13 @@ use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status, errors};
 
-/// Letters of a simple token before its index.
+/// Alphabet of a simple token's random prefix.
 const TOKEN_LETTERS: &[u8; 52] = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const TOKEN_LENGTH: usize = 16;
 
 impl Member {
-    /// Who presents a token: nobody without one, or while authentication is off. A token that is not known here yet is waited
-    /// for.
+    /// Resolves a token to its user, first waiting for the entry that issued it. The caller is anonymous if
+    /// there is no token or authentication is disabled.
     ///
     /// # Errors
     /// `etcdserver: invalid auth token`
@@ -43,7 +43,7 @@ async fn ask(
     }
 }
 
-/// Checks the password here and makes a token that every member will know.
+/// Verifies the password locally, then replicates a new token to all members.
 pub(super) async fn authenticate(
     m: &Rc<Member>,
     r: AuthenticateRequest,
@@ -65,7 +65,6 @@ pub(super) async fn authenticate(
     }
 }
 
-/// A password as it goes into the log.
 fn hashed(m: &Member, password: &str) -> String {
     let rng = m.sim.rng(&format!("salt/{}", m.name()));
     password::hash(password, core::array::from_fn(|_| rng.below(256) as u8))
@@ -74,7 +73,7 @@ fn hashed(m: &Member, password: &str) -> String {
 pub(super) async fn dispatch(call: &mut Call, who: &AuthInfo) -> Result<(), Status> {
     let m = &call.m.clone();
     let path = call.path.clone();
-    /// A call whose answer says only that it was done.
+    /// Handles a call whose response has only a header.
     macro_rules! done {
         ($field:ident, $response:ident) => {
             call.unary(|ctx, r| async move {
@@ -85,7 +84,7 @@ pub(super) async fn dispatch(call: &mut Call, who: &AuthInfo) -> Result<(), Stat
             .await
         };
     }
-    /// A call that answers with a list.
+    /// Handles a call that returns a list.
     macro_rules! list {
         ($field:ident, $answer:ident, $response:ident, $list:ident) => {
             call.unary(|ctx, r| async move {

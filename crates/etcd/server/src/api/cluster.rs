@@ -1,4 +1,4 @@
-//! Service Cluster (etcd `server/etcdserver/api/v3rpc/member.go`).
+//! The Cluster service (etcd `server/etcdserver/api/v3rpc/member.go`).
 
 use super::http;
 use super::lease::require_user;
@@ -75,7 +75,7 @@ pub(super) async fn member_promote(
 ) -> Result<MemberPromoteResponse, Status> {
     m.auth.borrow().admin(who)?;
     let members = match promote_here(m, r.id).await {
-        // Only the leader knows how far a learner is.
+        // Only the leader knows the learner's progress.
         Err(s) if s.is(errors::NOT_LEADER) => http::promote_at_leader(m, r.id).await?,
         here => here?,
     };

@@ -1,7 +1,7 @@
-//! The gRPC gateway: calls as JSON over HTTP/1.1 (`curl http://localhost:2379/v3/kv/range -d '{"key":"Zm9v"}'`).
+//! The gRPC gateway: JSON over HTTP/1.1 (`curl http://localhost:2379/v3/kv/range -d '{"key":"Zm9v"}'`).
 //!
-//! As in etcd, it is a client of its own member: the body becomes the protobuf message of a method, the answer JSON with
-//! the names of the .proto files, 64-bit numbers as text and bytes in base64.
+//! As in etcd, the gateway is a gRPC client of its own member. Responses use the field names from the .proto
+//! files, strings for 64-bit integers and base64 for bytes.
 
 use crate::member::Member;
 use base64::Engine;
@@ -18,7 +18,7 @@ use wire::http::{LAST_CHUNK, Request, Response, chunk};
 use wire::rpc::{Code, Status};
 use wire::spans::{Field, Kind, Message, message};
 
-/// Path below `/v3/` and method; none for what is not modelled here.
+/// Maps paths under `/v3/` to gRPC methods. An empty method is not modelled here.
 const PATHS: [(&str, &str); 47] = [
     ("auth/authenticate", "Auth/Authenticate"),
     ("auth/disable", "Auth/AuthDisable"),
@@ -69,7 +69,7 @@ const PATHS: [(&str, &str); 47] = [
     ("watch", "Watch/Watch"),
 ];
 
-/// Fields that are lists; each has this name in every message that has it.
+/// Names of repeated fields, across all messages.
 const LISTS: [&str; 18] = [
     "alarms",
     "checkpoints",
@@ -100,7 +100,7 @@ fn invalid(text: impl Into<String>) -> Status {
     Status::new(Code::InvalidArgument, text)
 }
 
-/// `prevKv` for `prev_kv`
+/// Converts `prev_kv` to `prevKv`.
 fn camel(name: &str) -> String {
     let mut up = false;
     let mut out = String::new();
@@ -115,16 +115,16 @@ fn camel(name: &str) -> String {
     out
 }
 
-/// A value that is none of its field.
+/// A JSON value that does not match its field's type.
 struct Wrong {
     /// The field; empty for the whole message.
     field: &'static str,
-    /// What is said before and after the place.
+    /// The parts of the error message before and after the position.
     said: (&'static str, String),
 }
 
 impl Wrong {
-    /// The original's words, with the place in the text.
+    /// Formats protobuf-go's error, locating the field in `text`.
     fn told(&self, text: &str) -> Status {
         let names = [self.field.to_owned(), camel(self.field)].map(|n| format!("\"{n}\""));
         let after = names.iter().find_map(|n| Some(text.find(n)? + n.len())).unwrap_or(0);
@@ -132,12 +132,12 @@ impl Wrong {
         let before = &text[..text.len() - tail.len()];
         let line = before.matches('\n').count() + 1;
         let column = before.rsplit('\n').next().unwrap_or_default().chars().count() + 1;
-        // protobuf-go puts a blank that does not break there, so that nobody relies on its texts.
+        // protobuf-go inserts a non-breaking space to discourage matching on its messages.
         invalid(format!("proto:\u{a0}{}(line {line}:{column}): {}", self.said.0, self.said.1))
     }
 }
 
-/// A JSON object as the bytes of a message; members that it does not have are passed over.
+/// Encodes a JSON object as a protobuf message, ignoring unknown fields.
 fn encode(m: &'static Message, v: &Value, out: &mut Vec<u8>) -> Result<(), Wrong> {
     let Value::Object(map) = v else {
         let token = if v.is_array() { "[".to_owned() } else { v.to_string() };
@@ -214,7 +214,7 @@ fn field(f: &'static Field, v: &Value, out: &mut Vec<u8>) -> Result<(), Wrong> {
     Ok(())
 }
 
-/// A message's bytes as JSON; zeros are left out. Our own members make them, so they are whole.
+/// Converts a protobuf message to JSON, omitting zero values. Returns `None` if it is malformed.
 fn decode(m: &'static Message, mut bytes: &[u8]) -> Option<String> {
     let mut values: Vec<Vec<String>> = vec![Vec::new(); m.fields.len()];
     while !bytes.is_empty() {
@@ -275,7 +275,7 @@ fn refused(s: &Status) -> Response {
     json(http_status(s.code), format!("{{\"code\":{}, \"message\":{text}}}", s.code as u8))
 }
 
-/// Go's words for a text that is no JSON.
+/// Translates a JSON syntax error to the message of Go's `encoding/json`.
 fn no_json(text: &str, e: &serde_json::Error) -> Status {
     let line = text.lines().nth(e.line().saturating_sub(1)).unwrap_or_default().as_bytes();
     let at = e.column().saturating_sub(1);
@@ -320,7 +320,7 @@ impl Call {
         message.put_u8(0);
         message.put_u32(u32::try_from(body.len()).unwrap_or(u32::MAX));
         message.extend_from_slice(body);
-        // A stream of requests stays open: its answers go on.
+        // Do not half-close a client stream, so that responses keep arriving.
         let ends = grpc::method(path).is_none_or(|m| !m.client_streaming);
         let mut frames = vec![Frame::Headers { stream: 1, headers, end_stream: false }];
         frames.extend(Frame::data(1, message.freeze(), ends));
@@ -328,7 +328,7 @@ impl Call {
         Ok(Call { conn, messages: Messages::new(u32::MAX) })
     }
 
-    /// The next message; `None` at the end of the answer.
+    /// Receives the next message, or `None` at the end of the response.
     async fn next(&mut self) -> Result<Option<Bytes>, Status> {
         let mut ended = None;
         loop {
@@ -359,7 +359,7 @@ impl Drop for Call {
     }
 }
 
-/// Answers a call; `None`: the answer was streamed.
+/// Handles a gateway request. Returns `None` if the response was streamed directly to `conn`.
 pub(super) async fn answer(m: &Rc<Member>, req: &Request, conn: &Conn) -> Option<Response> {
     let path = req.path().trim_start_matches("/v3beta/").trim_start_matches("/v3/");
     let Some((_, method)) = PATHS.iter().find(|p| p.0 == path) else {
@@ -402,7 +402,7 @@ async fn call(m: &Rc<Member>, req: &Request, conn: &Conn, path: &str) -> Result<
     while let (Ok(()), Ok(Some(message))) = (&sent, &next) {
         let line = format!("{{\"result\":{}}}\n", decode(response, message).ok_or_else(broken)?);
         sent = conn.send(chunk(line.as_bytes()), None).await;
-        // Until the next answer comes the client may leave.
+        // Stop waiting if the client disconnects.
         let gone = conn.recv();
         futures::pin_mut!(gone);
         let more = call.next();

@@ -13,10 +13,10 @@ use wire::http::{Limits, Parser, Request, Response};
 use wire::leasepb::{LeaseInternalRequest, LeaseInternalResponse};
 use wire::rpc::{Status, errors};
 
-/// Where a follower asks its leader to promote a learner.
+/// The peer endpoint to which followers forward learner promotions.
 const PROMOTE: &str = "/members/promote/";
 
-/// Whether the first bytes of a connection are an HTTP/1.1 request line.
+/// Returns whether a connection starts with an HTTP/1.1 request line.
 pub(super) fn looks_like_http(bytes: &[u8]) -> bool {
     ["GET ", "POST ", "PUT ", "HEAD ", "DELETE ", "PATCH ", "OPTIONS "]
         .iter()
@@ -241,7 +241,7 @@ async fn peer_answer(m: &Rc<Member>, req: &Request) -> Response {
     }
 }
 
-/// Asks the leader to promote a learner, which only it can decide; the members as they are here then.
+/// Forwards a learner promotion to the leader and returns the updated member list.
 pub(super) async fn promote_at_leader(
     m: &Rc<Member>,
     id: u64,
@@ -260,7 +260,8 @@ pub(super) async fn promote_at_leader(
     }
 }
 
-/// Posts to the leader's peer URL; its status and body, or `None` when there is no leader or no answer.
+/// Posts to the leader's peer URL. Returns the status and body, or `None` if there is no leader or no
+/// response.
 pub(super) async fn post_to_leader(m: &Rc<Member>, path: &str, body: Vec<u8>) -> Option<(u16, Bytes)> {
     let lead = m.raft.lead.get();
     let peer = m.shared.peer_by_id(lead).filter(|p| p.id != m.id)?;
@@ -285,7 +286,6 @@ pub(super) async fn post_to_leader(m: &Rc<Member>, path: &str, body: Vec<u8>) ->
 }
 
 impl Member {
-    /// What is drawn of it over time.
     pub(crate) fn figures(&self) -> Figures {
         Figures {
             committed: self.raft.committed.get(),
@@ -295,7 +295,7 @@ impl Member {
         }
     }
 
-    /// Prometheus text of everything this member counts.
+    /// Renders the member's metrics in the Prometheus text format.
     pub(crate) fn metrics_text(&self) -> String {
         let store = self.store.borrow();
         let c = store.counters();

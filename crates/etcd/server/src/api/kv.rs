@@ -1,4 +1,4 @@
-//! Service KV (etcd `server/etcdserver/api/v3rpc/key.go`, `quota.go`, `server/etcdserver/v3_server.go`).
+//! The KV service (etcd `server/etcdserver/api/v3rpc/key.go`, `quota.go`, `server/etcdserver/v3_server.go`).
 
 use crate::auth::AuthInfo;
 use crate::member::{Applied, Member, put_cost, txn_cost};
@@ -7,7 +7,7 @@ use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status};
 
-/// What cannot happen unless the apply loop answers a request with another's answer.
+/// Returns the error for an apply result that does not match its request, which indicates a bug.
 pub(super) fn mismatched() -> Status {
     Status::new(Code::Internal, "etcdserver: unexpected apply result")
 }
@@ -107,7 +107,7 @@ pub(super) async fn compact(
     let req = InternalRaftRequest { compaction: Some(r), ..Default::default() };
     let Applied::Compaction(mut resp) = m.raft_request(ctx, req).await? else { return Err(mismatched()) };
     if r.physical {
-        // The rows are gone and that is on disk.
+        // Wait until the rows are deleted and the deletion is durable.
         let gone = || {
             let s = m.store.borrow();
             s.finished_compaction() >= Some(r.revision) && s.pending_writes() == 0

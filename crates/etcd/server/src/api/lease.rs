@@ -1,5 +1,7 @@
-//! Service Lease (etcd `server/etcdserver/api/v3rpc/lease.go`, `server/etcdserver/v3_server.go`,
-//! `server/lease/leasehttp`): grants and revocations go through Raft, renewals and remaining times through the leader.
+//! The Lease service (etcd `server/etcdserver/api/v3rpc/lease.go`, `server/etcdserver/v3_server.go`,
+//! `server/lease/leasehttp`).
+//!
+//! Grants and revocations go through Raft. Renewals and TTL queries are forwarded to the leader.
 
 use super::kv::mismatched;
 use super::{Call, http};
@@ -14,17 +16,17 @@ use wire::etcdserverpb::*;
 use wire::leasepb::{LeaseInternalRequest, LeaseInternalResponse};
 use wire::rpc::{Status, errors};
 
-/// Wait between attempts to reach the leader.
+/// Delay between attempts to reach the leader.
 const RETRY: Duration = Duration::from_millis(50);
-/// How long an expired lease may take to be revoked before a renewal gives up waiting.
+/// How long a renewal waits for an expired lease to be revoked.
 const EXPIRED_WAIT: Duration = Duration::from_secs(1);
 
-/// With authentication on, only users may ask.
+/// Rejects anonymous callers if authentication is enabled.
 pub(super) fn require_user(m: &Member, who: &AuthInfo) -> Result<(), Status> {
     if m.auth.borrow().enabled() && who.user.is_empty() { Err(errors::USER_EMPTY.into()) } else { Ok(()) }
 }
 
-/// Who sees a lease's keys must be allowed to read them.
+/// Checks that the caller may read every key attached to a lease.
 fn may_read_keys(m: &Member, who: &AuthInfo, id: i64) -> Result<(), Status> {
     let (auth, store) = (m.auth.borrow(), m.store.borrow());
     if auth.admin(who).is_ok() {
@@ -92,7 +94,7 @@ pub(super) async fn keep_alive(call: &mut Call) -> Result<(), Status> {
     Ok(())
 }
 
-/// Renews a lease here or at the leader.
+/// Renews a lease, forwarding the request to the leader if necessary.
 async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
     let deadline = m.sim.now() + m.shared.config.request_timeout();
     while m.sim.now() < deadline {
@@ -115,7 +117,7 @@ async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
     Err(if m.raft.lead.get() == raft::NONE { errors::NO_LEADER } else { errors::TIMEOUT }.into())
 }
 
-/// Renews as the primary; `None` when it is not (any more).
+/// Renews a lease locally. Returns `None` if the caller should retry.
 pub(super) async fn renew_here(m: &Rc<Member>, id: i64) -> Option<Result<i64, Status>> {
     let now = m.nanos();
     let renewal = m.store.borrow_mut().lessor_mut().renew(id, now);
@@ -164,7 +166,7 @@ pub(super) async fn time_to_live(
     Err(if m.raft.lead.get() == raft::NONE { errors::NO_LEADER } else { errors::TIMEOUT }.into())
 }
 
-/// Answers as the primary. An unknown lease has TTL -1, which is no error.
+/// Reads a lease's TTL from the local lessor. An unknown lease has a TTL of -1.
 pub(super) fn time_to_live_here(m: &Member, r: &LeaseTimeToLiveRequest) -> LeaseTimeToLiveResponse {
     let header = Some(m.header(0));
     let store = m.store.borrow();

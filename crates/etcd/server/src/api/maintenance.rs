@@ -1,5 +1,6 @@
-//! Service Maintenance (etcd `server/etcdserver/api/v3rpc/maintenance.go`). Of downgrades only the check whether one could
-//! be made is modelled here.
+//! The Maintenance service (etcd `server/etcdserver/api/v3rpc/maintenance.go`).
+//!
+//! Not modelled here: downgrades, apart from validation.
 
 use super::Call;
 use super::kv::mismatched;
@@ -81,7 +82,7 @@ pub(super) async fn hash(m: &Rc<Member>, who: &AuthInfo, _: HashRequest) -> Resu
     Ok(HashResponse { header: Some(m.header(0)), hash })
 }
 
-/// The file of records is rewritten without what was replaced; the sizes are estimates of what bbolt would need.
+/// Defragments the backend, releasing the space freed by compaction.
 pub(super) async fn defragment(
     m: &Rc<Member>,
     who: &AuthInfo,
@@ -119,7 +120,7 @@ pub(super) async fn move_leader(
     Ok(MoveLeaderResponse::default())
 }
 
-/// Whether the cluster could go back to a version: only to the minor version before its own.
+/// Validates a downgrade. Only the previous minor version is a valid target.
 pub(super) async fn downgrade(
     m: &Rc<Member>,
     who: &AuthInfo,
@@ -133,7 +134,7 @@ pub(super) async fn downgrade(
     };
     let cluster = m.membership.borrow().cluster_version.clone().and_then(|v| minor(&v));
     let (major, now) = cluster.ok_or(errors::CLUSTER_VERSION_UNAVAILABLE)?;
-    // There is never one to cancel, which the original does not mind.
+    // As in etcd, canceling succeeds even if no downgrade is in progress.
     if r.action == downgrade_request::DowngradeAction::Cancel as i32 {
         return Ok(DowngradeResponse { header: None, version: format!("{major}.{now}") });
     }
@@ -147,10 +148,10 @@ pub(super) async fn downgrade(
     Ok(DowngradeResponse { header: None, version: format!("{major}.{now}") })
 }
 
-/// Bytes of one message of a snapshot (etcd `snapshotSendBufferSize`).
+/// Size in bytes of a snapshot chunk (etcd `snapshotSendBufferSize`).
 const CHUNK: usize = 32 * 1024;
 
-/// The backend as a bbolt file, then its SHA-256.
+/// Streams the backend as a bbolt file, followed by its SHA-256.
 pub(super) async fn snapshot(call: &mut Call, who: &AuthInfo) -> Result<(), Status> {
     let m = call.m.clone();
     m.auth.borrow().admin(who)?;

@@ -1,6 +1,6 @@
-//! A member's side of its connections: gRPC calls and HTTP endpoints on the client URL, peer endpoints on the peer URL.
+//! Accepts connections and dispatches gRPC calls (etcd `server/etcdserver/api`).
 //!
-//! One port serves both protocols, as in etcd: what begins like an HTTP/1.1 request is one.
+//! As in etcd, the client port serves both gRPC and HTTP/1.1, selected by the first bytes of the connection.
 
 mod auth;
 mod cluster;
@@ -28,16 +28,16 @@ use wire::grpc::{
 };
 use wire::rpc::{Code, Status, errors};
 
-/// Election timeouts without a leader after which streams that require one are cut.
+/// Number of election timeouts without a leader after which streams that require one are closed.
 const MAX_NO_LEADER: u32 = 3;
 
-/// The open ports of a member: for clients, for other members.
+/// A member's client and peer listeners.
 pub(crate) struct Ports {
     clients: Listener,
     peers: Listener,
 }
 
-/// Listens on the member's URLs. Connections wait until [`serve`] takes them.
+/// Listens on the member's URLs. Connections queue until [`serve`] is called.
 pub(crate) fn listen(shared: &Shared, index: usize) -> Ports {
     let peer = shared.peer(index);
     let addr = |url: &str| url.strip_prefix("http://").unwrap_or(url).to_owned();
@@ -48,7 +48,7 @@ pub(crate) fn listen(shared: &Shared, index: usize) -> Ports {
     }
 }
 
-/// Serves the connections that come to a member's ports.
+/// Spawns the accept loops.
 pub(crate) fn serve(m: &Rc<Member>, ports: Ports) {
     let (c, p) = (m.clone(), m.clone());
     m.process.spawn(async move {
@@ -63,13 +63,13 @@ pub(crate) fn serve(m: &Rc<Member>, ports: Ports) {
     });
 }
 
-/// One message of a call with the trace context beside it.
+/// A request message and its trace context.
 pub(crate) struct Incoming {
     body: Bytes,
     ctx: Option<Ctx>,
 }
 
-/// The server's end of a call.
+/// The server side of a gRPC call.
 pub(crate) struct Call {
     pub m: Rc<Member>,
     conn: Conn,
@@ -154,7 +154,7 @@ fn open(m: &Rc<Member>, conn: &Conn, stream: u32, headers: &Headers) -> Open {
     Open { tx, messages: Messages::new(largest), task }
 }
 
-/// Runs a call to its end and answers.
+/// Runs a call under its deadline and sends the final status.
 async fn run(mut call: Call, timeout: Option<Duration>) {
     let m = call.m.clone();
     let requires_leader = call.requires_leader;
@@ -240,7 +240,7 @@ async fn dispatch(call: &mut Call) -> Result<(), Status> {
     }
 }
 
-/// Ends when the member has known no leader for three election timeouts; never if the call does not require one.
+/// Completes after three election timeouts without a leader. Never completes unless `required` is set.
 async fn no_leader_for_long(m: &Member, required: bool) {
     let mut without = 0;
     loop {
@@ -256,10 +256,10 @@ async fn no_leader_for_long(m: &Member, required: bool) {
 }
 
 impl Call {
-    /// The next message of the client; `None` after its last.
+    /// Receives the next request, or `None` once the client has half-closed the stream.
     ///
     /// # Errors
-    /// A message that is too large or malformed.
+    /// The message is too large or malformed.
     pub(crate) async fn next<Req: Message + Default>(
         &mut self,
     ) -> Result<Option<(Req, Option<Ctx>)>, Status> {
@@ -270,7 +270,7 @@ impl Call {
         }
     }
 
-    /// Sends a message of a streamed answer.
+    /// Sends one message of a streaming response.
     pub(crate) fn send<Resp: Message>(&mut self, resp: &Resp, ctx: Option<Ctx>) {
         let mut frames = self.opening();
         frames.extend(Frame::data(self.stream, encode_message(resp), false));
@@ -290,7 +290,7 @@ impl Call {
         let _ = self.conn.send_now(bytes, ctx); // a lost connection ends the call from the other side
     }
 
-    /// A call of one request and one answer.
+    /// Serves a unary call with the handler `f`.
     async fn unary<Req, Resp, F>(&mut self, f: impl FnOnce(Option<Ctx>, Req) -> F) -> Result<(), Status>
     where
         Req: Message + Default,
@@ -314,7 +314,7 @@ impl Call {
         Ok(())
     }
 
-    /// The stage of the answer on its way back.
+    /// Records the response stage of a traced request.
     async fn answer_stage(&self, ctx: Option<Ctx>, message: &Bytes) -> Option<Ctx> {
         let ctx = ctx?;
         let span = self.m.sim.stage(&ctx, sim::Stage::TxnResponse, self.m.name()).await;
@@ -329,7 +329,7 @@ impl Call {
         *self.m.metrics.handled.borrow_mut().entry(key).or_default() += 1;
     }
 
-    /// Ends the call with a status; nothing if it has ended.
+    /// Sends the final status, unless the call has already ended.
     fn end(&mut self, status: Result<(), Status>) {
         if self.stream == 0 {
             return;

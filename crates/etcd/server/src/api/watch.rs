@@ -1,4 +1,5 @@
-//! Service Watch: one stream of a client is one watch stream of the store (etcd `server/etcdserver/api/v3rpc/watch.go`).
+//! The Watch service (etcd `server/etcdserver/api/v3rpc/watch.go`). Each call maps to one watch stream of the
+//! store.
 
 use super::Call;
 use crate::notify::Notify;
@@ -10,12 +11,12 @@ use wire::etcdserverpb::watch_request::RequestUnion;
 use wire::etcdserverpb::{WatchRequest, WatchResponse};
 use wire::rpc::Status;
 
-/// Watchers that asked for it are told the revision when nothing happened for so long, and up to a tenth longer.
+/// Interval between progress notifications to idle watchers, before up to 10% of jitter.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(600);
-/// Followed writes of one response that get a span each.
+/// Maximum number of events traced per response.
 const FOLLOWED: usize = 16;
 
-/// Closes the store's stream however the call ends.
+/// Closes the store's watch stream when the call ends.
 struct StoreStream {
     m: Rc<crate::member::Member>,
     id: mvcc::StreamId,
@@ -78,14 +79,13 @@ pub(super) async fn serve(call: &mut Call) -> Result<(), Status> {
     }
 }
 
-/// What a stream waits for.
 enum Next {
     Request(Option<WatchRequest>),
     Responses(u64),
     Progress,
 }
 
-/// The answer to a watch of keys that the user may not read.
+/// Authorizes a create request. Returns the cancellation to send if access is denied.
 async fn refused(call: &Call, req: &WatchRequest) -> Result<Option<WatchResponse>, Status> {
     let m = &call.m;
     let Some(RequestUnion::CreateRequest(r)) = &req.request_union else { return Ok(None) };
@@ -105,7 +105,7 @@ async fn refused(call: &Call, req: &WatchRequest) -> Result<Option<WatchResponse
     }))
 }
 
-/// The stage of followed writes whose events are about to be sent. The context of the last goes beside the message.
+/// Records the watch stage of each traced write in a response, and returns the context of the last one.
 async fn stage(call: &Call, r: &WatchResponse) -> Option<Ctx> {
     let m = &call.m;
     let mut last = None;

@@ -1,8 +1,9 @@
-//! Users, roles, permissions and whether they count (etcd `server/auth/store.go`, `server/etcdserver/apply/apply_auth.go`).
+//! Authentication and role-based access control (etcd `server/auth/store.go`,
+//! `server/etcdserver/apply/apply_auth.go`).
 //!
-//! Every member holds the same state, since every change comes as a Raft entry; the rows of buckets `auth`, `authUsers` and
-//! `authRoles` hold it too. A request carries the user's name and the revision of this state at which it was proposed, so that
-//! one which was decided on old permissions is refused when it is applied.
+//! All changes go through Raft and are persisted in the `auth`, `authUsers` and `authRoles` buckets. Each
+//! proposal carries the user name and the current auth revision, and is rejected at apply time if permissions
+//! have changed since.
 
 pub(crate) mod password;
 mod permission;
@@ -24,7 +25,7 @@ const ROOT: &str = "root";
 const ENABLED: &[u8] = b"authEnabled";
 const REVISION: &[u8] = b"authRevision";
 
-/// Who asks: nobody (revision 0), or a user as of a revision of this store.
+/// The caller's identity as of an auth revision. The default value is anonymous.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct AuthInfo {
     pub user: String,
@@ -32,13 +33,13 @@ pub(crate) struct AuthInfo {
 }
 
 impl AuthInfo {
-    /// The server itself, where its own work needs the right.
+    /// Returns the identity that the server uses for its own requests.
     pub(crate) fn root() -> AuthInfo {
         AuthInfo { user: ROOT.to_owned(), revision: 0 }
     }
 }
 
-/// What an applied request of service Auth answered, without its header.
+/// The result of an applied Auth request, without the response header.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Answer {
     Done,
@@ -48,7 +49,6 @@ pub(crate) enum Answer {
     Permissions(Vec<Permission>),
 }
 
-/// See the module's text.
 #[derive(Default)]
 pub(crate) struct AuthStore {
     enabled: bool,
@@ -58,7 +58,8 @@ pub(crate) struct AuthStore {
     tokens: Tokens,
 }
 
-/// A password for a user who has none, or none for one who needs it. No error of the API, so clients see it as unknown.
+/// Returns the error for a password login by a passwordless user. etcd maps it to no gRPC code, so clients
+/// see `Unknown`.
 fn no_password_user() -> Status {
     Status::new(Code::Unknown, "auth: authentication failed, password was given for no password user")
 }
@@ -68,7 +69,7 @@ fn text(b: &[u8]) -> String {
 }
 
 impl AuthStore {
-    /// What a backend holds. A new one gets revision 1.
+    /// Loads the store from a backend. A new store starts at revision 1.
     pub(crate) fn restore(backend: &Backend, tx: &mut BatchTx) -> AuthStore {
         let enabled = backend.get(Bucket::Auth, ENABLED).is_some_and(|v| v[..] == [1]);
         let revision = backend.get(Bucket::Auth, REVISION).and_then(|v| v[..].try_into().ok());
@@ -110,19 +111,19 @@ impl AuthStore {
         self.roles.insert(text(&role.name), role);
     }
 
-    /// The same user as of now.
+    /// Returns the same user at the current auth revision.
     pub(crate) fn now(&self, who: &AuthInfo) -> AuthInfo {
         let revision = if who.user.is_empty() { 0 } else { self.revision };
         AuthInfo { user: who.user.clone(), revision }
     }
 
-    /// Who presents a token; `None` if it is unknown or has expired.
+    /// Resolves a token to its user. Returns `None` if the token is unknown or expired.
     pub(crate) fn token_user(&mut self, token: &str, now: Time) -> Option<AuthInfo> {
         let user = self.tokens.user(token, now)?;
         Some(AuthInfo { user, revision: self.revision })
     }
 
-    /// Checks a password; the revision at which it was right.
+    /// Verifies a password and returns the auth revision at which it was checked.
     pub(crate) fn check_password(&self, name: &str, password: &str) -> Result<u64, Status> {
         if !self.enabled {
             return Err(errors::AUTH_NOT_ENABLED.into());
@@ -137,7 +138,7 @@ impl AuthStore {
         Ok(self.revision)
     }
 
-    /// Whether somebody may do what only the role root may.
+    /// Checks that the caller has the root role.
     pub(crate) fn admin(&self, who: &AuthInfo) -> Result<(), Status> {
         if !self.enabled {
             return Ok(());
@@ -171,7 +172,7 @@ impl AuthStore {
         if is_root(user) || Ranges::of(of_kind).cover(key, end) { Ok(()) } else { Err(denied()) }
     }
 
-    /// Whether somebody may read a range.
+    /// Checks that the caller may read a range.
     pub(crate) fn may_read(&self, who: &AuthInfo, key: &[u8], end: &[u8]) -> Result<(), Status> {
         self.permitted(who, key, end, false)
     }
@@ -182,7 +183,7 @@ impl AuthStore {
         if r.prev_kv { self.may_read(who, &r.key, &[]) } else { Ok(()) }
     }
 
-    /// A lease may be used or revoked only by who may write all its keys.
+    /// Checks that the caller may write every key attached to a lease.
     pub(crate) fn may_use_lease(&self, who: &AuthInfo, id: i64, lessor: &mvcc::Lessor) -> Result<(), Status> {
         if self.admin(who).is_ok() {
             return Ok(());
@@ -196,7 +197,7 @@ impl AuthStore {
         if r.prev_kv { self.may_read(who, &r.key, &r.range_end) } else { Ok(()) }
     }
 
-    /// Whether somebody may do everything in a transaction, whichever branch runs.
+    /// Checks that the caller may perform the comparisons and both branches of a transaction.
     pub(crate) fn may_txn(
         &self,
         who: &AuthInfo,
@@ -221,7 +222,7 @@ impl AuthStore {
         Ok(())
     }
 
-    /// Whether the user of an entry may do what it asks.
+    /// Authorizes a committed request as the user named in its header.
     pub(crate) fn check(&self, r: &InternalRaftRequest, lessor: &mvcc::Lessor) -> Result<(), Status> {
         if !self.enabled {
             return Ok(());
@@ -257,7 +258,7 @@ impl AuthStore {
         if let Some(l) = &r.lease_revoke {
             return self.may_use_lease(&who, l.id, lessor);
         }
-        // Everybody may look at himself and at his roles.
+        // Users may always read their own account and roles.
         if let Some(u) = &r.auth_user_get {
             return if u.name == who.user { Ok(()) } else { self.admin(&who) };
         }
@@ -268,8 +269,8 @@ impl AuthStore {
         Ok(())
     }
 
-    /// Carries out a request of service Auth; `None` if it is none. `index` is that of its entry, `permitted` what
-    /// [`AuthStore::check`] said.
+    /// Applies an Auth request, or returns `None` for other requests. `index` is the entry's log index and
+    /// `permitted` is the result of [`AuthStore::check`].
     pub(crate) fn apply(
         &mut self,
         tx: &mut BatchTx,
@@ -474,7 +475,7 @@ impl AuthStore {
         }
         let mut role = self.roles.get(&r.name).ok_or(errors::ROLE_NOT_FOUND)?.clone();
         let all = &mut role.key_permission;
-        // Only the first range that begins at this key is looked at, as in the original.
+        // As in etcd, only the first permission that starts at this key is considered.
         let at = all.partition_point(|p| p.key < perm.key);
         match all.get_mut(at).filter(|p| p.key == perm.key && p.range_end == perm.range_end) {
             Some(same) => same.perm_type = perm.perm_type,

@@ -20,7 +20,7 @@ fn alphabet() -> GeneralPurpose {
 }
 
 fn bcrypt(cost: u32, salt: &[u8], password: &[u8]) -> [u8; 24] {
-    // The password counts with its final zero, and only its first 72 bytes.
+    // bcrypt uses the NUL-terminated password, truncated to 72 bytes.
     let mut key = password.to_vec();
     key.push(0);
     key.truncate(72);
@@ -43,19 +43,19 @@ fn bcrypt(cost: u32, salt: &[u8], password: &[u8]) -> [u8; 24] {
     out
 }
 
-/// The hash with its parameters, `$2a$10$…`, in standard base64: as it travels.
+/// Hashes a password. Returns the `$2a$10$…` string in base64, as carried in Raft entries.
 pub(crate) fn hash(password: &str, salt: [u8; SALT]) -> String {
     let digest = bcrypt(COST, &salt, password.as_bytes());
     let text = format!("$2a${COST:02}${}{}", alphabet().encode(salt), alphabet().encode(&digest[..DIGEST]));
     general_purpose::STANDARD.encode(text)
 }
 
-/// From base64 to the text that is stored; empty if it is none.
+/// Decodes the output of [`hash`] to the stored form. Returns empty bytes if it is invalid.
 pub(super) fn decode(travelling: &str) -> Bytes {
     general_purpose::STANDARD.decode(travelling).unwrap_or_default().into()
 }
 
-/// Whether a password fits a stored hash.
+/// Returns whether a password matches a stored hash.
 pub(super) fn verify(password: &[u8], stored: &[u8]) -> bool {
     let Ok(text) = core::str::from_utf8(stored) else { return false };
     let mut parts = text.split('$').skip(1);

@@ -2,13 +2,13 @@
 
 use wire::authpb::Permission;
 
-/// Whether a permission's range makes sense: a key, and an end that is empty (only that key), greater, or one zero byte
-/// (everything from the key on).
+/// Returns whether a permission's range is valid: the key is not empty, and the end is empty, `\0` or greater
+/// than the key.
 pub(super) fn valid(key: &[u8], end: &[u8]) -> bool {
     !key.is_empty() && (end.is_empty() || end == [0] || key < end)
 }
 
-/// Half-open ranges, by their beginning; `None` has no end.
+/// Half-open ranges sorted by start. An end of `None` is unbounded.
 pub(super) struct Ranges(Vec<(Vec<u8>, Option<Vec<u8>>)>);
 
 fn range(key: &[u8], end: &[u8]) -> (Vec<u8>, Option<Vec<u8>>) {
@@ -27,7 +27,7 @@ impl Ranges {
         Ranges(all)
     }
 
-    /// Whether the ranges together hold all of this one.
+    /// Returns whether the union of the ranges contains the given range.
     pub(super) fn cover(&self, key: &[u8], end: &[u8]) -> bool {
         let (mut from, to) = range(key, end);
         for (begin, stop) in &self.0 {

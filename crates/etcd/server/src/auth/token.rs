@@ -1,18 +1,17 @@
-//! Simple tokens: a random word and the index of the entry that made it known to every member
-//! (etcd `server/auth/simple_token.go`).
+//! Simple tokens of the form `<random letters>.<log index>` (etcd `server/auth/simple_token.go`).
 
 use core::time::Duration;
 use sim::Time;
 use std::collections::BTreeMap;
 
-/// A token that was not used for so long is forgotten (`--auth-token-ttl`).
+/// Idle time after which a token expires (`--auth-token-ttl`).
 const TTL: Duration = Duration::from_secs(300);
 
-/// Tokens, whose they are, and when they were used last.
+/// Maps each token to its user and its time of last use.
 #[derive(Default)]
 pub(super) struct Tokens(BTreeMap<String, (String, Time)>);
 
-/// The index in a token: nobody knows it before that entry is applied.
+/// Extracts the log index from a token. A member only recognizes the token after applying that entry.
 pub(crate) fn index(token: &str) -> Option<u64> {
     match token.split('.').collect::<Vec<_>>()[..] {
         [_, index] => index.parse().ok(),

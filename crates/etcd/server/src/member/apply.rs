@@ -1,8 +1,8 @@
-//! Applying committed entries in order (etcd `server/etcdserver/apply`).
+//! Applies committed entries in order (etcd `server/etcdserver/apply`).
 //!
-//! An entry that the backend has already (its index is not above the consistent index read at the start) changes nothing but
-//! Raft's configuration. The chain of appliers is etcd's: a CORRUPT alarm refuses, a NOSPACE alarm refuses what needs space,
-//! then the store.
+//! Entries at or below the consistent index are already in the backend, so replaying them only updates Raft's
+//! configuration. As in etcd's applier chain, the CORRUPT alarm rejects all writes and the NOSPACE alarm
+//! rejects those that need space.
 
 use super::propose::{Applied, put_cost, txn_cost};
 use super::{Apply, CLUSTER_VERSION, Member, conf_change, stored_alarms};
@@ -38,7 +38,7 @@ pub(super) async fn apply_loop(m: Rc<Member>, mut rx: mpsc::UnboundedReceiver<Ap
     }
 }
 
-/// Replaces everything by a snapshot from the leader. What was applied and not committed to the backend goes with it.
+/// Replaces the member's state with a snapshot from the leader, discarding uncommitted backend writes.
 fn install(m: &Member, snapshot: &Snapshot) {
     let meta = &snapshot.metadata;
     m.store.borrow_mut().take_writes();
@@ -123,8 +123,8 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     m.wake_watchers();
 }
 
-/// Passes a stage. Somebody waits for the member that was asked, so there it takes its time and can be held; the others apply
-/// beside it, each stage in an event of its own.
+/// Enters a traced stage. Stage latency and holds only apply on the member that serves the client; the others
+/// just yield, so that each stage is a separate event.
 async fn enter(m: &Rc<Member>, ctx: &sim::Ctx, stage: Stage, mine: bool) -> sim::Span {
     if mine {
         return m.sim.stage(ctx, stage, m.name()).await;
@@ -168,7 +168,8 @@ fn answer(m: &Member, id: u64, outcome: super::Outcome) {
     }
 }
 
-/// Carries a request out. `wanted`: somebody here waits for the answer.
+/// Executes a request against the store. `needs_response` is true if a local client is waiting for the
+/// result.
 fn execute(m: &Member, req: InternalRaftRequest, index: u64, wanted: bool, fresh: bool) -> super::Outcome {
     if !fresh {
         return Ok(Applied::Nothing);

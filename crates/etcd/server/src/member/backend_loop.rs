@@ -1,4 +1,4 @@
-//! What runs beside the apply loop on the store: backend commits, compaction's batches, history for watchers.
+//! Background tasks of the store: backend commits, compaction batches and watcher syncing.
 
 use super::Member;
 use crate::backend::FILE;
@@ -7,13 +7,13 @@ use mvcc::backend::meta;
 use mvcc::{Bucket, CompactionStep};
 use std::rc::Rc;
 
-/// The longest that an applied change waits for its commit (`--backend-batch-interval`).
+/// Maximum delay before an applied change is committed (`--backend-batch-interval`).
 const COMMIT_INTERVAL: Duration = Duration::from_millis(100);
-/// Operations after which a commit does not wait for the interval (`--backend-batch-limit`).
+/// Number of pending writes that triggers an early commit (`--backend-batch-limit`).
 const COMMIT_OPERATIONS: u64 = 10_000;
 /// Pause between two batches of a compaction (`--compaction-sleep-interval`).
 const COMPACTION_PAUSE: Duration = Duration::from_millis(10);
-/// How often watchers that need history are served.
+/// Interval between passes over unsynced watchers.
 const SYNC_INTERVAL: Duration = Duration::from_millis(100);
 
 pub(super) async fn commit_loop(m: Rc<Member>) {
@@ -57,7 +57,7 @@ pub(super) async fn commit_loop(m: Rc<Member>) {
     }
 }
 
-/// Takes the rows of a compaction away, batch by batch.
+/// Runs the scheduled compactions to completion, one batch at a time.
 async fn compaction(m: Rc<Member>) {
     loop {
         let step = m.store.borrow_mut().compaction_step(mvcc::COMPACTION_BATCH);
@@ -76,7 +76,7 @@ pub(super) async fn watch_sync_loop(m: Rc<Member>) {
     loop {
         let mut left = m.store.borrow().unsynced_watchers();
         if left > 0 {
-            // The original looks every so often; a new watcher waits half of that on average.
+            // etcd polls at a fixed interval, so a new watcher waits half of it on average.
             m.sim.sleep(SYNC_INTERVAL / 2).await;
         }
         while left > 0 {
@@ -97,12 +97,12 @@ pub(super) async fn watch_sync_loop(m: Rc<Member>) {
 }
 
 impl Member {
-    /// Whether something waits to be committed.
+    /// Returns whether there are uncommitted changes.
     fn dirty(&self) -> bool {
         self.store.borrow().pending_writes() > 0 || self.raft.applied.get() > self.committed_index.get()
     }
 
-    /// Writes the batch; durable after an fsync. The consistent index it carries.
+    /// Writes the pending batch and returns its consistent index. The batch is durable only after an fsync.
     pub(crate) fn commit(&self) -> u64 {
         let mut store = self.store.borrow_mut();
         let index = self.raft.applied.get().max(self.committed_index.get());

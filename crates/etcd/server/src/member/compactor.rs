@@ -1,4 +1,4 @@
-//! History that is forgotten by itself: `--auto-compaction-retention` (etcd `server/etcdserver/api/v3compactor`).
+//! Automatic compaction, enabled by `--auto-compaction-retention` (etcd `server/etcdserver/api/v3compactor`).
 
 use super::Member;
 use crate::auth::AuthInfo;
@@ -9,12 +9,12 @@ use std::rc::Rc;
 use wire::etcdserverpb::{CompactionRequest, InternalRaftRequest};
 
 const HOUR: Duration = Duration::from_secs(3600);
-/// How often revisions are counted.
+/// Interval between compactions in revision mode.
 const COUNTED: Duration = Duration::from_secs(300);
-/// A period is looked at in so many parts.
+/// Revision samples per period in periodic mode.
 const PARTS: u32 = 10;
 
-/// Compacts as long as the member runs, when it leads.
+/// Proposes compactions whenever this member is the leader.
 pub(super) async fn compaction_loop(m: Rc<Member>, keep: Retention) {
     match keep {
         Retention::Time(period) => periodic(&m, period).await,
@@ -31,7 +31,8 @@ pub(super) async fn compaction_loop(m: Rc<Member>, keep: Retention) {
     }
 }
 
-/// Notes the revision ten times in a period (or in an hour, if that is shorter), and compacts up to the one of a period ago.
+/// Samples the revision ten times per period (or per hour, if shorter) and compacts to the sample taken one
+/// period ago.
 async fn periodic(m: &Rc<Member>, period: Duration) {
     let step = period.min(HOUR) / PARTS;
     let noted = (period.as_nanos() / step.as_nanos().max(1)) as usize + 1;
@@ -54,7 +55,7 @@ async fn periodic(m: &Rc<Member>, period: Duration) {
     }
 }
 
-/// True when nothing older is left.
+/// Proposes a compaction. Returns true if it succeeded or the revision was already compacted.
 async fn compact(m: &Rc<Member>, revision: i64) -> bool {
     let compaction = Some(CompactionRequest { revision, ..Default::default() });
     let request = InternalRaftRequest { compaction, ..Default::default() };

@@ -1,4 +1,4 @@
-//! Changes of the membership: asked for, allowed or refused, applied (etcd `server/etcdserver/server.go`, `configure`;
+//! Proposes, validates and applies membership changes (etcd `server/etcdserver/server.go`, `configure`;
 //! `api/membership/cluster.go`).
 
 use super::{Applied, Member, Outcome, PeerState};
@@ -11,20 +11,20 @@ use sim::Time;
 use wire::raftpb::*;
 use wire::rpc::{Code, Status, errors};
 
-/// Peers count as healthy when they were connected for so long.
+/// How long a peer must have been connected to count as healthy.
 const HEALTH_INTERVAL: Duration = Duration::from_secs(5);
-/// A removed member lives on for so long, so that the others learn of it.
+/// Delay before a removed member stops, so that the others can learn of the removal.
 const STOP_DELAY: Duration = Duration::from_secs(1);
-/// A learner may be promoted when it has this part of the leader's log, in tenths.
+/// The share of the leader's log, in tenths, that a learner needs before promotion.
 const READY_TENTHS: u64 = 9;
 /// `--max-learners`
 const MAX_LEARNERS: usize = 1;
 
 impl Member {
-    /// Sends a change through the log and waits until it is applied here: the members after it.
+    /// Proposes a configuration change, waits until it is applied locally and returns the new member list.
     ///
     /// # Errors
-    /// The rule that the change breaks; that there is no leader to take it.
+    /// The change is invalid, or Raft dropped the proposal.
     pub(crate) async fn configure(
         &self,
         mut change: ConfChange,
@@ -49,14 +49,14 @@ impl Member {
         since.is_some_and(|t: Time| self.sim.now() - t > interval)
     }
 
-    /// Voters that are reachable, this one included.
+    /// Counts the healthy voters, including this member.
     fn healthy(&self) -> usize {
         let (peers, members) = (self.peers.borrow(), self.membership.borrow());
         let here = |id: &u64| *id == self.id || self.connected_for(peers.get(id), HEALTH_INTERVAL);
         members.voters().filter(|m| here(&m.id)).count()
     }
 
-    /// Whether the cluster would be safe with one more member.
+    /// Checks that adding a member would not lose quorum.
     pub(crate) fn may_add(&self, learner: bool) -> Result<(), Status> {
         let voters = self.membership.borrow().voters().count();
         let started = self.membership.borrow().started();
@@ -69,7 +69,7 @@ impl Member {
         Ok(())
     }
 
-    /// Whether the cluster would be safe without a member.
+    /// Checks that removing a member would not lose quorum.
     pub(crate) fn may_remove(&self, id: u64) -> Result<(), Status> {
         let members = self.membership.borrow();
         if members.members.get(&id).is_some_and(|m| m.is_learner) {
@@ -88,7 +88,7 @@ impl Member {
         Ok(())
     }
 
-    /// Whether a learner may get a vote. Only a leader knows.
+    /// Checks that a learner has caught up and can be promoted. Fails unless this member is the leader.
     pub(crate) fn may_promote(&self, id: u64) -> Result<(), Status> {
         let progress = self.node.borrow().status().progress;
         let Some(leader) = progress.get(&self.id) else { return Err(errors::NOT_LEADER.into()) };
@@ -97,7 +97,7 @@ impl Member {
             return Err(errors::LEARNER_NOT_READY.into());
         }
         let members = self.membership.borrow();
-        // The one to be promoted counts as started.
+        // The learner counts as started.
         if members.started() + 1 < majority(members.voters().count() + 1) {
             return Err(errors::MEMBER_NOT_ENOUGH_STARTED.as_sent());
         }
@@ -105,12 +105,11 @@ impl Member {
     }
 }
 
-/// Fewest of `n` that outvote the rest.
 fn majority(n: usize) -> usize {
     n / 2 + 1
 }
 
-/// Checks a committed change against the members as they are now.
+/// Validates a committed change against the current membership.
 fn validate(members: &Membership, change: &ConfChange, info: Option<&MemberInfo>) -> Result<(), Status> {
     let known = members.members.get(&change.node_id);
     let taken = |info: &MemberInfo| {
@@ -146,12 +145,12 @@ fn validate(members: &Membership, change: &ConfChange, info: Option<&MemberInfo>
     }
 }
 
-/// Applies a committed change to Raft's configuration and, if it is `fresh`, to the members and their rows.
+/// Applies a committed change to Raft and, if `should_apply` is set, to the membership and the backend.
 pub(super) fn apply(m: &Member, change: &ConfChange, fresh: bool) -> Outcome {
     let info = change.context.as_deref().and_then(MemberInfo::from_json);
     let valid = if fresh { validate(&m.membership.borrow(), change, info.as_ref()) } else { Ok(()) };
     if let Err(refused) = valid {
-        // Raft must hear of every change; one for nobody changes nothing.
+        // Raft must be notified of every committed change. Node ID 0 makes it a no-op.
         m.node.borrow_mut().apply_conf_change(&ConfChange { node_id: raft::NONE, ..change.clone() });
         return Err(refused);
     }
@@ -186,12 +185,12 @@ pub(super) fn apply(m: &Member, change: &ConfChange, fresh: bool) -> Outcome {
     Ok(Applied::Members(members.list()))
 }
 
-/// A member that was removed ends by itself.
+/// Schedules the shutdown of a removed member.
 fn stop_later(m: &Member) {
     let text = "the member has been permanently removed from the cluster";
     m.shared.log(m.index, "ERROR", text.to_owned());
     let (shared, index, sim) = (m.shared.clone(), m.index, m.sim.clone());
-    // Another process, since this one ends.
+    // Run in another process, because stopping this one cancels its tasks.
     sim.clone().process("init").spawn(async move {
         sim.sleep(STOP_DELAY).await;
         let peer = shared.peer(index);
@@ -201,7 +200,7 @@ fn stop_later(m: &Member) {
     });
 }
 
-/// Go's JSON of a raftpb.ConfState.
+/// Encodes a `ConfState` as Go's `encoding/json` does.
 fn conf_state_json(c: &wire::raftpb::ConfState) -> String {
     let list = |ids: &[u64]| ids.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
     let mut out = format!("{{\"voters\":[{}]", list(&c.voters));

@@ -1,4 +1,4 @@
-//! The primary's clock: leases that have run out are revoked through the log (etcd `server/lease/lessor.go`,
+//! Revokes expired leases through Raft while this member is the leader (etcd `server/lease/lessor.go`,
 //! `server/etcdserver/server.go`, `revokeExpiredLeases`).
 
 use super::Member;
@@ -8,7 +8,7 @@ use mvcc::lease::{EXPIRED_PER_SCAN, EXPIRED_RETRY_NANOS, EXPIRY_SCAN_NANOS};
 use std::rc::Rc;
 use wire::etcdserverpb::{InternalRaftRequest, LeaseRevokeRequest};
 
-/// Revocations that may be on their way at once.
+/// Maximum number of concurrent revocations.
 const MAX_PENDING: usize = 16;
 
 pub(super) async fn expiry_loop(m: Rc<Member>) {
@@ -19,7 +19,7 @@ pub(super) async fn expiry_loop(m: Rc<Member>) {
             seen = m.lease_wake.past(seen).await;
             continue;
         };
-        // etcd looks every 500 ms; so do we, at the first such moment after the expiry.
+        // etcd scans every 500 ms. Sleep until the first scan after the expiry.
         let at = next.max(m.nanos() + 1).div_ceil(EXPIRY_SCAN_NANOS) * EXPIRY_SCAN_NANOS;
         let wait = Duration::from_nanos(at - m.nanos());
         if let Ok(n) = m.sim.timeout(wait, m.lease_wake.past(seen)).await {

@@ -1,4 +1,4 @@
-//! One member: its state and the tasks that drive it.
+//! One member's state and background tasks.
 //!
 //! ```text
 //!   tick (100 ms) ─┐                 ┌─▶ messages to other members
@@ -7,8 +7,9 @@
 //!                                                        └─▶ backend loop (100 ms or 10,000 operations), fsync
 //! ```
 //!
-//! Everything a crash must take with it is in [`Member`] and in its process's tasks; what survives is on the disk. Upstream:
-//! `server/etcdserver/server.go`, `raft.go`, `v3_server.go`.
+//! [`Member`] and its tasks are volatile: a crash drops them, and a restart recovers from disk.
+//!
+//! Upstream: `server/etcdserver/server.go`.
 
 mod apply;
 mod backend_loop;
@@ -44,36 +45,36 @@ use std::rc::Rc;
 use wire::etcdserverpb::{AlarmMember, Metadata, ResponseHeader};
 use wire::raftpb::{ConfState, Entry, Snapshot, SnapshotMetadata};
 
-/// The version the members answer with.
+/// The etcd version that members report.
 pub const VERSION: &str = "3.6.14";
-/// The version the cluster agrees on, and that of the storage format.
+/// The cluster version and storage schema version.
 pub const CLUSTER_VERSION: &str = "3.6.0";
-/// What the Raft loop tells the others.
+/// Raft state and notifications shared between the member's tasks.
 #[derive(Default)]
 pub(crate) struct RaftCells {
     pub lead: Cell<u64>,
     pub role: Cell<StateRole>,
     /// When this member last became leader.
     pub elected_at: Cell<Option<Time>>,
-    /// The event in which it did.
+    /// The simulation event in which this member last became leader.
     pub elected_in: Cell<u64>,
     pub committed: Cell<u64>,
     pub applied: Cell<u64>,
     /// Term of the last applied entry.
     pub applied_term: Cell<u64>,
-    /// The node may have something to do.
+    /// Wakes the Raft loop to check for a `Ready`.
     pub wake: Notify,
     /// Leader or role changed.
     pub soft: Notify,
-    /// Another leader than before.
+    /// A new leader was elected.
     pub leader_changed: Notify,
     /// The first entry of a term was applied.
     pub first_commit_in_term: Notify,
-    /// Something was applied.
+    /// Entries were applied, or a backend commit or compaction made progress.
     pub apply: Notify,
 }
 
-/// Whether another member can be reached.
+/// The state of the connection to a peer.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct PeerState {
     pub active_since: Option<Time>,
@@ -101,13 +102,13 @@ pub(crate) struct Member {
     pub conf_state: RefCell<ConfState>,
     pub metrics: Metrics,
     pub peers: RefCell<BTreeMap<u64, PeerState>>,
-    /// Watch streams of clients: woken when their stream of the store has something to send.
+    /// Notifies each Watch call when its stream has queued responses.
     pub watch_streams: RefCell<BTreeMap<StreamId, Rc<Notify>>>,
-    /// Spans of followed writes that are committed and not taken up by the apply loop, by index.
+    /// Spans of traced writes that are committed but not yet applied, by log index.
     pub commit_spans: RefCell<BTreeMap<u64, Span>>,
-    /// Spans of followed writes that end with the next backend commit.
+    /// Spans of traced writes that end with the next backend commit.
     pub db_spans: RefCell<Vec<Span>>,
-    /// Something waits for the next backend commit, a compaction for its steps, a lease for its expiry, a watcher for history.
+    /// These wake the backend commit, lease expiry and watcher sync loops.
     pub backend_wake: Notify,
     pub lease_wake: Notify,
     pub sync_wake: Notify,
@@ -117,13 +118,11 @@ pub(crate) struct Member {
     compacting: Cell<bool>,
 }
 
-/// Why a member does not start.
+/// An error recovering a member from disk.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum StartError {
-    /// Its log cannot be read.
     #[error("failed to read WAL, cannot be repaired: {0}")]
     Wal(#[from] crate::wal::WalError),
-    /// Its backend cannot be read.
     #[error("failed to open backend: {0}")]
     Backend(#[from] mvcc::backend::RecordError),
 }
@@ -255,7 +254,6 @@ impl Member {
         self.process.name()
     }
 
-    /// Whether this member has no vote.
     pub(crate) fn is_learner(&self) -> bool {
         self.membership.borrow().members.get(&self.id).is_some_and(|m| m.is_learner)
     }
@@ -264,13 +262,13 @@ impl Member {
         self.raft.role.get() == StateRole::Leader
     }
 
-    /// Header of an answer: who answers, the term of the last applied entry, and (if not given) the store's revision.
+    /// Builds a response header. A `revision` of 0 selects the current revision.
     pub(crate) fn header(&self, revision: i64) -> ResponseHeader {
         let revision = if revision == 0 { self.store.borrow().revision() } else { revision };
         ResponseHeader { revision, ..self.member_header() }
     }
 
-    /// A header without a revision.
+    /// Builds a response header without a revision.
     pub(crate) fn member_header(&self) -> ResponseHeader {
         ResponseHeader {
             cluster_id: self.shared.cluster_id,
@@ -280,7 +278,7 @@ impl Member {
         }
     }
 
-    /// Wakes the client streams whose watchers have got something.
+    /// Wakes the Watch calls that have queued responses.
     pub(crate) fn wake_watchers(&self) {
         let ready = self.store.borrow_mut().take_ready_watch_streams();
         let streams = self.watch_streams.borrow();
@@ -291,20 +289,19 @@ impl Member {
         }
     }
 
-    /// Nanoseconds as the lessor counts them: since the world's start, which a restart does not change.
+    /// Returns the lessor's clock: nanoseconds since the start of the simulation.
     pub(crate) fn nanos(&self) -> u64 {
         self.sim.now().0
     }
 }
 
-/// What the apply loop is given, in order.
 pub(crate) enum Apply {
     Entries(Vec<Entry>),
-    /// Replaces everything applied so far; the sender is told when that is done.
+    /// A snapshot to install, and a channel that signals completion.
     Snapshot(Snapshot, oneshot::Sender<()>),
 }
 
-/// Alarms in a backend: member and kind.
+/// Reads the active alarms as (member ID, alarm type) pairs.
 fn stored_alarms(rows: &mvcc::Backend) -> BTreeSet<(u64, i32)> {
     let alarms = rows.bucket(Bucket::Alarm).filter_map(|(k, _)| AlarmMember::decode(k.clone()).ok());
     alarms.map(|a| (a.member_id, a.alarm)).collect()

@@ -1,4 +1,4 @@
-//! Proposing: a request becomes an entry, and its answer is waited for (etcd `server/etcdserver/v3_server.go`).
+//! Proposes requests to Raft and waits for them to be applied (etcd `server/etcdserver/v3_server.go`).
 
 use super::{CLUSTER_VERSION, Member};
 use crate::auth::{Answer, AuthInfo};
@@ -12,15 +12,14 @@ use wire::etcdserverpb::*;
 use wire::membershippb::{Attributes, ClusterMemberAttrSetRequest, ClusterVersionSetRequest};
 use wire::rpc::{Code, Status, errors};
 
-/// Entries committed but not applied above which proposals are refused.
+/// Proposals are rejected while more than this many committed entries are unapplied.
 const MAX_GAP: u64 = 5000;
-/// How often the leader looks whether the cluster's version is to be set.
+/// Interval at which the leader checks whether the cluster version is set.
 const VERSION_INTERVAL: Duration = Duration::from_secs(4);
 
-/// What applying a request answered.
 pub(crate) type Outcome = Result<Applied, Status>;
 
-/// The answer of an applied request.
+/// The response to an applied request.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Applied {
     Put(PutResponse),
@@ -31,12 +30,12 @@ pub(crate) enum Applied {
     LeaseRevoke(LeaseRevokeResponse),
     Alarm(AlarmResponse),
     Auth(Answer),
-    /// A change of the configuration: the members after it.
+    /// The member list after a configuration change.
     Members(Vec<wire::etcdserverpb::Member>),
     Nothing,
 }
 
-/// Takes the waiter and the stage spans away when the request is over, however it ends.
+/// Unregisters a proposal's waiter and span when the request completes or is canceled.
 struct Waiting<'a> {
     m: &'a Member,
     id: u64,
@@ -55,16 +54,17 @@ impl Drop for Waiting<'_> {
 }
 
 impl Member {
-    /// [`Member::raft_request_of`] of this member itself.
+    /// Proposes a request without a user identity.
     pub(crate) async fn raft_request(&self, ctx: Option<Ctx>, req: InternalRaftRequest) -> Outcome {
         self.raft_request_of(&AuthInfo::default(), ctx, req).await
     }
 
-    /// Sends a user's request through the log and waits for what applying it answers here. When permissions changed meanwhile
-    /// it is sent again.
+    /// Proposes a request as `caller` and returns the result of applying it locally. Retries if the auth
+    /// revision changed in the meantime.
     ///
     /// # Errors
-    /// What etcd answers when it cannot: see the module's facts in the texts of [`errors`]; and the request's own errors.
+    /// The request is too large, the apply loop is too far behind, or applying fails. After a timeout, the
+    /// request may still be applied.
     pub(crate) async fn raft_request_of(
         &self,
         who: &AuthInfo,
@@ -141,7 +141,7 @@ impl Member {
         }
     }
 
-    /// Why a request that began at `start` may have timed out.
+    /// Picks the most likely cause of a timeout (etcd `parseProposeCtxErr`).
     fn timeout_error(&self, start: Time) -> wire::rpc::Error {
         let election = self.shared.config.election;
         if let Some(elected) = self.raft.elected_at.get() {
@@ -163,7 +163,7 @@ impl Member {
         if connected { errors::TIMEOUT } else { errors::TIMEOUT_DUE_TO_CONNECTION_LOST }
     }
 
-    /// Refuses a write that would need more space than the quota leaves, and raises the alarm.
+    /// Rejects a write that would exceed the backend quota, and raises the NOSPACE alarm.
     pub(crate) async fn check_quota(&self, cost: u64) -> Result<(), Status> {
         if cost == 0 || self.backend.borrow().rows().size() + cost < self.shared.config.quota_backend_bytes {
             return Ok(());
@@ -173,19 +173,19 @@ impl Member {
             member_id: self.id,
             alarm: AlarmType::NoSpace as i32,
         };
-        // The answer is the same whether or not the alarm could be raised.
+        // Reject the write even if raising the alarm fails.
         let _ =
             self.raft_request(None, InternalRaftRequest { alarm: Some(alarm), ..Default::default() }).await;
         Err(errors::NO_SPACE.into())
     }
 }
 
-/// What a put costs against the quota.
+/// Estimates the quota cost of a put, in bytes.
 pub(crate) fn put_cost(r: &PutRequest) -> u64 {
     256 + (r.key.len() + r.value.len()) as u64
 }
 
-/// What a transaction costs: its dearer branch.
+/// Estimates the quota cost of a transaction as that of its more expensive branch.
 pub(crate) fn txn_cost(r: &TxnRequest) -> u64 {
     let branch = |ops: &[RequestOp]| {
         ops.iter()
@@ -199,7 +199,7 @@ pub(crate) fn txn_cost(r: &TxnRequest) -> u64 {
     branch(&r.success).max(branch(&r.failure))
 }
 
-/// Tells the cluster this member's name and client URLs, again and again until it is applied.
+/// Publishes this member's name and client URLs through Raft, retrying until it succeeds.
 pub(super) async fn publish(m: Rc<Member>) {
     let peer = m.shared.peer(m.index);
     let attributes = Attributes { name: peer.name.clone(), client_urls: vec![peer.client_url.clone()] };
@@ -213,7 +213,7 @@ pub(super) async fn publish(m: Rc<Member>) {
     }
 }
 
-/// The leader sets the cluster's version when none is set.
+/// Proposes the initial cluster version while this member is the leader.
 pub(super) async fn monitor_version(m: Rc<Member>) {
     let mut soft = 0;
     loop {

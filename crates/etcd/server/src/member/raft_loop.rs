@@ -1,7 +1,13 @@
-//! The loops around the consensus: clock, messages in, and what each Ready asks for (etcd `server/etcdserver/raft.go`).
+//! Drives the Raft node with ticks and peer messages, and handles each `Ready` (etcd
+//! `server/etcdserver/raft.go`).
 //!
-//! Order of one Ready: leader and role are noted; committed entries go to the apply loop; a leader sends its messages; hard
-//! state and entries are written to the WAL and synced; they join the log in memory; a follower sends its messages; advance.
+//! 1. Update the leader and role.
+//! 2. Pass committed entries to the apply loop.
+//! 3. On the leader, send messages, so that followers write to disk in parallel.
+//! 4. Write the entries and hard state to the WAL, and sync it.
+//! 5. Append the entries to the in-memory log.
+//! 6. On a follower, send messages, which acknowledge durable entries only.
+//! 7. Advance the node.
 
 use super::{Apply, Member, Shared};
 use crate::wal::Wal;
@@ -15,17 +21,17 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use wire::raftpb::{Entry, Message, MessageType, Snapshot, SnapshotMetadata};
 
-/// Interval at which a starting member looks whether its peers are there.
+/// Interval at which a starting member checks for active peers.
 const PEER_CHECK: Duration = Duration::from_millis(50);
-/// Without a word for so long a connection counts as lost (etcd's `ConnReadTimeout`).
+/// Idle time after which a peer connection counts as lost (etcd `ConnReadTimeout`).
 const READ_TIMEOUT: Duration = Duration::from_secs(5);
-/// The log is shortened when it could lose more than so many entries.
+/// The log is only compacted when more than this many entries can be dropped.
 const TRIM_EVERY: u64 = 100;
 
 pub(super) async fn tick_loop(m: Rc<Member>) {
     m.check_peers();
     let ticks = m.shared.config.election_ticks();
-    // A fresh member does not wait for a whole election timeout.
+    // Fast-forward the first election (`--initial-election-tick-advance`).
     if m.shared.peers().len() == 1 {
         for _ in 0..ticks - 1 {
             m.node.borrow_mut().tick();
@@ -63,7 +69,7 @@ pub(super) async fn inbox_loop(m: Rc<Member>, inbox: Inbox) {
         if msg.kind() == MessageType::MsgApp {
             m.shared.share_payloads(&mut msg.entries);
         }
-        // What is refused (a proposal without leader) is lost, as on a network; whoever proposed it will time out.
+        // A rejected message, such as a proposal without a leader, is dropped. The proposer times out.
         let _ = m.node.borrow_mut().step(msg);
         m.raft.wake.notify();
     }
@@ -99,7 +105,7 @@ async fn handle(
             if new_leader {
                 m.raft.elected_at.set(Some(m.sim.now()));
                 m.raft.elected_in.set(m.sim.event());
-                // What an earlier leader left behind is committed with this one's first entry.
+                // Entries from earlier terms commit together with the new leader's first entry.
                 let (from, to) =
                     (m.raft.committed.get() + 1, rd.entries.first().map_or(u64::MAX, |e| e.index));
                 let left = m.node.borrow().entries(from, to);
@@ -126,7 +132,7 @@ async fn handle(
             span.end();
             let commit = m.sim.trace().span(&ctx, Stage::Commit.name(), Some(Stage::Commit), m.name());
             commit.set("commit", last.index.to_string());
-            // It ends when the apply loop takes the entry up.
+            // The span ends when the apply loop reaches the entry.
             m.commit_spans.borrow_mut().insert(index, commit);
         }
         let _ = apply.unbounded_send(Apply::Entries(rd.committed_entries)); // the apply loop lives as long as this one
@@ -178,7 +184,7 @@ async fn handle(
     trim(m, wal);
 }
 
-/// Spans of followed entries that are about to be written. The leader's was opened where the request waited to be appended.
+/// Opens append spans for traced entries. The leader reuses the span opened by the proposer.
 fn begin_append(m: &Member, entries: &[Entry], leads: bool) -> Vec<(usize, Span)> {
     let mut out = Vec::new();
     for (i, e) in entries.iter().enumerate() {
@@ -195,7 +201,7 @@ fn begin_append(m: &Member, entries: &[Entry], leads: bool) -> Vec<(usize, Span)
     out
 }
 
-/// Spans that end when a majority has the entry.
+/// Opens spans that end when a quorum has stored the entry.
 fn begin_quorum(m: &Member, entries: &[Entry], quorum: &mut BTreeMap<u64, Span>) {
     for e in entries {
         if let Some((_, ctx)) = m.shared.followed(e) {
@@ -206,7 +212,7 @@ fn begin_quorum(m: &Member, entries: &[Entry], quorum: &mut BTreeMap<u64, Span>)
     }
 }
 
-/// Sends messages. Of several acknowledgements to the leader only the last goes out, as in etcd.
+/// Sends messages to peers. As in etcd, only the last `MsgAppResp` of a batch is sent.
 fn send(m: &Member, messages: Vec<Message>) {
     let last_ack = messages.iter().rposition(|msg| msg.kind() == MessageType::MsgAppResp);
     for (i, msg) in messages.into_iter().enumerate() {
@@ -230,8 +236,8 @@ fn send(m: &Member, messages: Vec<Message>) {
     }
 }
 
-/// A snapshot as it is sent: the whole backend as of now, not as of when the log was shortened. Whether it arrives shows in the
-/// follower's answer; without one it counts as failed after a while, and the leader tries again.
+/// Attaches the current backend to a `MsgSnap`. If the follower does not respond in time, the snapshot is
+/// reported as failed and the leader retries.
 fn with_state(m: &Member, mut msg: Message) -> Message {
     m.commit();
     let (index, term) = (m.raft.applied.get(), m.raft.applied_term.get());
@@ -249,8 +255,7 @@ fn with_state(m: &Member, mut msg: Message) -> Message {
     msg
 }
 
-/// Forgets entries that every member has applied and written, and those that only a member far behind lacks: it will get a
-/// snapshot.
+/// Compacts the Raft log and releases old WAL segments. Members that are too far behind will need a snapshot.
 fn trim(m: &Member, wal: &mut Wal) {
     let (here, config) = (m.shared.peer(m.index).durable.get(), &m.shared.config);
     if here.saturating_sub(config.catch_up_entries) <= m.log_release.get() + TRIM_EVERY {
@@ -264,14 +269,15 @@ fn trim(m: &Member, wal: &mut Wal) {
     if index > m.log_release.get() + TRIM_EVERY && index >= m.storage.first_index() {
         m.log_release.set(index);
         m.storage.set_conf_state(index, m.conf_state.borrow().clone());
-        // The index lies between the first and the last entry, so it can be given up.
+        // Cannot fail: the index is within the log.
         let _ = m.storage.compact(index);
         wal.release(index);
     }
 }
 
 impl Member {
-    /// Notes which other members can be reached: their process runs, and the link was not cut for long.
+    /// Updates peer connectivity. A peer is active if it is running and its link has not been cut for longer
+    /// than the read timeout.
     fn check_peers(&self) {
         let now = self.sim.now();
         let net = self.sim.net();
@@ -288,7 +294,7 @@ impl Member {
 }
 
 impl Shared {
-    /// The request id of an entry and the trace context it is followed in, if it is.
+    /// Returns the request ID and trace context of an entry, if it is traced.
     pub(crate) fn followed(&self, e: &Entry) -> Option<(u64, Ctx)> {
         let trace = self.sim.trace();
         if trace.detail() == sim::Detail::Off {
@@ -299,7 +305,7 @@ impl Shared {
     }
 }
 
-/// The id in the header (field 100) of an encoded InternalRaftRequest, found without decoding the operation.
+/// Extracts the ID from the header (field 100) of an encoded `InternalRaftRequest` without decoding the rest.
 pub(crate) fn request_id(mut b: &[u8]) -> Option<u64> {
     while !b.is_empty() {
         let key = prost::encoding::decode_varint(&mut b).ok()?;

@@ -1,7 +1,9 @@
-//! Linearizable reads (etcd `server/etcdserver/v3_server.go`, `linearizableReadLoop`).
+//! Linearizable reads with Raft's ReadIndex protocol (etcd `server/etcdserver/v3_server.go`,
+//! `linearizableReadLoop`).
 //!
-//! Reads that wait together share one round: the leader's commit index is asked for, confirmed by a round of heartbeats, and
-//! when this member has applied that far all of them may read.
+//! The member requests the leader's commit index. The leader confirms with a heartbeat quorum that it is
+//! still the leader. Once the member has applied that index, it can read from its local store. Concurrent
+//! reads share one round.
 
 use super::Member;
 use crate::notify::Notify;
@@ -14,12 +16,12 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use wire::rpc::{Status, errors};
 
-/// A request for the index that got no answer is sent again after this time.
+/// Delay before a ReadIndex request without a response is resent.
 const RETRY: Duration = Duration::from_millis(500);
 
 type Waiter = oneshot::Sender<Result<(), Status>>;
 
-/// Reads that wait for the next round, and confirmed indexes that came back.
+/// Reads waiting for the next round, and the read indexes confirmed by the leader.
 #[derive(Default)]
 pub(crate) struct ReadState {
     waiting: RefCell<Vec<Waiter>>,
@@ -36,10 +38,10 @@ impl ReadState {
 }
 
 impl Member {
-    /// Returns when this member has applied everything that was committed when this was called.
+    /// Waits until this member has applied every entry committed before the call.
     ///
     /// # Errors
-    /// `leader changed`, `request timed out`.
+    /// The leader changed or the request timed out.
     pub(crate) async fn linearizable_read(&self) -> Result<(), Status> {
         let (tx, rx) = oneshot::channel();
         self.read.waiting.borrow_mut().push(tx);

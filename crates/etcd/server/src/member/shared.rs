@@ -12,22 +12,22 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use wire::raftpb::Entry;
 
-/// Payloads that are remembered so that members share them.
+/// Maximum number of entry payloads cached for sharing between members.
 const SHARED_PAYLOADS: usize = 8192;
-/// Revisions whose trace contexts are remembered.
+/// Maximum number of revisions whose trace context is kept.
 const FOLLOWED_REVISIONS: usize = 4096;
-/// Log lines that are kept for looking at.
+/// Maximum number of log lines kept per member.
 const LOG_LINES: usize = 500;
 
 pub(crate) struct Shared {
     pub sim: Sim,
     pub cluster_id: u64,
     pub config: ClusterConfig,
-    /// Everybody who was ever started; a member's index is its place here.
+    /// Every member ever started, by index.
     pub peers: RefCell<Vec<Rc<Peer>>>,
     payloads: RefCell<BTreeMap<(u64, u64), Bytes>>,
     revisions: RefCell<BTreeMap<i64, Ctx>>,
-    /// Spans of requests that are about to be appended, by request id.
+    /// Append spans of pending proposals, by request ID.
     pub append_spans: RefCell<BTreeMap<u64, Span>>,
 }
 
@@ -45,17 +45,15 @@ impl Shared {
         }
     }
 
-    /// Member `index`.
     pub(crate) fn peer(&self, index: usize) -> Rc<Peer> {
         self.peers.borrow()[index].clone()
     }
 
-    /// The member with this id, if it was ever started.
+    /// Looks up a member by ID, whether or not it is running.
     pub(crate) fn peer_by_id(&self, id: u64) -> Option<Rc<Peer>> {
         self.peers.borrow().iter().find(|p| p.id == id).cloned()
     }
 
-    /// Everybody.
     pub(crate) fn peers(&self) -> Vec<Rc<Peer>> {
         self.peers.borrow().clone()
     }
@@ -70,7 +68,7 @@ impl Shared {
         log.push_back(line);
     }
 
-    /// Remembers the payloads that a leader sends.
+    /// Caches the large payloads that a leader sends.
     pub(crate) fn note_payloads(&self, entries: &[Entry]) {
         let mut known = self.payloads.borrow_mut();
         for e in entries {
@@ -83,7 +81,7 @@ impl Shared {
         }
     }
 
-    /// Replaces payloads that just arrived by the leader's own bytes, which are the same, so that they are held once.
+    /// Replaces received payloads with the leader's identical buffers, to save memory.
     pub(crate) fn share_payloads(&self, entries: &mut [Entry]) {
         let known = self.payloads.borrow();
         for e in entries {
@@ -95,7 +93,7 @@ impl Shared {
         }
     }
 
-    /// Remembers which request made the revisions after `before` up to `revision`.
+    /// Associates `revision` with a traced request, if the request advanced the store past `before`.
     pub(crate) fn note_revision(&self, revision: i64, before: i64, ctx: Ctx) {
         if revision > before {
             let mut known = self.revisions.borrow_mut();
@@ -106,34 +104,34 @@ impl Shared {
         }
     }
 
-    /// The request that made a revision, if it is followed.
+    /// Returns the trace context of the request that created `revision`, if it is still known.
     pub(crate) fn revision_ctx(&self, revision: i64) -> Option<Ctx> {
         self.revisions.borrow().get(&revision).copied()
     }
 }
 
-/// A line of a member's log.
+/// A line of a member's log output.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
-    /// When.
+    /// The time of the call.
     pub time: Time,
     /// `DEBUG`, `INFO`, `WARN`, `ERROR`, `fatal`.
     pub level: &'static str,
-    /// What.
+    /// The message.
     pub text: String,
 }
 
-/// What the world knows of a member from outside, so that it survives its crashes.
+/// A member's identity and process, which persist across restarts.
 pub(crate) struct Peer {
     pub name: String,
     pub id: u64,
     pub peer_url: String,
     pub client_url: String,
     pub process: Process,
-    /// It joined a running cluster: it gets the log from the others instead of beginning one.
+    /// Whether the member joined an existing cluster instead of bootstrapping one.
     pub joined: bool,
     pub running: RefCell<Option<Rc<Member>>>,
-    /// The index up to which its backend is durable.
+    /// The consistent index of the last synced backend commit.
     pub durable: Cell<u64>,
     pub log: RefCell<VecDeque<LogLine>>,
 }
@@ -145,7 +143,7 @@ impl Peer {
         Peer { name, id, peer_url, client_url, process, joined, running, durable, log }
     }
 
-    /// The member as the log has it: at bootstrap without client URLs, which it publishes itself.
+    /// Returns the member's bootstrap record. Client URLs are published later.
     pub fn info(&self) -> MemberInfo {
         MemberInfo {
             id: self.id,

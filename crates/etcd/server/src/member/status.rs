@@ -1,4 +1,4 @@
-//! A look at a member for drawings: role, term, indexes, the end of its log, what a leader knows of the others.
+//! Read-only views of a member's state, for the UI and the checker.
 
 use super::Member;
 use prost::Message as _;
@@ -6,24 +6,23 @@ use raft::{ProgressState, StateRole};
 use wire::etcdserverpb::{InternalRaftRequest, RequestOp, TxnRequest, request_op};
 use wire::raftpb::{ConfChange, ENTRY_CONF_CHANGE, Entry};
 
-/// See the module's text.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MemberStatus {
     /// Name of the member and of its process.
     pub name: String,
-    /// As [`crate::id::member_id`] makes it.
+    /// The member ID.
     pub id: u64,
-    /// Whether its process runs.
+    /// Whether the process is running.
     pub alive: bool,
-    /// Whether it is frozen.
+    /// Whether the process is paused.
     pub paused: bool,
-    /// What it is in the current term.
+    /// The Raft role.
     pub role: StateRole,
     /// Current term.
     pub term: u64,
-    /// Who got its vote in that term; 0: nobody.
+    /// The member voted for in this term, or 0.
     pub vote: u64,
-    /// The leader it knows; 0: none.
+    /// The ID of the known leader, or 0.
     pub lead: u64,
     /// Last index known to be committed.
     pub commit: u64,
@@ -37,54 +36,54 @@ pub struct MemberStatus {
     pub consistent_index: u64,
     /// Revision of its store.
     pub revision: i64,
-    /// Compaction revision; -1: none.
+    /// The compact revision, or -1.
     pub compact_revision: i64,
-    /// Ticks since it heard of a leader, and ticks after which it starts an election.
+    /// Ticks since the last contact with a leader, and the randomized election timeout in ticks.
     pub election_timer: (u32, u32),
-    /// The event in which it last became leader; 0: it never did.
+    /// The simulation event in which the member last became leader, or 0.
     pub elected_in: u64,
-    /// Who it gives leadership to; 0: nobody.
+    /// The target of an ongoing leadership transfer, or 0.
     pub lead_transferee: u64,
-    /// On a leader: the others.
+    /// Replication progress. Empty unless the member is the leader.
     pub progress: Vec<FollowerView>,
-    /// The end of its log.
+    /// The most recent log entries.
     pub log: Vec<EntryView>,
-    /// Estimated bytes of its backend, and those in use.
+    /// Estimated database size and size in use, in bytes.
     pub db_size: (u64, u64),
 }
 
-/// What a leader knows of a member.
+/// The leader's view of a member's replication progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FollowerView {
-    /// The member's, never the leader's own.
+    /// The member ID.
     pub id: u64,
     /// Highest index known to be in its log.
     pub matched: u64,
     /// Next index to send.
     pub next: u64,
-    /// How it is sent to.
+    /// The replication mode.
     pub state: ProgressState,
-    /// Appends on their way.
+    /// Number of unacknowledged append messages.
     pub inflight: u64,
-    /// Whether it was heard of since the last check.
+    /// Whether the member has responded since the last quorum check.
     pub recent_active: bool,
 }
 
 /// One entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EntryView {
-    /// Its place in the log, from 1.
+    /// The log index, from 1.
     pub index: u64,
     /// Term of the leader that appended it.
     pub term: u64,
-    /// Bytes of its payload.
+    /// Payload size in bytes.
     pub bytes: u64,
-    /// What it is, in a few words.
+    /// A short description for display.
     pub summary: String,
 }
 
 impl Member {
-    /// The state now, with at most `window` entries of the log's end.
+    /// Returns the current status, including the last `window` log entries.
     pub(crate) fn view(&self, window: u64) -> MemberStatus {
         let node = self.node.borrow();
         let s = node.status();
@@ -130,7 +129,7 @@ impl Member {
 }
 
 impl EntryView {
-    /// An entry in a few words.
+    /// Summarizes an entry.
     pub fn of(e: &Entry) -> EntryView {
         let summary = if e.r#type == ENTRY_CONF_CHANGE {
             match ConfChange::decode(e.payload()) {

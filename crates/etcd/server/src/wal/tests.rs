@@ -82,7 +82,7 @@ fn a_torn_tail_is_cut_at_every_length() {
         let entries = match Wal::open(&disk, metadata()).unwrap() {
             Some((mut wal, c)) => {
                 let n = c.entries.len() as u64;
-                // It goes on behind the cut.
+                // Appending continues at the truncation point.
                 wal.save(None, &[entry(n + 1, b"next")]);
                 let (_, again) = Wal::open(&disk, metadata()).unwrap().unwrap();
                 assert_eq!(again.entries.len() as u64, n + 1);

@@ -1,4 +1,4 @@
-//! Users, roles and permissions through the whole cluster.
+//! Authentication and authorization across a cluster.
 
 use crate::common::*;
 use etcd_client::Client;
@@ -12,7 +12,7 @@ fn user(name: &str, password: &str) -> AuthUserAddRequest {
     AuthUserAddRequest { name: name.into(), password: password.into(), ..Default::default() }
 }
 
-/// root and, with the role `reader` over `/x/`, alice.
+/// Creates the users root and alice, lets alice read `/x/`, and enables authentication.
 async fn set_up(c: &Client) -> Result<(), Status> {
     c.user_add(None, user("root", "pw")).await?;
     c.user_add(None, user("alice", "secret")).await?;

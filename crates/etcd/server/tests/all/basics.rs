@@ -1,4 +1,4 @@
-//! A healthy cluster through its client API.
+//! The client API of a healthy cluster.
 
 use crate::common::*;
 use sim::Duration;
@@ -208,7 +208,7 @@ fn the_quota_raises_its_alarm() {
                 if let Err(e) = c.put(None, put("big", &value)).await {
                     return e;
                 }
-                // the next commit makes the size known
+                // The database size is updated by the next backend commit.
                 s.sleep(Duration::from_millis(200)).await;
             }
             panic!("no alarm");

@@ -1,11 +1,11 @@
-//! What the tests of a cluster share.
+//! Shared test fixtures.
 
 use etcd_client::Client;
 use etcd_server::{Cluster, ClusterConfig};
 use sim::{Duration, Sim};
 use wire::etcdserverpb::*;
 
-/// A world with a cluster that has elected and agreed on its version, and a client process.
+/// A simulated cluster that has finished bootstrapping, and a client.
 pub struct World {
     pub sim: Sim,
     pub cluster: Cluster,
@@ -22,7 +22,7 @@ impl World {
         w
     }
 
-    /// Runs until there is a leader and everybody has applied what is committed, at most 20 s.
+    /// Runs until there is a leader and all members have applied the committed entries, for at most 20 s.
     pub fn settle(&self) {
         let end = self.sim.now() + Duration::from_secs(20);
         loop {
@@ -75,7 +75,7 @@ pub fn op_put(k: &str, v: &str) -> RequestOp {
     RequestOp { request: Some(request_op::Request::RequestPut(put(k, v))) }
 }
 
-/// Hashes of all running members at the same revision.
+/// Asserts that all running members converge to the same store hash.
 pub fn hashes_agree(w: &World) {
     w.run(Duration::from_secs(1));
     let hashes: Vec<_> =
@@ -83,7 +83,7 @@ pub fn hashes_agree(w: &World) {
     assert!(hashes.iter().all(|h| *h == hashes[0]), "{hashes:?}");
 }
 
-/// The process of the client is not the one that crashes.
+/// Creates a client that connects to only one member.
 pub fn through(w: &World, member: usize) -> Client {
     Client::new(&w.sim, &w.sim.process("client"), vec![w.cluster.client_urls()[member].clone()])
 }

@@ -1,4 +1,4 @@
-//! Crashes, freezes and partitions: what was acknowledged stays, what clients see is what etcd shows them.
+//! Durability and client-visible errors under crashes, pauses and partitions.
 
 use crate::common::*;
 use sim::{Duration, Sim, Stage};
@@ -68,7 +68,7 @@ fn a_register_under_crashes_stays_in_order() {
     for seed in 0..12 {
         let members = if seed % 3 == 0 { 5 } else { 3 };
         let w = World::new(seed, members);
-        // One writer counts up; what it was told is written must never be missing, and the value never goes back.
+        // One writer increments a counter. Acknowledged writes must be visible and reads must never decrease.
         let acked = Rc::new(RefCell::new(0u64));
         let (c, a, sim) = (w.client.with_timeout(Duration::from_secs(3)), acked.clone(), w.sim.clone());
         let writer = w.sim.process("client");
@@ -146,7 +146,7 @@ fn all_members_crash_and_come_back_from_their_disks() {
         assert_eq!(after.header.unwrap().revision, 51);
         w.put("k0", "new");
         hashes_agree(&w);
-        // In order, too: then the backend alone has everything.
+        // After a graceful stop, the backend contains every write.
         (0..3).for_each(|i| w.cluster.stop(i));
         let disk = w.sim.disk("m1");
         let rows = etcd_server::backend::DiskBackend::open(&disk).unwrap();
@@ -168,7 +168,7 @@ fn without_a_quorum() {
     let c = through(&w, leader);
     let (cc, sim) = (c.clone(), w.sim.clone());
     w.block(async move {
-        // watch of somebody who asks for a leader
+        // A watch that requires a leader is canceled.
         let watch = cc.require_leader().watch(None).await.unwrap();
         watch.create(WatchCreateRequest { key: "a".into(), ..Default::default() }).unwrap();
         assert!(watch.recv().await.unwrap().created);
@@ -235,7 +235,7 @@ fn a_frozen_leader_and_a_put_through_a_follower() {
             (e, sim.now() - start)
         });
         assert!(took >= Duration::from_secs(7) && took < Duration::from_millis(7200), "{took:?}");
-        // The follower that became the leader itself knows why.
+        // Only a follower that became the new leader reports the specific cause.
         if put_err == errors::TIMEOUT_DUE_TO_LEADER_FAIL.status() {
             due_to_leader += 1;
         } else {
@@ -293,7 +293,7 @@ fn a_watcher_goes_on_after_its_member_crashed() {
     assert_eq!(*seen.borrow(), (2..=last).collect::<Vec<_>>());
 }
 
-/// Everything that two equal runs must share: events, messages, disks, trace.
+/// Hashes the events, messages, disks and traces of a run.
 fn fingerprint(seed: u64) -> (u64, u64, u32) {
     let w = World::new(seed, 3);
     let ctx = w.sim.trace().begin("put", "client");
@@ -393,7 +393,7 @@ fn the_log_is_shortened_when_everybody_has_it() {
         assert!(s.first_index > 900 && s.last_index - s.first_index < 5300, "{s:?}");
         assert_eq!(s.log.len(), 10);
     }
-    // and a restart still finds everything
+    // A restart still recovers all writes.
     (0..3).for_each(|i| w.cluster.crash(i));
     (0..3).for_each(|i| w.cluster.restart(i));
     w.settle();

@@ -1,4 +1,4 @@
-//! Clusters through their client API.
+//! Integration tests that use the client API.
 
 mod auth;
 mod basics;

@@ -1,4 +1,4 @@
-//! Changes of the membership: who joins gets the log or a snapshot, who is removed ends, and the cluster stays safe.
+//! Membership changes: adding, promoting and removing members, and catching up by snapshot.
 
 use crate::common::*;
 use sim::Duration;
@@ -28,7 +28,7 @@ fn a_learner_catches_up_by_a_snapshot_and_gets_a_vote() {
     for seed in 0..4 {
         let w = World::new(seed, 3);
         let c = w.client.clone();
-        // More than the log keeps.
+        // Write more entries than the log retains.
         w.block(async move {
             for i in 0..5400 {
                 c.put(None, put(&format!("k{}", i % 50), &i.to_string())).await.unwrap();
@@ -49,7 +49,7 @@ fn a_learner_catches_up_by_a_snapshot_and_gets_a_vote() {
         assert!(s.first_index > 1, "seed {seed}: it began with a snapshot");
         hashes_agree(&w);
 
-        // A learner answers only what needs no majority.
+        // A learner rejects writes but serves serializable reads.
         let at = through(&w, index);
         w.block(async move {
             let refused = errors::NOT_SUPPORTED_FOR_LEARNER.status();
@@ -60,7 +60,7 @@ fn a_learner_catches_up_by_a_snapshot_and_gets_a_vote() {
         let members = promote(&w, id).unwrap().members;
         assert!(members.iter().all(|m| !m.is_learner));
         assert_eq!(promote(&w, id).unwrap_err(), errors::MEMBER_NOT_LEARNER.status());
-        // Four members need three.
+        // The quorum of four members is three.
         w.cluster.crash(w.cluster.leader().unwrap());
         w.settle();
         w.put("after", "the leader died");
@@ -126,7 +126,7 @@ fn a_member_that_was_away_for_long_gets_a_snapshot() {
     w.settle();
     assert!(w.cluster.status(away, 0).unwrap().first_index > 900);
     hashes_agree(&w);
-    // What it has now is on its disk.
+    // The snapshot survives a restart.
     w.cluster.crash(away);
     w.cluster.restart(away);
     w.settle();
