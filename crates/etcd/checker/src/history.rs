@@ -13,7 +13,7 @@ use wire::rpc::{Code, Status};
 
 /// A recorded operation on a single key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Noted {
+pub struct RecordedOp {
     /// The key. Each key is checked independently.
     pub key: Bytes,
     /// The operation. Its timestamps come from a logical clock, so they are unique within the history.
@@ -26,15 +26,15 @@ pub struct Noted {
 
 /// The operations of all clients, in call order. Clones share the same history.
 #[derive(Clone, Default)]
-pub struct History(Rc<RefCell<Notes>>);
+pub struct History(Rc<RefCell<Recorder>>);
 
 #[derive(Default)]
-struct Notes {
-    all: Vec<Noted>,
+struct Recorder {
+    all: Vec<RecordedOp>,
     clock: u64,
 }
 
-impl Notes {
+impl Recorder {
     fn tick(&mut self) -> u64 {
         self.clock += 1;
         self.clock
@@ -46,12 +46,12 @@ impl Notes {
 pub enum RevisionError {
     /// Two acknowledged writes have the same revision.
     #[error("operations {0} and {1} both wrote revision {2}")]
-    Twice(usize, usize, i64),
+    Duplicate(usize, usize, i64),
     /// An operation started after another had returned, but was ordered before it.
     #[error(
         "operation {later} at revision {later_revision} began after operation {earlier} had returned with revision {earlier_revision}"
     )]
-    Backwards {
+    OutOfOrder {
         /// Index of the operation that returned first.
         earlier: usize,
         /// The revision of the earlier operation.
@@ -80,12 +80,12 @@ impl History {
     }
 
     /// Wraps `client` so that its operations are recorded under the client ID `number`.
-    pub fn client(&self, number: u32, client: Client) -> NotingClient {
-        NotingClient { history: self.clone(), number, client }
+    pub fn client(&self, number: u32, client: Client) -> RecordingClient {
+        RecordingClient { history: self.clone(), number, client }
     }
 
     /// Returns the recorded operations in call order.
-    pub fn noted(&self) -> Vec<Noted> {
+    pub fn operations(&self) -> Vec<RecordedOp> {
         self.0.borrow().all.clone()
     }
 
@@ -113,13 +113,13 @@ impl History {
         let mut by_revision: BTreeMap<i64, usize> = BTreeMap::new();
         for (i, n) in all.iter().enumerate().filter(|(_, n)| n.wrote) {
             if let Some(other) = by_revision.insert(n.revision, i) {
-                return Err(RevisionError::Twice(other, i, n.revision));
+                return Err(RevisionError::Duplicate(other, i, n.revision));
             }
         }
-        let answered: Vec<usize> = (0..all.len()).filter(|i| all[*i].revision > 0).collect();
-        let mut by_return = answered.clone();
+        let completed: Vec<usize> = (0..all.len()).filter(|i| all[*i].revision > 0).collect();
+        let mut by_return = completed.clone();
         by_return.sort_by_key(|i| all[*i].op.ret);
-        let mut by_call = answered;
+        let mut by_call = completed;
         by_call.sort_by_key(|i| all[*i].op.call);
         let (mut done, mut highest) = (by_return.iter().peekable(), None::<usize>);
         for later in by_call {
@@ -132,7 +132,7 @@ impl History {
                 && (all[later].revision < all[earlier].revision
                     || all[later].wrote && all[later].revision == all[earlier].revision)
             {
-                return Err(RevisionError::Backwards {
+                return Err(RevisionError::OutOfOrder {
                     earlier,
                     earlier_revision: all[earlier].revision,
                     later,
@@ -146,25 +146,25 @@ impl History {
 
 /// An etcd client that records its operations. Created by [`History::client`].
 #[derive(Clone)]
-pub struct NotingClient {
+pub struct RecordingClient {
     history: History,
     number: u32,
     client: Client,
 }
 
-impl NotingClient {
+impl RecordingClient {
     fn begin(&self, key: &Bytes, input: RegisterInput) -> usize {
-        let mut notes = self.history.0.borrow_mut();
-        let call = notes.tick();
+        let mut recorder = self.history.0.borrow_mut();
+        let call = recorder.tick();
         let op = Operation { client: self.number, input, call, output: None, ret: call };
-        notes.all.push(Noted { key: key.clone(), op, revision: 0, wrote: false });
-        notes.all.len() - 1
+        recorder.all.push(RecordedOp { key: key.clone(), op, revision: 0, wrote: false });
+        recorder.all.len() - 1
     }
 
     fn end(&self, i: usize, output: RegisterOutput, header: Option<ResponseHeader>, wrote: bool) {
-        let mut notes = self.history.0.borrow_mut();
-        let ret = notes.tick();
-        let n = &mut notes.all[i];
+        let mut recorder = self.history.0.borrow_mut();
+        let ret = recorder.tick();
+        let n = &mut recorder.all[i];
         n.op.ret = ret;
         n.op.output = Some(output);
         n.revision = header.map_or(0, |h| h.revision);
@@ -172,12 +172,12 @@ impl NotingClient {
     }
 
     /// Excludes a failed operation from the check if the status proves that it had no effect.
-    fn refused(&self, i: usize, status: &Status) {
-        let surely = !matches!(
+    fn record_failure(&self, i: usize, status: &Status) {
+        let had_no_effect = !matches!(
             status.code,
             Code::Unavailable | Code::DeadlineExceeded | Code::Canceled | Code::Unknown
         );
-        if surely {
+        if had_no_effect {
             self.history.0.borrow_mut().all[i].op.input = RegisterInput::Read;
         }
     }
@@ -205,7 +205,7 @@ impl NotingClient {
     pub async fn write(&self, key: &Bytes, value: Bytes) -> Result<(), Status> {
         let i = self.begin(key, RegisterInput::Write(value.clone()));
         let req = PutRequest { key: key.clone(), value, ..Default::default() };
-        let r = self.client.put(None, req).await.inspect_err(|s| self.refused(i, s))?;
+        let r = self.client.put(None, req).await.inspect_err(|s| self.record_failure(i, s))?;
         self.end(i, RegisterOutput::Done, r.header, true);
         Ok(())
     }
@@ -214,7 +214,7 @@ impl NotingClient {
     pub async fn delete(&self, key: &Bytes) -> Result<(), Status> {
         let i = self.begin(key, RegisterInput::Delete);
         let req = DeleteRangeRequest { key: key.clone(), ..Default::default() };
-        let r = self.client.delete_range(None, req).await.inspect_err(|s| self.refused(i, s))?;
+        let r = self.client.delete_range(None, req).await.inspect_err(|s| self.record_failure(i, s))?;
         self.end(i, RegisterOutput::Done, r.header, r.deleted > 0);
         Ok(())
     }
@@ -241,7 +241,7 @@ impl NotingClient {
         let put = PutRequest { key: key.clone(), value: new, ..Default::default() };
         let put = RequestOp { request: Some(request_op::Request::RequestPut(put)) };
         let txn = TxnRequest { compare: vec![compare], success: vec![put], failure: vec![] };
-        let r = self.client.txn(None, txn).await.inspect_err(|s| self.refused(i, s))?;
+        let r = self.client.txn(None, txn).await.inspect_err(|s| self.record_failure(i, s))?;
         self.end(i, RegisterOutput::Swapped(r.succeeded), r.header, r.succeeded);
         Ok(r.succeeded)
     }
@@ -251,26 +251,26 @@ impl NotingClient {
 mod tests {
     use super::*;
 
-    fn note(h: &History, call: u64, ret: u64, revision: i64, wrote: bool) {
+    fn record(h: &History, call: u64, ret: u64, revision: i64, wrote: bool) {
         let input = if wrote { RegisterInput::Write("x".into()) } else { RegisterInput::Read };
         let output = Some(if wrote { RegisterOutput::Done } else { RegisterOutput::Value(None) });
         let op = Operation { client: 0, input, call, output, ret };
-        h.0.borrow_mut().all.push(Noted { key: "k".into(), op, revision, wrote });
+        h.0.borrow_mut().all.push(RecordedOp { key: "k".into(), op, revision, wrote });
     }
 
     #[test]
-    fn revisions_tell_of_the_order() {
+    fn detects_duplicate_and_out_of_order_revisions() {
         let h = History::new();
-        note(&h, 0, 10, 2, true);
-        note(&h, 5, 20, 3, true);
-        note(&h, 11, 12, 2, false);
-        note(&h, 21, 22, 3, false);
+        record(&h, 0, 10, 2, true);
+        record(&h, 5, 20, 3, true);
+        record(&h, 11, 12, 2, false);
+        record(&h, 21, 22, 3, false);
         assert_eq!(h.check_revisions(), Ok(()));
-        note(&h, 23, 24, 2, false);
-        assert!(matches!(h.check_revisions(), Err(RevisionError::Backwards { later: 4, .. })));
+        record(&h, 23, 24, 2, false);
+        assert!(matches!(h.check_revisions(), Err(RevisionError::OutOfOrder { later: 4, .. })));
         let h = History::new();
-        note(&h, 0, 10, 2, true);
-        note(&h, 5, 20, 2, true);
-        assert_eq!(h.check_revisions(), Err(RevisionError::Twice(0, 1, 2)));
+        record(&h, 0, 10, 2, true);
+        record(&h, 5, 20, 2, true);
+        assert_eq!(h.check_revisions(), Err(RevisionError::Duplicate(0, 1, 2)));
     }
 }

@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn one_after_the_other() {
+    fn sequential_histories() {
         assert!(verdict(&[]).is_ok());
         assert_eq!(verdict(&[w(1, "a", 0, 1), r(1, Some("a"), 2, 3)]), Verdict::Linearizable(vec![0, 1]));
         let lost = [w(1, "a", 0, 1), r(1, None, 2, 3)];
@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_known_may_have_happened_or_not_but_only_later() {
+    fn unknown_outcomes_can_take_effect_only_after_the_call() {
         let lost = |seen| [op(1, In::Write("a".into()), 5, None, 0), r(2, seen, 10, 11)];
         assert!(verdict(&lost(Some("a"))).is_ok());
         assert!(verdict(&lost(None)).is_ok());
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn long_histories_end() {
+    fn terminates_on_long_histories() {
         let mut h = Vec::new();
         for i in 0..2000u64 {
             h.push(w((i % 4) as u32, if i % 2 == 0 { "a" } else { "b" }, i * 10, i * 10 + 25));

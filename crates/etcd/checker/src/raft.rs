@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 /// A violation of a Raft invariant.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Broken {
+pub enum InvariantViolation {
     /// Election safety: at most one leader per term.
     #[error("term {term} has two leaders: {first:x} and {second:x}")]
     TwoLeaders {
@@ -19,10 +19,10 @@ pub enum Broken {
     },
     /// A member's term decreased.
     #[error("member {0:x} went from term {1} back to {2}")]
-    TermBack(u64, u64, u64),
+    TermDecreased(u64, u64, u64),
     /// State machine safety: a committed entry never changes.
     #[error("index {index} is committed with term {first} and with term {second}")]
-    CommittedDiffers {
+    CommittedEntryChanged {
         /// The index at which the logs differ.
         index: u64,
         /// The term seen first.
@@ -32,7 +32,7 @@ pub enum Broken {
     },
     /// Leader completeness: a leader has every entry committed in earlier terms.
     #[error("leader {leader:x} of term {term} lacks committed index {index}")]
-    LeaderLacks {
+    LeaderMissingEntry {
         /// The leader's member ID.
         leader: u64,
         /// The leader's term.
@@ -41,7 +41,7 @@ pub enum Broken {
         index: u64,
     },
     /// A member's applied index exceeds its commit index.
-    #[error("member {0:x} applied index {1} and knows {2} to be committed")]
+    #[error("member {0:x} applied index {1} but its commit index is {2}")]
     AppliedAhead(u64, u64, u64),
 }
 
@@ -65,27 +65,30 @@ impl Observer {
     }
 
     /// Checks a sample against all earlier ones. Only the log entries included in each status are compared.
-    pub fn observe<'a>(&mut self, members: impl IntoIterator<Item = &'a MemberStatus>) -> Result<(), Broken> {
+    pub fn observe<'a>(
+        &mut self,
+        members: impl IntoIterator<Item = &'a MemberStatus>,
+    ) -> Result<(), InvariantViolation> {
         let members: Vec<&MemberStatus> = members.into_iter().collect();
         for m in &members {
             let term = self.terms.entry(m.id).or_default();
             if m.term < *term {
-                return Err(Broken::TermBack(m.id, *term, m.term));
+                return Err(InvariantViolation::TermDecreased(m.id, *term, m.term));
             }
             *term = m.term;
             if m.applied > m.commit {
-                return Err(Broken::AppliedAhead(m.id, m.applied, m.commit));
+                return Err(InvariantViolation::AppliedAhead(m.id, m.applied, m.commit));
             }
             if m.role == StateRole::Leader {
                 let first = *self.leaders.entry(m.term).or_insert(m.id);
                 if first != m.id {
-                    return Err(Broken::TwoLeaders { term: m.term, first, second: m.id });
+                    return Err(InvariantViolation::TwoLeaders { term: m.term, first, second: m.id });
                 }
             }
             for e in m.log.iter().filter(|e| e.index <= m.commit) {
                 match self.committed.get(&e.index) {
                     Some(known) if known != e => {
-                        return Err(Broken::CommittedDiffers {
+                        return Err(InvariantViolation::CommittedEntryChanged {
                             index: e.index,
                             first: known.term,
                             second: e.term,
@@ -101,7 +104,11 @@ impl Observer {
         for m in members.iter().filter(|m| m.role == StateRole::Leader) {
             let earlier = self.committed.values().rev().find(|e| e.term < m.term);
             if let Some(e) = earlier.filter(|e| e.index > m.last_index) {
-                return Err(Broken::LeaderLacks { leader: m.id, term: m.term, index: e.index });
+                return Err(InvariantViolation::LeaderMissingEntry {
+                    leader: m.id,
+                    term: m.term,
+                    index: e.index,
+                });
             }
         }
         Ok(())
@@ -143,21 +150,21 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_is_found() {
+    fn detects_each_violation() {
         use StateRole::{Follower, Leader};
         let mut o = Observer::new();
         let log = [(1, 1), (2, 2)];
         assert_eq!(o.observe([&member(1, Leader, 2, &log, 2), &member(2, Follower, 2, &log, 1)]), Ok(()));
         assert_eq!(o.committed(), 2);
         let e = o.clone().observe([&member(2, Leader, 2, &log, 2)]);
-        assert_eq!(e, Err(Broken::TwoLeaders { term: 2, first: 1, second: 2 }));
+        assert_eq!(e, Err(InvariantViolation::TwoLeaders { term: 2, first: 1, second: 2 }));
         let e = o.clone().observe([&member(1, Follower, 1, &log, 2)]);
-        assert_eq!(e, Err(Broken::TermBack(1, 2, 1)));
+        assert_eq!(e, Err(InvariantViolation::TermDecreased(1, 2, 1)));
         let e = o.clone().observe([&member(2, Follower, 3, &[(1, 1), (2, 3)], 2)]);
-        assert_eq!(e, Err(Broken::CommittedDiffers { index: 2, first: 2, second: 3 }));
+        assert_eq!(e, Err(InvariantViolation::CommittedEntryChanged { index: 2, first: 2, second: 3 }));
         let e = o.clone().observe([&member(2, Leader, 3, &log[..1], 1)]);
-        assert_eq!(e, Err(Broken::LeaderLacks { leader: 2, term: 3, index: 2 }));
+        assert_eq!(e, Err(InvariantViolation::LeaderMissingEntry { leader: 2, term: 3, index: 2 }));
         let ahead = MemberStatus { applied: 3, ..member(2, Follower, 3, &log, 2) };
-        assert_eq!(o.observe([&ahead]), Err(Broken::AppliedAhead(2, 3, 2)));
+        assert_eq!(o.observe([&ahead]), Err(InvariantViolation::AppliedAhead(2, 3, 2)));
     }
 }

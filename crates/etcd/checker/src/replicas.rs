@@ -6,7 +6,7 @@ use mvcc::KeyValueHash;
 /// Two members that differ at the same revision.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{first} and {second} differ at revision {revision}: hashes {first_hash} and {second_hash}")]
-pub struct Differ {
+pub struct HashMismatch {
     /// Name of the first member.
     pub first: String,
     /// Hash of its store, as `etcdctl endpoint hashkv` prints it.
@@ -22,7 +22,7 @@ pub struct Differ {
 /// Compares the running members at their highest common revision and returns each member's hash.
 ///
 /// As in etcd, members with different compact revisions are not compared.
-pub fn compare(cluster: &Cluster) -> Result<Vec<(String, KeyValueHash)>, Differ> {
+pub fn compare(cluster: &Cluster) -> Result<Vec<(String, KeyValueHash)>, HashMismatch> {
     let members: Vec<usize> = (0..cluster.len()).filter(|i| cluster.process(*i).alive()).collect();
     let revision = members.iter().filter_map(|i| cluster.with_store(*i, mvcc::Store::revision)).min();
     let Some(revision) = revision else { return Ok(Vec::new()) };
@@ -34,7 +34,7 @@ pub fn compare(cluster: &Cluster) -> Result<Vec<(String, KeyValueHash)>, Differ>
         if let Some((first, h)) = out.iter().find(same)
             && h.hash != hash.hash
         {
-            return Err(Differ {
+            return Err(HashMismatch {
                 first: first.clone(),
                 first_hash: h.hash,
                 second: name,

@@ -7,7 +7,7 @@ use wire::mvccpb::event::EventType;
 
 /// A violation of a watch guarantee.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Broken {
+pub enum InvariantViolation {
     /// Ordered: an event has a lower revision than its predecessor.
     #[error("event {index} of revision {revision} comes after revision {after}")]
     Order {
@@ -23,7 +23,7 @@ pub enum Broken {
     Split(i64),
     /// Reliable and unique: an event is missing, duplicated or different from the stored change.
     #[error("event {index} is {got}, should be {want}")]
-    Differs {
+    Mismatch {
         /// Position of the event in the stream.
         index: usize,
         /// A summary of the received event, or `nothing`.
@@ -41,7 +41,7 @@ pub fn check(
     range: &KeyRange,
     start: i64,
     responses: &[WatchResponse],
-) -> Result<usize, Broken> {
+) -> Result<usize, InvariantViolation> {
     let mut got = Vec::new();
     let mut last_response = 0;
     for r in responses {
@@ -49,7 +49,7 @@ pub fn check(
         for e in &r.events {
             let Some(kv) = &e.kv else { continue };
             if first && kv.mod_revision == last_response {
-                return Err(Broken::Split(kv.mod_revision));
+                return Err(InvariantViolation::Split(kv.mod_revision));
             }
             first = false;
             let deleted = e.r#type == EventType::Delete as i32;
@@ -65,7 +65,7 @@ pub fn check(
     for (index, pair) in got.windows(2).enumerate() {
         let (after, revision) = (pair[0].0, pair[1].0);
         if revision < after {
-            return Err(Broken::Order { index: index + 1, revision, after });
+            return Err(InvariantViolation::Order { index: index + 1, revision, after });
         }
     }
     let Some(end) = got.last().map(|e| e.0) else { return Ok(0) };
@@ -84,7 +84,11 @@ pub fn check(
     let want: Vec<_> = want.collect();
     for index in 0..want.len().max(got.len()) {
         if want.get(index) != got.get(index) {
-            return Err(Broken::Differs { index, got: text(got.get(index)), want: text(want.get(index)) });
+            return Err(InvariantViolation::Mismatch {
+                index,
+                got: text(got.get(index)),
+                want: text(want.get(index)),
+            });
         }
     }
     Ok(got.len())
@@ -113,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn promises() {
+    fn detects_each_violation() {
         let mut s = Store::new(mvcc::Config::default());
         for rev in 2..=5 {
             let value = rev.to_string().into();
@@ -127,13 +131,17 @@ mod tests {
         assert_eq!(check(&s, &range, 2, &responses(&[&[2], &[3]])), Ok(2));
         assert_eq!(
             check(&s, &range, 2, &responses(&[&[3]])),
-            Err(Broken::Differs { index: 0, got: "PUT k at 3".into(), want: "PUT k at 2".into() })
+            Err(InvariantViolation::Mismatch {
+                index: 0,
+                got: "PUT k at 3".into(),
+                want: "PUT k at 2".into()
+            })
         );
         assert_eq!(
             check(&s, &range, 2, &responses(&[&[2, 3], &[2]])),
-            Err(Broken::Order { index: 2, revision: 2, after: 3 })
+            Err(InvariantViolation::Order { index: 2, revision: 2, after: 3 })
         );
-        assert_eq!(check(&s, &range, 2, &responses(&[&[2], &[2]])), Err(Broken::Split(2)));
+        assert_eq!(check(&s, &range, 2, &responses(&[&[2], &[2]])), Err(InvariantViolation::Split(2)));
         assert_eq!(check(&s, &range, 2, &[]), Ok(0));
     }
 }

@@ -143,12 +143,12 @@ async fn keep_connected(endpoints: Weak<Endpoints>, sim: Sim, process: Process, 
                 this.set(index, State::Connecting);
             }
             Err(e) => {
-                let why = match e {
+                let reason = match e {
                     ConnectError::Refused => "connect: connection refused",
                     ConnectError::Timeout => "i/o timeout",
                 };
                 let text = format!(
-                    "connection error: desc = \"transport: Error while dialing: dial tcp {addr}: {why}\""
+                    "connection error: desc = \"transport: Error while dialing: dial tcp {addr}: {reason}\""
                 );
                 let mut delay = BASE_DELAY;
                 for _ in 0..failures {
@@ -280,7 +280,7 @@ impl Call {
     pub(crate) fn close_send(&self) {
         if !self.half_closed.replace(true) {
             let end = Frame::Data { stream: self.stream, data: Bytes::new(), end_stream: true };
-            let _ = self.channel.conn.send_now(end.encode(), None); // the reader learns of a lost connection
+            let _ = self.channel.conn.send_now(end.encode(), None); // recv reports a lost connection
         }
     }
 }
@@ -289,7 +289,7 @@ impl Drop for Call {
     fn drop(&mut self) {
         self.channel.calls.borrow_mut().remove(&self.stream);
         if !self.ended.get() {
-            let _ = self.channel.conn.send_now(Frame::cancel(self.stream).encode(), None); // nothing to cancel then
+            let _ = self.channel.conn.send_now(Frame::cancel(self.stream).encode(), None); // best effort
         }
     }
 }

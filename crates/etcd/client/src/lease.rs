@@ -21,7 +21,7 @@ pub(crate) async fn keep_alive_once(
     id: i64,
 ) -> Result<LeaseKeepAliveResponse, Status> {
     loop {
-        match once(client, ctx, id).await {
+        match call_once(client, ctx, id).await {
             Ok(r) if r.ttl <= 0 => return Err(errors::LEASE_NOT_FOUND.status()),
             Ok(r) => return Ok(r),
             Err(s) if s.code == Code::Unavailable => client.sim().sleep(RETRY_WAIT).await,
@@ -30,7 +30,7 @@ pub(crate) async fn keep_alive_once(
     }
 }
 
-async fn once(client: &Client, ctx: Option<Ctx>, id: i64) -> Result<LeaseKeepAliveResponse, Status> {
+async fn call_once(client: &Client, ctx: Option<Ctx>, id: i64) -> Result<LeaseKeepAliveResponse, Status> {
     let stream: LeaseStream = Stream::open(client, ctx, PATH).await?;
     stream.send(&LeaseKeepAliveRequest { id })?;
     stream.close_send();
@@ -65,8 +65,8 @@ impl KeepAlive {
                 break;
             }
             sim.sleep_until(self.next).await;
-            let left = self.deadline.since(sim.now());
-            match sim.timeout(left, self.renew()).await {
+            let remaining = self.deadline.since(sim.now());
+            match sim.timeout(remaining, self.renew()).await {
                 Ok(Ok(r)) if r.ttl > 0 => {
                     let now = sim.now();
                     self.next = now + (Duration::from_secs(r.ttl as u64) / 3).max(RETRY_WAIT);

@@ -46,7 +46,7 @@ pub struct Client {
     pub(crate) endpoints: Rc<Endpoints>,
     timeout: Option<Duration>,
     metadata: Rc<[(String, String)]>,
-    failures: Option<Rc<dyn Fn(FailedAttempt)>>,
+    on_failure: Option<Rc<dyn Fn(FailedAttempt)>>,
 }
 
 impl Client {
@@ -57,7 +57,7 @@ impl Client {
             endpoints: Endpoints::new(sim, process, endpoints),
             timeout: None,
             metadata: Rc::new([]),
-            failures: None,
+            on_failure: None,
         }
     }
 
@@ -77,8 +77,8 @@ impl Client {
 
     /// Returns a client that invokes `callback` for each failed attempt of a unary call, where clientv3 would
     /// log it.
-    pub fn on_failed_attempt(&self, told: Rc<dyn Fn(FailedAttempt)>) -> Client {
-        Client { failures: Some(told), ..self.clone() }
+    pub fn on_failed_attempt(&self, callback: Rc<dyn Fn(FailedAttempt)>) -> Client {
+        Client { on_failure: Some(callback), ..self.clone() }
     }
 
     /// Returns a client that sends an authentication token with each call.
@@ -113,11 +113,12 @@ impl Client {
         let deadline = self.timeout.map(|t| self.sim().now() + t);
         let attempt = retry::Attempt::new(path);
         let call = retry::unary(self, ctx, &attempt, policy, &req, deadline);
-        let Some(patience) = self.timeout else { return call.await };
-        self.sim().timeout(patience, call).await.unwrap_or_else(|_| {
-            let why = self.endpoints.error().map(|e| format!("latest balancer error: {e}"));
+        let Some(timeout) = self.timeout else { return call.await };
+        self.sim().timeout(timeout, call).await.unwrap_or_else(|_| {
+            let reason = self.endpoints.error().map(|e| format!("latest balancer error: {e}"));
             let end = deadline_exceeded();
-            attempt.failed(self, &Status::new(end.code, why.unwrap_or_else(|| end.message.clone())));
+            attempt
+                .report_failure(self, &Status::new(end.code, reason.unwrap_or_else(|| end.message.clone())));
             Err(end)
         })
     }

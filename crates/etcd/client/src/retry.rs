@@ -52,9 +52,9 @@ impl Attempt {
     }
 
     /// Reports the failure to the client's callback, if any.
-    pub(crate) fn failed(&self, client: &Client, status: &Status) {
-        if let Some(told) = &client.failures {
-            told(FailedAttempt {
+    pub(crate) fn report_failure(&self, client: &Client, status: &Status) {
+        if let Some(callback) = &client.on_failure {
+            callback(FailedAttempt {
                 method: self.method,
                 attempt: self.number.get(),
                 peer: self.peer.borrow().clone(),
@@ -81,17 +81,17 @@ pub(crate) async fn unary<Req: prost::Message, Resp: prost::Message + Default>(
         }
         attempt.number.set(number);
         attempt.peer.take();
-        match once(client, ctx, attempt, &message, deadline).await {
+        match call_once(client, ctx, attempt, &message, deadline).await {
             Ok(resp) => return Ok(resp),
             Err(status) => last = status,
         }
-        attempt.failed(client, &last);
-        let of_a_context = matches!(last.code, Code::DeadlineExceeded | Code::Canceled);
-        if of_a_context {
+        attempt.report_failure(client, &last);
+        let is_context_error = matches!(last.code, Code::DeadlineExceeded | Code::Canceled);
+        if is_context_error {
             if deadline.is_some_and(|d| client.sim().now() >= d) {
                 return Err(last);
             }
-        } else if !safe(client, policy, &last) {
+        } else if !is_safe_retry(client, policy, &last) {
             return Err(last);
         }
     }
@@ -103,7 +103,7 @@ fn jittered(client: &Client, d: Duration) -> Duration {
     d * (900 + client.endpoints.rng.below(201) as u32) / 1000
 }
 
-fn safe(client: &Client, policy: RetryPolicy, status: &Status) -> bool {
+fn is_safe_retry(client: &Client, policy: RetryPolicy, status: &Status) -> bool {
     if status.is(errors::NOT_SUPPORTED_FOR_LEARNER) && client.endpoints.len() > 1 {
         return true;
     }
@@ -111,7 +111,7 @@ fn safe(client: &Client, policy: RetryPolicy, status: &Status) -> bool {
 }
 
 /// Makes one attempt. A request that was never sent moves to the next connection (gRPC's transparent retry).
-async fn once<Resp: prost::Message + Default>(
+async fn call_once<Resp: prost::Message + Default>(
     client: &Client,
     ctx: Option<Ctx>,
     attempt: &Attempt,
@@ -126,26 +126,26 @@ async fn once<Resp: prost::Message + Default>(
             let text = format!("trying to send message larger than max ({size} vs. {MAX_CALL_SEND})");
             return Err(Status::new(Code::ResourceExhausted, text));
         }
-        let left = deadline.map(|d| d.since(client.sim().now()));
-        let headers = request_headers(attempt.method, channel.authority(), left, client.metadata());
+        let remaining = deadline.map(|d| d.since(client.sim().now()));
+        let headers = request_headers(attempt.method, channel.authority(), remaining, client.metadata());
         if let Some(call) = channel.open(headers, Some(message.clone()), ctx) {
             break call;
         }
     };
     let mut messages = Messages::new(MAX_CALL_RECV);
-    let mut answer = None;
+    let mut response = None;
     loop {
         match call.incoming.next().await {
             Some(Incoming::Data(data, _)) => {
                 messages.push(data);
                 while let Some(m) = messages.next_message()? {
-                    answer = Some(wire::grpc::decode(m)?);
+                    response = Some(wire::grpc::decode(m)?);
                 }
             }
             Some(Incoming::End(status)) => {
                 call.ended.set(true);
                 status?;
-                return answer.ok_or_else(|| {
+                return response.ok_or_else(|| {
                     Status::new(
                         Code::Internal,
                         "cardinality violation: received no response message from non-server-streaming RPC",

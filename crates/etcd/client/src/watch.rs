@@ -144,7 +144,7 @@ impl Watcher {
     pub fn request_progress(&mut self) {
         match &self.stream {
             Some(s) => {
-                let _ = s.request_progress(); // a lost connection shows when receiving
+                let _ = s.request_progress(); // recv reports a lost connection
             }
             None => self.progress_wanted = true,
         }
@@ -183,7 +183,7 @@ impl Watcher {
             match stream.recv().await {
                 Ok(resp) => {
                     self.last_ctx = stream.last_ctx();
-                    if let Some(out) = self.take(resp) {
+                    if let Some(out) = self.handle_response(resp) {
                         return Some(Ok(out));
                     }
                 }
@@ -213,7 +213,7 @@ impl Watcher {
     }
 
     /// Updates the resume revision and reassembles fragments. Returns the response to deliver, if any.
-    fn take(&mut self, mut resp: WatchResponse) -> Option<WatchResponse> {
+    fn handle_response(&mut self, mut resp: WatchResponse) -> Option<WatchResponse> {
         let revision = resp.header.as_ref().map_or(0, |h| h.revision);
         if resp.created && !resp.canceled {
             self.backoff = Duration::from_millis(1);

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use mvcc::{Backend, Config, Store};
 use wire::etcdserverpb::{CompactionRequest, PutRequest, RangeRequest};
 
-#[allow(clippy::disallowed_methods)] // A benchmark measures wall time; it is no part of the engine.
+#[allow(clippy::disallowed_methods)] // A benchmark measures wall time; it is not part of the engine.
 fn timed<T>(name: &str, n: u64, goal: &str, f: impl FnOnce() -> T) -> T {
     let start = std::time::Instant::now();
     let out = f();
@@ -26,7 +26,7 @@ fn main() {
     let requests: Vec<PutRequest> =
         (0..n).map(|i| PutRequest { key: key(i), value: value.clone(), ..PutRequest::default() }).collect();
     let mut s = Store::new(Config::default());
-    timed("puts into the store alone", n, "500000", || {
+    timed("MVCC puts", n, "500000", || {
         for r in &requests {
             s.put(r).expect("a plain put succeeds");
             if s.pending_writes() >= 10_000 {
@@ -36,20 +36,20 @@ fn main() {
     });
     let reads: Vec<RangeRequest> =
         (0..n).map(|i| RangeRequest { key: key(i), ..RangeRequest::default() }).collect();
-    timed("gets of one key from the store alone", n, "", || {
+    timed("MVCC single-key reads", n, "", || {
         for r in &reads {
-            s.range(r).expect("a read of now succeeds");
+            s.range(r).expect("range succeeds");
         }
     });
     let r = CompactionRequest { revision: s.revision() - 10, physical: true };
-    s.compact(&r).expect("the revision is there");
+    s.compact(&r).expect("the revision exists");
     let rows = s.rows_from(mvcc::Revision::default()).count() as u64;
-    timed("rows that a compaction looks at", rows, "", || {
+    timed("MVCC rows compacted", rows, "", || {
         while s.compaction_step(mvcc::COMPACTION_BATCH) != mvcc::CompactionStep::Idle {}
     });
     let mut s = Store::new(Config::default());
     let mut backend = Backend::new();
-    timed("creates with commits to a backend", 100_000, "", || {
+    timed("MVCC puts with backend commits", 100_000, "", || {
         for r in &requests[..100_000] {
             s.put(r).expect("a plain put succeeds");
             if s.pending_writes() >= 10_000 {

@@ -12,7 +12,7 @@ use crate::backend::{Backend, Bucket};
 use bytes::Bytes;
 
 const PAGE: usize = 4096;
-const HEAD: usize = 16;
+const PAGE_HEADER: usize = 16;
 const ELEMENT: usize = 16;
 const MAGIC: u32 = 0xED0C_DAED;
 const VERSION: u32 = 2;
@@ -50,7 +50,7 @@ struct Element {
 }
 
 fn size(elements: &[Element]) -> usize {
-    HEAD + elements.iter().map(|e| ELEMENT + e.key.len() + e.value.len()).sum::<usize>()
+    PAGE_HEADER + elements.iter().map(|e| ELEMENT + e.key.len() + e.value.len()).sum::<usize>()
 }
 
 /// Returns how many elements go into the next page.
@@ -58,7 +58,7 @@ fn split(elements: &[Element]) -> usize {
     if elements.len() <= MIN_KEYS * 2 || size(elements) < PAGE {
         return elements.len();
     }
-    let mut used = HEAD;
+    let mut used = PAGE_HEADER;
     for (i, e) in elements.iter().enumerate().take(elements.len() - MIN_KEYS) {
         used += ELEMENT + e.key.len() + e.value.len();
         if i >= MIN_KEYS && used > PAGE * 9 / 10 {
@@ -121,22 +121,22 @@ impl Writer {
         let mut level = leaves;
         let mut flags = LEAF;
         loop {
-            let mut above = Vec::new();
+            let mut parents = Vec::new();
             let mut rest = level.as_slice();
             loop {
-                let (now, later) = rest.split_at(split(rest));
-                let key = now.first().map(|e| e.key.clone()).unwrap_or_default();
-                let id = self.push(flags, now);
-                above.push(Element { flags: 0, key, value: Bytes::copy_from_slice(&id.to_le_bytes()) });
-                rest = later;
+                let (chunk, remainder) = rest.split_at(split(rest));
+                let key = chunk.first().map(|e| e.key.clone()).unwrap_or_default();
+                let id = self.push(flags, chunk);
+                parents.push(Element { flags: 0, key, value: Bytes::copy_from_slice(&id.to_le_bytes()) });
+                rest = remainder;
                 if rest.is_empty() {
                     break;
                 }
             }
-            if let [root] = above.as_slice() {
+            if let [root] = parents.as_slice() {
                 return u64::from_le_bytes(root.value[..].try_into().unwrap_or_default());
             }
-            level = above;
+            level = parents;
             flags = BRANCH;
         }
     }
@@ -154,7 +154,7 @@ fn meta(id: u64, root: u64, pages: u64) -> Vec<u8> {
     for n in [root, 0, 2, pages, id + 1] {
         out.extend_from_slice(&n.to_le_bytes());
     }
-    let sum = checksum(&out[HEAD..]);
+    let sum = checksum(&out[PAGE_HEADER..]);
     out.extend_from_slice(&sum.to_le_bytes());
     out.resize(PAGE, 0);
     out
@@ -192,36 +192,36 @@ struct Reader<'a> {
     page_size: usize,
 }
 
-fn number<const N: usize>(b: &[u8], at: usize) -> Result<[u8; N], BoltError> {
+fn bytes_at<const N: usize>(b: &[u8], at: usize) -> Result<[u8; N], BoltError> {
     let end = at.checked_add(N).ok_or(BoltError::TooSmall)?;
     b.get(at..end).and_then(|b| b.try_into().ok()).ok_or(BoltError::TooSmall)
 }
 
 fn u32_at(b: &[u8], at: usize) -> Result<usize, BoltError> {
-    Ok(u32::from_le_bytes(number(b, at)?) as usize)
+    Ok(u32::from_le_bytes(bytes_at(b, at)?) as usize)
 }
 
 fn u64_at(b: &[u8], at: usize) -> Result<u64, BoltError> {
-    Ok(u64::from_le_bytes(number(b, at)?))
+    Ok(u64::from_le_bytes(bytes_at(b, at)?))
 }
 
 impl Reader<'_> {
     /// Appends the leaf elements under `page` to `out`, in key order.
     fn leaves(&self, page: Bytes, depth: u32, out: &mut Vec<Element>) -> Result<(), BoltError> {
-        let flags = u16::from_le_bytes(number(&page, 8)?);
-        let count = u16::from_le_bytes(number(&page, 10)?);
+        let flags = u16::from_le_bytes(bytes_at(&page, 8)?);
+        let count = u16::from_le_bytes(bytes_at(&page, 10)?);
         let cut = |at: usize, len: usize| {
             let end = at.checked_add(len).filter(|e| *e <= page.len()).ok_or(BoltError::TooSmall)?;
             Ok(page.slice(at..end))
         };
         for i in 0..usize::from(count) {
-            let at = HEAD + i * ELEMENT;
+            let at = PAGE_HEADER + i * ELEMENT;
             if flags & BRANCH != 0 {
-                let below = self.page(u64_at(&page, at + 8)?)?;
+                let child = self.page(u64_at(&page, at + 8)?)?;
                 if depth == MAX_DEPTH {
                     return Err(BoltError::Invalid);
                 }
-                self.leaves(below, depth + 1, out)?;
+                self.leaves(child, depth + 1, out)?;
             } else {
                 let (key_len, value_len) = (u32_at(&page, at + 8)?, u32_at(&page, at + 12)?);
                 let key_at = at.checked_add(u32_at(&page, at + 4)?).ok_or(BoltError::TooSmall)?;
@@ -244,9 +244,9 @@ impl Reader<'_> {
 pub fn read(file: &Bytes) -> Result<Vec<Rows>, BoltError> {
     // The second meta page is only looked for at the default page size.
     let meta = |at: usize| -> Option<(u64, u64, usize)> {
-        let m = file.get(at + HEAD..at + HEAD + 64)?;
-        let whole = u32_at(m, 0).ok()? as u32 == MAGIC && u64_at(m, 56).ok()? == checksum(&m[..56]);
-        whole.then_some((u64_at(m, 48).ok()?, u64_at(m, 16).ok()?, u32_at(m, 8).ok()?))
+        let m = file.get(at + PAGE_HEADER..at + PAGE_HEADER + 64)?;
+        let valid = u32_at(m, 0).ok()? as u32 == MAGIC && u64_at(m, 56).ok()? == checksum(&m[..56]);
+        valid.then_some((u64_at(m, 48).ok()?, u64_at(m, 16).ok()?, u32_at(m, 8).ok()?))
     };
     let newest = [meta(0), meta(PAGE)].into_iter().flatten().max().ok_or(BoltError::Invalid)?;
     let (_, root, page_size) = newest;
@@ -259,7 +259,7 @@ pub fn read(file: &Bytes) -> Result<Vec<Rows>, BoltError> {
     let mut out = Vec::new();
     for b in buckets.into_iter().filter(|b| b.flags & IS_BUCKET != 0) {
         let root = u64_at(&b.value, 0)?;
-        let page = if root == 0 { b.value.slice(HEAD.min(b.value.len())..) } else { r.page(root)? };
+        let page = if root == 0 { b.value.slice(PAGE_HEADER.min(b.value.len())..) } else { r.page(root)? };
         let mut rows = Vec::new();
         r.leaves(page, 0, &mut rows)?;
         out.push((b.key, rows.into_iter().filter(|e| e.flags == 0).map(|e| (e.key, e.value)).collect()));
@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_written_is_read_back() {
+    fn round_trip() {
         for (rows, value) in [(0, 0), (1, 10), (100, 10), (20_000, 100), (3, 900_000), (500, 5000)] {
             let b = backend(rows, value);
             let file = write(&b);
@@ -301,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn damaged_files_are_refused() {
+    fn rejects_corrupt_files() {
         let file = write(&backend(300, 100));
         assert_eq!(read(&Bytes::new()), Err(BoltError::Invalid));
         assert_eq!(read(&file.slice(..8192)).err(), Some(BoltError::TooSmall));

@@ -59,7 +59,7 @@ impl Store {
         let previous_completed = self.scheduled_compact == self.finished_compact;
         let previous = std::mem::replace(&mut self.compact_rev, rev);
         self.scheduled_compact = Some(rev);
-        self.tx.put(Bucket::Meta, meta::SCHEDULED_COMPACT, mark(rev));
+        self.tx.put(Bucket::Meta, meta::SCHEDULED_COMPACT, marker(rev));
         self.tx.force_commit();
         self.compactions.push_back(Compaction {
             rev,
@@ -110,9 +110,9 @@ impl Store {
             self.tx.force_commit();
             return CompactionStep::More;
         }
-        let job = self.compactions.pop_front().expect("looked at above");
+        let job = self.compactions.pop_front().expect("the queue is not empty");
         self.finished_compact = Some(job.rev);
-        self.tx.put(Bucket::Meta, meta::FINISHED_COMPACT, mark(job.rev));
+        self.tx.put(Bucket::Meta, meta::FINISHED_COMPACT, marker(job.rev));
         if let Some(h) = job.hasher
             && job.previous_completed
         {
@@ -126,6 +126,6 @@ impl Store {
     }
 }
 
-fn mark(rev: i64) -> Bytes {
+fn marker(rev: i64) -> Bytes {
     Bytes::copy_from_slice(&Revision::new(rev, 0).to_bytes())
 }

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use wire::rpc::{Status, errors};
 
 /// Number of compaction hashes to keep.
-const STORED: usize = 10;
+const MAX_STORED_HASHES: usize = 10;
 
 /// A hash of the history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,7 +88,7 @@ impl Store {
     pub(crate) fn store_hash(&mut self, hash: KeyValueHash) {
         self.hashes.push(hash);
         self.hashes.sort_by_key(|h| h.revision);
-        let old = self.hashes.len().saturating_sub(STORED);
+        let old = self.hashes.len().saturating_sub(MAX_STORED_HASHES);
         self.hashes.drain(..old);
     }
 }

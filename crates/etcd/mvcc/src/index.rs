@@ -1,6 +1,6 @@
 //! The in-memory B-tree that maps each key to its revisions (etcd `server/storage/mvcc/index.go`).
 
-use crate::key_index::{Found, KeyIndex};
+use crate::key_index::{KeyIndex, KeyVersion};
 use crate::range::KeyRange;
 use crate::revision::Revision;
 use bytes::Bytes;
@@ -69,7 +69,7 @@ pub(crate) struct TreeIndex {
 }
 
 impl TreeIndex {
-    pub(crate) fn get(&self, key: &[u8], at: i64) -> Option<Found> {
+    pub(crate) fn get(&self, key: &[u8], at: i64) -> Option<KeyVersion> {
         self.keys.get(key)?.get(at)
     }
 
@@ -79,7 +79,7 @@ impl TreeIndex {
 
     /// Records a put and returns the key's previous version. New keys are copied so that the index does not
     /// retain the request buffer.
-    pub(crate) fn put(&mut self, key: &[u8], rev: Revision) -> Option<Found> {
+    pub(crate) fn put(&mut self, key: &[u8], rev: Revision) -> Option<KeyVersion> {
         if let Some(ki) = self.keys.get_mut(key) {
             let before = ki.get(rev.main);
             ki.put(rev);

@@ -34,7 +34,7 @@ pub struct KeyIndex {
 
 /// A key's metadata at a given revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Found {
+pub(crate) struct KeyVersion {
     pub modified: Revision,
     pub created: Revision,
     pub version: i64,
@@ -69,7 +69,7 @@ impl KeyIndex {
         if self.generations.is_empty() {
             self.generations.push(Generation { created: rev, ver: 0, revs: Vec::with_capacity(1) });
         }
-        let g = self.generations.last_mut().expect("just made");
+        let g = self.generations.last_mut().expect("a generation exists");
         if g.revs.is_empty() {
             g.created = rev;
         }
@@ -94,11 +94,11 @@ impl KeyIndex {
     }
 
     /// Returns the key's metadata as of revision `at`.
-    pub(crate) fn get(&self, at: i64) -> Option<Found> {
+    pub(crate) fn get(&self, at: i64) -> Option<KeyVersion> {
         let g = self.generation_at(at)?;
         let n = g.last_at(at)?;
         let version = g.ver - (g.revs.len() - n - 1) as i64;
-        Some(Found { modified: g.revs[n], created: g.created, version })
+        Some(KeyVersion { modified: g.revs[n], created: g.created, version })
     }
 
     /// Returns the generation that covers `at`, or `None` if the key did not exist then.
@@ -118,7 +118,7 @@ impl KeyIndex {
 
     /// Drops superseded revisions and adds the surviving ones at or below `at` to `available`.
     pub(crate) fn compact(&mut self, at: i64, available: &mut BTreeSet<Revision>) {
-        let (g, r) = self.cut(at);
+        let (g, r) = self.compaction_point(at);
         if let Some(r) = r {
             available.insert(self.generations[g].revs[r]);
             self.generations[g].revs.drain(..r);
@@ -137,7 +137,7 @@ impl KeyIndex {
         if self.is_empty() {
             return;
         }
-        let (g, r) = self.cut(at);
+        let (g, r) = self.compaction_point(at);
         if let Some(r) = r {
             let revs = &self.generations[g].revs;
             if r != revs.len() - 1 || g == self.generations.len() - 1 {
@@ -147,7 +147,7 @@ impl KeyIndex {
     }
 
     /// Returns the positions of the first generation and revision that survive a compaction at `at`.
-    fn cut(&self, at: i64) -> (usize, Option<usize>) {
+    fn compaction_point(&self, at: i64) -> (usize, Option<usize>) {
         let last = self.generations.len() - 1;
         let older = |g: &Generation| g.revs.last().is_some_and(|tomb| tomb.main < at);
         let g = self.generations[..last].iter().take_while(|g| older(g)).count();
@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn what_survives_a_compaction() {
+    fn compaction_keeps_visible_revisions() {
         for (history, at, left) in [
             ("2 3 6", 5, "3 6"),
             ("2 3t", 2, "2 3"),

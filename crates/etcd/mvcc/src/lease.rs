@@ -215,18 +215,18 @@ impl Lessor {
         if let Some(l) = self.leases.get_mut(&id) {
             l.refresh(now, extend);
             let t = l.expiry.unwrap_or(u64::MAX);
-            self.look_at(id, t);
+            self.schedule_check(id, t);
         }
     }
 
-    fn look_at(&mut self, id: i64, t: u64) {
+    fn schedule_check(&mut self, id: i64, t: u64) {
         if let Some(old) = self.due.insert(id, t) {
             self.by_time.remove(&(old, id));
         }
         self.by_time.insert((t, id));
     }
 
-    fn forget(&mut self, id: i64) {
+    fn cancel_check(&mut self, id: i64) {
         if let Some(t) = self.due.remove(&id) {
             self.by_time.remove(&(t, id));
         }
@@ -253,14 +253,14 @@ impl Lessor {
         while self.primary && (out.len() as u64) < u64::from(limit) {
             let Some(&(t, id)) = self.by_time.first() else { break };
             let Some(l) = self.leases.get(&id) else {
-                self.forget(id);
+                self.cancel_check(id);
                 continue;
             };
             if now < t {
                 break;
             }
             let expired = l.remaining(now) <= 0;
-            self.look_at(id, now.saturating_add(retry.max(1)));
+            self.schedule_check(id, now.saturating_add(retry.max(1)));
             if expired {
                 out.push(id);
             }
@@ -311,7 +311,7 @@ impl Store {
             txn.delete_range(&KeyRange::Single(key));
         }
         txn.s.lessor.leases.remove(&r.id);
-        txn.s.lessor.forget(r.id);
+        txn.s.lessor.cancel_check(r.id);
         txn.s.tx.push(Write::Delete(Bucket::Lease, row_key(r.id)));
         txn.end();
         Ok(LeaseRevokeResponse { header: header(self.current_rev) })

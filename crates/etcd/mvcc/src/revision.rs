@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bytes_as_in_a_real_backend() {
+    fn encoding_matches_etcd() {
         let k = BucketKey { rev: Revision::new(4, 0), tombstone: true };
         assert_eq!(&k.to_bytes()[..], b"\0\0\0\0\0\0\0\x04_\0\0\0\0\0\0\0\0t");
         assert_eq!(BucketKey::from_bytes(&k.to_bytes()), Some(k));

@@ -85,7 +85,7 @@ pub struct Store {
 }
 
 /// The result of reading keys at a revision.
-pub(crate) struct Found {
+pub(crate) struct RangeResult {
     pub kvs: Vec<KeyValue>,
     pub count: i64,
     pub rev: i64,
@@ -129,7 +129,7 @@ impl Store {
         s.watchers = watchers;
         s.load(backend);
         s.lessor.set_primary(primary);
-        s.watchers.restored();
+        s.watchers.mark_all_unsynced();
         *self = s;
     }
 
@@ -137,10 +137,10 @@ impl Store {
         for (_, row) in backend.bucket(Bucket::Lease) {
             self.lessor.recover(row);
         }
-        let mark =
+        let marker =
             |key| backend.get(Bucket::Meta, key).and_then(|b| BucketKey::from_bytes(b)).map(|k| k.rev.main);
-        self.scheduled_compact = mark(meta::SCHEDULED_COMPACT);
-        self.finished_compact = mark(meta::FINISHED_COMPACT);
+        self.scheduled_compact = marker(meta::SCHEDULED_COMPACT);
+        self.finished_compact = marker(meta::FINISHED_COMPACT);
         if let Some(rev) = self.finished_compact {
             self.compact_rev = rev;
         }
@@ -260,7 +260,7 @@ impl Store {
         rev: i64,
         limit: i64,
         count_only: bool,
-    ) -> Result<Found, Error> {
+    ) -> Result<RangeResult, Error> {
         if rev > current {
             return Err(errors::FUTURE_REV);
         }
@@ -269,11 +269,11 @@ impl Store {
             return Err(errors::COMPACTED);
         }
         if count_only {
-            return Ok(Found { kvs: Vec::new(), count: self.index.count(range, at), rev: current });
+            return Ok(RangeResult { kvs: Vec::new(), count: self.index.count(range, at), rev: current });
         }
         let (revs, count) = self.index.revisions(range, at, limit);
         let kvs = revs.iter().map(|r| KeyValue::clone(&self.rows[r].kv)).collect();
-        Ok(Found { kvs, count, rev: current })
+        Ok(RangeResult { kvs, count, rev: current })
     }
 
     /// Reads one key as of `rev`. Returns `None` if the key did not exist or the revision is unavailable.

@@ -4,7 +4,7 @@
 //! the cluster ID, member ID and term.
 
 use crate::range::KeyRange;
-use crate::store::{Found, Store};
+use crate::store::{RangeResult, Store};
 use crate::write_txn::WriteTxn;
 use bytes::Bytes;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
@@ -181,7 +181,7 @@ fn compare_kv(c: &Compare, kv: &KeyValue) -> bool {
 
 fn execute_range(
     r: &RangeRequest,
-    read: impl FnOnce(&KeyRange, i64, i64, bool) -> Result<Found, Error>,
+    read: impl FnOnce(&KeyRange, i64, i64, bool) -> Result<RangeResult, Error>,
 ) -> Result<RangeResponse, Error> {
     let filtered = r.min_mod_revision != 0
         || r.max_mod_revision != 0

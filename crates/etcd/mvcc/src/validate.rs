@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn budgets() {
+    fn operation_limits() {
         let many = |n: usize| -> Vec<RequestOp> {
             (0..n).map(|i| del(Box::leak(format!("k{i}").into_boxed_str()), "")).collect()
         };
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn kinds_and_keys() {
+    fn rejects_invalid_operations() {
         assert_eq!(check(vec![RequestOp { request: None }]), Some(errors::KEY_NOT_FOUND.text.into()));
         assert_eq!(check(vec![put("")]), Some(errors::EMPTY_KEY.text.into()));
         let r = RangeRequest { key: "a".into(), sort_target: 5, ..Default::default() };

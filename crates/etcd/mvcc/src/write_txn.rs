@@ -3,7 +3,7 @@
 use crate::backend::Write;
 use crate::range::KeyRange;
 use crate::revision::{BucketKey, Revision};
-use crate::store::{Found, Row, Store};
+use crate::store::{RangeResult, Row, Store};
 use bytes::Bytes;
 use std::rc::Rc;
 use wire::mvccpb::KeyValue;
@@ -42,7 +42,7 @@ impl<'a> WriteTxn<'a> {
         rev: i64,
         limit: i64,
         count_only: bool,
-    ) -> Result<Found, Error> {
+    ) -> Result<RangeResult, Error> {
         self.ranges += 1;
         self.s.range_keys(range, self.read_rev(), rev, limit, count_only)
     }

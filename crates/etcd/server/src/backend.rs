@@ -15,7 +15,7 @@ use wire::mvccpb::KeyValue;
 /// The file's name on a member's disk.
 pub const FILE: &str = "member/snap/db.records";
 /// Payloads of at least this many bytes are shared instead of copied.
-const SHARED_FROM: usize = 256;
+const MIN_SHARED_BYTES: usize = 256;
 /// The file is rewritten when it exceeds both this size and twice the size in use.
 const REWRITE_BYTES: u64 = 512 << 10;
 
@@ -30,9 +30,9 @@ impl DiskBackend {
     pub fn open(disk: &Disk) -> Result<DiskBackend, mvcc::backend::RecordError> {
         let mut rows = Backend::new();
         let bytes = disk.read(FILE);
-        let good = mvcc::backend::decode_records(&bytes, &mut rows)?;
-        if good < bytes.len() as u64 {
-            disk.truncate(FILE, good);
+        let valid_len = mvcc::backend::decode_records(&bytes, &mut rows)?;
+        if valid_len < bytes.len() as u64 {
+            disk.truncate(FILE, valid_len);
         }
         Ok(DiskBackend { disk: disk.clone(), rows })
     }
@@ -121,7 +121,7 @@ fn put(out: &mut BytesMut, b: &[u8]) {
 fn put_row(parts: &mut Vec<Bytes>, open: &mut BytesMut, kv: &KeyValue) {
     use prost::Message;
     open.put_u32(u32::try_from(kv.encoded_len()).expect("rows stay below 4 GiB"));
-    if kv.value.len() < SHARED_FROM {
+    if kv.value.len() < MIN_SHARED_BYTES {
         kv.encode_raw(open);
         return;
     }
@@ -144,7 +144,7 @@ mod tests {
     use wire::etcdserverpb::PutRequest;
 
     #[test]
-    fn parts_make_the_record_mvcc_reads() {
+    fn chunks_match_the_record_format() {
         let mut s = mvcc::Store::new(mvcc::Config::default());
         let lease = wire::etcdserverpb::LeaseGrantRequest { id: 7, ttl: 60 };
         s.lease_grant(&lease, 0).unwrap();

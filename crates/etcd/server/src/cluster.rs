@@ -14,7 +14,7 @@ use std::rc::Rc;
 use wire::raftpb::HardState;
 
 /// Returns the name, client URL and peer URL of member `index`.
-fn place(index: u32) -> (String, String, String) {
+fn member_address(index: u32) -> (String, String, String) {
     let url = |port: &str| match index {
         0 => format!("http://127.0.0.1:{port}"),
         i => format!("http://127.0.0.1:{}{port}", i + 1),
@@ -41,7 +41,7 @@ impl Cluster {
     pub fn start(sim: &Sim, config: ClusterConfig) -> Cluster {
         assert!((1..=9).contains(&config.members), "a cluster has 1 to 9 members");
         let peer = |i| {
-            let (name, client_url, peer_url) = place(i);
+            let (name, client_url, peer_url) = member_address(i);
             let id = id::member_id(core::slice::from_ref(&peer_url), &config.token);
             Rc::new(Peer::new(sim.process(&name), id, client_url, peer_url, false))
         };
@@ -49,10 +49,16 @@ impl Cluster {
     }
 
     /// Starts a single-member cluster in the process `process_name`.
-    pub(crate) fn alone(sim: &Sim, place: &str, name: &str, client_url: String, peer_url: String) -> Cluster {
+    pub(crate) fn standalone(
+        sim: &Sim,
+        process_name: &str,
+        name: &str,
+        client_url: String,
+        peer_url: String,
+    ) -> Cluster {
         let config = ClusterConfig { members: 1, ..ClusterConfig::default() };
         let id = id::member_id(core::slice::from_ref(&peer_url), &config.token);
-        let mut peer = Peer::new(sim.process(place), id, client_url, peer_url, false);
+        let mut peer = Peer::new(sim.process(process_name), id, client_url, peer_url, false);
         peer.name = name.to_owned();
         Cluster::with_peers(sim, &config, vec![Rc::new(peer)])
     }
@@ -91,7 +97,7 @@ impl Cluster {
             members.members.values().find(|i| i.peer_urls.iter().any(|u| u == peer_url)).map(|i| i.id)
         });
         let id = known.ok_or(UnknownPeerUrl)?;
-        let (name, client_url, _) = place(u32::try_from(index).unwrap_or(u32::MAX));
+        let (name, client_url, _) = member_address(u32::try_from(index).unwrap_or(u32::MAX));
         let peer = Peer::new(self.shared.sim.process(&name), id, client_url, peer_url.to_owned(), true);
         self.shared.peers.borrow_mut().push(Rc::new(peer));
         self.start_member(index);
@@ -148,15 +154,14 @@ impl Cluster {
     pub fn on_disk(&self, index: usize, window: usize) -> Option<(HardState, Vec<EntryView>)> {
         let contents = Wal::read(&self.shared.sim.disk(self.process(index).name())).ok()?;
         let skip = contents.entries.len().saturating_sub(window);
-        Some((contents.hard_state, contents.entries[skip..].iter().map(EntryView::of).collect()))
+        Some((contents.hard_state, contents.entries[skip..].iter().map(EntryView::new).collect()))
     }
 
     /// Kills a member. Its unsynced writes are lost or torn.
     pub fn crash(&self, index: usize) {
         let peer = self.shared.peer(index);
         peer.process.crash();
-        let gone = peer.running.borrow_mut().take();
-        drop(gone);
+        peer.running.take();
     }
 
     /// Commits a member's backend and stops it without losing writes.
@@ -166,8 +171,7 @@ impl Cluster {
             m.commit();
         }
         peer.process.stop();
-        let gone = peer.running.borrow_mut().take();
-        drop(gone);
+        peer.running.take();
     }
 
     /// Restarts a member from its disk. Does nothing if it is running.

@@ -125,7 +125,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn retention_of_the_history() {
+    fn compaction_retention() {
         let keep = |line: &str| ClusterConfig::default().with_flags(line).map(|c| c.retention);
         assert_eq!(keep("--auto-compaction-retention=0"), Ok(None));
         assert_eq!(

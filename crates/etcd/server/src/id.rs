@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_a_real_cluster_has_them() {
+    fn ids_match_etcd() {
         let id = member_id(&["http://127.0.0.1:43201".into()], "etcd-cluster");
         assert_eq!(format!("{id:x}"), "63fcec5daa28374c");
         assert_eq!(format!("{:x}", cluster_id(&[id])), "b1f8506b9d4f3ebc");

@@ -23,7 +23,7 @@ impl Notify {
     }
 
     /// Waits until the count exceeds `seen` and returns the new count.
-    pub async fn past(&self, seen: u64) -> u64 {
+    pub async fn changed_since(&self, seen: u64) -> u64 {
         core::future::poll_fn(|cx| {
             if self.count.get() > seen {
                 return Poll::Ready(self.count.get());
@@ -42,7 +42,7 @@ impl Notify {
     pub async fn until(&self, mut done: impl FnMut() -> bool) {
         let mut seen = self.count();
         while !done() {
-            seen = self.past(seen).await;
+            seen = self.changed_since(seen).await;
         }
     }
 }

@@ -58,14 +58,14 @@ impl Alone {
     /// # Errors
     /// The database file is invalid.
     pub fn start(self, sim: &Sim) -> Result<Running, String> {
-        let place = format!("{}@{}", self.name, sim.unix_nanos());
+        let process_name = format!("{}@{}", self.name, sim.unix_nanos());
         if let Some(file) = &self.saved {
-            let disk = sim.disk(&place);
+            let disk = sim.disk(&process_name);
             for part in backend::record(&rows(file)?) {
                 disk.append(backend::FILE, part);
             }
         }
-        let cluster = Cluster::alone(sim, &place, &self.name, self.client_url, self.peer_url);
+        let cluster = Cluster::standalone(sim, &process_name, &self.name, self.client_url, self.peer_url);
         Ok(Running { cluster })
     }
 }

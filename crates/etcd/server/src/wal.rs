@@ -37,7 +37,7 @@ pub const SNAPSHOT: i64 = 5;
 /// Size at which a new segment is started. etcd uses 64,000,000 bytes.
 pub const SEGMENT_BYTES: u64 = 1 << 20;
 /// Payloads of at least this many bytes are shared instead of copied.
-const SHARED_FROM: usize = 256;
+const MIN_SHARED_BYTES: usize = 256;
 const DIR: &str = "member/wal/";
 
 /// An error reading the WAL.
@@ -89,7 +89,7 @@ struct Rope {
 
 impl Rope {
     fn push_shared(&mut self, b: Bytes) {
-        if b.len() < SHARED_FROM {
+        if b.len() < MIN_SHARED_BYTES {
             self.open.extend_from_slice(&b);
             return;
         }
@@ -183,9 +183,9 @@ impl Wal {
         for (i, f) in files.iter().enumerate() {
             let last = i + 1 == files.len();
             let bytes = disk.read(f);
-            let good = read_file(f, &bytes, i == 0, last, &mut crc, &mut contents)?;
-            if good < bytes.len() as u64 {
-                disk.truncate(f, good);
+            let valid_len = read_file(f, &bytes, i == 0, last, &mut crc, &mut contents)?;
+            if valid_len < bytes.len() as u64 {
+                disk.truncate(f, valid_len);
             }
             let first = f
                 .strip_suffix(".wal")

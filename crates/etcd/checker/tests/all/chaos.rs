@@ -66,7 +66,7 @@ fn run(seed: u64) -> (usize, usize, usize) {
     });
 
     let mut observer = Observer::new();
-    let mut look = |until: sim::Time| {
+    let mut observe_until = |until: sim::Time| {
         while sim.now() < until {
             sim.run_until_time((sim.now() + Duration::from_millis(50)).min(until));
             let all = cluster.statuses(200);
@@ -77,7 +77,7 @@ fn run(seed: u64) -> (usize, usize, usize) {
     };
     let rng = sim.rng("chaos");
     let names: Vec<String> = (1..=members).map(|i| format!("m{i}")).collect();
-    look(sim.now() + Duration::from_secs(3));
+    observe_until(sim.now() + Duration::from_secs(3));
     for _ in 0..10 {
         let victim = rng.below(u64::from(members)) as usize;
         let length = Duration::from_millis(100 + rng.below(3000));
@@ -85,24 +85,24 @@ fn run(seed: u64) -> (usize, usize, usize) {
         match rng.below(5) {
             0 => {
                 cluster.crash(victim);
-                look(sim.now() + length);
+                observe_until(sim.now() + length);
                 cluster.restart(victim);
             }
             1 => {
                 cluster.pause(victim);
-                look(sim.now() + length);
+                observe_until(sim.now() + length);
                 cluster.resume(victim);
             }
             2 => {
                 others.iter().for_each(|o| sim.net().cut(&names[victim], o));
-                look(sim.now() + length);
+                observe_until(sim.now() + length);
                 others.iter().for_each(|o| sim.net().heal(&names[victim], o));
             }
             3 => {
                 // Asymmetric partition: the member can send but not receive.
                 let cut = LinkState { cut: true, ..LinkState::default() };
                 others.iter().for_each(|o| sim.net().set_link(o, &names[victim], cut.clone()));
-                look(sim.now() + length);
+                observe_until(sim.now() + length);
                 others.iter().for_each(|o| sim.net().set_link(o, &names[victim], LinkState::default()));
             }
             _ => {
@@ -122,14 +122,14 @@ fn run(seed: u64) -> (usize, usize, usize) {
                     }
                 };
                 set(&bad);
-                look(sim.now() + length);
+                observe_until(sim.now() + length);
                 set(&LinkState::default());
             }
         }
-        look(sim.now() + Duration::from_millis(rng.below(1500)));
+        observe_until(sim.now() + Duration::from_millis(rng.below(1500)));
     }
     *stop.borrow_mut() = true;
-    look(sim.now() + Duration::from_secs(15));
+    observe_until(sim.now() + Duration::from_secs(15));
 
     if let Err(e) = checker::replicas::compare(&cluster) {
         panic!("seed {seed}: {e}");
@@ -143,24 +143,27 @@ fn run(seed: u64) -> (usize, usize, usize) {
     let range = KeyRange::new(&"k".into(), &mvcc::prefix_end(b"k"));
     let events = cluster.with_store(0, |s| checker::watch::check(s, &range, 2, &watched.borrow())).unwrap();
     let events = events.unwrap_or_else(|e| panic!("seed {seed}: {e}"));
-    let noted = history.noted();
-    let answered = noted.iter().filter(|n| n.op.output.is_some()).count();
-    let writes = noted.iter().filter(|n| n.wrote).count();
+    let operations = history.operations();
+    let completed = operations.iter().filter(|n| n.op.output.is_some()).count();
+    let writes = operations.iter().filter(|n| n.wrote).count();
     assert!(events >= writes, "seed {seed}: {events} events of {writes} writes");
-    (noted.len(), answered, observer.committed())
+    (operations.len(), completed, observer.committed())
 }
 
 #[test]
-fn a_cluster_in_trouble_keeps_its_promises() {
+fn guarantees_hold_under_random_faults() {
     for seed in 0..8 {
-        let (asked, answered, committed) = run(seed);
-        assert!(answered > 300 && asked < answered * 2, "seed {seed}: {answered} of {asked} answered");
+        let (requested, completed, committed) = run(seed);
+        assert!(
+            completed > 300 && requested < completed * 2,
+            "seed {seed}: {completed} of {requested} completed"
+        );
         assert!(committed > 100, "seed {seed}");
     }
 }
 
 #[test]
-fn stale_reads_are_found() {
+fn detects_stale_reads() {
     let sim = Sim::new(1);
     let cluster = Cluster::start(&sim, ClusterConfig::default());
     sim.run_until_time(sim::Time(3_000_000_000));
@@ -168,8 +171,10 @@ fn stale_reads_are_found() {
     let behind = (leader + 1) % 3;
     let history = History::new();
     let process = sim.process("client");
-    let through = |i: usize| etcd_client::Client::new(&sim, &process, vec![cluster.client_urls()[i].clone()]);
-    let (writer, reader) = (history.client(1, through(leader)), history.client(2, through(behind)));
+    let member_client =
+        |i: usize| etcd_client::Client::new(&sim, &process, vec![cluster.client_urls()[i].clone()]);
+    let (writer, reader) =
+        (history.client(1, member_client(leader)), history.client(2, member_client(behind)));
     sim.run_until_time(sim.now() + Duration::from_millis(100));
     sim.net().cut(&format!("m{}", leader + 1), &format!("m{}", behind + 1));
     let key = Bytes::from_static(b"k");

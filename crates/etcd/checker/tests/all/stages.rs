@@ -21,40 +21,40 @@ const STAGES: [Stage; 8] = [
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Trouble {
+enum Fault {
     /// The leader crashes, loses or tears its unsynced writes, and restarts from disk.
     Crash,
     /// All members crash at once.
-    PowerCut,
-    Freeze,
+    CrashAll,
+    Pause,
     /// The leader can neither send nor receive.
-    Cut,
+    Partition,
     /// The leader can send but not receive.
-    Deaf,
+    DropInbound,
     /// The leader can receive but not send.
-    Mute,
+    DropOutbound,
     /// 30% of messages are lost; others are duplicated or reordered.
-    BadLinks,
+    LossyLinks,
     /// Appends are held; later the even ones are delivered twice and the others dropped.
-    Held,
+    HoldAppends,
 }
 
-const TROUBLES: [Trouble; 8] = [
-    Trouble::Crash,
-    Trouble::PowerCut,
-    Trouble::Freeze,
-    Trouble::Cut,
-    Trouble::Deaf,
-    Trouble::Mute,
-    Trouble::BadLinks,
-    Trouble::Held,
+const FAULTS: [Fault; 8] = [
+    Fault::Crash,
+    Fault::CrashAll,
+    Fault::Pause,
+    Fault::Partition,
+    Fault::DropInbound,
+    Fault::DropOutbound,
+    Fault::LossyLinks,
+    Fault::HoldAppends,
 ];
 
 struct World {
     sim: Sim,
     cluster: Cluster,
     observer: Observer,
-    what: String,
+    scenario: String,
 }
 
 impl World {
@@ -64,7 +64,7 @@ impl World {
             self.sim.run_until_time((self.sim.now() + Duration::from_millis(50)).min(until));
             let all = self.cluster.statuses(50);
             if let Err(e) = self.observer.observe(all.iter().flatten()) {
-                panic!("{}: {e}", self.what);
+                panic!("{}: {e}", self.scenario);
             }
         }
     }
@@ -82,7 +82,7 @@ impl World {
             if self.cluster.leader().is_some() && all.iter().all(settled) && commit > 2 * all.len() as u64 {
                 return;
             }
-            assert!(self.sim.now() < end, "{}: no leader again: {all:#?}", self.what);
+            assert!(self.sim.now() < end, "{}: the cluster did not settle: {all:#?}", self.scenario);
         }
     }
 
@@ -95,19 +95,19 @@ impl World {
         }
     }
 
-    fn begin(&self, trouble: Trouble, leader: usize) {
+    fn begin(&self, fault: Fault, leader: usize) {
         let cut = LinkState { cut: true, ..LinkState::default() };
-        let whole = LinkState::default();
+        let healthy = LinkState::default();
         let bad = LinkState { loss: 300_000, duplicate: 200_000, reorder: 200_000, ..LinkState::default() };
-        match trouble {
-            Trouble::Crash => self.cluster.crash(leader),
-            Trouble::PowerCut => (0..self.cluster.len()).for_each(|i| self.cluster.crash(i)),
-            Trouble::Freeze => self.cluster.pause(leader),
-            Trouble::Cut => self.links(leader, &cut, &cut),
-            Trouble::Deaf => self.links(leader, &whole, &cut),
-            Trouble::Mute => self.links(leader, &cut, &whole),
-            Trouble::BadLinks => (0..self.cluster.len()).for_each(|i| self.links(i, &bad, &bad)),
-            Trouble::Held => self.rules(leader).into_iter().for_each(|r| self.sim.net().hold(r)),
+        match fault {
+            Fault::Crash => self.cluster.crash(leader),
+            Fault::CrashAll => (0..self.cluster.len()).for_each(|i| self.cluster.crash(i)),
+            Fault::Pause => self.cluster.pause(leader),
+            Fault::Partition => self.links(leader, &cut, &cut),
+            Fault::DropInbound => self.links(leader, &healthy, &cut),
+            Fault::DropOutbound => self.links(leader, &cut, &healthy),
+            Fault::LossyLinks => (0..self.cluster.len()).for_each(|i| self.links(i, &bad, &bad)),
+            Fault::HoldAppends => self.rules(leader).into_iter().for_each(|r| self.sim.net().hold(r)),
         }
     }
 
@@ -121,13 +121,13 @@ impl World {
         others.map(rule).collect()
     }
 
-    fn end(&self, trouble: Trouble, leader: usize) {
-        let whole = LinkState::default();
-        match trouble {
-            Trouble::Crash => self.cluster.restart(leader),
-            Trouble::PowerCut => (0..self.cluster.len()).for_each(|i| self.cluster.restart(i)),
-            Trouble::Freeze => self.cluster.resume(leader),
-            Trouble::Held => {
+    fn end(&self, fault: Fault, leader: usize) {
+        let healthy = LinkState::default();
+        match fault {
+            Fault::Crash => self.cluster.restart(leader),
+            Fault::CrashAll => (0..self.cluster.len()).for_each(|i| self.cluster.restart(i)),
+            Fault::Pause => self.cluster.resume(leader),
+            Fault::HoldAppends => {
                 let net = self.sim.net();
                 for h in net.held() {
                     if h.id % 2 == 0 {
@@ -139,7 +139,7 @@ impl World {
                 }
                 self.rules(leader).iter().for_each(|r| net.release(r));
             }
-            _ => (0..self.cluster.len()).for_each(|i| self.links(i, &whole, &whole)),
+            _ => (0..self.cluster.len()).for_each(|i| self.links(i, &healthy, &healthy)),
         }
     }
 }
@@ -149,22 +149,28 @@ fn put(value: &'static str) -> PutRequest {
 }
 
 /// Injects a fault when a write reaches `stage`, checks the final state, and returns the client's result.
-fn break_at(seed: u64, members: u32, stage: Stage, trouble: Trouble) -> Result<(), Status> {
+fn inject_fault_at(seed: u64, members: u32, stage: Stage, fault: Fault) -> Result<(), Status> {
     let sim = Sim::new(seed);
     let cluster = Cluster::start(&sim, ClusterConfig { members, ..ClusterConfig::default() });
-    let what = format!("seed {seed}, {members} members, {trouble:?} at {stage}");
-    let mut w =
-        World { sim: sim.clone(), cluster: cluster.clone(), observer: Observer::new(), what: what.clone() };
+    let scenario = format!("seed {seed}, {members} members, {fault:?} at {stage}");
+    let mut w = World {
+        sim: sim.clone(),
+        cluster: cluster.clone(),
+        observer: Observer::new(),
+        scenario: scenario.clone(),
+    };
     w.settle();
-    let leader = cluster.leader().expect("it has settled");
+    let leader = cluster.leader().expect("a leader exists");
     let process = sim.process("client");
     let at_leader = etcd_client::Client::new(&sim, &process, vec![cluster.client_urls()[leader].clone()]);
     let c = at_leader.clone();
-    sim.block_on(async move { c.put(None, put("old")).await }).expect("an end").expect("a plain put");
+    sim.block_on(async move { c.put(None, put("old")).await })
+        .expect("the call completes")
+        .expect("put succeeds");
 
     let ctx = sim.trace().begin("put k", "client");
-    let told = Rc::new(RefCell::new(None));
-    let slot = told.clone();
+    let result = Rc::new(RefCell::new(None));
+    let slot = result.clone();
     process.spawn(async move {
         let r = at_leader.with_timeout(Duration::from_secs(5)).put(Some(ctx), put("new")).await;
         *slot.borrow_mut() = Some(r.map(drop));
@@ -172,50 +178,54 @@ fn break_at(seed: u64, members: u32, stage: Stage, trouble: Trouble) -> Result<(
     sim.trace().set_breakpoints(vec![Hold { trace: Some(ctx.trace), stage: Some(stage) }]);
     let end: Time = sim.now() + Duration::from_secs(1);
     while !sim.stop_requested() {
-        assert!(sim.step() && sim.now() < end, "{what}: not reached");
+        assert!(sim.step() && sim.now() < end, "{scenario}: not reached");
     }
     sim.clear_stop();
     sim.trace().set_breakpoints(vec![]);
 
-    w.begin(trouble, leader);
+    w.begin(fault, leader);
     w.run(Duration::from_millis(2500 + 500 * seed));
-    w.end(trouble, leader);
+    w.end(fault, leader);
     w.settle();
     w.run(Duration::from_secs(6));
-    let told = told.borrow_mut().take().unwrap_or_else(|| panic!("{what}: the call did not end"));
+    let result = result.borrow_mut().take().unwrap_or_else(|| panic!("{scenario}: the call did not end"));
 
     let all = cluster.client(&process).with_timeout(Duration::from_secs(5));
     let c = all.clone();
     let read = RangeRequest { key: "k".into(), ..RangeRequest::default() };
-    let value =
-        sim.block_on(async move { c.range(None, read).await }).expect("an end").expect("a plain read");
+    let value = sim
+        .block_on(async move { c.range(None, read).await })
+        .expect("the call completes")
+        .expect("read succeeds");
     let value = value.kvs[0].value.clone();
-    match &told {
-        Ok(()) => assert_eq!(value, "new", "{what}: acknowledged, and lost"),
+    match &result {
+        Ok(()) => assert_eq!(value, "new", "{scenario}: acknowledged, and lost"),
         Err(s) => {
-            assert!(matches!(s.code, Code::Unavailable | Code::DeadlineExceeded), "{what}: {s}");
-            assert!(value == "new" || value == "old", "{what}: {value:?}");
+            assert!(matches!(s.code, Code::Unavailable | Code::DeadlineExceeded), "{scenario}: {s}");
+            assert!(value == "new" || value == "old", "{scenario}: {value:?}");
         }
     }
     if matches!(stage, Stage::Commit | Stage::Apply | Stage::Mvcc | Stage::TxnResponse | Stage::DbPage) {
-        assert_eq!(value, "new", "{what}: committed, and lost");
+        assert_eq!(value, "new", "{scenario}: committed, and lost");
     }
-    sim.block_on(async move { all.put(None, put("next")).await }).expect("an end").expect("a plain put");
+    sim.block_on(async move { all.put(None, put("next")).await })
+        .expect("the call completes")
+        .expect("put succeeds");
     w.run(Duration::from_secs(1));
     if let Err(e) = checker::replicas::compare(&cluster) {
-        panic!("{what}: {e}");
+        panic!("{scenario}: {e}");
     }
-    told
+    result
 }
 
 #[test]
-fn what_a_client_is_told_is_true_whatever_breaks_where() {
+fn acknowledged_writes_survive_every_fault_at_every_stage() {
     let (mut done, mut failed) = (0, 0);
     for seed in 0..3 {
         for members in [1, 3, 5] {
             for stage in STAGES {
-                for trouble in TROUBLES {
-                    match break_at(seed, members, stage, trouble) {
+                for fault in FAULTS {
+                    match inject_fault_at(seed, members, stage, fault) {
                         Ok(()) => done += 1,
                         Err(_) => failed += 1,
                     }
@@ -223,5 +233,5 @@ fn what_a_client_is_told_is_true_whatever_breaks_where() {
             }
         }
     }
-    assert!(done > 100 && failed > 100, "both ends happen: {done} {failed}");
+    assert!(done > 100 && failed > 100, "expected both successes and failures: {done} {failed}");
 }

@@ -168,7 +168,7 @@ impl BatchTx {
 /// The bbolt page size in bytes.
 const PAGE: u64 = 4096;
 /// Sizes in bytes of a page header and of a leaf element header.
-const PAGE_HEAD: u64 = 16;
+const PAGE_HEADER: u64 = 16;
 const LEAF_ELEMENT: u64 = 16;
 
 /// The committed rows of all buckets.
@@ -179,7 +179,7 @@ pub struct Backend {
     bytes: u64,
     pages: Pages,
     /// The exact file size after defragmentation. Cleared by the next write.
-    exact: Option<u64>,
+    exact_size: Option<u64>,
 }
 
 impl Backend {
@@ -191,7 +191,7 @@ impl Backend {
     /// Commits a batch.
     pub fn commit(&mut self, writes: impl IntoIterator<Item = Write>) {
         for w in writes {
-            self.exact = None;
+            self.exact_size = None;
             match w {
                 Write::Row(k, kv) => {
                     let bytes = row_bytes(17 + u64::from(k.tombstone), kv.encoded_len() as u64);
@@ -282,15 +282,15 @@ impl Backend {
 
     /// Returns the file size in bytes. Only defragmentation shrinks the file.
     pub fn size(&self) -> u64 {
-        self.exact.unwrap_or_else(|| self.pages.bytes().max(self.size_in_use()))
+        self.exact_size.unwrap_or_else(|| self.pages.bytes().max(self.size_in_use()))
     }
 
     /// Estimates the bytes in use, assuming that leaf pages are 90% full.
     pub fn size_in_use(&self) -> u64 {
-        if let Some(size) = self.exact {
+        if let Some(size) = self.exact_size {
             return size - 2 * PAGE;
         }
-        let fill = PAGE * 9 / 10 - PAGE_HEAD;
+        let fill = PAGE * 9 / 10 - PAGE_HEADER;
         // Two meta pages, the free list, the root.
         (4 + self.bytes.div_ceil(fill)) * PAGE
     }
@@ -304,8 +304,8 @@ impl Backend {
         self.pages.commit();
         // The copy's last transaction leaves two pages free.
         let size = crate::bolt::write(self).len() as u64 + PAGE;
-        self.pages.reach(size / PAGE);
-        self.exact = Some(size);
+        self.pages.grow_to(size / PAGE);
+        self.exact_size = Some(size);
     }
 }
 

@@ -7,9 +7,9 @@
 use crate::revision::BucketKey;
 
 const PAGE: u64 = 4096;
-const HEAD: u64 = 16;
+const PAGE_HEADER: u64 = 16;
 /// Two meta pages, the freelist, the root, the small buckets.
-const FIXED: u64 = 6;
+const FIXED_PAGES: u64 = 6;
 /// Minimum number of keys per page.
 const MIN_KEYS: usize = 2;
 
@@ -38,11 +38,11 @@ impl Pages {
     }
 
     pub(super) fn bytes(&self) -> u64 {
-        (self.end.max(FIXED)) * PAGE
+        (self.end.max(FIXED_PAGES)) * PAGE
     }
 
     /// Extends the file with free pages until it has at least `pages` pages.
-    pub(super) fn reach(&mut self, pages: u64) {
+    pub(super) fn grow_to(&mut self, pages: u64) {
         if pages > self.end {
             self.free.push((self.end, pages - self.end));
             self.end = pages;
@@ -51,17 +51,17 @@ impl Pages {
 
     /// Rewrites the last leaf, splitting it as needed.
     pub(super) fn commit(&mut self) {
-        self.end = self.end.max(FIXED);
+        self.end = self.end.max(FIXED_PAGES);
         self.free.append(&mut self.pending[1]);
         self.pending.swap(0, 1);
         if self.at.1 > 0 {
             self.pending[0].push(self.at);
         }
-        let (mut from, mut left) = (0, bytes_of(&self.leaf));
+        let (mut from, mut left) = (0, total_size(&self.leaf));
         loop {
-            let rows = split(&self.leaf[from..], HEAD + left);
-            let bytes = bytes_of(&self.leaf[from..from + rows]);
-            self.at = self.allocate((HEAD + bytes).div_ceil(PAGE));
+            let rows = split(&self.leaf[from..], PAGE_HEADER + left);
+            let bytes = total_size(&self.leaf[from..from + rows]);
+            self.at = self.allocate((PAGE_HEADER + bytes).div_ceil(PAGE));
             if from + rows == self.leaf.len() {
                 self.leaf.drain(..from);
                 return;
@@ -85,7 +85,7 @@ impl Pages {
     }
 }
 
-fn bytes_of(rows: &[(BucketKey, u64)]) -> u64 {
+fn total_size(rows: &[(BucketKey, u64)]) -> u64 {
     rows.iter().map(|(_, bytes)| bytes).sum()
 }
 
@@ -95,7 +95,7 @@ fn split(rows: &[(BucketKey, u64)], all: u64) -> usize {
     if rows.len() <= MIN_KEYS * 2 || all < PAGE {
         return rows.len();
     }
-    let mut used = HEAD;
+    let mut used = PAGE_HEADER;
     for (i, (_, bytes)) in rows.iter().enumerate().take(rows.len() - MIN_KEYS) {
         used += bytes;
         if i >= MIN_KEYS && used > PAGE * 9 / 10 {
@@ -117,7 +117,7 @@ mod tests {
         for main in 2..6 {
             p.put(BucketKey { rev: Revision::new(main, 0), tombstone: false }, 900_000);
             p.commit();
-            sizes.push(p.end - FIXED);
+            sizes.push(p.end - FIXED_PAGES);
         }
         // The freed pages are too few to hold the grown leaf.
         assert_eq!(sizes[..3], [220, 220 + 440, 220 + 440 + 660]);

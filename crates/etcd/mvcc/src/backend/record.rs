@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn damage_is_no_panic() {
+    fn corruption_does_not_panic() {
         let good = encode_record(&batch(5));
         for i in 0..good.len() {
             let mut b = good.to_vec();

@@ -53,7 +53,7 @@ fn a_revoke_deletes_all_keys_in_one_revision_in_order() {
 }
 
 #[test]
-fn time_on_the_primary() {
+fn only_the_primary_tracks_expiry() {
     let mut s = store();
     grant(&mut s, 1, 5, 0).unwrap();
     grant(&mut s, 2, 3, 0).unwrap();

@@ -79,7 +79,7 @@ fn revisions_versions_and_generations() {
 }
 
 #[test]
-fn puts_that_keep_something() {
+fn ignore_value_and_ignore_lease() {
     let mut s = store();
     s.lease_grant(&LeaseGrantRequest { ttl: 60, id: 7 }, 0).unwrap();
     let keep = |v, l| PutRequest { key: b("k"), ignore_value: v, ignore_lease: l, ..Default::default() };
@@ -281,7 +281,7 @@ fn snapshot_store() -> Store {
 }
 
 #[test]
-fn hashes_of_a_real_member() {
+fn hashes_match_etcd() {
     assert_eq!(store().hash_by_rev(0).unwrap().0.hash, 1_084_519_789);
     let s = snapshot_store();
     assert_eq!(
@@ -295,7 +295,7 @@ fn hashes_of_a_real_member() {
 }
 
 #[test]
-fn rows_of_a_real_member() {
+fn rows_match_etcd() {
     let mut s = snapshot_store();
     let mut backend = Backend::new();
     backend.commit(s.take_writes());
@@ -318,7 +318,7 @@ fn rows_of_a_real_member() {
 }
 
 #[test]
-fn a_restored_store_is_the_same() {
+fn restore_preserves_state() {
     let mut s = snapshot_store();
     let mut backend = Backend::new();
     backend.commit(s.take_writes());
@@ -333,7 +333,7 @@ fn a_restored_store_is_the_same() {
 }
 
 #[test]
-fn a_compaction_that_a_crash_interrupted_goes_on() {
+fn compaction_resumes_after_a_crash() {
     let mut s = store();
     for i in 0..50 {
         put(&mut s, "k", &i.to_string());

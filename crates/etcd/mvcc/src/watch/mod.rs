@@ -16,7 +16,7 @@ use crate::revision::Revision;
 use crate::store::Store;
 use crate::txn::header;
 use crate::write_txn::Change;
-use group::Group;
+use group::WatcherGroup;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use wire::etcdserverpb::WatchResponse;
 use wire::mvccpb::event::EventType;
@@ -34,7 +34,7 @@ pub const INVALID_WATCH_ID: i64 = -1;
 pub struct StreamId(pub u64);
 
 /// Identifies a watcher by stream and watch ID.
-type Key = (StreamId, i64);
+type WatcherKey = (StreamId, i64);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum WatcherState {
@@ -87,10 +87,10 @@ struct Outgoing {
 pub(crate) struct Watchers {
     streams: BTreeMap<StreamId, Stream>,
     next_stream: u64,
-    synced: Group,
-    unsynced: BTreeSet<Key>,
+    synced: WatcherGroup,
+    unsynced: BTreeSet<WatcherKey>,
     // Where the last pass over unsynced watchers ended.
-    cursor: Option<Key>,
+    cursor: Option<WatcherKey>,
     ready: BTreeSet<StreamId>,
 }
 
@@ -120,11 +120,11 @@ impl Batch {
 }
 
 impl Watchers {
-    fn watcher(&mut self, key: Key) -> Option<&mut Watcher> {
+    fn watcher(&mut self, key: WatcherKey) -> Option<&mut Watcher> {
         self.streams.get_mut(&key.0)?.watchers.get_mut(&key.1)
     }
 
-    fn set_state(&mut self, key: Key, state: WatcherState) {
+    fn set_state(&mut self, key: WatcherKey, state: WatcherState) {
         let Some(w) = self.streams.get_mut(&key.0).and_then(|s| s.watchers.get_mut(&key.1)) else { return };
         if w.state == state {
             return;
@@ -147,7 +147,7 @@ impl Watchers {
     }
 
     /// Marks all synced watchers as unsynced after a snapshot restore.
-    pub(crate) fn restored(&mut self) {
+    pub(crate) fn mark_all_unsynced(&mut self) {
         for key in self.synced.take() {
             if let Some(w) = self.watcher(key) {
                 w.state = WatcherState::Unsynced;
@@ -163,19 +163,19 @@ impl Watchers {
         self.ready.insert(stream);
     }
 
-    fn has_room(&self, stream: StreamId, buffer: u32) -> bool {
+    fn has_capacity(&self, stream: StreamId, buffer: u32) -> bool {
         self.streams.get(&stream).is_some_and(|s| s.queued < buffer.max(1))
     }
 
     /// Selects the next watchers to sync, round-robin.
-    fn choose(&mut self, max: u32) -> Vec<Key> {
+    fn choose(&mut self, max: u32) -> Vec<WatcherKey> {
         let max = max.max(1) as usize;
         if self.unsynced.len() <= max {
             return self.unsynced.iter().copied().collect();
         }
         let from = self.cursor.unwrap_or((StreamId(0), i64::MIN));
         let after = (std::ops::Bound::Excluded(from), std::ops::Bound::Unbounded);
-        let chosen: Vec<Key> =
+        let chosen: Vec<WatcherKey> =
             self.unsynced.range(after).chain(self.unsynced.range(..=from)).take(max).copied().collect();
         self.cursor = chosen.last().copied();
         chosen
@@ -198,7 +198,7 @@ impl Store {
         if self.watchers.synced.is_empty() {
             return;
         }
-        let mut batches: BTreeMap<Key, Vec<Event>> = BTreeMap::new();
+        let mut batches: BTreeMap<WatcherKey, Vec<Event>> = BTreeMap::new();
         for c in changes {
             let mut e = None;
             for key in self.watchers.synced.matching(&c.kv.key) {
@@ -226,7 +226,7 @@ impl Store {
     }
 
     /// Filters and queues events for a watcher. Returns false if the stream's buffer is full.
-    fn send_events(&mut self, key: Key, mut events: Vec<Event>, rev: i64) -> bool {
+    fn send_events(&mut self, key: WatcherKey, mut events: Vec<Event>, rev: i64) -> bool {
         let buffer = self.config.watch_buffer;
         let Some(w) = self.watchers.watcher(key) else { return true };
         if w.no_put || w.no_delete {
@@ -236,7 +236,7 @@ impl Store {
             return true;
         }
         let (fragment, prev_kv) = (w.fragment, w.prev_kv);
-        if !self.watchers.has_room(key.0, buffer) {
+        if !self.watchers.has_capacity(key.0, buffer) {
             return false;
         }
         if prev_kv {
@@ -272,13 +272,13 @@ impl Store {
             return 0;
         }
         let (current, compacted, buffer) = (self.current_rev, self.compact_rev, self.config.watch_buffer);
-        let mut chosen = Group::default();
+        let mut chosen = WatcherGroup::default();
         let mut keys = Vec::new();
         let mut min_rev = i64::MAX;
         for key in self.watchers.choose(max_watchers) {
             let Some(w) = self.watchers.watcher(key) else { continue };
             if w.min_rev < compacted {
-                if self.watchers.has_room(key.0, buffer) {
+                if self.watchers.has_capacity(key.0, buffer) {
                     let response = WatchResponse {
                         header: header(0),
                         watch_id: key.1,
@@ -295,8 +295,8 @@ impl Store {
             chosen.add(&w.range, key);
             keys.push((key, w.min_rev));
         }
-        let from: BTreeMap<Key, i64> = keys.iter().copied().collect();
-        let mut batches: BTreeMap<Key, Batch> = BTreeMap::new();
+        let from: BTreeMap<WatcherKey, i64> = keys.iter().copied().collect();
+        let mut batches: BTreeMap<WatcherKey, Batch> = BTreeMap::new();
         if min_rev <= current {
             for (rev, row) in self.rows.range(Revision::new(min_rev, 0)..) {
                 let mut e = None;
@@ -308,10 +308,10 @@ impl Store {
                 }
             }
         }
-        for (key, was) in keys {
+        for (key, previous_min_rev) in keys {
             let Some(batch) = batches.remove(&key) else {
                 if let Some(w) = self.watchers.watcher(key) {
-                    w.min_rev = was.max(current + 1);
+                    w.min_rev = previous_min_rev.max(current + 1);
                 }
                 self.watchers.set_state(key, WatcherState::Synced);
                 continue;
@@ -320,7 +320,8 @@ impl Store {
                 continue;
             }
             if let Some(w) = self.watchers.watcher(key) {
-                w.min_rev = if batch.more_rev != 0 { batch.more_rev } else { was.max(current + 1) };
+                w.min_rev =
+                    if batch.more_rev != 0 { batch.more_rev } else { previous_min_rev.max(current + 1) };
             }
             if batch.more_rev == 0 {
                 self.watchers.set_state(key, WatcherState::Synced);

@@ -1,7 +1,7 @@
 //! Handles the create, cancel and progress requests of a watch stream (etcd
 //! `server/etcdserver/api/v3rpc/watch.go`).
 
-use super::{INVALID_WATCH_ID, Key, Stream, StreamId, Watcher, WatcherState, header};
+use super::{INVALID_WATCH_ID, Stream, StreamId, Watcher, WatcherKey, WatcherState, header};
 use crate::range::KeyRange;
 use crate::store::Store;
 use bytes::Bytes;
@@ -57,7 +57,7 @@ impl Store {
     }
 
     fn create_watcher(&mut self, stream: StreamId, r: &WatchCreateRequest) {
-        let refuse = |s: &mut Store, reason: String| {
+        let reject = |s: &mut Store, reason: String| {
             let response = WatchResponse {
                 header: header(s.current_rev),
                 watch_id: INVALID_WATCH_ID,
@@ -71,11 +71,11 @@ impl Store {
         // An empty key means the smallest possible key.
         let key = if r.key.is_empty() { Bytes::from_static(&[0]) } else { r.key.clone() };
         if r.start_revision < 0 {
-            return refuse(self, errors::COMPACTED.text.into());
+            return reject(self, errors::COMPACTED.text.into());
         }
         let range = KeyRange::new(&key, &r.range_end);
         if matches!(&range, KeyRange::Until(k, e) if k >= e) {
-            return refuse(self, EMPTY_WATCHER_RANGE.into());
+            return reject(self, EMPTY_WATCHER_RANGE.into());
         }
         let Some(s) = self.watchers.streams.get_mut(&stream) else { return };
         let id = if r.watch_id == 0 {
@@ -85,7 +85,7 @@ impl Store {
             s.next_id += 1;
             s.next_id - 1
         } else if s.watchers.contains_key(&r.watch_id) {
-            return refuse(self, DUPLICATE_WATCH_ID.into());
+            return reject(self, DUPLICATE_WATCH_ID.into());
         } else {
             r.watch_id
         };
@@ -126,7 +126,7 @@ impl Store {
         }
     }
 
-    fn remove_watcher(&mut self, key: Key) -> bool {
+    fn remove_watcher(&mut self, key: WatcherKey) -> bool {
         let Some(s) = self.watchers.streams.get_mut(&key.0) else { return false };
         let Some(w) = s.watchers.remove(&key.1) else { return false };
         match w.state {
@@ -143,18 +143,18 @@ impl Store {
     /// revision.
     fn progress_all(&mut self, stream: StreamId) {
         let Some(s) = self.watchers.streams.get(&stream) else { return };
-        let all = s.watchers.values().all(|w| self.in_step(w));
+        let all = s.watchers.values().all(|w| self.is_caught_up(w));
         if all && !s.watchers.is_empty() {
             self.send_progress(stream, INVALID_WATCH_ID);
         }
     }
 
-    fn in_step(&self, w: &Watcher) -> bool {
+    fn is_caught_up(&self, w: &Watcher) -> bool {
         w.state == WatcherState::Synced && w.start_rev <= self.current_rev
     }
 
     fn send_progress(&mut self, stream: StreamId, watch_id: i64) {
-        if self.watchers.has_room(stream, self.config.watch_buffer) {
+        if self.watchers.has_capacity(stream, self.config.watch_buffer) {
             let response =
                 WatchResponse { header: header(self.current_rev), watch_id, ..WatchResponse::default() };
             self.watchers.queue(stream, response, false, false);
@@ -175,7 +175,7 @@ impl Store {
         }
         for id in due {
             let s = &self.watchers.streams[&stream];
-            if self.in_step(&s.watchers[&id]) {
+            if self.is_caught_up(&s.watchers[&id]) {
                 self.send_progress(stream, id);
             }
         }

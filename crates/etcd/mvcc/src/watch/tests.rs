@@ -6,20 +6,20 @@ use wire::etcdserverpb::watch_create_request::FilterType;
 use wire::etcdserverpb::watch_request::RequestUnion;
 use wire::etcdserverpb::*;
 
-struct World {
+struct Fixture {
     s: Store,
     stream: StreamId,
 }
 
-impl World {
-    fn new() -> World {
-        World::with(Config::default())
+impl Fixture {
+    fn new() -> Fixture {
+        Fixture::with(Config::default())
     }
 
-    fn with(c: Config) -> World {
+    fn with(c: Config) -> Fixture {
         let mut s = Store::new(c);
         let stream = s.new_watch_stream();
-        World { s, stream }
+        Fixture { s, stream }
     }
 
     fn create(&mut self, r: WatchCreateRequest) {
@@ -102,7 +102,7 @@ fn line(r: &WatchResponse) -> String {
 /// Recorded from etcd 3.6.14, with the revisions renumbered.
 #[test]
 fn a_recorded_stream() {
-    let mut w = World::new();
+    let mut w = Fixture::new();
     w.put("wa", "1");
     w.put("wb", "0");
     w.put("wa", "2");
@@ -154,8 +154,8 @@ fn a_recorded_stream() {
 }
 
 #[test]
-fn refusals() {
-    let mut w = World::new();
+fn rejects_invalid_watchers() {
+    let mut w = Fixture::new();
     w.create(WatchCreateRequest { watch_id: 5, ..on("a") });
     w.create(WatchCreateRequest { watch_id: 5, ..on("b") });
     w.create(WatchCreateRequest { range_end: b("b"), ..on("d") });
@@ -177,7 +177,7 @@ fn refusals() {
 
 #[test]
 fn history_comes_in_batches_of_a_thousand_revisions() {
-    let mut w = World::new();
+    let mut w = Fixture::new();
     for i in 0..1500 {
         w.put("k", &i.to_string());
     }
@@ -193,7 +193,7 @@ fn history_comes_in_batches_of_a_thousand_revisions() {
 
 #[test]
 fn a_tombstone_at_the_compacted_revision_is_replayed_without_its_value() {
-    let mut w = World::new();
+    let mut w = Fixture::new();
     w.put("k", "v");
     w.del("k");
     w.put("other", "v");
@@ -207,7 +207,7 @@ fn a_tombstone_at_the_compacted_revision_is_replayed_without_its_value() {
 #[test]
 fn large_responses_are_split_when_allowed() {
     for fragment in [true, false] {
-        let mut w = World::new();
+        let mut w = Fixture::new();
         for _ in 0..5 {
             w.put("k", &"x".repeat(1_000_000));
         }
@@ -221,8 +221,8 @@ fn large_responses_are_split_when_allowed() {
 }
 
 #[test]
-fn periodic_progress_only_to_the_idle() {
-    let mut w = World::new();
+fn progress_is_sent_only_to_idle_watchers() {
+    let mut w = Fixture::new();
     w.create(WatchCreateRequest { progress_notify: true, ..on("a") });
     w.create(WatchCreateRequest { progress_notify: true, ..on("b") });
     w.create(on("c"));
@@ -236,7 +236,7 @@ fn periodic_progress_only_to_the_idle() {
 
 #[test]
 fn a_slow_reader_loses_nothing() {
-    let mut w = World::with(Config { watch_buffer: 4, ..Config::default() });
+    let mut w = Fixture::with(Config { watch_buffer: 4, ..Config::default() });
     w.create(on("k"));
     for i in 0..20 {
         w.put("k", &i.to_string());
@@ -257,8 +257,8 @@ fn a_slow_reader_loses_nothing() {
 
 #[test]
 fn a_snapshot_from_the_leader_makes_watchers_catch_up() {
-    let mut leader = World::new();
-    let mut w = World::new();
+    let mut leader = Fixture::new();
+    let mut w = Fixture::new();
     for i in 0..3 {
         leader.put("k", &i.to_string());
     }
@@ -273,8 +273,8 @@ fn a_snapshot_from_the_leader_makes_watchers_catch_up() {
 }
 
 #[test]
-fn a_closed_stream_is_gone() {
-    let mut w = World::new();
+fn closing_a_stream_removes_its_watchers() {
+    let mut w = Fixture::new();
     w.create(WatchCreateRequest { start_revision: 1, ..on("k") });
     w.create(on("k"));
     w.s.close_watch_stream(w.stream);

@@ -162,7 +162,7 @@ fn run(seed: u64) {
                 let restored = Store::restore(config, &backend);
                 assert_eq!(restored.revision(), s.revision());
                 let (a, b) = (restored.hash_by_rev(0), s.hash_by_rev(0));
-                assert_eq!(a.expect("now is readable"), b.expect("now is readable"), "step {step}");
+                assert_eq!(a.expect("hashing succeeds"), b.expect("hashing succeeds"), "step {step}");
             }
         }
         reads(&mut s, &m, &mut r);
@@ -188,7 +188,7 @@ fn run(seed: u64) {
 
 fn take(s: &mut Store, stream: StreamId, watchers: &mut BTreeMap<i64, Watcher>) {
     for a in s.take_watch_responses(stream, &ResponseHeader::default()) {
-        let w = watchers.get_mut(&a.watch_id).expect("an id that was given out");
+        let w = watchers.get_mut(&a.watch_id).expect("a known watch ID");
         w.lost |= a.canceled;
         for e in a.events {
             let kv = e.kv.expect("events have a pair");
@@ -220,7 +220,7 @@ fn reads(s: &mut Store, m: &Model, r: &mut Rng) {
 }
 
 #[test]
-fn the_store_is_its_model() {
+fn store_matches_the_model() {
     for seed in 1..=300 {
         let r = std::panic::catch_unwind(|| run(seed));
         assert!(r.is_ok(), "seed {seed}");

@@ -43,7 +43,7 @@ struct Replay {
     s: Store,
     streams: BTreeMap<u32, StreamId>,
     events: BTreeMap<i64, Vec<Event>>,
-    place: String,
+    location: String,
 }
 
 impl Replay {
@@ -57,18 +57,18 @@ impl Replay {
         match (&got, l.code) {
             (Ok(a), 0) => {
                 let want: A = decode(&l.resp);
-                assert_eq!(*a, want, "{} {q:#?}", self.place);
-                assert_eq!(a.encode_to_vec(), bytes(&l.resp), "{} {q:#?}", self.place);
+                assert_eq!(*a, want, "{} {q:#?}", self.location);
+                assert_eq!(a.encode_to_vec(), bytes(&l.resp), "{} {q:#?}", self.location);
             }
             (Err(e), code) if code != 0 => {
                 assert_eq!(
                     (e.code as u8, e.message.as_str()),
                     (code, l.text.as_str()),
                     "{} {q:#?}",
-                    self.place
+                    self.location
                 );
             }
-            _ => panic!("{}: {q:#?}\ngot {got:#?}\nwanted {} {}", self.place, l.code, l.text),
+            _ => panic!("{}: {q:#?}\ngot {got:#?}\nwanted {} {}", self.location, l.code, l.text),
         }
         got.is_ok()
     }
@@ -90,10 +90,10 @@ impl Replay {
         for _ in 0..10 {
             self.s.sync_watchers(mvcc::MAX_WATCHERS_PER_SYNC);
             if self.streams.contains_key(&1) {
-                assert_eq!(self.take(1), [], "{}", self.place);
+                assert_eq!(self.take(1), [], "{}", self.location);
             }
         }
-        assert_eq!(self.s.unsynced_watchers(), 0, "{}", self.place);
+        assert_eq!(self.s.unsynced_watchers(), 0, "{}", self.location);
     }
 
     fn line(&mut self, l: &Line) -> bool {
@@ -116,7 +116,7 @@ impl Replay {
             "lease_grant" => self.check(l, |s, q: &LeaseGrantRequest| s.lease_grant(q, 0)),
             "lease_revoke" => self.check(l, |s, q: &LeaseRevokeRequest| s.lease_revoke(q)),
             "lease_time_to_live" => self.check(l, |s, q: &LeaseTimeToLiveRequest| {
-                let lease = s.lessor().get(q.id).expect("only leases that are there are asked for");
+                let lease = s.lessor().get(q.id).expect("the lease exists");
                 Ok(LeaseTimeToLiveResponse {
                     header: Some(ResponseHeader { revision: s.revision(), ..Default::default() }),
                     id: q.id,
@@ -141,12 +141,12 @@ impl Replay {
                 }
                 self.s.watch_request(self.streams[&l.stream], &decode(&l.req));
                 let got = self.take(l.stream);
-                assert_eq!(got, [decode::<WatchResponse>(&l.resp)], "{}", self.place);
+                assert_eq!(got, [decode::<WatchResponse>(&l.resp)], "{}", self.location);
                 true
             }
             "watch_lost" => {
                 self.s.sync_watchers(mvcc::MAX_WATCHERS_PER_SYNC);
-                assert_eq!(self.take(2), [decode::<WatchResponse>(&l.resp)], "{}", self.place);
+                assert_eq!(self.take(2), [decode::<WatchResponse>(&l.resp)], "{}", self.location);
                 self.s.close_watch_stream(self.streams[&2]);
                 true
             }
@@ -157,7 +157,7 @@ impl Replay {
             "events" => {
                 let want: WatchResponse = decode(&l.resp);
                 let got = self.events.remove(&l.id).unwrap_or_default();
-                assert_eq!(got, want.events, "{} watcher {} of {}", self.place, l.id, l.stream);
+                assert_eq!(got, want.events, "{} watcher {} of {}", self.location, l.id, l.stream);
                 true
             }
             op => panic!("unknown operation {op}"),
@@ -166,14 +166,14 @@ impl Replay {
 }
 
 #[test]
-fn answers_are_those_of_etcd() {
+fn responses_match_etcd() {
     let dir = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../tests/golden/mvcc");
     let mut names: Vec<PathBuf> =
-        std::fs::read_dir(&dir).expect("recordings are there").map(|e| e.expect("readable").path()).collect();
+        std::fs::read_dir(&dir).expect("recordings exist").map(|e| e.expect("readable").path()).collect();
     names.retain(|n| n.to_string_lossy().ends_with(".jsonl.gz"));
     names.sort();
     assert!(names.len() >= 20, "recordings in {}", dir.display());
-    let (mut answers, mut refused, mut events) = (0, 0, 0);
+    let (mut responses, mut errors, mut events) = (0, 0, 0);
     for name in names {
         let mut text = String::new();
         let file = std::fs::File::open(&name).expect("readable");
@@ -182,22 +182,22 @@ fn answers_are_those_of_etcd() {
             s: Store::new(Config::default()),
             streams: BTreeMap::new(),
             events: BTreeMap::new(),
-            place: String::new(),
+            location: String::new(),
         };
         for (i, l) in text.lines().enumerate() {
             let l: Line = serde_json::from_str(l).expect("a line is JSON");
-            r.place =
+            r.location =
                 format!("{} line {} {}", name.file_name().unwrap_or_default().to_string_lossy(), i + 1, l.op);
             if l.op == "events" {
                 events += decode::<WatchResponse>(&l.resp).events.len();
             }
             if r.line(&l) {
-                answers += 1;
+                responses += 1;
             } else {
-                refused += 1;
+                errors += 1;
             }
         }
     }
-    println!("{answers} answers, {refused} errors, {events} events agree");
-    assert!(answers > 3000 && refused > 100 && events > 1000);
+    println!("{responses} responses, {errors} errors, {events} events agree");
+    assert!(responses > 3000 && errors > 100 && events > 1000);
 }

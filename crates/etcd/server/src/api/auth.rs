@@ -1,9 +1,9 @@
 //! The Auth service (etcd `server/etcdserver/v3_server.go`). All requests, including reads, go through Raft.
 
 use super::Call;
-use super::kv::mismatched;
-use crate::auth::{Answer, AuthInfo, password, token};
-use crate::member::{Applied, Member};
+use super::kv::unexpected_result;
+use crate::auth::{AuthInfo, AuthResult, password, token};
+use crate::member::{ApplyResponse, Member};
 use sim::Ctx;
 use std::rc::Rc;
 use wire::etcdserverpb::*;
@@ -19,27 +19,27 @@ impl Member {
     ///
     /// # Errors
     /// `etcdserver: invalid auth token`
-    pub(crate) async fn who(&self, token: Option<&str>) -> Result<AuthInfo, Status> {
+    pub(crate) async fn auth_info(&self, token: Option<&str>) -> Result<AuthInfo, Status> {
         let Some(token) = token.filter(|_| self.auth.borrow().enabled()) else {
             return Ok(AuthInfo::default());
         };
         let index = token::index(token).ok_or(errors::INVALID_AUTH_TOKEN)?;
         let applied = self.raft.apply.until(|| self.raft.applied.get() >= index);
-        let _ = self.sim.timeout(self.shared.config.request_timeout(), applied).await; // then it is unknown
-        let who = self.auth.borrow_mut().token_user(token, self.sim.now());
-        who.ok_or(errors::INVALID_AUTH_TOKEN.into())
+        let _ = self.sim.timeout(self.shared.config.request_timeout(), applied).await; // the lookup fails on timeout
+        let caller = self.auth.borrow_mut().token_user(token, self.sim.now());
+        caller.ok_or(errors::INVALID_AUTH_TOKEN.into())
     }
 }
 
-async fn ask(
+async fn propose(
     m: &Member,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     ctx: Option<Ctx>,
     req: InternalRaftRequest,
-) -> Result<Answer, Status> {
-    match m.raft_request_of(who, ctx, req).await? {
-        Applied::Auth(a) => Ok(a),
-        _ => Err(mismatched()),
+) -> Result<AuthResult, Status> {
+    match m.raft_request_as(caller, ctx, req).await? {
+        ApplyResponse::Auth(a) => Ok(a),
+        _ => Err(unexpected_result()),
     }
 }
 
@@ -56,8 +56,8 @@ pub(super) async fn authenticate(
         let simple_token = (0..TOKEN_LENGTH).map(letter).collect();
         let a = InternalAuthenticateRequest { name: r.name.clone(), password: String::new(), simple_token };
         let req = InternalRaftRequest { authenticate: Some(a), ..Default::default() };
-        let Answer::Token(token) = ask(m, &AuthInfo::default(), None, req).await? else {
-            return Err(mismatched());
+        let AuthResult::Token(token) = propose(m, &AuthInfo::default(), None, req).await? else {
+            return Err(unexpected_result());
         };
         if checked == m.auth.borrow().revision() {
             return Ok(AuthenticateResponse { header: Some(m.header(0)), token });
@@ -65,12 +65,12 @@ pub(super) async fn authenticate(
     }
 }
 
-fn hashed(m: &Member, password: &str) -> String {
+fn hash_password(m: &Member, password: &str) -> String {
     let rng = m.sim.rng(&format!("salt/{}", m.name()));
     password::hash(password, core::array::from_fn(|_| rng.below(256) as u8))
 }
 
-pub(super) async fn dispatch(call: &mut Call, who: &AuthInfo) -> Result<(), Status> {
+pub(super) async fn dispatch(call: &mut Call, caller: &AuthInfo) -> Result<(), Status> {
     let m = &call.m.clone();
     let path = call.path.clone();
     /// Handles a call whose response has only a header.
@@ -78,7 +78,7 @@ pub(super) async fn dispatch(call: &mut Call, who: &AuthInfo) -> Result<(), Stat
         ($field:ident, $response:ident) => {
             call.unary(|ctx, r| async move {
                 let req = InternalRaftRequest { $field: Some(r), ..Default::default() };
-                ask(m, who, ctx, req).await?;
+                propose(m, caller, ctx, req).await?;
                 Ok($response { header: Some(m.header(0)) })
             })
             .await
@@ -86,10 +86,12 @@ pub(super) async fn dispatch(call: &mut Call, who: &AuthInfo) -> Result<(), Stat
     }
     /// Handles a call that returns a list.
     macro_rules! list {
-        ($field:ident, $answer:ident, $response:ident, $list:ident) => {
+        ($field:ident, $variant:ident, $response:ident, $list:ident) => {
             call.unary(|ctx, r| async move {
                 let req = InternalRaftRequest { $field: Some(r), ..Default::default() };
-                let Answer::$answer($list) = ask(m, who, ctx, req).await? else { return Err(mismatched()) };
+                let AuthResult::$variant($list) = propose(m, caller, ctx, req).await? else {
+                    return Err(unexpected_result());
+                };
                 Ok($response { header: Some(m.header(0)), $list })
             })
             .await
@@ -101,8 +103,8 @@ pub(super) async fn dispatch(call: &mut Call, who: &AuthInfo) -> Result<(), Stat
         "AuthStatus" => {
             call.unary(|ctx, r| async move {
                 let req = InternalRaftRequest { auth_status: Some(r), ..Default::default() };
-                let Answer::Status { enabled, revision } = ask(m, who, ctx, req).await? else {
-                    return Err(mismatched());
+                let AuthResult::Status { enabled, revision } = propose(m, caller, ctx, req).await? else {
+                    return Err(unexpected_result());
                 };
                 Ok(AuthStatusResponse { header: Some(m.header(0)), enabled, auth_revision: revision })
             })
@@ -111,10 +113,10 @@ pub(super) async fn dispatch(call: &mut Call, who: &AuthInfo) -> Result<(), Stat
         "UserAdd" => {
             call.unary(|ctx, mut r: AuthUserAddRequest| async move {
                 if !r.options.is_some_and(|o| o.no_password) {
-                    r.hashed_password = hashed(m, &core::mem::take(&mut r.password));
+                    r.hashed_password = hash_password(m, &core::mem::take(&mut r.password));
                 }
                 let req = InternalRaftRequest { auth_user_add: Some(r), ..Default::default() };
-                ask(m, who, ctx, req).await?;
+                propose(m, caller, ctx, req).await?;
                 Ok(AuthUserAddResponse { header: Some(m.header(0)) })
             })
             .await
@@ -122,10 +124,10 @@ pub(super) async fn dispatch(call: &mut Call, who: &AuthInfo) -> Result<(), Stat
         "UserChangePassword" => {
             call.unary(|ctx, mut r: AuthUserChangePasswordRequest| async move {
                 if !r.password.is_empty() {
-                    r.hashed_password = hashed(m, &core::mem::take(&mut r.password));
+                    r.hashed_password = hash_password(m, &core::mem::take(&mut r.password));
                 }
                 let req = InternalRaftRequest { auth_user_change_password: Some(r), ..Default::default() };
-                ask(m, who, ctx, req).await?;
+                propose(m, caller, ctx, req).await?;
                 Ok(AuthUserChangePasswordResponse { header: Some(m.header(0)) })
             })
             .await

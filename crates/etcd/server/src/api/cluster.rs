@@ -16,24 +16,24 @@ use wire::rpc::{Status, errors};
 
 pub(super) async fn member_list(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     r: MemberListRequest,
 ) -> Result<MemberListResponse, Status> {
     if r.linearizable {
         m.linearizable_read().await?;
     }
-    require_user(m, who)?;
+    require_user(m, caller)?;
     // Headers of this service have no revision.
     Ok(MemberListResponse { header: Some(m.member_header()), members: m.membership.borrow().list() })
 }
 
 pub(super) async fn member_add(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     r: MemberAddRequest,
 ) -> Result<MemberAddResponse, Status> {
     let peer_urls = etcd_client::parse_urls(&r.peer_urls).map_err(|_| errors::MEMBER_BAD_URLS)?;
-    m.auth.borrow().admin(who)?;
+    m.auth.borrow().check_admin(caller)?;
     m.may_add(r.is_learner)?;
     let id = id::joining_id(&peer_urls, m.sim.unix_nanos().div_euclid(1_000_000_000));
     let info = MemberInfo { id, peer_urls, is_learner: r.is_learner, ..MemberInfo::default() };
@@ -48,10 +48,10 @@ fn change(r#type: i32, node_id: u64, info: Option<&MemberInfo>) -> ConfChange {
 
 pub(super) async fn member_remove(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     r: MemberRemoveRequest,
 ) -> Result<MemberRemoveResponse, Status> {
-    m.auth.borrow().admin(who)?;
+    m.auth.borrow().check_admin(caller)?;
     m.may_remove(r.id)?;
     let members = m.configure(change(CONF_CHANGE_REMOVE_NODE, r.id, None)).await?;
     Ok(MemberRemoveResponse { header: Some(m.member_header()), members })
@@ -59,10 +59,10 @@ pub(super) async fn member_remove(
 
 pub(super) async fn member_update(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     r: MemberUpdateRequest,
 ) -> Result<MemberUpdateResponse, Status> {
-    m.auth.borrow().admin(who)?;
+    m.auth.borrow().check_admin(caller)?;
     let info = MemberInfo { id: r.id, peer_urls: r.peer_urls, ..MemberInfo::default() };
     let members = m.configure(change(CONF_CHANGE_UPDATE_NODE, r.id, Some(&info))).await?;
     Ok(MemberUpdateResponse { header: Some(m.member_header()), members })
@@ -70,19 +70,22 @@ pub(super) async fn member_update(
 
 pub(super) async fn member_promote(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     r: MemberPromoteRequest,
 ) -> Result<MemberPromoteResponse, Status> {
-    m.auth.borrow().admin(who)?;
-    let members = match promote_here(m, r.id).await {
+    m.auth.borrow().check_admin(caller)?;
+    let members = match promote_local(m, r.id).await {
         // Only the leader knows the learner's progress.
         Err(s) if s.is(errors::NOT_LEADER) => http::promote_at_leader(m, r.id).await?,
-        here => here?,
+        result => result?,
     };
     Ok(MemberPromoteResponse { header: Some(m.member_header()), members })
 }
 
-pub(super) async fn promote_here(m: &Rc<Member>, id: u64) -> Result<Vec<wire::etcdserverpb::Member>, Status> {
+pub(super) async fn promote_local(
+    m: &Rc<Member>,
+    id: u64,
+) -> Result<Vec<wire::etcdserverpb::Member>, Status> {
     m.may_promote(id)?;
     let info = MemberInfo { id, is_promote: true, ..MemberInfo::default() };
     m.configure(change(CONF_CHANGE_ADD_NODE, id, Some(&info))).await

@@ -70,7 +70,7 @@ const PATHS: [(&str, &str); 47] = [
 ];
 
 /// Names of repeated fields, across all messages.
-const LISTS: [&str; 18] = [
+const REPEATED_FIELDS: [&str; 18] = [
     "alarms",
     "checkpoints",
     "clientURLs",
@@ -91,8 +91,8 @@ const LISTS: [&str; 18] = [
     "users",
 ];
 
-fn is_list(m: &Message, f: &Field) -> bool {
-    LISTS.contains(&f.name) && !matches!(f.kind, Kind::Bool)
+fn is_repeated(m: &Message, f: &Field) -> bool {
+    REPEATED_FIELDS.contains(&f.name) && !matches!(f.kind, Kind::Bool)
         || (m.name, f.name) == ("etcdserverpb.AuthRoleGetResponse", "perm")
 }
 
@@ -101,7 +101,7 @@ fn invalid(text: impl Into<String>) -> Status {
 }
 
 /// Converts `prev_kv` to `prevKv`.
-fn camel(name: &str) -> String {
+fn camel_case(name: &str) -> String {
     let mut up = false;
     let mut out = String::new();
     for c in name.chars() {
@@ -116,40 +116,44 @@ fn camel(name: &str) -> String {
 }
 
 /// A JSON value that does not match its field's type.
-struct Wrong {
+struct FieldError {
     /// The field; empty for the whole message.
     field: &'static str,
     /// The parts of the error message before and after the position.
-    said: (&'static str, String),
+    message: (&'static str, String),
 }
 
-impl Wrong {
+impl FieldError {
     /// Formats protobuf-go's error, locating the field in `text`.
-    fn told(&self, text: &str) -> Status {
-        let names = [self.field.to_owned(), camel(self.field)].map(|n| format!("\"{n}\""));
+    fn to_status(&self, text: &str) -> Status {
+        let names = [self.field.to_owned(), camel_case(self.field)].map(|n| format!("\"{n}\""));
         let after = names.iter().find_map(|n| Some(text.find(n)? + n.len())).unwrap_or(0);
         let tail = text[after..].trim_start_matches(|c: char| c == ':' || c.is_whitespace());
         let before = &text[..text.len() - tail.len()];
         let line = before.matches('\n').count() + 1;
         let column = before.rsplit('\n').next().unwrap_or_default().chars().count() + 1;
         // protobuf-go inserts a non-breaking space to discourage matching on its messages.
-        invalid(format!("proto:\u{a0}{}(line {line}:{column}): {}", self.said.0, self.said.1))
+        invalid(format!("proto:\u{a0}{}(line {line}:{column}): {}", self.message.0, self.message.1))
     }
 }
 
 /// Encodes a JSON object as a protobuf message, ignoring unknown fields.
-fn encode(m: &'static Message, v: &Value, out: &mut Vec<u8>) -> Result<(), Wrong> {
+fn encode(m: &'static Message, v: &Value, out: &mut Vec<u8>) -> Result<(), FieldError> {
     let Value::Object(map) = v else {
         let token = if v.is_array() { "[".to_owned() } else { v.to_string() };
-        return Err(Wrong { field: "", said: ("syntax error ", format!("unexpected token {token}")) });
+        return Err(FieldError {
+            field: "",
+            message: ("syntax error ", format!("unexpected token {token}")),
+        });
     };
     for f in m.fields {
-        let Some(v) = map.get(f.name).or_else(|| map.get(&camel(f.name))).filter(|v| !v.is_null()) else {
+        let Some(v) = map.get(f.name).or_else(|| map.get(&camel_case(f.name))).filter(|v| !v.is_null())
+        else {
             continue;
         };
         let one = [v.clone()];
         let items = match v {
-            Value::Array(items) if is_list(m, f) => items.as_slice(),
+            Value::Array(items) if is_repeated(m, f) => items.as_slice(),
             _ => &one,
         };
         for item in items {
@@ -159,18 +163,18 @@ fn encode(m: &'static Message, v: &Value, out: &mut Vec<u8>) -> Result<(), Wrong
     Ok(())
 }
 
-fn field(f: &'static Field, v: &Value, out: &mut Vec<u8>) -> Result<(), Wrong> {
-    let wrong = |kind: &str| Wrong {
+fn field(f: &'static Field, v: &Value, out: &mut Vec<u8>) -> Result<(), FieldError> {
+    let invalid_value = |kind: &str| FieldError {
         field: f.name,
-        said: ("", format!("invalid value for {kind} field {}: {v}", camel(f.name))),
+        message: ("", format!("invalid value for {kind} field {}: {v}", camel_case(f.name))),
     };
     let tag = |wire: u32, out: &mut Vec<u8>| encode_varint(u64::from(f.number << 3 | wire), out);
-    let number = |kind: &str| -> Result<u64, Wrong> {
+    let number = |kind: &str| -> Result<u64, FieldError> {
         let text = match v {
             Value::String(s) => s.clone(),
             other => other.to_string(),
         };
-        text.parse::<i64>().map(|n| n as u64).or_else(|_| text.parse()).map_err(|_| wrong(kind))
+        text.parse::<i64>().map(|n| n as u64).or_else(|_| text.parse()).map_err(|_| invalid_value(kind))
     };
     let block = |bytes: &[u8], out: &mut Vec<u8>| {
         tag(2, out);
@@ -183,12 +187,12 @@ fn field(f: &'static Field, v: &Value, out: &mut Vec<u8>) -> Result<(), Wrong> {
                 .with_decode_padding_mode(DecodePaddingMode::Indifferent)
                 .with_decode_allow_trailing_bits(true);
             let engine = GeneralPurpose::new(&base64::alphabet::STANDARD, lenient);
-            let text = v.as_str().ok_or_else(|| wrong("bytes"))?.replace('-', "+").replace('_', "/");
-            block(&engine.decode(text).map_err(|_| wrong("bytes"))?, out);
+            let text = v.as_str().ok_or_else(|| invalid_value("bytes"))?.replace('-', "+").replace('_', "/");
+            block(&engine.decode(text).map_err(|_| invalid_value("bytes"))?, out);
             return Ok(());
         }
         Kind::String => {
-            block(v.as_str().ok_or_else(|| wrong("string"))?.as_bytes(), out);
+            block(v.as_str().ok_or_else(|| invalid_value("string"))?.as_bytes(), out);
             return Ok(());
         }
         Kind::Message(inner) => {
@@ -197,11 +201,11 @@ fn field(f: &'static Field, v: &Value, out: &mut Vec<u8>) -> Result<(), Wrong> {
             block(&bytes, out);
             return Ok(());
         }
-        Kind::Bool => u64::from(v.as_bool().ok_or_else(|| wrong("bool"))?),
+        Kind::Bool => u64::from(v.as_bool().ok_or_else(|| invalid_value("bool"))?),
         Kind::Enum(names) => match v.as_str() {
             Some(name) => match names.iter().find(|n| n.1 == name) {
                 Some(n) => n.0 as u64,
-                None => return Ok(()), // passed over, as members that the message does not have
+                None => return Ok(()), // ignored, like unknown fields
             },
             None => number("enum")?,
         },
@@ -242,11 +246,12 @@ fn decode(m: &'static Message, mut bytes: &[u8]) -> Option<String> {
             Kind::Uint32 => n.to_string(),
         });
     }
-    let shown = m.fields.iter().zip(values).filter(|(_, v)| !v.is_empty()).map(|(f, mut v)| {
-        let value = if is_list(m, f) { format!("[{}]", v.join(", ")) } else { v.pop().unwrap_or_default() };
+    let fields = m.fields.iter().zip(values).filter(|(_, v)| !v.is_empty()).map(|(f, mut v)| {
+        let value =
+            if is_repeated(m, f) { format!("[{}]", v.join(", ")) } else { v.pop().unwrap_or_default() };
         format!("\"{}\":{value}", f.name)
     });
-    Some(format!("{{{}}}", shown.collect::<Vec<_>>().join(", ")))
+    Some(format!("{{{}}}", fields.collect::<Vec<_>>().join(", ")))
 }
 
 fn http_status(code: Code) -> u16 {
@@ -270,18 +275,18 @@ fn json(status: u16, body: String) -> Response {
     Response::new(status).with_header("Content-Type", "application/json").with_body(body)
 }
 
-fn refused(s: &Status) -> Response {
+fn error_response(s: &Status) -> Response {
     let text = Value::from(s.message.as_str());
     json(http_status(s.code), format!("{{\"code\":{}, \"message\":{text}}}", s.code as u8))
 }
 
 /// Translates a JSON syntax error to the message of Go's `encoding/json`.
-fn no_json(text: &str, e: &serde_json::Error) -> Status {
+fn json_syntax_error(text: &str, e: &serde_json::Error) -> Status {
     let line = text.lines().nth(e.line().saturating_sub(1)).unwrap_or_default().as_bytes();
     let at = e.column().saturating_sub(1);
     let Some(c) = line.get(at).filter(|_| !e.is_eof()) else { return invalid("unexpected EOF") };
-    let said = e.to_string();
-    let place = match said.split(" at line").next().unwrap_or_default() {
+    let message = e.to_string();
+    let context = match message.split(" at line").next().unwrap_or_default() {
         "expected ident" => {
             let letters = line[..at].iter().rev().take_while(|b| b.is_ascii_lowercase()).count();
             let word = match line[at - letters] {
@@ -299,7 +304,7 @@ fn no_json(text: &str, e: &serde_json::Error) -> Status {
         _ => "looking for beginning of value".to_owned(),
     };
     let c = if *c == b'\'' { "\\'".to_owned() } else { char::from(*c).to_string() };
-    invalid(format!("invalid character '{c}' {place}"))
+    invalid(format!("invalid character '{c}' {context}"))
 }
 
 /// A call to this member, open until it is dropped.
@@ -360,18 +365,18 @@ impl Drop for Call {
 }
 
 /// Handles a gateway request. Returns `None` if the response was streamed directly to `conn`.
-pub(super) async fn answer(m: &Rc<Member>, req: &Request, conn: &Conn) -> Option<Response> {
+pub(super) async fn handle(m: &Rc<Member>, req: &Request, conn: &Conn) -> Option<Response> {
     let path = req.path().trim_start_matches("/v3beta/").trim_start_matches("/v3/");
     let Some((_, method)) = PATHS.iter().find(|p| p.0 == path) else {
-        return Some(refused(&Status::new(Code::NotFound, "Not Found")));
+        return Some(error_response(&Status::new(Code::NotFound, "Not Found")));
     };
     if req.method != "POST" {
-        return Some(refused(&Status::new(Code::Unimplemented, "Method Not Allowed")));
+        return Some(error_response(&Status::new(Code::Unimplemented, "Method Not Allowed")));
     }
     let method = format!("/etcdserverpb.{method}");
     match call(m, req, conn, &method).await {
         Ok(r) => r,
-        Err(s) => Some(refused(&s)),
+        Err(s) => Some(error_response(&s)),
     }
 }
 
@@ -385,29 +390,29 @@ async fn call(m: &Rc<Member>, req: &Request, conn: &Conn, path: &str) -> Result<
     let text = String::from_utf8_lossy(&req.body);
     let body = match text.trim() {
         "" => Value::Object(serde_json::Map::new()),
-        t => serde_json::from_str(t).map_err(|e| no_json(t, &e))?,
+        t => serde_json::from_str(t).map_err(|e| json_syntax_error(t, &e))?,
     };
     let mut bytes = Vec::new();
-    encode(request, &body, &mut bytes).map_err(|w| w.told(text.trim()))?;
-    let broken = || Status::new(Code::Internal, "malformed response");
+    encode(request, &body, &mut bytes).map_err(|w| w.to_status(text.trim()))?;
+    let malformed = || Status::new(Code::Internal, "malformed response");
     let mut call = Call::open(m, path, &bytes, req).await?;
     if !method.server_streaming {
-        let answer = call.next().await?.ok_or_else(broken)?;
-        return Ok(Some(json(200, decode(response, &answer).ok_or_else(broken)?)));
+        let reply = call.next().await?.ok_or_else(malformed)?;
+        return Ok(Some(json(200, decode(response, &reply).ok_or_else(malformed)?)));
     }
-    let Some(first) = call.next().await? else { return Err(broken()) };
+    let Some(first) = call.next().await? else { return Err(malformed()) };
     let head = Response::new(200).with_header("Content-Type", "application/json").encode_chunked_head();
     let mut sent = conn.send(head, None).await;
     let mut next = Ok(Some(first));
     while let (Ok(()), Ok(Some(message))) = (&sent, &next) {
-        let line = format!("{{\"result\":{}}}\n", decode(response, message).ok_or_else(broken)?);
+        let line = format!("{{\"result\":{}}}\n", decode(response, message).ok_or_else(malformed)?);
         sent = conn.send(chunk(line.as_bytes()), None).await;
         // Stop waiting if the client disconnects.
-        let gone = conn.recv();
-        futures::pin_mut!(gone);
+        let disconnected = conn.recv();
+        futures::pin_mut!(disconnected);
         let more = call.next();
         futures::pin_mut!(more);
-        next = match futures::future::select(more, gone).await {
+        next = match futures::future::select(more, disconnected).await {
             futures::future::Either::Left((n, _)) => n,
             futures::future::Either::Right(_) => Ok(None),
         };
@@ -421,7 +426,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_no_json_is_told_as_go_tells_it() {
+    fn json_syntax_errors_match_go() {
         for (text, want) in [
             ("nope", "'o' in literal null (expecting 'u')"),
             ("{key:1}", "'k' looking for beginning of object key string"),
@@ -432,9 +437,9 @@ mod tests {
             ("{\"a\":1,}", "'}' looking for beginning of object key string"),
         ] {
             let e = serde_json::from_str::<Value>(text).unwrap_err();
-            assert_eq!(no_json(text, &e).message, format!("invalid character {want}"));
+            assert_eq!(json_syntax_error(text, &e).message, format!("invalid character {want}"));
         }
         let e = serde_json::from_str::<Value>("{").unwrap_err();
-        assert_eq!(no_json("{", &e).message, "unexpected EOF");
+        assert_eq!(json_syntax_error("{", &e).message, "unexpected EOF");
     }
 }

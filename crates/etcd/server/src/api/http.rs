@@ -39,14 +39,14 @@ async fn serve(m: Rc<Member>, conn: Conn, first: Bytes, peer: bool) {
         match parser.next_request(&mut partial) {
             Ok(Some(req)) => {
                 let resp = if peer {
-                    peer_answer(&m, &req).await
+                    handle_peer(&m, &req).await
                 } else if ["/v3/", "/v3beta/"].iter().any(|p| req.path().starts_with(p)) {
-                    match gateway::answer(&m, &req, &conn).await {
+                    match gateway::handle(&m, &req, &conn).await {
                         Some(r) => r,
                         None => continue,
                     }
                 } else {
-                    client_answer(&m, &req).await
+                    handle_client(&m, &req).await
                 };
                 if conn.send(resp.encode(), None).await.is_err() {
                     return;
@@ -58,7 +58,7 @@ async fn serve(m: Rc<Member>, conn: Conn, first: Bytes, peer: bool) {
             },
             Err(_) => {
                 let bad = text(400, "400 Bad Request");
-                let _ = conn.send(bad.with_header("Connection", "close").encode(), None).await; // closed next
+                let _ = conn.send(bad.with_header("Connection", "close").encode(), None).await;
                 return conn.close();
             }
         }
@@ -81,11 +81,11 @@ fn query<'a>(req: &'a Request, name: &str) -> Option<&'a str> {
     req.query().split('&').find_map(|p| p.split_once('=').filter(|(n, _)| *n == name).map(|(_, v)| v))
 }
 
-async fn client_answer(m: &Rc<Member>, req: &Request) -> Response {
+async fn handle_client(m: &Rc<Member>, req: &Request) -> Response {
     let path = req.path();
-    let only_read = ["/health", "/version", "/livez", "/readyz"];
+    let get_only = ["/health", "/version", "/livez", "/readyz"];
     if req.method != "GET"
-        && (only_read.contains(&path) || path.starts_with("/livez/") || path.starts_with("/readyz/"))
+        && (get_only.contains(&path) || path.starts_with("/livez/") || path.starts_with("/readyz/"))
     {
         return text(405, "Method Not Allowed\n")
             .with_header("Allow", "GET")
@@ -185,7 +185,7 @@ async fn probe(m: &Rc<Member>, req: &Request, checks: &[&str]) -> Response {
     }
 }
 
-async fn peer_answer(m: &Rc<Member>, req: &Request) -> Response {
+async fn handle_peer(m: &Rc<Member>, req: &Request) -> Response {
     match (req.method.as_str(), req.path()) {
         ("GET", "/members") => {
             let members = m.membership.borrow();
@@ -197,12 +197,12 @@ async fn peer_answer(m: &Rc<Member>, req: &Request) -> Response {
             json(200, format!("[{}]\n", list.join(",")))
                 .with_header("X-Etcd-Cluster-ID", format!("{:x}", m.shared.cluster_id))
         }
-        ("GET", "/version") => client_answer(m, req).await,
+        ("GET", "/version") => handle_client(m, req).await,
         ("POST", "/leases") => {
             let Ok(r) = LeaseKeepAliveRequest::decode(req.body.clone()) else {
                 return text(400, "error unmarshalling request\n");
             };
-            match lease::renew_here(m, r.id).await {
+            match lease::renew_local(m, r.id).await {
                 Some(Ok(ttl)) => {
                     let resp = LeaseKeepAliveResponse { header: None, id: r.id, ttl };
                     Response::new(200)
@@ -223,7 +223,7 @@ async fn peer_answer(m: &Rc<Member>, req: &Request) -> Response {
             if !m.store.borrow().lessor().is_primary() {
                 return text(408, "not the leader\n");
             }
-            let resp = lease::time_to_live_here(m, &r);
+            let resp = lease::time_to_live_local(m, &r);
             let resp = LeaseInternalResponse { lease_time_to_live_response: Some(resp) };
             Response::new(200)
                 .with_header("Content-Type", "application/protobuf")
@@ -231,7 +231,7 @@ async fn peer_answer(m: &Rc<Member>, req: &Request) -> Response {
         }
         ("POST", path) if path.starts_with(PROMOTE) => {
             let id = path[PROMOTE.len()..].parse().unwrap_or(0);
-            match cluster::promote_here(m, id).await {
+            match cluster::promote_local(m, id).await {
                 Ok(_) => json(200, "[]\n"),
                 Err(s) if s.is(errors::MEMBER_NOT_FOUND) => text(404, s.message + "\n"),
                 Err(s) => text(412, s.message + "\n"),
@@ -252,8 +252,8 @@ pub(super) async fn promote_at_leader(
             Ok(m.membership.borrow().list())
         }
         Some((_, body)) => {
-            let said = String::from_utf8_lossy(&body);
-            let known = errors::ALL.iter().find(|e| e.text == said.trim_end());
+            let message = String::from_utf8_lossy(&body);
+            let known = errors::ALL.iter().find(|e| e.text == message.trim_end());
             Err(known.copied().unwrap_or(errors::TIMEOUT).into())
         }
         None => Err(errors::TIMEOUT.into()),

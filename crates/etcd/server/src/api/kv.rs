@@ -1,25 +1,25 @@
 //! The KV service (etcd `server/etcdserver/api/v3rpc/key.go`, `quota.go`, `server/etcdserver/v3_server.go`).
 
 use crate::auth::AuthInfo;
-use crate::member::{Applied, Member, put_cost, txn_cost};
+use crate::member::{ApplyResponse, Member, put_cost, txn_cost};
 use sim::{Ctx, Stage};
 use std::rc::Rc;
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status};
 
 /// Returns the error for an apply result that does not match its request, which indicates a bug.
-pub(super) fn mismatched() -> Status {
+pub(super) fn unexpected_result() -> Status {
     Status::new(Code::Internal, "etcdserver: unexpected apply result")
 }
 
-fn fill(m: &Member, header: &mut Option<ResponseHeader>) {
+fn fill_header(m: &Member, header: &mut Option<ResponseHeader>) {
     let revision = header.map_or(0, |h| h.revision);
     *header = Some(m.header(revision));
 }
 
 pub(super) async fn range(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     ctx: Option<Ctx>,
     r: RangeRequest,
 ) -> Result<RangeResponse, Status> {
@@ -29,8 +29,8 @@ pub(super) async fn range(
         m.linearizable_read().await?;
         drop(span);
     }
-    let now = m.auth.borrow().now(who);
-    m.auth.borrow().may_read(&now, &r.key, &r.range_end)?;
+    let current = m.auth.borrow().at_current_revision(caller);
+    m.auth.borrow().may_read(&current, &r.key, &r.range_end)?;
     let span = match &ctx {
         Some(c) => Some(m.sim.stage(c, Stage::Mvcc, m.name()).await),
         None => None,
@@ -40,42 +40,44 @@ pub(super) async fn range(
         s.set("count", resp.count.to_string());
         s.set("revision", resp.header.map_or(0, |h| h.revision).to_string());
     }
-    fill(m, &mut resp.header);
+    fill_header(m, &mut resp.header);
     Ok(resp)
 }
 
 pub(super) async fn put(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     ctx: Option<Ctx>,
     r: PutRequest,
 ) -> Result<PutResponse, Status> {
     m.check_quota(put_cost(&r)).await?;
     mvcc::validate::put_request(&r)?;
     let req = InternalRaftRequest { put: Some(r), ..Default::default() };
-    let Applied::Put(mut resp) = m.raft_request_of(who, ctx, req).await? else { return Err(mismatched()) };
-    fill(m, &mut resp.header);
+    let ApplyResponse::Put(mut resp) = m.raft_request_as(caller, ctx, req).await? else {
+        return Err(unexpected_result());
+    };
+    fill_header(m, &mut resp.header);
     Ok(resp)
 }
 
 pub(super) async fn delete_range(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     ctx: Option<Ctx>,
     r: DeleteRangeRequest,
 ) -> Result<DeleteRangeResponse, Status> {
     mvcc::validate::delete_request(&r)?;
     let req = InternalRaftRequest { delete_range: Some(r), ..Default::default() };
-    let Applied::DeleteRange(mut resp) = m.raft_request_of(who, ctx, req).await? else {
-        return Err(mismatched());
+    let ApplyResponse::DeleteRange(mut resp) = m.raft_request_as(caller, ctx, req).await? else {
+        return Err(unexpected_result());
     };
-    fill(m, &mut resp.header);
+    fill_header(m, &mut resp.header);
     Ok(resp)
 }
 
 pub(super) async fn txn(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     ctx: Option<Ctx>,
     r: TxnRequest,
 ) -> Result<TxnResponse, Status> {
@@ -85,36 +87,40 @@ pub(super) async fn txn(
         if !mvcc::txn::is_serializable(&r) {
             m.linearizable_read().await?;
         }
-        let now = m.auth.borrow().now(who);
-        m.auth.borrow().may_txn(&now, &r, m.store.borrow().lessor())?;
+        let current = m.auth.borrow().at_current_revision(caller);
+        m.auth.borrow().may_txn(&current, &r, m.store.borrow().lessor())?;
         m.store.borrow_mut().txn(&r)?
     } else {
         let req = InternalRaftRequest { txn: Some(r), ..Default::default() };
-        let Applied::Txn(resp) = m.raft_request_of(who, ctx, req).await? else { return Err(mismatched()) };
+        let ApplyResponse::Txn(resp) = m.raft_request_as(caller, ctx, req).await? else {
+            return Err(unexpected_result());
+        };
         resp
     };
-    fill(m, &mut resp.header);
+    fill_header(m, &mut resp.header);
     Ok(resp)
 }
 
 pub(super) async fn compact(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     ctx: Option<Ctx>,
     r: CompactionRequest,
 ) -> Result<CompactionResponse, Status> {
-    m.auth.borrow().admin(who)?;
+    m.auth.borrow().check_admin(caller)?;
     let req = InternalRaftRequest { compaction: Some(r), ..Default::default() };
-    let Applied::Compaction(mut resp) = m.raft_request(ctx, req).await? else { return Err(mismatched()) };
+    let ApplyResponse::Compaction(mut resp) = m.raft_request(ctx, req).await? else {
+        return Err(unexpected_result());
+    };
     if r.physical {
         // Wait until the rows are deleted and the deletion is durable.
-        let gone = || {
+        let deleted = || {
             let s = m.store.borrow();
             s.finished_compaction() >= Some(r.revision) && s.pending_writes() == 0
         };
-        m.raft.apply.until(gone).await;
+        m.raft.apply.until(deleted).await;
         m.sim.disk(m.name()).fsync(crate::backend::FILE).await;
     }
-    fill(m, &mut resp.header);
+    fill_header(m, &mut resp.header);
     Ok(resp)
 }

@@ -3,10 +3,10 @@
 //!
 //! Grants and revocations go through Raft. Renewals and TTL queries are forwarded to the leader.
 
-use super::kv::mismatched;
+use super::kv::unexpected_result;
 use super::{Call, http};
 use crate::auth::AuthInfo;
-use crate::member::{Applied, Member};
+use crate::member::{ApplyResponse, Member};
 use core::time::Duration;
 use mvcc::Renewal;
 use prost::Message;
@@ -22,18 +22,18 @@ const RETRY: Duration = Duration::from_millis(50);
 const EXPIRED_WAIT: Duration = Duration::from_secs(1);
 
 /// Rejects anonymous callers if authentication is enabled.
-pub(super) fn require_user(m: &Member, who: &AuthInfo) -> Result<(), Status> {
-    if m.auth.borrow().enabled() && who.user.is_empty() { Err(errors::USER_EMPTY.into()) } else { Ok(()) }
+pub(super) fn require_user(m: &Member, caller: &AuthInfo) -> Result<(), Status> {
+    if m.auth.borrow().enabled() && caller.user.is_empty() { Err(errors::USER_EMPTY.into()) } else { Ok(()) }
 }
 
 /// Checks that the caller may read every key attached to a lease.
-fn may_read_keys(m: &Member, who: &AuthInfo, id: i64) -> Result<(), Status> {
+fn may_read_keys(m: &Member, caller: &AuthInfo, id: i64) -> Result<(), Status> {
     let (auth, store) = (m.auth.borrow(), m.store.borrow());
-    if auth.admin(who).is_ok() {
+    if auth.check_admin(caller).is_ok() {
         return Ok(());
     }
     let mut keys = store.lessor().get(id).into_iter().flat_map(|l| l.keys());
-    keys.try_for_each(|k| auth.may_read(who, k, &[]))
+    keys.try_for_each(|k| auth.may_read(caller, k, &[]))
 }
 
 pub(super) async fn grant(
@@ -46,20 +46,22 @@ pub(super) async fn grant(
         r.id = (m.ids.next_id() & (u64::MAX >> 1)) as i64;
     }
     let req = InternalRaftRequest { lease_grant: Some(r), ..Default::default() };
-    let Applied::LeaseGrant(mut resp) = m.raft_request(ctx, req).await? else { return Err(mismatched()) };
+    let ApplyResponse::LeaseGrant(mut resp) = m.raft_request(ctx, req).await? else {
+        return Err(unexpected_result());
+    };
     resp.header = Some(m.header(0));
     Ok(resp)
 }
 
 pub(super) async fn revoke(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     ctx: Option<Ctx>,
     r: LeaseRevokeRequest,
 ) -> Result<LeaseRevokeResponse, Status> {
     let req = InternalRaftRequest { lease_revoke: Some(r), ..Default::default() };
-    let Applied::LeaseRevoke(mut resp) = m.raft_request_of(who, ctx, req).await? else {
-        return Err(mismatched());
+    let ApplyResponse::LeaseRevoke(mut resp) = m.raft_request_as(caller, ctx, req).await? else {
+        return Err(unexpected_result());
     };
     resp.header = Some(m.header(0));
     Ok(resp)
@@ -67,11 +69,11 @@ pub(super) async fn revoke(
 
 pub(super) async fn leases(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     _: LeaseLeasesRequest,
 ) -> Result<LeaseLeasesResponse, Status> {
     for lease in m.store.borrow().lessor().leases() {
-        may_read_keys(m, who, lease.id())?;
+        may_read_keys(m, caller, lease.id())?;
     }
     let list = m.store.borrow().lessor().leases().iter().map(|l| LeaseStatus { id: l.id() }).collect();
     Ok(LeaseLeasesResponse { header: Some(m.header(0)), leases: list })
@@ -80,9 +82,9 @@ pub(super) async fn leases(
 pub(super) async fn keep_alive(call: &mut Call) -> Result<(), Status> {
     let m = call.m.clone();
     while let Some((req, ctx)) = call.next::<LeaseKeepAliveRequest>().await? {
-        let who = m.who(call.token.as_deref()).await?;
-        require_user(&m, &who)?;
-        m.auth.borrow().may_use_lease(&who, req.id, m.store.borrow().lessor())?;
+        let caller = m.auth_info(call.token.as_deref()).await?;
+        require_user(&m, &caller)?;
+        m.auth.borrow().may_use_lease(&caller, req.id, m.store.borrow().lessor())?;
         let header = Some(m.header(0));
         let ttl = match renew(&m, req.id).await {
             Ok(ttl) => ttl,
@@ -99,7 +101,7 @@ async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
     let deadline = m.sim.now() + m.shared.config.request_timeout();
     while m.sim.now() < deadline {
         if m.is_leader() {
-            match renew_here(m, id).await {
+            match renew_local(m, id).await {
                 Some(r) => return r,
                 None => continue,
             }
@@ -118,7 +120,7 @@ async fn renew(m: &Rc<Member>, id: i64) -> Result<i64, Status> {
 }
 
 /// Renews a lease locally. Returns `None` if the caller should retry.
-pub(super) async fn renew_here(m: &Rc<Member>, id: i64) -> Option<Result<i64, Status>> {
+pub(super) async fn renew_local(m: &Rc<Member>, id: i64) -> Option<Result<i64, Status>> {
     let now = m.nanos();
     let renewal = m.store.borrow_mut().lessor_mut().renew(id, now);
     match renewal {
@@ -132,8 +134,8 @@ pub(super) async fn renew_here(m: &Rc<Member>, id: i64) -> Option<Result<i64, St
             None
         }
         Renewal::Expired => {
-            let gone = m.raft.apply.until(|| !m.store.borrow().lessor().contains(id));
-            let _ = m.sim.timeout(EXPIRED_WAIT, gone).await; // asked again either way
+            let deleted = m.raft.apply.until(|| !m.store.borrow().lessor().contains(id));
+            let _ = m.sim.timeout(EXPIRED_WAIT, deleted).await; // the caller retries either way
             None
         }
     }
@@ -141,17 +143,17 @@ pub(super) async fn renew_here(m: &Rc<Member>, id: i64) -> Option<Result<i64, St
 
 pub(super) async fn time_to_live(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     r: LeaseTimeToLiveRequest,
 ) -> Result<LeaseTimeToLiveResponse, Status> {
-    require_user(m, who)?;
+    require_user(m, caller)?;
     if r.keys {
-        may_read_keys(m, who, r.id)?;
+        may_read_keys(m, caller, r.id)?;
     }
     let deadline = m.sim.now() + m.shared.config.request_timeout();
     while m.sim.now() < deadline {
         if m.is_leader() && m.store.borrow().lessor().is_primary() {
-            return Ok(time_to_live_here(m, &r));
+            return Ok(time_to_live_local(m, &r));
         }
         let body = LeaseInternalRequest { lease_time_to_live_request: Some(r) }.encode_to_vec();
         if let Some((200, body)) = http::post_to_leader(m, "/leases/internal", body).await
@@ -167,7 +169,7 @@ pub(super) async fn time_to_live(
 }
 
 /// Reads a lease's TTL from the local lessor. An unknown lease has a TTL of -1.
-pub(super) fn time_to_live_here(m: &Member, r: &LeaseTimeToLiveRequest) -> LeaseTimeToLiveResponse {
+pub(super) fn time_to_live_local(m: &Member, r: &LeaseTimeToLiveRequest) -> LeaseTimeToLiveResponse {
     let header = Some(m.header(0));
     let store = m.store.borrow();
     match store.lessor().get(r.id) {

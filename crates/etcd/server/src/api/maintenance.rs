@@ -3,10 +3,10 @@
 //! Not modelled here: downgrades, apart from validation.
 
 use super::Call;
-use super::kv::mismatched;
+use super::kv::unexpected_result;
 use super::lease::require_user;
 use crate::auth::AuthInfo;
-use crate::member::{Applied, CLUSTER_VERSION, Member, VERSION};
+use crate::member::{ApplyResponse, CLUSTER_VERSION, Member, VERSION};
 use bytes::Bytes;
 use mvcc::bolt;
 use sha2::{Digest, Sha256};
@@ -16,10 +16,10 @@ use wire::rpc::{Code, Status, errors};
 
 pub(super) async fn status(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     _: StatusRequest,
 ) -> Result<StatusResponse, Status> {
-    require_user(m, who)?;
+    require_user(m, caller)?;
     let mut problems = Vec::new();
     if m.raft.lead.get() == raft::NONE {
         problems.push(errors::NO_LEADER.text.to_owned());
@@ -48,24 +48,30 @@ pub(super) async fn status(
     })
 }
 
-pub(super) async fn alarm(m: &Rc<Member>, who: &AuthInfo, r: AlarmRequest) -> Result<AlarmResponse, Status> {
+pub(super) async fn alarm(
+    m: &Rc<Member>,
+    caller: &AuthInfo,
+    r: AlarmRequest,
+) -> Result<AlarmResponse, Status> {
     if r.action == alarm_request::AlarmAction::Get as i32 {
-        require_user(m, who)?;
+        require_user(m, caller)?;
     } else {
-        m.auth.borrow().admin(who)?;
+        m.auth.borrow().check_admin(caller)?;
     }
     let req = InternalRaftRequest { alarm: Some(r), ..Default::default() };
-    let Applied::Alarm(mut resp) = m.raft_request(None, req).await? else { return Err(mismatched()) };
+    let ApplyResponse::Alarm(mut resp) = m.raft_request(None, req).await? else {
+        return Err(unexpected_result());
+    };
     resp.header = Some(m.header(0));
     Ok(resp)
 }
 
 pub(super) async fn hash_kv(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     r: HashKVRequest,
 ) -> Result<HashKVResponse, Status> {
-    m.auth.borrow().admin(who)?;
+    m.auth.borrow().check_admin(caller)?;
     let (h, revision) = m.store.borrow().hash_by_rev(r.revision)?;
     Ok(HashKVResponse {
         header: Some(m.header(revision)),
@@ -75,8 +81,8 @@ pub(super) async fn hash_kv(
     })
 }
 
-pub(super) async fn hash(m: &Rc<Member>, who: &AuthInfo, _: HashRequest) -> Result<HashResponse, Status> {
-    m.auth.borrow().admin(who)?;
+pub(super) async fn hash(m: &Rc<Member>, caller: &AuthInfo, _: HashRequest) -> Result<HashResponse, Status> {
+    m.auth.borrow().check_admin(caller)?;
     m.commit();
     let hash = m.backend.borrow().rows().hash();
     Ok(HashResponse { header: Some(m.header(0)), hash })
@@ -85,10 +91,10 @@ pub(super) async fn hash(m: &Rc<Member>, who: &AuthInfo, _: HashRequest) -> Resu
 /// Defragments the backend, releasing the space freed by compaction.
 pub(super) async fn defragment(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     _: DefragmentRequest,
 ) -> Result<DefragmentResponse, Status> {
-    m.auth.borrow().admin(who)?;
+    m.auth.borrow().check_admin(caller)?;
     m.commit();
     m.backend.borrow_mut().defragment();
     Ok(DefragmentResponse::default())
@@ -96,10 +102,10 @@ pub(super) async fn defragment(
 
 pub(super) async fn move_leader(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     r: MoveLeaderRequest,
 ) -> Result<MoveLeaderResponse, Status> {
-    m.auth.borrow().admin(who)?;
+    m.auth.borrow().check_admin(caller)?;
     if m.id != m.raft.lead.get() {
         return Err(errors::NOT_LEADER.into());
     }
@@ -123,38 +129,38 @@ pub(super) async fn move_leader(
 /// Validates a downgrade. Only the previous minor version is a valid target.
 pub(super) async fn downgrade(
     m: &Rc<Member>,
-    who: &AuthInfo,
+    caller: &AuthInfo,
     r: DowngradeRequest,
 ) -> Result<DowngradeResponse, Status> {
-    m.auth.borrow().admin(who)?;
+    m.auth.borrow().check_admin(caller)?;
     let minor = |version: &str| -> Option<(u64, u64)> {
         let mut parts = version.split('.').map(|p| p.parse().ok());
         let found = (parts.next()??, parts.next()??);
         parts.all(|p: Option<u64>| p.is_some()).then_some(found)
     };
     let cluster = m.membership.borrow().cluster_version.clone().and_then(|v| minor(&v));
-    let (major, now) = cluster.ok_or(errors::CLUSTER_VERSION_UNAVAILABLE)?;
+    let (major, current) = cluster.ok_or(errors::CLUSTER_VERSION_UNAVAILABLE)?;
     // As in etcd, canceling succeeds even if no downgrade is in progress.
     if r.action == downgrade_request::DowngradeAction::Cancel as i32 {
-        return Ok(DowngradeResponse { header: None, version: format!("{major}.{now}") });
+        return Ok(DowngradeResponse { header: None, version: format!("{major}.{current}") });
     }
     let target = minor(&r.version).ok_or(errors::WRONG_DOWNGRADE_VERSION_FORMAT)?;
-    if target != (major, now.saturating_sub(1)) {
+    if target != (major, current.saturating_sub(1)) {
         return Err(errors::INVALID_DOWNGRADE_TARGET_VERSION.into());
     }
     if r.action != downgrade_request::DowngradeAction::Validate as i32 {
         return Err(Status::new(Code::Unimplemented, "not modelled here: downgrades"));
     }
-    Ok(DowngradeResponse { header: None, version: format!("{major}.{now}") })
+    Ok(DowngradeResponse { header: None, version: format!("{major}.{current}") })
 }
 
 /// Size in bytes of a snapshot chunk (etcd `snapshotSendBufferSize`).
 const CHUNK: usize = 32 * 1024;
 
 /// Streams the backend as a bbolt file, followed by its SHA-256.
-pub(super) async fn snapshot(call: &mut Call, who: &AuthInfo) -> Result<(), Status> {
+pub(super) async fn snapshot(call: &mut Call, caller: &AuthInfo) -> Result<(), Status> {
     let m = call.m.clone();
-    m.auth.borrow().admin(who)?;
+    m.auth.borrow().check_admin(caller)?;
     call.next::<SnapshotRequest>().await?;
     m.commit();
     let file = bolt::write(m.backend.borrow().rows());

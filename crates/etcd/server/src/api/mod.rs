@@ -81,14 +81,14 @@ pub(crate) struct Call {
     started: bool,
 }
 
-struct Open {
+struct ActiveCall {
     tx: mpsc::UnboundedSender<Result<Incoming, Status>>,
     messages: Messages,
     task: Task<()>,
 }
 
 async fn connection(m: Rc<Member>, conn: Conn) {
-    let mut calls: BTreeMap<u32, Open> = BTreeMap::new();
+    let mut calls: BTreeMap<u32, ActiveCall> = BTreeMap::new();
     let mut first = true;
     while let Some(frame) = conn.recv().await {
         if core::mem::take(&mut first) && http::looks_like_http(&frame.body) {
@@ -124,7 +124,7 @@ async fn connection(m: Rc<Member>, conn: Conn) {
     }
 }
 
-fn feed(call: &mut Open, data: Bytes, ctx: Option<Ctx>) {
+fn feed(call: &mut ActiveCall, data: Bytes, ctx: Option<Ctx>) {
     call.messages.push(data);
     loop {
         let next = match call.messages.next_message() {
@@ -140,7 +140,7 @@ fn feed(call: &mut Open, data: Bytes, ctx: Option<Ctx>) {
     }
 }
 
-fn open(m: &Rc<Member>, conn: &Conn, stream: u32, headers: &Headers) -> Open {
+fn open(m: &Rc<Member>, conn: &Conn, stream: u32, headers: &Headers) -> ActiveCall {
     let (tx, incoming) = mpsc::unbounded();
     let path = header(headers, ":path").unwrap_or_default().to_owned();
     let timeout = header(headers, "grpc-timeout").and_then(decode_timeout);
@@ -151,7 +151,7 @@ fn open(m: &Rc<Member>, conn: &Conn, stream: u32, headers: &Headers) -> Open {
     let largest = u32::try_from(m.shared.config.max_message_bytes()).unwrap_or(u32::MAX);
     let call = Call { m, conn, stream, path, requires_leader, token, incoming, started: false };
     let task = process.spawn(run(call, timeout));
-    Open { tx, messages: Messages::new(largest), task }
+    ActiveCall { tx, messages: Messages::new(largest), task }
 }
 
 /// Runs a call under its deadline and sends the final status.
@@ -179,22 +179,22 @@ async fn dispatch(call: &mut Call) -> Result<(), Status> {
     if path == "/etcdserverpb.Auth/Authenticate" {
         return call.unary(|_, r| auth::authenticate(&m, r)).await;
     }
-    let learner_may = ["KV/Range", "Maintenance/Status", "Maintenance/Snapshot"];
-    if m.is_learner() && !learner_may.iter().any(|p| path.ends_with(p)) {
+    let learner_methods = ["KV/Range", "Maintenance/Status", "Maintenance/Snapshot"];
+    if m.is_learner() && !learner_methods.iter().any(|p| path.ends_with(p)) {
         return Err(errors::NOT_SUPPORTED_FOR_LEARNER.into());
     }
-    let who = &m.who(call.token.as_deref()).await?;
+    let caller = &m.auth_info(call.token.as_deref()).await?;
     if path.starts_with("/etcdserverpb.Auth/") {
-        return auth::dispatch(call, who).await;
+        return auth::dispatch(call, caller).await;
     }
     match path.as_str() {
-        "/etcdserverpb.KV/Range" => call.unary(|ctx, r| kv::range(&m, who, ctx, r)).await,
-        "/etcdserverpb.KV/Put" => call.unary(|ctx, r| kv::put(&m, who, ctx, r)).await,
-        "/etcdserverpb.KV/DeleteRange" => call.unary(|ctx, r| kv::delete_range(&m, who, ctx, r)).await,
-        "/etcdserverpb.KV/Txn" => call.unary(|ctx, r| kv::txn(&m, who, ctx, r)).await,
-        "/etcdserverpb.KV/Compact" => call.unary(|ctx, r| kv::compact(&m, who, ctx, r)).await,
+        "/etcdserverpb.KV/Range" => call.unary(|ctx, r| kv::range(&m, caller, ctx, r)).await,
+        "/etcdserverpb.KV/Put" => call.unary(|ctx, r| kv::put(&m, caller, ctx, r)).await,
+        "/etcdserverpb.KV/DeleteRange" => call.unary(|ctx, r| kv::delete_range(&m, caller, ctx, r)).await,
+        "/etcdserverpb.KV/Txn" => call.unary(|ctx, r| kv::txn(&m, caller, ctx, r)).await,
+        "/etcdserverpb.KV/Compact" => call.unary(|ctx, r| kv::compact(&m, caller, ctx, r)).await,
         "/etcdserverpb.Watch/Watch" => {
-            let lost = no_leader_for_long(&m, call.requires_leader);
+            let lost = leader_lost(&m, call.requires_leader);
             futures::pin_mut!(lost);
             let stream = watch::serve(call);
             futures::pin_mut!(stream);
@@ -204,27 +204,35 @@ async fn dispatch(call: &mut Call) -> Result<(), Status> {
             }
         }
         "/etcdserverpb.Lease/LeaseGrant" => call.unary(|ctx, r| lease::grant(&m, ctx, r)).await,
-        "/etcdserverpb.Lease/LeaseRevoke" => call.unary(|ctx, r| lease::revoke(&m, who, ctx, r)).await,
+        "/etcdserverpb.Lease/LeaseRevoke" => call.unary(|ctx, r| lease::revoke(&m, caller, ctx, r)).await,
         "/etcdserverpb.Lease/LeaseKeepAlive" => lease::keep_alive(call).await,
-        "/etcdserverpb.Lease/LeaseTimeToLive" => call.unary(|_, r| lease::time_to_live(&m, who, r)).await,
-        "/etcdserverpb.Lease/LeaseLeases" => call.unary(|_, r| lease::leases(&m, who, r)).await,
-        "/etcdserverpb.Cluster/MemberList" => call.unary(|_, r| cluster::member_list(&m, who, r)).await,
-        "/etcdserverpb.Cluster/MemberAdd" => call.unary(|_, r| cluster::member_add(&m, who, r)).await,
-        "/etcdserverpb.Cluster/MemberRemove" => call.unary(|_, r| cluster::member_remove(&m, who, r)).await,
-        "/etcdserverpb.Cluster/MemberUpdate" => call.unary(|_, r| cluster::member_update(&m, who, r)).await,
-        "/etcdserverpb.Cluster/MemberPromote" => call.unary(|_, r| cluster::member_promote(&m, who, r)).await,
-        "/etcdserverpb.Maintenance/Status" => call.unary(|_, r| maintenance::status(&m, who, r)).await,
-        "/etcdserverpb.Maintenance/Alarm" => call.unary(|_, r| maintenance::alarm(&m, who, r)).await,
-        "/etcdserverpb.Maintenance/HashKV" => call.unary(|_, r| maintenance::hash_kv(&m, who, r)).await,
-        "/etcdserverpb.Maintenance/Hash" => call.unary(|_, r| maintenance::hash(&m, who, r)).await,
+        "/etcdserverpb.Lease/LeaseTimeToLive" => call.unary(|_, r| lease::time_to_live(&m, caller, r)).await,
+        "/etcdserverpb.Lease/LeaseLeases" => call.unary(|_, r| lease::leases(&m, caller, r)).await,
+        "/etcdserverpb.Cluster/MemberList" => call.unary(|_, r| cluster::member_list(&m, caller, r)).await,
+        "/etcdserverpb.Cluster/MemberAdd" => call.unary(|_, r| cluster::member_add(&m, caller, r)).await,
+        "/etcdserverpb.Cluster/MemberRemove" => {
+            call.unary(|_, r| cluster::member_remove(&m, caller, r)).await
+        }
+        "/etcdserverpb.Cluster/MemberUpdate" => {
+            call.unary(|_, r| cluster::member_update(&m, caller, r)).await
+        }
+        "/etcdserverpb.Cluster/MemberPromote" => {
+            call.unary(|_, r| cluster::member_promote(&m, caller, r)).await
+        }
+        "/etcdserverpb.Maintenance/Status" => call.unary(|_, r| maintenance::status(&m, caller, r)).await,
+        "/etcdserverpb.Maintenance/Alarm" => call.unary(|_, r| maintenance::alarm(&m, caller, r)).await,
+        "/etcdserverpb.Maintenance/HashKV" => call.unary(|_, r| maintenance::hash_kv(&m, caller, r)).await,
+        "/etcdserverpb.Maintenance/Hash" => call.unary(|_, r| maintenance::hash(&m, caller, r)).await,
         "/etcdserverpb.Maintenance/Defragment" => {
-            call.unary(|_, r| maintenance::defragment(&m, who, r)).await
+            call.unary(|_, r| maintenance::defragment(&m, caller, r)).await
         }
         "/etcdserverpb.Maintenance/MoveLeader" => {
-            call.unary(|_, r| maintenance::move_leader(&m, who, r)).await
+            call.unary(|_, r| maintenance::move_leader(&m, caller, r)).await
         }
-        "/etcdserverpb.Maintenance/Downgrade" => call.unary(|_, r| maintenance::downgrade(&m, who, r)).await,
-        "/etcdserverpb.Maintenance/Snapshot" => maintenance::snapshot(call, who).await,
+        "/etcdserverpb.Maintenance/Downgrade" => {
+            call.unary(|_, r| maintenance::downgrade(&m, caller, r)).await
+        }
+        "/etcdserverpb.Maintenance/Snapshot" => maintenance::snapshot(call, caller).await,
         p => {
             let (service, method) = p.trim_start_matches('/').rsplit_once('/').unwrap_or((p, ""));
             let known = grpc::METHODS.iter().any(|m| m.path.trim_start_matches('/').starts_with(service));
@@ -241,7 +249,7 @@ async fn dispatch(call: &mut Call) -> Result<(), Status> {
 }
 
 /// Completes after three election timeouts without a leader. Never completes unless `required` is set.
-async fn no_leader_for_long(m: &Member, required: bool) {
+async fn leader_lost(m: &Member, required: bool) {
     let mut without = 0;
     loop {
         if !required {
@@ -272,12 +280,12 @@ impl Call {
 
     /// Sends one message of a streaming response.
     pub(crate) fn send<Resp: Message>(&mut self, resp: &Resp, ctx: Option<Ctx>) {
-        let mut frames = self.opening();
+        let mut frames = self.initial_headers();
         frames.extend(Frame::data(self.stream, encode_message(resp), false));
         self.write(&frames, ctx);
     }
 
-    fn opening(&mut self) -> Vec<Frame> {
+    fn initial_headers(&mut self) -> Vec<Frame> {
         if core::mem::replace(&mut self.started, true) {
             return Vec::new();
         }
@@ -287,7 +295,7 @@ impl Call {
     fn write(&self, frames: &[Frame], ctx: Option<Ctx>) {
         let bytes = http2::join(frames);
         self.m.metrics.client_sent.add(bytes.len() as u64);
-        let _ = self.conn.send_now(bytes, ctx); // a lost connection ends the call from the other side
+        let _ = self.conn.send_now(bytes, ctx); // the read loop handles a lost connection
     }
 
     /// Serves a unary call with the handler `f`.
@@ -301,13 +309,13 @@ impl Call {
             return Err(Status::new(Code::Internal, "grpc: no message received"));
         };
         let resp = f(ctx, req).await?;
-        let mut frames = self.opening();
+        let mut frames = self.initial_headers();
         let message = encode_message(&resp);
         let ctx = self.answer_stage(ctx, &message).await;
         frames.extend(Frame::data(self.stream, message, false));
         let end = Frame::Headers { stream: self.stream, headers: trailers(&Ok(()), false), end_stream: true };
         frames.push(end);
-        self.note_handled("OK");
+        self.count_handled("OK");
         self.incoming.close();
         self.write(&frames, ctx);
         self.stream = 0;
@@ -323,7 +331,7 @@ impl Call {
         Some(ctx)
     }
 
-    fn note_handled(&self, code: &'static str) {
+    fn count_handled(&self, code: &'static str) {
         let (service, method) = self.path.trim_start_matches('/').split_once('/').unwrap_or((&self.path, ""));
         let key = (service.to_owned(), method.to_owned(), code);
         *self.m.metrics.handled.borrow_mut().entry(key).or_default() += 1;
@@ -334,7 +342,7 @@ impl Call {
         if self.stream == 0 {
             return;
         }
-        self.note_handled(status.as_ref().map_or_else(|s| s.code.name(), |()| "OK"));
+        self.count_handled(status.as_ref().map_or_else(|s| s.code.name(), |()| "OK"));
         let headers = trailers(&status, !self.started);
         self.incoming.close();
         self.write(&[Frame::Headers { stream: self.stream, headers, end_stream: true }], None);

@@ -14,7 +14,7 @@ use wire::rpc::Status;
 /// Interval between progress notifications to idle watchers, before up to 10% of jitter.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(600);
 /// Maximum number of events traced per response.
-const FOLLOWED: usize = 16;
+const MAX_TRACED_EVENTS: usize = 16;
 
 /// Closes the store's watch stream when the call ends.
 struct StoreStream {
@@ -47,7 +47,7 @@ pub(super) async fn serve(call: &mut Call) -> Result<(), Status> {
             call.send(&r, ctx);
         }
         let next = {
-            let more = ready.past(seen).fuse();
+            let more = ready.changed_since(seen).fuse();
             let tick = m.sim.sleep_until(progress_at).fuse();
             let listening = open;
             let request = async {
@@ -63,8 +63,8 @@ pub(super) async fn serve(call: &mut Call) -> Result<(), Status> {
         };
         match next {
             Next::Request(None) => open = false, // the server keeps sending after the client has half-closed
-            Next::Request(Some(req)) => match refused(call, &req).await? {
-                Some(refused) => call.send(&refused, None),
+            Next::Request(Some(req)) => match authorize(call, &req).await? {
+                Some(rejection) => call.send(&rejection, None),
                 None => {
                     m.store.borrow_mut().watch_request(id, &req);
                     m.sync_wake.notify();
@@ -86,15 +86,15 @@ enum Next {
 }
 
 /// Authorizes a create request. Returns the cancellation to send if access is denied.
-async fn refused(call: &Call, req: &WatchRequest) -> Result<Option<WatchResponse>, Status> {
+async fn authorize(call: &Call, req: &WatchRequest) -> Result<Option<WatchResponse>, Status> {
     let m = &call.m;
     let Some(RequestUnion::CreateRequest(r)) = &req.request_union else { return Ok(None) };
     if !m.auth.borrow().enabled() {
         return Ok(None);
     }
-    let who = m.who(call.token.as_deref()).await?;
+    let caller = m.auth_info(call.token.as_deref()).await?;
     let key: &[u8] = if r.key.is_empty() { &[0] } else { &r.key };
-    let checked = m.auth.borrow().may_read(&who, key, &r.range_end);
+    let checked = m.auth.borrow().may_read(&caller, key, &r.range_end);
     Ok(checked.err().map(|s| WatchResponse {
         header: Some(m.header(0)),
         watch_id: mvcc::INVALID_WATCH_ID,
@@ -110,7 +110,7 @@ async fn stage(call: &Call, r: &WatchResponse) -> Option<Ctx> {
     let m = &call.m;
     let mut last = None;
     let mut revision = 0;
-    for e in r.events.iter().take(FOLLOWED) {
+    for e in r.events.iter().take(MAX_TRACED_EVENTS) {
         let Some(kv) = &e.kv else { continue };
         if kv.mod_revision == revision {
             continue;

@@ -41,7 +41,7 @@ impl AuthInfo {
 
 /// The result of an applied Auth request, without the response header.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Answer {
+pub(crate) enum AuthResult {
     Done,
     Status { enabled: bool, revision: u64 },
     Token(String),
@@ -83,7 +83,7 @@ impl AuthStore {
             tokens: Tokens::default(),
         };
         if s.revision == 0 {
-            s.changed(tx);
+            s.commit_revision(tx);
         }
         s
     }
@@ -96,7 +96,7 @@ impl AuthStore {
         self.revision
     }
 
-    fn changed(&mut self, tx: &mut BatchTx) {
+    fn commit_revision(&mut self, tx: &mut BatchTx) {
         self.revision += 1;
         tx.put(Bucket::Auth, REVISION, self.revision.to_be_bytes().to_vec());
     }
@@ -112,9 +112,9 @@ impl AuthStore {
     }
 
     /// Returns the same user at the current auth revision.
-    pub(crate) fn now(&self, who: &AuthInfo) -> AuthInfo {
-        let revision = if who.user.is_empty() { 0 } else { self.revision };
-        AuthInfo { user: who.user.clone(), revision }
+    pub(crate) fn at_current_revision(&self, caller: &AuthInfo) -> AuthInfo {
+        let revision = if caller.user.is_empty() { 0 } else { self.revision };
+        AuthInfo { user: caller.user.clone(), revision }
     }
 
     /// Resolves a token to its user. Returns `None` if the token is unknown or expired.
@@ -139,68 +139,73 @@ impl AuthStore {
     }
 
     /// Checks that the caller has the root role.
-    pub(crate) fn admin(&self, who: &AuthInfo) -> Result<(), Status> {
+    pub(crate) fn check_admin(&self, caller: &AuthInfo) -> Result<(), Status> {
         if !self.enabled {
             return Ok(());
         }
-        if who.user.is_empty() {
+        if caller.user.is_empty() {
             return Err(errors::USER_EMPTY.into());
         }
-        match self.users.get(&who.user) {
+        match self.users.get(&caller.user) {
             None => Err(errors::USER_NOT_FOUND.into()),
             Some(u) if is_root(u) => Ok(()),
             Some(_) => Err(errors::PERMISSION_DENIED.into()),
         }
     }
 
-    fn permitted(&self, who: &AuthInfo, key: &[u8], end: &[u8], write: bool) -> Result<(), Status> {
+    fn check_permission(&self, caller: &AuthInfo, key: &[u8], end: &[u8], write: bool) -> Result<(), Status> {
         if !self.enabled {
             return Ok(());
         }
-        if who.revision == 0 {
+        if caller.revision == 0 {
             return Err(errors::USER_EMPTY.into());
         }
-        if who.revision < self.revision {
+        if caller.revision < self.revision {
             return Err(errors::AUTH_OLD_REVISION.into());
         }
         let denied = || Status::from(errors::PERMISSION_DENIED);
-        let user = self.users.get(&who.user).ok_or_else(denied)?;
+        let user = self.users.get(&caller.user).ok_or_else(denied)?;
         let granted = user.roles.iter().filter_map(|r| self.roles.get(r)).flat_map(|r| &r.key_permission);
         let wanted = if write { Type::Write } else { Type::Read };
-        let of_kind =
+        let matching =
             granted.filter(|p| p.perm_type == Type::ReadWrite as i32 || p.perm_type == wanted as i32);
-        if is_root(user) || Ranges::of(of_kind).cover(key, end) { Ok(()) } else { Err(denied()) }
+        if is_root(user) || Ranges::new(matching).covers(key, end) { Ok(()) } else { Err(denied()) }
     }
 
     /// Checks that the caller may read a range.
-    pub(crate) fn may_read(&self, who: &AuthInfo, key: &[u8], end: &[u8]) -> Result<(), Status> {
-        self.permitted(who, key, end, false)
+    pub(crate) fn may_read(&self, caller: &AuthInfo, key: &[u8], end: &[u8]) -> Result<(), Status> {
+        self.check_permission(caller, key, end, false)
     }
 
-    fn may_put(&self, who: &AuthInfo, r: &PutRequest, lessor: &mvcc::Lessor) -> Result<(), Status> {
-        self.permitted(who, &r.key, &[], true)?;
-        self.may_use_lease(who, r.lease, lessor)?;
-        if r.prev_kv { self.may_read(who, &r.key, &[]) } else { Ok(()) }
+    fn may_put(&self, caller: &AuthInfo, r: &PutRequest, lessor: &mvcc::Lessor) -> Result<(), Status> {
+        self.check_permission(caller, &r.key, &[], true)?;
+        self.may_use_lease(caller, r.lease, lessor)?;
+        if r.prev_kv { self.may_read(caller, &r.key, &[]) } else { Ok(()) }
     }
 
     /// Checks that the caller may write every key attached to a lease.
-    pub(crate) fn may_use_lease(&self, who: &AuthInfo, id: i64, lessor: &mvcc::Lessor) -> Result<(), Status> {
-        if self.admin(who).is_ok() {
+    pub(crate) fn may_use_lease(
+        &self,
+        caller: &AuthInfo,
+        id: i64,
+        lessor: &mvcc::Lessor,
+    ) -> Result<(), Status> {
+        if self.check_admin(caller).is_ok() {
             return Ok(());
         }
         let mut keys = lessor.get(id).into_iter().flat_map(|l| l.keys());
-        keys.try_for_each(|k| self.permitted(who, k, &[], true))
+        keys.try_for_each(|k| self.check_permission(caller, k, &[], true))
     }
 
-    fn may_delete(&self, who: &AuthInfo, r: &DeleteRangeRequest) -> Result<(), Status> {
-        self.permitted(who, &r.key, &r.range_end, true)?;
-        if r.prev_kv { self.may_read(who, &r.key, &r.range_end) } else { Ok(()) }
+    fn may_delete(&self, caller: &AuthInfo, r: &DeleteRangeRequest) -> Result<(), Status> {
+        self.check_permission(caller, &r.key, &r.range_end, true)?;
+        if r.prev_kv { self.may_read(caller, &r.key, &r.range_end) } else { Ok(()) }
     }
 
     /// Checks that the caller may perform the comparisons and both branches of a transaction.
     pub(crate) fn may_txn(
         &self,
-        who: &AuthInfo,
+        caller: &AuthInfo,
         t: &TxnRequest,
         lessor: &mvcc::Lessor,
     ) -> Result<(), Status> {
@@ -208,14 +213,14 @@ impl AuthStore {
             return Ok(());
         }
         for c in &t.compare {
-            self.may_read(who, &c.key, &c.range_end)?;
+            self.may_read(caller, &c.key, &c.range_end)?;
         }
         for op in t.success.iter().chain(&t.failure) {
             match &op.request {
-                Some(request_op::Request::RequestRange(r)) => self.may_read(who, &r.key, &r.range_end)?,
-                Some(request_op::Request::RequestPut(r)) => self.may_put(who, r, lessor)?,
-                Some(request_op::Request::RequestDeleteRange(r)) => self.may_delete(who, r)?,
-                Some(request_op::Request::RequestTxn(t)) => self.may_txn(who, t, lessor)?,
+                Some(request_op::Request::RequestRange(r)) => self.may_read(caller, &r.key, &r.range_end)?,
+                Some(request_op::Request::RequestPut(r)) => self.may_put(caller, r, lessor)?,
+                Some(request_op::Request::RequestDeleteRange(r)) => self.may_delete(caller, r)?,
+                Some(request_op::Request::RequestTxn(t)) => self.may_txn(caller, t, lessor)?,
                 None => {}
             }
         }
@@ -227,8 +232,9 @@ impl AuthStore {
         if !self.enabled {
             return Ok(());
         }
-        let who = r.header.as_ref().map(|h| AuthInfo { user: h.username.clone(), revision: h.auth_revision });
-        let who = who.unwrap_or_default();
+        let caller =
+            r.header.as_ref().map(|h| AuthInfo { user: h.username.clone(), revision: h.auth_revision });
+        let caller = caller.unwrap_or_default();
         let admin_only = r.auth_enable.is_some()
             || r.auth_disable.is_some()
             || r.auth_status.is_some()
@@ -244,27 +250,27 @@ impl AuthStore {
             || r.auth_role_revoke_permission.is_some()
             || r.auth_role_list.is_some();
         if admin_only {
-            return self.admin(&who);
+            return self.check_admin(&caller);
         }
         if let Some(p) = &r.put {
-            return self.may_put(&who, p, lessor);
+            return self.may_put(&caller, p, lessor);
         }
         if let Some(d) = &r.delete_range {
-            return self.may_delete(&who, d);
+            return self.may_delete(&caller, d);
         }
         if let Some(t) = &r.txn {
-            return self.may_txn(&who, t, lessor);
+            return self.may_txn(&caller, t, lessor);
         }
         if let Some(l) = &r.lease_revoke {
-            return self.may_use_lease(&who, l.id, lessor);
+            return self.may_use_lease(&caller, l.id, lessor);
         }
         // Users may always read their own account and roles.
         if let Some(u) = &r.auth_user_get {
-            return if u.name == who.user { Ok(()) } else { self.admin(&who) };
+            return if u.name == caller.user { Ok(()) } else { self.check_admin(&caller) };
         }
         if let Some(g) = &r.auth_role_get {
-            let has = self.users.get(&who.user).is_some_and(|u| u.roles.contains(&g.role));
-            return if has { Ok(()) } else { self.admin(&who) };
+            let has = self.users.get(&caller.user).is_some_and(|u| u.roles.contains(&g.role));
+            return if has { Ok(()) } else { self.check_admin(&caller) };
         }
         Ok(())
     }
@@ -278,24 +284,24 @@ impl AuthStore {
         index: u64,
         now: Time,
         permitted: &Result<(), Status>,
-    ) -> Option<Result<Answer, Status>> {
+    ) -> Option<Result<AuthResult, Status>> {
         if r.put.is_some() || r.txn.is_some() || r.delete_range.is_some() || r.lease_revoke.is_some() {
             return None;
         }
-        if let Err(refused) = permitted {
-            return Some(Err(refused.clone()));
+        if let Err(status) = permitted {
+            return Some(Err(status.clone()));
         }
         Some(if r.auth_enable.is_some() {
             self.enable(tx)
         } else if r.auth_disable.is_some() {
             if core::mem::take(&mut self.enabled) {
                 tx.put(Bucket::Auth, ENABLED, vec![0]);
-                self.changed(tx);
+                self.commit_revision(tx);
                 self.tokens = Tokens::default();
             }
-            Ok(Answer::Done)
+            Ok(AuthResult::Done)
         } else if r.auth_status.is_some() {
-            Ok(Answer::Status { enabled: self.enabled, revision: self.revision })
+            Ok(AuthResult::Status { enabled: self.enabled, revision: self.revision })
         } else if let Some(a) = &r.authenticate {
             self.authenticate(a, index, now)
         } else if let Some(u) = &r.auth_user_add {
@@ -310,11 +316,11 @@ impl AuthStore {
             self.revoke_role(tx, u)
         } else if let Some(u) = &r.auth_user_get {
             let user = self.users.get(&u.name).ok_or(errors::USER_NOT_FOUND.into());
-            user.map(|u| Answer::Names(u.roles.clone()))
+            user.map(|u| AuthResult::Names(u.roles.clone()))
         } else if r.auth_user_list.is_some() {
-            Ok(Answer::Names(self.users.keys().cloned().collect()))
+            Ok(AuthResult::Names(self.users.keys().cloned().collect()))
         } else if r.auth_role_list.is_some() {
-            Ok(Answer::Names(self.roles.keys().cloned().collect()))
+            Ok(AuthResult::Names(self.roles.keys().cloned().collect()))
         } else if let Some(a) = &r.auth_role_add {
             self.role_add(tx, &a.name)
         } else if let Some(d) = &r.auth_role_delete {
@@ -330,7 +336,7 @@ impl AuthStore {
         })
     }
 
-    fn enable(&mut self, tx: &mut BatchTx) -> Result<Answer, Status> {
+    fn enable(&mut self, tx: &mut BatchTx) -> Result<AuthResult, Status> {
         if !self.enabled {
             let root = self.users.get(ROOT).ok_or(errors::ROOT_USER_NOT_EXIST)?;
             if !is_root(root) {
@@ -339,7 +345,7 @@ impl AuthStore {
             self.enabled = true;
             tx.put(Bucket::Auth, ENABLED, vec![1]);
         }
-        Ok(Answer::Done)
+        Ok(AuthResult::Done)
     }
 
     fn authenticate(
@@ -347,7 +353,7 @@ impl AuthStore {
         a: &InternalAuthenticateRequest,
         index: u64,
         now: Time,
-    ) -> Result<Answer, Status> {
+    ) -> Result<AuthResult, Status> {
         if !self.enabled {
             return Err(errors::AUTH_NOT_ENABLED.into());
         }
@@ -355,10 +361,10 @@ impl AuthStore {
         user.ok_or(errors::AUTH_FAILED)?;
         let token = format!("{}.{index}", a.simple_token);
         self.tokens.assign(&token, &a.name, now);
-        Ok(Answer::Token(token))
+        Ok(AuthResult::Token(token))
     }
 
-    fn user_add(&mut self, tx: &mut BatchTx, r: &AuthUserAddRequest) -> Result<Answer, Status> {
+    fn user_add(&mut self, tx: &mut BatchTx, r: &AuthUserAddRequest) -> Result<AuthResult, Status> {
         if r.name.is_empty() {
             return Err(errors::USER_EMPTY.into());
         }
@@ -369,36 +375,36 @@ impl AuthStore {
         let password = if options.no_password { Bytes::new() } else { password::decode(&r.hashed_password) };
         let name = r.name.clone().into();
         self.put_user(tx, User { name, password, roles: Vec::new(), options: Some(options) });
-        self.changed(tx);
-        Ok(Answer::Done)
+        self.commit_revision(tx);
+        Ok(AuthResult::Done)
     }
 
-    fn user_delete(&mut self, tx: &mut BatchTx, r: &AuthUserDeleteRequest) -> Result<Answer, Status> {
+    fn user_delete(&mut self, tx: &mut BatchTx, r: &AuthUserDeleteRequest) -> Result<AuthResult, Status> {
         if self.enabled && r.name == ROOT {
             return Err(errors::INVALID_AUTH_MGMT.into());
         }
         self.users.remove(&r.name).ok_or(errors::USER_NOT_FOUND)?;
         tx.delete(Bucket::AuthUsers, r.name.clone());
-        self.changed(tx);
-        self.tokens.forget(&r.name);
-        Ok(Answer::Done)
+        self.commit_revision(tx);
+        self.tokens.invalidate_user(&r.name);
+        Ok(AuthResult::Done)
     }
 
     fn change_password(
         &mut self,
         tx: &mut BatchTx,
         r: &AuthUserChangePasswordRequest,
-    ) -> Result<Answer, Status> {
+    ) -> Result<AuthResult, Status> {
         let mut user = self.users.get(&r.name).ok_or(errors::USER_NOT_FOUND)?.clone();
-        let needs = !user.options.is_some_and(|o| o.no_password);
-        user.password = if needs { password::decode(&r.hashed_password) } else { Bytes::new() };
+        let has_password = !user.options.is_some_and(|o| o.no_password);
+        user.password = if has_password { password::decode(&r.hashed_password) } else { Bytes::new() };
         self.put_user(tx, user);
-        self.changed(tx);
-        self.tokens.forget(&r.name);
-        Ok(Answer::Done)
+        self.commit_revision(tx);
+        self.tokens.invalidate_user(&r.name);
+        Ok(AuthResult::Done)
     }
 
-    fn grant_role(&mut self, tx: &mut BatchTx, r: &AuthUserGrantRoleRequest) -> Result<Answer, Status> {
+    fn grant_role(&mut self, tx: &mut BatchTx, r: &AuthUserGrantRoleRequest) -> Result<AuthResult, Status> {
         let mut user = self.users.get(&r.user).ok_or(errors::USER_NOT_FOUND)?.clone();
         if r.role != ROOT && !self.roles.contains_key(&r.role) {
             return Err(errors::ROLE_NOT_FOUND.into());
@@ -407,12 +413,12 @@ impl AuthStore {
             user.roles.push(r.role.clone());
             user.roles.sort();
             self.put_user(tx, user);
-            self.changed(tx);
+            self.commit_revision(tx);
         }
-        Ok(Answer::Done)
+        Ok(AuthResult::Done)
     }
 
-    fn revoke_role(&mut self, tx: &mut BatchTx, r: &AuthUserRevokeRoleRequest) -> Result<Answer, Status> {
+    fn revoke_role(&mut self, tx: &mut BatchTx, r: &AuthUserRevokeRoleRequest) -> Result<AuthResult, Status> {
         if self.enabled && r.name == ROOT && r.role == ROOT {
             return Err(errors::INVALID_AUTH_MGMT.into());
         }
@@ -422,11 +428,11 @@ impl AuthStore {
         }
         user.roles.retain(|n| *n != r.role);
         self.put_user(tx, user);
-        self.changed(tx);
-        Ok(Answer::Done)
+        self.commit_revision(tx);
+        Ok(AuthResult::Done)
     }
 
-    fn role_add(&mut self, tx: &mut BatchTx, name: &str) -> Result<Answer, Status> {
+    fn role_add(&mut self, tx: &mut BatchTx, name: &str) -> Result<AuthResult, Status> {
         if name.is_empty() {
             return Err(errors::ROLE_EMPTY.into());
         }
@@ -434,41 +440,41 @@ impl AuthStore {
             return Err(errors::ROLE_ALREADY_EXIST.into());
         }
         self.put_role(tx, Role { name: name.to_owned().into(), key_permission: Vec::new() });
-        self.changed(tx);
-        Ok(Answer::Done)
+        self.commit_revision(tx);
+        Ok(AuthResult::Done)
     }
 
-    fn role_delete(&mut self, tx: &mut BatchTx, name: &str) -> Result<Answer, Status> {
+    fn role_delete(&mut self, tx: &mut BatchTx, name: &str) -> Result<AuthResult, Status> {
         if self.enabled && name == ROOT {
             return Err(errors::INVALID_AUTH_MGMT.into());
         }
         self.roles.remove(name).ok_or(errors::ROLE_NOT_FOUND)?;
         tx.delete(Bucket::AuthRoles, name.to_owned());
-        let having: Vec<User> =
+        let holders: Vec<User> =
             self.users.values().filter(|u| u.roles.iter().any(|r| r == name)).cloned().collect();
-        for mut user in having {
+        for mut user in holders {
             user.roles.retain(|r| r != name);
             self.put_user(tx, user);
         }
-        self.changed(tx);
-        Ok(Answer::Done)
+        self.commit_revision(tx);
+        Ok(AuthResult::Done)
     }
 
-    fn role_get(&self, name: &str) -> Result<Answer, Status> {
+    fn role_get(&self, name: &str) -> Result<AuthResult, Status> {
         let role = self.roles.get(name).ok_or(errors::ROLE_NOT_FOUND)?;
         let everything = Permission {
             perm_type: Type::ReadWrite as i32,
             key: Bytes::new(),
             range_end: Bytes::from_static(&[0]),
         };
-        Ok(Answer::Permissions(if name == ROOT { vec![everything] } else { role.key_permission.clone() }))
+        Ok(AuthResult::Permissions(if name == ROOT { vec![everything] } else { role.key_permission.clone() }))
     }
 
     fn grant_permission(
         &mut self,
         tx: &mut BatchTx,
         r: &AuthRoleGrantPermissionRequest,
-    ) -> Result<Answer, Status> {
+    ) -> Result<AuthResult, Status> {
         let perm = r.perm.clone().ok_or(errors::PERMISSION_NOT_GIVEN)?;
         if !permission::valid(&perm.key, &perm.range_end) {
             return Err(errors::INVALID_AUTH_MGMT.into());
@@ -485,15 +491,15 @@ impl AuthStore {
             }
         }
         self.put_role(tx, role);
-        self.changed(tx);
-        Ok(Answer::Done)
+        self.commit_revision(tx);
+        Ok(AuthResult::Done)
     }
 
     fn revoke_permission(
         &mut self,
         tx: &mut BatchTx,
         r: &AuthRoleRevokePermissionRequest,
-    ) -> Result<Answer, Status> {
+    ) -> Result<AuthResult, Status> {
         let mut role = self.roles.get(&r.role).ok_or(errors::ROLE_NOT_FOUND)?.clone();
         let before = role.key_permission.len();
         role.key_permission.retain(|p| p.key != r.key || p.range_end != r.range_end);
@@ -501,8 +507,8 @@ impl AuthStore {
             return Err(errors::PERMISSION_NOT_GRANTED.into());
         }
         self.put_role(tx, role);
-        self.changed(tx);
-        Ok(Answer::Done)
+        self.commit_revision(tx);
+        Ok(AuthResult::Done)
     }
 }
 

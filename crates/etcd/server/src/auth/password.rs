@@ -51,8 +51,8 @@ pub(crate) fn hash(password: &str, salt: [u8; SALT]) -> String {
 }
 
 /// Decodes the output of [`hash`] to the stored form. Returns empty bytes if it is invalid.
-pub(super) fn decode(travelling: &str) -> Bytes {
-    general_purpose::STANDARD.decode(travelling).unwrap_or_default().into()
+pub(super) fn decode(encoded: &str) -> Bytes {
+    general_purpose::STANDARD.decode(encoded).unwrap_or_default().into()
 }
 
 /// Returns whether a password matches a stored hash.
@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_other_programs_hash() {
+    fn verifies_go_bcrypt_hashes() {
         // Made by golang.org/x/crypto/bcrypt.
         let stored = b"$2a$10$7kCBzG5BSBcsczvDB6y6I.AplX0qO2nt3ahFQ8TB.w7qQ7Imiy8ya";
         assert!(verify(b"secret", stored));
@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_hashed_is_verified() {
+    fn round_trip() {
         let stored = decode(&hash("pw", [7; 16]));
         assert!(stored.starts_with(b"$2a$10$"));
         assert!(verify(b"pw", &stored) && !verify(b"", &stored));

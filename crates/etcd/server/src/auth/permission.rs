@@ -21,14 +21,14 @@ fn range(key: &[u8], end: &[u8]) -> (Vec<u8>, Option<Vec<u8>>) {
 }
 
 impl Ranges {
-    pub(super) fn of<'a>(permissions: impl Iterator<Item = &'a Permission>) -> Ranges {
+    pub(super) fn new<'a>(permissions: impl Iterator<Item = &'a Permission>) -> Ranges {
         let mut all: Vec<_> = permissions.map(|p| range(&p.key, &p.range_end)).collect();
         all.sort();
         Ranges(all)
     }
 
     /// Returns whether the union of the ranges contains the given range.
-    pub(super) fn cover(&self, key: &[u8], end: &[u8]) -> bool {
+    pub(super) fn covers(&self, key: &[u8], end: &[u8]) -> bool {
         let (mut from, to) = range(key, end);
         for (begin, stop) in &self.0 {
             if *begin > from {
@@ -58,13 +58,13 @@ mod tests {
                 ..Default::default()
             })
             .collect();
-        Ranges::of(all.iter())
+        Ranges::new(all.iter())
     }
 
     #[test]
     fn ranges_join_to_cover_a_larger_one() {
         let r = ranges(&[("b", "d"), ("a", "c"), ("x", ""), ("y", "\0")]);
-        for (key, end, held) in [
+        for (key, end, covered) in [
             ("a", "", true),
             ("a", "d", true),
             ("a", "e", false),
@@ -75,13 +75,13 @@ mod tests {
             ("y", "\0", true),
             ("x", "\0", false),
         ] {
-            assert_eq!(r.cover(key.as_bytes(), end.as_bytes()), held, "{key:?} {end:?}");
+            assert_eq!(r.covers(key.as_bytes(), end.as_bytes()), covered, "{key:?} {end:?}");
         }
-        assert!(!ranges(&[]).cover(b"a", b""));
+        assert!(!ranges(&[]).covers(b"a", b""));
     }
 
     #[test]
-    fn what_can_be_granted() {
+    fn validates_ranges() {
         assert!(valid(b"a", b"") && valid(b"a", b"b") && valid(b"b", b"\0"));
         assert!(!valid(b"", b"") && !valid(b"b", b"a") && !valid(b"a", b"a"));
     }

@@ -31,7 +31,7 @@ impl Tokens {
         Some(user.clone())
     }
 
-    pub(super) fn forget(&mut self, user: &str) {
+    pub(super) fn invalidate_user(&mut self, user: &str) {
         self.0.retain(|_, (u, _)| u != user);
     }
 }

@@ -4,7 +4,7 @@
 //! configuration. As in etcd's applier chain, the CORRUPT alarm rejects all writes and the NOSPACE alarm
 //! rejects those that need space.
 
-use super::propose::{Applied, put_cost, txn_cost};
+use super::propose::{ApplyResponse, put_cost, txn_cost};
 use super::{Apply, CLUSTER_VERSION, Member, conf_change, stored_alarms};
 use crate::auth::AuthStore;
 use crate::membership::Membership;
@@ -54,21 +54,21 @@ fn install(m: &Member, snapshot: &Snapshot) {
     *m.conf_state.borrow_mut() = meta.conf_state.clone();
     m.raft.applied.set(meta.index);
     m.raft.applied_term.set(meta.term);
-    m.committed_index.set(meta.index);
+    m.consistent_index.set(meta.index);
     m.shared.peer(m.index).durable.set(meta.index);
     m.sync_wake.notify();
 }
 
 async fn apply_entry(m: &Rc<Member>, e: Entry) {
-    let fresh = e.index > m.committed_index.get();
+    let should_apply = e.index > m.consistent_index.get();
     let commit = m.commit_spans.borrow_mut().remove(&e.index);
     if commit.is_some() {
         drop(commit);
-        m.sim.yield_now().await; // so that one can stop there
+        m.sim.yield_now().await; // allows a breakpoint at this stage
     }
     if e.r#type == ENTRY_CONF_CHANGE {
         if let Ok(change) = ConfChange::decode(e.data.clone().unwrap_or_default()) {
-            let outcome = conf_change::apply(m, &change, fresh);
+            let outcome = conf_change::apply(m, &change, should_apply);
             done(m, &e);
             answer(m, change.id, outcome);
         }
@@ -100,7 +100,7 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
             span.end();
             let span = enter(m, &ctx, Stage::Mvcc, mine).await;
             let before = m.store.borrow().revision();
-            let outcome = execute(m, req, e.index, mine, fresh);
+            let outcome = execute(m, req, e.index, mine, should_apply);
             note_outcome(m, &span, before, &outcome);
             let ctx = span.ctx();
             m.shared.note_revision(m.store.borrow().revision(), before, ctx);
@@ -115,7 +115,7 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
             answer(m, id, outcome);
         }
         None => {
-            let outcome = execute(m, req, e.index, mine, fresh);
+            let outcome = execute(m, req, e.index, mine, should_apply);
             done(m, &e);
             answer(m, id, outcome);
         }
@@ -134,12 +134,12 @@ async fn enter(m: &Rc<Member>, ctx: &sim::Ctx, stage: Stage, mine: bool) -> sim:
     span
 }
 
-fn note_outcome(m: &Member, span: &sim::Span, before: i64, outcome: &super::Outcome) {
+fn note_outcome(m: &Member, span: &sim::Span, before: i64, outcome: &super::ApplyResult) {
     let after = m.store.borrow().revision();
     span.set("revision", after.to_string());
     match outcome {
         Ok(_) if after == before => span.set("changed", "nothing"),
-        Ok(Applied::Txn(t)) => span.set("succeeded", t.succeeded.to_string()),
+        Ok(ApplyResponse::Txn(t)) => span.set("succeeded", t.succeeded.to_string()),
         Ok(_) => {}
         Err(s) => span.set("error", s.message.clone()),
     }
@@ -161,7 +161,7 @@ fn done(m: &Member, e: &Entry) {
     m.raft.applied_term.set(e.term);
 }
 
-fn answer(m: &Member, id: u64, outcome: super::Outcome) {
+fn answer(m: &Member, id: u64, outcome: super::ApplyResult) {
     let waiter = m.wait.borrow_mut().remove(&id);
     if let Some(w) = waiter {
         let _ = w.send(outcome); // the caller may have given up
@@ -170,18 +170,24 @@ fn answer(m: &Member, id: u64, outcome: super::Outcome) {
 
 /// Executes a request against the store. `needs_response` is true if a local client is waiting for the
 /// result.
-fn execute(m: &Member, req: InternalRaftRequest, index: u64, wanted: bool, fresh: bool) -> super::Outcome {
-    if !fresh {
-        return Ok(Applied::Nothing);
+fn execute(
+    m: &Member,
+    req: InternalRaftRequest,
+    index: u64,
+    needs_response: bool,
+    should_apply: bool,
+) -> super::ApplyResult {
+    if !should_apply {
+        return Ok(ApplyResponse::Nothing);
     }
     let corrupt = alarm_raised(m, AlarmType::Corrupt);
     let full = alarm_raised(m, AlarmType::NoSpace);
     let mut s = m.store.borrow_mut();
     let permitted = m.auth.borrow().check(&req, s.lessor());
     if let Some(answer) = m.auth.borrow_mut().apply(s.batch_tx(), &req, index, m.sim.now(), &permitted) {
-        return answer.map(Applied::Auth);
+        return answer.map(ApplyResponse::Auth);
     }
-    let refuse = |cost: u64| -> Result<(), Status> {
+    let admit = |cost: u64| -> Result<(), Status> {
         if corrupt {
             return Err(errors::CORRUPT.into());
         }
@@ -191,49 +197,49 @@ fn execute(m: &Member, req: InternalRaftRequest, index: u64, wanted: bool, fresh
         permitted.clone()
     };
     if let Some(r) = &req.put {
-        refuse(put_cost(r))?;
-        return s.put(r).map(Applied::Put);
+        admit(put_cost(r))?;
+        return s.put(r).map(ApplyResponse::Put);
     }
     if let Some(r) = &req.delete_range {
-        refuse(0)?;
-        return s.delete_range(r).map(Applied::DeleteRange);
+        admit(0)?;
+        return s.delete_range(r).map(ApplyResponse::DeleteRange);
     }
     if let Some(mut r) = req.txn {
-        refuse(txn_cost(&r))?;
-        if !wanted {
+        admit(txn_cost(&r))?;
+        if !needs_response {
             mvcc::txn::remove_needless_ranges(&mut r);
         }
-        return s.txn(&r).map(Applied::Txn);
+        return s.txn(&r).map(ApplyResponse::Txn);
     }
     if let Some(r) = &req.compaction {
-        refuse(0)?;
-        return s.compact(r).map(Applied::Compaction);
+        admit(0)?;
+        return s.compact(r).map(ApplyResponse::Compaction);
     }
     if let Some(r) = &req.lease_grant {
-        refuse(64)?;
-        let resp = s.lease_grant(r, m.nanos()).map(Applied::LeaseGrant);
+        admit(64)?;
+        let resp = s.lease_grant(r, m.nanos()).map(ApplyResponse::LeaseGrant);
         m.metrics.lease_granted.add(u64::from(resp.is_ok()));
         m.lease_wake.notify();
         return resp;
     }
     if let Some(r) = &req.lease_revoke {
-        refuse(0)?;
-        let resp = s.lease_revoke(r).map(Applied::LeaseRevoke);
+        admit(0)?;
+        let resp = s.lease_revoke(r).map(ApplyResponse::LeaseRevoke);
         m.metrics.lease_revoked.add(u64::from(resp.is_ok()));
         return resp;
     }
     if let Some(r) = &req.lease_checkpoint {
-        return s.lease_checkpoint(r).map(|_| Applied::Nothing);
+        return s.lease_checkpoint(r).map(|_| ApplyResponse::Nothing);
     }
     if let Some(r) = &req.alarm {
         drop(s);
-        return Ok(Applied::Alarm(apply_alarm(m, r)));
+        return Ok(ApplyResponse::Alarm(apply_alarm(m, r)));
     }
     if let Some(r) = req.cluster_version_set {
         s.batch_tx().put(Bucket::Cluster, "clusterVersion", r.ver.clone());
         s.batch_tx().put(Bucket::Meta, mvcc::backend::meta::STORAGE_VERSION, CLUSTER_VERSION);
         m.membership.borrow_mut().cluster_version = Some(r.ver);
-        return Ok(Applied::Nothing);
+        return Ok(ApplyResponse::Nothing);
     }
     if let Some(r) = req.cluster_member_attr_set {
         let attributes = r.member_attributes.unwrap_or_default();
@@ -242,10 +248,10 @@ fn execute(m: &Member, req: InternalRaftRequest, index: u64, wanted: bool, fresh
             info.client_urls = attributes.client_urls;
             s.batch_tx().put(Bucket::Members, info.row_key(), info.to_json());
         }
-        return Ok(Applied::Nothing);
+        return Ok(ApplyResponse::Nothing);
     }
     // Downgrades are not proposed by this server.
-    Ok(Applied::Nothing)
+    Ok(ApplyResponse::Nothing)
 }
 
 fn alarm_raised(m: &Member, kind: AlarmType) -> bool {

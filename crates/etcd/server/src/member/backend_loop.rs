@@ -47,12 +47,12 @@ pub(super) async fn commit_loop(m: Rc<Member>) {
                 continue;
             }
             let wait = next.since(m.sim.now());
-            if let Ok(n) = m.sim.timeout(wait, m.backend_wake.past(seen)).await {
+            if let Ok(n) = m.sim.timeout(wait, m.backend_wake.changed_since(seen)).await {
                 seen = n;
             }
             continue;
         }
-        seen = m.backend_wake.past(seen).await;
+        seen = m.backend_wake.changed_since(seen).await;
         next = next.max(m.sim.now() + COMMIT_INTERVAL / 2);
     }
 }
@@ -80,37 +80,37 @@ pub(super) async fn watch_sync_loop(m: Rc<Member>) {
             m.sim.sleep(SYNC_INTERVAL / 2).await;
         }
         while left > 0 {
-            let now = m.store.borrow_mut().sync_watchers(mvcc::MAX_WATCHERS_PER_SYNC);
+            let remaining = m.store.borrow_mut().sync_watchers(mvcc::MAX_WATCHERS_PER_SYNC);
             m.wake_watchers();
-            if now == 0 {
+            if remaining == 0 {
                 break;
             }
-            if now >= left {
+            if remaining >= left {
                 m.sim.sleep(SYNC_INTERVAL).await;
             } else {
                 m.sim.yield_now().await;
             }
-            left = now;
+            left = remaining;
         }
-        seen = m.sync_wake.past(seen).await;
+        seen = m.sync_wake.changed_since(seen).await;
     }
 }
 
 impl Member {
     /// Returns whether there are uncommitted changes.
     fn dirty(&self) -> bool {
-        self.store.borrow().pending_writes() > 0 || self.raft.applied.get() > self.committed_index.get()
+        self.store.borrow().pending_writes() > 0 || self.raft.applied.get() > self.consistent_index.get()
     }
 
     /// Writes the pending batch and returns its consistent index. The batch is durable only after an fsync.
     pub(crate) fn commit(&self) -> u64 {
         let mut store = self.store.borrow_mut();
-        let index = self.raft.applied.get().max(self.committed_index.get());
-        if index > self.committed_index.get() {
+        let index = self.raft.applied.get().max(self.consistent_index.get());
+        if index > self.consistent_index.get() {
             let term = self.raft.applied_term.get();
             store.batch_tx().put(Bucket::Meta, meta::CONSISTENT_INDEX, index.to_be_bytes().to_vec());
             store.batch_tx().put(Bucket::Meta, meta::TERM, term.to_be_bytes().to_vec());
-            self.committed_index.set(index);
+            self.consistent_index.set(index);
         }
         let writes = store.take_writes();
         self.backend.borrow_mut().commit(writes);

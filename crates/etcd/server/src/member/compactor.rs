@@ -10,9 +10,9 @@ use wire::etcdserverpb::{CompactionRequest, InternalRaftRequest};
 
 const HOUR: Duration = Duration::from_secs(3600);
 /// Interval between compactions in revision mode.
-const COUNTED: Duration = Duration::from_secs(300);
+const REVISION_INTERVAL: Duration = Duration::from_secs(300);
 /// Revision samples per period in periodic mode.
-const PARTS: u32 = 10;
+const SAMPLES_PER_PERIOD: u32 = 10;
 
 /// Proposes compactions whenever this member is the leader.
 pub(super) async fn compaction_loop(m: Rc<Member>, keep: Retention) {
@@ -21,7 +21,7 @@ pub(super) async fn compaction_loop(m: Rc<Member>, keep: Retention) {
         Retention::Revisions(keep) => {
             let mut last = 0;
             loop {
-                m.sim.sleep(COUNTED).await;
+                m.sim.sleep(REVISION_INTERVAL).await;
                 let revision = m.store.borrow().revision() - keep;
                 if m.is_leader() && revision > 0 && revision != last && compact(&m, revision).await {
                     last = revision;
@@ -34,13 +34,13 @@ pub(super) async fn compaction_loop(m: Rc<Member>, keep: Retention) {
 /// Samples the revision ten times per period (or per hour, if shorter) and compacts to the sample taken one
 /// period ago.
 async fn periodic(m: &Rc<Member>, period: Duration) {
-    let step = period.min(HOUR) / PARTS;
-    let noted = (period.as_nanos() / step.as_nanos().max(1)) as usize + 1;
+    let step = period.min(HOUR) / SAMPLES_PER_PERIOD;
+    let max_samples = (period.as_nanos() / step.as_nanos().max(1)) as usize + 1;
     let mut revisions = VecDeque::new();
     let (mut last, mut since, mut wait) = (0, m.sim.now(), period);
     loop {
         revisions.push_back(m.store.borrow().revision());
-        if revisions.len() > noted {
+        if revisions.len() > max_samples {
             revisions.pop_front();
         }
         m.sim.sleep(step).await;
@@ -59,7 +59,7 @@ async fn periodic(m: &Rc<Member>, period: Duration) {
 async fn compact(m: &Rc<Member>, revision: i64) -> bool {
     let compaction = Some(CompactionRequest { revision, ..Default::default() });
     let request = InternalRaftRequest { compaction, ..Default::default() };
-    match m.raft_request_of(&AuthInfo::root(), None, request).await {
+    match m.raft_request_as(&AuthInfo::root(), None, request).await {
         Ok(_) => true,
         Err(status) => status.is(wire::rpc::errors::COMPACTED),
     }

@@ -1,7 +1,7 @@
 //! Proposes, validates and applies membership changes (etcd `server/etcdserver/server.go`, `configure`;
 //! `api/membership/cluster.go`).
 
-use super::{Applied, Member, Outcome, PeerState};
+use super::{ApplyResponse, ApplyResult, Member, PeerState};
 use crate::membership::{MemberInfo, Membership};
 use bytes::Bytes;
 use core::time::Duration;
@@ -38,7 +38,7 @@ impl Member {
         }
         self.raft.wake.notify();
         match rx.await {
-            Ok(Ok(Applied::Members(list))) => Ok(list),
+            Ok(Ok(ApplyResponse::Members(list))) => Ok(list),
             Ok(Err(s)) => Err(s),
             _ => Err(errors::STOPPED.into()),
         }
@@ -50,20 +50,20 @@ impl Member {
     }
 
     /// Counts the healthy voters, including this member.
-    fn healthy(&self) -> usize {
+    fn healthy_voters(&self) -> usize {
         let (peers, members) = (self.peers.borrow(), self.membership.borrow());
-        let here = |id: &u64| *id == self.id || self.connected_for(peers.get(id), HEALTH_INTERVAL);
-        members.voters().filter(|m| here(&m.id)).count()
+        let is_healthy = |id: &u64| *id == self.id || self.connected_for(peers.get(id), HEALTH_INTERVAL);
+        members.voters().filter(|m| is_healthy(&m.id)).count()
     }
 
     /// Checks that adding a member would not lose quorum.
     pub(crate) fn may_add(&self, learner: bool) -> Result<(), Status> {
         let voters = self.membership.borrow().voters().count();
         let started = self.membership.borrow().started();
-        if !learner && started < majority(voters + 1) && !(started == 1 && voters == 1) {
+        if !learner && started < quorum(voters + 1) && !(started == 1 && voters == 1) {
             return Err(errors::MEMBER_NOT_ENOUGH_STARTED.as_sent());
         }
-        if voters > 1 && self.healthy() < majority(voters + 1) {
+        if voters > 1 && self.healthy_voters() < quorum(voters + 1) {
             return Err(errors::UNHEALTHY.into());
         }
         Ok(())
@@ -77,12 +77,12 @@ impl Member {
         }
         let others = members.voters().filter(|m| m.id != id);
         let (all, started) = others.fold((0, 0), |(n, s), m| (n + 1, s + usize::from(!m.name.is_empty())));
-        if started < majority(all) {
+        if started < quorum(all) {
             return Err(errors::MEMBER_NOT_ENOUGH_STARTED.as_sent());
         }
         let down = id != self.id && self.peers.borrow().get(&id).is_none_or(|p| p.active_since.is_none());
         let voters = members.voters().count();
-        if !down && self.healthy().saturating_sub(1) < majority(voters - 1) {
+        if !down && self.healthy_voters().saturating_sub(1) < quorum(voters - 1) {
             return Err(errors::UNHEALTHY.into());
         }
         Ok(())
@@ -98,14 +98,14 @@ impl Member {
         }
         let members = self.membership.borrow();
         // The learner counts as started.
-        if members.started() + 1 < majority(members.voters().count() + 1) {
+        if members.started() + 1 < quorum(members.voters().count() + 1) {
             return Err(errors::MEMBER_NOT_ENOUGH_STARTED.as_sent());
         }
         Ok(())
     }
 }
 
-fn majority(n: usize) -> usize {
+fn quorum(n: usize) -> usize {
     n / 2 + 1
 }
 
@@ -146,19 +146,19 @@ fn validate(members: &Membership, change: &ConfChange, info: Option<&MemberInfo>
 }
 
 /// Applies a committed change to Raft and, if `should_apply` is set, to the membership and the backend.
-pub(super) fn apply(m: &Member, change: &ConfChange, fresh: bool) -> Outcome {
+pub(super) fn apply(m: &Member, change: &ConfChange, should_apply: bool) -> ApplyResult {
     let info = change.context.as_deref().and_then(MemberInfo::from_json);
-    let valid = if fresh { validate(&m.membership.borrow(), change, info.as_ref()) } else { Ok(()) };
-    if let Err(refused) = valid {
+    let valid = if should_apply { validate(&m.membership.borrow(), change, info.as_ref()) } else { Ok(()) };
+    if let Err(status) = valid {
         // Raft must be notified of every committed change. Node ID 0 makes it a no-op.
         m.node.borrow_mut().apply_conf_change(&ConfChange { node_id: raft::NONE, ..change.clone() });
-        return Err(refused);
+        return Err(status);
     }
     let conf = m.node.borrow_mut().apply_conf_change(change);
     let json = conf_state_json(&conf);
     *m.conf_state.borrow_mut() = conf;
-    if !fresh {
-        return Ok(Applied::Nothing);
+    if !should_apply {
+        return Ok(ApplyResponse::Nothing);
     }
     let mut store = m.store.borrow_mut();
     let tx = store.batch_tx();
@@ -182,7 +182,7 @@ pub(super) fn apply(m: &Member, change: &ConfChange, fresh: bool) -> Outcome {
         tx.put(Bucket::Members, info.row_key(), info.to_json());
         members.members.insert(info.id, info);
     }
-    Ok(Applied::Members(members.list()))
+    Ok(ApplyResponse::Members(members.list()))
 }
 
 /// Schedules the shutdown of a removed member.
@@ -195,8 +195,7 @@ fn stop_later(m: &Member) {
         sim.sleep(STOP_DELAY).await;
         let peer = shared.peer(index);
         peer.process.stop();
-        let gone = peer.running.borrow_mut().take();
-        drop(gone);
+        peer.running.take();
     });
 }
 

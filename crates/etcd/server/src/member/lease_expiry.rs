@@ -16,13 +16,13 @@ pub(super) async fn expiry_loop(m: Rc<Member>) {
     loop {
         let next = m.store.borrow().lessor().next_expiry();
         let Some(next) = next.filter(|_| m.is_leader()) else {
-            seen = m.lease_wake.past(seen).await;
+            seen = m.lease_wake.changed_since(seen).await;
             continue;
         };
         // etcd scans every 500 ms. Sleep until the first scan after the expiry.
         let at = next.max(m.nanos() + 1).div_ceil(EXPIRY_SCAN_NANOS) * EXPIRY_SCAN_NANOS;
         let wait = Duration::from_nanos(at - m.nanos());
-        if let Ok(n) = m.sim.timeout(wait, m.lease_wake.past(seen)).await {
+        if let Ok(n) = m.sim.timeout(wait, m.lease_wake.changed_since(seen)).await {
             seen = n;
             continue;
         }
@@ -35,7 +35,7 @@ pub(super) async fn expiry_loop(m: Rc<Member>) {
                 revokes.push(process.spawn(async move {
                     let revoke = Some(LeaseRevokeRequest { id });
                     let req = InternalRaftRequest { lease_revoke: revoke, ..Default::default() };
-                    if m.raft_request_of(&AuthInfo::root(), None, req).await.is_ok() {
+                    if m.raft_request_as(&AuthInfo::root(), None, req).await.is_ok() {
                         m.metrics.lease_expired.inc();
                     }
                 }));

@@ -22,7 +22,7 @@ mod read_index;
 mod shared;
 mod status;
 
-pub(crate) use propose::{Applied, Outcome, put_cost, txn_cost};
+pub(crate) use propose::{ApplyResponse, ApplyResult, put_cost, txn_cost};
 pub use shared::LogLine;
 pub(crate) use shared::{Peer, Shared};
 pub use status::{EntryView, FollowerView, MemberStatus};
@@ -51,7 +51,7 @@ pub const VERSION: &str = "3.6.14";
 pub const CLUSTER_VERSION: &str = "3.6.0";
 /// Raft state and notifications shared between the member's tasks.
 #[derive(Default)]
-pub(crate) struct RaftCells {
+pub(crate) struct RaftState {
     pub lead: Cell<u64>,
     pub role: Cell<StateRole>,
     /// When this member last became leader.
@@ -96,8 +96,8 @@ pub(crate) struct Member {
     pub membership: RefCell<Membership>,
     pub alarms: RefCell<BTreeSet<(u64, i32)>>,
     pub ids: IdGenerator,
-    pub wait: RefCell<BTreeMap<u64, oneshot::Sender<Outcome>>>,
-    pub raft: RaftCells,
+    pub wait: RefCell<BTreeMap<u64, oneshot::Sender<ApplyResult>>>,
+    pub raft: RaftState,
     pub read: read_index::ReadState,
     pub conf_state: RefCell<ConfState>,
     pub metrics: Metrics,
@@ -113,8 +113,8 @@ pub(crate) struct Member {
     pub lease_wake: Notify,
     pub sync_wake: Notify,
     /// The consistent index written with the last commit.
-    committed_index: Cell<u64>,
-    log_release: Cell<u64>,
+    consistent_index: Cell<u64>,
+    compacted_index: Cell<u64>,
     compacting: Cell<bool>,
 }
 
@@ -192,7 +192,7 @@ impl Member {
         let term = u64_of(mvcc::backend::meta::TERM);
         peer.durable.set(consistent);
         let alarms = stored_alarms(backend.rows());
-        let raft = RaftCells::default();
+        let raft = RaftState::default();
         raft.applied_term.set(term);
         let millis = u64::try_from(sim.unix_nanos() / 1_000_000).unwrap_or(0);
         let conf_state = node.conf_state();
@@ -222,8 +222,8 @@ impl Member {
             backend_wake: Notify::default(),
             lease_wake: Notify::default(),
             sync_wake: Notify::default(),
-            committed_index: Cell::new(consistent),
-            log_release: Cell::new(0),
+            consistent_index: Cell::new(consistent),
+            compacted_index: Cell::new(0),
             compacting: Cell::new(false),
         });
         Ok((member, wal))

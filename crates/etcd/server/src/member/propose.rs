@@ -1,7 +1,7 @@
 //! Proposes requests to Raft and waits for them to be applied (etcd `server/etcdserver/v3_server.go`).
 
 use super::{CLUSTER_VERSION, Member};
-use crate::auth::{Answer, AuthInfo};
+use crate::auth::{AuthInfo, AuthResult};
 use bytes::Bytes;
 use core::time::Duration;
 use futures::channel::oneshot;
@@ -17,11 +17,11 @@ const MAX_GAP: u64 = 5000;
 /// Interval at which the leader checks whether the cluster version is set.
 const VERSION_INTERVAL: Duration = Duration::from_secs(4);
 
-pub(crate) type Outcome = Result<Applied, Status>;
+pub(crate) type ApplyResult = Result<ApplyResponse, Status>;
 
 /// The response to an applied request.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Applied {
+pub(crate) enum ApplyResponse {
     Put(PutResponse),
     DeleteRange(DeleteRangeResponse),
     Txn(TxnResponse),
@@ -29,20 +29,20 @@ pub(crate) enum Applied {
     LeaseGrant(LeaseGrantResponse),
     LeaseRevoke(LeaseRevokeResponse),
     Alarm(AlarmResponse),
-    Auth(Answer),
+    Auth(AuthResult),
     /// The member list after a configuration change.
     Members(Vec<wire::etcdserverpb::Member>),
     Nothing,
 }
 
 /// Unregisters a proposal's waiter and span when the request completes or is canceled.
-struct Waiting<'a> {
+struct ProposalGuard<'a> {
     m: &'a Member,
     id: u64,
     pending: bool,
 }
 
-impl Drop for Waiting<'_> {
+impl Drop for ProposalGuard<'_> {
     fn drop(&mut self) {
         self.m.wait.borrow_mut().remove(&self.id);
         let span = self.m.shared.append_spans.borrow_mut().remove(&self.id);
@@ -55,8 +55,8 @@ impl Drop for Waiting<'_> {
 
 impl Member {
     /// Proposes a request without a user identity.
-    pub(crate) async fn raft_request(&self, ctx: Option<Ctx>, req: InternalRaftRequest) -> Outcome {
-        self.raft_request_of(&AuthInfo::default(), ctx, req).await
+    pub(crate) async fn raft_request(&self, ctx: Option<Ctx>, req: InternalRaftRequest) -> ApplyResult {
+        self.raft_request_as(&AuthInfo::default(), ctx, req).await
     }
 
     /// Proposes a request as `caller` and returns the result of applying it locally. Retries if the auth
@@ -65,40 +65,41 @@ impl Member {
     /// # Errors
     /// The request is too large, the apply loop is too far behind, or applying fails. After a timeout, the
     /// request may still be applied.
-    pub(crate) async fn raft_request_of(
+    pub(crate) async fn raft_request_as(
         &self,
-        who: &AuthInfo,
+        caller: &AuthInfo,
         ctx: Option<Ctx>,
         req: InternalRaftRequest,
-    ) -> Outcome {
-        while !who.user.is_empty() {
-            let now = self.auth.borrow().now(who);
-            match self.raft_request_once(&now, ctx, req.clone()).await {
+    ) -> ApplyResult {
+        while !caller.user.is_empty() {
+            let current = self.auth.borrow().at_current_revision(caller);
+            match self.raft_request_once(&current, ctx, req.clone()).await {
                 Err(s) if s.is(errors::AUTH_OLD_REVISION) => {}
                 outcome => return outcome,
             }
         }
-        self.raft_request_once(who, ctx, req).await
+        self.raft_request_once(caller, ctx, req).await
     }
 
     async fn raft_request_once(
         &self,
-        who: &AuthInfo,
+        caller: &AuthInfo,
         ctx: Option<Ctx>,
         mut req: InternalRaftRequest,
-    ) -> Outcome {
+    ) -> ApplyResult {
         if self.raft.committed.get() > self.raft.applied.get() + MAX_GAP {
             return Err(errors::REQUEST_TOO_MANY_REQUESTS.as_sent());
         }
         let id = self.ids.next_id();
-        req.header = Some(RequestHeader { id, username: who.user.clone(), auth_revision: who.revision });
+        req.header =
+            Some(RequestHeader { id, username: caller.user.clone(), auth_revision: caller.revision });
         let data: Bytes = req.encode_to_vec().into();
         if data.len() as u64 > self.shared.config.max_request_bytes {
             return Err(errors::REQUEST_TOO_LARGE.into());
         }
         let (tx, mut rx) = oneshot::channel();
         self.wait.borrow_mut().insert(id, tx);
-        let mut waiting = Waiting { m: self, id, pending: false };
+        let mut waiting = ProposalGuard { m: self, id, pending: false };
         let start = self.sim.now();
         if let Some(ctx) = &ctx {
             let span = self.sim.stage(ctx, Stage::Propose, self.name()).await;
@@ -226,7 +227,7 @@ pub(super) async fn monitor_version(m: Rc<Member>) {
         if m.membership.borrow().cluster_version.is_some() {
             return;
         }
-        if let Ok(n) = m.sim.timeout(VERSION_INTERVAL, m.raft.soft.past(soft)).await {
+        if let Ok(n) = m.sim.timeout(VERSION_INTERVAL, m.raft.soft.changed_since(soft)).await {
             soft = n;
         }
     }

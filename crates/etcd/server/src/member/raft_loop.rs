@@ -26,7 +26,7 @@ const PEER_CHECK: Duration = Duration::from_millis(50);
 /// Idle time after which a peer connection counts as lost (etcd `ConnReadTimeout`).
 const READ_TIMEOUT: Duration = Duration::from_secs(5);
 /// The log is only compacted when more than this many entries can be dropped.
-const TRIM_EVERY: u64 = 100;
+const LOG_COMPACTION_THRESHOLD: u64 = 100;
 
 pub(super) async fn tick_loop(m: Rc<Member>) {
     m.check_peers();
@@ -81,13 +81,13 @@ pub(super) async fn raft_loop(m: Rc<Member>, mut wal: Wal, apply: mpsc::Unbounde
     loop {
         while m.node.borrow().has_ready() {
             let rd = m.node.borrow_mut().ready();
-            handle(&m, &mut wal, &apply, &mut quorum, rd).await;
+            handle_ready(&m, &mut wal, &apply, &mut quorum, rd).await;
         }
-        seen = m.raft.wake.past(seen).await;
+        seen = m.raft.wake.changed_since(seen).await;
     }
 }
 
-async fn handle(
+async fn handle_ready(
     m: &Rc<Member>,
     wal: &mut Wal,
     apply: &mpsc::UnboundedSender<Apply>,
@@ -181,7 +181,7 @@ async fn handle(
         let conf = m.conf_state.borrow().clone();
         wal.cut(term, &conf).await;
     }
-    trim(m, wal);
+    compact_log(m, wal);
 }
 
 /// Opens append spans for traced entries. The leader reuses the span opened by the proposer.
@@ -223,10 +223,10 @@ fn send(m: &Member, messages: Vec<Message>) {
         let Some(peer) = m.shared.peer_by_id(msg.to) else { continue };
         let mut ctx: Option<Ctx> = None;
         if kind == MessageType::MsgApp {
-            m.shared.note_payloads(&msg.entries);
+            m.shared.cache_payloads(&msg.entries);
             ctx = msg.entries.iter().rev().find_map(|e| m.shared.followed(e)).map(|(_, ctx)| ctx);
         }
-        let msg = if kind == MessageType::MsgSnap { with_state(m, msg) } else { msg };
+        let msg = if kind == MessageType::MsgSnap { attach_snapshot(m, msg) } else { msg };
         let body: Bytes = msg.encode_to_vec().into();
         *m.metrics.peer_sent.borrow_mut().entry(peer.id).or_default() += body.len() as u64;
         m.sim.net().send(m.name(), &peer.name, kind.name(), body, ctx);
@@ -238,7 +238,7 @@ fn send(m: &Member, messages: Vec<Message>) {
 
 /// Attaches the current backend to a `MsgSnap`. If the follower does not respond in time, the snapshot is
 /// reported as failed and the leader retries.
-fn with_state(m: &Member, mut msg: Message) -> Message {
+fn attach_snapshot(m: &Member, mut msg: Message) -> Message {
     m.commit();
     let (index, term) = (m.raft.applied.get(), m.raft.applied_term.get());
     let metadata = SnapshotMetadata { conf_state: m.conf_state.borrow().clone(), index, term };
@@ -256,18 +256,18 @@ fn with_state(m: &Member, mut msg: Message) -> Message {
 }
 
 /// Compacts the Raft log and releases old WAL segments. Members that are too far behind will need a snapshot.
-fn trim(m: &Member, wal: &mut Wal) {
-    let (here, config) = (m.shared.peer(m.index).durable.get(), &m.shared.config);
-    if here.saturating_sub(config.catch_up_entries) <= m.log_release.get() + TRIM_EVERY {
+fn compact_log(m: &Member, wal: &mut Wal) {
+    let (durable, config) = (m.shared.peer(m.index).durable.get(), &m.shared.config);
+    if durable.saturating_sub(config.catch_up_entries) <= m.compacted_index.get() + LOG_COMPACTION_THRESHOLD {
         return;
     }
     let peers = m.shared.peers();
     let in_use = peers.iter().filter(|p| m.membership.borrow().members.contains_key(&p.id));
-    let everywhere = in_use.map(|p| p.durable.get()).min().unwrap_or(0);
-    let kept = here.saturating_sub(config.snapshot_count);
-    let index = everywhere.max(kept).saturating_sub(config.catch_up_entries);
-    if index > m.log_release.get() + TRIM_EVERY && index >= m.storage.first_index() {
-        m.log_release.set(index);
+    let min_durable = in_use.map(|p| p.durable.get()).min().unwrap_or(0);
+    let kept = durable.saturating_sub(config.snapshot_count);
+    let index = min_durable.max(kept).saturating_sub(config.catch_up_entries);
+    if index > m.compacted_index.get() + LOG_COMPACTION_THRESHOLD && index >= m.storage.first_index() {
+        m.compacted_index.set(index);
         m.storage.set_conf_state(index, m.conf_state.borrow().clone());
         // Cannot fail: the index is within the log.
         let _ = m.storage.compact(index);

@@ -17,7 +17,7 @@ use std::rc::Rc;
 use wire::rpc::{Status, errors};
 
 /// Delay before a ReadIndex request without a response is resent.
-const RETRY: Duration = Duration::from_millis(500);
+const RETRY_INTERVAL: Duration = Duration::from_millis(500);
 
 type Waiter = oneshot::Sender<Result<(), Status>>;
 
@@ -25,7 +25,7 @@ type Waiter = oneshot::Sender<Result<(), Status>>;
 #[derive(Default)]
 pub(crate) struct ReadState {
     waiting: RefCell<Vec<Waiter>>,
-    wanted: Notify,
+    requested: Notify,
     confirmed: RefCell<VecDeque<raft::ReadState>>,
     arrived: Notify,
 }
@@ -45,7 +45,7 @@ impl Member {
     pub(crate) async fn linearizable_read(&self) -> Result<(), Status> {
         let (tx, rx) = oneshot::channel();
         self.read.waiting.borrow_mut().push(tx);
-        self.read.wanted.notify();
+        self.read.requested.notify();
         rx.await.unwrap_or_else(|_| Err(errors::STOPPED.into()))
     }
 }
@@ -53,7 +53,7 @@ impl Member {
 pub(super) async fn read_loop(m: Rc<Member>) {
     let mut seen = 0;
     loop {
-        seen = m.read.wanted.past(seen).await;
+        seen = m.read.requested.changed_since(seen).await;
         let batch = core::mem::take(&mut *m.read.waiting.borrow_mut());
         if batch.is_empty() {
             continue;
@@ -77,14 +77,14 @@ async fn current_index(m: &Member) -> Result<u64, Status> {
     let leader_changed = m.raft.leader_changed.count();
     let first_commit = m.raft.first_commit_in_term.count();
     m.read.confirmed.borrow_mut().clear();
-    let ask = || {
+    let send_request = || {
         m.node.borrow_mut().read_index(context.clone());
         m.raft.wake.notify();
     };
-    ask();
+    send_request();
     let timeout = m.sim.sleep(m.shared.config.request_timeout()).fuse();
-    let changed = m.raft.leader_changed.past(leader_changed).fuse();
-    let first = m.raft.first_commit_in_term.past(first_commit).fuse();
+    let changed = m.raft.leader_changed.changed_since(leader_changed).fuse();
+    let first = m.raft.first_commit_in_term.changed_since(first_commit).fuse();
     pin_mut!(timeout, changed, first);
     loop {
         let arrivals = m.read.arrived.count();
@@ -94,8 +94,8 @@ async fn current_index(m: &Member) -> Result<u64, Status> {
             }
             m.metrics.slow_read_indexes.inc();
         }
-        let arrived = m.read.arrived.past(arrivals).fuse();
-        let retry = m.sim.sleep(RETRY).fuse();
+        let arrived = m.read.arrived.changed_since(arrivals).fuse();
+        let retry = m.sim.sleep(RETRY_INTERVAL).fuse();
         pin_mut!(arrived, retry);
         futures::select_biased! {
             _ = arrived => {}
@@ -103,8 +103,8 @@ async fn current_index(m: &Member) -> Result<u64, Status> {
                 m.metrics.read_indexes_failed.inc();
                 return Err(errors::LEADER_CHANGED.into());
             }
-            _ = first => ask(),
-            () = retry => ask(),
+            _ = first => send_request(),
+            () = retry => send_request(),
             () = timeout => {
                 m.metrics.slow_read_indexes.inc();
                 return Err(errors::TIMEOUT.into());

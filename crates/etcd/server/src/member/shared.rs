@@ -13,9 +13,9 @@ use std::rc::Rc;
 use wire::raftpb::Entry;
 
 /// Maximum number of entry payloads cached for sharing between members.
-const SHARED_PAYLOADS: usize = 8192;
+const MAX_SHARED_PAYLOADS: usize = 8192;
 /// Maximum number of revisions whose trace context is kept.
-const FOLLOWED_REVISIONS: usize = 4096;
+const MAX_TRACED_REVISIONS: usize = 4096;
 /// Maximum number of log lines kept per member.
 const LOG_LINES: usize = 500;
 
@@ -69,14 +69,14 @@ impl Shared {
     }
 
     /// Caches the large payloads that a leader sends.
-    pub(crate) fn note_payloads(&self, entries: &[Entry]) {
+    pub(crate) fn cache_payloads(&self, entries: &[Entry]) {
         let mut known = self.payloads.borrow_mut();
         for e in entries {
             if let Some(d) = e.data.as_ref().filter(|d| d.len() >= 256) {
                 known.entry((e.index, e.term)).or_insert_with(|| d.clone());
             }
         }
-        while known.len() > SHARED_PAYLOADS {
+        while known.len() > MAX_SHARED_PAYLOADS {
             known.pop_first();
         }
     }
@@ -98,7 +98,7 @@ impl Shared {
         if revision > before {
             let mut known = self.revisions.borrow_mut();
             known.entry(revision).or_insert(ctx);
-            while known.len() > FOLLOWED_REVISIONS {
+            while known.len() > MAX_TRACED_REVISIONS {
                 known.pop_first();
             }
         }
@@ -113,7 +113,7 @@ impl Shared {
 /// A line of a member's log output.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
-    /// The time of the call.
+    /// The virtual time at which the line was logged.
     pub time: Time,
     /// `DEBUG`, `INFO`, `WARN`, `ERROR`, `fatal`.
     pub level: &'static str,

@@ -6,6 +6,7 @@ use raft::{ProgressState, StateRole};
 use wire::etcdserverpb::{InternalRaftRequest, RequestOp, TxnRequest, request_op};
 use wire::raftpb::{ConfChange, ENTRY_CONF_CHANGE, Entry};
 
+/// A point-in-time view of a member.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MemberStatus {
     /// Name of the member and of its process.
@@ -122,7 +123,7 @@ impl Member {
                     recent_active: p.recent_active,
                 })
                 .collect(),
-            log: node.entries(from, last + 1).iter().map(EntryView::of).collect(),
+            log: node.entries(from, last + 1).iter().map(EntryView::new).collect(),
             db_size: (backend.rows().size(), backend.rows().size_in_use()),
         }
     }
@@ -130,7 +131,7 @@ impl Member {
 
 impl EntryView {
     /// Summarizes an entry.
-    pub fn of(e: &Entry) -> EntryView {
+    pub fn new(e: &Entry) -> EntryView {
         let summary = if e.r#type == ENTRY_CONF_CHANGE {
             match ConfChange::decode(e.payload()) {
                 Ok(c) => format!("conf change: member {:x}", c.node_id),

@@ -113,7 +113,7 @@ fn damage_in_a_synced_file_is_an_error() {
 }
 
 #[test]
-fn old_files_go_and_the_marker_says_where_it_begins() {
+fn recovers_after_old_segments_are_released() {
     let sim = Sim::new(1);
     let cs = ConfState { voters: vec![1, 2], ..ConfState::default() };
     let c = cs.clone();

@@ -67,7 +67,7 @@ fn permissions_hold_on_every_member_and_over_restarts() {
 }
 
 #[test]
-fn a_grant_counts_at_once_for_a_token_that_is_older() {
+fn grants_apply_to_existing_tokens() {
     let w = World::new(2, 3);
     let c = w.client.with_timeout(Duration::from_secs(5));
     w.block(async move {
@@ -78,8 +78,8 @@ fn a_grant_counts_at_once_for_a_token_that_is_older() {
         let grant = AuthRoleGrantPermissionRequest { name: "reader".into(), perm: Some(perm) };
         root.role_grant_permission(None, grant).await.unwrap();
         alice.put(None, put("/x/2", "v")).await.unwrap();
-        let gone = AuthUserDeleteRequest { name: "root".into() };
-        assert_eq!(root.user_delete(None, gone).await.unwrap_err(), errors::INVALID_AUTH_MGMT.status());
+        let removed = AuthUserDeleteRequest { name: "root".into() };
+        assert_eq!(root.user_delete(None, removed).await.unwrap_err(), errors::INVALID_AUTH_MGMT.status());
         root.auth_disable(None, AuthDisableRequest {}).await.unwrap();
         c.put(None, put("/y", "v")).await.unwrap();
     });

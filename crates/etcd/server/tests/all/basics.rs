@@ -7,7 +7,7 @@ use wire::etcdserverpb::*;
 use wire::rpc::errors;
 
 #[test]
-fn fresh_clusters_stand_where_real_ones_do() {
+fn bootstrap_state_matches_etcd() {
     for (members, index) in [(1, 4), (3, 8), (5, 12)] {
         let w = World::new(1, members);
         let c = w.client.clone();
@@ -152,7 +152,7 @@ fn leases_expire_everywhere_at_once() {
 }
 
 #[test]
-fn a_kept_lease_lives() {
+fn keep_alive_prevents_expiry() {
     let w = World::new(6, 3);
     let c = w.client.clone();
     let sim = w.sim.clone();
@@ -187,7 +187,7 @@ fn maintenance() {
     let leader = w.cluster.leader().unwrap();
     let to = (leader + 1) % 3;
     let id = w.cluster.member_id(to);
-    let c = through(&w, leader);
+    let c = member_client(&w, leader);
     w.block(async move { c.move_leader(None, MoveLeaderRequest { target_id: id }).await }).unwrap();
     assert_eq!(w.cluster.leader(), Some(to));
 }
@@ -234,7 +234,7 @@ fn the_quota_raises_its_alarm() {
 }
 
 #[test]
-fn history_is_forgotten_by_itself() {
+fn periodic_auto_compaction() {
     let sim = sim::Sim::new(1);
     let config = etcd_server::ClusterConfig { members: 1, ..Default::default() };
     let config = config.with_flags("--auto-compaction-retention=10m").unwrap();

@@ -45,7 +45,7 @@ impl World {
 
     /// Runs `f` as the client process.
     pub fn block<T: 'static>(&self, f: impl Future<Output = T> + 'static) -> T {
-        self.sim.block_on(f).expect("the world came to rest")
+        self.sim.block_on(f).expect("the future completes")
     }
 
     pub fn put(&self, k: &str, v: &str) -> PutResponse {
@@ -76,7 +76,7 @@ pub fn op_put(k: &str, v: &str) -> RequestOp {
 }
 
 /// Asserts that all running members converge to the same store hash.
-pub fn hashes_agree(w: &World) {
+pub fn assert_hashes_match(w: &World) {
     w.run(Duration::from_secs(1));
     let hashes: Vec<_> =
         (0..w.cluster.len()).filter_map(|i| w.cluster.with_store(i, |s| s.hash_by_rev(0).unwrap())).collect();
@@ -84,6 +84,6 @@ pub fn hashes_agree(w: &World) {
 }
 
 /// Creates a client that connects to only one member.
-pub fn through(w: &World, member: usize) -> Client {
+pub fn member_client(w: &World, member: usize) -> Client {
     Client::new(&w.sim, &w.sim.process("client"), vec![w.cluster.client_urls()[member].clone()])
 }

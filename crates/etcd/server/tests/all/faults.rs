@@ -26,9 +26,9 @@ fn the_leader_crashes_at_each_stage_and_nothing_acknowledged_is_lost() {
             w.put("k", "0");
             let leader = w.cluster.leader().unwrap();
             let ctx = w.sim.trace().begin("put k", "client");
-            let c = through(&w, leader);
-            let answer = Rc::new(RefCell::new(None));
-            let slot = answer.clone();
+            let c = member_client(&w, leader);
+            let result = Rc::new(RefCell::new(None));
+            let slot = result.clone();
             w.sim.process("client").spawn(async move {
                 let r = c.with_timeout(Duration::from_secs(5)).put(Some(ctx), put("k", "1")).await;
                 *slot.borrow_mut() = Some(r);
@@ -43,9 +43,9 @@ fn the_leader_crashes_at_each_stage_and_nothing_acknowledged_is_lost() {
             w.cluster.crash(leader);
             w.settle();
             w.run(Duration::from_secs(6));
-            let answer = answer.borrow_mut().take().expect("the call ended");
+            let result = result.borrow_mut().take().expect("the call ended");
             let value = w.get("k").kvs[0].value.clone();
-            match &answer {
+            match &result {
                 Ok(_) => assert_eq!(&value[..], b"1", "seed {seed}, {stage}: acknowledged and lost"),
                 Err(s) => assert!(
                     matches!(s.code, Code::Unavailable | Code::DeadlineExceeded),
@@ -58,7 +58,7 @@ fn the_leader_crashes_at_each_stage_and_nothing_acknowledged_is_lost() {
             w.cluster.restart(leader);
             w.settle();
             w.put("k", "2");
-            hashes_agree(&w);
+            assert_hashes_match(&w);
         }
     }
 }
@@ -125,12 +125,12 @@ fn a_register_under_crashes_stays_in_order() {
         w.run(Duration::from_secs(15));
         assert!(*seen.borrow() >= *acked.borrow(), "seed {seed}");
         assert!(*acked.borrow() > 100, "seed {seed}: only {} writes got through", acked.borrow());
-        hashes_agree(&w);
+        assert_hashes_match(&w);
     }
 }
 
 #[test]
-fn all_members_crash_and_come_back_from_their_disks() {
+fn cluster_recovers_from_disk() {
     for seed in 0..6 {
         let w = World::new(seed, 3);
         for i in 0..50 {
@@ -145,7 +145,7 @@ fn all_members_crash_and_come_back_from_their_disks() {
         assert_eq!(after.kvs, before.kvs, "seed {seed}");
         assert_eq!(after.header.unwrap().revision, 51);
         w.put("k0", "new");
-        hashes_agree(&w);
+        assert_hashes_match(&w);
         // After a graceful stop, the backend contains every write.
         (0..3).for_each(|i| w.cluster.stop(i));
         let disk = w.sim.disk("m1");
@@ -165,7 +165,7 @@ fn without_a_quorum() {
     for i in (0..3).filter(|i| *i != leader) {
         w.cluster.crash(i);
     }
-    let c = through(&w, leader);
+    let c = member_client(&w, leader);
     let (cc, sim) = (c.clone(), w.sim.clone());
     w.block(async move {
         // A watch that requires a leader is canceled.
@@ -192,7 +192,7 @@ fn without_a_quorum() {
         assert_eq!((s.leader, s.errors.join(",").as_str()), (0, "etcdserver: no leader"));
         let e = cc.lease_time_to_live(None, LeaseTimeToLiveRequest { id: 5, keys: false });
         let e = sim.timeout(Duration::from_secs(8), e).await;
-        assert!(e.is_err(), "repeated for ever: {e:?}");
+        assert!(e.is_err(), "expected endless retries: {e:?}");
     });
     let term = w.cluster.status(leader, 0).unwrap().term;
     w.run(Duration::from_secs(600));
@@ -207,11 +207,11 @@ fn without_a_quorum() {
 }
 
 #[test]
-fn frozen_followers_and_a_write_that_happened_after_all() {
+fn timed_out_write_can_still_commit() {
     let w = World::new(4, 3);
     let leader = w.cluster.leader().unwrap();
     (0..3).filter(|i| *i != leader).for_each(|i| w.cluster.pause(i));
-    let c = through(&w, leader);
+    let c = member_client(&w, leader);
     let e = w.block(async move { c.put(None, put("a", "1")).await }).unwrap_err();
     assert_eq!(e, errors::TIMEOUT.status());
     (0..3).filter(|i| *i != leader).for_each(|i| w.cluster.resume(i));
@@ -220,7 +220,7 @@ fn frozen_followers_and_a_write_that_happened_after_all() {
 }
 
 #[test]
-fn a_frozen_leader_and_a_put_through_a_follower() {
+fn forwarded_put_times_out_if_the_leader_is_paused() {
     let mut due_to_leader = 0;
     for seed in 0..6 {
         let w = World::new(seed, 3);
@@ -228,7 +228,7 @@ fn a_frozen_leader_and_a_put_through_a_follower() {
         let leader = w.cluster.leader().unwrap();
         let follower = (leader + 1) % 3;
         w.cluster.pause(leader);
-        let (c, sim) = (through(&w, follower), w.sim.clone());
+        let (c, sim) = (member_client(&w, follower), w.sim.clone());
         let (put_err, took) = w.block(async move {
             let start = sim.now();
             let e = c.put(None, put("a", "1")).await.unwrap_err();
@@ -241,11 +241,11 @@ fn a_frozen_leader_and_a_put_through_a_follower() {
         } else {
             assert_eq!(put_err, errors::TIMEOUT.status());
         }
-        let c = through(&w, follower);
+        let c = member_client(&w, follower);
         w.block(async move { c.range(None, get("a")).await }).unwrap();
         w.cluster.resume(leader);
         w.settle();
-        hashes_agree(&w);
+        assert_hashes_match(&w);
     }
     assert!(due_to_leader > 0);
 }
@@ -257,7 +257,7 @@ fn a_read_outlives_a_change_of_leader() {
     let leader = w.cluster.leader().unwrap();
     let follower = (leader + 1) % 3;
     w.cluster.pause(leader);
-    let (c, sim) = (through(&w, follower), w.sim.clone());
+    let (c, sim) = (member_client(&w, follower), w.sim.clone());
     let took = w.block(async move {
         let start = sim.now();
         c.range(None, get("a")).await.unwrap();
@@ -267,7 +267,7 @@ fn a_read_outlives_a_change_of_leader() {
 }
 
 #[test]
-fn a_watcher_goes_on_after_its_member_crashed() {
+fn watcher_resumes_after_a_member_crash() {
     let w = World::new(10, 3);
     let options = etcd_client::WatchOptions { key: "k".into(), start_revision: 2, ..Default::default() };
     let seen = Rc::new(RefCell::new(Vec::new()));
@@ -336,14 +336,14 @@ fn two_runs_of_a_seed_are_the_same() {
 }
 
 #[test]
-fn a_followed_write_leaves_its_stages() {
+fn traced_write_records_every_stage() {
     let w = World::new(11, 3);
     let options = etcd_client::WatchOptions { key: "k".into(), ..Default::default() };
     let mut watcher = w.client.watcher(None, options);
     w.sim.process("watcher").spawn(async move { watcher.recv().await });
     w.run(Duration::from_millis(50));
     let ctx = w.sim.trace().begin("put k", "client");
-    let c = through(&w, w.cluster.leader().unwrap());
+    let c = member_client(&w, w.cluster.leader().unwrap());
     w.block(async move { c.put(Some(ctx), put("k", "v")).await }).unwrap();
     w.run(Duration::from_millis(300));
     let trace = w.sim.trace().get(ctx.trace).unwrap();
@@ -378,7 +378,7 @@ fn a_followed_write_leaves_its_stages() {
 }
 
 #[test]
-fn the_log_is_shortened_when_everybody_has_it() {
+fn log_is_compacted_once_replicated() {
     let w = World::new(12, 3);
     let c = w.client.clone();
     w.block(async move {
@@ -398,7 +398,7 @@ fn the_log_is_shortened_when_everybody_has_it() {
     (0..3).for_each(|i| w.cluster.restart(i));
     w.settle();
     assert_eq!(w.get("a").header.unwrap().revision, 6002);
-    hashes_agree(&w);
+    assert_hashes_match(&w);
 }
 
 #[test]
@@ -418,30 +418,30 @@ fn health_and_metrics_over_http() {
             parser.push(&conn.recv().await.unwrap().body);
         }
     }
-    let ask = |addr: &'static str, target: &'static str| {
+    let http_get = |addr: &'static str, target: &'static str| {
         let sim = w.sim.clone();
         w.block(async move { fetch(sim, addr, target).await })
     };
-    assert_eq!(ask("127.0.0.1:2379", "/health"), (200, r#"{"health":"true","reason":""}"#.into()));
+    assert_eq!(http_get("127.0.0.1:2379", "/health"), (200, r#"{"health":"true","reason":""}"#.into()));
     assert_eq!(
-        ask("127.0.0.1:22379", "/version"),
+        http_get("127.0.0.1:22379", "/version"),
         (200, r#"{"etcdserver":"3.6.14","etcdcluster":"3.6.0","storage":"3.6.0"}"#.into())
     );
-    assert_eq!(ask("127.0.0.1:2379", "/readyz"), (200, "ok\n".into()));
-    assert_eq!(ask("127.0.0.1:2379", "/nothing").0, 404);
-    let (_, metrics) = ask("127.0.0.1:2379", "/metrics");
+    assert_eq!(http_get("127.0.0.1:2379", "/readyz"), (200, "ok\n".into()));
+    assert_eq!(http_get("127.0.0.1:2379", "/nothing").0, 404);
+    let (_, metrics) = http_get("127.0.0.1:2379", "/metrics");
     for line in
         ["etcd_server_has_leader 1\n", "etcd_debugging_mvcc_current_revision 2\n", "etcd_mvcc_put_total 1\n"]
     {
         assert!(metrics.contains(line), "{line}");
     }
-    assert!(ask("127.0.0.1:2380", "/members").1.contains("\"name\":\"m3\""));
+    assert!(http_get("127.0.0.1:2380", "/members").1.contains("\"name\":\"m3\""));
     w.cluster.crash(1);
     w.cluster.crash(2);
     w.run(Duration::from_secs(5));
     assert_eq!(
-        ask("127.0.0.1:2379", "/health"),
+        http_get("127.0.0.1:2379", "/health"),
         (503, "{\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}\n".into())
     );
-    assert_eq!(ask("127.0.0.1:2379", "/health?serializable=true").0, 200);
+    assert_eq!(http_get("127.0.0.1:2379", "/health?serializable=true").0, 200);
 }

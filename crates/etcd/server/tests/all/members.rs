@@ -24,7 +24,7 @@ fn remove(w: &World, id: u64) -> Result<MemberRemoveResponse, Status> {
 }
 
 #[test]
-fn a_learner_catches_up_by_a_snapshot_and_gets_a_vote() {
+fn learner_catches_up_from_a_snapshot_and_is_promoted() {
     for seed in 0..4 {
         let w = World::new(seed, 3);
         let c = w.client.clone();
@@ -47,13 +47,13 @@ fn a_learner_catches_up_by_a_snapshot_and_gets_a_vote() {
         w.settle();
         let s = w.cluster.status(index, 0).unwrap();
         assert!(s.first_index > 1, "seed {seed}: it began with a snapshot");
-        hashes_agree(&w);
+        assert_hashes_match(&w);
 
         // A learner rejects writes but serves serializable reads.
-        let at = through(&w, index);
+        let at = member_client(&w, index);
         w.block(async move {
-            let refused = errors::NOT_SUPPORTED_FOR_LEARNER.status();
-            assert_eq!(at.put(None, put("a", "1")).await.unwrap_err(), refused);
+            let expected = errors::NOT_SUPPORTED_FOR_LEARNER.status();
+            assert_eq!(at.put(None, put("a", "1")).await.unwrap_err(), expected);
             let r = at.range(None, RangeRequest { serializable: true, ..get("k1") }).await.unwrap();
             assert_eq!(r.kvs.len(), 1);
         });
@@ -64,28 +64,28 @@ fn a_learner_catches_up_by_a_snapshot_and_gets_a_vote() {
         w.cluster.crash(w.cluster.leader().unwrap());
         w.settle();
         w.put("after", "the leader died");
-        hashes_agree(&w);
+        assert_hashes_match(&w);
     }
 }
 
 #[test]
-fn a_removed_member_ends_and_the_others_go_on() {
+fn removed_member_stops() {
     for seed in 0..4 {
         let w = World::new(seed, 3);
         w.run(Duration::from_secs(6));
-        let gone = (w.cluster.leader().unwrap() + seed as usize % 2) % 3;
-        let left = remove(&w, w.cluster.member_id(gone)).unwrap();
+        let removed = (w.cluster.leader().unwrap() + seed as usize % 2) % 3;
+        let left = remove(&w, w.cluster.member_id(removed)).unwrap();
         assert_eq!(left.members.len(), 2);
         w.run(Duration::from_secs(5));
-        assert!(!w.cluster.process(gone).alive(), "seed {seed}");
+        assert!(!w.cluster.process(removed).alive(), "seed {seed}");
         w.put("a", "1");
         assert_eq!(remove(&w, 1).unwrap_err(), errors::MEMBER_NOT_FOUND.status());
-        hashes_agree(&w);
+        assert_hashes_match(&w);
     }
 }
 
 #[test]
-fn members_that_never_started_do_not_cost_the_majority() {
+fn unstarted_members_cannot_break_quorum() {
     let w = World::new(5, 3);
     w.run(Duration::from_secs(6));
     let first = add(&w, FOURTH, false).unwrap();
@@ -106,11 +106,11 @@ fn members_that_never_started_do_not_cost_the_majority() {
 }
 
 #[test]
-fn a_member_that_was_away_for_long_gets_a_snapshot() {
+fn lagging_member_receives_a_snapshot() {
     let w = World::new(6, 3);
     w.put("a", "0");
-    let away = (w.cluster.leader().unwrap() + 1) % 3;
-    w.cluster.crash(away);
+    let offline = (w.cluster.leader().unwrap() + 1) % 3;
+    w.cluster.crash(offline);
     let c = w.client.clone();
     w.block(async move {
         for i in 0..16_000 {
@@ -121,15 +121,15 @@ fn a_member_that_was_away_for_long_gets_a_snapshot() {
     w.put("b", "1");
     let leader = w.cluster.status(w.cluster.leader().unwrap(), 0).unwrap();
     assert!(leader.last_index - leader.first_index < 16_000, "{leader:?}");
-    w.cluster.restart(away);
+    w.cluster.restart(offline);
     w.run(Duration::from_secs(8));
     w.settle();
-    assert!(w.cluster.status(away, 0).unwrap().first_index > 900);
-    hashes_agree(&w);
+    assert!(w.cluster.status(offline, 0).unwrap().first_index > 900);
+    assert_hashes_match(&w);
     // The snapshot survives a restart.
-    w.cluster.crash(away);
-    w.cluster.restart(away);
+    w.cluster.crash(offline);
+    w.cluster.restart(offline);
     w.settle();
     w.put("c", "2");
-    hashes_agree(&w);
+    assert_hashes_match(&w);
 }
