@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds the original programs from their released modules into a cache outside the tree. Takes 8 to 10 minutes on two
-# cores when cold; nothing when they are there. `build.sh etcd` builds only the etcd part.
+# Builds the upstream programs from their released modules into a cache outside the tree. Takes 8 to 10 minutes on two
+# cores when cold; existing binaries are skipped. `build.sh etcd` builds only the etcd part.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 bin=${ORACLE_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/etcdscope/oracle}/bin
@@ -8,7 +8,7 @@ mkdir -p "$bin"
 export GOTOOLCHAIN=local GOFLAGS=-mod=mod
 
 # Without -trimpath stack traces, which scripts record, would name the machine that built them.
-build() { # folder, program, package, flags of the linker
+build() { # directory, program, package, linker flags
   [ -x "$bin/$2" ] && return
   echo "building $2" >&2
   (cd "$here/$1" && nice -n 10 go build -trimpath -ldflags "-s -w ${4-}" -o "$bin/.$2" "$3" && mv "$bin/.$2" "$bin/$2")

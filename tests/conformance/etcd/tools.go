@@ -1,6 +1,6 @@
 //go:build tools
 
-// Package tools names the original programs, so that go.mod holds what building them needs.
+// Package tools imports the upstream programs so that go.mod pins their dependencies.
 package tools
 
 import (

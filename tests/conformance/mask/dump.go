@@ -9,8 +9,8 @@ import (
 
 var dumpLine = regexp.MustCompile(`^\t?([0-9a-f]{8})  ((?:[0-9a-f]{2} ){1,8}) ?((?:[0-9a-f]{2} ){0,8}) *\|.{1,16}\|$`)
 
-// Dump finds the dumps of `hexdump -C`, also indented by a tab (consecutive lines whose offsets follow each other), hides in their bytes what two
-// runs need not share, and writes them again. Lengths stay. Hidden are:
+// Dump finds the dumps of `hexdump -C`, also indented by a tab (consecutive lines whose offsets follow each other), masks the
+// bytes that vary between runs, and formats them again. Lengths are preserved. It masks:
 //
 //   - a uid: after the bytes 2a 24 (field 5 of ObjectMeta, 36 bytes) or 22 24 (uid in a reference), every hexadecimal digit
 //     of the next 36 bytes becomes "u", and the digits of a resourceVersion (32 and its length) after it become "0";

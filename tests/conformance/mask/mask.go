@@ -1,9 +1,9 @@
-// Package mask hides what two runs of one script need not share, keeping which values are the same.
+// Package mask replaces values that vary between runs of a script, while preserving which values are equal.
 //
-// The rules are data (tests/golden/masks.json), so that every side that compares recordings reads the same ones. A rule
-// is a regular expression in the syntax common to Go's regexp and Rust's regex; if it has a group, only the group is
-// hidden. A hidden value becomes <name:N>, N counting the different values of that name in the script from 1; with "alike"
-// just <name>. Hex dumps are treated by code, see Dump.
+// The rules are in tests/golden/masks.json, shared with the Rust replay. Each is a regular expression in the
+// syntax common to Go's regexp and Rust's regex. If it has a group, only the group is masked. A masked value
+// becomes <name:N>, where N numbers the distinct values from 1, or just <name> if "alike" is set. Dump
+// handles hex dumps.
 package mask
 
 import (
@@ -19,10 +19,10 @@ type Rule struct {
 	Name    string   `json:"name"`
 	Why     string   `json:"why"`
 	World   string   `json:"world"` // etcd, kube or both
-	Alike   bool     `json:"alike"` // values are not told apart: whether two are equal is chance too
+	Alike   bool     `json:"alike"` // do not number the values, because their equality also varies
 	Pattern string   `json:"pattern"`
-	Hides   []string `json:"hides"` // texts in which something must be hidden
-	Keeps   []string `json:"keeps"` // texts that must stay as they are
+	Hides   []string `json:"hides"` // examples that must be masked
+	Keeps   []string `json:"keeps"` // examples that must not change
 	re      *regexp.Regexp
 }
 
@@ -56,7 +56,7 @@ type Session struct {
 	seen  map[string]map[string]int
 }
 
-// Session begins a script.
+// Session starts masking a new script.
 func (r *Rules) Session(world string) *Session {
 	return &Session{rules: r, world: world, seen: map[string]map[string]int{}}
 }

@@ -13,14 +13,14 @@ func load(t *testing.T) *Rules {
 	return r
 }
 
-// Every rule brings examples of what it must hide and of what it must leave.
+// Each rule lists examples that it must mask and examples that it must not change.
 func TestEachRuleIsNoWiderThanNeeded(t *testing.T) {
 	for _, r := range load(t).Rules {
 		if len(r.Hides) == 0 || len(r.Keeps) == 0 || r.Why == "" {
 			t.Errorf("%s: needs a reason and examples", r.Name)
 		}
 		if r.re.MatchString("") {
-			t.Errorf("%s matches nothing at all", r.Name)
+			t.Errorf("%s matches the empty string", r.Name)
 		}
 		for _, text := range r.Hides {
 			got := (&Rules{}).Session("kube").apply(&r, text)
@@ -39,7 +39,7 @@ func TestEachRuleIsNoWiderThanNeeded(t *testing.T) {
 	}
 }
 
-func TestSamenessIsKept(t *testing.T) {
+func TestEqualityIsPreserved(t *testing.T) {
 	s := load(t).Session("kube")
 	a := s.Apply("uid: 6f1b0a3c-0a64-4c4e-8a4f-7a3f5d0c1b2a\nuid: 00000000-0a64-4c4e-8a4f-7a3f5d0c1b2a\n")
 	b := s.Apply("uid: 6f1b0a3c-0a64-4c4e-8a4f-7a3f5d0c1b2a\n")
@@ -47,7 +47,7 @@ func TestSamenessIsKept(t *testing.T) {
 		t.Errorf("%q %q", a, b)
 	}
 	if got := load(t).Session("etcd").Apply("\"revision\":7"); got != "\"revision\":7" {
-		t.Errorf("in the etcd world revisions are true: %q", got)
+		t.Errorf("revisions must not be masked in etcd scripts: %q", got)
 	}
 }
 

@@ -7,12 +7,12 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
-// What requests are made of. Keys are few, so that they meet; in sequences that sort by anything but the key there are at
-// most twelve, since Go's sort keeps ties in order only for so many.
+// generator produces random requests over a small key set, so that they collide. Sequences that sort by
+// anything other than the key use at most twelve keys, because Go's sort is only stable up to that length.
 type generator struct {
 	*rand.Rand
 	keys     int
-	rev      int64 // the store's revision, as far as it was seen
+	rev      int64 // the last observed store revision
 	compact  int64
 	leases   []int64
 	anySort  bool
@@ -29,7 +29,7 @@ func (g *generator) key() []byte {
 	return []byte(fmt.Sprintf("k/%02d", g.IntN(g.keys)))
 }
 
-// A key and a range end.
+// span returns a key and a range end.
 func (g *generator) span() ([]byte, []byte) {
 	switch n := g.IntN(100); {
 	case n < 45:
@@ -54,7 +54,7 @@ func (g *generator) value() []byte {
 	return []byte(fmt.Sprintf("v%d", g.IntN(5)))
 }
 
-// A revision that is mostly readable.
+// revision returns a revision that is usually readable.
 func (g *generator) revision() int64 {
 	switch n := g.IntN(100); {
 	case n < 5:
@@ -184,9 +184,9 @@ func (g *generator) ops(depth int) []*pb.RequestOp {
 	return deletesLast(ops, depth)
 }
 
-// etcd's overlap check does not see a deletion "from the key on". A put of the same key after it, in the same
-// transaction, makes the server panic if it ignores value or lease, and lets a later compaction remove the row, which
-// kills the server when the key is read. So such deletions stand only at the end of an outermost list.
+// deletesLast restricts open-ended deletes to the end of a top-level operation list. etcd's overlap check
+// misses them, and a later put of a deleted key in the same transaction can crash the server: immediately
+// with ignore_value or ignore_lease, otherwise on a read after compaction.
 func deletesLast(ops []*pb.RequestOp, depth int) []*pb.RequestOp {
 	var first, last []*pb.RequestOp
 	for _, op := range ops {

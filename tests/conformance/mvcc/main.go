@@ -1,10 +1,10 @@
-// Records what a real etcd answers to seeded sequences of requests, for crates/etcd/mvcc/tests/all/recorded.rs.
+// Mvcc records the responses of a real etcd to seeded sequences of requests, for crates/etcd/mvcc/tests/all/recorded.rs.
 //
 //	go run . -sequences 30 -out ../../golden/mvcc
 //
 // Each sequence runs against a fresh single member in this process, over its real gRPC API. A line of a recording is one
-// request with its answer, both as base64 of their protobuf bytes, or the error's code and text. What differs from run to
-// run is cleared: cluster id, member id and Raft term in headers, remaining seconds of leases. Events of watchers are
+// request with its response, both as base64 of their protobuf bytes, or the error's code and text. Values that vary between runs
+// are cleared: cluster id, member id and Raft term in headers, remaining seconds of leases. Events of watchers are
 // recorded per watcher, not per response, since batching depends on timing.
 package main
 
@@ -33,7 +33,7 @@ type line struct {
 	Resp string `json:"resp,omitempty"`
 	Code uint32 `json:"code,omitempty"`
 	Text string `json:"text,omitempty"`
-	// Of a watcher: its stream and id.
+	// Identifies a watcher.
 	Stream int   `json:"stream,omitempty"`
 	ID     int64 `json:"id,omitempty"`
 }

@@ -22,7 +22,7 @@ type recorder struct {
 	lines []line
 }
 
-// One watch stream. Events are gathered per watcher until they are recorded.
+// stream is a watch stream that buffers events per watcher until they are recorded.
 type stream struct {
 	client pb.Watch_WatchClient
 	events map[int64]*pb.WatchResponse
@@ -46,7 +46,7 @@ func clear(h *pb.ResponseHeader) {
 	}
 }
 
-// Adds a line; reports whether the request succeeded.
+// add records a line and reports whether the request succeeded.
 func (r *recorder) add(op string, req, resp message, h *pb.ResponseHeader, err error) bool {
 	l := line{Op: op, Req: encode(req)}
 	if err != nil {
@@ -171,7 +171,7 @@ func (s *stream) send(q *pb.WatchRequest) {
 	}
 }
 
-// Reads until a response is wanted, gathering events on the way.
+// until reads responses, collecting their events, until one satisfies want.
 func (s *stream) until(want func(*pb.WatchResponse) bool) *pb.WatchResponse {
 	for {
 		a, err := s.client.Recv()
@@ -234,7 +234,7 @@ func (r *recorder) watchOne() {
 	}
 }
 
-// Waits until every watcher has got everything: only then a progress request is answered.
+// settle waits for a progress response, which etcd only sends once all watchers are synced.
 func (r *recorder) settle() {
 	if r.main == nil || len(r.main.ids) == 0 {
 		return
@@ -254,7 +254,7 @@ func (r *recorder) settle() {
 		r.main.send(q)
 		select {
 		case <-done:
-			// Answers to repeated requests may still come: they are passed over.
+			// Late responses to repeated progress requests are ignored.
 			r.lines = append(r.lines, line{Op: "settled"})
 			return
 		case <-time.After(150 * time.Millisecond):

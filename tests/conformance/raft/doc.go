@@ -1,4 +1,4 @@
-// Package raft records what go.etcd.io/raft/v3 answers to the transcripts in
+// Package raft records the output of go.etcd.io/raft/v3 for the transcripts in
 // tests/golden/raft.
 //
 // A transcript is a file in the format of github.com/cockroachdb/datadriven:

@@ -23,10 +23,10 @@ func setRandomizedElectionTimeout(rn *raft.RawNode, timeout int) {
 // handle adds to rafttest's directives:
 //
 //	read-index <id> <context>   RawNode.ReadIndex
-//	restart <id>                the process of this node dies and starts again: its storage (hard state and entries
+//	restart <id>                the process of this node crashes and restarts: its storage (hard state and entries
 //	                            that were processed by Ready handling) stays, everything else is lost, and what was
 //	                            committed is applied again, as in etcd. Messages already sent stay in flight.
-//	duplicate-msgs <id>         every message in flight to this node is put in flight once more, behind the others
+//	duplicate-msgs <id>         every message in flight to this node is queued again, after the others
 //	tick <id> <n>               n ticks
 func handle(t *testing.T, env *rafttest.InteractionEnv, d *datadriven.TestData) string {
 	arg := func(i int) int {

@@ -21,11 +21,11 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// The corpus: for every kind with a protobuf form, objects filled by four rules and encoded by the original.
+// The corpus has four variants of every kind that supports protobuf, encoded by upstream.
 //
-// Records follow one another; each is four byte strings, each with its length as uint32 little endian in front:
-// "group/version/kind variant", the JSON, the protobuf value with its envelope, and the JSON after decoding that
-// protobuf value (empty when it is the same as the first).
+// Each record is four byte strings, each prefixed with its length as a little-endian uint32:
+// "group/version/kind variant", the JSON, the protobuf value with its envelope, and the JSON after decoding
+// that value (empty if unchanged).
 
 const (
 	variantZero  = iota // nothing set
@@ -63,7 +63,7 @@ func writeCorpus(out *bufio.Writer) error {
 			if err != nil {
 				return fmt.Errorf("%v: %w", k.gvk, err)
 			}
-			// What JSON cannot tell apart must not be in the object either.
+			// Round-trip through JSON to remove distinctions that JSON cannot represent.
 			again := reflect.New(k.typ)
 			if err := json.Unmarshal(first, again.Interface()); err != nil {
 				return fmt.Errorf("%v: %w", k.gvk, err)
@@ -271,7 +271,7 @@ func (f *filler) fill(v reflect.Value, path string, shallow bool) {
 			if name != "" {
 				p += "." + name
 			} else if sf.Tag.Get("json") == "" && !sf.Anonymous {
-				// The unions of apiextensions: one of their forms.
+				// Fill only one alternative of an apiextensions union.
 				if f.stack[t]%2 == 0 != (sf.Name == "Schema") && strings.HasPrefix(t.Name(), "JSONSchemaPropsOr") {
 					if sf.Name != "Allows" {
 						continue

@@ -1,10 +1,9 @@
-// Command schema makes the data files of crates/kubernetes/apimachinery from the released Go types of Kubernetes.
+// Command schema generates the data files of crates/kubernetes/apimachinery from the released Go types of Kubernetes.
 //
 //	go run . schema  > schema.tsv       the wire schema of every registered kind (see schema.go)
-//	go run . corpus  > corpus.bin       every field of every kind, filled and encoded by the original (see corpus.go)
+//	go run . corpus  > corpus.bin       every field of every kind, filled and encoded by upstream (see corpus.go)
 //
-// Both outputs are deterministic for one set of module versions (go.mod). `make.sh` writes the compressed files
-// in their places.
+// Both outputs are deterministic for one set of module versions (go.mod). `make.sh` compresses and installs them.
 package main
 
 import (

@@ -93,7 +93,7 @@ func parseMarkers(groups ...*ast.CommentGroup) map[string]string {
 }
 
 func (p *pkgMarkers) readTypes(f *ast.File, fset *token.FileSet) {
-	// Markers of a type may stand in a comment separated from it by an empty line.
+	// A type's markers may be in a comment separated from it by an empty line.
 	byEnd := map[int]*ast.CommentGroup{}
 	for _, g := range f.Comments {
 		byEnd[fset.Position(g.End()).Line] = g

@@ -26,7 +26,7 @@ import (
 //	   patch merge key  wrappers  default  enum values  Go name (when it is not the JSON name with a capital)
 //	K  group  version  kind  type-id
 //
-// F records belong to the T before them and stand in JSON order (fields of inlined structs in their place).
+// F records belong to the T before them and are in JSON order (fields of inlined structs in their place).
 // number is the protobuf field number inside the innermost wrapper, 0 when the field has no protobuf form.
 // wrappers: the inlined structs around the field, outermost first, "number:GoName" joined by "/" (number 0: the
 // struct is not a message of its own, as TypeMeta).
@@ -88,7 +88,8 @@ func writeSchema(out *bufio.Writer) error {
 	return nil
 }
 
-// typeID is the package path without what all share, a dot and the name: "core/v1.Pod", "meta/v1.ObjectMeta".
+// typeID returns the type's name qualified by its shortened package path: "core/v1.Pod",
+// "meta/v1.ObjectMeta".
 func typeID(t reflect.Type) string {
 	p := t.PkgPath()
 	for _, prefix := range []string{
@@ -165,7 +166,7 @@ func (g *generator) writeFields(t reflect.Type, wrappers string) {
 			}
 		}
 		_, isOptional := m["optional"]
-		_, isRequired := m["required"] // goes before omitempty
+		_, isRequired := m["required"] // takes precedence over omitempty
 		if isRequired || !isOptional && !optional {
 			flags += "r"
 		}

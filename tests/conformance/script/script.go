@@ -1,5 +1,5 @@
-// Package script reads and writes golden scripts: a shell session with what
-// the programs in it answered. tests/golden/README.md describes the format.
+// Package script reads and writes golden scripts: shell commands with their recorded output.
+// tests/golden/README.md describes the format.
 package script
 
 import (
@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// Step is one command with what it printed, or a line of narration.
+// Step is a command with its output, or a comment line.
 type Step struct {
 	Narration string // "# …" without the mark; if set, the rest is empty
 	Command   string // its lines joined by newlines
@@ -18,7 +18,7 @@ type Step struct {
 	Status    int
 }
 
-// Script is one situation.
+// Script is one recorded scenario.
 type Script struct {
 	Directives map[string]string
 	head       []string // the directive lines as written
@@ -30,7 +30,7 @@ var keys = map[string]string{
 	"apiserver-flags": "", "etcd-flags": "", "encryption-config": "",
 }
 
-// Get answers a directive or its default.
+// Get returns the value of a directive, or its default.
 func (s *Script) Get(key string) string {
 	if v, ok := s.Directives[key]; ok {
 		return v

@@ -24,14 +24,14 @@ func TestRoundTrip(t *testing.T) {
 					t.Errorf("%q %d became %q %d %q\n%s", out, status, got.Output, got.Status, got.Command, text)
 				}
 				if again := back.Format(); string(again) != string(text) {
-					t.Errorf("second writing differs:\n%s\n%s", text, again)
+					t.Errorf("formatting is not idempotent:\n%s\n%s", text, again)
 				}
 			}
 		}
 	}
 }
 
-func TestRefused(t *testing.T) {
+func TestInvalidScripts(t *testing.T) {
 	for _, text := range []string{
 		"", "$ x\n", "#! world: mars\n", "#! colour: red\n", "#! world: etcd\nloose\n", "#! world: etcd\n? 1\n",
 		"#! world: etcd\n$ x\n? one\n",

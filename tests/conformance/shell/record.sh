@@ -1,11 +1,11 @@
 #!/bin/bash
-# Records crates/terminal/shell/tests/golden/*.txt: keeps the scripts of the cases and puts in what bash and the tools of this
+# Records crates/terminal/shell/tests/golden/*.txt: reruns each case and stores what bash and the tools of this
 # machine print. Every case runs in an empty folder with an empty input.
 #
 #   $ script          a case; further lines of the script begin with "> "
 #   anything else     what was printed, standard output and standard error merged
 #   ? N               the exit status, when it is not 0
-#   = here: text      what our shell prints otherwise, and why (kept as it is; see the test)
+#   = here: text      our shell's differing output, and why (preserved; see the test)
 #
 # Usage: record.sh FILE…   (a case that is recorded already is recorded again)
 set -u
@@ -20,7 +20,7 @@ $(cat /tmp/etcdscope-shell-script)" < /dev/null
     echo "status=$?")
   status=${out##*status=}
   out=${out%status=*}
-  # A terminal's messages do not name the line.
+  # An interactive shell omits line numbers from its messages.
   out=$(printf '%s.' "$out" | sed -E "s#^bash: (-c: )?line [0-9]+: #bash: #; s#$here#/tmp#g")
   out=${out%.}
   local first='$ '

@@ -1,6 +1,6 @@
-// Package world starts the original programs for one script, in a sandbox of Linux namespaces: its own loopback network
-// (so every program listens on the address it has in a textbook, and several scripts can be recorded at once), its own
-// processes (so everything that was started ends with it), host name, /root, /tmp and /etc/kubernetes.
+// Package world runs the upstream programs for one script in a sandbox of Linux namespaces. A private
+// loopback network lets concurrent scripts use the default ports, and a private PID namespace ensures that no
+// process outlives the script. The host name, /root, /tmp and /etc/kubernetes are also private.
 package world
 
 import (
@@ -15,7 +15,7 @@ import (
 // HostName is the name of the sandbox's machine.
 const HostName = "etcdscope"
 
-// Bin is the folder of the built originals.
+// Bin returns the directory of the upstream binaries.
 func Bin() (string, error) {
 	cache := os.Getenv("ORACLE_CACHE")
 	if cache == "" {
@@ -27,12 +27,12 @@ func Bin() (string, error) {
 	}
 	bin := filepath.Join(cache, "bin")
 	if _, err := os.Stat(filepath.Join(bin, "etcd")); err != nil {
-		return "", fmt.Errorf("the originals are not built (run tests/conformance/build.sh): %w", err)
+		return "", fmt.Errorf("the upstream programs are not built (run tests/conformance/build.sh): %w", err)
 	}
 	return bin, nil
 }
 
-// Inside says whether this process was started by Enter; it then has the work folder too.
+// Inside returns the work directory and whether this process was started by Enter.
 func Inside() (string, bool) {
 	d := os.Getenv("ORACLE_SANDBOX")
 	return d, d != ""
@@ -63,7 +63,7 @@ func Enter(args ...string) (*exec.Cmd, string, error) {
 	return c, work, nil
 }
 
-// SetUp makes the sandbox from inside: mounts, host name, loopback.
+// SetUp configures mounts, host name and loopback from inside the sandbox.
 func SetUp(work string) error {
 	mkdir := func(names ...string) {
 		for _, n := range names {

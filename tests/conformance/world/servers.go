@@ -19,7 +19,7 @@ import (
 	"time"
 )
 
-// Options says what to start.
+// Options selects the components to start.
 type Options struct {
 	Kube           bool
 	Members        int
@@ -92,11 +92,11 @@ func (s *Servers) start(name, program string, args ...string) (*exec.Cmd, error)
 	defer log.Close()
 	c := exec.Command("/usr/local/bin/"+program, args...)
 	c.Stdout, c.Stderr, c.Dir = log, log, s.dir
-	c.Env = []string{"HOME=/root", "PATH=/usr/local/bin:/usr/bin:/bin", "GOGC=400"} // a server lives for a minute
+	c.Env = []string{"HOME=/root", "PATH=/usr/local/bin:/usr/bin:/bin", "GOGC=400"} // servers are short-lived
 	return c, c.Start()
 }
 
-// Start brings a world up and waits until it answers.
+// Start starts a cluster and waits until it is ready.
 func Start(work string, o Options) (*Servers, error) {
 	s := &Servers{dir: filepath.Join(work, "servers")}
 	port := func(i int, base string) string { // 2379, 22379, 32379
@@ -126,7 +126,7 @@ func Start(work string, o Options) (*Servers, error) {
 		if err := s.await("etcd "+c, 120*time.Second, func() bool { return strings.Contains(answer(c+"/health"), "true") }); err != nil {
 			return nil, err
 		}
-		// The cluster's version is decided by the leader about a second later; until then some calls are refused.
+		// Some calls fail until the leader sets the cluster version, about a second later.
 		if err := s.await("etcd "+c, 120*time.Second, func() bool {
 			return !strings.Contains(answer(c+"/version"), "not_decided") && answer(c+"/version") != ""
 		}); err != nil {
@@ -223,7 +223,7 @@ users:
 		}); err != nil {
 			return err
 		}
-		// The taint that keeps Pods away goes a moment after the node is ready.
+		// The not-ready taint is removed shortly after the node becomes ready.
 		if err := s.await(name, 240*time.Second, func() bool {
 			a := answer("https://127.0.0.1:6443/api/v1/nodes/" + name)
 			return a != "" && !strings.Contains(a, "taints")
@@ -277,7 +277,7 @@ func (s *Servers) restartAPIServer() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.api != nil {
-		_ = s.api.Process.Signal(syscall.SIGKILL) // it may be gone already
+		_ = s.api.Process.Signal(syscall.SIGKILL) // it may have exited already
 		_ = s.api.Wait()
 	}
 	s.api, err = s.start("kube-apiserver", "kube-apiserver", flags...)
@@ -306,7 +306,7 @@ func (s *Servers) followManifest() {
 	}
 }
 
-// Stop ends what was started here at once; leaving the sandbox ends it in any case.
+// Stop kills all other processes in the sandbox. Leaving the sandbox has the same effect.
 func (s *Servers) Stop() {
 	_ = syscall.Kill(-1, syscall.SIGKILL) // everything else in this process namespace
 }

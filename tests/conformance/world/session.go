@@ -12,7 +12,7 @@ import (
 	"unicode/utf8"
 )
 
-// Env is the environment of a script.
+// Env returns the environment variables for a script.
 func Env(o Options) []string {
 	env := []string{
 		"HOME=/root", "PATH=/usr/local/bin:/usr/bin:/bin", "PWD=/root", "USER=root", "TERM=dumb", "LANG=C.UTF-8", "TZ=UTC",
@@ -23,18 +23,18 @@ func Env(o Options) []string {
 	return env
 }
 
-// Session is a bash in which commands run one after another, with their output as a terminal would show it.
+// Session is a bash process that runs commands in sequence and captures their output.
 type Session struct {
 	cmd   *exec.Cmd
 	in    io.WriteCloser
 	out   *os.File
 	mark  string
 	left  []byte
-	Limit time.Duration // of one command
+	Limit time.Duration // timeout per command
 }
 
-// Each command comes on descriptor 3, ended by a NUL, and runs in this very shell, with an empty standard input; `$?` is that of
-// the command before.
+// loop reads NUL-terminated commands from descriptor 3 and runs them in the same shell, with empty standard
+// input. It preserves `$?` between commands.
 const loop = `alias k=kubectl; shopt -s expand_aliases; LAST=0; while IFS= read -r -d '' -u 3 COMMAND; do
 eval "(exit $LAST); $COMMAND" </dev/null 3<&-
 LAST=$?; printf '%s%d\n' "$MARK" "$LAST"
@@ -67,7 +67,7 @@ func NewSession(o Options) (*Session, error) {
 	return s, nil
 }
 
-// Run runs one command and answers what it, and what still runs in the background, printed meanwhile.
+// Run runs a command and returns its exit status and output, including any output of background jobs.
 func (s *Session) Run(command string) ([]byte, int, error) {
 	if _, err := s.in.Write(append([]byte(command), 0)); err != nil {
 		return nil, 0, err
@@ -83,7 +83,7 @@ func (s *Session) Run(command string) ([]byte, int, error) {
 				status, err := strconv.Atoi(string(s.left[i+len(s.mark) : i+j]))
 				s.left = bytes.Clone(s.left[i+j+1:])
 				if err == nil && (!utf8.Valid(out) || bytes.IndexByte(out, 0) >= 0) {
-					err = fmt.Errorf("the output is not text (let it go through hexdump -C): %q", out)
+					err = fmt.Errorf("the output is not text (pipe it through hexdump -C): %q", out)
 				}
 				return out, status, err
 			}

@@ -1,5 +1,6 @@
-// Manifests applies every document of tests/golden/manifests/inputs.yaml to a real API server, changes it in the way that
-// the document says, and writes what etcd then holds, as one JSON object a line, to tests/golden/manifests/stored.jsonl.
+// Manifests applies each document of tests/golden/manifests/inputs.yaml to a real API server, makes the
+// follow-up change that the document specifies, and writes the stored etcd values to
+// tests/golden/manifests/stored.jsonl.
 package main
 
 import (
@@ -163,7 +164,7 @@ func one(doc string) (stored, error) {
 	return r, nil
 }
 
-// read asks for the object's resourceVersion, and etcd for the record with that revision.
+// read gets the object's resourceVersion and fetches the etcd value with that revision.
 func (r *stored) read() (string, error) {
 	text, err := command(r.Manifest, "kubectl", "get", "-f", "-", "-o", "json")
 	if err != nil {

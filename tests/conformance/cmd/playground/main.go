@@ -1,8 +1,8 @@
-// Playground starts a throwaway real cluster and a shell in which the original kubectl, etcdctl and etcdutl talk to it.
+// Playground starts a throwaway real cluster and a shell in which the upstream kubectl, etcdctl and etcdutl talk to it.
 //
 //	go run ./cmd/playground [-world kube|etcd] [-members 1|3] [-nodes 0|1] [-controllers] [-apiserver-flags "…"] [-c commands]
 //
-// Without -c it reads commands from standard input. Everything ends with the shell.
+// Without -c it reads commands from standard input. The cluster stops when the shell exits.
 package main
 
 import (
@@ -27,8 +27,8 @@ func run() error {
 	members := flag.Int("members", 1, "etcd members, 1 or 3")
 	nodes := flag.Int("nodes", 0, "nodes with a kubelet on a fake runtime")
 	controllers := flag.Bool("controllers", false, "run the controller manager and the scheduler")
-	api := flag.String("apiserver-flags", "", "more flags of kube-apiserver")
-	etcd := flag.String("etcd-flags", "", "more flags of etcd")
+	api := flag.String("apiserver-flags", "", "additional flags for kube-apiserver")
+	etcd := flag.String("etcd-flags", "", "additional flags for etcd")
 	command := flag.String("c", "", "commands to run")
 	flag.Parse()
 	work, inside := world.Inside()

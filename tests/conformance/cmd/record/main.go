@@ -1,9 +1,10 @@
-// Record runs golden scripts against the original programs and rewrites what they answered in place.
+// Record runs golden scripts against the upstream programs and updates their recorded output in place.
 //
 //	go run ./cmd/record [-only glob] [-check] [-jobs n]
 //
 // Each script gets a sandbox of its own (see package world). With -check nothing is written; the masked outputs are
-// compared with what is there, which shows what two runs of the originals do not share. -only takes a glob over
+// compared with the existing recordings,
+// which reveals nondeterministic output. -only takes a glob over
 // "etcd/name" and "kube/name", several separated by commas.
 package main
 
@@ -53,7 +54,7 @@ func golden() (string, error) {
 			return filepath.Abs(d)
 		}
 	}
-	return "", fmt.Errorf("tests/golden is not here; run this in tests/conformance")
+	return "", fmt.Errorf("tests/golden not found; run this in tests/conformance")
 }
 
 func all() error {
@@ -134,7 +135,7 @@ func spawn(file, g string) (string, error) {
 		return "", err
 	}
 	defer os.RemoveAll(work)
-	// The results come back through the work folder, since the sandbox hides /root and /tmp.
+	// Results are returned through the work directory, because the sandbox hides /root and /tmp.
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return "", err

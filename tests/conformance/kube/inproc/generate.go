@@ -18,7 +18,7 @@ type testCase struct {
 	ID      string   `json:"id"`
 	Op      string   `json:"op"` // decode (strict, with defaults), create or update
 	GVK     string   `json:"gvk"`
-	Changes []string `json:"changes"` // what was done to the base
+	Changes []string `json:"changes"` // mutations applied to the base
 	Old     string   `json:"old,omitempty"`
 	Input   string   `json:"input"`
 	Outcome answer   `json:"outcome"`
@@ -31,8 +31,8 @@ type base struct {
 	ops  []string
 }
 
-// readBases takes the manifests of the kinds with a strategy, and of the released testdata the objects of those kinds,
-// which have every field filled and are good for decoding only.
+// readBases loads the manifests and upstream testdata of the given kinds. Testdata objects have every field
+// set and are only suitable for decoding.
 func readBases(kinds map[schema.GroupKind]strategy, file string) ([]base, error) {
 	b, err := os.ReadFile(file)
 	if err != nil {
@@ -100,8 +100,8 @@ func readBases(kinds map[schema.GroupKind]strategy, file string) ([]base, error)
 
 func gvkText(g schema.GroupVersionKind) string { return g.GroupVersion().String() + "/" + g.Kind }
 
-// generate writes n cases. A case that the original answers differently when asked again (it goes over a map, or prints a
-// pointer) is left out.
+// generate writes n cases. It skips those whose upstream result is nondeterministic (map order, printed
+// pointers).
 func generate(kinds map[schema.GroupKind]strategy, seed uint64, n int, basesFile, out string) error {
 	bases, err := readBases(kinds, basesFile)
 	if err != nil {
@@ -173,6 +173,6 @@ func generate(kinds map[schema.GroupKind]strategy, seed uint64, n int, basesFile
 		}
 		i++
 	}
-	fmt.Fprintf(os.Stderr, "%d cases, %d of them refused; %d left out, answered differently when asked again\n", n, refused, unsteady)
+	fmt.Fprintf(os.Stderr, "%d cases, %d of them rejected; %d skipped as nondeterministic\n", n, refused, unsteady)
 	return z.Close()
 }

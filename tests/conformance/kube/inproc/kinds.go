@@ -32,7 +32,7 @@ import (
 	"k8s.io/kubernetes/pkg/registry/storage/storageclass"
 )
 
-// otherStrategies are those of further kinds that people apply; `generate -others` takes these.
+// otherStrategies covers the additional kinds used by `generate -others`.
 var otherStrategies = map[schema.GroupKind]strategy{
 	{Group: "admissionregistration.k8s.io", Kind: "MutatingWebhookConfiguration"}:   mutatingwebhookconfiguration.Strategy,
 	{Group: "admissionregistration.k8s.io", Kind: "ValidatingWebhookConfiguration"}: validatingwebhookconfiguration.Strategy,

@@ -1,6 +1,7 @@
-// Inproc asks the functions of the released kube-apiserver in process: one JSON request a line on standard input, one JSON
-// answer a line on standard output. With a sub-command it makes corpora instead. tests/conformance/README.md lists the
-// requests; tests/golden/README.md the corpora.
+// Inproc calls kube-apiserver's functions in process. It reads one JSON request per line from standard input
+// and writes one JSON response per line. Its subcommands generate corpora instead.
+//
+// See tests/conformance/README.md for the requests and tests/golden/README.md for the corpora.
 package main
 
 import (

@@ -18,7 +18,7 @@ var texts = []string{
 
 var others = []string{`null`, `true`, `"text"`, `3`, `{}`, `[]`, `[1]`, `{"a":"b"}`, `["x","x"]`, `""`, `"5"`, `1.25`}
 
-// mutate changes one place of t and names the change.
+// mutate applies one random change to t and returns its description.
 func mutate(t *tree, r *rand.Rand) string {
 	nodes := t.nodes()
 	for range 50 {
@@ -58,7 +58,7 @@ func mutateObject(n *tree, r *rand.Rand) string {
 		return "add unknown"
 	case 5:
 		name := f.name
-		n.fields[i].name = []string{strings.ToUpper(name), name + "s", "a_" + name, name[:len(name)/2], strings.Title(name), name + "/" + name}[r.IntN(6)] //nolint:staticcheck // Title is what is wanted
+		n.fields[i].name = []string{strings.ToUpper(name), name + "s", "a_" + name, name[:len(name)/2], strings.Title(name), name + "/" + name}[r.IntN(6)] //nolint:staticcheck // Title is intended
 		return "rename " + name
 	case 6:
 		if len(n.fields) > 1 {

@@ -49,12 +49,12 @@ type request struct {
 	Patch     string `json:"patch"`           // for patch
 	Type      string `json:"type"`            // of the patch: strategic, merge, json
 	Original  string `json:"original"`        // for twoway, threeway: the last applied configuration
-	Modified  string `json:"modified"`        // for the same: what is wanted
+	Modified  string `json:"modified"`        // for twoway, threeway: the desired configuration
 	Current   string `json:"current"`         // for threeway: the live object
 	Media     string `json:"media"`           // json (default) or yaml
 	Validate  string `json:"fieldValidation"` // Strict (default), Warn or Ignore
 
-	NoOverwrite bool `json:"noOverwrite"` // for threeway: refuse changes that others made
+	NoOverwrite bool `json:"noOverwrite"` // for threeway: fail on conflicting changes
 }
 
 type answer struct {
@@ -63,7 +63,7 @@ type answer struct {
 	Warnings []string        `json:"warnings,omitempty"`
 	Status   json.RawMessage `json:"status,omitempty"`
 	Text     string          `json:"text,omitempty"`
-	Error    string          `json:"error,omitempty"` // of what is no Status
+	Error    string          `json:"error,omitempty"` // an error that is not a Status
 }
 
 type strategy interface {
@@ -102,7 +102,7 @@ var subresources = map[subresource]rest.RESTUpdateStrategy{
 	{schema.GroupKind{Group: "apps", Kind: "ReplicaSet"}, "status"}: replicaset.StatusStrategy,
 }
 
-// What the server would draw at random or read from the clock is fixed.
+// Fixed replacements for the server's random values and timestamps.
 const fixedUID = "00000000-0000-4000-8000-000000000000"
 
 var fixedTime = metav1.NewTime(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC))
@@ -205,8 +205,8 @@ func serializer(media string, strict bool) runtime.Serializer {
 	return nil
 }
 
-// decode is what the handlers of create and update do with a body: strict decoding, conversion to the internal type,
-// defaults; the errors in the handlers' words.
+// decode processes a body like the create and update handlers: strict decoding, defaulting and conversion to
+// the internal type, with the same error messages.
 func decode(ctx context.Context, r *request, body string, w *warnings) (runtime.Object, error) {
 	media := "application/json"
 	if r.Media == "yaml" {
@@ -283,7 +283,7 @@ func requestContext(ctx context.Context, r *request, namespaced bool) context.Co
 	})
 }
 
-// create goes from the decoded object to what is stored, without admission and managed fields.
+// create prepares and validates a decoded object for storage, without admission or managed fields.
 func create(ctx context.Context, r *request, obj runtime.Object) (runtime.Object, error) {
 	s, ok := strategyOf(r.gvk().GroupKind())
 	if !ok {

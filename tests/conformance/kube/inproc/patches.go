@@ -14,8 +14,8 @@ import (
 	"k8s.io/kubernetes/pkg/api/legacyscheme"
 )
 
-// makePatch computes what kubectl does: a two-way patch from original to modified, or a three-way patch with current too. Kinds
-// that are not registered get a JSON merge patch with kubectl's preconditions.
+// makePatch computes a two-way or three-way patch as kubectl does. Unregistered kinds get a JSON merge patch
+// with kubectl's preconditions.
 func makePatch(r *request) ([]byte, error) {
 	original, modified, current := []byte(r.Original), []byte(r.Modified), []byte(r.Current)
 	obj, err := legacyscheme.Scheme.New(r.gvk())
@@ -48,8 +48,8 @@ type patchCase struct {
 	Error       string `json:"error,omitempty"`
 }
 
-// generatePatches writes n cases of patches applied and patches made. Those that the original answers differently when
-// asked again are left out.
+// generatePatches writes n cases that apply or create a patch. It skips those whose upstream result is
+// nondeterministic.
 func generatePatches(seed uint64, n int, basesFile, out string) error {
 	bases, err := readBases(strategies, basesFile)
 	if err != nil {
@@ -140,11 +140,11 @@ func generatePatches(seed uint64, n int, basesFile, out string) error {
 		}
 		i++
 	}
-	fmt.Fprintf(os.Stderr, "%d cases, %d of them refused; %d left out, answered differently when asked again\n", n, refused, unsteady)
+	fmt.Fprintf(os.Stderr, "%d cases, %d of them rejected; %d skipped as nondeterministic\n", n, refused, unsteady)
 	return z.Close()
 }
 
-// part is a copy of t with some of its members and elements.
+// part copies a random subset of the fields and elements of t.
 func part(t *tree, r *rand.Rand) *tree {
 	n := &tree{kind: t.kind, leaf: t.leaf}
 	for _, f := range t.fields {
@@ -160,7 +160,7 @@ func part(t *tree, r *rand.Rand) *tree {
 	return n
 }
 
-// directive puts one directive of a strategic merge patch somewhere into p.
+// directive inserts a strategic merge patch directive at a random position in p.
 func directive(p, base *tree, r *rand.Rand) {
 	var objects []*tree
 	for _, n := range p.nodes() {
@@ -218,7 +218,7 @@ func directive(p, base *tree, r *rand.Rand) {
 	}
 }
 
-// jsonPatchFor makes one to four operations on places of t, some of them wrong.
+// jsonPatchFor generates one to four JSON Patch operations on t, some of them invalid.
 func jsonPatchFor(t *tree, r *rand.Rand) string {
 	var paths []string
 	var walk func(n *tree, at string)

@@ -20,9 +20,9 @@ import (
 	servicestorage "k8s.io/kubernetes/pkg/registry/core/service/storage"
 )
 
-// A Service gets its addresses and ports before it is validated, so it goes through the server's whole registry, over a
-// storage that keeps nothing. What is allocated at random is then replaced: the address by 10.96.7.7, node ports by 30007
-// and the following.
+// createService runs the full Service registry over a no-op storage, because addresses and ports are
+// allocated before validation. It then replaces the random allocations with 10.96.7.7 and node ports from
+// 30007.
 func createService(ctx context.Context, obj runtime.Object) error {
 	svc := obj.(*api.Service)
 	before := svc.DeepCopy()
@@ -39,7 +39,7 @@ func createService(ctx context.Context, obj runtime.Object) error {
 	if err != nil {
 		return err
 	}
-	r, _, _, err := servicestorage.NewREST(keepsNothing{}, api.IPv4Protocol,
+	r, _, _, err := servicestorage.NewREST(noopStorage{}, api.IPv4Protocol,
 		map[api.IPFamily]ipallocator.Interface{api.IPv4Protocol: ips}, ports, nil, nil, nil)
 	if err != nil {
 		return err
@@ -65,17 +65,17 @@ func createService(ctx context.Context, obj runtime.Object) error {
 	return nil
 }
 
-// keepsNothing is a storage whose Create only hands back the object.
-type keepsNothing struct{ storage.Interface }
+// noopStorage is a storage whose Create just returns the object.
+type noopStorage struct{ storage.Interface }
 
-func (keepsNothing) Versioner() storage.Versioner { return storage.APIObjectVersioner{} }
+func (noopStorage) Versioner() storage.Versioner { return storage.APIObjectVersioner{} }
 
-func (keepsNothing) Create(_ context.Context, _ string, obj, out runtime.Object, _ uint64) error {
+func (noopStorage) Create(_ context.Context, _ string, obj, out runtime.Object, _ uint64) error {
 	*out.(*api.Service) = *obj.(*api.Service)
 	return nil
 }
 
-func (k keepsNothing) GetRESTOptions(gr schema.GroupResource, _ runtime.Object) (generic.RESTOptions, error) {
+func (k noopStorage) GetRESTOptions(gr schema.GroupResource, _ runtime.Object) (generic.RESTOptions, error) {
 	codec := legacyscheme.Codecs.LegacyCodec(schema.GroupVersion{Version: "v1"})
 	return generic.RESTOptions{
 		StorageConfig:  (&storagebackend.Config{Codec: codec}).ForResource(gr),

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// tree is JSON text as written: fields in order, also twice, numbers as their digits.
+// tree is a JSON value that preserves field order, duplicate fields and number literals.
 type tree struct {
 	fields []field // an object
 	items  []*tree // an array
@@ -116,7 +116,7 @@ func (t *tree) clone() *tree {
 	return n
 }
 
-// nodes lists the tree's nodes with the depth-first order of the text.
+// nodes lists the tree's nodes in depth-first order.
 func (t *tree) nodes() []*tree {
 	out := []*tree{t}
 	for _, f := range t.fields {
