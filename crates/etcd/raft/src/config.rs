@@ -1,51 +1,76 @@
-//! What a node is started with.
+//! Node configuration (upstream: `raft.Config`).
 
 use crate::MemoryStorage;
 use std::rc::Rc;
 
-/// How a linearizable read learns that its leader still leads.
+/// The way a leader confirms its leadership before a linearizable read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ReadOnlyOption {
-    /// By a round of heartbeats.
+    /// Exchanges heartbeats with a quorum.
     #[default]
     Safe,
-    /// By the leader's lease; needs check-quorum and bounded clock drift.
+    /// Relies on the leader lease. Requires `check_quorum` and bounded clock drift.
     LeaseBased,
 }
 
-/// Receives the log: level (`DEBUG`, `INFO`, `WARN`, `ERROR`) and text.
+/// Receives a log level (`DEBUG`, `INFO`, `WARN` or `ERROR`) and a message.
 pub type Logger = Rc<dyn Fn(&'static str, String)>;
 
-/// What a node is started with (etcd's defaults: election 10 ticks, heartbeat 1 tick of 100 ms).
+/// Parameters for starting a node.
 pub struct Config {
-    /// This member's id, not 0.
+    /// The ID of this node. Must not be 0.
     pub id: u64,
-    /// Ticks without a leader's message after which an election starts (times 1 to 2, at random).
+    /// Election timeout in ticks, randomized to between one and two times this value.
     pub election_tick: u32,
-    /// Ticks between a leader's heartbeats.
+    /// Heartbeat interval in ticks.
     pub heartbeat_tick: u32,
-    /// The durable log and state, as read from disk.
+    /// The log and hard state recovered from disk.
     pub storage: MemoryStorage,
-    /// Last index that was applied before a restart; 0 for a new member.
+    /// The last index applied before a restart, or 0 for a new node.
     pub applied: u64,
-    /// Most bytes of entries in one MsgApp.
+    /// Maximum size in bytes of the entries in one `MsgApp`.
     pub max_size_per_msg: u64,
-    /// Most bytes of entries in one [`crate::Ready`]'s committed entries; 0: as `max_size_per_msg`.
+    /// Maximum size in bytes of [`crate::Ready::committed_entries`]. 0 selects `max_size_per_msg`.
     pub max_committed_size_per_ready: u64,
-    /// Most bytes of entries a leader holds uncommitted; 0: no limit.
+    /// Maximum size in bytes of a leader's uncommitted entries. 0 means no limit.
     pub max_uncommitted_entries_size: u64,
-    /// Most MsgApp on the way to one follower.
+    /// Maximum number of unacknowledged `MsgApp` messages per follower.
     pub max_inflight_msgs: usize,
-    /// A leader that hears no majority for an election timeout steps down; followers keep to a live leader.
+    /// Makes a leader step down after an election timeout without a quorum, and makes followers ignore vote
+    /// requests while their leader is active.
     pub check_quorum: bool,
-    /// An election first asks whether it could be won, without raising the term.
+    /// Makes a node check that it could win an election before it increments its term.
     pub pre_vote: bool,
-    /// How a leader makes sure that it still leads, before it answers a read.
+    /// The way linearizable reads are confirmed.
     pub read_only_option: ReadOnlyOption,
-    /// A follower refuses proposals instead of sending them to its leader.
+    /// Makes a follower drop proposals instead of forwarding them to the leader.
     pub disable_proposal_forwarding: bool,
-    /// A random number in `0..n`, for election timeouts.
+    /// Returns a random number in `0..n`, for election timeouts.
     pub random: Box<dyn FnMut(u64) -> u64>,
-    /// Where the log goes.
+    /// Destination of log messages.
     pub logger: Logger,
+}
+
+impl Config {
+    /// Returns etcd's settings, without logging or randomness. Replace `random` in a cluster of several nodes,
+    /// or their election timers expire together.
+    pub fn new(id: u64, storage: MemoryStorage) -> Config {
+        Config {
+            id,
+            election_tick: 10,
+            heartbeat_tick: 1,
+            storage,
+            applied: 0,
+            max_size_per_msg: 1 << 20,
+            max_committed_size_per_ready: 0,
+            max_uncommitted_entries_size: 0,
+            max_inflight_msgs: 512,
+            check_quorum: true,
+            pre_vote: true,
+            read_only_option: ReadOnlyOption::Safe,
+            disable_proposal_forwarding: false,
+            random: Box::new(|_| 0),
+            logger: Rc::new(|_, _| {}),
+        }
+    }
 }

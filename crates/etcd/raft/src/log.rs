@@ -1,10 +1,9 @@
-//! The log as the algorithm sees it: durable and not yet durable entries, and how far they are committed and applied.
+//! The Raft log: stable and unstable entries, with the commit and apply positions (upstream: `raftLog`).
 //!
 //! ```text
-//!   1 … applied … applying … committed … stable … last
-//!       executed   handed out  on a majority  on this disk
+//!   first ……… applied ……… applying ……… committed ……… last
+//!      executed  │ in a Ready │ on a quorum │ uncommitted
 //! ```
-//! Invariant: applied ≤ applying ≤ committed ≤ last.
 
 use crate::storage::limit_size;
 use crate::unstable::Unstable;
@@ -64,7 +63,7 @@ impl RaftLog {
         self.unstable.snapshot.as_ref().map_or_else(|| self.storage.first_index(), |s| s.metadata.index + 1)
     }
 
-    /// Replaces everything by a snapshot that came from the leader.
+    /// Replaces the log with a snapshot from the leader.
     pub(crate) fn restore(&mut self, snapshot: Snapshot) {
         let meta = &snapshot.metadata;
         (self.unstable.logger)(
@@ -79,7 +78,7 @@ impl RaftLog {
         self.unstable.last_index().unwrap_or_else(|| self.storage.last_index())
     }
 
-    /// Index and term of the last entry.
+    /// Returns the index and term of the last entry.
     pub(crate) fn last_id(&self) -> (u64, u64) {
         let last = self.last_index();
         (last, self.term(last).expect("the last entry's term is known"))
@@ -106,7 +105,8 @@ impl RaftLog {
         self.term(index) == Ok(term)
     }
 
-    /// Appends what a leader sent if the entry before it agrees; the last index it covers, else `None`.
+    /// Appends the leader's entries and returns their last index, or `None` if the log does not contain the
+    /// preceding entry `prev` (index, term).
     pub(crate) fn maybe_append(
         &mut self,
         prev: (u64, u64),
@@ -142,7 +142,7 @@ impl RaftLog {
         self.last_index()
     }
 
-    /// The first of `entries` that is new or differs from what is here.
+    /// Returns the index of the first entry that is missing from the log or has a different term.
     fn find_conflict(&self, entries: &[Entry]) -> Option<u64> {
         let e = entries.iter().find(|e| !self.matches(e.index, e.term))?;
         if e.index <= self.last_index() {
@@ -159,7 +159,8 @@ impl RaftLog {
         Some(e.index)
     }
 
-    /// The largest index at or before `index` whose term is not above `term`, and its term (0 if it is not known).
+    /// Returns the last entry at or before `index` with a term of at most `term`, as (index, term). An
+    /// unknown term is reported as 0.
     pub(crate) fn find_conflict_by_term(&self, index: u64, term: u64) -> (u64, u64) {
         let mut index = index;
         while index > 0 {
@@ -183,7 +184,8 @@ impl RaftLog {
         }
     }
 
-    /// Commits up to `index` if it is new and of `term`: a leader commits by counting only entries of its own term.
+    /// Commits up to `index` if that entry is from `term`. A leader may count replicas only for entries of
+    /// its own term (Raft paper, section 5.4.2).
     pub(crate) fn maybe_commit(&mut self, index: u64, term: u64) -> bool {
         if term != 0 && index > self.committed && self.matches(index, term) {
             self.commit_to(index);
@@ -228,7 +230,7 @@ impl RaftLog {
         Ok(out)
     }
 
-    /// Entries from `from` on, as many as fit.
+    /// Returns the entries starting at `from`, limited to `max` bytes.
     pub(crate) fn entries(&self, from: u64, max: u64) -> Result<Vec<Entry>, StorageError> {
         self.slice(from, self.last_index() + 1, max)
     }
@@ -239,7 +241,7 @@ impl RaftLog {
             && self.applying_size < self.max_applying_size
     }
 
-    /// Committed entries that were not handed out yet, within the size limit.
+    /// Returns the committed entries for the next `Ready`, within the size limit.
     pub(crate) fn next_committed(&self) -> Vec<Entry> {
         if !self.has_next_committed() {
             return Vec::new();

@@ -1,4 +1,4 @@
-//! The node as its owner drives it: inputs, [`Ready`], advance.
+//! The application's interface to Raft (upstream: `rawnode.go`).
 
 use crate::raft::Raft;
 use crate::storage::payload_size;
@@ -10,60 +10,60 @@ use wire::raftpb::{
     ConfChange, ConfState, ENTRY_CONF_CHANGE, Entry, HardState, Message, MessageType, Snapshot,
 };
 
-/// What is to be done before the node can go on. See the crate's text for the order.
+/// A batch of work for the application. The crate documentation gives the order of processing.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Ready {
-    /// Leader or role changed.
+    /// The leader and role, if either changed.
     pub soft_state: Option<SoftState>,
-    /// To be written; `None` if unchanged.
+    /// The hard state to persist, if it changed.
     pub hard_state: Option<HardState>,
-    /// Reads that may be answered once their index is applied.
+    /// Linearizable reads that can be served once their index is applied.
     pub read_states: Vec<ReadState>,
-    /// To be written before `messages` are sent.
+    /// Entries to persist before sending `messages`.
     pub entries: Vec<Entry>,
-    /// To replace everything on disk and in the state machine, before `messages` are sent.
+    /// A snapshot to persist and restore before sending `messages`.
     pub snapshot: Option<Snapshot>,
-    /// To be applied.
+    /// Entries to apply to the state machine.
     pub committed_entries: Vec<Entry>,
-    /// To be sent after `entries` and `hard_state` are on disk.
+    /// Messages to send once `entries` and `hard_state` are durable.
     pub messages: Vec<Message>,
-    /// Whether the write must be synced: entries, or a new term or vote. A new commit index alone may be lost.
+    /// Whether an fsync is required. New entries, a new term or a vote need one; a new commit index does not.
     pub must_sync: bool,
 }
 
-/// A look at the node.
+/// The current state of a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Status {
-    /// This member's id.
+    /// The ID of this node.
     pub id: u64,
     /// Term, vote and commit index.
     pub hard_state: HardState,
     /// Leader and role.
     pub soft_state: SoftState,
-    /// Last index applied.
+    /// The last applied index.
     pub applied: u64,
-    /// Who leadership is being given to, or 0.
+    /// The target of a leadership transfer in progress, or [`NONE`].
     pub lead_transferee: u64,
-    /// What a leader knows about the members; empty on others.
+    /// The replication progress of each node. Empty unless this node is the leader.
     pub progress: BTreeMap<u64, Progress>,
 }
 
-/// A member of the consensus. See the crate's text.
+/// A Raft node, driven by the application's event loop.
 pub struct RawNode {
     raft: Raft,
     prev_soft: SoftState,
     prev_hard: HardState,
-    /// Steps that `advance` takes for what the last Ready promised.
+    /// Self-addressed responses, delivered by `advance` once the last `Ready` is durable.
     on_advance: Vec<Message>,
-    /// Index and term of the last entry handed out to be written.
+    /// Index and term of the last entry being persisted.
     writing: Option<(u64, u64)>,
-    /// Index of the snapshot handed out to be applied.
+    /// Index of the snapshot being restored.
     restoring: Option<u64>,
     applying: Vec<Entry>,
 }
 
 impl RawNode {
-    /// A node on what `config.storage` holds.
+    /// Creates a follower from the state in `config.storage`.
     pub fn new(config: Config) -> RawNode {
         let raft = Raft::new(config);
         let (prev_soft, prev_hard) = (raft.soft_state(), raft.hard_state());
@@ -78,8 +78,8 @@ impl RawNode {
         }
     }
 
-    /// Starts the log of a new cluster: one committed ConfChangeAddNode per member, in term 1. Every member of the cluster
-    /// must be given the same list.
+    /// Initializes a new cluster's log with one committed `ConfChangeAddNode` per peer (ID, context), in term
+    /// 1. All nodes must use the same list.
     ///
     /// # Panics
     /// If the storage is not empty.
@@ -106,22 +106,26 @@ impl RawNode {
         }
     }
 
-    /// One tick of the clock.
+    /// Advances the logical clock by one tick.
     pub fn tick(&mut self) {
         self.raft.tick();
     }
 
     /// Starts an election now.
     pub fn campaign(&mut self) {
-        let _ = self.raft.step(Message::new(MessageType::MsgHup, NONE)); // MsgHup is never refused
+        let _ = self.raft.step(Message::new(MessageType::MsgHup, NONE)); // MsgHup is never rejected
     }
 
-    /// Proposes a command. It is in the log when it comes back in `committed_entries`, and may be lost before.
+    /// Proposes a command. The proposal can still be lost until it appears in [`Ready::committed_entries`].
+    ///
+    /// # Errors
+    /// [`Error::ProposalDropped`] without a leader, during a leadership transfer, or over the uncommitted
+    /// size limit.
     pub fn propose(&mut self, data: Bytes) -> Result<(), Error> {
         self.propose_entry(Entry { data: Some(data), ..Entry::default() })
     }
 
-    /// Proposes a change of the configuration.
+    /// Proposes a configuration change. Fails like [`RawNode::propose`].
     pub fn propose_conf_change(&mut self, change: &ConfChange) -> Result<(), Error> {
         let data = Some(change.encode_to_vec().into());
         self.propose_entry(Entry { r#type: ENTRY_CONF_CHANGE, data, ..Entry::default() })
@@ -132,12 +136,12 @@ impl RawNode {
         self.raft.step(Message { from: self.raft.id, entries: vec![entry], ..m })
     }
 
-    /// Applies a committed change of the configuration; what it is afterwards.
+    /// Applies a committed configuration change and returns the new configuration.
     pub fn apply_conf_change(&mut self, change: &ConfChange) -> ConfState {
         self.raft.apply_conf_change(change)
     }
 
-    /// Takes a message from another member.
+    /// Processes a message from another node.
     pub fn step(&mut self, m: Message) -> Result<(), Error> {
         let kind = m.kind();
         let local = matches!(
@@ -172,29 +176,30 @@ impl RawNode {
         self.raft.step(m)
     }
 
-    /// Asks for a linearizable read; it comes back in `read_states` with the same context, or never if there is no leader.
+    /// Requests a linearizable read. The result appears in [`Ready::read_states`] with the same `context`.
+    /// Without a leader, the request is silently dropped.
     pub fn read_index(&mut self, context: Bytes) {
         let entries = vec![Entry { data: Some(context), ..Entry::default() }];
         let _ = self.raft.step(Message { entries, ..Message::new(MessageType::MsgReadIndex, NONE) });
     }
 
-    /// Asks the leader to hand over to `to`.
+    /// Requests a leadership transfer to node `to`.
     pub fn transfer_leader(&mut self, to: u64) {
         let _ = self.raft.step(Message { from: to, ..Message::new(MessageType::MsgTransferLeader, NONE) });
     }
 
-    /// The last message to `id` did not get through.
+    /// Reports that the last message to `id` could not be delivered.
     pub fn report_unreachable(&mut self, id: u64) {
         let _ = self.raft.step(Message { from: id, ..Message::new(MessageType::MsgUnreachable, NONE) });
     }
 
-    /// A snapshot sent to `id` did not arrive. Nothing happens if it did.
+    /// Reports that a snapshot could not be delivered to `id`.
     pub fn report_snapshot_failure(&mut self, id: u64) {
         let m = Message { from: id, reject: true, ..Message::new(MessageType::MsgSnapStatus, NONE) };
         let _ = self.raft.step(m);
     }
 
-    /// Whether [`RawNode::ready`] would hold anything.
+    /// Returns whether [`RawNode::ready`] has any work.
     pub fn has_ready(&self) -> bool {
         let r = &self.raft;
         let hard = r.hard_state();
@@ -208,7 +213,7 @@ impl RawNode {
             || !r.read_states.is_empty()
     }
 
-    /// Takes out what is to be done now. Nothing else may be asked of the node's disk until [`RawNode::advance`].
+    /// Takes the pending work. The caller must process it and call [`RawNode::advance`] before the next call.
     pub fn ready(&mut self) -> Ready {
         let r = &mut self.raft;
         let (soft, hard) = (r.soft_state(), r.hard_state());
@@ -243,10 +248,11 @@ impl RawNode {
         ready
     }
 
-    /// The last [`Ready`] was dealt with: its entries are on disk and in the storage, its committed entries were applied.
+    /// Acknowledges the last [`Ready`]: its entries are durable and in the storage, and its committed entries
+    /// are applied.
     pub fn advance(&mut self) {
         for m in core::mem::take(&mut self.on_advance) {
-            let _ = self.raft.step(m); // own acknowledgements and votes are never refused
+            let _ = self.raft.step(m); // own acknowledgements and votes are never rejected
         }
         if let Some((index, term)) = self.writing.take() {
             self.raft.log.unstable.stable_to(index, term);
@@ -263,41 +269,41 @@ impl RawNode {
         }
     }
 
-    /// A look at the node.
+    /// Returns the current state of the node.
     pub fn status(&self) -> Status {
         let r = &self.raft;
-        let leads = r.lead == r.id;
+        let is_leader = r.lead == r.id;
         Status {
             id: r.id,
             hard_state: r.hard_state(),
             soft_state: r.soft_state(),
             applied: r.log.applied,
             lead_transferee: r.lead_transferee,
-            progress: if leads { r.tracker.progress.clone() } else { BTreeMap::new() },
+            progress: if is_leader { r.tracker.progress.clone() } else { BTreeMap::new() },
         }
     }
 
-    /// The configuration in force.
+    /// Returns the active configuration.
     pub fn conf_state(&self) -> ConfState {
         self.raft.tracker.conf_state()
     }
 
-    /// Sets the ticks after which this member starts an election (for tests that need a certain winner).
+    /// Overrides the randomized election timeout, so that a test can choose the winner.
     pub fn set_randomized_election_timeout(&mut self, ticks: u32) {
         self.raft.randomized_election_timeout = ticks;
     }
 
-    /// Ticks since this member last heard of a leader, and the ticks after which it starts an election.
+    /// Returns the elapsed ticks of the election timer, and its timeout.
     pub fn election_timer(&self) -> (u32, u32) {
         (self.raft.election_elapsed, self.raft.randomized_election_timeout)
     }
 
-    /// Index of the last entry, durable or not.
+    /// Returns the index of the last entry, stable or not.
     pub fn last_index(&self) -> u64 {
         self.raft.log.last_index()
     }
 
-    /// Entries `lo..hi` as far as they are kept, durable or not.
+    /// Returns the available entries in `lo..hi`, stable or not.
     pub fn entries(&self, lo: u64, hi: u64) -> Vec<Entry> {
         let log = &self.raft.log;
         let (lo, hi) = (lo.max(log.first_index()), hi.min(log.last_index() + 1));

@@ -1,25 +1,23 @@
-//! What a leader knows about one follower (etcd: tracker.Progress, tracker.Inflights).
+//! The leader's view of replication to one follower (upstream: `tracker.Progress`, `tracker.Inflights`).
 //!
 //! ```text
-//!            Match                Next
-//!   1 ─────────┼───────────────────┼──────▶
-//!     the follower has    sent, not acknowledged
+//!              matched          next
+//!   1 ────────────┼──────────────┼──────────▶
+//!    acknowledged     in flight     not sent
 //! ```
-//! *Probe* sends one message and waits; *Replicate* sends on without waiting, up to the inflight limit; *Snapshot* waits
-//! until a snapshot arrived.
 
 use std::collections::VecDeque;
 use std::fmt;
 
-/// How a leader sends to a follower; see the module's text.
+/// The replication mode for a follower.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ProgressState {
-    /// One message, then it waits for the answer: it does not know yet where the logs agree.
+    /// The follower's last matching index is unknown. The leader sends one append at a time.
     #[default]
     Probe,
-    /// Message after message: the follower is known to keep up.
+    /// The leader pipelines appends, up to the in-flight limit.
     Replicate,
-    /// Nothing until the snapshot on its way has arrived.
+    /// Replication is paused until a snapshot has been delivered.
     Snapshot,
 }
 
@@ -33,7 +31,7 @@ impl fmt::Display for ProgressState {
     }
 }
 
-/// The last indexes of the MsgApp on their way to one follower, oldest first.
+/// The last entry index of each unacknowledged `MsgApp`, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Inflights {
     size: usize,
@@ -41,55 +39,55 @@ pub struct Inflights {
 }
 
 impl Inflights {
-    /// Room for `size` messages.
+    /// Creates a window of at most `size` messages.
     pub fn new(size: usize) -> Inflights {
         Inflights { size, last: VecDeque::new() }
     }
 
-    /// Notes a message that ends with entry `last`.
+    /// Records a message whose last entry has index `last`.
     pub fn add(&mut self, last: u64) {
         assert!(!self.full(), "cannot add into a Full inflights");
         self.last.push_back(last);
     }
 
-    /// Forgets the messages that end at or before `to`.
+    /// Frees the messages that end at or before index `to`.
     pub fn free_to(&mut self, to: u64) {
         while self.last.front().is_some_and(|l| *l <= to) {
             self.last.pop_front();
         }
     }
 
-    /// Whether no further message may be sent.
+    /// Returns whether the window is full.
     pub fn full(&self) -> bool {
         self.last.len() >= self.size
     }
 
-    /// How many are on their way.
+    /// Returns the number of messages in flight.
     pub fn count(&self) -> usize {
         self.last.len()
     }
 }
 
-/// What a leader knows about one member.
+/// The replication progress of one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// The highest index the member is known to have.
+    /// The highest index known to match the leader's log.
     pub matched: u64,
     /// The next index to send.
     pub next: u64,
     /// The highest commit index that was sent.
     pub(crate) sent_commit: u64,
-    /// Probe, Replicate or Snapshot.
+    /// The replication mode.
     pub state: ProgressState,
-    /// In Snapshot: the index of the snapshot on its way.
+    /// The index of the snapshot in flight, in [`ProgressState::Snapshot`].
     pub pending_snapshot: u64,
-    /// It answered since the last check of the quorum.
+    /// Whether the node has responded since the last quorum check.
     pub recent_active: bool,
-    /// Nothing is sent until it answers.
+    /// Whether appends are paused until the node responds.
     pub flow_paused: bool,
-    /// MsgApp on their way.
+    /// Unacknowledged appends.
     pub inflights: Inflights,
-    /// It has no vote.
+    /// Whether the node is a non-voting learner.
     pub is_learner: bool,
 }
 
@@ -105,7 +103,7 @@ impl Progress {
         let pending = if self.state == ProgressState::Snapshot { self.pending_snapshot } else { 0 };
         self.reset_state(ProgressState::Probe);
         self.next = (self.matched + 1).max(pending + 1);
-        self.forget_commit();
+        self.clamp_sent_commit();
     }
 
     pub(crate) fn become_snapshot(&mut self, index: u64) {
@@ -115,12 +113,13 @@ impl Progress {
         self.sent_commit = index;
     }
 
-    /// What was sent beyond the entries before `next` has hardly been applied.
-    fn forget_commit(&mut self) {
+    /// Lowers `sent_commit` after `next` moves back: the follower cannot have committed entries that it
+    /// lacks.
+    fn clamp_sent_commit(&mut self) {
         self.sent_commit = self.sent_commit.min(self.next - 1);
     }
 
-    /// Whether telling this commit index may let the member commit more.
+    /// Returns whether sending commit index `index` could advance the follower's commit index.
     pub(crate) fn can_bump_commit(&self, index: u64) -> bool {
         index > self.sent_commit && self.sent_commit < self.next - 1
     }
@@ -130,7 +129,7 @@ impl Progress {
         self.next = self.matched + 1;
     }
 
-    /// Entries were sent: `n` of them, starting at `next`.
+    /// Records that `n` entries were sent, starting at `next`.
     pub(crate) fn sent_entries(&mut self, n: u64) {
         match self.state {
             ProgressState::Replicate => {
@@ -149,7 +148,7 @@ impl Progress {
         }
     }
 
-    /// The member acknowledged up to `n`; false if that was known.
+    /// Records an acknowledgement up to index `n`. Returns false if it is outdated.
     pub(crate) fn maybe_update(&mut self, n: u64) -> bool {
         if n <= self.matched {
             return false;
@@ -160,26 +159,27 @@ impl Progress {
         true
     }
 
-    /// The member refused the entry after `rejected` and may agree at `hint`; false if the refusal is an old one.
+    /// Moves `next` back after the follower rejected the append following index `rejected`. Returns false if
+    /// the rejection is outdated.
     pub(crate) fn maybe_decr_to(&mut self, rejected: u64, hint: u64) -> bool {
         if self.state == ProgressState::Replicate {
             if rejected <= self.matched {
                 return false;
             }
             self.next = self.matched + 1;
-            self.forget_commit();
+            self.clamp_sent_commit();
             return true;
         }
         if self.next - 1 != rejected {
             return false;
         }
         self.next = rejected.min(hint + 1).max(self.matched + 1);
-        self.forget_commit();
+        self.clamp_sent_commit();
         self.flow_paused = false;
         true
     }
 
-    /// Whether nothing may be sent now.
+    /// Returns whether appends to this node are throttled.
     pub fn is_paused(&self) -> bool {
         match self.state {
             ProgressState::Probe | ProgressState::Replicate => self.flow_paused,

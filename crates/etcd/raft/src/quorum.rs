@@ -1,19 +1,19 @@
-//! Majority arithmetic (etcd: quorum.MajorityConfig).
+//! Majority quorums (upstream: `quorum.MajorityConfig`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How an election stands.
+/// The outcome of a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VoteResult {
-    /// Neither a majority for nor one against.
+    /// The outcome depends on missing votes.
     Pending,
     /// A majority can no longer be reached.
     Lost,
-    /// A majority said yes.
+    /// A majority granted the vote.
     Won,
 }
 
-/// The largest index that a majority of `voters` has acknowledged. Everything if there are no voters.
+/// Returns the highest index acknowledged by a majority of `voters`, or `u64::MAX` if there are none.
 pub fn committed_index(voters: &BTreeSet<u64>, acked: impl Fn(u64) -> u64) -> u64 {
     let mut acks: Vec<u64> = voters.iter().map(|v| acked(*v)).collect();
     if acks.is_empty() {
@@ -23,17 +23,17 @@ pub fn committed_index(voters: &BTreeSet<u64>, acked: impl Fn(u64) -> u64) -> u6
     acks[acks.len() - (acks.len() / 2 + 1)]
 }
 
-/// The result of an election among `voters`; who has not answered is not in `votes`. Won if there are no voters.
+/// Tallies the `votes` received so far. An empty set of voters wins.
 pub fn vote_result(voters: &BTreeSet<u64>, votes: &BTreeMap<u64, bool>) -> VoteResult {
     if voters.is_empty() {
         return VoteResult::Won;
     }
-    let yes = voters.iter().filter(|v| votes.get(v) == Some(&true)).count();
+    let granted = voters.iter().filter(|v| votes.get(v) == Some(&true)).count();
     let missing = voters.iter().filter(|v| !votes.contains_key(v)).count();
     let quorum = voters.len() / 2 + 1;
-    if yes >= quorum {
+    if granted >= quorum {
         VoteResult::Won
-    } else if yes + missing >= quorum {
+    } else if granted + missing >= quorum {
         VoteResult::Pending
     } else {
         VoteResult::Lost

@@ -1,4 +1,4 @@
-//! The part of the log that is durable, held in memory as etcd holds it (raft's `MemoryStorage`).
+//! The in-memory copy of the durable log (upstream: `MemoryStorage`).
 
 use prost::Message as _;
 use std::cell::RefCell;
@@ -6,13 +6,13 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use wire::raftpb::{ConfState, Entry, HardState, Snapshot};
 
-/// Why an index cannot be read.
+/// An error from reading the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum StorageError {
-    /// It lies before the first entry kept.
+    /// The index precedes the first retained entry.
     #[error("requested index is unavailable due to compaction")]
     Compacted,
-    /// It lies after the last entry.
+    /// The index is beyond the last entry.
     #[error("requested entry at index is unavailable")]
     Unavailable,
 }
@@ -21,23 +21,23 @@ pub enum StorageError {
 struct Inner {
     hard_state: HardState,
     snapshot: Snapshot,
-    /// `entries[i]` has index `offset + 1 + i`; the entry before the first is known by its term only.
+    /// `entries[i]` has index `offset + 1 + i`. Only the term of entry `offset` is retained.
     entries: VecDeque<Entry>,
     offset: u64,
     offset_term: u64,
 }
 
-/// Entries, hard state and configuration that are on disk. Clones share them.
+/// The entries, hard state and snapshot that the application has persisted. Clones share the data.
 #[derive(Clone, Default)]
 pub struct MemoryStorage(Rc<RefCell<Inner>>);
 
 impl MemoryStorage {
-    /// An empty log.
+    /// Creates an empty storage.
     pub fn new() -> MemoryStorage {
         MemoryStorage::default()
     }
 
-    /// Hard state and configuration, as of the last write.
+    /// Returns the hard state and configuration to start a node from.
     pub fn initial_state(&self) -> (HardState, ConfState) {
         let s = self.0.borrow();
         (s.hard_state, s.snapshot.metadata.conf_state.clone())
@@ -48,12 +48,12 @@ impl MemoryStorage {
         self.0.borrow_mut().hard_state = hs;
     }
 
-    /// The hard state written last.
+    /// Returns the current hard state.
     pub fn hard_state(&self) -> HardState {
         self.0.borrow().hard_state
     }
 
-    /// Entries `lo..hi`, as many as fit into `max` bytes but at least one.
+    /// Returns the entries in `lo..hi`, limited to `max` bytes. The first entry may exceed the limit.
     pub fn entries(&self, lo: u64, hi: u64, max: u64) -> Result<Vec<Entry>, StorageError> {
         let s = self.0.borrow();
         if lo <= s.offset {
@@ -66,7 +66,7 @@ impl MemoryStorage {
         Ok(limit_size(s.entries.range(range).cloned(), max))
     }
 
-    /// The term of entry `index`; also known for the entry just before the first.
+    /// Returns the term of the entry at `index`, which may be the last compacted entry.
     pub fn term(&self, index: u64) -> Result<u64, StorageError> {
         let s = self.0.borrow();
         if index < s.offset {
@@ -78,23 +78,23 @@ impl MemoryStorage {
         s.entries.get((index - s.offset - 1) as usize).map(|e| e.term).ok_or(StorageError::Unavailable)
     }
 
-    /// Index of the first entry kept (one more than the last if there is none).
+    /// Returns the index of the first retained entry, or `last_index() + 1` if there is none.
     pub fn first_index(&self) -> u64 {
         self.0.borrow().offset + 1
     }
 
-    /// Index of the last entry.
+    /// Returns the index of the last entry.
     pub fn last_index(&self) -> u64 {
         let s = self.0.borrow();
         s.offset + s.entries.len() as u64
     }
 
-    /// The snapshot applied or made last; its index is 0 if there is none.
+    /// Returns the latest snapshot. Its index is 0 if there is none.
     pub fn snapshot(&self) -> Snapshot {
         self.0.borrow().snapshot.clone()
     }
 
-    /// Replaces everything by a snapshot.
+    /// Replaces the log with a snapshot.
     pub fn apply_snapshot(&self, snapshot: Snapshot) {
         let mut s = self.0.borrow_mut();
         s.offset = snapshot.metadata.index;
@@ -103,12 +103,12 @@ impl MemoryStorage {
         s.snapshot = snapshot;
     }
 
-    /// Makes the snapshot that is sent to members whose next entry is no longer here.
+    /// Sets the snapshot for followers whose next entry has been compacted.
     pub fn set_snapshot(&self, snapshot: Snapshot) {
         self.0.borrow_mut().snapshot = snapshot;
     }
 
-    /// Notes the configuration as of `index`, as making a snapshot there would.
+    /// Records the configuration at `index` in the snapshot metadata.
     pub fn set_conf_state(&self, index: u64, conf_state: ConfState) {
         let term = self.term(index).unwrap_or_default();
         let meta = &mut self.0.borrow_mut().snapshot.metadata;
@@ -117,7 +117,7 @@ impl MemoryStorage {
         meta.term = term;
     }
 
-    /// Drops the entries up to `index`.
+    /// Discards the entries up to and including `index`.
     pub fn compact(&self, index: u64) -> Result<(), StorageError> {
         let term = self.term(index)?;
         let mut s = self.0.borrow_mut();
@@ -131,10 +131,10 @@ impl MemoryStorage {
         Ok(())
     }
 
-    /// Appends entries, replacing what they overlap with.
+    /// Appends entries, first truncating the log where they overlap it.
     ///
     /// # Panics
-    /// If there would be a gap before the first of them.
+    /// If the entries would leave a gap.
     pub fn append(&self, entries: &[Entry]) {
         let mut s = self.0.borrow_mut();
         let skip = entries.iter().take_while(|e| e.index <= s.offset).count();
@@ -146,7 +146,7 @@ impl MemoryStorage {
     }
 }
 
-/// The longest prefix of `entries` within `max` bytes, but at least one entry.
+/// Returns the longest prefix within `max` bytes, but at least one entry.
 pub(crate) fn limit_size(entries: impl Iterator<Item = Entry>, max: u64) -> Vec<Entry> {
     let mut size = 0;
     let mut out = Vec::new();
@@ -160,7 +160,7 @@ pub(crate) fn limit_size(entries: impl Iterator<Item = Entry>, max: u64) -> Vec<
     out
 }
 
-/// Bytes of payload in `entries`.
+/// Returns the total payload size in bytes.
 pub(crate) fn payload_size(entries: &[Entry]) -> u64 {
     entries.iter().map(|e| e.payload().len() as u64).sum()
 }

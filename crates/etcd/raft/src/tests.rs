@@ -1,10 +1,9 @@
 use crate::*;
 use bytes::Bytes;
 use std::collections::BTreeMap;
-use std::rc::Rc;
 use wire::raftpb::{ConfState, Message};
 
-/// Members and the messages between them, delivered in order; everything written is durable at once.
+/// A test cluster with in-order delivery and instantly durable writes.
 struct Net {
     nodes: BTreeMap<u64, RawNode>,
     storage: BTreeMap<u64, MemoryStorage>,
@@ -15,21 +14,10 @@ struct Net {
 
 fn config(id: u64, storage: MemoryStorage, applied: u64) -> Config {
     Config {
-        id,
-        election_tick: 10,
-        heartbeat_tick: 1,
-        storage,
         applied,
-        max_size_per_msg: 1 << 20,
-        max_committed_size_per_ready: 0,
-        max_uncommitted_entries_size: 0,
         max_inflight_msgs: 16,
-        check_quorum: true,
-        pre_vote: true,
-        read_only_option: ReadOnlyOption::Safe,
-        disable_proposal_forwarding: false,
         random: Box::new(move |n| (id * 3) % n),
-        logger: Rc::new(|_, _| {}),
+        ..Config::new(id, storage)
     }
 }
 
@@ -51,9 +39,9 @@ impl Net {
         net
     }
 
-    fn settle(&mut self) {
+    fn stabilize(&mut self) {
         loop {
-            let mut mail: Vec<Message> = Vec::new();
+            let mut messages: Vec<Message> = Vec::new();
             for (id, node) in &mut self.nodes {
                 while node.has_ready() {
                     let rd = node.ready();
@@ -65,14 +53,14 @@ impl Net {
                     let data = rd.committed_entries.iter().filter_map(|e| e.data.clone());
                     self.applied.entry(*id).or_default().extend(data);
                     self.reads.extend(rd.read_states.into_iter().map(|r| (*id, r)));
-                    mail.extend(rd.messages);
+                    messages.extend(rd.messages);
                     node.advance();
                 }
             }
-            if mail.is_empty() {
+            if messages.is_empty() {
                 return;
             }
-            for m in mail {
+            for m in messages {
                 if !self.cut.contains(&(m.from, m.to))
                     && let Some(n) = self.nodes.get_mut(&m.to)
                 {
@@ -85,19 +73,19 @@ impl Net {
     fn tick(&mut self, n: u32) {
         for _ in 0..n {
             self.nodes.values_mut().for_each(RawNode::tick);
-            self.settle();
+            self.stabilize();
         }
     }
 
     fn isolate(&mut self, id: u64) {
-        let others: Vec<u64> = self.nodes.keys().copied().filter(|o| *o != id).collect();
-        self.cut = others.iter().flat_map(|o| [(id, *o), (*o, id)]).collect();
+        let peer_ids: Vec<u64> = self.nodes.keys().copied().filter(|o| *o != id).collect();
+        self.cut = peer_ids.iter().flat_map(|o| [(id, *o), (*o, id)]).collect();
     }
 
     fn leader(&self) -> Vec<u64> {
-        let leads =
+        let is_leader =
             |(id, n): (&u64, &RawNode)| (n.status().soft_state.role == StateRole::Leader).then_some(*id);
-        self.nodes.iter().filter_map(leads).collect()
+        self.nodes.iter().filter_map(is_leader).collect()
     }
 }
 
@@ -109,13 +97,13 @@ fn data(s: &'static str) -> Bytes {
 fn three_members_elect_and_replicate() {
     let mut net = Net::new(3);
     net.nodes.get_mut(&2).unwrap().campaign();
-    net.settle();
+    net.stabilize();
     assert_eq!(net.leader(), [2]);
     net.nodes.get_mut(&2).unwrap().propose(data("a")).unwrap();
-    net.settle();
-    // A follower forwards.
+    net.stabilize();
+    // A follower forwards the proposal to the leader.
     net.nodes.get_mut(&3).unwrap().propose(data("b")).unwrap();
-    net.settle();
+    net.stabilize();
     net.tick(1);
     for id in 1..=3 {
         assert_eq!(net.applied[&id], [data("a"), data("b")], "member {id}");
@@ -127,17 +115,17 @@ fn three_members_elect_and_replicate() {
 fn a_leader_without_a_majority_commits_nothing_and_steps_down() {
     let mut net = Net::new(3);
     net.nodes.get_mut(&1).unwrap().campaign();
-    net.settle();
+    net.stabilize();
     net.isolate(1);
     net.nodes.get_mut(&1).unwrap().propose(data("lost")).unwrap();
-    net.settle();
+    net.stabilize();
     assert!(!net.applied.values().flatten().any(|d| *d == data("lost")));
     net.tick(40);
     let leaders = net.leader();
     assert_eq!(leaders.len(), 1);
     assert_ne!(leaders[0], 1, "check-quorum made it a follower");
     net.nodes.get_mut(&leaders[0]).unwrap().propose(data("kept")).unwrap();
-    net.settle();
+    net.stabilize();
     net.cut.clear();
     net.tick(5);
     for id in 1..=3 {
@@ -146,10 +134,10 @@ fn a_leader_without_a_majority_commits_nothing_and_steps_down() {
 }
 
 #[test]
-fn pre_vote_keeps_the_term_of_a_cut_off_member() {
+fn pre_vote_keeps_the_term_of_a_partitioned_node() {
     let mut net = Net::new(3);
     net.nodes.get_mut(&1).unwrap().campaign();
-    net.settle();
+    net.stabilize();
     let term = net.nodes[&1].status().hard_state.term;
     net.isolate(3);
     net.tick(60);
@@ -161,40 +149,40 @@ fn pre_vote_keeps_the_term_of_a_cut_off_member() {
 }
 
 #[test]
-fn a_read_waits_for_a_majority() {
+fn read_index_requires_a_quorum() {
     let mut net = Net::new(3);
     net.nodes.get_mut(&1).unwrap().campaign();
-    net.settle();
+    net.stabilize();
     net.nodes.get_mut(&2).unwrap().read_index(data("r1"));
-    net.settle();
+    net.stabilize();
     assert_eq!(net.reads, [(2, ReadState { index: 1, context: data("r1") })]);
     net.isolate(1);
     net.nodes.get_mut(&1).unwrap().read_index(data("r2"));
-    net.settle();
-    assert_eq!(net.reads.len(), 1, "a cut-off leader cannot confirm");
+    net.stabilize();
+    assert_eq!(net.reads.len(), 1, "a partitioned leader cannot confirm a read");
 }
 
 #[test]
-fn leadership_is_handed_over() {
+fn transfers_leadership() {
     let mut net = Net::new(3);
     net.nodes.get_mut(&1).unwrap().campaign();
-    net.settle();
+    net.stabilize();
     net.nodes.get_mut(&1).unwrap().transfer_leader(3);
-    net.settle();
+    net.stabilize();
     assert_eq!(net.leader(), [3]);
 }
 
 #[test]
-fn a_restarted_member_goes_on_from_its_disk() {
+fn restarted_node_recovers_from_storage() {
     let mut net = Net::new(3);
     net.nodes.get_mut(&1).unwrap().campaign();
-    net.settle();
+    net.stabilize();
     net.nodes.get_mut(&1).unwrap().propose(data("a")).unwrap();
-    net.settle();
+    net.stabilize();
     net.tick(1);
     net.nodes.remove(&2);
     net.nodes.get_mut(&1).unwrap().propose(data("b")).unwrap();
-    net.settle();
+    net.stabilize();
     net.applied.remove(&2);
     let s = net.storage[&2].clone();
     net.nodes.insert(2, RawNode::new(config(2, s, 0)));
@@ -202,7 +190,7 @@ fn a_restarted_member_goes_on_from_its_disk() {
     assert_eq!(
         net.applied[&2],
         [data("a"), data("b")],
-        "what was committed is applied again, then what was missed"
+        "committed entries are replayed before the missed ones"
     );
 }
 
@@ -219,8 +207,8 @@ fn a_new_cluster_starts_with_one_entry_per_member() {
 }
 
 #[test]
-fn a_refused_append_names_where_the_logs_may_agree() {
-    // The leader's log has terms 1 1 1 5 5, the follower's 1 1 3 3 3 3: one refusal is enough to find index 2.
+fn rejection_hint_repairs_a_divergent_log() {
+    // The logs diverge after index 2, which a single rejection hint identifies.
     let mut net = Net::new(2);
     let log = |terms: &[u64]| -> Vec<wire::raftpb::Entry> {
         let e = |(i, t): (usize, &u64)| wire::raftpb::Entry {
@@ -238,7 +226,7 @@ fn a_refused_append_names_where_the_logs_may_agree() {
         net.nodes.insert(id, RawNode::new(config(id, s, 0)));
     }
     net.nodes.get_mut(&1).unwrap().campaign();
-    net.settle();
+    net.stabilize();
     net.tick(1);
     let terms = |s: &MemoryStorage| {
         s.entries(1, s.last_index() + 1, u64::MAX).unwrap().iter().map(|e| e.term).collect::<Vec<_>>()

@@ -1,4 +1,4 @@
-//! The configuration, the progress of its members and the votes of an election (etcd: tracker.ProgressTracker).
+//! The configuration, per-node progress and election votes (upstream: `tracker.ProgressTracker`).
 
 use crate::progress::{Inflights, Progress};
 use crate::quorum::{self, VoteResult};
@@ -29,30 +29,30 @@ impl Tracker {
         t
     }
 
-    /// The configuration of a snapshot, in place of this one.
+    /// Returns a tracker for a snapshot's configuration, with the same limits.
     pub(crate) fn restored(&self, cs: &ConfState, last_index: u64) -> Tracker {
         Tracker::new(cs, last_index, self.max_inflight)
     }
 
-    /// Starts to track a member that was just added.
+    /// Starts tracking a node, or updates its learner status.
     pub(crate) fn add_progress(&mut self, id: u64, last_index: u64) {
         let is_learner = self.learners.contains(&id);
         let fresh = Progress {
             next: last_index.max(1), // entry last_index is probably the one that added it
             inflights: Inflights::new(self.max_inflight),
-            recent_active: true, // else a leader could step down before it had a chance to answer
+            recent_active: true, // or the quorum check could fail before the node first responds
             is_learner,
             ..Progress::default()
         };
         self.progress.entry(id).or_insert(fresh).is_learner = is_learner;
     }
 
-    /// A new term: nothing is known about anybody.
-    pub(crate) fn reset(&mut self, me: u64, last_index: u64) {
+    /// Clears the votes and all progress on a change of term or role.
+    pub(crate) fn reset(&mut self, self_id: u64, last_index: u64) {
         self.votes.clear();
         for (id, p) in &mut self.progress {
             *p = Progress {
-                matched: if *id == me { last_index } else { 0 },
+                matched: if *id == self_id { last_index } else { 0 },
                 next: last_index + 1,
                 inflights: Inflights::new(self.max_inflight),
                 is_learner: p.is_learner,
@@ -69,7 +69,7 @@ impl Tracker {
         }
     }
 
-    /// As etcd's log prints a configuration: `voters=(1 2 3) learners=(4)`.
+    /// Formats the configuration as upstream logs it: `voters=(1 2 3) learners=(4)`.
     pub(crate) fn config_text(&self) -> String {
         let list = |s: &BTreeSet<u64>| s.iter().map(u64::to_string).collect::<Vec<_>>().join(" ");
         let mut text = format!("voters=({})", list(&self.voters));
@@ -93,11 +93,11 @@ impl Tracker {
             == VoteResult::Won
     }
 
-    /// Votes for, votes against, and how the election stands.
+    /// Returns the numbers of granted and rejected votes, and the outcome.
     pub(crate) fn tally(&self) -> (usize, usize, VoteResult) {
-        let mine = |(id, _): &(&u64, &bool)| self.voters.contains(id);
-        let yes = self.votes.iter().filter(mine).filter(|(_, v)| **v).count();
-        let no = self.votes.iter().filter(mine).filter(|(_, v)| !**v).count();
-        (yes, no, quorum::vote_result(&self.voters, &self.votes))
+        let is_voter = |(id, _): &(&u64, &bool)| self.voters.contains(id);
+        let granted = self.votes.iter().filter(is_voter).filter(|(_, v)| **v).count();
+        let rejected = self.votes.iter().filter(is_voter).filter(|(_, v)| !**v).count();
+        (granted, rejected, quorum::vote_result(&self.voters, &self.votes))
     }
 }

@@ -1,9 +1,9 @@
-//! The part of the log that is not durable yet.
+//! The tail of the log that is not yet durable (upstream: `log_unstable.go`).
 //!
 //! ```text
 //!   storage            unstable
 //!   … offset-1 │ offset … in_progress-1 │ in_progress …
-//!              │ handed out in a Ready  │ for the next Ready
+//!              │ being persisted        │ for the next Ready
 //! ```
 
 use crate::Logger;
@@ -14,11 +14,11 @@ pub(crate) struct Unstable {
     /// `entries[i]` has index `offset + i`.
     pub(crate) entries: VecDeque<Entry>,
     pub(crate) offset: u64,
-    /// Entries before this index were handed out to be written.
+    /// Entries below this index are being persisted.
     pub(crate) in_progress: u64,
-    /// A snapshot that came in and replaces everything before `offset`, until it is applied.
+    /// An incoming snapshot that covers all entries below `offset`.
     pub(crate) snapshot: Option<Snapshot>,
-    /// The snapshot was handed out.
+    /// Whether the snapshot is being persisted.
     pub(crate) snapshot_in_progress: bool,
     pub(crate) logger: Logger,
 }
@@ -41,7 +41,7 @@ impl Unstable {
         self.entries.iter().skip((self.in_progress - self.offset) as usize).cloned().collect()
     }
 
-    /// The snapshot that is to be written and was not handed out yet.
+    /// Returns the snapshot, unless it is already being persisted.
     pub(crate) fn next_snapshot(&self) -> Option<&Snapshot> {
         self.snapshot.as_ref().filter(|_| !self.snapshot_in_progress)
     }
@@ -51,7 +51,6 @@ impl Unstable {
         self.snapshot_in_progress = self.snapshot.is_some();
     }
 
-    /// Replaces everything by a snapshot.
     pub(crate) fn restore(&mut self, snapshot: Snapshot) {
         self.offset = snapshot.metadata.index + 1;
         self.in_progress = self.offset;
@@ -60,7 +59,7 @@ impl Unstable {
         self.snapshot_in_progress = false;
     }
 
-    /// The snapshot of this index is durable.
+    /// Drops the snapshot at `index`, which is now durable.
     pub(crate) fn stable_snapshot_to(&mut self, index: u64) {
         if self.snapshot.as_ref().is_some_and(|s| s.metadata.index == index) {
             self.snapshot = None;
@@ -68,7 +67,7 @@ impl Unstable {
         }
     }
 
-    /// Entries up to `index` of `term` are durable. A different term means they were replaced meanwhile.
+    /// Drops the entries up to `index`, which are now durable, unless they were overwritten in the meantime.
     pub(crate) fn stable_to(&mut self, index: u64, term: u64) {
         match self.term(index) {
             Some(_) if index < self.offset => {

@@ -1,5 +1,5 @@
-//! Replays the interaction transcripts that go.etcd.io/raft recorded (`tests/golden/raft`): every directive must print what
-//! it printed there, down to the log lines.
+//! Replays interaction tests recorded from go.etcd.io/raft (`tests/golden/raft`). Every directive must
+//! produce the recorded output, including log lines.
 
 use bytes::Bytes;
 use prost::Message as _;
@@ -9,11 +9,11 @@ use std::fmt::Write;
 use std::rc::Rc;
 use wire::raftpb::*;
 
-/// Transcripts of what is not modelled here.
+/// Transcripts of features that are not modelled here.
 const NOT_MODELLED: &[&str] = &["async_storage_writes_three_nodes.txt"];
 const LEVELS: [&str; 6] = ["DEBUG", "INFO", "WARN", "ERROR", "FATAL", "NONE"];
 
-/// What directives print. At the highest level nothing but errors.
+/// Captured output. Level `NONE` suppresses everything except errors.
 #[derive(Default)]
 struct Output {
     text: String,
@@ -33,7 +33,7 @@ struct Node {
     id: u64,
     storage: MemoryStorage,
     settings: Settings,
-    /// The state machine appends what it is given; its last snapshot is what the node sends.
+    /// The latest snapshot of the state machine, which concatenates the applied entries.
     history: Snapshot,
 }
 
@@ -48,13 +48,13 @@ struct Settings {
 }
 
 #[derive(Default)]
-struct World {
+struct InteractionEnv {
     nodes: Vec<Node>,
     messages: Vec<Message>,
     out: Rc<RefCell<Output>>,
 }
 
-/// One word of a directive: `key`, or `key=(a,b)`.
+/// A directive argument: `key` or `key=(a,b)`.
 struct Arg {
     key: String,
     values: Vec<String>,
@@ -190,7 +190,7 @@ fn ready(rd: &Ready) -> String {
     if s.is_empty() { "<empty Ready>".into() } else { format!("Ready MustSync={}:\n{s}", rd.must_sync) }
 }
 
-impl World {
+impl InteractionEnv {
     fn raw_node(&self, id: u64, storage: &MemoryStorage, s: &Settings) -> RawNode {
         let out = self.out.clone();
         RawNode::new(Config {
@@ -252,7 +252,7 @@ impl World {
         self.out.borrow_mut().print(text);
     }
 
-    fn indented(&mut self, f: impl FnOnce(&mut World)) {
+    fn indented(&mut self, f: impl FnOnce(&mut InteractionEnv)) {
         let before = core::mem::take(&mut self.out.borrow_mut().text);
         f(self);
         let mut out = self.out.borrow_mut();
@@ -290,8 +290,8 @@ impl World {
     }
 
     fn deliver(&mut self, to: u64, kind: Option<&str>, drop: bool) -> usize {
-        let mine = |m: &Message| m.to == to && kind.is_none_or(|k| m.kind().name() == k);
-        let (take, rest) = core::mem::take(&mut self.messages).into_iter().partition::<Vec<_>, _>(mine);
+        let selected = |m: &Message| m.to == to && kind.is_none_or(|k| m.kind().name() == k);
+        let (take, rest) = core::mem::take(&mut self.messages).into_iter().partition::<Vec<_>, _>(selected);
         self.messages = rest;
         for m in &take {
             self.print(&format!("{}{}\n", if drop { "dropped: " } else { "" }, message(m)));
@@ -335,12 +335,11 @@ impl World {
         if last < first {
             return self.print(&format!("log is empty: first index={first}, last index={last}"));
         }
-        for e in s.entries(first, last + 1, u64::MAX).expect("they are there") {
+        for e in s.entries(first, last + 1, u64::MAX).expect("the range is in the log") {
             self.print(&format!("{}\n", entry(&e)));
         }
     }
 
-    /// One directive; an error that it ended with.
     fn run(&mut self, command: &str, args: &[Arg], input: &str) -> Result<(), String> {
         let plain: Vec<u64> =
             args.iter().filter(|a| a.values.is_empty()).filter_map(|a| a.key.parse().ok()).collect();
@@ -463,7 +462,7 @@ impl World {
     }
 }
 
-/// Directives with their input and what they printed, in datadriven's format.
+/// Parses a `datadriven` file into (line number, directive, input, expected output).
 fn parse(text: &str) -> Vec<(usize, String, String, String)> {
     let mut lines = text.lines().enumerate().peekable();
     let mut out = Vec::new();
@@ -478,7 +477,7 @@ fn parse(text: &str) -> Vec<(usize, String, String, String)> {
             }
             input += &format!("{l}\n");
         }
-        // A second line of dashes: the output holds empty lines, and ends with two such lines.
+        // A double separator encloses output that contains blank lines.
         let long = lines.next_if(|(_, l)| *l == "----").is_some();
         while let Some((_, l)) = lines.next() {
             if (!long && l.is_empty())
@@ -494,31 +493,32 @@ fn parse(text: &str) -> Vec<(usize, String, String, String)> {
 }
 
 #[test]
-fn as_the_original_library() {
+fn matches_upstream_transcripts() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/golden/raft");
     let mut files: Vec<_> =
         std::fs::read_dir(folder).expect("the recordings").map(|f| f.expect("a file").path()).collect();
     files.sort();
     assert!(files.len() > 40, "{files:?}");
-    let mut wrong = String::new();
+    let mut mismatches = String::new();
     let mut agreed = 0;
     for path in files {
         let name = path.file_name().expect("a name").to_string_lossy().into_owned();
         if NOT_MODELLED.contains(&name.as_str()) {
             continue;
         }
-        let mut world = World::default();
+        let mut cluster = InteractionEnv::default();
         for (line, command, input, want) in parse(&std::fs::read_to_string(&path).expect("a text")) {
-            let got = world.directive(&command, &input);
+            let got = cluster.directive(&command, &input);
             let (a, b) = (got.trim_end(), want.trim_end());
             if a != b {
                 let at = a.lines().zip(b.lines()).take_while(|(a, b)| a == b).count();
                 let show = |t: &str| t.lines().skip(at).take(3).collect::<Vec<_>>().join("\n  ");
-                write!(wrong, "\n{name}:{line} {command}: line {at}\n+ {}\n- {}", show(a), show(b)).unwrap();
+                write!(mismatches, "\n{name}:{line} {command}: line {at}\n+ {}\n- {}", show(a), show(b))
+                    .unwrap();
                 break;
             }
             agreed += 1;
         }
     }
-    assert!(wrong.is_empty(), "{agreed} directives agree, but {wrong}");
+    assert!(mismatches.is_empty(), "{agreed} directives agree, but {mismatches}");
 }

@@ -1,10 +1,9 @@
-//! The leader's part: proposals, replication, commitment, heartbeats, reads and the transfer of leadership.
+//! The leader role: proposals, replication, commits, heartbeats and leadership transfer.
 
-use super::{Raft, ReadState};
+use super::Raft;
 use crate::progress::ProgressState;
-use crate::quorum::{self, VoteResult};
 use crate::storage::payload_size;
-use crate::{Error, NONE, ReadOnlyOption, read_only};
+use crate::{Error, NONE};
 use bytes::Bytes;
 use prost::Message as _;
 use wire::raftpb::{
@@ -12,7 +11,7 @@ use wire::raftpb::{
     Entry, Message, MessageType,
 };
 
-/// A change as Go prints the struct.
+/// Formats a configuration change like Go's `%v`.
 fn conf_change_text(c: &ConfChange) -> String {
     let kind = match c.r#type {
         CONF_CHANGE_ADD_NODE => "ConfChangeAddNode",
@@ -37,11 +36,11 @@ impl Raft {
                     self.warn(format!("{:x} stepped down to follower since quorum is not active", self.id));
                     self.become_follower(self.term, NONE);
                 }
-                let me = self.id;
+                let self_id = self.id;
                 self.tracker
                     .progress
                     .iter_mut()
-                    .filter(|(id, _)| **id != me)
+                    .filter(|(id, _)| **id != self_id)
                     .for_each(|(_, p)| p.recent_active = false);
                 return Ok(());
             }
@@ -118,7 +117,7 @@ impl Raft {
         Ok(())
     }
 
-    /// Appends to the own log; false if that would exceed the limit of uncommitted entries.
+    /// Appends to the leader's log. Returns false if that would exceed the uncommitted size limit.
     pub(super) fn append_entries(&mut self, mut entries: Vec<Entry>) -> bool {
         let last = self.log.last_index();
         for (i, e) in entries.iter_mut().enumerate() {
@@ -126,7 +125,7 @@ impl Raft {
             e.index = last + 1 + i as u64;
         }
         let size = payload_size(&entries);
-        // One entry over the limit is let through when nothing is uncommitted, else it could never be proposed.
+        // Allow an oversized proposal when nothing is uncommitted, or it could never succeed.
         if self.uncommitted_size > 0 && size > 0 && self.uncommitted_size + size > self.max_uncommitted_size {
             self.warn(format!(
                 "{:x} appending new entries to log would exceed uncommitted entry size limit; dropping proposal",
@@ -136,7 +135,7 @@ impl Raft {
         }
         self.uncommitted_size += size;
         let index = self.log.append(&entries);
-        // The own acknowledgement, delivered once the entries are on disk.
+        // The leader's own acknowledgement is delivered once the entries are durable.
         self.send(Message { index, ..Message::new(MessageType::MsgAppResp, self.id) });
         true
     }
@@ -146,13 +145,13 @@ impl Raft {
     }
 
     pub(super) fn broadcast_append(&mut self) {
-        for id in self.others() {
+        for id in self.peer_ids() {
             self.maybe_send_append(id, true);
         }
     }
 
-    /// Sends what `to` lacks, or an empty MsgApp if `even_empty`; false if nothing was sent.
-    pub(super) fn maybe_send_append(&mut self, to: u64, even_empty: bool) -> bool {
+    /// Sends the entries or the snapshot that `to` needs next. Returns whether a message was sent.
+    pub(super) fn maybe_send_append(&mut self, to: u64, send_if_empty: bool) -> bool {
         let Some(p) = self.tracker.progress.get_mut(&to) else { return false };
         if p.is_paused() {
             return false;
@@ -162,10 +161,10 @@ impl Raft {
         let prev_term = self.log.term(prev);
         let entries = if full { Ok(Vec::new()) } else { self.log.entries(prev + 1, self.max_msg_size) };
         let (Ok(log_term), Ok(entries)) = (prev_term, entries) else {
-            // What it lacks is no longer in the log.
+            // The entries have been compacted.
             return self.maybe_send_snapshot(to);
         };
-        if entries.is_empty() && !even_empty {
+        if entries.is_empty() && !send_if_empty {
             return false;
         }
         let p = self.tracker.progress.get_mut(&to).expect("looked up above");
@@ -213,9 +212,9 @@ impl Raft {
         true
     }
 
-    fn broadcast_heartbeat(&mut self, context: Option<Bytes>) {
-        for to in self.others() {
-            // Never more than the member has: it may not have the entries yet.
+    pub(super) fn broadcast_heartbeat(&mut self, context: Option<Bytes>) {
+        for to in self.peer_ids() {
+            // A follower must not commit beyond the index known to match.
             let Some(p) = self.tracker.progress.get_mut(&to) else { continue };
             let commit = p.matched.min(self.log.committed);
             p.sent_commit = commit;
@@ -274,7 +273,7 @@ impl Raft {
             self.release_pending_reads(committed_before);
             self.broadcast_append();
         } else if m.from != self.id && self.tracker.progress[&m.from].can_bump_commit(self.log.committed) {
-            // The next heartbeat would tell it too, but later.
+            // Send the commit index now instead of with the next heartbeat.
             self.maybe_send_append(m.from, true);
         }
         if m.from != self.id {
@@ -294,18 +293,7 @@ impl Raft {
         if p.matched < last || p.state == ProgressState::Probe {
             self.maybe_send_append(m.from, true);
         }
-        let ctx = m.context.clone().unwrap_or_default();
-        if self.read_only_option != ReadOnlyOption::Safe || ctx.is_empty() {
-            return;
-        }
-        let Some(acks) = self.read_only.ack(m.from, &ctx) else { return };
-        let votes = acks.iter().map(|id| (*id, true)).collect();
-        if quorum::vote_result(&self.tracker.voters, &votes) != VoteResult::Won {
-            return;
-        }
-        for read in self.read_only.advance(&ctx) {
-            self.answer_read(read.request, read.index);
-        }
+        self.acknowledge_read(m);
     }
 
     fn handle_snapshot_status(&mut self, m: &Message) {
@@ -313,7 +301,7 @@ impl Raft {
         if p.state != ProgressState::Snapshot {
             return;
         }
-        let did = if m.reject {
+        let outcome = if m.reject {
             p.pending_snapshot = 0;
             "failed"
         } else {
@@ -323,7 +311,7 @@ impl Raft {
         let text = p.to_string();
         p.flow_paused = true;
         self.debug(format!(
-            "{:x} snapshot {did}, resumed sending replication messages to {:x} [{text}]",
+            "{:x} snapshot {outcome}, resumed sending replication messages to {:x} [{text}]",
             self.id, m.from
         ));
     }
@@ -361,58 +349,5 @@ impl Raft {
         } else {
             self.maybe_send_append(to, true);
         }
-    }
-
-    fn committed_in_current_term(&self) -> bool {
-        self.log.term_or_zero(self.log.committed) == self.term
-    }
-
-    fn read_index(&mut self, m: Message) {
-        if self.tracker.is_singleton() {
-            let committed = self.log.committed;
-            return self.answer_read(m, committed);
-        }
-        if !self.committed_in_current_term() {
-            // Until its first entry is committed a leader does not know the commit index.
-            self.pending_reads.push_back(m);
-            return;
-        }
-        self.confirm_read(m);
-    }
-
-    fn confirm_read(&mut self, m: Message) {
-        let committed = self.log.committed;
-        match self.read_only_option {
-            ReadOnlyOption::Safe => {
-                let ctx = read_only::context(&m);
-                self.read_only.add(committed, m);
-                self.read_only.ack(self.id, &ctx);
-                self.broadcast_heartbeat(Some(ctx));
-            }
-            ReadOnlyOption::LeaseBased => self.answer_read(m, committed),
-        }
-    }
-
-    fn release_pending_reads(&mut self, committed_before: u64) {
-        assert!(self.log.committed > committed_before);
-        if !self.committed_in_current_term() {
-            return;
-        }
-        for m in core::mem::take(&mut self.pending_reads) {
-            self.confirm_read(m);
-        }
-    }
-
-    fn answer_read(&mut self, request: Message, index: u64) {
-        if request.from == NONE || request.from == self.id {
-            self.read_states.push(ReadState { index, context: read_only::context(&request) });
-            return;
-        }
-        let to = request.from;
-        self.send(Message {
-            index,
-            entries: request.entries,
-            ..Message::new(MessageType::MsgReadIndexResp, to)
-        });
     }
 }

@@ -1,15 +1,15 @@
-//! The algorithm's state and its changes of role. What each role does with a message is in `step` (everyone, followers and
-//! candidates) and `leader`.
+//! Raft state, role transitions and elections (upstream: `raft.go`). Message handling starts in `step`.
 
 mod leader;
+mod read_index;
 mod step;
 
 use crate::log::RaftLog;
 use crate::quorum::VoteResult;
-use crate::read_only::ReadOnly;
 use crate::tracker::Tracker;
 use crate::{Config, Error, Logger, NONE, ReadOnlyOption};
 use bytes::Bytes;
+use read_index::ReadOnly;
 use std::collections::VecDeque;
 use std::fmt;
 use wire::raftpb::{
@@ -17,17 +17,17 @@ use wire::raftpb::{
     Entry, HardState, Message, MessageType,
 };
 
-/// What a member is at the moment.
+/// The role of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum StateRole {
-    /// Takes entries from the leader, or waits for one.
+    /// Replicates the leader's log.
     #[default]
     Follower,
-    /// Asks for votes in a new term.
+    /// Requests votes in a new term.
     Candidate,
-    /// Appends entries and sends them to the others.
+    /// Accepts proposals and replicates them.
     Leader,
-    /// Asks whether it would get votes, without a new term (section 9.6 of Ongaro's thesis).
+    /// Requests pre-votes without incrementing its term (Ongaro's thesis, section 9.6).
     PreCandidate,
 }
 
@@ -42,25 +42,25 @@ impl fmt::Display for StateRole {
     }
 }
 
-/// What changes without being written: leader and role.
+/// Volatile state, which is not persisted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SoftState {
-    /// The leader's id, or 0.
+    /// The ID of the leader, or [`NONE`].
     pub lead: u64,
-    /// This member's role.
+    /// The role of this node.
     pub role: StateRole,
 }
 
-/// A read that may be answered once `index` is applied.
+/// A linearizable read that can be served once `index` is applied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReadState {
-    /// The commit index when the read was asked for.
+    /// The leader's commit index when it received the request.
     pub index: u64,
     /// The context given to `read_index`.
     pub context: Bytes,
 }
 
-/// Context of a vote request that the leader itself asked for: it may interrupt a live leader's lease.
+/// Marks the vote requests of a leadership transfer, which override the leader lease.
 pub(crate) const CAMPAIGN_TRANSFER: &[u8] = b"CampaignTransfer";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -79,9 +79,9 @@ pub(crate) struct Raft {
     pub(crate) log: RaftLog,
     pub(crate) tracker: Tracker,
     pub(crate) read_states: Vec<ReadState>,
-    /// To send at once.
+    /// Messages that can be sent immediately.
     pub(crate) msgs: Vec<Message>,
-    /// To send once the entries and state of the next Ready are on disk.
+    /// Messages that must wait until the next `Ready` is durable.
     pub(crate) msgs_after_append: Vec<Message>,
     pub(crate) lead_transferee: u64,
     pub(crate) election_elapsed: u32,
@@ -202,7 +202,7 @@ impl Raft {
             && self.tracker.progress.get(&self.id).is_some_and(|p| !p.is_learner)
     }
 
-    /// Sends `m`. Answers that promise something about this member's disk wait until it is written.
+    /// Queues a message. Votes and append responses wait until the state that they report is durable.
     fn send(&mut self, mut m: Message) {
         if m.from == NONE {
             m.from = self.id;
@@ -266,7 +266,7 @@ impl Raft {
 
     fn become_pre_candidate(&mut self) {
         assert!(self.role != StateRole::Leader, "invalid transition [leader -> pre-candidate]");
-        // Neither the term nor the vote changes: nothing is promised yet.
+        // A pre-vote changes neither the term nor the vote.
         self.tracker.votes.clear();
         self.lead = NONE;
         self.role = StateRole::PreCandidate;
@@ -347,7 +347,7 @@ impl Raft {
         let (last, last_term) = self.log.last_id();
         for id in self.tracker.voters.clone() {
             if id == self.id {
-                // The vote for itself counts once it is on disk.
+                // The node's own vote counts once it is durable.
                 self.send(Message { term, ..Message::new(vote_response(kind), id) });
                 continue;
             }
@@ -362,14 +362,14 @@ impl Raft {
         }
     }
 
-    fn poll(&mut self, from: u64, kind: MessageType, yes: bool) -> (usize, usize, VoteResult) {
-        let what = if yes { kind.name().to_owned() } else { format!("{} rejection", kind.name()) };
-        self.info(format!("{:x} received {what} from {from:x} at term {}", self.id, self.term));
-        self.tracker.votes.entry(from).or_insert(yes);
+    fn poll(&mut self, from: u64, kind: MessageType, granted: bool) -> (usize, usize, VoteResult) {
+        let response = if granted { kind.name().to_owned() } else { format!("{} rejection", kind.name()) };
+        self.info(format!("{:x} received {response} from {from:x} at term {}", self.id, self.term));
+        self.tracker.votes.entry(from).or_insert(granted);
         self.tracker.tally()
     }
 
-    /// Applies a simple change of the configuration; what it is afterwards.
+    /// Applies a single-node configuration change and returns the new configuration.
     pub(crate) fn apply_conf_change(&mut self, cc: &ConfChange) -> ConfState {
         let id = cc.node_id;
         let last = self.log.last_index();
@@ -400,7 +400,7 @@ impl Raft {
             if self.maybe_commit() {
                 self.broadcast_append();
             } else {
-                for id in self.others() {
+                for id in self.peer_ids() {
                     self.maybe_send_append(id, false);
                 }
             }
@@ -411,17 +411,17 @@ impl Raft {
         cs
     }
 
-    fn others(&self) -> Vec<u64> {
+    fn peer_ids(&self) -> Vec<u64> {
         self.tracker.progress.keys().copied().filter(|id| *id != self.id).collect()
     }
 
-    /// Forgets the uncommitted size of entries that were applied.
+    /// Releases applied entries from the uncommitted size limit.
     pub(crate) fn reduce_uncommitted_size(&mut self, size: u64) {
         self.uncommitted_size = self.uncommitted_size.saturating_sub(size);
     }
 
-    fn drop_proposal(&self, why: String) -> Result<(), Error> {
-        self.info(why);
+    fn drop_proposal(&self, reason: String) -> Result<(), Error> {
+        self.info(reason);
         Err(Error::ProposalDropped)
     }
 }

@@ -1,52 +1,134 @@
-//! Linearizable reads without a log entry: a read waits until a majority confirmed, by answering a heartbeat that carries
-//! the read's context, that its leader still led when the read arrived (etcd: raft/read_only.go).
+//! ReadIndex: linearizable reads without a log entry (upstream: `read_only.go`; Ongaro's thesis, section
+//! 6.4).
+//!
+//! 1. The leader records its commit index as the read index.
+//! 2. It sends heartbeats tagged with the request's context.
+//! 3. Responses from a quorum prove that no newer leader existed when the request arrived.
+//! 4. The requester gets a [`ReadState`], and serves the read once it has applied that index.
 
+use super::{Raft, ReadState};
+use crate::quorum::{self, VoteResult};
+use crate::{NONE, ReadOnlyOption};
 use bytes::Bytes;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use wire::raftpb::Message;
+use wire::raftpb::{Message, MessageType};
 
-pub(crate) struct ReadStatus {
-    pub(crate) request: Message,
-    /// Commit index when the read arrived: what must be applied before it is answered.
-    pub(crate) index: u64,
-    pub(crate) acks: BTreeSet<u64>,
+impl Raft {
+    /// Handles `MsgReadIndex` on the leader.
+    pub(super) fn read_index(&mut self, m: Message) {
+        if self.tracker.is_singleton() {
+            let committed = self.log.committed;
+            return self.respond_to_read(m, committed);
+        }
+        if !self.committed_in_current_term() {
+            // A new leader's commit index may be stale until it commits an entry of its own term.
+            self.pending_reads.push_back(m);
+            return;
+        }
+        self.confirm_read(m);
+    }
+
+    fn confirm_read(&mut self, m: Message) {
+        let committed = self.log.committed;
+        match self.read_only_option {
+            ReadOnlyOption::Safe => {
+                let ctx = context(&m);
+                self.read_only.add(committed, m);
+                self.read_only.ack(self.id, &ctx);
+                self.broadcast_heartbeat(Some(ctx));
+            }
+            ReadOnlyOption::LeaseBased => self.respond_to_read(m, committed),
+        }
+    }
+
+    /// Counts a heartbeat response, and completes the reads that a quorum has now confirmed.
+    pub(super) fn acknowledge_read(&mut self, m: &Message) {
+        let ctx = m.context.clone().unwrap_or_default();
+        if self.read_only_option != ReadOnlyOption::Safe || ctx.is_empty() {
+            return;
+        }
+        let Some(acks) = self.read_only.ack(m.from, &ctx) else { return };
+        let votes = acks.iter().map(|id| (*id, true)).collect();
+        if quorum::vote_result(&self.tracker.voters, &votes) != VoteResult::Won {
+            return;
+        }
+        for read in self.read_only.advance(&ctx) {
+            self.respond_to_read(read.request, read.index);
+        }
+    }
+
+    /// Starts the reads that were waiting for the leader's first commit.
+    pub(super) fn release_pending_reads(&mut self, committed_before: u64) {
+        assert!(self.log.committed > committed_before);
+        if !self.committed_in_current_term() {
+            return;
+        }
+        for m in core::mem::take(&mut self.pending_reads) {
+            self.confirm_read(m);
+        }
+    }
+
+    fn respond_to_read(&mut self, request: Message, index: u64) {
+        if request.from == NONE || request.from == self.id {
+            self.read_states.push(ReadState { index, context: context(&request) });
+            return;
+        }
+        let to = request.from;
+        self.send(Message {
+            index,
+            entries: request.entries,
+            ..Message::new(MessageType::MsgReadIndexResp, to)
+        });
+    }
+
+    fn committed_in_current_term(&self) -> bool {
+        self.log.term_or_zero(self.log.committed) == self.term
+    }
 }
 
+struct ReadIndexStatus {
+    request: Message,
+    /// The commit index when the request arrived.
+    index: u64,
+    acks: BTreeSet<u64>,
+}
+
+/// Read requests waiting for a heartbeat quorum, in arrival order.
 #[derive(Default)]
-pub(crate) struct ReadOnly {
-    pending: BTreeMap<Bytes, ReadStatus>,
+pub(super) struct ReadOnly {
+    pending: BTreeMap<Bytes, ReadIndexStatus>,
     queue: VecDeque<Bytes>,
 }
 
-/// The context a read request carries.
-pub(crate) fn context(m: &Message) -> Bytes {
+/// Returns the context that identifies a read request.
+pub(super) fn context(m: &Message) -> Bytes {
     m.entries.first().and_then(|e| e.data.clone()).unwrap_or_default()
 }
 
 impl ReadOnly {
-    pub(crate) fn add(&mut self, index: u64, request: Message) {
+    fn add(&mut self, index: u64, request: Message) {
         let ctx = context(&request);
         if self.pending.contains_key(&ctx) {
             return;
         }
-        self.pending.insert(ctx.clone(), ReadStatus { request, index, acks: BTreeSet::new() });
+        self.pending.insert(ctx.clone(), ReadIndexStatus { request, index, acks: BTreeSet::new() });
         self.queue.push_back(ctx);
     }
 
-    /// Notes that `from` confirmed; who has, so far.
-    pub(crate) fn ack(&mut self, from: u64, ctx: &Bytes) -> Option<&BTreeSet<u64>> {
+    /// Records an acknowledgement and returns all nodes that have acknowledged the request.
+    fn ack(&mut self, from: u64, ctx: &Bytes) -> Option<&BTreeSet<u64>> {
         let s = self.pending.get_mut(ctx)?;
         s.acks.insert(from);
         Some(&s.acks)
     }
 
-    /// The read with this context and all before it are confirmed.
-    pub(crate) fn advance(&mut self, ctx: &Bytes) -> Vec<ReadStatus> {
+    /// Removes and returns the request with context `ctx` and all earlier ones.
+    fn advance(&mut self, ctx: &Bytes) -> Vec<ReadIndexStatus> {
         let Some(at) = self.queue.iter().position(|c| c == ctx) else { return Vec::new() };
         self.queue.drain(..=at).filter_map(|c| self.pending.remove(&c)).collect()
     }
 
-    pub(crate) fn last_context(&self) -> Option<Bytes> {
+    pub(super) fn last_context(&self) -> Option<Bytes> {
         self.queue.back().cloned()
     }
 }

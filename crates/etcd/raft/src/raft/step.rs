@@ -1,7 +1,7 @@
-//! What a message does: the rules of the term, votes, and the parts of followers and candidates.
+//! Message handling: term checks, voting, and the follower and candidate roles.
 
-use super::{CAMPAIGN_TRANSFER, Campaign, Raft, ReadState, StateRole, vote_response};
-use crate::{Error, NONE, ReadOnlyOption, quorum::VoteResult, read_only};
+use super::{CAMPAIGN_TRANSFER, Campaign, Raft, ReadState, StateRole, read_index, vote_response};
+use crate::{Error, NONE, ReadOnlyOption, quorum::VoteResult};
 use wire::raftpb::{Message, MessageType, Snapshot};
 
 impl Raft {
@@ -31,7 +31,7 @@ impl Raft {
         }
     }
 
-    /// A message of a later term: usually this member follows. False if the message is to be ignored.
+    /// Handles a higher term, usually by becoming a follower. Returns false if the message must be ignored.
     fn step_higher_term(&mut self, m: &Message) -> bool {
         let kind = m.kind();
         if matches!(kind, MessageType::MsgVote | MessageType::MsgPreVote) {
@@ -51,7 +51,7 @@ impl Raft {
             }
         }
         match kind {
-            // A pre-vote promises nothing, and a granted one carries the future term.
+            // Pre-votes and granted pre-vote responses carry a future term, which must not be adopted.
             MessageType::MsgPreVote => {}
             MessageType::MsgPreVoteResp if !m.reject => {}
             _ => {
@@ -76,8 +76,8 @@ impl Raft {
         if (self.check_quorum || self.pre_vote)
             && matches!(kind, MessageType::MsgHeartbeat | MessageType::MsgApp)
         {
-            // Tells a leader of an earlier term about this one, so that a member which could not win an election while it
-            // was cut off is not stuck.
+            // Make the leader step down. Otherwise a node whose term advanced during a partition could never
+            // rejoin.
             self.send(Message::new(MessageType::MsgAppResp, m.from));
         } else if kind == MessageType::MsgPreVote {
             self.log_vote("rejected", m, "");
@@ -98,11 +98,11 @@ impl Raft {
         }
     }
 
-    fn log_vote(&self, did: &str, m: &Message, tail: &str) {
+    fn log_vote(&self, outcome: &str, m: &Message, tail: &str) {
         let (index, term) = self.log.last_id();
-        let link = if did == "cast" { "for" } else { "from" };
+        let preposition = if outcome == "cast" { "for" } else { "from" };
         self.info(format!(
-            "{:x} [logterm: {term}, index: {index}, vote: {:x}] {did} {} {link} {:x} [logterm: {}, index: {}] at term {}{tail}",
+            "{:x} [logterm: {term}, index: {index}, vote: {:x}] {outcome} {} {preposition} {:x} [logterm: {}, index: {}] at term {}{tail}",
             self.id,
             self.vote,
             m.kind().name(),
@@ -161,9 +161,9 @@ impl Raft {
                 self.id, self.term, self.role, m.from
             )),
             k if k == awaited => {
-                let (yes, no, result) = self.poll(m.from, kind, !m.reject);
+                let (granted, rejected, result) = self.poll(m.from, kind, !m.reject);
                 self.info(format!(
-                    "{:x} has received {yes} {} votes and {no} vote rejections",
+                    "{:x} has received {granted} {} votes and {rejected} vote rejections",
                     self.id,
                     kind.name()
                 ));
@@ -245,7 +245,7 @@ impl Raft {
                     "{:x} [term {}] received MsgTimeoutNow from {:x} and starts an election to get leadership.",
                     self.id, self.term, m.from
                 ));
-                // Without pre-vote: the leader itself asked, so a live leader is no reason to refuse.
+                // Skip the pre-vote: the leader requested this election.
                 self.hup(Campaign::Transfer);
             }
             MessageType::MsgReadIndex => {
@@ -261,7 +261,7 @@ impl Raft {
             }
             MessageType::MsgReadIndexResp => {
                 if m.entries.len() == 1 {
-                    self.read_states.push(ReadState { index: m.index, context: read_only::context(&m) });
+                    self.read_states.push(ReadState { index: m.index, context: read_index::context(&m) });
                 } else {
                     (self.logger)(
                         "ERROR",
@@ -296,7 +296,7 @@ impl Raft {
             m.index,
             m.from
         ));
-        // The largest index at which the two logs can still agree, so that the leader need not go back one by one.
+        // Hint at the highest index that could match, so that the leader need not probe entry by entry.
         let (hint, hint_term) =
             self.log.find_conflict_by_term(m.index.min(self.log.last_index()), m.log_term);
         self.send(Message {
@@ -320,16 +320,17 @@ impl Raft {
         let snapshot = m.snapshot.unwrap_or_default();
         let (index, term) = (snapshot.metadata.index, snapshot.metadata.term);
         let restored = self.restore(snapshot);
-        let did = if restored { "restored" } else { "ignored" };
+        let outcome = if restored { "restored" } else { "ignored" };
         self.info(format!(
-            "{:x} [commit: {}] {did} snapshot [index: {index}, term: {term}]",
+            "{:x} [commit: {}] {outcome} snapshot [index: {index}, term: {term}]",
             self.id, self.log.committed
         ));
         let index = if restored { self.log.last_index() } else { self.log.committed };
         self.send(Message { index, ..Message::new(MessageType::MsgAppResp, m.from) });
     }
 
-    /// Takes over a snapshot, unless everything in it is here.
+    /// Restores a snapshot. Returns false if the log already covers it or this node is not in its
+    /// configuration.
     fn restore(&mut self, snapshot: Snapshot) -> bool {
         let meta = snapshot.metadata.clone();
         if meta.index <= self.log.committed {
