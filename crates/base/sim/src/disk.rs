@@ -1,10 +1,10 @@
-//! Disks: files whose unsynced end may be lost or torn when the process that wrote them crashes.
+//! Simulated disks, which can lose or tear unsynced writes in a crash.
 //!
-//! A file is a rope of shared byte slices, so a value written to three members' disks is held once in memory.
+//! A file is a list of shared byte slices, so a value written by three members is stored in memory once.
 //!
 //! ```text
-//!   append ──▶ │ synced ........... │ unsynced ... │        fsync moves the bar to the end
-//!   crash  ──▶ │ synced ........... │ a torn part of it, by the seed: none, some bytes, or all
+//!   append ──▶ │ synced │ unsynced │     fsync moves the boundary to the end
+//!   crash  ──▶ │ synced │ unsy           a random prefix of the unsynced bytes survives
 //! ```
 
 use crate::{Latency, Sim};
@@ -16,7 +16,6 @@ use std::rc::Rc;
 #[derive(Clone, Default)]
 pub(crate) struct DiskState {
     files: BTreeMap<String, File>,
-    fsyncs: u64,
     changes: u64,
 }
 
@@ -28,7 +27,7 @@ struct File {
 }
 
 impl File {
-    fn keep(&mut self, len: u64) {
+    fn truncate(&mut self, len: u64) {
         while self.len > len {
             let Some(last) = self.parts.pop() else { break };
             let before = self.len - last.len() as u64;
@@ -52,7 +51,7 @@ pub struct Disk {
 }
 
 impl Sim {
-    /// How often a file of any disk was written, cut or removed.
+    /// Returns the number of modifications to all disks, for detecting changes.
     pub fn disk_changes(&self) -> u64 {
         self.0.disks.borrow().values().map(|disk| disk.borrow().changes).sum()
     }
@@ -73,7 +72,7 @@ impl Disk {
         self.with(f)
     }
 
-    /// Appends `data` to `file`, making it if need be. Durable only after [`Disk::fsync`].
+    /// Appends `data` to `file`, creating it if necessary. The data is durable only after [`Disk::fsync`].
     pub fn append(&self, file: &str, data: Bytes) {
         if data.is_empty() {
             return;
@@ -85,26 +84,25 @@ impl Disk {
         });
     }
 
-    /// Replaces the whole of `file` at once and durably (write to a temporary file, fsync, rename).
+    /// Replaces `file` atomically and durably, like renaming a synced temporary file.
     pub fn replace(&self, file: &str, data: Bytes) {
         let len = data.len() as u64;
         let parts = if data.is_empty() { Vec::new() } else { vec![data] };
         self.change(|d| d.files.insert(file.to_owned(), File { parts, len, synced: len }));
     }
 
-    /// Makes everything appended to `file` so far durable. Takes the disk's fsync latency.
+    /// Makes the data appended so far durable, after the fsync latency.
     pub async fn fsync(&self, file: &str) {
         let upto = self.len(file);
         self.sim.sleep(self.sim.with_latencies(|l| l.of(Latency::Fsync))).await;
         self.with(|d| {
-            d.fsyncs += 1;
             if let Some(f) = d.files.get_mut(file) {
                 f.synced = f.synced.max(upto.min(f.len));
             }
         });
     }
 
-    /// The bytes of `file`; empty if there is none.
+    /// Reads `file`. A missing file is empty.
     pub fn read(&self, file: &str) -> Bytes {
         self.with(|d| {
             let Some(f) = d.files.get(file) else { return Bytes::new() };
@@ -120,21 +118,21 @@ impl Disk {
         })
     }
 
-    /// Length of `file` in bytes; 0 if there is none.
+    /// Returns the size of `file` in bytes, or 0 if it is missing.
     pub fn len(&self, file: &str) -> u64 {
         self.with(|d| d.files.get(file).map_or(0, |f| f.len))
     }
 
-    /// Whether the disk holds no file.
+    /// Returns whether the disk has no files.
     pub fn is_empty(&self) -> bool {
         self.with(|d| d.files.is_empty())
     }
 
-    /// Cuts `file` to its first `len` bytes.
+    /// Truncates `file` to at most `len` bytes.
     pub fn truncate(&self, file: &str, len: u64) {
         self.change(|d| {
             if let Some(f) = d.files.get_mut(file) {
-                f.keep(len);
+                f.truncate(len);
             }
         });
     }
@@ -144,21 +142,16 @@ impl Disk {
         self.change(|d| d.files.remove(file));
     }
 
-    /// Names of the files, in order.
+    /// Returns the sorted file names.
     pub fn list(&self) -> Vec<String> {
         self.with(|d| d.files.keys().cloned().collect())
-    }
-
-    /// How many fsyncs were done.
-    pub fn fsyncs(&self) -> u64 {
-        self.with(|d| d.fsyncs)
     }
 
     pub(crate) fn sync_all(&self) {
         self.with(|d| d.files.values_mut().for_each(|f| f.synced = f.len));
     }
 
-    /// What a power cut leaves: of each file's unsynced end nothing, a part, or all, by the disk's random stream.
+    /// Simulates a power failure: each file keeps none, some or all of its unsynced bytes.
     pub(crate) fn crash(&self) {
         let rng = self.sim.rng(&format!("disk/{}", self.name));
         self.change(|d| {
@@ -170,19 +163,19 @@ impl Disk {
                         1 => rng.below(unsynced),
                         _ => unsynced,
                     };
-                    f.keep(f.synced + kept);
+                    f.truncate(f.synced + kept);
                     f.synced = f.len;
                 }
             }
         });
     }
 
-    /// Every file with the slices that it is made of, durable or not, for saving a world. Nothing is copied.
+    /// Returns all files, including unsynced data, without copying their contents.
     pub fn export(&self) -> Vec<(String, Vec<Bytes>)> {
         self.with(|d| d.files.iter().map(|(name, f)| (name.clone(), f.parts.clone())).collect())
     }
 
-    /// Replaces the disk's content by saved files, all durable.
+    /// Replaces the disk's contents with exported files, which become durable.
     pub fn import(&self, files: Vec<(String, Vec<Bytes>)>) {
         let file = |(name, parts): (String, Vec<Bytes>)| {
             let len = parts.iter().map(|part| part.len() as u64).sum();

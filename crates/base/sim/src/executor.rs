@@ -1,4 +1,4 @@
-//! The deterministic executor: tasks, timers and the step that moves the world by one event.
+//! The deterministic executor for tasks and timers.
 
 use crate::process::{ProcId, ProcState};
 use crate::{
@@ -16,7 +16,7 @@ use std::task::Wake;
 
 pub(crate) type LocalFuture = Pin<Box<dyn Future<Output = ()>>>;
 
-/// A task's place in the table and the generation of that place.
+/// A slot in the task table. The generation distinguishes reuses of the slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct TaskId {
     index: u32,
@@ -30,18 +30,17 @@ struct Slot {
 
 struct TaskState {
     proc: ProcId,
-    /// Taken out while it is being polled.
+    /// `None` while the task is being polled.
     future: Option<LocalFuture>,
     waker: Waker,
 }
 
-/// What a timer does when it fires.
-enum Alarm {
+enum TimerAction {
     Wake(Waker),
     Call(Box<dyn FnOnce(&Sim)>),
 }
 
-/// Wakes a task by pushing its id onto the ready queue, once until it is polled.
+/// Pushes a task onto the ready queue, at most once between polls.
 struct TaskWaker {
     id: TaskId,
     queued: std::sync::atomic::AtomicBool,
@@ -69,7 +68,7 @@ pub(crate) struct Inner {
     tasks: RefCell<Vec<Slot>>,
     free: RefCell<Vec<u32>>,
     ready: Arc<Mutex<VecDeque<Arc<TaskWaker>>>>,
-    timers: RefCell<BTreeMap<(Time, u64), Alarm>>,
+    timers: RefCell<BTreeMap<(Time, u64), TimerAction>>,
     rngs: RefCell<BTreeMap<String, Rng>>,
     pub(crate) procs: RefCell<Vec<ProcState>>,
     pub(crate) parked: RefCell<BTreeMap<ProcId, Vec<Waker>>>,
@@ -80,12 +79,12 @@ pub(crate) struct Inner {
     stop: Cell<bool>,
 }
 
-/// A handle to the simulated machine. Clones are cheap and refer to the same machine.
+/// A handle to the simulation. Clones are cheap and share all state.
 #[derive(Clone)]
 pub struct Sim(pub(crate) Rc<Inner>);
 
 impl Sim {
-    /// A machine whose randomness comes from `seed`, at virtual time 0, with nothing running.
+    /// Creates an empty simulation at virtual time 0. All randomness derives from `seed`.
     pub fn new(seed: u64) -> Sim {
         Sim(Rc::new(Inner {
             seed,
@@ -107,27 +106,27 @@ impl Sim {
         }))
     }
 
-    /// The seed this machine was made with.
+    /// Returns the seed.
     pub fn seed(&self) -> u64 {
         self.0.seed
     }
 
-    /// The present moment of virtual time.
+    /// Returns the current virtual time.
     pub fn now(&self) -> Time {
         self.0.now.get()
     }
 
-    /// The wall clock: nanoseconds since the Unix epoch.
+    /// Returns the simulated wall-clock time in nanoseconds since the Unix epoch.
     pub fn unix_nanos(&self) -> i64 {
         self.now().unix_nanos()
     }
 
-    /// Index of the event that ran last; 0 before the first.
+    /// Returns the index of the last event, or 0 before the first.
     pub fn event(&self) -> u64 {
         self.0.event.get()
     }
 
-    /// The random stream of `component`. Asking twice continues the same stream.
+    /// Returns the random stream of `component`. Repeated calls continue the same stream.
     pub fn rng(&self, component: &str) -> Rng {
         let mut rngs = self.0.rngs.borrow_mut();
         if let Some(r) = rngs.get(component) {
@@ -138,22 +137,22 @@ impl Sim {
         r
     }
 
-    /// The process called `name`, made (alive, with nothing running) if there is none yet.
+    /// Returns the named process, creating it if necessary.
     pub fn process(&self, name: &str) -> Process {
         Process::named(self, name)
     }
 
-    /// The disk called `name`, made empty if there is none yet. A process's own disk bears its name.
+    /// Returns the named disk, creating it if necessary. A process owns the disk with its name.
     pub fn disk(&self, name: &str) -> Disk {
         Disk::named(self, name)
     }
 
-    /// The network.
+    /// Returns the network.
     pub fn net(&self) -> Net {
         Net(self.clone())
     }
 
-    /// What requests did at every stage: to record, to read, to stop at.
+    /// Returns the trace recorder, which also manages breakpoints and holds.
     pub fn trace(&self) -> Trace {
         Trace(self.clone())
     }
@@ -167,22 +166,22 @@ impl Sim {
         f(&self.0.latencies.borrow())
     }
 
-    /// Completes after `d` of virtual time; a zero `d` still gives every ready task a turn first.
+    /// Waits for `d` of virtual time. Even a zero duration lets all ready tasks run first.
     pub fn sleep(&self, d: Duration) -> Sleep {
         self.sleep_until(self.now() + d)
     }
 
-    /// Completes at `t`; at once (after one turn of the queue) if `t` is past.
+    /// Waits until `t`. A time in the past behaves like a zero sleep.
     pub fn sleep_until(&self, t: Time) -> Sleep {
         Sleep { sim: self.clone(), at: t, key: None }
     }
 
-    /// Lets every task that is ready now run before going on.
+    /// Yields to the tasks that are currently ready.
     pub fn yield_now(&self) -> Yield {
         Yield(false)
     }
 
-    /// `f`'s output, or [`Elapsed`] if it takes `d` or longer. `f` is dropped then.
+    /// Awaits `f` for at most `d`. On timeout, drops `f` and returns [`Elapsed`].
     pub async fn timeout<F: Future>(&self, d: Duration, f: F) -> Result<F::Output, Elapsed> {
         let mut f = core::pin::pin!(f);
         let mut sleep = core::pin::pin!(self.sleep(d));
@@ -195,10 +194,10 @@ impl Sim {
         .await
     }
 
-    /// Runs `f` when the clock reaches `at`, as an event of its own.
+    /// Schedules `f` as a separate event at time `at`.
     pub(crate) fn call_at(&self, at: Time, f: impl FnOnce(&Sim) + 'static) {
         let key = (at.max(self.now()), self.next_sequence());
-        self.0.timers.borrow_mut().insert(key, Alarm::Call(Box::new(f)));
+        self.0.timers.borrow_mut().insert(key, TimerAction::Call(Box::new(f)));
     }
 
     pub(crate) fn next_sequence(&self) -> u64 {
@@ -222,7 +221,7 @@ impl Sim {
         id
     }
 
-    /// Ends a task; its future is dropped now, or after its present poll.
+    /// Drops a task's future, immediately or after its current poll.
     pub(crate) fn abort(&self, id: TaskId) {
         let task = {
             let mut tasks = self.0.tasks.borrow_mut();
@@ -237,7 +236,6 @@ impl Sim {
         drop(task);
     }
 
-    /// Ends every task of `proc`.
     pub(crate) fn abort_all(&self, proc: ProcId) {
         let ids: Vec<TaskId> = {
             let tasks = self.0.tasks.borrow();
@@ -252,7 +250,7 @@ impl Sim {
         }
     }
 
-    /// Runs one event. False if there is nothing left to do: no task is ready and no timer is set.
+    /// Runs one event. Returns false if the simulation is idle: no task is ready and no timer is set.
     pub fn step(&self) -> bool {
         loop {
             let next = lock(&self.0.ready).pop_front();
@@ -264,11 +262,11 @@ impl Sim {
                 continue;
             }
             let first = self.0.timers.borrow_mut().pop_first();
-            let Some(((at, _), alarm)) = first else { return false };
+            let Some(((at, _), action)) = first else { return false };
             self.0.now.set(at.max(self.now()));
-            match alarm {
-                Alarm::Wake(w) => w.wake(),
-                Alarm::Call(f) => {
+            match action {
+                TimerAction::Wake(w) => w.wake(),
+                TimerAction::Call(f) => {
                     self.count_event();
                     f(self);
                     return true;
@@ -277,7 +275,7 @@ impl Sim {
         }
     }
 
-    /// Polls a task once. False if it is gone or its process is paused, which is no event.
+    /// Polls a task once. Returns false, counting no event, if the task has ended or its process is paused.
     fn poll_task(&self, id: TaskId) -> bool {
         let taken = {
             let mut tasks = self.0.tasks.borrow_mut();
@@ -320,7 +318,7 @@ impl Sim {
         self.0.event.set(self.0.event.get() + 1);
     }
 
-    /// Runs up to `n` events; fewer if nothing is left or a stop was requested. How many ran.
+    /// Runs up to `n` events, stopping early when idle or on request. Returns the number of events run.
     pub fn run(&self, n: u64) -> u64 {
         let mut ran = 0;
         while ran < n && !self.stop_requested() && self.step() {
@@ -329,10 +327,10 @@ impl Sim {
         ran
     }
 
-    /// Runs while `go_on` says so and something is left to do. How many events ran.
-    pub fn run_while(&self, mut go_on: impl FnMut(&Sim) -> bool) -> u64 {
+    /// Runs until `condition` returns false or the simulation is idle. Returns the number of events run.
+    pub fn run_while(&self, mut condition: impl FnMut(&Sim) -> bool) -> u64 {
         let mut ran = 0;
-        while go_on(self) && self.step() {
+        while condition(self) && self.step() {
             ran += 1;
         }
         ran
@@ -348,7 +346,7 @@ impl Sim {
         ran
     }
 
-    /// Runs until `future` completes; `None` if the world came to rest first.
+    /// Runs until `future` completes. Returns `None` if the simulation becomes idle first.
     pub fn block_on<T: 'static>(&self, future: impl Future<Output = T> + 'static) -> Option<T> {
         let out = Rc::new(RefCell::new(None));
         let slot = out.clone();
@@ -360,7 +358,7 @@ impl Sim {
         out.borrow_mut().take()
     }
 
-    /// When the next event happens: now if a task is ready, else at the first timer; `None` if the world is at rest.
+    /// Returns the time of the next event, or `None` if the simulation is idle.
     pub fn next_event_at(&self) -> Option<Time> {
         if !lock(&self.0.ready).is_empty() {
             return Some(self.now());
@@ -368,28 +366,28 @@ impl Sim {
         self.0.timers.borrow().first_key_value().map(|((at, _), _)| *at)
     }
 
-    /// Asks [`Sim::run`] to return after the present event (a breakpoint was reached).
+    /// Makes [`Sim::run`] return after the current event. Used by breakpoints.
     pub fn request_stop(&self) {
         self.0.stop.set(true);
     }
 
-    /// Whether a stop was requested since the last [`Sim::clear_stop`].
+    /// Returns whether a stop was requested since the last [`Sim::clear_stop`].
     pub fn stop_requested(&self) -> bool {
         self.0.stop.get()
     }
 
-    /// Forgets a requested stop, so that [`Sim::run`] goes on.
+    /// Clears the stop request, so that [`Sim::run`] can continue.
     pub fn clear_stop(&self) {
         self.0.stop.set(false);
     }
 }
 
-/// The time given to [`Sim::timeout`] passed first.
+/// The error returned when a [`Sim::timeout`] expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("deadline has elapsed")]
 pub struct Elapsed;
 
-/// Future of [`Sim::sleep`].
+/// The future returned by [`Sim::sleep`].
 pub struct Sleep {
     sim: Sim,
     at: Time,
@@ -403,9 +401,9 @@ impl Future for Sleep {
             Some(key) => {
                 let mut timers = self.sim.0.timers.borrow_mut();
                 match timers.get_mut(&key) {
-                    Some(Alarm::Wake(waker)) if waker.will_wake(cx.waker()) => Poll::Pending,
-                    Some(alarm) => {
-                        *alarm = Alarm::Wake(cx.waker().clone());
+                    Some(TimerAction::Wake(waker)) if waker.will_wake(cx.waker()) => Poll::Pending,
+                    Some(action) => {
+                        *action = TimerAction::Wake(cx.waker().clone());
                         Poll::Pending
                     }
                     None => Poll::Ready(()),
@@ -413,7 +411,7 @@ impl Future for Sleep {
             }
             None => {
                 let key = (self.at.max(self.sim.now()), self.sim.next_sequence());
-                self.sim.0.timers.borrow_mut().insert(key, Alarm::Wake(cx.waker().clone()));
+                self.sim.0.timers.borrow_mut().insert(key, TimerAction::Wake(cx.waker().clone()));
                 self.key = Some(key);
                 Poll::Pending
             }
@@ -429,7 +427,7 @@ impl Drop for Sleep {
     }
 }
 
-/// Future of [`Sim::yield_now`].
+/// The future returned by [`Sim::yield_now`].
 pub struct Yield(bool);
 
 impl Future for Yield {

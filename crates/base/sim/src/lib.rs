@@ -1,19 +1,18 @@
-//! The simulated machine under the world: one clock, one executor, seeded randomness, a network, disks and a trace.
+//! Deterministic simulation: virtual clock, executor, seeded randomness, network, disks and trace recorder.
 //!
-//! A world is a pure function of its seed, its configuration and its inputs. That holds because everything that could
-//! differ between two runs lives here and nowhere else:
+//! A run is a pure function of its seed, configuration and inputs, because this crate is the only source of
+//! time, randomness and I/O.
 //!
 //! ```text
-//!              ready queue (FIFO)        timers (time, sequence)
-//!   step():  ── poll the first task ──▶ … empty? … ── advance the clock to the first timer, fire it
+//!   step() ──▶ is a task ready? ── yes ──▶ poll the first one (FIFO)
+//!                     └─────────── no ───▶ advance the clock to the earliest timer and fire it
 //! ```
 //!
-//! One `step` is one *event*: a task polled once, or a timer fired. Events are numbered from 1, and an input enters the
-//! world between two events, so "the same inputs at the same event indexes" is a complete description of a run.
-//! Time moves only when nothing is ready; an hour of sleeping costs nothing.
+//! Each [`Sim::step`] runs one *event*: a task poll or a timer callback. Events are numbered from 1 and
+//! inputs enter between them, so the inputs and their event indexes are enough to replay a run. The clock
+//! advances only when no task is ready, so sleeping takes no real time.
 //!
-//! Futures run on one thread and need not be `Send`. Wakers only push a task id onto the ready queue, so the order of
-//! polling is the order of waking.
+//! Futures run on one thread and need not be `Send`. Tasks are polled in the order in which they were woken.
 
 #![warn(missing_docs)]
 

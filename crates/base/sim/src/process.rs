@@ -1,4 +1,4 @@
-//! Processes: owners of tasks and connections, which can be paused, crash and start again.
+//! Simulated processes, which own tasks and connections and can be paused, crashed and restarted.
 
 use crate::Sim;
 use crate::executor::TaskId;
@@ -8,7 +8,7 @@ use core::task::{Context, Poll};
 use futures::channel::oneshot;
 use std::rc::Rc;
 
-/// Index of a process in the machine's table.
+/// An index into the process table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct ProcId(pub(crate) u32);
 
@@ -19,7 +19,7 @@ pub(crate) struct ProcState {
     pub(crate) starts: u32,
 }
 
-/// A process of the world: an etcd member, the API server, a terminal. Clones refer to the same process.
+/// A handle to a process, such as an etcd member, the API server or a terminal.
 #[derive(Clone)]
 pub struct Process {
     sim: Sim,
@@ -35,33 +35,37 @@ impl Process {
             procs.len() - 1
         });
         let name = procs[index].name.clone();
-        Process { sim: sim.clone(), id: ProcId(u32::try_from(index).expect("few processes")), name }
+        Process {
+            sim: sim.clone(),
+            id: ProcId(u32::try_from(index).expect("fewer than 2^32 processes")),
+            name,
+        }
     }
 
-    /// The process's name, which is also the name of its host on the network and of its disk.
+    /// Returns the process name, which is also its host name and disk name.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// The machine it runs on.
+    /// Returns the simulation that runs this process.
     pub fn sim(&self) -> &Sim {
         &self.sim
     }
 
-    /// Starts a task. Dropping the returned [`Task`] lets it go on.
+    /// Spawns a task. Dropping the returned [`Task`] detaches it.
     pub fn spawn<T: 'static>(&self, future: impl Future<Output = T> + 'static) -> Task<T> {
         let (tx, rx) = oneshot::channel();
         let id = self.sim.spawn_in(
             self.id,
             Box::pin(async move {
-                let _ = tx.send(future.await); // nobody may be waiting
+                let _ = tx.send(future.await); // the task may be detached
             }),
         );
         Task { sim: self.sim.clone(), id, rx }
     }
 
-    /// Kills the process at once: its tasks are dropped, its connections break, its listeners and inboxes close, and its
-    /// disk loses (or keeps a torn part of) what was not synced.
+    /// Kills the process: drops its tasks and closes its connections, listeners and inboxes. Unsynced disk
+    /// writes may be lost or torn.
     pub fn crash(&self) {
         {
             let mut procs = self.sim.0.procs.borrow_mut();
@@ -77,13 +81,13 @@ impl Process {
         self.sim.disk(&self.name).crash();
     }
 
-    /// Ends the process in order: as [`Process::crash`], but its disk keeps everything.
+    /// Syncs the process's disk, then kills it like [`Process::crash`].
     pub fn stop(&self) {
         self.sim.disk(&self.name).sync_all();
         self.crash();
     }
 
-    /// Marks a crashed process as running again; what it runs is spawned by its owner.
+    /// Marks a crashed process as running. The caller spawns its tasks again.
     pub fn restart(&self) {
         let mut procs = self.sim.0.procs.borrow_mut();
         let p = &mut procs[self.id.0 as usize];
@@ -93,7 +97,7 @@ impl Process {
         }
     }
 
-    /// Freezes the process: its tasks get no turns, messages to it wait, its clock seems to stand still to it.
+    /// Suspends the process like `SIGSTOP`: its tasks are not polled, and incoming messages queue up.
     pub fn pause(&self) {
         self.sim.0.procs.borrow_mut()[self.id.0 as usize].paused = true;
     }
@@ -107,23 +111,23 @@ impl Process {
         }
     }
 
-    /// False from a crash until the next restart.
+    /// Returns false between a crash and the next restart.
     pub fn alive(&self) -> bool {
         self.sim.0.procs.borrow()[self.id.0 as usize].alive
     }
 
-    /// Whether it is frozen by [`Process::pause`].
+    /// Returns whether the process is paused.
     pub fn paused(&self) -> bool {
         self.sim.0.procs.borrow()[self.id.0 as usize].paused
     }
 
-    /// How many times it was started: 1 for a process that never crashed.
+    /// Returns the number of starts, including the first.
     pub fn starts(&self) -> u32 {
         self.sim.0.procs.borrow()[self.id.0 as usize].starts
     }
 }
 
-/// A running task. As a future it gives the task's output, or `None` if the task was ended before it finished.
+/// A task handle. Awaiting it yields the task's output, or `None` if the task was aborted.
 pub struct Task<T> {
     sim: Sim,
     id: TaskId,
@@ -131,7 +135,7 @@ pub struct Task<T> {
 }
 
 impl<T> Task<T> {
-    /// Ends the task; its future is dropped.
+    /// Aborts the task by dropping its future.
     pub fn abort(&self) {
         self.sim.abort(self.id);
     }

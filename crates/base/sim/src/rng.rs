@@ -1,7 +1,7 @@
-//! Seeded randomness, one independent stream per component.
+//! Seeded randomness, with an independent stream per component.
 //!
-//! A component names its stream (`"raft/m1"`, `"seal/iv"`); the stream depends on the world's seed and that name only, so
-//! one component drawing more numbers never changes what another one gets.
+//! A stream depends only on the seed and its name (such as `"raft/m1"`), so draws by one component never
+//! affect another.
 
 use rand_chacha::ChaCha8Rng;
 use rand_core::{Rng as _, SeedableRng};
@@ -13,7 +13,7 @@ use std::rc::Rc;
 pub struct Rng(Rc<RefCell<ChaCha8Rng>>);
 
 impl Rng {
-    /// The stream of `component` in a world of `seed`.
+    /// Creates the stream for `component` under `seed`.
     pub fn new(seed: u64, component: &str) -> Rng {
         let mut key = [0u8; 32];
         key[..8].copy_from_slice(&seed.to_le_bytes());
@@ -22,17 +22,17 @@ impl Rng {
         Rng(Rc::new(RefCell::new(ChaCha8Rng::from_seed(key))))
     }
 
-    /// The next 32 random bits.
+    /// Returns 32 random bits.
     pub fn next_u32(&self) -> u32 {
         self.0.borrow_mut().next_u32()
     }
 
-    /// The next 64 random bits.
+    /// Returns 64 random bits.
     pub fn next_u64(&self) -> u64 {
         self.0.borrow_mut().next_u64()
     }
 
-    /// A number in `0..n` (0 when `n` is 0). Unbiased: draws that fall into the last, incomplete run of `n` are repeated.
+    /// Returns a uniform number in `0..n` by rejection sampling, or 0 if `n` is 0.
     pub fn below(&self, n: u64) -> u64 {
         if n < 2 {
             return 0;
@@ -46,7 +46,7 @@ impl Rng {
         }
     }
 
-    /// True with probability `millionths` / 1,000,000.
+    /// Returns true with probability `millionths` / 1,000,000.
     pub fn chance(&self, millionths: u32) -> bool {
         millionths > 0 && self.below(1_000_000) < u64::from(millionths)
     }
@@ -57,7 +57,7 @@ impl Rng {
     }
 }
 
-/// FNV-1a, 64 bit, from a chosen offset basis.
+/// Computes 64-bit FNV-1a with the given offset basis.
 fn fnv1a(data: &[u8], basis: u64) -> u64 {
     data.iter().fold(basis, |h, b| (h ^ u64::from(*b)).wrapping_mul(0x0000_0100_0000_01b3))
 }

@@ -3,14 +3,14 @@ use bytes::Bytes;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-fn notes() -> Rc<RefCell<Vec<String>>> {
+fn event_log() -> Rc<RefCell<Vec<String>>> {
     Rc::default()
 }
 
 #[test]
 fn time_moves_only_when_nothing_is_ready() {
     let sim = Sim::new(1);
-    let log = notes();
+    let log = event_log();
     for (name, ms) in [("late", 20), ("early", 10), ("first", 0)] {
         let (s, log) = (sim.clone(), log.clone());
         sim.process("p").spawn(async move {
@@ -33,7 +33,7 @@ fn an_hour_of_sleeping_takes_two_events() {
 }
 
 #[test]
-fn a_component_gets_the_same_numbers_whatever_others_draw() {
+fn random_streams_are_independent() {
     let (a, b) = (Sim::new(7), Sim::new(7));
     b.rng("other").next_u64();
     assert_eq!(a.rng("raft/m1").next_u64(), b.rng("raft/m1").next_u64());
@@ -46,7 +46,7 @@ fn a_stream_keeps_order_and_ends_with_a_crash() {
     let sim = Sim::new(1);
     let (server, client) = (sim.process("server"), sim.process("client"));
     let listener = sim.net().listen(&server, "127.0.0.1:1");
-    let log = notes();
+    let log = event_log();
     {
         let log = log.clone();
         server.spawn(async move {
@@ -73,12 +73,12 @@ fn a_stream_keeps_order_and_ends_with_a_crash() {
 }
 
 #[test]
-fn a_cut_delays_a_stream_and_loses_a_message() {
+fn partition_delays_streams_and_drops_packets() {
     let sim = Sim::new(1);
     let (m1, m2) = (sim.process("m1"), sim.process("m2"));
     let listener = sim.net().listen(&m2, "m2:1");
     let inbox = sim.net().bind(&m2, "m2");
-    let log = notes();
+    let log = event_log();
     let (l, s) = (log.clone(), sim.clone());
     m2.spawn(async move {
         let c = listener.accept().await.unwrap();
@@ -108,7 +108,7 @@ fn a_cut_delays_a_stream_and_loses_a_message() {
 }
 
 #[test]
-fn held_messages_are_delivered_dropped_or_doubled_by_hand() {
+fn held_packets_can_be_delivered_dropped_or_duplicated() {
     let sim = Sim::new(1);
     let inbox = sim.net().bind(&sim.process("m2"), "m2");
     let rule = HoldRule { from: "m1".into(), to: "m2".into(), kind: "MsgApp".into() };
@@ -132,7 +132,7 @@ fn held_messages_are_delivered_dropped_or_doubled_by_hand() {
 }
 
 #[test]
-fn a_crash_keeps_what_was_synced_and_at_most_a_prefix_of_the_rest() {
+fn crash_keeps_synced_data_and_a_prefix_of_the_rest() {
     let mut kept = std::collections::BTreeSet::new();
     for seed in 0..60 {
         let sim = Sim::new(seed);
@@ -155,10 +155,10 @@ fn a_crash_keeps_what_was_synced_and_at_most_a_prefix_of_the_rest() {
 }
 
 #[test]
-fn a_paused_process_gets_no_turns_and_then_catches_up() {
+fn paused_process_is_not_polled_until_resumed() {
     let sim = Sim::new(1);
     let p = sim.process("m1");
-    let log = notes();
+    let log = event_log();
     let (s, l) = (sim.clone(), log.clone());
     p.spawn(async move {
         for _ in 0..3 {
@@ -177,7 +177,7 @@ fn a_paused_process_gets_no_turns_and_then_catches_up() {
 #[test]
 fn a_breakpoint_stops_the_world_and_a_hold_stops_one_request() {
     let sim = Sim::new(1);
-    let log = notes();
+    let log = event_log();
     let ids: Vec<Ctx> = ["one", "two"].iter().map(|t| sim.trace().begin(t, "kubectl")).collect();
     for (ctx, name) in ids.iter().copied().zip(["one", "two"]) {
         let (s, log) = (sim.clone(), log.clone());
@@ -206,7 +206,7 @@ fn a_breakpoint_stops_the_world_and_a_hold_stops_one_request() {
 }
 
 #[test]
-fn a_timeout_drops_what_it_waited_for() {
+fn timeout_drops_the_future() {
     let sim = Sim::new(1);
     let s = sim.clone();
     let out = sim.block_on(async move {

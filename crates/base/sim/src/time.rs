@@ -1,26 +1,26 @@
-//! Virtual time: nanoseconds since the world's start.
+//! Virtual time.
 
 use core::fmt;
 use core::ops::{Add, Sub};
 use core::time::Duration;
 
-/// Unix time, in nanoseconds, at which every world starts: 2026-01-01T00:00:00Z.
+/// The Unix time in nanoseconds at which every simulation starts: 2026-01-01T00:00:00Z.
 pub const EPOCH_UNIX_NANOS: i64 = 1_767_225_600_000_000_000;
 
-/// A point of virtual time: nanoseconds since the world's start.
+/// An instant of virtual time, in nanoseconds since the start of the simulation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Time(pub u64);
 
 impl Time {
-    /// The world's start.
+    /// The start of the simulation.
     pub const ZERO: Time = Time(0);
 
-    /// The same moment on the wall clock, in nanoseconds since the Unix epoch.
+    /// Converts to nanoseconds since the Unix epoch.
     pub fn unix_nanos(self) -> i64 {
         EPOCH_UNIX_NANOS.saturating_add_unsigned(self.0)
     }
 
-    /// Time passed since `earlier`; zero if `earlier` is later.
+    /// Returns the time elapsed since `earlier`, saturating at zero.
     pub fn since(self, earlier: Time) -> Duration {
         Duration::from_nanos(self.0.saturating_sub(earlier.0))
     }
@@ -41,7 +41,7 @@ impl Sub<Time> for Time {
 }
 
 impl fmt::Display for Time {
-    /// `HH:MM:SS.mmmuuu`, the clock of the page.
+    /// Formats as `HH:MM:SS.ffffff`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let us = self.0 / 1_000;
         let (s, us) = (us / 1_000_000, us % 1_000_000);

@@ -1,10 +1,10 @@
-//! The network between processes: links with faults, ordered streams and single messages.
+//! The simulated network, with fault injection. It has two transports:
 //!
-//! Two ways to talk, as in life:
-//! * a [`Conn`] is an ordered, reliable stream with message boundaries (gRPC, HTTP). A cut link delays it; a crash breaks it.
-//! * a [`Packet`] is one message between two members (Raft). A cut or lossy link loses it; it can be duplicated, late, held.
+//! - A [`Conn`] is a reliable, ordered stream of frames, for gRPC and HTTP. A partition delays it and a crash
+//!   closes it.
+//! - A [`Packet`] is a datagram, for Raft. It can be lost, duplicated, reordered or held.
 //!
-//! A link is a pair of process names in one direction. Every rule on links is an input of the world.
+//! Faults are configured per *link*: one direction between two named processes.
 
 mod packet;
 mod stream;
@@ -16,24 +16,24 @@ use crate::{Latency, Process, Sim};
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-/// The state of one direction of a link.
+/// The faults injected into a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LinkState {
-    /// Nothing passes.
+    /// Whether the link is partitioned.
     pub cut: bool,
-    /// Added to the link's own latency.
+    /// Extra latency.
     pub delay: Duration,
-    /// Messages lost, in millionths (streams are not affected: their transport repeats).
+    /// Packet loss in parts per million. Streams are unaffected, as if they retransmitted.
     pub loss: u32,
-    /// Messages delivered twice, in millionths.
+    /// Packet duplication in parts per million.
     pub duplicate: u32,
-    /// Messages that may overtake earlier ones, in millionths.
+    /// Packet reordering in parts per million. Affected packets take five times as long.
     pub reorder: u32,
 }
 
 #[derive(Default)]
 pub(crate) struct NetState {
-    /// Links whose state is not the default, by sender and receiver.
+    /// Links with faults, by sender and receiver.
     links: BTreeMap<String, BTreeMap<String, LinkState>>,
     streams: stream::Streams,
     packets: packet::Packets,
@@ -44,12 +44,12 @@ pub(crate) struct NetState {
 pub struct Net(pub(crate) Sim);
 
 impl Net {
-    /// The state of the link from `from` to `to`.
+    /// Returns the state of a link.
     pub fn link(&self, from: &str, to: &str) -> LinkState {
         self.0.0.net.borrow().links.get(from).and_then(|l| l.get(to)).cloned().unwrap_or_default()
     }
 
-    /// Changes one direction of a link. Healing a cut releases the streams that waited for it.
+    /// Sets the state of a link. Healing a partition resumes the streams that it blocked.
     pub fn set_link(&self, from: &str, to: &str, state: LinkState) {
         let healed = {
             let mut net = self.0.0.net.borrow_mut();
@@ -67,21 +67,21 @@ impl Net {
         }
     }
 
-    /// Cuts both directions between two processes.
+    /// Partitions two processes from each other.
     pub fn cut(&self, a: &str, b: &str) {
         for (from, to) in [(a, b), (b, a)] {
             self.set_link(from, to, LinkState { cut: true, ..self.link(from, to) });
         }
     }
 
-    /// Heals both directions between two processes.
+    /// Heals the partition between two processes.
     pub fn heal(&self, a: &str, b: &str) {
         for (from, to) in [(a, b), (b, a)] {
             self.set_link(from, to, LinkState { cut: false, ..self.link(from, to) });
         }
     }
 
-    /// Every link whose state is not the default, with its state.
+    /// Returns the sender, receiver and state of every link with faults.
     pub fn links(&self) -> Vec<(String, String, LinkState)> {
         let net = self.0.0.net.borrow();
         let from = net.links.iter();
@@ -100,7 +100,7 @@ impl Net {
         self.0.with_latencies(|l| l.of(what)) + self.link(from, to).delay
     }
 
-    /// Breaks everything `process` holds on the network.
+    /// Closes the connections, listeners and inboxes of `process`.
     pub(crate) fn disconnect(&self, process: &Process) {
         self.close_streams_of(process);
         self.unbind_all(process);

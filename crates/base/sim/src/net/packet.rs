@@ -1,8 +1,9 @@
-//! Single messages between members: lossy, and held by rule when somebody wants to look.
+//! Unreliable datagrams between members. Hold rules intercept them for inspection.
 //!
 //! ```text
-//!   send ─▶ cut? lost ─▶ hold rule? held ─▶ lost by chance? ─▶ arrives after latency (once, or twice)
-//!                              │ deliver / drop / duplicate, by hand
+//!   send ──▶ partition? ──▶ hold rule? ──▶ random loss? ──▶ delivered after the latency, once or twice
+//!               │ lost         │              │ lost
+//!                              └ held until the user delivers, drops or duplicates it
 //! ```
 
 use super::Net;
@@ -12,7 +13,7 @@ use core::task::{Poll, Waker};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-/// How many messages the log for drawings remembers.
+/// Capacity of the message log, which feeds the space-time diagram.
 const LOG_LIMIT: usize = 4096;
 
 /// One message between two members.
@@ -22,15 +23,15 @@ pub struct Packet {
     pub from: Rc<str>,
     /// Name of the receiver's process.
     pub to: Rc<str>,
-    /// What it is, in the protocol's own words (`MsgApp`).
+    /// The message type, such as `MsgApp`.
     pub kind: &'static str,
-    /// Its bytes on the wire.
+    /// The encoded message.
     pub body: Bytes,
     /// Trace context, out of band.
     pub ctx: Option<Ctx>,
 }
 
-/// Holds what matches: an empty `kind` matches every kind.
+/// A rule that intercepts matching packets.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HoldRule {
     /// Name of the sender's process.
@@ -47,34 +48,34 @@ impl HoldRule {
     }
 }
 
-/// A message that a rule holds back.
+/// A packet intercepted by a [`HoldRule`].
 #[derive(Clone, Debug)]
 pub struct Held {
-    /// Its number in the message log.
+    /// The ID in the message log.
     pub id: u64,
     /// The message.
     pub packet: Packet,
-    /// When it was sent.
+    /// The send time.
     pub sent: Time,
 }
 
-/// What became of a message.
+/// The delivery outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageFate {
-    /// On its way until the given time, then delivered.
+    /// Scheduled for delivery at this time.
     Arrives(Time),
-    /// Lost on a cut or lossy link, or because nobody was there.
+    /// Lost to a partition, packet loss or a missing receiver.
     Lost,
-    /// Held back by a rule.
+    /// Intercepted by a hold rule.
     Held,
-    /// Dropped by hand.
+    /// Held, then dropped by the user.
     Dropped,
 }
 
-/// One line of the message log.
+/// An entry of the message log.
 #[derive(Clone, Debug)]
 pub struct MessageRecord {
-    /// Running number.
+    /// Sequence number, starting at 1.
     pub id: u64,
     /// Name of the sender's process.
     pub from: Rc<str>,
@@ -82,11 +83,11 @@ pub struct MessageRecord {
     pub to: Rc<str>,
     /// Message type.
     pub kind: &'static str,
-    /// Bytes on the wire (shared with the message).
+    /// The encoded message.
     pub body: Bytes,
-    /// When it was sent.
+    /// The send time.
     pub sent: Time,
-    /// What became of it.
+    /// The delivery outcome.
     pub fate: MessageFate,
 }
 
@@ -97,7 +98,7 @@ pub(super) struct Packets {
     held: BTreeMap<u64, Held>,
     log: VecDeque<MessageRecord>,
     count: u64,
-    /// Per link: nothing sent later arrives before this, unless it is reordered.
+    /// The latest scheduled arrival per link, which keeps packets in order.
     not_before: BTreeMap<(Rc<str>, Rc<str>), Time>,
 }
 
@@ -108,7 +109,7 @@ struct InboxState {
     waker: Option<Waker>,
 }
 
-/// Where a process receives messages. Dropping it stops receiving.
+/// A receive queue for packets. Dropping it unbinds the address.
 pub struct Inbox {
     net: Net,
     addr: String,
@@ -116,7 +117,7 @@ pub struct Inbox {
 }
 
 impl Net {
-    /// Receives the messages sent to `addr` from now on.
+    /// Binds an inbox to `addr`, replacing any existing one.
     pub fn bind(&self, process: &Process, addr: &str) -> Inbox {
         let id = self.0.next_sequence();
         let state = InboxState { process: process.clone(), id, queue: VecDeque::new(), waker: None };
@@ -124,11 +125,11 @@ impl Net {
         Inbox { net: self.clone(), addr: addr.to_owned(), id }
     }
 
-    /// Sends a message. What happens to it depends on the link and the hold rules.
+    /// Sends a packet, subject to the link's faults and the hold rules.
     pub fn send(&self, from: &str, to: &str, kind: &'static str, body: Bytes, ctx: Option<Ctx>) {
         let packet = Packet { from: from.into(), to: to.into(), kind, body, ctx };
         let link = self.link(from, to);
-        let held = {
+        let (held, id) = {
             let mut net = self.0.0.net.borrow_mut();
             let p = &mut net.packets;
             p.count += 1;
@@ -153,20 +154,20 @@ impl Net {
             }
             (held, id)
         };
-        if held.0 || link.cut {
+        if held || link.cut {
             return;
         }
         let chance = |millionths| millionths > 0 && self.0.rng("net").chance(millionths);
         if chance(link.loss) {
             return;
         }
-        self.carry(held.1, packet.clone(), chance(link.reorder));
+        self.schedule_delivery(id, packet.clone(), chance(link.reorder));
         if chance(link.duplicate) {
-            self.carry(held.1, packet, false);
+            self.schedule_delivery(id, packet, false);
         }
     }
 
-    fn carry(&self, id: u64, packet: Packet, reorder: bool) {
+    fn schedule_delivery(&self, id: u64, packet: Packet, reorder: bool) {
         let mut at = self.0.now() + self.latency(&packet.from, &packet.to);
         if reorder {
             at = at + self.latency(&packet.from, &packet.to) * 4;
@@ -175,9 +176,9 @@ impl Net {
             let mut net = self.0.0.net.borrow_mut();
             let p = &mut net.packets;
             if !reorder {
-                let bar = p.not_before.entry((packet.from.clone(), packet.to.clone())).or_default();
-                at = at.max(*bar);
-                *bar = at;
+                let last_arrival = p.not_before.entry((packet.from.clone(), packet.to.clone())).or_default();
+                at = at.max(*last_arrival);
+                *last_arrival = at;
             }
             set_fate(p, id, MessageFate::Arrives(at));
         }
@@ -207,7 +208,7 @@ impl Net {
         self.0.0.net.borrow_mut().packets.rules.push(rule);
     }
 
-    /// Ends a rule and delivers what it held, in order.
+    /// Removes a rule and delivers its held packets in order.
     pub fn release(&self, rule: &HoldRule) {
         let ids: Vec<u64> = {
             let mut net = self.0.0.net.borrow_mut();
@@ -219,60 +220,60 @@ impl Net {
         }
     }
 
-    /// The rules in force.
+    /// Returns the active hold rules.
     pub fn hold_rules(&self) -> Vec<HoldRule> {
         self.0.0.net.borrow().packets.rules.clone()
     }
 
-    /// What is held, oldest first.
+    /// Returns the held packets, oldest first.
     pub fn held(&self) -> Vec<Held> {
         self.0.0.net.borrow().packets.held.values().cloned().collect()
     }
 
-    /// Sends a held message on. False if no such message is held.
+    /// Delivers a held packet. Returns false if `id` is not held.
     pub fn deliver(&self, id: u64) -> bool {
         let held = self.0.0.net.borrow_mut().packets.held.remove(&id);
         let Some(h) = held else { return false };
-        self.carry(id, h.packet, false);
+        self.schedule_delivery(id, h.packet, false);
         true
     }
 
-    /// Throws a held message away. False if no such message is held.
+    /// Discards a held packet. Returns false if `id` is not held.
     pub fn drop_held(&self, id: u64) -> bool {
         let mut net = self.0.0.net.borrow_mut();
-        let gone = net.packets.held.remove(&id);
-        if gone.is_some() {
+        let removed = net.packets.held.remove(&id);
+        if removed.is_some() {
             set_fate(&mut net.packets, id, MessageFate::Dropped);
         }
-        gone.is_some()
+        removed.is_some()
     }
 
-    /// Sends a copy of a held message on and keeps holding it. False if no such message is held.
+    /// Delivers a copy of a packet that remains held. Returns false if `id` is not held.
     pub fn duplicate_held(&self, id: u64) -> bool {
         let copy = self.0.0.net.borrow().packets.held.get(&id).map(|h| h.packet.clone());
         let Some(packet) = copy else { return false };
-        self.carry(id, packet, false);
+        self.schedule_delivery(id, packet, false);
         true
     }
 
-    /// The last `count` messages of those that are `wanted`, oldest first.
-    pub fn message_log(&self, count: usize, wanted: impl Fn(&MessageRecord) -> bool) -> Vec<MessageRecord> {
+    /// Returns the last `count` log entries that match `filter`, oldest first.
+    pub fn message_log(&self, count: usize, filter: impl Fn(&MessageRecord) -> bool) -> Vec<MessageRecord> {
         let net = self.0.0.net.borrow();
         let mut last: Vec<_> =
-            net.packets.log.iter().rev().filter(|m| wanted(m)).take(count).cloned().collect();
+            net.packets.log.iter().rev().filter(|m| filter(m)).take(count).cloned().collect();
         last.reverse();
         last
     }
 
     pub(super) fn unbind_all(&self, process: &Process) {
-        let gone: Vec<InboxState> = {
+        let removed: Vec<InboxState> = {
             let mut net = self.0.0.net.borrow_mut();
             let inboxes = &mut net.packets.inboxes;
-            let of: Vec<String> =
+            let addrs: Vec<String> =
                 inboxes.iter().filter(|(_, i)| i.process.id == process.id).map(|(a, _)| a.clone()).collect();
-            of.iter().filter_map(|a| inboxes.remove(a)).collect()
+            addrs.iter().filter_map(|a| inboxes.remove(a)).collect()
         };
-        for mut inbox in gone {
+        for mut inbox in removed {
             if let Some(w) = inbox.waker.take() {
                 w.wake();
             }
@@ -288,7 +289,7 @@ fn set_fate(p: &mut Packets, id: u64, fate: MessageFate) {
 }
 
 impl Inbox {
-    /// The next message; `None` once the inbox was replaced or its process crashed.
+    /// Receives the next packet. Returns `None` once the inbox is replaced or its process crashes.
     pub async fn recv(&self) -> Option<Packet> {
         core::future::poll_fn(|cx| {
             let mut net = self.net.0.0.net.borrow_mut();
@@ -309,13 +310,13 @@ impl Inbox {
 
 impl Drop for Inbox {
     fn drop(&mut self) {
-        let gone = {
+        let removed = {
             let mut net = self.net.0.0.net.borrow_mut();
             match net.packets.inboxes.get(&self.addr) {
                 Some(i) if i.id == self.id => net.packets.inboxes.remove(&self.addr),
                 _ => None,
             }
         };
-        drop(gone);
+        drop(removed);
     }
 }

@@ -1,7 +1,7 @@
-//! Ordered streams: listening, connecting, sending frames, breaking.
+//! Reliable, ordered connections.
 //!
-//! Each direction of a connection is a queue of frames. A frame arrives one link latency after it was sent and never
-//! before an earlier one. While the link is cut, frames wait at the sender and leave in order when it heals.
+//! Each direction is a queue of frames that arrive in order, one link latency after they are sent. During a
+//! partition, frames are buffered at the sender.
 
 use super::Net;
 use crate::{Ctx, Process, Sim, Time, process::ProcId};
@@ -11,15 +11,15 @@ use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-/// How long a connection attempt over a cut link waits before it gives up (Linux: a SYN is repeated; clients stop sooner).
+/// Timeout for connecting across a partition.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// A message of a stream: bytes, and beside them the trace context of the request it belongs to.
+/// The data of one `send` call.
 #[derive(Clone, Debug)]
 pub struct Frame {
-    /// What was sent. One `send` is one frame; a receiver that parses a text protocol joins them.
+    /// The payload.
     pub body: Bytes,
-    /// Trace context, carried out of band: it is not part of what was sent.
+    /// Trace context, carried out of band.
     pub ctx: Option<Ctx>,
 }
 
@@ -28,13 +28,13 @@ pub struct Frame {
 #[error("connection closed")]
 pub struct Closed;
 
-/// Why a connection could not be made.
+/// An error from [`Net::connect`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ConnectError {
-    /// Nobody listens there.
+    /// No process is listening on the address.
     #[error("connection refused")]
     Refused,
-    /// The link is cut and did not heal in time.
+    /// A partition outlasted the connect timeout.
     #[error("i/o timeout")]
     Timeout,
 }
@@ -43,7 +43,7 @@ pub enum ConnectError {
 pub(super) struct Streams {
     listeners: BTreeMap<String, ListenerState>,
     conns: BTreeMap<u64, ConnState>,
-    /// Wakers of connection attempts that wait for a link.
+    /// Connection attempts blocked by a partition, by link.
     dialing: BTreeMap<(String, String), Vec<Waker>>,
 }
 
@@ -55,31 +55,30 @@ struct ListenerState {
 }
 
 struct ConnState {
-    /// The dialing side, then the listening side.
-    ends: [End; 2],
+    /// The client endpoint, then the server endpoint.
+    ends: [Endpoint; 2],
 }
 
-struct End {
+struct Endpoint {
     process: Process,
-    /// Frames that have arrived here.
-    arrived: VecDeque<Frame>,
-    /// Frames sent from here that wait for a cut link.
-    waiting: VecDeque<Frame>,
-    /// No frame sent from here may arrive before this.
+    recv_queue: VecDeque<Frame>,
+    /// Outgoing frames blocked by a partition.
+    send_queue: VecDeque<Frame>,
+    /// The latest scheduled arrival of an outgoing frame, which keeps frames in order.
     not_before: Time,
-    /// The other side will send no more.
+    /// The peer has closed the connection.
     eof: bool,
     /// This side closed, or its process crashed.
     closed: bool,
     waker: Option<Waker>,
 }
 
-impl End {
-    fn new(process: Process) -> End {
-        End {
+impl Endpoint {
+    fn new(process: Process) -> Endpoint {
+        Endpoint {
             process,
-            arrived: VecDeque::new(),
-            waiting: VecDeque::new(),
+            recv_queue: VecDeque::new(),
+            send_queue: VecDeque::new(),
             not_before: Time::ZERO,
             eof: false,
             closed: false,
@@ -95,7 +94,7 @@ pub struct Listener {
     id: u64,
 }
 
-/// One side of an established stream. Clones are the same side; it closes when the last clone is dropped.
+/// An endpoint of a connection. It closes when its last clone is dropped.
 #[derive(Clone)]
 pub struct Conn(Rc<ConnHandle>);
 
@@ -107,7 +106,7 @@ struct ConnHandle {
 }
 
 impl Net {
-    /// Starts to listen on `addr` (`host:port`); an earlier listener there is replaced.
+    /// Listens on `addr` (`host:port`), replacing any existing listener.
     pub fn listen(&self, process: &Process, addr: &str) -> Listener {
         let id = self.0.next_sequence();
         let state = ListenerState { process: process.clone(), id, backlog: VecDeque::new(), waker: None };
@@ -116,7 +115,7 @@ impl Net {
         Listener { sim: self.0.clone(), addr: addr.to_owned(), id }
     }
 
-    /// Whether anybody listens on `addr`.
+    /// Returns whether `addr` has a listener.
     pub fn listening(&self, addr: &str) -> bool {
         self.0.0.net.borrow().streams.listeners.contains_key(addr)
     }
@@ -134,7 +133,7 @@ impl Net {
             let (from, to) = (process.name().to_owned(), server.name().to_owned());
             if self.link(&from, &to).cut || self.link(&to, &from).cut {
                 let left = deadline.since(sim.now());
-                if left.is_zero() || sim.timeout(left, self.healed(&from, &to)).await.is_err() {
+                if left.is_zero() || sim.timeout(left, self.wait_until_healed(&from, &to)).await.is_err() {
                     return Err(ConnectError::Timeout);
                 }
                 continue;
@@ -150,7 +149,7 @@ impl Net {
             };
             listener.backlog.push_back(handle(1, &from));
             let waker = listener.waker.take();
-            let ends = [End::new(process.clone()), End::new(listener.process.clone())];
+            let ends = [Endpoint::new(process.clone()), Endpoint::new(listener.process.clone())];
             net.streams.conns.insert(id, ConnState { ends });
             drop(net);
             if let Some(w) = waker {
@@ -160,8 +159,8 @@ impl Net {
         }
     }
 
-    /// Completes when neither direction between two processes is cut.
-    async fn healed(&self, a: &str, b: &str) {
+    /// Waits until neither direction between two processes is partitioned.
+    async fn wait_until_healed(&self, a: &str, b: &str) {
         core::future::poll_fn(|cx| {
             let Some((from, to)) = [(a, b), (b, a)].into_iter().find(|(f, t)| self.link(f, t).cut) else {
                 return Poll::Ready(());
@@ -173,23 +172,23 @@ impl Net {
         .await;
     }
 
-    /// After a heal: sends what waited and lets connection attempts go on.
+    /// Sends buffered frames and resumes connection attempts after a partition heals.
     pub(super) fn release_streams(&self, from: &str, to: &str) {
-        let (wakers, waiting) = {
+        let (wakers, send_queue) = {
             let mut net = self.0.0.net.borrow_mut();
             let wakers = net.streams.dialing.remove(&(from.to_owned(), to.to_owned())).unwrap_or_default();
-            let mut waiting = Vec::new();
+            let mut send_queue = Vec::new();
             for (id, conn) in &mut net.streams.conns {
                 for side in 0..2 {
                     if conn.ends[side].process.name() == from && conn.ends[1 - side].process.name() == to {
-                        waiting.push((*id, side, core::mem::take(&mut conn.ends[side].waiting)));
+                        send_queue.push((*id, side, core::mem::take(&mut conn.ends[side].send_queue)));
                     }
                 }
             }
-            (wakers, waiting)
+            (wakers, send_queue)
         };
         wakers.into_iter().for_each(Waker::wake);
-        for (id, side, frames) in waiting {
+        for (id, side, frames) in send_queue {
             for frame in frames {
                 self.transmit(id, side, Some(frame));
             }
@@ -210,7 +209,7 @@ impl Net {
             let Some(c) = net.streams.conns.get_mut(&id) else { return };
             let end = &mut c.ends[side];
             if cut && let Some(frame) = frame {
-                end.waiting.push_back(frame);
+                end.send_queue.push_back(frame);
                 return;
             }
             let at = (self.0.now() + latency).max(end.not_before);
@@ -221,29 +220,29 @@ impl Net {
     }
 
     pub(super) fn close_streams_of(&self, process: &Process) {
-        let (closing, gone) = {
+        let (closing, removed) = {
             let mut net = self.0.0.net.borrow_mut();
-            let of = |id: ProcId| id == process.id;
+            let is_owner = |id: ProcId| id == process.id;
             let addrs: Vec<String> = net
                 .streams
                 .listeners
                 .iter()
-                .filter(|(_, l)| of(l.process.id))
+                .filter(|(_, l)| is_owner(l.process.id))
                 .map(|(a, _)| a.clone())
                 .collect();
-            let gone: Vec<_> = addrs.iter().filter_map(|a| net.streams.listeners.remove(a)).collect();
+            let removed: Vec<_> = addrs.iter().filter_map(|a| net.streams.listeners.remove(a)).collect();
             let mut closing = Vec::new();
             for (id, c) in &mut net.streams.conns {
                 for side in 0..2 {
-                    if of(c.ends[side].process.id) && !c.ends[side].closed {
+                    if is_owner(c.ends[side].process.id) && !c.ends[side].closed {
                         c.ends[side].closed = true;
                         closing.push((*id, side));
                     }
                 }
             }
-            (closing, gone)
+            (closing, removed)
         };
-        drop(gone);
+        drop(removed);
         for (id, side) in closing {
             self.transmit(id, side, None);
         }
@@ -256,7 +255,7 @@ fn arrive(sim: &Sim, id: u64, side: usize, frame: Option<Frame>) {
         let Some(c) = net.streams.conns.get_mut(&id) else { return };
         let end = &mut c.ends[side];
         match frame {
-            Some(f) if !end.closed => end.arrived.push_back(f),
+            Some(f) if !end.closed => end.recv_queue.push_back(f),
             Some(_) => return,
             None => end.eof = true,
         }
@@ -268,7 +267,7 @@ fn arrive(sim: &Sim, id: u64, side: usize, frame: Option<Frame>) {
 }
 
 impl Listener {
-    /// The next connection; `None` once the listener was replaced or its process crashed.
+    /// Accepts the next connection. Returns `None` once the listener is replaced or its process crashes.
     pub async fn accept(&self) -> Option<Conn> {
         core::future::poll_fn(|cx| {
             let mut net = self.sim.0.net.borrow_mut();
@@ -306,7 +305,7 @@ impl Conn {
         self.send_now(body, ctx)
     }
 
-    /// [`Conn::send`] for callers that are not async.
+    /// Sends one frame from synchronous code.
     pub fn send_now(&self, body: Bytes, ctx: Option<Ctx>) -> Result<(), Closed> {
         let h = &self.0;
         {
@@ -320,14 +319,14 @@ impl Conn {
         Ok(())
     }
 
-    /// The next frame; `None` once the other side closed or crashed and everything it sent before was read.
+    /// Receives the next frame. Returns `None` once the connection is closed and drained.
     pub async fn recv(&self) -> Option<Frame> {
         core::future::poll_fn(|cx| {
             let h = &self.0;
             let mut net = h.sim.0.net.borrow_mut();
             let Some(c) = net.streams.conns.get_mut(&h.id) else { return Poll::Ready(None) };
             let end = &mut c.ends[h.side];
-            if let Some(f) = end.arrived.pop_front() {
+            if let Some(f) = end.recv_queue.pop_front() {
                 return Poll::Ready(Some(f));
             }
             if end.eof || end.closed {
@@ -339,12 +338,12 @@ impl Conn {
         .await
     }
 
-    /// Closes the stream: the other side reads what was sent, then its end.
+    /// Closes the connection. The peer still receives the frames in flight.
     pub fn close(&self) {
         self.0.close();
     }
 
-    /// Whether either side closed.
+    /// Returns whether either endpoint has closed.
     pub fn is_closed(&self) -> bool {
         let net = self.0.sim.0.net.borrow();
         net.streams
@@ -353,7 +352,7 @@ impl Conn {
             .is_none_or(|c| c.ends[self.0.side].closed || c.ends[self.0.side].eof)
     }
 
-    /// Name of the process at the other side.
+    /// Returns the name of the peer process.
     pub fn peer(&self) -> &str {
         &self.0.peer
     }
@@ -381,11 +380,11 @@ impl ConnHandle {
 impl Drop for ConnHandle {
     fn drop(&mut self) {
         self.close();
-        let gone = {
+        let removed = {
             let mut net = self.sim.0.net.borrow_mut();
             let both = net.streams.conns.get(&self.id).is_some_and(|c| c.ends.iter().all(|e| e.closed));
             if both { net.streams.conns.remove(&self.id) } else { None }
         };
-        drop(gone);
+        drop(removed);
     }
 }
