@@ -1,10 +1,10 @@
-//! HTTP without input and output: requests and responses as the text that Kubernetes clients and servers exchange.
+//! HTTP requests and responses in text form.
 //!
-//! [`Request::encode`] and [`Response::encode`] write whole messages, [`chunk`] and [`LAST_CHUNK`] a streamed body (a
-//! watch). [`Parser`] takes bytes as they come, in pieces of any size, and yields heads, body parts and ends.
+//! [`Request::encode`] and [`Response::encode`] write complete messages; [`chunk`] and [`LAST_CHUNK`] write a
+//! streamed body, such as a watch. [`Parser`] reads them incrementally.
 //!
-//! Not modelled here: trailers after a chunked body (they are read and dropped), `Expect: 100-continue`, and any
-//! transfer coding but chunked.
+//! Not modelled here: trailers (they are discarded), `Expect: 100-continue`, and transfer codings other than
+//! chunked.
 
 mod parse;
 
@@ -13,19 +13,19 @@ pub use parse::{Event, Limits, ParseError, Parser, RequestHead, ResponseHead};
 use bytes::{Bytes, BytesMut};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
-/// A segment of a path, or a value in a query, with everything escaped that has a meaning there (RFC 3986, 2.3).
+/// Percent-encodes a path segment or query value, except unreserved characters (RFC 3986, section 2.3).
 pub fn escape(text: &str) -> String {
     const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
     utf8_percent_encode(text, ESCAPED).to_string()
 }
 
-/// Header fields in order, names as they were written.
+/// Header fields in order, with the case of their names preserved.
 pub type Headers = Vec<(String, String)>;
 
-/// What both sides of a connection speak: over TLS they agree on HTTP/2 (ALPN) unless the client offers only 1.1.
+/// The protocol version. TLS connections negotiate HTTP/2 unless the client offers only HTTP/1.1.
 ///
-/// HTTP/2 is written as tools show it, in text with field names in lower case and without reasons. Its binary frames are not
-/// modelled here: a body whose length is not said comes in chunks.
+/// HTTP/2 is represented as curl displays it: as text, with lower-case header names and no reason phrase. Its
+/// binary framing is not modelled here, so a body of unknown length is chunked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Version {
     /// HTTP/1.1
@@ -36,7 +36,7 @@ pub enum Version {
 }
 
 impl Version {
-    /// As a message's first line has it.
+    /// Returns the version token of the start line.
     pub fn name(self) -> &'static str {
         match self {
             Version::One => "HTTP/1.1",
@@ -44,7 +44,8 @@ impl Version {
         }
     }
 
-    /// A field's name as it is written. `Host` stands for HTTP/2's `:authority`, which is no field, and is shown unchanged.
+    /// Returns a header name in this version's case. `Host` represents HTTP/2's `:authority` and is
+    /// unchanged.
     pub fn field(self, name: &str) -> String {
         match self {
             Version::Two if name != "Host" => name.to_ascii_lowercase(),
@@ -53,28 +54,28 @@ impl Version {
     }
 }
 
-/// The first field with this name, in any case.
+/// Returns the first value of a header, ignoring the case of `name`.
 pub fn header<'a>(headers: &'a [(String, String)], name: &str) -> Option<&'a str> {
     headers.iter().find(|(n, _)| n.eq_ignore_ascii_case(name)).map(|(_, v)| v.as_str())
 }
 
-/// A whole request.
+/// A complete request.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Request {
-    /// As "GET".
+    /// The method, such as `GET`.
     pub method: String,
-    /// Path and query, as "/api/v1/pods?limit=500".
+    /// The path and query, such as `/api/v1/pods?limit=500`.
     pub target: String,
-    /// What the connection speaks.
+    /// The protocol version.
     pub version: Version,
-    /// Fields without Content-Length, which the encoder writes.
+    /// Header fields. The encoder adds `Content-Length`.
     pub headers: Headers,
-    /// What follows the head, without chunks; may be empty.
+    /// The body, without chunk framing.
     pub body: Bytes,
 }
 
 impl Request {
-    /// A request without a body.
+    /// Creates a request without headers or a body.
     pub fn new(method: impl Into<String>, target: impl Into<String>) -> Request {
         Request { method: method.into(), target: target.into(), ..Request::default() }
     }
@@ -93,28 +94,28 @@ impl Request {
         self
     }
 
-    /// The first header field with this name, in any case.
+    /// Returns the first value of a header, ignoring the case of `name`.
     pub fn header(&self, name: &str) -> Option<&str> {
         header(&self.headers, name)
     }
 
-    /// The target without its query.
+    /// Returns the target without its query.
     pub fn path(&self) -> &str {
         self.target.split('?').next().unwrap_or("")
     }
 
-    /// What follows the `?` of the target; empty when there is none.
+    /// Returns the query string, which may be empty.
     pub fn query(&self) -> &str {
         self.target.split_once('?').map_or("", |(_, q)| q)
     }
 
-    /// The text of the request. Content-Length is written when there is a body, or the method usually has one.
+    /// Encodes the request. Adds `Content-Length` if there is a body or the method expects one.
     pub fn encode(&self) -> Bytes {
         let mut out = BytesMut::new();
         put(&mut out, &[&self.method, " ", &self.target, " ", self.version.name(), "\r\n"]);
         put_headers(&mut out, &self.headers, self.version);
-        let sends = matches!(self.method.as_str(), "POST" | "PUT" | "PATCH");
-        if (sends || !self.body.is_empty()) && self.header("content-length").is_none() {
+        let expects_body = matches!(self.method.as_str(), "POST" | "PUT" | "PATCH");
+        if (expects_body || !self.body.is_empty()) && self.header("content-length").is_none() {
             put_length(&mut out, self.body.len(), self.version);
         }
         out.extend_from_slice(b"\r\n");
@@ -123,21 +124,21 @@ impl Request {
     }
 }
 
-/// A whole response.
+/// A complete response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Response {
-    /// As 201.
+    /// The status code.
     pub status: u16,
-    /// What the connection speaks.
+    /// The protocol version.
     pub version: Version,
-    /// Fields without Content-Length and Transfer-Encoding, which the encoders write.
+    /// Header fields. The encoders add `Content-Length` or `Transfer-Encoding`.
     pub headers: Headers,
-    /// What follows the head, without chunks; may be empty.
+    /// The body, without chunk framing.
     pub body: Bytes,
 }
 
 impl Response {
-    /// A response without a body.
+    /// Creates a response without headers or a body.
     pub fn new(status: u16) -> Response {
         Response { status, version: Version::One, headers: Vec::new(), body: Bytes::new() }
     }
@@ -156,15 +157,15 @@ impl Response {
         self
     }
 
-    /// The first header field with this name, in any case.
+    /// Returns the first value of a header, ignoring the case of `name`.
     pub fn header(&self, name: &str) -> Option<&str> {
         header(&self.headers, name)
     }
 
-    /// The text of the response, with Content-Length unless the status has no body.
+    /// Encodes the response. Adds `Content-Length` unless the status forbids a body.
     pub fn encode(&self) -> Bytes {
         let mut out = BytesMut::new();
-        let length = !bodyless(self.status) && self.header("content-length").is_none();
+        let length = !forbids_body(self.status) && self.header("content-length").is_none();
         // Go's server writes the date last in HTTP/2, and before the length in HTTP/1.1.
         let date = self.headers.last().filter(|h| h.0 == "Date" && length && self.version != Version::One);
         self.put_head(&mut out, self.headers.len() - usize::from(date.is_some()));
@@ -173,13 +174,13 @@ impl Response {
         }
         put_headers(&mut out, date.map(core::slice::from_ref).unwrap_or_default(), self.version);
         out.extend_from_slice(b"\r\n");
-        if !bodyless(self.status) {
+        if !forbids_body(self.status) {
             out.extend_from_slice(&self.body);
         }
         out.freeze()
     }
 
-    /// The head of a response whose body follows in chunks ([`chunk`]), as of a watch.
+    /// Encodes the head of a response whose body is streamed with [`chunk`].
     pub fn encode_chunked_head(&self) -> Bytes {
         let mut out = BytesMut::new();
         self.put_head(&mut out, self.headers.len());
@@ -190,7 +191,7 @@ impl Response {
         out.freeze()
     }
 
-    /// The first line and so many fields.
+    /// Writes the status line and the first `fields` headers.
     fn put_head(&self, out: &mut BytesMut, fields: usize) {
         let reason = if self.version == Version::One { reason(self.status) } else { "" };
         put(out, &[self.version.name(), " ", &self.status.to_string(), " ", reason, "\r\n"]);
@@ -198,7 +199,7 @@ impl Response {
     }
 }
 
-/// One chunk of a streamed body. An empty part would end the body, so it gives no bytes.
+/// Encodes one chunk. Empty input produces no bytes, because an empty chunk would end the body.
 pub fn chunk(part: &[u8]) -> Bytes {
     if part.is_empty() {
         return Bytes::new();
@@ -213,7 +214,7 @@ pub fn chunk(part: &[u8]) -> Bytes {
 /// The end of a streamed body.
 pub const LAST_CHUNK: &[u8] = b"0\r\n\r\n";
 
-/// The reason phrase of a status, as Go's net/http has it; empty for numbers it does not know.
+/// Returns the reason phrase used by Go's `net/http`, or an empty string for an unknown status.
 pub fn reason(status: u16) -> &'static str {
     match status {
         100 => "Continue",
@@ -251,8 +252,7 @@ pub fn reason(status: u16) -> &'static str {
     }
 }
 
-/// Statuses that never have a body.
-fn bodyless(status: u16) -> bool {
+fn forbids_body(status: u16) -> bool {
     status < 200 || status == 204 || status == 304
 }
 
@@ -266,7 +266,8 @@ fn put_length(out: &mut BytesMut, length: usize, version: Version) {
     put(out, &[&version.field("Content-Length"), ": ", &length.to_string(), "\r\n"]);
 }
 
-/// Line ends inside a field would start a new one: they are written as spaces, as Go's net/http does.
+/// Writes header fields. Like Go's `net/http`, it replaces line breaks with spaces to prevent header
+/// injection.
 fn put_headers(out: &mut BytesMut, headers: &[(String, String)], version: Version) {
     for (n, v) in headers {
         put(out, &[&version.field(n), ": "]);

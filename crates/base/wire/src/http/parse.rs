@@ -1,16 +1,19 @@
-//! The incremental parser: bytes of one direction of a connection in, heads and body parts out.
+//! Incremental HTTP parsing. `httparse` reads header fields and chunk sizes; this module tracks body framing.
+//!
+//! The start line is split here because `httparse` rejects the textual `HTTP/2` (see [`Version`]).
 
-use super::{Headers, Request, Response, Version, bodyless, header};
-use bytes::{Bytes, BytesMut};
+use super::{Headers, Request, Response, Version, forbids_body, header};
+use bytes::{Buf, Bytes, BytesMut};
+use httparse::Status;
 
-/// How much a peer may send. Beyond them there are errors, never more memory.
+/// Size limits for incoming messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Bytes of a head. Go's servers allow 1 MiB.
+    /// Maximum head size in bytes. Go's default is 1 MiB.
     pub head: u64,
-    /// Number of header fields.
+    /// Maximum number of header fields.
     pub fields: u32,
-    /// Bytes of a whole body; streamed parts are not counted together.
+    /// Maximum body size in bytes. Does not apply to chunked bodies.
     pub body: u64,
 }
 
@@ -23,11 +26,11 @@ impl Default for Limits {
 /// Request line and header fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestHead {
-    /// As "GET".
+    /// The method, such as `GET`.
     pub method: String,
     /// Path and query.
     pub target: String,
-    /// What the connection speaks.
+    /// The protocol version.
     pub version: Version,
     /// Fields in order.
     pub headers: Headers,
@@ -36,22 +39,22 @@ pub struct RequestHead {
 /// Status line and header fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResponseHead {
-    /// As 200.
+    /// The status code.
     pub status: u16,
-    /// What the connection speaks.
+    /// The protocol version.
     pub version: Version,
     /// Fields in order.
     pub headers: Headers,
 }
 
 impl ResponseHead {
-    /// The whole response, now that its body is there.
+    /// Combines the head with its body.
     pub fn with_body(self, body: impl Into<Bytes>) -> Response {
         let ResponseHead { status, version, headers } = self;
         Response { status, version, headers, body: body.into() }
     }
 
-    /// Its text, up to the empty line before the body.
+    /// Encodes the head, including the terminating blank line.
     pub fn encode(&self) -> Bytes {
         let mut out = BytesMut::new();
         self.clone().with_body("").put_head(&mut out, self.headers.len());
@@ -60,7 +63,7 @@ impl ResponseHead {
     }
 }
 
-/// What came next on the connection.
+/// A parsed part of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event {
     /// A request begins.
@@ -73,7 +76,7 @@ pub enum Event {
     End,
 }
 
-/// Why bytes are not HTTP.
+/// An error from parsing a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ParseError {
     /// The head is not well-formed.
@@ -85,13 +88,13 @@ pub enum ParseError {
     /// The body is larger than [`Limits::body`].
     #[error("http: request body too large")]
     BodyTooLarge,
-    /// A Content-Length that is no number, or two that differ.
+    /// `Content-Length` is not a number, or has conflicting values.
     #[error("bad Content-Length")]
     ContentLength,
     /// A Transfer-Encoding other than chunked.
     #[error("unsupported transfer encoding")]
     TransferEncoding,
-    /// A chunk size that is no hexadecimal number, or a chunk without its line end.
+    /// A chunk has an invalid size or terminator.
     #[error("invalid chunk in chunked body")]
     Chunk,
     /// The connection ended inside a message.
@@ -102,9 +105,9 @@ pub enum ParseError {
 #[derive(Debug)]
 enum State {
     Head,
-    Length(u64),
+    /// Bytes remaining in the body or the current chunk.
+    Body(u64),
     ChunkSize,
-    ChunkData(u64),
     ChunkEnd,
     Trailers,
     UntilEof,
@@ -126,7 +129,7 @@ pub struct Parser {
 }
 
 impl Parser {
-    /// For the bytes a client sends.
+    /// Creates a parser for requests.
     pub fn requests(limits: Limits) -> Parser {
         Parser {
             requests: true,
@@ -140,35 +143,33 @@ impl Parser {
         }
     }
 
-    /// For the bytes a server sends.
+    /// Creates a parser for responses.
     pub fn responses(limits: Limits) -> Parser {
         Parser { requests: false, ..Parser::requests(limits) }
     }
 
-    /// The next response answers a HEAD request: it has no body whatever its fields say.
+    /// Treats the next response as having no body, as for a HEAD request.
     pub fn expect_no_body(&mut self) {
         self.no_body = true;
     }
 
-    /// Takes bytes from the connection.
+    /// Appends bytes received from the connection.
     pub fn push(&mut self, bytes: &[u8]) {
         self.buf.extend_from_slice(bytes);
     }
 
-    /// The connection has ended.
+    /// Signals the end of the connection.
     pub fn push_eof(&mut self) {
         self.eof = true;
     }
 
-    /// Whether the parser stands between two messages with nothing read ahead.
-    pub fn is_idle(&self) -> bool {
+    /// Returns whether the parser is between messages with an empty buffer.
+    #[cfg(test)]
+    pub(super) fn is_idle(&self) -> bool {
         matches!(self.state, State::Head) && self.buf.is_empty()
     }
 
-    /// The next event; `None` when more bytes are needed.
-    ///
-    /// # Errors
-    /// See [`ParseError`]. After an error the connection is to be closed.
+    /// Returns the next event, or `None` if more bytes are needed. After an error, close the connection.
     pub fn next_event(&mut self) -> Result<Option<Event>, ParseError> {
         loop {
             match self.state {
@@ -177,7 +178,7 @@ impl Parser {
                     if self.buf.is_empty() {
                         return Ok(None);
                     }
-                    match self.head()? {
+                    match self.parse_head()? {
                         Some(e) => return Ok(Some(e)),
                         None if self.eof => return Err(ParseError::UnexpectedEof),
                         None => return Ok(None),
@@ -189,7 +190,7 @@ impl Parser {
                 }
                 State::UntilEof => {
                     if !self.buf.is_empty() {
-                        return self.part(u64::MAX).map(Some);
+                        return Ok(Some(Event::Body(self.take_body(u64::MAX)?)));
                     }
                     if self.eof {
                         self.state = State::Closed;
@@ -197,46 +198,37 @@ impl Parser {
                     }
                     return Ok(None);
                 }
-                State::Length(left) => {
+                State::Body(remaining) => {
                     if self.buf.is_empty() {
-                        return self.more();
+                        return self.need_more();
                     }
-                    let e = self.part(left)?;
-                    let Event::Body(b) = &e else { unreachable!("parts are bodies") };
-                    let left = left - b.len() as u64;
-                    self.state = if left == 0 { State::Finish } else { State::Length(left) };
-                    return Ok(Some(e));
+                    let data = self.take_body(remaining)?;
+                    self.state = match (remaining - data.len() as u64, self.chunked) {
+                        (0, false) => State::Finish,
+                        (0, true) => State::ChunkEnd,
+                        (remaining, _) => State::Body(remaining),
+                    };
+                    return Ok(Some(Event::Body(data)));
                 }
                 State::ChunkSize => {
-                    let Some(line) = self.line(1 << 12)? else { return self.more() };
-                    let size = line.split(|b| *b == b';').next().unwrap_or(&[]).trim_ascii();
-                    if size.is_empty() || size.len() > 16 || !size.iter().all(u8::is_ascii_hexdigit) {
-                        return Err(ParseError::Chunk);
-                    }
-                    let text = std::str::from_utf8(size).map_err(|_| ParseError::Chunk)?;
-                    let n = u64::from_str_radix(text, 16).map_err(|_| ParseError::Chunk)?;
-                    self.state = if n == 0 { State::Trailers } else { State::ChunkData(n) };
-                }
-                State::ChunkData(left) => {
-                    if self.buf.is_empty() {
-                        return self.more();
-                    }
-                    let e = self.part(left)?;
-                    let Event::Body(b) = &e else { unreachable!("parts are bodies") };
-                    let left = left - b.len() as u64;
-                    self.state = if left == 0 { State::ChunkEnd } else { State::ChunkData(left) };
-                    return Ok(Some(e));
+                    let Some(line) = self.take_line(1 << 12)? else { return self.need_more() };
+                    // httparse would read a missing size as zero.
+                    let n = match httparse::parse_chunk_size(&line) {
+                        Ok(Status::Complete((_, n))) if line[0].is_ascii_hexdigit() => n,
+                        _ => return Err(ParseError::Chunk),
+                    };
+                    self.state = if n == 0 { State::Trailers } else { State::Body(n) };
                 }
                 State::ChunkEnd => {
-                    let Some(line) = self.line(2)? else { return self.more() };
-                    if !line.is_empty() {
+                    let Some(line) = self.take_line(2)? else { return self.need_more() };
+                    if !matches!(&line[..], b"\r\n" | b"\n") {
                         return Err(ParseError::Chunk);
                     }
                     self.state = State::ChunkSize;
                 }
                 State::Trailers => {
-                    let Some(line) = self.line(1 << 13)? else { return self.more() };
-                    if line.is_empty() {
+                    let Some(line) = self.take_line(1 << 13)? else { return self.need_more() };
+                    if matches!(&line[..], b"\r\n" | b"\n") {
                         self.state = State::Finish;
                     }
                 }
@@ -244,10 +236,7 @@ impl Parser {
         }
     }
 
-    /// The next whole request with its body.
-    ///
-    /// # Errors
-    /// As [`Parser::next_event`]; also when the body is larger than the limit.
+    /// Returns the next complete request. `partial` holds an incomplete one between calls.
     pub fn next_request(&mut self, partial: &mut Option<Request>) -> Result<Option<Request>, ParseError> {
         while let Some(e) = self.next_event()? {
             match e {
@@ -272,10 +261,7 @@ impl Parser {
         Ok(None)
     }
 
-    /// The next whole response with its body.
-    ///
-    /// # Errors
-    /// As [`Parser::next_event`]; also when the body is larger than the limit.
+    /// Returns the next complete response. `partial` holds an incomplete one between calls.
     pub fn next_response(&mut self, partial: &mut Option<Response>) -> Result<Option<Response>, ParseError> {
         while let Some(e) = self.next_event()? {
             match e {
@@ -292,70 +278,55 @@ impl Parser {
         Ok(None)
     }
 
-    fn more(&self) -> Result<Option<Event>, ParseError> {
+    fn need_more(&self) -> Result<Option<Event>, ParseError> {
         if self.eof { Err(ParseError::UnexpectedEof) } else { Ok(None) }
     }
 
-    /// Up to `left` bytes of body.
-    fn part(&mut self, left: u64) -> Result<Event, ParseError> {
-        let n = (self.buf.len() as u64).min(left);
+    /// Consumes up to `remaining` body bytes.
+    fn take_body(&mut self, remaining: u64) -> Result<Bytes, ParseError> {
+        let n = (self.buf.len() as u64).min(remaining);
         self.body = self.body.saturating_add(n);
-        // A streamed body has no end in sight: only single parts are limited there, by what was pushed.
+        // A chunked body, such as a watch, has no size limit.
         if !self.chunked && self.body > self.limits.body {
             return Err(ParseError::BodyTooLarge);
         }
-        Ok(Event::Body(self.buf.split_to(n as usize).freeze()))
+        Ok(self.buf.split_to(n as usize).freeze())
     }
 
-    /// A line without its end; `None` when its end is not there yet.
-    fn line(&mut self, max: usize) -> Result<Option<Bytes>, ParseError> {
+    /// Consumes a line including its terminator. Returns `None` if it is incomplete.
+    fn take_line(&mut self, max: usize) -> Result<Option<Bytes>, ParseError> {
         match self.buf.iter().position(|b| *b == b'\n') {
-            Some(i) if i < max => {
-                let mut line = self.buf.split_to(i + 1).freeze();
-                line.truncate(i);
-                if line.last() == Some(&b'\r') {
-                    line.truncate(i - 1);
-                }
-                Ok(Some(line))
-            }
+            Some(i) if i < max => Ok(Some(self.buf.split_to(i + 1).freeze())),
             None if self.buf.len() < max => Ok(None),
             _ => Err(ParseError::Chunk),
         }
     }
 
-    /// The first line and the fields, once the head is whole.
-    fn head_text(&mut self) -> Result<Option<(String, Headers)>, ParseError> {
-        let ends = |i: usize| match self.buf.get(i..).unwrap_or_default() {
-            [b'\n', b'\n', ..] => Some(i + 2),
-            [b'\n', b'\r', b'\n', ..] => Some(i + 3),
-            _ => None,
-        };
-        let end = (0..self.buf.len()).filter(|i| self.buf[*i] == b'\n').find_map(ends);
-        if end.unwrap_or(self.buf.len()) as u64 > self.limits.head {
-            return Err(ParseError::HeadTooLarge);
-        }
+    /// Consumes the start line and header fields. Returns `None` if the head is incomplete.
+    fn take_head(&mut self) -> Result<Option<(String, Headers)>, ParseError> {
         if !self.buf.first().is_some_and(u8::is_ascii_graphic) {
             return Err(ParseError::Head);
         }
-        let Some(end) = end else { return Ok(None) };
-        let head = self.buf.split_to(end);
-        let text = String::from_utf8_lossy(&head);
-        let mut lines = text.lines();
-        let first = lines.next().unwrap_or_default().to_owned();
-        let mut fields = Headers::new();
-        for line in lines.filter(|l| !l.is_empty()) {
-            let named = |f: &(&str, &str)| !f.0.is_empty() && f.0.bytes().all(|b| b.is_ascii_graphic());
-            let (name, value) = line.split_once(':').filter(named).ok_or(ParseError::Head)?;
-            fields.push((name.to_owned(), value.trim().to_owned()));
-        }
-        if fields.len() > self.limits.fields as usize {
-            return Err(ParseError::HeadTooLarge);
-        }
-        Ok(Some((first, fields)))
+        let head = &self.buf[..(self.buf.len() as u64).min(self.limits.head) as usize];
+        let line_len = head.iter().position(|b| *b == b'\n').map_or(head.len(), |i| i + 1);
+        let mut slots = vec![httparse::EMPTY_HEADER; self.limits.fields as usize];
+        let (fields_len, fields) = match httparse::parse_headers(&head[line_len..], &mut slots) {
+            Ok(Status::Complete(parsed)) => parsed,
+            Ok(Status::Partial) if head.len() == self.buf.len() => return Ok(None),
+            Ok(Status::Partial) | Err(httparse::Error::TooManyHeaders) => {
+                return Err(ParseError::HeadTooLarge);
+            }
+            Err(_) => return Err(ParseError::Head),
+        };
+        let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+        let start_line = text(head[..line_len].trim_ascii_end());
+        let headers = fields.iter().map(|field| (field.name.to_owned(), text(field.value))).collect();
+        self.buf.advance(line_len + fields_len);
+        Ok(Some((start_line, headers)))
     }
 
-    fn head(&mut self) -> Result<Option<Event>, ParseError> {
-        let Some((first, mut headers)) = self.head_text()? else { return Ok(None) };
+    fn parse_head(&mut self) -> Result<Option<Event>, ParseError> {
+        let Some((first, mut headers)) = self.take_head()? else { return Ok(None) };
         let parts: Vec<&str> = first.splitn(3, ' ').collect();
         let version = |name: &str| match name {
             "HTTP/2" => Ok(Version::Two),
@@ -366,12 +337,12 @@ impl Parser {
             [method, target, name] if self.requests => {
                 let (method, target) = ((*method).to_owned(), (*target).to_owned());
                 let version = version(name)?;
-                canonical(&mut headers, version);
+                canonicalize_names(&mut headers, version);
                 Event::Request(RequestHead { method, target, version, headers })
             }
             [name, status, ..] if !self.requests => {
                 let (version, status) = (version(name)?, status.parse().map_err(|_| ParseError::Head)?);
-                canonical(&mut headers, version);
+                canonicalize_names(&mut headers, version);
                 Event::Response(ResponseHead { status, version, headers })
             }
             _ => return Err(ParseError::Head),
@@ -381,15 +352,15 @@ impl Parser {
         let (headers, status, version) = match &event {
             Event::Request(h) => (&h.headers, None, h.version),
             Event::Response(h) => (&h.headers, Some(h.status), h.version),
-            _ => unreachable!("only heads here"),
+            _ => unreachable!("the event is a head"),
         };
-        let mut state = match (length(headers)?, status) {
+        let mut state = match (content_length(headers)?, status) {
             (Some(0), _) | (None, None) => State::Finish,
             (Some(n), _) => {
                 if n > self.limits.body {
                     return Err(ParseError::BodyTooLarge);
                 }
-                State::Length(n)
+                State::Body(n)
             }
             (None, Some(_)) if version == Version::Two => {
                 self.chunked = true;
@@ -405,7 +376,7 @@ impl Parser {
             state = State::ChunkSize;
         }
         if let Some(status) = status {
-            if bodyless(status) || self.no_body {
+            if forbids_body(status) || self.no_body {
                 state = State::Finish;
             }
             if status >= 200 {
@@ -417,8 +388,8 @@ impl Parser {
     }
 }
 
-/// HTTP/2's lower names as Go keeps them: `content-type` is `Content-Type`.
-fn canonical(headers: &mut Headers, version: Version) {
+/// Canonicalizes HTTP/2 header names as Go does: `content-type` becomes `Content-Type`.
+fn canonicalize_names(headers: &mut Headers, version: Version) {
     for (name, _) in headers.iter_mut().filter(|_| version == Version::Two) {
         let words = name
             .split('-')
@@ -427,7 +398,7 @@ fn canonical(headers: &mut Headers, version: Version) {
     }
 }
 
-fn length(headers: &Headers) -> Result<Option<u64>, ParseError> {
+fn content_length(headers: &Headers) -> Result<Option<u64>, ParseError> {
     let mut found = None;
     for (_, v) in headers.iter().filter(|(n, _)| n.eq_ignore_ascii_case("content-length")) {
         let v = v.trim();

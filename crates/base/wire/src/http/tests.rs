@@ -18,7 +18,7 @@ fn all_requests(input: &[u8], step: usize) -> Result<Vec<Request>, ParseError> {
 }
 
 #[test]
-fn requests_in_pieces() {
+fn parses_fragmented_requests() {
     let a = Request::new("POST", "/api/v1/namespaces/default/pods?fieldManager=kubectl")
         .with_header("Host", "127.0.0.1:6443")
         .with_header("Content-Type", "application/json")
@@ -44,7 +44,7 @@ fn requests_in_pieces() {
 }
 
 #[test]
-fn a_watch_in_chunks() {
+fn parses_chunked_watch() {
     let mut text =
         Response::new(200).with_header("Content-Type", "application/json").encode_chunked_head().to_vec();
     text.extend_from_slice(&chunk(b"{\"type\":\"ADDED\"}\n"));
@@ -63,7 +63,7 @@ fn a_watch_in_chunks() {
                     Event::Response(h) => assert_eq!(h.status, 200),
                     Event::Body(b) => body.extend_from_slice(&b),
                     Event::End => ended += 1,
-                    Event::Request(_) => panic!("a response"),
+                    Event::Request(_) => panic!("expected a response"),
                 }
             }
         }
@@ -87,7 +87,7 @@ fn responses_without_length_end_with_the_connection() {
 }
 
 #[test]
-fn bad_input_gets_errors() {
+fn rejects_malformed_requests() {
     let post = "POST / HTTP/1.1\r\n";
     for (text, want) in [
         ("POST / HTTP/1.1\r\nContent-Length: x\r\n\r\n", ParseError::ContentLength),
@@ -97,6 +97,8 @@ fn bad_input_gets_errors() {
         ("POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n", ParseError::Chunk),
         ("POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n1\r\naXX\r\n", ParseError::Chunk),
         ("POST / HTTP/1.1\r\nContent-Length: 10\r\n\r\nabc", ParseError::UnexpectedEof),
+        ("POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n\r\n", ParseError::Chunk),
+        ("GET / HTTP/1.1\r\nBad Name: x\r\n\r\n", ParseError::Head),
         (post, ParseError::UnexpectedEof),
     ] {
         assert_eq!(all_requests(text.as_bytes(), 7).unwrap_err(), want, "{text}");
@@ -109,7 +111,7 @@ fn bad_input_gets_errors() {
 }
 
 #[test]
-fn the_second_version_has_low_names_and_no_reasons() {
+fn http2_lowercases_names_and_omits_reason() {
     let mut r = Response::new(200).with_header("Audit-Id", "7");
     r.version = Version::Two;
     let mut text = r.encode_chunked_head().to_vec();
@@ -126,7 +128,7 @@ fn the_second_version_has_low_names_and_no_reasons() {
 }
 
 #[test]
-fn line_ends_in_fields_cannot_smuggle() {
+fn prevents_header_injection() {
     let r = Response::new(200).with_header("Warning", "a\r\nX-Evil: 1");
     let text = String::from_utf8(r.encode().to_vec()).unwrap();
     assert_eq!(text, "HTTP/1.1 200 OK\r\nWarning: a  X-Evil: 1\r\nContent-Length: 0\r\n\r\n");
