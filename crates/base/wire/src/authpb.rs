@@ -2,10 +2,10 @@
 
 use bytes::Bytes;
 
-/// How a new user may log in.
+/// Authentication options of a user.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct UserAddOptions {
-    /// Only a client certificate with the user's name as CN logs him in.
+    /// The user can authenticate only with a client certificate.
     #[prost(bool, tag = "1")]
     pub no_password: bool,
 }
@@ -13,50 +13,45 @@ pub struct UserAddOptions {
 /// A user as stored in bucket `authUsers`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct User {
-    /// What he logs in as, or the CN of his certificate.
+    /// The login name, or the CN of the client certificate.
     #[prost(bytes = "bytes", tag = "1")]
     pub name: Bytes,
     /// The bcrypt hash; empty with `no_password`.
     #[prost(bytes = "bytes", tag = "2")]
     pub password: Bytes,
-    /// Names of his roles, sorted.
+    /// Role names, sorted.
     #[prost(string, repeated, tag = "3")]
     pub roles: Vec<String>,
-    /// How he may log in.
     #[prost(message, optional, tag = "4")]
     pub options: Option<UserAddOptions>,
 }
 
-/// What a role may do with a range of keys.
+/// An access grant for a key range.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Permission {
     /// A [`permission::Type`].
     #[prost(enumeration = "permission::Type", tag = "1")]
     pub perm_type: i32,
-    /// First key of the range, or the only one.
+    /// The key, or the start of the range.
     #[prost(bytes = "bytes", tag = "2")]
     pub key: Bytes,
-    /// End of the range, exclusive; empty: only `key`; one zero byte: everything from `key` on.
+    /// The exclusive end of the range. Empty selects only `key`; `\0` selects all keys from `key` onward.
     #[prost(bytes = "bytes", tag = "3")]
     pub range_end: Bytes,
 }
 
-/// Types that belong to [`Permission`].
 pub mod permission {
-    /// Kinds of permission.
+    /// The granted access.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, prost::Enumeration)]
     #[repr(i32)]
     pub enum Type {
-        /// May read.
         Read = 0,
-        /// May write.
         Write = 1,
-        /// May read and write.
         ReadWrite = 2,
     }
 
     impl Type {
-        /// The name in the .proto file, as JSON and text formats print it.
+        /// Returns the name in the .proto file.
         pub fn as_str_name(self) -> &'static str {
             match self {
                 Self::Read => "READ",
@@ -70,7 +65,7 @@ pub mod permission {
 /// A role as stored in bucket `authRoles`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Role {
-    /// `root` may do everything, whatever its permissions.
+    /// The role named `root` has all permissions.
     #[prost(bytes = "bytes", tag = "1")]
     pub name: Bytes,
     /// Sorted by key and range end.

@@ -1,21 +1,29 @@
-//! etcdserverpb, mvccpb, raftpb and HTTP messages: what components say to each other, with the place of every field.
+//! Wire formats: etcd's protobuf messages, gRPC and HTTP framing, and the byte range of each field
+//! ([`spans`]).
 //!
-//! The message types are written as prost derives with etcd 3.6's field numbers; `bytes` fields are [`bytes::Bytes`],
-//! so that decoding from `Bytes` shares the payload instead of copying it. Nothing here does input or output: [`grpc`]
-//! and [`http`] turn messages into bytes and bytes into messages, and the caller moves the bytes.
+//! The `*pb` modules mirror etcd 3.6's .proto files, and document only the fields whose names are not
+//! self-explanatory. Their `bytes` fields are [`bytes::Bytes`], so decoding shares the payload instead of
+//! copying it. This crate performs no I/O.
 
 #![warn(missing_docs)]
 
+#[allow(missing_docs)]
 pub mod authpb;
+#[allow(missing_docs)]
 pub mod etcdserverpb;
 pub mod grpc;
 pub mod http;
+#[allow(missing_docs)]
 pub mod leasepb;
+#[allow(missing_docs)]
 pub mod membershippb;
+#[allow(missing_docs)]
 pub mod mvccpb;
+#[allow(missing_docs)]
 pub mod raftpb;
 pub mod rpc;
 pub mod spans;
+#[allow(missing_docs)]
 pub mod walpb;
 
 pub use prost::Message;

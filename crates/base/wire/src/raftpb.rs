@@ -1,7 +1,7 @@
-//! `raftpb`: what members say to each other and what stands in the log (go.etcd.io/raft/v3 raftpb, proto2).
+//! Raft messages and log entries (go.etcd.io/raft/v3 `raftpb`).
 //!
-//! gogo writes non-nullable proto2 fields even when they are zero; they are `required` here, so that the bytes are the same.
-//! Enumerations are plain `i32` fields with constants beside them, as on the wire.
+//! gogoprotobuf encodes non-nullable proto2 fields even when they are zero. They are declared `required` here
+//! to produce the same bytes.
 
 use bytes::Bytes;
 
@@ -16,19 +16,19 @@ pub struct Entry {
     /// One of `ENTRY_*`.
     #[prost(int32, required, tag = "1")]
     pub r#type: i32,
-    /// Term of the leader that made it.
+    /// Term of the leader that appended the entry.
     #[prost(uint64, required, tag = "2")]
     pub term: u64,
-    /// Its place in the log, from 1.
+    /// Position in the log, starting at 1.
     #[prost(uint64, required, tag = "3")]
     pub index: u64,
-    /// Payload; a new leader's first entry has none. Shared, never copied per member.
+    /// The payload. A new leader's first entry has none.
     #[prost(bytes = "bytes", optional, tag = "4")]
     pub data: Option<Bytes>,
 }
 
 impl Entry {
-    /// The payload; empty if there is none.
+    /// Returns the payload, or an empty slice.
     pub fn payload(&self) -> &[u8] {
         self.data.as_deref().unwrap_or_default()
     }
@@ -37,10 +37,9 @@ impl Entry {
 /// The members of a configuration.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ConfState {
-    /// Voting members.
     #[prost(uint64, repeated, packed = "false", tag = "1")]
     pub voters: Vec<u64>,
-    /// Members that only receive the log.
+    /// Non-voting members.
     #[prost(uint64, repeated, packed = "false", tag = "2")]
     pub learners: Vec<u64>,
     /// Voters of the outgoing half of a joint configuration.
@@ -49,21 +48,21 @@ pub struct ConfState {
     /// Voters that become learners when the joint configuration is left.
     #[prost(uint64, repeated, packed = "false", tag = "4")]
     pub learners_next: Vec<u64>,
-    /// Whether the joint configuration is left by itself.
+    /// Whether the joint configuration is left automatically.
     #[prost(bool, required, tag = "5")]
     pub auto_leave: bool,
 }
 
-/// What a snapshot covers.
+/// The log position and configuration of a snapshot.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct SnapshotMetadata {
     /// Configuration as of `index`.
     #[prost(message, required, tag = "1")]
     pub conf_state: ConfState,
-    /// Last index it covers.
+    /// Index of the last entry included.
     #[prost(uint64, required, tag = "2")]
     pub index: u64,
-    /// Term of that index.
+    /// Term of that entry.
     #[prost(uint64, required, tag = "3")]
     pub term: u64,
 }
@@ -71,71 +70,66 @@ pub struct SnapshotMetadata {
 /// A snapshot of the state machine.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Snapshot {
-    /// The application's bytes.
+    /// The serialized application state.
     #[prost(bytes = "bytes", optional, tag = "1")]
     pub data: Option<Bytes>,
-    /// What it covers.
     #[prost(message, required, tag = "2")]
     pub metadata: SnapshotMetadata,
 }
 
-/// What a message asks or answers, by its wire value. Hup, Beat, Unreachable, SnapStatus, CheckQuorum and the
-/// storage messages stay inside a member.
+/// The type of a [`Message`]. Local types never cross the network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, prost::Enumeration)]
 #[repr(i32)]
 pub enum MessageType {
-    /// Start an election: the timeout has passed.
+    /// Local: starts an election.
     MsgHup = 0,
-    /// Send heartbeats: their interval has passed.
+    /// Local: makes the leader send heartbeats.
     MsgBeat = 1,
-    /// Append these entries; followers pass it on to the leader.
+    /// Proposes entries. Followers forward it to the leader.
     MsgProp = 2,
-    /// The leader's entries, after the one it names.
+    /// Replicates entries (AppendEntries).
     MsgApp = 3,
-    /// How far the follower's log agrees, or where it may.
+    /// Acknowledges an append, or rejects it with a hint.
     MsgAppResp = 4,
-    /// A candidate asks for a vote in its term.
+    /// Requests a vote (RequestVote).
     MsgVote = 5,
-    /// The vote, or its refusal.
+    /// Grants or rejects a vote.
     MsgVoteResp = 6,
-    /// A snapshot, in place of entries that the leader no longer has.
+    /// Sends a snapshot in place of compacted entries (InstallSnapshot).
     MsgSnap = 7,
-    /// The leader is there, and this far the log is committed.
+    /// Asserts leadership and carries the commit index.
     MsgHeartbeat = 8,
-    /// The follower is there; also confirms a read request.
+    /// Acknowledges a heartbeat, and the ReadIndex request in its context.
     MsgHeartbeatResp = 9,
-    /// The transport lost a message to this member.
+    /// Local: reports an undeliverable message.
     MsgUnreachable = 10,
-    /// Whether a snapshot arrived.
+    /// Local: reports whether a snapshot was delivered.
     MsgSnapStatus = 11,
-    /// The leader has to look whether it still hears a majority.
+    /// Local: makes the leader check that a quorum is active.
     MsgCheckQuorum = 12,
-    /// Give leadership to the member in `from`.
+    /// Requests a leadership transfer to the member in `from`.
     MsgTransferLeader = 13,
-    /// The leader tells its successor to start an election at once.
+    /// Makes the transferee start an election immediately.
     MsgTimeoutNow = 14,
-    /// From which index on may this be read?
+    /// Requests the index for a linearizable read.
     MsgReadIndex = 15,
-    /// From this index on.
+    /// Returns the index that must be applied before the read.
     MsgReadIndexResp = 16,
-    /// Would you vote for me? Asked without a new term.
+    /// Requests a pre-vote, which does not change the term.
     MsgPreVote = 17,
-    /// Whether it would.
+    /// Grants or rejects a pre-vote.
     MsgPreVoteResp = 18,
-    /// To the storage thread: write these entries. etcd does not use it.
+    /// Local. This and the next three types serve asynchronous storage writes, which etcd does not use.
     MsgStorageAppend = 19,
-    /// They are written.
     MsgStorageAppendResp = 20,
-    /// To the apply thread: apply these entries. etcd does not use it.
     MsgStorageApply = 21,
-    /// They are applied.
     MsgStorageApplyResp = 22,
-    /// Follow nobody until the next leader speaks. etcd does not use it.
+    /// Makes a follower forget its leader. Not used by etcd.
     MsgForgetLeader = 23,
 }
 
 impl MessageType {
-    /// The protocol's name.
+    /// Returns the name in the .proto file.
     pub fn name(self) -> &'static str {
         match self {
             MessageType::MsgHup => "MsgHup",
@@ -169,13 +163,10 @@ impl MessageType {
 /// One message between two members, or from a member to itself.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Message {
-    /// What it asks or answers.
     #[prost(enumeration = "MessageType", required, tag = "1")]
     pub r#type: i32,
-    /// Receiver's id.
     #[prost(uint64, required, tag = "2")]
     pub to: u64,
-    /// Sender's id.
     #[prost(uint64, required, tag = "3")]
     pub from: u64,
     /// Sender's term; 0 in local messages and in proposals.
@@ -184,57 +175,56 @@ pub struct Message {
     /// MsgApp: term of the entry before the first one sent. MsgVote: term of the candidate's last entry.
     #[prost(uint64, required, tag = "5")]
     pub log_term: u64,
-    /// MsgApp: index of the entry before the first one sent. MsgAppResp: last index accepted (or the one refused).
+    /// MsgApp: index of the entry before the first one sent. MsgAppResp: the accepted or rejected index.
     #[prost(uint64, required, tag = "6")]
     pub index: u64,
-    /// Entries to append or to propose; a read request's context.
+    /// Entries to append or propose, or the context of a ReadIndex request.
     #[prost(message, repeated, tag = "7")]
     pub entries: Vec<Entry>,
     /// The sender's commit index.
     #[prost(uint64, required, tag = "8")]
     pub commit: u64,
-    /// MsgSnap: the snapshot.
     #[prost(message, optional, tag = "9")]
     pub snapshot: Option<Snapshot>,
-    /// The answer is no.
     #[prost(bool, required, tag = "10")]
     pub reject: bool,
-    /// MsgAppResp, refused: where the follower's log may agree.
+    /// In a rejecting MsgAppResp, the highest index at which the logs could match.
     #[prost(uint64, required, tag = "11")]
     pub reject_hint: u64,
-    /// MsgVote: `CampaignTransfer` if the leader asked for it. Heartbeats: the read request they confirm.
+    /// MsgVote: `CampaignTransfer` during a leadership transfer. Heartbeats: the ReadIndex request to
+    /// confirm.
     #[prost(bytes = "bytes", optional, tag = "12")]
     pub context: Option<Bytes>,
-    /// Vote, in storage messages.
+    /// Used only by storage messages.
     #[prost(uint64, required, tag = "13")]
     pub vote: u64,
-    /// Answers to send after a storage message was dealt with.
+    /// Messages to deliver after a storage message is processed.
     #[prost(message, repeated, tag = "14")]
     pub responses: Vec<Message>,
 }
 
 impl Message {
-    /// A message of type `t` to `to`, everything else zero.
+    /// Creates a message with all other fields zero.
     pub fn new(t: MessageType, to: u64) -> Message {
         Message { r#type: t as i32, to, ..Message::default() }
     }
 
-    /// Its type. Bytes from elsewhere may hold an unknown number, which counts as MsgHup, a type never accepted from others.
+    /// Returns the type. Unknown values map to `MsgHup`, which is never accepted from the network.
     pub fn kind(&self) -> MessageType {
         MessageType::try_from(self.r#type).unwrap_or(MessageType::MsgHup)
     }
 }
 
-/// What must be on disk before messages are sent.
+/// The state that must be durable before messages are sent.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct HardState {
     /// Highest term seen.
     #[prost(uint64, required, tag = "1")]
     pub term: u64,
-    /// Who got this member's vote in that term; 0 for nobody.
+    /// The candidate voted for in that term, or 0.
     #[prost(uint64, required, tag = "2")]
     pub vote: u64,
-    /// Commit index, kept so that a restarted member can apply at once.
+    /// The commit index, which lets a restarted member apply entries immediately.
     #[prost(uint64, required, tag = "3")]
     pub commit: u64,
 }
@@ -245,19 +235,18 @@ pub const CONF_CHANGE_ADD_NODE: i32 = 0;
 pub const CONF_CHANGE_REMOVE_NODE: i32 = 1;
 /// Changes a member's attributes only.
 pub const CONF_CHANGE_UPDATE_NODE: i32 = 2;
-/// Adds a member that receives the log and has no vote.
+/// Adds a non-voting member.
 pub const CONF_CHANGE_ADD_LEARNER_NODE: i32 = 3;
 
-/// One change of the configuration.
+/// A single-member configuration change.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ConfChange {
-    /// Request id.
+    /// Request ID.
     #[prost(uint64, required, tag = "1")]
     pub id: u64,
     /// One of `CONF_CHANGE_*`.
     #[prost(int32, required, tag = "2")]
     pub r#type: i32,
-    /// The member it is about.
     #[prost(uint64, required, tag = "3")]
     pub node_id: u64,
     /// The application's description of the member (etcd: JSON).

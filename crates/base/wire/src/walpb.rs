@@ -4,7 +4,7 @@
 
 use bytes::Bytes;
 
-/// One frame of the write-ahead log.
+/// A record of the write-ahead log.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Record {
     /// 1 metadata, 2 entry, 3 state, 4 checksum, 5 snapshot.

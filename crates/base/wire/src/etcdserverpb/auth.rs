@@ -1,41 +1,38 @@
-//! Service Auth: users, roles and permissions (etcd `api/etcdserverpb/rpc.proto`).
+//! The Auth service: users, roles and permissions (etcd `api/etcdserverpb/rpc.proto`).
 
 use super::*;
 use bytes::Bytes;
 
-/// Request of `/etcdserverpb.Auth/AuthEnable`.
+/// Request for `/etcdserverpb.Auth/AuthEnable`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthEnableRequest {}
 
-/// Request of `/etcdserverpb.Auth/AuthDisable`.
+/// Request for `/etcdserverpb.Auth/AuthDisable`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthDisableRequest {}
 
-/// Request of `/etcdserverpb.Auth/AuthStatus`.
+/// Request for `/etcdserverpb.Auth/AuthStatus`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthStatusRequest {}
 
-/// Request of `/etcdserverpb.Auth/Authenticate`.
+/// Request for `/etcdserverpb.Auth/Authenticate`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthenticateRequest {
-    /// The user who wants a token.
     #[prost(string, tag = "1")]
     pub name: String,
-    /// In the clear: TLS is what hides it.
+    /// Plaintext, protected only by TLS.
     #[prost(string, tag = "2")]
     pub password: String,
 }
 
-/// Request of `/etcdserverpb.Auth/UserAdd`.
+/// Request for `/etcdserverpb.Auth/UserAdd`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthUserAddRequest {
-    /// Not in use yet, and not empty.
     #[prost(string, tag = "1")]
     pub name: String,
-    /// What the client sends; the member hashes it and empties this before the request goes through Raft.
+    /// Plaintext from the client. The server hashes and clears it before proposing the request.
     #[prost(string, tag = "2")]
     pub password: String,
-    /// How the user may log in.
     #[prost(message, optional, tag = "3")]
     pub options: Option<crate::authpb::UserAddOptions>,
     /// Base64 of the bcrypt hash, filled in by the member.
@@ -43,26 +40,23 @@ pub struct AuthUserAddRequest {
     pub hashed_password: String,
 }
 
-/// Request of `/etcdserverpb.Auth/UserGet`.
+/// Request for `/etcdserverpb.Auth/UserGet`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthUserGetRequest {
-    /// Whose roles are asked for.
     #[prost(string, tag = "1")]
     pub name: String,
 }
 
-/// Request of `/etcdserverpb.Auth/UserDelete`.
+/// Request for `/etcdserverpb.Auth/UserDelete`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthUserDeleteRequest {
-    /// The user to delete.
     #[prost(string, tag = "1")]
     pub name: String,
 }
 
-/// Request of `/etcdserverpb.Auth/UserChangePassword`.
+/// Request for `/etcdserverpb.Auth/UserChangePassword`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthUserChangePasswordRequest {
-    /// The user whose password it is.
     #[prost(string, tag = "1")]
     pub name: String,
     /// As in [`AuthUserAddRequest::password`].
@@ -73,238 +67,209 @@ pub struct AuthUserChangePasswordRequest {
     pub hashed_password: String,
 }
 
-/// Request of `/etcdserverpb.Auth/UserGrantRole`.
+/// Request for `/etcdserverpb.Auth/UserGrantRole`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthUserGrantRoleRequest {
-    /// Who gets the role.
     #[prost(string, tag = "1")]
     pub user: String,
-    /// The role he gets.
     #[prost(string, tag = "2")]
     pub role: String,
 }
 
-/// Request of `/etcdserverpb.Auth/UserRevokeRole`.
+/// Request for `/etcdserverpb.Auth/UserRevokeRole`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthUserRevokeRoleRequest {
-    /// The user who loses the role.
     #[prost(string, tag = "1")]
     pub name: String,
-    /// The role he loses.
     #[prost(string, tag = "2")]
     pub role: String,
 }
 
-/// Request of `/etcdserverpb.Auth/RoleAdd`.
+/// Request for `/etcdserverpb.Auth/RoleAdd`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthRoleAddRequest {
-    /// Not in use yet, and not empty.
     #[prost(string, tag = "1")]
     pub name: String,
 }
 
-/// Request of `/etcdserverpb.Auth/RoleGet`.
+/// Request for `/etcdserverpb.Auth/RoleGet`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthRoleGetRequest {
-    /// Whose permissions are asked for.
     #[prost(string, tag = "1")]
     pub role: String,
 }
 
-/// Request of `/etcdserverpb.Auth/UserList`.
+/// Request for `/etcdserverpb.Auth/UserList`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthUserListRequest {}
 
-/// Request of `/etcdserverpb.Auth/RoleList`.
+/// Request for `/etcdserverpb.Auth/RoleList`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthRoleListRequest {}
 
-/// Request of `/etcdserverpb.Auth/RoleDelete`.
+/// Request for `/etcdserverpb.Auth/RoleDelete`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthRoleDeleteRequest {
-    /// The role to delete; users lose it.
+    /// The role is also revoked from all users.
     #[prost(string, tag = "1")]
     pub role: String,
 }
 
-/// Request of `/etcdserverpb.Auth/RoleGrantPermission`.
+/// Request for `/etcdserverpb.Auth/RoleGrantPermission`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthRoleGrantPermissionRequest {
-    /// The role that gets the permission.
+    /// The role name.
     #[prost(string, tag = "1")]
     pub name: String,
-    /// It replaces the role's permission for the same range.
+    /// Replaces any existing permission for the same range.
     #[prost(message, optional, tag = "2")]
     pub perm: Option<crate::authpb::Permission>,
 }
 
-/// Request of `/etcdserverpb.Auth/RoleRevokePermission`.
+/// Request for `/etcdserverpb.Auth/RoleRevokePermission`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthRoleRevokePermissionRequest {
-    /// The role that loses the permission for exactly this range.
     #[prost(string, tag = "1")]
     pub role: String,
-    /// First key of the range, or the only one.
+    /// The key, or the start of the range.
     #[prost(bytes = "bytes", tag = "2")]
     pub key: Bytes,
-    /// End of the range, exclusive; empty: only `key`; one zero byte: everything from `key` on.
+    /// The exclusive end of the range. Empty selects only `key`; `\0` selects all keys from `key` onward.
     #[prost(bytes = "bytes", tag = "3")]
     pub range_end: Bytes,
 }
 
-/// Answer of `/etcdserverpb.Auth/AuthEnable`.
+/// Response from `/etcdserverpb.Auth/AuthEnable`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthEnableResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Answer of `/etcdserverpb.Auth/AuthDisable`.
+/// Response from `/etcdserverpb.Auth/AuthDisable`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthDisableResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Answer of `/etcdserverpb.Auth/AuthStatus`.
+/// Response from `/etcdserverpb.Auth/AuthStatus`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthStatusResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// Whether requests need a user.
     #[prost(bool, tag = "2")]
     pub enabled: bool,
-    /// Counts the changes of users and roles.
+    /// Incremented by every change to users and roles.
     #[prost(uint64, tag = "3")]
     pub auth_revision: u64,
 }
 
-/// Answer of `/etcdserverpb.Auth/Authenticate`.
+/// Response from `/etcdserverpb.Auth/Authenticate`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthenticateResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// For the metadata field `token` of the calls that follow.
+    /// Sent as the `token` metadata of later calls.
     #[prost(string, tag = "2")]
     pub token: String,
 }
 
-/// Answer of `/etcdserverpb.Auth/UserAdd`.
+/// Response from `/etcdserverpb.Auth/UserAdd`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthUserAddResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Answer of `/etcdserverpb.Auth/UserGet`.
+/// Response from `/etcdserverpb.Auth/UserGet`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthUserGetResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// Names of the user's roles.
     #[prost(string, repeated, tag = "2")]
     pub roles: Vec<String>,
 }
 
-/// Answer of `/etcdserverpb.Auth/UserDelete`.
+/// Response from `/etcdserverpb.Auth/UserDelete`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthUserDeleteResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Answer of `/etcdserverpb.Auth/UserChangePassword`.
+/// Response from `/etcdserverpb.Auth/UserChangePassword`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthUserChangePasswordResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Answer of `/etcdserverpb.Auth/UserGrantRole`.
+/// Response from `/etcdserverpb.Auth/UserGrantRole`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthUserGrantRoleResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Answer of `/etcdserverpb.Auth/UserRevokeRole`.
+/// Response from `/etcdserverpb.Auth/UserRevokeRole`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthUserRevokeRoleResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Answer of `/etcdserverpb.Auth/RoleAdd`.
+/// Response from `/etcdserverpb.Auth/RoleAdd`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthRoleAddResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Answer of `/etcdserverpb.Auth/RoleGet`.
+/// Response from `/etcdserverpb.Auth/RoleGet`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthRoleGetResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// What the role may do, by range of keys.
     #[prost(message, repeated, tag = "2")]
     pub perm: Vec<crate::authpb::Permission>,
 }
 
-/// Answer of `/etcdserverpb.Auth/RoleList`.
+/// Response from `/etcdserverpb.Auth/RoleList`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthRoleListResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// Names of all roles.
     #[prost(string, repeated, tag = "2")]
     pub roles: Vec<String>,
 }
 
-/// Answer of `/etcdserverpb.Auth/UserList`.
+/// Response from `/etcdserverpb.Auth/UserList`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AuthUserListResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// Names of all users.
     #[prost(string, repeated, tag = "2")]
     pub users: Vec<String>,
 }
 
-/// Answer of `/etcdserverpb.Auth/RoleDelete`.
+/// Response from `/etcdserverpb.Auth/RoleDelete`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthRoleDeleteResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Answer of `/etcdserverpb.Auth/RoleGrantPermission`.
+/// Response from `/etcdserverpb.Auth/RoleGrantPermission`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthRoleGrantPermissionResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Answer of `/etcdserverpb.Auth/RoleRevokePermission`.
+/// Response from `/etcdserverpb.Auth/RoleRevokePermission`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AuthRoleRevokePermissionResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }

@@ -1,75 +1,68 @@
-//! Service Lease: time to live for keys (etcd `api/etcdserverpb/rpc.proto`).
+//! The Lease service: key expiry (etcd `api/etcdserverpb/rpc.proto`).
 
 use super::*;
 use bytes::Bytes;
 
-/// Request of `/etcdserverpb.Lease/LeaseGrant`.
+/// Request for `/etcdserverpb.Lease/LeaseGrant`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct LeaseGrantRequest {
-    /// Wanted time to live in seconds.
+    /// The requested TTL in seconds.
     #[prost(int64, tag = "1")]
     pub ttl: i64,
-    /// Wanted id; 0: the server picks.
+    /// The requested ID, or 0 to let the server choose.
     #[prost(int64, tag = "2")]
     pub id: i64,
 }
 
-/// Answer of `/etcdserverpb.Lease/LeaseGrant`.
+/// Response from `/etcdserverpb.Lease/LeaseGrant`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct LeaseGrantResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// The id that was asked for, or the one the server picked.
     #[prost(int64, tag = "2")]
     pub id: i64,
-    /// Seconds granted: more than asked for if an election could take longer.
+    /// The granted TTL in seconds, raised to a minimum that depends on the election timeout.
     #[prost(int64, tag = "3")]
     pub ttl: i64,
-    /// Always empty: errors are gRPC's.
+    /// Always empty. Errors are returned as a gRPC status.
     #[prost(string, tag = "4")]
     pub error: String,
 }
 
-/// Request of `/etcdserverpb.Lease/LeaseRevoke`.
+/// Request for `/etcdserverpb.Lease/LeaseRevoke`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct LeaseRevokeRequest {
-    /// The lease to end; its keys are deleted with it.
+    /// The lease to revoke. Its attached keys are deleted.
     #[prost(int64, tag = "1")]
     pub id: i64,
 }
 
-/// Answer of `/etcdserverpb.Lease/LeaseRevoke`.
+/// Response from `/etcdserverpb.Lease/LeaseRevoke`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct LeaseRevokeResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// The remaining time of one lease, as its leader saw it.
+/// The remaining TTL of a lease, as measured by the leader.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct LeaseCheckpoint {
-    /// The lease it is about.
     #[prost(int64, tag = "1")]
     pub id: i64,
-    /// Seconds left.
+    /// In seconds.
     #[prost(int64, tag = "2")]
     pub remaining_ttl: i64,
 }
 
-/// Raft entry: remaining times of leases, so that a new leader does not start them anew.
+/// Raft entry: records remaining TTLs, so that a leader change does not reset them.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct LeaseCheckpointRequest {
-    /// One for each lease that is due for it.
     #[prost(message, repeated, tag = "1")]
     pub checkpoints: Vec<LeaseCheckpoint>,
 }
 
-/// Answer to a checkpoint of leases.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct LeaseCheckpointResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
@@ -77,49 +70,43 @@ pub struct LeaseCheckpointResponse {
 /// One renewal on the stream `/etcdserverpb.Lease/LeaseKeepAlive`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct LeaseKeepAliveRequest {
-    /// The lease to renew.
     #[prost(int64, tag = "1")]
     pub id: i64,
 }
 
-/// Answer to one renewal; a TTL of 0 says that the lease is gone.
+/// The response to one renewal.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct LeaseKeepAliveResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// The lease that was asked for.
     #[prost(int64, tag = "2")]
     pub id: i64,
-    /// Seconds from now on.
+    /// The new TTL in seconds, or 0 if the lease does not exist.
     #[prost(int64, tag = "3")]
     pub ttl: i64,
 }
 
-/// Request of `/etcdserverpb.Lease/LeaseTimeToLive`.
+/// Request for `/etcdserverpb.Lease/LeaseTimeToLive`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct LeaseTimeToLiveRequest {
-    /// The lease that is asked about.
     #[prost(int64, tag = "1")]
     pub id: i64,
-    /// List the attached keys too.
+    /// Also returns the attached keys.
     #[prost(bool, tag = "2")]
     pub keys: bool,
 }
 
-/// Answer of `/etcdserverpb.Lease/LeaseTimeToLive`.
+/// Response from `/etcdserverpb.Lease/LeaseTimeToLive`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct LeaseTimeToLiveResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// The lease that was asked about.
     #[prost(int64, tag = "2")]
     pub id: i64,
-    /// Whole seconds left; -1: no such lease.
+    /// The remaining TTL in seconds, or -1 if the lease does not exist.
     #[prost(int64, tag = "3")]
     pub ttl: i64,
-    /// Seconds granted at first.
+    /// The initial TTL in seconds.
     #[prost(int64, tag = "4")]
     pub granted_ttl: i64,
     /// The attached keys.
@@ -127,25 +114,22 @@ pub struct LeaseTimeToLiveResponse {
     pub keys: Vec<Bytes>,
 }
 
-/// Request of `/etcdserverpb.Lease/LeaseLeases`.
+/// Request for `/etcdserverpb.Lease/LeaseLeases`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct LeaseLeasesRequest {}
 
-/// The id of a lease that exists.
+/// An existing lease.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct LeaseStatus {
-    /// As [`LeaseGrantResponse::id`].
     #[prost(int64, tag = "1")]
     pub id: i64,
 }
 
-/// Answer of `/etcdserverpb.Lease/LeaseLeases`.
+/// Response from `/etcdserverpb.Lease/LeaseLeases`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct LeaseLeasesResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// All leases.
     #[prost(message, repeated, tag = "2")]
     pub leases: Vec<LeaseStatus>,
 }

@@ -1,30 +1,30 @@
-//! Service Maintenance: status, alarms, hashes, snapshots, leadership (etcd `api/etcdserverpb/rpc.proto`).
+//! The Maintenance service: status, alarms, hashes, snapshots and leadership (etcd
+//! `api/etcdserverpb/rpc.proto`).
 
 use super::*;
 use bytes::Bytes;
 
-/// Request of `/etcdserverpb.Maintenance/Hash`.
+/// Request for `/etcdserverpb.Maintenance/Hash`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct HashRequest {}
 
-/// Request of `/etcdserverpb.Maintenance/HashKV`.
+/// Request for `/etcdserverpb.Maintenance/HashKV`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct HashKVRequest {
-    /// Up to this revision; 0: now.
+    /// The last revision to hash. 0 means the latest.
     #[prost(int64, tag = "1")]
     pub revision: i64,
 }
 
-/// Answer of `/etcdserverpb.Maintenance/HashKV`.
+/// Response from `/etcdserverpb.Maintenance/HashKV`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct HashKVResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
     /// CRC-32C.
     #[prost(uint32, tag = "2")]
     pub hash: u32,
-    /// Compaction the hash assumes; -1: none.
+    /// The compaction revision at the time of hashing, or -1.
     #[prost(int64, tag = "3")]
     pub compact_revision: i64,
     /// Revision the hash was taken at.
@@ -32,10 +32,9 @@ pub struct HashKVResponse {
     pub hash_revision: i64,
 }
 
-/// Answer of `/etcdserverpb.Maintenance/Hash`.
+/// Response from `/etcdserverpb.Maintenance/Hash`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct HashResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
     /// CRC-32C.
@@ -43,17 +42,15 @@ pub struct HashResponse {
     pub hash: u32,
 }
 
-/// Request of `/etcdserverpb.Maintenance/Snapshot`.
+/// Request for `/etcdserverpb.Maintenance/Snapshot`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct SnapshotRequest {}
 
 /// One chunk of the stream `/etcdserverpb.Maintenance/Snapshot`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct SnapshotResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// Bytes still to come.
     #[prost(uint64, tag = "2")]
     pub remaining_bytes: u64,
     /// The chunk; the last one is the SHA-256 of all others.
@@ -64,41 +61,37 @@ pub struct SnapshotResponse {
     pub version: String,
 }
 
-/// Request of `/etcdserverpb.Maintenance/Defragment`.
+/// Request for `/etcdserverpb.Maintenance/Defragment`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct DefragmentRequest {}
 
-/// Answer of `/etcdserverpb.Maintenance/Defragment`.
+/// Response from `/etcdserverpb.Maintenance/Defragment`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct DefragmentResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Request of `/etcdserverpb.Maintenance/MoveLeader`.
+/// Request for `/etcdserverpb.Maintenance/MoveLeader`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct MoveLeaderRequest {
-    /// The member that shall lead.
+    /// ID of the new leader.
     #[prost(uint64, tag = "1")]
     pub target_id: u64,
 }
 
-/// Answer of `/etcdserverpb.Maintenance/MoveLeader`.
+/// Response from `/etcdserverpb.Maintenance/MoveLeader`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct MoveLeaderResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
 }
 
-/// Request of `/etcdserverpb.Maintenance/Alarm`.
+/// Request for `/etcdserverpb.Maintenance/Alarm`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AlarmRequest {
-    /// What to do.
     #[prost(enumeration = "alarm_request::AlarmAction", tag = "1")]
     pub action: i32,
-    /// Whose alarm.
     #[prost(uint64, tag = "2")]
     pub member_id: u64,
     /// An [`AlarmType`].
@@ -106,9 +99,7 @@ pub struct AlarmRequest {
     pub alarm: i32,
 }
 
-/// Types that belong to [`AlarmRequest`].
 pub mod alarm_request {
-    /// What to do with alarms.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, prost::Enumeration)]
     #[repr(i32)]
     pub enum AlarmAction {
@@ -119,23 +110,11 @@ pub mod alarm_request {
         /// Disarm an alarm.
         Deactivate = 2,
     }
-
-    impl AlarmAction {
-        /// The name in the .proto file, as JSON and text formats print it.
-        pub fn as_str_name(self) -> &'static str {
-            match self {
-                Self::Get => "GET",
-                Self::Activate => "ACTIVATE",
-                Self::Deactivate => "DEACTIVATE",
-            }
-        }
-    }
 }
 
 /// An alarm that a member has raised.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct AlarmMember {
-    /// Whose alarm.
     #[prost(uint64, tag = "1")]
     pub member_id: u64,
     /// An [`AlarmType`].
@@ -143,21 +122,19 @@ pub struct AlarmMember {
     pub alarm: i32,
 }
 
-/// Answer of `/etcdserverpb.Maintenance/Alarm`.
+/// Response from `/etcdserverpb.Maintenance/Alarm`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AlarmResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// Those that were asked for, raised or disarmed.
+    /// The alarms that were listed, raised or disarmed.
     #[prost(message, repeated, tag = "2")]
     pub alarms: Vec<AlarmMember>,
 }
 
-/// Request of `/etcdserverpb.Maintenance/Downgrade`.
+/// Request for `/etcdserverpb.Maintenance/Downgrade`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct DowngradeRequest {
-    /// What to do.
     #[prost(enumeration = "downgrade_request::DowngradeAction", tag = "1")]
     pub action: i32,
     /// Target version.
@@ -165,39 +142,22 @@ pub struct DowngradeRequest {
     pub version: String,
 }
 
-/// Types that belong to [`DowngradeRequest`].
 pub mod downgrade_request {
-    /// What to do about a downgrade.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, prost::Enumeration)]
     #[repr(i32)]
     pub enum DowngradeAction {
-        /// Check the target.
         Validate = 0,
-        /// Allow it.
         Enable = 1,
-        /// Call it off.
         Cancel = 2,
-    }
-
-    impl DowngradeAction {
-        /// The name in the .proto file, as JSON and text formats print it.
-        pub fn as_str_name(self) -> &'static str {
-            match self {
-                Self::Validate => "VALIDATE",
-                Self::Enable => "ENABLE",
-                Self::Cancel => "CANCEL",
-            }
-        }
     }
 }
 
-/// Answer of `/etcdserverpb.Maintenance/Downgrade`.
+/// Response from `/etcdserverpb.Maintenance/Downgrade`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct DowngradeResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
-    /// Cluster version now.
+    /// The current cluster version.
     #[prost(string, tag = "2")]
     pub version: String,
 }
@@ -205,75 +165,69 @@ pub struct DowngradeResponse {
 /// Raft entry used by tests of the downgrade; etcd ignores it.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct DowngradeVersionTestRequest {
-    /// The version that a test needs the log to mention.
     #[prost(string, tag = "1")]
     pub ver: String,
 }
 
-/// Request of `/etcdserverpb.Maintenance/Status`.
+/// Request for `/etcdserverpb.Maintenance/Status`.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub struct StatusRequest {}
 
-/// Answer of `/etcdserverpb.Maintenance/Status`.
+/// Response from `/etcdserverpb.Maintenance/Status`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct StatusResponse {
-    /// Who answered, and when.
     #[prost(message, optional, tag = "1")]
     pub header: Option<ResponseHeader>,
     /// Version of the server.
     #[prost(string, tag = "2")]
     pub version: String,
-    /// Bytes of the backend file.
+    /// Size of the backend file in bytes.
     #[prost(int64, tag = "3")]
     pub db_size: i64,
-    /// Member id of the leader; 0: none.
+    /// Member ID of the leader, or 0.
     #[prost(uint64, tag = "4")]
     pub leader: u64,
     /// Last committed index.
     #[prost(uint64, tag = "5")]
     pub raft_index: u64,
-    /// Raft's term, as this member knows it.
     #[prost(uint64, tag = "6")]
     pub raft_term: u64,
     /// Last applied index.
     #[prost(uint64, tag = "7")]
     pub raft_applied_index: u64,
-    /// What is wrong: no leader, alarms.
+    /// Health problems, such as a missing leader or active alarms.
     #[prost(string, repeated, tag = "8")]
     pub errors: Vec<String>,
-    /// Bytes of it that hold data.
+    /// Size in bytes, excluding free pages.
     #[prost(int64, tag = "9")]
     pub db_size_in_use: i64,
-    /// Receives the log, does not vote.
     #[prost(bool, tag = "10")]
     pub is_learner: bool,
     /// Version of the storage format.
     #[prost(string, tag = "11")]
     pub storage_version: String,
-    /// Its quota in bytes.
+    /// The backend quota in bytes.
     #[prost(int64, tag = "12")]
     pub db_size_quota: i64,
-    /// What was last decided about a downgrade.
     #[prost(message, optional, tag = "13")]
     pub downgrade_info: Option<DowngradeInfo>,
 }
 
-/// Whether the cluster is allowed to downgrade, and to what.
+/// The downgrade state of the cluster.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct DowngradeInfo {
     /// Whether members of the target version may join.
     #[prost(bool, tag = "1")]
     pub enabled: bool,
-    /// As `3.5.0`; empty unless `enabled`.
+    /// For example `3.5.0`. Empty unless `enabled`.
     #[prost(string, tag = "2")]
     pub target_version: String,
 }
 
-/// Kinds of alarms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, prost::Enumeration)]
 #[repr(i32)]
 pub enum AlarmType {
-    /// No alarm; asks for all of them.
+    /// Matches all alarms in a `Get` request.
     None = 0,
     /// The backend has reached its quota.
     NoSpace = 1,
@@ -282,7 +236,7 @@ pub enum AlarmType {
 }
 
 impl AlarmType {
-    /// The name in the .proto file, as JSON and text formats print it.
+    /// Returns the name in the .proto file.
     pub fn as_str_name(self) -> &'static str {
         match self {
             Self::None => "NONE",

@@ -1,4 +1,5 @@
-//! HTTP/2 frames as gRPC needs them: HEADERS, DATA and RST_STREAM (RFC 9113 section 4.1, RFC 7541 section 6.2.2).
+//! The HTTP/2 frames used by gRPC: HEADERS, DATA and RST_STREAM (RFC 9113 section 4.1, RFC 7541 section
+//! 6.2.2).
 
 use super::Headers;
 use bytes::{BufMut, Bytes, BytesMut};
@@ -6,43 +7,43 @@ use bytes::{BufMut, Bytes, BytesMut};
 /// One frame of a stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Frame {
-    /// Opens a call, opens an answer, or ends an answer (trailers).
+    /// Request headers, response headers or trailers.
     Headers {
-        /// Number of the stream; odd, since clients open them.
+        /// The stream ID. Client-initiated streams are odd.
         stream: u32,
         /// The fields in order.
         headers: Headers,
-        /// The sender sends nothing more on this stream.
+        /// Whether this is the sender's last frame on the stream.
         end_stream: bool,
     },
     /// Messages or parts of messages.
     Data {
-        /// Number of the stream.
+        /// The stream ID.
         stream: u32,
-        /// A message with its prefix, several, or a part of one.
+        /// Length-prefixed messages, not necessarily aligned with the frame.
         data: Bytes,
-        /// The sender sends nothing more on this stream.
+        /// Whether this is the sender's last frame on the stream.
         end_stream: bool,
     },
-    /// The stream is given up.
+    /// Aborts the stream.
     Reset {
-        /// Number of the stream.
+        /// The stream ID.
         stream: u32,
         /// HTTP/2 error code; 8 is CANCEL.
         code: u32,
     },
 }
 
-/// Why bytes are not a frame.
+/// An error from decoding a frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FrameError {
-    /// Fewer bytes than the header or its length say, or more.
+    /// The input size does not match the frame header.
     #[error("http2: frame length does not match")]
     Length,
     /// A type that is not modelled here.
     #[error("http2: frame type {0} is not modelled here")]
     Type(u8),
-    /// A header block that is not made of literals with new names in UTF-8.
+    /// The header block contains something other than plain UTF-8 literals.
     #[error("http2: malformed header block")]
     HeaderBlock,
 }
@@ -52,13 +53,13 @@ const HEADERS: u8 = 1;
 const RST_STREAM: u8 = 3;
 const END_STREAM: u8 = 1;
 const END_HEADERS: u8 = 4;
-/// Error code CANCEL of RST_STREAM.
+/// The RST_STREAM error code for cancellation.
 pub const CANCEL: u32 = 8;
-/// Largest payload a frame can say: 24 bits.
+/// The limit of the 24-bit length field.
 const MAX_PAYLOAD: usize = (1 << 24) - 1;
 
 impl Frame {
-    /// The stream the frame belongs to.
+    /// Returns the stream ID.
     pub fn stream(&self) -> u32 {
         match self {
             Frame::Headers { stream, .. } | Frame::Data { stream, .. } | Frame::Reset { stream, .. } => {
@@ -67,12 +68,15 @@ impl Frame {
         }
     }
 
-    /// RST_STREAM with CANCEL.
+    /// Creates a RST_STREAM frame that cancels `stream`.
     pub fn cancel(stream: u32) -> Frame {
         Frame::Reset { stream, code: CANCEL }
     }
 
-    /// The bytes of the frame. DATA above 2^24-1 bytes must be cut with [`Frame::data`] first.
+    /// Encodes the frame.
+    ///
+    /// # Panics
+    /// If the payload exceeds 2^24-1 bytes. Use [`Frame::data`] to split it.
     pub fn encode(&self) -> Bytes {
         match self {
             Frame::Headers { stream, headers, end_stream } => {
@@ -83,16 +87,16 @@ impl Frame {
                     put_string(&mut block, value);
                 }
                 let flags = END_HEADERS | if *end_stream { END_STREAM } else { 0 };
-                head(HEADERS, flags, *stream, &block)
+                encode_frame(HEADERS, flags, *stream, &block)
             }
             Frame::Data { stream, data, end_stream } => {
-                head(DATA, if *end_stream { END_STREAM } else { 0 }, *stream, data)
+                encode_frame(DATA, if *end_stream { END_STREAM } else { 0 }, *stream, data)
             }
-            Frame::Reset { stream, code } => head(RST_STREAM, 0, *stream, &code.to_be_bytes()),
+            Frame::Reset { stream, code } => encode_frame(RST_STREAM, 0, *stream, &code.to_be_bytes()),
         }
     }
 
-    /// DATA frames for these bytes: one, unless they do not fit into it.
+    /// Splits `data` into as few DATA frames as possible.
     pub fn data(stream: u32, mut data: Bytes, end_stream: bool) -> Vec<Frame> {
         let mut out = Vec::new();
         while data.len() > MAX_PAYLOAD {
@@ -103,10 +107,7 @@ impl Frame {
         out
     }
 
-    /// Reads exactly one frame; DATA is a shared slice of `bytes`.
-    ///
-    /// # Errors
-    /// See [`FrameError`].
+    /// Decodes exactly one frame. A DATA payload shares memory with `bytes`.
     pub fn decode(bytes: &Bytes) -> Result<Frame, FrameError> {
         let b = &bytes[..];
         if b.len() < 9 {
@@ -133,7 +134,7 @@ impl Frame {
     }
 }
 
-fn head(kind: u8, flags: u8, stream: u32, payload: &[u8]) -> Bytes {
+fn encode_frame(kind: u8, flags: u8, stream: u32, payload: &[u8]) -> Bytes {
     assert!(payload.len() <= MAX_PAYLOAD, "an HTTP/2 frame holds at most 2^24-1 bytes");
     let mut out = BytesMut::with_capacity(9 + payload.len());
     out.put_uint(payload.len() as u64, 3);
@@ -144,7 +145,7 @@ fn head(kind: u8, flags: u8, stream: u32, payload: &[u8]) -> Bytes {
     out.freeze()
 }
 
-/// An HPACK string without Huffman coding: length with a 7-bit prefix, then the bytes.
+/// Writes an HPACK string without Huffman coding: a 7-bit prefix length, then the bytes.
 fn put_string(out: &mut BytesMut, s: &str) {
     let mut n = s.len();
     if n < 127 {

@@ -1,4 +1,4 @@
-//! The methods of etcd's six gRPC services, with the messages they take and give.
+//! The methods of etcd's six gRPC services.
 
 use super::Method;
 

@@ -1,12 +1,14 @@
-//! gRPC without input and output: calls, messages and trailers as bytes.
+//! gRPC framing: headers, messages and trailers.
 //!
-//! What one frame of a connection carries is one HTTP/2 frame: nine bytes of header (24-bit length, type, flags,
-//! 31-bit stream) and a payload. HEADERS hold an HPACK block of literals with new names, DATA holds gRPC messages, each
-//! behind five bytes (a compression flag and a 32-bit length), RST_STREAM ends a stream. Client streams have odd
-//! numbers, so one connection carries many calls.
+//! Each frame of a simulated connection carries one HTTP/2 [`Frame`]. Calls are multiplexed by stream ID.
 //!
-//! Not modelled here: the connection preface, SETTINGS, PING, WINDOW_UPDATE (flow control), GOAWAY, CONTINUATION,
-//! Huffman coding and the dynamic table of HPACK, padding, and gRPC compression.
+//! ```text
+//!   frame    │ length: 3 │ type: 1 │ flags: 1 │ stream: 4 │ payload
+//!   message  │ compressed: 1 │ length: 4 │ protobuf          (inside DATA payloads)
+//! ```
+//!
+//! Not modelled here: the connection preface, SETTINGS, PING, WINDOW_UPDATE (flow control), GOAWAY,
+//! CONTINUATION, HPACK's Huffman coding and dynamic table, padding, and gRPC compression.
 
 mod frame;
 mod methods;
@@ -16,14 +18,15 @@ pub use methods::METHODS;
 
 use crate::rpc::{Code, Status};
 use bytes::{Buf, BufMut, Bytes, BytesMut};
+use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
 use std::time::Duration;
 
 /// A method of a gRPC service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Method {
-    /// Name of the service without its package, as "KV".
+    /// The service name without its package, such as `KV`.
     pub service: &'static str,
-    /// Name of the method, as "Range".
+    /// The method name, such as `Range`.
     pub name: &'static str,
     /// The `:path` of a call.
     pub path: &'static str,
@@ -37,7 +40,7 @@ pub struct Method {
     pub server_streaming: bool,
 }
 
-/// The method with that `:path`, if etcd has it.
+/// Looks up an etcd method by its `:path`.
 pub fn method(path: &str) -> Option<&'static Method> {
     METHODS.iter().find(|m| m.path == path)
 }
@@ -45,13 +48,13 @@ pub fn method(path: &str) -> Option<&'static Method> {
 /// Header fields in order; names in lower case.
 pub type Headers = Vec<(String, String)>;
 
-/// The first field with this (lower case) name.
+/// Returns the first value of the lower-case header `name`.
 pub fn header<'a>(headers: &'a [(String, String)], name: &str) -> Option<&'a str> {
     headers.iter().find(|(n, _)| n == name).map(|(_, v)| v.as_str())
 }
 
-/// The HEADERS that open a call, in the order grpc-go writes them. `timeout` is the time left until the caller's
-/// deadline; `metadata` are extra fields such as `hasleader: true` or `token`.
+/// Builds the request headers in grpc-go's order. `timeout` is the time until the deadline, and `metadata`
+/// holds extra fields such as `hasleader` or `token`.
 pub fn request_headers(
     path: &str,
     authority: &str,
@@ -75,12 +78,12 @@ pub fn request_headers(
     h
 }
 
-/// The HEADERS before the first message of an answer.
+/// Builds the headers that precede the first response message.
 pub fn response_headers() -> Headers {
     vec![(":status".into(), "200".into()), ("content-type".into(), "application/grpc".into())]
 }
 
-/// The HEADERS that end an answer. With `only`, nothing came before them (a call that failed at once).
+/// Builds the trailers. `only` selects a Trailers-Only response, for a call that has sent no headers.
 pub fn trailers(status: &Result<(), Status>, only: bool) -> Headers {
     let mut h = if only { response_headers() } else { Vec::new() };
     match status {
@@ -96,7 +99,7 @@ pub fn trailers(status: &Result<(), Status>, only: bool) -> Headers {
     h
 }
 
-/// The status in trailers; `None` when there is no `grpc-status` (these were not the trailers).
+/// Extracts the status from trailers. Returns `None` if there is no `grpc-status`.
 pub fn trailers_status(headers: &[(String, String)]) -> Option<Result<(), Status>> {
     let code = header(headers, "grpc-status")?;
     let n: u32 = code.parse().unwrap_or(Code::Unknown as u32);
@@ -107,8 +110,8 @@ pub fn trailers_status(headers: &[(String, String)]) -> Option<Result<(), Status
     Some(Err(Status::new(Code::from_number(n), message)))
 }
 
-/// `grpc-timeout` as grpc-go writes it: at most eight digits and the finest unit that fits, rounded up.
-pub fn encode_timeout(t: Duration) -> String {
+/// Encodes `grpc-timeout` like grpc-go: in the finest unit that fits eight digits, rounded up.
+fn encode_timeout(t: Duration) -> String {
     const MAX: u128 = 99_999_999;
     let ns = t.as_nanos();
     if ns == 0 {
@@ -127,10 +130,10 @@ pub fn encode_timeout(t: Duration) -> String {
             return format!("{}{unit}", n.min(MAX));
         }
     }
-    unreachable!("hours always answer")
+    unreachable!("the last unit always matches")
 }
 
-/// Reads a `grpc-timeout`; `None` when it is malformed.
+/// Decodes a `grpc-timeout`. Returns `None` if it is malformed.
 pub fn decode_timeout(s: &str) -> Option<Duration> {
     let unit = s.chars().last()?;
     let digits = &s[..s.len() - unit.len_utf8()];
@@ -149,45 +152,21 @@ pub fn decode_timeout(s: &str) -> Option<Duration> {
     })
 }
 
-/// Percent-encodes what is not printable ASCII, and `%`, as gRPC asks for `grpc-message`.
-pub fn encode_grpc_message(s: &str) -> String {
-    use std::fmt::Write;
-    let mut out = String::with_capacity(s.len());
-    for b in s.bytes() {
-        if (b' '..=b'~').contains(&b) && b != b'%' {
-            out.push(b as char);
-        } else {
-            write!(out, "%{b:02X}").expect("strings take writes");
-        }
-    }
-    out
+/// Percent-encodes `%` and all bytes outside printable ASCII.
+fn encode_grpc_message(s: &str) -> String {
+    const ESCAPED: &AsciiSet = &CONTROLS.add(b'%');
+    utf8_percent_encode(s, ESCAPED).to_string()
 }
 
-/// The reverse of [`encode_grpc_message`]; broken escapes are kept as they are.
-pub fn decode_grpc_message(s: &str) -> String {
-    let hex = |b: u8| (b as char).to_digit(16).map(|d| d as u8);
-    let b = s.as_bytes();
-    let mut out = Vec::with_capacity(b.len());
-    let mut i = 0;
-    while i < b.len() {
-        if b[i] == b'%'
-            && let (Some(h), Some(l)) =
-                (b.get(i + 1).and_then(|b| hex(*b)), b.get(i + 2).and_then(|b| hex(*b)))
-        {
-            out.push(h << 4 | l);
-            i += 3;
-            continue;
-        }
-        out.push(b[i]);
-        i += 1;
-    }
-    String::from_utf8_lossy(&out).into_owned()
+/// Decodes a `grpc-message`, leaving invalid escapes unchanged.
+fn decode_grpc_message(s: &str) -> String {
+    percent_decode_str(s).decode_utf8_lossy().into_owned()
 }
 
-/// Bytes before each message: one flag (0: not compressed) and a big-endian length.
+/// Size of the message prefix: a compression flag and a big-endian length.
 pub const PREFIX_LEN: usize = 5;
 
-/// A message behind its five-byte prefix.
+/// Encodes a message with its prefix.
 pub fn encode_message<M: prost::Message>(m: &M) -> Bytes {
     let len = m.encoded_len();
     let mut out = BytesMut::with_capacity(PREFIX_LEN + len);
@@ -197,38 +176,39 @@ pub fn encode_message<M: prost::Message>(m: &M) -> Bytes {
     out.freeze()
 }
 
-/// Cuts the DATA of one direction of a stream into messages. A message inside one frame is a shared slice of it.
+/// Reassembles messages from DATA payloads. A message contained in one frame is not copied.
 #[derive(Debug)]
 pub struct Messages {
     buf: BytesMut,
-    whole: Bytes,
+    single_frame: Bytes,
     max: u32,
 }
 
 impl Messages {
-    /// Accepts messages of at most `max` bytes.
+    /// Creates a reader that accepts messages of at most `max` bytes.
     pub fn new(max: u32) -> Messages {
-        Messages { buf: BytesMut::new(), whole: Bytes::new(), max }
+        Messages { buf: BytesMut::new(), single_frame: Bytes::new(), max }
     }
 
-    /// Takes the payload of a DATA frame.
+    /// Appends the payload of a DATA frame.
     pub fn push(&mut self, data: Bytes) {
-        if self.buf.is_empty() && self.whole.is_empty() {
-            self.whole = data;
+        if self.buf.is_empty() && self.single_frame.is_empty() {
+            self.single_frame = data;
         } else {
-            if !self.whole.is_empty() {
-                self.buf.extend_from_slice(&std::mem::take(&mut self.whole));
+            if !self.single_frame.is_empty() {
+                self.buf.extend_from_slice(&std::mem::take(&mut self.single_frame));
             }
             self.buf.extend_from_slice(&data);
         }
     }
 
-    /// The next whole message without its prefix; `None` when more data is needed.
+    /// Returns the next message without its prefix, or `None` if more data is needed.
     ///
     /// # Errors
-    /// ResourceExhausted when a message is larger than the limit, Internal when it is compressed; texts as grpc-go's.
+    /// `ResourceExhausted` for an oversized message and `Internal` for a compressed one, with grpc-go's
+    /// messages.
     pub fn next_message(&mut self) -> Result<Option<Bytes>, Status> {
-        let head = if self.whole.is_empty() { &self.buf[..] } else { &self.whole[..] };
+        let head = if self.single_frame.is_empty() { &self.buf[..] } else { &self.single_frame[..] };
         if head.len() < PREFIX_LEN {
             return Ok(None);
         }
@@ -247,22 +227,23 @@ impl Messages {
         if head.len() < end {
             return Ok(None);
         }
-        let mut m =
-            if self.whole.is_empty() { self.buf.split_to(end).freeze() } else { self.whole.split_to(end) };
+        let mut m = if self.single_frame.is_empty() {
+            self.buf.split_to(end).freeze()
+        } else {
+            self.single_frame.split_to(end)
+        };
         m.advance(PREFIX_LEN);
         Ok(Some(m))
     }
 
-    /// Whether some bytes of an unfinished message are left (the stream ended in the middle of it).
-    pub fn is_mid_message(&self) -> bool {
-        !self.buf.is_empty() || !self.whole.is_empty()
+    /// Returns whether unconsumed bytes are buffered.
+    #[cfg(test)]
+    fn is_mid_message(&self) -> bool {
+        !self.buf.is_empty() || !self.single_frame.is_empty()
     }
 }
 
-/// Decodes a message of a call.
-///
-/// # Errors
-/// Internal, with grpc-go's beginning of the text.
+/// Decodes a protobuf message. Fails with `Internal`, like grpc-go.
 pub fn decode<M: prost::Message + Default>(body: Bytes) -> Result<M, Status> {
     M::decode(body)
         .map_err(|e| Status::new(Code::Internal, format!("grpc: error unmarshalling request: {e}")))

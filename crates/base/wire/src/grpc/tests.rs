@@ -3,7 +3,7 @@ use crate::etcdserverpb::PutRequest;
 use crate::rpc::errors;
 
 #[test]
-fn a_put_on_the_wire() {
+fn put_round_trips() {
     let put = PutRequest { key: "foo".into(), value: "bar".into(), ..Default::default() };
     let m = encode_message(&put);
     assert_eq!(&m[..], b"\0\0\0\0\x0a\x0a\x03foo\x12\x03bar");
@@ -20,7 +20,7 @@ fn a_put_on_the_wire() {
 }
 
 #[test]
-fn messages_in_pieces() {
+fn reassembles_fragmented_messages() {
     let put = PutRequest { key: "foo".into(), value: vec![7; 300].into(), ..Default::default() };
     let mut all = BytesMut::new();
     for _ in 0..3 {
@@ -68,7 +68,7 @@ fn headers_and_trailers() {
 }
 
 #[test]
-fn timeouts_and_texts() {
+fn encodes_timeouts_and_status_messages() {
     for (t, s) in [
         (Duration::from_nanos(1), "1n"),
         (Duration::from_millis(99), "99000000n"),
@@ -85,7 +85,7 @@ fn timeouts_and_texts() {
 }
 
 #[test]
-fn broken_frames_are_errors() {
+fn rejects_malformed_frames() {
     let whole =
         Frame::Headers { stream: 1, headers: vec![("a".into(), "b".into())], end_stream: true }.encode();
     for n in 0..whole.len() {

@@ -1,4 +1,4 @@
-//! Every error etcd's API answers with: its gRPC code and its text (etcd `api/v3rpc/rpctypes/error.go`).
+//! The gRPC code and message of every etcd API error (etcd `api/v3rpc/rpctypes/error.go`).
 
 use super::{Code, Error};
 
@@ -8,7 +8,7 @@ macro_rules! catalogue {
             #[doc = concat!("`", $text, "`")]
             pub const $name: Error = Error { code: Code::$code, text: $text };
         )*
-        /// Every error above.
+        /// All errors in this module.
         pub static ALL: &[Error] = &[$($name),*];
     };
 }

@@ -1,6 +1,4 @@
-//! gRPC status: the code and text with which a call fails, and the catalogue of etcd's own errors.
-//!
-//! Codes are numbered as gRPC numbers them; [`Status`] prints as grpc-go prints its errors.
+//! gRPC status codes and etcd's API errors.
 
 pub mod errors;
 
@@ -12,42 +10,42 @@ use std::fmt;
 pub enum Code {
     /// Success.
     Ok = 0,
-    /// The caller gave up.
+    /// The caller cancelled the call.
     Canceled = 1,
-    /// An error without a better code.
+    /// No other code applies.
     Unknown = 2,
-    /// The request is wrong whatever the state of the system.
+    /// The request is invalid regardless of the system's state.
     InvalidArgument = 3,
     /// The deadline passed.
     DeadlineExceeded = 4,
-    /// Something asked for is not there.
+    /// The requested entity does not exist.
     NotFound = 5,
-    /// Something to be made is there already.
+    /// The entity to create already exists.
     AlreadyExists = 6,
-    /// The caller may not do this.
+    /// The caller is not authorized.
     PermissionDenied = 7,
-    /// Space, quota or patience ran out.
+    /// A quota, size limit or rate limit was exceeded.
     ResourceExhausted = 8,
-    /// The system is not in the state this needs.
+    /// The system's state does not allow the operation.
     FailedPrecondition = 9,
-    /// A conflict with other work.
+    /// The operation conflicted with a concurrent one.
     Aborted = 10,
-    /// Past the valid range.
+    /// An argument, such as a revision, is outside the valid range.
     OutOfRange = 11,
-    /// The method is not there.
+    /// The server does not implement the method.
     Unimplemented = 12,
-    /// An invariant is broken.
+    /// An internal invariant was violated.
     Internal = 13,
-    /// Not now; try again.
+    /// A transient failure; the call can be retried.
     Unavailable = 14,
     /// Data is lost or corrupted.
     DataLoss = 15,
-    /// The caller did not say who it is.
+    /// The caller has no valid credentials.
     Unauthenticated = 16,
 }
 
 impl Code {
-    /// The code with that number; numbers gRPC does not know are [`Code::Unknown`].
+    /// Converts a wire value. Undefined values map to [`Code::Unknown`].
     pub fn from_number(n: u32) -> Code {
         use Code::*;
         const ALL: [Code; 17] = [
@@ -72,7 +70,7 @@ impl Code {
         ALL.get(n as usize).copied().unwrap_or(Unknown)
     }
 
-    /// The name as grpc-go prints it.
+    /// Returns the name that grpc-go prints.
     pub fn name(self) -> &'static str {
         match self {
             Code::Ok => "OK",
@@ -102,33 +100,33 @@ impl fmt::Display for Code {
     }
 }
 
-/// Why a call failed: what travels in the trailers `grpc-status` and `grpc-message`.
+/// The error of a call, carried in the `grpc-status` and `grpc-message` trailers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Status {
-    /// What programs decide by, as whether to try again.
+    /// The error category, which determines whether clients retry.
     pub code: Code,
-    /// The text, which etcdctl prints after `Error: `.
+    /// The error message.
     pub message: String,
 }
 
 impl Status {
-    /// A status with this code and text.
+    /// Creates a status.
     pub fn new(code: Code, message: impl Into<String>) -> Status {
         Status { code, message: message.into() }
     }
 
-    /// The entry of etcd's catalogue with this text, if there is one. etcd's client tells errors apart by their text.
+    /// Returns the etcd error with this message, if any. etcd's client also identifies errors by message.
     pub fn known(&self) -> Option<Error> {
-        Error::with_text(&self.message)
+        errors::ALL.iter().copied().find(|error| self.is(*error))
     }
 
-    /// Whether this is that error of etcd's catalogue (compared by text, as etcd's client does).
+    /// Returns whether this status has the message of `error`.
     pub fn is(&self, error: Error) -> bool {
         self.message == error.text
     }
 }
 
-/// As grpc-go: `rpc error: code = NotFound desc = …`.
+/// Formats like grpc-go: `rpc error: code = NotFound desc = …`.
 impl fmt::Display for Status {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "rpc error: code = {} desc = {}", self.code, self.message)
@@ -137,28 +135,23 @@ impl fmt::Display for Status {
 
 impl std::error::Error for Status {}
 
-/// An entry of etcd's error catalogue ([`errors`]).
+/// One of etcd's API [`errors`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Error {
     /// The gRPC code.
     pub code: Code,
-    /// The text, with its prefix `etcdserver: `.
+    /// The message, including the `etcdserver: ` prefix.
     pub text: &'static str,
 }
 
 impl Error {
-    /// The catalogue's entry with exactly this text.
-    pub fn with_text(text: &str) -> Option<Error> {
-        errors::ALL.iter().copied().find(|e| e.text == text)
-    }
-
-    /// The status as the catalogue has it.
+    /// Converts to a status with the declared code.
     pub fn status(self) -> Status {
         Status::new(self.code, self.text)
     }
 
-    /// The status as etcd 3.6's server really sends it. Its table holds the client's form of two errors, and those
-    /// leave the server with code Unknown: "too many requests" and "not enough started members".
+    /// Converts to the status that etcd 3.6 sends. The server maps "too many requests" and "not enough
+    /// started members" to client-side error values, so those two arrive with code `Unknown`.
     pub fn as_sent(self) -> Status {
         if self == errors::REQUEST_TOO_MANY_REQUESTS || self == errors::MEMBER_NOT_ENOUGH_STARTED {
             return Status::new(Code::Unknown, self.text);

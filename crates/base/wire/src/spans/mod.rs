@@ -1,8 +1,7 @@
-//! Which byte is which field: a walk over an encoded message.
+//! Maps the bytes of an encoded protobuf message to its fields, for highlighting.
 //!
-//! The walk reads the protobuf wire format with the names of a static table ([`MESSAGES`]) and yields, for every field
-//! in byte order, the bytes of its tag, its length and its value. It needs no decoding and keeps going back to the
-//! caller's bytes by ranges, so a page can colour them.
+//! [`walk`] scans the wire format using the descriptors in [`MESSAGES`], and returns the byte ranges of each
+//! field's tag, length and value.
 
 mod tables;
 
@@ -10,23 +9,23 @@ pub use tables::MESSAGES;
 
 use std::ops::Range;
 
-/// A message type: its full name and its fields by number.
+/// A message descriptor.
 #[derive(Debug)]
 pub struct Message {
-    /// As "etcdserverpb.PutRequest".
+    /// The full name, such as `etcdserverpb.PutRequest`.
     pub name: &'static str,
-    /// In order of their numbers.
+    /// The fields, sorted by number.
     pub fields: &'static [Field],
 }
 
-/// A field of a message type.
+/// A field descriptor.
 #[derive(Debug)]
 pub struct Field {
-    /// What stands in the tag before it, with the wire type.
+    /// The field number.
     pub number: u32,
     /// Name in the .proto file.
     pub name: &'static str,
-    /// What its bytes mean.
+    /// The field type.
     pub kind: Kind,
 }
 
@@ -35,7 +34,7 @@ pub struct Field {
 pub enum Kind {
     /// A varint: 0 or 1.
     Bool,
-    /// A varint in two's complement of 64 bits.
+    /// A varint in 64-bit two's complement.
     Int64,
     /// A varint.
     Uint64,
@@ -45,84 +44,84 @@ pub enum Kind {
     Bytes,
     /// UTF-8.
     String,
-    /// A varint with names.
+    /// A varint with named values.
     Enum(&'static [(i32, &'static str)]),
-    /// A message inside.
+    /// A nested message.
     Message(&'static Message),
 }
 
-/// The table of the message with that full name.
+/// Looks up a message descriptor by its full name.
 pub fn message(name: &str) -> Option<&'static Message> {
     MESSAGES.iter().find(|m| m.name == name).copied()
 }
 
-/// Where a field stands.
+/// The location and value of an encoded field.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldSpan {
-    /// As "kvs[1].mod_revision"; unknown fields are named by their number.
+    /// The field path, such as `kvs[1].mod_revision`. Unknown fields are named by number.
     pub path: String,
-    /// How many messages it is inside of; 0: a field of the message itself.
+    /// The nesting depth, 0 for top-level fields.
     pub depth: u32,
-    /// As the tag has it, also of a field that the message's type lacks.
+    /// The field number from the tag.
     pub number: u32,
     /// Bytes of the tag (number and wire type).
     pub tag: Range<usize>,
-    /// Bytes of the length; empty for varints and fixed numbers.
+    /// Bytes of the length. Empty unless the field is length-delimited.
     pub length: Range<usize>,
-    /// Bytes of the value; a message's own fields follow as spans of their own.
+    /// Bytes of the value. The fields of a nested message follow as separate spans.
     pub value: Range<usize>,
-    /// What the value says, for people.
+    /// The decoded value.
     pub text: SpanValue,
 }
 
-/// The value of a field, read as its type says.
+/// A field value, decoded according to its type.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SpanValue {
     /// A signed number.
     Int(i64),
     /// An unsigned number.
     Uint(u64),
-    /// A truth value.
+    /// A boolean.
     Bool(bool),
-    /// The name of an enum's number.
+    /// The name of an enum value.
     Name(&'static str),
-    /// The bytes are the value.
+    /// Raw bytes.
     Bytes,
-    /// The bytes are text.
+    /// A UTF-8 string.
     Text,
-    /// The bytes are a message of this type.
+    /// A nested message of the named type.
     Message(&'static str),
-    /// A field that the table does not know, with its wire type.
+    /// An unknown field, with its wire type.
     Unknown(u8),
 }
 
-/// Spans up to the end of the message, or up to where it is broken.
+/// The result of [`walk`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Walk {
-    /// In byte order; a message before its fields.
+    /// The fields before any error, in byte order. A nested message precedes its fields.
     pub spans: Vec<FieldSpan>,
-    /// What was wrong, and where, if the bytes are not such a message.
+    /// The error that ended the walk, if the input is malformed.
     pub error: Option<WalkError>,
 }
 
-/// Where a walk had to stop.
+/// A wire format error.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{what} at byte {offset}")]
+#[error("{reason} at byte {offset}")]
 pub struct WalkError {
-    /// Offset of the first byte that does not fit.
+    /// Offset of the first invalid byte.
     pub offset: usize,
-    /// What was wrong.
-    pub what: &'static str,
+    /// A description of the error.
+    pub reason: &'static str,
 }
 
-/// Messages inside messages are followed this deep, as deep as the decoder reads.
+/// The nesting limit, equal to prost's.
 const MAX_DEPTH: usize = 100;
 
 struct Level {
     message: Option<&'static Message>,
     end: usize,
     path: String,
-    // How often each repeated field was seen, by its index in the table.
+    // Occurrences of each repeated field so far, by descriptor index.
     seen: Vec<u32>,
 }
 
@@ -137,7 +136,7 @@ pub fn walk(message: &'static Message, bytes: &[u8]) -> Walk {
     };
     let mut stack = vec![level(Some(message), bytes.len(), String::new())];
     let mut at = 0;
-    let fail = |spans, offset, what| Walk { spans, error: Some(WalkError { offset, what }) };
+    let fail = |spans, offset, reason| Walk { spans, error: Some(WalkError { offset, reason }) };
     while let Some(top) = stack.last_mut() {
         if at == top.end {
             stack.pop();
@@ -145,7 +144,7 @@ pub fn walk(message: &'static Message, bytes: &[u8]) -> Walk {
         }
         let end = top.end;
         let start = at;
-        let Some(key) = varint(&bytes[..end], &mut at) else { return fail(spans, start, "broken tag") };
+        let Some(key) = varint(&bytes[..end], &mut at) else { return fail(spans, start, "invalid tag") };
         let tag = start..at;
         let number = (key >> 3) as u32;
         let wire = (key & 7) as u8;
@@ -176,7 +175,7 @@ pub fn walk(message: &'static Message, bytes: &[u8]) -> Walk {
         let text = match wire {
             0 => {
                 let Some(v) = varint(&bytes[..end], &mut at) else {
-                    return fail(spans, value_start, "broken varint");
+                    return fail(spans, value_start, "invalid varint");
                 };
                 match kind {
                     Some(Kind::Bool) => SpanValue::Bool(v != 0),
@@ -192,13 +191,13 @@ pub fn walk(message: &'static Message, bytes: &[u8]) -> Walk {
             1 | 5 => {
                 at += if wire == 1 { 8 } else { 4 };
                 if at > end {
-                    return fail(spans, value_start, "number cut off");
+                    return fail(spans, value_start, "truncated fixed-width value");
                 }
                 SpanValue::Unknown(wire)
             }
             2 => {
                 let Some(n) = varint(&bytes[..end], &mut at) else {
-                    return fail(spans, value_start, "broken length");
+                    return fail(spans, value_start, "invalid length");
                 };
                 length = value_start..at;
                 if n > (end - at) as u64 {
@@ -216,7 +215,7 @@ pub fn walk(message: &'static Message, bytes: &[u8]) -> Walk {
                         into = Some((m, from));
                         SpanValue::Message(m.name)
                     }
-                    // Repeated numbers are packed: they stay one span.
+                    // A packed repeated field is a single span.
                     Some(_) => SpanValue::Bytes,
                     None => SpanValue::Unknown(wire),
                 }
@@ -233,7 +232,7 @@ pub fn walk(message: &'static Message, bytes: &[u8]) -> Walk {
     Walk { spans, error: None }
 }
 
-/// Whether a field may occur more than once.
+/// Returns whether a field is declared `repeated`.
 fn repeated(message: &str, field: &str) -> bool {
     matches!(
         (message, field),

@@ -1,4 +1,4 @@
-//! Field names and types of every message, as the .proto files of etcd 3.6 and raft 3.6 number them.
+//! Message descriptors for the .proto files of etcd 3.6 and raft 3.6.
 
 use super::{Field, Kind, Message};
 

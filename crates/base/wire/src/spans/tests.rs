@@ -13,8 +13,8 @@ fn render(name: &str, b: &[u8]) -> Vec<String> {
 }
 
 #[test]
-fn a_stored_key_value() {
-    // The row {3,0} of a real backend: foo=baz, created at 2, modified at 3, version 2.
+fn locates_key_value_fields() {
+    // Revision 3 from a real backend: foo=baz, created at 2, modified at 3, version 2.
     let b = b"\x0a\x03foo\x10\x02\x18\x03\x20\x02\x2a\x03baz";
     assert_eq!(
         render("mvccpb.KeyValue", b),
@@ -29,7 +29,7 @@ fn a_stored_key_value() {
 }
 
 #[test]
-fn a_transaction_in_a_raft_entry() {
+fn names_nested_and_repeated_fields() {
     let put = PutRequest { key: "a".into(), value: "b".into(), ..Default::default() };
     let txn = TxnRequest {
         compare: vec![Compare {
@@ -100,7 +100,7 @@ fn spans_cover_every_byte() {
 }
 
 #[test]
-fn broken_bytes_stop_the_walk() {
+fn malformed_input_stops_the_walk() {
     let b = b"\x0a\x03foo\x10\x02\x18\x03\x20\x02\x2a\x03baz";
     let m = message("mvccpb.KeyValue").unwrap();
     for n in 0..b.len() {
@@ -121,5 +121,5 @@ fn broken_bytes_stop_the_walk() {
         deep = txn;
     }
     let e = walk(message("etcdserverpb.TxnRequest").unwrap(), &deep).error.unwrap();
-    assert_eq!(e.what, "messages nested too deep");
+    assert_eq!(e.reason, "messages nested too deep");
 }
