@@ -145,9 +145,9 @@ const api = {
     return all.map((m) => m.default);
   },
   // A text for an address, and back.
-  pack: (text: string) => later(import("./history")).then((m) => m.pack(new TextEncoder().encode(text))),
+  pack: (text: string) => later(import("./input-log")).then((m) => m.pack(new TextEncoder().encode(text))),
   unpack: (packed: string) =>
-    later(import("./history"))
+    later(import("./input-log"))
       .then((m) => m.unpack(packed))
       .then((bytes) => new TextDecoder().decode(bytes))
       .catch(() => null),

@@ -1,7 +1,7 @@
 // How far each lesson was played: its result file, which holds everything that was entered, so that the lesson goes on where it was
 // left. All of them make one file.
 
-import { update } from "./disks";
+import { update } from "./storage";
 
 // As crates/app/lesson/src/result.rs writes it.
 export interface Result {

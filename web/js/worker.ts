@@ -11,10 +11,10 @@
 // one that is to be shared), result (a lesson's result file), reached (how far each lesson is), progress (the file), progressed (lessons
 // taken over from one).
 
-import * as disks from "./disks";
+import * as disks from "./storage";
 import { Engine, type Head, OP, Panicked, Refused } from "./engine";
-import { type LoggedInput, type Run, opened, pack, unpack, written } from "./history";
-import { Checkpoints } from "./memory";
+import { type LoggedInput, type Run, opened, pack, unpack, written } from "./input-log";
+import { Checkpoints } from "./checkpoints";
 import * as progress from "./progress";
 
 const MAX = 0xffff_ffff_ffff_fffen;

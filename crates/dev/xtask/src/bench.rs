@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use std::time::Instant;
 
 use crate::sh::{self, Result, cargo, cmd, root, step, target};
-use crate::{bundle, chromium, serve, suite};
+use crate::{dist, browser, serve, test};
 
 /// What a first visit may cost, compressed with brotli, bytes.
 const FIRST_USE_LIMIT: usize = 1_200_000;
@@ -59,22 +59,22 @@ pub fn bench(names: &[String]) -> Result {
 
 /// The page in Chromium: what it weighs, how fast it answers.
 fn page(table: &mut Table) -> Result {
-    let dist = bundle::build(bundle::Build::Small)?;
+    let dist = dist::build(dist::Build::Small)?;
     let rows = sizes(&dist)?;
     table.first_use = Some(rows[0].value as usize);
     rows.into_iter().try_for_each(|row| table.add(row))?;
     let (address, _server) = serve::start(dist, 0)?;
     step("the page in Chromium", || {
-        table.run(&mut suite::in_browser(&chromium::find()?, &address, "tests/e2e/bench.mjs")?)
+        table.run(&mut test::in_browser(&browser::find()?, &address, "tests/e2e/bench-page.mjs")?)
     })
 }
 
 /// The engine alone, as a module in Chromium.
 fn engine(table: &mut Table) -> Result {
-    let load = bundle::load()?;
+    let load = dist::load()?;
     step("the engine in Chromium", || {
         let script = "tests/e2e/bench-engine.mjs";
-        table.run(suite::in_browser(&chromium::find()?, "", script)?.env("LOAD", load))
+        table.run(test::in_browser(&browser::find()?, "", script)?.env("LOAD", load))
     })
 }
 

@@ -2,15 +2,15 @@
 //! at the first failure with the sentence a person needs next. Only this crate may look at the wall clock.
 
 mod bench;
-mod bundle;
-mod chromium;
+mod dist;
+mod browser;
 mod lesson;
 mod record;
 mod serve;
 mod sh;
 mod shots;
 mod split;
-mod suite;
+mod test;
 mod tidy;
 mod wasm;
 
@@ -35,10 +35,10 @@ fn main() -> ExitCode {
     let command = args.next().unwrap_or_default();
     let rest: Vec<String> = args.collect();
     let result = match command.as_str() {
-        "build" => bundle::build(bundle::Build::from_args(&rest)).map(|_| ()),
-        "parts" => bundle::parts_for_trunk(),
+        "build" => dist::build(dist::Build::from_args(&rest)).map(|_| ()),
+        "parts" => dist::parts_for_trunk(),
         "serve" => serve::serve(&rest),
-        "test" => suite::test(&rest),
+        "test" => test::test(&rest),
         "tidy" => tidy::tidy(),
         "bench" => bench::bench(&rest),
         "lesson" => lesson::lesson(&rest),

@@ -6,7 +6,7 @@ use std::net::{TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
-use crate::bundle::{self, Build};
+use crate::dist::{self, Build};
 use crate::sh::{self, Result, root};
 
 /// Builds, then serves until the process is ended.
@@ -26,7 +26,7 @@ pub fn serve(args: &[String]) -> Result {
             other => return Err(format!("serve: unknown flag {other:?}")),
         }
     }
-    let dist = if there { root().join("dist") } else { bundle::build(build)? };
+    let dist = if there { root().join("dist") } else { dist::build(build)? };
     let (address, _server) = start(dist, port)?;
     println!("etcdscope: http://{address}/");
     if watch {
@@ -61,7 +61,7 @@ fn rebuild_on_change(build: Build) {
             let now = newest();
             if now != seen {
                 seen = now;
-                match bundle::build(build) {
+                match dist::build(build) {
                     Ok(_) => eprintln!("xtask: rebuilt; reload the page"),
                     Err(why) => eprintln!("xtask: {why}"),
                 }
@@ -103,7 +103,7 @@ fn answer(dir: &Path, mut stream: TcpStream) -> std::io::Result<()> {
          Content-Security-Policy: {}; frame-ancestors 'self'\r\nX-Content-Type-Options: nosniff\r\n\
          Referrer-Policy: no-referrer\r\nConnection: close\r\n\r\n",
         body.len(),
-        bundle::CSP
+        dist::CSP
     )?;
     if method == "GET" {
         stream.write_all(&body)?;

@@ -21,7 +21,7 @@ use walrus::{
 mod reach;
 mod visit;
 
-use crate::bundle::hash;
+use crate::dist::hash;
 use crate::sh::{self, Result, root, target};
 
 /// A stretch that did not run is kept if it has at most so many instructions and calls nothing new: a collection that fills

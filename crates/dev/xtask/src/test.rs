@@ -6,7 +6,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use crate::sh::{self, Result, cargo, cmd, root, run, step};
-use crate::{bundle, chromium, serve, tidy};
+use crate::{dist, browser, serve, tidy};
 
 type Part = (&'static str, fn() -> Result);
 
@@ -32,7 +32,7 @@ pub fn test(names: &[String]) -> Result {
     if (chosen("clippy") || chosen("unit")) && (chosen("wasm") || chosen("e2e")) {
         // Linking the page keeps one core busy for minutes, and a browser takes a while to install: meanwhile the others test.
         std::thread::spawn(page);
-        std::thread::spawn(chromium::find);
+        std::thread::spawn(browser::find);
     }
     // The unit tests are built by clippy, and what was recorded is among them.
     let wanted = |name: &str| chosen(name) && !(names.is_empty() && matches!(name, "clippy" | "golden"));
@@ -49,7 +49,7 @@ pub fn test(names: &[String]) -> Result {
 /// The page as it is given away, built once.
 fn page() -> Result<PathBuf> {
     static PAGE: OnceLock<Result<PathBuf>> = OnceLock::new();
-    PAGE.get_or_init(|| bundle::build(bundle::Build::Small)).clone()
+    PAGE.get_or_init(|| dist::build(dist::Build::Small)).clone()
 }
 
 fn fmt() -> Result {
@@ -104,16 +104,16 @@ fn golden() -> Result {
 fn wasm() -> Result {
     let native = native()?;
     page()?;
-    let engine = bundle::engine(bundle::Build::Small)?;
+    let engine = dist::engine(dist::Build::Small)?;
     run(cmd("node", &["--test", "tests/wasm/"])
         .env("ENGINE_WASM", engine)
-        .env("CHROMIUM", chromium::find()?)
+        .env("CHROMIUM", browser::find()?)
         .env("ETCDSCOPE", native))
 }
 
 /// The page in a real browser.
 fn e2e() -> Result {
-    let chromium = chromium::find()?;
+    let chromium = browser::find()?;
     let dist = page()?;
     let (address, _server) = serve::start(dist, 0)?;
     browser(&chromium, &address, "tests/e2e/")
@@ -126,7 +126,7 @@ pub fn browser(chromium: &str, address: &str, what: &str) -> Result {
 
 /// The command that does it.
 pub fn in_browser(chromium: &str, address: &str, what: &str) -> Result<Command> {
-    bundle::npm()?;
+    dist::npm()?;
     let path = root().join(what);
     let mut command = if path.is_dir() {
         let mut tests: Vec<String> = sh::files(&path)

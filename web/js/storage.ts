@@ -1,7 +1,7 @@
 // What survives a reload: the blob the engine saves (every member's disk, the shell's files, the configuration) and what was
 // given to the world, in one IndexedDB transaction.
 
-import type { Run } from "./history";
+import type { Run } from "./input-log";
 
 export interface Saved {
   blob: Uint8Array;
