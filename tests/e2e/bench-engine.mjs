@@ -1,5 +1,5 @@
 // Speeds of the engine in Chromium, as rows of `cargo xtask bench engine`: `name<TAB>value<TAB>goal`. It runs alone in a blank page:
-// LOAD is crates/dev/bench as a module, compiled as the page's engine is.
+// WORKLOAD_WASM is crates/dev/bench as a module, compiled as the page's engine is.
 
 import { readFileSync } from "node:fs";
 import { close, launch } from "./browser.mjs";
@@ -25,7 +25,7 @@ const load = await blank.evaluate(async (text) => {
   large.world(false, true);
   large.create(0, clients, Math.ceil(50_000 / clients));
   return { ready, one, rate: (clients * each * 1000) / all, memory: large.memory.buffer.byteLength / 1e6 };
-}, readFileSync(process.env.LOAD).toString("base64"));
+}, readFileSync(process.env.WORKLOAD_WASM).toString("base64"));
 row("engine in Chromium: a cluster ready for commands, ms", load.ready, 300);
 row("engine in Chromium: one Pod created, whole path, 3 members, trace on, ms", load.one, 1);
 row("engine in Chromium: Pods created by 64 clients, summary traces, 1/s", load.rate, 5000);

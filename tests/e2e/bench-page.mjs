@@ -2,7 +2,7 @@
 // motion, as most people have it. ONLY=start,load takes chosen parts.
 
 import { readFileSync } from "node:fs";
-import { PAGE, at, close, enter, launch, open, stepTo, terminal } from "./browser.mjs";
+import { at, close, enter, launch, open, stepTo, terminal } from "./browser.mjs";
 
 const row = (name, value, goal = "") => console.log(`${name}\t${Number(value.toPrecision(3))}\t${goal}`);
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
@@ -12,7 +12,7 @@ const browser = await launch();
 async function settled() {
   const { page } = await open({ view: null, motion: "no-preference" });
   await page.waitForSelector(".cm-content");
-  await run(page, "kubectl describe ns default >/dev/null");
+  await terminal(page, 2, /\$/);
   return page;
 }
 
@@ -62,21 +62,6 @@ async function shown(page, type, wanted, act) {
 async function middle(locator) {
   const { x, y, width, height } = await locator.evaluate((e) => (e.scrollIntoView({ block: "nearest" }), e.getClientRects()[0].toJSON()));
   return [x + width / 2, y + height / 2];
-}
-
-async function start() {
-  const times = [];
-  for (let visit = 0; visit < 5; visit++) {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-    await page.addInitScript(() => {
-      const usable = () => document.querySelector("#primary:enabled") && document.querySelector("[data-term]").terminalText?.().includes("$");
-      window.usable = new Promise((resolve) => setInterval(() => usable() && resolve(performance.now()), 20));
-    });
-    await page.goto(PAGE);
-    times.push(await page.evaluate(() => window.usable));
-    await page.close();
-  }
-  row("first visit: button and prompt are ready, median of 5, ms", median(times), 1500);
 }
 
 // What the engine has to send before a view is whole.
@@ -202,7 +187,7 @@ async function memory() {
   await page.context().close();
 }
 
-for (const part of [start, looking, load, scrolling, memory]) {
+for (const part of [looking, load, scrolling, memory]) {
   if (process.env.ONLY?.split(",").includes(part.name) ?? true) await part();
 }
 await close();

@@ -9,13 +9,13 @@ const BRIEF = process.env.NODE_TEST_CONTEXT ? ["--js-flags=--wasm-tiering-budget
 let browser;
 const started = [];
 
-async function start() {
+export async function launchSeparate() {
   const it = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium-headless-shell", args: [...FLAGS.split(" "), ...BRIEF] });
   started.push(it);
   return it;
 }
 
-export const launch = async () => (browser ??= await start());
+export const launch = async () => (browser ??= await launchSeparate());
 
 export async function close() {
   await Promise.all(started.splice(0).map((it) => it.close()));
@@ -26,7 +26,7 @@ export async function close() {
 // painted by the processor that runs the engine. With `offline` the service worker may copy all files.
 export async function open({ width = 1440, height = 900, dark = false, locale = "en-US", path = "", motion = "reduce", context, worker, offline = false, view = "pipeline" } = {}) {
   // Chromium has crashed on closing a context whose service worker was at work: such a page gets a browser of its own.
-  const b = await (offline ? start() : launch());
+  const b = await (offline ? launchSeparate() : launch());
   context ??= await b.newContext({ viewport: { width, height }, colorScheme: dark ? "dark" : "light", reducedMotion: motion, locale, serviceWorkers: offline ? "allow" : "block", permissions: ["clipboard-read", "clipboard-write"] });
   const page = await context.newPage();
   const errors = [];

@@ -70,9 +70,8 @@ test("a panic is told and the world goes on", async () => {
       const Real = WebAssembly.Instance;
       WebAssembly.Instance = function (module, imports) {
         const real = new Real(module, imports).exports;
-        const memory = real.memory ?? imports.e.memory;
         const call = (ptr, len) => {
-          const asked = new TextDecoder().decode(new Uint8Array(memory.buffer, ptr, Math.min(len, 200)));
+          const asked = new TextDecoder().decode(new Uint8Array(real.memory.buffer, ptr, Math.min(len, 200)));
           if (asked.includes("offending")) throw new WebAssembly.RuntimeError("unreachable");
           return real.call(ptr, len);
         };

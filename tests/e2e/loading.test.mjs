@@ -1,64 +1,83 @@
-// A first visit needs only the files that `cargo xtask bench` counts: it is played while the others never arrive. What it does
-// not need waits for them, and then nothing of the visit is lost.
+// The engine download: progress, caching, failures and Retry.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { PATH, at, close, enter, launch, open, stepTo, terminal } from "./browser.mjs";
+import { createGzip } from "node:zlib";
+import { violations } from "./axe.mjs";
+import { close, enter, launchSeparate, soon, terminal } from "./browser.mjs";
+import { files, startHost } from "./static-host.mjs";
 
 after(close);
 
-test("a first visit does without what comes later", async () => {
-  const browser = await launch();
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: "block" });
-  const held = [];
-  await context.route(/\/(whole|editor|en|ko|ja|\d)-[^/]+$/, (route) => void held.push(route));
-  const { page, errors } = await open({ context });
-  await terminal(page, 1, /\$/);
+const [ENGINE, engine] = [...files].find(([name]) => name.startsWith("engine-"));
+const HALF = Math.ceil(engine.length / 2);
+const ready = (page) => page.waitForSelector('.app[data-ready="true"]');
 
-  // Apply, step through the stations, look at the Pod in the terminal and in etcd.
-  const next = () => page.click("#primary");
-  await next();
-  await at(page, "kubectl");
-  for (const station of PATH.slice(1)) await stepTo(page, station, next);
-  await page.locator(".rows .st[data-station=codec]").click();
-  await page.waitForSelector(".station .hexbox");
-  await page.keyboard.press("Escape");
-  await page.locator('.transport [data-do="run"]').click();
-  await terminal(page, 1, /pod\/dnsutils created/);
-  await enter(page, 1, "kubectl get pods");
-  await terminal(page, 1, /dnsutils +\d\/1/);
-  await enter(page, 1, "etcdctl get /registry/pods/default/dnsutils --print-value-only | hexdump -C | head");
-  await terminal(page, 1, /00000000 {2}6b 38 73 00/);
-  assert.ok(held.length > 1, "engine and editor were asked for");
+// Opens the page. Requests for the engine stay pending in `responses` until the test completes them.
+async function visit(t, locale = "en") {
+  const responses = [];
+  const host = await startHost((name, response) => (name === ENGINE ? responses.push(response) : response.end(files.get(name))));
+  const browser = await launchSeparate();
+  t.after(() => browser.close().finally(host.close));
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: "reduce", locale });
+  await page.goto(host.url);
+  return { page, host, responses, nextResponse: () => soon(() => responses.shift() ?? assert.fail("the engine was not requested")) };
+}
 
-  // What a first visit does not need waits for the whole engine, which goes on with the same world.
-  await enter(page, 1, "kubectl describe pod dnsutils | grep Image:");
-  await page.waitForTimeout(500);
-  for (const route of held) await route.continue();
-  await terminal(page, 1, /Image: +registry.k8s.io\/e2e-test-images\/agnhost:2.39/, 60_000);
+test("a compressed download shows its progress, happens once, and is available offline", async (t) => {
+  const { page, host, responses, nextResponse } = await visit(t);
+  const gzip = createGzip({ level: 1 });
+  gzip.pipe((await nextResponse()).writeHead(200, { "Content-Encoding": "gzip", "Cache-Control": "no-store" }));
+  gzip.write(engine.subarray(0, HALF));
+  gzip.flush();
+  const bar = page.getByRole("progressbar", { name: /engine/ });
+  await soon(async () => assert.equal(await bar.evaluate((bar) => bar.position), 0.5));
   await page.waitForSelector(".cm-content");
-  assert.deepEqual(errors, []);
-  await context.close();
+  assert.deepEqual(await violations(page), []);
+  gzip.end(engine.subarray(HALF));
+  await ready(page);
+  assert.equal(await bar.count(), 0);
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  assert.equal(responses.length, 0);
+  host.close();
+  await page.reload();
+  await ready(page);
 });
 
-test("a step that needs the whole engine is taken when it is there", async () => {
-  const context = await (await launch()).newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: "block" });
-  const held = [];
-  await context.route(/\/(whole|editor)-[^/]+$/, (route) => void held.push(route));
-  const { page, errors } = await open({ context });
-  const area = page.locator("textarea[wrap]");
-  await area.fill(`${(await area.inputValue()).trimEnd()}\n  tolerations:\n  - operator: Exists\n`);
-  const next = () => page.click("#primary");
-  await next();
-  await at(page, "kubectl");
-  for (const station of PATH.slice(1, PATH.indexOf("validate"))) await stepTo(page, station, next);
-  // What validates tolerations is not there yet.
-  await next();
-  await page.waitForFunction(() => document.querySelector("#primary").textContent.startsWith("Loading"));
-  for (const route of held) await route.continue();
-  await at(page, "validate");
-  await page.waitForFunction(() => document.querySelector("#primary").textContent.startsWith("Step to admit"));
-  await stepTo(page, "admit", next);
-  assert.deepEqual(errors, []);
-  await context.close();
+test("an action taken during the download runs when the engine has started", async (t) => {
+  const { page, nextResponse } = await visit(t);
+  await page.click('.rail [data-panel="world"]');
+  await page.click('[data-do="export"]');
+  const download = page.waitForEvent("download");
+  // Some hosts do not know the media type of wasm.
+  (await nextResponse()).writeHead(200, { "Content-Type": "application/octet-stream" }).end(engine);
+  await download;
 });
+
+const FAILURES = [
+  ["a server error", "en", "Retry", (response) => response.writeHead(503).end()],
+  ["a dropped connection", "ko", "다시 시도", (response) => response.write(engine.subarray(0, HALF), () => response.destroy())],
+  // The first eight bytes are a valid, empty module, and the response is cacheable.
+  ["a truncated file", "ja", "再試行", (response) => response.end(engine.subarray(0, 8))],
+];
+for (const [name, locale, retry, fail] of FAILURES) {
+  test(`${name} shows an error, and Retry recovers (${locale})`, async (t) => {
+    const { page, nextResponse } = await visit(t, locale);
+    const button = page.getByRole("alert").getByRole("button", { name: retry });
+    fail(await nextResponse());
+    await button.waitFor();
+    assert.equal(await page.getByRole("progressbar").count(), 0);
+    assert.deepEqual(await violations(page, false, ".notices, .now"), []);
+    await button.click();
+    await page.getByRole("progressbar").waitFor();
+    fail(await nextResponse());
+    await button.click();
+    (await nextResponse()).end(engine);
+    await ready(page);
+    assert.equal(await page.locator(".notice").count(), 0);
+    await enter(page, 1, "etcdctl put /a b");
+    await terminal(page, 1, /OK/);
+    const cachedSize = await page.evaluate(async (url) => (await (await caches.match(url)).blob()).size, ENGINE);
+    assert.equal(cachedSize, engine.length);
+  });
+}

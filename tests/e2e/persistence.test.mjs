@@ -17,10 +17,11 @@ test("a part that cannot be downloaded is tried again, and the saved world waits
   await enter(page, 1, "etcdctl put /kept yes");
   await terminal(page, 1, /OK/);
   await saved(page);
-  await context.route(/\/(whole|engine)-/, (route) => route.abort());
+  await context.route(/\/engine-/, (route) => route.abort());
   await page.reload();
-  await notice(page, /could not be downloaded.*what was saved stays as it is/);
-  await context.unroute(/\/(whole|engine)-/);
+  await notice(page, /could not be downloaded.*saved data is unchanged/);
+  await context.unroute(/\/engine-/);
+  await page.click('[data-do="retry"]');
   // So do the terminals: what they showed, and the commands before.
   await terminal(page, 1, /\$ etcdctl put \/kept yes\nOK\n~ \$$/);
   assert.equal(await page.locator(".notice").count(), 0);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { close, enter, launch, open, soon, terminal } from "./browser.mjs";
+import { close, enter, open, soon, terminal } from "./browser.mjs";
 
 after(close);
 
@@ -66,20 +66,12 @@ test("watch cache: the same list, asked differently; 410 by hand", async () => {
 });
 
 test("the bar tells of a killed leader, of the election, and who leads then", async () => {
-  const browser = await launch();
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: "block" });
-  // The kill needs the whole engine, which comes later here: the world runs again in it, and the kill is still told.
-  let release;
-  const released = new Promise((resolve) => (release = resolve));
-  await context.route(/\/whole-[^/]+$/, (route) => released.then(() => route.continue()));
-  const { page, errors } = await open({ view: "consensus", context });
+  const { page, context, errors } = await open({ view: "consensus" });
   const leader = await page.locator('.mem[data-role="leader"]').getAttribute("data-member");
   const asks = seen(page, '[data-cell="now"]', /asks (for votes|whether)|No member leads/);
   // Slowly: an election takes a second.
   await page.selectOption("select.speed", "100");
   await page.click(`[data-do="crash-${leader}"]`);
-  await page.waitForTimeout(500);
-  release();
   await seen(page, ".cell.just", new RegExp(`${leader} has crashed`));
   await asks;
   await page.selectOption("select.speed", "1000");

@@ -123,6 +123,15 @@ function settle(e, wanted) {
   assert.fail(`no prompt after event ${e.event}: ${terminal(e.told).out.slice(-300)}`);
 }
 
+// Otherwise a copy of the linear memory would not be a complete checkpoint.
+test("the module has no imports, and exports no table or mutable global", () => {
+  assert.deepEqual(WebAssembly.Module.imports(module), []);
+  const state = WebAssembly.Module.exports(module).filter((e) => e.kind !== "function" && !["__data_end", "__heap_base"].includes(e.name));
+  assert.deepEqual(state.map((e) => e.name), ["memory"]);
+  const { exports } = new WebAssembly.Instance(module, {});
+  for (const name of ["alloc", "free", "call", "panic_ptr", "panic_len"]) assert.equal(typeof exports[name], "function", name);
+});
+
 test("the same seed and inputs give the same answers, byte for byte", () => {
   const [a, b] = [session(7), session(7)];
   assert.equal(a.event, b.event);

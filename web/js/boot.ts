@@ -4,7 +4,6 @@
 // beside them; the editor when the engine has answered, until then its text stands in a text area.
 
 import type { Editor, EditorHooks } from "./editor";
-import { open as openPlain } from "./plain";
 import type { Term, TermHooks } from "./term";
 
 type Href = HTMLLinkElement | null;
@@ -43,16 +42,18 @@ const batch: { kind: string; bytes: ArrayBuffer; number: number }[] = [];
 const send = () => batch.splice(0).forEach((m, i, all) => worker!.postMessage({ ...m, more: all[i + 1]?.kind === "command" }, [m.bytes]));
 
 function startWorker(): Worker {
-  // Its name says where the engine lies: a first message would reach it only when this thread has drawn the page.
-  const engine = [link("engine-wasm", "parts/engine.wasm"), (document.getElementById("engine-whole") as Href)?.href];
-  const w = new Worker(link("worker-js", "parts/worker.js"), { type: "module", name: engine.join(" ") });
+  const w = new Worker(link("worker-js", "parts/worker.js"), { type: "module" });
   w.onmessage = (e: MessageEvent) => {
-    answered();
     const { kind, bytes, text, more } = e.data as { kind: string; bytes?: ArrayBuffer; text?: string; more?: boolean };
     messages.push([kind, new Uint8Array(bytes ?? new ArrayBuffer(0)), text ?? ""]);
+    if (kind === "began" || kind === "again") engineStarted();
     if (!more) hand();
   };
-  w.onerror = (e) => onMessage?.("broken", new Uint8Array(), e.message ?? "worker");
+  w.onerror = (e) => {
+    // An event without a message means that the worker's script did not load.
+    messages.push([e.message ? "broken" : "outdated", new Uint8Array(), e.message ?? ""]);
+    hand();
+  };
   return w;
 }
 
@@ -66,9 +67,11 @@ const later = <T>(part: Promise<T>): Promise<T> =>
 
 const terms = later(import("./term"));
 // What the first screen does not need waits until it stands and the engine has answered.
-let answered = () => {};
-const settled = new Promise<void>((done) => (answered = done)).then(() => new Promise((done) => setTimeout(done, 1000)));
-const editors = settled.then(() => later(import("./editor")));
+let engineStarted = () => {};
+const settled = new Promise<void>((done) => (engineStarted = done)).then(() => new Promise((done) => setTimeout(done, 1000)));
+// Only `cargo xtask build` emits this link and the service worker; Trunk does not.
+const pageJs = document.getElementById("page-js") as Href;
+const offline = pageJs !== null && "serviceWorker" in navigator;
 
 const api = {
   // The worker. `kind` says which of its operations; see worker.ts.
@@ -82,7 +85,7 @@ const api = {
   // A fresh world is neither read from this browser nor kept in it.
   start(config: Uint8Array, version: number, fresh: boolean) {
     const copy = config.slice();
-    worker!.postMessage({ kind: "boot", bytes: copy.buffer, number: version, text: fresh ? "fresh" : "", other: api.param("world") ?? undefined });
+    worker!.postMessage({ kind: "boot", bytes: copy.buffer, number: version, text: fresh ? "fresh" : "", other: api.param("world") ?? undefined, offline });
   },
   // The address: what was asked for in its query or fragment, and what is open now.
   param(name: string): string | null {
@@ -129,7 +132,7 @@ const api = {
   },
   // Editors.
   editor(host: HTMLElement, text: string, hooks: EditorHooks): Promise<Editor> {
-    return Promise.resolve(openPlain(host, text, hooks, editors));
+    return later(import("./editor")).then((m) => m.open(host, text, hooks));
   },
   async lessons(): Promise<string[]> {
     const all = await later(Promise.all([
@@ -212,12 +215,11 @@ addEventListener("hashchange", () => {
 });
 
 // Offline from the second visit on.
-if (document.getElementById("page-js") && "serviceWorker" in navigator) {
+if (offline) {
   void settled.then(() => navigator.serviceWorker.register("./sw.js")).catch(() => undefined);
 }
 
 // Trunk starts the page's module itself; our own build leaves it to us.
-const pageJs = document.getElementById("page-js") as Href;
 if (pageJs) {
   const page = await import(pageJs.href);
   await page.default({ module_or_path: link("page-wasm", "page_bg.wasm") });

@@ -106,8 +106,7 @@ const hang = EditorView.decorations.compute(["doc"], (state) => {
   return Decoration.set(lines);
 });
 
-// `at`: selection (UTF-16 offsets) and scrolling, px, of the text area before it.
-export function open(host: HTMLElement, text: string, hooks: EditorHooks, at: { anchor: number; head: number; top: number }): Editor {
+export function open(host: HTMLElement, text: string, hooks: EditorHooks): Editor {
   let answer: ((r: CompletionResult | null) => void) | undefined;
   const fieldAt = (target: EventTarget | null): number => {
     const el = (target as HTMLElement | null)?.closest?.("[data-f]") as HTMLElement | null;
@@ -169,9 +168,8 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks, at: { 
   ];
   const view = new EditorView({
     parent: host,
-    state: EditorState.create({ doc: text, selection: { anchor: at.anchor, head: at.head }, extensions }),
+    state: EditorState.create({ doc: text, extensions }),
   });
-  view.scrollDOM.scrollTop = at.top;
   return {
     text: () => view.state.doc.toString(),
     set(text) {

@@ -5,6 +5,7 @@ export const OP = { boot: 0, command: 1, run: 2, save: 3, result: 4, link: 5, op
 export const HEAD = 40;
 
 interface Exports {
+  memory: WebAssembly.Memory;
   alloc(len: number): number;
   free(ptr: number, len: number): void;
   call(ptr: number, len: number): bigint;
@@ -36,19 +37,9 @@ export class Engine {
   private x: Exports;
   head: Head = { mode: "paused", speed: 0, dirty: false, untold: false, event: 0n, now: 0n, next: undefined, revision: 0n };
 
-  // Before the whole engine is there, what a first visit does not need ends in a trap.
-  whole = false;
-
-  constructor(first: WebAssembly.Module) {
-    const x = new WebAssembly.Instance(first, {}).exports;
-    this.memory = x.memory as WebAssembly.Memory;
-    this.x = x as unknown as Exports;
-  }
-
-  // From now on the whole engine works in this memory. Where all came in one file, it does already.
-  complete(whole: WebAssembly.Module | undefined) {
-    if (whole) this.x = new WebAssembly.Instance(whole, { e: { memory: this.memory } }).exports as unknown as Exports;
-    this.whole = true;
+  constructor(module: WebAssembly.Module) {
+    this.x = new WebAssembly.Instance(module, {}).exports as unknown as Exports;
+    this.memory = this.x.memory;
   }
 
   // Sends a request; gives the whole answer in a buffer of its own.

@@ -4,8 +4,10 @@
 declare const self: ServiceWorkerGlobalScope;
 export {};
 
-// Filled in by `cargo xtask build`: the files of dist/.
-const FILES: string[] = ["__FILES__"];
+// Defined by `cargo xtask build`: the hashed files in dist/.
+declare const ASSETS: string[];
+const FILES = [...ASSETS, "./"];
+// download.ts adds the engine to this cache.
 const CACHE = "etcdscope";
 
 self.addEventListener("install", (e) => {

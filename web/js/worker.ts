@@ -12,6 +12,7 @@
 // taken over from one).
 
 import * as disks from "./storage";
+import { ENGINE_URL, downloadEngine } from "./download";
 import { Engine, type Head, OP, Panicked, Refused } from "./engine";
 import { type LoggedInput, type Run, opened, pack, unpack, written } from "./input-log";
 import { Checkpoints } from "./checkpoints";
@@ -29,22 +30,18 @@ const NEAR = 5000n; // events that run again within a frame or two
 const INPUT = 0; // the first byte of a command that changes the world
 const VIEW = 1; // that of one that only looks
 const FOLLOW = 3; // the second byte of the one that says which request is followed
-const RUN = 2; // that of one that says how time passes
 // The second byte of an input that is a line for a terminal; then come its number, the length, the text. Those below open or resize one.
 const LINE = 2;
 const PAUSE = new Uint8Array([2, 0]);
 
-// The engine comes twice (crates/dev/xtask/src/split): `first` has what a first visit runs, `whole` goes on in its memory as soon as
-// it is there. Where it comes in one file, that one is whole. The worker's name says where they lie.
-const [firstAt, wholeAt] = self.name.split(" ");
-const first = fetched(firstAt);
-let coming: Promise<void> | undefined;
-let compiled: { first?: WebAssembly.Module; whole?: WebAssembly.Module } = {};
-let complete = false; // the whole engine is here
-let waiting: (() => void)[] | undefined; // what comes while the engine waits for it
-// What was last asked that the inputs do not tell, and where: how time passes, and which request is followed.
-type Asked = { bytes: Uint8Array; event: bigint; inputs: number };
-let asked: { run?: Asked; follow?: Asked } = {};
+// Messages that wait until the first cluster has started.
+const NEEDS_CLUSTER = ["lesson", "leave", "reset", "before", "export", "result", "share", "import"];
+
+let engineModule: WebAssembly.Module;
+let booted: Promise<void> | undefined;
+let retryDownload = () => {};
+// The last command that selected a request to follow. It is not an input, so a rewind has to repeat it.
+let lastFollow: { bytes: Uint8Array; event: bigint; inputs: number } | undefined;
 let engine: Engine | undefined;
 let bootBytes = new Uint8Array();
 let past: Run[] | undefined = []; // runs before this one; unknown for a world that came as a file
@@ -72,7 +69,7 @@ let saving: Promise<void> | undefined; // the last save, until the browser has i
 let mine = false; // this tab keeps the saved world
 let unsaved = false;
 const causes = new Set<string>(); // why the browser did not save, as far as it was told
-const build = firstAt; // names this build: inputs are read only by the one that wrote them
+const build = ENGINE_URL; // names this build: inputs are read only by the one that wrote them
 let guest: disks.Guest["kind"] | undefined; // whose the world is; the person's own one stays as it was saved
 let scheduled = false;
 const channel = new MessageChannel();
@@ -92,7 +89,7 @@ function withhold(until: Promise<unknown>) {
   withheld = until;
   void until.finally(() => withheld === until && (withheld = undefined));
 }
-const broken = (why: unknown) => post("broken", undefined, why instanceof Error ? why.message : String(why));
+const errorMessage = (error: unknown) => (error instanceof Error ? error.message : String(error));
 // Answers are numbered, so that the page can show again what it showed at a checkpoint. `at`: the event at which it was said first.
 let seq = 0;
 const tell = (answer: Uint8Array, kind = "events", number = ++seq, at?: bigint) => {
@@ -148,7 +145,7 @@ function cut() {
   newest = engine!.head.event;
   moments = moments.filter((m) => m.event <= newest);
   points.cut(newest, done);
-  if (asked.follow && asked.follow.event > newest) asked.follow = undefined;
+  if (lastFollow && lastFollow.event > newest) lastFollow = undefined;
 }
 
 // Keeps the future that is being left; `shared` of its inputs belong to the other one too.
@@ -170,7 +167,7 @@ function reopen() {
   points.cut(fork, same);
   moments = moments.filter((m) => m.event <= fork);
   [log, newest] = [inputs, end];
-  if (asked.follow && asked.follow.event > fork) asked.follow = undefined;
+  if (lastFollow && lastFollow.event > fork) lastFollow = undefined;
   rewind(newest, Number.MAX_SAFE_INTEGER, true);
   unsaved = true;
   save();
@@ -315,33 +312,24 @@ function bootWith(blob: Uint8Array): Uint8Array {
 }
 
 // Goes on from a person's own disks; what was given to them is read only by the build that wrote it.
-async function resume(saved: disks.Saved) {
-  await begin(bootWith(saved.blob), saved.build === build ? saved.runs : undefined);
+function resume(saved: disks.Saved) {
+  begin(bootWith(saved.blob), saved.build === build ? saved.runs : undefined);
   post("loaded", undefined, saved.revision);
 }
 
 let bootedWith = new Uint8Array();
 
-async function begin(boot: Uint8Array, before: Run[] | undefined, kind = "began") {
-  compiled.first = await first;
-  let fresh = instance();
-  let answer: Uint8Array;
-  try {
-    // Refused bytes leave the running world as it is.
-    answer = fresh.call(OP.boot, boot);
-  } catch (e) {
-    if (!(e instanceof Panicked) || fresh.whole) throw e;
-    await whole();
-    fresh = instance();
-    answer = fresh.call(OP.boot, boot);
-  }
+function begin(boot: Uint8Array, before: Run[] | undefined, kind = "began") {
+  const fresh = new Engine(engineModule);
+  // If the engine rejects the message, the running cluster is unchanged.
+  const answer = fresh.call(OP.boot, boot);
   engine = fresh;
   past = before;
   savedAt = 0n;
   log = [];
   done = 0;
   points = new Checkpoints();
-  asked.follow = undefined;
+  lastFollow = undefined;
   bootedWith = boot;
   newest = engine.head.event;
   moments = [];
@@ -351,8 +339,6 @@ async function begin(boot: Uint8Array, before: Run[] | undefined, kind = "began"
   tell(answer, kind);
   checkpoint(true);
   schedule();
-  // Compiled any earlier, it would take the time in which the first screen is drawn.
-  setTimeout(whole, 500);
 }
 
 // Runs the log again, up to an event and a number of inputs.
@@ -371,14 +357,14 @@ function replay(event: bigint, inputs: number): Uint8Array[] {
 
 // Puts the world to an event and a number of inputs: forwards by running, backwards from the last checkpoint before, or
 // from the start. What is told on the way is told again to the page, after `restored`. Then time stands still, or passes as `run` says.
-function rewind(event: bigint, inputs: number, fresh: boolean, revision = 0n, run = PAUSE) {
+function rewind(event: bigint, inputs: number, fresh: boolean, revision = 0n) {
   const answers: Uint8Array[] = [];
   let base = seq;
   if (fresh || event < engine!.head.event || inputs < done) {
     points.cut(event, inputs);
     const point = points.list.at(-1);
     // After a trap the old instance's stack is not to be trusted.
-    if (!point || fresh) engine = instance();
+    if (!point || fresh) engine = new Engine(engineModule);
     if (point) {
       points.restore(engine!.memory);
       done = point.inputs;
@@ -398,7 +384,7 @@ function rewind(event: bigint, inputs: number, fresh: boolean, revision = 0n, ru
     }
     answers.push(...replay(event, inputs));
   };
-  const { follow } = asked;
+  const follow = lastFollow;
   if (follow && follow.event <= event && follow.inputs <= inputs && (follow.event > engine!.head.event || follow.inputs > done)) {
     forward(follow.event, follow.inputs);
     answers.push(engine!.call(OP.command, follow.bytes));
@@ -409,7 +395,7 @@ function rewind(event: bigint, inputs: number, fresh: boolean, revision = 0n, ru
     const answer = advance(1n, MAX, true, true);
     if (done > entered) answers.push(answer);
   }
-  answers.push(engine!.call(OP.command, run));
+  answers.push(engine!.call(OP.command, PAUSE));
   const head = engine!.run(0n, 0n, true, false);
   rebase();
   // What was said on the way is told again; the page shows only where it ended.
@@ -430,20 +416,19 @@ function again(run: Run) {
 }
 
 // Runs the world of a link. Each earlier run leaves its disks to the next one.
-async function follow(text: Uint8Array) {
-  compiled.first = await first;
-  const { boot, runs } = opened(instance().call(OP.open, text).slice(40));
+function follow(text: Uint8Array) {
+  const { boot, runs } = opened(new Engine(engineModule).call(OP.open, text).slice(40));
   const last = runs.pop()!;
   let from = boot;
   for (const run of runs) {
-    engine = instance();
+    engine = new Engine(engineModule);
     engine.call(OP.boot, from);
     [log, done, newest] = [run.inputs, 0, run.end];
     replay(newest, Number.MAX_SAFE_INTEGER);
     from = bootWith(engine.saved());
   }
   guest = "link";
-  await begin(from, runs, "again");
+  begin(from, runs, "again");
   again(last);
 }
 
@@ -525,71 +510,26 @@ function crashed(why: Panicked) {
   }
 }
 
-function instance(): Engine {
-  const it = new Engine(compiled.first!);
-  if (complete) it.complete(compiled.whole);
-  return it;
-}
-
-// The whole engine, fetched and compiled when it is first asked for.
-const whole = () => (coming ??= (wholeAt ? fetched(wholeAt) : Promise.resolve(undefined)).then(arrived));
-
-// A part of the engine. Whatever needs it waits: without it nothing that is saved can be read, and nothing is written over it.
-async function fetched(url: string): Promise<WebAssembly.Module> {
-  for (let lacking = false; ; lacking = true) {
+// Downloads the engine. After a failure, waits for the user to retry; saved data is not touched meanwhile.
+async function loadEngine(offline: boolean) {
+  const onProgress = (percent: number) => post("download-progress", undefined, String(percent));
+  for (let reload = false; ; reload = true) {
     try {
-      const it = await compile(url);
-      if (lacking) post("complete");
-      return it;
-    } catch (why) {
-      if (!lacking) post("lacking", undefined, why instanceof Error ? why.message : String(why));
-      await new Promise((done) => setTimeout(done, 2000));
+      engineModule = await downloadEngine({ offline, reload, onProgress });
+      return onProgress(100);
+    } catch (error) {
+      post("download-failed", undefined, errorMessage(error));
+      await new Promise<void>((resolve) => (retryDownload = resolve));
+      onProgress(0);
     }
   }
 }
 
-// The whole engine is here: the data that only it needs was not in earlier checkpoints.
-function arrived(it: WebAssembly.Module | undefined) {
-  compiled.whole = it;
-  complete = true;
-  if (!engine || engine.whole || waiting) return;
-  engine.complete(it);
-  points = new Checkpoints();
-  checkpoint(true);
-}
-
-// Something was asked for that a first visit does not need, before the whole engine was there: once it is, the same inputs
-// run again in it, and then what was asked for. A step is taken again from where it began.
-function awaitWhole(work: () => void) {
-  const mode = engine!.head.mode;
-  post("awaiting");
-  const list = (waiting = [work]);
-  void whole().then(() => {
-    waiting = undefined;
-    guarded(() => {
-      const { run } = asked;
-      points = new Checkpoints();
-      if (mode === "fast" && run?.inputs === log.length) {
-        newest = run.event;
-        moments = moments.filter((m) => m.event <= newest);
-      }
-      rewind(newest, Number.MAX_SAFE_INTEGER, true, 0n, mode === "paused" ? PAUSE : run?.bytes);
-      schedule();
-    });
-    list.forEach(guarded);
-  });
-}
-
 function guarded(work: () => void) {
-  if (waiting) {
-    waiting.push(work);
-    return;
-  }
   try {
     work();
   } catch (e) {
-    if (e instanceof Panicked && !engine!.whole) awaitWhole(work);
-    else if (e instanceof Panicked) crashed(e);
+    if (e instanceof Panicked) crashed(e);
     else if (e instanceof Refused) post("refused", undefined, e.message);
     else throw e;
   }
@@ -609,17 +549,8 @@ function command(bytes: Uint8Array) {
     done = log.length;
   }
   const was = e.head;
-  let answer: Uint8Array;
-  try {
-    answer = e.call(OP.command, bytes);
-  } catch (why) {
-    // It will be asked again.
-    if (!e.whole && bytes[0] === INPUT) done = log.length -= 1;
-    throw why;
-  }
-  const here = { bytes, event: e.head.event, inputs: done };
-  if (bytes[0] === RUN) asked.run = here;
-  else if (bytes[0] === VIEW && bytes[1] === FOLLOW) asked.follow = here;
+  const answer = e.call(OP.command, bytes);
+  if (bytes[0] === VIEW && bytes[1] === FOLLOW) lastFollow = { bytes, event: e.head.event, inputs: done };
   if (e.head.mode !== was.mode || e.head.speed !== was.speed) {
     rebase();
     tell(answer);
@@ -632,6 +563,48 @@ function command(bytes: Uint8Array) {
   schedule();
 }
 
+// Starts the first of these that works: the share link, an unfinished guest cluster, the saved cluster, a new cluster.
+async function start(persistent: boolean, link: string | undefined, offline: boolean) {
+  const loading = loadEngine(offline);
+  mine = persistent && (await disks.hold());
+  if (persistent && !mine) post("elsewhere");
+  const none = () => undefined;
+  const [savedGuest, saved] = mine ? await Promise.all([disks.loadGuest().catch(none), disks.load().catch(none)]) : [];
+  if (link || savedGuest || saved) post("restoring");
+  await loading;
+  if (link) {
+    try {
+      follow(await unpack(link));
+      return post("guest");
+    } catch (e) {
+      guest = undefined;
+      // A link that does not decompress was truncated or altered.
+      post(e instanceof Refused ? "foreign" : "cut", undefined, e instanceof Refused ? e.message : "");
+    }
+  }
+  if (savedGuest?.build === build) {
+    try {
+      guest = savedGuest.kind;
+      begin(savedGuest.boot, savedGuest.past, "again");
+      again(savedGuest.run);
+      if (guest === "link") post("guest");
+      return;
+    } catch {
+      guest = undefined;
+      await disks.forgetGuest().catch(none);
+    }
+  }
+  if (saved) {
+    try {
+      return resume(saved);
+    } catch (e) {
+      await disks.setAside(saved).catch(none);
+      post("damaged", undefined, errorMessage(e));
+    }
+  }
+  begin(bootBytes, []);
+}
+
 onmessage = async (m: MessageEvent) => {
   const { kind, bytes: buffer, number, text, other } = m.data as {
     kind: string;
@@ -641,53 +614,15 @@ onmessage = async (m: MessageEvent) => {
     text?: string;
   };
   const bytes = new Uint8Array(buffer ?? new ArrayBuffer(0));
+  if (NEEDS_CLUSTER.includes(kind)) await booted;
   switch (kind) {
-    case "boot": {
+    case "boot":
       bootBytes = bytes;
-      // What is kept here is read while the engine arrives.
-      mine = text !== "fresh" && (await disks.hold());
-      if (!mine && text !== "fresh") post("elsewhere");
-      const none = () => undefined;
-      const [begun, saved] = mine ? await Promise.all([disks.loadGuest().catch(none), disks.load().catch(none)]) : [];
-      if (other || begun || saved) {
-        post("restoring");
-        await whole();
-      }
-      if (other) {
-        try {
-          await follow(await unpack(other));
-          post("guest");
-          break;
-        } catch (e) {
-          guest = undefined;
-          // What cannot even be unpacked was cut off or changed on its way.
-          post(e instanceof Refused ? "foreign" : "cut", undefined, e instanceof Refused ? e.message : "");
-        }
-      }
-      if (begun?.build === build) {
-        try {
-          guest = begun.kind;
-          await begin(begun.boot, begun.past, "again");
-          again(begun.run);
-          if (guest === "link") post("guest");
-          break;
-        } catch {
-          guest = undefined;
-          await disks.forgetGuest().catch(() => undefined);
-        }
-      }
-      if (saved) {
-        try {
-          await resume(saved);
-          break;
-        } catch (e) {
-          await disks.setAside(saved).catch(() => undefined);
-          post("damaged", undefined, e instanceof Error ? e.message : String(e));
-        }
-      }
-      await begin(bootBytes, []).catch(broken);
+      booted = start(text !== "fresh", other, m.data.offline).catch((error) => post("broken", undefined, errorMessage(error)));
       break;
-    }
+    case "retry-download":
+      retryDownload();
+      break;
     case "seen":
       unseen -= number!;
       pace = Math.max(FRAME, Number(text));
@@ -728,12 +663,12 @@ onmessage = async (m: MessageEvent) => {
       // The own world is kept first.
       guarded(() => guest || save(true));
       try {
-        const [all] = await Promise.all([progress.keep([], false).catch(() => ({})), whole()]);
-        await begin(bytes, []);
+        const all = await progress.keep([], false).catch(() => ({}));
+        begin(bytes, []);
         guest = "lesson";
         goOn(all);
       } catch (e) {
-        post("refused", undefined, e instanceof Error ? e.message : String(e));
+        post("refused", undefined, errorMessage(e));
       }
       break;
     }
@@ -742,12 +677,13 @@ onmessage = async (m: MessageEvent) => {
       if (guest === "lesson") await remember().catch(() => undefined);
       const saved = mine ? await disks.load().catch(() => undefined) : undefined;
       try {
-        await (saved ? resume(saved) : begin(bootBytes, []));
+        if (saved) resume(saved);
+        else begin(bootBytes, []);
         // Only now: what runs until then must not be saved as the own world.
         guest = undefined;
         if (mine) await disks.forgetGuest().catch(() => undefined);
       } catch (e) {
-        post("refused", undefined, e instanceof Error ? e.message : String(e));
+        post("refused", undefined, errorMessage(e));
       }
       break;
     }
@@ -763,16 +699,15 @@ onmessage = async (m: MessageEvent) => {
         reached(await progress.keep(results, false));
         post("progressed", undefined, String(results.length));
       } catch (e) {
-        post("unread", undefined, e instanceof Error ? e.message : String(e));
+        post("unread", undefined, errorMessage(e));
       }
       break;
     case "reset":
       post("another");
       try {
-        await whole();
         // Who comes back to the world before finds it as it was left.
         guarded(() => guest || save(true));
-        await begin(bytes.length > 0 ? bytes : bootBytes, []);
+        begin(bytes.length > 0 ? bytes : bootBytes, []);
         unsaved = false;
         // Whoever began anew in a lesson or in a link's world still has the own one.
         if (guest) {
@@ -783,18 +718,19 @@ onmessage = async (m: MessageEvent) => {
           if (mine && (await disks.replace().catch(() => undefined))) post("replaced");
         }
       } catch (e) {
-        post("refused", undefined, e instanceof Error ? e.message : String(e));
+        post("refused", undefined, errorMessage(e));
       }
       break;
     case "before": {
       // The page has kept what this world's terminals showed when the new one began.
       const saved = await disks.before().catch(() => undefined);
       try {
-        await (saved ? resume(saved) : begin(bootBytes, []));
+        if (saved) resume(saved);
+        else begin(bootBytes, []);
         unsaved = true;
         guarded(() => save(true));
       } catch (e) {
-        post("refused", undefined, e instanceof Error ? e.message : String(e));
+        post("refused", undefined, errorMessage(e));
       }
       break;
     }
@@ -826,9 +762,8 @@ onmessage = async (m: MessageEvent) => {
     case "import":
       post("another");
       try {
-        await whole();
         guarded(() => guest || save(true));
-        await begin(bootWith(bytes), undefined);
+        begin(bootWith(bytes), undefined);
         guest = undefined;
         // The browser keeps the order: the own world is put aside before this one is saved.
         const aside = mine && disks.replace().catch(() => undefined);
@@ -837,15 +772,8 @@ onmessage = async (m: MessageEvent) => {
         if (mine) await disks.forgetGuest().catch(() => undefined);
         if (await aside) post("replaced");
       } catch (e) {
-        post("refused", undefined, e instanceof Error ? e.message : String(e));
+        post("refused", undefined, errorMessage(e));
       }
       break;
   }
 };
-
-async function compile(url: string): Promise<WebAssembly.Module> {
-  const response = await fetch(url);
-  if (!response.ok) throw new Error(`${url}: ${response.status}`);
-  if (response.headers.get("content-type") === "application/wasm") return WebAssembly.compileStreaming(response);
-  return WebAssembly.compile(await response.arrayBuffer());
-}

@@ -67,7 +67,6 @@ fn receive(session: &UseReducerDispatcher<Session>, own: bool, kind: &str, bytes
             session.dispatch(SessionAction::Heard("notice.refused"));
             session.dispatch(SessionAction::Another);
         }
-        "awaiting" => session.dispatch(SessionAction::Awaiting),
         "began" | "again" | "restored" | "events" => {
             let mut numbers = text.split(' ').filter_map(|n| n.parse::<u64>().ok());
             let (newest, seq, at) =
@@ -145,8 +144,8 @@ fn receive(session: &UseReducerDispatcher<Session>, own: bool, kind: &str, bytes
         "broken" => notice("notice.broken"),
         "cut" => notice("notice.cut"),
         "foreign" => notice("notice.foreign"),
-        "lacking" => notice("notice.lacking"),
-        "complete" => session.dispatch(SessionAction::Heard("notice.lacking")),
+        "download-progress" => session.dispatch(SessionAction::DownloadProgress(text.parse().unwrap_or(0))),
+        "download-failed" => session.dispatch(SessionAction::DownloadFailed(text.into())),
         "refused" => notice("notice.refused"),
         _ => {}
     }

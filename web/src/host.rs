@@ -111,6 +111,11 @@ extern "C" {
     pub fn dispose_editor(this: &Editor);
 }
 
+/// Restarts a failed download of the engine.
+pub fn retry_download() {
+    post("retry-download", &[], 0.0);
+}
+
 /// Sends a command to the engine.
 pub fn send(command: Command) {
     post("command", &protocol::encode(&command), 0.0);

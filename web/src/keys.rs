@@ -114,9 +114,7 @@ impl Keys {
         let (ui, s) = (&self.ui, &*self.session);
         match key {
             // There is no time yet that could be moved.
-            "ArrowRight" | "ArrowLeft" | "." | "," | " " | "Home" | "End"
-                if !s.ready || s.another || s.awaiting =>
-            {
+            "ArrowRight" | "ArrowLeft" | "." | "," | " " | "Home" | "End" if !s.ready || s.another => {
                 return false;
             }
             "ArrowRight" => step::next_stage(ui),

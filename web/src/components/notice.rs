@@ -11,7 +11,18 @@ use crate::ui::{Ui, icon};
 /// All of them.
 pub fn notices(ui: &Ui, session: &Session) -> Html {
     let guest = session.guest && !crate::state::address::embedded();
-    html! { <div class="notices">{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }</div> }
+    html! { <div class="notices">{ download_error(ui, session) }{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }</div> }
+}
+
+/// Shows a failed engine download. It cannot be dismissed, because nothing works without the engine.
+fn download_error(ui: &Ui, session: &Session) -> Html {
+    let Some(error) = &session.download_error else { return Html::default() };
+    html! {
+        <div class="notice err download" role="alert">
+            <span>{ ui.t.s("notice.download") }{ " " }<code lang="en">{ error }</code></span>
+            <button class="btn strong" data-do="retry" onclick={|_| host::retry_download()}>{ ui.t.s("do.retry") }</button>
+        </div>
+    }
 }
 
 /// The world is a link's: the person's own is one press away.

@@ -36,7 +36,7 @@ pub enum Primary {
 }
 
 pub fn primary(s: &Session, script: bool) -> Primary {
-    if !s.ready || s.another || s.awaiting {
+    if !s.ready || s.another {
         return Primary::Loading;
     }
     if s.stepping() {
@@ -137,7 +137,10 @@ fn written(s: &Session) -> bool {
 
 /// Label and sentence of the current cell, and its class.
 fn now_cell(t: T, s: &Session) -> (String, String, &'static str) {
-    if !s.ready || s.awaiting {
+    if s.download_error.is_some() {
+        return (t.s("now.label").into(), t.s("now.unloaded").into(), "cur bad");
+    }
+    if !s.ready {
         let key = if s.restoring { "now.restoring" } else { "now.loading" };
         return (t.s("now.label").into(), t.f(key, &[]), "cur");
     }
@@ -270,6 +273,7 @@ pub fn now_bar(props: &Props) -> Html {
             <div class="cell just"><div class="lab">{ t.s("did.label") }</div><p>{ just }</p></div>
             <div class={classes!("cell", class)} aria-live={if s.now.now.is_some() { "polite" } else { "off" }} data-cell="now">
                 <div class="lab">if class == "cur bad" { { icon("cross") } }{ label }</div><p title={sentence.clone()}>{ sentence }</p>
+                if !s.ready && s.download_error.is_none() { <progress max="100" value={s.download_percent.to_string()} aria-label={t.s("now.loading")} /> }
                 if s.moving { <p class="late">{ t.s("now.rewinding") }</p> }
             </div>
             <div class="cell nxt"><div class="lab">{ t.s("next.label") }</div><p>{ next_sentence(t, s, props.view.doc.is_script()) }</p></div>

@@ -74,8 +74,10 @@ pub struct Session {
     pub restoring: bool,
     /// Another world was asked for and is not there yet.
     pub another: bool,
-    /// A part of the engine is on its way that something asked for needs.
-    pub awaiting: bool,
+    /// Progress of the engine download.
+    pub download_percent: u8,
+    /// Why the engine download failed, until it is retried.
+    pub download_error: Option<String>,
     /// Another time was asked for and is not there yet.
     pub moving: bool,
     /// The event that was asked for last, until the world is there: steps back count from it.
@@ -301,7 +303,8 @@ pub enum SessionAction {
     Restoring,
     /// Another world was asked for; this one is shown until it is there, or refused.
     Another,
-    Awaiting,
+    DownloadProgress(u8),
+    DownloadFailed(String),
     /// To another time; its event, if that is known.
     Moving(Option<u64>),
     Saved(u64),
@@ -348,7 +351,7 @@ impl Reducible for Session {
                     s.latest = ran.revision;
                 }
                 if restored {
-                    (s.awaiting, s.moving) = (false, false);
+                    s.moving = false;
                     s.towards = s.towards.filter(|event| (s.first..ran.event).contains(event));
                     s.restored += 1;
                     if before != ran.event {
@@ -395,7 +398,10 @@ impl Reducible for Session {
             }
             SessionAction::Restoring => s.restoring = true,
             SessionAction::Another => s.another = true,
-            SessionAction::Awaiting => s.awaiting = true,
+            SessionAction::DownloadProgress(percent) => {
+                (s.download_percent, s.download_error) = (percent, None)
+            }
+            SessionAction::DownloadFailed(error) => s.download_error = Some(error),
             SessionAction::Moving(event) => (s.moving, s.towards) = (true, event),
             SessionAction::Saved(revision) => s.saved = Some(revision),
             SessionAction::Loaded(revision) => (s.saved, s.loaded) = (Some(revision), Some(revision)),

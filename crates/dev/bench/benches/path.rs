@@ -2,9 +2,9 @@
 //!
 //! `cargo bench -p etcdscope-bench --bench path`; with `-- PODS`, the memory of that many too.
 
-use load::{CLIENTS, create, world};
 use sim::Detail;
-use std::time::Instant; // a benchmark measures wall time; it is no part of the engine
+use std::time::Instant;
+use workload::{CLIENTS, create, world}; // a benchmark measures wall time; it is no part of the engine
 
 /// Milliseconds of the wall clock.
 #[allow(clippy::disallowed_methods)]

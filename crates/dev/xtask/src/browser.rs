@@ -1,58 +1,55 @@
-//! Finding a Chromium for the browser tests, or installing one where that is possible, or saying what to install.
+//! Runs Node.js scripts that drive Chromium.
 
 use std::path::Path;
+use std::process::Command;
 use std::sync::OnceLock;
 
-use crate::sh::{self, Result, cmd, run, step};
+use crate::sh::{self, Result, cmd, run, step, target};
+use crate::{dist, serve};
 
-/// The path of a Chromium or Chrome that can be driven, looked for once.
-pub fn find() -> Result<String> {
-    static FOUND: OnceLock<Result<String>> = OnceLock::new();
-    FOUND.get_or_init(search).clone()
+/// In order of preference: the headless shell uses far less CPU than a full browser.
+const CHROMIUM_PATHS: [&str; 6] = [
+    "/usr/bin/chromium-headless-shell",
+    "/usr/bin/chromium",
+    "/usr/bin/chromium-browser",
+    "/usr/bin/google-chrome",
+    "/usr/bin/google-chrome-stable",
+    "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+];
+
+/// Returns the path of Chromium or Chrome. Installs Chromium if it is missing and we are root on Debian.
+pub fn chromium() -> Result<String> {
+    static PATH: OnceLock<Result<String>> = OnceLock::new();
+    PATH.get_or_init(|| std::env::var("CHROMIUM").or_else(|_| find_or_install())).clone()
 }
 
-fn search() -> Result<String> {
-    if let Ok(path) = std::env::var("CHROMIUM") {
-        return Ok(path);
-    }
-    let known = || {
-        [
-            // Without a window's own pages and services a test takes far less of the processor.
-            "/usr/bin/chromium-headless-shell",
-            "/usr/bin/chromium",
-            "/usr/bin/chromium-browser",
-            "/usr/bin/google-chrome",
-            "/usr/bin/google-chrome-stable",
-        ]
-        .into_iter()
-        .chain(["/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"])
-        .find(|path| Path::new(path).exists())
-        .map(str::to_string)
-    };
-    if let Some(path) = known() {
-        return Ok(path);
-    }
-    let root = sh::output(&mut cmd("id", &["-u"])).is_ok_and(|id| id.trim() == "0");
-    if root && Path::new("/etc/debian_version").exists() {
-        step("installing Chromium (apt)", || {
+fn find_or_install() -> Result<String> {
+    let find = || CHROMIUM_PATHS.into_iter().find(|path| Path::new(path).exists());
+    let is_root = || sh::output(&mut cmd("id", &["-u"])).is_ok_and(|id| id.trim() == "0");
+    if find().is_none() && Path::new("/etc/debian_version").exists() && is_root() {
+        step("installing Chromium", || {
             run(&mut cmd("apt-get", &["update", "-qq"]))?;
-            run(cmd(
-                "apt-get",
-                &[
-                    "install",
-                    "-y",
-                    "-qq",
-                    "--no-install-recommends",
-                    "chromium-headless-shell",
-                    "fonts-noto-cjk",
-                ],
-            )
-            .env("DEBIAN_FRONTEND", "noninteractive"))
+            run(cmd("apt-get", &["install", "-y", "-qq", "--no-install-recommends"])
+                .args(["chromium-headless-shell", "fonts-noto-cjk"])
+                .env("DEBIAN_FRONTEND", "noninteractive"))
         })?;
-        if let Some(path) = known() {
-            return Ok(path);
-        }
     }
-    Err("the browser tests need Chromium: install the package `chromium` (or Google Chrome), or set CHROMIUM to its path"
+    Ok(find()
+        .ok_or("browser tests require Chromium or Chrome: install it, or set CHROMIUM to its path")?
         .into())
+}
+
+/// Serves `dist/` and returns a `node` command with the environment that `tests/e2e/browser.mjs` reads.
+pub fn node(args: &[&str]) -> Result<Command> {
+    dist::install_npm_packages()?;
+    let mut command = cmd("node", args);
+    command.env("CHROMIUM", chromium()?).env("PAGE", serve::start(0)?).env("SHOTS", target().join("shots"));
+    Ok(command)
+}
+
+/// Takes screenshots of every view and prints their directory.
+pub fn screenshots() -> Result {
+    run(&mut node(&["tests/e2e/shots.mjs"])?)?;
+    println!("{}", target().join("shots").display());
+    Ok(())
 }

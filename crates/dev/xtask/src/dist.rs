@@ -1,320 +1,191 @@
-//! `cargo xtask build`: everything the browser needs, as static files with content hashes in their names.
+//! `cargo xtask build`: assembles `dist/` from the engine (a wasm module without imports), the page (Yew,
+//! through wasm-bindgen), the scripts and the styles (esbuild).
 //!
-//! Three parts are built and put together: the engine (a plain wasm cdylib, profile `engine`, checked to import
-//! nothing), the page (Yew, profile `page`, through wasm-bindgen) and the JavaScript around them (boot, worker, terminal,
-//! editor; esbuild). Every address in the result is relative, so it works from any host and any sub-path.
+//! File names contain a content hash and all URLs are relative, so the site works on any static host.
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use crate::sh::{self, Result, cargo, cmd, root, run, step, target};
-use crate::{split, wasm};
 
-const WASM: &str = "wasm32-unknown-unknown";
+const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// How the two modules are compiled.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Build {
-    /// As they are given away: small, and minutes in the making.
-    Small,
-    /// For trying a change: seconds.
-    Quick,
-}
-
-impl Build {
-    /// `--quick` among a command's arguments.
-    pub fn from_args(args: &[String]) -> Build {
-        if args.iter().any(|a| a == "--quick") { Build::Quick } else { Build::Small }
-    }
-
-    /// The Cargo profile of a module whose own profile is `small`.
-    fn profile(self, small: &'static str) -> &'static str {
-        match self {
-            Build::Small => small,
-            Build::Quick => "quick",
-        }
-    }
-}
-
-/// The policy the page is served with; the same stands in index.html for hosts that send no headers.
+/// The page's Content Security Policy. index.html repeats it for hosts that cannot set headers.
 pub const CSP: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self' 'unsafe-inline'; \
 img-src 'self' data:; connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
-/// What a machine with only rustup, Node.js and a C toolchain still lacks.
-pub fn set_up() -> Result {
-    if sh::have("rustup") {
-        let installed = sh::output(&mut cmd("rustup", &["target", "list", "--installed"]))?;
-        if !installed.lines().any(|line| line == WASM) {
-            step("adding the wasm target (rustup)", || run(&mut cmd("rustup", &["target", "add", WASM])))?;
-        }
-    }
-    npm()
+#[derive(clap::Args, Clone, Copy, Default)]
+#[group(skip)]
+pub struct Options {
+    /// Build incrementally; the modules are larger and slower
+    #[arg(long)]
+    quick: bool,
 }
 
-/// The JavaScript packages of package-lock.json, without running their install scripts.
-pub fn npm() -> Result {
-    if !sh::have("node") {
-        return Err("Node.js is needed (20 or later); install it and run this again".into());
+impl Options {
+    fn profile(self) -> &'static str {
+        if self.quick { "quick" } else { "wasm" }
     }
-    let stamp = root().join("node_modules/.package-lock.json");
-    let lock = root().join("package-lock.json");
-    let newer = |a: &Path, b: &Path| match (a.metadata(), b.metadata()) {
-        (Ok(a), Ok(b)) => a.modified().ok() >= b.modified().ok(),
-        _ => false,
-    };
-    if !newer(&stamp, &lock) {
-        step("installing the JavaScript packages (npm ci)", || {
-            run(&mut cmd("npm", &["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--silent"]))
-        })?;
+
+    /// Returns the path of a compiled module.
+    pub fn artifact(self, file: &str) -> PathBuf {
+        target().join(WASM_TARGET).join(self.profile()).join(file)
     }
-    Ok(())
+
+    /// Returns the path of the engine module. `ENGINE_WASM` overrides it with a prebuilt one.
+    pub fn engine(self) -> PathBuf {
+        std::env::var_os("ENGINE_WASM").map_or_else(|| self.artifact("engine.wasm"), PathBuf::from)
+    }
 }
 
-/// The engine module's path, built and checked; ENGINE_WASM names one that is built already.
-pub fn engine(build: Build) -> Result<PathBuf> {
-    if let Some(path) = std::env::var_os("ENGINE_WASM").map(PathBuf::from) {
-        wasm::check_engine(&sh::read(&path)?)?;
-        return Ok(path);
+/// Returns the output directory.
+pub fn dir() -> PathBuf {
+    root().join("dist")
+}
+
+/// Installs the packages of package-lock.json, without their install scripts, unless they are up to date.
+pub fn install_npm_packages() -> Result {
+    if !sh::is_installed("node") {
+        return Err("Node.js 20 or later is required".into());
     }
-    let profile = build.profile("engine");
-    step(&format!("building the engine (wasm, profile {profile})"), || {
-        // The relocations tell `split` which data belongs to which functions.
-        run(&mut cargo(&[
-            "rustc",
-            "-p",
-            "etcdscope-engine",
-            "--lib",
-            "--target",
-            WASM,
-            "--profile",
-            profile,
-            "--",
-            "-C",
-            "link-arg=--emit-relocs",
-        ]))?;
-        let path = target().join(WASM).join(profile).join("engine.wasm");
-        wasm::check_engine(&sh::read(&path)?)?;
-        Ok(path)
+    let modified = |file| root().join(file).metadata().and_then(|m| m.modified()).ok();
+    if modified("node_modules/.package-lock.json") >= modified("package-lock.json") {
+        return Ok(());
+    }
+    step("installing the JavaScript packages", || {
+        run(&mut cmd("npm", &["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--silent"]))
     })
 }
 
-/// The module that speeds are measured with, compiled as the engine is.
-pub fn load() -> Result<PathBuf> {
-    step("building the load (wasm, profile engine)", || {
-        run(&mut cargo(&[
-            "build",
-            "-p",
-            "etcdscope-bench",
-            "--lib",
-            "--target",
-            WASM,
-            "--profile",
-            "engine",
-        ]))?;
-        Ok(target().join(WASM).join("engine/load.wasm"))
-    })
-}
-
-/// The page's module and its glue: `page.js` and `page_bg.wasm` in the folder that is returned.
-fn page(build: Build) -> Result<PathBuf> {
-    let profile = build.profile("page");
-    step(&format!("building the page (wasm, profile {profile})"), || {
-        run(&mut cargo(&["build", "-p", "etcdscope-web", "--target", WASM, "--profile", profile]))?;
-        let out = target().join("xtask/page");
-        sh::fresh(&out)?;
-        wasm_bindgen_cli_support::Bindgen::new()
-            .input_path(target().join(WASM).join(profile).join("etcdscope-web.wasm"))
-            .out_name("page")
-            .web(true)
-            .map_err(|e| e.to_string())?
-            .typescript(false)
-            .remove_name_section(true)
-            .remove_producers_section(true)
-            .generate(&out)
-            .map_err(|e| format!("wasm-bindgen: {e:#}"))?;
-        number_imports(&out)?;
-        Ok(out)
-    })
-}
-
-/// wasm-bindgen's names of imports end in hashes, which do not compress: module and script get numbers instead.
-fn number_imports(dir: &std::path::Path) -> Result {
-    let (wasm, js) = (dir.join("page_bg.wasm"), dir.join("page.js"));
-    let parsed = walrus::ModuleConfig::new().generate_producers_section(false).parse_file(&wasm);
-    let (mut module, mut script) =
-        (parsed.map_err(|e| format!("the page module: {e:#}"))?, sh::read_text(&js)?);
-    for (n, import) in module.imports.iter_mut().enumerate() {
-        let property = format!(" {}: ", import.name);
-        if script.contains(&property) {
-            script = script.replace(&property, &format!(" i{n}: "));
-            import.name = format!("i{n}");
-        }
+/// Compiles the engine and `packages` to wasm. A single Cargo invocation builds their common dependencies
+/// once and keeps all cores busy.
+pub fn compile(options: Options, packages: &[&str]) -> Result {
+    if sh::is_installed("rustup")
+        && !sh::output(&mut cmd("rustup", &["target", "list", "--installed"]))?.contains(WASM_TARGET)
+    {
+        run(&mut cmd("rustup", &["target", "add", WASM_TARGET]))?;
     }
-    sh::write(&wasm, module.emit_wasm())?;
-    sh::write(&js, script)
-}
-
-/// Boot, worker, terminal and editor, bundled; names carry a hash when `hashed`.
-fn scripts(hashed: bool) -> Result<PathBuf> {
-    step("bundling the scripts (esbuild)", || {
-        let out = target().join("xtask/js");
-        sh::fresh(&out)?;
-        let entry = if hashed { "--entry-names=[name]-[hash]" } else { "--entry-names=[name]" };
-        run(cmd("node", &["node_modules/esbuild/bin/esbuild", "web/js/boot.ts", "web/js/worker.ts"])
-            .args([
-                "--bundle",
-                "--format=esm",
-                "--splitting",
-                "--loader:.yaml=text",
-                "--minify",
-                "--target=es2022",
-                "--log-level=warning",
-            ])
-            .args([entry, "--chunk-names=[name]-[hash]", "--legal-comments=none"])
-            .arg(format!("--outdir={}", out.display())))?;
-        Ok(out)
+    let engine = std::env::var_os("ENGINE_WASM").is_none().then_some("etcdscope-engine");
+    let selection: Vec<_> = packages.iter().chain(&engine).flat_map(|package| ["-p", package]).collect();
+    if selection.is_empty() {
+        return Ok(());
+    }
+    step("compiling to wasm", || {
+        run(cargo(&["build", "--target", WASM_TARGET, "--profile", options.profile()]).args(selection))
     })
 }
 
-/// One script or style sheet without imports, as text.
-fn esbuild_one(path: &str, format: &str) -> Result<String> {
-    sh::output(cmd("node", &["node_modules/esbuild/bin/esbuild", path]).args([
-        "--bundle",
-        &format!("--format={format}"),
-        "--minify",
-        "--target=es2022",
-        "--log-level=warning",
-    ]))
+/// Runs wasm-bindgen and returns the directory that contains `page.js` and `page_bg.wasm`.
+fn generate_bindings(options: Options) -> Result<PathBuf> {
+    let out = target().join("xtask/page");
+    wasm_bindgen_cli_support::Bindgen::new()
+        .input_path(options.artifact("etcdscope-web.wasm"))
+        .out_name("page")
+        .typescript(false)
+        .remove_name_section(true)
+        .remove_producers_section(true)
+        .web(true)
+        .and_then(|bindgen| bindgen.generate(&out))
+        .map_err(|e| format!("wasm-bindgen: {e:#}"))?;
+    Ok(out)
 }
 
-/// One style sheet: ours, then the terminal's.
-fn style() -> Result<Vec<u8>> {
-    let mut css = Vec::new();
-    let dir = root().join("static/styles");
-    let mut sheets = sh::files(&dir);
+fn esbuild(args: &[&str]) -> Command {
+    let launcher = if cfg!(windows) { "esbuild.cmd" } else { "esbuild" };
+    let mut command = cmd(root().join("node_modules/.bin").join(launcher), args);
+    command.args(["--bundle", "--minify", "--target=es2022", "--log-level=warning"]);
+    command
+}
+
+/// Writes the engine and the scripts that load it to `out`. `entry_names` is an esbuild name template.
+fn write_engine_and_scripts(options: Options, out: &Path, entry_names: &str) -> Result {
+    let engine = sh::read(&options.engine())?;
+    run(esbuild(&["web/js/boot.ts", "web/js/worker.ts", "--format=esm", "--splitting"])
+        .args(["--loader:.yaml=text", "--chunk-names=[name]-[hash]", "--legal-comments=none"])
+        .arg(format!("--define:ENGINE_FILE={:?}", write_hashed(out, "engine.wasm", &engine)?))
+        .arg(format!("--define:ENGINE_SIZE={}", engine.len()))
+        .arg(format!("--entry-names={entry_names}"))
+        .arg(format!("--outdir={}", out.display())))
+}
+
+/// Concatenates and minifies our style sheets and xterm's.
+fn styles() -> Result<String> {
+    let mut sheets = sh::files(&root().join("static/styles"));
     sheets.retain(|path| path.extension().is_some_and(|e| e == "css"));
     sheets.push(root().join("node_modules/@xterm/xterm/css/xterm.css"));
-    for sheet in sheets {
-        css.extend(sh::read(&sheet)?);
-        css.push(b'\n');
-    }
+    let sheets = sheets.iter().map(|path| sh::read_text(path)).collect::<Result<Vec<_>>>()?;
     let path = target().join("xtask/etcdscope.css");
-    sh::write(&path, css)?;
-    Ok(esbuild_one(&path.to_string_lossy(), "esm")?.into_bytes())
+    sh::write(&path, sheets.join("\n"))?;
+    sh::output(esbuild(&[]).arg(path))
 }
 
-/// 64-bit FNV-1a, as 16 hex digits: names change exactly when the content does.
-pub fn hash(data: &[u8]) -> String {
-    let mut value = 0xcbf2_9ce4_8422_2325_u64;
-    for byte in data {
-        value = (value ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
-    }
-    format!("{value:016x}")
+fn fnv1a(data: &[u8]) -> u64 {
+    data.iter().fold(0xcbf2_9ce4_8422_2325, |hash, b| (hash ^ u64::from(*b)).wrapping_mul(0x0100_0000_01b3))
 }
 
-/// Builds `dist/` and gives its path.
-pub fn build(build: Build) -> Result<PathBuf> {
-    set_up()?;
-    let engine = sh::read(&engine(build)?)?;
-    let page = page(build)?;
-    let js = scripts(true)?;
-    let dist = root().join("dist");
-    sh::fresh(&dist)?;
+/// Writes `NAME.EXT` as `NAME-HASH.EXT` and returns that name.
+fn write_hashed(dir: &Path, file: &str, data: impl AsRef<[u8]>) -> Result<String> {
+    let name = file.replacen('.', &format!("-{:016x}.", fnv1a(data.as_ref())), 1);
+    sh::write(&dir.join(&name), data)?;
+    Ok(name)
+}
 
-    let put = |name: &str, ext: &str, data: &[u8]| -> Result<String> {
-        let name = format!("{name}-{}.{ext}", hash(data));
-        sh::write(&dist.join(&name), data)?;
-        Ok(name)
-    };
-    let mut engine = engine;
-    let mut whole_link = String::new();
-    if build == Build::Small {
-        let (first, whole) = step("making the engine's first file", || split::for_a_first_visit(&engine))?;
-        let whole = put("whole", "wasm", &whole)?;
-        engine = first;
-        // Only named: fetched at once, it would take the line from what the first screen needs.
-        whole_link = format!("<link rel=\"related\" id=\"engine-whole\" href=\"./{whole}\">\n");
-    }
-    let engine_name = put("engine", "wasm", &engine)?;
-    let page_wasm = put("page", "wasm", &sh::read(&page.join("page_bg.wasm"))?)?;
-    let page_js = put("page", "js", esbuild_one(&page.join("page.js").to_string_lossy(), "esm")?.as_bytes())?;
-    let css = put("etcdscope", "css", &style()?)?;
-    let (mut boot, mut worker) = (String::new(), String::new());
-    for path in sh::files(&js) {
-        let name = path.file_name().expect("a file has a name").to_string_lossy().into_owned();
-        sh::write(&dist.join(&name), sh::read(&path)?)?;
-        if name.starts_with("boot-") {
-            boot = name;
-        } else if name.starts_with("worker-") {
-            worker = name;
-        }
-    }
+/// Builds `dist/`.
+pub fn build(options: Options) -> Result {
+    install_npm_packages()?;
+    compile(options, &["etcdscope-web"])?;
+    let page = step("generating bindings", || generate_bindings(options))?;
+    let dist = dir();
+    sh::recreate_dir(&dist)?;
+
+    write_engine_and_scripts(options, &dist, "[name]-[hash]")?;
+    let page_wasm = write_hashed(&dist, "page.wasm", sh::read(&page.join("page_bg.wasm"))?)?;
+    let bindings = sh::output(esbuild(&["--format=esm"]).arg(page.join("page.js")))?;
+    let page_js = write_hashed(&dist, "page.js", bindings)?;
+    let css = write_hashed(&dist, "etcdscope.css", styles()?)?;
     let icons = root().join("static/icons");
     let mut manifest = sh::read_text(&icons.join("app.webmanifest"))?;
-    for (name, ext) in [("icon", "svg"), ("icon-192", "png"), ("icon-512", "png")] {
-        let file = format!("{name}.{ext}");
-        manifest = manifest.replace(&file, &put(name, ext, &sh::read(&icons.join(&file))?)?);
+    for icon in ["icon.svg", "icon-192.png", "icon-512.png"] {
+        manifest = manifest.replace(icon, &write_hashed(&dist, icon, sh::read(&icons.join(icon))?)?);
     }
-    let manifest = put("app", "webmanifest", manifest.as_bytes())?;
+    let manifest = write_hashed(&dist, "app.webmanifest", manifest)?;
 
+    let files = sh::file_names(&dist);
+    let script = |prefix| files.iter().find(|f| f.starts_with(prefix)).expect("esbuild wrote the script");
+    let (boot, worker) = (script("boot-"), script("worker-"));
+    // The engine is not preloaded: a worker cannot use the document's preloads and would fetch it again.
     let links = format!(
-        "<meta http-equiv=\"Content-Security-Policy\" content=\"{CSP}\">\n\
-         <link rel=\"manifest\" href=\"./{manifest}\">\n\
-         <link rel=\"stylesheet\" href=\"./{css}\">\n\
-         <link rel=\"modulepreload\" id=\"page-js\" href=\"./{page_js}\">\n\
-         <link rel=\"preload\" as=\"fetch\" crossorigin id=\"page-wasm\" href=\"./{page_wasm}\">\n\
-         <link rel=\"prefetch\" as=\"fetch\" crossorigin id=\"engine-wasm\" href=\"./{engine_name}\">\n\
-         {whole_link}\
-         <link rel=\"modulepreload\" id=\"worker-js\" href=\"./{worker}\">\n\
-         <script type=\"module\" src=\"./{boot}\"></script>"
+        r#"<meta http-equiv="Content-Security-Policy" content="{CSP}">
+<link rel="manifest" href="./{manifest}">
+<link rel="stylesheet" href="./{css}">
+<link rel="modulepreload" id="page-js" href="./{page_js}">
+<link rel="preload" as="fetch" crossorigin id="page-wasm" href="./{page_wasm}">
+<link rel="modulepreload" id="worker-js" href="./{worker}">
+<script type="module" src="./{boot}"></script>"#
     );
-    let html: String = sh::read_text(&root().join("web/index.html"))?
-        .lines()
-        .filter(|line| !line.contains("data-trunk"))
-        .map(|line| if line.trim() == "<!-- assets -->" { links.clone() + "\n" } else { format!("{line}\n") })
-        .collect();
-    sh::write(&dist.join("index.html"), html)?;
+    let template = sh::read_text(&root().join("web/index.html"))?;
+    let html: String = template.split_inclusive('\n').filter(|line| !line.contains("data-trunk")).collect();
+    sh::write(&dist.join("index.html"), html.replace("<!-- assets -->", &links))?;
 
-    // The service worker knows every file by name.
-    let names: Vec<String> = sh::files(&dist)
-        .iter()
-        .filter_map(|path| path.strip_prefix(&dist).ok())
-        .map(|path| format!("{:?}", path.to_string_lossy()))
-        .filter(|name| name != "\"index.html\"")
-        .chain(["\"./\"".to_string()])
-        .collect();
-    let worker = esbuild_one("web/js/sw.ts", "iife")?.replace("\"__FILES__\"", &names.join(","));
-    sh::write(&dist.join("sw.js"), worker)?;
-
-    let size = |path: &Path| path.metadata().map(|m| m.len()).unwrap_or(0);
-    let total: u64 = sh::files(&dist).iter().map(|path| size(path)).sum();
-    eprintln!(
-        "xtask: dist/ has {} files, {} kB (engine {} kB)",
-        sh::files(&dist).len(),
-        total / 1000,
-        size(&dist.join(engine_name)) / 1000
-    );
-    Ok(dist)
+    let assets = format!("--define:ASSETS={files:?}");
+    sh::write(&dist.join("sw.js"), sh::output(&mut esbuild(&["web/js/sw.ts", "--format=iife", &assets]))?)
 }
 
-/// What Trunk does not build itself: engine, scripts and styles, under fixed names in `web/parts` (not tracked).
-pub fn parts_for_trunk() -> Result {
-    set_up()?;
+/// Builds the engine, scripts and styles into `web/parts`, which Trunk copies.
+pub fn build_for_trunk() -> Result {
+    install_npm_packages()?;
+    compile(Options::default(), &[])?;
     let parts = root().join("web/parts");
-    sh::fresh(&parts)?;
-    sh::write(&parts.join("engine.wasm"), sh::read(&engine(Build::Small)?)?)?;
-    sh::write(&parts.join("etcdscope.css"), style()?)?;
-    let js = scripts(false)?;
-    for path in sh::files(&js) {
-        sh::write(&parts.join(path.file_name().expect("a file has a name")), sh::read(&path)?)?;
-    }
-    Ok(())
+    sh::recreate_dir(&parts)?;
+    sh::write(&parts.join("etcdscope.css"), styles()?)?;
+    write_engine_and_scripts(Options::default(), &parts, "[name]")
 }
 
 #[cfg(test)]
 mod tests {
     #[test]
-    fn fnv_1a_known_values() {
-        assert_eq!(super::hash(b""), "cbf29ce484222325");
-        assert_eq!(super::hash(b"foobar"), "85944171f73967e8");
+    fn fnv1a_matches_test_vectors() {
+        assert_eq!(super::fnv1a(b""), 0xcbf29ce484222325);
+        assert_eq!(super::fnv1a(b"foobar"), 0x85944171f73967e8);
     }
 }

@@ -1,35 +1,32 @@
-//! `cargo xtask lesson new NAME`: begins a lesson's file.
+//! `cargo xtask lesson new NAME`: creates a lesson from the template.
 
-use crate::sh::{Result, root};
-use std::fs;
+use crate::sh::{self, Result, root};
 
-/// Writes `static/lessons/N-NAME.yaml`, a small lesson that holds and says how to go on.
-pub fn lesson(args: &[String]) -> Result {
-    let [command, name] = args else { return Err("usage: cargo xtask lesson new NAME".into()) };
-    let kebab = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-    if command != "new" || name.is_empty() || !name.chars().all(kebab) {
-        return Err("usage: cargo xtask lesson new NAME (kebab-case)".into());
+#[derive(clap::Subcommand)]
+pub enum Command {
+    /// Create a lesson file in static/lessons
+    New {
+        /// The lesson's ID, in kebab-case
+        name: String,
+    },
+}
+
+/// Writes `static/lessons/N-NAME.yaml` with the next free number and prints its path.
+pub fn create(name: &str) -> Result {
+    if name.is_empty() || !name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-') {
+        return Err(format!("the lesson name {name:?} is not kebab-case"));
     }
-    let folder = root().join("static/lessons");
-    let names: Vec<String> = fs::read_dir(&folder)
-        .into_iter()
-        .flatten()
-        .flatten()
-        .map(|e| e.file_name().to_string_lossy().into_owned())
-        .collect();
-    if let Some(there) =
-        names.iter().find(|n| n.split_once('-').is_some_and(|n| n.1 == format!("{name}.yaml")))
-    {
-        return Err(format!("static/lessons/{there} is there already"));
+    let dir = root().join("static/lessons");
+    let mut last = 0;
+    for (number, rest) in sh::file_names(&dir).iter().filter_map(|file| file.split_once('-')) {
+        if rest.strip_suffix(".yaml") == Some(name) {
+            return Err(format!("static/lessons/{number}-{rest} already exists"));
+        }
+        last = number.parse::<u32>().unwrap_or(0).max(last);
     }
-    let number = |n: &String| n.split_once('-')?.0.parse::<u32>().ok();
-    let next = names.iter().filter_map(number).max().unwrap_or(0) + 1;
-    let file = folder.join(format!("{next}-{name}.yaml"));
-    let template = root().join("crates/app/lesson/new.yaml");
-    let text = fs::read_to_string(&template).map_err(|e| format!("{}: {e}", template.display()))?;
-    fs::create_dir_all(&folder).map_err(|e| format!("{}: {e}", folder.display()))?;
-    fs::write(&file, text.replace("id: NAME", &format!("id: {name}")))
-        .map_err(|e| format!("{}: {e}", file.display()))?;
+    let file = dir.join(format!("{}-{name}.yaml", last + 1));
+    let template = sh::read_text(&root().join("crates/app/lesson/new.yaml"))?;
+    sh::write(&file, template.replace("id: NAME", &format!("id: {name}")))?;
     println!("{}", file.display());
     Ok(())
 }

@@ -1,60 +1,107 @@
-//! `cargo xtask`: the project's commands. One file per command; each says what it does while it does it and stops
-//! at the first failure with the sentence a person needs next. Only this crate may look at the wall clock.
+//! `cargo xtask`: the project's build, test and benchmark commands.
 
 mod bench;
-mod dist;
 mod browser;
+mod dist;
 mod lesson;
 mod record;
 mod serve;
 mod sh;
-mod shots;
-mod split;
 mod test;
 mod tidy;
-mod wasm;
 
 use std::process::ExitCode;
 
-const USAGE: &str = "cargo xtask COMMAND
+use clap::{CommandFactory, Parser, Subcommand};
 
-  build [--quick]             dist/: the page as static files, for any host and any sub-path
-                              (--quick: built in seconds, larger and slower, for trying a change)
-  serve [--port N] [--watch] [--quick] [--no-build]
-                              build, serve on 127.0.0.1, print the address
-  test [PART...]              everything, or the named parts: fmt clippy tidy unit golden wasm e2e
-  tidy                        the house rules a machine can check
-  bench [PART...]             speed and size, as a table: page engine native
-  lesson new NAME             begin a lesson's file in static/lessons
-  record                      ask the originals (needs Go) and rewrite tests/golden
-  shots [--no-build]          pictures of the page for review, in target/shots
-";
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask", about, args_override_self = true)]
+struct Cli {
+    #[command(subcommand)]
+    task: Option<Task>,
+}
+
+#[derive(Subcommand)]
+enum Task {
+    /// Build the site into dist/, as static files for any host and sub-path
+    Build(dist::Options),
+    /// Build the site and serve it on 127.0.0.1
+    Serve(serve::Options),
+    /// Run all checks, or the named parts
+    Test { parts: Vec<test::Part> },
+    /// Check the project's conventions
+    Tidy,
+    /// Report sizes and speeds (by default, all parts except `build`)
+    Bench { parts: Vec<bench::Part> },
+    /// Create lessons
+    #[command(subcommand)]
+    Lesson(lesson::Command),
+    /// Record upstream's behaviour into tests/golden (requires Go)
+    Record {
+        /// Flags for the recorder: -only GLOB, -check, -new, -jobs N
+        #[arg(allow_hyphen_values = true)]
+        flags: Vec<String>,
+    },
+    /// Save screenshots of the page to target/shots
+    Shots {
+        /// Use the existing dist/
+        #[arg(long)]
+        no_build: bool,
+    },
+    /// Build the assets that Trunk does not build (a hook in Trunk.toml)
+    #[command(hide = true)]
+    Parts,
+}
 
 fn main() -> ExitCode {
-    let mut args = std::env::args().skip(1);
-    let command = args.next().unwrap_or_default();
-    let rest: Vec<String> = args.collect();
-    let result = match command.as_str() {
-        "build" => dist::build(dist::Build::from_args(&rest)).map(|_| ()),
-        "parts" => dist::parts_for_trunk(),
-        "serve" => serve::serve(&rest),
-        "test" => test::test(&rest),
-        "tidy" => tidy::tidy(),
-        "bench" => bench::bench(&rest),
-        "lesson" => lesson::lesson(&rest),
-        "record" => record::record(&rest),
-        "shots" => shots::shots(&rest),
-        "" | "help" | "--help" | "-h" => {
-            print!("{USAGE}");
-            return ExitCode::SUCCESS;
-        }
-        other => Err(format!("unknown command {other:?}\n\n{USAGE}")),
+    let result = match Cli::try_parse() {
+        Ok(Cli { task: Some(task) }) => run(task),
+        Ok(Cli { task: None }) => Cli::command().print_help().map_err(|e| e.to_string()),
+        Err(error) if error.use_stderr() => Err(error.to_string()),
+        Err(help) => help.exit(),
     };
     match result {
         Ok(()) => ExitCode::SUCCESS,
-        Err(why) => {
-            eprintln!("xtask: {why}");
+        Err(error) => {
+            eprintln!("xtask: {}", error.trim_end());
             ExitCode::FAILURE
         }
+    }
+}
+
+fn run(task: Task) -> sh::Result {
+    match task {
+        Task::Build(options) => dist::build(options),
+        Task::Serve(options) => serve::serve(options),
+        Task::Test { parts } => test::test(&parts),
+        Task::Tidy => tidy::tidy(),
+        Task::Bench { parts } => bench::bench(&parts),
+        Task::Lesson(lesson::Command::New { name }) => lesson::create(&name),
+        Task::Record { flags } => record::record(&flags),
+        Task::Shots { no_build } => {
+            if !no_build {
+                dist::build(dist::Options::default())?;
+            }
+            browser::screenshots()
+        }
+        Task::Parts => dist::build_for_trunk(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn parse(line: &str) -> Option<Task> {
+        Cli::try_parse_from(line.split(' ')).ok()?.task
+    }
+
+    #[test]
+    fn parses_flags_and_parts() {
+        assert!(parse("xtask serve --port 0 --watch --quick --no-build").is_some());
+        assert!(parse("xtask test fmt clippy tidy unit golden wasm e2e").is_some());
+        assert!(parse("xtask test typo").is_none());
+        let record = parse("xtask record -only etcd/* -check");
+        assert!(matches!(record, Some(Task::Record { flags }) if flags == ["-only", "etcd/*", "-check"]));
     }
 }

@@ -1,26 +1,18 @@
-//! `cargo xtask record`: runs the oracle, which asks the original programs and rewrites `tests/golden`.
+//! `cargo xtask record`: runs the upstream programs and rewrites `tests/golden`.
 
-use crate::sh::{self, Result, cmd, root, run};
+use crate::sh::{self, Result, cmd, root, run, step};
 
-/// Hands over to `tests/conformance` (Go): the scripts (`-only GLOB`, `-check`, `-new`, `-jobs N` are passed on), then the
-/// manifests. The originals must have been built there once (`build.sh`).
-pub fn record(args: &[String]) -> Result {
-    let oracle = root().join("tests/conformance");
-    if !oracle.join("go.mod").exists() {
-        return Err("tests/conformance is not in this tree".into());
+/// Runs the recorders in `tests/conformance`, whose `build.sh` must have built the upstream programs.
+pub fn record(flags: &[String]) -> Result {
+    if sh::output(&mut cmd("go", &["version"])).is_err() {
+        return Err("recording requires Go (https://go.dev/dl/); building and testing do not".into());
     }
-    if !std::process::Command::new("go").arg("version").output().is_ok_and(|o| o.status.success()) {
-        return Err("recording needs Go (https://go.dev/dl/); building and testing do not".into());
-    }
-    let go = |program: &str, args: &[String]| {
-        let package = format!("./cmd/{program}");
-        let mut command = cmd("go", &["run", package.as_str()]);
-        run(command.current_dir(&oracle).args(args))
-    };
-    // Flags choose among scripts; without any, everything is asked again.
-    sh::step("asking the originals: scripts", || go("record", args))?;
-    if args.is_empty() {
-        sh::step("asking the originals: manifests", || go("manifests", &[]))?;
+    let dir = root().join("tests/conformance");
+    let go = |package| run(cmd("go", &["run", package]).current_dir(&dir).args(flags));
+    step("recording scripts", || go("./cmd/record"))?;
+    // Flags select scripts, so manifests are recorded only in a full run.
+    if flags.is_empty() {
+        step("recording manifests", || go("./cmd/manifests"))?;
     }
     Ok(())
 }

@@ -1,129 +1,95 @@
-//! `cargo xtask serve`: builds and serves `dist/` on 127.0.0.1 with the right types and the page's own policy.
-//! One thread a connection, HTTP/1.1 without keep-alive: a development server, nothing more.
+//! `cargo xtask serve`: a development server for `dist/` on 127.0.0.1.
 
-use std::io::{BufRead, BufReader, Read, Write};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
-use crate::dist::{self, Build};
+use oxhttp::model::{Body, Method, Request, Response, StatusCode};
+
+use crate::dist;
 use crate::sh::{self, Result, root};
 
-/// Builds, then serves until the process is ended.
-pub fn serve(args: &[String]) -> Result {
-    let (mut port, mut watch) = (8080u16, false);
-    let build = Build::from_args(args);
-    let there = args.iter().any(|a| a == "--no-build");
-    let mut args = args.iter();
-    while let Some(arg) = args.next() {
-        match arg.as_str() {
-            "--watch" => watch = true,
-            "--quick" | "--no-build" => {}
-            "--port" => {
-                let value = args.next().ok_or("--port needs a number")?;
-                port = value.parse().map_err(|_| format!("--port: {value:?} is not a port"))?;
-            }
-            other => return Err(format!("serve: unknown flag {other:?}")),
-        }
+#[derive(clap::Args)]
+pub struct Options {
+    /// Port to listen on; 0 picks a free one
+    #[arg(long, default_value_t = 8080)]
+    port: u16,
+    /// Rebuild when a source file changes
+    #[arg(long)]
+    watch: bool,
+    /// Serve the existing dist/
+    #[arg(long)]
+    no_build: bool,
+    #[command(flatten)]
+    build: dist::Options,
+}
+
+/// Builds the site and serves it until the process is terminated.
+pub fn serve(options: Options) -> Result {
+    if !options.no_build {
+        dist::build(options.build)?;
     }
-    let dist = if there { root().join("dist") } else { dist::build(build)? };
-    let (address, _server) = start(dist, port)?;
-    println!("etcdscope: http://{address}/");
-    if watch {
-        rebuild_on_change(build);
-    }
+    println!("etcdscope: {}", start(options.port)?);
+    let mut built = last_source_change();
     loop {
-        std::thread::park();
+        std::thread::sleep(Duration::from_millis(500));
+        if options.watch && last_source_change() != built {
+            built = last_source_change();
+            match dist::build(options.build) {
+                Ok(()) => eprintln!("xtask: rebuilt; reload the page"),
+                Err(error) => eprintln!("xtask: {error}"),
+            }
+        }
     }
 }
 
-/// Serves a folder from another thread; port 0 takes a free one.
-pub fn start(dir: PathBuf, port: u16) -> Result<(String, std::thread::JoinHandle<()>)> {
-    let listener = TcpListener::bind(("127.0.0.1", port)).map_err(|e| format!("127.0.0.1:{port}: {e}"))?;
-    let address = listener.local_addr().map_err(|e| e.to_string())?.to_string();
-    let handle = std::thread::spawn(move || {
-        for stream in listener.incoming().flatten() {
-            let dir = dir.clone();
-            std::thread::spawn(move || {
-                // A client that goes away is its own business.
-                let _ = answer(&dir, stream);
-            });
-        }
-    });
-    Ok((address, handle))
+/// Serves `dist/` in the background and returns its URL. Port 0 picks a free port.
+pub fn start(port: u16) -> Result<String> {
+    let listen = || -> std::io::Result<String> {
+        // oxhttp does not report the port it binds, so resolve port 0 first.
+        let address = TcpListener::bind(("127.0.0.1", port))?.local_addr()?;
+        oxhttp::Server::new(|request| respond(&dist::dir(), request)).bind(address).spawn()?;
+        Ok(format!("http://{address}/"))
+    };
+    listen().map_err(|e| format!("127.0.0.1:{port}: {e}"))
 }
 
-fn rebuild_on_change(build: Build) {
-    std::thread::spawn(move || {
-        let mut seen = newest();
-        loop {
-            std::thread::sleep(Duration::from_millis(500));
-            let now = newest();
-            if now != seen {
-                seen = now;
-                match dist::build(build) {
-                    Ok(_) => eprintln!("xtask: rebuilt; reload the page"),
-                    Err(why) => eprintln!("xtask: {why}"),
-                }
-            }
-        }
-    });
-}
-
-fn newest() -> Option<SystemTime> {
+fn last_source_change() -> Option<SystemTime> {
+    let trunk_output = root().join("web/parts");
     ["crates", "web", "static"]
         .iter()
         .flat_map(|dir| sh::files(&root().join(dir)))
-        .filter(|path| !path.components().any(|c| c.as_os_str() == "parts"))
+        .filter(|path| !path.starts_with(&trunk_output))
         .filter_map(|path| path.metadata().ok()?.modified().ok())
         .max()
 }
 
-fn answer(dir: &Path, mut stream: TcpStream) -> std::io::Result<()> {
-    let mut reader = BufReader::new(stream.try_clone()?).take(16 * 1024);
-    let mut first = String::new();
-    reader.read_line(&mut first)?;
-    let mut line = String::new();
-    while reader.read_line(&mut line)? > 2 {
-        line.clear();
+fn respond(dir: &Path, request: &Request<Body>) -> Response<Body> {
+    let error = |status| Response::builder().status(status).body(Body::empty()).expect("valid status");
+    if ![Method::GET, Method::HEAD].contains(request.method()) {
+        return error(StatusCode::METHOD_NOT_ALLOWED);
     }
-    let mut words = first.split_whitespace();
-    let (method, target) = (words.next().unwrap_or(""), words.next().unwrap_or("/"));
-    let (status, kind, body) = match (method, find(dir, target)) {
-        ("GET" | "HEAD", Some(path)) => ("200 OK", mime(&path), std::fs::read(&path)?),
-        ("GET" | "HEAD", None) => ("404 Not Found", "text/plain; charset=utf-8", b"not found\n".to_vec()),
-        _ => ("405 Method Not Allowed", "text/plain; charset=utf-8", b"GET and HEAD only\n".to_vec()),
-    };
-    let fixed = target.contains("sw.js");
-    let cache =
-        if kind.starts_with("text/html") || fixed { "no-cache" } else { "max-age=31536000, immutable" };
-    write!(
-        stream,
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\nCache-Control: {cache}\r\n\
-         Content-Security-Policy: {}; frame-ancestors 'self'\r\nX-Content-Type-Options: nosniff\r\n\
-         Referrer-Policy: no-referrer\r\nConnection: close\r\n\r\n",
-        body.len(),
-        dist::CSP
-    )?;
-    if method == "GET" {
-        stream.write_all(&body)?;
-    }
-    stream.flush()
+    let Some(file) = resolve(dir, request.uri().path()) else { return error(StatusCode::NOT_FOUND) };
+    let Ok(data) = std::fs::read(&file) else { return error(StatusCode::NOT_FOUND) };
+    let hashed = !file.ends_with("index.html") && !file.ends_with("sw.js");
+    Response::builder()
+        .header("Content-Type", media_type(&file))
+        .header("Cache-Control", if hashed { "max-age=31536000, immutable" } else { "no-cache" })
+        .header("Content-Security-Policy", format!("{}; frame-ancestors 'self'", dist::CSP))
+        .header("X-Content-Type-Options", "nosniff")
+        .header("Referrer-Policy", "no-referrer")
+        .body(if request.method() == Method::HEAD { Body::empty() } else { data.into() })
+        .expect("valid headers")
 }
 
-/// The file a target names, never one above the folder. Everything below `/sub/path/` is served too, so that a test can
-/// show that the page does not care where it lies.
-fn find(dir: &Path, target: &str) -> Option<PathBuf> {
-    let path = target.split(['?', '#']).next().unwrap_or("");
+/// Maps a URL path to a file inside `dir`. The site is also mounted at `/sub/path/`, to test relative URLs.
+fn resolve(dir: &Path, path: &str) -> Option<PathBuf> {
     let path = path.strip_prefix("/sub/path").unwrap_or(path).trim_start_matches('/');
-    if path.split('/').any(|part| part == ".." || part.contains('\\') || part.contains('%')) {
-        return None;
-    }
-    let file = if path.is_empty() { dir.join("index.html") } else { dir.join(path) };
-    file.is_file().then_some(file)
+    let escapes = path.split('/').any(|part| part == ".." || part.contains(['\\', '%', ':']));
+    (!escapes).then(|| dir.join(if path.is_empty() { "index.html" } else { path }))
 }
 
-fn mime(path: &Path) -> &'static str {
+fn media_type(path: &Path) -> &'static str {
     match path.extension().and_then(|e| e.to_str()).unwrap_or("") {
         "html" => "text/html; charset=utf-8",
         "js" => "text/javascript; charset=utf-8",
@@ -142,15 +108,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nothing_above_the_folder_is_served() {
-        let dir = root().join("crates");
-        assert_eq!(find(&dir, "/../Cargo.toml"), None);
-        assert_eq!(find(&dir, "/xtask/Cargo.toml"), Some(dir.join("xtask/Cargo.toml")));
-        assert_eq!(find(&dir, "/sub/path/xtask/Cargo.toml?x=1"), Some(dir.join("xtask/Cargo.toml")));
+    fn serves_only_files_inside_the_directory() {
+        let status = |uri| {
+            let request = Request::get(uri).body(Body::empty()).unwrap();
+            respond(&root().join("web"), &request).status().as_u16()
+        };
+        assert_eq!(["/", "/Cargo.toml", "/sub/path/Cargo.toml?x=1"].map(status), [200; 3]);
+        assert_eq!(["/../Cargo.toml", "/%2e%2e/Cargo.toml", "/src"].map(status), [404; 3]);
     }
 
     #[test]
-    fn a_module_has_its_type() {
-        assert_eq!(mime(Path::new("engine-00.wasm")), "application/wasm");
+    fn wasm_has_the_media_type_for_streaming() {
+        assert_eq!(media_type(Path::new("engine-00.wasm")), "application/wasm");
     }
 }

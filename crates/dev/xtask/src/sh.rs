@@ -1,20 +1,21 @@
-//! Running other programs, finding the repository, and saying how far one is.
+//! Helpers for running commands and accessing files, with context in their errors.
 
+use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
 
-/// What every command answers: nothing, or the sentence to print before stopping.
+/// A result whose error is the message to print before exiting.
 pub type Result<T = ()> = std::result::Result<T, String>;
 
-/// The repository's top folder. Cargo says where it runs us; what was compiled in may be another copy's, when a target folder
-/// was taken over.
+/// Returns the repository root. Prefers the run-time variable, because the target directory may have been
+/// copied from another checkout.
 pub fn root() -> PathBuf {
     let here = std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
     Path::new(&here).ancestors().nth(3).expect("xtask is three folders deep").to_path_buf()
 }
 
-/// The target folder, wherever the user has put it.
+/// Returns Cargo's target directory.
 pub fn target() -> PathBuf {
     match std::env::var_os("CARGO_TARGET_DIR") {
         Some(dir) => root().join(dir),
@@ -22,53 +23,53 @@ pub fn target() -> PathBuf {
     }
 }
 
-/// Prints what is being done, does it, prints how long it took.
-pub fn step<T>(what: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
-    eprintln!("xtask: {what} …");
+/// Runs `work`, logging its start and its duration.
+pub fn step<T>(label: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
+    eprintln!("xtask: {label} …");
     let start = Instant::now();
     let value = work()?;
-    eprintln!("xtask: {what}: {:.1} s", start.elapsed().as_secs_f64());
+    eprintln!("xtask: {label}: {:.1} s", start.elapsed().as_secs_f64());
     Ok(value)
 }
 
-/// A program to be run at the repository's top.
-pub fn cmd(program: &str, args: &[&str]) -> Command {
+/// Creates a command that runs in the repository root.
+pub fn cmd(program: impl AsRef<OsStr>, args: &[&str]) -> Command {
     let mut command = Command::new(program);
     command.args(args).current_dir(root());
     command
 }
 
-/// The same cargo that runs us.
+/// Creates a command for the Cargo that started xtask.
 pub fn cargo(args: &[&str]) -> Command {
-    let mut command = cmd(&std::env::var("CARGO").unwrap_or_else(|_| "cargo".into()), args);
-    // What `cargo run` sets for us is not meant for the inner cargo.
+    let mut command = cmd(std::env::var("CARGO").unwrap_or_else(|_| "cargo".into()), args);
+    // These variables describe xtask and must not leak into the nested build.
     for key in ["CARGO_MANIFEST_DIR", "CARGO_PKG_NAME", "CARGO_PKG_VERSION", "CARGO_MANIFEST_PATH"] {
         command.env_remove(key);
     }
-    // rustc's allocator: with huge pages it compiles a tenth faster.
+    // Huge pages in jemalloc make rustc about 10% faster.
     if Path::new("/sys/kernel/mm/transparent_hugepage").exists() {
         command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
     }
     command
 }
 
-/// Runs to the end; anything but success is an error that shows the command line.
+/// Runs a command. A non-zero exit status is an error.
 pub fn run(command: &mut Command) -> Result {
-    let status = command.status().map_err(|e| format!("{}: {e}", shown(command)))?;
-    if status.success() { Ok(()) } else { Err(format!("{}: {status}", shown(command))) }
+    let status = command.status().map_err(|e| format!("{}: {e}", command_line(command)))?;
+    if status.success() { Ok(()) } else { Err(format!("{}: {status}", command_line(command))) }
 }
 
-/// Runs to the end and gives what it printed.
+/// Runs a command and returns its standard output.
 pub fn output(command: &mut Command) -> Result<String> {
-    let out = command.output().map_err(|e| format!("{}: {e}", shown(command)))?;
+    let out = command.output().map_err(|e| format!("{}: {e}", command_line(command)))?;
     if out.status.success() {
         Ok(String::from_utf8_lossy(&out.stdout).into_owned())
     } else {
-        Err(format!("{}: {}\n{}", shown(command), out.status, String::from_utf8_lossy(&out.stderr)))
+        Err(format!("{}: {}\n{}", command_line(command), out.status, String::from_utf8_lossy(&out.stderr)))
     }
 }
 
-fn shown(command: &Command) -> String {
+fn command_line(command: &Command) -> String {
     let mut text = command.get_program().to_string_lossy().into_owned();
     for arg in command.get_args() {
         text.push(' ');
@@ -77,8 +78,8 @@ fn shown(command: &Command) -> String {
     text
 }
 
-/// Is the program on the PATH?
-pub fn have(program: &str) -> bool {
+/// Returns whether `program --version` succeeds.
+pub fn is_installed(program: &str) -> bool {
     Command::new(program).arg("--version").output().is_ok_and(|o| o.status.success())
 }
 
@@ -97,15 +98,15 @@ pub fn write(path: &Path, data: impl AsRef<[u8]>) -> Result {
     std::fs::write(path, data).map_err(|e| format!("{}: {e}", path.display()))
 }
 
-/// An empty folder, whatever was there before.
-pub fn fresh(dir: &Path) -> Result {
+/// Creates `dir`, deleting any previous contents.
+pub fn recreate_dir(dir: &Path) -> Result {
     if dir.exists() {
         std::fs::remove_dir_all(dir).map_err(|e| format!("{}: {e}", dir.display()))?;
     }
     std::fs::create_dir_all(dir).map_err(|e| format!("{}: {e}", dir.display()))
 }
 
-/// Every file below a folder, sorted, without build products and packages of others.
+/// Lists the files under `dir` recursively and in order, skipping build output and dependencies.
 pub fn files(dir: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut todo = vec![dir.to_path_buf()];
@@ -126,4 +127,9 @@ pub fn files(dir: &Path) -> Vec<PathBuf> {
     }
     found.sort();
     found
+}
+
+/// Lists the base names of [`files`].
+pub fn file_names(dir: &Path) -> Vec<String> {
+    files(dir).iter().filter_map(|path| Some(path.file_name()?.to_string_lossy().into_owned())).collect()
 }

@@ -1,152 +1,92 @@
-//! `cargo xtask test`: every check of the project, in the order in which a failure is cheapest to learn of.
-//! Parts run alone by their name; nothing is skipped silently.
+//! `cargo xtask test`: runs the project's checks, the quickest first.
 
-use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
+use std::thread;
 
-use crate::sh::{self, Result, cargo, cmd, root, run, step};
-use crate::{dist, browser, serve, tidy};
+use crate::sh::{self, Result, cargo, root, run, step};
+use crate::{browser, dist, tidy};
 
-type Part = (&'static str, fn() -> Result);
+#[derive(clap::ValueEnum, Clone, Copy, Debug, PartialEq)]
+pub enum Part {
+    Fmt,
+    Tidy,
+    Clippy,
+    /// Unit, integration and documentation tests; includes `golden`
+    Unit,
+    /// Comparison with the recordings of upstream
+    Golden,
+    /// The engine module in Node.js and Chromium, compared with the native program
+    Wasm,
+    /// The page in Chromium
+    E2e,
+}
 
-const PARTS: [Part; 7] = [
-    ("fmt", fmt),
-    ("tidy", tidy::tidy),
-    ("clippy", clippy),
-    ("unit", unit),
-    ("golden", golden),
-    ("wasm", wasm),
-    ("e2e", e2e),
-];
+/// xtask is tested separately, because feature unification would rebuild its dependencies.
+const ALL_BUT_XTASK: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 
-/// Runs all parts, or those that are named.
-pub fn test(names: &[String]) -> Result {
-    for name in names {
-        if !PARTS.iter().any(|(part, _)| part == name) {
-            let known: Vec<&str> = PARTS.iter().map(|(part, _)| *part).collect();
-            return Err(format!("no part {name:?}; the parts are {}", known.join(", ")));
-        }
-    }
-    let chosen = |name: &str| names.is_empty() || names.iter().any(|n| n == name);
-    if (chosen("clippy") || chosen("unit")) && (chosen("wasm") || chosen("e2e")) {
-        // Linking the page keeps one core busy for minutes, and a browser takes a while to install: meanwhile the others test.
-        std::thread::spawn(page);
-        std::thread::spawn(browser::find);
-    }
-    // The unit tests are built by clippy, and what was recorded is among them.
-    let wanted = |name: &str| chosen(name) && !(names.is_empty() && matches!(name, "clippy" | "golden"));
-    let run = |(name, part): Part| if wanted(name) { step(&format!("test {name}"), part) } else { Ok(()) };
-    let [before @ .., unit, golden, wasm, e2e] = PARTS;
-    before.into_iter().try_for_each(run)?;
-    // None of them keeps all cores busy by itself.
-    std::thread::scope(|scope| {
-        let beside = scope.spawn(|| run(wasm).and_then(|()| run(e2e)));
-        run(unit).and_then(|()| run(golden)).and(beside.join().expect("a part returns its failure"))
+/// Runs `parts`, or everything if it is empty.
+pub fn test(parts: &[Part]) -> Result {
+    use Part::*;
+    let parts = if parts.is_empty() { &[Fmt, Tidy, Clippy, Unit, Wasm, E2e] } else { parts };
+    let run_selected = |group: &[Part]| {
+        let mut selected = group.iter().filter(|part| parts.contains(part));
+        selected.try_for_each(|part| step(&format!("test {part:?}").to_lowercase(), || run_part(*part)))
+    };
+    run_selected(&[Fmt, Tidy])?;
+    // Neither group keeps all cores busy on its own.
+    thread::scope(|scope| {
+        let browser_tests = scope.spawn(|| {
+            if parts.contains(&Wasm) || parts.contains(&E2e) {
+                scope.spawn(browser::chromium);
+                dist::build(dist::Options::default())?;
+            }
+            run_selected(&[Wasm, E2e])
+        });
+        run_selected(&[Clippy, Unit, Golden]).and(browser_tests.join().expect("test thread panicked"))
     })
 }
 
-/// The page as it is given away, built once.
-fn page() -> Result<PathBuf> {
-    static PAGE: OnceLock<Result<PathBuf>> = OnceLock::new();
-    PAGE.get_or_init(|| dist::build(dist::Build::Small)).clone()
+fn run_part(part: Part) -> Result {
+    match part {
+        Part::Fmt => run(&mut cargo(&["fmt", "--all", "--check"])),
+        Part::Tidy => tidy::tidy(),
+        Part::Clippy => {
+            run(&mut cargo(&["clippy", "--workspace", "--all-targets", "-q", "--", "-Dwarnings"]))
+        }
+        Part::Unit => {
+            build_native()?;
+            // The browser tests run concurrently and have timeouts, so they get priority.
+            let nice = "target.'cfg(unix)'.runner='nice -n 5'";
+            run(cargo(&["test", "--quiet", "--config", nice]).args(ALL_BUT_XTASK))?;
+            run(&mut cargo(&["test", "--quiet", "-p", "xtask"]))
+        }
+        Part::Golden => {
+            let packages = ["raft", "mvcc", "apimachinery", "api", "golden"];
+            run(cargo(&["test", "--tests"]).args(packages.map(|name| format!("--package=etcdscope-{name}"))))
+        }
+        Part::Wasm => {
+            build_native()?;
+            run(node_tests("tests/wasm", 1)?
+                .env("ENGINE_WASM", dist::Options::default().engine())
+                .env("ETCDSCOPE", sh::target().join("debug/etcdscope")))
+        }
+        // One more than the number of cores, because pages spend some of their time waiting.
+        Part::E2e => {
+            run(&mut node_tests("tests/e2e", thread::available_parallelism().map_or(1, usize::from) + 1)?)
+        }
+    }
 }
 
-fn fmt() -> Result {
-    run(&mut cargo(&["fmt", "--all", "--check"]))
+/// Builds the native program and the test binaries, once.
+fn build_native() -> Result {
+    static RESULT: OnceLock<Result> = OnceLock::new();
+    let build = || run(cargo(&["test", "--no-run", "--quiet"]).args(ALL_BUT_XTASK));
+    RESULT.get_or_init(|| step("building the native program and its tests", build)).clone()
 }
 
-fn clippy() -> Result {
-    run(&mut cargo(&["clippy", "--workspace", "--all-targets", "--quiet", "--", "-D", "warnings"]))
-}
-
-/// Clippy compiles as rustc does: what it has looked at need not be compiled once more.
-fn linted(args: &[&str]) -> Command {
-    let mut command = cargo(args);
-    command
-        .env("CARGO_INCREMENTAL", "0")
-        .env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver")
-        .env("CLIPPY_ARGS", "-Dwarnings__CLIPPY_HACKERY__");
-    command
-}
-
-/// Everything but xtask. Beside the others its libraries would get other features, and be compiled once more.
-const PRODUCT: [&str; 3] = ["--workspace", "--exclude", "xtask"];
-
-/// The native program, and the tests and benchmarks beside it, built once.
-fn native() -> Result<PathBuf> {
-    static BUILT: OnceLock<Result> = OnceLock::new();
-    let build = || {
-        run(linted(&["build", "--profile", "test", "--tests", "--examples", "--bench", "*", "--quiet"])
-            .args(PRODUCT))
-    };
-    BUILT.get_or_init(|| step("building the native program and its tests", build)).clone()?;
-    Ok(sh::target().join("debug/etcdscope"))
-}
-
-fn unit() -> Result {
-    native()?;
-    // They give way to a browser's tests, which have to be on time.
-    run(linted(&["test", "--quiet", "--config", "target.'cfg(unix)'.runner='nice -n 5'"]).args(PRODUCT))?;
-    run(&mut linted(&["test", "--quiet", "-p", "xtask"]))
-}
-
-/// What was recorded from the originals, alone (it also runs as part of `unit`).
-fn golden() -> Result {
-    let packages = ["mvcc", "kube", "raft", "golden"].map(|p| format!("etcdscope-{p}"));
-    let mut args = vec!["test", "--tests"];
-    packages.iter().for_each(|p| args.extend(["-p", p.as_str()]));
-    run(&mut cargo(&args))
-}
-
-/// The engine module in Node and in Chromium: it imports nothing, a checkpoint continues bit for bit, and the same seed and script
-/// give the same as natively.
-fn wasm() -> Result {
-    let native = native()?;
-    page()?;
-    let engine = dist::engine(dist::Build::Small)?;
-    run(cmd("node", &["--test", "tests/wasm/"])
-        .env("ENGINE_WASM", engine)
-        .env("CHROMIUM", browser::find()?)
-        .env("ETCDSCOPE", native))
-}
-
-/// The page in a real browser.
-fn e2e() -> Result {
-    let chromium = browser::find()?;
-    let dist = page()?;
-    let (address, _server) = serve::start(dist, 0)?;
-    browser(&chromium, &address, "tests/e2e/")
-}
-
-/// Runs a Node script (or a folder of tests) against the served page.
-pub fn browser(chromium: &str, address: &str, what: &str) -> Result {
-    run(&mut in_browser(chromium, address, what)?)
-}
-
-/// The command that does it.
-pub fn in_browser(chromium: &str, address: &str, what: &str) -> Result<Command> {
-    dist::npm()?;
-    let path = root().join(what);
-    let mut command = if path.is_dir() {
-        let mut tests: Vec<String> = sh::files(&path)
-            .iter()
-            .filter(|p| p.to_string_lossy().ends_with(".test.mjs"))
-            .map(|p| p.strip_prefix(root()).unwrap_or(p).to_string_lossy().into_owned())
-            .collect();
-        tests.insert(0, "--test".into());
-        // One more than there are cores: pages also wait for their worlds.
-        let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        tests.insert(1, format!("--test-concurrency={}", cores + 1));
-        let tests: Vec<&str> = tests.iter().map(String::as_str).collect();
-        cmd("node", &tests)
-    } else {
-        cmd("node", &[what])
-    };
-    let shots = sh::target().join("shots");
-    command
-        .env("CHROMIUM", chromium)
-        .env("PAGE", format!("http://{address}/"))
-        .env("SHOTS", Path::new(&shots));
+fn node_tests(dir: &str, concurrency: usize) -> Result<Command> {
+    let mut command = browser::node(&["--test", &format!("--test-concurrency={concurrency}")])?;
+    command.args(sh::files(&root().join(dir)).iter().filter(|p| p.to_string_lossy().ends_with(".test.mjs")));
     Ok(command)
 }

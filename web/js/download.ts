@@ -1,0 +1,61 @@
+// Downloads the engine module and compiles it while it streams.
+
+// Defined by `cargo xtask build`. The size is uncompressed, like the bytes that a response body yields; Content-Length is not.
+declare const ENGINE_FILE: string;
+declare const ENGINE_SIZE: number;
+
+export const ENGINE_URL = new URL(ENGINE_FILE, import.meta.url).href;
+const REPORT_INTERVAL_MS = 100;
+
+interface Options {
+  // Whether to store the module in the service worker's cache, so that the service worker does not download it again.
+  offline: boolean;
+  // Whether to bypass the HTTP cache, which may hold the bad response of a failed attempt.
+  reload: boolean;
+  onProgress(percent: number): void;
+}
+
+// Returns the compiled module. Throws if the request fails or the response is incomplete or invalid.
+export async function downloadEngine({ offline, reload, onProgress }: Options): Promise<WebAssembly.Module> {
+  const response = await fetch(ENGINE_URL, { cache: reload ? "reload" : "default" });
+  if (!response.ok) throw new Error(`HTTP ${response.status}`);
+  // Caching is best effort: storage may be disabled or full.
+  const cache = offline ? await caches.open("etcdscope").catch(() => undefined) : undefined;
+  const cached = await cache?.match(ENGINE_URL, { ignoreVary: true }).catch(() => undefined);
+  const stored = cached ?? cache?.put(ENGINE_URL, response.clone()).catch(() => undefined);
+  const [received, compiled] = await Promise.allSettled([trackProgress(response.clone(), onProgress), compile(response), stored]);
+  try {
+    if (received.status === "rejected") throw received.reason;
+    if (compiled.status === "rejected") throw compiled.reason;
+    return compiled.value;
+  } catch (error) {
+    await cache?.delete(ENGINE_URL, { ignoreVary: true });
+    throw error;
+  }
+}
+
+async function trackProgress(response: Response, onProgress: Options["onProgress"]) {
+  const reader = response.body!.getReader();
+  let received = 0;
+  let timer = 0;
+  const report = () => {
+    timer = 0;
+    onProgress(Math.floor(100 * Math.min(1, received / ENGINE_SIZE)));
+  };
+  try {
+    for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+      received += chunk.value.length;
+      timer ||= setTimeout(report, REPORT_INTERVAL_MS);
+    }
+  } finally {
+    clearTimeout(timer);
+  }
+  // A module that is cut between two sections still compiles.
+  if (received !== ENGINE_SIZE) throw new Error(`received ${received} of ${ENGINE_SIZE} bytes`);
+}
+
+// Streaming compilation requires the right media type, which some static hosts do not send.
+async function compile(response: Response): Promise<WebAssembly.Module> {
+  if (response.headers.get("content-type") === "application/wasm") return WebAssembly.compileStreaming(response);
+  return WebAssembly.compile(await response.arrayBuffer());
+}
