@@ -1,15 +1,15 @@
-// axe-core in the page; a violation is an error that names the rule and the element.
+// Runs axe-core in the page and reports each violation's rule and element.
 
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 
 const source = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-// With `colours` only what the theme decides is looked at; `where` is what has changed since all was.
+// Checks the elements under `where`. With `colours`, checks only contrast.
 export async function violations(page, colours = false, where = "html") {
-  // By the page's own policy no script can be added from here; the debugger may run one.
+  // The Content Security Policy blocks script tags, but not evaluation through the debugger.
   await page.evaluate(source);
-  // axe reads a colour and its ground one after the other, while the page lives on: what is wrong is so twice.
+  // The page can change between axe's reads of foreground and background, so confirm violations with a second run.
   const found = await once(page, colours, where);
   return found.length === 0 ? found : once(page, colours, where);
 }

@@ -1,4 +1,4 @@
-// Every view, light and dark, desktop and phone: axe finds no violation, and nothing is asked of another host.
+// Every view, in both themes on desktop and phone, has no axe violations and makes no cross-origin requests.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -16,7 +16,7 @@ for (const dark of [false, true]) {
     found.push(...(await violations(page, dark)).map((v) => `${"first visit"}: ${v}`));
     await page.click("#primary");
     await page.waitForSelector(".st.cur");
-    // On to the revision: the path of an etcd write.
+    // Step through an etcd write up to its revision.
     for (let i = 0; i < 40 && (await page.locator('.st.cur[data-station="mvcc"]').count()) === 0; i++) {
       const before = await page.getAttribute(".app", "data-event");
       await page.click("#primary");

@@ -1,5 +1,5 @@
-// Speeds of the engine in Chromium, as rows of `cargo xtask bench engine`: `name<TAB>value<TAB>goal`. It runs alone in a blank page:
-// WORKLOAD_WASM is crates/dev/bench as a module, compiled as the page's engine is.
+// `cargo xtask bench engine`: engine throughput in a blank Chromium page. Prints `name<TAB>value<TAB>target`. WORKLOAD_WASM is
+// crates/dev/bench, compiled with the engine's profile.
 
 import { readFileSync } from "node:fs";
 import { close, launch } from "./browser.mjs";

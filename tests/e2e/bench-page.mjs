@@ -1,5 +1,5 @@
-// Speeds of the page in Chromium, as rows of `cargo xtask bench`: `name<TAB>value<TAB>goal`. Times are by the page's own clock, with
-// motion, as most people have it. ONLY=start,load takes chosen parts.
+// `cargo xtask bench page`: responsiveness in Chromium, with animations on. Prints `name<TAB>value<TAB>target`. ONLY=load,memory
+// selects parts.
 
 import { readFileSync } from "node:fs";
 import { at, close, enter, launch, open, stepTo, terminal } from "./browser.mjs";
@@ -8,7 +8,7 @@ const row = (name, value, goal = "") => console.log(`${name}\t${Number(value.toP
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 const browser = await launch();
 
-// A page at which everything has arrived.
+// Opens the page and waits until it has fully loaded.
 async function settled() {
   const { page } = await open({ view: null, motion: "no-preference" });
   await page.waitForSelector(".cm-content");
@@ -22,8 +22,7 @@ async function run(page, line) {
   await terminal(page, 2, new RegExp(`^end-${commands}`, "m"), 600_000);
 }
 
-// The tasks of the page's thread during `work`, from Chromium's trace. Their time on the processor is the page's doing; by the wall
-// clock they also wait while the engine and the browser have all cores.
+// Reports the longest main-thread task during `work`, in CPU time and in wall time, which includes waiting for a core.
 async function tasks(page, when, work) {
   await browser.startTracing(page, { categories: ["disabled-by-default-devtools.timeline"] });
   await work();
@@ -31,14 +30,14 @@ async function tasks(page, when, work) {
   const threads = traceEvents.filter((e) => e.args?.name === "CrRendererMain").map((e) => e.tid);
   const all = traceEvents.filter((e) => e.name === "RunTask" && e.tdur && threads.includes(e.tid));
   if (all.length === 0) throw new Error("the trace has no tasks");
-  // A thread's clock is coarse: it may give a task more than it lasted.
+  // The thread clock is coarse and can exceed the task's duration.
   const longest = (clock) => all.reduce((most, e) => Math.max(most, Math.min(e[clock], e.dur)), 0) / 1000;
   row(`longest task ${when}, ms`, longest("tdur"), 16);
-  row(`  ${when}, with its waits for a core, ms`, longest("dur"));
+  row(`  ${when}, in wall time, ms`, longest("dur"));
 }
 
-// From an event to the end of the frame in which every one of `wanted` is there, ms. The browser keeps moves of the pointer for the
-// next frame: they count from when the page gets them.
+// Measures ms from an event to the end of the first frame that matches all `wanted` selectors. The browser defers pointer moves to
+// the next frame, so they are timed from delivery.
 async function shown(page, type, wanted, act) {
   await page.evaluate(
     ([type, wanted]) => {
@@ -64,11 +63,11 @@ async function middle(locator) {
   return [x + width / 2, y + height / 2];
 }
 
-// What the engine has to send before a view is whole.
+// For each view, a selector that matches once its data has arrived.
 const VIEWS = { bytes: ".blocks .b", keyspace: ".kr[role=row]", consensus: ".cons .le", cache: ".wc svg", encryption: ".enc table", metrics: ".wc svg", system: ".scache", pipeline: ".hexbox .b" };
 
-// Views and linked fields, with most to draw: an encrypted Pod.
-async function looking() {
+// Switches views and hovers over fields in the most expensive case, an encrypted Pod.
+async function interaction() {
   const page = await settled();
   await page.click('.rail [data-panel="configuration"]');
   await page.click('[data-do="encrypt"]');
@@ -86,7 +85,7 @@ async function looking() {
       await page.mouse.move(0, 0);
       const place = await middle(field);
       await page.waitForTimeout(100);
-      // The second time its bytes are in sight.
+      // On the second hover the bytes are already scrolled into view.
       for (const wanted of [[".foot .hot"], [".foot .hot", beside, ".b.hot"]]) {
         times.push(await shown(page, "mouseover", wanted, () => page.mouse.move(...place)));
         await page.waitForTimeout(300);
@@ -94,7 +93,7 @@ async function looking() {
         await page.waitForTimeout(50);
       }
     }
-    row(`${view}: from pointing at a field to its marks in all panes, median, ms`, median(times), 16);
+    row(`${view}: hover to highlight in all panes, median, ms`, median(times), 16);
     row(`  ${view}: the slowest of ${times.length}, ms`, Math.max(...times));
   }
   await point("Pipeline", ".cm-content .u", ".tr.hot");
@@ -110,11 +109,11 @@ async function looking() {
     await page.waitForTimeout(300);
     times.push(await shown(page, "click", [`[data-view=${view}][aria-current]`, whole], () => page.mouse.click(...place)));
   }
-  row("another view with its content, slowest of 8, ms", Math.max(...times), 100);
+  row("switching views, slowest of 8, ms", Math.max(...times), 100);
   await page.context().close();
 }
 
-// 5,000 objects by one kubectl, which prints a line for each, as fast as the machine can: left alone, then with a person who types.
+// Creates 5,000 objects at full speed, first undisturbed and then while typing.
 async function load() {
   const page = await settled();
   await page.selectOption("select.speed", "1000000");
@@ -122,7 +121,7 @@ async function load() {
     await run(page, String.raw`printf -- '---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}-%s}}\n' $(seq 5000) > many.yaml`);
     await enter(page, 1, "kubectl create -f many.yaml");
   }
-  // Only the rows in sight: to read all that a terminal has would be the longest task.
+  // Read only the visible rows; reading the whole buffer would itself be the longest task.
   const ended = (name) =>
     page.evaluate((last) => new Promise((done) => setInterval(() => document.querySelector(".xterm-rows").textContent.includes(last) && done(), 100)), `${name}-5000`);
   await begin("a");
@@ -138,11 +137,11 @@ async function load() {
     await page.waitForTimeout(200);
     times.push(await shown(page, "keydown", [], () => page.keyboard.press(letter)));
   }
-  row("a key answered while 5,000 objects load, slowest of 10, ms", Math.max(...times), 50);
+  row("key latency while 5,000 objects load, slowest of 10, ms", Math.max(...times), 50);
   await page.context().close();
 }
 
-// 50,000 keys, a page further with every frame.
+// Scrolls through 50,000 keys, one page per frame.
 async function scrolling() {
   const page = await settled();
   await page.selectOption("select.speed", "1000000");
@@ -161,7 +160,7 @@ async function scrolling() {
   await page.context().close();
 }
 
-// All memory of the page's process, the engine's included. Only Linux tells it so.
+// Measures the renderer's resident memory, including the engine. Linux only.
 async function memory() {
   if (process.platform !== "linux") return;
   const page = await settled();
@@ -170,7 +169,7 @@ async function memory() {
     await run(page, `sleep ${seconds}`);
     await page.click('.transport [data-do="pause"]');
     const session = await browser.newBrowserCDPSession();
-    // Without the garbage of the page's thread and of the engine's.
+    // Collect garbage in the page and the worker.
     for (const { targetId } of (await session.send("Target.getTargets")).targetInfos) {
       const { sessionId } = await session.send("Target.attachToTarget", { targetId });
       await session.send("Target.sendMessageToTarget", { sessionId, message: JSON.stringify({ id: 1, method: "HeapProfiler.collectGarbage" }) });
@@ -187,7 +186,7 @@ async function memory() {
   await page.context().close();
 }
 
-for (const part of [looking, load, scrolling, memory]) {
+for (const part of [interaction, load, scrolling, memory]) {
   if (process.env.ONLY?.split(",").includes(part.name) ?? true) await part();
 }
 await close();

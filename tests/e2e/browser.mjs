@@ -1,10 +1,10 @@
-// What the browser tests share: one Chromium, a page whose errors fail the test, and a few things a person does.
+// Shared helpers for the browser tests.
 
 import { chromium } from "playwright-core";
 
 export const PAGE = process.env.PAGE ?? "http://127.0.0.1:8080/";
 const FLAGS = "--no-sandbox --disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync";
-// A test's page lives for seconds: only its hottest code is worth optimizing. Benchmarks run as a person's browser does.
+// Test pages are short-lived, so optimize only their hottest code. Benchmarks use the browser's defaults.
 const BRIEF = process.env.NODE_TEST_CONTEXT ? ["--js-flags=--wasm-tiering-budget=200000000"] : [];
 let browser;
 const started = [];
@@ -22,15 +22,15 @@ export async function close() {
   browser = undefined;
 }
 
-// Opens the page; `errors` collects what the console and the page complain of. Most tests do without motion: every frame of it is
-// painted by the processor that runs the engine. With `offline` the service worker may copy all files.
+// Opens the page and collects its console and network errors in `errors`. Motion is reduced by default, because software rendering
+// competes with the engine for CPU. `offline` enables the service worker.
 export async function open({ width = 1440, height = 900, dark = false, locale = "en-US", path = "", motion = "reduce", context, worker, offline = false, view = "pipeline" } = {}) {
-  // Chromium has crashed on closing a context whose service worker was at work: such a page gets a browser of its own.
+  // Chromium can crash when a context with a busy service worker closes, so use a separate browser.
   const b = await (offline ? launchSeparate() : launch());
   context ??= await b.newContext({ viewport: { width, height }, colorScheme: dark ? "dark" : "light", reducedMotion: motion, locale, serviceWorkers: offline ? "allow" : "block", permissions: ["clipboard-read", "clipboard-write"] });
   const page = await context.newPage();
   const errors = [];
-  // `worker` is run in the engine's worker before the engine is there.
+  // `worker` runs in the worker before the engine has loaded.
   if (worker) page.on("worker", (w) => void w.evaluate(worker));
   page.on("pageerror", (e) => errors.push(`pageerror: ${e.message}`));
   page.on("console", (m) => m.type() === "error" && errors.push(`console: ${m.text()}`));
@@ -38,7 +38,7 @@ export async function open({ width = 1440, height = 900, dark = false, locale = 
   page.on("request", (r) => !r.url().startsWith(PAGE) && !/^(data|blob):/.test(r.url()) && errors.push(`request to another host: ${r.url()}`));
   await page.goto(PAGE + path);
   await page.waitForSelector('.app[data-ready="true"]');
-  // The first visit opens on System; most tests are about the stations as rows.
+  // The page opens on System, but most tests use Pipeline.
   if (view && width >= 720) await page.click(`[data-view=${view}]`);
   return { page, context, errors };
 }
@@ -53,7 +53,7 @@ export async function terminal(page, n, pattern, timeout = 30_000) {
   return page.evaluate((n) => document.querySelector(`[data-term="${n}"]`).terminalText(), n);
 }
 
-// What a page shows comes a moment after what caused it: checks until nothing is thrown, or throws what the last try did.
+// Retries `check` until it succeeds, or rethrows its last error after the timeout.
 export async function soon(check, timeout = 30_000) {
   for (const end = Date.now() + timeout; ; ) {
     try {
@@ -84,24 +84,24 @@ export async function write(page, n, name, text) {
   await enter(page, n, "EOF");
 }
 
-// The path as far as kube-apiserver goes.
+// The stages of a write, up to the Raft proposal.
 export const PATH = ["kubectl", "http", "authn", "authz", "decode", "default", "mutate", "strategy", "validate", "admit", "storage", "convert", "codec", "transformer", "client-txn", "propose"];
 
 export const current = (page) => page.evaluate(() => document.querySelector(".st.cur,.rd.cur")?.dataset.station ?? null);
 
-// Waits until the followed request stands at a station.
+// Waits until the followed request is at a stage.
 export const at = (page, station) =>
   page.waitForFunction((s) => document.querySelector(".st.cur,.rd.cur")?.dataset.station === s, station, { timeout: 20_000 });
 
 const event = (page) => page.evaluate(() => Number(document.querySelector(".app").dataset.event));
 
-// Steps with `press` until the followed request stands at a station.
+// Steps with `press` until the followed request is at a stage.
 export async function stepTo(page, station, press) {
   await stepUntil(page, async () => (await current(page)) === station, press);
   if ((await current(page)) !== station) throw new Error(`at ${await current(page)}, not at ${station}`);
 }
 
-// Steps with `press` until something holds, at most 60 times.
+// Steps with `press` until the condition holds, at most 60 times.
 export async function stepUntil(page, holds, press) {
   for (let i = 0; i < 60 && !(await holds()); i++) {
     const before = await event(page);
@@ -111,7 +111,7 @@ export async function stepUntil(page, holds, press) {
   }
 }
 
-// The hot bytes of one grid of the station's panel: as text without tag bytes, and how many there are with them.
+// Returns the highlighted bytes of a hex grid: their text without tag bytes, and their count with them.
 export const hot = (page, label) =>
   page.evaluate((label) => {
     const grid = [...document.querySelectorAll(".station .hexbox")].find((g) => g.getAttribute("aria-label").startsWith(label));

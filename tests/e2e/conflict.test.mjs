@@ -1,5 +1,5 @@
-// Two terminals write one object. One request is held at a station while the other goes through: a replace gets the 409 in
-// the original's words, a patch is tried again inside GuaranteedUpdate and succeeds.
+// Two terminals write one object. One request is held while the other completes: a replace fails with 409, and a patch is retried
+// inside GuaranteedUpdate.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -19,7 +19,7 @@ const CONFLICT = 'Error from server (Conflict): error when replacing "q.yaml": O
 const next = (page) => () => page.click("#primary");
 const pause = (page) => page.locator('.transport [data-do="pause"]').click();
 
-// Enters a command while time stands still, follows it to its transaction and holds it there.
+// Enters a command while paused, steps to its transaction and holds it there.
 async function hold(page, line) {
   await pause(page);
   await enter(page, 1, line);
@@ -31,7 +31,7 @@ async function hold(page, line) {
   await page.waitForFunction(() => /Held/.test(document.querySelector('[data-cell="now"] .lab').textContent));
 }
 
-test("a replace conflicts, a patch is tried again", async () => {
+test("a replace conflicts and a patch is retried", async () => {
   const { page, context, errors } = await open();
   await terminal(page, 1, /\$/);
   await write(page, 1, "cm.yaml", MAP);
@@ -42,14 +42,14 @@ test("a replace conflicts, a patch is tried again", async () => {
   await enter(page, 2, "kubectl label cm cm tier=one");
   await terminal(page, 2, /configmap\/cm labeled/);
   await soon(async () => assert.match(await page.textContent('[data-cell="held"]'), /PUT .*\/configmaps\/cm/));
-  // Released, it goes on to its refusal.
+  // Once released, it fails.
   await stepUntil(page, () => page.evaluate(() => /Ended with an error/.test(document.querySelector(".cell.bad")?.textContent ?? "")), next(page));
   await page.waitForFunction(() => /409 Conflict: Operation cannot be fulfilled/.test(document.querySelector('[data-cell="now"]').textContent));
   await next(page)();
   const shown = await terminal(page, 1, /please apply your changes to the latest version and try again\n~ \$$/);
   assert.ok(shown.replaceAll("\n", "").includes(CONFLICT), shown);
 
-  // It ended long ago and time runs on: what it did can still be looked at.
+  // The finished request can still be inspected later.
   await page.selectOption("select.speed", "100000");
   await page.waitForFunction(() => /^0[2-9]:/.test(document.querySelector(".clock .t").textContent));
   await page.selectOption("select.speed", "1000");
@@ -59,7 +59,7 @@ test("a replace conflicts, a patch is tried again", async () => {
     await page.waitForSelector(`.station h2:text-is("${station}")`);
   }
 
-  // The same place, a patch: the second attempt starts from what the other write left.
+  // A patch held at the same stage is retried on top of the other write.
   await hold(page, "kubectl annotate cm cm note=mine");
   await enter(page, 2, "kubectl label cm cm tier=two --overwrite");
   await terminal(page, 2, /labeled[^]*labeled/);
@@ -77,7 +77,7 @@ test("a replace conflicts, a patch is tried again", async () => {
   await context.close();
 });
 
-test("two commands wait for their texts", async () => {
+test("two commands can wait for the editor at once", async () => {
   const { page, context, errors } = await open();
   await terminal(page, 1, /\$/);
   await write(page, 1, "cm.yaml", MAP);
@@ -91,7 +91,7 @@ test("two commands wait for their texts", async () => {
   await page.waitForSelector('[data-do="save-follow"]');
   await type("dish");
   await enter(page, 2, "kubectl edit cm cm");
-  // The first command's text waits beside its terminal.
+  // The first command's document stays available next to its terminal.
   await page.waitForSelector('[data-do="asked"]');
   await type("der");
   await save.click();
@@ -104,7 +104,7 @@ test("two commands wait for their texts", async () => {
   await context.close();
 });
 
-test("kubectl edit asks the page's editor", async () => {
+test("kubectl edit opens the page's editor", async () => {
   const { page, context, errors } = await open();
   await terminal(page, 1, /\$/);
   await write(page, 1, "cm.yaml", MAP);

@@ -1,5 +1,4 @@
-// The editor: what is wrong stands at its line in the original's words, fields complete from the schema, and a command that
-// waits for a text has it in sight.
+// The editor: diagnostics, schema completion, and commands that open it.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -7,7 +6,7 @@ import { close, enter, open, soon, terminal, write } from "./browser.mjs";
 
 after(close);
 
-test("problems at their line, fields that complete", async () => {
+test("diagnostics appear at their line and fields are completed", async () => {
   const { page, context, errors } = await open();
   const line = page.locator(".cm-content .cm-line", { hasText: "namespace: default" });
   await line.click();
@@ -18,12 +17,12 @@ test("problems at their line, fields that complete", async () => {
   await soon(async () => assert.match(await page.textContent(".cm-tooltip-autocomplete"), /annotations:/));
   await page.keyboard.press("Escape");
   await page.keyboard.type("s: x");
-  // What was typed first may be checked first: "annots:" alone is as wrong.
+  // A diagnostic for the partial input "annots:" may appear first.
   await soon(async () => {
     assert.equal(await page.locator(".problems li").first().textContent({ timeout: 1000 }), 'Line 6: strict decoding error: unknown field "metadata.annots"');
     assert.equal(await page.locator(".cm-lintRange-error").first().textContent({ timeout: 1000 }), "  annots: x");
   });
-  // What was typed slowly is taken back in more than one step.
+  // Slow typing creates several undo steps.
   for (let i = 0; i < 20; i++) await page.keyboard.press("Control+z");
   await page.waitForFunction(() => !document.querySelector(".problems"));
   assert.deepEqual(errors, []);
@@ -38,7 +37,7 @@ test("the editor shows what a command writes into its file", async () => {
   await context.close();
 });
 
-test("undoing never brings another file's text back", async () => {
+test("undo never restores another file's text", async () => {
   const { page, context, errors } = await open();
   const text = page.locator(".cm-content");
   await text.click();
@@ -55,7 +54,7 @@ test("undoing never brings another file's text back", async () => {
   await context.close();
 });
 
-test("time runs on after a text that is no YAML, and after one that is only applied", async () => {
+test("the simulation keeps running after invalid YAML and after a plain apply", async () => {
   const { page, context, errors } = await open();
   await terminal(page, 1, /\$$/);
   const runs = () => soon(async () => assert.equal(await page.textContent(".clock .lab"), "virtual time, running"));
@@ -93,7 +92,7 @@ for (const [width, height] of [[1440, 900], [390, 844]]) {
   });
 }
 
-test("a terminal takes a long line, text without keys, and output without end", async () => {
+test("a terminal handles a long line, input without key events, and endless output", async () => {
   const { page, context, errors } = await open();
   await terminal(page, 1, /\$/);
   await enter(page, 1, `echo ${"x".repeat(200_000)} | wc -c`);

@@ -1,5 +1,5 @@
-// The leader is killed in the middle of an apply, at each station from client txn to apply: the command ends in one of the
-// ways it can in life, another member leads, and every write that was answered is still there. The page says all three.
+// Kills the leader during an apply, at each stage from client txn to apply. The command must end as it could upstream, another
+// member must become leader, and acknowledged writes must survive.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -24,7 +24,7 @@ for (const station of ["client-txn", "propose", "append", "quorum", "commit", "a
       assert.match(await page.textContent('[data-cell="kept"]'), /^✓ /);
     });
 
-    // What the command said is true: created means that it is there, whoever leads.
+    // An acknowledged write is readable under the new leader.
     await enter(page, 2, "until kubectl get pod dnsutils -o name || kubectl create ns probe; do sleep 1; done; echo asked");
     const answer = await terminal(page, 2, /\nasked/, 60_000);
     if (/created/.test(shown)) assert.match(answer, /pod\/dnsutils/);

@@ -1,4 +1,4 @@
-// Worlds as files, and what happens to bad ones; a panic of the engine.
+// Exporting and importing clusters, corrupt files, and recovery from an engine panic.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -12,7 +12,7 @@ const openFile = async (page, buffer) => {
   await chooser.setFiles({ name: "world.etcdscope", mimeType: "application/octet-stream", buffer });
 };
 
-test("a world is one file", async () => {
+test("a cluster can be exported and imported", async () => {
   const { page, context, errors } = await open();
   await enter(page, 1, "etcdctl put /kept yes; echo text > note.txt");
   await terminal(page, 1, /OK/);
@@ -20,13 +20,13 @@ test("a world is one file", async () => {
   const [download] = await Promise.all([page.waitForEvent("download"), page.click('[data-do="export"]')]);
   const file = await readFile(await download.path());
 
-  // A new world has neither; the file brings both back.
+  // A new cluster has neither the key nor the file; the import restores both.
   await page.click('[data-do="reset"]');
   await page.waitForFunction(() => !/OK/.test(document.querySelector('[data-term="1"]').terminalText()));
   await terminal(page, 1, /\$/);
   await enter(page, 1, "etcdctl get /kept --print-value-only; ls; echo done");
   assert.ok(!/yes/.test(await terminal(page, 1, /\ndone/)));
-  // Whoever did not mean it goes back.
+  // The reset can be undone.
   await page.click(".notice .btn");
   await page.waitForFunction(() => !/done/.test(document.querySelector('[data-term="1"]').terminalText()));
   await terminal(page, 1, /\$/);
@@ -38,7 +38,7 @@ test("a world is one file", async () => {
   await enter(page, 1, "etcdctl get /kept --print-value-only; cat note.txt");
   await terminal(page, 1, /yes\ntext/);
 
-  // A damaged file is refused with the reason; the world goes on.
+  // A corrupt file is rejected with a reason, and the cluster keeps running.
   const damaged = Buffer.from(file);
   damaged[file.length >> 1] ^= 1;
   await openFile(page, damaged);
@@ -50,7 +50,7 @@ test("a world is one file", async () => {
   await enter(page, 1, "cat note.txt; echo on");
   await terminal(page, 1, /text\non/);
 
-  // The world that a file replaces is kept too.
+  // An import can be undone too.
   await enter(page, 1, "etcdctl put /kept later");
   await terminal(page, 1, /OK/);
   await page.click(".notice.left .tool");
@@ -63,9 +63,9 @@ test("a world is one file", async () => {
   await context.close();
 });
 
-test("a panic is told and the world goes on", async () => {
+test("a panic is reported and the cluster recovers", async () => {
   const { page, context } = await open({
-    // A call that brings this word ends as a trap does.
+    // Simulate a trap for any request that contains "offending".
     worker: () => {
       const Real = WebAssembly.Instance;
       WebAssembly.Instance = function (module, imports) {
@@ -84,7 +84,7 @@ test("a panic is told and the world goes on", async () => {
   await page.waitForTimeout(600); // a checkpoint is taken
   await enter(page, 1, "echo offending");
   await soon(async () => assert.match(await page.textContent(".notice"), /seed 1, event \d+: .*unreachable; last inputs: etcdctl put \/kept yes \| echo offending/));
-  // The screen is that of the world before the command.
+  // The terminal is restored to its state before the command.
   await terminal(page, 1, /OK\n~ \$$/);
   await enter(page, 1, "etcdctl get /kept --print-value-only");
   await terminal(page, 1, /\nyes/);

@@ -3,9 +3,9 @@ import { LESSONS, begin, lessons, play } from "./lessons.mjs";
 
 lessons(1, 4);
 
-test("a step that is only read is left with one press, and opens the station it speaks of", async () => {
+test("a step without goals opens its stage and continues with one click", async () => {
   const { page, context } = await begin(LESSONS[0], "en-US");
-  // At a reader's pace: what a request did is not kept for ever.
+  // Pause as a reader would, because traces are eventually evicted.
   await page.selectOption("select.speed", "1000");
   const progress = (n) => page.waitForSelector(`.lesson progress[value="${n}"]`);
   for (const move of LESSONS[0].solution[0]) await play(page, move, false);

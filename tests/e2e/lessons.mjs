@@ -1,5 +1,5 @@
-// Lessons, played to their end in the page by their own worked solutions, in each language; two by keyboard alone. On the way every
-// wrong answer that a lesson lists is tried, refused and taken back. Two files share them, since files are tested beside each other.
+// Plays each lesson's solution in the page in every language, two of them by keyboard only. Each listed wrong answer is tried,
+// rejected and undone. The lessons are split over two test files so that they run in parallel.
 
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
@@ -21,7 +21,7 @@ const time = (page) =>
     return Number(minutes) * 60 + Number.parseFloat(seconds);
   });
 
-// Presses a button by mouse, or by keyboard: focused and entered.
+// Activates a button by mouse or keyboard.
 async function press(page, selector, keys, timeout = 30_000) {
   const button = page.locator(selector).first();
   if (!keys) return button.click({ timeout });
@@ -29,8 +29,7 @@ async function press(page, selector, keys, timeout = 30_000) {
   await page.keyboard.press("Enter");
 }
 
-// Reads on until the panel shows the step that the engine has reached. The button may go while it is being pressed, when the
-// lesson itself moves on.
+// Advances the panel to the engine's current step. The button may disappear mid-click when the lesson advances by itself.
 async function readOn(page, keys) {
   const on = '.lesson [data-do="on"]:not([disabled])';
   while (await page.locator(on).count()) await press(page, on, keys, 1000).catch(() => {});
@@ -88,7 +87,7 @@ async function choose(page, lesson, keys) {
   await hasten(page);
 }
 
-// Nobody has to see it in its own time.
+// There is no need to wait in real time.
 async function hasten(page) {
   await page.selectOption("select.speed", "1000");
   await page.selectOption("select.speed", "10000");
@@ -99,7 +98,7 @@ async function leave(page, keys) {
   await page.waitForSelector(".lesson .lessons button");
 }
 
-// What of a wrong answer belongs to the step that refuses it; before that it does what the solution does.
+// Returns the moves of a wrong answer for the step that rejects it. Its earlier moves match the solution.
 function own(lesson, { step, moves }) {
   const before = lesson.solution.slice(0, step - 1).flat().map((move) => JSON.stringify(move));
   const rest = moves.slice(before.length);
@@ -114,7 +113,7 @@ async function refused(page, lesson, wrong, keys) {
   await soon(async () => assert.equal(await goal.getAttribute("data-met"), "false"));
 }
 
-// Back to where the step began.
+// Undo the step.
 async function again(page, keys) {
   const event = () => page.evaluate(() => Number(document.querySelector(".app").dataset.event));
   const before = await event();
@@ -124,7 +123,7 @@ async function again(page, keys) {
   await hasten(page);
 }
 
-// The lessons of these numbers: each in one page, in every language, and its wrong answers shared out among them.
+// Defines tests for the given lessons. Each runs in every language, with its wrong answers divided among the languages.
 export function lessons(from, to) {
   for (const [i, lesson] of [...LESSONS.entries()].slice(from - 1, to)) {
     const keys = i < 2;
@@ -153,7 +152,7 @@ export function lessons(from, to) {
           await leave(page, keys);
         });
       }
-      // Before the first step there is nothing to go back to.
+      // The first step has no earlier state to return to.
       for (const wrong of lesson.refused.filter((wrong) => wrong.step === 1)) {
         await t.test("a wrong answer to the first step", async () => {
           await choose(page, lesson, keys);

@@ -1,4 +1,4 @@
-// What stands around the views: the palette, the glossary, addresses and links, figures in other pages, breakpoints.
+// The command palette, glossary, URLs, share links, embedding and breakpoints.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -8,14 +8,14 @@ import { close, current, enter, launch, open, soon, terminal } from "./browser.m
 before(launch);
 after(close);
 
-test("the palette finds an action by its words and does it", async () => {
+test("the palette finds and runs an action", async () => {
   const { page, context, errors } = await open({ view: "" });
   await page.click('[data-do="palette"]');
   const found = async (words) => {
     await page.fill(".palette input", words);
     return page.locator(".palette li span").allInnerTexts();
   };
-  // Whoever can be killed is there once, the leader by its role.
+  // Each process is listed once, and the leader is labelled.
   await soon(async () => {
     const killed = (await found("election")).map((name) => name.match(/^Crash(?: the leader,|:) (.*)$/)[1]);
     assert.deepEqual(killed.filter((name) => /^m\d$/.test(name)), ["m1", "m2", "m3"]);
@@ -37,7 +37,7 @@ test("the palette finds an action by its words and does it", async () => {
   await context.close();
 });
 
-test("another terminal leaves the others as they are", async () => {
+test("opening a terminal does not affect the others", async () => {
   const { page, context, errors } = await open();
   await enter(page, 2, "echo still here");
   await terminal(page, 2, /\nstill here\n/);
@@ -48,7 +48,7 @@ test("another terminal leaves the others as they are", async () => {
   await context.close();
 });
 
-test("a term in a sentence opens the glossary at it, in the reader's language", async () => {
+test("a term opens its glossary entry in the current language", async () => {
   const { page, context } = await open({ view: "cache", locale: "ko-KR" });
   await page.click(".term >> text=링 버퍼", { timeout: 15_000 }).catch(() => page.click(".wc .term"));
   await page.waitForSelector(".words .on");
@@ -56,11 +56,11 @@ test("a term in a sentence opens the glossary at it, in the reader's language", 
   await context.close();
 });
 
-test("an address opens a view at a key and a revision", async () => {
+test("a URL opens a view at a key and a revision", async () => {
   const { page, context } = await open({ view: "", path: "#view=keyspace&key=%2Fregistry%2Fnamespaces%2Fdefault&lang=ja" });
   await page.waitForSelector('.views [data-view="keyspace"][aria-current]');
   await soon(async () => assert.equal(await page.evaluate(() => document.documentElement.lang), "ja"));
-  // Many keys stand before it: the list is scrolled to it.
+  // The list scrolls to the key.
   await page.waitForFunction(() => {
     const [row, grid] = [document.querySelector(".ks .kr.on"), document.querySelector(".ks [role=grid]")].map((e) => e?.getBoundingClientRect());
     return row && row.top >= grid.top && row.bottom <= grid.bottom;
@@ -69,7 +69,7 @@ test("an address opens a view at a key and a revision", async () => {
   await context.close();
 });
 
-test("a hostile address changes nothing", async () => {
+test("a malicious URL has no effect", async () => {
   const { page, context, errors } = await open({ view: "", path: "?lang=%3Cscript%3E&theme=x#view=%22%3E%3Cimg&key=%00%ff&at=-3&world=AAAA" });
   await page.waitForSelector('.views [data-view="system"][aria-current]');
   await page.waitForSelector(".notice");
@@ -77,11 +77,11 @@ test("a hostile address changes nothing", async () => {
   await context.close();
 });
 
-// Everything so far has been kept by the browser.
+// Waits until the current revision is saved.
 const saved = (page) =>
   page.waitForFunction(() => Number(document.querySelector(".app").dataset.saved) >= Number(document.querySelector(".app").dataset.revision));
 
-test("a link runs the same world again, what was before a reload too, and the own world stays", async () => {
+test("a share link replays a cluster across reloads and preserves the recipient's own", async () => {
   const first = await open({ view: "" });
   await terminal(first.page, 1, /\$/);
   await enter(first.page, 1, "kubectl create cm before --from-literal=a=1");
@@ -115,7 +115,7 @@ test("a link runs the same world again, what was before a reload too, and the ow
   await second.context.close();
 });
 
-test("a figure in another page shows one view and keeps nothing", async () => {
+test("an embedded figure shows one view and saves nothing", async () => {
   const { page, context, errors } = await open({ view: "", path: "?embed=consensus&theme=dark", width: 900, height: 600 });
   await page.waitForSelector(".cons");
   assert.equal(await page.locator(".top").isVisible(), false);
@@ -126,7 +126,7 @@ test("a figure in another page shows one view and keeps nothing", async () => {
   await context.close();
 });
 
-test("a breakpoint stops the requests it names, and no others", async () => {
+test("a breakpoint stops only matching requests", async () => {
   const { page, context } = await open();
   await page.click(".stops>.ph");
   await page.locator(".stops select").nth(0).selectOption("codec");
@@ -141,7 +141,7 @@ test("a breakpoint stops the requests it names, and no others", async () => {
   await context.close();
 });
 
-test("a lossy link loses messages, and writes go on", async () => {
+test("writes succeed over a lossy link", async () => {
   const { page, context } = await open({ view: "consensus" });
   const loses = page.locator("select[aria-label^='Messages lost from m1 to m2']");
   await loses.selectOption("700");

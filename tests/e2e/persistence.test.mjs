@@ -1,5 +1,4 @@
-// What the browser keeps is not lost: while a part of the page cannot be downloaded, beside a second tab, after an update without a
-// network; and texts that were typed and not saved.
+// Saved state and editor drafts survive failed downloads, second tabs, updates and reloads.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -11,7 +10,7 @@ const saved = (page) =>
   page.waitForFunction(() => Number(document.querySelector(".app").dataset.saved) >= Number(document.querySelector(".app").dataset.revision));
 const notice = (page, pattern) => soon(async () => assert.match(await page.textContent(".notice", { timeout: 1000 }), pattern));
 
-test("a part that cannot be downloaded is tried again, and the saved world waits for it", async () => {
+test("the saved cluster survives a failed engine download", async () => {
   const context = await (await launch()).newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: "block" });
   const { page } = await open({ context });
   await enter(page, 1, "etcdctl put /kept yes");
@@ -22,7 +21,7 @@ test("a part that cannot be downloaded is tried again, and the saved world waits
   await notice(page, /could not be downloaded.*saved data is unchanged/);
   await context.unroute(/\/engine-/);
   await page.click('[data-do="retry"]');
-  // So do the terminals: what they showed, and the commands before.
+  // Terminal contents and history are restored too.
   await terminal(page, 1, /\$ etcdctl put \/kept yes\nOK\n~ \$$/);
   assert.equal(await page.locator(".notice").count(), 0);
   await page.locator('[data-term="1"] textarea').press("ArrowUp");
@@ -33,12 +32,12 @@ test("a part that cannot be downloaded is tried again, and the saved world waits
   await context.close();
 });
 
-test("a second tab runs and keeps nothing", async () => {
+test("a second tab runs without saving", async () => {
   const first = await open();
   await enter(first.page, 1, "etcdctl put /mine yes");
   await terminal(first.page, 1, /OK/);
   await saved(first.page);
-  // Chromium may forget that the second one asks no more for the world's lock.
+  // Simulate Chromium ignoring the abort of the lock request.
   const forgetful = () => {
     const request = navigator.locks.request.bind(navigator.locks);
     navigator.locks.request = (name, _, work) => request(name, work);
@@ -50,7 +49,7 @@ test("a second tab runs and keeps nothing", async () => {
   await terminal(second.page, 1, /OK/);
   assert.equal(await second.page.locator(".app").getAttribute("data-saved"), null);
   await second.page.close();
-  // What ran in the background ends with the page, and the terminal says so.
+  // A reload terminates background jobs, and the terminal reports it.
   await enter(first.page, 1, "sleep 1000 &");
   await terminal(first.page, 1, /\[1\] \d+\n/);
   await first.page.reload();
@@ -63,7 +62,7 @@ test("a second tab runs and keeps nothing", async () => {
 
 test("after an update the page opens without a network", async () => {
   const { page, context } = await open({ offline: true });
-  // Another address makes it another build's worker; what it finds is the page of the build before.
+  // Simulate an update: a service worker with a new URL finds the previous build's page in the cache.
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;
     await (await caches.open("etcdscope")).put("./", new Response("the page before"));
@@ -76,14 +75,14 @@ test("after an update the page opens without a network", async () => {
   await context.close();
 });
 
-test("texts that were not saved are there after a reload, whatever the address opens", async () => {
+test("editor drafts survive a reload that opens another file", async () => {
   const { page, context, errors } = await open();
   const text = page.locator(".cm-content");
   const type = async (words) => {
     await text.click();
     await page.keyboard.press("Control+End");
     await page.keyboard.type(words);
-    // It is kept when it has been drawn.
+    // Drafts are stored after rendering.
     await page.waitForFunction((words) => Object.values(localStorage).some((kept) => kept.includes(words)), words);
   };
   await type("# first");
@@ -102,8 +101,8 @@ test("texts that were not saved are there after a reload, whatever the address o
   await context.close();
 });
 
-test("what is typed before there is a prompt waits for it", async () => {
-  // The terminals' code comes late.
+test("input typed before the prompt is buffered", async () => {
+  // Delay the terminal's script.
   const context = await (await launch()).newContext({ serviceWorkers: "block" });
   let come;
   const there = new Promise((resolve) => (come = resolve));
@@ -117,7 +116,7 @@ test("what is typed before there is a prompt waits for it", async () => {
   await type("echo the $((1 + 0))st world");
   come();
   await terminal(page, 1, /^the 1st world/m);
-  // Another world is on its way.
+  // Type while the cluster is being replaced.
   await page.click('.rail [data-panel="world"]');
   await page.click('[data-do="reset"]');
   await page.locator('[data-term="1"] textarea').focus();
@@ -127,11 +126,11 @@ test("what is typed before there is a prompt waits for it", async () => {
   await context.close();
 });
 
-test("what a terminal has called done is there after a reload at that moment, and so is the list of lessons", async () => {
+test("an acknowledged write and the lesson list survive an immediate reload", async () => {
   const { page, context, errors } = await open();
   await page.click('.rail [data-panel="lesson"]');
   await page.waitForSelector("[data-lesson]");
-  // The second write comes sooner after the first than saves follow each other.
+  // The second write falls within the minimum interval between saves.
   await enter(page, 1, "etcdctl put /a 1 >/dev/null; sleep 0.05; etcdctl put /a kept");
   await terminal(page, 1, /OK/);
   await page.reload();

@@ -1,4 +1,4 @@
-// How far lessons are: kept by the browser, gone on with, taken to another browser as a file that loses nothing there.
+// Saving, resuming, exporting and merging lesson progress.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -19,7 +19,7 @@ const read = async (page, buffer) => {
   await chooser.setFiles({ name: "lessons.json", mimeType: "application/json", buffer });
 };
 
-test("a lesson goes on where it was left, here and in another browser", async () => {
+test("a lesson resumes in the same and in another browser", async () => {
   const first = await open({ view: "" });
   let { page } = first;
   await list(page);
@@ -45,13 +45,13 @@ test("a lesson goes on where it was left, here and in another browser", async ()
   await page.waitForSelector('[data-taken="1"]');
   await said(page, /go on at 2 of \d/);
 
-  // What is less far than here changes nothing.
+  // Importing older progress changes nothing.
   const less = JSON.parse(file);
   for (const claim of less.lessons[0].claims) claim.done = false;
   await read(page, Buffer.from(JSON.stringify(less)));
   await said(page, /go on at 2 of \d/);
 
-  // The world is the one that was left.
+  // The cluster's state is restored.
   await page.click('[data-lesson="revisions"]');
   await page.waitForFunction(() => document.querySelector(".lesson progress")?.getAttribute("value") === "2");
   await enter(page, 1, "etcdctl get /test/piyo --print-value-only");
@@ -60,7 +60,7 @@ test("a lesson goes on where it was left, here and in another browser", async ()
   await second.context.close();
 });
 
-test("an answer given while controllers work is still given after leaving and coming back", async () => {
+test("an answer given while controllers run survives leaving and resuming", async () => {
   const { page, context, errors } = await open({ view: "" });
   await list(page);
   await page.click('[data-lesson="conflict"]');

@@ -1,4 +1,4 @@
-// The revision slider takes the whole world back; what is left when one changes something there can be reopened.
+// The revision slider rewinds the whole cluster, and a timeline abandoned by a fork can be reopened.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -8,14 +8,14 @@ after(close);
 
 const revision = (page) => page.evaluate(() => Number(document.querySelector(".app").dataset.revision));
 
-// Drags the slider to a revision and lets it go.
+// Drags the slider to a revision and releases it.
 const slide = (page, to) =>
   page.locator("#revision").evaluate((slider, to) => {
     slider.value = String(to);
     for (const kind of ["input", "change"]) slider.dispatchEvent(new Event(kind, { bubbles: true }));
   }, to);
 
-test("every view reads the past, and the future that was left is there again", async () => {
+test("every view shows the past, and an abandoned timeline can be reopened", async () => {
   const { page, context, errors } = await open({ view: "keyspace" });
   await terminal(page, 1, /\$/);
   const before = await revision(page);
@@ -31,7 +31,7 @@ test("every view reads the past, and the future that was left is there again", a
   await page.click("#primary");
   await soon(async () => assert.ok((await revision(page)) >= now));
 
-  // Something else is done where the two were not there yet.
+  // Fork the timeline before the two writes.
   await page.click("[data-view=keyspace]");
   await slide(page, before);
   await soon(async () => assert.equal(await revision(page), before));
@@ -46,7 +46,7 @@ test("every view reads the past, and the future that was left is there again", a
   await context.close();
 });
 
-test("a link opens a lesson, one's own too", async () => {
+test("a link opens a built-in or custom lesson", async () => {
   const { page, context } = await open({ view: "", path: "#lesson=revisions" });
   await page.waitForSelector(".lesson .acts");
   await page.click(".tool.world");
@@ -64,7 +64,7 @@ test("a link opens a lesson, one's own too", async () => {
   await context.close();
 });
 
-test("keys press what stands beside a held message and a link", async () => {
+test("held messages and network links can be controlled by keyboard", async () => {
   const { page, context } = await open({ view: "consensus" });
   const cut = page.locator(".cons tr [data-do=link]").first();
   await cut.focus();
@@ -79,7 +79,7 @@ test("keys press what stands beside a held message and a link", async () => {
   await context.close();
 });
 
-test("what the browser refuses is told once, with what helps", async () => {
+test("a browser failure is reported once, with a remedy", async () => {
   const context = await (await launch()).newContext({ serviceWorkers: "block" });
   await context.route(/1-apply/, (route) => route.abort());
   const full = () => {

@@ -1,5 +1,5 @@
-// Contact sheets of the page: `cargo xtask shots`. Each state of each view, in both themes, three sizes and three languages,
-// on one sheet a state, to be looked at side by side. ONLY=system,bytes takes chosen states.
+// `cargo xtask shots`: one contact sheet per state of the page, in both themes, three sizes and three languages. ONLY=system,bytes
+// selects states.
 
 import { mkdir, readdir, readFile } from "node:fs/promises";
 import { at, close, enter, launch, open, stepTo, terminal } from "./browser.mjs";
@@ -19,7 +19,7 @@ async function type(page, line) {
   await enter(page, 1, line);
 }
 
-// The states in the order in which one world passes through them.
+// The states, in the order in which one cluster reaches them.
 const STATES = [
   ["first", async () => {}],
   ["lessons", async (page) => {
@@ -140,7 +140,7 @@ for (const [width, height] of SIZES) {
   }
 }
 
-// One sheet a state: rows are sizes, columns language and theme.
+// One sheet per state: rows are sizes, columns are languages and themes.
 const browser = await launch();
 const sheet = await browser.newPage({ viewport: { width: 2400, height: 1000 } });
 const files = await readdir(DIR);

@@ -1,4 +1,4 @@
-// The views beside the pipeline: what they say is what the running cluster answers when it is asked in a terminal.
+// The views other than Pipeline must agree with what commands in the terminal report.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -7,7 +7,7 @@ import { close, enter, open, soon, terminal } from "./browser.mjs";
 after(close);
 
 const view = (page, name) => page.click(`[data-view=${name}]`);
-// Lets time run, unless it does.
+// Resumes the simulation if it is paused.
 const run = async (page) => {
   const button = page.locator('.transport [data-do="run"]');
   if ((await button.count()) > 0) await button.click();
@@ -20,13 +20,13 @@ const seen = (page, selector, pattern, timeout = 30_000) =>
     { timeout },
   );
 
-test("watch cache: the same list, asked differently; 410 by hand", async () => {
+test("watch cache: lists with different resourceVersions, and a 410", async () => {
   const { page, context, errors } = await open();
   await view(page, "cache");
   await page.waitForSelector(".ring");
   await page.selectOption(".wc select.pick", "namespaces");
   await seen(page, ".storetext", /kube-public/);
-  // A watch that has ended says why. While the reflectors are paused the cache learns nothing new.
+  // A closed watch shows the reason. The cache is not updated while the reflectors are paused.
   await enter(page, 1, "timeout 1 kubectl get ns -w");
   await seen(page, ".watcher.gone", /kubectl[^]*ended .* ago: the client left/);
   await page.click('[data-do="hold-reflector"]');
@@ -37,13 +37,13 @@ test("watch cache: the same list, asked differently; 410 by hand", async () => {
   await seen(page, ".storetext", /aaa/);
   const ask = page.locator(".ask .btn");
 
-  // Without resourceVersion: the cache, after etcd named its revision. With 0: the cache at once.
+  // Without resourceVersion, the cache first gets the current revision from etcd. With 0, it responds immediately.
   await ask.nth(0).click();
   await seen(page, ".answers .facts", /The watch cache of namespaces\. etcd was asked for one number/);
   await ask.nth(1).click();
   await seen(page, ".answers .facts", /As the cache stood/);
 
-  // A revision nobody has written, and one the ring has forgotten: the refusals of the original.
+  // A future revision and one evicted from the ring return upstream's errors.
   await ask.nth(4).click();
   await seen(page, ".answers .err", /Too large resource version: 999999, current: \d+/);
   await page.click('[data-do="restart-server"]');
@@ -65,7 +65,7 @@ test("watch cache: the same list, asked differently; 410 by hand", async () => {
   await context.close();
 });
 
-test("the bar tells of a killed leader, of the election, and who leads then", async () => {
+test("the status bar reports a leader crash, the election and the new leader", async () => {
   const { page, context, errors } = await open({ view: "consensus" });
   const leader = await page.locator('.mem[data-role="leader"]').getAttribute("data-member");
   const asks = seen(page, '[data-cell="now"]', /asks (for votes|whether)|No member leads/);
@@ -76,21 +76,21 @@ test("the bar tells of a killed leader, of the election, and who leads then", as
   await asks;
   await page.selectOption("select.speed", "1000");
   await seen(page, ".cell.just", /m\d leads from term \d+ on/);
-  // It can be gone back to.
+  // The election can be revisited.
   await page.click('[data-do="election"]');
   await soon(async () => assert.match(await page.textContent(".space"), /Vote/));
   assert.deepEqual(errors, []);
   await context.close();
 });
 
-test("encryption: on, everything written again, the key rotated", async () => {
+test("encryption: enable, rewrite all objects, rotate the key", async () => {
   const { page, context, errors } = await open();
   await view(page, "encryption");
-  // What it would do is said before it is done.
+  // The effect is previewed first.
   await seen(page, '[data-do="seal-draft"] tr', /secrets\s+k8s:enc:aescbc:v1:key1:/);
   await page.click('[data-do="seal-on"]');
   await seen(page, ".conf", /writes and reads k8s:enc:aescbc:v1:key1:/);
-  // What was there before stays plain until it is written again.
+  // Existing values remain plaintext until they are rewritten.
   await seen(page, ".stored tr", /configmaps\s+k8s\\0\s+\d+\s+○ readable/);
 
   const rows = () => page.locator(".stored tbody tr").allInnerTexts();
@@ -102,7 +102,7 @@ test("encryption: on, everything written again, the key rotated", async () => {
   await step("rotate.rewrite", [".stored tr", /configmaps\s+k8s:enc:aescbc:v1:key1:\s+\d+\s+✓/]);
   await step("rotate.add", [".conf", /reads only k8s:enc:aescbc:v1:key2:/]);
   await step("rotate.promote", [".conf", /writes and reads k8s:enc:aescbc:v1:key2:/]);
-  // Removing the old key now would lose what it wrote, and the page says how much.
+  // The page shows how many values would be lost by removing the old key now.
   await seen(page, ".rot", /✕ \d+ values? could not be read any more/);
   await step("rotate.rewrite", [".stored tr", /configmaps\s+k8s:enc:aescbc:v1:key2:\s+\d+\s+✓/]);
   await page.waitForFunction(() => !/key1/.test(document.querySelector(".stored").innerText), undefined, { timeout: 60_000 });
@@ -138,19 +138,19 @@ test("bytes: a pasted value stage by stage, and the stage that fails", async () 
 
   await paste.fill(Buffer.from(value).toString("base64"));
   await seen(page, '[data-step="input"]', /base64/);
-  // Cut short: its fields as far as they go, and the original's words.
+  // A truncated value shows its readable fields and upstream's error.
   await paste.fill(hex.slice(0, -4));
   await seen(page, '[data-step="decode"].bad', /v1 ConfigMap\s+unexpected EOF/);
   await seen(page, ".by p", /goes on for 2 more bytes/);
   await seen(page, ".bytree", /color: te\b/);
-  // Encrypted with a key that nobody here has.
+  // Encrypted with an unknown key.
   await paste.fill(Buffer.from("k8s:enc:aescbc:v1:other:0123456789abcdef0123456789abcdef").toString("hex"));
   await seen(page, '[data-step="transformer"].bad', /identity transformer tried to read encrypted data/);
   assert.deepEqual(errors, []);
   await context.close();
 });
 
-test("bytes: the last write is there, at each of its stations", async () => {
+test("bytes: the last write is shown at each stage", async () => {
   const { page, context, errors } = await open();
   await enter(page, 1, "kubectl create configmap color --from-literal=color=teal");
   await terminal(page, 1, /created/);
@@ -166,7 +166,7 @@ test("bytes: the last write is there, at each of its stations", async () => {
   await context.close();
 });
 
-test("bytes: five megabytes are pasted, and the page goes on", async () => {
+test("bytes: the page survives a 5 MB paste", async () => {
   const { page, context, errors } = await open({ view: "bytes" });
   await page.locator(".by .seg button").nth(2).click();
   await page.locator('[data-do="paste"]').evaluate((field) => {
@@ -184,7 +184,7 @@ test("bytes: five megabytes are pasted, and the page goes on", async () => {
   await context.close();
 });
 
-test("system: the sample under a station is what the station gave", async () => {
+test("system: the size breakdown matches the stage's output", async () => {
   const { page, context, errors } = await open({ view: "" });
   await page.waitForSelector(".sysbody");
   assert.equal(await page.getAttribute('.transport [data-do="first"][disabled]', "title"), "Back one station: No request is followed");
@@ -242,7 +242,7 @@ test("keyspace: the slider reads the past", async () => {
   await page.locator(".axis button", { hasText: "Return to now" }).click();
   await seen(page, ".kr[role=row]", /\/demo\s+\d+\s+\d+\s+2\s+5/);
   await page.click('.transport [data-do="run"]');
-  // Below a compaction the original's refusal is the answer, until the handle is let go and the whole world is there.
+  // A compacted revision shows upstream's error until the slider is released and the cluster rewinds.
   await row.click();
   await enter(page, 1, `etcdctl compaction ${newest}`);
   await terminal(page, 1, /compacted revision/);
@@ -257,7 +257,7 @@ test("keyspace: the slider reads the past", async () => {
   await context.close();
 });
 
-test("metrics: what /metrics says", async () => {
+test("metrics: the view matches /metrics", async () => {
   const { page, context, errors } = await open({ view: "metrics" });
   await run(page);
   await seen(page, ".multiple", /etcd_mvcc_db_total_size_in_bytes[\s\S]*m1\s+\d+\skB/);
@@ -270,7 +270,7 @@ test("metrics: what /metrics says", async () => {
   await context.close();
 });
 
-test("what was typed is found again: its path in System, its key in Bytes, its bytes under the pointer", async () => {
+test("a typed command can be traced in System and Bytes", async () => {
   const { page, context, errors } = await open({ view: "" });
   await enter(page, 1, "kubectl run dnsutils --image=agnhost");
   await page.waitForSelector('.styped:has-text("POST")');
@@ -285,7 +285,7 @@ test("what was typed is found again: its path in System, its key in Bytes, its b
   await key.fill("/registry/pods/default/dnsutils");
   await key.press("Enter");
 
-  // The image lies far below the rows that are in sight at first.
+  // The image field is initially scrolled out of view.
   const image = "61 67 6e 68 6f 73 74";
   const marked = () => page.locator(".blocks .b.hot:not(.t)").allTextContents();
   await page.waitForSelector('.bytree [data-f="status.podIP"]');
@@ -295,11 +295,11 @@ test("what was typed is found again: its path in System, its key in Bytes, its b
   const { x, y, width } = await page.locator(".blocks .b.hot").last().boundingBox();
   await page.mouse.click(x + width - 5, y + 10);
   await page.waitForSelector('.bytree .foot:has-text("spec.containers[0].image")');
-  // Arrows go on from there.
+  // Arrow keys continue from there.
   await page.keyboard.press("ArrowLeft");
   await page.waitForSelector('.b.cur:text-is("73")');
 
-  // A list that was scrolled to its end begins anew with another prefix.
+  // Changing the prefix resets the scroll position.
   await view(page, "keyspace");
   await page.locator(".ks [role=grid]:has(.kr)").press("End");
   await page.waitForSelector('.kr:has-text("/services/specs/")');

@@ -1,5 +1,5 @@
-// The walk: apply from the editor, step to each station and back, hover a field and see its bytes, turn encryption on and
-// find the field again in the ciphertext, reload and find everything still there. Then the same by keyboard alone.
+// The main user journey, by mouse and by keyboard: apply a manifest, step through the stages and back, find a field's bytes, enable
+// encryption, find the field in the ciphertext, and reload.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -11,7 +11,7 @@ after(close);
 const IMAGE = "registry.k8s.io/e2e-test-images/agnhost:2.39";
 const clean = async (page, where) => assert.deepEqual(await violations(page), [], where);
 
-// The stored Pod's value begins as encrypted with key1, and the API server still reads it.
+// Checks that the stored Pod has key1's prefix and that the API server can read it.
 async function everythingThere(page) {
   await enter(page, 1, "etcdctl get /registry/pods/default/dnsutils --print-value-only | head -c 23; echo; kubectl get pod dnsutils -o jsonpath='{.spec.containers[0].image}'; cat note.txt");
   const shown = await terminal(page, 1, /agnhost:2\.39.*kept/s);
@@ -25,7 +25,7 @@ test("by mouse", async () => {
   await next();
   await at(page, "kubectl");
 
-  // To each station and, from the middle, back to each.
+  // Step forward through the stages, then back.
   for (const station of PATH.slice(1, 14)) await stepTo(page, station, next);
   for (const station of PATH.slice(8, 13).reverse()) {
     await page.click('.transport [data-do="first"]');
@@ -36,7 +36,7 @@ test("by mouse", async () => {
   await next(); // Return to now
   await at(page, "transformer");
 
-  // A field that is pointed at has its bytes marked, and only those.
+  // Hovering over a field highlights exactly its bytes.
   await page.locator(".rows .st[data-station=codec]").click();
   await page.waitForSelector(".hexbox");
   const image = page.locator(".cm-content [data-h]", { hasText: "agnhost" }).first();
@@ -47,7 +47,7 @@ test("by mouse", async () => {
   await clean(page, "a field pinned");
   await page.keyboard.press("Escape");
 
-  // Let it end: the command returns in the terminal.
+  // Run to completion.
   await page.keyboard.press("Escape");
   await page.locator('.transport [data-do="run"]').click();
   await terminal(page, 1, /pod\/dnsutils created/);
@@ -76,7 +76,7 @@ test("by mouse", async () => {
   await page.locator('.transport [data-do="run"]').click();
   await terminal(page, 2, /pod\/dnsutils labeled/);
 
-  // What is stored survives a reload: disks, files, configuration, and the text in the editor.
+  // Disks, files, configuration and the editor's text survive a reload.
   await enter(page, 1, "echo kept > note.txt");
   await page.locator(".cm-content").click();
   await page.keyboard.press("Control+End");
@@ -116,7 +116,7 @@ test("by keyboard", async () => {
   await press("ArrowLeft");
   await at(page, "codec");
 
-  // F to the image; the footer says which field, the bytes light up.
+  // F selects the image field: the footer names it and its bytes are highlighted.
   const field = () => page.evaluate(() => document.querySelector(".foot .mono")?.textContent);
   for (let i = 0; i < 60 && (await field()) !== "spec.containers[0].image"; i++) {
     const before = await field();
@@ -133,7 +133,7 @@ test("by keyboard", async () => {
   await soon(async () => assert.ok(await page.evaluate(() => document.activeElement.getAttribute("aria-activedescendant"))));
   await press("Escape");
 
-  // Back to now, and on; then the configuration from the rail, and encryption on.
+  // Return to the present and resume, then enable encryption from the configuration panel.
   await press("F6");
   await until(".transport button", "F6");
   await press("End");
@@ -149,7 +149,7 @@ test("by keyboard", async () => {
   await page.waitForFunction(() => /aescbc/.test(document.querySelector(".side .facts")?.textContent ?? ""), undefined, { timeout: 30_000 });
   await press("Escape");
 
-  // A command typed while time stands still is followed to the ciphertext.
+  // Follow a command typed while paused to the ciphertext.
   await until(".transport button", "F6");
   await until('.transport [data-do="pause"]');
   await press("Enter");
@@ -171,7 +171,7 @@ test("by keyboard", async () => {
   await context.close();
 });
 
-test("without a network, from the second visit on", async () => {
+test("the second visit works offline", async () => {
   const { page, context } = await open({ offline: true });
   await page.evaluate(() => navigator.serviceWorker.ready);
   await context.setOffline(true);

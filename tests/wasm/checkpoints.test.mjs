@@ -1,4 +1,4 @@
-// The worker's checkpoints give back every byte, also after they were thinned.
+// The worker's checkpoints restore memory exactly, even after thinning.
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -10,7 +10,7 @@ const { code } = await transform(await readFile(new URL("../../web/js/checkpoint
 const { Checkpoints } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
 const digest = (memory) => createHash("sha256").update(new Uint8Array(memory.buffer)).digest("hex");
 
-test("a memory that changes and grows is put back as it was", () => {
+test("memory that changes and grows is restored exactly", () => {
   const [memory, points, was] = [new WebAssembly.Memory({ initial: 16 }), new Checkpoints(), []];
   for (let event = 0; event < 60; event++) {
     if (event % 7 === 0) memory.grow(1);

@@ -1,5 +1,4 @@
-// The engine module in Chromium: for each seed a whole cluster prints the same, stores the same bytes and leaves the same traces as
-// the native program.
+// For each seed, the engine in Chromium produces the same output, stored bytes and traces as the native program.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -13,7 +12,7 @@ import { close, launch } from "../e2e/browser.mjs";
 after(close);
 
 const SEEDS = Number(process.env.SEEDS ?? 200);
-// Every fourth seed is a whole cluster with a Pod that comes to life; the others are an API server alone, on one, three or five members.
+// Every fourth seed runs a Pod in a full cluster; the others use a bare API server with one, three or five etcd members.
 const whole = {
   members: 3,
   controllers: 1,
@@ -46,7 +45,7 @@ const world = (seed) => (seed % 4 === 1 ? whole : { ...bare, members: [1, 3, 5][
 
 const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
 
-// What the native program printed, and the hash of the traces it wrote.
+// Returns the native program's output and the hash of its traces.
 async function natively(seed, folder) {
   const file = join(folder, `${seed}.jsonl`);
   const printed = await new Promise((resolve, reject) => {
@@ -95,14 +94,14 @@ test(`a cluster is the same in Chromium and natively, for ${SEEDS} seeds`, async
 
   const folder = await mkdtemp(join(tmpdir(), "etcdscope-"));
   try {
-    const asked = [];
+    const pending = [];
     for (let seed = 1; seed <= SEEDS; seed++) {
-      for (let next = seed + asked.length; next <= SEEDS && asked.length < availableParallelism(); next++) {
-        asked.push(natively(next, folder));
+      for (let next = seed + pending.length; next <= SEEDS && pending.length < availableParallelism(); next++) {
+        pending.push(natively(next, folder));
       }
       const shown = await inChromium(seed);
       assert.match(shown.printed, world(seed).shows);
-      assert.deepEqual(shown, await asked.shift(), `seed ${seed}`);
+      assert.deepEqual(shown, await pending.shift(), `seed ${seed}`);
     }
   } finally {
     await rm(folder, { recursive: true });

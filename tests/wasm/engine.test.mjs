@@ -1,5 +1,4 @@
-// The engine module in Node: a run is a function of its inputs, a checkpoint of its memory continues bit for bit, and what
-// a terminal shows is what the native program prints for the same seed.
+// The engine module in Node.js: determinism, exact checkpoints, and agreement with the native program.
 
 import assert from "node:assert/strict";
 import { execFile, execFileSync } from "node:child_process";
@@ -26,7 +25,7 @@ const NEVER = 0xffff_ffff_ffff_fffen;
 class Engine {
   constructor() {
     this.x = new WebAssembly.Instance(module, {}).exports;
-    this.told = [];
+    this.responses = [];
   }
   call(op, body) {
     const ptr = this.x.alloc(body.length + 1);
@@ -40,7 +39,7 @@ class Engine {
     const view = new DataView(answer.buffer);
     this.event = view.getBigUint64(8, true);
     this.next = view.getBigUint64(24, true);
-    this.told.push(answer);
+    this.responses.push(answer);
     return answer;
   }
   run(max, passStops = true) {
@@ -55,7 +54,7 @@ class Engine {
   }
 }
 
-// What the terminal was sent: only Term, Prompt, Busy, Clear and Running come while no window is open.
+// Decodes terminal output. Without subscriptions, the only events are Term, Prompt, Busy, Clear and Running.
 function terminal(answers) {
   let out = "";
   let prompts = 0;
@@ -95,7 +94,7 @@ const SCRIPT = [
   "etcdctl put /test/piyo 1",
   "for i in 2 3 4; do etcdctl put /test/piyo $i --prev-kv; done",
   "etcdctl get /test --prefix -w json",
-  // A log line carries the time, which is another one here; the error stands below it.
+  // Drop the log line, whose timestamp differs, and keep the error below it.
   "etcdctl get /test/piyo --rev 3 -w fields; etcdctl get /test/piyo --rev 99 2>&1 | tail -n 1",
   "etcdctl lease grant 60; etcdctl endpoint health",
 ];
@@ -113,14 +112,14 @@ function session(seed, commands = SCRIPT) {
   return e;
 }
 
-// Runs until the terminal has shown so many prompts.
+// Runs until the terminal has shown `wanted` prompts.
 function settle(e, wanted) {
   for (let i = 0; i < 4000; i++) {
-    const { prompts } = terminal(e.told);
+    const { prompts } = terminal(e.responses);
     if (prompts >= wanted) return prompts;
     e.run(500n);
   }
-  assert.fail(`no prompt after event ${e.event}: ${terminal(e.told).out.slice(-300)}`);
+  assert.fail(`no prompt after event ${e.event}: ${terminal(e.responses).out.slice(-300)}`);
 }
 
 // Otherwise a copy of the linear memory would not be a complete checkpoint.
@@ -132,20 +131,20 @@ test("the module has no imports, and exports no table or mutable global", () => 
   for (const name of ["alloc", "free", "call", "panic_ptr", "panic_len"]) assert.equal(typeof exports[name], "function", name);
 });
 
-test("the same seed and inputs give the same answers, byte for byte", () => {
+test("the same seed and inputs give identical responses", () => {
   const [a, b] = [session(7), session(7)];
   assert.equal(a.event, b.event);
-  assert.equal(Buffer.compare(Buffer.concat(a.told), Buffer.concat(b.told)), 0);
+  assert.equal(Buffer.compare(Buffer.concat(a.responses), Buffer.concat(b.responses)), 0);
 });
 
 test("a checkpoint continues bit for bit, in place and in a fresh instance", () => {
   const e = session(3, SCRIPT.slice(0, 2));
   const copy = new Uint8Array(e.x.memory.buffer).slice();
   const go = (engine) => {
-    engine.told = [];
+    engine.responses = [];
     engine.command(line("etcdctl put /a b; etcdctl get /test/piyo"));
     engine.run(5000n);
-    return Buffer.concat(engine.told);
+    return Buffer.concat(engine.responses);
   };
   const first = go(e);
   const put = (engine) => {
@@ -160,8 +159,8 @@ test("a checkpoint continues bit for bit, in place and in a fresh instance", () 
 
 const native = process.env.ETCDSCOPE;
 
-// One of the native programs works on each core meanwhile.
-test(`what is shown is what the native program prints, for ${SEEDS} seeds`, async () => {
+// The native runs proceed in parallel, one per core.
+test(`terminal output matches the native program for ${SEEDS} seeds`, async () => {
   assert.ok(native, "ETCDSCOPE names the native program");
   const printed = (seed) =>
     new Promise((resolve, reject) => {
@@ -169,17 +168,17 @@ test(`what is shown is what the native program prints, for ${SEEDS} seeds`, asyn
       const child = execFile(native, args, (error, out) => (error ? reject(error) : resolve(out)));
       child.stdin.end(SCRIPT.join("\n") + "\n");
     });
-  const asked = [];
+  const pending = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
-    for (let next = seed + asked.length; next <= SEEDS && asked.length < availableParallelism(); next++) {
-      asked.push(printed(next));
+    for (let next = seed + pending.length; next <= SEEDS && pending.length < availableParallelism(); next++) {
+      pending.push(printed(next));
     }
-    assert.equal(terminal(session(seed).told).out, await asked.shift(), `seed ${seed}`);
+    assert.equal(terminal(session(seed).responses).out, await pending.shift(), `seed ${seed}`);
   }
 });
 
-// Somebody answers, types two commands and asks for the result; the native program replays the file.
-test("what was done in a lesson is graded natively as the page showed it", async () => {
+// Answers a question, types two commands and exports the result, which the native program then replays.
+test("a lesson result from the module gets the same grade natively", async () => {
   const lesson = (await readFile("crates/app/lesson/new.yaml", "utf8")).replace("id: NAME", "id: new");
   const e = new Engine();
   const log = [];

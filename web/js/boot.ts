@@ -1,7 +1,7 @@
-// The first script: gives the page's Rust code its hands (`globalThis.etcdscope`), then starts it.
+// Entry point: exposes browser services to the page's Rust code as `globalThis.etcdscope`, then starts the page.
 //
-// The worker is started at once: it loads the engine while the page's own module is still being fetched. The terminal comes
-// beside them; the editor when the engine has answered, until then its text stands in a text area.
+// Load order: the page and the terminal first, so that the frame appears quickly; then the engine and the editor; and once the
+// engine runs, the glossary and the service worker.
 
 import type { Editor, EditorHooks } from "./editor";
 import type { Term, TermHooks } from "./term";
@@ -16,28 +16,28 @@ let onMessage: ((...message: Message) => void) | undefined;
 let messages: Message[] = [];
 let drawing = false;
 
-// The page draws at most once a frame: what comes meanwhile is handed on together. When answers stand on the screen the worker
-// hears of it, so that news never queue up before what a person does. A page that nobody sees has no frames.
-function hand() {
+// Delivers queued messages at most once per frame, and acknowledges them after painting, so that updates never pile up ahead of user
+// input. A hidden page gets no animation frames and uses a timer.
+function deliver() {
   if (drawing || !onMessage || messages.length === 0) return;
   const now = messages;
   messages = [];
   drawing = true;
   for (const message of now) onMessage(...message);
-  const answers = now.filter(([kind]) => ["began", "again", "restored", "events"].includes(kind)).length;
+  const responses = now.filter(([kind]) => ["began", "again", "restored", "events"].includes(kind)).length;
   const drawn = () => {
     drawing = false;
-    if (answers > 0) worker!.postMessage({ kind: "seen", number: answers, text: String(pace()) });
-    hand();
+    if (responses > 0) worker!.postMessage({ kind: "seen", number: responses, text: String(pace()) });
+    deliver();
   };
   document.hidden ? setTimeout(drawn) : afterFrame(drawn);
 }
-// Milliseconds between two pictures of a world that runs by itself: who wants no motion gets a clock that ticks and a strip that steps.
-const calm = matchMedia("(prefers-reduced-motion: reduce)");
-const pace = () => (document.hidden ? 1000 : calm.matches ? 250 : 0);
+// The interval between background updates, in ms, is longer for a hidden page or with reduced motion.
+const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+const pace = () => (document.hidden ? 1000 : reducedMotion.matches ? 250 : 0);
 const afterFrame = (work: () => void) => requestAnimationFrame(() => setTimeout(work));
 
-// What the page asks at once, as the windows of a new view, is drawn at once: a command says whether another follows.
+// Commands sent in one task are marked as a batch, so that their responses are rendered together.
 const batch: { kind: string; bytes: ArrayBuffer; number: number }[] = [];
 const send = () => batch.splice(0).forEach((m, i, all) => worker!.postMessage({ ...m, more: all[i + 1]?.kind === "command" }, [m.bytes]));
 
@@ -47,26 +47,26 @@ function startWorker(): Worker {
     const { kind, bytes, text, more } = e.data as { kind: string; bytes?: ArrayBuffer; text?: string; more?: boolean };
     messages.push([kind, new Uint8Array(bytes ?? new ArrayBuffer(0)), text ?? ""]);
     if (kind === "began" || kind === "again") engineStarted();
-    if (!more) hand();
+    if (!more) deliver();
   };
   w.onerror = (e) => {
     // An event without a message means that the worker's script did not load.
     messages.push([e.message ? "broken" : "outdated", new Uint8Array(), e.message ?? ""]);
-    hand();
+    deliver();
   };
   return w;
 }
 
-// A part of the page that is loaded when it is needed. After an update the server may have it no more.
-const later = <T>(part: Promise<T>): Promise<T> =>
+// Reports a failed dynamic import. After a deployment the host may no longer have the file.
+const lazy = <T>(part: Promise<T>): Promise<T> =>
   part.catch((why) => {
     messages.push(["outdated", new Uint8Array(), why instanceof Error ? why.message : String(why)]);
-    hand();
+    deliver();
     throw why;
   });
 
-const terms = later(import("./term"));
-// What the first screen does not need waits until it stands and the engine has answered.
+const terms = lazy(import("./term"));
+// Nonessential downloads wait until a second after the engine has started.
 let engineStarted = () => {};
 const settled = new Promise<void>((done) => (engineStarted = done)).then(() => new Promise((done) => setTimeout(done, 1000)));
 // Only `cargo xtask build` emits this link and the service worker; Trunk does not.
@@ -74,41 +74,40 @@ const pageJs = document.getElementById("page-js") as Href;
 const offline = pageJs !== null && "serviceWorker" in navigator;
 
 const api = {
-  // The worker. `kind` says which of its operations; see worker.ts.
+  // Messages from and to worker.ts.
   listen(f: (kind: string, bytes: Uint8Array, text: string) => void) {
     onMessage = f;
-    hand();
+    deliver();
   },
   post(kind: string, bytes: Uint8Array, number: number) {
     if (batch.push({ kind, bytes: bytes.slice().buffer, number }) === 1) queueMicrotask(send);
   },
-  // A fresh world is neither read from this browser nor kept in it.
+  // A fresh cluster is neither loaded from nor saved to browser storage.
   start(config: Uint8Array, version: number, fresh: boolean) {
     const copy = config.slice();
     worker!.postMessage({ kind: "boot", bytes: copy.buffer, number: version, text: fresh ? "fresh" : "", other: api.param("world") ?? undefined, offline });
   },
-  // The address: what was asked for in its query or fragment, and what is open now.
+  // Reads a parameter from the URL's fragment or query.
   param(name: string): string | null {
     return new URLSearchParams(location.hash.slice(1)).get(name) ?? new URLSearchParams(location.search).get(name);
   },
   place: () => location.origin + location.pathname,
   address(pairs: [string, string][]) {
-    const said = new URLSearchParams(pairs);
-    // The view stands on the screen first: browsers take a frame's time for this.
+    const params = new URLSearchParams(pairs);
+    // Updating the history takes about a frame, so paint first.
     afterFrame(() => {
-      // The browser's Back leads to the view before.
+      // Only a change of view adds a history entry.
       const from = new URLSearchParams(location.hash.slice(1)).get("view");
-      const another = from !== null && from !== said.get("view");
-      history[another ? "pushState" : "replaceState"](null, "", "#" + said);
+      const another = from !== null && from !== params.get("view");
+      history[another ? "pushState" : "replaceState"](null, "", "#" + params);
     });
   },
   glossary(lang: string): Promise<unknown> {
     const all = { en: () => import("../../static/glossary/en.json"), ko: () => import("../../static/glossary/ko.json"), ja: () => import("../../static/glossary/ja.json") };
-    return settled.then(() => later((all[lang as keyof typeof all] ?? all.en)())).then((m) => m.default);
+    return settled.then(() => lazy((all[lang as keyof typeof all] ?? all.en)())).then((m) => m.default);
   },
-  // Terminals.
   term(host: HTMLElement, hooks: TermHooks): Promise<Term> {
-    // What is typed before there is a terminal waits for it.
+    // Buffer keyboard input until xterm.js has loaded.
     const [label, input] = [document.createElement("label"), document.createElement("input")];
     let typed = "";
     label.className = "early";
@@ -130,12 +129,11 @@ const api = {
       return term;
     });
   },
-  // Editors.
   editor(host: HTMLElement, text: string, hooks: EditorHooks): Promise<Editor> {
-    return later(import("./editor")).then((m) => m.open(host, text, hooks));
+    return lazy(import("./editor")).then((m) => m.open(host, text, hooks));
   },
   async lessons(): Promise<string[]> {
-    const all = await later(Promise.all([
+    const all = await lazy(Promise.all([
       import("../../static/lessons/1-apply.yaml"),
       import("../../static/lessons/2-bytes.yaml"),
       import("../../static/lessons/3-revisions.yaml"),
@@ -147,10 +145,10 @@ const api = {
     ]));
     return all.map((m) => m.default);
   },
-  // A text for an address, and back.
-  pack: (text: string) => later(import("./input-log")).then((m) => m.pack(new TextEncoder().encode(text))),
+  // Compression of text for URLs.
+  pack: (text: string) => lazy(import("./input-log")).then((m) => m.pack(new TextEncoder().encode(text))),
   unpack: (packed: string) =>
-    later(import("./input-log"))
+    lazy(import("./input-log"))
       .then((m) => m.unpack(packed))
       .then((bytes) => new TextDecoder().decode(bytes))
       .catch(() => null),
@@ -195,7 +193,7 @@ const api = {
     try {
       localStorage.setItem("etcdscope." + key, value);
     } catch {
-      // Private windows may refuse; the choice then lasts as long as the page.
+      // Storage may be unavailable in private windows; the preference then lasts until reload.
     }
   },
 };
@@ -205,16 +203,15 @@ export type Api = typeof api;
 
 worker = startWorker();
 
-// The next page, if this is a reload, waits for the saved world.
+// Release the storage lock promptly: after a reload, the next page waits for it.
 addEventListener("pagehide", (e) => e.persisted || worker?.terminate());
 
-// A link to a world or a lesson that is put into the address of an open page; what the page itself writes there names a view.
+// Reload when a share or lesson link is pasted into the address bar. URLs written by the page always name a view.
 addEventListener("hashchange", () => {
-  const said = new URLSearchParams(location.hash.slice(1));
-  if (said.has("world") || said.has("pack") || (said.has("lesson") && !said.has("view"))) location.reload();
+  const params = new URLSearchParams(location.hash.slice(1));
+  if (params.has("world") || params.has("pack") || (params.has("lesson") && !params.has("view"))) location.reload();
 });
 
-// Offline from the second visit on.
 if (offline) {
   void settled.then(() => navigator.serviceWorker.register("./sw.js")).catch(() => undefined);
 }

@@ -1,24 +1,24 @@
-// Checkpoints: the engine's linear memory as it was between two calls, which is the whole world. The newest is a whole copy; each
-// older one holds the lines in which it differs from the next. (Within minutes a world writes to most of its pages, but to little of
-// each.) They are thinned to a budget, denser near now: to run an idle hour again takes seconds, and the page shall not grow with it.
+// Checkpoints are copies of the engine's linear memory, which holds the whole simulation. Only the newest is a full copy; each older
+// one stores the 32-byte lines that differ from its successor. (Pages would be too coarse: within minutes most of them change
+// slightly.) Checkpoints are thinned to a memory budget, and recent ones are kept more densely.
 
-// Words of a line.
+// 32-bit words per line.
 const LINE = 8;
-// Words of a record of a difference: where the line begins, then the line.
+// Words per delta record: the line's offset, then its contents.
 const RECORD = 1 + LINE;
-// Bytes of all differences; a large world, which takes long to run again, has a quarter of its size.
+// Budget for all deltas, in bytes. A large cluster, which is slow to replay, gets a quarter of its size instead.
 const BUDGET = 6 << 20;
-// Above this a copy costs more than it gives; going back then runs again from the last one.
+// Above this memory size no checkpoints are taken, and rewinding replays from the last one.
 const TOO_LARGE = 96 << 20;
 
 export interface Checkpoint {
   event: bigint;
-  // How many inputs of the log are in it.
+  // Number of logged inputs applied.
   inputs: number;
-  // The number of the last answer the page had been told.
+  // Sequence number of the last response sent to the page.
   seq: number;
   words: number;
-  // Records, in order, that make the next checkpoint this one.
+  // Sorted records that turn the next checkpoint into this one.
   difference: Int32Array;
 }
 
@@ -42,7 +42,7 @@ export class Checkpoints {
     this.cost = performance.now() - start;
   }
 
-  // Puts the newest one in place.
+  // Restores the newest checkpoint.
   restore(memory: WebAssembly.Memory) {
     const { words } = this.list.at(-1)!;
     const missing = 4 * words - memory.buffer.byteLength;
@@ -50,7 +50,7 @@ export class Checkpoints {
     new Int32Array(memory.buffer).set(this.newest.subarray(0, words));
   }
 
-  // Forgets what lies after a point: the future that a fork leaves.
+  // Discards the checkpoints after a position.
   cut(event: bigint, inputs: number) {
     for (let last = this.list.at(-1); last && (last.event > event || last.inputs > inputs); ) {
       this.list.pop();
@@ -62,7 +62,7 @@ export class Checkpoints {
     }
   }
 
-  // The one goes whose neighbours are closest for its age. Before the first is the world's beginning.
+  // Drops the checkpoints whose neighbours are closest together relative to their age. Boot counts as the first one's neighbour.
   private thin() {
     const { list } = this;
     const budget = Math.max(BUDGET, this.newest.byteLength / 4);
@@ -80,10 +80,10 @@ function copy(from: Int32Array, at: number, into: Int32Array, to: number, words:
   for (let i = 0; i < words; i++) into[to + i] = from[at + i];
 }
 
-// Not 0 if half a line differs.
+// Returns nonzero if half a line differs.
 const half = (a: Int32Array, b: Int32Array, at: number) => (a[at] ^ b[at]) | (a[at + 1] ^ b[at + 1]) | (a[at + 2] ^ b[at + 2]) | (a[at + 3] ^ b[at + 3]);
 
-// The lines of `old` that are not so in `now`.
+// Returns the lines of `old` that differ in `now`.
 function difference(old: Int32Array, now: Int32Array): Int32Array {
   const lines = new Int32Array(old.length / LINE);
   let count = 0;
@@ -96,7 +96,7 @@ function difference(old: Int32Array, now: Int32Array): Int32Array {
   return records;
 }
 
-// Two steps back as one: of a line that both have, the older counts.
+// Merges two consecutive deltas. The older one wins where both have a line.
 function joined(older: Int32Array, newer: Int32Array): Int32Array {
   const both = new Int32Array(older.length + newer.length);
   let to = 0;

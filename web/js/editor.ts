@@ -1,5 +1,4 @@
-// A text editor for manifests and configurations: CodeMirror with YAML, diagnostics and field completion that the engine
-// answers, and the marks of linked fields.
+// The YAML editor: CodeMirror with diagnostics, field completion and field highlights from the engine.
 
 import { autocompletion, type CompletionContext, type CompletionResult, closeBrackets } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentLess, indentMore } from "@codemirror/commands";
@@ -13,12 +12,12 @@ export interface EditorHooks {
   changed(text: string): void;
   // Ctrl-S, Cmd-S.
   save(): void;
-  // Which mark the pointer or cursor is on: its field's number, or -1.
+  // Reports the index of the field under the pointer or cursor, or -1.
   over(field: number): void;
   cursor(field: number): void;
   pin(field: number): void;
   leave(forward: boolean): void;
-  // Asks for fields at byte `at`.
+  // Requests completions at byte offset `at`.
   suggest(text: string, at: number): void;
   label: string;
   wrap: boolean;
@@ -42,7 +41,7 @@ const setMarks = StateEffect.define<MarkRow[]>();
 
 const utf8 = new TextEncoder();
 
-// UTF-8 offsets of the engine to UTF-16 offsets of the editor, for a sorted list in one walk.
+// Converts the engine's UTF-8 offsets to the editor's UTF-16 offsets in one pass.
 function toUtf16(text: string, bytes: number[]): Map<number, number> {
   const wanted = [...new Set(bytes)].sort((a, b) => a - b);
   const found = new Map<number, number>();
@@ -93,7 +92,7 @@ const marks = StateField.define<DecorationSet>({
   provide: (f) => EditorView.decorations.from(f),
 });
 
-// A line that wraps goes on under its own text, not under the margin.
+// Wrapped lines keep their indentation.
 const hang = EditorView.decorations.compute(["doc"], (state) => {
   const lines: Range<Decoration>[] = [];
   for (let n = 1; n <= Math.min(state.doc.lines, 2000); n++) {
@@ -131,7 +130,7 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     yaml(),
     indentUnit.of("  "),
     EditorState.tabSize.of(2),
-    // Characters that change the direction of text, or show nothing, are seen.
+    // Reveal invisible and bidirectional control characters.
     highlightSpecialChars(),
     autocompletion({ override: [source], icons: false }),
     marks,
@@ -143,7 +142,7 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
       { key: "Mod-Enter", run: () => true },
       { key: "F6", run: () => (hooks.leave(true), true) },
       { key: "Shift-F6", run: () => (hooks.leave(false), true) },
-      // Tab indents only while text is selected; else it leaves, so that nobody is caught here.
+      // Tab indents only a selection. Otherwise it moves focus, to avoid a keyboard trap.
       { key: "Tab", run: (v) => !v.state.selection.main.empty && indentMore(v) },
       { key: "Shift-Tab", run: (v) => !v.state.selection.main.empty && indentLess(v) },
       ...defaultKeymap.filter((b) => b.key !== "Mod-Enter"),
@@ -174,7 +173,7 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     text: () => view.state.doc.toString(),
     set(text) {
       if (text === view.state.doc.toString()) return;
-      // Another text has a history of its own: undoing never brings the one before back.
+      // Reset the undo history, so that undo never restores the previous document.
       view.setState(EditorState.create({ doc: text, extensions }));
     },
     diagnose(list) {

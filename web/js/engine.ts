@@ -1,5 +1,4 @@
-// The engine module seen from JavaScript: one instance, its one function, and the head of its answers
-// (crates/app/protocol/src/host.rs has the table).
+// Wraps an instance of the engine module. crates/app/protocol/src/host.rs defines the request and response formats.
 
 export const OP = { boot: 0, command: 1, run: 2, save: 3, result: 4, link: 5, open: 6 } as const;
 export const HEAD = 40;
@@ -17,34 +16,34 @@ export interface Head {
   mode: "paused" | "going" | "fast";
   speed: number;
   dirty: boolean;
-  untold: boolean;
+  pendingOutput: boolean;
   event: bigint;
   now: bigint;
   next: bigint | undefined;
   revision: bigint;
 }
 
-// What the engine refuses by itself, in its words.
-export class Refused extends Error {}
+// An error returned by the engine.
+export class EngineError extends Error {}
 
 // A panic: the instance must not be used again.
-export class Panicked extends Error {}
+export class EnginePanic extends Error {}
 
 const NEVER = 0xffff_ffff_ffff_ffffn;
 
 export class Engine {
   readonly memory: WebAssembly.Memory;
   private x: Exports;
-  head: Head = { mode: "paused", speed: 0, dirty: false, untold: false, event: 0n, now: 0n, next: undefined, revision: 0n };
+  head: Head = { mode: "paused", speed: 0, dirty: false, pendingOutput: false, event: 0n, now: 0n, next: undefined, revision: 0n };
 
   constructor(module: WebAssembly.Module) {
     this.x = new WebAssembly.Instance(module, {}).exports as unknown as Exports;
     this.memory = this.x.memory;
   }
 
-  // Sends a request; gives the whole answer in a buffer of its own.
+  // Sends a request and returns a copy of the response.
   call(op: number, body: Uint8Array): Uint8Array {
-    let answer: Uint8Array;
+    let response: Uint8Array;
     try {
       const ptr = this.x.alloc(body.length + 1);
       const into = new Uint8Array(this.memory.buffer, ptr, body.length + 1);
@@ -53,15 +52,15 @@ export class Engine {
       const packed = BigInt.asUintN(64, this.x.call(ptr, body.length + 1));
       const at = Number(packed >> 32n);
       const len = Number(packed & 0xffff_ffffn);
-      answer = new Uint8Array(this.memory.buffer, at, len).slice();
+      response = new Uint8Array(this.memory.buffer, at, len).slice();
       this.x.free(at, len);
       this.x.free(ptr, body.length + 1);
     } catch (e) {
-      throw new Panicked(this.panic() || String(e));
+      throw new EnginePanic(this.panic() || String(e));
     }
-    if (answer[0] === 255) throw new Refused(new TextDecoder().decode(answer.subarray(1)));
-    this.read(answer);
-    return answer;
+    if (response[0] === 255) throw new EngineError(new TextDecoder().decode(response.subarray(1)));
+    this.read(response);
+    return response;
   }
 
   run(max: bigint, until: bigint, passStops: boolean, keepEvents: boolean): Uint8Array {
@@ -73,7 +72,7 @@ export class Engine {
     return this.call(OP.run, body);
   }
 
-  // Everything that survives a reload.
+  // Returns the serialized persistent state.
   saved(): Uint8Array {
     const pieces: Uint8Array[] = [];
     do pieces.push(this.call(OP.save, new Uint8Array()).subarray(HEAD));
@@ -87,13 +86,13 @@ export class Engine {
     return all;
   }
 
-  read(answer: Uint8Array) {
-    const view = new DataView(answer.buffer, answer.byteOffset, HEAD);
+  read(response: Uint8Array) {
+    const view = new DataView(response.buffer, response.byteOffset, HEAD);
     const next = view.getBigUint64(24, true);
     this.head = {
-      mode: answer[0] === 0 ? "paused" : answer[0] === 1 ? "going" : "fast",
-      dirty: (answer[1] & 1) === 1,
-      untold: (answer[1] & 2) === 2,
+      mode: response[0] === 0 ? "paused" : response[0] === 1 ? "going" : "fast",
+      dirty: (response[1] & 1) === 1,
+      pendingOutput: (response[1] & 2) === 2,
       speed: view.getUint32(4, true),
       event: view.getBigUint64(8, true),
       now: view.getBigUint64(16, true),

@@ -1,5 +1,5 @@
-// What was given to a world, run by run: a reload of the page restarts every process from its disks, and events count from 0
-// again. With how the world began, it is all that is needed to run it once more.
+// The input log, which together with the boot message reproduces a cluster. It is divided into runs: a page reload restarts every
+// process from disk and resets the event counter.
 
 export interface LoggedInput {
   event: bigint;
@@ -14,8 +14,8 @@ export interface Run {
 
 const NOTHING = new Uint8Array();
 
-// The log as the engine reads it: event, length, bytes; an entry without bytes closes a run.
-export function written(past: Run[], inputs: LoggedInput[]): Uint8Array {
+// Encodes the log for the engine as (event, length, bytes) entries. An empty entry ends a run.
+export function encodeLog(past: Run[], inputs: LoggedInput[]): Uint8Array {
   const all = [...past.flatMap((run) => [...run.inputs, { event: run.end, bytes: NOTHING }]), ...inputs];
   const out = new Uint8Array(all.reduce((size, i) => size + 12 + i.bytes.length, 0));
   const view = new DataView(out.buffer);
@@ -29,16 +29,16 @@ export function written(past: Run[], inputs: LoggedInput[]): Uint8Array {
   return out;
 }
 
-// What the engine makes of a link or a result (crates/app/protocol/src/host.rs, `Open`).
-export function opened(said: Uint8Array): { boot: Uint8Array; runs: Run[] } {
-  const view = new DataView(said.buffer, said.byteOffset);
-  const boot = said.slice(4, 4 + view.getUint32(0, true));
+// Decodes the response to `Op::Open` (crates/app/protocol/src/host.rs).
+export function decodeLog(data: Uint8Array): { boot: Uint8Array; runs: Run[] } {
+  const view = new DataView(data.buffer, data.byteOffset);
+  const boot = data.slice(4, 4 + view.getUint32(0, true));
   const runs: Run[] = [];
   let inputs: LoggedInput[] = [];
-  for (let at = 4 + boot.length; at < said.length; ) {
+  for (let at = 4 + boot.length; at < data.length; ) {
     const event = view.getBigUint64(at, true);
     const length = view.getUint32(at + 8, true);
-    if (length > 0) inputs.push({ event, bytes: said.slice(at + 12, at + 12 + length) });
+    if (length > 0) inputs.push({ event, bytes: data.slice(at + 12, at + 12 + length) });
     else {
       runs.push({ inputs, end: event });
       inputs = [];
@@ -48,12 +48,12 @@ export function opened(said: Uint8Array): { boot: Uint8Array; runs: Run[] } {
   return { boot, runs };
 }
 
-// Bytes for an address, and back: deflate, then base64 with letters that an address may hold.
+// Links are encoded with deflate and base64url.
 const streamed = (bytes: Uint8Array) => new Blob([bytes as BlobPart]).stream();
 const all = async (stream: ReadableStream) => new Uint8Array(await new Response(stream).arrayBuffer());
 
-// The engine reads no longer text (crates/app/lesson/src/link.rs): a few bytes can be made to unpack to more than there is memory.
-const LONGEST = 4 << 20;
+// The engine's size limit for a link. It also guards against decompression bombs.
+const MAX_SIZE = 4 << 20;
 
 export async function pack(bytes: Uint8Array): Promise<string> {
   const small = await all(streamed(bytes).pipeThrough(new CompressionStream("deflate-raw")));
@@ -64,7 +64,7 @@ export async function pack(bytes: Uint8Array): Promise<string> {
 
 export async function unpack(text: string): Promise<Uint8Array> {
   const small = Uint8Array.from(atob(text.replace(/-/g, "+").replace(/_/g, "/")), (c) => c.charCodeAt(0));
-  let left = LONGEST;
+  let left = MAX_SIZE;
   const limit = new TransformStream<Uint8Array, Uint8Array>({
     transform(chunk, out) {
       left -= chunk.length;

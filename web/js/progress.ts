@@ -1,5 +1,4 @@
-// How far each lesson was played: its result file, which holds everything that was entered, so that the lesson goes on where it was
-// left. All of them make one file.
+// Lesson progress, stored as one result file per lesson. A result contains every input, so the lesson can be resumed from it.
 
 import { update } from "./storage";
 
@@ -23,15 +22,15 @@ const KEY = "lessons";
 const reached = (r?: Result) => (r ? r.claims.filter((c) => c.done).length : -1);
 export const finished = (r: Result) => reached(r) === r.claims.length;
 
-// Keeps results that are further than those kept before; a lesson that is being played also when it is as far.
+// Stores results that have more completed steps than the stored ones. With `playing`, a tie also replaces the stored result.
 export const keep = (results: Result[], playing: boolean): Promise<Progress> =>
   update<Progress>(KEY, (all = {}) => {
     const further = results.filter((r) => reached(r) + (playing ? 1 : 0) > reached(all[r.lesson.id]));
     return { ...all, ...Object.fromEntries(further.map((r) => [r.lesson.id, r])) };
   });
 
-// For the page: a lesson a line, its id, the steps that have ended, and all.
-export const said = (all: Progress): string =>
+// Formats one line per lesson for the page: ID, completed steps, total steps.
+export const summary = (all: Progress): string =>
   Object.entries(all)
     .map(([id, r]) => `${id} ${reached(r)} ${r.claims.length}`)
     .join("\n");
@@ -39,11 +38,11 @@ export const said = (all: Progress): string =>
 export const toFile = (all: Progress): Uint8Array =>
   new TextEncoder().encode(JSON.stringify({ format: FORMAT, version: VERSION, lessons: Object.values(all) }, undefined, 1) + "\n");
 
-// A file of ours, or a single result; anything else is an error, and so is one that lacks a part.
+// Parses a progress file or a single result. Throws if it is malformed.
 export function fromFile(bytes: Uint8Array): Result[] {
   const file = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes));
   const lessons: Result[] = file?.format === FORMAT && file.version === VERSION ? file.lessons : [file];
-  const whole = (r?: Result) =>
+  const isValid = (r?: Result) =>
     r?.format === "etcdscope result" &&
     /^[a-z0-9-]+$/.test(r.lesson?.id) &&
     typeof r.lesson.digest === "string" &&
@@ -52,6 +51,6 @@ export function fromFile(bytes: Uint8Array): Result[] {
     Array.isArray(r.claims) &&
     r.claims.length > 0 &&
     r.claims.every((c) => typeof c?.done === "boolean");
-  if (!Array.isArray(lessons) || !lessons.every(whole)) throw new Error(String(file?.format ?? ""));
+  if (!Array.isArray(lessons) || !lessons.every(isValid)) throw new Error(String(file?.format ?? ""));
   return lessons;
 }

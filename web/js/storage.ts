@@ -1,25 +1,24 @@
-// What survives a reload: the blob the engine saves (every member's disk, the shell's files, the configuration) and what was
-// given to the world, in one IndexedDB transaction.
+// Persists the engine's saved state (disks, shell files, configuration) and the input log in IndexedDB.
 
 import type { Run } from "./input-log";
 
 export interface Saved {
   blob: Uint8Array;
   revision: string;
-  // In the words of one build; unknown for a world that came as a file.
+  // Valid only for `build`; absent for an imported cluster.
   build: string;
   runs?: Run[];
 }
 
-// One tab at a time keeps the saved world; another one runs, but is not saved. A reload waits for the page before it, however long
-// that takes to go: only a living tab says that it holds the world.
-export function hold(): Promise<boolean> {
-  // Browsers have no locks for pages that came without encryption from another machine.
+// Acquires the lock on the saved cluster; resolves to false if another tab holds it. Only a live tab reports that it holds the lock,
+// so a reloaded page waits for its predecessor to exit.
+export function acquireLock(): Promise<boolean> {
+  // Web Locks are available only in secure contexts.
   if (!navigator.locks) return Promise.resolve(true);
   const tabs = new BroadcastChannel("etcdscope");
   const waiting = new AbortController();
   return new Promise((resolve) => {
-    // Chromium forgets an abort that comes while it is still looking at the request: nothing would ever answer.
+    // Resolve explicitly: Chromium ignores an abort that arrives while it is still processing the request.
     const leave = () => {
       waiting.abort();
       resolve(false);
@@ -82,7 +81,7 @@ export async function update<T>(key: string, change: (old?: T) => T): Promise<T>
 
 export const load = (): Promise<Saved | undefined> => run("readonly", (s) => s.get("saved"));
 export const save = (saved: Saved): Promise<unknown> => run("readwrite", (s) => s.put(saved, "saved"));
-// Another world begins: the one before is kept beside it.
+// Moves the saved cluster to a backup slot.
 export const replace = (): Promise<unknown> =>
   run("readwrite", (s) => {
     const old = s.get("saved");
@@ -91,7 +90,7 @@ export const replace = (): Promise<unknown> =>
   });
 export const before = (): Promise<Saved | undefined> => run("readonly", (s) => s.get("before"));
 
-// A guest's world under way: a lesson's or a link's, where it began, and what was given to it.
+// A running cluster of a lesson or share link: its boot message and inputs.
 export interface Guest {
   build: string;
   kind: "lesson" | "link";
@@ -102,5 +101,5 @@ export interface Guest {
 export const loadGuest = (): Promise<Guest | undefined> => run("readonly", (s) => s.get("guest"));
 export const saveGuest = (guest: Guest): Promise<unknown> => run("readwrite", (s) => s.put(guest, "guest"));
 export const forgetGuest = (): Promise<unknown> => run("readwrite", (s) => s.delete("guest"));
-// A world that could not be read is set aside, never thrown away.
+// Keeps an unreadable saved cluster instead of deleting it.
 export const setAside = (saved: Saved): Promise<unknown> => run("readwrite", (s) => s.put(saved, "damaged"));

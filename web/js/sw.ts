@@ -1,5 +1,5 @@
-// Offline: the files of this build are kept when they were loaded once. Their names carry a hash of their content, so a
-// kept file is never stale; only index.html is asked for anew while there is a network.
+// The service worker caches this build for offline use. File names contain a content hash, so cached files are never stale; only
+// index.html is fetched from the network first.
 
 declare const self: ServiceWorkerGlobalScope;
 export {};
@@ -16,14 +16,14 @@ self.addEventListener("install", (e) => {
       const cache = await caches.open(CACHE);
       const have = new Set((await cache.keys()).map((r) => r.url));
       const wanted = FILES.map((f) => new URL(f, self.registration.scope).href);
-      // The page itself has one name in every build: it comes last, when all that it needs is there.
+      // index.html has the same name in every build, so replace it only after its assets are cached.
       await Promise.all(wanted.filter((url) => url !== self.registration.scope && !have.has(url)).map((url) => cache.add(url)));
       await cache.add(new Request(self.registration.scope, { cache: "reload" }));
     })(),
   );
 });
 
-// A new build waits here until no tab of the one before is open: only then are that one's files deleted.
+// A new build activates, and deletes the old files, only when no tab uses the previous build.
 self.addEventListener("activate", (e) => {
   e.waitUntil(
     (async () => {

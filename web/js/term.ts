@@ -1,7 +1,7 @@
-// One terminal: xterm.js and a line editor (history, cursor keys, completion, Ctrl-C, Ctrl-D, Ctrl-L, IME).
+// A terminal: xterm.js and a line editor (history, cursor keys, completion, Ctrl-C, Ctrl-D, Ctrl-L, IME).
 //
-// The engine's shell takes whole lines, so that the log of inputs stays small and a rerun is exact; editing a line is
-// the page's business. Pasted lines are sent at once: the shell reads them one after another, as from a real terminal.
+// The shell receives whole lines, which keeps the input log small and replay exact. Pasted lines are sent immediately and the shell
+// reads them in order.
 
 import { FitAddon } from "@xterm/addon-fit";
 import { type ITheme, Terminal } from "@xterm/xterm";
@@ -11,26 +11,26 @@ export interface TermHooks {
   interrupt(): void;
   eof(): void;
   resize(cols: number, rows: number): void;
-  // Asks for words at byte `at`; answered through `Term.completions`.
+  // Requests completions at byte offset `at`; the response arrives through `Term.completions`.
   complete(line: string, at: number): void;
   // Esc and F6 leave the terminal.
   leave(forward: boolean): void;
   label: string;
-  // Says how many lines a command printed (`{n}`), and the last of them (`{last}`).
+  // Screen reader template for a command's output: the line count `{n}` and the last line `{last}`.
   printed: string;
-  // Says which commands ended with the world that they ran in (`{list}`).
+  // Template that lists the commands (`{list}`) terminated by a restart.
   ended: string;
 }
 
 export interface Term {
   write(text: string): void;
   prompt(text: string, more: boolean): void;
-  // A command began; its line is written when nobody typed it here (a screen that is shown again).
+  // Marks a command as running. Echoes its line if it was not typed here, as in a replay.
   busy(command: string): void;
   clear(): void;
-  // An empty screen; `keep`: what is being typed is meant for what comes.
+  // Clears the screen. With `keep`, the line being edited is preserved.
   reset(keep: boolean): void;
-  // Lines wait, since another world is on its way; or no more.
+  // Turns input buffering on or off while the cluster is being replaced.
   hold(on: boolean): void;
   cols(): number;
   rows(): number;
@@ -40,17 +40,16 @@ export interface Term {
   fit(): void;
   theme(): void;
   text(): string;
-  // For the next visit, and from the last one: what stands here without the line that is being typed, the commands before it, and those
-  // that run now and will have ended then.
+  // Save and restore the screen (without the line being edited), the history and the list of running commands.
   kept(running: string[]): string;
   recall(kept: string): void;
   dispose(): void;
 }
 
-// What is kept of a terminal, characters and commands.
+// Limits on the saved screen and history, in characters and commands.
 const KEPT = 1 << 16;
 const COMMANDS = 500;
-// How far one can scroll back.
+// Scrollback length, in lines.
 const LINES = 20_000;
 
 const css = (name: string) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
@@ -86,7 +85,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     theme: theme(),
     minimumContrastRatio: 4.5,
     allowProposedApi: false,
-    // Stored values are binary, and people print them.
+    // Users print stored values, which are binary.
     logLevel: "off",
   });
   const fitter = new FitAddon();
@@ -94,7 +93,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   term.open(host);
   if (term.textarea) term.textarea.setAttribute("aria-label", hooks.label);
 
-  // What programs print comes with news for the whole page: it is drawn a frame after them, and all of it at once.
+  // Output arrives with an update of the whole page, so write it in one batch a frame later.
   let queued: string | undefined;
   const put = (text: string) => (queued === undefined ? term.write(text) : void (queued += text));
   function gather() {
@@ -107,21 +106,21 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   }
 
   let prompt = "";
-  let editing = false; // A line may be typed at a prompt; otherwise it is input of the running command.
+  let editing = false; // True at a prompt; otherwise typing is input to the running command.
   let line: string[] = []; // By code point.
   let cursor = 0;
   const history: string[] = [];
   let at = 0;
   let kept = "";
-  let rest = ""; // The beginning of the next line: it waits for a prompt.
-  let awake = false; // The world's shell has been heard of here: before that nobody would read a line.
-  let held = false; // Another one is on its way.
-  let early = ""; // Whole lines that wait for it.
-  let said = 0; // Lines of an unfinished construct that stand here already.
-  let search: string | undefined; // What Ctrl-R looks for in the history.
+  let rest = ""; // Typed-ahead text for the next prompt.
+  let awake = false; // Whether the shell has started and can read input.
+  let held = false; // Whether the cluster is being replaced.
+  let early = ""; // Complete lines buffered until the shell is ready.
+  let said = 0; // Lines of an incomplete command that are already on screen.
+  let search: string | undefined; // The Ctrl-R search term.
   let column = 0; // Where the program's output left the cursor, so that a prompt begins a line.
 
-  // Who hears the page is told what came of a command, not every line of it.
+  // Screen readers get a summary of the output instead of every line.
   const status = Object.assign(document.createElement("div"), { className: "vh", role: "status" });
   let entered = false;
   let printed = { lines: 0, end: "" };
@@ -133,9 +132,9 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
 
   const width = (c: string) => (/[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]|[\u{1f300}-\u{1faff}]|[\u{20000}-\u{3fffd}]/u.test(c) ? 2 : 1);
   const cells = (s: string[]) => s.reduce((n, c) => n + width(c), 0);
-  let drawnRows = 0; // Rows above the cursor's that the drawn line takes.
+  let drawnRows = 0; // Rows that the edited line occupies above the cursor.
 
-  // What has scrolled off the screen cannot be drawn over: a line that long only gets what is `added` at its end.
+  // Rows that have scrolled off screen cannot be redrawn, so a line that long only has `added` appended.
   function redraw(added?: string) {
     const before = cells([...prompt]) + cells(line.slice(0, cursor));
     const all = cells([...prompt]) + cells(line);
@@ -165,7 +164,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     if (text.trim() && history.at(-1) !== text) history.push(text);
     at = history.length;
   };
-  // The line is done with: whatever comes next begins below it.
+  // Finishes the line; further output starts below it.
   function below() {
     put("\r\n");
     line = [];
@@ -192,7 +191,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     send(text);
   }
   function feed(data: string) {
-    // Control characters have no place in a line.
+    // Filter out control characters.
     const parts = data.replace(/\r\n?/g, "\n").replace(/[\x00-\x08\x0b-\x1f\x7f]/g, "").split("\n");
     insert(parts[0]);
     if (parts.length === 1) return;
@@ -203,7 +202,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     }
     rest = parts.at(-1)!;
   }
-  // Shows the newest command before `from` that has what is looked for.
+  // Shows the newest command before `from` that matches the search.
   function find(from: number) {
     const found = history.slice(0, from).findLastIndex((text) => text.includes(search!));
     if (found >= 0) at = found;
@@ -214,7 +213,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     redraw();
     prompt = shown;
   }
-  // True: the key was for the search.
+  // Returns whether the search consumed the key.
   function searched(data: string): boolean {
     if (data === "\x12" && editing) {
       if (search === undefined) {
@@ -227,7 +226,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     if (data === "\x7f" || data === "\b") search = search.slice(0, -1);
     else if (/^[^\x00-\x1f]+$/.test(data)) search += data;
     else {
-      // Any other key takes the command as it stands, and does its own work; Ctrl-G takes none.
+      // Any other key accepts the match and is then handled normally; Ctrl-G cancels.
       search = undefined;
       if (data === "\x07") set("");
       else redraw();
@@ -258,7 +257,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       case "\r":
         return enter();
       case "\x03":
-        // The shell answers `^C` and a new line.
+        // The shell echoes `^C` and a newline.
         line = [];
         cursor = 0;
         prompt = "";
@@ -342,7 +341,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     feed(data);
   });
 
-  // Emoji pickers and dictation press no key; for a screen reader's sake xterm.js leaves out what they insert.
+  // Emoji pickers and dictation send no key events, and xterm.js drops their input in screen reader mode.
   let pressed = false;
   for (const type of ["keydown", "keyup", "focusout"]) host.addEventListener(type, () => (pressed = type === "keydown"), true);
   host.addEventListener("input", (e) => {
@@ -379,7 +378,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
         entered = false;
       }
       awake = true;
-      // Whole lines come before what was begun after them.
+      // Send buffered lines before the partial line that followed them.
       const typed = (early ? early + line.splice(0).join("") : "") + rest;
       if (early) cursor = 0;
       early = "";
@@ -389,7 +388,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     },
     busy(command) {
       if (editing) {
-        // What was being typed goes on at the next prompt.
+        // Carry the partial line over to the next prompt.
         rest = line.join("");
         const lines = command.split("\n").slice(said);
         for (const text of lines) if (!history.includes(text)) remember(text);
@@ -410,7 +409,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     },
     reset(keep) {
       const typed = keep ? early + line.join("") + rest : "";
-      // What was written before may still wait to be shown: this waits behind it.
+      // Queue behind any pending output.
       put("\x1bc");
       line = [];
       cursor = 0;
@@ -461,12 +460,12 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     type: feed,
     focus() {
       term.focus();
-      // It may only be on its way into sight.
+      // The terminal may not be visible yet.
       if (document.activeElement !== term.textarea) requestAnimationFrame(() => term.focus());
     },
     fit() {
       if (host.clientWidth < 40 || host.clientHeight < 20) return;
-      // Who reads the newest line goes on reading it.
+      // Stay scrolled to the bottom.
       const { viewportY, baseY } = term.buffer.active;
       fitter.fit();
       if (viewportY >= baseY) term.scrollToBottom();
@@ -492,7 +491,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
     },
     recall(kept) {
       const [text, commands, running = []] = JSON.parse(kept) as [string, string[], string[]?];
-      // What is being typed is drawn again with the prompt.
+      // The edited line is redrawn with the prompt.
       if (line.length > 0) put("\r\x1b[J");
       if (text) put(text + "\r\n");
       if (running.length > 0) put(`\x1b[90m${hooks.ended.replace("{list}", running.join("; "))}\x1b[0m\r\n`);
@@ -507,11 +506,11 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   const watching = new ResizeObserver(() => api.fit());
   watching.observe(host);
   api.fit();
-  // Its copy of every row is measured one by one: not before they are as many as there will be.
+  // The accessibility tree measures each row, so wait until the number of rows is final.
   term.options.screenReaderMode = true;
   host.querySelector(".live-region")?.remove();
   host.append(status);
-  // For tests and for copying: what the terminal shows, as text.
+  // Exposes the terminal's text for tests and copying.
   (host as HTMLElement & { terminalText?: () => string }).terminalText = api.text;
   return api;
 }

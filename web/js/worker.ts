@@ -1,36 +1,35 @@
-// The worker: owns the engine's instance, makes time pass, keeps checkpoints and the log of inputs, catches panics, and
-// saves. It understands nothing of the world; it knows the head of an answer and the first byte of a command.
+// The worker owns the engine instance. It advances virtual time, keeps checkpoints and the input log, recovers from panics and saves
+// the cluster. It reads only the header of a response and the leading bytes of a command.
 //
-// Messages from the page: boot (config), command, back (event index; to undo a lesson's step, also how many inputs, u32), revision (back to
-// where one was the newest), reopen (the future that was left), seen (answers are worked through; how soon it wants more), reset, lesson (begins one beside the
-// person's own world, or goes on with it; from a link, when it does not run already), leave (back to that), result (the learner's name),
-// share, export, import; progress (asks for the file of it), progressed (such a file). To the page: events (an answer), restoring (a world
-// that was there before is on its way), awaiting (what was asked for needs the whole engine; ends with restored), began and again (an
-// answer of a new world; after again its inputs run before it is where it was), restored (an answer; the page subscribes again), saved,
-// crash, refused, forked (a future was left: its last event, and what was typed first in it), file, link, lesson (the boot message of the
-// one that is to be shared), result (a lesson's result file), reached (how far each lesson is), progress (the file), progressed (lessons
-// taken over from one).
+// web/src/host.rs documents the messages from the page; `receive` in web/src/app.rs handles the messages to it. Four of those carry
+// an engine response:
+//   events    an ordinary update
+//   began     the first response of a new cluster
+//   again     the same, for a cluster whose inputs are about to be replayed
+//   restored  the state after a rewind; the page subscribes again
+//
+// A guest cluster belongs to a lesson or a share link. The user's own cluster stays saved while it runs.
 
-import * as disks from "./storage";
+import * as storage from "./storage";
 import { ENGINE_URL, downloadEngine } from "./download";
-import { Engine, type Head, OP, Panicked, Refused } from "./engine";
-import { type LoggedInput, type Run, opened, pack, unpack, written } from "./input-log";
+import { Engine, type Head, OP, EnginePanic, EngineError } from "./engine";
+import { type LoggedInput, type Run, decodeLog, pack, unpack, encodeLog } from "./input-log";
 import { Checkpoints } from "./checkpoints";
 import * as progress from "./progress";
 
 const MAX = 0xffff_ffff_ffff_fffen;
-const SLICE = 8; // ms of running before the worker looks at its messages
-const FRAME = 50; // ms between two answers to the page: nobody reads faster, and every one is drawn
-const BUSY = 125; // the same while the engine has no time to spare
-const SAVE = 250; // ms between two saves
-const BEHIND = 750; // the same for a large world, and while nothing but time passes for a guest
-const PATIENCE = 2000; // ms that a terminal's output waits for a save, at most
-const LARGE = 6e6; // bytes of a saved world from which on it does not wait
-const NEAR = 5000n; // events that run again within a frame or two
-const INPUT = 0; // the first byte of a command that changes the world
-const VIEW = 1; // that of one that only looks
-const FOLLOW = 3; // the second byte of the one that says which request is followed
-// The second byte of an input that is a line for a terminal; then come its number, the length, the text. Those below open or resize one.
+const SLICE = 8; // ms of simulation between checks for messages
+const FRAME = 50; // minimum ms between updates to the page, each of which is rendered
+const BUSY = 125; // the same while the engine is saturated
+const SAVE = 250; // minimum ms between saves
+const BEHIND = 750; // the same for a large cluster or an idle guest
+const SAVE_TIMEOUT = 2000; // maximum ms that terminal output waits for a save
+const LARGE = 6e6; // saved size in bytes above which output does not wait
+const NEAR = 5000n; // number of events that can be replayed within a frame or two
+const INPUT = 0; // first byte of `Command::Input`
+const VIEW = 1; // first byte of `Command::View`
+const FOLLOW = 3; // second byte of `View::Follow`
+// Second byte of `Input::TermLine`, followed by the terminal, length and text. Lower values open or resize a terminal.
 const LINE = 2;
 const PAUSE = new Uint8Array([2, 0]);
 
@@ -44,33 +43,33 @@ let retryDownload = () => {};
 let lastFollow: { bytes: Uint8Array; event: bigint; inputs: number } | undefined;
 let engine: Engine | undefined;
 let bootBytes = new Uint8Array();
-let past: Run[] | undefined = []; // runs before this one; unknown for a world that came as a file
+let past: Run[] | undefined = []; // earlier runs; unknown for an imported cluster
 let log: LoggedInput[] = [];
-let done = 0; // inputs of the log that have entered
-let newest = 0n; // the furthest event that has happened
-let moments: { revision: bigint; event: bigint; inputs: number }[] = []; // where each revision was the newest
-let left: { inputs: LoggedInput[]; end: bigint } | undefined; // the future that another one has replaced
+let done = 0; // number of logged inputs applied so far
+let newest = 0n; // the furthest event reached
+let moments: { revision: bigint; event: bigint; inputs: number }[] = []; // the last position of each revision
+let left: { inputs: LoggedInput[]; end: bigint } | undefined; // the timeline abandoned by the last fork
 let points = new Checkpoints();
 let chunk = 256n;
 let base = { wall: 0, now: 0n };
 let lastPost = 0;
-let pace = FRAME; // ms between two answers that nobody waits for; the page says how many
-let unseen = 0; // answers that the page has not worked through
-let telling = 0; // ms that the last news took to make
+let pace = FRAME; // ms between background updates, set by the page
+let unacknowledged = 0; // responses that the page has not acknowledged
+let updateCost = 0; // ms spent producing the last update
 let lastPoint = 0;
-let withheld: Promise<unknown> | undefined; // the last of the messages that wait for a save
+let withheld: Promise<unknown> | undefined; // tail of the queue of messages that wait for a save
 let lastSave = 0;
 let savedAt = 0n; // the event of the last save
-let packing = 0; // ms that the last save took to pack
-let packed = 0; // its bytes
-let later = 0; // the timer of the next save
+let packing = 0; // ms spent serializing the last save
+let packed = 0; // size of the last save, in bytes
+let saveTimer = 0; // the timer of the next save
 let worked = 0; // ms of running since the last checkpoint
-let saving: Promise<void> | undefined; // the last save, until the browser has it
-let mine = false; // this tab keeps the saved world
+let saving: Promise<void> | undefined; // the save in progress
+let mine = false; // whether this tab holds the lock on the saved cluster
 let unsaved = false;
-const causes = new Set<string>(); // why the browser did not save, as far as it was told
-const build = ENGINE_URL; // names this build: inputs are read only by the one that wrote them
-let guest: disks.Guest["kind"] | undefined; // whose the world is; the person's own one stays as it was saved
+const causes = new Set<string>(); // save errors already reported
+const build = ENGINE_URL; // identifies this build; an input log is valid only for the build that wrote it
+let guest: storage.Guest["kind"] | undefined; // undefined while the user's own cluster runs
 let scheduled = false;
 const channel = new MessageChannel();
 channel.port1.onmessage = () => {
@@ -78,7 +77,7 @@ channel.port1.onmessage = () => {
   guarded(slice);
 };
 
-let more = false; // the command that is being answered is not the last of its batch
+let more = false; // whether more commands of the current batch follow
 const post = (kind: string, bytes?: Uint8Array, text = "") => {
   const message = { kind, bytes: bytes?.buffer, text, more: bytes && more };
   const send = () => (postMessage as (m: unknown, t: Transferable[]) => void)(message, bytes ? [bytes.buffer] : []);
@@ -90,12 +89,12 @@ function withhold(until: Promise<unknown>) {
   void until.finally(() => withheld === until && (withheld = undefined));
 }
 const errorMessage = (error: unknown) => (error instanceof Error ? error.message : String(error));
-// Answers are numbered, so that the page can show again what it showed at a checkpoint. `at`: the event at which it was said first.
+// Responses are numbered so that the page can restore its output at a checkpoint. `at` is a replayed response's original event.
 let seq = 0;
-const tell = (answer: Uint8Array, kind = "events", number = ++seq, at?: bigint) => {
+const sendResponse = (response: Uint8Array, kind = "events", number = ++seq, at?: bigint) => {
   lastPost = performance.now();
-  unseen++;
-  post(kind, answer, `${newest} ${number} ${at ?? ""}`);
+  unacknowledged++;
+  post(kind, response, `${newest} ${number} ${at ?? ""}`);
 };
 
 function schedule(delay = 0) {
@@ -109,7 +108,7 @@ function schedule(delay = 0) {
     }, delay);
 }
 
-// Runs towards `until`, letting the logged inputs of a past that is run again enter where they did.
+// Runs towards `until`, applying logged inputs at their original events.
 function advance(max: bigint, until: bigint, passStops: boolean, keep: boolean): Uint8Array {
   const e = engine!;
   const due = log[done];
@@ -124,21 +123,21 @@ function advance(max: bigint, until: bigint, passStops: boolean, keep: boolean):
     const left = newest - e.head.event;
     max = max < left ? max : left;
   }
-  const answer = e.run(max, until, passStops, keep);
+  const response = e.run(max, until, passStops, keep);
   if (e.head.event > newest) newest = e.head.event;
-  note(e.head);
-  return answer;
+  recordRevision(e.head);
+  return response;
 }
 
-// Notes the last place at which a revision is the newest and nothing has been entered yet that leads to the next one.
-function note({ event, revision }: Head) {
+// Records the last position at which `revision` is current, before any input that leads to the next one.
+function recordRevision({ event, revision }: Head) {
   const last = moments.at(-1);
   if (last && event <= last.event) return;
   if (last?.revision !== revision) moments.push({ revision, event, inputs: done });
   else if (log.slice(last.inputs, done).every((i) => i.bytes[1] < LINE)) Object.assign(last, { event, inputs: done });
 }
 
-// Another future begins here: what has happened after this does not happen again.
+// Discards the timeline after the current event.
 function cut() {
   [unsaved, savedAt] = [true, 0n];
   log.length = done;
@@ -148,14 +147,14 @@ function cut() {
   if (lastFollow && lastFollow.event > newest) lastFollow = undefined;
 }
 
-// Keeps the future that is being left; `shared` of its inputs belong to the other one too.
+// Saves the timeline that is being abandoned. Its first `shared` inputs are common to both timelines.
 function leave(shared: number) {
   left = { inputs: [...log], end: newest };
   const line = log.slice(shared).find((i) => i.bytes[1] === LINE)?.bytes;
   post("forked", undefined, `${newest} ${line ? new TextDecoder().decode(line.subarray(line[3] < 128 ? 4 : 5)) : ""}`);
 }
 
-// Goes to the end of the future that was left; the one that runs now is left in its place.
+// Swaps the current and the abandoned timeline, and goes to the end of the latter.
 function reopen() {
   if (!left) return;
   const { inputs, end } = left;
@@ -192,8 +191,8 @@ function slice() {
     const t0 = performance.now();
     const before = e.head.event;
     const entered = done;
-    const answer = advance(chunk, target(e.head), false, true);
-    if (done > entered) tell(answer);
+    const response = advance(chunk, target(e.head), false, true);
+    if (done > entered) sendResponse(response);
     const took = performance.now() - t0;
     const ran = e.head.event - before;
     if (took > SLICE) chunk = chunk > 16n ? chunk / 2n : 16n;
@@ -203,7 +202,7 @@ function slice() {
   }
   const spent = performance.now() - start;
   worked += spent;
-  // A world that cannot keep up does not run after the wall clock for ever.
+  // If the simulation falls behind the wall clock, drop the backlog.
   const h = e.head;
   if (h.mode === "going") {
     const lag = Number(target(h) - h.now) / 1e6 / (h.speed / 1000 || 1);
@@ -211,7 +210,7 @@ function slice() {
     if (lag > 250 && due) rebase();
   }
   const [still, busy] = [(h.mode as string) === "paused" || h.next === undefined, spent > SLICE];
-  news(still, busy);
+  sendUpdate(still, busy);
   checkpoint(false);
   save();
   if ((h.mode as string) === "paused") return;
@@ -219,32 +218,32 @@ function slice() {
     const wait = h.next === undefined ? 50 : Number(h.next - target(h)) / 1e6 / (h.speed / 1000 || 1);
     schedule(Math.min(50, Math.max(wait, spent > SLICE / 2 ? 0 : 16)));
   } else if (h.next === undefined) {
-    // Nothing will ever happen by itself: wait for an input.
+    // No events are scheduled: wait for an input.
     return;
   } else schedule();
 }
 
-// Tells the page what is new when it has seen the last news; making them takes at most a fifth of the time.
-function news(force: boolean, busy: boolean) {
+// Sends an update once the page has acknowledged the previous one. Updates take at most 20% of the time.
+function sendUpdate(force: boolean, busy: boolean) {
   const now = performance.now();
-  if (!force && (unseen > 0 || now - lastPost < Math.max(engine!.head.untold ? FRAME : pace, busy ? BUSY : 0, 4 * telling))) return;
-  unsaved ||= guest !== undefined && engine!.head.untold;
+  if (!force && (unacknowledged > 0 || now - lastPost < Math.max(engine!.head.pendingOutput ? FRAME : pace, busy ? BUSY : 0, 4 * updateCost))) return;
+  unsaved ||= guest !== undefined && engine!.head.pendingOutput;
   saveFirst();
-  const answer = engine!.run(0n, 0n, false, false);
-  telling = performance.now() - now;
-  tell(answer);
+  const response = engine!.run(0n, 0n, false, false);
+  updateCost = performance.now() - now;
+  sendResponse(response);
 }
 
-// What a terminal is about to say, "created", waits a moment for its save: who reloads on reading it finds it so.
+// Holds terminal output until the state is saved, so that an acknowledged write survives an immediate reload.
 function saveFirst() {
-  if (!engine!.head.untold || guest || packed > LARGE || log.every((i) => i.bytes[1] < LINE)) return;
+  if (!engine!.head.pendingOutput || guest || packed > LARGE || log.every((i) => i.bytes[1] < LINE)) return;
   save(true);
-  if (saving) withhold(Promise.all([withheld, Promise.race([saving, new Promise((done) => setTimeout(done, PATIENCE))])]));
+  if (saving) withhold(Promise.all([withheld, Promise.race([saving, new Promise((done) => setTimeout(done, SAVE_TIMEOUT))])]));
 }
 
 function checkpoint(force: boolean) {
   const now = performance.now();
-  // At most a twentieth of the run time goes into copying.
+  // Spend at most 5% of the run time on checkpoints.
   if (!force && (worked < points.cost * 20 || now - lastPoint < 250)) return;
   if (engine!.head.event < newest) return;
   points.take(engine!.memory, engine!.head.event, done, seq);
@@ -254,14 +253,14 @@ function checkpoint(force: boolean) {
 
 function save(force = false) {
   const e = engine!;
-  // A guest's world is kept as its inputs and where it is, the own one as its disks.
+  // A guest is saved as its inputs and position, the user's own cluster as its disks.
   unsaved ||= guest ? e.head.event !== savedAt && (e.head.mode === "paused" || performance.now() - lastSave > BEHIND) : e.head.dirty;
   if (!unsaved || (saving && !force) || !(mine || guest === "lesson") || e.head.event < newest) return;
-  // A twentieth of the time goes into saving; up to a fifth where it would fall further behind.
+  // Spend 5% of the time on saving, or up to 20% if saves would otherwise lag.
   const wait = lastSave + Math.max(SAVE, Math.min(20 * packing, BEHIND), 5 * packing) - performance.now();
   if (!force && wait > 0) {
-    later ||= setTimeout(() => {
-      later = 0;
+    saveTimer ||= setTimeout(() => {
+      saveTimer = 0;
       guarded(save);
     }, wait);
     return;
@@ -274,13 +273,13 @@ function save(force = false) {
   packing = lastSave - start;
   unsaved = false;
   savedAt = e.head.event;
-  if (guest === "lesson") void remember();
+  if (guest === "lesson") void saveProgress();
   if (!mine) return;
   packed = blob?.length ?? 0;
-  // A guest goes on by running its inputs again, so that it can still be stepped back, graded and passed on.
+  // A guest is restored by replay, so that it can still be rewound, graded and shared.
   const kept = blob
-    ? disks.save({ build, blob, revision, runs: past && [...past, run] })
-    : disks.saveGuest({ build, kind: guest!, boot: bootedWith, past, run });
+    ? storage.save({ build, blob, revision, runs: past && [...past, run] })
+    : storage.saveGuest({ build, kind: guest!, boot: bootedWith, past, run });
   const mark: Promise<void> = kept.then(
     () => post("saved", undefined, revision),
     (why) => {
@@ -290,13 +289,13 @@ function save(force = false) {
     },
   ).finally(() => {
     if (saving === mark) saving = undefined;
-    // What has changed meanwhile, also in a world that stands still by now.
+    // Save changes made in the meantime, even if the simulation has since paused.
     guarded(save);
   });
   saving = mark;
 }
 
-// The boot message with the saved blob in it: postcard's `Some`, length, bytes in place of the last byte, `None`.
+// Adds saved state to the boot message, replacing its trailing postcard `None` with `Some(blob)`.
 function bootWith(blob: Uint8Array): Uint8Array {
   const head: number[] = [1];
   let n = blob.length;
@@ -311,8 +310,8 @@ function bootWith(blob: Uint8Array): Uint8Array {
   return out;
 }
 
-// Goes on from a person's own disks; what was given to them is read only by the build that wrote it.
-function resume(saved: disks.Saved) {
+// Starts the user's cluster from its saved disks. The input log is kept only if this build wrote it.
+function resume(saved: storage.Saved) {
   begin(bootWith(saved.blob), saved.build === build ? saved.runs : undefined);
   post("loaded", undefined, saved.revision);
 }
@@ -322,7 +321,7 @@ let bootedWith = new Uint8Array();
 function begin(boot: Uint8Array, before: Run[] | undefined, kind = "began") {
   const fresh = new Engine(engineModule);
   // If the engine rejects the message, the running cluster is unchanged.
-  const answer = fresh.call(OP.boot, boot);
+  const response = fresh.call(OP.boot, boot);
   engine = fresh;
   past = before;
   savedAt = 0n;
@@ -334,36 +333,36 @@ function begin(boot: Uint8Array, before: Run[] | undefined, kind = "began") {
   newest = engine.head.event;
   moments = [];
   left = undefined;
-  note(engine.head);
+  recordRevision(engine.head);
   rebase();
-  tell(answer, kind);
+  sendResponse(response, kind);
   checkpoint(true);
   schedule();
 }
 
-// Runs the log again, up to an event and a number of inputs.
+// Replays the log up to an event and a number of inputs.
 function replay(event: bigint, inputs: number): Uint8Array[] {
-  const answers: Uint8Array[] = [];
+  const responses: Uint8Array[] = [];
   while (engine!.head.event < event || (done < inputs && log[done] && log[done].event <= event)) {
     const at = engine!.head.event;
     const had = done;
     const left = event - at;
     if (left === 0n && !(log[done] && log[done].event <= at)) break;
-    answers.push(advance(left, MAX, true, false));
+    responses.push(advance(left, MAX, true, false));
     if (engine!.head.event === at && done === had) break;
   }
-  return answers;
+  return responses;
 }
 
-// Puts the world to an event and a number of inputs: forwards by running, backwards from the last checkpoint before, or
-// from the start. What is told on the way is told again to the page, after `restored`. Then time stands still, or passes as `run` says.
+// Moves to an event and a number of inputs, then pauses. Going backwards replays from the nearest earlier checkpoint, or from boot.
+// Responses produced during the replay are sent after `restored`.
 function rewind(event: bigint, inputs: number, fresh: boolean, revision = 0n) {
-  const answers: Uint8Array[] = [];
+  const responses: Uint8Array[] = [];
   let base = seq;
   if (fresh || event < engine!.head.event || inputs < done) {
     points.cut(event, inputs);
     const point = points.list.at(-1);
-    // After a trap the old instance's stack is not to be trusted.
+    // A trap leaves the instance's stack pointer invalid.
     if (!point || fresh) engine = new Engine(engineModule);
     if (point) {
       points.restore(engine!.memory);
@@ -371,53 +370,53 @@ function rewind(event: bigint, inputs: number, fresh: boolean, revision = 0n) {
       base = point.seq;
       engine!.run(0n, 0n, true, true);
     } else {
-      answers.push(engine!.call(OP.boot, bootedWith));
+      responses.push(engine!.call(OP.boot, bootedWith));
       done = 0;
       base = 0;
     }
   }
-  // Who has come a long way will step back and forth there.
+  // After a long replay, checkpoint just before the target: the user is likely to step around it.
   const forward = (event: bigint, inputs: number) => {
     if (event - engine!.head.event > 4n * NEAR) {
-      answers.push(...replay(event - NEAR, inputs));
-      points.take(engine!.memory, engine!.head.event, done, seq + answers.length);
+      responses.push(...replay(event - NEAR, inputs));
+      points.take(engine!.memory, engine!.head.event, done, seq + responses.length);
     }
-    answers.push(...replay(event, inputs));
+    responses.push(...replay(event, inputs));
   };
   const follow = lastFollow;
   if (follow && follow.event <= event && follow.inputs <= inputs && (follow.event > engine!.head.event || follow.inputs > done)) {
     forward(follow.event, follow.inputs);
-    answers.push(engine!.call(OP.command, follow.bytes));
+    responses.push(engine!.call(OP.command, follow.bytes));
   }
   forward(event, inputs);
   while (engine!.head.revision < revision && engine!.head.event < newest) {
     const entered = done;
-    const answer = advance(1n, MAX, true, true);
-    if (done > entered) answers.push(answer);
+    const response = advance(1n, MAX, true, true);
+    if (done > entered) responses.push(response);
   }
-  answers.push(engine!.call(OP.command, PAUSE));
+  responses.push(engine!.call(OP.command, PAUSE));
   const head = engine!.run(0n, 0n, true, false);
   rebase();
-  // What was said on the way is told again; the page shows only where it ended.
+  // Give every replayed response the final header, so that the page shows only the final position.
   const end = head.slice(0, 40);
-  tell(head, "restored", base);
-  for (const answer of answers) {
-    const at = new DataView(answer.buffer, answer.byteOffset).getBigUint64(8, true);
-    answer.set(end);
-    tell(answer, "events", ++seq, at);
+  sendResponse(head, "restored", base);
+  for (const response of responses) {
+    const at = new DataView(response.buffer, response.byteOffset).getBigUint64(8, true);
+    response.set(end);
+    sendResponse(response, "events", ++seq, at);
   }
 }
 
-// Gives a world that has just begun what was given to it before, up to where it was.
-function again(run: Run) {
+// Replays a run in a cluster that has just started.
+function replayRun(run: Run) {
   log = run.inputs;
   newest = run.end;
   rewind(newest, Number.MAX_SAFE_INTEGER, false);
 }
 
-// Runs the world of a link. Each earlier run leaves its disks to the next one.
+// Replays a share link. Each run starts from the disks of the previous one.
 function follow(text: Uint8Array) {
-  const { boot, runs } = opened(new Engine(engineModule).call(OP.open, text).slice(40));
+  const { boot, runs } = decodeLog(new Engine(engineModule).call(OP.open, text).slice(40));
   const last = runs.pop()!;
   let from = boot;
   for (const run of runs) {
@@ -429,12 +428,12 @@ function follow(text: Uint8Array) {
   }
   guest = "link";
   begin(from, runs, "again");
-  again(last);
+  replayRun(last);
 }
 
-// The running lesson as a result file, under the learner's name.
+// Returns the result file of the running lesson for the named learner.
 function result(name: Uint8Array): Uint8Array {
-  const inputs = written([], log.slice(0, done));
+  const inputs = encodeLog([], log.slice(0, done));
   const body = new Uint8Array(4 + name.length + inputs.length);
   new DataView(body.buffer).setUint32(0, name.length, true);
   body.set(name, 4);
@@ -444,28 +443,28 @@ function result(name: Uint8Array): Uint8Array {
 
 const parsed = (): progress.Result => JSON.parse(new TextDecoder().decode(result(new Uint8Array())));
 
-// Keeps how far the running lesson is. Where the browser keeps nothing, a lesson lasts as long as its tab.
-async function remember() {
+// Saves the running lesson's progress, if storage is available.
+async function saveProgress() {
   const all = await progress.keep([parsed()], true).catch(() => undefined);
   if (all) reached(all);
 }
-const reached = (all: progress.Progress) => post("reached", undefined, progress.said(all));
+const reached = (all: progress.Progress) => post("reached", undefined, progress.summary(all));
 
-// A lesson that was left before its end goes on there, unless the lesson or the engine has changed since.
-function goOn(all: progress.Progress) {
+// Resumes an unfinished lesson, unless the lesson or the engine has changed.
+function resumeLesson(all: progress.Progress) {
   const { lesson } = parsed();
   const kept = all[lesson.id];
   if (!kept || progress.finished(kept)) return;
   try {
-    if (kept.lesson.digest !== lesson.digest) throw new Refused("");
-    again(opened(engine!.call(OP.open, new TextEncoder().encode(JSON.stringify(kept))).slice(40)).runs[0]);
+    if (kept.lesson.digest !== lesson.digest) throw new EngineError("");
+    replayRun(decodeLog(engine!.call(OP.open, new TextEncoder().encode(JSON.stringify(kept))).slice(40)).runs[0]);
   } catch (e) {
-    if (!(e instanceof Refused)) throw e;
+    if (!(e instanceof EngineError)) throw e;
     post("anew", undefined, e.message);
   }
 }
 
-// The configuration begins with its seed, a varint.
+// Reads the seed, the varint at the start of the configuration.
 function seed(): string {
   let value = 0n;
   for (let i = 0; i < 10 && i < bootBytes.length; i++) {
@@ -475,27 +474,27 @@ function seed(): string {
   return String(value);
 }
 
-// What of an input a person can read.
+// Extracts the printable text of an input for a crash report.
 function readable(bytes: Uint8Array): string {
   const text = new TextDecoder().decode(bytes.subarray(2, 202));
   return text.replace(/[\x00-\x1f\ufffd]+/g, " ").trim();
 }
 
-// Time passes at a speed: postcard's `Run::Go`.
+// Encodes `Run::Go { speed }`.
 function go(speed: number): Uint8Array {
   const bytes = [2, 1];
   for (; speed >= 128; speed = Math.floor(speed / 128)) bytes.push((speed & 127) | 128);
   return new Uint8Array([...bytes, speed]);
 }
 
-function crashed(why: Panicked) {
+function crashed(why: EnginePanic) {
   const was = engine?.head;
   const inputs = done;
   const at = engine?.head.event ?? 0n;
-  // Opening a terminal says nothing that a person could read.
+  // Skip inputs without text, such as opening a terminal.
   const last = log.slice(0, inputs).map((i) => readable(i.bytes)).filter((text) => text.length > 2).slice(-3);
   post("crash", undefined, `seed ${seed()}, event ${at}: ${why.message}; last inputs: ${last.join(" | ")}`);
-  // Without the input that entered last, if there is one; else only back to the last checkpoint.
+  // Rewind to before the last input or, if there is none, to the last checkpoint.
   const offending = Math.max(0, inputs - 1);
   const event = log[offending]?.event ?? points.list.at(-1)?.event ?? 0n;
   try {
@@ -506,7 +505,7 @@ function crashed(why: Panicked) {
     cut();
     if (was?.mode === "going") command(go(was.speed));
   } catch {
-    void disks.load().then((saved) => (saved ? resume(saved) : begin(bootBytes, [])));
+    void storage.load().then((saved) => (saved ? resume(saved) : begin(bootBytes, [])));
   }
 }
 
@@ -529,8 +528,8 @@ function guarded(work: () => void) {
   try {
     work();
   } catch (e) {
-    if (e instanceof Panicked) crashed(e);
-    else if (e instanceof Refused) post("refused", undefined, e.message);
+    if (e instanceof EnginePanic) crashed(e);
+    else if (e instanceof EngineError) post("refused", undefined, e.message);
     else throw e;
   }
 }
@@ -540,7 +539,7 @@ function command(bytes: Uint8Array) {
   if (!e) return;
   saveFirst();
   if (bytes[0] === INPUT) {
-    // An input given in the past begins another future.
+    // An input in the past forks the timeline.
     if (done < log.length || e.head.event < newest) {
       if (done < log.length || (bytes[1] === LINE && e.head.revision < (moments.at(-1)?.revision ?? 0n))) leave(done);
       cut();
@@ -549,15 +548,15 @@ function command(bytes: Uint8Array) {
     done = log.length;
   }
   const was = e.head;
-  const answer = e.call(OP.command, bytes);
+  const response = e.call(OP.command, bytes);
   if (bytes[0] === VIEW && bytes[1] === FOLLOW) lastFollow = { bytes, event: e.head.event, inputs: done };
   if (e.head.mode !== was.mode || e.head.speed !== was.speed) {
     rebase();
-    tell(answer);
-    // A step begins: what one will want to come back to.
+    sendResponse(response);
+    // The start of a step is a likely rewind target.
     if (e.head.mode === "fast" && (worked > points.cost || done !== points.list.at(-1)?.inputs)) checkpoint(true);
-  } else tell(answer);
-  // What a learner answers is on no disk.
+  } else sendResponse(response);
+  // Lesson answers change no disk, so the dirty flag misses them.
   unsaved ||= guest !== undefined && bytes[0] === INPUT;
   if (bytes[0] !== VIEW) guarded(save);
   schedule();
@@ -566,10 +565,10 @@ function command(bytes: Uint8Array) {
 // Starts the first of these that works: the share link, an unfinished guest cluster, the saved cluster, a new cluster.
 async function start(persistent: boolean, link: string | undefined, offline: boolean) {
   const loading = loadEngine(offline);
-  mine = persistent && (await disks.hold());
+  mine = persistent && (await storage.acquireLock());
   if (persistent && !mine) post("elsewhere");
   const none = () => undefined;
-  const [savedGuest, saved] = mine ? await Promise.all([disks.loadGuest().catch(none), disks.load().catch(none)]) : [];
+  const [savedGuest, saved] = mine ? await Promise.all([storage.loadGuest().catch(none), storage.load().catch(none)]) : [];
   if (link || savedGuest || saved) post("restoring");
   await loading;
   if (link) {
@@ -579,26 +578,26 @@ async function start(persistent: boolean, link: string | undefined, offline: boo
     } catch (e) {
       guest = undefined;
       // A link that does not decompress was truncated or altered.
-      post(e instanceof Refused ? "foreign" : "cut", undefined, e instanceof Refused ? e.message : "");
+      post(e instanceof EngineError ? "foreign" : "cut", undefined, e instanceof EngineError ? e.message : "");
     }
   }
   if (savedGuest?.build === build) {
     try {
       guest = savedGuest.kind;
       begin(savedGuest.boot, savedGuest.past, "again");
-      again(savedGuest.run);
+      replayRun(savedGuest.run);
       if (guest === "link") post("guest");
       return;
     } catch {
       guest = undefined;
-      await disks.forgetGuest().catch(none);
+      await storage.forgetGuest().catch(none);
     }
   }
   if (saved) {
     try {
       return resume(saved);
     } catch (e) {
-      await disks.setAside(saved).catch(none);
+      await storage.setAside(saved).catch(none);
       post("damaged", undefined, errorMessage(e));
     }
   }
@@ -624,7 +623,7 @@ onmessage = async (m: MessageEvent) => {
       retryDownload();
       break;
     case "seen":
-      unseen -= number!;
+      unacknowledged -= number!;
       pace = Math.max(FRAME, Number(text));
       break;
     case "command":
@@ -639,13 +638,13 @@ onmessage = async (m: MessageEvent) => {
         const inputs = bytes.length === 4 ? new DataView(bytes.buffer).getUint32(0, true) : Number.MAX_SAFE_INTEGER;
         rewind(to, inputs, false);
         if (bytes.length === 4) {
-          // Undone, not only looked back at: what came after does not happen again.
+          // Unlike a rewind, an undo discards what followed.
           cut();
-          tell(engine!.run(0n, 0n, true, false));
+          sendResponse(engine!.run(0n, 0n, true, false));
         }
       });
       break;
-    // Where a revision was the newest; one from before this world ran has no such place.
+    // Only revisions created during this run have a position.
     case "revision": {
       const wanted = BigInt(number!);
       const after = moments.findIndex((m) => m.revision > wanted);
@@ -660,13 +659,13 @@ onmessage = async (m: MessageEvent) => {
     case "lesson": {
       if (number === 1 && guest === "lesson" && String(bytes) === String(bootedWith)) break;
       post("another");
-      // The own world is kept first.
+      // Save the user's own cluster first.
       guarded(() => guest || save(true));
       try {
         const all = await progress.keep([], false).catch(() => ({}));
         begin(bytes, []);
         guest = "lesson";
-        goOn(all);
+        resumeLesson(all);
       } catch (e) {
         post("refused", undefined, errorMessage(e));
       }
@@ -674,14 +673,14 @@ onmessage = async (m: MessageEvent) => {
     }
     case "leave": {
       post("another");
-      if (guest === "lesson") await remember().catch(() => undefined);
-      const saved = mine ? await disks.load().catch(() => undefined) : undefined;
+      if (guest === "lesson") await saveProgress().catch(() => undefined);
+      const saved = mine ? await storage.load().catch(() => undefined) : undefined;
       try {
         if (saved) resume(saved);
         else begin(bootBytes, []);
-        // Only now: what runs until then must not be saved as the own world.
+        // Cleared last, so that the guest is never saved as the user's own cluster.
         guest = undefined;
-        if (mine) await disks.forgetGuest().catch(() => undefined);
+        if (mine) await storage.forgetGuest().catch(() => undefined);
       } catch (e) {
         post("refused", undefined, errorMessage(e));
       }
@@ -705,25 +704,25 @@ onmessage = async (m: MessageEvent) => {
     case "reset":
       post("another");
       try {
-        // Who comes back to the world before finds it as it was left.
+        // Save first, so that the reset can be undone.
         guarded(() => guest || save(true));
         begin(bytes.length > 0 ? bytes : bootBytes, []);
         unsaved = false;
-        // Whoever began anew in a lesson or in a link's world still has the own one.
+        // Resetting a guest leaves the user's own cluster untouched.
         if (guest) {
           guest = "link";
           post("guest");
         } else {
           bootBytes = bootedWith;
-          if (mine && (await disks.replace().catch(() => undefined))) post("replaced");
+          if (mine && (await storage.replace().catch(() => undefined))) post("replaced");
         }
       } catch (e) {
         post("refused", undefined, errorMessage(e));
       }
       break;
     case "before": {
-      // The page has kept what this world's terminals showed when the new one began.
-      const saved = await disks.before().catch(() => undefined);
+      // The page saved this cluster's terminal contents when it was replaced.
+      const saved = await storage.before().catch(() => undefined);
       try {
         if (saved) resume(saved);
         else begin(bootBytes, []);
@@ -743,7 +742,7 @@ onmessage = async (m: MessageEvent) => {
     case "result":
       guarded(() => {
         const file = result(bytes);
-        // A class hands in many files.
+        // Include the learner's name, because a teacher collects many files.
         const { lesson } = JSON.parse(new TextDecoder().decode(file));
         const name = [lesson.id, new TextDecoder().decode(bytes)].join("-").replace(/[^\p{L}\p{N}]+/gu, "-");
         post("result", file, `${name.replace(/-$/, "")}.json`);
@@ -751,11 +750,11 @@ onmessage = async (m: MessageEvent) => {
       break;
     case "share":
       if (guest === "lesson") post("lesson", bootedWith.slice());
-      // What came as a file cannot be told by its inputs alone.
+      // An imported cluster cannot be reproduced from its inputs.
       else if (!past) post("unlinked");
       else
         guarded(() => {
-          const text = engine!.call(OP.link, written(past!, log.slice(0, done))).slice(40);
+          const text = engine!.call(OP.link, encodeLog(past!, log.slice(0, done))).slice(40);
           void pack(text).then((link) => post("link", undefined, link));
         });
       break;
@@ -765,11 +764,11 @@ onmessage = async (m: MessageEvent) => {
         guarded(() => guest || save(true));
         begin(bootWith(bytes), undefined);
         guest = undefined;
-        // The browser keeps the order: the own world is put aside before this one is saved.
-        const aside = mine && disks.replace().catch(() => undefined);
+        // IndexedDB transactions run in order, so the backup precedes the save.
+        const aside = mine && storage.replace().catch(() => undefined);
         unsaved = true;
         guarded(() => save(true));
-        if (mine) await disks.forgetGuest().catch(() => undefined);
+        if (mine) await storage.forgetGuest().catch(() => undefined);
         if (await aside) post("replaced");
       } catch (e) {
         post("refused", undefined, errorMessage(e));
