@@ -1,4 +1,4 @@
-//! Puts the lessons of `static/lessons` into the program, so that it can grade without the sources.
+//! Embeds `static/lessons` in the program, so that grading works without the repository.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -12,9 +12,10 @@ fn main() {
     files.sort();
     let mut list = String::from("[");
     for file in files {
-        write!(list, "include_str!({:?}),", file.display().to_string()).expect("a text grows");
+        write!(list, "include_str!({:?}),", file.display().to_string())
+            .expect("writing to a String cannot fail");
     }
     list.push(']');
-    let out = std::env::var("OUT_DIR").expect("cargo names a folder");
-    std::fs::write(Path::new(&out).join("lessons.rs"), list).expect("the folder can be written");
+    let out = std::env::var("OUT_DIR").expect("Cargo sets OUT_DIR");
+    std::fs::write(Path::new(&out).join("lessons.rs"), list).expect("OUT_DIR is writable");
 }

@@ -1,7 +1,6 @@
-//! `etcdscope grade`: replays a folder of results and writes a table.
+//! `etcdscope grade`: replays a directory of result files and writes a table of grades.
 //!
-//! Each file is replayed in a process of its own, as many at a time as there are processors: whatever a file does to its
-//! world, the others are graded.
+//! Each file is replayed in a subprocess, one per core, so that a crash or hang affects only that file.
 
 mod table;
 
@@ -11,125 +10,105 @@ use std::process::{Command, Stdio};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-/// The lessons of this release.
+/// The built-in lessons.
 const LESSONS: &[&str] = &include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-const USAGE: &str = "usage: etcdscope grade DIR [flags]
-
-  --format csv|json|html   the table's form (default csv)
-  -o FILE                  write it there (default: standard output)
-  --lessons DIR            other lessons than those of this release
-  --patience SECONDS       longest time for one file (default 60)
-";
-
-struct Options {
-    folder: PathBuf,
-    format: String,
+#[derive(clap::Args)]
+pub struct Options {
+    /// Directory of result files
+    #[arg(value_name = "DIR")]
+    path: PathBuf,
+    /// Format of the table
+    #[arg(long, default_value = "csv")]
+    format: Format,
+    /// Write the table to a file instead of standard output
+    #[arg(short, long, value_name = "FILE", allow_hyphen_values = true)]
     output: Option<String>,
+    /// Use these lessons instead of the built-in ones
+    #[arg(long, value_name = "DIR", allow_hyphen_values = true)]
     lessons: Option<String>,
-    patience: u64,
-    /// Only this file, in this process; the grade goes to standard output as JSON.
+    /// Time limit for one file
+    #[arg(long = "patience", value_name = "SECONDS", default_value_t = 60)]
+    timeout: u64,
+    /// Treat the path as one result file, grade it in this process and print JSON
+    #[arg(long, hide = true)]
     replay: bool,
 }
 
-fn parse(args: &[String]) -> Result<Options, String> {
-    let mut folder = None;
-    let mut o = Options {
-        folder: PathBuf::new(),
-        format: "csv".to_owned(),
-        output: None,
-        lessons: None,
-        patience: 60,
-        replay: false,
-    };
-    let mut it = args.iter();
-    while let Some(a) = it.next() {
-        let mut value = || it.next().cloned().ok_or_else(|| format!("{a} needs a value"));
-        match a.as_str() {
-            "--format" => o.format = value()?,
-            "-o" | "--output" => o.output = Some(value()?),
-            "--lessons" => o.lessons = Some(value()?),
-            "--patience" => o.patience = value()?.parse().map_err(|_| "--patience: seconds are wanted")?,
-            "--replay" => o.replay = true,
-            _ if a.starts_with('-') => return Err(format!("unknown flag {a}")),
-            _ if folder.replace(PathBuf::from(a)).is_some() => return Err("one folder at a time".to_owned()),
-            _ => {}
-        }
-    }
-    if !["csv", "json", "html"].contains(&o.format.as_str()) {
-        return Err(format!("--format: {:?} is none of csv, json, html", o.format));
-    }
-    o.folder = folder.ok_or("a folder of results is wanted")?;
-    Ok(o)
+#[derive(clap::ValueEnum, Clone, Copy)]
+enum Format {
+    Csv,
+    Json,
+    Html,
 }
 
-/// Texts of all lessons: those of a folder, or of this release.
-fn lessons(folder: Option<&str>) -> Result<Vec<String>, String> {
-    let Some(folder) = folder else { return Ok(LESSONS.iter().map(|&t| t.to_owned()).collect()) };
+/// Reads the lessons in `dir`, or returns the built-in ones.
+fn lessons(dir: Option<&str>) -> Result<Vec<String>, String> {
+    let Some(dir) = dir else { return Ok(LESSONS.iter().map(|&t| t.to_owned()).collect()) };
     let read = |p: &Path| std::fs::read_to_string(p).map_err(|e| format!("{}: {e}", p.display()));
-    let files = files(Path::new(folder))?;
+    let files = files(Path::new(dir))?;
     files.iter().filter(|p| p.extension().is_some_and(|e| e == "yaml")).map(|p| read(p)).collect()
 }
 
-/// The files of a folder by name.
-fn files(folder: &Path) -> Result<Vec<PathBuf>, String> {
-    let entries = std::fs::read_dir(folder).map_err(|e| format!("{}: {e}", folder.display()))?;
+/// Lists the files in a directory, sorted by name.
+fn files(dir: &Path) -> Result<Vec<PathBuf>, String> {
+    let entries = std::fs::read_dir(dir).map_err(|e| format!("{}: {e}", dir.display()))?;
     let mut files: Vec<PathBuf> = entries.flatten().map(|e| e.path()).filter(|p| p.is_file()).collect();
     files.sort();
     Ok(files)
 }
 
-/// The text whose `id:` this is; a file that cannot be read as a lesson has none.
-fn with_id(texts: &[String], id: &str) -> Option<String> {
+/// Finds a lesson by its `id:` line, without parsing every lesson.
+fn find_lesson(texts: &[String], id: &str) -> Option<String> {
     let line = format!("id: {id}");
     let named = |t: &&String| t.lines().any(|l| l.split(" #").next().unwrap_or_default().trim_end() == line);
     texts.iter().find(named).cloned()
 }
 
-fn refused(why: String) -> Grade {
-    Grade { refused: Some(why), ..Grade::default() }
+fn refused(reason: String) -> Grade {
+    Grade { refused: Some(reason), ..Grade::default() }
 }
 
 /// Grades one file in this process.
-fn replay(o: &Options) -> Result<(), String> {
-    let texts = lessons(o.lessons.as_deref())?;
-    let found = match std::fs::read(&o.folder) {
-        Ok(bytes) => grade(&bytes, &|id| with_id(&texts, id)),
+fn replay(options: &Options) -> Result<(), String> {
+    let texts = lessons(options.lessons.as_deref())?;
+    let found = match std::fs::read(&options.path) {
+        Ok(bytes) => grade(&bytes, &|id| find_lesson(&texts, id)),
         Err(e) => refused(e.to_string()),
     };
-    println!("{}", serde_json::to_string(&found).expect("plain data is always JSON"));
+    println!("{}", serde_json::to_string(&found).expect("a grade is serializable"));
     Ok(())
 }
 
-/// Grades one file in a process of its own.
-#[allow(clippy::disallowed_methods)] // Patience is a person's: it is measured on the wall clock.
-fn apart(file: &Path, o: &Options) -> Grade {
+/// Grades one file in a subprocess, with a timeout.
+#[allow(clippy::disallowed_methods)] // The timeout is in wall time.
+fn grade_in_subprocess(file: &Path, options: &Options) -> Grade {
     let run = || -> std::io::Result<Grade> {
         let mut command = Command::new(std::env::current_exe()?);
         command.args(["grade", "--replay"]).arg(file);
-        if let Some(l) = &o.lessons {
+        if let Some(l) = &options.lessons {
             command.args(["--lessons", l]);
         }
-        // What it prints fits into a pipe, so that it can be read at the end.
+        // The output fits in the pipe's buffer, so it can be read after the process exits.
         let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
-        let deadline = Instant::now() + Duration::from_secs(o.patience);
+        let deadline = Instant::now() + Duration::from_secs(options.timeout);
         while child.try_wait()?.is_none() {
             if Instant::now() >= deadline {
                 child.kill()?;
                 child.wait()?;
-                return Ok(refused(format!("the replay took longer than {} s", o.patience)));
+                return Ok(refused(format!("the replay took longer than {} s", options.timeout)));
             }
             std::thread::sleep(Duration::from_millis(2));
         }
         let output = child.wait_with_output()?;
         Ok(serde_json::from_slice(&output.stdout)
-            .unwrap_or_else(|_| refused(format!("the replay broke off ({})", output.status))))
+            .unwrap_or_else(|_| refused(format!("the replay crashed ({})", output.status))))
     };
-    run().unwrap_or_else(|e| refused(format!("the replay could not begin: {e}")))
+    run().unwrap_or_else(|e| refused(format!("the replay could not start: {e}")))
 }
 
-fn all(o: &Options) -> Result<(), String> {
-    let files = files(&o.folder)?;
+fn grade_directory(options: &Options) -> Result<(), String> {
+    let files = files(&options.path)?;
     let next = Mutex::new(files.iter().enumerate());
     let grades = Mutex::new(vec![Grade::default(); files.len()]);
     let workers = std::thread::available_parallelism().map_or(1, |n| n.get());
@@ -137,22 +116,22 @@ fn all(o: &Options) -> Result<(), String> {
         for _ in 0..workers.min(files.len()) {
             s.spawn(|| {
                 loop {
-                    let Some((i, file)) = next.lock().expect("no worker panics").next() else { return };
-                    let grade = apart(file, o);
-                    grades.lock().expect("no worker panics")[i] = grade;
+                    let Some((i, file)) = next.lock().expect("lock poisoned").next() else { return };
+                    let grade = grade_in_subprocess(file, options);
+                    grades.lock().expect("lock poisoned")[i] = grade;
                 }
             });
         }
     });
     let name = |p: &PathBuf| p.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let rows: Vec<(String, Grade)> =
-        files.iter().map(name).zip(grades.into_inner().expect("no worker panics")).collect();
-    let text = match o.format.as_str() {
-        "json" => table::json(&rows),
-        "html" => table::html(&rows),
-        _ => table::csv(&rows),
+        files.iter().map(name).zip(grades.into_inner().expect("lock poisoned")).collect();
+    let text = match options.format {
+        Format::Json => table::json(&rows),
+        Format::Html => table::html(&rows),
+        Format::Csv => table::csv(&rows),
     };
-    match &o.output {
+    match &options.output {
         Some(f) => std::fs::write(f, text).map_err(|e| format!("{f}: {e}")),
         None => {
             print!("{text}");
@@ -161,18 +140,7 @@ fn all(o: &Options) -> Result<(), String> {
     }
 }
 
-/// The exit status: 0 when a table was written, whatever is in it.
-pub fn run(args: &[String]) -> i32 {
-    let done = match parse(args) {
-        Ok(o) if o.replay => replay(&o),
-        Ok(o) => all(&o),
-        Err(why) => Err(format!("{why}\n\n{USAGE}")),
-    };
-    done.map_or_else(
-        |why| {
-            eprintln!("etcdscope: {why}");
-            2
-        },
-        |()| 0,
-    )
+/// Writes the table. Rejected result files are rows of it, not errors.
+pub fn run(options: &Options) -> Result<(), String> {
+    if options.replay { replay(options) } else { grade_directory(options) }
 }

@@ -1,36 +1,42 @@
-//! `etcdscope lesson`: for people who write lessons and try out grading.
+//! `etcdscope lesson`: tools for lesson authors.
 
 use lesson::Lesson;
 use lesson::Player;
 use lesson::result::Logged;
 
-const USAGE: &str = "usage:
-  etcdscope lesson check FILE…    play each lesson's solution, other ways and wrong answers, and say what does not hold
-  etcdscope lesson solve FILE     play the solution and print its result file, as the page makes one
-";
+#[derive(clap::Subcommand)]
+pub enum Command {
+    /// Play each lesson's solution, alternatives and wrong answers, and report problems
+    Check {
+        #[arg(required = true)]
+        files: Vec<String>,
+    },
+    /// Play a lesson's solution and print the result file
+    Solve { file: String },
+}
 
-/// The faults of each file; whether there are none.
+/// Prints the problems of each file and returns whether all files are valid.
 fn check(files: &[String]) -> bool {
-    let mut good = true;
+    let mut valid = true;
     for file in files {
-        let faults = match std::fs::read_to_string(file) {
+        let problems = match std::fs::read_to_string(file) {
             Ok(text) => lesson::check::check(&text),
             Err(e) => vec![e.to_string()],
         };
-        if faults.is_empty() {
+        if problems.is_empty() {
             println!("{file}: good");
         }
-        for fault in &faults {
-            println!("{file}: {fault}");
+        for problem in &problems {
+            println!("{file}: {problem}");
         }
-        good &= faults.is_empty();
+        valid &= problems.is_empty();
     }
-    good
+    valid
 }
 
 fn solve(file: &str) -> Result<(), String> {
     let text = std::fs::read_to_string(file).map_err(|e| format!("{file}: {e}"))?;
-    let solution = Lesson::parse(&text).map_err(|faults| format!("{file}: {}", faults[0]))?.solution;
+    let solution = Lesson::parse(&text).map_err(|problems| format!("{file}: {}", problems[0]))?.solution;
     let mut player = Player::new(&text)?;
     player.solve(&solution)?;
     let log = player.log.into_iter().map(|(event, input)| Logged { event, input }).collect();
@@ -38,20 +44,11 @@ fn solve(file: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// The exit status: 0 when all is well, 1 for faults.
-pub fn run(args: &[String]) -> i32 {
-    match args {
-        [command, files @ ..] if command == "check" && !files.is_empty() => i32::from(!check(files)),
-        [command, file] if command == "solve" => solve(file).map_or_else(
-            |why| {
-                eprintln!("etcdscope: {why}");
-                1
-            },
-            |()| 0,
-        ),
-        _ => {
-            eprint!("{USAGE}");
-            2
-        }
-    }
+/// Runs the command and returns its exit status: 1 if a lesson has problems.
+pub fn run(command: Command) -> i32 {
+    let success = match command {
+        Command::Check { files } => check(&files),
+        Command::Solve { file } => solve(&file).inspect_err(|error| eprintln!("etcdscope: {error}")).is_ok(),
+    };
+    i32::from(!success)
 }

@@ -1,45 +1,39 @@
-//! `etcdscope`: the world without the page.
+//! `etcdscope`: runs the simulated cluster from the command line.
 
 mod grade;
 mod lessons;
 mod run;
 
-const USAGE: &str = "etcdscope: the storage path of Kubernetes, simulated.
+use clap::{CommandFactory, Parser, Subcommand};
 
-usage:
-  etcdscope run [flags] [FILE|-]    run a shell script in a fresh world and exit with its status
-  etcdscope lesson check FILE…      play a lesson's solution, other ways and wrong answers in fresh worlds
-  etcdscope lesson solve FILE       play its solution and print the result file
-  etcdscope grade DIR [flags]       replay a folder of lesson results and write a table of verdicts
-  etcdscope help
+/// The storage path of Kubernetes, simulated
+#[derive(Parser)]
+#[command(name = "etcdscope", args_override_self = true)]
+struct Cli {
+    #[command(subcommand)]
+    command: Option<Command>,
+}
 
-flags of run:
-  --seed N                 the world's seed (default 1): the same seed and script give the same output
-  --members 1|3|5          etcd members (default 3)
-  --world kube|etcd        kube (default): etcd with an API server; etcd: an empty etcd cluster at revision 1
-  --nodes N                nodes with a kubelet (default 1); with 0, Pods stay Pending
-  --kubelet full|hollow    hollow: as kubemark's, without events, and Pods run at once (default full)
-  --controllers on|off     scheduler and controllers (default on); off: a bare API server
-  --encryption-config F    start with this EncryptionConfiguration
-  --apiserver-flags FLAGS  more flags for kube-apiserver
-  --etcd-flags FLAGS       more flags for etcd
-  --trace FILE             write every request's trace, in OTLP's file format
-";
+#[derive(Subcommand)]
+enum Command {
+    /// Run a shell script in a new cluster and exit with its status
+    Run(run::Options),
+    /// Check or solve lesson files
+    #[command(subcommand)]
+    Lesson(lessons::Command),
+    /// Replay a directory of lesson results and write a table of grades
+    Grade(grade::Options),
+}
 
 fn main() {
-    let args: Vec<String> = std::env::args().skip(1).collect();
-    let status = match args.first().map(String::as_str) {
-        Some("run") if !args[1..].iter().any(|a| a == "--help" || a == "-h") => run::run(&args[1..]),
-        Some("grade") => grade::run(&args[1..]),
-        Some("lesson") => lessons::run(&args[1..]),
-        None | Some("run" | "help" | "--help" | "-h") => {
-            print!("{USAGE}");
-            0
-        }
-        Some(other) => {
-            eprintln!("etcdscope: unknown command {other:?}\n\n{USAGE}");
-            2
-        }
+    let status = match Cli::parse().command {
+        Some(Command::Run(options)) => run::run(options),
+        Some(Command::Lesson(command)) => Ok(lessons::run(command)),
+        Some(Command::Grade(options)) => grade::run(&options).map(|()| 0),
+        None => Cli::command().print_help().map(|()| 0).map_err(|e| e.to_string()),
     };
-    std::process::exit(status);
+    std::process::exit(status.unwrap_or_else(|error| {
+        eprintln!("etcdscope: {error}");
+        2
+    }));
 }

@@ -1,70 +1,67 @@
-//! `etcdscope run`: a script in a fresh world.
+//! `etcdscope run`: runs a shell script in a new cluster.
 
 use protocol::Config;
 use session::Ended;
 use std::io::{Read, Write};
 
-struct Options {
-    config: Config,
+#[derive(clap::Args)]
+pub struct Options {
+    /// Random seed; the same seed and script give the same output
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    seed: u64,
+    /// Number of etcd members
+    #[arg(long, value_name = "1|3|5", default_value_t = 3)]
+    members: u8,
+    /// kube: etcd with an API server; etcd: an empty etcd cluster at revision 1
+    #[arg(long, value_parser = ["kube", "etcd"], default_value = "kube")]
+    world: String,
+    /// Number of nodes with a kubelet; with 0, Pods stay Pending
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    nodes: u8,
+    /// A hollow kubelet, like kubemark's, starts Pods immediately and emits no events
+    #[arg(long, value_parser = ["full", "hollow"], default_value = "full")]
+    kubelet: String,
+    /// Whether to run the scheduler and the controllers
+    #[arg(long, value_parser = ["on", "off"], default_value = "on")]
+    controllers: String,
+    /// Start with this EncryptionConfiguration
+    #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
+    encryption_config: Option<String>,
+    /// Additional flags for kube-apiserver
+    #[arg(long, value_name = "FLAGS", allow_hyphen_values = true)]
+    apiserver_flags: Option<String>,
+    /// Additional flags for etcd
+    #[arg(long, value_name = "FLAGS", allow_hyphen_values = true)]
+    etcd_flags: Option<String>,
+    /// Write the trace of every request, in the OTLP file format
+    #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
     trace: Option<String>,
+    /// The script; standard input if omitted or -
     file: Option<String>,
 }
 
-fn parse(args: &[String]) -> Result<Options, String> {
-    let mut o = Options { config: Config::default(), trace: None, file: None };
-    let mut it = args.iter();
-    while let Some(a) = it.next() {
-        if a == "-" || !a.starts_with("--") {
-            if o.file.replace(a.clone()).is_some() {
-                return Err("one script at a time".to_owned());
-            }
-            continue;
-        }
-        let (name, value) = match a.split_once('=') {
-            Some((n, v)) => (n, v.to_owned()),
-            None => (a.as_str(), it.next().cloned().ok_or_else(|| format!("{a} needs a value"))?),
+impl Options {
+    fn config(&self) -> Result<Config, String> {
+        let read = |path: &String| {
+            let bytes = std::fs::read(path).map_err(|e| format!("{path}: {e}"))?;
+            String::from_utf8(bytes).map_err(|_| format!("{path}: not UTF-8 text"))
         };
-        let number = |what: &str| format!("{name}: {value:?} is not {what}");
-        match name {
-            "--seed" => o.config.seed = value.parse().map_err(|_| number("a seed"))?,
-            "--members" => o.config.members = value.parse().map_err(|_| number("1, 3 or 5"))?,
-            "--world" => {
-                o.config.kube = match value.as_str() {
-                    "kube" => true,
-                    "etcd" => false,
-                    _ => return Err(number("kube or etcd")),
-                }
-            }
-            "--nodes" => o.config.nodes = value.parse().map_err(|_| number("a number of nodes"))?,
-            "--kubelet" => {
-                o.config.hollow = match value.as_str() {
-                    "hollow" => true,
-                    "full" => false,
-                    _ => return Err(number("full or hollow")),
-                }
-            }
-            "--controllers" => {
-                o.config.controllers = match value.as_str() {
-                    "on" => true,
-                    "off" => false,
-                    _ => return Err(number("on or off")),
-                }
-            }
-            "--encryption-config" => {
-                let text = std::fs::read(&value).map_err(|e| format!("{value}: {e}"))?;
-                o.config.encryption =
-                    Some(String::from_utf8(text).map_err(|_| format!("{value}: not UTF-8 text"))?);
-            }
-            "--apiserver-flags" => o.config.apiserver_flags = value,
-            "--etcd-flags" => o.config.etcd_flags = value,
-            "--trace" => o.trace = Some(value),
-            _ => return Err(format!("unknown flag {name}")),
-        }
+        Ok(Config {
+            seed: self.seed,
+            members: self.members,
+            kube: self.world == "kube",
+            nodes: self.nodes,
+            hollow: self.kubelet == "hollow",
+            controllers: self.controllers == "on",
+            encryption: self.encryption_config.as_ref().map(read).transpose()?,
+            apiserver_flags: self.apiserver_flags.clone().unwrap_or_default(),
+            etcd_flags: self.etcd_flags.clone().unwrap_or_default(),
+            ..Config::default()
+        })
     }
-    Ok(o)
 }
 
-fn script(file: Option<&str>) -> Result<String, String> {
+fn read_script(file: Option<&str>) -> Result<String, String> {
     let mut bytes = Vec::new();
     match file {
         None | Some("-") => {
@@ -75,18 +72,19 @@ fn script(file: Option<&str>) -> Result<String, String> {
     String::from_utf8(bytes).map_err(|_| "the script is not UTF-8 text".to_owned())
 }
 
-fn try_run(args: &[String]) -> Result<i32, String> {
-    let o = parse(args)?;
-    let text = script(o.file.as_deref())?;
+/// Runs the script and returns its exit status.
+pub fn run(options: Options) -> Result<i32, String> {
+    let config = options.config()?;
+    let text = read_script(options.file.as_deref())?;
     let print = |d: &[u8]| {
         let mut out = std::io::stdout();
-        let _ = out.write_all(d).and_then(|()| out.flush()); // the reader may have left
+        let _ = out.write_all(d).and_then(|()| out.flush()); // ignore a closed pipe
     };
-    let (ended, traces) = session::run_script(o.config, &text, o.trace.is_some(), print)?;
-    if let Some(f) = o.trace {
+    let (outcome, traces) = session::run_script(config, &text, options.trace.is_some(), print)?;
+    if let Some(f) = options.trace {
         std::fs::write(&f, traces).map_err(|e| format!("{f}: {e}"))?;
     }
-    match ended {
+    match outcome {
         Ended::Status(s) => Ok(s),
         Ended::StillRunning => {
             Err("the script was still running after three days of virtual time".to_owned())
@@ -94,10 +92,27 @@ fn try_run(args: &[String]) -> Result<i32, String> {
     }
 }
 
-/// The exit status: the script's own, or 2 if it could not be run.
-pub fn run(args: &[String]) -> i32 {
-    try_run(args).unwrap_or_else(|e| {
-        eprintln!("etcdscope: {e}");
-        2
-    })
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Cli, Command};
+    use clap::Parser;
+
+    fn config(flags: &[&str]) -> Config {
+        match Cli::try_parse_from(["etcdscope", "run"].iter().chain(flags)).unwrap().command {
+            Some(Command::Run(options)) => options.config().unwrap(),
+            _ => unreachable!(),
+        }
+    }
+
+    #[test]
+    fn flags_set_the_configuration() {
+        assert_eq!(config(&[]), Config::default());
+        let c = config(&["--seed=2", "-", "--seed", "7", "--members=5", "--nodes=0"]);
+        assert_eq!((c.seed, c.members, c.nodes), (7, 5, 0));
+        let c = config(&["--world=etcd", "--kubelet=hollow", "--controllers=off"]);
+        assert_eq!((c.kube, c.hollow, c.controllers), (false, true, false));
+        let c = config(&["--apiserver-flags", "--x=y --z", "--etcd-flags=--a=b"]);
+        assert_eq!([c.apiserver_flags, c.etcd_flags], ["--x=y --z", "--a=b"]);
+    }
 }

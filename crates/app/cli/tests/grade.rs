@@ -1,4 +1,4 @@
-//! `etcdscope lesson solve` and `etcdscope grade` as a teacher calls them.
+//! End-to-end test of `etcdscope lesson solve` and `etcdscope grade`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,53 +7,53 @@ use std::process::Command;
 const LESSON: &str = include_str!("../../lesson/new.yaml");
 
 fn etcdscope(args: &[&str]) -> String {
-    let out = Command::new(env!("CARGO_BIN_EXE_etcdscope")).args(args).output().expect("the program runs");
+    let out = Command::new(env!("CARGO_BIN_EXE_etcdscope")).args(args).output().unwrap();
     assert!(out.status.success(), "{args:?}: {}", String::from_utf8_lossy(&out.stderr));
-    String::from_utf8(out.stdout).expect("text")
+    String::from_utf8(out.stdout).unwrap()
 }
 
-/// A folder that goes when the test ends.
-struct Folder(PathBuf);
+/// A directory that is deleted on drop.
+struct TempDir(PathBuf);
 
-impl Folder {
-    fn new() -> Folder {
+impl TempDir {
+    fn new() -> TempDir {
         let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("grade-{}", std::process::id()));
-        fs::create_dir_all(path.join("results")).expect("a folder");
-        Folder(path)
+        fs::create_dir_all(path.join("results")).unwrap();
+        TempDir(path)
     }
 
     fn write(&self, name: &str, text: &[u8]) -> String {
         let path = self.0.join(name);
-        fs::write(&path, text).expect("a file");
+        fs::write(&path, text).unwrap();
         path.display().to_string()
     }
 }
 
-impl Drop for Folder {
+impl Drop for TempDir {
     fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0); // what stays behind lies below target
+        let _ = fs::remove_dir_all(&self.0); // best effort: it is inside target/
     }
 }
 
 #[test]
-fn a_folder_of_results_becomes_a_table() {
-    let folder = Folder::new();
-    let lesson = folder.write("new.yaml", LESSON.replace("id: NAME", "id: new").as_bytes());
+fn grades_a_directory_of_results() {
+    let dir = TempDir::new();
+    let lesson = dir.write("new.yaml", LESSON.replace("id: NAME", "id: new").as_bytes());
     let solved = etcdscope(&["lesson", "solve", &lesson]);
-    folder.write("results/ann.json", solved.as_bytes());
-    // The claim stays, the last command goes.
-    let last = solved.lines().rfind(|l| l.contains("TermLine")).expect("a command");
+    dir.write("results/ann.json", solved.as_bytes());
+    // Remove the last command but keep the claim.
+    let last = solved.lines().rfind(|l| l.contains("TermLine")).unwrap();
     let without = solved.replace(&format!(",\n{last}"), "");
     assert_ne!(without, solved);
-    folder.write("results/bob.json", without.as_bytes());
-    folder.write("results/cut.json", &solved.as_bytes()[..solved.len() / 2]);
-    folder.write("results/photo.jpg", b"\xff\xd8\xff\xe0");
-    // Something that never ends keeps nobody waiting.
+    dir.write("results/bob.json", without.as_bytes());
+    dir.write("results/cut.json", &solved.as_bytes()[..solved.len() / 2]);
+    dir.write("results/photo.jpg", b"\xff\xd8\xff\xe0");
+    // An endless loop must not block grading.
     let endless = solved.replace("etcdctl put /piyo hoge", "while true; do :; done");
-    folder.write("results/endless.json", endless.as_bytes());
+    dir.write("results/endless.json", endless.as_bytes());
 
-    let results = folder.0.join("results").display().to_string();
-    let lessons = folder.0.display().to_string();
+    let results = dir.0.join("results").display().to_string();
+    let lessons = dir.0.display().to_string();
     let table = etcdscope(&["grade", &results, "--lessons", &lessons, "--patience", "20"]);
     let rows: Vec<&str> = table.lines().collect();
     assert_eq!(rows.len(), 6, "{table}");

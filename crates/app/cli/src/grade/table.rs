@@ -1,5 +1,5 @@
-//! The table of grades: a learner a line, a goal a column. Names and reasons come from files that anybody may have
-//! written, so every cell is quoted for where it goes.
+//! Formats grades as a table with one row per result and one column per goal. Names and reasons come from
+//! untrusted files, so every cell is escaped.
 
 use lesson::grade::Grade;
 use serde::Serialize;
@@ -7,7 +7,7 @@ use std::fmt::Write;
 
 type Row = (String, Grade);
 
-const HEAD: [&str; 10] = [
+const HEADER: [&str; 10] = [
     "file",
     "learner",
     "lesson",
@@ -20,7 +20,7 @@ const HEAD: [&str; 10] = [
     "hints",
 ];
 
-/// The cells of a row before its goals.
+/// Returns the cells under `HEADER`.
 fn cells((file, g): &Row) -> [String; 10] {
     let goals = || g.steps.iter().flat_map(|s| &s.goals);
     let met = goals().filter(|m| **m).count();
@@ -46,7 +46,7 @@ fn cells((file, g): &Row) -> [String; 10] {
     ]
 }
 
-/// Every goal that some lesson of the table has: step and goal, from 1.
+/// Returns the 1-based (step, goal) pairs that occur in any row.
 fn columns(rows: &[Row]) -> Vec<(usize, usize)> {
     let of = |g: &Grade| {
         let goals = |(i, s): (usize, &lesson::result::Claim)| {
@@ -68,8 +68,8 @@ fn goal(g: &Grade, (step, goal): (usize, usize)) -> &'static str {
     }
 }
 
-/// As RFC 4180 has it. A cell that a spreadsheet would take for a formula gets a quote in front.
-fn quoted(cell: &str) -> String {
+/// Quotes a cell according to RFC 4180. A leading apostrophe prevents formula injection in spreadsheets.
+fn escape_csv(cell: &str) -> String {
     let formula = cell.starts_with(['=', '+', '-', '@', '\t', '\r']);
     let cell = if formula { format!("'{cell}") } else { cell.to_owned() };
     if cell.contains(['"', ',', '\n', '\r']) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
@@ -78,10 +78,10 @@ fn quoted(cell: &str) -> String {
 pub fn csv(rows: &[Row]) -> String {
     let columns = columns(rows);
     let titles = columns.iter().map(|(s, g)| format!("{s}.{g}"));
-    let mut lines = vec![HEAD.iter().map(|t| (*t).to_owned()).chain(titles).collect::<Vec<_>>().join(",")];
+    let mut lines = vec![HEADER.iter().map(|t| (*t).to_owned()).chain(titles).collect::<Vec<_>>().join(",")];
     for row in rows {
         let goals = columns.iter().map(|c| goal(&row.1, *c).to_owned());
-        lines.push(cells(row).iter().map(|c| quoted(c)).chain(goals).collect::<Vec<_>>().join(","));
+        lines.push(cells(row).iter().map(|c| escape_csv(c)).chain(goals).collect::<Vec<_>>().join(","));
     }
     lines.join("\r\n") + "\r\n"
 }
@@ -96,10 +96,10 @@ pub fn json(rows: &[Row]) -> String {
     }
     let lines: Vec<Line> =
         rows.iter().map(|(file, grade)| Line { file, done: grade.done(), grade }).collect();
-    serde_json::to_string_pretty(&lines).expect("plain data is always JSON") + "\n"
+    serde_json::to_string_pretty(&lines).expect("grades are serializable") + "\n"
 }
 
-fn escaped(text: &str) -> String {
+fn escape_html(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
@@ -128,15 +128,15 @@ pub fn html(rows: &[Row]) -> String {
         rows.iter().filter(|(_, g)| g.done()).count()
     );
     let titles = columns.iter().map(|(s, g)| format!("{s}.{g}"));
-    for title in HEAD.iter().map(|t| (*t).to_owned()).chain(titles) {
-        let _ = write!(out, "<th scope=\"col\">{title}"); // a String takes everything
+    for title in HEADER.iter().map(|t| (*t).to_owned()).chain(titles) {
+        let _ = write!(out, "<th scope=\"col\">{title}"); // writing to a String cannot fail
     }
     out.push_str("</thead>\n<tbody>\n");
     for row in rows {
         out.push_str("<tr>");
         let goals = columns.iter().map(|c| goal(&row.1, *c).to_owned());
         for cell in cells(row).into_iter().chain(goals) {
-            let _ = write!(out, "<td>{}", escaped(&cell));
+            let _ = write!(out, "<td>{}", escape_html(&cell));
         }
         out.push('\n');
     }
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_for_spreadsheets() {
+    fn csv_is_quoted_and_formula_safe() {
         let expected = "file,learner,lesson,verdict,reason,goals met,goals,right answers,questions,hints,1.1,1.2,2.1\r\n\
             a.json,\"'=1+1, \"\"a\"\"<b>\",revisions,not done,,1,3,1,1,1,met,not met,not met\r\n\
             b.json,,,refused,edited,,,,,,,,\r\n";
@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn a_table_for_browsers_has_no_marks_of_others() {
+    fn html_is_escaped() {
         let text = html(&rows());
         assert!(text.contains("<td>=1+1, &quot;a&quot;&lt;b&gt;<td>revisions<td>not done"), "{text}");
         assert!(json(&rows()).contains("\"refused\": \"edited\""));

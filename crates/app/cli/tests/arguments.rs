@@ -1,0 +1,25 @@
+//! The flags and exit codes of `etcdscope`, which scripts rely on.
+
+use std::process::Command;
+
+fn exit_code(args: &str) -> Option<i32> {
+    Command::new(env!("CARGO_BIN_EXE_etcdscope"))
+        .args(args.split_whitespace())
+        .output()
+        .unwrap()
+        .status
+        .code()
+}
+
+#[test]
+fn exit_codes() {
+    for args in ["", "help", "-h", "run --help", "run --world etcd --etcd-flags --max-txn-ops=7 -"] {
+        assert_eq!(exit_code(args), Some(0), "{args}");
+    }
+    for args in ["lesson check missing.yaml", "lesson solve missing.yaml"] {
+        assert_eq!(exit_code(args), Some(1), "{args}");
+    }
+    for args in ["typo", "run a b", "run --seed x", "run --members 2", "run missing", "lesson", "grade"] {
+        assert_eq!(exit_code(args), Some(2), "{args}");
+    }
+}
