@@ -1,10 +1,10 @@
-//! The module's `memcmp`. WebAssembly has no instruction for it, and the compiler's own goes byte by byte; keys, paths and names
-//! share long beginnings, so this one goes by words.
+//! A `memcmp` that compares eight bytes at a time. WebAssembly has no such instruction, and the compiler's
+//! bytewise version is slow on the long common prefixes of keys and paths.
 
-/// As C's: the sign says which of two ranges of `len` bytes is first.
+/// Compares two byte ranges like C's `memcmp`.
 ///
 /// # Safety
-/// Both ranges can be read.
+/// `a` and `b` must be valid for reads of `len` bytes.
 #[unsafe(no_mangle)]
 unsafe extern "C" fn memcmp(a: *const u8, b: *const u8, len: usize) -> i32 {
     let mut at = 0;

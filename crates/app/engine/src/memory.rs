@@ -1,107 +1,106 @@
-//! The module's allocator. Small blocks come from lists of freed ones of the same size, since a request takes and gives back
-//! thousands; everything else, and the runs they are cut from, from the standard library's own allocator. Memory grows by a megabyte
-//! at a time instead of a page: growing is slow in a browser, and makes its garbage collector look around.
+//! The module's allocator: size-class free lists in front of dlmalloc, because each request makes thousands
+//! of small allocations. Memory grows in 1 MiB steps, because growing is slow in browsers and triggers
+//! garbage collection.
 
 use dlmalloc::Dlmalloc;
 use std::alloc::{GlobalAlloc, Layout};
 use std::cell::UnsafeCell;
 use std::ptr;
 
-/// By how much the memory grows, bytes.
-const STEP: usize = 1 << 20;
-/// Sizes of small blocks are multiples of this, and so are their addresses.
+const GROWTH_STEP: usize = 1 << 20;
+/// Size granularity and alignment of small blocks, in bytes.
 const UNIT: usize = 8;
-/// The largest small block, bytes.
-const SMALL: usize = 512;
-/// How much is taken at once to be cut into small blocks, bytes.
-const RUN: usize = 1 << 14;
+/// Largest size served from the free lists, in bytes.
+const MAX_SMALL: usize = 512;
+/// Size of the chunks that small blocks are carved from, in bytes.
+const CHUNK_SIZE: usize = 1 << 14;
 
-/// A freed small block: where the next one of its size is.
-struct Free(*mut Free);
+/// A free-list node, stored in the freed block.
+struct FreeBlock(*mut FreeBlock);
 
 struct Heap {
     large: Dlmalloc,
-    /// Freed small blocks, by their size in units.
-    free: [*mut Free; SMALL / UNIT + 1],
-    /// What is left of the run that is being cut.
-    run: *mut u8,
-    left: usize,
+    /// Free-list heads, indexed by size in units.
+    free: [*mut FreeBlock; MAX_SMALL / UNIT + 1],
+    /// Start of the unused part of the current chunk.
+    chunk: *mut u8,
+    remaining: usize,
 }
 
-struct Memory(UnsafeCell<Heap>);
+struct Allocator(UnsafeCell<Heap>);
 
 // SAFETY: a wasm instance has one thread.
-unsafe impl Sync for Memory {}
+unsafe impl Sync for Allocator {}
 
 #[global_allocator]
-static MEMORY: Memory = Memory(UnsafeCell::new({
+static ALLOCATOR: Allocator = Allocator(UnsafeCell::new({
     let mut large = Dlmalloc::new();
-    assert!(large.set_granularity(STEP));
-    Heap { large, free: [ptr::null_mut(); SMALL / UNIT + 1], run: ptr::null_mut(), left: 0 }
+    assert!(large.set_granularity(GROWTH_STEP));
+    Heap { large, free: [ptr::null_mut(); MAX_SMALL / UNIT + 1], chunk: ptr::null_mut(), remaining: 0 }
 }));
 
-/// A small block's size in units; `None`: it is not small.
+/// Returns the size class in units, or `None` if the allocation goes to dlmalloc.
 #[inline]
 fn units(size: usize, align: usize) -> Option<usize> {
-    (size <= SMALL && align <= UNIT).then(|| size.div_ceil(UNIT))
+    (size <= MAX_SMALL && align <= UNIT).then(|| size.div_ceil(UNIT))
 }
 
 impl Heap {
     /// # Safety
-    /// As `GlobalAlloc::alloc`; `units` is in 1..=SMALL / UNIT.
+    /// As `GlobalAlloc::alloc`; `units` is in 1..=MAX_SMALL / UNIT.
     #[inline]
-    unsafe fn take(&mut self, units: usize) -> *mut u8 {
+    unsafe fn pop(&mut self, units: usize) -> *mut u8 {
         let first = self.free[units];
         if first.is_null() {
-            return unsafe { self.cut(units * UNIT) };
+            return unsafe { self.carve(units * UNIT) };
         }
-        // SAFETY: what is in the list was given back by `put`, and nobody has it.
+        // SAFETY: every block in the list was initialized by `push` and is unused.
         self.free[units] = unsafe { (*first).0 };
         first.cast()
     }
 
     /// # Safety
-    /// `block` came from `take` with the same `units`, and nobody uses it any more.
+    /// `block` must be an unused block of `units` units.
     #[inline]
-    unsafe fn put(&mut self, block: *mut u8, units: usize) {
-        let block: *mut Free = block.cast();
-        // SAFETY: a block has room for an address, and is aligned to a unit.
-        unsafe { block.write(Free(self.free[units])) };
+    unsafe fn push(&mut self, block: *mut u8, units: usize) {
+        let block: *mut FreeBlock = block.cast();
+        // SAFETY: a block is large enough and aligned for a pointer.
+        unsafe { block.write(FreeBlock(self.free[units])) };
         self.free[units] = block;
     }
 
-    /// A new small block. What is left of a run that is too short for it becomes a block of its own.
+    /// Carves a block from the current chunk. If the remainder is too small, frees it and starts a new chunk.
     #[cold]
-    unsafe fn cut(&mut self, size: usize) -> *mut u8 {
-        if self.left < size {
-            // SAFETY: a run's size and alignment are valid; its rest is `left` bytes, a multiple of the unit.
+    unsafe fn carve(&mut self, size: usize) -> *mut u8 {
+        if self.remaining < size {
+            // SAFETY: the chunk's layout is valid, and `remaining` is a multiple of `UNIT`.
             unsafe {
-                if self.left > 0 {
-                    self.put(self.run, self.left / UNIT);
+                if self.remaining > 0 {
+                    self.push(self.chunk, self.remaining / UNIT);
                 }
-                self.run = self.large.malloc(RUN, UNIT);
+                self.chunk = self.large.malloc(CHUNK_SIZE, UNIT);
             }
-            self.left = if self.run.is_null() { 0 } else { RUN };
-            if self.run.is_null() {
-                return self.run;
+            self.remaining = if self.chunk.is_null() { 0 } else { CHUNK_SIZE };
+            if self.chunk.is_null() {
+                return self.chunk;
             }
         }
-        let block = self.run;
+        let block = self.chunk;
         // SAFETY: `size` bytes are left.
-        self.run = unsafe { block.add(size) };
-        self.left -= size;
+        self.chunk = unsafe { block.add(size) };
+        self.remaining -= size;
         block
     }
 }
 
-// SAFETY: a block is small or not by its layout alone, so it goes back where it came from; no function here calls another of the
-// global allocator.
-unsafe impl GlobalAlloc for Memory {
+// SAFETY: the layout alone selects the free lists or dlmalloc, so a block returns to its source. No method
+// re-enters the allocator while it borrows the heap.
+unsafe impl GlobalAlloc for Allocator {
     #[inline]
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         let heap = unsafe { &mut *self.0.get() };
         match units(layout.size(), layout.align()) {
-            Some(units) => unsafe { heap.take(units) },
+            Some(units) => unsafe { heap.pop(units) },
             None => unsafe { heap.large.malloc(layout.size(), layout.align()) },
         }
     }
@@ -111,7 +110,7 @@ unsafe impl GlobalAlloc for Memory {
         let Some(units) = units(layout.size(), layout.align()) else {
             return unsafe { heap.large.calloc(layout.size(), layout.align()) };
         };
-        let block = unsafe { heap.take(units) };
+        let block = unsafe { heap.pop(units) };
         if !block.is_null() {
             unsafe { block.write_bytes(0, layout.size()) };
         }
@@ -122,7 +121,7 @@ unsafe impl GlobalAlloc for Memory {
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
         let heap = unsafe { &mut *self.0.get() };
         match units(layout.size(), layout.align()) {
-            Some(units) => unsafe { heap.put(block, units) },
+            Some(units) => unsafe { heap.push(block, units) },
             None => unsafe { heap.large.free(block, layout.size(), layout.align()) },
         }
     }

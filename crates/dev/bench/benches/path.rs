@@ -1,12 +1,12 @@
-//! Speed of the whole path natively, as `cargo xtask bench` prints it: `name<TAB>value<TAB>goal`.
+//! Native write-path benchmark. Prints `name<TAB>value<TAB>target` rows for `cargo xtask bench`.
 //!
-//! `cargo bench -p etcdscope-bench --bench path`; with `-- PODS`, the memory of that many too.
+//! `cargo bench -p etcdscope-bench -- PODS` also measures the memory used by that many Pods.
 
 use sim::Detail;
 use std::time::Instant;
-use workload::{CLIENTS, create, world}; // a benchmark measures wall time; it is no part of the engine
+use workload::{CLIENTS, create, world};
 
-/// Milliseconds of the wall clock.
+/// Returns the result of `work` and its wall time in milliseconds.
 #[allow(clippy::disallowed_methods)]
 fn time<T>(work: impl FnOnce() -> T) -> (T, f64) {
     let start = Instant::now();
@@ -14,7 +14,7 @@ fn time<T>(work: impl FnOnce() -> T) -> (T, f64) {
     (done, start.elapsed().as_secs_f64() * 1e3)
 }
 
-/// Resident memory of this process, MB (Linux).
+/// Returns the resident memory of this process in MB. Linux only.
 fn resident() -> Option<f64> {
     let pages: f64 = std::fs::read_to_string("/proc/self/statm").ok()?.split(' ').nth(1)?.parse().ok()?;
     Some(pages * 4096.0 / 1e6)

@@ -1,5 +1,6 @@
-//! The load that `cargo xtask bench` measures: clients that create Pods through the whole path, each as fast as it is answered.
-//! Clocks belong to the caller: `benches/path.rs` natively, `tests/e2e/bench.mjs` around this crate as a module.
+//! The benchmark workload: closed-loop clients that create Pods through the whole write path.
+//!
+//! The caller measures time: `benches/path.rs` natively, and `tests/e2e/bench-engine.mjs` in Chromium.
 
 #![warn(missing_docs)]
 
@@ -9,12 +10,12 @@ use session::World;
 use sim::Detail;
 use wire::http::Request;
 
-/// Clients that create at the same time.
+/// Number of concurrent clients in the throughput benchmark.
 pub const CLIENTS: u32 = 64;
 
-/// A cluster of three members that is ready for commands: with controllers and a node, or a bare API server.
+/// Starts a three-member cluster, either with controllers and a node or with only an API server.
 pub fn world(controllers: bool, detail: Detail) -> World {
-    // Without controllers no namespace has the ServiceAccount that Pods are given.
+    // Without controllers, nothing creates the default ServiceAccount.
     let flags = if controllers { "" } else { "--disable-admission-plugins=ServiceAccount" };
     let config = Config {
         controllers,
@@ -22,12 +23,12 @@ pub fn world(controllers: bool, detail: Detail) -> World {
         apiserver_flags: flags.to_owned(),
         ..Config::default()
     };
-    let world = World::start(config, None).expect("a plain configuration");
+    let world = World::start(config, None).expect("valid configuration");
     world.sim().trace().set_detail(detail);
     world
 }
 
-/// A Pod of about 1.5 KB once it is stored.
+/// Builds a create request for a Pod whose stored size is about 1.5 KB.
 fn pod(name: &str) -> Request {
     let note = "x".repeat(700);
     let body = format!(
@@ -38,7 +39,7 @@ fn pod(name: &str) -> Request {
         .with_body(body.into_bytes())
 }
 
-/// Creates `each` Pods by each client, one after another; `round` makes their names new.
+/// Runs `clients` concurrent clients that create `each` Pods in sequence. `round` keeps the names unique.
 pub fn create(w: &World, round: u32, clients: u32, each: u32) {
     let client = |c| {
         let process = w.sim().process(&format!("client-{c}"));
@@ -47,29 +48,30 @@ pub fn create(w: &World, round: u32, clients: u32, each: u32) {
             .with_certificate("CN=bench,O=system:masters");
         process.spawn(async move {
             for i in 0..each {
-                let answer = http.request(None, pod(&format!("p-{round}-{c}-{i}"))).await.expect("an answer");
-                assert_eq!(answer.status, 201, "{}", String::from_utf8_lossy(&answer.body));
+                let response =
+                    http.request(None, pod(&format!("p-{round}-{c}-{i}"))).await.expect("request failed");
+                assert_eq!(response.status, 201, "{}", String::from_utf8_lossy(&response.body));
             }
         })
     };
     let tasks: Vec<_> = (0..clients).map(client).collect();
     w.sim().block_on(async move {
         for t in tasks {
-            t.await.expect("no client ends early");
+            t.await.expect("client was cancelled");
         }
     });
 }
 
-/// The module's functions: a world is kept between calls, so that the caller may look at its clock.
+/// The wasm exports. The cluster persists between calls, so that JavaScript can time each call.
 #[cfg(target_arch = "wasm32")]
 mod module {
     use super::*;
-    use engine as _; // its allocator
+    use engine as _; // links the engine's allocator
     use std::cell::RefCell;
 
     thread_local!(static WORLD: RefCell<Option<World>> = const { RefCell::new(None) });
 
-    /// [`super::world`] with everything traced, or summaries only.
+    /// Starts a cluster with full or summary traces.
     #[unsafe(no_mangle)]
     extern "C" fn world(controllers: bool, summary: bool) {
         let detail = if summary { Detail::Summary } else { Detail::Full };
@@ -77,9 +79,10 @@ mod module {
         WORLD.set(Some(super::world(controllers, detail)));
     }
 
-    /// [`super::create`] in that world.
+    /// Calls [`super::create`] on the current cluster.
     #[unsafe(no_mangle)]
     extern "C" fn create(round: u32, clients: u32, each: u32) {
-        WORLD.with_borrow(|w| super::create(w.as_ref().expect("a world"), round, clients, each));
+        WORLD
+            .with_borrow(|w| super::create(w.as_ref().expect("no cluster is running"), round, clients, each));
     }
 }
