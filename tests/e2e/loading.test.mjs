@@ -46,12 +46,16 @@ test("a compressed download shows its progress, happens once, and is available o
 
 test("an action taken during the download runs when the engine has started", async (t) => {
   const { page, nextResponse } = await visit(t);
+  await page.locator(".cm-content").fill("# saved early");
+  await page.click('[data-do="save"]');
   await page.click('.rail [data-panel="world"]');
   await page.click('[data-do="export"]');
   const download = page.waitForEvent("download");
   // Some hosts do not know the media type of wasm.
   (await nextResponse()).writeHead(200, { "Content-Type": "application/octet-stream" }).end(engine);
   await download;
+  await enter(page, 1, "cat dnsutils.yaml");
+  await terminal(page, 1, /# saved early/);
 });
 
 const FAILURES = [

@@ -31,6 +31,8 @@ const VIEW = 1; // first byte of `Command::View`
 const FOLLOW = 3; // second byte of `View::Follow`
 // Second byte of `Input::TermLine`, followed by the terminal, length and text. Lower values open or resize a terminal.
 const LINE = 2;
+// Second byte of `Input::WriteFile`, the first input that is not addressed to a terminal.
+const WRITE_FILE = 6;
 const PAUSE = new Uint8Array([2, 0]);
 
 // Messages that wait until the first cluster has started.
@@ -613,7 +615,9 @@ onmessage = async (m: MessageEvent) => {
     text?: string;
   };
   const bytes = new Uint8Array(buffer ?? new ArrayBuffer(0));
-  if (NEEDS_CLUSTER.includes(kind)) await booted;
+  // Other early commands are dropped: the page opens its terminals and subscribes again when the cluster starts.
+  const earlyInput = !engine && kind === "command" && bytes[0] === INPUT && bytes[1] >= WRITE_FILE;
+  if (earlyInput || NEEDS_CLUSTER.includes(kind)) await booted;
   switch (kind) {
     case "boot":
       bootBytes = bytes;

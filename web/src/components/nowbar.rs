@@ -230,6 +230,7 @@ pub fn button(t: T, s: &Session, script: bool) -> (String, &'static str) {
         Primary::Unserved => (t.s("do.apply").into(), ""),
         Primary::Apply => (t.s(if script { "do.run" } else { "do.apply" }).into(), "Ctrl ⏎"),
         Primary::Busy => (t.s("do.busy").into(), ""),
+        Primary::Loading if s.download_error.is_some() => (t.s("do.unavailable").into(), ""),
         Primary::Loading => (t.s(if s.restoring { "do.restoring" } else { "do.loading" }).into(), ""),
     }
 }
