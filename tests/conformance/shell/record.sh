@@ -1,5 +1,5 @@
 #!/bin/bash
-# Records crates/terminal/shell/tests/golden/*.txt: reruns each case and stores what bash and the tools of this
+# Records crates/terminal/coreutils/tests/golden/*.txt: reruns each case and stores what bash and the tools of this
 # machine print. Every case runs in an empty folder with an empty input.
 #
 #   $ script          a case; further lines of the script begin with "> "

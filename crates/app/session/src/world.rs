@@ -75,9 +75,9 @@ pub fn run_script(
 
 /// Every command of a terminal.
 fn commands() -> Commands {
-    let mut c = shell::tools::commands();
-    shell::etcdctl::register(&mut c);
-    shell::kubectl::register(&mut c);
+    let mut c = coreutils::commands();
+    etcdctl::register(&mut c);
+    kubectl::register(&mut c);
     // The alias that every Kubernetes tutorial begins with.
     if let Some(f) = c.get("kubectl").copied() {
         c.insert("k", f);

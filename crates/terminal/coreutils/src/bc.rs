@@ -1,12 +1,8 @@
 //! `bc`: sums that the shell's own arithmetic cannot do, with decimals (`scale=2; 1/3`).
 
-use super::{command, open_or_complain};
-use crate::{Cmd, Commands, Ran};
+use crate::open_or_complain;
+use shell::{Cmd, CommandResult};
 use std::collections::BTreeMap;
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("bc", command!(bc));
-}
 
 /// A decimal number: `digits` / 10^`scale`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -213,7 +209,7 @@ fn statement(text: &str, vars: &mut BTreeMap<String, Number>) -> Result<Option<N
     if bc.at == text.len() { Ok(Some(value)) } else { Err(Wrong::Syntax) }
 }
 
-async fn bc(cmd: Cmd) -> Ran {
+pub(crate) async fn bc(cmd: Cmd) -> CommandResult {
     let mut vars = BTreeMap::new();
     if cmd.args.iter().any(|a| a == "-l" || a == "--mathlib") {
         vars.insert("scale".to_owned(), Number { digits: 20, scale: 0 });

@@ -1,18 +1,13 @@
 //! `dd`, `truncate`: files of so many bytes.
 
-use super::opts::{Opt, OptError, opts};
-use super::{command, open};
-use crate::{Cmd, Commands, Ran};
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("dd", command!(dd));
-    c.insert("truncate", command!(truncate));
-}
+use crate::getopt::OptError;
+use crate::open;
+use shell::{Cmd, CommandResult};
 
 /// The most that one `dd` makes.
-const LIMIT: u64 = 256 << 20;
+pub(crate) const LIMIT: u64 = 256 << 20;
 
-async fn dd(cmd: Cmd) -> Ran {
+pub(crate) async fn dd(cmd: Cmd) -> CommandResult {
     let (mut from, mut to) = ("-".to_owned(), None);
     let (mut bs, mut count, mut skip, mut seek) = (512u64, None, 0u64, 0u64);
     let (mut quiet, mut keep) = (false, false);
@@ -138,49 +133,6 @@ async fn dd(cmd: Cmd) -> Ran {
         // Copying takes no time in this world; the real dd prints what it took.
         let plural = if total == 1 { "byte" } else { "bytes" };
         cmd.err(format!("{full}+{part} records in\n{full}+{part} records out\n{total} {plural}{human} copied, 0 s, Infinity B/s\n")).await?;
-    }
-    Ok(0)
-}
-
-async fn truncate(cmd: Cmd) -> Ran {
-    let o = opts!(cmd, &[Opt::value('s', "size"), Opt::flag('c', "no-create")], 1);
-    let Some(size) = o.get('s') else {
-        return OptError("you must specify either ‘--size’ or ‘--reference’".into()).tell(&cmd, 1).await;
-    };
-    let change = size.chars().next().filter(|c| "+-<>/%".contains(*c));
-    let digits =
-        size.trim_start_matches(|c| Some(c) == change).trim_end_matches(|c: char| c.is_ascii_alphabetic());
-    let scale: u64 = match size.chars().last() {
-        Some('K') => 1024,
-        Some('M') => 1 << 20,
-        Some('G') => 1 << 30,
-        _ => 1,
-    };
-    let Some(n) = digits.parse::<u64>().ok().and_then(|n| n.checked_mul(scale)).filter(|n| *n <= LIMIT)
-    else {
-        return cmd.fail(1, &format!("Invalid number: ‘{size}’")).await;
-    };
-    for f in &o.operands {
-        let path = cmd.path(f);
-        let old = cmd.fs().read(&path);
-        if old.is_err() && o.has('c') {
-            continue;
-        }
-        let mut data = old.unwrap_or_default().to_vec();
-        let (has, n) = (data.len(), n as usize);
-        let len = match change {
-            Some('+') => has + n,
-            Some('-') => has.saturating_sub(n),
-            Some('<') => has.min(n),
-            Some('>') => has.max(n),
-            Some('/') => has - has % n.max(1),
-            Some('%') => has.next_multiple_of(n.max(1)),
-            _ => n,
-        };
-        data.resize(len, 0);
-        if let Err(e) = cmd.fs().write(&path, &data) {
-            return cmd.fail(1, &format!("cannot open '{f}' for writing: {e}")).await;
-        }
     }
     Ok(0)
 }

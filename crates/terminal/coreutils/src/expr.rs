@@ -1,12 +1,7 @@
 //! `expr`: integers, texts and comparisons from words.
 
-use super::command;
-use crate::regexp::{self, Syntax};
-use crate::{Cmd, Commands, Ran};
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("expr", command!(expr));
-}
+use shell::regexp::{self, Syntax};
+use shell::{Cmd, CommandResult};
 
 struct Words<'a> {
     all: &'a [String],
@@ -156,7 +151,7 @@ fn matched(text: &str, pattern: &str) -> R {
     Ok(len.unwrap_or(0).to_string())
 }
 
-async fn expr(cmd: Cmd) -> Ran {
+pub(crate) async fn expr(cmd: Cmd) -> CommandResult {
     let mut w = Words { all: &cmd.args, at: 0, depth: 0 };
     let v = match w.level(0) {
         Ok(_) if w.at < w.all.len() => Err(format!("syntax error: unexpected argument ‘{}’", w.all[w.at])),

@@ -1,12 +1,8 @@
 //! `find`: files by their names, sizes and ages, and what is done with them.
 
-use super::{command, complain};
-use crate::pattern::{self, Char};
-use crate::{Cmd, Commands, Exit, Io, Ran};
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("find", command!(find));
-}
+use crate::complain;
+use shell::pattern::{self, Char};
+use shell::{Cmd, CommandResult, Exit, Io};
 
 /// One test or action of `find`.
 enum Test {
@@ -30,7 +26,7 @@ fn glob(text: &str) -> Vec<Char> {
     text.chars().map(|c| (c, false)).collect()
 }
 
-async fn find(cmd: Cmd) -> Ran {
+pub(crate) async fn find(cmd: Cmd) -> CommandResult {
     let at =
         cmd.args.iter().position(|a| a.starts_with('-') || a == "!" || a == "(").unwrap_or(cmd.args.len());
     let mut roots = cmd.args[..at].to_vec();

@@ -1,6 +1,6 @@
 //! Command-line options as GNU's `getopt_long` reads them: clusters, attached values, abbreviated long names, `--`.
 
-use crate::{Cmd, Ran};
+use shell::{Cmd, CommandResult};
 
 /// Whether an option takes a value.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub(crate) struct OptError(pub String);
 
 impl OptError {
     /// Writes the message and the hint; ends with `status`.
-    pub async fn tell(&self, cmd: &Cmd, status: i32) -> Ran {
+    pub async fn tell(&self, cmd: &Cmd, status: i32) -> CommandResult {
         cmd.err(format!("{0}: {1}\nTry '{0} --help' for more information.\n", cmd.name, self.0)).await?;
         Ok(status)
     }
@@ -166,7 +166,7 @@ impl Opts {
 /// Reads the options of a command, or ends it with the status GNU's program has then.
 macro_rules! opts {
     ($cmd:expr, $known:expr, $status:expr) => {
-        match $crate::tools::opts::Opts::parse(&$cmd.args, $known) {
+        match $crate::getopt::Opts::parse(&$cmd.args, $known) {
             Ok(opts) => opts,
             Err(error) => return error.tell(&$cmd, $status).await,
         }

@@ -1,17 +1,11 @@
 //! `grep`, `egrep`, `fgrep`.
 
-use super::opts::{Opt, Opts};
-use super::{command, complain, open};
-use crate::regexp::{self, Flags, Syntax};
-use crate::{Cmd, Commands, Exit, Fs, Input, Ran};
+use crate::getopt::{Opt, Opts};
+use crate::{complain, open};
 use regex::bytes::Regex;
+use shell::regexp::{self, Flags, Syntax};
+use shell::{Cmd, CommandResult, Exit, Fs, Input};
 use std::collections::VecDeque;
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("grep", command!(grep));
-    c.insert("egrep", command!(grep));
-    c.insert("fgrep", command!(grep));
-}
 
 const OPTIONS: &[Opt] = &[
     Opt::flag('i', "ignore-case"),
@@ -342,7 +336,7 @@ fn plain_letters(pattern: &str) -> String {
     out
 }
 
-async fn grep(mut cmd: Cmd) -> Ran {
+pub(crate) async fn grep(mut cmd: Cmd) -> CommandResult {
     let mut o = match Opts::parse(&old_context(&cmd.args), OPTIONS) {
         Ok(o) => o,
         Err(error) => {
@@ -429,8 +423,8 @@ async fn grep(mut cmd: Cmd) -> Ran {
             let name = f.rsplit('/').next().unwrap_or(f);
             let text: Vec<char> = name.chars().collect();
             let matches = |p: &str| {
-                let chars: Vec<crate::pattern::Char> = p.chars().map(|c| (c, false)).collect();
-                crate::pattern::matches(&chars, &text)
+                let chars: Vec<shell::pattern::Char> = p.chars().map(|c| (c, false)).collect();
+                shell::pattern::matches(&chars, &text)
             };
             o.given.iter().filter(|g| g.1 == "include").all(|g| matches(&g.2))
                 && !o.given.iter().any(|g| g.1 == "exclude" && matches(&g.2))

@@ -1,116 +1,194 @@
 //! The tools people pipe things through, with GNU's flags and messages for what is commonly used.
 
-mod archive;
 mod awk;
+mod base64;
+mod basename;
 mod bc;
-mod bytes_tools;
-pub(crate) mod cformat;
-mod clock;
-mod columns;
-pub(crate) mod curl;
-mod curlrc;
+mod binary;
+mod cat;
+mod checksum;
+mod chmod;
+mod column;
+mod comm;
+mod cp;
+pub mod curl;
 mod cut;
-pub(crate) mod date;
+mod date;
 mod dd;
 mod diff;
-mod digest;
+mod dirname;
+mod du;
+mod env;
+mod envsubst;
+mod expand;
 mod expr;
-mod files;
 mod find;
+mod fold;
+mod getopt;
 mod grep;
+mod gzip;
+mod head;
+mod help;
+mod join;
 mod jq;
+mod less;
+mod lines;
+mod ln;
 mod ls;
-mod machine;
-pub(crate) mod openssl;
-pub(crate) mod opts;
-mod places;
-mod print;
+mod mkdir;
+mod mktemp;
+mod mv;
+mod nl;
+pub mod openssl;
+mod paste;
+mod pgrep;
+mod ps;
 mod python;
-mod run;
+mod realpath;
+mod rev;
+mod rm;
+mod rmdir;
 mod sed;
+mod seq;
+mod sh;
+mod shuf;
+mod sleep;
 mod sort;
 mod split;
-mod text;
+mod stat;
+mod sudo;
+mod system_info;
+mod tac;
+mod tail;
+mod tar;
+mod tee;
+#[cfg(test)]
+mod tests;
+mod timeout;
+mod touch;
+mod tr;
+mod truncate;
+mod uniq;
+mod vi;
+mod watch;
+mod wc;
 mod wget;
-mod when;
-mod words;
-mod zone;
+mod which;
+mod xargs;
+mod yes;
 
-use crate::{Cmd, Commands, Exit, FsError, Input, Ran};
-pub(crate) use print::{echo, escapes, printf, timed};
+use help::{clear, help};
+use shell::{Cmd, CommandResult, Commands, Exit, FsError, Input, command};
 
-/// Wraps an async function as a [`crate::CommandFn`].
-macro_rules! command {
-    ($f:path) => {
-        |cmd| Box::pin($f(cmd))
-    };
-}
-pub(crate) use command;
-
-/// Every tool.
+/// Returns all tools by name.
 pub fn commands() -> Commands {
     let mut c = Commands::new();
-    for register in [
-        words::register,
-        archive::register,
-        text::register,
-        grep::register,
-        awk::register,
-        bc::register,
-        wget::register,
-        bytes_tools::register,
-        columns::register,
-        diff::register,
-        expr::register,
-        print::register,
-        python::register,
-        machine::register,
-        places::register,
-        clock::register,
-        curl::register,
-        date::register,
-        dd::register,
-        digest::register,
-        files::register,
-        find::register,
-        jq::register,
-        ls::register,
-        openssl::register,
-        run::register,
-        sed::register,
-        sort::register,
-        split::register,
-        cut::register,
-    ] {
-        register(&mut c);
-    }
-    c.insert("help", command!(help));
+    c.insert("awk", command!(awk::awk));
+    c.insert("base64", command!(base64::base64));
+    c.insert("basename", command!(basename::basename));
+    c.insert("bash", command!(sh::sh));
+    c.insert("bc", command!(bc::bc));
+    c.insert("cat", command!(cat::cat));
+    c.insert("chmod", command!(chmod::chmod));
     c.insert("clear", command!(clear));
+    c.insert("cmp", command!(binary::cmp::cmp));
+    c.insert("column", command!(column::column));
+    c.insert("comm", command!(comm::comm));
+    c.insert("cp", command!(cp::cp));
+    c.insert("curl", command!(curl::curl));
+    c.insert("cut", command!(cut::cut));
+    c.insert("dash", command!(sh::sh));
+    c.insert("date", command!(date::date));
+    c.insert("dd", command!(dd::dd));
+    c.insert("diff", command!(diff::diff));
+    c.insert("dirname", command!(dirname::dirname));
+    c.insert("du", command!(du::du));
+    c.insert("egrep", command!(grep::grep));
+    c.insert("env", command!(env::env));
+    c.insert("envsubst", command!(envsubst::envsubst));
+    c.insert("expand", command!(expand::expand));
+    c.insert("expr", command!(expr::expr));
+    c.insert("fgrep", command!(grep::grep));
+    c.insert("find", command!(find::find));
+    c.insert("fold", command!(fold::fold));
+    c.insert("gawk", command!(awk::awk));
+    c.insert("grep", command!(grep::grep));
+    c.insert("gunzip", command!(gzip::gzip));
+    c.insert("gzip", command!(gzip::gzip));
+    c.insert("hd", command!(binary::hexdump::hexdump));
+    c.insert("head", command!(head::head));
+    c.insert("help", command!(help));
+    c.insert("hexdump", command!(binary::hexdump::hexdump));
+    c.insert("hostname", command!(system_info::hostname));
+    c.insert("id", command!(system_info::id));
+    c.insert("join", command!(join::join));
+    c.insert("jq", command!(jq::jq));
+    c.insert("killall", command!(pgrep::by_name));
+    c.insert("less", command!(less::less));
+    c.insert("ln", command!(ln::ln));
+    c.insert("ls", command!(ls::ls));
+    c.insert("mawk", command!(awk::awk));
+    c.insert("md5sum", command!(checksum::sum));
+    c.insert("mkdir", command!(mkdir::mkdir));
+    c.insert("mktemp", command!(mktemp::mktemp));
+    c.insert("more", command!(less::less));
+    c.insert("mv", command!(mv::mv));
+    c.insert("nano", command!(vi::editor));
+    c.insert("nl", command!(nl::nl));
+    c.insert("nohup", command!(sudo::sudo));
+    c.insert("nproc", command!(system_info::nproc));
+    c.insert("od", command!(binary::od::od));
+    c.insert("openssl", command!(openssl::openssl));
+    c.insert("paste", command!(paste::paste));
+    c.insert("pgrep", command!(pgrep::by_name));
+    c.insert("pkill", command!(pgrep::by_name));
+    c.insert("printenv", command!(env::env));
+    c.insert("ps", command!(ps::ps));
+    c.insert("python", command!(python::python));
+    c.insert("python3", command!(python::python));
+    c.insert("readlink", command!(realpath::realpath));
+    c.insert("realpath", command!(realpath::realpath));
+    c.insert("rev", command!(rev::rev));
+    c.insert("rm", command!(rm::rm));
+    c.insert("rmdir", command!(rmdir::rmdir));
+    c.insert("sed", command!(sed::sed));
+    c.insert("seq", command!(seq::seq));
+    c.insert("sh", command!(sh::sh));
+    c.insert("sha1sum", command!(checksum::sum));
+    c.insert("sha256sum", command!(checksum::sum));
+    c.insert("sha512sum", command!(checksum::sum));
+    c.insert("shuf", command!(shuf::shuf));
+    c.insert("sleep", command!(sleep::sleep));
+    c.insert("sort", command!(sort::sort));
+    c.insert("split", command!(split::split));
+    c.insert("stat", command!(stat::stat));
+    c.insert("strings", command!(binary::strings::strings));
+    c.insert("sudo", command!(sudo::sudo));
+    c.insert("sync", command!(system_info::nothing));
+    c.insert("tac", command!(tac::tac));
+    c.insert("tail", command!(tail::tail));
+    c.insert("tar", command!(tar::tar));
+    c.insert("tee", command!(tee::tee));
+    c.insert("timeout", command!(timeout::timeout));
+    c.insert("touch", command!(touch::touch));
+    c.insert("tr", command!(tr::tr));
+    c.insert("truncate", command!(truncate::truncate));
+    c.insert("tty", command!(system_info::tty));
+    c.insert("uname", command!(system_info::uname));
+    c.insert("uniq", command!(uniq::uniq));
+    c.insert("uptime", command!(system_info::uptime));
+    c.insert("vi", command!(vi::editor));
+    c.insert("vim", command!(vi::editor));
+    c.insert("watch", command!(watch::watch));
+    c.insert("wc", command!(wc::wc));
+    c.insert("wget", command!(wget::wget));
+    c.insert("which", command!(which::which));
+    c.insert("whoami", command!(system_info::whoami));
+    c.insert("xargs", command!(xargs::xargs));
+    c.insert("xxd", command!(binary::xxd::xxd));
+    c.insert("yes", command!(yes::yes));
+    c.insert("zcat", command!(gzip::gzip));
     c
-}
-
-async fn help(cmd: Cmd) -> Ran {
-    let names: Vec<&str> = cmd.shell.world.commands.keys().copied().chain(crate::builtins::NAMES).collect();
-    let mut names: Vec<&str> =
-        names.into_iter().filter(|n| n.starts_with(|c: char| c.is_ascii_alphabetic())).collect();
-    names.sort_unstable();
-    names.dedup();
-    let mut line = String::new();
-    for n in names {
-        if line.len() + n.len() > 76 {
-            cmd.io.stdout.line(line.trim_end()).await?;
-            line.clear();
-        }
-        line += n;
-        line.push(' ');
-    }
-    cmd.io.stdout.line(line.trim_end()).await?;
-    Ok(0)
-}
-
-async fn clear(cmd: Cmd) -> Ran {
-    cmd.host().clear();
-    Ok(0)
 }
 
 /// Flags of one letter, some with a value, in GNU's manner: `-abc`, `-n 3`, `-n3`, `--`, operands anywhere.
@@ -128,10 +206,10 @@ impl Options {
         flags: &str,
         with_value: &str,
         long: &[(&str, char)],
-    ) -> Result<Options, Ran> {
+    ) -> Result<Options, CommandResult> {
         let mut o = Options { set: Vec::new(), operands: Vec::new() };
         let mut it = cmd.args.iter();
-        let fail = async |text: String, hint: bool| -> Ran {
+        let fail = async |text: String, hint: bool| -> CommandResult {
             cmd.err(format!("{}: {text}\n", cmd.name)).await?;
             if hint {
                 cmd.err(format!("Try '{} --help' for more information.\n", cmd.name)).await?;
@@ -198,7 +276,7 @@ impl Options {
 /// `match Options::parse` that ends the command when it failed.
 macro_rules! options {
     ($cmd:expr, $flags:expr, $values:expr, $long:expr) => {
-        match $crate::tools::Options::parse(&$cmd, $flags, $values, $long).await {
+        match $crate::Options::parse(&$cmd, $flags, $values, $long).await {
             Ok(o) => o,
             Err(r) => return r,
         }

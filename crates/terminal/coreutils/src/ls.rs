@@ -1,13 +1,9 @@
 //! `ls`.
 
-use super::date::{self, MONTHS};
-use super::opts::{Opt, opts};
-use super::{command, complain};
-use crate::{Cmd, Commands, Exit, Fs, Ran, Stat};
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("ls", command!(ls));
-}
+use crate::complain;
+use crate::getopt::{Opt, opts};
+use shell::strftime::{self, MONTHS};
+use shell::{Cmd, CommandResult, Exit, Fs, Stat};
 
 const OPTIONS: &[Opt] = &[
     Opt::flag('l', "long"),
@@ -103,12 +99,12 @@ impl Look {
 
     fn time(&self, mtime: i64) -> String {
         if self.full_time {
-            return date::format("%Y-%m-%d %H:%M:%S.%N %z", mtime, 0);
+            return strftime::format("%Y-%m-%d %H:%M:%S.%N %z", mtime, 0);
         }
         if self.iso {
-            return date::format("%Y-%m-%d %H:%M", mtime, 0);
+            return strftime::format("%Y-%m-%d %H:%M", mtime, 0);
         }
-        let c = date::civil(mtime, 0);
+        let c = strftime::civil(mtime, 0);
         let month = &MONTHS[(c.month - 1) as usize][..3];
         // half a Gregorian year
         let recent = self.now - mtime < 15_778_476 * 1_000_000_000 && mtime <= self.now;
@@ -214,7 +210,7 @@ async fn show_dir(cmd: &Cmd, look: &Look, shown: &str, top: bool, recursive: boo
     Ok(())
 }
 
-async fn ls(cmd: Cmd) -> Ran {
+pub(crate) async fn ls(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, OPTIONS, 2);
     let look = Look {
         long: o.has('l') || o.has('n') || o.has('g') || o.has('o') || o.has_long("full-time"),

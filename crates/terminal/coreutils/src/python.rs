@@ -1,12 +1,7 @@
 //! `python3 -m json.tool`, which many pipe answers through. No other Python is modelled.
 
-use super::{command, options};
-use crate::{Cmd, Commands, Ran};
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("python", command!(python));
-    c.insert("python3", command!(python));
-}
+use crate::options;
+use shell::{Cmd, CommandResult};
 
 /// JSON as it was written, keys in their order.
 enum Value {
@@ -300,7 +295,7 @@ impl Writer {
     }
 }
 
-async fn python(mut cmd: Cmd) -> Ran {
+pub(crate) async fn python(mut cmd: Cmd) -> CommandResult {
     if cmd.args.len() < 2 || cmd.args[0] != "-m" || cmd.args[1] != "json.tool" {
         cmd.err("not modelled here: python (only python3 -m json.tool)\n").await?;
         return Ok(1);

@@ -1,13 +1,9 @@
 //! `split`: the pieces of a file, in files of their own.
 
-use super::opts::{Opt, opts};
-use super::text::count;
-use super::{command, complain, open_or_complain};
-use crate::{Cmd, Commands, Exit, Ran};
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("split", command!(split));
-}
+use crate::getopt::{Opt, opts};
+use crate::head::count;
+use crate::{complain, open_or_complain};
+use shell::{Cmd, CommandResult, Exit};
 
 const OPTIONS: &[Opt] = &[
     Opt::value('l', "lines"),
@@ -75,7 +71,7 @@ async fn write(cmd: &Cmd, names: &mut Names, verbose: bool, piece: &[u8]) -> Res
     Ok(true)
 }
 
-async fn split(mut cmd: Cmd) -> Ran {
+pub(crate) async fn split(mut cmd: Cmd) -> CommandResult {
     for a in &mut cmd.args {
         // `-5` is `-l 5`.
         if let Some(d) =

@@ -1,96 +1,12 @@
 //! `gzip` and its relatives, `tar`.
 
-use super::files::base;
-use super::opts::{Opt, Opts, opts};
-use super::{command, complain, date};
-use crate::{Cmd, Commands, Exit, Fs, Ran};
-use flate2::Compression;
-use flate2::read::{GzDecoder, MultiGzDecoder};
-use flate2::write::GzEncoder;
+use crate::complain;
+use crate::cp::base;
+use crate::getopt::{Opt, Opts, opts};
+use crate::gzip::{pack, unpack};
+use flate2::read::GzDecoder;
+use shell::{Cmd, CommandResult, Exit, Fs, strftime};
 use std::io::{Read, Write};
-
-pub(super) fn register(c: &mut Commands) {
-    for name in ["gzip", "gunzip", "zcat"] {
-        c.insert(name, command!(gzip));
-    }
-    c.insert("tar", command!(tar));
-}
-
-fn pack(data: &[u8]) -> Vec<u8> {
-    let mut to = GzEncoder::new(Vec::new(), Compression::default());
-    let _ = to.write_all(data); // a vector takes everything
-    to.finish().unwrap_or_default()
-}
-
-/// `None`: not in gzip format.
-fn unpack(data: &[u8]) -> Option<Vec<u8>> {
-    let mut out = Vec::new();
-    MultiGzDecoder::new(data).read_to_end(&mut out).ok()?;
-    Some(out)
-}
-
-const GZIP: &[Opt] = &[
-    Opt::flag('d', "decompress"),
-    Opt::flag('c', "stdout"),
-    Opt::flag('k', "keep"),
-    Opt::flag('f', "force"),
-    Opt::flag('t', "test"),
-    Opt::flag('n', "no-name"),
-    Opt::flag('q', "quiet"),
-    Opt::flag('1', "fast"),
-    Opt::flag('6', ""),
-    Opt::flag('9', "best"),
-];
-
-async fn gzip(cmd: Cmd) -> Ran {
-    let o = opts!(cmd, GZIP, 1);
-    let open = o.has('d') || o.has('t') || cmd.name != "gzip";
-    let (out, mut status) = (o.has('c') || cmd.name == "zcat", 0);
-    for file in o.files() {
-        let path = cmd.path(&file);
-        let problem = match cmd.read_file(&file).await {
-            _ if cmd.fs().is_dir(&path) => format!("{file} is a directory -- ignored"),
-            Err(error) => error,
-            Ok(data) => {
-                let Some(made) = (if open { unpack(&data) } else { Some(pack(&data)) }) else {
-                    let name = if file == "-" { "stdin" } else { &file };
-                    cmd.err(format!("\ngzip: {name}: not in gzip format\n")).await?;
-                    status = 1;
-                    continue;
-                };
-                if o.has('t') {
-                    continue;
-                }
-                if out || file == "-" {
-                    cmd.out(made).await?;
-                    continue;
-                }
-                let name = if open {
-                    file.strip_suffix(".gz").map(str::to_owned)
-                } else {
-                    Some(file.clone() + ".gz")
-                };
-                match name {
-                    None => format!("{file}: unknown suffix -- ignored"),
-                    Some(name) if cmd.fs().stat(&cmd.path(&name)).is_ok() && !o.has('f') => {
-                        format!("{name} already exists;\tnot overwritten")
-                    }
-                    Some(name) => match cmd.fs().write(&cmd.path(&name), &made) {
-                        Err(error) => format!("{name}: {error}"),
-                        Ok(()) if o.has('k') => continue,
-                        Ok(()) => match cmd.fs().remove(&path) {
-                            Ok(()) => continue,
-                            Err(error) => format!("{file}: {error}"),
-                        },
-                    },
-                }
-            }
-        };
-        cmd.err(format!("gzip: {problem}\n")).await?;
-        status = if problem.ends_with("ignored") || problem.ends_with("overwritten") { 2 } else { 1 };
-    }
-    Ok(status)
-}
 
 const TAR: &[Opt] = &[
     Opt::flag('c', "create"),
@@ -120,7 +36,7 @@ fn tar_options(args: &[String]) -> Vec<String> {
     out
 }
 
-async fn tar(mut cmd: Cmd) -> Ran {
+pub(crate) async fn tar(mut cmd: Cmd) -> CommandResult {
     cmd.args = tar_options(&cmd.args);
     let o = opts!(cmd, TAR, 64);
     let folder = o.get('C').map_or(cmd.cwd.clone(), |d| cmd.path(d));
@@ -147,12 +63,12 @@ async fn tar(mut cmd: Cmd) -> Ran {
     }
 }
 
-async fn fatal(cmd: &Cmd) -> Ran {
+async fn fatal(cmd: &Cmd) -> CommandResult {
     complain(cmd, "Error is not recoverable: exiting now").await?;
     Ok(2)
 }
 
-async fn failed(cmd: &Cmd) -> Ran {
+async fn failed(cmd: &Cmd) -> CommandResult {
     complain(cmd, "Exiting with failure status due to previous errors").await?;
     Ok(2)
 }
@@ -163,7 +79,7 @@ fn within(name: &str, what: &str) -> bool {
     name.strip_prefix(what).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-async fn create(cmd: &Cmd, o: &Opts, folder: &str) -> Ran {
+async fn create(cmd: &Cmd, o: &Opts, folder: &str) -> CommandResult {
     if o.operands.is_empty() {
         complain(cmd, "Cowardly refusing to create an empty archive").await?;
         cmd.err("Try 'tar --help' or 'tar --usage' for more information.\n").await?;
@@ -182,7 +98,7 @@ async fn create(cmd: &Cmd, o: &Opts, folder: &str) -> Ran {
                 let pattern: Vec<(char, bool)> = g.2.chars().map(|c| (c, false)).collect();
                 [name.as_str(), base(&name)]
                     .iter()
-                    .any(|n| crate::pattern::matches(&pattern, &n.chars().collect::<Vec<char>>()))
+                    .any(|n| shell::pattern::matches(&pattern, &n.chars().collect::<Vec<char>>()))
             });
             if excluded {
                 continue;
@@ -231,7 +147,7 @@ async fn create(cmd: &Cmd, o: &Opts, folder: &str) -> Ran {
     if missing { failed(cmd).await } else { Ok(0) }
 }
 
-async fn read(cmd: &Cmd, o: &Opts, folder: &str) -> Ran {
+async fn read(cmd: &Cmd, o: &Opts, folder: &str) -> CommandResult {
     let file = o.get('f').unwrap_or("-");
     let data = match cmd.read_file(file).await {
         Ok(data) => data,
@@ -313,7 +229,7 @@ fn long(header: &tar::Header, name: &str) -> String {
     let owner = format!("{}/{}", text(header.username()), text(header.groupname()));
     let size = header.size().unwrap_or(0).to_string();
     let seconds = i64::try_from(header.mtime().unwrap_or(0)).unwrap_or(0);
-    let time = date::format("%Y-%m-%d %H:%M", seconds.saturating_mul(1_000_000_000), 0);
+    let time = strftime::format("%Y-%m-%d %H:%M", seconds.saturating_mul(1_000_000_000), 0);
     let width = 18usize.saturating_sub(owner.len());
     format!("{line} {owner} {size:>width$} {time} {name}\n")
 }

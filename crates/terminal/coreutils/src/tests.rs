@@ -1,4 +1,4 @@
-use crate::*;
+use shell::{Fs, NoHost, Session, SessionEvent};
 use sim::Sim;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -14,7 +14,7 @@ fn run(script: &str) -> (String, i32) {
         }
     };
     let s =
-        Session::new(&sim.process("terminal"), &Fs::new(), Rc::new(tools::commands()), Rc::new(NoHost), emit);
+        Session::new(&sim.process("terminal"), &Fs::new(), Rc::new(crate::commands()), Rc::new(NoHost), emit);
     let script = script.to_owned();
     let status = sim.block_on(async move { s.script(&script).await }).expect("the script ends");
     let text = String::from_utf8_lossy(&out.borrow()).into_owned();
@@ -161,7 +161,7 @@ fn random_bytes_never_panic() {
         let rng = sim::Rng::new(seed, "parse");
         let text: String =
             (0..rng.below(20)).map(|_| pieces[rng.below(pieces.len() as u64) as usize]).collect();
-        let _ = parse(&text); // seed names the input
+        let _ = shell::parse(&text); // seed names the input
     }
 }
 
@@ -201,7 +201,7 @@ fn a_terminal_tells_of_its_jobs() {
             o.borrow_mut().extend_from_slice(&d);
         }
     };
-    let commands = Rc::new(tools::commands());
+    let commands = Rc::new(crate::commands());
     let s = Rc::new(Session::new(&sim.process("t"), &Fs::new(), commands, Rc::new(NoHost), emit));
     for line in ["sleep 1 &", "jobs", "sleep 2", "history"] {
         s.line(line);

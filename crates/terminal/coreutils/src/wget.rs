@@ -1,12 +1,7 @@
 //! `wget`, as scripts use it: one file to standard output or to a name. `curl` does the transfer.
 
-use super::command;
-use super::opts::{Opt, opts};
-use crate::{Cmd, Commands, Ran};
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("wget", command!(wget));
-}
+use crate::getopt::{Opt, opts};
+use shell::{Cmd, CommandResult};
 
 const OPTIONS: &[Opt] = &[
     Opt::flag('q', "quiet"),
@@ -24,7 +19,7 @@ const OPTIONS: &[Opt] = &[
     Opt::value('\0', "body-data"),
 ];
 
-async fn wget(cmd: Cmd) -> Ran {
+pub(crate) async fn wget(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, OPTIONS, 2);
     if o.operands.is_empty() {
         cmd.err(

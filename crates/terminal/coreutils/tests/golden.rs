@@ -4,7 +4,7 @@
 //! A case that ends in `= here: reason` is one where this shell prints something else, for that reason; it must still
 //! differ, so that the note goes when the difference does.
 
-use shell::{Fs, NoHost, Session, SessionEvent, tools};
+use shell::{Fs, NoHost, Session, SessionEvent};
 use sim::{Duration, Sim};
 use std::cell::RefCell;
 use std::fmt::Write;
@@ -53,7 +53,8 @@ fn run(script: &str) -> (String, i32) {
         }
     };
     let fs = Fs::new();
-    let s = Session::new(&sim.process("terminal"), &fs, Rc::new(tools::commands()), Rc::new(NoHost), emit);
+    let s =
+        Session::new(&sim.process("terminal"), &fs, Rc::new(coreutils::commands()), Rc::new(NoHost), emit);
     let script = format!("cd /tmp\n{script}");
     let limit = sim.clone();
     let status =

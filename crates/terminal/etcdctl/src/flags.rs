@@ -1,18 +1,18 @@
 //! Flags as pflag reads them, and etcdctl's environment variables.
 
-use super::{Fail, GENERIC};
+use crate::{ExitError, GENERIC};
 use sim::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A flag's name, short form, default and kind.
 #[derive(Clone, Copy)]
 pub(crate) struct Spec {
-    pub(super) name: &'static str,
-    pub(super) short: char,
-    pub(super) default: &'static str,
+    pub(crate) name: &'static str,
+    pub(crate) short: char,
+    pub(crate) default: &'static str,
     kind: Kind,
     /// What it does, as usage texts have it.
-    pub(super) usage: &'static str,
+    pub(crate) usage: &'static str,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -24,33 +24,33 @@ enum Kind {
 }
 
 impl Spec {
-    pub(super) const fn flag(name: &'static str, usage: &'static str) -> Spec {
+    pub(crate) const fn flag(name: &'static str, usage: &'static str) -> Spec {
         Spec { name, short: '\0', default: "false", kind: Kind::Bool, usage }
     }
-    pub(super) const fn int(name: &'static str, default: &'static str, usage: &'static str) -> Spec {
+    pub(crate) const fn int(name: &'static str, default: &'static str, usage: &'static str) -> Spec {
         Spec { name, short: '\0', default, kind: Kind::Int, usage }
     }
-    pub(super) const fn text(name: &'static str, default: &'static str, usage: &'static str) -> Spec {
+    pub(crate) const fn text(name: &'static str, default: &'static str, usage: &'static str) -> Spec {
         Spec { name, short: '\0', default, kind: Kind::Text, usage }
     }
     const fn time(name: &'static str, default: &'static str, usage: &'static str) -> Spec {
         Spec { name, short: '\0', default, kind: Kind::Duration, usage }
     }
-    pub(super) const fn short(self, short: char) -> Spec {
+    pub(crate) const fn short(self, short: char) -> Spec {
         Spec { short, ..self }
     }
     /// A switch that is on unless it is turned off.
-    pub(super) const fn on(self) -> Spec {
+    pub(crate) const fn on(self) -> Spec {
         Spec { default: "true", ..self }
     }
 
     /// Whether it can stand alone: only switches can.
-    pub(super) fn alone(&self) -> bool {
+    pub(crate) fn alone(&self) -> bool {
         self.kind == Kind::Bool
     }
 
     /// The flag with the type of its value, and its default unless that is nothing, as pflag shows them.
-    pub(super) fn plain(&self) -> (String, String) {
+    pub(crate) fn plain(&self) -> (String, String) {
         let (kind, nothing) = match self.kind {
             Kind::Bool => ("", "false"),
             Kind::Int => (" int", "0"),
@@ -64,21 +64,21 @@ impl Spec {
     }
 
     /// The default as usage texts show it.
-    pub(super) fn shown_default(&self) -> String {
+    pub(crate) fn shown_default(&self) -> String {
         match self.kind {
             _ if self.name == "endpoints" => format!("=[{}]", self.default),
             Kind::Bool => format!("[={}]", self.default),
-            Kind::Text => format!("={}", super::format::quote(self.default.as_bytes())),
+            Kind::Text => format!("={}", crate::printer::quote(self.default.as_bytes())),
             Kind::Int | Kind::Duration => format!("={}", self.default),
         }
     }
 }
 
 /// The flag that every command has of its own.
-pub(super) const HELP: Spec = Spec::flag("help", "").short('h');
+pub(crate) const HELP: Spec = Spec::flag("help", "").short('h');
 
 /// Flags that every command has, by name.
-pub(super) const GLOBAL: &[Spec] = &[
+pub(crate) const GLOBAL: &[Spec] = &[
     Spec::text("cacert", "", "verify certificates of TLS-enabled secure servers using this CA bundle"),
     Spec::text("cert", "", "identify secure client using this TLS certificate file"),
     Spec::time("command-timeout", "5s", "timeout for short running command (excluding dial timeout)"),
@@ -128,13 +128,13 @@ pub(crate) struct Flags {
     pub(crate) dash: Option<usize>,
 }
 
-fn bad(text: String) -> Fail {
-    Fail(GENERIC, text)
+fn bad(text: String) -> ExitError {
+    ExitError(GENERIC, text)
 }
 
 impl Flags {
     /// Reads the arguments that follow the command's own words.
-    pub(crate) fn parse(args: &[String], own: &[Spec]) -> Result<Flags, Fail> {
+    pub(crate) fn parse(args: &[String], own: &[Spec]) -> Result<Flags, ExitError> {
         let specs: Vec<Spec> = own.iter().chain([&HELP]).chain(GLOBAL).copied().collect();
         let values = specs.iter().map(|s| (s.name, s.default.to_owned())).collect();
         let mut f = Flags { values, given: BTreeSet::new(), operands: Vec::new(), dash: None };
@@ -189,7 +189,7 @@ impl Flags {
         Ok(f)
     }
 
-    fn set(&mut self, s: Spec, value: String, _arg: &str) -> Result<(), Fail> {
+    fn set(&mut self, s: Spec, value: String, _arg: &str) -> Result<(), ExitError> {
         let name =
             if s.short == '\0' { format!("--{}", s.name) } else { format!("-{}, --{}", s.short, s.name) };
         let invalid = |why: String| bad(format!("invalid argument \"{value}\" for \"{name}\" flag: {why}"));

@@ -3,30 +3,20 @@
 //! Exit codes (pkg/cobrautl): 0 done, 1 an error of the server or of cobra, 2 connection, 3 invalid input, 4 an unsupported
 //! format or option value, 5 interrupted, 128 bad arguments.
 
-mod auth;
-mod commands;
-mod concurrency;
+mod cmd;
+mod etcdutl;
 mod flags;
-mod format;
-mod kv;
-mod lease;
 mod log;
-mod maintenance;
-mod member;
-mod mirror;
+mod printer;
 mod server;
-mod snapshot;
 mod tls;
-mod txn;
 mod usage;
-mod watch;
 
-use crate::tools::command;
-use crate::{Cmd, Commands, Ran};
-use commands::Command;
+use cmd::Command;
 use flags::Flags;
-use format::Format;
 use log::Log;
+use printer::Format;
+use shell::{Cmd, CommandResult, Commands, command};
 use sim::{Ctx, Duration};
 use std::rc::Rc;
 use tls::Transport;
@@ -36,7 +26,7 @@ use wire::rpc::{Code, Status};
 /// Registers `etcdctl` and `etcdutl`.
 pub fn register(c: &mut Commands) {
     c.insert("etcdctl", command!(etcdctl));
-    c.insert("etcdutl", command!(snapshot::etcdutl));
+    c.insert("etcdutl", command!(etcdutl::etcdutl));
     c.insert("etcd", command!(server::etcd));
 }
 
@@ -59,13 +49,13 @@ pub(crate) struct Call {
 }
 
 /// Ends a command with a message and a status.
-pub(crate) struct Fail(pub(crate) i32, pub(crate) String);
+pub(crate) struct ExitError(pub(crate) i32, pub(crate) String);
 
-pub(crate) type Done = Result<i32, Fail>;
+pub(crate) type RunResult = Result<i32, ExitError>;
 
-impl From<crate::Exit> for Fail {
-    fn from(e: crate::Exit) -> Fail {
-        Fail(e.0, String::new())
+impl From<shell::Exit> for ExitError {
+    fn from(e: shell::Exit) -> ExitError {
+        ExitError(e.0, String::new())
     }
 }
 
@@ -76,9 +66,9 @@ pub(crate) fn error_text(s: &Status) -> String {
     if own { s.message.clone() } else { format!("rpc error: code = {} desc = {}", s.code.name(), s.message) }
 }
 
-impl From<Status> for Fail {
-    fn from(s: Status) -> Fail {
-        Fail(GENERIC, error_text(&s))
+impl From<Status> for ExitError {
+    fn from(s: Status) -> ExitError {
+        ExitError(GENERIC, error_text(&s))
     }
 }
 
@@ -91,13 +81,13 @@ impl Call {
         self.flags.on("hex")
     }
 
-    pub(crate) async fn print(&self, text: impl Into<bytes::Bytes>) -> Result<(), Fail> {
+    pub(crate) async fn print(&self, text: impl Into<bytes::Bytes>) -> Result<(), ExitError> {
         self.log.flush().await?;
         Ok(self.cmd.out(text).await?)
     }
 
     /// Prints to standard error.
-    pub(crate) async fn say(&self, text: String) -> Result<(), Fail> {
+    pub(crate) async fn say(&self, text: String) -> Result<(), ExitError> {
         self.log.flush().await?;
         Ok(self.cmd.err(text).await?)
     }
@@ -108,7 +98,7 @@ impl Call {
 }
 
 /// What may come after these words of an etcdctl line: the names of commands, and the names of flags (without dashes).
-pub fn offers(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
+pub fn completions(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
     let Ok(Found { command, args }) = usage::find(words) else { return (Vec::new(), Vec::new()) };
     let flags = match command {
         Some(c) => c.flags.iter().map(|s| s.name).chain(usage::inherited(c).iter().map(|s| s.name)).collect(),
@@ -118,14 +108,14 @@ pub fn offers(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
     (names, flags)
 }
 
-async fn etcdctl(cmd: Cmd) -> Ran {
+async fn etcdctl(cmd: Cmd) -> CommandResult {
     let io = cmd.io.clone();
     let log = Log::new(cmd.sim(), &io);
     let ended = run(cmd, log.clone()).await;
     log.flush().await?;
     match ended {
         Ok(s) => Ok(s),
-        Err(Fail(s, text)) => {
+        Err(ExitError(s, text)) => {
             if !text.is_empty() {
                 let panics = text.starts_with("panic: ");
                 io.stderr.write(if panics { text } else { format!("Error: {text}\n") }).await?;
@@ -136,15 +126,15 @@ async fn etcdctl(cmd: Cmd) -> Ran {
 }
 
 /// Prints the usage text after a flag that makes no sense.
-async fn misused(cmd: &Cmd, command: Option<&'static Command>, text: &str) -> Done {
+async fn misused(cmd: &Cmd, command: Option<&'static Command>, text: &str) -> RunResult {
     cmd.err(format!("Error: {text}\n")).await?;
     cmd.out(usage::usage(command)).await?;
     cmd.err("\n").await?;
     Ok(GENERIC)
 }
 
-async fn run(cmd: Cmd, log: Rc<Log>) -> Done {
-    let Found { command, args } = usage::find(&cmd.args).map_err(|text| Fail(GENERIC, text))?;
+async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
+    let Found { command, args } = usage::find(&cmd.args).map_err(|text| ExitError(GENERIC, text))?;
     let own = command.map_or_else(Vec::new, |c| {
         let mut all = usage::inherited(c);
         all.extend(c.flags);
@@ -152,7 +142,7 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> Done {
     });
     let mut flags = match Flags::parse(&args, &own) {
         Ok(f) => f,
-        Err(Fail(_, text)) => return misused(&cmd, command, &text).await,
+        Err(ExitError(_, text)) => return misused(&cmd, command, &text).await,
     };
     let Some(command) = command.filter(|c| !c.is_group() && !flags.on("help")) else {
         cmd.out(usage::usage(command)).await?;
@@ -175,7 +165,7 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> Done {
         return completion(&cmd, command, &flags.operands).await;
     }
     if name.starts_with("check ") {
-        maintenance::known_load(&flags)?;
+        cmd::alarm::known_load(&flags)?;
     }
     let (unknown, shadowed) = flags.environment(&cmd.env);
     // `watch` has taken these away by then.
@@ -183,26 +173,26 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> Done {
     for variable in unknown.iter().filter(|v| name != "watch" || !taken(v)) {
         let more = [("environment-variable", variable.as_str())];
         let text = "unrecognized environment variable";
-        cmd.err(server::line(&cmd, "warn", "flags/flag.go:94", text, &more)).await?;
+        cmd.err(log::line(&cmd, "warn", "flags/flag.go:94", text, &more)).await?;
     }
     if let Some(name) = shadowed {
         let text = "conflicting environment variable is shadowed by corresponding command-line flag (either unset \
                     environment variable or disable flag))";
         let more = [("environment-variable", name.as_str()), ("stacktrace", "not modelled here")];
-        cmd.err(server::line(&cmd, "fatal", "flags/flag.go:86", text, &more)).await?;
+        cmd.err(log::line(&cmd, "fatal", "flags/flag.go:86", text, &more)).await?;
         return Ok(GENERIC);
     }
     if flags.get("endpoints").is_empty() {
-        return Err(Fail(CONNECTION, "etcdclient: no available endpoints".to_owned()));
+        return Err(ExitError(CONNECTION, "etcdclient: no available endpoints".to_owned()));
     }
     if Format::parse(flags.get("write-out")).is_none() {
-        return Err(Fail(UNSUPPORTED, "unsupported output format".to_owned()));
+        return Err(ExitError(UNSUPPORTED, "unsupported output format".to_owned()));
     }
     if flags.on("debug") {
         cmd.err(flags.as_environment()).await?;
     }
     let endpoints: Vec<String> = flags.get("endpoints").split(',').map(|e| e.trim().to_owned()).collect();
-    let user = auth::credentials(&cmd, &flags).await?;
+    let user = cmd::auth::credentials(&cmd, &flags).await?;
     let mut client = connect(&cmd, &flags, &log, log::LIBRARY, user.as_ref(), endpoints).await?;
     if !matches!(
         name,
@@ -215,48 +205,48 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> Done {
     let ctx = Some(cmd.sim().trace().begin(title.trim_end(), "etcdctl"));
     let call = Call { cmd, flags, client, user, ctx, log };
     match name {
-        "put" => kv::put(&call).await,
-        "get" => kv::get(&call).await,
-        "del" => kv::del(&call).await,
-        "txn" => txn::txn(&call).await,
-        "watch" => watch::watch(&call).await,
-        "compaction" => maintenance::compaction(&call).await,
-        "member list" => member::list(&call).await,
-        "endpoint status" => member::status(&call).await,
-        "endpoint health" => member::health(&call).await,
-        "endpoint hashkv" => member::hashkv(&call).await,
-        "lease grant" => lease::grant(&call).await,
-        "lease revoke" => lease::revoke(&call).await,
-        "lease timetolive" => lease::time_to_live(&call).await,
-        "lease list" => lease::list(&call).await,
-        "lease keep-alive" => lease::keep_alive(&call).await,
-        "alarm list" => maintenance::alarm(&call, false).await,
-        "alarm disarm" => maintenance::alarm(&call, true).await,
-        "defrag" => maintenance::defrag(&call).await,
-        "move-leader" => maintenance::move_leader(&call).await,
-        "member add" => member::add(&call).await,
-        "member remove" => member::remove(&call).await,
-        "member update" => member::update(&call).await,
-        "member promote" => member::promote(&call).await,
-        "snapshot save" => snapshot::save(&call).await,
-        "lock" => concurrency::lock(&call).await,
-        "elect" => concurrency::elect(&call).await,
-        "make-mirror" => mirror::make(&call).await,
+        "put" => cmd::put::put(&call).await,
+        "get" => cmd::get::get(&call).await,
+        "del" => cmd::del::del(&call).await,
+        "txn" => cmd::txn::txn(&call).await,
+        "watch" => cmd::watch::watch(&call).await,
+        "compaction" => cmd::compaction::compaction(&call).await,
+        "member list" => cmd::member::list(&call).await,
+        "endpoint status" => cmd::endpoint::status(&call).await,
+        "endpoint health" => cmd::endpoint::health(&call).await,
+        "endpoint hashkv" => cmd::endpoint::hashkv(&call).await,
+        "lease grant" => cmd::lease::grant(&call).await,
+        "lease revoke" => cmd::lease::revoke(&call).await,
+        "lease timetolive" => cmd::lease::time_to_live(&call).await,
+        "lease list" => cmd::lease::list(&call).await,
+        "lease keep-alive" => cmd::lease::keep_alive(&call).await,
+        "alarm list" => cmd::alarm::alarm(&call, false).await,
+        "alarm disarm" => cmd::alarm::alarm(&call, true).await,
+        "defrag" => cmd::defrag::defrag(&call).await,
+        "move-leader" => cmd::move_leader::move_leader(&call).await,
+        "member add" => cmd::member::add(&call).await,
+        "member remove" => cmd::member::remove(&call).await,
+        "member update" => cmd::member::update(&call).await,
+        "member promote" => cmd::member::promote(&call).await,
+        "snapshot save" => cmd::snapshot::save(&call).await,
+        "lock" => cmd::lock_elect::lock(&call).await,
+        "elect" => cmd::lock_elect::elect(&call).await,
+        "make-mirror" => cmd::make_mirror::make(&call).await,
         "downgrade validate" | "downgrade enable" | "downgrade cancel" => {
-            maintenance::downgrade(&call, name).await
+            cmd::downgrade::downgrade(&call, name).await
         }
         _ => match name.split_once(' ') {
-            Some(("auth", what)) => auth::auth(&call, what).await,
-            Some(("user", what)) => auth::user(&call, what).await,
-            Some(("role", what)) => auth::role(&call, what).await,
-            Some(("check", _)) => Err(Fail(GENERIC, format!("not modelled here: etcdctl {name}"))),
-            _ => Err(Fail(GENERIC, format!("not modelled here: etcdctl {name}"))),
+            Some(("auth", what)) => cmd::auth::auth(&call, what).await,
+            Some(("user", what)) => cmd::auth::user(&call, what).await,
+            Some(("role", what)) => cmd::auth::role(&call, what).await,
+            Some(("check", _)) => Err(ExitError(GENERIC, format!("not modelled here: etcdctl {name}"))),
+            _ => Err(ExitError(GENERIC, format!("not modelled here: etcdctl {name}"))),
         },
     }
 }
 
 /// `completion`: code for the shell here, which completes etcdctl's words without any.
-async fn completion(cmd: &Cmd, command: &'static Command, shells: &[String]) -> Done {
+async fn completion(cmd: &Cmd, command: &'static Command, shells: &[String]) -> RunResult {
     match shells {
         [shell] if ["bash", "zsh", "fish", "powershell"].contains(&shell.as_str()) => {
             let head = format!("# {shell} completion for {:<36} -*- shell-script -*-\n", "etcdctl");
@@ -279,7 +269,7 @@ async fn connect(
     logger: &'static str,
     user: Option<&(String, String)>,
     endpoints: Vec<String>,
-) -> Result<etcd_client::Client, Fail> {
+) -> Result<etcd_client::Client, ExitError> {
     let transport = Transport::of(cmd, flags)?;
     let endpoints = endpoints.into_iter().map(|e| transport.address(e)).collect();
     let client = log.of(&etcd_client::Client::new(cmd.sim(), cmd.process(), endpoints), logger);
@@ -289,5 +279,5 @@ async fn connect(
     let text = "context deadline exceeded";
     login
         .unwrap_or_else(|_| Err(Status::new(Code::DeadlineExceeded, text)))
-        .map_err(|s| Fail(CONNECTION, error_text(&s)))
+        .map_err(|s| ExitError(CONNECTION, error_text(&s)))
 }

@@ -1,17 +1,18 @@
 //! What etcd's client library logs to standard error beside etcdctl's own answers: a line of JSON for every attempt of a call that
 //! failed (clientv3 `retry_interceptor.go`), and for the steps of a snapshot.
 
-use crate::{Exit, Io};
 use apimachinery::json::Json;
 use core::cell::RefCell;
 use etcd_client::FailedAttempt;
+use sha2::Digest;
+use shell::{Cmd, Exit, Io};
 use sim::{Rng, Sim};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Who logs: the library, or a client that a command made for itself.
-pub(super) const LIBRARY: &str = "etcd-client";
-pub(super) const COMMAND: &str = "client";
+pub(crate) const LIBRARY: &str = "etcd-client";
+pub(crate) const COMMAND: &str = "client";
 
 fn literal(text: &str) -> String {
     let mut out = Vec::new();
@@ -20,7 +21,7 @@ fn literal(text: &str) -> String {
 }
 
 /// A line of a log in etcd's own form (zap's JSON encoder); `more` are its further members.
-pub(super) fn record(
+pub(crate) fn record(
     sim: &Sim,
     level: &str,
     logger: &str,
@@ -42,7 +43,7 @@ pub(super) fn record(
 }
 
 /// The lines of one etcdctl. They wait until the command prints something or ends, which keeps their order.
-pub(super) struct Log {
+pub(crate) struct Log {
     sim: Sim,
     io: Io,
     waiting: RefCell<String>,
@@ -52,7 +53,7 @@ pub(super) struct Log {
 }
 
 impl Log {
-    pub(super) fn new(sim: &Sim, io: &Io) -> Rc<Log> {
+    pub(crate) fn new(sim: &Sim, io: &Io) -> Rc<Log> {
         Rc::new(Log {
             sim: sim.clone(),
             io: io.clone(),
@@ -63,19 +64,19 @@ impl Log {
     }
 
     /// Adds a line; `more` are its further members, in JSON.
-    pub(super) fn add(&self, level: &str, logger: &str, caller: &str, message: &str, more: &[(&str, Json)]) {
+    pub(crate) fn add(&self, level: &str, logger: &str, caller: &str, message: &str, more: &[(&str, Json)]) {
         let line = record(&self.sim, level, logger, caller, message, more);
         self.waiting.borrow_mut().push_str(&line);
     }
 
     /// Prints the lines that wait.
-    pub(super) async fn flush(&self) -> Result<(), Exit> {
+    pub(crate) async fn flush(&self) -> Result<(), Exit> {
         let lines = self.waiting.take();
         if lines.is_empty() { Ok(()) } else { self.io.stderr.write(lines).await }
     }
 
     /// The same client, whose failed attempts are logged.
-    pub(super) fn of(
+    pub(crate) fn of(
         self: &Rc<Log>,
         client: &etcd_client::Client,
         logger: &'static str,
@@ -108,4 +109,10 @@ impl Log {
         let caller = "v3@v3.6.14/retry_interceptor.go:68";
         self.add("warn", logger, caller, "retrying of unary invoker failed", &more);
     }
+}
+
+/// A line of etcd's log.
+pub(crate) fn line(cmd: &Cmd, level: &str, caller: &str, message: &str, more: &[(&str, &str)]) -> String {
+    let more: Vec<_> = more.iter().map(|(k, v)| (*k, apimachinery::json::Json::from(*v))).collect();
+    record(cmd.sim(), level, "", caller, message, &more)
 }

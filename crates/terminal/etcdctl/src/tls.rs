@@ -3,9 +3,9 @@
 //! A member here speaks plainly, and also answers clients that show the certificates of its cluster, where there are any. TLS
 //! itself is not modelled here: what is looked at is what would decide the handshake.
 
-use super::flags::Flags;
-use super::{BAD_ARGS, Fail};
-use crate::Cmd;
+use crate::flags::Flags;
+use crate::{BAD_ARGS, ExitError};
+use shell::Cmd;
 
 /// Where the cluster keeps its certificates, the authority's first.
 const AUTHORITY: &str = "/etc/kubernetes/pki/etcd/ca.crt";
@@ -18,7 +18,7 @@ const CERTIFICATES: [&str; 4] = [
 
 /// How a client reaches its members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Transport {
+pub(crate) enum Transport {
     Plain,
     Secure,
     /// The handshake fails, again and again.
@@ -30,8 +30,8 @@ impl Transport {
     ///
     /// # Errors
     /// Files that are missing or hold something else.
-    pub(super) fn of(cmd: &Cmd, flags: &Flags) -> Result<Transport, Fail> {
-        let bad = |text: String| Fail(BAD_ARGS, text);
+    pub(crate) fn of(cmd: &Cmd, flags: &Flags) -> Result<Transport, ExitError> {
+        let bad = |text: String| ExitError(BAD_ARGS, text);
         for name in ["cert", "key", "cacert"] {
             if flags.was_given(name) && flags.get(name).is_empty() {
                 return Err(bad(format!("empty string is passed to --{name} option")));
@@ -71,7 +71,7 @@ impl Transport {
     }
 
     /// The address that is really called: behind a refused handshake there is nobody.
-    pub(super) fn address(self, endpoint: String) -> String {
+    pub(crate) fn address(self, endpoint: String) -> String {
         let (scheme, host) = endpoint.split_once("://").map_or(("", endpoint.as_str()), |(s, h)| (s, h));
         // This machine: by name, or a port alone.
         let local = host.strip_prefix("localhost").unwrap_or(host);

@@ -1,18 +1,18 @@
 //! Finding a command among the words of a line, and the usage texts, both as cobra and etcdctl do it
 //! (spf13/cobra `command.go`, etcd `pkg/cobrautl/help.go`).
 
-use super::commands::{COMMANDS, Command};
-use super::flags::{GLOBAL, HELP, Spec};
+use crate::cmd::{COMMANDS, Command};
+use crate::flags::{GLOBAL, HELP, Spec};
 use strsim::levenshtein;
 
 /// What the words of a line name: a command (`None`: etcdctl itself) and the arguments that are left for it.
-pub(super) struct Found {
-    pub(super) command: Option<&'static Command>,
-    pub(super) args: Vec<String>,
+pub(crate) struct Found {
+    pub(crate) command: Option<&'static Command>,
+    pub(crate) args: Vec<String>,
 }
 
 /// The commands directly below `parent`, in the order of registration.
-pub(super) fn below(parent: Option<&'static Command>) -> impl Iterator<Item = &'static Command> {
+pub(crate) fn below(parent: Option<&'static Command>) -> impl Iterator<Item = &'static Command> {
     COMMANDS.iter().filter(move |c| match (parent, c.path.rsplit_once(' ')) {
         (None, None) => true,
         (Some(p), Some((group, _))) => p.path == group,
@@ -21,7 +21,7 @@ pub(super) fn below(parent: Option<&'static Command>) -> impl Iterator<Item = &'
 }
 
 /// Flags that `command` takes over from those above it.
-pub(super) fn inherited(command: &Command) -> Vec<Spec> {
+pub(crate) fn inherited(command: &Command) -> Vec<Spec> {
     let group = command.path.split_once(' ').and_then(|(g, _)| COMMANDS.iter().find(|c| c.path == g));
     let mut all: Vec<Spec> = group.map_or(&[][..], |g| g.flags).iter().chain(GLOBAL).copied().collect();
     all.sort_by_key(|s| s.name);
@@ -32,7 +32,7 @@ pub(super) fn inherited(command: &Command) -> Vec<Spec> {
 ///
 /// # Errors
 /// The text about a word that is no command.
-pub(super) fn find(args: &[String]) -> Result<Found, String> {
+pub(crate) fn find(args: &[String]) -> Result<Found, String> {
     let mut found = Found { command: None, args: args.to_vec() };
     loop {
         let words = words(&found);
@@ -113,7 +113,7 @@ fn options(specs: &[Spec], name: &str) -> String {
 }
 
 /// The usage text of a request within a transaction, for which etcdctl has no words of its own.
-pub(super) fn request(command: &Command) -> String {
+pub(crate) fn request(command: &Command) -> String {
     let mut specs = command.flags.to_vec();
     specs.push(HELP);
     specs.sort_by_key(|s| s.name);
@@ -130,7 +130,7 @@ pub(super) fn request(command: &Command) -> String {
 }
 
 /// The usage text of a command; of etcdctl itself for `None`.
-pub(super) fn usage(command: Option<&'static Command>) -> String {
+pub(crate) fn usage(command: Option<&'static Command>) -> String {
     let (path, line, short) = command
         .map_or(("etcdctl", "", "A simple command line client for etcd3."), |c| (c.path, c.usage, c.short));
     let space = if line.is_empty() { "" } else { " " };

@@ -1,14 +1,14 @@
 //! Errors as Go values until they are printed: what kubectl's `CheckErr` prints depends on what kind an error is and
 //! on whether it comes alone or among others.
 
-use super::http::status_text;
-use super::{Done, Fail};
-use crate::Exit;
+use crate::http::status_text;
+use crate::{ExitError, RunResult};
 use apimachinery::json::{Json, go_quote};
+use shell::Exit;
 
 /// One error.
 #[derive(Clone, Debug)]
-pub(crate) enum Problem {
+pub(crate) enum KubectlError {
     /// A Status the server answered, or what the client made of another answer.
     Status(Json),
     /// A request that got no answer: `Get "https://…": dial tcp …`.
@@ -23,53 +23,55 @@ pub(crate) enum Problem {
     Closed(i32),
 }
 
-impl Problem {
+impl KubectlError {
     /// An error of this program's own.
-    pub(crate) fn text(t: impl Into<String>) -> Problem {
-        Problem::Text(t.into())
+    pub(crate) fn text(t: impl Into<String>) -> KubectlError {
+        KubectlError::Text(t.into())
     }
 
     /// What the original has and this has not.
-    pub(crate) fn missing(what: impl AsRef<str>) -> Problem {
-        Problem::Raw(format!("not modelled here: {}", what.as_ref()))
+    pub(crate) fn missing(what: impl AsRef<str>) -> KubectlError {
+        KubectlError::Raw(format!("not modelled here: {}", what.as_ref()))
     }
 
     /// Go's `err.Error()`
     pub(crate) fn message(&self) -> String {
         match self {
-            Problem::Status(s) => s.str_at("message").to_owned(),
-            Problem::Url { verb, url, error } => format!("{verb} {}: {error}", go_quote(url)),
-            Problem::Text(t) | Problem::Raw(t) | Problem::Printed(_, t) => t.clone(),
-            Problem::Closed(_) => String::new(),
+            KubectlError::Status(s) => s.str_at("message").to_owned(),
+            KubectlError::Url { verb, url, error } => format!("{verb} {}: {error}", go_quote(url)),
+            KubectlError::Text(t) | KubectlError::Raw(t) | KubectlError::Printed(_, t) => t.clone(),
+            KubectlError::Closed(_) => String::new(),
         }
     }
 
     /// `error when creating "x.yaml": …`; a Status stays one.
-    pub(crate) fn sourced(self, verb: &str, source: &str) -> Problem {
+    pub(crate) fn sourced(self, verb: &str, source: &str) -> KubectlError {
         if source.is_empty() {
             return self;
         }
         let text = format!("error when {verb} {}: {}", go_quote(source), self.message());
         match self {
-            Problem::Status(mut s) => {
+            KubectlError::Status(mut s) => {
                 s.set_at("message", text);
-                Problem::Status(s)
+                KubectlError::Status(s)
             }
-            Problem::Text(_) | Problem::Url { .. } => Problem::Text(text),
+            KubectlError::Text(_) | KubectlError::Url { .. } => KubectlError::Text(text),
             other => other,
         }
     }
 
     /// Whether the server said so.
     pub(crate) fn is(&self, reason: &str) -> bool {
-        matches!(self, Problem::Status(s) if s.str_at("reason") == reason)
+        matches!(self, KubectlError::Status(s) if s.str_at("reason") == reason)
     }
 
     /// What is printed when it is the only one.
     pub(crate) fn alone(&self) -> String {
         match self {
-            Problem::Status(s) if s.str_at("reason") == "Invalid" => status_text(s, ""),
-            Problem::Text(t) | Problem::Printed(_, t) if !t.starts_with("error: ") => format!("error: {t}"),
+            KubectlError::Status(s) if s.str_at("reason") == "Invalid" => status_text(s, ""),
+            KubectlError::Text(t) | KubectlError::Printed(_, t) if !t.starts_with("error: ") => {
+                format!("error: {t}")
+            }
             other => other.among(),
         }
     }
@@ -77,61 +79,61 @@ impl Problem {
     /// What is printed when it is one of several.
     pub(crate) fn among(&self) -> String {
         match self {
-            Problem::Status(s) if s.str_at("reason") == "Unauthorized" => {
+            KubectlError::Status(s) if s.str_at("reason") == "Unauthorized" => {
                 format!("error: You must be logged in to the server ({})", s.str_at("message"))
             }
-            Problem::Status(s) => match s.str_at("reason") {
+            KubectlError::Status(s) => match s.str_at("reason") {
                 "" => format!("Error from server: {}", s.str_at("message")),
                 r => format!("Error from server ({r}): {}", s.str_at("message")),
             },
-            Problem::Url { url, error, .. } if error.ends_with("connection refused") => {
+            KubectlError::Url { url, error, .. } if error.ends_with("connection refused") => {
                 let host = url.split_once("://").map_or(url.as_str(), |s| s.1);
                 let host = host.split(['/', '?']).next().unwrap_or_default();
                 format!(
                     "The connection to the server {host} was refused - did you specify the right host or port?"
                 )
             }
-            Problem::Url { error, .. } => format!("Unable to connect to the server: {error}"),
-            Problem::Text(t) | Problem::Raw(t) | Problem::Printed(_, t) => t.clone(),
-            Problem::Closed(_) => String::new(),
+            KubectlError::Url { error, .. } => format!("Unable to connect to the server: {error}"),
+            KubectlError::Text(t) | KubectlError::Raw(t) | KubectlError::Printed(_, t) => t.clone(),
+            KubectlError::Closed(_) => String::new(),
         }
     }
 }
 
-impl From<Fail> for Problem {
-    fn from(Fail(status, text): Fail) -> Problem {
+impl From<ExitError> for KubectlError {
+    fn from(ExitError(status, text): ExitError) -> KubectlError {
         match text.strip_prefix("error: ") {
-            Some(t) => Problem::Text(t.to_owned()),
-            None if text.is_empty() => Problem::Closed(status),
-            None => Problem::Raw(text),
+            Some(t) => KubectlError::Text(t.to_owned()),
+            None if text.is_empty() => KubectlError::Closed(status),
+            None => KubectlError::Raw(text),
         }
     }
 }
 
-impl From<Exit> for Problem {
-    fn from(e: Exit) -> Problem {
-        Problem::Closed(e.0)
+impl From<Exit> for KubectlError {
+    fn from(e: Exit) -> KubectlError {
+        KubectlError::Closed(e.0)
     }
 }
 
-impl From<Problem> for Fail {
-    fn from(p: Problem) -> Fail {
+impl From<KubectlError> for ExitError {
+    fn from(p: KubectlError) -> ExitError {
         match p {
-            Problem::Closed(s) => Fail(s, String::new()),
-            p => Fail(1, p.alone()),
+            KubectlError::Closed(s) => ExitError(s, String::new()),
+            p => ExitError(1, p.alone()),
         }
     }
 }
 
 /// The end of a command that met these errors.
-pub(crate) fn done(mut errors: Vec<Problem>) -> Done {
+pub(crate) fn done(mut errors: Vec<KubectlError>) -> RunResult {
     match errors.len() {
         0 => Ok(0),
         1 => Err(errors.remove(0).into()),
         _ => {
             let lines: Vec<String> =
-                errors.iter().map(Problem::among).map(|t| t.trim_end_matches('\n').to_owned()).collect();
-            Err(Fail(1, lines.join("\n")))
+                errors.iter().map(KubectlError::among).map(|t| t.trim_end_matches('\n').to_owned()).collect();
+            Err(ExitError(1, lines.join("\n")))
         }
     }
 }

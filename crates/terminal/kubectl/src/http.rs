@@ -1,15 +1,15 @@
 //! Requests to the API server: the kubeconfig file, kubectl's headers, one trace per request, errors in kubectl's words.
 
-use super::Fail;
-use super::builder::Info;
-use super::config::{self, files::KubeConfig};
-use super::errors::Problem;
-use super::flags::Flags;
-use super::log::Log;
-use crate::Cmd;
+use crate::ExitError;
+use crate::errors::KubectlError;
+use crate::flags::Flags;
+use crate::klog::Log;
+use crate::kubeconfig::{self, KubeConfig};
+use crate::resource::builder::Info;
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use kube_client::transport::{ClientError, HttpClient, ResponseStream};
+use shell::Cmd;
 use sim::{Ctx, Stage};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
@@ -67,7 +67,7 @@ impl Http {
     pub(crate) fn open(cmd: &Cmd, flags: &Flags) -> (Http, String) {
         let (config, mut broken) = match KubeConfig::read(cmd, flags) {
             Ok(c) => (c.all, None),
-            Err(Fail(status, text)) => (Json::obj(), Some((status, text))),
+            Err(ExitError(status, text)) => (Json::obj(), Some((status, text))),
         };
         let named = |flag: &str, otherwise: &str| -> String {
             flags.global(flag).filter(|v| !v.is_empty()).unwrap_or(otherwise).to_owned()
@@ -151,7 +151,7 @@ impl Http {
             Err(_) => apimachinery::time::parse_duration(t).ok(),
         });
         let patience = patience.and_then(|n| u64::try_from(n).ok()).filter(|n| *n > 0);
-        let log = Log::new(cmd, flags.int("v").unwrap_or(0), &config::files::files(cmd, flags));
+        let log = Log::new(cmd, flags.int("v").unwrap_or(0), &kubeconfig::files(cmd, flags));
         let http = Http {
             client,
             sim: cmd.sim().clone(),
@@ -182,9 +182,9 @@ impl Http {
     }
 
     /// Says what is wrong with the configuration.
-    pub(crate) fn usable(&self) -> Result<(), Fail> {
+    pub(crate) fn usable(&self) -> Result<(), ExitError> {
         match &self.broken {
-            Some((status, text)) => Err(Fail(*status, text.clone())),
+            Some((status, text)) => Err(ExitError(*status, text.clone())),
             None => Ok(()),
         }
     }
@@ -194,7 +194,7 @@ impl Http {
         &self.url
     }
 
-    fn lost(&self, req: &Request, e: &ClientError) -> Problem {
+    fn lost(&self, req: &Request, e: &ClientError) -> KubectlError {
         let verb = match req.method.as_str() {
             "GET" => "Get",
             "POST" => "Post",
@@ -210,11 +210,11 @@ impl Http {
             }
             e => e.to_string(),
         };
-        Problem::Url { verb: verb.to_owned(), url: format!("{}{}", self.url, req.target), error }
+        KubectlError::Url { verb: verb.to_owned(), url: format!("{}{}", self.url, req.target), error }
     }
 
     /// Looks at the server's certificate before anything is sent.
-    async fn verify(&self, req: &Request) -> Result<(), Problem> {
+    async fn verify(&self, req: &Request) -> Result<(), KubectlError> {
         if self.trusts {
             return Ok(());
         }
@@ -227,7 +227,7 @@ impl Http {
     }
 
     /// Sends a request and reads the answer, whatever its status.
-    pub(crate) async fn send(&self, req: Request, manifest: &str) -> Result<Response, Problem> {
+    pub(crate) async fn send(&self, req: Request, manifest: &str) -> Result<Response, KubectlError> {
         self.usable()?;
         let (ctx, req) = self.begin(req, manifest).await;
         self.log.request(&req, &self.url, self.token).await?;
@@ -245,7 +245,7 @@ impl Http {
     }
 
     /// Prints the warnings of an answer, each text once.
-    async fn warn(&self, headers: &[(String, String)]) -> Result<(), Problem> {
+    async fn warn(&self, headers: &[(String, String)]) -> Result<(), KubectlError> {
         for (name, value) in headers {
             if !name.eq_ignore_ascii_case("warning") {
                 continue;
@@ -275,7 +275,7 @@ impl Http {
         req: Request,
         manifest: &str,
         about: Option<&Info>,
-    ) -> Result<Json, Problem> {
+    ) -> Result<Json, KubectlError> {
         let answer = self.send(req.clone(), manifest).await?;
         if answer.status < 400 {
             return parse_body(&answer);
@@ -286,17 +286,17 @@ impl Http {
     }
 
     /// The same for a path of one's own (`--raw`): the body as it is.
-    pub(crate) async fn raw(&self, req: Request) -> Result<bytes::Bytes, Problem> {
+    pub(crate) async fn raw(&self, req: Request) -> Result<bytes::Bytes, KubectlError> {
         let answer = self.send(req.clone(), "").await?;
         if answer.status < 400 { Ok(answer.body) } else { Err(refused(&req, &answer, None)) }
     }
 
     /// The same, given on as it arrives: a watch has no end.
-    pub(crate) async fn copy(&self, req: Request, to: &crate::Output) -> Result<(), Problem> {
+    pub(crate) async fn copy(&self, req: Request, to: &shell::Output) -> Result<(), KubectlError> {
         let mut stream = self.stream(req.clone()).await?;
         if stream.head.status < 400 {
             while let Some(part) = self.part(&mut stream).await? {
-                to.write(part).await.map_err(Fail::from)?;
+                to.write(part).await.map_err(ExitError::from)?;
             }
             return Ok(());
         }
@@ -316,7 +316,7 @@ impl Http {
         body: &Json,
         manifest: &str,
         about: &Info,
-    ) -> Result<Json, Problem> {
+    ) -> Result<Json, KubectlError> {
         let mut text = if method == "POST" && body.at("metadata.resourceVersion").is_some() {
             // What is created has no version yet, whatever the manifest says.
             let mut new = body.clone();
@@ -336,7 +336,7 @@ impl Http {
     }
 
     /// Sends a request whose answer comes in parts.
-    pub(crate) async fn stream(&self, req: Request) -> Result<ResponseStream, Fail> {
+    pub(crate) async fn stream(&self, req: Request) -> Result<ResponseStream, ExitError> {
         self.usable()?;
         let (ctx, req) = self.begin(req, "").await;
         self.log.request(&req, &self.url, self.token).await?;
@@ -350,7 +350,7 @@ impl Http {
     }
 
     /// The next part of a stream; `None` at its end, and when `--request-timeout` has passed since it began.
-    pub(crate) async fn part(&self, s: &mut ResponseStream) -> Result<Option<bytes::Bytes>, Fail> {
+    pub(crate) async fn part(&self, s: &mut ResponseStream) -> Result<Option<bytes::Bytes>, ExitError> {
         let next = match self.until.get() {
             None => s.next().await,
             Some(until) => match self.sim.timeout(until.since(self.sim.now()), s.next()).await {
@@ -358,20 +358,20 @@ impl Http {
                 Err(_) => return Ok(None),
             },
         };
-        next.map_err(|e| Fail(1, format!("Unable to connect to the server: {e}")))
+        next.map_err(|e| ExitError(1, format!("Unable to connect to the server: {e}")))
     }
 
     /// Sends a request; an answer of 400 and above is the server's Status.
-    pub(crate) async fn json(&self, req: Request, manifest: &str) -> Result<Result<Json, Json>, Fail> {
+    pub(crate) async fn json(&self, req: Request, manifest: &str) -> Result<Result<Json, Json>, ExitError> {
         match self.call(req, manifest, None).await {
             Ok(v) => Ok(Ok(v)),
-            Err(Problem::Status(s)) => Ok(Err(s)),
+            Err(KubectlError::Status(s)) => Ok(Err(s)),
             Err(p) => Err(p.into()),
         }
     }
 
     /// GET of a path.
-    pub(crate) async fn get(&self, target: &str) -> Result<Result<Json, Json>, Fail> {
+    pub(crate) async fn get(&self, target: &str) -> Result<Result<Json, Json>, ExitError> {
         self.json(Request::new("GET", target).with_header("Accept", "application/json"), "").await
     }
 
@@ -383,7 +383,7 @@ impl Http {
         content: &str,
         body: &Json,
         manifest: &str,
-    ) -> Result<Result<Json, Json>, Fail> {
+    ) -> Result<Result<Json, Json>, ExitError> {
         let req = Request::new(method, target)
             .with_header("Accept", "application/json")
             .with_header("Content-Type", content)
@@ -392,24 +392,24 @@ impl Http {
     }
 }
 
-fn parse_body(answer: &Response) -> Result<Json, Problem> {
+fn parse_body(answer: &Response) -> Result<Json, KubectlError> {
     if answer.body.starts_with(b"k8s\0") {
-        let (gvk, s) =
-            apimachinery::codec::proto::decode(&answer.body).map_err(|e| Problem::text(e.to_string()))?;
+        let (gvk, s) = apimachinery::codec::proto::decode(&answer.body)
+            .map_err(|e| KubectlError::text(e.to_string()))?;
         let mut object = apimachinery::codec::json::encode(&s);
         object.set_at("apiVersion", gvk.api_version());
         object.set_at("kind", gvk.kind);
         return Ok(object);
     }
-    Json::parse(&answer.body).map_err(|e| Problem::text(e.message))
+    Json::parse(&answer.body).map_err(|e| KubectlError::text(e.message))
 }
 
 /// What a client makes of an answer that is a refusal.
-fn refused(req: &Request, answer: &Response, about: Option<&Info>) -> Problem {
+fn refused(req: &Request, answer: &Response, about: Option<&Info>) -> KubectlError {
     if let Ok(s) = parse_body(answer)
         && s.str_at("kind") == "Status"
     {
-        return Problem::Status(s);
+        return KubectlError::Status(s);
     }
     let text = String::from_utf8_lossy(&answer.body);
     let (group, resource, name) = about.map_or(("", "", ""), |i| {
@@ -417,7 +417,7 @@ fn refused(req: &Request, answer: &Response, about: Option<&Info>) -> Problem {
     });
     let s =
         ApiError::generic_server_response(answer.status, &req.method, (group, resource), name, text.trim());
-    Problem::Status(s.to_value())
+    KubectlError::Status(s.to_value())
 }
 
 /// A Status as kubectl's `CheckErr` words it; `doing` is `error when creating "x.yaml": ` or empty.

@@ -2,10 +2,9 @@
 //!
 //! From 9 on a request is shown as a call of curl; the timings of the original are not modelled here.
 
-use super::errors::Problem;
-use crate::Cmd;
-use crate::io::Output;
+use crate::errors::KubectlError;
 use apimachinery::json::{Json, go_quote};
+use shell::{Cmd, Output};
 use wire::http::{Request, Response};
 
 /// How much of a body is shown at `-v 8`.
@@ -37,16 +36,16 @@ impl Log {
     }
 
     /// A line on standard error.
-    pub(crate) async fn line(&self, text: &str) -> Result<(), Problem> {
+    pub(crate) async fn line(&self, text: &str) -> Result<(), KubectlError> {
         Ok(self.out.line(text).await?)
     }
 
     /// One of klog's lines: severity, date, time, process, place in the original's source.
-    pub(crate) async fn klog(&self, severity: char, place: &str, text: &str) -> Result<(), Problem> {
+    pub(crate) async fn klog(&self, severity: char, place: &str, text: &str) -> Result<(), KubectlError> {
         self.line(&apimachinery::klog::line(severity, self.sim.unix_nanos(), place, text)).await
     }
 
-    pub(crate) async fn request(&self, req: &Request, url: &str, token: bool) -> Result<(), Problem> {
+    pub(crate) async fn request(&self, req: &Request, url: &str, token: bool) -> Result<(), KubectlError> {
         if self.level < 6 {
             return Ok(());
         }
@@ -88,7 +87,7 @@ impl Log {
         url: &str,
         answer: &Response,
         nanos: i64,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), KubectlError> {
         if self.level < 6 {
             return Ok(());
         }
@@ -128,7 +127,7 @@ impl Log {
     }
 
     /// From `-v 4` on, the Status that a command ends with.
-    pub(crate) async fn refused(&self) -> Result<(), Problem> {
+    pub(crate) async fn refused(&self) -> Result<(), KubectlError> {
         let text = self.refused.borrow_mut().take();
         match text {
             Some(t) => self.klog('I', "helpers.go:246", &format!("server response object: %s[{t}]")).await,

@@ -1,75 +1,33 @@
 //! `kubectl` 1.36: its commands, flags, outputs and messages, over real HTTP requests to the API server.
 //!
 //! As the original, it works on unstructured JSON; what the server knows (tables, defaults, validation) comes from the
-//! server. A command ends with [`Fail`]: an exit status and the text for standard error. Which commands there are
+//! server. A command ends with [`ExitError`]: an exit status and the text for standard error. Which commands there are
 //! stands in `table.rs`; what is not modelled says so by name when it is called.
 
-mod ages;
-mod apply;
-mod auth;
-mod builder;
-mod certificate;
-mod columns;
-mod config;
-mod cordon;
-mod create;
-mod delete;
-mod describe;
-mod diff;
-mod discovery;
-mod documents;
-mod dump;
-mod edit;
+mod cmd;
 mod errors;
-mod events;
-mod explain;
 mod flags;
-mod form;
-mod generate;
-mod get;
-mod gotemplate;
-mod help;
 mod http;
-mod infos;
-mod kustomize;
-mod label;
-mod log;
-mod modify;
+mod klog;
+mod kubeconfig;
 mod options;
 mod printers;
-mod proxy;
-mod prune;
-mod reconcile;
 mod record;
-mod resources;
-mod rollout;
-mod running;
-mod scale;
-mod serverside;
-mod set;
-mod sort;
-mod table;
-mod taint;
-mod top;
-mod version;
-mod wait;
+mod resource;
+#[cfg(test)]
+mod tests;
 mod watch;
-mod watching;
-mod words;
 
-use apimachinery::jsonpath;
-
-use crate::tools::command;
-use crate::{Cmd, Commands, Exit, Ran};
+use cmd::{Command, Run};
 use flags::{Flags, quote};
 use http::Http;
-use table::{Command, Run};
+use shell::{Cmd, CommandResult, Commands, Exit, command};
 
 /// What may come after these words of a kubectl line: the names of commands, and the names of flags (without dashes).
-pub fn offers(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
-    let (command, _) = table::find(words);
+pub fn completions(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
+    let (command, _) = cmd::find(words);
     let flags = command.flags.iter().chain(flags::GLOBAL).map(|s| s.0).chain(["help"]).collect();
-    (command.children().map(table::Command::word).collect(), flags)
+    (command.children().map(cmd::Command::word).collect(), flags)
 }
 
 /// Registers `kubectl`.
@@ -78,27 +36,27 @@ pub fn register(c: &mut Commands) {
 }
 
 /// Ends a command with a status and a text (empty: nothing more to say).
-pub(crate) struct Fail(pub(crate) i32, pub(crate) String);
+pub(crate) struct ExitError(pub(crate) i32, pub(crate) String);
 
-impl Fail {
+impl ExitError {
     /// `error: …`, status 1.
-    pub(crate) fn error(text: impl Into<String>) -> Fail {
-        Fail(1, format!("error: {}", text.into()))
+    pub(crate) fn error(text: impl Into<String>) -> ExitError {
+        ExitError(1, format!("error: {}", text.into()))
     }
 
     /// What the original has and this has not.
-    pub(crate) fn missing(what: impl AsRef<str>) -> Fail {
-        Fail(1, format!("not modelled here: {}", what.as_ref()))
+    pub(crate) fn missing(what: impl AsRef<str>) -> ExitError {
+        ExitError(1, format!("not modelled here: {}", what.as_ref()))
     }
 }
 
-impl From<Exit> for Fail {
-    fn from(e: Exit) -> Fail {
-        Fail(e.0, String::new())
+impl From<Exit> for ExitError {
+    fn from(e: Exit) -> ExitError {
+        ExitError(e.0, String::new())
     }
 }
 
-pub(crate) type Done = Result<i32, Fail>;
+pub(crate) type RunResult = Result<i32, ExitError>;
 
 /// One call.
 pub(crate) struct Call {
@@ -111,28 +69,28 @@ pub(crate) struct Call {
 }
 
 impl Call {
-    pub(crate) async fn line(&self, text: impl AsRef<str>) -> Result<(), Fail> {
+    pub(crate) async fn line(&self, text: impl AsRef<str>) -> Result<(), ExitError> {
         Ok(self.cmd.io.stdout.line(text.as_ref()).await?)
     }
-    pub(crate) async fn note(&self, text: impl AsRef<str>) -> Result<(), Fail> {
+    pub(crate) async fn note(&self, text: impl AsRef<str>) -> Result<(), ExitError> {
         Ok(self.cmd.io.stderr.line(text.as_ref()).await?)
     }
 
     /// The error of a call that makes no sense, with where to find help.
-    pub(crate) fn usage(&self, text: impl AsRef<str>) -> Fail {
+    pub(crate) fn usage(&self, text: impl AsRef<str>) -> ExitError {
         usage(self.command, text.as_ref())
     }
 }
 
-fn usage(command: &Command, text: &str) -> Fail {
-    Fail(1, format!("error: {text}\nSee '{} -h' for help and examples", command.path()))
+fn usage(command: &Command, text: &str) -> ExitError {
+    ExitError(1, format!("error: {text}\nSee '{} -h' for help and examples", command.path()))
 }
 
-async fn kubectl(cmd: Cmd) -> Ran {
+async fn kubectl(cmd: Cmd) -> CommandResult {
     let stderr = cmd.io.stderr.clone();
     match run(cmd).await {
         Ok(status) => Ok(status),
-        Err(Fail(status, text)) => {
+        Err(ExitError(status, text)) => {
             if !text.is_empty() {
                 let end = if text.ends_with('\n') { "" } else { "\n" };
                 stderr.write(format!("{text}{end}")).await?;
@@ -142,36 +100,36 @@ async fn kubectl(cmd: Cmd) -> Ran {
     }
 }
 
-async fn run(mut cmd: Cmd) -> Done {
-    let (command, args) = table::find(&cmd.args);
+async fn run(mut cmd: Cmd) -> RunResult {
+    let (command, args) = cmd::find(&cmd.args);
     if matches!(command.run, Run::Missing) {
-        return Err(Fail::missing(command.path()));
+        return Err(ExitError::missing(command.path()));
     }
     if command.name.is_empty()
-        && let Some(word) = table::unknown(&args)
+        && let Some(word) = cmd::unknown(&args)
     {
         if let Some(flag) = cmd.args.first().filter(|a| a.starts_with('-')) {
-            return Err(Fail(1, format!("Error: flags cannot be placed before plugin name: {flag}")));
+            return Err(ExitError(1, format!("Error: flags cannot be placed before plugin name: {flag}")));
         }
         let mut text = format!("error: unknown command {} for \"kubectl\"", quote(word));
-        let similar = table::similar(word);
+        let similar = cmd::similar(word);
         if !similar.is_empty() {
             text += &format!("\n\nDid you mean this?\n\t{}", similar.join("\n\t"));
         }
-        return Err(Fail(1, text));
+        return Err(ExitError(1, text));
     }
     let flags = Flags::parse(&args, command.flags).map_err(|e| {
         if e.starts_with("not modelled here") {
-            return Fail(1, format!("{e} ({})", command.path()));
+            return ExitError(1, format!("{e} ({})", command.path()));
         }
         match usage(command, &e) {
             // Of `diff` status 1 would say that there are differences.
-            Fail(_, text) if command.name == "diff" => Fail(2, text),
-            _ => Fail(1, format!("error: {e}\nSee '{} --help' for usage.", command.path())),
+            ExitError(_, text) if command.name == "diff" => ExitError(2, text),
+            _ => ExitError(1, format!("error: {e}\nSee '{} --help' for usage.", command.path())),
         }
     })?;
     if flags.on("help") {
-        cmd.out(help::text(command)).await?;
+        cmd.out(cmd::help::text(command)).await?;
         return Ok(0);
     }
     if flags.get("record").is_some() {
@@ -179,11 +137,11 @@ async fn run(mut cmd: Cmd) -> Done {
     }
     let Run::Do(run) = &command.run else {
         if command.name.is_empty() {
-            cmd.out(help::text(command)).await?;
+            cmd.out(cmd::help::text(command)).await?;
             return Ok(0);
         }
         return Err(match flags.args.as_slice() {
-            [] => Fail(1, help::text(command)),
+            [] => ExitError(1, cmd::help::text(command)),
             words => usage(command, &format!("unknown command {}", quote(&words.join(" ")))),
         });
     };
@@ -192,18 +150,15 @@ async fn run(mut cmd: Cmd) -> Done {
     let namespace = flags.get("namespace").filter(|n| !n.is_empty()).map_or(context, str::to_owned);
     let call = Call { cmd, command, flags, http, namespace };
     let ended = run(&call).await;
-    if matches!(&ended, Err(Fail(_, text)) if text.starts_with("Error from server")) {
+    if matches!(&ended, Err(ExitError(_, text)) if text.starts_with("Error from server")) {
         call.http.log.refused().await?;
     }
     if ended.is_ok() && call.flags.on("warnings-as-errors") {
         match call.http.warnings() {
             0 => {}
-            1 => return Err(Fail::error("1 warning received")),
-            n => return Err(Fail::error(format!("{n} warnings received"))),
+            1 => return Err(ExitError::error("1 warning received")),
+            n => return Err(ExitError::error(format!("{n} warnings received"))),
         }
     }
     ended
 }
-
-#[cfg(test)]
-mod tests;

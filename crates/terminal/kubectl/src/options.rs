@@ -1,11 +1,11 @@
 //! What commands that write have in common: dry run, validation, who writes, what is printed of what was done.
 
-use super::builder::Info;
-use super::errors::Problem;
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::resources::type_name;
-use super::{Call, Fail};
+use crate::errors::KubectlError;
+use crate::flags::{Spec, Takes};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::Info;
+use crate::resource::type_name;
+use crate::{Call, ExitError};
 use apimachinery::json::{Json, Map, go_quote};
 
 /// `--dry-run`
@@ -46,7 +46,7 @@ impl DryRun {
 
 impl Call {
     /// `--dry-run`, with the warnings for its older forms.
-    pub(crate) async fn dry_run_mode(&self) -> Result<DryRun, Problem> {
+    pub(crate) async fn dry_run_mode(&self) -> Result<DryRun, KubectlError> {
         let old = "can be replaced with --dry-run=client.";
         match self.flags.get("dry-run") {
             None | Some("none") => Ok(DryRun::None),
@@ -70,19 +70,19 @@ impl Call {
                 self.http.log.klog('W', "helpers.go:712", text).await?;
                 Ok(DryRun::None)
             }
-            Some(v) => Err(Problem::text(format!(
+            Some(v) => Err(KubectlError::text(format!(
                 "Invalid dry-run value ({v}). Must be \"none\", \"server\", or \"client\"."
             ))),
         }
     }
 
     /// `--validate`
-    pub(crate) fn validation(&self) -> Result<&'static str, Problem> {
+    pub(crate) fn validation(&self) -> Result<&'static str, KubectlError> {
         match self.flags.get("validate").unwrap_or("strict") {
             "strict" | "true" => Ok("Strict"),
             "warn" => Ok("Warn"),
             "ignore" | "false" => Ok("Ignore"),
-            v => Err(Problem::text(format!(
+            v => Err(KubectlError::text(format!(
                 "invalid - validate option {}; must be one of: strict (or true), warn, ignore (or false)",
                 go_quote(v)
             ))),
@@ -104,12 +104,12 @@ impl Call {
     /// Prints what was done to an object, or the object in the form asked for.
     pub(crate) async fn print(
         &self,
-        form: Option<&Form>,
+        form: Option<&ObjectPrinter>,
         object: &Json,
         name: &str,
         what: &str,
         dry: DryRun,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), KubectlError> {
         self.show(match form {
             None => Ok(format!("{name} {what}{}\n", dry.suffix())),
             Some(f) => f.try_text(object, name),
@@ -118,13 +118,13 @@ impl Call {
     }
 
     /// Prints a text; of one that could not be finished what there is.
-    pub(crate) async fn show(&self, text: Result<String, Problem>) -> Result<(), Problem> {
+    pub(crate) async fn show(&self, text: Result<String, KubectlError>) -> Result<(), KubectlError> {
         let (text, end) = match text {
             Ok(t) => (t, Ok(())),
-            Err(Problem::Printed(t, e)) => (t, Err(Problem::Text(e))),
+            Err(KubectlError::Printed(t, e)) => (t, Err(KubectlError::Text(e))),
             Err(p) => return Err(p),
         };
-        self.cmd.out(super::gotemplate::bytes(&text)).await?;
+        self.cmd.out(crate::printers::gotemplate::bytes(&text)).await?;
         end
     }
 
@@ -182,11 +182,11 @@ pub(crate) fn last_applied(object: &Json) -> Option<&str> {
 /// `configmap/x created`, or the object in the form asked for.
 pub(crate) async fn say(
     call: &Call,
-    form: Option<&Form>,
+    form: Option<&ObjectPrinter>,
     object: &Json,
     name: &str,
     what: &str,
-) -> Result<(), Fail> {
+) -> Result<(), ExitError> {
     Ok(call.print(form, object, name, what, DryRun::None).await?)
 }
 
@@ -194,7 +194,7 @@ pub(crate) async fn say(
 pub(crate) type Pairs = (Vec<(String, String)>, Vec<String>);
 
 /// `key=value` arguments and, where they may be, keys to remove (`key-`).
-pub(crate) fn pairs(values: &[String], what: &str, removes: bool) -> Result<Pairs, Problem> {
+pub(crate) fn pairs(values: &[String], what: &str, removes: bool) -> Result<Pairs, KubectlError> {
     let (mut set, mut remove, mut invalid) = (Vec::new(), Vec::new(), Vec::new());
     for v in values {
         match v.split_once('=') {
@@ -204,7 +204,7 @@ pub(crate) fn pairs(values: &[String], what: &str, removes: bool) -> Result<Pair
         }
     }
     if !invalid.is_empty() {
-        return Err(Problem::text(format!("invalid {what} format: {}", invalid.join(", "))));
+        return Err(KubectlError::text(format!("invalid {what} format: {}", invalid.join(", "))));
     }
     Ok((set, remove))
 }

@@ -1,9 +1,9 @@
 //! `--record`: the command line as an annotation of what it changes, which `rollout history` shows. Deprecated, and in many a
 //! tutorial.
 
-use super::Call;
-use super::builder::Info;
-use super::errors::Problem;
+use crate::Call;
+use crate::errors::KubectlError;
+use crate::resource::builder::Info;
 use apimachinery::json::Json;
 
 const CAUSE: &str = "kubernetes.io/change-cause";
@@ -31,12 +31,17 @@ impl Call {
     }
 
     /// The same for an object that the server has changed already: a patch of its own.
-    pub(crate) async fn record_there(&self, info: &Info, manager: &str, new: Json) -> Result<Json, Problem> {
+    pub(crate) async fn record_there(
+        &self,
+        info: &Info,
+        manager: &str,
+        new: Json,
+    ) -> Result<Json, KubectlError> {
         let mut patch = Json::obj();
         if !self.record(&mut patch) {
             return Ok(new);
         }
-        let to = info.target(&self.write_query(manager, "", super::options::DryRun::None));
+        let to = info.target(&self.write_query(manager, "", crate::options::DryRun::None));
         self.http.put("PATCH", &to, "application/merge-patch+json", &patch, "", info).await
     }
 }

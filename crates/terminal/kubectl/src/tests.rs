@@ -1,10 +1,10 @@
-use super::errors::{Problem, done};
-use super::flags::{Flags, Takes};
-use super::http::status_text;
-use super::jsonpath::Template;
-use super::options::{LAST_APPLIED, with_last_applied};
-use super::printers::Tabs;
+use crate::errors::{KubectlError, done};
+use crate::flags::{Flags, Takes};
+use crate::http::status_text;
+use crate::options::{LAST_APPLIED, with_last_applied};
+use crate::printers::table::Tabs;
 use apimachinery::json::Json;
+use apimachinery::jsonpath::Template;
 
 fn json(s: &str) -> Json {
     Json::parse(s.as_bytes()).unwrap()
@@ -86,9 +86,9 @@ fn one_error_and_several() {
     let invalid = json(
         r#"{"reason":"Invalid","message":"Secret \"A\" is invalid: x","details":{"kind":"Secret","name":"A","causes":[{"field":"f","message":"m"}]}}"#,
     );
-    let status = Problem::Status(invalid).sourced("creating", "s.yaml");
+    let status = KubectlError::Status(invalid).sourced("creating", "s.yaml");
     assert_eq!(status.alone(), "The Secret \"A\" is invalid: f: m\n");
-    let text = Problem::text("the path \"x\" does not exist");
+    let text = KubectlError::text("the path \"x\" does not exist");
     assert_eq!(text.alone(), "error: the path \"x\" does not exist");
     let Err(f) = done(vec![status, text]) else { panic!("two errors") };
     assert_eq!(

@@ -1,6 +1,6 @@
 //! The events of a watch, one JSON document a line.
 
-use super::{Call, Fail};
+use crate::{Call, ExitError};
 use apimachinery::json::Json;
 use kube_client::transport::ResponseStream;
 use wire::http::Request;
@@ -13,14 +13,14 @@ pub(crate) struct Events {
 
 impl Call {
     /// Opens a watch.
-    pub(crate) async fn events(&self, req: Request) -> Result<Events, Fail> {
+    pub(crate) async fn events(&self, req: Request) -> Result<Events, ExitError> {
         Ok(Events { stream: self.http.stream(req).await?, buf: Vec::new() })
     }
 }
 
 impl Events {
     /// The next event (`{"type":…,"object":…}`); `None` when the server ended the watch.
-    pub(crate) async fn next(&mut self, call: &Call) -> Result<Option<Json>, Fail> {
+    pub(crate) async fn next(&mut self, call: &Call) -> Result<Option<Json>, ExitError> {
         loop {
             if let Some(end) = self.buf.iter().position(|b| *b == b'\n') {
                 let line: Vec<u8> = self.buf.drain(..=end).collect();

@@ -2,22 +2,29 @@
 
 /// One conversion: flags, width and precision, without its letter.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Spec {
-    pub(crate) left: bool,
-    pub(crate) plus: bool,
-    pub(crate) space: bool,
-    pub(crate) zero: bool,
-    pub(crate) alternate: bool,
-    pub(crate) width: usize,
-    pub(crate) precision: Option<usize>,
+pub struct Spec {
+    /// The `-` flag.
+    pub left: bool,
+    /// The `+` flag.
+    pub plus: bool,
+    /// The space flag.
+    pub space: bool,
+    /// The `0` flag.
+    pub zero: bool,
+    /// The `#` flag.
+    pub alternate: bool,
+    /// Minimum field width.
+    pub width: usize,
+    /// The number after the dot.
+    pub precision: Option<usize>,
 }
 
 /// The widest field and the longest fraction that are made.
-pub(crate) const LIMIT: usize = 100_000;
+pub const LIMIT: usize = 100_000;
 
 impl Spec {
     /// Reads flags, width and precision at the start of `text`; `star` gives the value of a `*`. How far it read.
-    pub(crate) fn read(text: &[u8], mut star: impl FnMut() -> i64) -> (Spec, usize) {
+    pub fn read(text: &[u8], mut star: impl FnMut() -> i64) -> (Spec, usize) {
         let mut s = Spec::default();
         let mut i = 0;
         while let Some(c) = text.get(i) {
@@ -77,7 +84,7 @@ impl Spec {
     }
 
     /// `%d`
-    pub(crate) fn signed(&self, v: i128) -> String {
+    pub fn signed(&self, v: i128) -> String {
         let mut body = v.unsigned_abs().to_string();
         if let Some(p) = self.precision {
             body = format!("{}{body}", "0".repeat(p.saturating_sub(body.len())));
@@ -86,7 +93,7 @@ impl Spec {
     }
 
     /// `%u`, `%o`, `%x`, `%X`
-    pub(crate) fn unsigned(&self, letter: u8, v: u64) -> String {
+    pub fn unsigned(&self, letter: u8, v: u64) -> String {
         let mut body = match letter {
             b'o' => format!("{v:o}"),
             b'x' => format!("{v:x}"),
@@ -106,7 +113,7 @@ impl Spec {
     }
 
     /// `%f`, `%e`, `%g` and their capitals.
-    pub(crate) fn float(&self, letter: u8, v: f64) -> String {
+    pub fn float(&self, letter: u8, v: f64) -> String {
         let sign = self.sign(v.is_sign_negative() && !v.is_nan() || v.is_nan() && v.is_sign_negative());
         if !v.is_finite() {
             let word = if v.is_nan() { "nan" } else { "inf" };
@@ -130,7 +137,7 @@ impl Spec {
     }
 
     /// `%s` and `%c`
-    pub(crate) fn bytes(&self, s: &[u8]) -> Vec<u8> {
+    pub fn bytes(&self, s: &[u8]) -> Vec<u8> {
         let s = &s[..self.precision.unwrap_or(s.len()).min(s.len())];
         let fill = vec![b' '; self.width.saturating_sub(s.len())];
         if self.left { [s, &fill].concat() } else { [&fill, s].concat() }
@@ -138,7 +145,7 @@ impl Spec {
 }
 
 /// Rust's `1.5e-7` as C's and Go's `1.5e-07`.
-pub(crate) fn exponent(text: &str) -> String {
+pub fn exponent(text: &str) -> String {
     let (m, e) = text.split_once('e').unwrap_or((text, "0"));
     let (sign, digits) = e.strip_prefix('-').map_or(('+', e), |d| ('-', d));
     format!("{m}e{sign}{digits:0>2}")

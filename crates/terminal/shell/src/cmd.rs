@@ -9,10 +9,10 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// A command's end: its exit status, or [`Exit`] when it had to stop (a message was printed, or a pipe broke).
-pub type Ran = Result<i32, Exit>;
+pub type CommandResult = Result<i32, Exit>;
 
 /// What runs a builtin or a program: everything it can reach comes in its [`Cmd`].
-pub type CommandFn = fn(Cmd) -> LocalBoxFuture<'static, Ran>;
+pub type CommandFn = fn(Cmd) -> LocalBoxFuture<'static, CommandResult>;
 
 /// Commands by name.
 pub type Commands = BTreeMap<&'static str, CommandFn>;
@@ -96,7 +96,7 @@ impl Cmd {
     }
 
     /// Prints `NAME: text` to standard error and ends with `status`.
-    pub async fn fail(&self, status: i32, text: &str) -> Ran {
+    pub async fn fail(&self, status: i32, text: &str) -> CommandResult {
         self.err(format!("{}: {text}\n", self.name)).await?;
         Ok(status)
     }
@@ -125,8 +125,16 @@ impl Cmd {
     }
 
     /// The same, where its signals come from `group`.
-    pub(crate) async fn run_in(&self, group: &Group, name: &str, args: Vec<String>, io: &Io) -> i32 {
+    pub async fn run_in(&self, group: &Group, name: &str, args: Vec<String>, io: &Io) -> i32 {
         let sub = self.shell.fork().in_group(group);
         sub.invoke(name, args, io).await.unwrap_or_else(Flow::status)
     }
+}
+
+/// Wraps an async function as a [`crate::CommandFn`].
+#[macro_export]
+macro_rules! command {
+    ($f:path) => {
+        |cmd| Box::pin($f(cmd))
+    };
 }

@@ -14,37 +14,31 @@
 mod arith;
 mod ast;
 mod builtins;
+pub mod cformat;
 mod cmd;
 mod condition;
-pub mod etcdctl;
 mod exec;
 mod expand;
 mod fs;
 mod io;
-pub mod kubectl;
-mod loops;
 mod parse;
-mod pattern;
-mod program;
-mod redirect;
-mod regexp;
+pub mod pattern;
+pub mod printf;
+pub mod regexp;
 mod session;
-mod signal;
+pub mod signal;
 mod state;
-pub mod tools;
+pub mod strftime;
 
 pub use builtins::NAMES as BUILTINS;
 /// Virtual time that a turn of work takes: a turn of a loop, a thousand lines of a filter, a few dozen chunks written. So
 /// deadlines and Ctrl-C reach what never waits for anything.
 pub const TURN: sim::Duration = sim::Duration::from_micros(10);
 
-pub use cmd::{Cmd, CommandFn, Commands, Host, NoHost, Ran};
-pub use exec::Shell;
+pub use cmd::{Cmd, CommandFn, CommandResult, Commands, Host, NoHost};
+pub use exec::{ProcessInfo, Shell, program_path};
 pub use fs::{Fs, FsError, Stat};
 pub use io::{Exit, Input, Io, Output, PIPE_BYTES, pipe};
 pub use parse::{ParseError, parse};
 pub use session::{Session, SessionEvent};
 pub use signal::Signals;
-
-#[cfg(test)]
-mod tests;

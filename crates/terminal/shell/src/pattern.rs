@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 /// A character of a word and whether it was quoted.
-pub(crate) type Char = (char, bool);
+pub type Char = (char, bool);
 
 /// `?(…)`, `*(…)`, `+(…)`, `@(…)`, `!(…)` at `at`: its alternatives, and where the pattern goes on.
 fn group(pattern: &[Char], at: usize) -> Option<(Vec<&[Char]>, usize)> {
@@ -96,7 +96,7 @@ pub(crate) fn is_pattern(field: &[Char]) -> bool {
 }
 
 /// Whether the whole of `text` matches. Iterative with one point to go back to, so it takes at most |pattern|·|text| steps.
-pub(crate) fn matches(pattern: &[Char], text: &[char]) -> bool {
+pub fn matches(pattern: &[Char], text: &[char]) -> bool {
     if (0..pattern.len()).any(|at| group(pattern, at).is_some()) {
         return ends(pattern, text, &BTreeSet::from([0]), 0).contains(&text.len());
     }

@@ -1,12 +1,6 @@
 //! `echo`, `printf`, `seq` and backslash escapes: what is typed, as bytes.
 
-use super::cformat::Spec;
-use super::{command, options};
-use crate::{Cmd, Commands, Ran};
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("seq", command!(seq));
-}
+use crate::cformat::Spec;
 
 /// Backslash escapes as `echo -e`, `printf` and `$'…'` read them, and whether `\c` ended the output.
 ///
@@ -82,7 +76,7 @@ fn unescape(s: &str, zero: bool) -> (Vec<u8>, bool) {
 }
 
 /// `$'…'` as text: bytes that are no UTF-8 become the characters of the same numbers.
-pub(crate) fn escapes(s: &str) -> String {
+pub fn escapes(s: &str) -> String {
     let (out, _) = unescape(s, false);
     String::from_utf8(out).unwrap_or_else(|e| e.into_bytes().iter().map(|b| char::from(*b)).collect())
 }
@@ -140,7 +134,7 @@ pub(crate) fn timed(args: &[String], now: i64) -> Vec<String> {
         rest = &rest[i + 1..];
         if let Some(end) = rest.strip_prefix('(').and_then(|r| r.find(")T")) {
             let seconds = args.get(at).and_then(|a| a.parse::<i64>().ok()).filter(|s| *s >= 0);
-            let shown = super::date::format(
+            let shown = crate::strftime::format(
                 &rest[1..=end],
                 seconds.map_or(now, |s| s.saturating_mul(1_000_000_000)),
                 0,
@@ -167,7 +161,7 @@ pub(crate) fn timed(args: &[String], now: i64) -> Vec<String> {
 }
 
 /// What `printf` prints, and its messages (without the program's name); an error is a usage.
-pub(crate) fn printf(args: &[String]) -> Result<(Vec<u8>, Vec<String>), String> {
+pub fn printf(args: &[String]) -> Result<(Vec<u8>, Vec<String>), String> {
     let args = if args.first().is_some_and(|a| a == "--") { &args[1..] } else { args };
     let (format, mut rest) = args.split_first().ok_or("printf: usage: printf [-v var] format [arguments]")?;
     let f = format.as_bytes();
@@ -279,113 +273,4 @@ fn quoted(a: &str) -> String {
     }
     let plain = |c: char| c.is_alphanumeric() || "_-+=:./@%".contains(c);
     a.chars().flat_map(|c| (!plain(c)).then_some('\\').into_iter().chain([c])).collect()
-}
-
-async fn seq(cmd: Cmd) -> Ran {
-    // Numbers may be negative: options end at the first of them.
-    let at = cmd
-        .args
-        .iter()
-        .position(|a| a.trim_start_matches('-').starts_with(|c: char| c.is_ascii_digit() || c == '.'));
-    let at = match at {
-        // `-s 3`: the value of an option.
-        Some(i) if i > 0 && matches!(cmd.args[i - 1].as_str(), "-s" | "-f") => cmd.args.len(),
-        Some(i) => i,
-        None => cmd.args.len(),
-    };
-    let head = Cmd {
-        args: cmd.args[..at].to_vec(),
-        name: cmd.name.clone(),
-        env: Default::default(),
-        cwd: cmd.cwd.clone(),
-        io: cmd.io.clone(),
-        shell: cmd.shell.clone(),
-    };
-    let o = options!(head, "w", "sf", &[("separator", 's'), ("format", 'f'), ("equal-width", 'w')]);
-    let words: Vec<&String> = o.operands.iter().chain(&cmd.args[at..]).collect();
-    if words.is_empty() {
-        return cmd.fail(1, "missing operand\nTry 'seq --help' for more information.").await;
-    }
-    if words.len() > 3 {
-        return cmd
-            .fail(1, &format!("extra operand ‘{}’\nTry 'seq --help' for more information.", words[3]))
-            .await;
-    }
-    let mut nums = Vec::new();
-    for a in &words {
-        match a.parse::<f64>() {
-            Ok(n) if n.is_finite() => nums.push(n),
-            _ => {
-                let text =
-                    format!("invalid floating point argument: ‘{a}’\nTry 'seq --help' for more information.");
-                return cmd.fail(1, &text).await;
-            }
-        }
-    }
-    let (first, step, last) = match nums.as_slice() {
-        [last] => (1.0, 1.0, *last),
-        [first, last] => (*first, 1.0, *last),
-        [first, step, last, ..] => (*first, *step, *last),
-        [] => return Ok(1),
-    };
-    if step == 0.0 {
-        return cmd
-            .fail(
-                1,
-                &format!(
-                    "invalid Zero increment value: ‘{}’\nTry 'seq --help' for more information.",
-                    words[1]
-                ),
-            )
-            .await;
-    }
-    let places = |s: &str| s.split_once('.').map_or(0, |p| p.1.len());
-    let precision = if words.len() == 3 {
-        places(words[0]).max(places(words[1]))
-    } else if words.len() == 2 {
-        places(words[0])
-    } else {
-        0
-    };
-    let format = o.value('f').map(|f| f.to_owned());
-    let show = |v: f64| -> Vec<u8> {
-        match &format {
-            Some(f) => printf(&[f.replace("%d", "%.0f"), v.to_string()]).map(|p| p.0).unwrap_or_default(),
-            None => format!("{v:.precision$}").into_bytes(),
-        }
-    };
-    let width = if o.has('w') { show(first).len().max(show(last).len()) } else { 0 };
-    let sep = o.value('s').map_or("\n".to_owned(), escapes);
-    let mut out = Vec::new();
-    let mut i = 0u64;
-    loop {
-        let v = first + step * i as f64;
-        // Half a step in the last place makes up for sums that are not exact.
-        let slack = step.abs() * 1e-10;
-        if (step > 0.0 && v > last + slack) || (step < 0.0 && v < last - slack) {
-            break;
-        }
-        if i > 0 {
-            out.extend_from_slice(sep.as_bytes());
-        }
-        let text = show(v);
-        if width > text.len() {
-            let (sign, digits) = text.strip_prefix(b"-").map_or((&b""[..], &text[..]), |d| (&b"-"[..], d));
-            out.extend_from_slice(sign);
-            out.extend(std::iter::repeat_n(b'0', width - text.len()));
-            out.extend_from_slice(digits);
-        } else {
-            out.extend(text);
-        }
-        i += 1;
-        if out.len() > 8192 {
-            cmd.out(core::mem::take(&mut out)).await?;
-            cmd.sim().sleep(crate::TURN).await;
-        }
-    }
-    if i > 0 {
-        out.push(b'\n');
-    }
-    cmd.out(out).await?;
-    Ok(0)
 }

@@ -20,6 +20,7 @@ pub enum Syntax {
 /// How a pattern is compiled.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Flags {
+    /// Matches case-insensitively.
     pub ignore_case: bool,
     /// `^` and `$` match at line ends (sed's `M`).
     pub multi_line: bool,

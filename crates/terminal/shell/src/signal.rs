@@ -25,7 +25,7 @@ pub(crate) const SIGNALS: [(&str, i32); 9] = [
 ];
 
 /// A signal's number by its name, with or without `SIG`, or by its number.
-pub(crate) fn number(name: &str) -> Option<i32> {
+pub fn number(name: &str) -> Option<i32> {
     let plain = name.strip_prefix("SIG").unwrap_or(name);
     let named = SIGNALS.iter().find(|s| s.0.eq_ignore_ascii_case(plain)).map(|s| s.1);
     named.or_else(|| name.parse().ok())
@@ -33,7 +33,7 @@ pub(crate) fn number(name: &str) -> Option<i32> {
 
 /// What gets signals together: a line of the terminal, a job, what `timeout` runs.
 #[derive(Clone, Default)]
-pub(crate) struct Group(Rc<Inner>);
+pub struct Group(Rc<Inner>);
 
 #[derive(Default)]
 struct Inner {
@@ -81,7 +81,7 @@ impl Group {
     }
 
     /// Sends a signal. False if nobody listens: whoever runs the group may drop it at once.
-    pub(crate) fn send(&self, signal: i32) -> bool {
+    pub fn send(&self, signal: i32) -> bool {
         self.0.sent.set(true);
         let listened = self.listened();
         for l in self.0.listeners.borrow().iter().filter_map(Weak::upgrade) {
@@ -93,7 +93,7 @@ impl Group {
     }
 
     /// What `work` gives; `None` when a signal came and nobody who listens is left.
-    pub(crate) async fn run<T>(&self, work: impl Future<Output = T>) -> Option<T> {
+    pub async fn run<T>(&self, work: impl Future<Output = T>) -> Option<T> {
         pin_mut!(work);
         core::future::poll_fn(|cx: &mut Context<'_>| match work.as_mut().poll(cx) {
             Poll::Ready(done) => Poll::Ready(Some(done)),

@@ -104,7 +104,7 @@ impl Playground {
     }
 
     fn kubectl(&self, before: &[String], typed: &str) -> Vec<(String, String)> {
-        let (children, flags) = shell::kubectl::offers(before);
+        let (children, flags) = kubectl::completions(before);
         if typed.starts_with('-') {
             return flags.into_iter().map(|f| (format!("--{f}"), String::new())).collect();
         }
@@ -186,7 +186,7 @@ impl Playground {
 
     fn etcdctl(&self, before: &[String], typed: &str) -> Vec<(String, String)> {
         let plain: Vec<String> = before.iter().filter(|w| !w.starts_with('-')).cloned().collect();
-        let (children, flags) = shell::etcdctl::offers(&plain);
+        let (children, flags) = etcdctl::completions(&plain);
         if typed.starts_with('-') {
             return flags.into_iter().map(|f| (format!("--{f}"), String::new())).collect();
         }

@@ -5,23 +5,16 @@
 //! ```
 //! Strings are bytes, as in mawk. Not modelled here: gawk's own functions, `getline` from a coprocess, `-W` options.
 
-mod code;
+mod bytecode;
 mod compile;
 mod lex;
 mod run;
 mod value;
 
-use super::command;
-use crate::{Cmd, Commands, Ran};
 use run::{Machine, Stop};
+use shell::{Cmd, CommandResult};
 
-pub(super) fn register(c: &mut Commands) {
-    c.insert("awk", command!(awk));
-    c.insert("mawk", command!(awk));
-    c.insert("gawk", command!(awk));
-}
-
-async fn awk(cmd: Cmd) -> Ran {
+pub(crate) async fn awk(cmd: Cmd) -> CommandResult {
     let mut program: Option<String> = None;
     let mut assigns: Vec<(String, String)> = Vec::new();
     let mut rest = Vec::new();
@@ -108,7 +101,7 @@ async fn awk(cmd: Cmd) -> Ran {
     }
 }
 
-async fn usage(cmd: &Cmd, text: &str) -> Ran {
+async fn usage(cmd: &Cmd, text: &str) -> CommandResult {
     cmd.err(format!("awk: {text}\n")).await?;
     Ok(2)
 }

@@ -1,6 +1,6 @@
 //! awk's values: numbers, strings, and strings from the input that look like numbers.
 
-use crate::tools::cformat::Spec;
+use shell::cformat::Spec;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;

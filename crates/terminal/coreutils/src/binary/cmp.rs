@@ -1,8 +1,8 @@
 //! `cmp`: where two files differ.
 
-use super::super::opts::{Opt, OptError, opts};
-use super::super::{complain, open};
-use crate::{Cmd, Exit, Ran};
+use crate::getopt::{Opt, OptError, opts};
+use crate::{complain, open};
+use shell::{Cmd, CommandResult, Exit};
 
 const CMP: &[Opt] = &[
     Opt::flag('s', "quiet"),
@@ -11,7 +11,7 @@ const CMP: &[Opt] = &[
     Opt::flag('b', "print-bytes"),
 ];
 
-pub(super) async fn cmp(cmd: Cmd) -> Ran {
+pub(crate) async fn cmp(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, CMP, 2);
     let Some(first) = o.operands.first() else {
         return OptError(format!("missing operand after '{}'", cmd.name)).tell(&cmd, 2).await;

@@ -1,9 +1,9 @@
 //! `hexdump`, `hd`: bytes in ready-made formats.
 
-use super::super::opts::{Opt, opts};
-use super::super::{complain, open};
 use super::{Blocks, char_name, number, printable};
-use crate::{Cmd, Ran};
+use crate::getopt::{Opt, opts};
+use crate::{complain, open};
+use shell::{Cmd, CommandResult};
 
 const HEXDUMP: &[Opt] = &[
     Opt::flag('C', "canonical"),
@@ -66,7 +66,7 @@ fn hexdump_line(format: Format, offset: u64, block: &[u8]) -> String {
     format!("{line:<w$}\n", w = 7 + width)
 }
 
-pub(super) async fn hexdump(cmd: Cmd) -> Ran {
+pub(crate) async fn hexdump(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, HEXDUMP, 1);
     if o.has('e') || o.has('f') {
         return cmd.fail(1, "not modelled here: -e and -f formats").await;

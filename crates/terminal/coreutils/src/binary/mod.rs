@@ -1,27 +1,12 @@
 //! `hexdump`, `hd`, `xxd`, `od`, `strings`, `cmp`: bytes made visible.
 
-mod cmp;
-mod hexdump;
-mod od;
-mod strings;
-mod xxd;
+pub(crate) mod cmp;
+pub(crate) mod hexdump;
+pub(crate) mod od;
+pub(crate) mod strings;
+pub(crate) mod xxd;
 
-use super::command;
-use crate::{Commands, Input};
-use cmp::cmp;
-use hexdump::hexdump;
-use od::od;
-use strings::strings;
-use xxd::xxd;
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("hexdump", command!(hexdump));
-    c.insert("hd", command!(hexdump));
-    c.insert("xxd", command!(xxd));
-    c.insert("od", command!(od));
-    c.insert("strings", command!(strings));
-    c.insert("cmp", command!(cmp));
-}
+use shell::Input;
 
 /// A number as these tools read it: decimal, `0x…`, leading-0 octal, with `b`, `k`, `m`.
 fn number(text: &str) -> Option<u64> {

@@ -1,9 +1,9 @@
 //! `od`: bytes as numbers and characters, in the types that are asked for.
 
-use super::super::open_or_complain;
-use super::super::opts::{Opt, opts};
 use super::{Blocks, char_name, number, printable};
-use crate::{Cmd, Ran};
+use crate::getopt::{Opt, opts};
+use crate::open_or_complain;
+use shell::{Cmd, CommandResult};
 
 const OD: &[Opt] = &[
     Opt::value('A', "address-radix"),
@@ -112,7 +112,7 @@ impl OdType {
     }
 }
 
-pub(super) async fn od(cmd: Cmd) -> Ran {
+pub(crate) async fn od(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, OD, 1);
     let mut types = Vec::new();
     for (letter, _, value) in &o.given {

@@ -1,12 +1,12 @@
 //! `strings`: the text among bytes.
 
-use super::super::opts::{Opt, opts};
-use super::super::{complain, open};
-use crate::{Cmd, Ran};
+use crate::getopt::{Opt, opts};
+use crate::{complain, open};
+use shell::{Cmd, CommandResult};
 
 const STRINGS: &[Opt] = &[Opt::value('n', "bytes"), Opt::flag('a', "all"), Opt::value('t', "radix")];
 
-pub(super) async fn strings(cmd: Cmd) -> Ran {
+pub(crate) async fn strings(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, STRINGS, 1);
     let least: usize = o.get('n').and_then(|n| n.parse().ok()).filter(|n| *n > 0).unwrap_or(4);
     let mut status = 0;

@@ -1,9 +1,9 @@
 //! `xxd`: a dump, and bytes from one.
 
-use super::super::open;
-use super::super::opts::{Opt, opts};
 use super::{Blocks, number, printable};
-use crate::{Cmd, Input, Output, Ran};
+use crate::getopt::{Opt, opts};
+use crate::open;
+use shell::{Cmd, CommandResult, Input, Output};
 
 const XXD: &[Opt] = &[
     Opt::flag('p', "postscript"),
@@ -18,7 +18,7 @@ const XXD: &[Opt] = &[
     Opt::value('g', "groupsize"),
 ];
 
-pub(super) async fn xxd(mut cmd: Cmd) -> Ran {
+pub(crate) async fn xxd(mut cmd: Cmd) -> CommandResult {
     // xxd's options are words: `-ps`, `-plain`, `-len`
     for a in &mut cmd.args {
         *a = match a.as_str() {
@@ -103,7 +103,7 @@ pub(super) async fn xxd(mut cmd: Cmd) -> Ran {
 }
 
 /// `xxd -r`: bytes from a dump.
-async fn revert(output: &Output, input: &Input, plain: bool) -> Ran {
+async fn revert(output: &Output, input: &Input, plain: bool) -> CommandResult {
     let mut at = 0u64;
     while let Some(line) = input.line().await {
         let text = String::from_utf8_lossy(&line);

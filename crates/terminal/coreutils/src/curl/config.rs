@@ -1,6 +1,6 @@
 //! curl's configuration files: options, one a line, as they could stand on its command line.
 
-use crate::Cmd;
+use shell::Cmd;
 
 /// The words of the call behind those of `~/.curlrc` (unless `-q` comes first), with those of `-K` files in their places. The
 /// error is the name of a file that cannot be read.

@@ -3,17 +3,14 @@
 //! `https://` is spoken as if TLS had succeeded; certificates are accepted and only their subject reaches the server,
 //! beside the request.
 
-use super::opts::{Opt, Opts};
-use super::{command, curlrc};
-use crate::{Cmd, Commands, Exit, Output, Ran};
+mod config;
+
+use crate::getopt::{Opt, Opts};
 use kube_client::transport::{CERTIFICATE_SUBJECT, ClientError, HttpClient, OVER_TLS};
+use shell::{Cmd, CommandResult, Exit, Output};
 use sim::{ConnectError, Duration};
 use std::collections::BTreeMap;
 use wire::http::{Request, escape};
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("curl", command!(curl));
-}
 
 const OPTIONS: &[Opt] = &[
     Opt::value('X', "request"),
@@ -61,23 +58,23 @@ const OPTIONS: &[Opt] = &[
 ];
 
 /// What the pieces of a URL are.
-pub(crate) struct Url {
-    pub(crate) https: bool,
+pub struct Url {
+    pub https: bool,
     host: String,
     port: u16,
-    pub(crate) target: String,
+    pub target: String,
 }
 
 impl Url {
     /// Where to connect to: host and port.
-    pub(crate) fn addr(&self) -> String {
+    pub fn addr(&self) -> String {
         let ip = if self.host == "localhost" { "127.0.0.1" } else { self.host.as_str() };
         format!("{ip}:{}", self.port)
     }
 }
 
 /// Reads a URL; the error is curl's status and text.
-pub(crate) fn parse_url(text: &str) -> Result<Url, (i32, String)> {
+pub fn parse_url(text: &str) -> Result<Url, (i32, String)> {
     let malformed = |why: &str| (3, format!("URL using bad/illegal format or missing URL{why}"));
     let (scheme, rest) = match text.split_once("://") {
         Some((scheme, rest)) => (scheme.to_ascii_lowercase(), rest),
@@ -177,8 +174,8 @@ fn subject(data: &[u8]) -> Option<String> {
     Some(line.trim().trim_start_matches('/').to_owned())
 }
 
-async fn curl(cmd: Cmd) -> Ran {
-    let words = match curlrc::words(&cmd).await {
+pub async fn curl(cmd: Cmd) -> CommandResult {
+    let words = match config::words(&cmd).await {
         Ok(words) => words,
         Err(file) => {
             cmd.err(format!(

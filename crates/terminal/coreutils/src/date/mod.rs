@@ -1,215 +1,17 @@
 //! `date`, on the world's clock; and the calendar for everything that prints times.
 
-use super::opts::{Opt, OptError, opts};
-use super::zone::Zone;
-use super::{command, when};
-use crate::{Cmd, Commands, Ran};
+pub(crate) mod parse;
+pub(crate) mod timezone;
 
-/// A moment as a calendar shows it (UTC plus an offset).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Civil {
-    pub year: i64,
-    pub month: u32,
-    pub day: u32,
-    pub hour: u32,
-    pub minute: u32,
-    pub second: u32,
-    pub nanos: u32,
-    /// 0 is Sunday.
-    pub weekday: u32,
-    /// 1 is the first of January.
-    pub yearday: u32,
-}
-
-pub(crate) const MONTHS: [&str; 12] = [
-    "January",
-    "February",
-    "March",
-    "April",
-    "May",
-    "June",
-    "July",
-    "August",
-    "September",
-    "October",
-    "November",
-    "December",
-];
-const DAYS: [&str; 7] = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
-
-/// Days since 1970-01-01 of a date in the proleptic Gregorian calendar.
-pub(crate) fn days_from_civil(year: i64, month: u32, day: u32) -> i64 {
-    let y = if month <= 2 { year - 1 } else { year };
-    let era = y.div_euclid(400);
-    let yoe = y.rem_euclid(400);
-    let shifted = i64::from((month + 9) % 12);
-    let doy = (153 * shifted + 2) / 5 + i64::from(day) - 1;
-    era * 146_097 + yoe * 365 + yoe / 4 - yoe / 100 + doy - 719_468
-}
-
-/// The calendar's view of nanoseconds since the Unix epoch.
-pub(crate) fn civil(nanos: i64, offset_seconds: i64) -> Civil {
-    let total = nanos.div_euclid(1_000_000_000) + offset_seconds;
-    let days = total.div_euclid(86_400);
-    let rest = total.rem_euclid(86_400);
-    let z = days + 719_468;
-    let era = z.div_euclid(146_097);
-    let doe = z.rem_euclid(146_097);
-    let yoe = (doe - doe / 1460 + doe / 36_524 - doe / 146_096) / 365;
-    let doy = doe - (365 * yoe + yoe / 4 - yoe / 100);
-    let mp = (5 * doy + 2) / 153;
-    let day = (doy - (153 * mp + 2) / 5 + 1) as u32;
-    let month = if mp < 10 { mp + 3 } else { mp - 9 } as u32;
-    let year = yoe + era * 400 + i64::from(month <= 2);
-    Civil {
-        year,
-        month,
-        day,
-        hour: (rest / 3600) as u32,
-        minute: (rest / 60 % 60) as u32,
-        second: (rest % 60) as u32,
-        nanos: nanos.rem_euclid(1_000_000_000) as u32,
-        weekday: (days + 4).rem_euclid(7) as u32,
-        yearday: (days - days_from_civil(year, 1, 1) + 1) as u32,
-    }
-}
-
-/// `strftime` with GNU's additions (`%N`, `%:z`, `%-d`, `%s`).
-pub(crate) fn format(pattern: &str, nanos: i64, offset: i64) -> String {
-    format_at(pattern, nanos, (offset, "UTC"), 0)
-}
+use crate::getopt::{Opt, OptError, opts};
+use shell::strftime::format_at;
+use shell::{Cmd, CommandResult};
+use timezone::Zone;
 
 /// The same by the clocks of a zone.
 pub(crate) fn format_in(pattern: &str, nanos: i64, zone: &Zone) -> String {
     let (offset, name) = zone.at(nanos);
     format_at(pattern, nanos, (offset, &name), 0)
-}
-
-fn format_at(pattern: &str, nanos: i64, zone: (i64, &str), depth: u32) -> String {
-    let offset = zone.0;
-    let c = civil(nanos, offset);
-    let mut out = String::new();
-    let mut chars = pattern.chars().peekable();
-    while let Some(ch) = chars.next() {
-        if ch != '%' {
-            out.push(ch);
-            continue;
-        }
-        let mut raw = String::from("%");
-        let mut pad = None;
-        while let Some(&f) = chars.peek() {
-            if !matches!(f, '-' | '_' | '0' | '^' | '#') {
-                break;
-            }
-            pad = Some(f);
-            raw.push(f);
-            chars.next();
-        }
-        let mut width = String::new();
-        while let Some(d) = chars.next_if(char::is_ascii_digit) {
-            width.push(d);
-            raw.push(d);
-        }
-        let mut colons = 0;
-        while chars.next_if_eq(&':').is_some() {
-            colons += 1;
-            raw.push(':');
-        }
-        let Some(f) = chars.next() else {
-            out.push_str(&raw);
-            break;
-        };
-        let two = |n: u32| number(i64::from(n), 2, '0', pad);
-        let again = |p: &str| if depth < 3 { format_at(p, nanos, zone, depth + 1) } else { String::new() };
-        let month = MONTHS[(c.month - 1) as usize];
-        let day = DAYS[c.weekday as usize];
-        let text = match f {
-            'Y' => number(c.year, 4, '0', pad),
-            'C' => number(c.year.div_euclid(100), 2, '0', pad),
-            'y' => number(c.year.rem_euclid(100), 2, '0', pad),
-            'm' => two(c.month),
-            'd' => two(c.day),
-            'e' => number(i64::from(c.day), 2, ' ', pad),
-            'H' => two(c.hour),
-            'k' => number(i64::from(c.hour), 2, ' ', pad),
-            'I' => two((c.hour + 11) % 12 + 1),
-            'l' => number(i64::from((c.hour + 11) % 12 + 1), 2, ' ', pad),
-            'M' => two(c.minute),
-            'S' => two(c.second),
-            'N' => {
-                let digits = format!("{:09}", c.nanos);
-                let n = width.parse().unwrap_or(9usize).clamp(1, 9);
-                digits[..n].to_string()
-            }
-            'j' => number(i64::from(c.yearday), 3, '0', pad),
-            'u' => (if c.weekday == 0 { 7 } else { c.weekday }).to_string(),
-            'w' => c.weekday.to_string(),
-            'U' => two((c.yearday + 6 - c.weekday) / 7),
-            'W' => two((c.yearday + 6 - (c.weekday + 6) % 7) / 7),
-            'V' => two(iso_week(&c).1),
-            'G' => iso_week(&c).0.to_string(),
-            'a' => day[..3].to_string(),
-            'A' => day.to_string(),
-            'b' | 'h' => month[..3].to_string(),
-            'B' => month.to_string(),
-            'p' => if c.hour < 12 { "AM" } else { "PM" }.to_string(),
-            'P' => if c.hour < 12 { "am" } else { "pm" }.to_string(),
-            's' => nanos.div_euclid(1_000_000_000).to_string(),
-            'z' => {
-                let sign = if offset < 0 { '-' } else { '+' };
-                let o = offset.abs();
-                match colons {
-                    0 => format!("{sign}{:02}{:02}", o / 3600, o / 60 % 60),
-                    1 => format!("{sign}{:02}:{:02}", o / 3600, o / 60 % 60),
-                    _ => format!("{sign}{:02}:{:02}:{:02}", o / 3600, o / 60 % 60, o % 60),
-                }
-            }
-            'Z' => zone.1.to_string(),
-            'F' => again("%Y-%m-%d"),
-            'T' | 'X' => again("%H:%M:%S"),
-            'R' => again("%H:%M"),
-            'D' | 'x' => again("%m/%d/%y"),
-            'r' => again("%I:%M:%S %p"),
-            'c' => again("%a %b %e %H:%M:%S %Y"),
-            'n' => "\n".to_string(),
-            't' => "\t".to_string(),
-            '%' => "%".to_string(),
-            other => format!("{raw}{other}"),
-        };
-        out.push_str(&if pad == Some('^') { text.to_uppercase() } else { text });
-    }
-    out
-}
-
-fn number(n: i64, width: usize, fill: char, pad: Option<char>) -> String {
-    match pad {
-        Some('-') => n.to_string(),
-        Some('_') => format!("{n:width$}"),
-        Some('0') => format!("{n:0width$}"),
-        _ if fill == ' ' => format!("{n:width$}"),
-        _ => format!("{n:0width$}"),
-    }
-}
-
-fn iso_week(c: &Civil) -> (i64, u32) {
-    let weekday = i64::from((c.weekday + 6) % 7); // Monday is 0
-    let week = (i64::from(c.yearday) - 1 - weekday + 10) / 7;
-    let weeks_of = |year: i64| {
-        let first = (days_from_civil(year, 1, 1) + 3).rem_euclid(7);
-        let leap = days_from_civil(year + 1, 1, 1) - days_from_civil(year, 1, 1) == 366;
-        if first == 3 || (first == 2 && leap) { 53 } else { 52 }
-    };
-    if week < 1 {
-        (c.year - 1, weeks_of(c.year - 1))
-    } else if week > i64::from(weeks_of(c.year)) {
-        (c.year + 1, 1)
-    } else {
-        (c.year, week as u32)
-    }
-}
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("date", command!(date));
 }
 
 const OPTIONS: &[Opt] = &[
@@ -222,14 +24,14 @@ const OPTIONS: &[Opt] = &[
     Opt::value('\0', "rfc-3339"),
 ];
 
-async fn date(cmd: Cmd) -> Ran {
+pub(crate) async fn date(cmd: Cmd) -> CommandResult {
     let opts = opts!(cmd, OPTIONS, 1);
     let now = cmd.sim().unix_nanos();
     let universal = opts.has('u') || opts.has_long("universal");
     let zone = Zone::of(cmd.env.get("TZ").filter(|_| !universal));
     let mut when = now;
     if let Some(text) = opts.get('d') {
-        match when::parse(text, now, &zone) {
+        match parse::parse(text, now, &zone) {
             Some(nanos) => when = nanos,
             None => {
                 return cmd.fail(1, &format!("invalid date ‘{text}’")).await;

@@ -1,7 +1,7 @@
 //! Dates as people write them for `date -d`.
 
-use super::date::{MONTHS, civil, days_from_civil};
-use super::zone::Zone;
+use super::timezone::Zone;
+use shell::strftime::{MONTHS, civil, days_from_civil};
 
 const NANOS: i64 = 1_000_000_000;
 const DAY: i64 = 86_400;

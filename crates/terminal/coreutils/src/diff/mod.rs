@@ -1,15 +1,10 @@
 //! `diff`: Myers' shortest edit script between lines, found by halving, slid the way GNU diff slides it.
 
-mod beside;
+mod side_by_side;
 
-use super::command;
-use super::opts::{Opt, Opts};
-use crate::{Cmd, Commands, Exit, Fs, Ran};
+use crate::getopt::{Opt, Opts};
+use shell::{Cmd, CommandResult, Exit, Fs};
 use std::collections::BTreeMap;
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("diff", command!(diff));
-}
 
 const OPTIONS: &[Opt] = &[
     Opt::flag('u', ""),
@@ -343,12 +338,12 @@ struct Run<'a> {
     status: i32,
 }
 
-async fn usage(cmd: &Cmd, text: &str) -> Ran {
+async fn usage(cmd: &Cmd, text: &str) -> CommandResult {
     cmd.err(format!("diff: {text}\ndiff: Try 'diff --help' for more information.\n")).await?;
     Ok(2)
 }
 
-async fn diff(cmd: Cmd) -> Ran {
+pub(crate) async fn diff(cmd: Cmd) -> CommandResult {
     // `-u0`: the number belongs to the letter.
     let count = |a: &str| -> Option<String> {
         let n = a.strip_prefix("-u")?;
@@ -517,7 +512,7 @@ impl Run<'_> {
             _ if beside => {
                 let width = self.o.get('W').and_then(|w| w.parse().ok()).unwrap_or(130);
                 let common = !self.o.has_long("suppress-common-lines");
-                out.extend(beside::beside(&sa, &sb, &all, width, common));
+                out.extend(side_by_side::beside(&sa, &sb, &all, width, common));
             }
             None => out.extend(normal(&sa, &sb, &all)),
             Some(context) => {
@@ -541,6 +536,6 @@ impl Run<'_> {
             Ok(_) => self.cmd.sim().unix_nanos(),
             Err(_) => 0,
         };
-        super::date::format("%Y-%m-%d %H:%M:%S.%N +0000", nanos, 0)
+        shell::strftime::format("%Y-%m-%d %H:%M:%S.%N +0000", nanos, 0)
     }
 }

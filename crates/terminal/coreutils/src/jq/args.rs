@@ -3,7 +3,7 @@
 use super::parse::Parser;
 use super::value::Val;
 use super::write::Style;
-use crate::Cmd;
+use shell::Cmd;
 
 /// What the options ask for.
 #[derive(Default)]

@@ -10,26 +10,22 @@
 //! `input_line_number`, `$__loc__`, SQL-style operators.
 
 mod args;
-mod live;
-mod message;
+mod errors;
 mod parse;
+mod stream;
 mod value;
 mod write;
 
-use super::command;
-use crate::{Cmd, Commands, Exit, Ran};
 use args::{Args, Mode};
+use jaq_core::data::HasLut;
 use jaq_core::load::{Arena, File, Loader};
 use jaq_core::native::{Filter, Fun, bome, run, unary, v};
-use jaq_core::{Compiler, Ctx, DataT, Exn, RunPtr, Vars, data::HasLut};
+use jaq_core::{Compiler, Ctx, DataT, Exn, RunPtr, Vars};
 use jaq_std::input::{HasInputs, Inputs, RcIter};
+use shell::{Cmd, CommandResult, Exit};
 use std::cell::{Cell, RefCell};
 use value::Val;
 use write::Style;
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("jq", command!(jq));
-}
 
 /// How deep brackets may nest in a program: its parser recurses.
 const PROGRAM_DEPTH: u32 = 200;
@@ -215,7 +211,7 @@ fn inputs<'a>(
     }))
 }
 
-async fn jq(mut cmd: Cmd) -> Ran {
+pub(crate) async fn jq(mut cmd: Cmd) -> CommandResult {
     let args = match Args::read(&cmd).await {
         Ok(a) => a,
         Err((status, text)) => {
@@ -243,7 +239,7 @@ async fn jq(mut cmd: Cmd) -> Ran {
     }
     let mode = &args.mode;
     if args.files.is_empty() && !mode.slurp && !mode.null_input && !args.program.contains("input") {
-        let (data, ended) = live::arrived(&cmd, mode.raw).await;
+        let (data, ended) = stream::arrived(&cmd, mode.raw).await;
         return program(&cmd, &args, vec![("-".to_owned(), data)], !ended).await;
     }
     let mut files = Vec::new();
@@ -263,7 +259,7 @@ async fn jq(mut cmd: Cmd) -> Ran {
     Ok(if ran == 0 { status } else { ran })
 }
 
-async fn fail(cmd: &Cmd, status: i32, text: &str) -> Ran {
+async fn fail(cmd: &Cmd, status: i32, text: &str) -> CommandResult {
     cmd.err(text.to_owned()).await?;
     Ok(status)
 }
@@ -301,7 +297,7 @@ async fn program(
     let modules = match Loader::new(defs).load(&arena, File { code, path: () }) {
         Ok(m) => m,
         Err(errors) => {
-            let text: String = errors.iter().map(|(_, e)| message::load(&args.program, e)).collect();
+            let text: String = errors.iter().map(|(_, e)| errors::load(&args.program, e)).collect();
             cmd.err(text).await?;
             return Ok(3);
         }
@@ -314,7 +310,7 @@ async fn program(
         Ok(f) => f,
         Err(errors) => {
             let all: Vec<_> = errors.iter().flat_map(|e| e.1.iter()).collect();
-            cmd.err(message::undefined(&args.program, &all)).await?;
+            cmd.err(errors::undefined(&args.program, &all)).await?;
             return Ok(3);
         }
     };
@@ -369,7 +365,7 @@ async fn program(
                 }
                 turns += 1;
                 if turns.is_multiple_of(64) {
-                    cmd.sim().sleep(crate::TURN).await;
+                    cmd.sim().sleep(shell::TURN).await;
                 }
             }
         }
@@ -378,7 +374,7 @@ async fn program(
         }
         let lines = now.iter().flat_map(|f| f.1.iter()).filter(|b| **b == b'\n').count();
         at.before.set(at.before.get() + lines as u32);
-        let (data, ended) = live::arrived(cmd, args.mode.raw).await;
+        let (data, ended) = stream::arrived(cmd, args.mode.raw).await;
         (files, more) = (vec![("-".to_owned(), data)], !ended);
     }
     if status == 0 && args.mode.exit_status {
@@ -398,7 +394,7 @@ fn halted(e: Exn<'_, Val>) -> Result<i32, String> {
         Err(e) => Err(match e.get_err() {
             Err(_) => ": break".to_owned(),
             Ok(e) => match e.into_val() {
-                Val::Str(s) => format!(": {}", message::translate(&s)),
+                Val::Str(s) => format!(": {}", errors::translate(&s)),
                 Val::Null => String::new(), // jq takes an error of null for none
                 v => format!(" (not a string): {}", Style::compact().text(&v)),
             },

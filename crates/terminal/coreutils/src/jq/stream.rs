@@ -1,7 +1,7 @@
 //! Input that is still being written: behind a watch, values are worked on as they come.
 
-use crate::Cmd;
 use bytes::Bytes;
+use shell::Cmd;
 use sim::Duration;
 
 /// Who has written a whole value and then nothing for so long may wait for something.

@@ -5,8 +5,6 @@ use super::extension::{self, Issuer};
 use super::keys::{self, Key, blocks, pem};
 use super::{Call, Done, Line, Stop, THREAD, digest, name, request, text};
 use core::time::Duration;
-use x509_cert::Certificate;
-use x509_cert::Version;
 use x509_cert::der::asn1::{Any, BitString};
 use x509_cert::der::{DateTime, Decode, Encode, Tag, TagNumber};
 use x509_cert::ext::Extension;
@@ -15,6 +13,7 @@ use x509_cert::name::Name;
 use x509_cert::serial_number::SerialNumber;
 use x509_cert::spki::SubjectPublicKeyInfoOwned;
 use x509_cert::time::Time;
+use x509_cert::{Certificate, Version};
 
 /// What a certificate says, besides when.
 pub(super) struct Plan<'a> {
@@ -32,7 +31,7 @@ fn read_all(data: &[u8]) -> Vec<Certificate> {
 }
 
 /// The key that the first certificate in a file speaks of.
-pub(crate) fn public_key(data: &[u8]) -> Option<SubjectPublicKeyInfoOwned> {
+pub fn public_key(data: &[u8]) -> Option<SubjectPublicKeyInfoOwned> {
     Some(read_all(data).first()?.tbs_certificate().subject_public_key_info().clone())
 }
 

@@ -13,7 +13,7 @@ use x509_cert::der::{Decode, Encode};
 use x509_cert::spki::{AlgorithmIdentifierOwned, SubjectPublicKeyInfoOwned};
 
 /// A private key.
-pub(crate) enum Key {
+pub enum Key {
     Rsa(Box<rsa::PrivateKey>),
     P256(p256::SecretKey),
 }
@@ -64,7 +64,7 @@ pub(super) fn blocks(data: &[u8]) -> Vec<(String, Vec<u8>)> {
 
 impl Key {
     /// A new RSA key.
-    pub(super) fn rsa(cmd: &crate::Cmd, bits: u64) -> Result<Key, Stop> {
+    pub(super) fn rsa(cmd: &shell::Cmd, bits: u64) -> Result<Key, Stop> {
         if !(1024..=4096).contains(&bits) {
             return Err(format!("not modelled here: RSA keys of {bits} bits").into());
         }
@@ -73,7 +73,7 @@ impl Key {
     }
 
     /// A new key on the curve P-256.
-    pub(super) fn p256(cmd: &crate::Cmd, curve: &str) -> Result<Key, Stop> {
+    pub(super) fn p256(cmd: &shell::Cmd, curve: &str) -> Result<Key, Stop> {
         match curve {
             "prime256v1" | "P-256" | "secp256r1" => {
                 Ok(Key::P256(p256::SecretKey::generate_from_rng(&mut Chance(cmd.sim().rng("openssl")))))

@@ -14,10 +14,9 @@ mod name;
 mod request;
 mod text;
 
-use super::command;
-use crate::{Cmd, Commands, Exit, FsError, Ran};
-pub(crate) use certificate::public_key;
-pub(crate) use keys::Key;
+pub use certificate::public_key;
+pub use keys::Key;
+use shell::{Cmd, CommandResult, Exit, FsError};
 
 const VERSION: &str = "OpenSSL 3.0.19 27 Jan 2026 (Library: OpenSSL 3.0.19 27 Jan 2026)";
 
@@ -28,10 +27,6 @@ const OTHERS: &str = "asn1parse ca ciphers cmp cms crl crl2pkcs7 dhparam dsa dsa
 
 /// The original's errors begin with the address of its thread; this one has none.
 const THREAD: &str = "8000000000000000";
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("openssl", command!(openssl));
-}
 
 /// Why a command stops with status 1: what it says then, or a closed pipe.
 enum Stop {
@@ -59,7 +54,7 @@ impl From<x509_cert::der::Error> for Stop {
 
 type Done = Result<i32, Stop>;
 
-async fn openssl(cmd: Cmd) -> Ran {
+pub(crate) async fn openssl(cmd: Cmd) -> CommandResult {
     let Some((name, args)) = cmd.args.split_first() else {
         return cmd.fail(1, "not modelled here: openssl without a command").await;
     };

@@ -1,6 +1,6 @@
 //! The lines that a script goes over.
 
-use crate::Input;
+use shell::Input;
 use std::collections::VecDeque;
 
 /// Lines of several files, with one line looked ahead to know the last.

@@ -5,18 +5,14 @@ mod parse;
 mod run;
 mod script;
 
-use super::opts::{Opt, OptError, opts};
-use super::{command, complain, open};
-use crate::regexp::Syntax;
-use crate::{Cmd, Commands, Input, Output, Ran};
+use crate::getopt::{Opt, OptError, opts};
+use crate::{complain, open};
 use lines::Lines;
 use parse::Reader;
 use run::{End, Run};
 use script::{Action, Script};
-
-pub(super) fn register(c: &mut Commands) {
-    c.insert("sed", command!(sed));
-}
+use shell::regexp::Syntax;
+use shell::{Cmd, CommandResult, Input, Output};
 
 const OPTIONS: &[Opt] = &[
     Opt::flag('n', "quiet"),
@@ -34,7 +30,7 @@ const OPTIONS: &[Opt] = &[
 /// Inputs read as one, and the file they are written back to.
 type Group = (Vec<(String, Input)>, Option<String>);
 
-async fn sed(mut cmd: Cmd) -> Ran {
+pub(crate) async fn sed(mut cmd: Cmd) -> CommandResult {
     let mut o = opts!(cmd, OPTIONS, 1);
     if o.has('u') {
         cmd.io.stdout = cmd.io.stdout.direct();
@@ -197,7 +193,7 @@ async fn sed(mut cmd: Cmd) -> Ran {
                 let old = cmd.fs().read(&path).unwrap_or_default();
                 let backup = if suffix.contains('*') {
                     let name = path.rsplit('/').next().unwrap_or("");
-                    crate::Fs::resolve(&path, &format!("../{}", suffix.replace('*', name)))
+                    shell::Fs::resolve(&path, &format!("../{}", suffix.replace('*', name)))
                 } else {
                     format!("{path}{suffix}")
                 };

@@ -1,8 +1,8 @@
 //! From text to a script.
 
 use super::script::{Action, Address, Part, Script, Step, Substitute};
-use crate::regexp::{self, Flags, Syntax};
 use regex::bytes::Regex;
+use shell::regexp::{self, Flags, Syntax};
 
 pub(super) struct Reader<'a> {
     pub(super) chars: &'a [char],

@@ -2,8 +2,8 @@
 
 use super::lines::Lines;
 use super::script::{Action, Address, Part, Script, Step, Substitute};
-use crate::{Cmd, Exit, Output};
 use regex::bytes::{Captures, Regex};
+use shell::{Cmd, Exit, Output};
 
 fn expand(parts: &[Part], found: &Captures<'_>, out: &mut Vec<u8>) {
     let (mut mode, mut once) = (b'E', 0u8);

@@ -1,15 +1,16 @@
 //! `auth`, `user`, `role` (etcdctl `auth_command.go`, `user_command.go`, `role_command.go`).
 
-use super::format::{self, Format, Obj};
-use super::{BAD_ARGS, Call, Done, Fail, UNSUPPORTED, kv};
+use super::get;
+use crate::printer::{self, Format, Obj};
+use crate::{BAD_ARGS, Call, ExitError, RunResult, UNSUPPORTED};
 use bytes::Bytes;
 use wire::authpb::permission::Type;
 use wire::authpb::{Permission, UserAddOptions};
 use wire::etcdserverpb::*;
 use wire::rpc::errors;
 
-fn bad(text: &str) -> Fail {
-    Fail(BAD_ARGS, text.to_owned())
+fn bad(text: &str) -> ExitError {
+    ExitError(BAD_ARGS, text.to_owned())
 }
 
 /// Prints an answer: `json` its members after the header, `fields` its lines after the header where the original has them.
@@ -20,19 +21,19 @@ async fn show(
     json: impl FnOnce(&mut Obj),
     fields: Option<String>,
     simple: String,
-) -> Done {
-    kv::no_table(call)?;
+) -> RunResult {
+    get::no_table(call)?;
     let text = match call.format() {
         Format::Protobuf => Bytes::from(r.encode_to_vec()),
         Format::Json => {
             let mut o = Obj::default();
-            o.raw("header", &format::header_json(header));
+            o.raw("header", &printer::header_json(header));
             json(&mut o);
             (o.end() + "\n").into()
         }
         Format::Fields => match fields {
-            Some(f) => (format::header_fields(header, call.hex()) + &f).into(),
-            None => return Err(Fail(UNSUPPORTED, "fields not supported as output format".to_owned())),
+            Some(f) => (printer::header_fields(header, call.hex()) + &f).into(),
+            None => return Err(ExitError(UNSUPPORTED, "fields not supported as output format".to_owned())),
         },
         _ => simple.into(),
     };
@@ -48,16 +49,16 @@ macro_rules! shown {
 }
 
 /// Exactly so many arguments, or the command's complaint.
-fn arguments<'a, const N: usize>(call: &'a Call, complaint: &str) -> Result<&'a [String; N], Fail> {
+fn arguments<'a, const N: usize>(call: &'a Call, complaint: &str) -> Result<&'a [String; N], ExitError> {
     call.args().try_into().map_err(|_| bad(complaint))
 }
 
 /// `["a","b"]`
 fn texts(list: &[String]) -> Vec<String> {
-    list.iter().map(|s| format::json_string(s)).collect()
+    list.iter().map(|s| printer::json_string(s)).collect()
 }
 
-pub(super) async fn auth(call: &Call, what: &str) -> Done {
+pub(crate) async fn auth(call: &Call, what: &str) -> RunResult {
     arguments::<0>(call, &format!("auth {what} command does not accept any arguments"))?;
     let c = &call.client;
     match what {
@@ -90,7 +91,7 @@ pub(super) async fn auth(call: &Call, what: &str) -> Done {
 }
 
 /// Asks for a password twice, or takes the first word of standard input.
-async fn password(call: &Call, name: &str) -> Result<String, Fail> {
+async fn password(call: &Call, name: &str) -> Result<String, ExitError> {
     let read = || async { call.cmd.io.stdin.line().await.map(|l| String::from_utf8_lossy(&l).into_owned()) };
     if !call.flags.on("interactive") {
         return Ok(read().await.unwrap_or_default().split_whitespace().next().unwrap_or_default().to_owned());
@@ -107,7 +108,7 @@ async fn password(call: &Call, name: &str) -> Result<String, Fail> {
     if first == second { Ok(first) } else { Err(bad("given passwords are different")) }
 }
 
-pub(super) async fn user(call: &Call, what: &str) -> Done {
+pub(crate) async fn user(call: &Call, what: &str) -> RunResult {
     let (c, ctx) = (&call.client, call.ctx);
     match what {
         "add" => {
@@ -165,7 +166,7 @@ pub(super) async fn user(call: &Call, what: &str) -> Done {
     }
 }
 
-async fn user_get(call: &Call) -> Done {
+async fn user_get(call: &Call) -> RunResult {
     let [name] = arguments(call, "user get command requires user name as its argument")?;
     let r = call.client.user_get(call.ctx, AuthUserGetRequest { name: name.clone() }).await?;
     if !call.flags.on("detail") {
@@ -183,7 +184,7 @@ async fn user_get(call: &Call) -> Done {
     Ok(0)
 }
 
-pub(super) async fn role(call: &Call, what: &str) -> Done {
+pub(crate) async fn role(call: &Call, what: &str) -> RunResult {
     let (c, ctx) = (&call.client, call.ctx);
     match what {
         "add" => {
@@ -207,7 +208,7 @@ pub(super) async fn role(call: &Call, what: &str) -> Done {
                 o.list("roles", &texts(&r.roles));
             };
             let quoted: String =
-                r.roles.iter().map(|r| format!(" {}", format::quote(r.as_bytes()))).collect();
+                r.roles.iter().map(|r| format!(" {}", printer::quote(r.as_bytes()))).collect();
             let simple = r.roles.iter().map(|r| format!("{r}\n")).collect();
             show(call, &r, r.header.as_ref(), json, Some(format!("\"Roles\" :{quoted}\n")), simple).await
         }
@@ -218,7 +219,7 @@ pub(super) async fn role(call: &Call, what: &str) -> Done {
                 "READ" => Type::Read,
                 "WRITE" => Type::Write,
                 "READWRITE" => Type::ReadWrite,
-                _ => return Err(Fail(BAD_ARGS, format!("invalid permission type: {kind}"))),
+                _ => return Err(ExitError(BAD_ARGS, format!("invalid permission type: {kind}"))),
             };
             let (key, range_end) = permission_range(call, range)?;
             let perm = Some(Permission { perm_type: perm_type as i32, key, range_end });
@@ -250,7 +251,7 @@ const GRANT: &str =
 const REVOKE: &str = "role revoke-permission command requires role name and key [endkey] as its argument";
 
 /// Key and end of a permission, by the flags.
-fn permission_range(call: &Call, args: &[String]) -> Result<(Bytes, Bytes), Fail> {
+fn permission_range(call: &Call, args: &[String]) -> Result<(Bytes, Bytes), ExitError> {
     let (prefix, from_key) = (call.flags.on("prefix"), call.flags.on("from-key"));
     let open = Bytes::from_static(&[0]);
     let exclusive = || bad("--from-key and --prefix flags are mutually exclusive");
@@ -263,12 +264,12 @@ fn permission_range(call: &Call, args: &[String]) -> Result<(Bytes, Bytes), Fail
         Some(_) if from_key => Err(bad("unexpected endkey argument with --from-key flag")),
         Some(end) => Ok((key, end.clone().into())),
         None if prefix && from_key => Err(exclusive()),
-        None if prefix => Ok((key.clone(), kv::prefix_end(&key))),
+        None if prefix => Ok((key.clone(), get::prefix_end(&key))),
         None => Ok((key, if from_key { open } else { Bytes::new() })),
     }
 }
 
-async fn role_get(call: &Call, role: &str) -> Done {
+async fn role_get(call: &Call, role: &str) -> RunResult {
     let r = call.client.role_get(call.ctx, AuthRoleGetRequest { role: role.to_owned() }).await?;
     let item = |p: &Permission| {
         let mut o = Obj::default();
@@ -280,13 +281,13 @@ async fn role_get(call: &Call, role: &str) -> Done {
     };
     let name = |p: &Permission| Type::try_from(p.perm_type).map_or("", Type::as_str_name);
     let field = |p: &Permission| {
-        let (key, end) = (format::quote(&p.key), format::quote(&p.range_end));
+        let (key, end) = (printer::quote(&p.key), printer::quote(&p.range_end));
         format!("\"PermType\" :  {}\n\"Key\" : {key}\n\"RangeEnd\" : {end}\n", name(p))
     };
     let fields = r.perm.iter().map(field).collect();
     let line = |p: &&Permission| {
         let (key, end) = (String::from_utf8_lossy(&p.key), String::from_utf8_lossy(&p.range_end));
-        let of_prefix = !p.key.is_empty() && kv::prefix_end(&p.key) == p.range_end;
+        let of_prefix = !p.key.is_empty() && get::prefix_end(&p.key) == p.range_end;
         let tail = if of_prefix { format!(" (prefix {key})") } else { String::new() };
         match &p.range_end[..] {
             [] => format!("\t{key}\n"),
@@ -307,10 +308,10 @@ async fn role_get(call: &Call, role: &str) -> Done {
 }
 
 /// Name and password of `--user` and `--password`; the password is asked for if there is none.
-pub(super) async fn credentials(
-    cmd: &crate::Cmd,
-    flags: &super::flags::Flags,
-) -> Result<Option<(String, String)>, Fail> {
+pub(crate) async fn credentials(
+    cmd: &shell::Cmd,
+    flags: &crate::flags::Flags,
+) -> Result<Option<(String, String)>, ExitError> {
     let (user, password) = (flags.get("user"), flags.get("password"));
     if user.is_empty() {
         return Ok(None);

@@ -1,38 +1,38 @@
 //! `lease grant`, `revoke`, `timetolive`, `list`, `keep-alive`.
 
-use super::format::{self, Format};
-use super::kv::no_table;
-use super::{BAD_ARGS, CONNECTION, Call, Done, Fail, GENERIC, UNSUPPORTED, error_text};
+use super::get::no_table;
+use crate::printer::{self, Format};
+use crate::{BAD_ARGS, CONNECTION, Call, ExitError, GENERIC, RunResult, UNSUPPORTED, error_text};
 use bytes::Bytes;
 use prost::Message as _;
 use wire::etcdserverpb::*;
 
-fn lease_id(call: &Call, missing: &str, what: &str) -> Result<i64, Fail> {
-    let Some(a) = call.args().first() else { return Err(Fail(BAD_ARGS, missing.to_owned())) };
+fn lease_id(call: &Call, missing: &str, what: &str) -> Result<i64, ExitError> {
+    let Some(a) = call.args().first() else { return Err(ExitError(BAD_ARGS, missing.to_owned())) };
     i64::from_str_radix(a, 16).map_err(|_| {
         let text =
             format!("bad {what} (strconv.ParseInt: parsing \"{a}\": invalid syntax), expecting ID in Hex");
-        Fail(BAD_ARGS, text)
+        ExitError(BAD_ARGS, text)
     })
 }
 
 /// With `-w protobuf` the original prints the headers of these answers and nothing else of them; it has no tables of them.
-fn only_header(call: &Call, h: Option<&ResponseHeader>) -> Result<Option<Bytes>, Fail> {
+fn only_header(call: &Call, h: Option<&ResponseHeader>) -> Result<Option<Bytes>, ExitError> {
     no_table(call)?;
     let bytes = h.copied().unwrap_or_default().encode_to_vec();
     Ok((call.format() == Format::Protobuf).then(|| bytes.into()))
 }
 
-pub(super) async fn grant(call: &Call) -> Done {
+pub(crate) async fn grant(call: &Call) -> RunResult {
     let [a] = call.args() else {
-        return Err(Fail(BAD_ARGS, "lease grant command needs TTL argument".to_owned()));
+        return Err(ExitError(BAD_ARGS, "lease grant command needs TTL argument".to_owned()));
     };
     let ttl: i64 = a.parse().map_err(|_| {
-        Fail(BAD_ARGS, format!("bad TTL (strconv.ParseInt: parsing \"{a}\": invalid syntax)"))
+        ExitError(BAD_ARGS, format!("bad TTL (strconv.ParseInt: parsing \"{a}\": invalid syntax)"))
     })?;
     let req = LeaseGrantRequest { ttl, id: 0 };
     let r = call.client.lease_grant(call.ctx, req).await;
-    let r = r.map_err(|e| Fail(GENERIC, format!("failed to grant lease ({})", error_text(&e))))?;
+    let r = r.map_err(|e| ExitError(GENERIC, format!("failed to grant lease ({})", error_text(&e))))?;
     let h = r.header.as_ref();
     if let Some(bytes) = only_header(call, h)? {
         call.print(bytes).await?;
@@ -40,13 +40,13 @@ pub(super) async fn grant(call: &Call) -> Done {
     }
     let text = match call.format() {
         Format::Json => {
-            let mut o = format::header_flat(h);
+            let mut o = printer::header_flat(h);
             o.raw("ID", &r.id.to_string()).raw("TTL", &r.ttl.to_string()).raw("Error", "\"\"");
             o.end() + "\n"
         }
         Format::Fields => {
             let id = if call.hex() { format!("{:016x}", r.id) } else { r.id.to_string() };
-            format!("{}\"ID\" : {id}\n\"TTL\" : {}\n", format::header_fields(h, call.hex()), r.ttl)
+            format!("{}\"ID\" : {id}\n\"TTL\" : {}\n", printer::header_fields(h, call.hex()), r.ttl)
         }
         _ => format!("lease {:016x} granted with TTL({}s)\n", r.id, r.ttl),
     };
@@ -54,10 +54,10 @@ pub(super) async fn grant(call: &Call) -> Done {
     Ok(0)
 }
 
-pub(super) async fn revoke(call: &Call) -> Done {
+pub(crate) async fn revoke(call: &Call) -> RunResult {
     let id = lease_id(call, "lease revoke command needs 1 argument", "lease ID arg")?;
     let r = call.client.lease_revoke(call.ctx, LeaseRevokeRequest { id }).await;
-    let r = r.map_err(|e| Fail(GENERIC, format!("failed to revoke lease ({})", error_text(&e))))?;
+    let r = r.map_err(|e| ExitError(GENERIC, format!("failed to revoke lease ({})", error_text(&e))))?;
     no_table(call)?;
     let text = match call.format() {
         Format::Protobuf => {
@@ -66,21 +66,21 @@ pub(super) async fn revoke(call: &Call) -> Done {
                 "marshal unsupported for type clientv3.LeaseRevokeResponse ({{cluster_id:{} member_id:{} revision:{} raft_term:{}  {{}} [] 0}})",
                 h.cluster_id, h.member_id, h.revision, h.raft_term
             );
-            return Err(Fail(UNSUPPORTED, text));
+            return Err(ExitError(UNSUPPORTED, text));
         }
-        Format::Json => format!("{{\"header\":{}}}\n", format::header_json(r.header.as_ref())),
-        Format::Fields => format::header_fields(r.header.as_ref(), call.hex()),
+        Format::Json => format!("{{\"header\":{}}}\n", printer::header_json(r.header.as_ref())),
+        Format::Fields => printer::header_fields(r.header.as_ref(), call.hex()),
         _ => format!("lease {id:016x} revoked\n"),
     };
     call.print(text).await?;
     Ok(0)
 }
 
-pub(super) async fn time_to_live(call: &Call) -> Done {
+pub(crate) async fn time_to_live(call: &Call) -> RunResult {
     let id = lease_id(call, "lease timetolive command needs lease ID as argument", "lease ID arg")?;
     let keys = call.flags.on("keys");
     let r = call.client.lease_time_to_live(call.ctx, LeaseTimeToLiveRequest { id, keys }).await;
-    let r = r.map_err(|e| Fail(CONNECTION, error_text(&e)))?;
+    let r = r.map_err(|e| ExitError(CONNECTION, error_text(&e)))?;
     let h = r.header.as_ref();
     if let Some(bytes) = only_header(call, h)? {
         call.print(bytes).await?;
@@ -88,7 +88,7 @@ pub(super) async fn time_to_live(call: &Call) -> Done {
     }
     let text = match call.format() {
         Format::Json => {
-            let mut o = format::header_flat(h);
+            let mut o = printer::header_flat(h);
             o.raw("id", &r.id.to_string())
                 .raw("ttl", &r.ttl.to_string())
                 .raw("granted-ttl", &r.granted_ttl.to_string());
@@ -99,9 +99,9 @@ pub(super) async fn time_to_live(call: &Call) -> Done {
         }
         Format::Fields => {
             let id = if call.hex() { format!("{:016x}", r.id) } else { r.id.to_string() };
-            let mut s = format::header_fields(h, call.hex());
+            let mut s = printer::header_fields(h, call.hex());
             s += &format!("\"ID\" : {id}\n\"TTL\" : {}\n\"GrantedTTL\" : {}\n", r.ttl, r.granted_ttl);
-            r.keys.iter().for_each(|k| s += &format!("\"Key\" : {}\n", format::quote(k)));
+            r.keys.iter().for_each(|k| s += &format!("\"Key\" : {}\n", printer::quote(k)));
             s
         }
         _ if r.granted_ttl == 0 && r.ttl == -1 => format!("lease {:016x} already expired\n", r.id),
@@ -120,22 +120,22 @@ pub(super) async fn time_to_live(call: &Call) -> Done {
     Ok(0)
 }
 
-pub(super) async fn list(call: &Call) -> Done {
+pub(crate) async fn list(call: &Call) -> RunResult {
     let r = call.client.lease_leases(call.ctx, LeaseLeasesRequest {}).await;
-    let r = r.map_err(|e| Fail(CONNECTION, error_text(&e)))?;
+    let r = r.map_err(|e| ExitError(CONNECTION, error_text(&e)))?;
     if let Some(bytes) = only_header(call, r.header.as_ref())? {
         call.print(bytes).await?;
         return Ok(0);
     }
     let text = match call.format() {
         Format::Json => {
-            let mut o = format::header_flat(r.header.as_ref());
+            let mut o = printer::header_flat(r.header.as_ref());
             let ids: Vec<String> = r.leases.iter().map(|l| format!("{{\"id\":{}}}", l.id)).collect();
             o.raw("leases", &format!("[{}]", ids.join(",")));
             o.end() + "\n"
         }
         Format::Fields => {
-            let mut s = format::header_fields(r.header.as_ref(), call.hex());
+            let mut s = printer::header_fields(r.header.as_ref(), call.hex());
             r.leases.iter().for_each(|l| s += &format!("\"ID\" : {}\n", l.id));
             s
         }
@@ -149,20 +149,20 @@ pub(super) async fn list(call: &Call) -> Done {
     Ok(0)
 }
 
-fn kept(call: &Call, r: &LeaseKeepAliveResponse) -> Result<Bytes, Fail> {
+fn kept(call: &Call, r: &LeaseKeepAliveResponse) -> Result<Bytes, ExitError> {
     if let Some(bytes) = only_header(call, r.header.as_ref())? {
         return Ok(bytes);
     }
     let text = match call.format() {
         Format::Json => {
-            let mut o = format::header_flat(r.header.as_ref());
+            let mut o = printer::header_flat(r.header.as_ref());
             o.raw("ID", &r.id.to_string()).raw("TTL", &r.ttl.to_string());
             o.end() + "\n"
         }
         Format::Fields => {
             format!(
                 "{}\"ID\" : {}\n\"TTL\" : {}\n",
-                format::header_fields(r.header.as_ref(), call.hex()),
+                printer::header_fields(r.header.as_ref(), call.hex()),
                 r.id,
                 r.ttl
             )
@@ -172,11 +172,11 @@ fn kept(call: &Call, r: &LeaseKeepAliveResponse) -> Result<Bytes, Fail> {
     Ok(text.into())
 }
 
-pub(super) async fn keep_alive(call: &Call) -> Done {
+pub(crate) async fn keep_alive(call: &Call) -> RunResult {
     let id = lease_id(call, "lease keep-alive command needs lease ID as argument", "lease ID arg")?;
     if call.flags.on("once") {
         let r = call.client.lease_keep_alive_once(call.ctx, id).await;
-        let r = r.map_err(|e| Fail(CONNECTION, error_text(&e)))?;
+        let r = r.map_err(|e| ExitError(CONNECTION, error_text(&e)))?;
         call.print(kept(call, &r)?).await?;
         return Ok(0);
     }

@@ -1,10 +1,11 @@
 //! `lock` and `elect`: keys below a name, each tied to the lease of its session; the oldest holds the lock or leads
 //! (clientv3 `concurrency`, etcdctl `lock_command.go`, `elect_command.go`).
 
-use super::{BAD_ARGS, Call, Done, Fail, GENERIC, error_text, format, kv};
-use crate::Signals;
+use super::get;
+use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult, error_text, printer};
 use bytes::Bytes;
 use etcd_client::WatchOptions;
+use shell::Signals;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};
 use wire::etcdserverpb::*;
@@ -27,7 +28,7 @@ struct Held<'a> {
 fn by_age(prefix: &Bytes, order: SortOrder, upto: i64) -> RangeRequest {
     RangeRequest {
         key: prefix.clone(),
-        range_end: kv::prefix_end(prefix),
+        range_end: get::prefix_end(prefix),
         limit: 1,
         sort_order: order as i32,
         sort_target: SortTarget::Create as i32,
@@ -45,7 +46,7 @@ impl<'a> Held<'a> {
         lease: i64,
         prefix: &Bytes,
         value: &str,
-    ) -> Result<Held<'a>, Fail> {
+    ) -> Result<Held<'a>, ExitError> {
         let key: Bytes = [prefix, format!("{lease:x}").as_bytes()].concat().into();
         let op = |request| RequestOp { request: Some(request) };
         let get = RangeRequest { key: key.clone(), ..RangeRequest::default() };
@@ -74,7 +75,7 @@ impl<'a> Held<'a> {
         };
         let Some(first) = signals.or(first).await else {
             held.release().await?;
-            return Err(Fail(GENERIC, "context canceled".to_owned()));
+            return Err(ExitError(GENERIC, "context canceled".to_owned()));
         };
         first?;
         Ok(held)
@@ -105,18 +106,18 @@ impl<'a> Held<'a> {
     }
 
     /// Prints the key as `get` does.
-    async fn show(&self) -> Result<(), Fail> {
+    async fn show(&self) -> Result<(), ExitError> {
         let get = RangeRequest { key: self.key.clone(), ..RangeRequest::default() };
         let r = self.call.client.range(self.call.ctx, get).await?;
         if r.kvs.is_empty() {
-            return Err(Fail(GENERIC, "lock lost on init".to_owned()));
+            return Err(ExitError(GENERIC, "lock lost on init".to_owned()));
         }
-        self.call.print(kv::get_text(self.call, &r, false)?).await
+        self.call.print(get::get_text(self.call, &r, false)?).await
     }
 }
 
 /// A lease that is renewed as long as the returned future is polled; it ends when the lease is gone.
-async fn session(call: &Call, ttl: i64) -> Result<(i64, impl Future<Output = ()>), Fail> {
+async fn session(call: &Call, ttl: i64) -> Result<(i64, impl Future<Output = ()>), ExitError> {
     let r = call.client.lease_grant(call.ctx, LeaseGrantRequest { ttl, id: 0 }).await?;
     let mut beats = call.client.lease_keep_alive(call.ctx, r.id);
     Ok((r.id, async move { while beats.recv().await.is_some() {} }))
@@ -126,10 +127,10 @@ fn prefix(name: &str) -> Bytes {
     format!("{name}/").into()
 }
 
-pub(super) async fn lock(call: &Call) -> Done {
+pub(crate) async fn lock(call: &Call) -> RunResult {
     let Some((name, command)) = call.args().split_first() else {
         let text = "lock takes a lock name argument and an optional command to execute";
-        return Err(Fail(BAD_ARGS, text.to_owned()));
+        return Err(ExitError(BAD_ARGS, text.to_owned()));
     };
     let (lease, alive) = session(call, call.flags.int("ttl")).await?;
     let signals = call.cmd.signals();
@@ -143,36 +144,40 @@ pub(super) async fn lock(call: &Call) -> Done {
         };
         if !call.cmd.exists(program) {
             held.release().await?;
-            let program = format::quote(program.as_bytes());
-            return Err(Fail(GENERIC, format!("exec: {program}: executable file not found in $PATH")));
+            let program = printer::quote(program.as_bytes());
+            return Err(ExitError(GENERIC, format!("exec: {program}: executable file not found in $PATH")));
         }
         let shell = &call.cmd.shell;
         shell.export("ETCD_LOCK_KEY", &String::from_utf8_lossy(&held.key));
         shell.export("ETCD_LOCK_REV", &held.created.to_string());
-        let io = crate::Io { stdin: crate::Input::empty(), ..call.cmd.io.clone() };
+        let io = shell::Io { stdin: shell::Input::empty(), ..call.cmd.io.clone() };
         let status = signals.or(call.cmd.run(program, args.to_vec(), &io)).await;
         held.release().await?;
         match status {
             Some(0) => Ok(0),
-            Some(status) => Err(Fail(status, format!("exit status {status}"))),
-            None => Err(Fail(255, "signal: terminated".to_owned())),
+            Some(status) => Err(ExitError(status, format!("exit status {status}"))),
+            None => Err(ExitError(255, "signal: terminated".to_owned())),
         }
     };
     race(work, alive, "session expired").await
 }
 
 /// What `work` gives, unless the session ends first.
-async fn race(work: impl Future<Output = Done>, session: impl Future<Output = ()>, lost: &str) -> Done {
+async fn race(
+    work: impl Future<Output = RunResult>,
+    session: impl Future<Output = ()>,
+    lost: &str,
+) -> RunResult {
     futures::pin_mut!(work, session);
     match futures::future::select(work, session).await {
         futures::future::Either::Left((r, _)) => r,
-        futures::future::Either::Right(_) => Err(Fail(GENERIC, lost.to_owned())),
+        futures::future::Either::Right(_) => Err(ExitError(GENERIC, lost.to_owned())),
     }
 }
 
-pub(super) async fn elect(call: &Call) -> Done {
+pub(crate) async fn elect(call: &Call) -> RunResult {
     let listen = call.flags.on("listen");
-    let bad = |text: &str| Err(Fail(BAD_ARGS, text.to_owned()));
+    let bad = |text: &str| Err(ExitError(BAD_ARGS, text.to_owned()));
     match call.args() {
         [_] if !listen => bad("no proposal argument but -l not set"),
         [_, _] if listen => bad("proposal given but -l is set"),
@@ -194,8 +199,8 @@ pub(super) async fn elect(call: &Call) -> Done {
 }
 
 /// Prints every leader and every word of it.
-async fn observe(call: &Call, prefix: &Bytes) -> Done {
-    let lost = || Fail(GENERIC, "elect: observer lost".to_owned());
+async fn observe(call: &Call, prefix: &Bytes) -> RunResult {
+    let lost = || ExitError(GENERIC, "elect: observer lost".to_owned());
     loop {
         let r = call.client.range(call.ctx, by_age(prefix, SortOrder::Ascend, 0)).await;
         let r = r.map_err(|_| lost())?;
@@ -204,7 +209,7 @@ async fn observe(call: &Call, prefix: &Bytes) -> Done {
         let leader = match r.kvs.into_iter().next() {
             Some(kv) => (kv, revision + 1),
             None => {
-                let range_end = kv::prefix_end(prefix);
+                let range_end = get::prefix_end(prefix);
                 let first = first_put(call, prefix.clone(), range_end, revision).await.ok_or_else(lost)?;
                 let from = first.mod_revision + 1;
                 (first, from)
@@ -212,7 +217,7 @@ async fn observe(call: &Call, prefix: &Bytes) -> Done {
         };
         let show = |kv: KeyValue| {
             let r = RangeResponse { header, kvs: vec![kv], ..RangeResponse::default() };
-            kv::get_text(call, &r, false)
+            get::get_text(call, &r, false)
         };
         let options =
             WatchOptions { key: leader.0.key.clone(), start_revision: leader.1, ..WatchOptions::default() };
@@ -220,7 +225,7 @@ async fn observe(call: &Call, prefix: &Bytes) -> Done {
         let mut watcher = call.client.watcher(call.ctx, options);
         'leads: loop {
             let r = watcher.recv().await.ok_or_else(lost)?;
-            let r = r.map_err(|e| Fail(GENERIC, error_text(&e)))?;
+            let r = r.map_err(|e| ExitError(GENERIC, error_text(&e)))?;
             for e in r.events {
                 if e.r#type == DELETE {
                     break 'leads;

@@ -1,7 +1,8 @@
 //! `make-mirror`: what is below a prefix is copied to another cluster, then every change of it (clientv3 `mirror`).
 
-use super::log::LIBRARY;
-use super::{BAD_ARGS, Call, Done, Fail, GENERIC, kv};
+use super::get;
+use crate::log::LIBRARY;
+use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult};
 use bytes::Bytes;
 use etcd_client::WatchOptions;
 use sim::Duration;
@@ -22,15 +23,15 @@ struct Mirror<'a> {
     total: Cell<u64>,
 }
 
-pub(super) async fn make(call: &Call) -> Done {
+pub(crate) async fn make(call: &Call) -> RunResult {
     let [destination] = call.args() else {
-        return Err(Fail(BAD_ARGS, "make-mirror takes one destination argument".to_owned()));
+        return Err(ExitError(BAD_ARGS, "make-mirror takes one destination argument".to_owned()));
     };
     let (prefix, dest_prefix) = (call.flags.get("prefix"), call.flags.get("dest-prefix"));
     let nowhere = call.flags.on("no-dest-prefix");
     if nowhere && !dest_prefix.is_empty() {
         let text = "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one";
-        return Err(Fail(BAD_ARGS, text.to_owned()));
+        return Err(ExitError(BAD_ARGS, text.to_owned()));
     }
     let user = call.flags.get("dest-user");
     let password = call.flags.get("dest-password");
@@ -39,7 +40,7 @@ pub(super) async fn make(call: &Call) -> Done {
     let start = call.flags.int("rev") - 1;
     let mirror = Mirror {
         call,
-        to: super::connect(
+        to: crate::connect(
             &call.cmd,
             &call.flags,
             &call.log,
@@ -63,7 +64,7 @@ pub(super) async fn make(call: &Call) -> Done {
 
 impl Mirror<'_> {
     /// Prints how many were copied, every 30 s.
-    async fn tell(&self) -> Result<i32, Fail> {
+    async fn tell(&self) -> Result<i32, ExitError> {
         loop {
             self.call.cmd.sim().sleep(Duration::from_secs(30)).await;
             self.call.print(format!("{}\n", self.total.get())).await?;
@@ -80,7 +81,7 @@ impl Mirror<'_> {
     }
 
     /// Copies what is there; the revision of it.
-    async fn base(&self) -> Result<i64, Fail> {
+    async fn base(&self) -> Result<i64, ExitError> {
         let client = &self.call.client;
         let look = if self.prefix.is_empty() { "foo" } else { self.prefix };
         let look = RangeRequest { key: look.to_owned().into(), ..RangeRequest::default() };
@@ -90,7 +91,7 @@ impl Mirror<'_> {
         loop {
             let request = RangeRequest {
                 key,
-                range_end: kv::prefix_end(self.prefix.as_bytes()),
+                range_end: get::prefix_end(self.prefix.as_bytes()),
                 limit: BATCH,
                 revision,
                 sort_order: SortOrder::Ascend as i32,
@@ -110,13 +111,13 @@ impl Mirror<'_> {
     }
 
     /// Repeats every change after a revision, each revision as one transaction.
-    async fn updates(&self, after: i64) -> Done {
+    async fn updates(&self, after: i64) -> RunResult {
         let key = if self.prefix.is_empty() { "\0" } else { self.prefix };
         let mut watcher = self.call.client.watcher(
             self.call.ctx,
             WatchOptions {
                 key: key.to_owned().into(),
-                range_end: kv::prefix_end(self.prefix.as_bytes()),
+                range_end: get::prefix_end(self.prefix.as_bytes()),
                 start_revision: after + 1,
                 ..WatchOptions::default()
             },
@@ -125,7 +126,7 @@ impl Mirror<'_> {
             let answer = answer?;
             if answer.compact_revision != 0 {
                 let text = "etcdserver: mvcc: required revision has been compacted";
-                return Err(Fail(GENERIC, text.to_owned()));
+                return Err(ExitError(GENERIC, text.to_owned()));
             }
             let revision = |e: &wire::mvccpb::Event| e.kv.as_ref().map_or(0, |kv| kv.mod_revision);
             let most = usize::try_from(self.call.flags.int("max-txn-ops")).unwrap_or(0).max(1);

@@ -1,30 +1,48 @@
 //! The commands of `etcdctl` with their usage lines and flags, as its usage texts print them. Descriptions of several lines
 //! are our own.
 
-use super::flags::Spec;
+pub(crate) mod alarm;
+pub(crate) mod auth;
+pub(crate) mod compaction;
+pub(crate) mod defrag;
+pub(crate) mod del;
+pub(crate) mod downgrade;
+pub(crate) mod endpoint;
+pub(crate) mod get;
+pub(crate) mod lease;
+pub(crate) mod lock_elect;
+pub(crate) mod make_mirror;
+pub(crate) mod member;
+pub(crate) mod move_leader;
+pub(crate) mod put;
+pub(crate) mod snapshot;
+pub(crate) mod txn;
+pub(crate) mod watch;
+
+use crate::flags::Spec;
 
 /// A command, or a group of them.
-pub(super) struct Command {
+pub(crate) struct Command {
     /// Its words, joined by a blank.
-    pub(super) path: &'static str,
+    pub(crate) path: &'static str,
     /// The usage line after `etcdctl`.
-    pub(super) usage: &'static str,
+    pub(crate) usage: &'static str,
     /// What it does.
-    pub(super) short: &'static str,
+    pub(crate) short: &'static str,
     /// More than that, in lines; may be empty.
-    pub(super) long: &'static str,
+    pub(crate) long: &'static str,
     /// Its own flags, by name.
-    pub(super) flags: &'static [Spec],
+    pub(crate) flags: &'static [Spec],
 }
 
 impl Command {
     /// The last word of its path.
-    pub(super) fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         self.path.rsplit(' ').next().unwrap_or(self.path)
     }
 
     /// Whether it is only a group of commands.
-    pub(super) fn is_group(&self) -> bool {
+    pub(crate) fn is_group(&self) -> bool {
         GROUPS.contains(&self.path)
     }
 }
@@ -43,7 +61,7 @@ const fn command(
 }
 
 /// Every command, the top ones in the order in which the original registers them (its suggestions keep it).
-pub(super) static COMMANDS: &[Command] = &[
+pub(crate) static COMMANDS: &[Command] = &[
     command(
         "get",
         "get [options] <key> [range_end]",

@@ -1,15 +1,15 @@
 //! `txn`: compares, then two lists of operations, from standard input.
 
-use super::commands::COMMANDS;
-use super::format::{self, Format, Obj};
-use super::{Call, Done, Fail, INVALID_INPUT, kv, usage};
-use crate::Cmd;
-use crate::etcdctl::flags::{Flags, GLOBAL};
+use super::{COMMANDS, del, get, put};
+use crate::flags::{Flags, GLOBAL};
+use crate::printer::{self, Format, Obj};
+use crate::{Call, ExitError, INVALID_INPUT, RunResult, usage};
+use shell::Cmd;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
 use wire::etcdserverpb::*;
 
-fn invalid(text: String) -> Fail {
-    Fail(INVALID_INPUT, text)
+fn invalid(text: String) -> ExitError {
+    ExitError(INVALID_INPUT, text)
 }
 
 /// One operation, and the call that prints its answer.
@@ -18,9 +18,9 @@ struct Op {
     call: Call,
 }
 
-pub(super) async fn txn(call: &Call) -> Done {
+pub(crate) async fn txn(call: &Call) -> RunResult {
     if !call.args().is_empty() {
-        return Err(Fail(super::BAD_ARGS, "txn command does not accept argument".to_owned()));
+        return Err(ExitError(crate::BAD_ARGS, "txn command does not accept argument".to_owned()));
     }
     let ask = call.flags.on("interactive");
     let mut compare = Vec::new();
@@ -47,8 +47,8 @@ pub(super) async fn txn(call: &Call) -> Done {
 async fn block(
     call: &Call,
     title: Option<&str>,
-    check: impl Fn(&str) -> Result<(), Fail>,
-) -> Result<Vec<String>, Fail> {
+    check: impl Fn(&str) -> Result<(), ExitError>,
+) -> Result<Vec<String>, ExitError> {
     if let Some(t) = title {
         call.print(format!("{t}\n")).await?;
     }
@@ -65,7 +65,7 @@ async fn block(
 }
 
 /// `target("key") op "value"`.
-fn parse_compare(line: &str) -> Result<Compare, Fail> {
+fn parse_compare(line: &str) -> Result<Compare, ExitError> {
     let (target, rest) =
         line.split_once('(').ok_or_else(|| invalid(format!("malformed comparison: {line}")))?;
     // What was read before it went wrong is told.
@@ -79,7 +79,7 @@ fn parse_compare(line: &str) -> Result<Compare, Fail> {
         Some(())
     };
     if read().is_none() {
-        let (key, value) = (format::quote(&key), format::quote(&value));
+        let (key, value) = (printer::quote(&key), printer::quote(&value));
         return Err(invalid(format!("malformed comparison: {line}; got {target}({key}) {op} {value}")));
     }
     let number = || {
@@ -111,8 +111,8 @@ fn parse_compare(line: &str) -> Result<Compare, Fail> {
 }
 
 /// The original ends so; where in its source is left out.
-fn panicked(why: &str) -> Fail {
-    Fail(2, format!("panic: {why}\n\ngoroutine 1 [running]:\n"))
+fn panicked(why: &str) -> ExitError {
+    ExitError(2, format!("panic: {why}\n\ngoroutine 1 [running]:\n"))
 }
 
 /// A double-quoted Go string at the start of `s`; its bytes and the rest.
@@ -163,7 +163,7 @@ pub(super) fn words(line: &str) -> Vec<String> {
     out
 }
 
-async fn parse_op(call: &Call, line: &str) -> Result<Op, Fail> {
+async fn parse_op(call: &Call, line: &str) -> Result<Op, ExitError> {
     let words = words(line);
     if words.len() < 2 {
         return Err(invalid(format!("invalid txn compare request: {line}")));
@@ -184,45 +184,45 @@ async fn parse_op(call: &Call, line: &str) -> Result<Op, Fail> {
         args: Vec::new(),
         env: Default::default(),
         cwd: call.cmd.cwd.clone(),
-        io: crate::Io { stdin: crate::Input::empty(), ..call.cmd.io.clone() },
+        io: shell::Io { stdin: shell::Input::empty(), ..call.cmd.io.clone() },
         shell: call.cmd.shell.clone(),
     };
     let inner =
         Call { cmd, flags, client: call.client.clone(), user: None, ctx: call.ctx, log: call.log.clone() };
     let request = match name {
-        "put" => request_op::Request::RequestPut(kv::put_request(&inner).await?),
-        "get" => request_op::Request::RequestRange(kv::get_request(&inner)?),
-        _ => request_op::Request::RequestDeleteRange(kv::del_request(&inner)?),
+        "put" => request_op::Request::RequestPut(put::put_request(&inner).await?),
+        "get" => request_op::Request::RequestRange(get::get_request(&inner)?),
+        _ => request_op::Request::RequestDeleteRange(del::del_request(&inner)?),
     };
     Ok(Op { request: RequestOp { request: Some(request) }, call: inner })
 }
 
-fn answer(call: &Call, r: &TxnResponse, ops: &[Op]) -> Result<Vec<u8>, Fail> {
+fn answer(call: &Call, r: &TxnResponse, ops: &[Op]) -> Result<Vec<u8>, ExitError> {
     use response_op::Response;
     let responses = r.responses.iter().filter_map(|r| r.response.as_ref());
-    kv::no_table(call)?;
+    get::no_table(call)?;
     Ok(match call.format() {
         Format::Protobuf => prost::Message::encode_to_vec(r),
         Format::Json => {
             let item = |r: &Response| {
                 let inner = match r {
-                    Response::ResponsePut(p) => format!("\"response_put\":{}", kv::put_json(p)),
-                    Response::ResponseRange(g) => format!("\"response_range\":{}", kv::get_json(g)),
+                    Response::ResponsePut(p) => format!("\"response_put\":{}", put::put_json(p)),
+                    Response::ResponseRange(g) => format!("\"response_range\":{}", get::get_json(g)),
                     Response::ResponseDeleteRange(d) => {
-                        format!("\"response_delete_range\":{}", kv::del_json(d))
+                        format!("\"response_delete_range\":{}", del::del_json(d))
                     }
                     Response::ResponseTxn(_) => "\"response_txn\":{}".to_owned(),
                 };
                 format!("{{\"Response\":{{{inner}}}}}")
             };
             let mut o = Obj::default();
-            o.raw("header", &format::header_json(r.header.as_ref())).bool("succeeded", r.succeeded);
+            o.raw("header", &printer::header_json(r.header.as_ref())).bool("succeeded", r.succeeded);
             o.list("responses", &responses.map(item).collect::<Vec<_>>());
             (o.end() + "\n").into_bytes()
         }
         format => {
             let mut out = if format == Format::Fields {
-                let head = format::header_fields(r.header.as_ref(), call.hex());
+                let head = printer::header_fields(r.header.as_ref(), call.hex());
                 (head + &format!("\"Succeeded\" : {}\n", r.succeeded)).into_bytes()
             } else {
                 if r.succeeded { b"SUCCESS\n".to_vec() } else { b"FAILURE\n".to_vec() }
@@ -232,9 +232,9 @@ fn answer(call: &Call, r: &TxnResponse, ops: &[Op]) -> Result<Vec<u8>, Fail> {
                     out.push(b'\n');
                 }
                 out.extend(match response {
-                    Response::ResponsePut(p) => kv::put_text(&op.call, p)?,
-                    Response::ResponseRange(g) => kv::get_text(&op.call, g, false)?,
-                    Response::ResponseDeleteRange(d) => kv::del_text(&op.call, d)?,
+                    Response::ResponsePut(p) => put::put_text(&op.call, p)?,
+                    Response::ResponseRange(g) => get::get_text(&op.call, g, false)?,
+                    Response::ResponseDeleteRange(d) => del::del_text(&op.call, d)?,
                     Response::ResponseTxn(_) => Vec::new(),
                 });
             }

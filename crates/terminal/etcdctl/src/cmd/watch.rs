@@ -1,9 +1,9 @@
 //! `watch`: events as they happen, until interrupted or cancelled by the server.
 
-use super::commands::COMMANDS;
-use super::flags::Flags;
-use super::format::{self, Format, Obj};
-use super::{BAD_ARGS, Call, Done, Fail, GENERIC, INTERRUPTED, INVALID_INPUT, error_text, kv, txn};
+use super::{COMMANDS, get, txn};
+use crate::flags::Flags;
+use crate::printer::{self, Format, Obj};
+use crate::{BAD_ARGS, Call, ExitError, GENERIC, INTERRUPTED, INVALID_INPUT, RunResult, error_text};
 use bytes::Bytes;
 use etcd_client::WatchOptions;
 use futures::channel::mpsc;
@@ -18,11 +18,11 @@ const DELETE: i32 = 1;
 const EXCLUSIVE: &str = "`range_end` and `--prefix` are mutually exclusive";
 
 /// Key and range end, and the command to run for each event.
-fn arguments(call: &Call, flags: &Flags) -> Result<(WatchOptions, Vec<String>), Fail> {
+fn arguments(call: &Call, flags: &Flags) -> Result<(WatchOptions, Vec<String>), ExitError> {
     let args = &flags.operands;
     let env = |n: &str| call.cmd.env.get(n).cloned().unwrap_or_default();
     let (env_key, env_end) = (env("ETCDCTL_WATCH_KEY"), env("ETCDCTL_WATCH_RANGE_END"));
-    let bad = |text: &str| Fail(BAD_ARGS, text.to_owned());
+    let bad = |text: &str| ExitError(BAD_ARGS, text.to_owned());
     let (watched, exec) = match flags.dash {
         Some(n) => (&args[..n.min(args.len())], args[n.min(args.len())..].to_vec()),
         None => (&args[..], Vec::new()),
@@ -47,7 +47,7 @@ fn arguments(call: &Call, flags: &Flags) -> Result<(WatchOptions, Vec<String>), 
         key = Bytes::from_static(&[0]);
         Bytes::from_static(&[0])
     } else if prefix {
-        kv::prefix_end(&key)
+        get::prefix_end(&key)
     } else {
         Bytes::from(end.into_bytes())
     };
@@ -62,24 +62,24 @@ fn arguments(call: &Call, flags: &Flags) -> Result<(WatchOptions, Vec<String>), 
     Ok((options, exec))
 }
 
-pub(super) async fn watch(call: &Call) -> Done {
+pub(crate) async fn watch(call: &Call) -> RunResult {
     let env = |n: &str| call.cmd.env.get(n).filter(|v| !v.is_empty());
     if let (None, Some(end)) = (env("ETCDCTL_WATCH_KEY"), env("ETCDCTL_WATCH_RANGE_END")) {
-        let end = format::quote(end.as_bytes());
+        let end = printer::quote(end.as_bytes());
         let text = format!("ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END={end}");
-        return Err(Fail(BAD_ARGS, text));
+        return Err(ExitError(BAD_ARGS, text));
     }
     if call.flags.on("interactive") {
         return interactive(call).await;
     }
     let (options, exec) = arguments(call, &call.flags)?;
     follow(call, options, &exec, mpsc::unbounded().1).await?;
-    Err(Fail(INTERRUPTED, "watch is canceled by the server".to_owned()))
+    Err(ExitError(INTERRUPTED, "watch is canceled by the server".to_owned()))
 }
 
 /// Commands from standard input, a line each, while the watches that they started go on beside it.
-async fn interactive(call: &Call) -> Done {
-    let (start, mut started) = mpsc::unbounded::<LocalBoxFuture<'_, Result<(), Fail>>>();
+async fn interactive(call: &Call) -> RunResult {
+    let (start, mut started) = mpsc::unbounded::<LocalBoxFuture<'_, Result<(), ExitError>>>();
     let reading = async {
         let mut asked: Vec<mpsc::UnboundedSender<()>> = Vec::new();
         while let Some(line) = call.cmd.io.stdin.line().await {
@@ -94,8 +94,8 @@ async fn interactive(call: &Call) -> Done {
                 }
                 Some("watch") => {
                     let own = COMMANDS.iter().find(|c| c.path == "watch").map_or(&[][..], |c| c.flags);
-                    let flags =
-                        Flags::parse(&words[1..], own).map_err(|Fail(_, text)| Fail(BAD_ARGS, text))?;
+                    let flags = Flags::parse(&words[1..], own)
+                        .map_err(|ExitError(_, text)| ExitError(BAD_ARGS, text))?;
                     match arguments(call, &flags) {
                         Ok((options, exec)) => {
                             let (ask, progress) = mpsc::unbounded();
@@ -103,7 +103,7 @@ async fn interactive(call: &Call) -> Done {
                             let watch = async move { follow(call, options, &exec, progress).await };
                             let _ = start.unbounded_send(watch.boxed_local()); // the other half lives as long
                         }
-                        Err(Fail(_, text)) if text == EXCLUSIVE => {
+                        Err(ExitError(_, text)) if text == EXCLUSIVE => {
                             refuse(&format!(" {line} ({text})")).await?;
                         }
                         Err(e) => return Err(e),
@@ -112,7 +112,7 @@ async fn interactive(call: &Call) -> Done {
                 Some(_) => refuse(&format!(" {line} (only support watch)")).await?,
             }
         }
-        Err(Fail(INVALID_INPUT, "error reading watch request line: EOF".to_owned()))
+        Err(ExitError(INVALID_INPUT, "error reading watch request line: EOF".to_owned()))
     };
     let watching = async {
         let mut all = FuturesUnordered::new();
@@ -135,7 +135,7 @@ async fn follow(
     options: WatchOptions,
     exec: &[String],
     mut progress: mpsc::UnboundedReceiver<()>,
-) -> Result<(), Fail> {
+) -> Result<(), ExitError> {
     let mut watcher = call.client.watcher(call.ctx, options);
     loop {
         let next = {
@@ -182,24 +182,24 @@ async fn follow(
 }
 
 /// Runs the command given after `--` for an event.
-async fn run(call: &Call, exec: &[String], revision: i64, e: &Event) -> Result<(), Fail> {
+async fn run(call: &Call, exec: &[String], revision: i64, e: &Event) -> Result<(), ExitError> {
     let Some((name, args)) = exec.split_first() else { return Ok(()) };
     let kv = e.kv.clone().unwrap_or_default();
     let shell = &call.cmd.shell;
     shell.export("ETCD_WATCH_REVISION", &revision.to_string());
     shell.export("ETCD_WATCH_EVENT_TYPE", if e.r#type == DELETE { "\"DELETE\"" } else { "\"PUT\"" });
-    shell.export("ETCD_WATCH_KEY", &format::quote(&kv.key));
-    shell.export("ETCD_WATCH_VALUE", &format::quote(&kv.value));
+    shell.export("ETCD_WATCH_KEY", &printer::quote(&kv.key));
+    shell.export("ETCD_WATCH_VALUE", &printer::quote(&kv.value));
     let why = match call.cmd.exists(name) {
         true => match call.cmd.run(name, args.to_vec(), &call.cmd.io).await {
             0 => return Ok(()),
             status => format!("exit status {status}"),
         },
-        false => format!("exec: {}: executable file not found in $PATH", format::quote(name.as_bytes())),
+        false => format!("exec: {}: executable file not found in $PATH", printer::quote(name.as_bytes())),
     };
-    let words: Vec<String> = exec.iter().map(|w| format::quote(w.as_bytes())).collect();
+    let words: Vec<String> = exec.iter().map(|w| printer::quote(w.as_bytes())).collect();
     call.cmd.err(format!("command [{}] error ({why})\n", words.join(" "))).await?;
-    Err(Fail(GENERIC, String::new()))
+    Err(ExitError(GENERIC, String::new()))
 }
 
 fn json(r: &WatchResponse) -> String {
@@ -207,17 +207,17 @@ fn json(r: &WatchResponse) -> String {
         let mut o = Obj::default();
         o.int("type", i64::from(e.r#type));
         if let Some(kv) = &e.kv {
-            o.raw("kv", &format::kv_json(kv));
+            o.raw("kv", &printer::kv_json(kv));
         }
         if let Some(kv) = &e.prev_kv {
-            o.raw("prev_kv", &format::kv_json(kv));
+            o.raw("prev_kv", &printer::kv_json(kv));
         }
         o.end()
     };
     let events: Vec<String> = r.events.iter().map(event).collect();
     format!(
         "{{\"Header\":{},\"Events\":[{}],\"CompactRevision\":{},\"Canceled\":{},\"Created\":{}}}\n",
-        format::header_json(r.header.as_ref()),
+        printer::header_json(r.header.as_ref()),
         events.join(","),
         r.compact_revision,
         r.canceled,
@@ -225,8 +225,8 @@ fn json(r: &WatchResponse) -> String {
     )
 }
 
-fn text(call: &Call, r: &WatchResponse) -> Result<Vec<u8>, Fail> {
-    kv::no_table(call)?;
+fn text(call: &Call, r: &WatchResponse) -> Result<Vec<u8>, ExitError> {
+    get::no_table(call)?;
     let hex = call.hex();
     let name = |e: &Event| if e.r#type == DELETE { "DELETE" } else { "PUT" };
     Ok(match call.format() {
@@ -236,13 +236,13 @@ fn text(call: &Call, r: &WatchResponse) -> Result<Vec<u8>, Fail> {
                 .encode_to_vec()
         }
         Format::Fields => {
-            let mut s = format::header_fields(r.header.as_ref(), hex);
+            let mut s = printer::header_fields(r.header.as_ref(), hex);
             for e in &r.events {
                 s += &format!("\"Type\" : {}\n", name(e));
                 if let Some(kv) = &e.prev_kv {
-                    s += &format::kv_fields("Prev", kv, hex);
+                    s += &printer::kv_fields("Prev", kv, hex);
                 }
-                s += &format::kv_fields("", &e.kv.clone().unwrap_or_default(), hex);
+                s += &printer::kv_fields("", &e.kv.clone().unwrap_or_default(), hex);
             }
             s.into_bytes()
         }
@@ -252,9 +252,9 @@ fn text(call: &Call, r: &WatchResponse) -> Result<Vec<u8>, Fail> {
                 out.extend_from_slice(name(e).as_bytes());
                 out.push(b'\n');
                 if let Some(kv) = &e.prev_kv {
-                    out.extend(format::kv_simple(kv, hex, false));
+                    out.extend(printer::kv_simple(kv, hex, false));
                 }
-                out.extend(format::kv_simple(&e.kv.clone().unwrap_or_default(), hex, false));
+                out.extend(printer::kv_simple(&e.kv.clone().unwrap_or_default(), hex, false));
             }
             out
         }

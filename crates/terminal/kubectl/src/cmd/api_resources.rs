@@ -1,11 +1,9 @@
 //! `kubectl api-resources`, `api-versions` and `cluster-info`: what the server has and where it is.
 
-use super::builder::Builder;
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::form::in_order;
-use super::printers::Tabs;
-use super::{Call, Done, Fail};
+use crate::flags::{Spec, Takes};
+use crate::printers::in_order;
+use crate::printers::table::Tabs;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, go_quote, indent_text};
 
 pub(crate) const RESOURCES: &[Spec] = &[
@@ -20,7 +18,6 @@ pub(crate) const RESOURCES: &[Spec] = &[
     ("sort-by", ' ', Takes::Value),
     ("verbs", ' ', Takes::Value),
 ];
-pub(crate) const VERSIONS: &[Spec] = &[];
 
 /// The fields of an `APIResourceList` in Go's order.
 const ORDER: &[&str] = &[
@@ -98,21 +95,21 @@ fn row(r: &Json, wide: bool) -> Vec<String> {
 }
 
 /// `kubectl api-resources`
-pub(crate) async fn resources(call: &Call) -> Done {
+pub(crate) async fn resources(call: &Call) -> RunResult {
     let flags = &call.flags;
     if !flags.args.is_empty() {
         return Err(call.usage(format!("unexpected arguments: [{}]", flags.args.join(" "))));
     }
     let output = flags.get("output").unwrap_or("");
     if !matches!(output, "" | "wide" | "name" | "json" | "yaml" | "kyaml") {
-        return Err(Fail::error(format!(
+        return Err(ExitError::error(format!(
             "unable to match a printer suitable for the output format {}, allowed formats are: json,kyaml,name,wide,yaml",
             go_quote(output)
         )));
     }
     let sort = flags.get("sort-by").unwrap_or("");
     if !matches!(sort, "" | "name" | "kind") {
-        return Err(Fail::error("--sort-by accepts only name or kind"));
+        return Err(ExitError::error("--sort-by accepts only name or kind"));
     }
     let lists = call.ask_discovery().await?;
     let (verbs, categories) = (call.comma_list("verbs"), call.comma_list("categories"));
@@ -162,97 +159,4 @@ pub(crate) async fn resources(call: &Call) -> Done {
     };
     call.cmd.out(text).await?;
     Ok(0)
-}
-
-/// `kubectl api-versions`
-pub(crate) async fn versions(call: &Call) -> Done {
-    if !call.flags.args.is_empty() {
-        return Err(call.usage(format!("unexpected arguments: [{}]", call.flags.args.join(" "))));
-    }
-    let lists = call.ask_discovery().await.map_err(|p| match p {
-        Problem::Closed(_) | Problem::Raw(_) => p,
-        p => Problem::text(format!("couldn't get available api versions from server: {}", p.message())),
-    })?;
-    let mut all: Vec<String> = Vec::new();
-    for group in lists.iter().flat_map(|l| l.items_at("items")) {
-        for v in group.items_at("versions") {
-            let version = v.str_at("version");
-            all.push(match group.str_at("metadata.name") {
-                "" => version.to_owned(),
-                g => format!("{g}/{version}"),
-            });
-        }
-    }
-    all.sort();
-    for v in all {
-        call.line(v).await?;
-    }
-    Ok(0)
-}
-
-/// `kubectl cluster-info`
-pub(crate) async fn cluster_info(call: &Call) -> Done {
-    let end = "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.";
-    let builder = Builder {
-        selector: Some("kubernetes.io/cluster-service=true".into()),
-        args: vec!["services".into()],
-        ..Builder::default()
-    };
-    let mut found = match builder.find(call).await {
-        Ok(f) => f.infos,
-        Err(errors) => {
-            call.line(end).await?;
-            return done(errors);
-        }
-    };
-    let given = call.flags.get("namespace").filter(|n| !n.is_empty()).unwrap_or("kube-system");
-    for i in found.iter_mut().flatten() {
-        i.namespace = given.to_owned();
-    }
-    let mut errors = Vec::new();
-    let services = match found.pop() {
-        Some(Ok(i)) => call.get_pages(&i, "application/json", 500, &[]).await,
-        Some(Err(p)) => Err(p),
-        None => Ok(Vec::new()),
-    };
-    match services {
-        Ok(pages) => {
-            let url = call.http.url();
-            call.line(format!("Kubernetes control plane is running at {url}")).await?;
-            for s in pages.iter().flat_map(|p| p.items_at("items")) {
-                let labels = s.at("metadata.labels");
-                let name = labels.and_then(|l| l.get("kubernetes.io/name")).and_then(Json::as_str);
-                let name = name.filter(|n| !n.is_empty()).unwrap_or(s.str_at("metadata.name"));
-                call.line(format!("{name} is running at {}", link(s, url))).await?;
-            }
-        }
-        Err(p @ Problem::Closed(_)) => return Err(p.into()),
-        Err(p) => errors.push(p),
-    }
-    call.line(end).await?;
-    done(errors)
-}
-
-/// Where a service can be reached: its load balancer, or through the server's proxy.
-fn link(service: &Json, url: &str) -> String {
-    let ports = service.items_at("spec.ports");
-    if let Some(ingress) = service.items_at("status.loadBalancer.ingress").first() {
-        let ip =
-            if ingress.str_at("ip").is_empty() { ingress.str_at("hostname") } else { ingress.str_at("ip") };
-        return ports.iter().map(|p| format!("http://{ip}:{} ", p.int_at("port").unwrap_or(0))).collect();
-    }
-    let (name, ns) = (service.str_at("metadata.name"), service.str_at("metadata.namespace"));
-    let name = match ports.first() {
-        None => name.to_owned(),
-        Some(p) => {
-            let port = p.str_at("name");
-            let https = port == "https" || p.int_at("port") == Some(443);
-            match (https, port) {
-                (true, port) => format!("https:{name}:{port}"),
-                (false, "") => name.to_owned(),
-                (false, port) => format!("{name}:{port}"),
-            }
-        }
-    };
-    format!("{url}/api/v1/namespaces/{ns}/services/{name}/proxy")
 }

@@ -1,13 +1,13 @@
 //! `kubectl autoscale`: a HorizontalPodAutoscaler for a workload.
 
-use super::super::builder::{Builder, Info};
-use super::super::errors::{Problem, done};
-use super::super::flags::{Spec, Takes};
-use super::super::form::Form;
-use super::super::options::{DryRun, shown};
-use super::super::{Call, Done, Fail};
-use super::made::{create, typed};
-use super::object;
+use super::create::generator::object;
+use super::overrides::{create, typed};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, shown};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
 
@@ -32,7 +32,7 @@ pub(crate) const FLAGS: &[Spec] = &[
 ];
 
 /// `kubectl autoscale`
-pub(crate) async fn autoscale(call: &Call) -> Done {
+pub(crate) async fn autoscale(call: &Call) -> RunResult {
     let flags = &call.flags;
     if flags.get("cpu-percent").is_some() {
         call.note(
@@ -45,22 +45,24 @@ pub(crate) async fn autoscale(call: &Call) -> Done {
     let dry = call.dry_run_mode().await?;
     let (min, max) = (flags.int("min").unwrap_or(-1), flags.int("max").unwrap_or(-1));
     if max < 1 {
-        return Err(Fail::error(format!("--max=MAXPODS is required and must be at least 1, max: {max}")));
+        return Err(ExitError::error(format!(
+            "--max=MAXPODS is required and must be at least 1, max: {max}"
+        )));
     }
     if max < min {
-        return Err(Fail::error(format!(
+        return Err(ExitError::error(format!(
             "--max=MAXPODS must be larger or equal to --min=MINPODS, max: {max}, min: {min}"
         )));
     }
     if flags.int("cpu-percent").is_some_and(|p| p > 0) && flags.get("cpu").is_some_and(|c| !c.is_empty()) {
-        return Err(Fail::error("--cpu-percent and --cpu are mutually exclusive"));
+        return Err(ExitError::error("--cpu-percent and --cpu are mutually exclusive"));
     }
     let metrics = metrics(call)?;
     let found = match Builder::of(call).find(call).await {
         Ok(f) => f.infos,
         Err(errors) => return done(errors),
     };
-    let mut form = Form::of_objects(call)?;
+    let mut form = ObjectPrinter::of_objects(call)?;
     if let Some(f) = &mut form {
         f.typed = true;
     }
@@ -72,41 +74,41 @@ pub(crate) async fn autoscale(call: &Call) -> Done {
         };
         match scaled {
             Ok(()) => count += 1,
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) => errors.push(p),
         }
     }
     if errors.is_empty() && count == 0 {
-        return Err(Fail::error("no objects passed to autoscale"));
+        return Err(ExitError::error("no objects passed to autoscale"));
     }
     done(errors)
 }
 
 /// A target: a share of what is requested, or an amount; a number alone is one of `unit`.
-fn target(text: &str, resource: &str, unit: &str) -> Result<Json, Problem> {
+fn target(text: &str, resource: &str, unit: &str) -> Result<Json, KubectlError> {
     let text = text.trim();
     let mut t = Json::obj();
     if let Some(percent) = text.strip_suffix('%') {
         let n = percent.parse::<i32>().ok().filter(|n| *n >= 0);
-        let n = n.ok_or_else(|| Problem::text(format!("invalid percentage value: {percent}")))?;
+        let n = n.ok_or_else(|| KubectlError::text(format!("invalid percentage value: {percent}")))?;
         t.set_at("type", "Utilization");
         t.set_at("averageUtilization", n);
         return Ok(t);
     }
     if text.is_empty() {
-        return Err(Problem::text("empty input"));
+        return Err(KubectlError::text("empty input"));
     }
     let q = match text.parse::<f64>() {
-        Ok(n) => Quantity::parse(&format!("{n}{unit}")).map_err(|e| Problem::text(e.to_string()))?,
+        Ok(n) => Quantity::parse(&format!("{n}{unit}")).map_err(|e| KubectlError::text(e.to_string()))?,
         Err(_) => Quantity::parse(text)
-            .map_err(|_| Problem::text(format!("invalid resource {resource} value: {text}")))?,
+            .map_err(|_| KubectlError::text(format!("invalid resource {resource} value: {text}")))?,
     };
     t.set_at("type", "AverageValue");
     t.set_at("averageValue", q.as_str());
     Ok(t)
 }
 
-fn metrics(call: &Call) -> Result<Vec<Json>, Problem> {
+fn metrics(call: &Call) -> Result<Vec<Json>, KubectlError> {
     let mut out = Vec::new();
     let percent = call.flags.int("cpu-percent").filter(|p| *p > 0).map(|p| format!("{p}%"));
     for (resource, unit) in [("cpu", "m"), ("memory", "Mi")] {
@@ -126,15 +128,15 @@ async fn one(
     call: &Call,
     info: &Info,
     metrics: &[Json],
-    form: Option<&Form>,
+    form: Option<&ObjectPrinter>,
     dry: DryRun,
-) -> Result<(), Problem> {
+) -> Result<(), KubectlError> {
     let r = &info.resource;
     if r.subresource("scale").is_none() {
-        return Err(Problem::text(format!(
+        return Err(KubectlError::text(format!(
             "cannot autoscale a {}: could not find scale subresource for {} in discovery information",
             r.kind,
-            super::super::resources::gvr_text(r)
+            crate::resource::gvr_text(r)
         )));
     }
     let name = call.flags.get("name").filter(|n| !n.is_empty()).unwrap_or(&info.name);
@@ -154,7 +156,7 @@ async fn one(
     }
     let (made, object) = match create(call, typed(&o)?, "kubectl-autoscale", dry).await {
         Ok(m) => m,
-        Err(p @ Problem::Closed(_)) => return Err(p),
+        Err(p @ KubectlError::Closed(_)) => return Err(p),
         // Whatever the reason, the original tries the old version, if that can say the same.
         Err(_) => create(call, old(call, &o)?, "kubectl-autoscale", dry).await?,
     };
@@ -163,10 +165,10 @@ async fn one(
 }
 
 /// The same autoscaler in autoscaling/v1, which only knows a share of the CPU.
-fn old(call: &Call, new: &Json) -> Result<Json, Problem> {
+fn old(call: &Call, new: &Json) -> Result<Json, KubectlError> {
     let get = |f: &str| call.flags.get(f).unwrap_or("");
     let no = |why: &str| {
-        Problem::text(format!(
+        KubectlError::text(format!(
             "failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: {why}"
         ))
     };

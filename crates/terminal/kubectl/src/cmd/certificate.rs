@@ -1,11 +1,11 @@
 //! `kubectl certificate approve` and `deny`: a condition of a certificate signing request.
 
-use super::builder::{Builder, Info};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::options::{DryRun, shown};
-use super::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, shown};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, go_quote};
 use apimachinery::time::Time;
 
@@ -23,21 +23,21 @@ pub(crate) const FLAGS: &[Spec] = &[
 const RETRIES: u32 = 10;
 
 /// `kubectl certificate approve`
-pub(crate) async fn approve(call: &Call) -> Done {
+pub(crate) async fn approve(call: &Call) -> RunResult {
     judge(call, "Approved", "Denied").await
 }
 
 /// `kubectl certificate deny`
-pub(crate) async fn deny(call: &Call) -> Done {
+pub(crate) async fn deny(call: &Call) -> RunResult {
     judge(call, "Denied", "Approved").await
 }
 
-async fn judge(call: &Call, verdict: &str, other: &str) -> Done {
+async fn judge(call: &Call, verdict: &str, other: &str) -> RunResult {
     let names = &call.flags.args;
     if names.is_empty() && call.flags.get("filename").is_none() {
-        return Err(Fail::error("one or more CSRs must be specified as <name> or -f <filename>"));
+        return Err(ExitError::error("one or more CSRs must be specified as <name> or -f <filename>"));
     }
-    let form = Form::of_objects(call)?;
+    let form = ObjectPrinter::of_objects(call)?;
     let mut builder = Builder::of(call);
     if !names.is_empty() {
         builder.args = [vec!["certificatesigningrequests".to_owned()], names.clone()].concat();
@@ -54,7 +54,7 @@ async fn judge(call: &Call, verdict: &str, other: &str) -> Done {
         };
         match judged {
             Ok(()) => {}
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) => errors.push(p),
         }
     }
@@ -64,12 +64,12 @@ async fn judge(call: &Call, verdict: &str, other: &str) -> Done {
 async fn one(
     call: &Call,
     info: Info,
-    form: Option<&Form>,
+    form: Option<&ObjectPrinter>,
     verdict: &str,
     other: &str,
-) -> Result<(), Problem> {
+) -> Result<(), KubectlError> {
     if info.resource.kind != "CertificateSigningRequest" {
-        return Err(Problem::text(format!(
+        return Err(KubectlError::text(format!(
             "can only handle CertificateSigningRequest.certificates.k8s.io objects, got {}",
             info.resource.gvk().kind
         )));
@@ -82,7 +82,7 @@ async fn one(
         let is = |c: &Json, ty: &str| c.str_at("type") == ty;
         if conditions.iter().any(|c| is(c, other)) {
             let text = format!("certificate signing request {} is already {other}", go_quote(&info.name));
-            return Err(Problem::text(text));
+            return Err(KubectlError::text(text));
         }
         let there = conditions.iter().any(|c| is(c, verdict));
         if there && !call.flags.on("force") {

@@ -1,7 +1,8 @@
 //! `kubectl cluster-info dump`: nodes, and what some namespaces hold, as the server lists it.
 
-use super::flags::{Spec, Takes};
-use super::{Call, Done, Fail, running};
+use super::pod_target;
+use crate::flags::{Spec, Takes};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, indent_text};
 use wire::http::Request;
 
@@ -61,7 +62,7 @@ fn without_managers(text: &[u8]) -> Vec<u8> {
 
 impl Call {
     /// To a file below the folder that was asked for, or to the terminal.
-    async fn dump(&self, name: &str, text: Vec<u8>) -> Result<(), Fail> {
+    async fn dump(&self, name: &str, text: Vec<u8>) -> Result<(), ExitError> {
         match self.flags.get("output-directory").filter(|d| !d.is_empty() && *d != "-") {
             None => Ok(self.cmd.out(text).await?),
             Some(dir) => {
@@ -69,18 +70,18 @@ impl Call {
                 self.cmd
                     .fs()
                     .write_all(&path, &text)
-                    .map_err(|e| Fail::error(format!("open {dir}/{name}: {e}")))
+                    .map_err(|e| ExitError::error(format!("open {dir}/{name}: {e}")))
             }
         }
     }
 }
 
 /// `kubectl cluster-info dump`
-pub(crate) async fn dump(call: &Call) -> Done {
+pub(crate) async fn dump(call: &Call) -> RunResult {
     if let Some(other) = call.flags.get("output").filter(|o| !matches!(*o, "" | "json")) {
-        return Err(Fail::missing(format!("kubectl cluster-info dump -o {other}")));
+        return Err(ExitError::missing(format!("kubectl cluster-info dump -o {other}")));
     }
-    let list = async |path: &str| -> Result<Vec<u8>, Fail> {
+    let list = async |path: &str| -> Result<Vec<u8>, ExitError> {
         let body = call.http.raw(Request::new("GET", path).with_header("Accept", "application/json")).await?;
         Ok(without_managers(&body))
     };
@@ -98,7 +99,7 @@ pub(crate) async fn dump(call: &Call) -> Done {
     for ns in namespaces {
         let mut pods = Json::Null;
         for (file, path) in LISTS {
-            let body = list(&path.replace("{}", &super::resources::escape(&ns))).await?;
+            let body = list(&path.replace("{}", &crate::resource::escape(&ns))).await?;
             if file == "pods" {
                 pods = Json::parse(&body).unwrap_or_default();
             }
@@ -109,7 +110,7 @@ pub(crate) async fn dump(call: &Call) -> Done {
             let mut out = String::new();
             for c in pod.items_at("spec.initContainers").iter().chain(pod.items_at("spec.containers")) {
                 let of = format!("logs for container {} of pod {ns}/{name}", c.str_at("name"));
-                let Fail(_, why) = running::silent(call, pod, "kubectl logs").await;
+                let ExitError(_, why) = pod_target::silent(call, pod, "kubectl logs").await;
                 let why = why.trim_start_matches("Error from server: ");
                 out += &format!("==== START {of} ====\nRequest log error: {why}\n==== END {of} ====\n");
             }

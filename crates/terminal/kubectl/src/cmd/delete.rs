@@ -1,11 +1,11 @@
 //! `kubectl delete`: DELETE with background propagation, then waiting until the objects are gone.
 
-use super::builder::{Builder, Found, Info, bad_name};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::options::DryRun;
-use super::resources::type_name;
-use super::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::DryRun;
+use crate::resource::builder::{Builder, Found, Info, bad_name};
+use crate::resource::type_name;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, go_quote};
 use sim::Duration;
 use wire::http::Request;
@@ -47,7 +47,7 @@ pub(crate) struct Delete {
 
 impl Delete {
     /// What the flags say.
-    pub(crate) async fn of(call: &Call) -> Result<Delete, Problem> {
+    pub(crate) async fn of(call: &Call) -> Result<Delete, KubectlError> {
         let flags = &call.flags;
         let policy = match flags.get("cascade").unwrap_or("background") {
             "background" => "Background",
@@ -63,7 +63,7 @@ impl Delete {
                 policy
             }
             other => {
-                return Err(Problem::text(format!(
+                return Err(KubectlError::text(format!(
                     "invalid cascade value ({other}). Must be \"background\", \"foreground\", or \"orphan\""
                 )));
             }
@@ -77,7 +77,7 @@ impl Delete {
         let mut grace = flags.int("grace-period").unwrap_or(-1);
         if flags.on("now") {
             if grace != -1 {
-                return Err(Problem::text("--now and --grace-period cannot be specified together"));
+                return Err(KubectlError::text("--now and --grace-period cannot be specified together"));
             }
             grace = 1;
         }
@@ -104,7 +104,7 @@ impl Delete {
     }
 }
 
-pub(crate) async fn delete(call: &Call) -> Done {
+pub(crate) async fn delete(call: &Call) -> RunResult {
     let d = Delete::of(call).await?;
     let raw = call.flags.get("raw").filter(|r| !r.is_empty());
     let found = match raw {
@@ -116,7 +116,9 @@ pub(crate) async fn delete(call: &Call) -> Done {
     };
     let output = call.flags.get("output").unwrap_or("");
     if !matches!(output, "" | "name") {
-        return Err(Fail::error(format!("unexpected -o output mode: {output}. We only support '-o name'")));
+        return Err(ExitError::error(format!(
+            "unexpected -o output mode: {output}. We only support '-o name'"
+        )));
     }
     if d.force && d.grace == Some(0) {
         call.note(
@@ -125,7 +127,9 @@ pub(crate) async fn delete(call: &Call) -> Done {
         )
         .await?;
     } else if d.force {
-        return Err(Fail::error("--force and --grace-period greater than 0 cannot be specified together"));
+        return Err(ExitError::error(
+            "--force and --grace-period greater than 0 cannot be specified together",
+        ));
     }
     if let Some(raw) = raw {
         return super::create::send_raw(call, "DELETE", raw).await;
@@ -138,7 +142,7 @@ pub(crate) async fn delete(call: &Call) -> Done {
 
 impl Delete {
     /// `--interactive`: shows what would be deleted, and asks.
-    async fn confirmed(&self, call: &Call, found: Found) -> Done {
+    async fn confirmed(&self, call: &Call, found: Found) -> RunResult {
         let mut errors = Vec::new();
         let listed = self.listed(call, found, &mut errors).await;
         if !errors.is_empty() {
@@ -160,7 +164,7 @@ impl Delete {
     }
 
     /// Deletes what was found and waits for it to go.
-    pub(crate) async fn all(&self, call: &Call, found: Found) -> Done {
+    pub(crate) async fn all(&self, call: &Call, found: Found) -> RunResult {
         let mut errors = Vec::new();
         let (mut count, mut gone) = (0, Vec::new());
         let mut warn_scope =
@@ -184,7 +188,7 @@ impl Delete {
                 match self.one(call, &info).await {
                     Ok(uid) => gone.push((info, uid)),
                     Err(p) if self.ignore_not_found && p.is("NotFound") => {}
-                    Err(p @ Problem::Closed(_)) => return Err(p.into()),
+                    Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
                     Err(p) => errors.push(p.sourced("deleting", &info.source)),
                 }
             }
@@ -205,7 +209,7 @@ impl Delete {
     }
 
     /// The objects found, lists taken apart.
-    async fn listed(&self, call: &Call, found: Found, errors: &mut Vec<Problem>) -> Vec<Info> {
+    async fn listed(&self, call: &Call, found: Found, errors: &mut Vec<KubectlError>) -> Vec<Info> {
         let mut out = Vec::new();
         for info in found.infos {
             match info {
@@ -226,7 +230,7 @@ impl Delete {
     }
 
     /// Deletes one object; its uid.
-    async fn one(&self, call: &Call, info: &Info) -> Result<String, Problem> {
+    async fn one(&self, call: &Call, info: &Info) -> Result<String, KubectlError> {
         if let Some(p) = bad_name(&info.name) {
             return Err(p);
         }
@@ -244,7 +248,7 @@ impl Delete {
         Ok([answer.str_at("details.uid"), answer.str_at("metadata.uid")].concat())
     }
 
-    async fn say(&self, call: &Call, info: &Info) -> Result<(), Problem> {
+    async fn say(&self, call: &Call, info: &Info) -> Result<(), KubectlError> {
         if self.quiet {
             return Ok(());
         }
@@ -262,7 +266,7 @@ impl Delete {
     }
 
     /// Waits until the objects, known by their uids, are gone: each is asked for, then watched.
-    async fn wait(&self, call: &Call, gone: Vec<(Info, String)>) -> Result<(), Fail> {
+    async fn wait(&self, call: &Call, gone: Vec<(Info, String)>) -> Result<(), ExitError> {
         let deadline = self.timeout.map(|t| call.cmd.sim().now() + t);
         for (info, uid) in gone {
             loop {
@@ -276,7 +280,7 @@ impl Delete {
                     break;
                 }
                 if deadline.is_some_and(|d| call.cmd.sim().now() >= d) {
-                    return Err(Fail::error(format!(
+                    return Err(ExitError::error(format!(
                         "timed out waiting for the condition on {}/{}",
                         info.resource.resource, info.name
                     )));
@@ -292,7 +296,7 @@ impl Delete {
     }
 
     /// Watches an object until an event says that it is deleted, or the watch ends.
-    async fn watch_end(&self, call: &Call, info: &Info, version: &str) -> Result<(), Fail> {
+    async fn watch_end(&self, call: &Call, info: &Info, version: &str) -> Result<(), ExitError> {
         let only = format!("metadata.name={}", info.name);
         let mut list = info.clone();
         list.list = true;

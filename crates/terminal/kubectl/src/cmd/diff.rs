@@ -1,10 +1,10 @@
 //! `kubectl diff`: what is, beside what an apply would make of it, through `diff` or `$KUBECTL_EXTERNAL_DIFF`.
 
 use super::apply::would_be;
-use super::builder::{Builder, Info};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, go_quote};
 
 pub(crate) const FLAGS: &[Spec] = &[
@@ -23,27 +23,29 @@ pub(crate) const FLAGS: &[Spec] = &[
 ];
 
 /// Status 1 says that there are differences, so errors end with one more than elsewhere.
-pub(crate) async fn diff(call: &Call) -> Done {
+pub(crate) async fn diff(call: &Call) -> RunResult {
     let found = compare(call).await;
-    found.map_err(|Fail(status, text)| Fail(if text.is_empty() { status } else { status + 1 }, text))
+    found
+        .map_err(|ExitError(status, text)| ExitError(if text.is_empty() { status } else { status + 1 }, text))
 }
 
-async fn compare(call: &Call) -> Done {
+async fn compare(call: &Call) -> RunResult {
     let flags = &call.flags;
     if !flags.args.is_empty() {
         return Err(call.usage(format!("Unexpected args: [{}]", flags.args.join(" "))));
     }
     if flags.get("filename").is_none() && flags.get("kustomize").is_none() {
-        return Err(Fail::error("must specify one of -f and -k"));
+        return Err(ExitError::error("must specify one of -f and -k"));
     }
     if flags.on("force-conflicts") && !flags.on("server-side") {
-        return Err(Fail::error("--force-conflicts only works with --server-side"));
+        return Err(ExitError::error("--force-conflicts only works with --server-side"));
     }
     let number = || call.cmd.sim().rng("kubectl-diff").below(1 << 32);
     let folders = [format!("/tmp/LIVE-{}", number()), format!("/tmp/MERGED-{}", number())];
     let fs = call.cmd.fs();
     for f in &folders {
-        fs.mkdir_all(f).map_err(|e| Fail::error(format!("mkdir {f}: {}", e.to_string().to_lowercase())))?;
+        fs.mkdir_all(f)
+            .map_err(|e| ExitError::error(format!("mkdir {f}: {}", e.to_string().to_lowercase())))?;
     }
     let ended = match all(call, &folders).await {
         Ok(()) => external(call, &folders).await,
@@ -57,7 +59,7 @@ async fn compare(call: &Call) -> Done {
 }
 
 /// Writes both sides of every object.
-async fn all(call: &Call, folders: &[String; 2]) -> Result<(), Fail> {
+async fn all(call: &Call, folders: &[String; 2]) -> Result<(), ExitError> {
     let found = match Builder::of(call).find(call).await {
         Ok(f) => f.infos,
         Err(errors) => return done(errors).map(drop),
@@ -90,7 +92,7 @@ async fn all(call: &Call, folders: &[String; 2]) -> Result<(), Fail> {
             call.cmd
                 .fs()
                 .write(&file, text.as_bytes())
-                .map_err(|e| Fail::error(format!("open {file}: {}", e.to_string().to_lowercase())))?;
+                .map_err(|e| ExitError::error(format!("open {file}: {}", e.to_string().to_lowercase())))?;
         }
     }
     Ok(())
@@ -125,7 +127,7 @@ fn mask([live, merged]: &mut [Option<Json>; 2]) {
 }
 
 /// Runs the program that compares the folders.
-async fn external(call: &Call, folders: &[String; 2]) -> Done {
+async fn external(call: &Call, folders: &[String; 2]) -> RunResult {
     let mut words: Vec<String> = match call.cmd.env.get("KUBECTL_EXTERNAL_DIFF").filter(|d| !d.is_empty()) {
         None => ["diff", "-u", "-N"].map(str::to_owned).to_vec(),
         Some(own) => {
@@ -144,7 +146,7 @@ async fn external(call: &Call, folders: &[String; 2]) -> Done {
     let args =
         if own { [folders.as_slice(), &words].concat() } else { [&words, folders.as_slice()].concat() };
     if !call.cmd.exists(&program) {
-        return Err(Problem::text(format!(
+        return Err(KubectlError::text(format!(
             "failed to run {0}: exec: {0}: executable file not found in $PATH",
             go_quote(&program)
         ))
@@ -154,6 +156,6 @@ async fn external(call: &Call, folders: &[String; 2]) -> Done {
         s @ (0 | 1) => Ok(s),
         // Nobody read it to its end.
         141 => Ok(1),
-        s => Err(Fail::error(format!("failed to run {}: exit status {s}", go_quote(&program)))),
+        s => Err(ExitError::error(format!("failed to run {}: exit status {s}", go_quote(&program)))),
     }
 }

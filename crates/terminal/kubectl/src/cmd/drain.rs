@@ -1,19 +1,17 @@
 //! `kubectl cordon`, `uncordon` and `drain`: whether a node takes Pods, and evicting those it has.
 
-use super::builder::{Builder, Info, with_query};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::options::DryRun;
-use super::resources::{escape, target};
-use super::{Call, Done, Fail};
+use super::cordon::{mark, nodes};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::DryRun;
+use crate::resource::builder::with_query;
+use crate::resource::{escape, target};
+use crate::{Call, RunResult};
 use apimachinery::catalog::{self, Gvr};
 use apimachinery::json::{Json, go_quote};
 use futures::future::join_all;
 use sim::Duration;
 use wire::http::Request;
-
-pub(crate) const FLAGS: &[Spec] =
-    &[("dry-run", ' ', Takes::Default("unchanged")), ("selector", 'l', Takes::Value)];
 
 pub(crate) const DRAIN: &[Spec] = &[
     ("chunk-size", ' ', Takes::Int),
@@ -34,91 +32,15 @@ const RETRY: Duration = Duration::from_secs(5);
 /// How often is looked whether a Pod is gone.
 const POLL: Duration = Duration::from_secs(1);
 
-/// `kubectl cordon`
-pub(crate) async fn cordon(call: &Call) -> Done {
-    let (nodes, dry) = nodes(call).await?;
-    mark(call, &nodes, dry, true).await
-}
-
-/// `kubectl uncordon`
-pub(crate) async fn uncordon(call: &Call) -> Done {
-    let (nodes, dry) = nodes(call).await?;
-    mark(call, &nodes, dry, false).await
-}
-
-/// The nodes that are named or selected.
-async fn nodes(call: &Call) -> Result<(Vec<Info>, DryRun), Fail> {
-    let flags = &call.flags;
-    let selector = flags.get("selector");
-    if flags.args.is_empty() && selector.is_none() {
-        return Err(call.usage(format!("USAGE: {} NODE [flags]", call.command.word())));
-    }
-    if !flags.args.is_empty() && selector.is_some_and(|s| !s.is_empty()) {
-        return Err(call.usage("cannot specify both a node name and a --selector option"));
-    }
-    let dry = call.dry_run_mode().await?;
-    if let Some(s) = flags.get("pod-selector").filter(|s| !s.is_empty())
-        && apimachinery::selector::labels::Selector::parse(s).is_err()
-    {
-        return Err(Fail::error("--pod-selector=<pod_selector> must be a valid label selector"));
-    }
-    let mut builder = Builder::of(call);
-    builder.all = false;
-    if flags.args.iter().any(|a| a.contains('/')) {
-        builder.single_type = true;
-    } else {
-        builder.args.insert(0, "nodes".to_owned());
-    }
-    let found = match builder.find(call).await {
-        Ok(f) => f.infos,
-        Err(errors) => return Err(done(errors).err().unwrap_or(Fail(1, String::new()))),
-    };
-    let mut out = Vec::new();
-    for i in call.objects(found, true).await {
-        let i = i?;
-        if i.resource.kind != "Node" {
-            let what = go_quote(&super::resources::gvr_text(&i.resource));
-            return Err(Fail::error(format!("expected resource of type node, got {what}")));
-        }
-        out.push(i);
-    }
-    Ok((out, dry))
-}
-
-async fn mark(call: &Call, nodes: &[Info], dry: DryRun, on: bool) -> Done {
-    for n in nodes {
-        let un = if on { "" } else { "un" };
-        let what = if (n.object.bool_at("spec.unschedulable") == Some(true)) == on {
-            format!("already {un}cordoned")
-        } else {
-            let mut body = Json::obj();
-            body.set_at("spec.unschedulable", if on { Json::from(true) } else { Json::Null });
-            if dry != DryRun::Client {
-                let q = if dry == DryRun::Server { "All" } else { "" };
-                let to = n.target(&[("dryRun", q)]);
-                let kind = "application/strategic-merge-patch+json";
-                if let Err(p) = call.http.put("PATCH", &to, kind, &body, "", n).await {
-                    let name = go_quote(&n.name);
-                    call.note(format!("error: unable to {un}cordon node {name}: {}", p.message())).await?;
-                    continue;
-                }
-            }
-            format!("{un}cordoned")
-        };
-        call.line(format!("node/{} {what}{}", n.name, dry.suffix())).await?;
-    }
-    Ok(0)
-}
-
 /// `kubectl drain`
-pub(crate) async fn drain(call: &Call) -> Done {
+pub(crate) async fn drain(call: &Call) -> RunResult {
     let (nodes, dry) = nodes(call).await?;
     mark(call, &nodes, dry, true).await?;
     let (mut errors, mut left) = (Vec::new(), Vec::new());
     for n in &nodes {
         match empty(call, &n.name, dry).await {
             Ok(()) => call.line(format!("node/{} drained{}", n.name, dry.suffix())).await?,
-            Err(mut why) if why.iter().any(|p| matches!(p, Problem::Closed(_))) => {
+            Err(mut why) if why.iter().any(|p| matches!(p, KubectlError::Closed(_))) => {
                 return Err(why.remove(0).into());
             }
             Err(all) => {
@@ -139,8 +61,8 @@ pub(crate) async fn drain(call: &Call) -> Done {
 }
 
 /// Errors as one text.
-fn together(errors: &[Problem]) -> String {
-    apimachinery::errors::aggregate(errors.iter().map(Problem::message))
+fn together(errors: &[KubectlError]) -> String {
+    apimachinery::errors::aggregate(errors.iter().map(KubectlError::message))
 }
 
 /// What is done with a Pod of the node.
@@ -167,7 +89,7 @@ fn about(texts: Vec<(String, &Json)>) -> Vec<String> {
 }
 
 /// The Pods of a node that are to go, and warnings about them.
-async fn pods(call: &Call, node: &str) -> Result<(Vec<Json>, Vec<String>), Problem> {
+async fn pods(call: &Call, node: &str) -> Result<(Vec<Json>, Vec<String>), KubectlError> {
     let fields = format!("spec.nodeName={node}");
     let selector = call.flags.get("pod-selector").unwrap_or("");
     let mut q = vec![("fieldSelector", fields.as_str()), ("labelSelector", selector)];
@@ -189,12 +111,12 @@ async fn pods(call: &Call, node: &str) -> Result<(Vec<Json>, Vec<String>), Probl
     let refused: Vec<String> = about(refused).into_iter().map(|t| format!("cannot delete {t}")).collect();
     match refused.as_slice() {
         [] => Ok((go, about(warnings))),
-        [one] => Err(Problem::Raw(one.clone())),
-        many => Err(Problem::Raw(format!("[{}]", many.join(", ")))),
+        [one] => Err(KubectlError::Raw(one.clone())),
+        many => Err(KubectlError::Raw(format!("[{}]", many.join(", ")))),
     }
 }
 
-async fn fate(call: &Call, p: &Json) -> Result<Fate, Problem> {
+async fn fate(call: &Call, p: &Json) -> Result<Fate, KubectlError> {
     let flags = &call.flags;
     if stuck(call, p) {
         return Ok(Fate::Leave);
@@ -240,12 +162,12 @@ async fn fate(call: &Call, p: &Json) -> Result<Fate, Problem> {
 /// Whether a Pod has been ending for longer than is waited for.
 fn stuck(call: &Call, p: &Json) -> bool {
     let most = call.flags.int("skip-wait-for-delete-timeout").unwrap_or(0);
-    let since = super::ages::time(p, "metadata.deletionTimestamp");
+    let since = crate::printers::age::time(p, "metadata.deletionTimestamp");
     most > 0 && since.is_some_and(|t| (call.cmd.sim().unix_nanos() - t) / 1_000_000_000 > most)
 }
 
-async fn empty(call: &Call, node: &str, dry: DryRun) -> Result<(), Vec<Problem>> {
-    let one = |p: Problem| vec![p];
+async fn empty(call: &Call, node: &str, dry: DryRun) -> Result<(), Vec<KubectlError>> {
+    let one = |p: KubectlError| vec![p];
     let (pods, warnings) = pods(call, node).await.map_err(one)?;
     if !warnings.is_empty() {
         call.note(format!("Warning: {}", warnings.join("; "))).await.map_err(|f| one(f.into()))?;
@@ -262,7 +184,7 @@ async fn empty(call: &Call, node: &str, dry: DryRun) -> Result<(), Vec<Problem>>
         call.flags.get("timeout").and_then(|t| apimachinery::time::parse_duration(t).ok()).filter(|t| *t > 0);
     let deadline = timeout.map(|t| call.cmd.sim().unix_nanos() + t);
     let ends = join_all(pods.iter().map(|p| evict(call, p, dry, deadline))).await;
-    let errors: Vec<Problem> = ends.into_iter().filter_map(Result::err).collect();
+    let errors: Vec<KubectlError> = ends.into_iter().filter_map(Result::err).collect();
     if errors.is_empty() {
         return Ok(());
     }
@@ -280,7 +202,7 @@ async fn empty(call: &Call, node: &str, dry: DryRun) -> Result<(), Vec<Problem>>
 }
 
 /// Evicts (or deletes) a Pod and waits until it is gone.
-async fn evict(call: &Call, p: &Json, dry: DryRun, deadline: Option<i64>) -> Result<(), Problem> {
+async fn evict(call: &Call, p: &Json, dry: DryRun, deadline: Option<i64>) -> Result<(), KubectlError> {
     let (namespace, name) = (p.str_at("metadata.namespace"), p.str_at("metadata.name"));
     let path = format!("/api/v1/namespaces/{}/pods/{}", escape(namespace), escape(name));
     let late = || deadline.is_some_and(|d| call.cmd.sim().unix_nanos() >= d);
@@ -312,7 +234,7 @@ async fn evict(call: &Call, p: &Json, dry: DryRun, deadline: Option<i64>) -> Res
             call.line(format!("evicting pod {namespace}/{name}{}", dry.suffix())).await?;
         }
         if late() {
-            return Err(Problem::Raw(format!(
+            return Err(KubectlError::Raw(format!(
                 "error when evicting pods/{quoted} -n {space}: global timeout reached: {limit}"
             )));
         }
@@ -333,7 +255,7 @@ async fn evict(call: &Call, p: &Json, dry: DryRun, deadline: Option<i64>) -> Res
             }
             Err(e) if delete => return Err(e),
             Err(e) => {
-                return Err(Problem::Raw(format!(
+                return Err(KubectlError::Raw(format!(
                     "error when evicting pods/{quoted} -n {space}: {}",
                     e.message()
                 )));
@@ -360,7 +282,7 @@ async fn evict(call: &Call, p: &Json, dry: DryRun, deadline: Option<i64>) -> Res
             Err(e) => return Err(e),
         }
         if late() {
-            return Err(Problem::Raw(format!(
+            return Err(KubectlError::Raw(format!(
                 "error when waiting for pod {quoted} in namespace {space} to terminate: context deadline exceeded"
             )));
         }

@@ -2,13 +2,13 @@
 //!
 //! The editor is what `$KUBE_EDITOR` or `$EDITOR` names, else `vi`, which on the page is its editor.
 
-use super::builder::{Builder, Info};
-use super::documents::type_error;
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::options::{DryRun, LAST_APPLIED, last_applied, shown, with_last_applied};
-use super::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, LAST_APPLIED, last_applied, shown, with_last_applied};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::resource::files::type_error;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog;
 use apimachinery::json::{Json, go_quote};
 
@@ -47,23 +47,23 @@ const APPLIED_HEADER: &str = "# Please edit the 'last-applied-configuration' ann
     # Lines beginning with a '#' will be ignored, and an empty file will abort the edit.\n#\n";
 
 /// `kubectl edit`
-pub(crate) async fn edit(call: &Call) -> Done {
+pub(crate) async fn edit(call: &Call) -> RunResult {
     let infos = found(call).await?;
     if infos.is_empty() {
-        return Err(Fail::error("edit cancelled, no objects found"));
+        return Err(ExitError::error("edit cancelled, no objects found"));
     }
     Editing::new(call, Mode::Normal)?.run(infos).await
 }
 
 /// `kubectl apply edit-last-applied`
-pub(crate) async fn last(call: &Call) -> Done {
+pub(crate) async fn last(call: &Call) -> RunResult {
     let mut infos = Vec::new();
     for info in found(call).await? {
         let Some(text) = last_applied(&info.object) else { continue };
         infos.extend(read(call, text.as_bytes()).await?.into_iter().next());
     }
     if infos.is_empty() {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "no last-applied-configuration annotation found on resources, to create the annotation, use command `kubectl \
              apply set-last-applied --create-annotation`",
         ));
@@ -72,7 +72,7 @@ pub(crate) async fn last(call: &Call) -> Done {
 }
 
 /// `kubectl create --edit`: each object in an editor of its own.
-pub(crate) async fn before_create(call: &Call) -> Done {
+pub(crate) async fn before_create(call: &Call) -> RunResult {
     let found = match Builder::of(call).find(call).await {
         Ok(f) => f.infos,
         Err(errors) => return done(errors),
@@ -87,7 +87,7 @@ pub(crate) async fn before_create(call: &Call) -> Done {
 }
 
 /// The objects named by arguments or files, as the server has them.
-async fn found(call: &Call) -> Result<Vec<Info>, Fail> {
+async fn found(call: &Call) -> Result<Vec<Info>, ExitError> {
     let mut builder = Builder::of(call);
     builder.allow_empty_selector = true;
     let found = match builder.find(call).await {
@@ -106,7 +106,7 @@ async fn found(call: &Call) -> Result<Vec<Info>, Fail> {
 }
 
 /// The objects of an edited text.
-async fn read(call: &Call, text: &[u8]) -> Result<Vec<Info>, Problem> {
+async fn read(call: &Call, text: &[u8]) -> Result<Vec<Info>, KubectlError> {
     Builder::default().stream(call, text, "edited-file").await.into_iter().collect()
 }
 
@@ -150,13 +150,13 @@ struct Results {
 
 impl Results {
     /// Notes an error of the server, and words it.
-    fn add(&mut self, p: &Problem, info: &Info) -> String {
+    fn add(&mut self, p: &KubectlError, info: &Info) -> String {
         let r = &info.resource;
         let group = if r.group.is_empty() { String::new() } else { format!(".{}", r.group) };
         let what = format!("{}{group} {}", r.resource, go_quote(&info.name));
         if p.is("Invalid") {
             let causes = match p {
-                Problem::Status(s) => s.items_at("details.causes"),
+                KubectlError::Status(s) => s.items_at("details.causes"),
                 _ => &[],
             };
             let cause = |c: &Json| format!("{}: {}", c.str_at("field"), c.str_at("message"));
@@ -176,21 +176,21 @@ impl Results {
 struct Editing<'a> {
     call: &'a Call,
     mode: Mode,
-    form: Option<Form>,
+    form: Option<ObjectPrinter>,
     json: bool,
     validation: &'static str,
 }
 
 impl<'a> Editing<'a> {
-    fn new(call: &'a Call, mode: Mode) -> Result<Editing<'a>, Fail> {
+    fn new(call: &'a Call, mode: Mode) -> Result<Editing<'a>, ExitError> {
         let output = call.flags.get("output").unwrap_or("");
         if !matches!(output, "" | "yaml" | "json") {
-            return Err(Fail::error(format!(
+            return Err(ExitError::error(format!(
                 "unable to match a printer suitable for the output format {}, allowed formats are: json,kyaml,yaml",
                 go_quote(output)
             )));
         }
-        let form = Form::of_objects(call)?;
+        let form = ObjectPrinter::of_objects(call)?;
         Ok(Editing { call, mode, form, json: output == "json", validation: call.validation()? })
     }
 
@@ -234,12 +234,12 @@ impl<'a> Editing<'a> {
     }
 
     /// Lets the editor change a text; what it left, and the file it was in.
-    async fn launch(&self, text: &str) -> Result<(String, String), Fail> {
+    async fn launch(&self, text: &str) -> Result<(String, String), ExitError> {
         let cmd = &self.call.cmd;
         let number = cmd.sim().rng("kubectl-edit").below(1 << 32);
         let file = format!("/tmp/kubectl-edit-{number}{}", if self.json { ".json" } else { ".yaml" });
         let failed =
-            |e: crate::FsError| Fail::error(format!("open {file}: {}", e.to_string().to_lowercase()));
+            |e: shell::FsError| ExitError::error(format!("open {file}: {}", e.to_string().to_lowercase()));
         cmd.fs().write(&file, text.as_bytes()).map_err(failed)?;
         let named = |v: &str| cmd.env.get(v).filter(|e| !e.is_empty());
         let editor = named("KUBE_EDITOR").or_else(|| named("EDITOR")).map_or("vi", String::as_str);
@@ -251,17 +251,20 @@ impl<'a> Editing<'a> {
         };
         let name = words.remove(0);
         if !cmd.exists(&name) {
-            return Err(Fail::error(format!("unable to launch the editor {}", go_quote(editor))));
+            return Err(ExitError::error(format!("unable to launch the editor {}", go_quote(editor))));
         }
         if cmd.run(&name, words, &cmd.io).await != 0 {
-            return Err(Fail::error(format!("there was a problem with the editor {}", go_quote(editor))));
+            return Err(ExitError::error(format!(
+                "there was a problem with the editor {}",
+                go_quote(editor)
+            )));
         }
         let edited = cmd.fs().read(&file).map_err(failed)?;
         Ok((String::from_utf8_lossy(&edited).into_owned(), file))
     }
 
     /// An error, after saying where the changes are.
-    async fn preserved(&self, e: impl Into<Fail>, file: &str) -> Fail {
+    async fn preserved(&self, e: impl Into<ExitError>, file: &str) -> ExitError {
         if !file.is_empty() && self.call.cmd.fs().stat(file).is_ok() {
             let text = format!("A copy of your changes has been stored to {}", go_quote(file));
             if let Err(closed) = self.call.note(text).await {
@@ -271,13 +274,13 @@ impl<'a> Editing<'a> {
         e.into()
     }
 
-    async fn run(&self, infos: Vec<Info>) -> Done {
+    async fn run(&self, infos: Vec<Info>) -> RunResult {
         let fs = self.call.cmd.fs();
         let original = self.text(&infos);
         let (mut results, mut edited, mut again) = (Results::default(), String::new(), false);
         loop {
             // An editor that is a command may change the text for ever.
-            self.call.cmd.sim().sleep(crate::TURN).await;
+            self.call.cmd.sim().sleep(shell::TURN).await;
             let body = if again { without_comments(&edited) } else { original.clone() };
             let text = self.header(&results.reasons) + &body;
             let before = core::mem::take(&mut edited);
@@ -287,7 +290,7 @@ impl<'a> Editing<'a> {
             };
             edited = new;
             if again && content(&before) == content(&edited) {
-                let e = Fail::error("Edit cancelled, no valid changes were saved.");
+                let e = ExitError::error("Edit cancelled, no valid changes were saved.");
                 return Err(self.preserved(e, &file).await);
             }
             if !results.file.is_empty() {
@@ -341,7 +344,7 @@ impl<'a> Editing<'a> {
     }
 
     /// Why a text is not even sent.
-    fn invalid(&self, edited: &str) -> Option<Problem> {
+    fn invalid(&self, edited: &str) -> Option<KubectlError> {
         if self.validation == "Ignore" {
             return None;
         }
@@ -354,13 +357,13 @@ impl<'a> Editing<'a> {
         let mut s = Json::obj();
         s.set_at("reason", "Invalid");
         s.set_at("details.causes", vec![cause]);
-        Some(Problem::Status(s))
+        Some(KubectlError::Status(s))
     }
 
-    async fn save(&self, infos: &[Info], mut new: Info, results: &mut Results) -> Result<(), Problem> {
+    async fn save(&self, infos: &[Info], mut new: Info, results: &mut Results) -> Result<(), KubectlError> {
         let call = self.call;
         if new.resource.namespaced && new.namespace != call.namespace {
-            return Err(Problem::text(format!(
+            return Err(KubectlError::text(format!(
                 "the namespace from the provided object {} does not match the namespace {}. You must pass \
                  '--namespace={}' to perform this operation.",
                 go_quote(&new.namespace),
@@ -378,9 +381,9 @@ impl<'a> Editing<'a> {
         }
         let uid = new.object.str_at("metadata.uid");
         let Some(old) = infos.iter().find(|i| i.object.str_at("metadata.uid") == uid) else {
-            return Err(Problem::text(format!(
+            return Err(KubectlError::text(format!(
                 "no original object found for &unstructured.Unstructured{{Object:{}}}",
-                super::jsonpath::go_syntax(&new.object)
+                apimachinery::jsonpath::go_syntax(&new.object)
             )));
         };
         let mut before = old.object.clone();
@@ -407,9 +410,9 @@ impl<'a> Editing<'a> {
             let patch = apimachinery::patch::create_three_way_json(&before, &new.object, &before);
             (patch, "application/merge-patch+json")
         };
-        let patch = patch.map_err(|e| Problem::text(e.to_string()))?;
+        let patch = patch.map_err(|e| KubectlError::text(e.to_string()))?;
         if ["apiVersion", "kind", "metadata.name"].iter().any(|f| patch.at(f).is_some()) {
-            return Err(Problem::text("At least one of apiVersion, kind and name was changed"));
+            return Err(KubectlError::text("At least one of apiVersion, kind and name was changed"));
         }
         if call.flags.on("output-patch") {
             call.line(format!("Patch: {}", patch.to_text())).await?;
@@ -420,12 +423,12 @@ impl<'a> Editing<'a> {
                 new.object = o;
                 self.say(&new, "edited").await
             }
-            Err(p @ Problem::Closed(_)) => Err(p),
+            Err(p @ KubectlError::Closed(_)) => Err(p),
             Err(p) => Ok(call.note(results.add(&p, &new)).await?),
         }
     }
 
-    async fn say(&self, info: &Info, what: &str) -> Result<(), Problem> {
+    async fn say(&self, info: &Info, what: &str) -> Result<(), KubectlError> {
         let name = shown(info, &info.object);
         self.call.print(self.form.as_ref(), &info.object, &name, what, DryRun::None).await
     }

@@ -1,12 +1,12 @@
 //! `kubectl events`: what happened, the last seen last, of one object if wanted.
 
-use super::ages::{seen, time};
-use super::builder::with_query;
-use super::errors::Problem;
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::printers::Tabs;
-use super::{Call, Done, Fail};
+use crate::errors::KubectlError;
+use crate::flags::{Spec, Takes};
+use crate::printers::ObjectPrinter;
+use crate::printers::age::{seen, time};
+use crate::printers::table::Tabs;
+use crate::resource::builder::with_query;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use wire::http::Request;
 
@@ -24,14 +24,18 @@ pub(crate) const FLAGS: &[Spec] = &[
 ];
 
 /// The field selector of `--for`.
-async fn about(call: &Call, of: &str) -> Result<String, Problem> {
+async fn about(call: &Call, of: &str) -> Result<String, KubectlError> {
     let (word, name) = match of.split('/').collect::<Vec<_>>().as_slice() {
-        [_] => return Err(Problem::text("--for must be in resource/name form")),
+        [_] => return Err(KubectlError::text("--for must be in resource/name form")),
         [word, name] => ((*word).to_lowercase(), (*name).to_owned()),
-        _ => return Err(Problem::text("arguments in resource/name form may not have more than one slash")),
+        _ => {
+            return Err(KubectlError::text(
+                "arguments in resource/name form may not have more than one slash",
+            ));
+        }
     };
     let r = call.map_word(&word).await.map_err(|p| match p {
-        Problem::Text(t) => Problem::Raw(t),
+        KubectlError::Text(t) => KubectlError::Raw(t),
         p => p,
     })?;
     let (kind, version) = (&r.kind, r.api_version());
@@ -40,7 +44,7 @@ async fn about(call: &Call, of: &str) -> Result<String, Problem> {
 
 /// Prints rows as they come, under one header.
 struct Printer {
-    form: Option<Form>,
+    form: Option<ObjectPrinter>,
     tabs: Tabs,
     header: bool,
     everywhere: bool,
@@ -70,27 +74,27 @@ impl Printer {
 }
 
 /// `kubectl events`
-pub(crate) async fn events(call: &Call) -> Done {
+pub(crate) async fn events(call: &Call) -> RunResult {
     let flags = &call.flags;
     let everywhere = flags.on("all-namespaces");
     let mut fields = String::new();
     if let Some(of) = flags.get("for").filter(|f| !f.is_empty()) {
         fields = about(call, of).await?;
     }
-    let mut form = Form::of_objects(call)?;
+    let mut form = ObjectPrinter::of_objects(call)?;
     if let Some(f) = &mut form {
         f.typed = true;
     }
     let types = call.comma_list("types");
     if types.iter().any(|t| !t.eq_ignore_ascii_case("normal") && !t.eq_ignore_ascii_case("warning")) {
-        return Err(Fail::error("valid --types are Normal or Warning"));
+        return Err(ExitError::error("valid --types are Normal or Warning"));
     }
     let wanted =
         |e: &Json| types.is_empty() || types.iter().any(|t| t.eq_ignore_ascii_case(e.str_at("type")));
     let base = if everywhere {
         "/api/v1/events".to_owned()
     } else {
-        format!("/api/v1/namespaces/{}/events", super::resources::escape(&call.namespace))
+        format!("/api/v1/namespaces/{}/events", crate::resource::escape(&call.namespace))
     };
     let mut p = Printer { form, tabs: Tabs::default(), header: !flags.on("no-headers"), everywhere };
     if flags.on("watch") {
@@ -140,7 +144,7 @@ pub(crate) async fn events(call: &Call) -> Done {
     Ok(0)
 }
 
-async fn watch(call: &Call, to: String, p: &mut Printer, wanted: impl Fn(&Json) -> bool) -> Done {
+async fn watch(call: &Call, to: String, p: &mut Printer, wanted: impl Fn(&Json) -> bool) -> RunResult {
     let req = Request::new("GET", to).with_header("Accept", "application/json");
     let mut stream = call.events(req).await?;
     while let Some(event) = stream.next(call).await? {
@@ -148,7 +152,7 @@ async fn watch(call: &Call, to: String, p: &mut Printer, wanted: impl Fn(&Json) 
             continue;
         };
         if event.str_at("type") == "ERROR" {
-            return Err(Problem::Status(e.clone()).into());
+            return Err(KubectlError::Status(e.clone()).into());
         }
         let text = match &p.form {
             None => p.rows(call, core::slice::from_ref(e)),

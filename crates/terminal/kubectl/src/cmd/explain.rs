@@ -1,9 +1,9 @@
 //! `kubectl explain`: the fields of a kind, as the server's OpenAPI document tells them.
 
-use super::errors::Problem;
-use super::flags::{Spec, Takes};
-use super::resources::gvr_text;
-use super::{Call, Done, Fail};
+use crate::errors::KubectlError;
+use crate::flags::{Spec, Takes};
+use crate::resource::gvr_text;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::{self, Resource};
 use apimachinery::json::{Json, go_quote};
 use wire::http::Request;
@@ -15,38 +15,38 @@ pub(crate) const FLAGS: &[Spec] =
 const DEEPEST: usize = 100;
 
 /// `kubectl explain`
-pub(crate) async fn explain(call: &Call) -> Done {
+pub(crate) async fn explain(call: &Call) -> RunResult {
     let word = match call.flags.args.as_slice() {
         [one] => one,
         [] => {
-            return Err(Fail::error(
+            return Err(ExitError::error(
                 "You must specify the type of resource to explain. Use \"kubectl api-resources\" for a complete list of \
                  supported resources.\n",
             ));
         }
-        _ => return Err(Fail::error("We accept only this format: explain RESOURCE\n")),
+        _ => return Err(ExitError::error("We accept only this format: explain RESOURCE\n")),
     };
     let version = call.flags.get("api-version").unwrap_or("");
     let (mut r, path) = resource(call, word, version.is_empty()).await?;
     let output = call.flags.get("output").unwrap_or("plaintext");
     if output == "plaintext-openapiv2" {
-        return Err(Fail::missing("-o plaintext-openapiv2"));
+        return Err(ExitError::missing("-o plaintext-openapiv2"));
     }
     if !version.is_empty() {
         if version.matches('/').count() > 1 {
-            return Err(Fail::error(format!("unexpected GroupVersion string: {version}")));
+            return Err(ExitError::error(format!("unexpected GroupVersion string: {version}")));
         }
         let (group, version) = version.split_once('/').unwrap_or(("", version));
         (r.group, r.version) = (group.to_owned(), version.to_owned());
     }
     let document = document(call, &r).await?;
     if output != "plaintext" {
-        return Err(Fail::error(format!("unrecognized format: {output}")));
+        return Err(ExitError::error(format!("unrecognized format: {output}")));
     }
     let built_in = catalog::by_gvr(&r.gvr()).is_some();
     let e = Explained { document: &document, recursive: call.flags.on("recursive"), built_in };
     let Some(kind) = e.kind(&r) else {
-        return Err(Fail::error(format!("GVR ({}) not found in OpenAPI schema", gvr_text(&r))));
+        return Err(ExitError::error(format!("GVR ({}) not found in OpenAPI schema", gvr_text(&r))));
     };
     let mut head = String::new();
     if !kind.str_at("group").is_empty() {
@@ -57,25 +57,25 @@ pub(crate) async fn explain(call: &Call) -> Done {
     let is = |s: &&Json| s.items_at("x-kubernetes-group-version-kind").contains(kind);
     let schemas = document.at("components.schemas").and_then(Json::as_obj);
     let Some(schema) = schemas.and_then(|s| s.values().find(is)) else {
-        return Err(Fail::error(format!(
+        return Err(ExitError::error(format!(
             "GVK {} not found in OpenAPI schema",
-            super::jsonpath::go_print(kind)
+            apimachinery::jsonpath::go_print(kind)
         )));
     };
     let path: Vec<&str> = path.iter().map(String::as_str).collect();
     let text = e.output(schema, &path, &[]);
     if text.is_empty() {
         let last = path.last().copied().unwrap_or_default();
-        return Err(Fail::error(format!("field {} does not exist", go_quote(last))));
+        return Err(ExitError::error(format!("field {} does not exist", go_quote(last))));
     }
     call.line(text).await?;
     Ok(0)
 }
 
 /// The fields of `a.b.c`; a dot can be escaped.
-fn fields(text: &str) -> Result<Vec<String>, Fail> {
+fn fields(text: &str) -> Result<Vec<String>, ExitError> {
     if text.contains(['[', '*', '?', '(', '"', '\'', '{', '}']) {
-        return Err(Fail::error("invalid jsonpath syntax, first node must be field node"));
+        return Err(ExitError::error("invalid jsonpath syntax, first node must be field node"));
     }
     let mut out = vec![String::new()];
     let mut chars = text.strip_suffix('.').unwrap_or(text).chars();
@@ -92,14 +92,14 @@ fn fields(text: &str) -> Result<Vec<String>, Fail> {
 }
 
 /// The resource that a request begins with, and the fields after it. With `grouped` the group may stand behind the name.
-async fn resource(call: &Call, word: &str, grouped: bool) -> Result<(Resource, Vec<String>), Fail> {
+async fn resource(call: &Call, word: &str, grouped: bool) -> Result<(Resource, Vec<String>), ExitError> {
     let mut path = fields(word)?;
     if path.is_empty() {
-        return Err(Fail::error("invalid jsonpath syntax, first node must be field node"));
+        return Err(ExitError::error("invalid jsonpath syntax, first node must be field node"));
     }
     let name = path.remove(0);
     let first = call.map_word(&name).await.map_err(|p| match p {
-        Problem::Text(t) if t.starts_with("the server doesn't have") => Problem::Raw(t),
+        KubectlError::Text(t) if t.starts_with("the server doesn't have") => KubectlError::Raw(t),
         p => p,
     })?;
     if grouped {
@@ -119,7 +119,7 @@ async fn resource(call: &Call, word: &str, grouped: bool) -> Result<(Resource, V
 }
 
 /// The document of a group's version.
-async fn document(call: &Call, r: &Resource) -> Result<Json, Problem> {
+async fn document(call: &Call, r: &Resource) -> Result<Json, KubectlError> {
     let get = |to: String| {
         let req = Request::new("GET", to).with_header("Accept", "application/json");
         async move { call.http.call(req, "", None).await }
@@ -132,7 +132,7 @@ async fn document(call: &Call, r: &Resource) -> Result<Json, Problem> {
     };
     match index.get("paths").and_then(|p| p.get(&path)) {
         Some(p) => get(p.str_at("serverRelativeURL").to_owned()).await,
-        None => Err(Problem::text(format!("couldn't find resource for {}", go_quote(&gvr_text(r))))),
+        None => Err(KubectlError::text(format!("couldn't find resource for {}", go_quote(&gvr_text(r))))),
     }
 }
 
@@ -327,7 +327,7 @@ fn last(to: &str) -> String {
 fn shown(v: &Json) -> String {
     match v.as_str() {
         Some("") => "\"\"".into(),
-        _ => super::jsonpath::go_print(v),
+        _ => apimachinery::jsonpath::go_print(v),
     }
 }
 

@@ -1,13 +1,13 @@
 //! `kubectl expose`: a Service made of what it is for.
 
-use super::super::builder::{Builder, Info};
-use super::super::errors::{Problem, done};
-use super::super::flags::{Spec, Takes};
-use super::super::form::Form;
-use super::super::options::{DryRun, shown};
-use super::super::{Call, Done};
-use super::made::{atoi, create, int32, overridden, parse_labels, typed};
-use super::object;
+use super::create::generator::object;
+use super::overrides::{atoi, create, int32, overridden, parse_labels, typed};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, shown};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, RunResult};
 use apimachinery::json::{Json, Map};
 
 pub(crate) const FLAGS: &[Spec] = &[
@@ -41,9 +41,9 @@ pub(crate) const FLAGS: &[Spec] = &[
 const LONGEST_NAME: usize = 63;
 
 /// `kubectl expose`
-pub(crate) async fn expose(call: &Call) -> Done {
+pub(crate) async fn expose(call: &Call) -> RunResult {
     let dry = call.dry_run_mode().await?;
-    let mut form = Form::of_objects(call)?;
+    let mut form = ObjectPrinter::of_objects(call)?;
     if let Some(f) = &mut form {
         f.typed = dry == DryRun::Client;
     }
@@ -62,21 +62,26 @@ pub(crate) async fn expose(call: &Call) -> Done {
         };
         match exposed {
             Ok(()) => {}
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) => errors.push(p),
         }
     }
     done(errors)
 }
 
-async fn one(call: &Call, info: &Info, form: Option<&Form>, dry: DryRun) -> Result<(), Problem> {
+async fn one(
+    call: &Call,
+    info: &Info,
+    form: Option<&ObjectPrinter>,
+    dry: DryRun,
+) -> Result<(), KubectlError> {
     let service = overridden(call, service(call, info)?)?;
     let (made, object) = create(call, service, "kubectl-expose", dry).await?;
     call.print(form, &object, &shown(&made, &object), "exposed", dry).await
 }
 
 /// The labels that select the Pods of an object.
-fn selector(info: &Info) -> Result<Map, Problem> {
+fn selector(info: &Info) -> Result<Map, KubectlError> {
     let o = &info.object;
     let map = |path: &str| o.at(path).and_then(Json::as_obj).cloned().unwrap_or_default();
     let kind = info.resource.kind.as_str();
@@ -103,7 +108,9 @@ fn selector(info: &Info) -> Result<Map, Problem> {
     } else {
         return Ok(labels);
     };
-    Err(Problem::text(format!("couldn't retrieve selectors via --selector flag or introspection: {why}")))
+    Err(KubectlError::text(format!(
+        "couldn't retrieve selectors via --selector flag or introspection: {why}"
+    )))
 }
 
 /// The ports of an object with their protocols.
@@ -125,13 +132,13 @@ fn ports(info: &Info) -> Vec<(i64, Vec<String>)> {
     out
 }
 
-fn service(call: &Call, info: &Info) -> Result<Json, Problem> {
+fn service(call: &Call, info: &Info) -> Result<Json, KubectlError> {
     let get = |f: &str| call.flags.get(f).unwrap_or("");
     let known = ["ReplicationController", "Service", "Pod", "Deployment", "ReplicaSet"];
     let (kind, group) = (info.resource.kind.as_str(), info.resource.group.as_str());
     if !known.contains(&kind) || !matches!(group, "" | "apps") {
         let group = if group.is_empty() { String::new() } else { format!(".{group}") };
-        return Err(Problem::text(format!("cannot expose a {kind}{group}")));
+        return Err(KubectlError::text(format!("cannot expose a {kind}{group}")));
     }
     let of = if get("selector").is_empty() { selector(info)? } else { parse_labels(get("selector"))? };
     let have = ports(info);
@@ -140,10 +147,10 @@ fn service(call: &Call, info: &Info) -> Result<Json, Problem> {
         p => p.split(',').map(str::to_owned).collect(),
     };
     if wanted.is_empty() && get("cluster-ip") != "None" {
-        return Err(Problem::text("couldn't find port via --port flag or introspection"));
+        return Err(KubectlError::text("couldn't find port via --port flag or introspection"));
     }
     if of.is_empty() {
-        return Err(Problem::text("selector must be specified"));
+        return Err(KubectlError::text("selector must be specified"));
     }
     let labels = match get("labels") {
         "" => info.object.at("metadata.labels").and_then(Json::as_obj).cloned().unwrap_or_default(),
@@ -170,7 +177,7 @@ fn service(call: &Call, info: &Info) -> Result<Json, Problem> {
     }
     let affinity = get("session-affinity");
     if !matches!(affinity, "" | "None" | "ClientIP") {
-        return Err(Problem::text(format!("unknown session affinity: {affinity}")));
+        return Err(KubectlError::text(format!("unknown session affinity: {affinity}")));
     }
     for (field, value) in
         [("type", get("type")), ("sessionAffinity", affinity), ("clusterIP", get("cluster-ip"))]
@@ -182,7 +189,11 @@ fn service(call: &Call, info: &Info) -> Result<Json, Problem> {
     typed(&o)
 }
 
-fn service_ports(call: &Call, wanted: &[String], have: &[(i64, Vec<String>)]) -> Result<Vec<Json>, Problem> {
+fn service_ports(
+    call: &Call,
+    wanted: &[String],
+    have: &[(i64, Vec<String>)],
+) -> Result<Vec<Json>, KubectlError> {
     let get = |f: &str| call.flags.get(f).unwrap_or("");
     let mut out = Vec::new();
     for (i, text) in wanted.iter().enumerate() {

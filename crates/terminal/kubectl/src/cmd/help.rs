@@ -1,8 +1,8 @@
 //! `-h`: what a command does, how it is called, its commands and flags, in our own words and the original's order.
 
-use super::flags::{GLOBAL, Spec, Takes};
-use super::table::{Command, Run};
-use super::{Call, Done, Fail};
+use super::{Command, Run};
+use crate::flags::{GLOBAL, Spec, Takes};
+use crate::{Call, ExitError, RunResult};
 
 pub(crate) const NONE: &[Spec] = &[];
 
@@ -98,11 +98,28 @@ pub(crate) fn text(command: &Command) -> String {
 }
 
 /// `kubectl options`
-pub(crate) async fn options(call: &Call) -> Done {
+pub(crate) async fn options(call: &Call) -> RunResult {
     if !call.flags.args.is_empty() {
-        return Err(Fail::error(format!("unknown command {}", super::quote(&call.flags.args.join(" ")))));
+        return Err(ExitError::error(format!(
+            "unknown command {}",
+            crate::flags::quote(&call.flags.args.join(" "))
+        )));
     }
     let text = format!("The following options can be passed to any command:\n\n{}", flags(GLOBAL));
     call.cmd.out(text).await?;
+    Ok(0)
+}
+
+/// `kubectl help [command]`
+pub(crate) async fn about(call: &Call) -> RunResult {
+    let words = &call.flags.args;
+    let (command, rest) = super::find(words);
+    let text = text(command);
+    if rest.is_empty() {
+        call.cmd.out(text).await?;
+        return Ok(0);
+    }
+    call.note(format!("Unknown help topic [`{}`]\n", words.join("` `"))).await?;
+    call.cmd.err(text.split_once('\n').map_or("", |t| t.1).to_owned()).await?;
     Ok(0)
 }

@@ -1,11 +1,11 @@
 //! `kubectl label` and `kubectl annotate`: keys set and removed by a merge patch.
 
-use super::builder::{Builder, Info};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::options::{DryRun, shown};
-use super::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, shown};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map, go_quote};
 
 pub(crate) const FLAGS: &[Spec] = &[
@@ -30,12 +30,12 @@ pub(crate) const FLAGS: &[Spec] = &[
 ];
 
 /// `kubectl label`
-pub(crate) async fn label(call: &Call) -> Done {
+pub(crate) async fn label(call: &Call) -> RunResult {
     Mark { labels: true, ..Mark::default() }.run(call).await
 }
 
 /// `kubectl annotate`
-pub(crate) async fn annotate(call: &Call) -> Done {
+pub(crate) async fn annotate(call: &Call) -> RunResult {
     Mark::default().run(call).await
 }
 
@@ -57,7 +57,7 @@ impl Mark {
     }
 
     /// Splits arguments into resources and changes: after the first change all are changes.
-    fn split(&self, args: &[String]) -> Result<(Vec<String>, Vec<String>), Problem> {
+    fn split(&self, args: &[String]) -> Result<(Vec<String>, Vec<String>), KubectlError> {
         let (mut resources, mut changes) = (Vec::new(), Vec::new());
         for a in args {
             let is = a.contains('=') && !a.starts_with('=') || a.ends_with('-') && a != "-";
@@ -66,7 +66,7 @@ impl Mark {
             } else if is {
                 changes.push(a.clone());
             } else {
-                return Err(Problem::text(format!(
+                return Err(KubectlError::text(format!(
                     "all resources must be specified before {} changes: {a}",
                     self.word()
                 )));
@@ -75,16 +75,16 @@ impl Mark {
         Ok((resources, changes))
     }
 
-    fn parse(&mut self, changes: &[String]) -> Result<(), Problem> {
+    fn parse(&mut self, changes: &[String]) -> Result<(), KubectlError> {
         for c in changes {
             if let Some((k, v)) = c.split_once('=') {
                 if self.labels {
                     if v.contains('=') {
-                        return Err(Problem::text(format!("invalid label spec: {c}")));
+                        return Err(KubectlError::text(format!("invalid label spec: {c}")));
                     }
                     let errors = apimachinery::meta::is_valid_label_value(v);
                     if !errors.is_empty() {
-                        return Err(Problem::text(format!(
+                        return Err(KubectlError::text(format!(
                             "invalid label value: {}: {}",
                             go_quote(c),
                             errors.join(";")
@@ -100,32 +100,34 @@ impl Mark {
             self.remove.iter().filter(|r| self.set.contains_key(*r)).map(|r| go_quote(r)).collect();
         match (self.labels, both.as_slice()) {
             (_, []) => Ok(()),
-            (true, _) => Err(Problem::text("can not both modify and remove a label in the same command")),
-            (false, b) => Err(Problem::text(format!(
+            (true, _) => {
+                Err(KubectlError::text("can not both modify and remove a label in the same command"))
+            }
+            (false, b) => Err(KubectlError::text(format!(
                 "can not both modify and remove the following annotation(s) in the same command: {}",
                 b.join(", ")
             ))),
         }
     }
 
-    async fn run(mut self, call: &Call) -> Done {
+    async fn run(mut self, call: &Call) -> RunResult {
         let dry = call.dry_run_mode().await?;
-        let form = Form::of_objects(call)?;
+        let form = ObjectPrinter::of_objects(call)?;
         let (resources, changes) = self.split(&call.flags.args)?;
         self.parse(&changes)?;
         let list = call.flags.on("list");
         if list && form.is_some() {
-            return Err(Fail::error("--list and --output may not be specified together"));
+            return Err(ExitError::error("--list and --output may not be specified together"));
         }
         let some = |f: &str| call.flags.get(f).is_some_and(|v| !v.is_empty());
         for f in ["selector", "field-selector"] {
             if call.flags.on("all") && some(f) {
-                return Err(Fail::error(format!("cannot set --all and --{f} at the same time")));
+                return Err(ExitError::error(format!("cannot set --all and --{f} at the same time")));
             }
         }
         let here = call.flags.on("local");
         if here && dry == DryRun::Server {
-            return Err(Fail::error(
+            return Err(ExitError::error(
                 "cannot specify --local and --dry-run=server - did you mean --dry-run=client?",
             ));
         }
@@ -133,12 +135,12 @@ impl Mark {
             && call.flags.get("filename").is_none()
             && call.flags.get("kustomize").is_none()
         {
-            return Err(Fail::error(
+            return Err(ExitError::error(
                 "one or more resources must be specified as <resource> <name> or <resource>/<name>",
             ));
         }
         if self.set.is_empty() && self.remove.is_empty() && !list {
-            return Err(Fail::error(format!("at least one {} update is required", self.word())));
+            return Err(ExitError::error(format!("at least one {} update is required", self.word())));
         }
         let mut builder = Builder::of(call);
         builder.args = resources;
@@ -150,7 +152,7 @@ impl Mark {
         };
         let version = call.flags.get("resource-version").filter(|v| !v.is_empty());
         if version.is_some() && !found.single {
-            return Err(Fail::error("--resource-version may only be used with a single resource"));
+            return Err(ExitError::error("--resource-version may only be used with a single resource"));
         }
         let single = found.single;
         let infos = if here { found.infos } else { call.objects(found.infos, true).await };
@@ -163,14 +165,14 @@ impl Mark {
             };
             match marked {
                 Ok(()) => {}
-                Err(p @ Problem::Closed(_)) => return Err(p.into()),
+                Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
                 Err(p) => errors.push(p),
             }
         }
         done(errors)
     }
 
-    async fn list(&self, call: &Call, info: &Info, single: bool) -> Result<(), Problem> {
+    async fn list(&self, call: &Call, info: &Info, single: bool) -> Result<(), KubectlError> {
         let mut out = String::new();
         let indent = if single { "" } else { " " };
         if !single {
@@ -188,10 +190,10 @@ impl Mark {
         &self,
         call: &Call,
         mut info: Info,
-        form: Option<&Form>,
+        form: Option<&ObjectPrinter>,
         dry: DryRun,
         version: Option<&str>,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), KubectlError> {
         let have = info.object.at("metadata").and_then(|m| m.get(self.field())).and_then(Json::as_obj);
         let have = have.cloned().unwrap_or_default();
         if self.labels && dry != DryRun::Client {
@@ -231,7 +233,7 @@ impl Mark {
         call.print(form, &info.object, &name, what, dry).await
     }
 
-    fn check_overwrite(&self, have: &Map) -> Result<(), Problem> {
+    fn check_overwrite(&self, have: &Map) -> Result<(), KubectlError> {
         let mut found: Vec<String> = Vec::new();
         // Why a rollout was made can always be said anew.
         let free = |k: &String| !self.labels && k == "kubernetes.io/change-cause";
@@ -244,15 +246,15 @@ impl Mark {
             return Ok(());
         }
         if !self.labels {
-            return Err(Problem::text(format!(
+            return Err(KubectlError::text(format!(
                 "--overwrite is false but found the following declared annotation(s): {}",
                 found.join("; ")
             )));
         }
         let each: Vec<String> = found.iter().map(|f| format!("{f}, and --overwrite is false")).collect();
         match each.as_slice() {
-            [one] => Err(Problem::text(one.clone())),
-            many => Err(Problem::Raw(many.join("\n"))),
+            [one] => Err(KubectlError::text(one.clone())),
+            many => Err(KubectlError::Raw(many.join("\n"))),
         }
     }
 
@@ -264,7 +266,7 @@ impl Mark {
         change: Map,
         dry: DryRun,
         version: Option<&str>,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), KubectlError> {
         let path = format!("metadata.{}", self.field());
         if dry == DryRun::Client || call.flags.on("local") {
             let mut now = have.clone();

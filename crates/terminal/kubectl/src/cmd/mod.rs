@@ -3,10 +3,53 @@
 //! A name is the whole path below `kubectl` (`create secret generic`); `|` gives aliases of its last word. What the
 //! original has and this does not is [`missing`]: calling it says so by name.
 
-use super::flags::{GLOBAL, Spec, Takes};
-use super::generate::{access, autoscale, data, expose, network, policy, run, workloads};
-// Every command has its module here: a list of them would only be in the way of who adds one.
-use super::*;
+mod api_resources;
+mod api_versions;
+mod apply;
+mod attach;
+mod auth;
+mod autoscale;
+mod certificate;
+mod cluster_info;
+mod cluster_info_dump;
+mod completion;
+pub(crate) mod config;
+mod cordon;
+mod cp;
+mod create;
+mod debug;
+mod delete;
+mod describe;
+mod diff;
+mod drain;
+mod edit;
+mod events;
+mod exec;
+mod explain;
+mod expose;
+mod get;
+pub(crate) mod help;
+pub(crate) mod kustomize;
+mod label_annotate;
+mod logs;
+mod overrides;
+mod patch;
+mod plugin;
+mod pod_target;
+mod port_forward;
+mod proxy;
+mod replace;
+mod rollout;
+mod run;
+mod scale;
+mod set;
+mod taint;
+mod top;
+mod version;
+mod wait;
+
+use crate::flags::{GLOBAL, Spec, Takes};
+use crate::{Call, RunResult};
 use futures::future::LocalBoxFuture;
 use strsim::levenshtein;
 
@@ -24,7 +67,7 @@ pub(crate) struct Command {
 /// What a command does.
 pub(crate) enum Run {
     /// Runs.
-    Do(for<'a> fn(&'a Call) -> LocalBoxFuture<'a, Done>),
+    Do(for<'a> fn(&'a Call) -> LocalBoxFuture<'a, RunResult>),
     /// Only has commands below it.
     Group,
     /// Not modelled here.
@@ -48,25 +91,25 @@ macro_rules! row {
 /// Every command. Keep one a line and sorted; a file's flags and function stand in it.
 #[rustfmt::skip]
 pub(crate) const COMMANDS: &[Command] = &[
-    row!("annotate", "Update the annotations of objects", label::FLAGS, label::annotate),
-    row!("api-resources", "List the resources the server has", discovery::RESOURCES, discovery::resources),
-    row!("api-versions", "List the versions the server has, as group/version", discovery::VERSIONS, discovery::versions),
+    row!("annotate", "Update the annotations of objects", label_annotate::FLAGS, label_annotate::annotate),
+    row!("api-resources", "List the resources the server has", api_resources::RESOURCES, api_resources::resources),
+    row!("api-versions", "List the versions the server has, as group/version", api_versions::VERSIONS, api_versions::versions),
     row!("apply", "Make objects be as a file says", apply::FLAGS, apply::apply),
     row!("apply edit-last-applied", "Edit what objects were applied as last", edit::FLAGS, edit::last),
     row!("apply set-last-applied", "Set what objects were applied as last", apply::SET_FLAGS, apply::set),
     row!("apply view-last-applied", "Show what objects were applied as last", apply::VIEW_FLAGS, apply::view),
-    row!("attach", "Attach to a running container", running::ATTACH, running::attach),
+    row!("attach", "Attach to a running container", attach::ATTACH, attach::attach),
     group("auth", "Ask about authorization"),
-    row!("auth can-i", "Check whether an action is allowed", auth::CAN_I, auth::can_i),
-    row!("auth reconcile", "Give RBAC objects what a file has and they lack", reconcile::FLAGS, reconcile::reconcile),
-    row!("auth whoami", "Show who the server takes you for", auth::WHOAMI, auth::whoami),
+    row!("auth can-i", "Check whether an action is allowed", auth::can_i::CAN_I, auth::can_i::can_i),
+    row!("auth reconcile", "Give RBAC objects what a file has and they lack", auth::reconcile::FLAGS, auth::reconcile::reconcile),
+    row!("auth whoami", "Show who the server takes you for", auth::whoami::WHOAMI, auth::whoami::whoami),
     row!("autoscale", "Scale a workload by load", autoscale::FLAGS, autoscale::autoscale),
     group("certificate", "Change certificate requests"),
     row!("certificate approve", "Approve a certificate signing request", certificate::FLAGS, certificate::approve),
     row!("certificate deny", "Deny a certificate signing request", certificate::FLAGS, certificate::deny),
-    row!("cluster-info", "Show where the cluster is", discovery::VERSIONS, discovery::cluster_info),
-    row!("cluster-info dump", "Show much information for debugging", dump::FLAGS, dump::dump),
-    row!("completion", "Print code that completes kubectl's words in a shell", words::COMPLETION, words::completion),
+    row!("cluster-info", "Show where the cluster is", api_versions::VERSIONS, cluster_info::cluster_info),
+    row!("cluster-info dump", "Show much information for debugging", cluster_info_dump::FLAGS, cluster_info_dump::dump),
+    row!("completion", "Print code that completes kubectl's words in a shell", completion::COMPLETION, completion::completion),
     group("config", "Change kubeconfig files"),
     row!("config current-context", "Show the current context", config::NONE, config::current_context),
     row!("config delete-cluster", "Delete a cluster", config::NONE, config::delete_cluster),
@@ -77,78 +120,78 @@ pub(crate) const COMMANDS: &[Command] = &[
     row!("config get-users", "List the users", config::NONE, config::get_users),
     row!("config rename-context", "Rename a context", config::NONE, config::rename_context),
     row!("config set", "Set one value", config::set::SET, config::set::set),
-    row!("config set-cluster", "Set a cluster", config::change::CLUSTER, config::change::cluster),
-    row!("config set-context", "Set a context", config::change::CONTEXT, config::change::context),
-    row!("config set-credentials", "Set a user", config::change::CREDENTIALS, config::change::credentials),
+    row!("config set-cluster", "Set a cluster", config::set_entry::CLUSTER, config::set_entry::cluster),
+    row!("config set-context", "Set a context", config::set_entry::CONTEXT, config::set_entry::context),
+    row!("config set-credentials", "Set a user", config::set_entry::CREDENTIALS, config::set_entry::credentials),
     row!("config unset", "Unset one value", config::NONE, config::set::unset),
     row!("config use-context|use", "Choose the current context", config::NONE, config::use_context),
     row!("config view", "Show the configuration", config::VIEW, config::view),
     row!("cordon", "Mark a node unschedulable", cordon::FLAGS, cordon::cordon),
-    row!("cp", "Copy files to and from containers", running::CP, running::cp),
+    row!("cp", "Copy files to and from containers", cp::CP, cp::cp),
     row!("create", "Create objects from a file or from arguments", create::FLAGS, create::create),
-    row!("create clusterrole", "Create a cluster role", access::CLUSTERROLE, access::clusterrole),
-    row!("create clusterrolebinding", "Create a cluster role binding", access::CLUSTERROLEBINDING, access::clusterrolebinding),
-    row!("create configmap|cm", "Create a config map", data::CONFIGMAP, data::configmap),
-    row!("create cronjob|cj", "Create a cron job", workloads::CRONJOB, workloads::cronjob),
-    row!("create deployment|deploy", "Create a deployment", workloads::DEPLOYMENT, workloads::deployment),
-    row!("create ingress|ing", "Create an ingress", network::INGRESS, network::ingress),
-    row!("create job", "Create a job", workloads::JOB, workloads::job),
-    row!("create namespace|ns", "Create a namespace", data::PLAIN, data::namespace),
-    row!("create poddisruptionbudget|pdb", "Create a pod disruption budget", policy::PDB, policy::pdb),
-    row!("create priorityclass|pc", "Create a priority class", policy::PRIORITYCLASS, policy::priorityclass),
-    row!("create quota|resourcequota", "Create a resource quota", policy::QUOTA, policy::quota),
-    row!("create role", "Create a role", access::ROLE, access::role),
-    row!("create rolebinding", "Create a role binding", access::ROLEBINDING, access::rolebinding),
+    row!("create clusterrole", "Create a cluster role", create::role::CLUSTERROLE, create::role::clusterrole),
+    row!("create clusterrolebinding", "Create a cluster role binding", create::rolebinding::CLUSTERROLEBINDING, create::rolebinding::clusterrolebinding),
+    row!("create configmap|cm", "Create a config map", create::configmap::CONFIGMAP, create::configmap::configmap),
+    row!("create cronjob|cj", "Create a cron job", create::cronjob::CRONJOB, create::cronjob::cronjob),
+    row!("create deployment|deploy", "Create a deployment", create::deployment::DEPLOYMENT, create::deployment::deployment),
+    row!("create ingress|ing", "Create an ingress", create::ingress::INGRESS, create::ingress::ingress),
+    row!("create job", "Create a job", create::job::JOB, create::job::job),
+    row!("create namespace|ns", "Create a namespace", create::generator::PLAIN, create::namespace::namespace),
+    row!("create poddisruptionbudget|pdb", "Create a pod disruption budget", create::pdb::PDB, create::pdb::pdb),
+    row!("create priorityclass|pc", "Create a priority class", create::priorityclass::PRIORITYCLASS, create::priorityclass::priorityclass),
+    row!("create quota|resourcequota", "Create a resource quota", create::quota::QUOTA, create::quota::quota),
+    row!("create role", "Create a role", create::role::ROLE, create::role::role),
+    row!("create rolebinding", "Create a role binding", create::rolebinding::ROLEBINDING, create::rolebinding::rolebinding),
     group("create secret", "Create a secret"),
-    row!("create secret docker-registry", "Create a secret for a container registry", data::REGISTRY, data::registry),
-    row!("create secret generic", "Create a secret of files or literals", data::GENERIC, data::generic),
-    row!("create secret tls", "Create a secret of a certificate and its key", data::TLS, data::tls),
+    row!("create secret docker-registry", "Create a secret for a container registry", create::secret::REGISTRY, create::secret::registry),
+    row!("create secret generic", "Create a secret of files or literals", create::secret::GENERIC, create::secret::generic),
+    row!("create secret tls", "Create a secret of a certificate and its key", create::secret::TLS, create::secret::tls),
     group("create service|svc", "Create a service"),
-    row!("create service clusterip", "Create a service of type ClusterIP", network::CLUSTERIP, network::clusterip),
-    row!("create service externalname", "Create a service of type ExternalName", network::EXTERNALNAME, network::externalname),
-    row!("create service loadbalancer", "Create a service of type LoadBalancer", network::LOADBALANCER, network::loadbalancer),
-    row!("create service nodeport", "Create a service of type NodePort", network::NODEPORT, network::nodeport),
-    row!("create serviceaccount|sa", "Create a service account", data::PLAIN, data::serviceaccount),
-    row!("create token", "Ask for a service account's token", access::TOKEN, access::token),
-    row!("debug", "Start debugging sessions", running::DEBUG, running::debug),
+    row!("create service clusterip", "Create a service of type ClusterIP", create::service::CLUSTERIP, create::service::clusterip),
+    row!("create service externalname", "Create a service of type ExternalName", create::service::EXTERNALNAME, create::service::externalname),
+    row!("create service loadbalancer", "Create a service of type LoadBalancer", create::service::LOADBALANCER, create::service::loadbalancer),
+    row!("create service nodeport", "Create a service of type NodePort", create::service::NODEPORT, create::service::nodeport),
+    row!("create serviceaccount|sa", "Create a service account", create::generator::PLAIN, create::serviceaccount::serviceaccount),
+    row!("create token", "Ask for a service account's token", create::token::TOKEN, create::token::token),
+    row!("debug", "Start debugging sessions", debug::DEBUG, debug::debug),
     row!("delete", "Delete objects by file, name or selector", delete::FLAGS, delete::delete),
     row!("describe", "Show objects in detail", describe::FLAGS, describe::describe),
     row!("diff", "Compare what is with what an apply would make", diff::FLAGS, diff::diff),
-    row!("drain", "Empty a node before maintenance", cordon::DRAIN, cordon::drain),
+    row!("drain", "Empty a node before maintenance", drain::DRAIN, drain::drain),
     row!("edit", "Edit an object of the server", edit::FLAGS, edit::edit),
     row!("events", "List events", events::FLAGS, events::events),
-    row!("exec", "Run a command in a container", running::EXEC, running::exec),
+    row!("exec", "Run a command in a container", exec::EXEC, exec::exec),
     row!("explain", "Show the fields of a resource", explain::FLAGS, explain::explain),
     row!("expose", "Make a service of a workload", expose::FLAGS, expose::expose),
     row!("get", "Show one or many objects", get::FLAGS, get::get),
-    row!("help", "Show what a command does", help::NONE, words::about),
+    row!("help", "Show what a command does", help::NONE, help::about),
     missing("kuberc", "Change kubectl's preferences"),
     row!("kustomize", "Build a kustomization", kustomize::FLAGS, kustomize::kustomize),
-    row!("label", "Update the labels of objects", label::FLAGS, label::label),
-    row!("logs", "Print the logs of a container", running::LOGS, running::logs),
+    row!("label", "Update the labels of objects", label_annotate::FLAGS, label_annotate::label),
+    row!("logs", "Print the logs of a container", logs::LOGS, logs::logs),
     row!("options", "List the flags of all commands", help::NONE, help::options),
-    row!("patch", "Change fields of an object", modify::PATCH, modify::patch),
+    row!("patch", "Change fields of an object", patch::PATCH, patch::patch),
     group("plugin", "Work with plugins"),
-    row!("plugin list", "List the plugins", words::PLUGINS, words::plugins),
-    row!("port-forward", "Forward local ports to a pod", running::FORWARD, running::port_forward),
+    row!("plugin list", "List the plugins", plugin::PLUGINS, plugin::plugins),
+    row!("port-forward", "Forward local ports to a pod", port_forward::FORWARD, port_forward::port_forward),
     row!("proxy", "Run a proxy to the API server", proxy::FLAGS, proxy::proxy),
-    row!("replace", "Replace an object by a file", modify::REPLACE, modify::replace),
+    row!("replace", "Replace an object by a file", replace::REPLACE, replace::replace),
     group("rollout", "Manage the rollout of a workload"),
-    row!("rollout history", "Show the revisions of a workload", rollout::HISTORY, rollout::history),
+    row!("rollout history", "Show the revisions of a workload", rollout::HISTORY, rollout::history::history),
     row!("rollout pause", "Pause the rollout of a deployment", rollout::CHANGE, rollout::pause),
     row!("rollout restart", "Replace the pods of a workload", rollout::CHANGE, rollout::restart),
     row!("rollout resume", "Resume the rollout of a deployment", rollout::CHANGE, rollout::resume),
-    row!("rollout status", "Show how far a rollout is", rollout::STATUS, rollout::status),
-    row!("rollout undo", "Go back to an earlier revision", rollout::UNDO, rollout::undo),
+    row!("rollout status", "Show how far a rollout is", rollout::STATUS, rollout::status::status),
+    row!("rollout undo", "Go back to an earlier revision", rollout::UNDO, rollout::history::undo),
     row!("run", "Run an image as a pod", run::FLAGS, run::run),
     row!("scale", "Set the size of a workload", scale::FLAGS, scale::scale),
     group("set", "Set particular fields of objects"),
-    row!("set env", "Set environment variables of containers", set::ENV, set::env),
-    row!("set image", "Set the images of containers", set::PLAIN, set::image),
-    row!("set resources", "Set the requests and limits of containers", set::RESOURCES, set::resources),
-    row!("set selector", "Set the selector of a service", set::SELECTOR, set::selector),
-    row!("set serviceaccount|sa", "Set the service account of pods", set::PLAIN, set::serviceaccount),
-    row!("set subject", "Add subjects to a role binding", set::SUBJECT, set::subject),
+    row!("set env", "Set environment variables of containers", set::env::ENV, set::env::env),
+    row!("set image", "Set the images of containers", set::PLAIN, set::image::image),
+    row!("set resources", "Set the requests and limits of containers", set::resources::RESOURCES, set::resources::resources),
+    row!("set selector", "Set the selector of a service", set::selector::SELECTOR, set::selector::selector),
+    row!("set serviceaccount|sa", "Set the service account of pods", set::PLAIN, set::serviceaccount::serviceaccount),
+    row!("set subject", "Add subjects to a role binding", set::subject::SUBJECT, set::subject::subject),
     row!("taint", "Update the taints of nodes", taint::FLAGS, taint::taint),
     group("top", "Show the use of resources"),
     row!("top node|nodes|no", "Show the use of nodes", top::NODE, top::top),
@@ -244,7 +287,7 @@ pub(crate) fn similar(word: &str) -> Vec<&'static str> {
             || CALLED_OTHERWISE.contains(&(c.word(), &lower))
     };
     let mut words: Vec<&str> = ROOT.children().filter(near).map(Command::word).collect();
-    words.sort_by_key(|w| super::help::place(w));
+    words.sort_by_key(|w| help::place(w));
     words
 }
 

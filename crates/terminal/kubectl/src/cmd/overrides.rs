@@ -1,19 +1,19 @@
 //! Objects that `run` and `expose` make: typed, changed by `--overrides`, sent as JSON.
 
-use super::super::Call;
-use super::super::builder::Info;
-use super::super::errors::Problem;
-use super::super::options::{DryRun, with_last_applied};
+use crate::Call;
+use crate::errors::KubectlError;
+use crate::options::{DryRun, with_last_applied};
+use crate::resource::builder::Info;
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::{Json, Map};
 use apimachinery::patch::{PatchError, PatchType};
 
 /// An object with all that its Go type prints, and nothing else.
-pub(crate) fn typed(object: &Json) -> Result<Json, Problem> {
+pub(crate) fn typed(object: &Json) -> Result<Json, KubectlError> {
     let gvk = Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"));
     let (s, _) = apimachinery::codec::json::decode(&gvk, object, FieldValidation::Ignore)
-        .map_err(|e| Problem::text(e.to_string()))?;
+        .map_err(|e| KubectlError::text(e.to_string()))?;
     let mut out = apimachinery::codec::json::encode(&s);
     out.set_at("apiVersion", gvk.api_version());
     out.set_at("kind", gvk.kind);
@@ -21,47 +21,47 @@ pub(crate) fn typed(object: &Json) -> Result<Json, Problem> {
 }
 
 /// `--overrides`, in the way that `--override-type` says.
-pub(crate) fn overridden(call: &Call, object: Json) -> Result<Json, Problem> {
+pub(crate) fn overridden(call: &Call, object: Json) -> Result<Json, KubectlError> {
     let Some(text) = call.flags.get("overrides").filter(|o| !o.is_empty()) else { return Ok(object) };
     let kind = match call.flags.get("override-type").filter(|t| !t.is_empty()).unwrap_or("merge") {
         "json" => PatchType::Json,
         "merge" => PatchType::Merge,
         "strategic" => PatchType::Strategic,
-        other => return Err(Problem::text(format!("invalid override type: {other}"))),
+        other => return Err(KubectlError::text(format!("invalid override type: {other}"))),
     };
     let patch = Json::parse(text.as_bytes()).map_err(|e| match kind {
-        PatchType::Merge => Problem::text("Invalid JSON Patch"),
-        PatchType::Strategic => Problem::text("invalid JSON document"),
-        PatchType::Json => Problem::text(e.message),
+        PatchType::Merge => KubectlError::text("Invalid JSON Patch"),
+        PatchType::Strategic => KubectlError::text("invalid JSON document"),
+        PatchType::Json => KubectlError::text(e.message),
     })?;
     let gvk = Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"));
     let new = apimachinery::patch::apply(kind, &gvk, &object, &patch).map_err(|e| match e {
-        PatchError::Malformed(_) if kind == PatchType::Merge => Problem::text("Invalid JSON Patch"),
-        e => Problem::text(e.to_string()),
+        PatchError::Malformed(_) if kind == PatchType::Merge => KubectlError::text("Invalid JSON Patch"),
+        e => KubectlError::text(e.to_string()),
     })?;
     typed(&new)
 }
 
 /// `a=b,c=d`
-pub(crate) fn parse_labels(text: &str) -> Result<Map, Problem> {
+pub(crate) fn parse_labels(text: &str) -> Result<Map, KubectlError> {
     let mut out = Map::new();
     for spec in text.split(',') {
         match spec.split('=').collect::<Vec<_>>().as_slice() {
-            ["", _] => return Err(Problem::text("unexpected empty label key")),
+            ["", _] => return Err(KubectlError::text("unexpected empty label key")),
             [k, v] => out.insert((*k).to_owned(), (*v).into()),
-            _ => return Err(Problem::text(format!("unexpected label spec: {spec}"))),
+            _ => return Err(KubectlError::text(format!("unexpected label spec: {spec}"))),
         };
     }
     Ok(out)
 }
 
 /// Go's `strconv.Atoi`
-pub(crate) fn atoi(text: &str) -> Result<i64, Problem> {
+pub(crate) fn atoi(text: &str) -> Result<i64, KubectlError> {
     text.parse::<i64>().map_err(|e| {
         let out =
             matches!(e.kind(), core::num::IntErrorKind::PosOverflow | core::num::IntErrorKind::NegOverflow);
         let why = if out { "value out of range" } else { "invalid syntax" };
-        Problem::text(format!("strconv.Atoi: parsing {}: {why}", apimachinery::json::go_quote(text)))
+        KubectlError::text(format!("strconv.Atoi: parsing {}: {why}", apimachinery::json::go_quote(text)))
     })
 }
 
@@ -76,10 +76,10 @@ pub(crate) async fn create(
     mut object: Json,
     manager: &str,
     dry: DryRun,
-) -> Result<(Info, Json), Problem> {
+) -> Result<(Info, Json), KubectlError> {
     let gvk = Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"));
     let Some(resource) = catalog::by_kind(&gvk).cloned() else {
-        return Err(Problem::text(format!(
+        return Err(KubectlError::text(format!(
             "no matches for kind {} in version {}",
             apimachinery::json::go_quote(&gvk.kind),
             apimachinery::json::go_quote(&gvk.api_version())

@@ -1,14 +1,12 @@
 //! `kubectl patch` and `kubectl replace`.
 
 use super::apply::local;
-use super::builder::{Builder, Info};
-use super::create::send_raw;
-use super::delete::Delete;
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::options::{DryRun, last_applied, shown, with_last_applied};
-use super::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, shown};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, go_quote};
 
 pub(crate) const PATCH: &[Spec] = &[
@@ -30,20 +28,22 @@ pub(crate) const PATCH: &[Spec] = &[
 ];
 
 /// `kubectl patch`
-pub(crate) async fn patch(call: &Call) -> Done {
+pub(crate) async fn patch(call: &Call) -> RunResult {
     let flags = &call.flags;
     let dry = call.dry_run_mode().await?;
     let text = flags.get("patch").unwrap_or("");
     let file = flags.get("patch-file").unwrap_or("");
     if !text.is_empty() && !file.is_empty() {
-        return Err(Fail::error("cannot specify --patch and --patch-file together"));
+        return Err(ExitError::error("cannot specify --patch and --patch-file together"));
     }
     if text.is_empty() && file.is_empty() {
-        return Err(Fail::error("must specify --patch or --patch-file containing the contents of the patch"));
+        return Err(ExitError::error(
+            "must specify --patch or --patch-file containing the contents of the patch",
+        ));
     }
     let here = flags.on("local");
     if here && !flags.args.is_empty() {
-        return Err(Fail::error("cannot specify --local and server resources"));
+        return Err(ExitError::error("cannot specify --local and server resources"));
     }
     let content = match flags.get("type").map_or("strategic".into(), str::to_lowercase).as_str() {
         "strategic" | "" => "application/strategic-merge-patch+json",
@@ -51,7 +51,7 @@ pub(crate) async fn patch(call: &Call) -> Done {
         "json" => "application/json-patch+json",
         _ => {
             let t = flags.get("type").unwrap_or("");
-            return Err(Fail::error(format!(
+            return Err(ExitError::error(format!(
                 "--type must be one of [json merge strategic], not {}",
                 go_quote(t)
             )));
@@ -61,7 +61,8 @@ pub(crate) async fn patch(call: &Call) -> Done {
         text.to_owned()
     } else {
         let read = call.read_data(file).await;
-        let read = read.map_err(|e| Fail::error(format!("unable to read patch file: open {file}: {e}")))?;
+        let read =
+            read.map_err(|e| ExitError::error(format!("unable to read patch file: open {file}: {e}")))?;
         String::from_utf8_lossy(&read).into_owned()
     };
     // A text that is JSON to its first byte is sent as it is; whether it is a patch is for the server to say.
@@ -69,16 +70,16 @@ pub(crate) async fn patch(call: &Call) -> Done {
         Json::parse(data.as_bytes()).ok()
     } else {
         let json = apimachinery::yaml::to_json(data.as_bytes())
-            .map_err(|e| Fail::error(format!("unable to parse {}: {}", go_quote(text), e.message)))?;
+            .map_err(|e| ExitError::error(format!("unable to parse {}: {}", go_quote(text), e.message)))?;
         Some(json)
     };
-    let form = Form::of_objects(call)?;
+    let form = ObjectPrinter::of_objects(call)?;
     let found = match Builder::of(call).find(call).await {
         Ok(f) => f.infos,
         Err(errors) => return done(errors),
     };
     if found.is_empty() {
-        return Err(Fail::error("no objects passed to patch"));
+        return Err(ExitError::error("no objects passed to patch"));
     }
     let mut errors = Vec::new();
     let infos = if here { found } else { call.objects(found, false).await };
@@ -92,7 +93,7 @@ pub(crate) async fn patch(call: &Call) -> Done {
         };
         match patched {
             Ok(()) => {}
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) => errors.push(p),
         }
     }
@@ -102,14 +103,14 @@ pub(crate) async fn patch(call: &Call) -> Done {
 async fn one(
     call: &Call,
     info: Info,
-    form: Option<&Form>,
+    form: Option<&ObjectPrinter>,
     content: &str,
     body: Option<&Json>,
     data: &str,
     (dry, here): (DryRun, bool),
-) -> Result<(), Problem> {
+) -> Result<(), KubectlError> {
     let new = if here {
-        let body = body.ok_or_else(|| Problem::text("unexpected end of JSON input"))?;
+        let body = body.ok_or_else(|| KubectlError::text("unexpected end of JSON input"))?;
         local(&info, &info.object, body, content)?
     } else {
         let to = info.target(&call.write_query("kubectl-patch", "", dry));
@@ -120,7 +121,7 @@ async fn one(
         match call.http.call(req, data, Some(&info)).await {
             Ok(new) => new,
             Err(p) if p.is("UnsupportedMediaType") => {
-                return Err(Problem::text(format!(
+                return Err(KubectlError::text(format!(
                     "{content} is not supported by {}: {}",
                     info.resource.gvk(),
                     p.message()
@@ -137,142 +138,4 @@ async fn one(
     let what = if info.object == new { "patched (no change)" } else { "patched" };
     // The original's printer forgets that it was a dry run.
     call.print(form, &new, &shown(&info, &new), what, DryRun::None).await
-}
-
-pub(crate) const REPLACE: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("cascade", ' ', Takes::Default("background")),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("field-manager", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("force", ' ', Takes::Switch),
-    ("grace-period", ' ', Takes::Int),
-    ("kustomize", 'k', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("raw", ' ', Takes::Value),
-    ("record", ' ', Takes::Switch),
-    ("recursive", 'R', Takes::Switch),
-    ("save-config", ' ', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("subresource", ' ', Takes::Value),
-    ("template", ' ', Takes::Value),
-    ("timeout", ' ', Takes::Duration),
-    ("validate", ' ', Takes::Default("strict")),
-    ("wait", ' ', Takes::Switch),
-];
-
-/// `kubectl replace`
-pub(crate) async fn replace(call: &Call) -> Done {
-    let flags = &call.flags;
-    let (dry, validation) = (call.dry_run_mode().await?, call.validation()?);
-    let form = Form::of_objects(call)?;
-    if flags.get("filename").is_none() && flags.get("kustomize").is_none() {
-        return Err(Fail::error("must specify one of -f and -k"));
-    }
-    let force = flags.on("force");
-    if flags.int("grace-period").is_some_and(|g| g >= 0) && !force {
-        return Err(Fail::error("--grace-period must have --force specified"));
-    }
-    if flags.get("timeout").is_some() && !force {
-        return Err(Fail::error("--timeout must have --force specified"));
-    }
-    if force && dry != DryRun::None {
-        return Err(Fail::error("--dry-run can not be used when --force is set"));
-    }
-    if let Some(raw) = flags.get("raw").filter(|r| !r.is_empty()) {
-        return send_raw(call, "PUT", raw).await;
-    }
-    call.http.usable()?;
-    let mut builder = Builder::of(call);
-    builder.validate = true;
-    // The original takes arguments only with --force.
-    builder.args.clear();
-    let found = match builder.find(call).await {
-        Ok(f) => f,
-        Err(errors) => return done(errors),
-    };
-    if force {
-        return again(call, found.infos, form.as_ref(), validation).await;
-    }
-    let mut errors = Vec::new();
-    for info in found.infos {
-        let replaced = match info {
-            Ok(i) => put(call, i, form.as_ref(), dry, validation).await,
-            Err(p) => Err(p),
-        };
-        match replaced {
-            Ok(()) => {}
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
-            Err(p) => errors.push(p),
-        }
-    }
-    done(errors)
-}
-
-/// The annotation is written anew where asked for, or where it is.
-fn annotated(call: &Call, object: &Json) -> Json {
-    if call.flags.on("save-config") || last_applied(object).is_some() {
-        with_last_applied(object)
-    } else {
-        object.clone()
-    }
-}
-
-async fn put(
-    call: &Call,
-    mut info: Info,
-    form: Option<&Form>,
-    dry: DryRun,
-    validation: &str,
-) -> Result<(), Problem> {
-    info.object = annotated(call, &info.object);
-    call.record(&mut info.object);
-    if dry != DryRun::Client {
-        if let Some(p) = super::builder::bad_name(&info.name) {
-            return Err(p.sourced("replacing", &info.source));
-        }
-        // Without a version it replaces what is there now; what is not there is the server's to say.
-        if info.object.str_at("metadata.resourceVersion").is_empty()
-            && let Ok(live) = call.http.get(&info.target(&[])).await?
-        {
-            info.object.set_at("metadata.resourceVersion", live.str_at("metadata.resourceVersion"));
-        }
-        let to = info.target(&call.write_query("kubectl-replace", validation, dry));
-        let new = call.http.put("PUT", &to, "application/json", &info.object, &info.text, &info).await;
-        info.object = new.map_err(|p| p.sourced("replacing", &info.source))?;
-    }
-    let name = shown(&info, &info.object);
-    call.print(form, &info.object, &name, "replaced", dry).await
-}
-
-/// `--force`: deletes all, waits until they are gone, creates all.
-async fn again(
-    call: &Call,
-    infos: Vec<Result<Info, Problem>>,
-    form: Option<&Form>,
-    validation: &str,
-) -> Done {
-    let mut d = Delete::of(call).await?;
-    d.ignore_not_found = true;
-    // Unless told otherwise the objects end as gracefully as they would without --force.
-    d.grace = call.flags.int("grace-period").filter(|g| *g >= 0).map(|g| g.max(1));
-    d.wait = true;
-    d.quiet = form.is_some_and(|f| !f.is_name());
-    let found = super::builder::Found { infos: infos.clone(), ..super::builder::Found::default() };
-    d.all(call, found).await?;
-    let mut errors = Vec::new();
-    for info in infos {
-        let mut info = info?;
-        info.object = annotated(call, &info.object);
-        call.record(&mut info.object);
-        let to = info.collection(&call.write_query("kubectl-replace", validation, DryRun::None));
-        match call.http.put("POST", &to, "application/json", &info.object, &info.text, &info).await {
-            Ok(o) => {
-                let name = shown(&info, &o);
-                call.print(form, &o, &name, "replaced", DryRun::None).await?;
-            }
-            Err(p) => errors.push(p),
-        }
-    }
-    done(errors)
 }

@@ -6,9 +6,9 @@
 //! ```
 //! It ends when its command does. Not modelled here: `--www`, `--unix-socket`, upgrades, klog lines.
 
-use super::flags::{Spec, Takes};
-use super::http::Http;
-use super::{Call, Done, Fail};
+use crate::flags::{Spec, Takes};
+use crate::http::Http;
+use crate::{Call, ExitError, RunResult};
 use futures::stream::{FuturesUnordered, StreamExt};
 use futures::{FutureExt, select_biased};
 use regex::Regex;
@@ -44,14 +44,15 @@ struct Filter {
 }
 
 impl Filter {
-    fn new(call: &Call) -> Result<Filter, Fail> {
-        let list = |flag: &str, default: &str| -> Result<Vec<Regex>, Fail> {
+    fn new(call: &Call) -> Result<Filter, ExitError> {
+        let list = |flag: &str, default: &str| -> Result<Vec<Regex>, ExitError> {
             let text = call.flags.get(flag).unwrap_or(default);
             let parts = text.split(',').filter(|_| !text.is_empty());
             parts
                 .map(|p| {
-                    Regex::new(p)
-                        .map_err(|_| Fail::error(format!("Error compiling re: error parsing regexp: `{p}`")))
+                    Regex::new(p).map_err(|_| {
+                        ExitError::error(format!("Error compiling re: error parsing regexp: `{p}`"))
+                    })
                 })
                 .collect()
         };
@@ -85,7 +86,7 @@ fn host_only(header: &str) -> &str {
 }
 
 /// `kubectl proxy`
-pub(crate) async fn proxy(call: &Call) -> Done {
+pub(crate) async fn proxy(call: &Call) -> RunResult {
     let port = call.flags.int("port").unwrap_or(8001);
     let filter = if call.flags.on("disable-filter") { None } else { Some(Filter::new(call)?) };
     let mut prefix = call.flags.get("api-prefix").unwrap_or("/").to_owned();
@@ -106,10 +107,10 @@ pub(crate) async fn proxy(call: &Call) -> Done {
             port
         }
         Ok(p) if p <= 65_535 => p,
-        _ => return Err(Fail::error(format!("listen tcp: address {port}: invalid port"))),
+        _ => return Err(ExitError::error(format!("listen tcp: address {port}: invalid port"))),
     };
     if net.listening(&local(port)) {
-        return Err(Fail::error(format!("listen tcp {address}:{port}: bind: address already in use")));
+        return Err(ExitError::error(format!("listen tcp {address}:{port}: bind: address already in use")));
     }
     let listener = net.listen(call.cmd.process(), &local(port));
     let shown = if matches!(address, "0.0.0.0" | "::" | "") { "[::]" } else { address };

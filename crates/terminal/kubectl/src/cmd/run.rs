@@ -1,13 +1,13 @@
 //! `kubectl run`: one Pod made of an image and flags, and with `--expose` a Service for it.
 
-use super::super::errors::Problem;
-use super::super::flags::{Spec, Takes};
-use super::super::form::Form;
-use super::super::options::{DryRun, shown};
-use super::super::running::attach_new;
-use super::super::{Call, Done, Fail};
-use super::made::{atoi, create, int32, overridden, parse_labels, typed};
-use super::object;
+use super::attach::attach_new;
+use super::create::generator::object;
+use super::overrides::{atoi, create, int32, overridden, parse_labels, typed};
+use crate::errors::KubectlError;
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, shown};
+use crate::printers::ObjectPrinter;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map, go_quote};
 
 pub(crate) const FLAGS: &[Spec] = &[
@@ -50,12 +50,12 @@ pub(crate) const FLAGS: &[Spec] = &[
 ];
 
 /// `kubectl run`
-pub(crate) async fn run(call: &Call) -> Done {
+pub(crate) async fn run(call: &Call) -> RunResult {
     let flags = &call.flags;
     let get = |f: &str| flags.get(f).unwrap_or("");
     call.required(&["image"])?;
     let dry = call.dry_run_mode().await?;
-    let mut form = Form::of_objects(call)?;
+    let mut form = ObjectPrinter::of_objects(call)?;
     if let Some(f) = &mut form {
         f.typed = true;
     }
@@ -103,7 +103,7 @@ pub(crate) async fn run(call: &Call) -> Done {
 }
 
 /// What is refused before anything is made, in the original's order.
-fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), Fail> {
+fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), ExitError> {
     let flags = &call.flags;
     let get = |f: &str| flags.get(f).unwrap_or("");
     if flags.args.is_empty() || flags.dash == Some(0) {
@@ -115,10 +115,13 @@ fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), Fail> {
     }
     let image = get("image");
     if image.is_empty() {
-        return Err(Fail::error("--image is required"));
+        return Err(ExitError::error("--image is required"));
     }
     if !api::image::is_reference(image) {
-        return Err(Fail::error(format!("Invalid image name {}: invalid reference format", go_quote(image))));
+        return Err(ExitError::error(format!(
+            "Invalid image name {}: invalid reference format",
+            go_quote(image)
+        )));
     }
     if flags.on("tty") && !stdin {
         return Err(call.usage("-i/--stdin is required for containers with -t/--tty=true"));
@@ -137,7 +140,7 @@ fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), Fail> {
 }
 
 /// `--env A=b`, each once or more.
-fn env(call: &Call) -> Result<Vec<Json>, Problem> {
+fn env(call: &Call) -> Result<Vec<Json>, KubectlError> {
     let one = |e: &str| match e.split_once('=') {
         Some((name, value)) if !name.is_empty() && apimachinery::meta::is_env_var_name(name).is_empty() => {
             let mut o = Json::obj();
@@ -147,13 +150,13 @@ fn env(call: &Call) -> Result<Vec<Json>, Problem> {
             }
             Ok(o)
         }
-        _ => Err(Problem::text(format!("invalid env: {e}"))),
+        _ => Err(KubectlError::text(format!("invalid env: {e}"))),
     };
     call.flags.all("env").into_iter().map(one).collect()
 }
 
 /// `--annotations a=b`, each once or more.
-fn annotations(call: &Call) -> Result<Map, Problem> {
+fn annotations(call: &Call) -> Result<Map, KubectlError> {
     let (mut out, mut bad) = (Map::new(), Vec::new());
     for a in call.flags.all("annotations") {
         match a.split_once('=') {
@@ -164,17 +167,17 @@ fn annotations(call: &Call) -> Result<Map, Problem> {
     if bad.is_empty() {
         return Ok(out);
     }
-    Err(Problem::text(format!("invalid annotations format: {}", bad.join(", "))))
+    Err(KubectlError::text(format!("invalid annotations format: {}", bad.join(", "))))
 }
 
-fn labels(call: &Call) -> Result<Map, Problem> {
+fn labels(call: &Call) -> Result<Map, KubectlError> {
     match call.flags.get("labels").filter(|l| !l.is_empty()) {
         Some(l) => parse_labels(l),
         None => Ok(Map::from_iter([("run".to_owned(), Json::from(call.flags.args[0].as_str()))])),
     }
 }
 
-fn pod(call: &Call) -> Result<Json, Problem> {
+fn pod(call: &Call) -> Result<Json, KubectlError> {
     let flags = &call.flags;
     let (name, get) = (flags.args[0].as_str(), |f: &str| flags.get(f).unwrap_or(""));
     let (env, annotations) = (env(call)?, annotations(call)?);
@@ -218,7 +221,7 @@ fn pod(call: &Call) -> Result<Json, Problem> {
 }
 
 /// The Service of `--expose`.
-fn expose(call: &Call) -> Result<Json, Problem> {
+fn expose(call: &Call) -> Result<Json, KubectlError> {
     let flags = &call.flags;
     let port = int32(atoi(flags.get("port").unwrap_or(""))?);
     let mut p = Json::obj();

@@ -1,11 +1,11 @@
 //! `kubectl scale`: a merge patch (or, with a precondition, GET and PUT) of the `scale` subresource.
 
 use super::apply::say;
-use super::flags::{Spec, Takes};
-use super::get::Form;
-use super::http::status_text;
-use super::infos::{Select, joined};
-use super::{Call, Done, Fail};
+use super::get::ObjectPrinter;
+use crate::flags::{Spec, Takes};
+use crate::http::status_text;
+use crate::resource::select::{Select, joined};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use sim::Duration;
 
@@ -28,31 +28,31 @@ pub(crate) fn duration(call: &Call, flag: &str) -> Option<i64> {
     apimachinery::time::parse_duration(call.flags.get(flag)?).ok()
 }
 
-pub(crate) async fn scale(call: &Call) -> Done {
+pub(crate) async fn scale(call: &Call) -> RunResult {
     let replicas = call.flags.int("replicas");
     let Some(replicas) = replicas else {
-        return Err(Fail::error("required flag(s) \"replicas\" not set"));
+        return Err(ExitError::error("required flag(s) \"replicas\" not set"));
     };
     let current = call.flags.int("current-replicas").unwrap_or(-1);
     let timeout = duration(call, "timeout").unwrap_or(0);
     if replicas < 0 {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0",
         ));
     }
     if current < -1 {
-        return Err(Fail::error("The --current-replicas must specify an integer of -1 or greater"));
+        return Err(ExitError::error("The --current-replicas must specify an integer of -1 or greater"));
     }
     let dry = call.dry_run()?;
-    let form = Form::parse(call.flags.get("output").unwrap_or(""))?;
+    let form = ObjectPrinter::parse(call.flags.get("output").unwrap_or(""))?;
     let version = call.flags.get("resource-version").unwrap_or("");
     let (infos, errors) = call.infos(&call.flags.args, Select::default()).await?;
     if !version.is_empty() && infos.len() > 1 {
-        return Err(Fail::error("cannot use --resource-version with multiple resources"));
+        return Err(ExitError::error("cannot use --resource-version with multiple resources"));
     }
     if infos.is_empty() {
         joined(errors)?;
-        return Err(Fail::error("no objects passed to scale"));
+        return Err(ExitError::error("no objects passed to scale"));
     }
     for mut info in infos {
         if dry != DryRun::Client {
@@ -65,7 +65,7 @@ pub(crate) async fn scale(call: &Call) -> Done {
                     .http
                     .write("PATCH", &info.path(), "application/merge-patch+json", &cause, "")
                     .await?;
-                done.map_err(|s| Fail(1, status_text(&s, "")))?;
+                done.map_err(|s| ExitError(1, status_text(&s, "")))?;
             }
             if timeout != 0 && dry == DryRun::None {
                 synced(call, &path, &info.name, replicas, timeout).await?;
@@ -88,18 +88,20 @@ async fn scaled(
     replicas: i64,
     current: i64,
     version: &str,
-) -> Result<(), Fail> {
+) -> Result<(), ExitError> {
     let deadline = call.cmd.sim().now() + Duration::from_secs(300);
     loop {
         let answer = if current != -1 || !version.is_empty() {
-            let mut s = call.http.get(path).await?.map_err(|s| Fail(1, status_text(&s, "")))?;
+            let mut s = call.http.get(path).await?.map_err(|s| ExitError(1, status_text(&s, "")))?;
             let size = s.int_at("spec.replicas").unwrap_or(0);
             if current != -1 && size != current {
-                return Err(Fail::error(format!("Expected replicas to be {current}, was {size}")));
+                return Err(ExitError::error(format!("Expected replicas to be {current}, was {size}")));
             }
             let has = s.str_at("metadata.resourceVersion");
             if !version.is_empty() && has != version {
-                return Err(Fail::error(format!("Expected resource version to be {version}, was {has}")));
+                return Err(ExitError::error(format!(
+                    "Expected resource version to be {version}, was {has}"
+                )));
             }
             s.set_at("spec.replicas", replicas);
             call.http.write("PUT", &format!("{path}{query}"), "application/json", &s, "").await?
@@ -115,16 +117,16 @@ async fn scaled(
             Err(s) if s.str_at("reason") == "Conflict" && call.cmd.sim().now() < deadline => {
                 call.cmd.sim().sleep(Duration::from_secs(1)).await;
             }
-            Err(s) => return Err(Fail(1, status_text(&s, ""))),
+            Err(s) => return Err(ExitError(1, status_text(&s, ""))),
         }
     }
 }
 
 /// Until the controllers have followed.
-async fn synced(call: &Call, path: &str, name: &str, replicas: i64, timeout: i64) -> Result<(), Fail> {
+async fn synced(call: &Call, path: &str, name: &str, replicas: i64, timeout: i64) -> Result<(), ExitError> {
     let deadline = call.cmd.sim().now() + Duration::from_nanos(u64::try_from(timeout).unwrap_or(0));
     loop {
-        let s = call.http.get(path).await?.map_err(|s| Fail(1, status_text(&s, "")))?;
+        let s = call.http.get(path).await?.map_err(|s| ExitError(1, status_text(&s, "")))?;
         let (spec, status) =
             (s.int_at("spec.replicas").unwrap_or(0), s.int_at("status.replicas").unwrap_or(0));
         if spec != replicas || status == replicas {
@@ -132,7 +134,7 @@ async fn synced(call: &Call, path: &str, name: &str, replicas: i64, timeout: i64
         }
         let now = call.cmd.sim().now();
         if now >= deadline {
-            return Err(Fail::error(format!("timed out waiting for \"{name}\" to be synced")));
+            return Err(ExitError::error(format!("timed out waiting for \"{name}\" to be synced")));
         }
         call.cmd.sim().sleep(deadline.since(now).min(Duration::from_secs(1))).await;
     }
@@ -159,13 +161,13 @@ impl DryRun {
 
 impl Call {
     /// The value of `--dry-run`.
-    pub(crate) fn dry_run(&self) -> Result<DryRun, Fail> {
+    pub(crate) fn dry_run(&self) -> Result<DryRun, ExitError> {
         match self.flags.get("dry-run") {
             None | Some("none" | "false") => Ok(DryRun::None),
             Some("client" | "true") => Ok(DryRun::Client),
             Some("server") => Ok(DryRun::Server),
             Some("unchanged") => Ok(DryRun::Client),
-            Some(v) => Err(Fail::error(format!(
+            Some(v) => Err(ExitError::error(format!(
                 "Invalid dry-run value ({v}). Must be \"none\", \"server\", or \"client\"."
             ))),
         }

@@ -1,11 +1,11 @@
 //! `kubectl taint`: taints of nodes, added, changed and removed.
 
-use super::builder::{Builder, Info};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::options::DryRun;
-use super::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::DryRun;
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::Gvk;
 use apimachinery::json::{Json, go_quote};
 use apimachinery::meta::{is_qualified_name, is_valid_label_value};
@@ -108,41 +108,41 @@ fn parse(words: &[&String]) -> Result<Changes, String> {
 }
 
 /// `kubectl taint`
-pub(crate) async fn taint(call: &Call) -> Done {
+pub(crate) async fn taint(call: &Call) -> RunResult {
     let flags = &call.flags;
     let (dry, validation) = (call.dry_run_mode().await?, call.validation()?);
     let is_taint = |a: &&String| a.contains(['=', ':']) || a.ends_with('-');
     let split = flags.args.iter().position(|a| is_taint(&a)).unwrap_or(flags.args.len());
     let (resources, taints) = flags.args.split_at(split);
     if let Some(a) = taints.iter().find(|a| !is_taint(a)) {
-        return Err(Fail::error(format!("all resources must be specified before taint changes: {a}")));
+        return Err(ExitError::error(format!("all resources must be specified before taint changes: {a}")));
     }
     let Some(word) = resources.first() else {
-        return Err(Fail::error("one or more resources must be specified as <resource> <name>"));
+        return Err(ExitError::error("one or more resources must be specified as <resource> <name>"));
     };
     if taints.is_empty() {
-        return Err(Fail::error("at least one taint update is required"));
+        return Err(ExitError::error("at least one taint update is required"));
     }
     let changes = parse(&taints.iter().collect::<Vec<_>>()).map_err(|e| call.usage(e))?;
     let word = word.to_lowercase();
     if call.map_word(&word).await?.kind != "Node" {
-        return Err(Fail::error(format!("invalid resource type {word}, only node types are supported")));
+        return Err(ExitError::error(format!("invalid resource type {word}, only node types are supported")));
     }
     let both = |r: &&Taint| changes.add.iter().any(|a| a.key == r.key && (r.effect.is_empty() || a.same(r)));
     let both: Vec<String> =
         changes.remove.iter().filter(both).map(|r| format!("{}={}", r.key, r.effect)).collect();
     if !both.is_empty() {
-        return Err(Fail::error(format!(
+        return Err(ExitError::error(format!(
             "can not both modify and remove the following taint(s) in the same command: {}",
             both.join(", ")
         )));
     }
     let (all, selects) = (flags.on("all"), flags.get("selector").is_some_and(|s| !s.is_empty()));
     if all && selects {
-        return Err(Fail::error("setting 'all' parameter with a non empty selector is prohibited"));
+        return Err(ExitError::error("setting 'all' parameter with a non empty selector is prohibited"));
     }
     if !all && !selects && resources.len() < 2 {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "at least one resource name must be specified since 'all' parameter is not set",
         ));
     }
@@ -155,7 +155,7 @@ pub(crate) async fn taint(call: &Call) -> Done {
         Ok(f) => f.infos,
         Err(errors) => return done(errors),
     };
-    let form = Form::of_objects(call)?;
+    let form = ObjectPrinter::of_objects(call)?;
     let mut errors = Vec::new();
     for info in call.objects(found, true).await {
         let changed = match info {
@@ -164,7 +164,7 @@ pub(crate) async fn taint(call: &Call) -> Done {
         };
         match changed {
             Ok(()) => {}
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) => errors.push(p),
         }
     }
@@ -177,11 +177,11 @@ fn change(
     old: &[Json],
     c: &Changes,
     overwrite: bool,
-) -> Result<(Vec<Json>, &'static str), Problem> {
+) -> Result<(Vec<Json>, &'static str), KubectlError> {
     let has = |t: &Taint| old.iter().any(|o| Taint::of(o).same(t));
     let there: Vec<&str> = c.add.iter().filter(|t| has(t)).map(|t| t.key.as_str()).collect();
     if !overwrite && !there.is_empty() {
-        return Err(Problem::text(format!(
+        return Err(KubectlError::text(format!(
             "node {node} already has {} taint(s) with same effect(s) and --overwrite is false",
             there.join(",")
         )));
@@ -212,8 +212,8 @@ fn change(
     }
     match missing.as_slice() {
         [] => {}
-        [one] => return Err(Problem::text(one)),
-        many => return Err(Problem::text(format!("[{}]", many.join(", ")))),
+        [one] => return Err(KubectlError::text(one)),
+        many => return Err(KubectlError::text(format!("[{}]", many.join(", ")))),
     }
     let what = match (added, removed) {
         _ if overwrite => "modified",
@@ -228,10 +228,10 @@ async fn one(
     call: &Call,
     info: Info,
     changes: &Changes,
-    form: Option<&Form>,
+    form: Option<&ObjectPrinter>,
     dry: DryRun,
     validation: &str,
-) -> Result<(), Problem> {
+) -> Result<(), KubectlError> {
     let old = info.object.items_at("spec.taints");
     let (taints, what) = change(&info.name, old, changes, call.flags.on("overwrite"))?;
     let mut new = info.object.clone();
@@ -242,7 +242,7 @@ async fn one(
     }
     if dry != DryRun::Client {
         let patch = apimachinery::patch::create_two_way(&Gvk::new("", "v1", "Node"), &info.object, &new)
-            .map_err(|e| Problem::text(e.to_string()))?;
+            .map_err(|e| KubectlError::text(e.to_string()))?;
         let to = info.target(&call.write_query("kubectl-taint", validation, dry));
         new =
             call.http.put("PATCH", &to, "application/strategic-merge-patch+json", &patch, "", &info).await?;

@@ -1,7 +1,7 @@
 //! `kubectl top`: as on a cluster without a metrics server, there is nothing to show.
 
-use super::flags::{Spec, Takes};
-use super::{Call, Done, Fail};
+use crate::flags::{Spec, Takes};
+use crate::{Call, ExitError, RunResult};
 
 pub(crate) const NODE: &[Spec] = &[
     ("no-headers", ' ', Takes::Switch),
@@ -24,19 +24,19 @@ pub(crate) const POD: &[Spec] = &[
 ];
 
 /// `kubectl top node`, `kubectl top pod`
-pub(crate) async fn top(call: &Call) -> Done {
+pub(crate) async fn top(call: &Call) -> RunResult {
     let flags = &call.flags;
     if flags.args.len() > 1 {
         return Err(call.usage(format!("{} [NAME | -l label]", call.command.word())));
     }
     if !matches!(flags.get("sort-by").unwrap_or(""), "" | "cpu" | "memory") {
-        return Err(Fail::error("--sort-by accepts only cpu or memory"));
+        return Err(ExitError::error("--sort-by accepts only cpu or memory"));
     }
     let selects = |f: &str| flags.get(f).is_some_and(|s| !s.is_empty());
     if !flags.args.is_empty() && (selects("selector") || selects("field-selector")) {
         let selector = if call.command.word() == "node" { "--selector" } else { "selector" };
-        return Err(Fail::error(format!("only one of NAME or {selector} can be provided")));
+        return Err(ExitError::error(format!("only one of NAME or {selector} can be provided")));
     }
     call.discovery(1).await?;
-    Err(Fail::error("Metrics API not available"))
+    Err(ExitError::error("Metrics API not available"))
 }

@@ -1,8 +1,8 @@
 //! `kubectl version`: the client's, kustomize's, the server's.
 
-use super::flags::{Spec, Takes};
-use super::http::status_text;
-use super::{Call, Done, Fail};
+use crate::flags::{Spec, Takes};
+use crate::http::status_text;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 
 pub(crate) const FLAGS: &[Spec] = &[("client", ' ', Takes::Switch), ("output", 'o', Takes::Value)];
@@ -11,19 +11,19 @@ const CLIENT: &str = "v1.36.2";
 const KUSTOMIZE: &str = "v5.8.1";
 
 /// `kubectl version`
-pub(crate) async fn version(call: &Call) -> Done {
+pub(crate) async fn version(call: &Call) -> RunResult {
     if !call.flags.args.is_empty() {
-        return Err(Fail::error(format!("extra arguments: [{}]", call.flags.args.join(" "))));
+        return Err(ExitError::error(format!("extra arguments: [{}]", call.flags.args.join(" "))));
     }
     let output = call.flags.get("output").unwrap_or("");
     if !matches!(output, "" | "yaml" | "json") {
-        return Err(Fail::error("--output must be 'yaml' or 'json'"));
+        return Err(ExitError::error("--output must be 'yaml' or 'json'"));
     }
     let server = if call.flags.on("client") { None } else { Some(call.http.get("/version").await) };
     let (server, failed) = match server {
         None => (None, None),
         Some(Ok(Ok(v))) => (Some(v), None),
-        Some(Ok(Err(s))) => (None, Some(Fail(1, status_text(&s, "")))),
+        Some(Ok(Err(s))) => (None, Some(ExitError(1, status_text(&s, "")))),
         Some(Err(f)) => (None, Some(f)),
     };
     if output.is_empty() {

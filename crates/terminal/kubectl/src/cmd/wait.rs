@@ -3,13 +3,13 @@
 //! Each object in turn: GET, then for each `--for` a list and a watch of this one object until it holds. One deadline is for
 //! all of it.
 
-use super::flags::{Spec, Takes};
-use super::http::status_text;
-use super::infos::{Info, Select, Wanted, joined};
-use super::jsonpath::Template;
-use super::resources::{escape, target};
-use super::{Call, Done, Fail};
+use crate::flags::{Spec, Takes};
+use crate::http::status_text;
+use crate::resource::select::{Info, Select, Wanted, joined};
+use crate::resource::{escape, target};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, go_quote};
+use apimachinery::jsonpath::Template;
 use sim::{Duration, Time};
 use wire::http::Request;
 
@@ -54,7 +54,7 @@ fn split(input: &str) -> Vec<String> {
 }
 
 /// A path with or without braces and the first dot, in braces.
-pub(crate) fn relaxed(path: &str) -> Result<String, Fail> {
+pub(crate) fn relaxed(path: &str) -> Result<String, ExitError> {
     if path.is_empty() {
         return Ok(String::new());
     }
@@ -62,7 +62,7 @@ pub(crate) fn relaxed(path: &str) -> Result<String, Fail> {
     let inner = match inner {
         Some(i) => i,
         None if path.starts_with('{') || path.ends_with('}') => {
-            return Err(Fail::error(
+            return Err(ExitError::error(
                 "unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'",
             ));
         }
@@ -75,7 +75,7 @@ pub(crate) fn relaxed(path: &str) -> Result<String, Fail> {
     })
 }
 
-fn parse(condition: &str) -> Result<Until, Fail> {
+fn parse(condition: &str) -> Result<Until, ExitError> {
     match condition.to_lowercase().as_str() {
         "create" => return Ok(Until::Create),
         "delete" => return Ok(Until::Delete),
@@ -86,11 +86,11 @@ fn parse(condition: &str) -> Result<Until, Fail> {
         return Ok(Until::Condition { name: name.to_owned(), status: status.to_owned() });
     }
     let Some(path) = condition.strip_prefix("jsonpath=") else {
-        return Err(Fail::error(format!("unrecognized condition: {}", go_quote(condition))));
+        return Err(ExitError::error(format!("unrecognized condition: {}", go_quote(condition))));
     };
     let parts = split(path);
     if parts.len() > 2 {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or \
              --for=jsonpath='{.status.readyReplicas}'",
         ));
@@ -98,20 +98,20 @@ fn parse(condition: &str) -> Result<Until, Fail> {
     let text = relaxed(&parts[0])?;
     let value = parts.get(1).map(|v| v.trim_matches(['\'', '"']).to_owned());
     if value.as_deref() == Some("") {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
         ));
     }
     if text.is_empty() {
-        return Err(Fail::error("jsonpath expression cannot be empty"));
+        return Err(ExitError::error("jsonpath expression cannot be empty"));
     }
-    let template = Template::parse(&text).map_err(Fail::error)?;
+    let template = Template::parse(&text).map_err(ExitError::error)?;
     Ok(Until::Path { template, value: value.unwrap_or_default() })
 }
 
 impl Until {
     /// Whether it holds for an object that exists.
-    fn holds(&self, object: &Json) -> Result<bool, Fail> {
+    fn holds(&self, object: &Json) -> Result<bool, ExitError> {
         match self {
             Until::Create => Ok(true),
             Until::Delete => Ok(false),
@@ -133,26 +133,28 @@ impl Until {
                 let found = template.values(object);
                 match found.as_slice() {
                     [] => Ok(false),
-                    [_, _, ..] => Err(Fail::error("given jsonpath expression matches more than one value")),
-                    _ if value.is_empty() => Ok(true),
-                    [Json::Obj(_) | Json::Arr(_)] => {
-                        Err(Fail::error("jsonpath leads to a nested object or list which is not supported"))
+                    [_, _, ..] => {
+                        Err(ExitError::error("given jsonpath expression matches more than one value"))
                     }
-                    [v] => Ok(super::printers::cell(v).trim() == value.trim()),
+                    _ if value.is_empty() => Ok(true),
+                    [Json::Obj(_) | Json::Arr(_)] => Err(ExitError::error(
+                        "jsonpath leads to a nested object or list which is not supported",
+                    )),
+                    [v] => Ok(crate::printers::table::cell(v).trim() == value.trim()),
                 }
             }
         }
     }
 }
 
-pub(crate) async fn wait(call: &Call) -> Done {
+pub(crate) async fn wait(call: &Call) -> RunResult {
     let output = call.flags.get("output").unwrap_or("");
-    let form = super::get::Form::parse(output)?;
+    let form = super::get::ObjectPrinter::parse(output)?;
     let timeout = super::scale::duration(call, "timeout").unwrap_or(30_000_000_000);
     let timeout = Duration::from_nanos(u64::try_from(if timeout < 0 { WEEK } else { timeout }).unwrap_or(0));
     let conditions: Vec<Until> = call.flags.all("for").into_iter().map(parse).collect::<Result<_, _>>()?;
     if conditions.is_empty() {
-        return Err(Fail::error("unrecognized condition: []"));
+        return Err(ExitError::error("unrecognized condition: []"));
     }
     let deadline = call.cmd.sim().now() + timeout;
     if conditions.iter().any(|c| matches!(c, Until::Create)) {
@@ -166,7 +168,7 @@ pub(crate) async fn wait(call: &Call) -> Done {
                 Ok(object) => vec![Info { object, ..i }],
                 Err(s) if deletes && s.str_at("reason") == "NotFound" => continue,
                 Err(s) => {
-                    errors.push(Fail(1, status_text(&s, "")));
+                    errors.push(ExitError(1, status_text(&s, "")));
                     continue;
                 }
             },
@@ -190,13 +192,13 @@ pub(crate) async fn wait(call: &Call) -> Done {
     }
     joined(errors)?;
     if !visited && !deletes {
-        return Err(Fail::error("no matching resources found"));
+        return Err(ExitError::error("no matching resources found"));
     }
     Ok(0)
 }
 
 /// Until at least one of the objects exists; asks twice a second, as the original does.
-async fn created(call: &Call, deadline: Time) -> Result<(), Fail> {
+async fn created(call: &Call, deadline: Time) -> Result<(), ExitError> {
     loop {
         let mut found = false;
         let mut absent = false;
@@ -205,7 +207,7 @@ async fn created(call: &Call, deadline: Time) -> Result<(), Fail> {
                 Wanted::One(i) => match call.http.get(&i.path()).await? {
                     Ok(_) => found = true,
                     Err(s) if s.str_at("reason") == "NotFound" => absent = true,
-                    Err(s) => return Err(Fail(1, status_text(&s, ""))),
+                    Err(s) => return Err(ExitError(1, status_text(&s, ""))),
                 },
                 Wanted::All(r) => found |= !call.list(&r).await?.is_empty(),
             }
@@ -215,7 +217,7 @@ async fn created(call: &Call, deadline: Time) -> Result<(), Fail> {
         }
         let now = call.cmd.sim().now();
         if now >= deadline {
-            return Err(Fail::error("timed out waiting for the condition"));
+            return Err(ExitError::error("timed out waiting for the condition"));
         }
         call.cmd.sim().sleep(deadline.since(now).min(Duration::from_millis(500))).await;
     }
@@ -227,19 +229,20 @@ async fn one(
     until: &Until,
     timeout: Duration,
     deadline: Time,
-) -> Result<(), Fail> {
+) -> Result<(), ExitError> {
     if matches!(until, Until::Create) {
         return Ok(());
     }
-    let late =
-        || Fail::error(format!("timed out waiting for the condition on {}/{}", info.r.resource, info.name));
+    let late = || {
+        ExitError::error(format!("timed out waiting for the condition on {}/{}", info.r.resource, info.name))
+    };
     if timeout.is_zero() {
         let now = call.http.get(&info.path()).await?;
         return match (now, until) {
             (Err(s), Until::Delete) if s.str_at("reason") == "NotFound" => Ok(()),
-            (Err(s), _) => Err(Fail(1, status_text(&s, ""))),
+            (Err(s), _) => Err(ExitError(1, status_text(&s, ""))),
             (Ok(o), u) if u.holds(&o)? => Ok(()),
-            _ => Err(Fail::error(format!("condition not met for {}/{}", info.r.resource, info.name))),
+            _ => Err(ExitError::error(format!("condition not met for {}/{}", info.r.resource, info.name))),
         };
     }
     let left = deadline.since(call.cmd.sim().now());
@@ -256,13 +259,13 @@ async fn one(
 }
 
 /// Lists and watches one object until the condition holds; the object then (`None`: it is gone).
-async fn watch(call: &Call, info: Info, until: &Until) -> Result<Option<Json>, Fail> {
+async fn watch(call: &Call, info: Info, until: &Until) -> Result<Option<Json>, ExitError> {
     let base = target(&info.r, Some(&info.namespace), None);
     let only = format!("fieldSelector={}", escape(&format!("metadata.name={}", info.name)));
     let deletes = matches!(until, Until::Delete);
     loop {
         let list = call.http.get(&format!("{base}?{only}&limit=500")).await?;
-        let list = list.map_err(|s| Fail(1, status_text(&s, "")))?;
+        let list = list.map_err(|s| ExitError(1, status_text(&s, "")))?;
         match list.items_at("items").first() {
             None if deletes => return Ok(None),
             None => {
@@ -270,7 +273,7 @@ async fn watch(call: &Call, info: Info, until: &Until) -> Result<Option<Json>, F
                 if !info.r.group.is_empty() {
                     name = format!("{name}.{}", info.r.group);
                 }
-                return Err(Fail(
+                return Err(ExitError(
                     1,
                     format!("Error from server (NotFound): {name} \"{}\" not found", info.name),
                 ));

@@ -3,13 +3,15 @@
 //! Merged, clusters, users and contexts are maps by name, as the original holds them. Each entry remembers the file it came
 //! from; a change goes back there, and what is new to the first file that exists.
 
-use super::super::Fail;
-use super::super::flags::Flags;
-use super::bare;
-use super::fields::{CONFIG, Shape, converted, mismatch};
-use crate::Cmd;
+pub(crate) mod fields;
+
+use crate::ExitError;
+use crate::cmd::config::bare;
+use crate::flags::Flags;
 use apimachinery::json::{Json, Map};
 use base64::Engine;
+use fields::{CONFIG, Shape, converted, mismatch};
+use shell::Cmd;
 
 /// The key under which an entry keeps the name of its file.
 pub(crate) const ORIGIN: &str = "-";
@@ -105,25 +107,25 @@ pub(crate) fn to_file(all: &Json) -> Json {
     out
 }
 
-fn read(cmd: &Cmd, file: &str) -> Result<Option<Json>, Fail> {
+fn read(cmd: &Cmd, file: &str) -> Result<Option<Json>, ExitError> {
     let Ok(text) = cmd.fs().read(&cmd.path(file)) else { return Ok(None) };
     let json = apimachinery::yaml::to_json(&text)
-        .map_err(|e| Fail::error(format!("error loading config file \"{file}\": {}", e.message)))?;
+        .map_err(|e| ExitError::error(format!("error loading config file \"{file}\": {}", e.message)))?;
     if !matches!(json, Json::Null | Json::Obj(_)) {
         let want = r#"struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" }"#;
-        return Err(Fail::error(format!(
+        return Err(ExitError::error(format!(
             "error loading config file \"{file}\": couldn't get version/kind; json parse error: json: cannot unmarshal {} \
              into Go value of type {want}",
             json.kind_name()
         )));
     }
     mismatch(&json, CONFIG, "Config", "")
-        .map_err(|e| Fail::error(format!("error loading config file \"{file}\": {e}")))?;
+        .map_err(|e| ExitError::error(format!("error loading config file \"{file}\": {e}")))?;
     Ok(Some(from_file(&json, file)))
 }
 
 /// The file that `--kubeconfig` names, its paths as they stand there.
-pub(crate) fn alone(cmd: &Cmd, flags: &Flags) -> Result<Json, Fail> {
+pub(crate) fn alone(cmd: &Cmd, flags: &Flags) -> Result<Json, ExitError> {
     let whole = KubeConfig::load(cmd, flags)?;
     Ok(read(cmd, &whole.files[0])?.unwrap_or(whole.all))
 }
@@ -131,12 +133,12 @@ pub(crate) fn alone(cmd: &Cmd, flags: &Flags) -> Result<Json, Fail> {
 impl KubeConfig {
     /// Reads the files. Of each name, and of the current context, the first file's counts; files that are not there are
     /// left out unless `--kubeconfig` names them.
-    pub(crate) fn read(cmd: &Cmd, flags: &Flags) -> Result<KubeConfig, Fail> {
+    pub(crate) fn read(cmd: &Cmd, flags: &Flags) -> Result<KubeConfig, ExitError> {
         let files = files(cmd, flags);
         if flags.get("kubeconfig").is_some_and(|f| !f.is_empty())
             && let Err(e) = cmd.fs().stat(&cmd.path(&files[0]))
         {
-            return Err(Fail::error(format!("stat {}: {}", files[0], e.to_string().to_lowercase())));
+            return Err(ExitError::error(format!("stat {}: {}", files[0], e.to_string().to_lowercase())));
         }
         let mut all = from_file(&Json::Null, "");
         for file in &files {
@@ -157,14 +159,14 @@ impl KubeConfig {
             if path.starts_with('/') {
                 path.to_owned()
             } else {
-                crate::Fs::resolve(&cmd.path(folder(origin)), path)
+                shell::Fs::resolve(&cmd.path(folder(origin)), path)
             }
         });
         Ok(KubeConfig { before: all.clone(), all, files })
     }
 
     /// The same for commands that change it: a file that is not there yet is empty.
-    pub(crate) fn load(cmd: &Cmd, flags: &Flags) -> Result<KubeConfig, Fail> {
+    pub(crate) fn load(cmd: &Cmd, flags: &Flags) -> Result<KubeConfig, ExitError> {
         let files = files(cmd, flags);
         if files.iter().any(|f| cmd.fs().stat(&cmd.path(f)).is_ok()) {
             return KubeConfig::read(cmd, flags);
@@ -186,7 +188,7 @@ impl KubeConfig {
 
     /// Writes what has changed, each entry into the file it came from. `relative`: paths of files are written relative to
     /// the kubeconfig where they lie below it.
-    pub(crate) fn save(&self, cmd: &Cmd, relative: bool) -> Result<(), Fail> {
+    pub(crate) fn save(&self, cmd: &Cmd, relative: bool) -> Result<(), ExitError> {
         let current = self.all.str_at("current-context");
         if current != self.before.str_at("current-context") {
             let file = if current.is_empty() {
@@ -254,11 +256,12 @@ fn each_path(all: &mut Json, change: &dyn Fn(&str, &str) -> String) {
     }
 }
 
-fn edit(cmd: &Cmd, file: &str, change: impl FnOnce(&mut Json) -> bool) -> Result<(), Fail> {
+fn edit(cmd: &Cmd, file: &str, change: impl FnOnce(&mut Json) -> bool) -> Result<(), ExitError> {
     let mut config = read(cmd, file)?.unwrap_or_else(|| from_file(&Json::Null, file));
     change(&mut config);
     let path = cmd.path(file);
-    let failed = |e: crate::FsError| Fail::error(format!("open {file}: {}", e.to_string().to_lowercase()));
+    let failed =
+        |e: shell::FsError| ExitError::error(format!("open {file}: {}", e.to_string().to_lowercase()));
     cmd.fs().mkdir_all(folder(&path)).map_err(failed)?;
     cmd.fs().write(&path, apimachinery::yaml::from_json(&to_file(&config)).as_bytes()).map_err(failed)
 }

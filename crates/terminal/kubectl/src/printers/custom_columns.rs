@@ -1,9 +1,9 @@
 //! `-o custom-columns`, and the relaxed paths it shares with `--sort-by`.
 
-use super::errors::Problem;
-use super::jsonpath::{Template, go_print};
-use super::printers::Tabs;
+use super::table::Tabs;
+use crate::errors::KubectlError;
 use apimachinery::json::Json;
+use apimachinery::jsonpath::{Template, go_print};
 use std::cell::{Cell, RefCell};
 
 /// Columns of one's own.
@@ -17,58 +17,58 @@ pub(crate) struct Columns {
 }
 
 /// `metadata.name`, `.metadata.name`, `{metadata.name}` or `{.metadata.name}` as `{.metadata.name}`.
-pub(crate) fn relaxed(path: &str) -> Result<String, Problem> {
+pub(crate) fn relaxed(path: &str) -> Result<String, KubectlError> {
     if path.is_empty() {
         return Ok(String::new());
     }
     let bare = path.strip_prefix('{').and_then(|p| p.strip_suffix('}')).unwrap_or(path);
     let bare = bare.strip_prefix('.').unwrap_or(bare);
     if bare.is_empty() || bare.contains(['{', '}']) {
-        return Err(Problem::text(
+        return Err(KubectlError::text(
             "unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'",
         ));
     }
     Ok(format!("{{.{bare}}}"))
 }
 
-fn template(path: &str) -> Result<Result<Template, String>, Problem> {
+fn template(path: &str) -> Result<Result<Template, String>, KubectlError> {
     Ok(Template::parse(&relaxed(path)?))
 }
 
 impl Columns {
     /// `NAME:.metadata.name,KIND:kind`
-    pub(crate) fn parse(spec: &str, no_headers: bool) -> Result<Columns, Problem> {
+    pub(crate) fn parse(spec: &str, no_headers: bool) -> Result<Columns, KubectlError> {
         if spec.is_empty() {
-            return Err(Problem::text("custom-columns format specified but no custom columns given"));
+            return Err(KubectlError::text("custom-columns format specified but no custom columns given"));
         }
         let column = |part: &str| {
             let (head, path) = part.split_once(':').ok_or_else(|| {
-                Problem::text(format!(
+                KubectlError::text(format!(
                     "unexpected custom-columns spec: {part}, expected <header>:<json-path-expr>"
                 ))
             })?;
             Ok((head.to_owned(), template(path)?))
         };
         Ok(Columns {
-            columns: spec.split(',').map(column).collect::<Result<_, Problem>>()?,
+            columns: spec.split(',').map(column).collect::<Result<_, KubectlError>>()?,
             header: Cell::new(!no_headers),
             widths: RefCell::default(),
         })
     }
 
     /// Two lines of words: headers, paths.
-    pub(crate) fn parse_file(text: &str) -> Result<Columns, Problem> {
+    pub(crate) fn parse_file(text: &str) -> Result<Columns, KubectlError> {
         let mut lines = text.lines();
         let mut words = |what: &str| match lines.next() {
             Some(l) => Ok(l.split_whitespace().map(str::to_owned).collect::<Vec<_>>()),
-            None => Err(Problem::text(format!(
+            None => Err(KubectlError::text(format!(
                 "invalid template, missing {what} line. Expected format is one line of space separated headers, one line of \
                  space separated column specs."
             ))),
         };
         let (heads, paths) = (words("header")?, words("spec")?);
         if heads.len() != paths.len() {
-            return Err(Problem::text(format!(
+            return Err(KubectlError::text(format!(
                 "number of headers ({}) and field specifications ({}) don't match",
                 heads.len(),
                 paths.len()
@@ -76,7 +76,7 @@ impl Columns {
         }
         let columns = heads.into_iter().zip(&paths).map(|(h, p)| Ok((h, template(p)?)));
         Ok(Columns {
-            columns: columns.collect::<Result<_, Problem>>()?,
+            columns: columns.collect::<Result<_, KubectlError>>()?,
             header: Cell::new(true),
             widths: RefCell::default(),
         })
@@ -88,7 +88,7 @@ impl Columns {
     }
 
     /// The rows of an object, or of a list's items.
-    pub(crate) fn text(&self, object: &Json) -> Result<String, Problem> {
+    pub(crate) fn text(&self, object: &Json) -> Result<String, KubectlError> {
         let one = [object.clone()];
         let objects = object.get("items").and_then(Json::as_arr).map_or(&one[..], Vec::as_slice);
         let mut rows = Vec::new();
@@ -97,15 +97,16 @@ impl Columns {
         }
         for o in objects {
             let cell = |t: &Result<Template, String>| {
-                let t = t.as_ref().map_err(|e| Problem::Printed(Tabs::default().text(&rows), e.clone()))?;
-                let found = t.find(o).map_err(Problem::Text)?;
+                let t =
+                    t.as_ref().map_err(|e| KubectlError::Printed(Tabs::default().text(&rows), e.clone()))?;
+                let found = t.find(o).map_err(KubectlError::Text)?;
                 if found.first().is_none_or(Vec::is_empty) {
                     return Ok("<none>".to_owned());
                 }
                 let parts: Vec<String> = found.iter().flatten().map(|v| go_print(v)).collect();
                 Ok(parts.join(","))
             };
-            rows.push(self.columns.iter().map(|c| cell(&c.1)).collect::<Result<_, Problem>>()?);
+            rows.push(self.columns.iter().map(|c| cell(&c.1)).collect::<Result<_, KubectlError>>()?);
         }
         Ok(match self.widths.borrow_mut().as_mut() {
             Some(tabs) => tabs.text(&rows),

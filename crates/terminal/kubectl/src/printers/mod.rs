@@ -1,17 +1,22 @@
 //! `-o`: the forms objects are printed in other than tables.
 
-use super::columns::Columns;
-use super::errors::Problem;
-use super::gotemplate;
-use super::jsonpath::Template;
-use super::{Call, Fail};
+pub(crate) mod age;
+mod custom_columns;
+pub(crate) mod gotemplate;
+pub(crate) mod sort;
+pub(crate) mod table;
+
+use crate::errors::KubectlError;
+use crate::{Call, ExitError};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
+use apimachinery::jsonpath::Template;
+use custom_columns::Columns;
 use std::cell::Cell;
 
 /// How objects are printed.
-pub(crate) struct Form {
+pub(crate) struct ObjectPrinter {
     kind: Kind,
     /// `--show-managed-fields`
     managed: bool,
@@ -48,28 +53,24 @@ const TEMPLATES: [&str; 7] = [
     "templatefile",
 ];
 
-impl Form {
+impl ObjectPrinter {
     /// `None`: a table.
-    pub(crate) fn parse(output: &str) -> Result<Option<Form>, Fail> {
-        Ok(Form::kind(output, ALL, false, &|f| Err(Problem::missing(format!("-o {f}"))))?.map(|kind| Form {
-            kind,
-            managed: false,
-            printed: Cell::new(false),
-            typed: false,
-        }))
+    pub(crate) fn parse(output: &str) -> Result<Option<ObjectPrinter>, ExitError> {
+        Ok(ObjectPrinter::kind(output, ALL, false, &|f| Err(KubectlError::missing(format!("-o {f}"))))?
+            .map(|kind| ObjectPrinter { kind, managed: false, printed: Cell::new(false), typed: false }))
     }
 
     /// The form a call of `get` asks for; `None`: a table.
-    pub(crate) fn of_get(call: &Call) -> Result<Option<Form>, Problem> {
-        Form::of(call, ALL)
+    pub(crate) fn of_get(call: &Call) -> Result<Option<ObjectPrinter>, KubectlError> {
+        ObjectPrinter::of(call, ALL)
     }
 
     /// The form a call of another command asks for; `None`: a line that says what was done.
-    pub(crate) fn of_objects(call: &Call) -> Result<Option<Form>, Problem> {
-        Form::of(call, OBJECTS)
+    pub(crate) fn of_objects(call: &Call) -> Result<Option<ObjectPrinter>, KubectlError> {
+        ObjectPrinter::of(call, OBJECTS)
     }
 
-    fn of(call: &Call, allowed: &str) -> Result<Option<Form>, Problem> {
+    fn of(call: &Call, allowed: &str) -> Result<Option<ObjectPrinter>, KubectlError> {
         let output = call.flags.get("output").unwrap_or("");
         // --template alone means a Go template; with -o it is that form's template.
         let given = call.flags.get("template").filter(|t| !t.is_empty());
@@ -84,9 +85,9 @@ impl Form {
         let output = output.as_str();
         let read = |f: &str| match call.cmd.fs().read(&call.cmd.path(f)) {
             Ok(b) => Ok(String::from_utf8_lossy(&b).into_owned()),
-            Err(e) => Err(Problem::text(e.to_string().to_lowercase())),
+            Err(e) => Err(KubectlError::text(e.to_string().to_lowercase())),
         };
-        let kind = Form::kind(output, allowed, call.flags.on("no-headers"), &read)?;
+        let kind = ObjectPrinter::kind(output, allowed, call.flags.on("no-headers"), &read)?;
         let kind = match kind {
             Some(Kind::Path(t)) if !call.flags.not_off("allow-missing-template-keys") => {
                 Some(Kind::Path(t.strict()))
@@ -95,15 +96,15 @@ impl Form {
             k => k,
         };
         let managed = call.flags.on("show-managed-fields");
-        Ok(kind.map(|kind| Form { kind, managed, printed: Cell::new(false), typed: false }))
+        Ok(kind.map(|kind| ObjectPrinter { kind, managed, printed: Cell::new(false), typed: false }))
     }
 
     fn kind(
         output: &str,
         allowed: &str,
         no_headers: bool,
-        read: &dyn Fn(&str) -> Result<String, Problem>,
-    ) -> Result<Option<Kind>, Problem> {
+        read: &dyn Fn(&str) -> Result<String, KubectlError>,
+    ) -> Result<Option<Kind>, KubectlError> {
         let (form, rest) = output.split_once('=').unwrap_or((output, ""));
         // These forms take no value, and may be written in capitals.
         let lower = output.to_lowercase();
@@ -113,16 +114,16 @@ impl Form {
             return Ok(None);
         }
         if !allowed.split(',').any(|a| a == form) || form == "wide" || bare.contains(&form) && form != lower {
-            return Err(Problem::text(format!(
+            return Err(KubectlError::text(format!(
                 "unable to match a printer suitable for the output format {}, allowed formats are: {allowed}",
                 apimachinery::json::go_quote(output)
             )));
         }
         let template = |t: &str| {
             if t.is_empty() {
-                return Err(Problem::text("template format specified but no template given"));
+                return Err(KubectlError::text("template format specified but no template given"));
             }
-            Template::parse(t).map_err(|e| Problem::text(format!("error parsing jsonpath {t}, {e}")))
+            Template::parse(t).map_err(|e| KubectlError::text(format!("error parsing jsonpath {t}, {e}")))
         };
         Ok(Some(match form {
             "name" => Kind::Name,
@@ -133,25 +134,28 @@ impl Form {
             "jsonpath-as-json" => Kind::PathJson(template(rest)?),
             "jsonpath-file" => {
                 let text = read(rest).map_err(|p| {
-                    Problem::text(format!("error reading --template {rest}, open {rest}: {}", p.message()))
+                    KubectlError::text(format!(
+                        "error reading --template {rest}, open {rest}: {}",
+                        p.message()
+                    ))
                 })?;
                 Kind::Path(template(&text)?)
             }
             "custom-columns" => Kind::Columns(Columns::parse(rest, no_headers)?),
             "custom-columns-file" => {
                 let text = read(rest).map_err(|p| {
-                    Problem::text(format!("error reading template {rest}, open {rest}: {}", p.message()))
+                    KubectlError::text(format!("error reading template {rest}, open {rest}: {}", p.message()))
                 })?;
                 Kind::Columns(Columns::parse_file(&text)?)
             }
             "go-template" | "template" | "go-template-file" | "templatefile" => {
                 if rest.is_empty() {
-                    return Err(Problem::text("template format specified but no template given"));
+                    return Err(KubectlError::text("template format specified but no template given"));
                 }
                 let text = match form {
                     "go-template" | "template" => rest.to_owned(),
                     _ => read(rest).map_err(|p| {
-                        Problem::text(format!(
+                        KubectlError::text(format!(
                             "error reading --template {rest}, open {rest}: {}",
                             p.message()
                         ))
@@ -159,10 +163,10 @@ impl Form {
                 };
                 Kind::Go(
                     gotemplate::Template::parse(&text)
-                        .map_err(|e| Problem::text(format!("error parsing template {text}, {e}")))?,
+                        .map_err(|e| KubectlError::text(format!("error parsing template {text}, {e}")))?,
                 )
             }
-            other => return Err(Problem::missing(format!("-o {other}"))),
+            other => return Err(KubectlError::missing(format!("-o {other}"))),
         }))
     }
 
@@ -185,7 +189,7 @@ impl Form {
     }
 
     /// The same; a template may fail.
-    pub(crate) fn try_text(&self, object: &Json, name: &str) -> Result<String, Problem> {
+    pub(crate) fn try_text(&self, object: &Json, name: &str) -> Result<String, KubectlError> {
         let bare = || {
             let mut o = object.clone();
             if !self.managed {
@@ -217,12 +221,12 @@ impl Form {
                     None => format!("{}\n", o.pretty("    ")),
                 }
             }
-            Kind::Path(t) => t.printed(object).map_err(Problem::Text)?,
-            Kind::PathJson(t) => t.json(object).map_err(Problem::Text)?,
+            Kind::Path(t) => t.printed(object).map_err(KubectlError::Text)?,
+            Kind::PathJson(t) => t.json(object).map_err(KubectlError::Text)?,
             Kind::Go(t) => {
                 let raw =
                     || self.typed.then(|| compact(object)).flatten().unwrap_or_else(|| object.to_text());
-                t.printed(object, &raw).map_err(|f| Problem::Printed(f.printed, f.error))?
+                t.printed(object, &raw).map_err(|f| KubectlError::Printed(f.printed, f.error))?
             }
             Kind::Columns(c) => c.text(object)?,
         })

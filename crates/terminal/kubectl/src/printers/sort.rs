@@ -1,22 +1,22 @@
 //! `--sort-by`: objects, or the rows of a table, in the order of the value a path finds.
 
-use super::columns::relaxed;
-use super::errors::Problem;
-use super::jsonpath::Template;
+use super::custom_columns::relaxed;
+use crate::errors::KubectlError;
 use apimachinery::json::{Json, go_quote};
+use apimachinery::jsonpath::Template;
 use apimachinery::quantity::Quantity;
 
 /// Sorts `items` by what `path` finds in the object `of` gives for each.
-pub(crate) fn sort<T>(items: &mut [T], path: &str, of: impl Fn(&T) -> Json) -> Result<(), Problem> {
+pub(crate) fn sort<T>(items: &mut [T], path: &str, of: impl Fn(&T) -> Json) -> Result<(), KubectlError> {
     let path = relaxed(path).unwrap_or_else(|_| path.to_owned());
-    let t = Template::parse(&path).map_err(Problem::Text)?;
+    let t = Template::parse(&path).map_err(KubectlError::Text)?;
     let mut keys: Vec<(usize, Option<Json>)> = Vec::new();
     for (i, item) in items.iter().enumerate() {
         let object = of(item);
         keys.push((i, t.first(&object).map(|v| v.into_owned())));
     }
     if !keys.is_empty() && keys.iter().all(|k| k.1.is_none()) {
-        return Err(Problem::text(format!(
+        return Err(KubectlError::text(format!(
             "couldn't find any field with path {} in the list of objects",
             go_quote(&path)
         )));

@@ -1,7 +1,7 @@
 //! Tables as kubectl prints what the server answers with `as=Table`, aligned by Go's tabwriter (minimum 6, padding 3).
 
-use super::jsonpath::go_print;
 use apimachinery::json::Json;
+use apimachinery::jsonpath::go_print;
 
 /// A tabwriter that remembers the widths it has used.
 #[derive(Default)]

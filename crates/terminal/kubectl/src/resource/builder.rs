@@ -1,9 +1,9 @@
 //! What a command works on: resource arguments, selectors and files become [`Info`]s, as `resource.Builder` makes them.
 
-use super::Call;
-use super::documents::{Document, decode_error, is_url};
-use super::errors::Problem;
-use super::resources::{escape, gvr_text, target};
+use super::files::{Document, decode_error, is_url};
+use super::{escape, gvr_text, target};
+use crate::Call;
+use crate::errors::KubectlError;
 use apimachinery::catalog::Resource;
 use apimachinery::json::{Json, go_quote};
 use wire::http::Request;
@@ -59,7 +59,7 @@ pub(crate) struct Info {
 /// What was found.
 #[derive(Debug, Default)]
 pub(crate) struct Found {
-    pub(crate) infos: Vec<Result<Info, Problem>>,
+    pub(crate) infos: Vec<Result<Info, KubectlError>>,
     /// One thing was asked for by its name or its file.
     pub(crate) single: bool,
 }
@@ -101,10 +101,10 @@ impl Info {
     }
 
     /// The server's words for a list that cannot be had.
-    fn unable(&self, p: Problem) -> Problem {
-        let Problem::Status(mut s) = p else { return p };
+    fn unable(&self, p: KubectlError) -> KubectlError {
+        let KubectlError::Status(mut s) = p else { return p };
         if !matches!(s.str_at("reason"), "BadRequest" | "NotFound") {
-            return Problem::Status(s);
+            return KubectlError::Status(s);
         }
         let get = |k: &str| self.query.iter().find(|q| q.0 == k).map_or("", |q| q.1.as_str());
         let (l, f) = (get("labelSelector"), get("fieldSelector"));
@@ -120,7 +120,7 @@ impl Info {
             )
         };
         s.set_at("message", text);
-        Problem::Status(s)
+        KubectlError::Status(s)
     }
 }
 
@@ -152,19 +152,19 @@ impl Builder {
     }
 
     /// Finds what is asked for. The error is one that leaves nothing to work on.
-    pub(crate) async fn find(mut self, call: &Call) -> Result<Found, Vec<Problem>> {
+    pub(crate) async fn find(mut self, call: &Call) -> Result<Found, Vec<KubectlError>> {
         let mut errors = Vec::new();
         let sources = match call.flags.get("kustomize").filter(|k| !k.is_empty()) {
             Some(folder) if self.files.is_empty() => {
-                let text = super::kustomize::text(call, folder).await.map_err(|p| vec![p])?;
+                let text = crate::cmd::kustomize::text(call, folder).await.map_err(|p| vec![p])?;
                 let infos = self.stream(call, text.as_bytes(), folder).await;
                 return Ok(Found { infos: self.selected(infos).map_err(|p| vec![p])?, single: false });
             }
-            Some(_) => return Err(vec![Problem::text("only one of -f or -k can be specified")]),
+            Some(_) => return Err(vec![KubectlError::text("only one of -f or -k can be specified")]),
             None => call.sources(&self.files, self.recursive, &mut errors),
         };
         if self.all && (self.selector.is_some() || self.fields.is_some()) {
-            errors.push(Problem::text("setting 'all' parameter but found a non empty selector. "));
+            errors.push(KubectlError::text("setting 'all' parameter but found a non empty selector. "));
         }
         let split = split_arguments(&self.args).map_err(|p| errors.push(p)).unwrap_or_default();
         if let Split::Types(t) = &split {
@@ -179,20 +179,20 @@ impl Builder {
         self.by_arguments(call, split).await.map_err(|p| vec![p])
     }
 
-    async fn by_files(&self, call: &Call, split: Split, sources: Vec<String>) -> Result<Found, Problem> {
+    async fn by_files(&self, call: &Call, split: Split, sources: Vec<String>) -> Result<Found, KubectlError> {
         match split {
             Split::Types(t) if !t.is_empty() => {
-                return Err(Problem::text(
+                return Err(KubectlError::text(
                     "when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well",
                 ));
             }
             Split::Named(..) => {
-                return Err(Problem::text(
+                return Err(KubectlError::text(
                     "when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well",
                 ));
             }
             Split::Tuples(_) => {
-                return Err(Problem::text(
+                return Err(KubectlError::text(
                     "resource/name arguments cannot be provided when a path is specified",
                 ));
             }
@@ -215,10 +215,13 @@ impl Builder {
     }
 
     /// What `-l` leaves of the objects of files.
-    fn selected(&self, mut infos: Vec<Result<Info, Problem>>) -> Result<Vec<Result<Info, Problem>>, Problem> {
+    fn selected(
+        &self,
+        mut infos: Vec<Result<Info, KubectlError>>,
+    ) -> Result<Vec<Result<Info, KubectlError>>, KubectlError> {
         let Some(selector) = &self.selector else { return Ok(infos) };
         let parsed = apimachinery::selector::labels::Selector::parse(selector).map_err(|e| {
-            Problem::text(format!("the provided selector {} is not valid: {e}", go_quote(selector)))
+            KubectlError::text(format!("the provided selector {} is not valid: {e}", go_quote(selector)))
         })?;
         infos.retain(|i| {
             let labels = i.as_ref().ok().map(|i| i.object.at("metadata.labels"));
@@ -228,19 +231,25 @@ impl Builder {
     }
 
     /// The objects of a text that is no file.
-    pub(crate) async fn stream(&self, call: &Call, text: &[u8], source: &str) -> Vec<Result<Info, Problem>> {
+    pub(crate) async fn stream(
+        &self,
+        call: &Call,
+        text: &[u8],
+        source: &str,
+    ) -> Vec<Result<Info, KubectlError>> {
         let mut infos = Vec::new();
         let (documents, error) = apimachinery::yaml::decode_stream(text);
         for (object, at) in documents.into_iter().filter(|d| !d.0.is_null()) {
             let text = String::from_utf8_lossy(text.get(at.range).unwrap_or_default()).into_owned();
             self.flatten(call, Document { object, source: source.to_owned(), text }, &mut infos).await;
         }
-        infos.extend(error.map(|e| Err(Problem::text(format!("error parsing {source}: {}", e.message)))));
+        infos
+            .extend(error.map(|e| Err(KubectlError::text(format!("error parsing {source}: {}", e.message)))));
         infos
     }
 
     /// The objects of a document, itself or its `items`.
-    async fn flatten(&self, call: &Call, d: Document, infos: &mut Vec<Result<Info, Problem>>) {
+    async fn flatten(&self, call: &Call, d: Document, infos: &mut Vec<Result<Info, KubectlError>>) {
         if d.object.items_at("items").is_empty() && d.object.get("items").and_then(Json::as_arr).is_none() {
             return infos.push(self.info(call, d, true).await);
         }
@@ -261,9 +270,9 @@ impl Builder {
         }
     }
 
-    async fn info(&self, call: &Call, d: Document, top: bool) -> Result<Info, Problem> {
+    async fn info(&self, call: &Call, d: Document, top: bool) -> Result<Info, KubectlError> {
         if let Some(e) = decode_error(&d.object) {
-            return Err(Problem::text(format!("unable to decode {}: {e}", go_quote(&d.source))));
+            return Err(KubectlError::text(format!("unable to decode {}: {e}", go_quote(&d.source))));
         }
         let resource = call.map_kind(&d, top).await?;
         let mut object = d.object;
@@ -274,7 +283,7 @@ impl Builder {
             namespace = if own.is_empty() { call.namespace.clone() } else { own.clone() };
             let forced = call.flags.get("namespace").filter(|n| !n.is_empty() && !self.everywhere);
             if let Some(n) = forced.filter(|n| **n != namespace) {
-                return Err(Problem::text(format!(
+                return Err(KubectlError::text(format!(
                     "the namespace from the provided object {} does not match the namespace {}. You must pass \
                      '--namespace={namespace}' to perform this operation.",
                     go_quote(&namespace),
@@ -298,15 +307,15 @@ impl Builder {
         })
     }
 
-    async fn by_arguments(&self, call: &Call, split: Split) -> Result<Found, Problem> {
+    async fn by_arguments(&self, call: &Call, split: Split) -> Result<Found, KubectlError> {
         let types = |t: &[String]| -> Vec<String> {
             t.iter().flat_map(|w| call.expand_category(w)).collect::<Vec<_>>()
         };
         let selecting = self.selector.is_some() || self.fields.is_some() || self.all;
-        let named = |r: Resource, name: String| -> Result<Info, Problem> {
+        let named = |r: Resource, name: String| -> Result<Info, KubectlError> {
             let namespace = if r.namespaced {
                 if self.everywhere {
-                    return Err(Problem::text(
+                    return Err(KubectlError::text(
                         "a resource cannot be retrieved by name across all namespaces",
                     ));
                 }
@@ -327,29 +336,29 @@ impl Builder {
             })
         };
         match split {
-            Split::Types(t) if t.is_empty() && !selecting => Err(Problem::text(NOTHING)),
+            Split::Types(t) if t.is_empty() && !selecting => Err(KubectlError::text(NOTHING)),
             Split::Types(t) if t.is_empty() => {
-                Err(Problem::text("at least one resource must be specified to use a selector"))
+                Err(KubectlError::text("at least one resource must be specified to use a selector"))
             }
             Split::Types(t) => {
                 if !selecting && !self.allow_empty_selector {
                     for w in types(&t) {
                         call.map_word(&w).await?;
                     }
-                    return Err(Problem::text("resource(s) were provided, but no name was specified"));
+                    return Err(KubectlError::text("resource(s) were provided, but no name was specified"));
                 }
                 self.lists(call, &types(&t)).await
             }
             Split::Named(..) if selecting => {
-                Err(Problem::text("name cannot be provided when a selector is specified"))
+                Err(KubectlError::text("name cannot be provided when a selector is specified"))
             }
-            Split::Tuples(_) if selecting => Err(Problem::text(
+            Split::Tuples(_) if selecting => Err(KubectlError::text(
                 "selectors and the all flag cannot be used when passing resource/name arguments",
             )),
             Split::Named(t, names) => {
                 let t = types(&[t]);
                 if t.len() > 1 {
-                    return Err(Problem::text("you must specify only one resource"));
+                    return Err(KubectlError::text("you must specify only one resource"));
                 }
                 let r = call.map_word(t.first().map_or("", String::as_str)).await?;
                 let single = names.len() == 1;
@@ -357,7 +366,7 @@ impl Builder {
                 Ok(Found { infos: infos.collect::<Result<_, _>>()?, single })
             }
             Split::Tuples(tuples) => {
-                let mut infos: Vec<Result<Info, Problem>> = Vec::new();
+                let mut infos: Vec<Result<Info, KubectlError>> = Vec::new();
                 let single = tuples.len() == 1;
                 for (t, n) in tuples {
                     let r = call.map_word(&t).await?;
@@ -365,7 +374,7 @@ impl Builder {
                         && self.single_type
                         && first.resource != r
                     {
-                        return Err(Problem::text("you may only specify a single resource type"));
+                        return Err(KubectlError::text("you may only specify a single resource type"));
                     }
                     infos.push(Ok(named(r, n)?));
                 }
@@ -374,12 +383,12 @@ impl Builder {
         }
     }
 
-    async fn lists(&self, call: &Call, words: &[String]) -> Result<Found, Problem> {
+    async fn lists(&self, call: &Call, words: &[String]) -> Result<Found, KubectlError> {
         if !self.subresource.is_empty() {
-            return Err(Problem::text("subresource cannot be used when bulk resources are specified"));
+            return Err(KubectlError::text("subresource cannot be used when bulk resources are specified"));
         }
         if self.single_type && words.len() > 1 {
-            return Err(Problem::text("you may only specify a single resource type"));
+            return Err(KubectlError::text("you may only specify a single resource type"));
         }
         let mut found: Vec<Resource> = Vec::new();
         for w in words {
@@ -426,7 +435,7 @@ impl Default for Split {
     }
 }
 
-fn split_arguments(args: &[String]) -> Result<Split, Problem> {
+fn split_arguments(args: &[String]) -> Result<Split, KubectlError> {
     let unique = |word: &str| {
         let mut out: Vec<String> = Vec::new();
         for w in word.split(',') {
@@ -446,7 +455,7 @@ fn split_arguments(args: &[String]) -> Result<Split, Problem> {
     }
     let slashes = args.iter().filter(|a| a.contains('/')).count();
     if slashes > 0 && slashes != args.len() {
-        return Err(Problem::text(
+        return Err(KubectlError::text(
             "there is no need to specify a resource type as a separate argument when passing arguments in resource/name \
              form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
         ));
@@ -456,12 +465,12 @@ fn split_arguments(args: &[String]) -> Result<Split, Problem> {
         for a in &args {
             let parts: Vec<&str> = a.split('/').collect();
             let [t, n] = parts.as_slice() else {
-                return Err(Problem::text(
+                return Err(KubectlError::text(
                     "arguments in resource/name form may not have more than one slash",
                 ));
             };
             if t.is_empty() || n.is_empty() || t.contains(',') {
-                return Err(Problem::text(
+                return Err(KubectlError::text(
                     "arguments in resource/name form must have a single resource and name",
                 ));
             }
@@ -477,23 +486,24 @@ fn split_arguments(args: &[String]) -> Result<Split, Problem> {
 }
 
 /// Why the client sends no request for a name.
-pub(crate) fn bad_name(name: &str) -> Option<Problem> {
+pub(crate) fn bad_name(name: &str) -> Option<KubectlError> {
     if name.is_empty() {
-        return Some(Problem::text("resource name may not be empty"));
+        return Some(KubectlError::text("resource name may not be empty"));
     }
     let errors = apimachinery::meta::is_path_segment_name(name);
-    (!errors.is_empty())
-        .then(|| Problem::text(format!("invalid resource name {}: [{}]", go_quote(name), errors.join(" "))))
+    (!errors.is_empty()).then(|| {
+        KubectlError::text(format!("invalid resource name {}: [{}]", go_quote(name), errors.join(" ")))
+    })
 }
 
 impl Call {
     /// The object of an info.
-    pub(crate) async fn get_object(&self, info: &Info) -> Result<Json, Problem> {
+    pub(crate) async fn get_object(&self, info: &Info) -> Result<Json, KubectlError> {
         self.get_as(info, "application/json", &[]).await
     }
 
     /// The same, without a look at the namespace when it is not there.
-    pub(crate) async fn get_plain(&self, info: &Info) -> Result<Json, Problem> {
+    pub(crate) async fn get_plain(&self, info: &Info) -> Result<Json, KubectlError> {
         let req = Request::new("GET", info.target(&[])).with_header("Accept", "application/json");
         self.http.call(req, "", Some(info)).await
     }
@@ -504,7 +514,7 @@ impl Call {
         info: &Info,
         accept: &str,
         more: &[(&str, &str)],
-    ) -> Result<Json, Problem> {
+    ) -> Result<Json, KubectlError> {
         if let Some(p) = bad_name(&info.name) {
             return Err(p);
         }
@@ -530,7 +540,7 @@ impl Call {
         accept: &str,
         chunk: i64,
         more: &[(&str, &str)],
-    ) -> Result<Vec<Json>, Problem> {
+    ) -> Result<Vec<Json>, KubectlError> {
         let limit = if chunk > 0 { chunk.to_string() } else { String::new() };
         let (mut pages, mut next) = (Vec::new(), String::new());
         loop {
@@ -549,9 +559,9 @@ impl Call {
     /// The infos with their objects read from the server: lists become their items. With `latest` those of files too.
     pub(crate) async fn objects(
         &self,
-        found: Vec<Result<Info, Problem>>,
+        found: Vec<Result<Info, KubectlError>>,
         latest: bool,
-    ) -> Vec<Result<Info, Problem>> {
+    ) -> Vec<Result<Info, KubectlError>> {
         // Only commands with this flag read lists in pages.
         let pages = self.command.flags.iter().any(|f| f.0 == "chunk-size");
         let chunk = if pages { self.flags.int("chunk-size").unwrap_or(500) } else { 0 };

@@ -1,9 +1,9 @@
 //! Files and standard input as objects: which files `-f` names, what is no object, what cannot be decoded.
 
-use super::Call;
-use super::errors::Problem;
-use crate::tools::curl::parse_url;
+use crate::Call;
+use crate::errors::KubectlError;
 use apimachinery::json::{Json, go_quote};
+use coreutils::curl::parse_url;
 use kube_client::transport::HttpClient;
 use wire::http::Request;
 
@@ -27,14 +27,14 @@ impl Call {
         &self,
         named: &[String],
         recursive: bool,
-        errors: &mut Vec<Problem>,
+        errors: &mut Vec<KubectlError>,
     ) -> Vec<String> {
         let fs = self.cmd.fs();
         let mut out: Vec<String> = Vec::new();
         for f in named {
             if f == "-" {
                 if out.iter().any(|o| o == "-") {
-                    errors.push(Problem::text("standard input cannot be used for multiple arguments"));
+                    errors.push(KubectlError::text("standard input cannot be used for multiple arguments"));
                 }
                 out.push(f.clone());
                 continue;
@@ -48,7 +48,7 @@ impl Call {
             } else {
                 let m = self.glob(f);
                 if m.is_empty() {
-                    errors.push(Problem::text(format!("the path {} does not exist", go_quote(f))));
+                    errors.push(KubectlError::text(format!("the path {} does not exist", go_quote(f))));
                     continue;
                 }
                 m
@@ -57,7 +57,7 @@ impl Call {
                 self.expand(m.trim_end_matches('/'), true, recursive, 0, &mut out);
             }
             if out.is_empty() && errors.is_empty() {
-                errors.push(Problem::text(format!(
+                errors.push(KubectlError::text(format!(
                     "error reading [{}]: recognized file extensions are [.json .yaml .yml]",
                     matches.join(" ")
                 )));
@@ -99,14 +99,14 @@ impl Call {
         let mut names = self.cmd.fs().list(&full).unwrap_or_default();
         names.sort();
         let pattern: Vec<(char, bool)> = last.chars().map(|c| (c, false)).collect();
-        names.retain(|n| crate::pattern::matches(&pattern, &n.chars().collect::<Vec<char>>()));
+        names.retain(|n| shell::pattern::matches(&pattern, &n.chars().collect::<Vec<char>>()));
         names.into_iter().map(|n| folder.map_or(n.clone(), |f| format!("{f}/{n}"))).collect()
     }
 
     /// What is at a URL. Who does not answer is asked three times.
-    async fn download(&self, url: &str) -> Result<bytes::Bytes, Problem> {
+    async fn download(&self, url: &str) -> Result<bytes::Bytes, KubectlError> {
         let parsed = parse_url(url).map_err(|(_, e)| {
-            Problem::text(format!("the URL passed to filename {} is not valid: {e}", go_quote(url)))
+            KubectlError::text(format!("the URL passed to filename {} is not valid: {e}", go_quote(url)))
         })?;
         let mut client = HttpClient::new(self.cmd.sim(), self.cmd.process(), &parsed.addr());
         if parsed.https {
@@ -119,7 +119,7 @@ impl Call {
                 Ok(answer) if answer.status == 200 => return Ok(answer.body),
                 Ok(answer) => {
                     let status = answer.status;
-                    let error = Problem::text(format!(
+                    let error = KubectlError::text(format!(
                         "unable to read URL {}, server reported {status} {}, status code={status}",
                         go_quote(url),
                         wire::http::reason(status)
@@ -129,7 +129,7 @@ impl Call {
                     }
                     error
                 }
-                Err(e) => Problem::Url { verb: "Get".into(), url: url.to_owned(), error: e.to_string() },
+                Err(e) => KubectlError::Url { verb: "Get".into(), url: url.to_owned(), error: e.to_string() },
             };
             if attempt == 3 {
                 return Err(error);
@@ -144,15 +144,15 @@ impl Call {
         &self,
         file: &str,
         validate: bool,
-    ) -> Result<Vec<Result<Document, Problem>>, Problem> {
+    ) -> Result<Vec<Result<Document, KubectlError>>, KubectlError> {
         let data = match file {
-            "-" => self.cmd.read_file(file).await.map_err(Problem::Text)?,
+            "-" => self.cmd.read_file(file).await.map_err(KubectlError::Text)?,
             url if is_url(url) => self.download(url).await?,
             f => self
                 .cmd
                 .fs()
                 .read(&self.cmd.path(f))
-                .map_err(|e| Problem::text(format!("open {f}: {}", e.to_string().to_lowercase())))?,
+                .map_err(|e| KubectlError::text(format!("open {f}: {}", e.to_string().to_lowercase())))?,
         };
         let source = if file == "-" { "STDIN" } else { file };
         let data = apimachinery::yaml::transcoded(&data);
@@ -164,7 +164,7 @@ impl Call {
             }
             if validate && self.flags.get("validate").is_none_or(|v| !matches!(v, "false" | "ignore")) {
                 if let Some(e) = self.download_schema().await {
-                    out.push(Err(Problem::text(format!(
+                    out.push(Err(KubectlError::text(format!(
                         "error validating {}: error validating data: {e}; if you choose to ignore these errors, turn \
                          validation off with --validate=false",
                         go_quote(source)
@@ -172,7 +172,7 @@ impl Call {
                     return Ok(out);
                 }
                 if let Some(e) = type_error(&object) {
-                    out.push(Err(Problem::text(format!(
+                    out.push(Err(KubectlError::text(format!(
                         "error validating {}: error validating data: {e}; if you choose to ignore these errors, turn \
                          validation off with --validate=false",
                         go_quote(source)
@@ -184,7 +184,7 @@ impl Call {
             out.push(Ok(Document { object, source: source.to_owned(), text }));
         }
         if let Some(e) = error {
-            out.push(Err(Problem::text(format!("error parsing {source}: {}", e.message))));
+            out.push(Err(KubectlError::text(format!("error parsing {source}: {}", e.message))));
         }
         Ok(out)
     }

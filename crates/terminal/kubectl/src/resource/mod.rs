@@ -4,12 +4,16 @@
 //! type is not known. Of the built-in types only the fact is remembered, as they are in the catalogue; of others what the
 //! server said.
 
-use super::documents::Document;
-use super::errors::Problem;
-use super::{Call, Fail};
+pub(crate) mod builder;
+pub(crate) mod files;
+pub(crate) mod select;
+
+use crate::errors::KubectlError;
+use crate::{Call, ExitError};
 use apimachinery::catalog::{self, Gvk, Resource, StorageForm};
 use apimachinery::errors::ApiError;
 use apimachinery::json::{Json, go_quote};
+use files::Document;
 use wire::http::Request;
 pub(crate) use wire::http::escape;
 
@@ -117,13 +121,13 @@ impl Call {
     }
 
     /// What discovery answers: the core group, then the others.
-    pub(crate) async fn ask_discovery(&self) -> Result<Vec<Json>, Problem> {
+    pub(crate) async fn ask_discovery(&self) -> Result<Vec<Json>, KubectlError> {
         let mut lists = Vec::new();
         for path in ["/api?timeout=32s", "/apis?timeout=32s"] {
             let req = Request::new("GET", path).with_header("Accept", AGGREGATED);
             lists.push(self.http.call(req, "", None).await.map_err(|p| match p {
                 // Of this refusal the original reads no Status.
-                Problem::Status(s) if s.str_at("reason") == "Unauthorized" => Problem::Status(
+                KubectlError::Status(s) if s.str_at("reason") == "Unauthorized" => KubectlError::Status(
                     ApiError::generic_server_response(401, "GET", ("", ""), "", "unknown").to_value(),
                 ),
                 p => p,
@@ -133,7 +137,7 @@ impl Call {
     }
 
     /// Asks discovery and remembers the answer; gives the resources that are not built in.
-    async fn discover(&self) -> Result<Vec<Resource>, Problem> {
+    async fn discover(&self) -> Result<Vec<Resource>, KubectlError> {
         let mut found = Vec::new();
         let mut items = Vec::new();
         for list in self.ask_discovery().await? {
@@ -158,7 +162,7 @@ impl Call {
     }
 
     /// Makes sure that discovery has been asked. When it cannot be, says so as often as the original tries.
-    pub(crate) async fn discovery(&self, tries: u32) -> Result<Vec<Resource>, Problem> {
+    pub(crate) async fn discovery(&self, tries: u32) -> Result<Vec<Resource>, KubectlError> {
         if let Some(r) = self.remembered() {
             return Ok(r);
         }
@@ -166,7 +170,7 @@ impl Call {
         for last in (0..tries).rev() {
             match self.discover().await {
                 Ok(r) => return Ok(r),
-                Err(p @ Problem::Closed(_)) => return Err(p),
+                Err(p @ KubectlError::Closed(_)) => return Err(p),
                 Err(p) => {
                     let text = format!("couldn't get current server API group list: {}", p.message());
                     let text = format!("\"Unhandled Error\" err={}", go_quote(&text));
@@ -181,7 +185,7 @@ impl Call {
     }
 
     /// The type a word means.
-    pub(crate) async fn map_word(&self, word: &str) -> Result<Resource, Problem> {
+    pub(crate) async fn map_word(&self, word: &str) -> Result<Resource, KubectlError> {
         let known = self.discovery(5).await?;
         if let Some(r) = catalog::lookup(word) {
             let same = |o: &&Resource| o.short_names.iter().any(|n| n == word) && o.resource == r.resource;
@@ -202,7 +206,7 @@ impl Call {
         let fresh = self.discover().await?;
         catalog::lookup_in(fresh.iter(), word).cloned().ok_or_else(|| {
             let plain = word.split('.').next().unwrap_or_default();
-            Problem::text(format!("the server doesn't have a resource type {}", go_quote(plain)))
+            KubectlError::text(format!("the server doesn't have a resource type {}", go_quote(plain)))
         })
     }
 
@@ -222,12 +226,12 @@ impl Call {
     }
 
     /// The type of a file's object; `top`: it is no item of a list.
-    pub(crate) async fn map_kind(&self, d: &Document, top: bool) -> Result<Resource, Problem> {
+    pub(crate) async fn map_kind(&self, d: &Document, top: bool) -> Result<Resource, KubectlError> {
         let (version, kind) = (d.object.str_at("apiVersion"), d.object.str_at("kind"));
         let gvk = Gvk::from_api_version(version, kind);
         let known = self.discovery(1).await.map_err(|p| match p {
-            Problem::Url { .. } => {
-                Problem::text(format!("unable to recognize {}: {}", go_quote(&d.source), p.message()))
+            KubectlError::Url { .. } => {
+                KubectlError::text(format!("unable to recognize {}: {}", go_quote(&d.source), p.message()))
             }
             p => p,
         })?;
@@ -250,9 +254,9 @@ impl Call {
         }
         let none = format!("no matches for kind {} in version {}", go_quote(kind), go_quote(version));
         if !top {
-            return Err(Problem::Raw(format!("unable to recognize {none}")));
+            return Err(KubectlError::Raw(format!("unable to recognize {none}")));
         }
-        Err(Problem::text(format!(
+        Err(KubectlError::text(format!(
             "resource mapping not found for name: {} namespace: {} from {}: {none}\nensure CRDs are installed first",
             go_quote(d.object.str_at("metadata.name")),
             go_quote(d.object.str_at("metadata.namespace")),
@@ -267,7 +271,7 @@ impl Call {
             return None;
         }
         match self.discover().await {
-            Err(Problem::Url { url, error, .. }) => {
+            Err(KubectlError::Url { url, error, .. }) => {
                 let host = url.split("/api").next().unwrap_or_default().to_owned();
                 let url = format!("{host}/openapi/v2?timeout=32s");
                 Some(format!("failed to download openapi: Get {}: {error}", go_quote(&url)))
@@ -277,18 +281,18 @@ impl Call {
     }
 
     /// The resource an argument names.
-    pub(crate) async fn resource(&self, word: &str) -> Result<Resource, Fail> {
+    pub(crate) async fn resource(&self, word: &str) -> Result<Resource, ExitError> {
         Ok(self.map_word(word).await?)
     }
 
     /// The resource of an object from a file.
-    pub(crate) async fn mapping(&self, item: &Item) -> Result<Resource, Fail> {
+    pub(crate) async fn mapping(&self, item: &Item) -> Result<Resource, ExitError> {
         let d = Document { object: item.object.clone(), source: item.source.clone(), text: String::new() };
         Ok(self.map_kind(&d, true).await?)
     }
 
     /// The objects of `-f`; directories give their `.json`, `.yaml` and `.yml` files.
-    pub(crate) async fn items(&self) -> Result<Vec<Item>, Fail> {
+    pub(crate) async fn items(&self) -> Result<Vec<Item>, ExitError> {
         let named: Vec<String> =
             self.flags.all("filename").iter().flat_map(|f| f.split(',')).map(str::to_owned).collect();
         let mut errors = Vec::new();
@@ -308,19 +312,19 @@ impl Call {
             }
         }
         if !errors.is_empty() {
-            super::errors::done(errors)?;
+            crate::errors::done(errors)?;
         }
         if out.is_empty() {
-            return Err(Fail::error(format!("no objects passed to {}", self.command.word())));
+            return Err(ExitError::error(format!("no objects passed to {}", self.command.word())));
         }
         Ok(out)
     }
 
     /// The namespace of an object from a file: its own, `-n`, or the context's; they must not differ.
-    pub(crate) fn namespace_of(&self, item: &Item) -> Result<String, Fail> {
+    pub(crate) fn namespace_of(&self, item: &Item) -> Result<String, ExitError> {
         let own = item.object.str_at("metadata.namespace");
         match self.flags.get("namespace") {
-            Some(n) if !own.is_empty() && own != n => Err(Fail::error(format!(
+            Some(n) if !own.is_empty() && own != n => Err(ExitError::error(format!(
                 "the namespace from the provided object \"{own}\" does not match the namespace \"{n}\". You must pass \
                  '--namespace={own}' to perform this operation."
             ))),
@@ -330,12 +334,15 @@ impl Call {
     }
 
     /// Resource arguments: `pods`, `pods a b`, `pod/a svc/b`, `pods,svc`; a type with `None` means all of it.
-    pub(crate) async fn arguments(&self, args: &[String]) -> Result<Vec<(Resource, Option<String>)>, Fail> {
+    pub(crate) async fn arguments(
+        &self,
+        args: &[String],
+    ) -> Result<Vec<(Resource, Option<String>)>, ExitError> {
         let mut out = Vec::new();
         if args.iter().any(|a| a.contains('/')) {
             for a in args {
                 let Some((t, n)) = a.split_once('/') else {
-                    return Err(Fail::error(
+                    return Err(ExitError::error(
                         "there is no need to specify a resource type as a separate argument when passing arguments in \
                          resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get \
                          resource resource/<resource_name>'",

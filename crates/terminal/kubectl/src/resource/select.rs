@@ -1,9 +1,9 @@
 //! The objects a command works on: from files, from `TYPE NAME`, `TYPE/NAME`, a selector or `--all`, as kubectl's resource
 //! builder finds them.
 
-use super::http::status_text;
-use super::resources::{escape, target};
-use super::{Call, Fail};
+use super::{escape, target};
+use crate::http::status_text;
+use crate::{Call, ExitError};
 use apimachinery::catalog::Resource;
 use apimachinery::json::Json;
 
@@ -25,7 +25,7 @@ impl Info {
     }
     /// `deployment.apps/web`
     pub(crate) fn shown(&self) -> String {
-        format!("{}/{}", super::resources::type_name(&self.r), self.name)
+        format!("{}/{}", super::type_name(&self.r), self.name)
     }
 }
 
@@ -48,21 +48,21 @@ const MISSING: &str = "You must provide one or more resources by argument or fil
     include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
 
 /// The error of several: one line each, without the word that stands before a single one.
-pub(crate) fn joined(mut errors: Vec<Fail>) -> Result<(), Fail> {
+pub(crate) fn joined(mut errors: Vec<ExitError>) -> Result<(), ExitError> {
     if errors.len() <= 1 {
         return errors.pop().map_or(Ok(()), Err);
     }
     let status = errors[0].0;
     let lines: Vec<&str> = errors.iter().map(|f| f.1.strip_prefix("error: ").unwrap_or(&f.1)).collect();
-    Err(Fail(status, lines.join("\n")))
+    Err(ExitError(status, lines.join("\n")))
 }
 
 impl Call {
     /// What `args` and the flags `-f`, `-l`, `--field-selector`, `--all`, `-A` name.
-    pub(crate) async fn wanted(&self, args: &[String], how: Select) -> Result<Vec<Wanted>, Fail> {
+    pub(crate) async fn wanted(&self, args: &[String], how: Select) -> Result<Vec<Wanted>, ExitError> {
         if self.flags.get("filename").is_some() {
             if !args.is_empty() {
-                return Err(Fail::error(
+                return Err(ExitError::error(
                     "when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well",
                 ));
             }
@@ -81,13 +81,13 @@ impl Call {
         }
         let arguments = self.arguments(args).await?;
         if arguments.is_empty() {
-            return Err(Fail::error(MISSING));
+            return Err(ExitError::error(MISSING));
         }
         let selects = self.selector().is_some() || self.flags.get("field-selector").is_some();
         let all = how.types_alone || self.flags.on("all");
         let slashed = args.iter().any(|a| a.contains('/'));
         if slashed && (selects || self.flags.on("all")) {
-            return Err(Fail::error(
+            return Err(ExitError::error(
                 "selectors and the all flag cannot be used when passing resource/name arguments",
             ));
         }
@@ -95,14 +95,14 @@ impl Call {
         for (r, name) in arguments {
             match name {
                 Some(_) if selects => {
-                    return Err(Fail::error("name cannot be provided when a selector is specified"));
+                    return Err(ExitError::error("name cannot be provided when a selector is specified"));
                 }
                 Some(name) => {
                     let namespace = if r.namespaced { self.namespace.clone() } else { String::new() };
                     out.push(Wanted::One(Info { r, namespace, name, object: Json::Null }));
                 }
                 None if selects || all => out.push(Wanted::All(r)),
-                None => return Err(Fail::error("resource(s) were provided, but no name was specified")),
+                None => return Err(ExitError::error("resource(s) were provided, but no name was specified")),
             }
         }
         Ok(out)
@@ -113,13 +113,13 @@ impl Call {
     }
 
     /// Fetches one object.
-    pub(crate) async fn fetch(&self, mut info: Info) -> Result<Info, Fail> {
-        info.object = self.http.get(&info.path()).await?.map_err(|s| Fail(1, status_text(&s, "")))?;
+    pub(crate) async fn fetch(&self, mut info: Info) -> Result<Info, ExitError> {
+        info.object = self.http.get(&info.path()).await?.map_err(|s| ExitError(1, status_text(&s, "")))?;
         Ok(info)
     }
 
     /// Lists all objects of a type that match the flags.
-    pub(crate) async fn list(&self, r: &Resource) -> Result<Vec<Info>, Fail> {
+    pub(crate) async fn list(&self, r: &Resource) -> Result<Vec<Info>, ExitError> {
         let namespace = (!self.flags.on("all-namespaces")).then_some(self.namespace.as_str());
         let mut query = Vec::new();
         query.extend(self.flags.get("field-selector").map(|f| format!("fieldSelector={}", escape(f))));
@@ -134,13 +134,13 @@ impl Call {
         r: &Resource,
         namespace: Option<&str>,
         query: &str,
-    ) -> Result<Vec<Info>, Fail> {
+    ) -> Result<Vec<Info>, ExitError> {
         let base = target(r, namespace, None);
         let (mut out, mut more) = (Vec::new(), String::new());
         loop {
             let next = if more.is_empty() { String::new() } else { format!("&continue={}", escape(&more)) };
             let list = self.http.get(&format!("{base}?{query}{next}")).await?;
-            let list = list.map_err(|s| Fail(1, status_text(&s, "")))?;
+            let list = list.map_err(|s| ExitError(1, status_text(&s, "")))?;
             for o in list.items_at("items") {
                 let mut object = o.clone();
                 object.set_at("apiVersion", r.api_version());
@@ -160,7 +160,11 @@ impl Call {
     }
 
     /// The objects that the arguments and flags name, as the server has them, and what could not be had.
-    pub(crate) async fn infos(&self, args: &[String], how: Select) -> Result<(Vec<Info>, Vec<Fail>), Fail> {
+    pub(crate) async fn infos(
+        &self,
+        args: &[String],
+        how: Select,
+    ) -> Result<(Vec<Info>, Vec<ExitError>), ExitError> {
         let (mut found, mut errors) = (Vec::new(), Vec::new());
         for w in self.wanted(args, how).await? {
             match w {

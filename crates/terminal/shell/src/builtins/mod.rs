@@ -3,7 +3,7 @@
 mod jobs;
 mod vars;
 
-use crate::exec::{Flow, Shell, program};
+use crate::exec::{Flow, Shell, program_path};
 use crate::fs::Fs;
 use crate::io::{Exit, Io};
 use futures::future::{FutureExt, LocalBoxFuture};
@@ -94,9 +94,9 @@ impl Shell {
                 }
                 "cd" => Ok(self.cd(first, io).await),
                 "pwd" => self.print(io, &format!("{}\n", self.cwd())).await,
-                "echo" => self.print_bytes(io, crate::tools::echo(args)).await,
+                "echo" => self.print_bytes(io, crate::printf::echo(args)).await,
                 "printf" if first == Some("-v") => {
-                    match crate::tools::printf(&crate::tools::timed(
+                    match crate::printf::printf(&crate::printf::timed(
                         args.get(2..).unwrap_or_default(),
                         self.world.sim.unix_nanos(),
                     )) {
@@ -115,7 +115,7 @@ impl Shell {
                     }
                 }
                 "printf" => {
-                    match crate::tools::printf(&crate::tools::timed(args, self.world.sim.unix_nanos())) {
+                    match crate::printf::printf(&crate::printf::timed(args, self.world.sim.unix_nanos())) {
                         Ok((text, errors)) => {
                             for e in &errors {
                                 self.complain(io, &format!("printf: {e}")).await;
@@ -407,8 +407,12 @@ impl Shell {
                     format!("{a} is a function\n{}", function.unwrap_or_default())
                 }
                 None if NAMES.contains(&a.as_str()) => format!("{a} is a shell builtin\n"),
-                None if self.world.commands.contains_key(a.as_str()) && short => format!("{}\n", program(a)),
-                None if self.world.commands.contains_key(a.as_str()) => format!("{a} is {}\n", program(a)),
+                None if self.world.commands.contains_key(a.as_str()) && short => {
+                    format!("{}\n", program_path(a))
+                }
+                None if self.world.commands.contains_key(a.as_str()) => {
+                    format!("{a} is {}\n", program_path(a))
+                }
                 None => {
                     if !short {
                         self.complain(io, &format!("{name}: {a}: not found")).await;

@@ -46,7 +46,7 @@ impl Shell {
             }
             match self.world.commands.get(base_name(name)) {
                 Some(_) if args.iter().any(|a| a.len() >= LONGEST_ARGUMENT) => {
-                    let text = format!("{}: Argument list too long", program(base_name(name)));
+                    let text = format!("{}: Argument list too long", program_path(base_name(name)));
                     self.complain(io, &text).await;
                     Ok(126)
                 }
@@ -123,7 +123,7 @@ impl Shell {
 }
 
 /// Where a program lies.
-pub(crate) fn program(name: &str) -> String {
+pub fn program_path(name: &str) -> String {
     let own = STARTS.iter().any(|s| s.0 == name);
     format!("{}/{name}", if own { "/usr/local/bin" } else { "/usr/bin" })
 }

@@ -1,7 +1,7 @@
 //! Loops: `while`, `until`, `for`, `select`.
 
+use super::{Flow, Shell};
 use crate::ast::{List, Word};
-use crate::exec::{Flow, Shell};
 use crate::io::Io;
 
 impl Shell {

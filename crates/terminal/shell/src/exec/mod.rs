@@ -2,7 +2,10 @@
 
 mod assign;
 mod invoke;
-mod running;
+mod loops;
+mod process;
+mod redirect;
+mod script;
 mod shell;
 mod simple;
 
@@ -12,7 +15,8 @@ use crate::pattern;
 use crate::signal::Group;
 use crate::state::Function;
 use futures::future::{FutureExt, LocalBoxFuture, join_all};
-pub(crate) use invoke::program;
+pub use invoke::program_path;
+pub use process::ProcessInfo;
 pub(crate) use shell::Job;
 pub use shell::Shell;
 use std::cell::Cell;

@@ -2,17 +2,19 @@
 
 use super::Shell;
 use crate::signal::Group;
-use crate::{Cmd, CommandFn, Ran};
+use crate::{Cmd, CommandFn, CommandResult};
 
 /// Programs are numbered apart from jobs.
 const FIRST: u32 = 20_001;
 
 /// A program while it runs.
-pub(crate) struct Running {
-    pub(crate) pid: u32,
-    pub(crate) name: String,
+pub struct ProcessInfo {
+    /// Process ID.
+    pub pid: u32,
+    /// Program name.
+    pub name: String,
     /// With its arguments.
-    pub(crate) line: String,
+    pub line: String,
     group: Group,
 }
 
@@ -26,14 +28,14 @@ impl Drop for Listed<'_> {
 
 impl Shell {
     /// Runs a program that can be found meanwhile; one that a signal ends has status 143.
-    pub(super) async fn listed(&self, mut cmd: Cmd, run: CommandFn) -> Ran {
+    pub(super) async fn listed(&self, mut cmd: Cmd, run: CommandFn) -> CommandResult {
         let group = Group::default();
         cmd.shell.alone = group.clone();
         let pid = {
             let mut all = self.world.programs.borrow_mut();
             let pid = all.last().map_or(FIRST, |p| p.pid + 1);
             let line = [core::slice::from_ref(&cmd.name), &cmd.args].concat().join(" ");
-            all.push(Running { pid, name: cmd.name.clone(), line, group: group.clone() });
+            all.push(ProcessInfo { pid, name: cmd.name.clone(), line, group: group.clone() });
             pid
         };
         let _listed = Listed(self, pid);
@@ -41,13 +43,13 @@ impl Shell {
     }
 
     /// Programs for which `wanted` holds: their numbers and lines.
-    pub(crate) fn programs(&self, wanted: impl Fn(&Running) -> bool) -> Vec<(u32, String)> {
+    pub fn programs(&self, wanted: impl Fn(&ProcessInfo) -> bool) -> Vec<(u32, String)> {
         let all = self.world.programs.borrow();
         all.iter().filter(|p| wanted(p)).map(|p| (p.pid, p.line.clone())).collect()
     }
 
     /// Sends a signal to a program; whether there is one of that number.
-    pub(crate) fn signal_program(&self, pid: u32, signal: i32) -> bool {
+    pub fn signal_program(&self, pid: u32, signal: i32) -> bool {
         let group = self.world.programs.borrow().iter().find(|p| p.pid == pid).map(|p| p.group.clone());
         if let Some(group) = group.as_ref().filter(|_| signal != 0 && signal != 18) {
             group.send(signal);

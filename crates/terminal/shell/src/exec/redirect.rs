@@ -1,7 +1,7 @@
 //! Redirections: the streams of a command, descriptors above 2, and what `exec` changes for good.
 
+use super::{Flow, Shell};
 use crate::ast::{Redirect, RedirectKind};
-use crate::exec::{Flow, Shell};
 use crate::fs::Fs;
 use crate::io::{Input, Io, Output};
 use crate::state::Fd;

@@ -1,6 +1,6 @@
 //! Programs: texts that run as a whole, from a file, from `sh -c`, or as they are typed.
 
-use crate::exec::{Flow, Shell};
+use super::{Flow, Shell};
 use crate::fs::Fs;
 use crate::io::Io;
 use crate::parse::{ParseError, Parser};
@@ -115,7 +115,7 @@ impl Shell {
     }
 
     /// The same after `flags`, commands that set options. `origin` says in messages where the text is from.
-    pub(crate) async fn run_program(
+    pub async fn run_program(
         &self,
         flags: &str,
         origin: &str,

@@ -1,6 +1,6 @@
 //! A shell, and the world that all shells of a terminal share.
 
-use super::running::Running;
+use super::process::ProcessInfo;
 use crate::fs::Fs;
 use crate::io::Io;
 use crate::signal::Group;
@@ -8,6 +8,7 @@ use crate::state::State;
 use crate::{Commands, Host};
 use sim::{Process, Sim};
 use std::cell::{Cell, RefCell, RefMut};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// What all shells of a terminal share.
@@ -19,7 +20,7 @@ pub(crate) struct World {
     pub(crate) host: Rc<dyn Host>,
     pub(super) next_pid: Cell<u32>,
     pub(crate) jobs: RefCell<Vec<Job>>,
-    pub(super) programs: RefCell<Vec<Running>>,
+    pub(super) programs: RefCell<Vec<ProcessInfo>>,
     /// Lines that were entered in the terminal.
     pub(crate) history: RefCell<Vec<String>>,
 }
@@ -91,12 +92,13 @@ impl Shell {
         self.state.borrow_mut()
     }
 
-    pub(crate) fn pid(&self) -> u32 {
+    /// Returns the shell's process ID.
+    pub fn pid(&self) -> u32 {
         self.pid
     }
 
     /// A shell with a copy of this one's state.
-    pub(crate) fn fork(&self) -> Shell {
+    pub fn fork(&self) -> Shell {
         Shell {
             state: Rc::new(RefCell::new(self.state.borrow().clone())),
             world: self.world.clone(),
@@ -119,13 +121,13 @@ impl Shell {
     }
 
     /// Numbers and texts of the jobs that run.
-    pub(crate) fn running_jobs(&self) -> Vec<(u32, String)> {
+    pub fn running_jobs(&self) -> Vec<(u32, String)> {
         let jobs = self.world.jobs.borrow();
         jobs.iter().filter(|j| j.done.get().is_none()).map(|j| (j.pid, j.text.clone())).collect()
     }
 
     /// The number that the next process would get.
-    pub(crate) fn next_pid(&self) -> u32 {
+    pub fn next_pid(&self) -> u32 {
         self.world.next_pid.get()
     }
 
@@ -137,6 +139,26 @@ impl Shell {
     /// Sets a variable that commands see.
     pub fn export(&self, name: &str, value: &str) {
         self.state().export(name, value);
+    }
+
+    /// Removes a variable.
+    pub fn remove_var(&self, name: &str) {
+        self.state().vars.remove(name);
+    }
+
+    /// Returns the exported variables.
+    pub fn environment(&self) -> BTreeMap<String, String> {
+        self.state().environment()
+    }
+
+    /// Removes all exported variables.
+    pub fn clear_environment(&self) {
+        self.state().vars.retain(|_, v| !v.exported);
+    }
+
+    /// Returns the registered programs.
+    pub fn commands(&self) -> &Commands {
+        &self.world.commands
     }
 
     /// Gives a name to a text that stands for it at the start of a command.

@@ -238,7 +238,7 @@ impl Shell {
                 let mut c = value.chars();
                 c.next().map_or_else(String::new, |f| f.to_uppercase().chain(c).collect())
             }
-            "@E" | "@P" => crate::tools::escapes(&value),
+            "@E" | "@P" => crate::printf::escapes(&value),
             "@a" => match self.state().vars.get(&p.name) {
                 Some(Var { array: Some(Elements::Named(_)), .. }) => "A".to_owned(),
                 Some(Var { array: Some(_), .. }) => "a".to_owned(),

@@ -2,9 +2,9 @@
 
 mod alias;
 mod compound;
-mod layout;
 mod redirect;
 mod simple;
+mod unparse;
 mod word;
 
 use crate::ast::{AndOr, Command, CommandKind, List, Pipeline, Redirect, RedirectKind, Timed, Word};
@@ -12,8 +12,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 pub(crate) use alias::Aliases;
-pub(crate) use layout::definition;
 pub(crate) use simple::declares;
+pub(crate) use unparse::definition;
 
 /// How deep compound commands, quotes and substitutions may nest.
 const DEPTH: u32 = 64;

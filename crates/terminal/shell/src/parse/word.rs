@@ -246,7 +246,7 @@ impl Parser {
                 }
                 Some('\'') => {
                     self.at += 1;
-                    return Ok(crate::tools::escapes(&raw));
+                    return Ok(crate::printf::escapes(&raw));
                 }
                 Some('\\') if self.peek_at(1) == Some('\'') => {
                     raw.push('\'');

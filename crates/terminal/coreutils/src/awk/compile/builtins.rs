@@ -1,9 +1,9 @@
 //! Calls of awk's own functions.
 
-use super::super::code::{I, Target};
-use super::super::lex::Tok;
-use super::super::value::Value;
 use super::{Compiler, R};
+use crate::awk::bytecode::{I, Target};
+use crate::awk::lex::Tok;
+use crate::awk::value::Value;
 
 impl Compiler {
     pub(super) fn builtin(&mut self, name: &'static str) -> R<()> {

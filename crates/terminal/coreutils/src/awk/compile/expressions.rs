@@ -1,11 +1,11 @@
 //! Expressions, from assignments down to single values.
 
-use super::super::code::{Cmp, I, Op, Source, Target, Var};
-use super::super::lex::{BUILTINS, Tok};
-use super::super::value::Value;
 use super::{Compiler, R};
-use crate::regexp::{self, Flags, Syntax};
+use crate::awk::bytecode::{Cmp, I, Op, Source, Target, Var};
+use crate::awk::lex::{BUILTINS, Tok};
+use crate::awk::value::Value;
 use regex::bytes::Regex;
+use shell::regexp::{self, Flags, Syntax};
 use std::rc::Rc;
 
 impl Compiler {

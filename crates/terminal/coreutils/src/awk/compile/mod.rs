@@ -4,7 +4,7 @@ mod builtins;
 mod expressions;
 mod statements;
 
-use super::code::{Function, I, Program, SPECIAL, Sink, Var};
+use super::bytecode::{Function, I, Program, SPECIAL, Sink, Var};
 use super::lex::{Tok, lex};
 use super::value::Value;
 use std::collections::BTreeMap;

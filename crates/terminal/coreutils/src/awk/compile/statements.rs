@@ -1,9 +1,9 @@
 //! Statements: blocks, conditions, loops, `print`, `delete`.
 
-use super::super::code::{I, Sink, Target};
-use super::super::lex::Tok;
-use super::super::value::Value;
 use super::{Compiler, Loop, R};
+use crate::awk::bytecode::{I, Sink, Target};
+use crate::awk::lex::Tok;
+use crate::awk::value::Value;
 
 impl Compiler {
     pub(super) fn block(&mut self) -> R<()> {

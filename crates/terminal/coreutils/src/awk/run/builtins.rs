@@ -1,7 +1,7 @@
 //! awk's own functions.
 
-use super::super::value::{Value, sprintf};
 use super::{Cell, Item, Machine, R, RLENGTH, RSTART};
+use crate::awk::value::{Value, sprintf};
 use std::rc::Rc;
 
 impl<'a> Machine<'a> {
@@ -83,8 +83,8 @@ impl<'a> Machine<'a> {
             "strftime" => {
                 let format = if n > 0 { self.text(&value(0)) } else { Rc::new(b"%c".to_vec()) };
                 let nanos = if n > 1 { (num(1) * 1e9) as i64 } else { self.cmd.sim().unix_nanos() };
-                let zone = crate::tools::zone::Zone::of(self.cmd.env.get("TZ"));
-                Value::text(crate::tools::date::format_in(&String::from_utf8_lossy(&format), nanos, &zone))
+                let zone = crate::date::timezone::Zone::of(self.cmd.env.get("TZ"));
+                Value::text(crate::date::format_in(&String::from_utf8_lossy(&format), nanos, &zone))
             }
             _ => Value::Unset,
         };

@@ -1,9 +1,9 @@
 //! Records that are read: from the files of ARGV, and by `getline`.
 
-use super::super::code::{Source, Target};
-use super::super::value::Value;
 use super::{ARGC, ARGV, Cell, FILENAME, FNR, Machine, NR, R, RS, Stop};
-use crate::{Input, Io, pipe};
+use crate::awk::bytecode::{Source, Target};
+use crate::awk::value::Value;
+use shell::{Input, Io, pipe};
 
 impl<'a> Machine<'a> {
     /// The next file of ARGV; assignments among them are done.
@@ -37,7 +37,7 @@ impl<'a> Machine<'a> {
             self.any_file = true;
             self.globals[FILENAME] = Cell::Value(Value::text(name.as_bytes()));
             self.globals[FNR] = Cell::Value(Value::Number(0.0));
-            match crate::tools::open(self.cmd, &name) {
+            match crate::open(self.cmd, &name) {
                 Ok(i) => {
                     self.main = Some(i);
                     return Ok(true);
@@ -134,7 +134,7 @@ impl<'a> Machine<'a> {
                         self.readers.insert(name.to_vec(), r.clone());
                         r
                     }
-                    None => match crate::tools::open(self.cmd, &String::from_utf8_lossy(&name)) {
+                    None => match crate::open(self.cmd, &String::from_utf8_lossy(&name)) {
                         Ok(i) => {
                             self.readers.insert(name.to_vec(), i.clone());
                             i

@@ -1,8 +1,8 @@
 //! What each instruction does.
 
-use super::super::code::{Cmp, Function, I, Op, Sink, Target, Var};
-use super::super::value::{Value, sprintf};
 use super::{Cell, FS, Frame, Item, Machine, NF, OFMT, OFS, ORS, R, SUBSEP, Stop};
+use crate::awk::bytecode::{Cmp, Function, I, Op, Sink, Target, Var};
+use crate::awk::value::{Value, sprintf};
 
 /// Instructions between two moments at which the world's clock goes on.
 const SLICE: u32 = 2_000;
@@ -30,7 +30,7 @@ impl<'a> Machine<'a> {
         loop {
             self.turns += 1;
             if self.turns.is_multiple_of(SLICE) {
-                self.cmd.sim().sleep(crate::TURN).await;
+                self.cmd.sim().sleep(shell::TURN).await;
             }
             let i = &p.code[at];
             at += 1;

@@ -7,11 +7,11 @@ mod output;
 mod record;
 mod vars;
 
-use super::code::Program;
+use super::bytecode::Program;
 use super::value::{Array, Bytes, Value};
-use crate::regexp::{self, Flags, Syntax};
-use crate::{Cmd, Exit, Input, Output};
 use regex::bytes::Regex;
+use shell::regexp::{self, Flags, Syntax};
+use shell::{Cmd, Exit, Input, Output};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -161,7 +161,7 @@ impl<'a> Machine<'a> {
     /// `-v name=value`, and operands of that form.
     pub(super) fn assign(&mut self, name: &str, value: &str) {
         if let Some(i) = self.p.globals.get(name) {
-            let text = crate::tools::escapes(value);
+            let text = shell::printf::escapes(value);
             self.set_global(*i, Value::input(text.into_bytes()));
         }
     }

@@ -1,9 +1,9 @@
 //! What is written, and the files and commands it goes to.
 
-use super::super::code::Sink;
-use super::super::value::Value;
 use super::{Machine, R, Stop, Stream};
-use crate::{Fs, Io, Output, pipe};
+use crate::awk::bytecode::Sink;
+use crate::awk::value::Value;
+use shell::{Fs, Io, Output, pipe};
 
 impl<'a> Machine<'a> {
     pub(super) async fn flush(&mut self) -> R<()> {

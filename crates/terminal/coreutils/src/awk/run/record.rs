@@ -1,7 +1,7 @@
 //! The record and its fields: split when they are asked for, joined when they have changed.
 
-use super::super::value::{Bytes, Value};
 use super::{Cell, FS, Machine, NF, OFS, RS};
+use crate::awk::value::{Bytes, Value};
 use regex::bytes::Regex;
 use std::rc::Rc;
 

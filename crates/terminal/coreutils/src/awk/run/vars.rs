@@ -1,8 +1,8 @@
 //! Variables, elements and fields: read and written.
 
-use super::super::code::{Target, Var};
-use super::super::value::{Array, Value, number_text};
 use super::{Cell, Machine, NF, R, Stop};
+use crate::awk::bytecode::{Target, Var};
+use crate::awk::value::{Array, Value, number_text};
 
 /// The highest field.
 const FIELDS: usize = 1_000_000;

@@ -1,16 +1,19 @@
 //! `kubectl apply`: GET, then POST with the manifest as annotation, or a three-way PATCH. `serverside` has the other way.
 
-use super::builder::{Builder, Info};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::options::{DryRun, LAST_APPLIED, last_applied, modified, shown};
-use super::{Call, Done, Fail};
+mod prune;
+mod server_side;
+
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, LAST_APPLIED, last_applied, modified, shown};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog;
 use apimachinery::json::Json;
 use apimachinery::patch::{Rules, create_three_way_with};
 
-pub(crate) use super::options::say;
+pub(crate) use crate::options::say;
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("all", ' ', Takes::Switch),
@@ -49,12 +52,12 @@ const AT_ONCE: u32 = 1;
 /// What applies to every object of a call.
 pub(super) struct Apply<'a> {
     pub(super) call: &'a Call,
-    form: Option<Form>,
+    form: Option<ObjectPrinter>,
     pub(super) dry: DryRun,
     pub(super) validation: &'static str,
 }
 
-pub(crate) async fn apply(call: &Call) -> Done {
+pub(crate) async fn apply(call: &Call) -> RunResult {
     let flags = &call.flags;
     if !flags.args.is_empty() {
         return Err(call.usage(format!("Unexpected args: [{}]", flags.args.join(" "))));
@@ -62,17 +65,17 @@ pub(crate) async fn apply(call: &Call) -> Done {
     let a = Apply {
         dry: call.dry_run_mode().await?,
         validation: call.validation()?,
-        form: Form::of_objects(call)?,
+        form: ObjectPrinter::of_objects(call)?,
         call,
     };
     if flags.get("filename").is_none() && flags.get("kustomize").is_none() {
-        return Err(Fail::error("must specify one of -f and -k"));
+        return Err(ExitError::error("must specify one of -f and -k"));
     }
     call.http.usable()?;
     check(call, a.dry)?;
     if flags.on("prune") {
         // What makes no sense is said before anything is applied.
-        super::prune::allowed(&call.comma_list("prune-allowlist"))?;
+        prune::allowed(&call.comma_list("prune-allowlist"))?;
     }
     let mut builder = Builder::of(call);
     builder.all = false;
@@ -93,12 +96,12 @@ pub(crate) async fn apply(call: &Call) -> Done {
         }
     }
     if infos.is_empty() && errors.is_empty() {
-        return Err(Fail::error("no objects passed to apply"));
+        return Err(ExitError::error("no objects passed to apply"));
     }
     for info in &mut infos {
         match a.one(info).await {
             Ok(()) => {}
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) => errors.push(p),
         }
     }
@@ -125,10 +128,10 @@ pub(crate) async fn apply(call: &Call) -> Done {
 }
 
 /// Refuses flags that contradict each other, and what is not modelled.
-fn check(call: &Call, dry: DryRun) -> Result<(), Fail> {
+fn check(call: &Call, dry: DryRun) -> Result<(), ExitError> {
     let on = |f: &str| call.flags.on(f);
     let selector = call.flags.get("selector").is_some_and(|s| !s.is_empty());
-    let refuse = |text: &str| Err(Fail::error(text));
+    let refuse = |text: &str| Err(ExitError::error(text));
     if on("force-conflicts") && !on("server-side") {
         return refuse("--force-conflicts only works with --server-side");
     }
@@ -180,13 +183,13 @@ fn without_nulls(v: &mut Json) {
 }
 
 /// A patch, or the text of what cannot be computed.
-type Computed = Result<(Json, &'static str), Problem>;
+type Computed = Result<(Json, &'static str), KubectlError>;
 
 impl Apply<'_> {
-    async fn one(&self, info: &mut Info) -> Result<(), Problem> {
+    async fn one(&self, info: &mut Info) -> Result<(), KubectlError> {
         let generate = info.object.str_at("metadata.generateName");
         if info.name.is_empty() && !generate.is_empty() {
-            return Err(Problem::text(format!("from {generate}: cannot use generate name with apply")));
+            return Err(KubectlError::text(format!("from {generate}: cannot use generate name with apply")));
         }
         self.call.record(&mut info.object);
         if self.call.flags.on("server-side") {
@@ -196,7 +199,7 @@ impl Apply<'_> {
         let live = match self.call.get_object(info).await {
             Ok(live) => live,
             Err(p) if p.is("NotFound") => return self.create(info, wanted).await,
-            Err(p @ Problem::Closed(_)) => return Err(p),
+            Err(p @ KubectlError::Closed(_)) => return Err(p),
             Err(p) => {
                 let what =
                     format!("retrieving current configuration of:\n{}\nfrom server for:", info.describe());
@@ -222,7 +225,7 @@ impl Apply<'_> {
         self.say(info, if unchanged { "unchanged" } else { "configured" }).await
     }
 
-    pub(super) async fn warn_if_deleting(&self, info: &Info) -> Result<(), Problem> {
+    pub(super) async fn warn_if_deleting(&self, info: &Info) -> Result<(), KubectlError> {
         if !info.object.str_at("metadata.deletionTimestamp").is_empty() {
             let text = format!(
                 "Warning: Detected changes to resource {} which is currently being deleted.",
@@ -233,7 +236,7 @@ impl Apply<'_> {
         Ok(())
     }
 
-    pub(super) async fn say(&self, info: &Info, what: &str) -> Result<(), Problem> {
+    pub(super) async fn say(&self, info: &Info, what: &str) -> Result<(), KubectlError> {
         match &self.form {
             Some(f) if !f.is_name() => Ok(()),
             f => {
@@ -243,7 +246,7 @@ impl Apply<'_> {
         }
     }
 
-    async fn create(&self, info: &mut Info, mut wanted: Json) -> Result<(), Problem> {
+    async fn create(&self, info: &mut Info, mut wanted: Json) -> Result<(), KubectlError> {
         without_nulls(&mut wanted);
         info.object = wanted;
         if self.dry != DryRun::Client {
@@ -284,7 +287,7 @@ impl Apply<'_> {
             }
         }
         rules(Rules::GoStructs).map(|p| (p, content)).map_err(|e| {
-            Problem::text(format!(
+            KubectlError::text(format!(
                 "creating patch with:\noriginal:\n{text}\nmodified:\n{}\n\ncurrent:\n{}\n\nfor: {e}",
                 wanted.to_text(),
                 live.to_text()
@@ -293,7 +296,7 @@ impl Apply<'_> {
     }
 
     /// Patches, again after conflicts; the patch (null: there is none) and what came of it.
-    async fn patch(&self, info: &Info, mut live: Json, wanted: &Json) -> (Json, Result<Json, Problem>) {
+    async fn patch(&self, info: &Info, mut live: Json, wanted: &Json) -> (Json, Result<Json, KubectlError>) {
         let mut attempt = 0;
         loop {
             let (patch, content) = match self.compute(info, &live, wanted).await {
@@ -330,7 +333,7 @@ impl Apply<'_> {
     }
 
     /// `--force`: deletes and creates anew.
-    async fn again(&self, info: &Info, live: &Json, wanted: &Json) -> Result<Json, Problem> {
+    async fn again(&self, info: &Info, live: &Json, wanted: &Json) -> Result<Json, KubectlError> {
         let mut options = Json::obj();
         options.set_at("propagationPolicy", "Background");
         let http = &self.call.http;
@@ -350,7 +353,7 @@ impl Apply<'_> {
         let Err(first) = made else { return made };
         match http.put("POST", &to, "application/json", live, "", info).await {
             Ok(_) => Err(first),
-            Err(second) => Err(Problem::text(format!(
+            Err(second) => Err(KubectlError::text(format!(
                 "An error occurred force-replacing the existing object with the newly provided one:\n\n{}.\n\nAdditionally, \
                  an error occurred attempting to restore the original object:\n\n{}",
                 first.message(),
@@ -361,7 +364,7 @@ impl Apply<'_> {
 }
 
 /// What an apply would make of an object that is (or is not) there: the server's answer to a dry run.
-pub(crate) async fn would_be(call: &Call, info: &Info, live: Option<Json>) -> Result<Json, Problem> {
+pub(crate) async fn would_be(call: &Call, info: &Info, live: Option<Json>) -> Result<Json, KubectlError> {
     let a = Apply { call, form: None, dry: DryRun::Server, validation: "" };
     if call.flags.on("server-side") {
         return a.merged_there(info).await;
@@ -382,14 +385,14 @@ pub(crate) async fn would_be(call: &Call, info: &Info, live: Option<Json>) -> Re
 }
 
 /// What a patch makes of an object, computed here.
-pub(crate) fn local(info: &Info, live: &Json, patch: &Json, content: &str) -> Result<Json, Problem> {
+pub(crate) fn local(info: &Info, live: &Json, patch: &Json, content: &str) -> Result<Json, KubectlError> {
     let kind = match content {
         "application/json-patch+json" => apimachinery::patch::PatchType::Json,
         "application/merge-patch+json" => apimachinery::patch::PatchType::Merge,
         _ => apimachinery::patch::PatchType::Strategic,
     };
     apimachinery::patch::apply(kind, &info.resource.gvk(), live, patch)
-        .map_err(|e| Problem::text(format!("applying patch locally: {e}")))
+        .map_err(|e| KubectlError::text(format!("applying patch locally: {e}")))
 }
 
 pub(crate) const VIEW_FLAGS: &[Spec] = &[
@@ -402,7 +405,7 @@ pub(crate) const VIEW_FLAGS: &[Spec] = &[
 ];
 
 /// `kubectl apply view-last-applied`
-pub(crate) async fn view(call: &Call) -> Done {
+pub(crate) async fn view(call: &Call) -> RunResult {
     let output = call.flags.get("output").unwrap_or("yaml");
     if output != "yaml" && output != "json" {
         return Err(call.usage(format!(
@@ -416,7 +419,7 @@ pub(crate) async fn view(call: &Call) -> Done {
     for info in call.objects(found.infos, true).await {
         let info = info?;
         let Some(text) = last_applied(&info.object) else { continue };
-        let object = Json::parse(text.as_bytes()).map_err(|e| Fail::error(e.message))?;
+        let object = Json::parse(text.as_bytes()).map_err(|e| ExitError::error(e.message))?;
         let text = if output == "yaml" {
             apimachinery::yaml::from_json(&object)
         } else {
@@ -437,8 +440,8 @@ pub(crate) const SET_FLAGS: &[Spec] = &[
 ];
 
 /// `kubectl apply set-last-applied`
-pub(crate) async fn set(call: &Call) -> Done {
-    let (dry, form) = (call.dry_run_mode().await?, Form::of_objects(call)?);
+pub(crate) async fn set(call: &Call) -> RunResult {
+    let (dry, form) = (call.dry_run_mode().await?, ObjectPrinter::of_objects(call)?);
     let found = match Builder::of(call).find(call).await {
         Ok(f) => f,
         Err(errors) => return done(errors),
@@ -449,7 +452,7 @@ pub(crate) async fn set(call: &Call) -> Done {
         let live = call.get_object(&info).await?;
         let before = last_applied(&live);
         if before.is_none() && !call.flags.on("create-annotation") {
-            return Err(Fail::error(format!(
+            return Err(ExitError::error(format!(
                 "no last-applied-configuration annotation found on resource: {}, to create the annotation, run the command \
                  with --create-annotation",
                 info.name

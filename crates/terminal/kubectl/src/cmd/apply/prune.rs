@@ -1,9 +1,9 @@
 //! `kubectl apply --prune`: what an apply made once, is selected, and is no longer in the files, is deleted.
 
-use super::apply::Apply;
-use super::builder::Info;
-use super::errors::Problem;
-use super::options::{DryRun, last_applied};
+use super::Apply;
+use crate::errors::KubectlError;
+use crate::options::{DryRun, last_applied};
+use crate::resource::builder::Info;
 use apimachinery::catalog::{self, Gvk, Resource};
 use apimachinery::json::Json;
 
@@ -32,18 +32,18 @@ const DEPRECATED: &str = "Deprecated: kubectl apply will no longer prune non-nam
     explicitly in the --prune-allowlist flag.";
 
 /// The types of `--prune-allowlist`, each `group/version/kind`.
-pub(super) fn allowed(list: &[String]) -> Result<Vec<Resource>, Problem> {
+pub(super) fn allowed(list: &[String]) -> Result<Vec<Resource>, KubectlError> {
     let one = |text: &String| {
         let parts: Vec<&str> = text.split('/').collect();
         let [group, version, kind] = parts[..] else {
-            return Err(Problem::text(format!(
+            return Err(KubectlError::text(format!(
                 "invalid GroupVersionKind format: {text}, please follow <group/version/kind>"
             )));
         };
         let group = if group == "core" { "" } else { group };
         catalog::by_kind(&Gvk::new(group, version, kind)).cloned().ok_or_else(|| {
             let version = if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") };
-            Problem::text(format!("no matches for kind \"{kind}\" in version \"{version}\""))
+            KubectlError::text(format!("no matches for kind \"{kind}\" in version \"{version}\""))
         })
     };
     list.iter().map(one).collect()
@@ -51,7 +51,7 @@ pub(super) fn allowed(list: &[String]) -> Result<Vec<Resource>, Problem> {
 
 impl Apply<'_> {
     /// Deletes what `applied` no longer has.
-    pub(super) async fn prune(&self, applied: &[Info]) -> Result<(), Problem> {
+    pub(super) async fn prune(&self, applied: &[Info]) -> Result<(), KubectlError> {
         let call = self.call;
         let list = call.comma_list("prune-allowlist");
         let kinds = if list.is_empty() {
@@ -76,7 +76,12 @@ impl Apply<'_> {
         Ok(())
     }
 
-    async fn prune_kind(&self, kind: &Resource, namespace: &str, applied: &[Info]) -> Result<(), Problem> {
+    async fn prune_kind(
+        &self,
+        kind: &Resource,
+        namespace: &str,
+        applied: &[Info],
+    ) -> Result<(), KubectlError> {
         let call = self.call;
         let all = Info {
             resource: kind.clone(),

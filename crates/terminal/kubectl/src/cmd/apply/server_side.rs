@@ -1,9 +1,9 @@
 //! `kubectl apply --server-side`: the server merges. What was applied from here before passes to the same manager.
 
-use super::apply::Apply;
-use super::builder::Info;
-use super::errors::Problem;
-use super::options::{LAST_APPLIED, last_applied};
+use super::Apply;
+use crate::errors::KubectlError;
+use crate::options::{LAST_APPLIED, last_applied};
+use crate::resource::builder::Info;
 use apimachinery::json::Json;
 use apimachinery::managedfields::{PathElement, Set};
 
@@ -33,7 +33,7 @@ impl Apply<'_> {
         info: &Info,
         manifest: &Json,
         query: &[(&'static str, &str)],
-    ) -> Result<Json, Problem> {
+    ) -> Result<Json, KubectlError> {
         let mut q = self.call.write_query(MANAGER, self.validation, self.dry);
         q.retain(|(name, _)| query.iter().all(|(other, _)| other != name));
         q.extend(query.iter().copied());
@@ -41,18 +41,17 @@ impl Apply<'_> {
     }
 
     /// What the server makes of a manifest.
-    pub(super) async fn merged_there(&self, info: &Info) -> Result<Json, Problem> {
+    pub(super) async fn merged_there(&self, info: &Info) -> Result<Json, KubectlError> {
         let force = if self.call.flags.on("force-conflicts") { "true" } else { "false" };
         self.send(info, &info.object, &[("force", force)]).await
     }
 
     /// Applies one object.
-    pub(super) async fn on_server(&self, info: &mut Info) -> Result<(), Problem> {
+    pub(super) async fn on_server(&self, info: &mut Info) -> Result<(), KubectlError> {
         let manifest = info.object.clone();
-        info.object = self
-            .merged_there(info)
-            .await
-            .map_err(|p| if p.is("Conflict") { Problem::text(p.message() + HOW_TO_RESOLVE) } else { p })?;
+        info.object = self.merged_there(info).await.map_err(|p| {
+            if p.is("Conflict") { KubectlError::text(p.message() + HOW_TO_RESOLVE) } else { p }
+        })?;
         if let Err(p) = self.keep_annotation(info).await {
             let text = format!(
                 "Warning: failed to migrate {LAST_APPLIED} for Server-Side Apply. This is non-fatal and will be retried \
@@ -94,7 +93,7 @@ impl Apply<'_> {
     }
 
     /// Gives the annotation a manager of its own, so that it stays.
-    async fn keep_annotation(&self, info: &mut Info) -> Result<(), Problem> {
+    async fn keep_annotation(&self, info: &mut Info) -> Result<(), KubectlError> {
         let Some(text) = last_applied(&info.object).filter(|_| self.manager() == MANAGER) else {
             return Ok(());
         };
@@ -114,7 +113,7 @@ impl Apply<'_> {
     }
 
     /// What a client-side apply owns becomes this manager's. False: there is nothing of the kind.
-    async fn take_over(&self, info: &mut Info) -> Result<bool, Problem> {
+    async fn take_over(&self, info: &mut Info) -> Result<bool, KubectlError> {
         let old = owners(&info.object, "Update");
         let mut attempt = 0;
         loop {

@@ -1,59 +1,19 @@
 //! `kubectl auth`: what a user may do and who the user is, asked of the server's reviews.
 
-use super::errors::Problem;
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::generate::{object, send};
-use super::printers::Tabs;
-use super::{Call, Done, Fail};
+pub(crate) mod can_i;
+pub(crate) mod reconcile;
+pub(crate) mod whoami;
+
+use super::create::generator::{object, send};
+use crate::errors::KubectlError;
+use crate::printers::table::Tabs;
+use crate::{Call, RunResult};
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::json::Json;
 use std::collections::BTreeMap;
 
-pub(crate) const CAN_I: &[Spec] = &[
-    ("all-namespaces", 'A', Takes::Switch),
-    ("list", ' ', Takes::Switch),
-    ("no-headers", ' ', Takes::Switch),
-    ("quiet", 'q', Takes::Switch),
-    ("subresource", ' ', Takes::Value),
-];
-pub(crate) const WHOAMI: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
-];
-
-/// Verbs of resources, and of URLs, that are no surprise.
-const VERBS: [&str; 16] = [
-    "get",
-    "list",
-    "watch",
-    "create",
-    "update",
-    "patch",
-    "delete",
-    "deletecollection",
-    "use",
-    "bind",
-    "impersonate",
-    "*",
-    "approve",
-    "sign",
-    "escalate",
-    "attest",
-];
-const URL_VERBS: [&str; 8] = ["get", "put", "post", "head", "options", "delete", "patch", "*"];
-
-/// What is asked about: group, version and resource; whether it has namespaces, if that is known.
-struct Asked {
-    group: String,
-    resource: String,
-    namespaced: Option<bool>,
-}
-
 /// Asks a review of the server.
-async fn review(call: &Call, api: &str, kind: &str, spec: Option<Json>) -> Result<Json, Problem> {
+async fn review(call: &Call, api: &str, kind: &str, spec: Option<Json>) -> Result<Json, KubectlError> {
     let mut o = object(api, kind, "");
     o.remove_at("metadata.name");
     if let Some(s) = spec {
@@ -63,100 +23,6 @@ async fn review(call: &Call, api: &str, kind: &str, spec: Option<Json>) -> Resul
     let plural = format!("{}s", kind.to_lowercase());
     let resource = catalog::by_kind(&gvk).map_or(plural, |r| r.resource.clone());
     send(call, None, &gvk, &o, &format!("/apis/{api}/{resource}")).await
-}
-
-async fn asked(call: &Call, word: &str) -> Result<Asked, Fail> {
-    let plain = |namespaced| Asked { group: String::new(), resource: word.to_owned(), namespaced };
-    if word == "*" {
-        return Ok(plain(Some(true)));
-    }
-    let lower = word.to_lowercase();
-    match call.map_word(&lower).await {
-        Ok(r) => Ok(Asked { group: r.group, resource: r.resource, namespaced: Some(r.namespaced) }),
-        Err(p @ (Problem::Closed(_) | Problem::Url { .. } | Problem::Status(_))) => Err(p.into()),
-        Err(_) => {
-            if lower != "users" && lower != "groups" {
-                let (resource, group) = lower.split_once('.').unwrap_or((&lower, ""));
-                let place = if group.is_empty() { String::new() } else { format!(" in group '{group}'") };
-                let text = format!("Warning: the server doesn't have a resource type '{resource}'{place}\n");
-                call.note(text).await?;
-            }
-            Ok(plain(None))
-        }
-    }
-}
-
-/// `kubectl auth can-i`
-pub(crate) async fn can_i(call: &Call) -> Done {
-    let flags = &call.flags;
-    let (quiet, everywhere) = (flags.on("quiet"), flags.on("all-namespaces"));
-    let subresource = flags.get("subresource").unwrap_or("");
-    let namespace = if everywhere { "" } else { call.namespace.as_str() };
-    if flags.on("list") {
-        if !flags.args.is_empty() {
-            return Err(Fail::error("list option must be specified with no arguments"));
-        }
-        if quiet || everywhere || !subresource.is_empty() {
-            return Err(Fail::error(
-                "list option can't be specified with neither quiet, all-namespaces nor subresource options",
-            ));
-        }
-        return list(call, namespace).await;
-    }
-    let [verb, what] = flags.args.as_slice() else {
-        return Err(Fail::error(
-            "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' \
-             for help and examples.",
-        ));
-    };
-    let mut spec = Json::obj();
-    let known: &[&str];
-    if what.starts_with('/') {
-        if !subresource.is_empty() {
-            return Err(Fail::error("--subresource can not be used with NonResourceURL"));
-        }
-        known = &URL_VERBS;
-        spec.set_at("nonResourceAttributes.path", what.as_str());
-        spec.set_at("nonResourceAttributes.verb", verb.as_str());
-    } else {
-        let (word, name) = what.split_once('/').unwrap_or((what, ""));
-        let asked = asked(call, word).await?;
-        if asked.namespaced == Some(false) && !everywhere {
-            let place =
-                if asked.group.is_empty() { String::new() } else { format!(" in group '{}'", asked.group) };
-            let text = format!("Warning: resource '{}' is not namespace scoped{place}\n", asked.resource);
-            call.note(text).await?;
-        }
-        known = if everywhere || asked.resource.is_empty() { &[] } else { &VERBS };
-        for (field, value) in [
-            ("namespace", namespace),
-            ("verb", verb),
-            ("group", &asked.group),
-            ("resource", &asked.resource),
-            ("subresource", subresource),
-            ("name", name),
-        ] {
-            spec.set_at(&format!("resourceAttributes.{field}"), value);
-        }
-    }
-    if !known.is_empty() && !known.contains(&verb.as_str()) {
-        call.note(format!("Warning: verb '{verb}' is not a known verb\n")).await?;
-    }
-    if flags.on("no-headers") {
-        return Err(Fail::error("--no-headers cannot be set without --list specified"));
-    }
-    let answer = review(call, "authorization.k8s.io/v1", "SelfSubjectAccessReview", Some(spec)).await?;
-    let allowed = answer.bool_at("status.allowed") == Some(true);
-    if !quiet {
-        let mut text = if allowed { "yes".to_owned() } else { "no".to_owned() };
-        for f in ["status.reason", "status.evaluationError"] {
-            if !allowed && !answer.str_at(f).is_empty() {
-                text += &format!(" - {}", answer.str_at(f));
-            }
-        }
-        call.line(text).await?;
-    }
-    Ok(i32::from(!allowed))
 }
 
 /// One rule as it is printed: resource with its group, URLs, names, verbs.
@@ -239,7 +105,7 @@ fn compact(status: &Json) -> Vec<Rule> {
     out
 }
 
-async fn list(call: &Call, namespace: &str) -> Done {
+async fn list(call: &Call, namespace: &str) -> RunResult {
     let spec = Json::from_iter([("namespace", Json::from(namespace))]);
     let answer = review(call, "authorization.k8s.io/v1", "SelfSubjectRulesReview", Some(spec)).await?;
     let status = answer.get("status").cloned().unwrap_or_default();
@@ -252,48 +118,6 @@ async fn list(call: &Call, namespace: &str) -> Done {
         rows.push(["Resources", "Non-Resource URLs", "Resource Names", "Verbs"].map(str::to_owned).to_vec());
     }
     rows.extend(compact(&status).iter().map(Rule::row));
-    call.cmd.out(Tabs::default().text(&rows)).await?;
-    Ok(0)
-}
-
-/// `kubectl auth whoami`
-pub(crate) async fn whoami(call: &Call) -> Done {
-    let mut form = Form::of_objects(call)?;
-    if let Some(f) = &mut form {
-        f.typed = true;
-    }
-    let answer = match review(call, "authentication.k8s.io/v1", "SelfSubjectReview", None).await {
-        Err(p) if p.is("Forbidden") => {
-            return Err(Fail::error(
-                "the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it",
-            ));
-        }
-        Err(p) if p.is("NotFound") => {
-            return Err(Fail::error("the selfsubjectreviews API is not enabled in the cluster"));
-        }
-        answer => answer?,
-    };
-    if let Some(f) = form {
-        call.show(f.try_text(&answer, "selfsubjectreview.authentication.k8s.io/")).await?;
-        return Ok(0);
-    }
-    let user = answer.at("status.userInfo").cloned().unwrap_or_default();
-    let mut rows = vec![vec!["ATTRIBUTE".to_owned(), "VALUE".to_owned()]];
-    let list = |l: &Json| {
-        let all: Vec<&str> = l.as_arr().into_iter().flatten().filter_map(Json::as_str).collect();
-        format!("[{}]", all.join(" "))
-    };
-    for (name, field) in [("Username", "username"), ("UID", "uid")] {
-        if !user.str_at(field).is_empty() {
-            rows.push(vec![name.to_owned(), user.str_at(field).to_owned()]);
-        }
-    }
-    if let Some(g) = user.get("groups").filter(|_| !user.items_at("groups").is_empty()) {
-        rows.push(vec!["Groups".to_owned(), list(g)]);
-    }
-    for (k, v) in user.get("extra").and_then(Json::as_obj).into_iter().flatten() {
-        rows.push(vec![format!("Extra: {k}"), list(v)]);
-    }
     call.cmd.out(Tabs::default().text(&rows)).await?;
     Ok(0)
 }

@@ -1,12 +1,12 @@
 //! `kubectl auth reconcile`: roles get the rules, and bindings the subjects, that a file has and they lack
 //! (`k8s.io/component-helpers/auth/rbac`).
 
-use super::builder::{Builder, Info};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::options::{DryRun, shown};
-use super::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, shown};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
 
 pub(crate) const FLAGS: &[Spec] = &[
@@ -177,18 +177,18 @@ fn go_struct(item: &Json, binding: bool) -> String {
 }
 
 /// `kubectl auth reconcile`
-pub(crate) async fn reconcile(call: &Call) -> Done {
+pub(crate) async fn reconcile(call: &Call) -> RunResult {
     if call.flags.get("filename").is_none() && call.flags.get("kustomize").is_none() {
-        return Err(Fail::error("must specify one of -f and -k"));
+        return Err(ExitError::error("must specify one of -f and -k"));
     }
     if !call.flags.args.is_empty() {
-        return Err(Fail::error("no arguments are allowed"));
+        return Err(ExitError::error("no arguments are allowed"));
     }
     let dry = call.dry_run_mode().await?;
     if dry == DryRun::Server {
-        return Err(Fail::error("--dry-run=server for command reconcile is not supported yet"));
+        return Err(ExitError::error("--dry-run=server for command reconcile is not supported yet"));
     }
-    let form = Form::of_objects(call)?;
+    let form = ObjectPrinter::of_objects(call)?;
     let found = match (Builder { local: true, ..Builder::of(call) }).find(call).await {
         Ok(f) => f.infos,
         Err(errors) => return done(errors),
@@ -204,17 +204,17 @@ pub(crate) async fn reconcile(call: &Call) -> Done {
         };
         match ended {
             Ok(()) => {}
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) => errors.push(p),
         }
     }
     done(errors)
 }
 
-async fn one(call: &Call, info: Info, form: Option<&Form>, dry: DryRun) -> Result<(), Problem> {
+async fn one(call: &Call, info: Info, form: Option<&ObjectPrinter>, dry: DryRun) -> Result<(), KubectlError> {
     if info.resource.namespaced && info.namespace.is_empty() {
         // The original wants to make sure that the namespace is there, and asks for the one without a name.
-        return Err(Problem::text("resource name may not be empty"));
+        return Err(KubectlError::text("resource name may not be empty"));
     }
     let live = match call.get_plain(&info).await {
         Ok(o) => Some(o),

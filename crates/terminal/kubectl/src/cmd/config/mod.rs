@@ -1,16 +1,14 @@
 //! `kubectl config`: the commands that show and change kubeconfig files.
 
-pub(crate) mod change;
-pub(crate) mod fields;
-pub(crate) mod files;
 pub(crate) mod set;
+pub(crate) mod set_entry;
 
-use super::flags::{Spec, Takes};
-use super::form::{Form, in_order};
-use super::printers::Tabs;
-use super::{Call, Done, Fail};
+use crate::flags::{Spec, Takes};
+use crate::kubeconfig::{self, KubeConfig, ORIGIN, fields, names};
+use crate::printers::table::Tabs;
+use crate::printers::{ObjectPrinter, in_order};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
-use files::{KubeConfig, ORIGIN, names};
 
 pub(crate) const VIEW: &[Spec] = &[
     ("allow-missing-template-keys", ' ', Takes::Switch),
@@ -27,53 +25,53 @@ pub(crate) const NONE: &[Spec] = &[];
 
 impl Call {
     /// The kubeconfig as commands that change it read it.
-    fn kubeconfig(&self) -> Result<KubeConfig, Fail> {
+    fn kubeconfig(&self) -> Result<KubeConfig, ExitError> {
         KubeConfig::load(&self.cmd, &self.flags)
     }
 
     /// The help of the command, and an error after it.
-    async fn with_help(&self, text: String) -> Fail {
+    async fn with_help(&self, text: String) -> ExitError {
         match self.cmd.out(super::help::text(self.command)).await {
-            Ok(()) => Fail::error(text),
+            Ok(()) => ExitError::error(text),
             Err(e) => e.into(),
         }
     }
 
     /// As [`Call::with_help`] for arguments that make no sense.
-    async fn unexpected(&self) -> Fail {
+    async fn unexpected(&self) -> ExitError {
         self.with_help(format!("Unexpected args: [{}]", self.flags.args.join(" "))).await
     }
 }
 
 /// `kubectl config view`
-pub(crate) async fn view(call: &Call) -> Done {
+pub(crate) async fn view(call: &Call) -> RunResult {
     let flags = &call.flags;
     if !flags.args.is_empty() {
         return Err(call.usage(format!("unexpected arguments: [{}]", flags.args.join(" "))));
     }
     let output = flags.get("output").filter(|o| !o.is_empty());
-    let form = Form::of_objects(call)?;
+    let form = ObjectPrinter::of_objects(call)?;
     let explicit = flags.get("kubeconfig").is_some_and(|f| !f.is_empty());
     if !flags.not_off("merge") && !explicit {
-        return Err(Fail::error("if merge==false a precise file must be specified"));
+        return Err(ExitError::error("if merge==false a precise file must be specified"));
     }
     // One file alone is shown as it is written, paths and all.
     let mut config = match explicit && !flags.on("merge") {
-        true => files::alone(&call.cmd, flags)?,
+        true => kubeconfig::alone(&call.cmd, flags)?,
         false => call.kubeconfig()?.all,
     };
     if flags.on("minify") {
         if let Some(c) = flags.get("context").filter(|c| !c.is_empty()) {
             config.set_at("current-context", c);
         }
-        minify(&mut config).map_err(Fail::error)?;
+        minify(&mut config).map_err(ExitError::error)?;
     }
     if flags.on("flatten") {
         flatten(call, &mut config)?;
     } else if !flags.on("raw") {
         redact(&mut config);
     }
-    let shown = files::to_file(&config);
+    let shown = kubeconfig::to_file(&config);
     let text = match (output, form) {
         (Some("json"), _) => {
             let text = apimachinery::json::indent_text(in_order(&shown, fields::ORDER).as_bytes(), "    ");
@@ -111,7 +109,7 @@ fn minify(config: &mut Json) -> Result<(), String> {
 }
 
 /// Files that entries name become their data.
-fn flatten(call: &Call, config: &mut Json) -> Result<(), Fail> {
+fn flatten(call: &Call, config: &mut Json) -> Result<(), ExitError> {
     for (section, fields) in
         [("users", &["client-certificate", "client-key"][..]), ("clusters", &["certificate-authority"][..])]
     {
@@ -124,16 +122,14 @@ fn flatten(call: &Call, config: &mut Json) -> Result<(), Fail> {
                 }
                 let data = format!("{field}-data");
                 if entry.get(&data).is_some() {
-                    return Err(Fail::error("cannot have values for both path and contents"));
+                    return Err(ExitError::error("cannot have values for both path and contents"));
                 }
-                let read = call
-                    .cmd
-                    .fs()
-                    .read(&call.cmd.path(&path))
-                    .map_err(|e| Fail::error(format!("open {path}: {}", e.to_string().to_lowercase())))?;
+                let read = call.cmd.fs().read(&call.cmd.path(&path)).map_err(|e| {
+                    ExitError::error(format!("open {path}: {}", e.to_string().to_lowercase()))
+                })?;
                 if let Some(e) = entry.as_obj_mut() {
                     e.remove(*field);
-                    e.insert(data, files::base64(&read).into());
+                    e.insert(data, kubeconfig::base64(&read).into());
                 }
             }
         }
@@ -160,10 +156,10 @@ fn redact(config: &mut Json) {
 }
 
 /// `kubectl config current-context`
-pub(crate) async fn current_context(call: &Call) -> Done {
+pub(crate) async fn current_context(call: &Call) -> RunResult {
     let config = call.kubeconfig()?;
     match config.all.str_at("current-context") {
-        "" => Err(Fail::error("current-context is not set")),
+        "" => Err(ExitError::error("current-context is not set")),
         c => {
             call.line(c).await?;
             Ok(0)
@@ -172,10 +168,10 @@ pub(crate) async fn current_context(call: &Call) -> Done {
 }
 
 /// `kubectl config get-contexts`
-pub(crate) async fn get_contexts(call: &Call) -> Done {
+pub(crate) async fn get_contexts(call: &Call) -> RunResult {
     let output = call.flags.get("output").unwrap_or("");
     if !matches!(output, "" | "name") {
-        return Err(Fail::error(format!(
+        return Err(ExitError::error(format!(
             "--output {output} is not available in kubectl config get-contexts; resetting to default output format"
         )));
     }
@@ -204,12 +200,15 @@ pub(crate) async fn get_contexts(call: &Call) -> Done {
         rows.push(vec![mark.into(), name, at("cluster"), at("user"), at("namespace")]);
     }
     call.cmd.out(Tabs::default().text(&rows)).await?;
-    super::errors::done(
-        missing.into_iter().map(|m| super::errors::Problem::text(format!("context {m} not found"))).collect(),
+    crate::errors::done(
+        missing
+            .into_iter()
+            .map(|m| crate::errors::KubectlError::text(format!("context {m} not found")))
+            .collect(),
     )
 }
 
-async fn list(call: &Call, section: &str) -> Done {
+async fn list(call: &Call, section: &str) -> RunResult {
     let config = call.kubeconfig()?;
     call.line("NAME").await?;
     for name in names(&config.all, section) {
@@ -219,16 +218,16 @@ async fn list(call: &Call, section: &str) -> Done {
 }
 
 /// `kubectl config get-clusters`
-pub(crate) async fn get_clusters(call: &Call) -> Done {
+pub(crate) async fn get_clusters(call: &Call) -> RunResult {
     list(call, "clusters").await
 }
 
 /// `kubectl config get-users`
-pub(crate) async fn get_users(call: &Call) -> Done {
+pub(crate) async fn get_users(call: &Call) -> RunResult {
     list(call, "users").await
 }
 
-async fn delete(call: &Call, section: &str, what: &str) -> Done {
+async fn delete(call: &Call, section: &str, what: &str) -> RunResult {
     let mut config = call.kubeconfig()?;
     let [name] = call.flags.args.as_slice() else {
         if section == "users" {
@@ -239,7 +238,7 @@ async fn delete(call: &Call, section: &str, what: &str) -> Done {
     };
     let file = config.default_file(&call.cmd);
     if config.entry(section, name).is_none() {
-        return Err(Fail::error(format!("cannot delete {what} {name}, not in {file}")));
+        return Err(ExitError::error(format!("cannot delete {what} {name}, not in {file}")));
     }
     if section == "contexts" && config.all.str_at("current-context") == name {
         call.note(
@@ -256,51 +255,54 @@ async fn delete(call: &Call, section: &str, what: &str) -> Done {
 }
 
 /// `kubectl config delete-cluster`
-pub(crate) async fn delete_cluster(call: &Call) -> Done {
+pub(crate) async fn delete_cluster(call: &Call) -> RunResult {
     delete(call, "clusters", "cluster").await
 }
 
 /// `kubectl config delete-context`
-pub(crate) async fn delete_context(call: &Call) -> Done {
+pub(crate) async fn delete_context(call: &Call) -> RunResult {
     delete(call, "contexts", "context").await
 }
 
 /// `kubectl config delete-user`
-pub(crate) async fn delete_user(call: &Call) -> Done {
+pub(crate) async fn delete_user(call: &Call) -> RunResult {
     delete(call, "users", "user").await
 }
 
 /// `kubectl config use-context`
-pub(crate) async fn use_context(call: &Call) -> Done {
+pub(crate) async fn use_context(call: &Call) -> RunResult {
     let [name] = call.flags.args.as_slice() else { return Err(call.unexpected().await) };
     let mut config = call.kubeconfig()?;
     if name.is_empty() {
-        return Err(Fail::error("empty context names are not allowed"));
+        return Err(ExitError::error("empty context names are not allowed"));
     }
     if config.entry("contexts", name).is_none() {
-        return Err(Fail::error(format!("no context exists with the name: {}", super::quote(name))));
+        return Err(ExitError::error(format!(
+            "no context exists with the name: {}",
+            crate::flags::quote(name)
+        )));
     }
     config.all.set_at("current-context", name.as_str());
     config.save(&call.cmd, true)?;
-    call.line(format!("Switched to context {}.", super::quote(name))).await?;
+    call.line(format!("Switched to context {}.", crate::flags::quote(name))).await?;
     Ok(0)
 }
 
 /// `kubectl config rename-context`
-pub(crate) async fn rename_context(call: &Call) -> Done {
+pub(crate) async fn rename_context(call: &Call) -> RunResult {
     let [old, new] = call.flags.args.as_slice() else { return Err(call.unexpected().await) };
     if new.is_empty() {
-        return Err(Fail::error("You must specify a new non-empty context name"));
+        return Err(ExitError::error("You must specify a new non-empty context name"));
     }
     let mut config = call.kubeconfig()?;
     let file = config.default_file(&call.cmd);
-    let (o, n) = (super::quote(old), super::quote(new));
+    let (o, n) = (crate::flags::quote(old), crate::flags::quote(new));
     if config.entry("contexts", old).is_none() {
-        return Err(Fail::error(format!("cannot rename the context {o}, it's not in {file}")));
+        return Err(ExitError::error(format!("cannot rename the context {o}, it's not in {file}")));
     }
     if config.entry("contexts", new).is_some() {
         let text = format!("cannot rename the context {o}, the context {n} already exists in {file}");
-        return Err(Fail::error(text));
+        return Err(ExitError::error(text));
     }
     if let Some(all) = config.all.get_mut("contexts").and_then(Json::as_obj_mut)
         && let Some(c) = all.remove(old)

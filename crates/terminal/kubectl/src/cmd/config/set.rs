@@ -1,10 +1,10 @@
 //! `kubectl config set` and `unset`: one property by its path. A name within a path may hold dots: it ends where a field of
 //! its entry begins.
 
-use super::super::flags::{Spec, Takes};
-use super::super::{Call, Done, Fail, quote};
-use super::fields::{CONFIG, Field, Shape};
-use super::files::base64;
+use crate::flags::{Spec, Takes, quote};
+use crate::kubeconfig::base64;
+use crate::kubeconfig::fields::{CONFIG, Field, Shape};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
 use base64::Engine;
 
@@ -69,23 +69,23 @@ fn value(shape: Option<Shape>, text: &str, raw: bool) -> Result<Json, String> {
 }
 
 /// `kubectl config set`
-pub(crate) async fn set(call: &Call) -> Done {
+pub(crate) async fn set(call: &Call) -> RunResult {
     let [name, text] = call.flags.args.as_slice() else { return Err(call.unexpected().await) };
     if text.is_empty() {
-        return Err(Fail::error("you cannot use set to unset a property"));
+        return Err(ExitError::error("you cannot use set to unset a property"));
     }
     if name.is_empty() {
-        return Err(Fail::error("you must specify a property"));
+        return Err(ExitError::error("you must specify a property"));
     }
     let mut config = call.kubeconfig()?;
-    let (steps, shape) = steps(name).map_err(Fail::error)?;
-    let value = value(shape, text, call.flags.on("set-raw-bytes")).map_err(Fail::error)?;
+    let (steps, shape) = steps(name).map_err(ExitError::error)?;
+    let value = value(shape, text, call.flags.on("set-raw-bytes")).map_err(ExitError::error)?;
     let mut at = &mut config.all;
     for s in &steps {
         if !matches!(at, Json::Obj(_)) {
             *at = Json::obj();
         }
-        let Json::Obj(m) = at else { return Err(Fail::error("unrecognized type")) };
+        let Json::Obj(m) = at else { return Err(ExitError::error("unrecognized type")) };
         at = m.entry(s.clone()).or_default();
     }
     *at = value;
@@ -95,18 +95,18 @@ pub(crate) async fn set(call: &Call) -> Done {
 }
 
 /// `kubectl config unset`
-pub(crate) async fn unset(call: &Call) -> Done {
+pub(crate) async fn unset(call: &Call) -> RunResult {
     let [name] = call.flags.args.as_slice() else { return Err(call.unexpected().await) };
     if name.is_empty() {
-        return Err(Fail::error("you must specify a property"));
+        return Err(ExitError::error("you must specify a property"));
     }
     let mut config = call.kubeconfig()?;
-    let (steps, shape) = steps(name).map_err(Fail::error)?;
+    let (steps, shape) = steps(name).map_err(ExitError::error)?;
     let Some((last, path)) = steps.split_last() else { return Ok(0) };
     let mut at = &mut config.all;
     for s in path {
         let Some(next) = at.get_mut(s) else {
-            return Err(Fail::error(format!("current map key `{s}` is invalid")));
+            return Err(ExitError::error(format!("current map key `{s}` is invalid")));
         };
         at = next;
     }

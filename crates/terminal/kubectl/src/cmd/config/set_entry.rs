@@ -1,9 +1,9 @@
 //! `kubectl config set-context`, `set-cluster` and `set-credentials`: whole entries, of which only what is given changes.
 
-use super::super::flags::{Spec, Takes};
-use super::super::options::{Pairs, pairs};
-use super::super::{Call, Done, Fail, quote};
-use super::files::{KubeConfig, base64};
+use crate::flags::{Spec, Takes, quote};
+use crate::kubeconfig::{KubeConfig, base64};
+use crate::options::{Pairs, pairs};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
 
 pub(crate) const CONTEXT: &[Spec] = &[
@@ -79,7 +79,7 @@ impl Entry {
         }
     }
 
-    fn save(self, call: &Call, mut config: KubeConfig, section: &str, name: &str) -> Result<(), Fail> {
+    fn save(self, call: &Call, mut config: KubeConfig, section: &str, name: &str) -> Result<(), ExitError> {
         if let Some(all) = config.all.get_mut(section).and_then(Json::as_obj_mut) {
             all.insert(name.to_owned(), self.0.into());
         }
@@ -88,7 +88,7 @@ impl Entry {
 }
 
 /// `kubectl config set-context`
-pub(crate) async fn context(call: &Call) -> Done {
+pub(crate) async fn context(call: &Call) -> RunResult {
     let name = match call.flags.args.as_slice() {
         [] => "",
         [one] => one.as_str(),
@@ -96,15 +96,15 @@ pub(crate) async fn context(call: &Call) -> Done {
     };
     let current = call.flags.on("current");
     if name.is_empty() && !current {
-        return Err(Fail::error("you must specify a non-empty context name or --current"));
+        return Err(ExitError::error("you must specify a non-empty context name or --current"));
     }
     if !name.is_empty() && current {
-        return Err(Fail::error("you cannot specify both a context name and --current"));
+        return Err(ExitError::error("you cannot specify both a context name and --current"));
     }
     let config = call.kubeconfig()?;
     let name = if current { config.all.str_at("current-context").to_owned() } else { name.to_owned() };
     if name.is_empty() {
-        return Err(Fail::error("no current context is set"));
+        return Err(ExitError::error("no current context is set"));
     }
     let (mut entry, there) = Entry::of(&config, "contexts", &name);
     for f in ["cluster", "user", "namespace"] {
@@ -116,7 +116,7 @@ pub(crate) async fn context(call: &Call) -> Done {
 }
 
 /// Whether the files to embed are there.
-fn check_embedded(call: &Call, flags: &[&str]) -> Result<(), Fail> {
+fn check_embedded(call: &Call, flags: &[&str]) -> Result<(), ExitError> {
     if !call.flags.on("embed-certs") {
         return Ok(());
     }
@@ -124,27 +124,27 @@ fn check_embedded(call: &Call, flags: &[&str]) -> Result<(), Fail> {
         flags.iter().filter_map(|f| Some((*f, call.flags.get(f).filter(|p| !p.is_empty())?))).collect();
     if given.is_empty() {
         let flags: Vec<String> = flags.iter().map(|f| format!("--{f}")).collect();
-        return Err(Fail::error(format!("you must specify a {} to embed", flags.join(" or "))));
+        return Err(ExitError::error(format!("you must specify a {} to embed", flags.join(" or "))));
     }
     for (flag, path) in given {
         if let Err(e) = call.cmd.fs().stat(&call.cmd.path(path)) {
             let why = format!("stat {path}: {}", e.to_string().to_lowercase());
-            return Err(Fail::error(format!("could not stat {flag} file {path}: {why}")));
+            return Err(ExitError::error(format!("could not stat {flag} file {path}: {why}")));
         }
     }
     Ok(())
 }
 
 /// `kubectl config set-cluster`
-pub(crate) async fn cluster(call: &Call) -> Done {
+pub(crate) async fn cluster(call: &Call) -> RunResult {
     let [name] = call.flags.args.as_slice() else { return Err(call.unexpected().await) };
     let (flags, authority) = (&call.flags, "certificate-authority");
     let insecure = flags.on("insecure-skip-tls-verify");
     if name.is_empty() {
-        return Err(Fail::error("you must specify a non-empty cluster name"));
+        return Err(ExitError::error("you must specify a non-empty cluster name"));
     }
     if insecure && flags.get(authority).is_some_and(|a| !a.is_empty()) {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "you cannot specify a certificate authority and insecure mode at the same time",
         ));
     }
@@ -174,7 +174,7 @@ pub(crate) async fn cluster(call: &Call) -> Done {
 }
 
 /// `kubectl config set-credentials`
-pub(crate) async fn credentials(call: &Call) -> Done {
+pub(crate) async fn credentials(call: &Call) -> RunResult {
     let flags = &call.flags;
     let [name] = flags.args.as_slice() else {
         return Err(call.with_help(format!("unexpected args: [{}]", flags.args.join(" "))).await);
@@ -184,17 +184,19 @@ pub(crate) async fn credentials(call: &Call) -> Done {
     let env: Vec<String> = flags.all("exec-env").into_iter().map(str::to_owned).collect();
     let env = pairs(&env, "exec-env", true)?;
     if name.is_empty() {
-        return Err(Fail::error("you must specify a non-empty user name"));
+        return Err(ExitError::error("you must specify a non-empty user name"));
     }
     let basic = set("username") || set("password");
     if set("token") && basic {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "you cannot specify more than one authentication method at the same time: --token, --username/--password",
         ));
     }
     check_embedded(call, &["client-certificate", "client-key"])?;
     if flags.get("exec-interactive-mode").is_some_and(|m| !["IfAvailable", "Always", "Never"].contains(&m)) {
-        return Err(Fail::error("invalid interactive mode type, can be only IfAvailable, Never, Always"));
+        return Err(ExitError::error(
+            "invalid interactive mode type, can be only IfAvailable, Never, Always",
+        ));
     }
     let config = call.kubeconfig()?;
     let (mut entry, _) = Entry::of(&config, "users", name);

@@ -1,35 +1,28 @@
 //! `kubectl create TYPE NAME`: objects made of arguments, sent as the typed clients of the original send them.
 
-pub(crate) mod access;
-pub(crate) mod autoscale;
-pub(crate) mod data;
-pub(crate) mod expose;
-pub(crate) mod made;
-pub(crate) mod network;
-pub(crate) mod policy;
-pub(crate) mod run;
-pub(crate) mod workloads;
-
-use super::builder::Info;
-use super::errors::Problem;
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::options::{DryRun, LAST_APPLIED, shown};
-use super::{Call, Done};
+use crate::errors::KubectlError;
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, LAST_APPLIED, shown};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::Info;
+use crate::{Call, RunResult};
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
+use sha2::Digest;
 use wire::http::Request;
+
+pub(crate) const PLAIN: &[Spec] = flags!();
 
 /// The flags of a generator: those of all and its own.
 macro_rules! flags {
     ($($own:expr),* $(,)?) => {{
         const OWN: &[Spec] = &[$($own),*];
-        const ALL: [Spec; OWN.len() + CREATE.len()] = {
-            let mut all = [("", ' ', Takes::Switch); OWN.len() + CREATE.len()];
+        const ALL: [Spec; OWN.len() + $crate::options::CREATE.len()] = {
+            let mut all = [("", ' ', Takes::Switch); OWN.len() + $crate::options::CREATE.len()];
             let mut i = 0;
             while i < all.len() {
-                all[i] = if i < OWN.len() { OWN[i] } else { CREATE[i - OWN.len()] };
+                all[i] = if i < OWN.len() { OWN[i] } else { $crate::options::CREATE[i - OWN.len()] };
                 i += 1;
             }
             all
@@ -38,8 +31,6 @@ macro_rules! flags {
     }};
 }
 pub(crate) use flags;
-
-pub(crate) use super::options::CREATE;
 
 /// A value of its own.
 pub(crate) const fn value(name: &'static str) -> Spec {
@@ -57,10 +48,10 @@ pub(crate) fn object(api_version: &str, kind: &str, name: &str) -> Json {
 
 impl Call {
     /// The one NAME of the arguments before `--`.
-    pub(crate) fn name_argument(&self) -> Result<&str, super::Fail> {
+    pub(crate) fn name_argument(&self) -> Result<&str, crate::ExitError> {
         let n = self.flags.dash.unwrap_or(self.flags.args.len());
         match self.flags.args.first() {
-            Some(name) if n == 1 && name.is_empty() => Err(super::Fail::error("name must be specified")),
+            Some(name) if n == 1 && name.is_empty() => Err(crate::ExitError::error("name must be specified")),
             Some(name) if n == 1 => Ok(name),
             _ => Err(self.usage(format!("exactly one NAME is required, got {n}"))),
         }
@@ -78,24 +69,24 @@ impl Call {
     }
 
     /// Flags that must be set.
-    pub(crate) fn required(&self, flags: &[&str]) -> Result<(), Problem> {
+    pub(crate) fn required(&self, flags: &[&str]) -> Result<(), KubectlError> {
         let missing: Vec<String> =
             flags.iter().filter(|f| self.flags.get(f).is_none()).map(|f| format!("\"{f}\"")).collect();
         if missing.is_empty() {
             return Ok(());
         }
-        Err(Problem::text(format!("required flag(s) {} not set", missing.join(", "))))
+        Err(KubectlError::text(format!("required flag(s) {} not set", missing.join(", "))))
     }
 }
 
 /// Creates an object made of arguments. `failed` begins the text of a refusal; empty, the refusal is told as it is.
-pub(crate) async fn finish(call: &Call, mut object: Json, failed: &str) -> Done {
+pub(crate) async fn finish(call: &Call, mut object: Json, failed: &str) -> RunResult {
     let gvk = Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"));
     let Some(resource) = catalog::by_kind(&gvk).cloned() else {
-        return Err(Problem::missing(format!("create {}", gvk.kind)).into());
+        return Err(KubectlError::missing(format!("create {}", gvk.kind)).into());
     };
     let (dry, validation) = (call.dry_run_mode().await?, call.validation()?);
-    let mut form = Form::of_objects(call)?;
+    let mut form = ObjectPrinter::of_objects(call)?;
     if let Some(f) = &mut form {
         f.typed = true;
     }
@@ -104,7 +95,7 @@ pub(crate) async fn finish(call: &Call, mut object: Json, failed: &str) -> Done 
     }
     if call.flags.on("save-config") {
         // As the typed clients print it.
-        let text = format!("{}\n", super::form::compact(&object).unwrap_or_else(|| object.to_text()));
+        let text = format!("{}\n", crate::printers::compact(&object).unwrap_or_else(|| object.to_text()));
         let mut own = object.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
         own.insert(LAST_APPLIED.to_owned(), text.into());
         object.set_at("metadata.annotations", own);
@@ -124,9 +115,9 @@ pub(crate) async fn finish(call: &Call, mut object: Json, failed: &str) -> Done 
         let to = info.collection(&call.write_query("kubectl-create", validation, dry));
         object = match send(call, Some(&info), &gvk, &object, &to).await {
             Ok(made) => made,
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) if failed.is_empty() => return Err(p.into()),
-            Err(p) => return Err(Problem::text(format!("{failed}{}", p.message())).into()),
+            Err(p) => return Err(KubectlError::text(format!("{failed}{}", p.message())).into()),
         };
     }
     let name = shown(&info, &object);
@@ -141,9 +132,9 @@ pub(crate) async fn send(
     gvk: &Gvk,
     object: &Json,
     to: &str,
-) -> Result<Json, Problem> {
+) -> Result<Json, KubectlError> {
     let (typed, _) = apimachinery::codec::json::decode(gvk, object, FieldValidation::Ignore)
-        .map_err(|e| Problem::text(e.to_string()))?;
+        .map_err(|e| KubectlError::text(e.to_string()))?;
     let media = "application/vnd.kubernetes.protobuf";
     let req = Request::new("POST", to)
         .with_header("Accept", format!("{media},application/json"))

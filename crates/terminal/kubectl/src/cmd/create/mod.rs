@@ -1,12 +1,30 @@
 //! `kubectl create -f`: objects of files, POSTed as they are.
 
-use super::builder::{Builder, Info};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::form::Form;
+pub(crate) mod configmap;
+pub(crate) mod cronjob;
+pub(crate) mod data_sources;
+pub(crate) mod deployment;
+pub(crate) mod generator;
+pub(crate) mod ingress;
+pub(crate) mod job;
+pub(crate) mod namespace;
+pub(crate) mod pdb;
+pub(crate) mod priorityclass;
+pub(crate) mod quota;
+pub(crate) mod role;
+pub(crate) mod rolebinding;
+pub(crate) mod secret;
+pub(crate) mod service;
+pub(crate) mod serviceaccount;
+pub(crate) mod token;
+
 use super::get::check_raw;
-use super::options::{DryRun, shown, with_last_applied};
-use super::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, shown, with_last_applied};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, ExitError, RunResult};
 use wire::http::Request;
 
 pub(crate) const FLAGS: &[Spec] = &[
@@ -28,16 +46,16 @@ pub(crate) const FLAGS: &[Spec] = &[
     ("windows-line-endings", ' ', Takes::MissingSwitch),
 ];
 
-pub(crate) async fn create(call: &Call) -> Done {
+pub(crate) async fn create(call: &Call) -> RunResult {
     let flags = &call.flags;
     if flags.get("filename").is_none() && flags.get("kustomize").is_none() && flags.args.is_empty() {
-        return Err(Fail::error("must specify one of -f and -k"));
+        return Err(ExitError::error("must specify one of -f and -k"));
     }
     if !flags.args.is_empty() {
         return Err(call.usage(format!("Unexpected args: [{}]", flags.args.join(" "))));
     }
     let (dry, validation) = (call.dry_run_mode().await?, call.validation()?);
-    let form = Form::of_objects(call)?;
+    let form = ObjectPrinter::of_objects(call)?;
     if let Some(raw) = flags.get("raw").filter(|r| !r.is_empty()) {
         return send_raw(call, "POST", raw).await;
     }
@@ -52,7 +70,7 @@ pub(crate) async fn create(call: &Call) -> Done {
         Err(errors) => return done(errors),
     };
     if found.is_empty() {
-        return Err(Fail::error("no objects passed to create"));
+        return Err(ExitError::error("no objects passed to create"));
     }
     let mut errors = Vec::new();
     for info in found {
@@ -62,7 +80,7 @@ pub(crate) async fn create(call: &Call) -> Done {
         };
         match made {
             Ok(()) => {}
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) => errors.push(p),
         }
     }
@@ -72,10 +90,10 @@ pub(crate) async fn create(call: &Call) -> Done {
 async fn one(
     call: &Call,
     mut info: Info,
-    form: Option<&Form>,
+    form: Option<&ObjectPrinter>,
     dry: DryRun,
     validation: &str,
-) -> Result<(), Problem> {
+) -> Result<(), KubectlError> {
     if call.flags.on("save-config") {
         info.object = with_last_applied(&info.object);
     }
@@ -90,7 +108,7 @@ async fn one(
 }
 
 /// `--raw`: a body of one's own to a path of one's own.
-pub(crate) async fn send_raw(call: &Call, method: &str, raw: &str) -> Done {
+pub(crate) async fn send_raw(call: &Call, method: &str, raw: &str) -> RunResult {
     check_raw(raw, call.flags.get("output").unwrap_or(""), false)?;
     let files = call.flags.all("filename");
     let mut req = Request::new(method, raw)
@@ -98,12 +116,12 @@ pub(crate) async fn send_raw(call: &Call, method: &str, raw: &str) -> Done {
         .with_header("Content-Type", "application/json");
     if let Some(f) = files.first() {
         if files.len() > 1 {
-            return Err(Fail::error("--raw can only use a single local file or stdin"));
+            return Err(ExitError::error("--raw can only use a single local file or stdin"));
         }
         if f.starts_with("http://") || f.starts_with("https://") {
-            return Err(Fail::error("--raw cannot read from a url"));
+            return Err(ExitError::error("--raw cannot read from a url"));
         }
-        let data = call.read_data(f).await.map_err(|e| Fail::error(format!("open {f}: {e}")))?;
+        let data = call.read_data(f).await.map_err(|e| ExitError::error(format!("open {f}: {e}")))?;
         req = req.with_body(data);
     }
     let body = call.http.raw(req).await?;

@@ -1,21 +1,14 @@
 //! `kubectl create` of namespaces, service accounts, config maps and secrets.
 
-use super::super::errors::Problem;
-use super::super::flags::{Spec, Takes};
-use super::super::{Call, Done, Fail};
-use super::{CREATE, finish, flags, object, value};
-use crate::tools::openssl::{self, Key};
+use super::data_sources::{Data, append_hash};
+use super::generator::{finish, flags, object, value};
+use crate::flags::{Spec, Takes};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::codec::base64_encode;
-use apimachinery::json::{Json, Map, go_quote};
+use apimachinery::json::{Json, Map};
+use coreutils::openssl::{self, Key};
 use sha2::Digest;
 
-pub(crate) const PLAIN: &[Spec] = flags!();
-pub(crate) const CONFIGMAP: &[Spec] = flags!(
-    ("append-hash", ' ', Takes::Switch),
-    value("from-env-file"),
-    value("from-file"),
-    value("from-literal"),
-);
 pub(crate) const GENERIC: &[Spec] = flags!(
     ("append-hash", ' ', Takes::Switch),
     value("from-env-file"),
@@ -33,202 +26,8 @@ pub(crate) const REGISTRY: &[Spec] = flags!(
     value("from-file"),
 );
 
-/// `kubectl create namespace`
-pub(crate) async fn namespace(call: &Call) -> Done {
-    let mut o = object("v1", "Namespace", call.name_argument()?);
-    o.set_at("spec", Json::obj());
-    o.set_at("status", Json::obj());
-    finish(call, o, "").await
-}
-
-/// `kubectl create serviceaccount`
-pub(crate) async fn serviceaccount(call: &Call) -> Done {
-    let o = object("v1", "ServiceAccount", call.name_argument()?);
-    finish(call, o, "failed to create serviceaccount: ").await
-}
-
-/// The entries of a config map or a secret.
-#[derive(Default)]
-struct Data {
-    /// The config map's name; `None`: a secret.
-    config_map: Option<String>,
-    data: Map,
-    binary: Map,
-}
-
-impl Data {
-    fn add(&mut self, key: &str, content: &[u8]) -> Result<(), Problem> {
-        let errors = apimachinery::meta::is_config_map_key(key);
-        let Some(name) = &self.config_map else {
-            if !errors.is_empty() {
-                return Err(Problem::text(format!(
-                    "{} is not valid key name for a Secret {}",
-                    go_quote(key),
-                    errors.join(";")
-                )));
-            }
-            if self.data.contains_key(key) {
-                return Err(Problem::text(format!(
-                    "cannot add key {key}, another key by that name already exists"
-                )));
-            }
-            self.data.insert(key.to_owned(), base64_encode(content).into());
-            return Ok(());
-        };
-        if !errors.is_empty() {
-            return Err(Problem::text(format!(
-                "{} is not a valid key name for a ConfigMap: {}",
-                go_quote(key),
-                errors.join(",")
-            )));
-        }
-        for (map, what) in [(&self.data, "Data"), (&self.binary, "BinaryData")] {
-            if map.contains_key(key) {
-                return Err(Problem::text(format!(
-                    "cannot add key {}, another key by that name already exists in {what} for ConfigMap {}",
-                    go_quote(key),
-                    go_quote(name)
-                )));
-            }
-        }
-        match core::str::from_utf8(content) {
-            Ok(text) => self.data.insert(key.to_owned(), text.into()),
-            Err(_) => self.binary.insert(key.to_owned(), base64_encode(content).into()),
-        };
-        Ok(())
-    }
-
-    /// `--from-file`, `--from-literal` and `--from-env-file`
-    async fn fill(&mut self, call: &Call) -> Result<(), Problem> {
-        let (env, files, literals) =
-            (call.comma_list("from-env-file"), call.comma_list("from-file"), call.flags.all("from-literal"));
-        if !env.is_empty() && (!files.is_empty() || !literals.is_empty()) {
-            return Err(Problem::text("from-env-file cannot be combined with from-file or from-literal"));
-        }
-        for l in literals {
-            let (key, v) = l
-                .split_once('=')
-                .filter(|l| !l.0.is_empty())
-                .ok_or_else(|| Problem::text(format!("invalid literal source {l}, expected key=value")))?;
-            // Quotes around a value go, as the original takes them off.
-            let quoted = |q: char| v.strip_prefix(q).and_then(|v| v.strip_suffix(q));
-            let v = if v.len() >= 2 { quoted('"').or_else(|| quoted('\'')).unwrap_or(v) } else { v };
-            self.add(key, v.as_bytes())?;
-        }
-        for f in files {
-            self.file(call, &f).await?;
-        }
-        for f in env {
-            let data = call.read_data(&f).await;
-            let data = data.map_err(|e| Problem::text(format!("error reading {f}: {e}")))?;
-            for (n, line) in String::from_utf8_lossy(&data).lines().enumerate() {
-                let line = line.trim_start_matches([' ', '\t']);
-                let line = if n == 0 { line.trim_start_matches('\u{feff}') } else { line };
-                if line.is_empty() || line.starts_with('#') {
-                    continue;
-                }
-                let (key, v) = match line.split_once('=') {
-                    Some((k, v)) => (k, v.to_owned()),
-                    None => (line, call.cmd.env.get(line).cloned().unwrap_or_default()),
-                };
-                let errors = apimachinery::meta::is_env_var_name(key);
-                if !errors.is_empty() {
-                    return Err(Problem::text(format!(
-                        "{} is not a valid key name: {}",
-                        go_quote(key),
-                        errors.join(";")
-                    )));
-                }
-                self.add(key, v.as_bytes())?;
-            }
-        }
-        Ok(())
-    }
-
-    async fn file(&mut self, call: &Call, source: &str) -> Result<(), Problem> {
-        let parts: Vec<&str> = source.split('=').collect();
-        let (key, file) = match parts.as_slice() {
-            [f] => (f.trim_end_matches('/').rsplit('/').next().unwrap_or(f), *f),
-            ["", _] => return Err(Problem::text(format!("key name for file path {} missing", parts[1]))),
-            [k, ""] => return Err(Problem::text(format!("file path for key name {k} missing"))),
-            [k, f] => (*k, *f),
-            _ => return Err(Problem::text("key names or file paths cannot contain '='")),
-        };
-        let full = call.cmd.path(file);
-        if call.cmd.fs().is_dir(&full) {
-            if parts.len() > 1 {
-                return Err(Problem::text("cannot give a key name for a directory path"));
-            }
-            let mut names = call.cmd.fs().list(&full).unwrap_or_default();
-            names.sort();
-            for n in names {
-                let path = format!("{full}/{n}");
-                // Of a folder only what is a file itself.
-                if let Ok(content) = call.cmd.fs().read(&path)
-                    && !call.cmd.fs().is_dir(&path)
-                    && call.cmd.fs().read_link(&path).is_none()
-                {
-                    self.add(&n, &content)?;
-                }
-            }
-            return Ok(());
-        }
-        let content = call.read_data(file).await;
-        self.add(key, &content.map_err(|e| Problem::text(format!("error reading {file}: {e}")))?)
-    }
-}
-
-/// `kubectl create configmap`
-pub(crate) async fn configmap(call: &Call) -> Done {
-    let name = call.name_argument()?;
-    let mut d = Data { config_map: Some(name.to_owned()), ..Data::default() };
-    d.fill(call).await?;
-    let mut o = object("v1", "ConfigMap", name);
-    for (field, map) in [("data", d.data), ("binaryData", d.binary)] {
-        if !map.is_empty() {
-            o.set_at(field, map);
-        }
-    }
-    append_hash(call, &mut o);
-    finish(call, o, "failed to create configmap: ").await
-}
-
-/// `--append-hash`: the name ends with a hash of what the object holds.
-fn append_hash(call: &Call, o: &mut Json) {
-    if !call.flags.on("append-hash") {
-        return;
-    }
-    let (kind, name) = (o.str_at("kind").to_owned(), o.str_at("metadata.name").to_owned());
-    let mut seen = Json::obj();
-    seen.set_at("data", o.get("data").cloned().unwrap_or_else(Json::obj));
-    seen.set_at("kind", kind.as_str());
-    seen.set_at("name", name.as_str());
-    if let Some(binary) = o.get("binaryData") {
-        seen.set_at("binaryData", binary.clone());
-    }
-    if kind == "Secret" {
-        seen.set_at("type", o.str_at("type"));
-    }
-    o.set_at("metadata.name", format!("{name}-{}", short_hash(&seen)));
-}
-
-/// Ten letters of a hash that spell nothing, for the end of a name.
-pub(crate) fn short_hash(seen: &Json) -> String {
-    let digest = sha2::Sha256::digest(seen.to_vec());
-    let hex: String = digest.iter().map(|b| format!("{b:02x}")).collect();
-    let letter = |c: char| match c {
-        '0' => 'g',
-        '1' => 'h',
-        '3' => 'k',
-        'a' => 'm',
-        'e' => 't',
-        c => c,
-    };
-    hex.chars().take(10).map(letter).collect()
-}
-
 /// Creates a secret of a type.
-async fn secret(call: &Call, name: &str, ty: &str, data: Map) -> Done {
+async fn secret(call: &Call, name: &str, ty: &str, data: Map) -> RunResult {
     let mut o = object("v1", "Secret", name);
     if !ty.is_empty() {
         o.set_at("type", ty);
@@ -241,7 +40,7 @@ async fn secret(call: &Call, name: &str, ty: &str, data: Map) -> Done {
 }
 
 /// `kubectl create secret generic`
-pub(crate) async fn generic(call: &Call) -> Done {
+pub(crate) async fn generic(call: &Call) -> RunResult {
     let name = call.name_argument()?;
     let mut d = Data::default();
     d.fill(call).await?;
@@ -249,20 +48,21 @@ pub(crate) async fn generic(call: &Call) -> Done {
 }
 
 /// `kubectl create secret tls`
-pub(crate) async fn tls(call: &Call) -> Done {
+pub(crate) async fn tls(call: &Call) -> RunResult {
     let name = call.name_argument()?;
     let file = |f: &str| call.flags.get(f).unwrap_or("").to_owned();
     let (cert, key) = (file("cert"), file("key"));
     if cert.is_empty() || key.is_empty() {
-        return Err(Fail::error("key and cert must be specified"));
+        return Err(ExitError::error("key and cert must be specified"));
     }
     let mut contents = Vec::new();
     for file in [cert, key] {
         let content = call.read_data(&file).await;
-        contents
-            .push(content.map_err(|e| Fail::error(format!("Cannot read file {file}, open {file}: {e}")))?);
+        contents.push(
+            content.map_err(|e| ExitError::error(format!("Cannot read file {file}, open {file}: {e}")))?,
+        );
     }
-    key_pair(&contents[0], &contents[1]).map_err(Fail::error)?;
+    key_pair(&contents[0], &contents[1]).map_err(ExitError::error)?;
     let entries = ["tls.crt", "tls.key"].iter().zip(&contents);
     let data = entries.map(|(k, v)| ((*k).to_owned(), base64_encode(v).into())).collect();
     secret(call, name, "kubernetes.io/tls", data).await
@@ -320,7 +120,7 @@ fn key_pair(certificate: &[u8], key: &[u8]) -> Result<(), String> {
 }
 
 /// `kubectl create secret docker-registry`
-pub(crate) async fn registry(call: &Call) -> Done {
+pub(crate) async fn registry(call: &Call) -> RunResult {
     let name = call.name_argument()?;
     let get = |f: &str| call.flags.get(f).unwrap_or("");
     let (user, password, email) = (get("docker-username"), get("docker-password"), get("docker-email"));
@@ -329,7 +129,7 @@ pub(crate) async fn registry(call: &Call) -> Done {
     let files = call.comma_list("from-file");
     if files.is_empty() {
         if user.is_empty() || password.is_empty() || server.is_empty() {
-            return Err(Fail::error(
+            return Err(ExitError::error(
                 "either --from-file or the combination of --docker-username, --docker-password and --docker-server is \
                  required",
             ));

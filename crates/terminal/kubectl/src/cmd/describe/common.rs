@@ -1,7 +1,7 @@
 //! What many descriptions share: annotations, times, conditions, the controller, tolerations.
 
-use super::super::options::LAST_APPLIED;
-use super::sheet::{Sheet, put};
+use super::prefix_writer::{PrefixWriter, put};
+use crate::options::LAST_APPLIED;
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use apimachinery::time::{Time, civil};
@@ -14,7 +14,7 @@ pub(crate) fn cut(s: &str, n: usize) -> &str {
     &s[..(0..=n.min(s.len())).rev().find(|i| s.is_char_boundary(*i)).unwrap_or(0)]
 }
 
-impl Sheet {
+impl PrefixWriter {
     /// `key: value` for each annotation but the manifest; long ones and those of several lines below their key.
     pub(crate) fn annotations(&mut self, title: &str, annotations: Option<&Json>) {
         put!(self, 0, "{title}:\t");
@@ -158,7 +158,7 @@ pub(crate) fn truth(b: bool) -> &'static str {
 
 /// `a=b,c=d`, or `<none>`.
 pub(crate) fn label_text(map: Option<&Json>) -> String {
-    or_none(&super::sheet::pairs(map).join(",")).to_owned()
+    or_none(&super::prefix_writer::pairs(map).join(",")).to_owned()
 }
 
 /// A label selector as text, or `<none>`.

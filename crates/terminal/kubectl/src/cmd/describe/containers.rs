@@ -1,16 +1,16 @@
 //! The containers of a Pod or of a template.
 
-use super::super::jsonpath::go_print;
-use super::super::resources::escape;
-use super::parts::{date, int, or_none, plain, truth};
-use super::sheet::{Sheet, put};
+use super::common::{date, int, or_none, plain, truth};
+use super::prefix_writer::{PrefixWriter, put};
+use crate::resource::escape;
 use apimachinery::catalog::Gvk;
 use apimachinery::json::{Json, go_quote};
+use apimachinery::jsonpath::go_print;
 use apimachinery::quantity::Quantity;
 
 /// Describes containers; `pod`: whose status and fields are known.
 pub(crate) fn containers(
-    w: &mut Sheet,
+    w: &mut PrefixWriter,
     title: &str,
     containers: &[Json],
     statuses: &[Json],
@@ -43,7 +43,7 @@ pub(crate) fn containers(
     }
 }
 
-fn basics(w: &mut Sheet, c: &Json, status: Option<&Json>) {
+fn basics(w: &mut PrefixWriter, c: &Json, status: Option<&Json>) {
     w.some(2, "Container ID", status.map(|s| s.str_at("containerID")));
     w.row(2, "Image", c.str_at("image"));
     w.some(2, "Image ID", status.map(|s| s.str_at("imageID")));
@@ -75,7 +75,7 @@ fn basics(w: &mut Sheet, c: &Json, status: Option<&Json>) {
 }
 
 /// Limits and requests.
-pub(crate) fn resources(w: &mut Sheet, r: &Json, level: usize) {
+pub(crate) fn resources(w: &mut PrefixWriter, r: &Json, level: usize) {
     for (title, field) in [("Limits", "limits"), ("Requests", "requests")] {
         let Some(all) = r.get(field).and_then(Json::as_obj).filter(|m| !m.is_empty()) else { continue };
         put!(w, level, "{title}:\n");
@@ -85,7 +85,7 @@ pub(crate) fn resources(w: &mut Sheet, r: &Json, level: usize) {
     }
 }
 
-fn state(w: &mut Sheet, title: &str, state: Option<&Json>) {
+fn state(w: &mut PrefixWriter, title: &str, state: Option<&Json>) {
     let part = |p: &str| state.and_then(|s| s.get(p));
     if let Some(r) = part("running") {
         w.row(2, title, "Running");
@@ -146,7 +146,7 @@ fn url_path(path: &str) -> String {
     out
 }
 
-fn environment(w: &mut Sheet, c: &Json, pod: Option<&Json>) {
+fn environment(w: &mut PrefixWriter, c: &Json, pod: Option<&Json>) {
     let optional = |o: &Json| o.bool_at("optional") == Some(true);
     if !c.items_at("envFrom").is_empty() {
         w.write(2, "Environment Variables from:\n");
@@ -228,7 +228,7 @@ fn amount(c: &Json, r: &Json) -> String {
     (have / unit + i64::from(have % unit > 0)).to_string()
 }
 
-fn mounts(w: &mut Sheet, c: &Json) {
+fn mounts(w: &mut PrefixWriter, c: &Json) {
     let sorted = |field: &str, by: &'static str| {
         let mut all: Vec<Json> = c.items_at(field).to_vec();
         all.sort_by(|a, b| a.str_at(by).cmp(b.str_at(by)));

@@ -1,9 +1,9 @@
 //! Descriptions of ConfigMaps, Secrets, ServiceAccounts and Namespaces.
 
-use super::super::errors::Problem;
 use super::Asked;
-use super::parts::date;
-use super::sheet::{Sheet, put};
+use super::common::date;
+use super::prefix_writer::{PrefixWriter, put};
+use crate::errors::KubectlError;
 use apimachinery::codec::base64_decode;
 use apimachinery::json::Json;
 use apimachinery::quantity::{Format, Quantity};
@@ -17,8 +17,8 @@ fn entries<'a>(o: &'a Json, path: &str) -> impl Iterator<Item = (&'a String, &'a
     o.at(path).and_then(Json::as_obj).into_iter().flatten()
 }
 
-pub(crate) async fn config_map(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn config_map(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.head(o);
         w.write(0, "\nData\n====\n");
         for (k, v) in entries(o, "data") {
@@ -34,9 +34,9 @@ pub(crate) async fn config_map(a: &Asked<'_>) -> Result<String, Problem> {
     a.simple(write).await
 }
 
-pub(crate) async fn secret(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn secret(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.head(&o);
     let ty = o.str_at("type");
     put!(w, 0, "\nType:\t{ty}\n");
@@ -52,8 +52,8 @@ pub(crate) async fn secret(a: &Asked<'_>) -> Result<String, Problem> {
     Ok(w.finish())
 }
 
-pub(crate) async fn service_account(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn service_account(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.head(o);
         let mut title = "Image pull secrets:";
         for s in o.items_at("imagePullSecrets") {
@@ -67,12 +67,12 @@ pub(crate) async fn service_account(a: &Asked<'_>) -> Result<String, Problem> {
     a.simple(write).await
 }
 
-pub(crate) async fn namespace(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn namespace(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let name = o.str_at("metadata.name");
     let mut quotas = a.list("/v1/resourcequotas", name, &[]).await?;
     let ranges = a.list("/v1/limitranges", name, &[]).await?;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.row(0, "Name", name);
     w.marks(&o);
     w.row(0, "Status", o.str_at("status.phase"));
@@ -108,7 +108,7 @@ pub(crate) async fn namespace(a: &Asked<'_>) -> Result<String, Problem> {
 }
 
 /// Conditions with their times and messages.
-pub(crate) fn conditions(w: &mut Sheet, o: &Json) {
+pub(crate) fn conditions(w: &mut PrefixWriter, o: &Json) {
     if o.items_at("status.conditions").is_empty() {
         return;
     }
@@ -121,7 +121,7 @@ pub(crate) fn conditions(w: &mut Sheet, o: &Json) {
     }
 }
 
-fn scopes(w: &mut Sheet, quota: &Json, level: usize, mark: &str) {
+fn scopes(w: &mut PrefixWriter, quota: &Json, level: usize, mark: &str) {
     let mut all: Vec<&str> = quota.items_at("spec.scopes").iter().filter_map(Json::as_str).collect();
     if all.is_empty() {
         return;
@@ -152,7 +152,7 @@ fn scopes(w: &mut Sheet, quota: &Json, level: usize, mark: &str) {
     }
 }
 
-fn limits(w: &mut Sheet, range: &Json, prefix: &str) {
+fn limits(w: &mut PrefixWriter, range: &Json, prefix: &str) {
     for item in range.items_at("spec.limits") {
         let columns = ["min", "max", "defaultRequest", "default", "maxLimitRequestRatio"];
         let mut names: Vec<&String> = columns.iter().flat_map(|c| entries(item, c)).map(|e| e.0).collect();
@@ -168,9 +168,9 @@ fn limits(w: &mut Sheet, range: &Json, prefix: &str) {
     }
 }
 
-pub(crate) async fn limit_range(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn limit_range(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.name(&o);
     w.write(0, "Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio\n");
     w.write(0, "----\t--------\t---\t---\t---------------\t-------------\t-----------------------\n");
@@ -178,9 +178,9 @@ pub(crate) async fn limit_range(a: &Asked<'_>) -> Result<String, Problem> {
     Ok(w.finish())
 }
 
-pub(crate) async fn quota(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn quota(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.name(&o);
     scopes(&mut w, &o, 0, " * ");
     w.write(0, "Resource\tUsed\tHard\n");

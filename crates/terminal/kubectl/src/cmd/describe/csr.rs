@@ -1,9 +1,9 @@
 //! Descriptions of certificate signing requests: what their PKCS #10 content asks for.
 
-use super::super::errors::Problem;
 use super::Asked;
-use super::parts::{date, label_text};
-use super::sheet::{Sheet, put};
+use super::common::{date, label_text};
+use super::prefix_writer::{PrefixWriter, put};
+use crate::errors::KubectlError;
 use apimachinery::codec::base64_decode;
 use apimachinery::duration::human;
 
@@ -57,14 +57,14 @@ fn shown(tag: u8, value: &[u8]) -> String {
 }
 
 /// One name with all its values, below each other.
-fn names(w: &mut Sheet, title: &str, values: &[String]) {
+fn names(w: &mut PrefixWriter, title: &str, values: &[String]) {
     if !values.is_empty() {
         put!(w, 0, "\t{title}:\t{}\n", values.join("\n\t\t"));
     }
 }
 
 /// Describes the content of a request; `false` when it is none.
-fn content(w: &mut Sheet, der: &[u8]) -> bool {
+fn content(w: &mut PrefixWriter, der: &[u8]) -> bool {
     let info = elements(inner(inner(der)));
     let [(2, _), (0x30, subject), (0x30, _), attributes @ ..] = info.as_slice() else { return false };
     let parts: Vec<(&[u8], &[u8])> = elements(subject)
@@ -108,7 +108,7 @@ fn content(w: &mut Sheet, der: &[u8]) -> bool {
     true
 }
 
-pub(crate) async fn certificate_signing_request(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn certificate_signing_request(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let events = a.events(&o).await;
     let has = |ty: &str| o.items_at("status.conditions").iter().any(|c| c.str_at("type") == ty);
@@ -121,7 +121,7 @@ pub(crate) async fn certificate_signing_request(a: &Asked<'_>) -> Result<String,
     for (on, word) in [(has("Failed"), ",Failed"), (!o.str_at("status.certificate").is_empty(), ",Issued")] {
         status += if on { word } else { "" };
     }
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.row(0, "Name", o.str_at("metadata.name"));
     w.row(0, "Labels", label_text(o.at("metadata.labels")));
     w.row(0, "Annotations", label_text(o.at("metadata.annotations")));
@@ -135,10 +135,10 @@ pub(crate) async fn certificate_signing_request(a: &Asked<'_>) -> Result<String,
     let body = pem.split_once("-----BEGIN CERTIFICATE REQUEST-----").map_or("", |p| p.1);
     let body: String = body.split("-----END").next().unwrap_or("").split_whitespace().collect();
     if body.is_empty() {
-        return Err(Problem::text("Error parsing CSR: PEM block type must be CERTIFICATE REQUEST"));
+        return Err(KubectlError::text("Error parsing CSR: PEM block type must be CERTIFICATE REQUEST"));
     }
     if !content(&mut w, &base64_decode(body.as_bytes()).unwrap_or_default()) {
-        return Err(Problem::text("Error parsing CSR: asn1: structure error"));
+        return Err(KubectlError::text("Error parsing CSR: asn1: structure error"));
     }
     a.put_events(&mut w, events);
     Ok(w.finish())

@@ -1,9 +1,9 @@
 //! The events of an object, and how a description ends with them.
 
-use super::super::ages::{seen, since, time};
 use super::Asked;
-use super::parts::or;
-use super::sheet::{Sheet, put};
+use super::common::or;
+use super::prefix_writer::{PrefixWriter, put};
+use crate::printers::age::{seen, since, time};
 use apimachinery::json::Json;
 
 impl Asked<'_> {
@@ -41,7 +41,7 @@ impl Asked<'_> {
     }
 
     /// Writes events, the last seen last.
-    pub(crate) fn put_events(&self, w: &mut Sheet, events: Option<Vec<Json>>) {
+    pub(crate) fn put_events(&self, w: &mut PrefixWriter, events: Option<Vec<Json>>) {
         let Some(mut events) = events else { return };
         if events.is_empty() {
             w.row(0, "Events", "<none>");

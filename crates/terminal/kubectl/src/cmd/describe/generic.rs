@@ -1,19 +1,19 @@
 //! Objects the original has no words for: every field with a readable title.
 
-use super::super::errors::Problem;
-use super::super::jsonpath::go_print;
 use super::Asked;
-use super::sheet::{Sheet, put};
+use super::prefix_writer::{PrefixWriter, put};
+use crate::errors::KubectlError;
 use apimachinery::json::{Json, Map};
+use apimachinery::jsonpath::go_print;
 
 const SHOWN: [&str; 5] = ["managedFields", "name", "namespace", "labels", "annotations"];
 /// Levels of nesting that are shown; the server refuses deeper objects.
 const DEEPEST: usize = 200;
 
-pub(crate) async fn generic(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn generic(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.call.get_plain(a.info).await?;
     let events = a.events(&o).await;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.head(&o);
     if let Some(fields) = o.as_obj() {
         content(&mut w, 0, fields, false);
@@ -23,7 +23,7 @@ pub(crate) async fn generic(a: &Asked<'_>) -> Result<String, Problem> {
 }
 
 /// `skip`: leave out what the head shows.
-fn content(w: &mut Sheet, level: usize, fields: &Map, skip: bool) {
+fn content(w: &mut PrefixWriter, level: usize, fields: &Map, skip: bool) {
     if level > DEEPEST {
         return;
     }

@@ -1,10 +1,10 @@
 //! Descriptions of Jobs and CronJobs.
 
-use super::super::errors::Problem;
 use super::Asked;
-use super::parts::{date, int, plain, truth};
+use super::common::{date, int, plain, truth};
 use super::pod::template;
-use super::sheet::Sheet;
+use super::prefix_writer::PrefixWriter;
+use crate::errors::KubectlError;
 use apimachinery::duration::human;
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
@@ -26,8 +26,8 @@ fn indexes(all: &str) -> String {
     }
 }
 
-pub(crate) async fn job(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn job(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         let value = |path: &str| o.at(path).map(|v| plain(Some(v)));
         w.name(o);
         w.row(0, "Selector", selector(o.at("spec.selector")));
@@ -62,8 +62,8 @@ pub(crate) async fn job(a: &Asked<'_>) -> Result<String, Problem> {
     a.simple(write).await
 }
 
-pub(crate) async fn cron_job(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn cron_job(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         let value = |path: &str| o.at(path).map_or("<unset>".into(), |v| plain(Some(v)));
         w.head(o);
         w.row(0, "Schedule", o.str_at("spec.schedule"));

@@ -2,33 +2,33 @@
 //!
 //! Each kind has a function from [`Asked`] to its text; those the original has none for are shown by `generic.rs`.
 
-mod access;
+mod common;
 mod containers;
-mod data;
+mod core;
+mod csr;
 mod events;
 mod generic;
 mod jobs;
-mod limits;
-mod network;
+mod networking;
 mod node;
-mod parts;
 mod pod;
-mod request;
-mod sheet;
+mod policy;
+mod prefix_writer;
+mod rbac;
+mod service;
 mod storage;
-mod traffic;
 mod volumes;
 mod workloads;
 
-use super::builder::{Builder, Info, with_query};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::resources::target;
-use super::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::resource::builder::{Builder, Info, with_query};
+use crate::resource::target;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::{self, Gvr};
 use apimachinery::json::Json;
 use futures::future::LocalBoxFuture;
-use sheet::Sheet;
+use prefix_writer::PrefixWriter;
 use wire::http::Request;
 
 pub(crate) const FLAGS: &[Spec] = &[
@@ -50,46 +50,46 @@ pub(crate) struct Asked<'a> {
     chunk: i64,
 }
 
-type Text<'a> = LocalBoxFuture<'a, Result<String, Problem>>;
+type Text<'a> = LocalBoxFuture<'a, Result<String, KubectlError>>;
 
 impl Asked<'_> {
-    async fn text(&self) -> Result<String, Problem> {
+    async fn text(&self) -> Result<String, KubectlError> {
         let text: Text<'_> = match (self.info.resource.group.as_str(), self.info.resource.kind.as_str()) {
-            ("", "ConfigMap") => Box::pin(data::config_map(self)),
-            ("", "Endpoints") => Box::pin(network::endpoints_object(self)),
-            ("", "LimitRange") => Box::pin(data::limit_range(self)),
-            ("", "Namespace") => Box::pin(data::namespace(self)),
+            ("", "ConfigMap") => Box::pin(core::config_map(self)),
+            ("", "Endpoints") => Box::pin(service::endpoints_object(self)),
+            ("", "LimitRange") => Box::pin(core::limit_range(self)),
+            ("", "Namespace") => Box::pin(core::namespace(self)),
             ("", "Node") => Box::pin(node::node(self)),
             ("", "PersistentVolume") => Box::pin(storage::persistent_volume(self)),
             ("", "PersistentVolumeClaim") => Box::pin(storage::persistent_volume_claim(self)),
             ("", "Pod") => Box::pin(pod::pod(self)),
             ("", "ReplicationController") => Box::pin(workloads::replication_controller(self)),
-            ("", "ResourceQuota") => Box::pin(data::quota(self)),
-            ("", "Secret") => Box::pin(data::secret(self)),
-            ("", "Service") => Box::pin(network::service(self)),
-            ("", "ServiceAccount") => Box::pin(data::service_account(self)),
+            ("", "ResourceQuota") => Box::pin(core::quota(self)),
+            ("", "Secret") => Box::pin(core::secret(self)),
+            ("", "Service") => Box::pin(service::service(self)),
+            ("", "ServiceAccount") => Box::pin(core::service_account(self)),
             ("apps", "DaemonSet") => Box::pin(workloads::daemon_set(self)),
             ("apps", "Deployment") => Box::pin(workloads::deployment(self)),
             ("apps", "ReplicaSet") => Box::pin(workloads::replica_set(self)),
             ("apps", "StatefulSet") => Box::pin(workloads::stateful_set(self)),
-            ("autoscaling", "HorizontalPodAutoscaler") => Box::pin(limits::autoscaler(self)),
+            ("autoscaling", "HorizontalPodAutoscaler") => Box::pin(policy::autoscaler(self)),
             ("batch", "CronJob") => Box::pin(jobs::cron_job(self)),
             ("batch", "Job") => Box::pin(jobs::job(self)),
             ("certificates.k8s.io", "CertificateSigningRequest") => {
-                Box::pin(request::certificate_signing_request(self))
+                Box::pin(csr::certificate_signing_request(self))
             }
-            ("discovery.k8s.io", "EndpointSlice") => Box::pin(network::endpoint_slice(self)),
-            ("networking.k8s.io", "IPAddress") => Box::pin(network::ip_address(self)),
-            ("networking.k8s.io", "Ingress") => Box::pin(traffic::ingress(self)),
-            ("networking.k8s.io", "IngressClass") => Box::pin(traffic::ingress_class(self)),
-            ("networking.k8s.io", "NetworkPolicy") => Box::pin(traffic::network_policy(self)),
-            ("networking.k8s.io", "ServiceCIDR") => Box::pin(network::service_cidr(self)),
-            ("policy", "PodDisruptionBudget") => Box::pin(limits::pod_disruption_budget(self)),
-            ("rbac.authorization.k8s.io", "ClusterRole") => Box::pin(access::role(self)),
-            ("rbac.authorization.k8s.io", "Role") => Box::pin(access::role(self)),
-            ("rbac.authorization.k8s.io", "ClusterRoleBinding") => Box::pin(access::binding(self)),
-            ("rbac.authorization.k8s.io", "RoleBinding") => Box::pin(access::binding(self)),
-            ("scheduling.k8s.io", "PriorityClass") => Box::pin(limits::priority_class(self)),
+            ("discovery.k8s.io", "EndpointSlice") => Box::pin(service::endpoint_slice(self)),
+            ("networking.k8s.io", "IPAddress") => Box::pin(service::ip_address(self)),
+            ("networking.k8s.io", "Ingress") => Box::pin(networking::ingress(self)),
+            ("networking.k8s.io", "IngressClass") => Box::pin(networking::ingress_class(self)),
+            ("networking.k8s.io", "NetworkPolicy") => Box::pin(networking::network_policy(self)),
+            ("networking.k8s.io", "ServiceCIDR") => Box::pin(service::service_cidr(self)),
+            ("policy", "PodDisruptionBudget") => Box::pin(policy::pod_disruption_budget(self)),
+            ("rbac.authorization.k8s.io", "ClusterRole") => Box::pin(rbac::role(self)),
+            ("rbac.authorization.k8s.io", "Role") => Box::pin(rbac::role(self)),
+            ("rbac.authorization.k8s.io", "ClusterRoleBinding") => Box::pin(rbac::binding(self)),
+            ("rbac.authorization.k8s.io", "RoleBinding") => Box::pin(rbac::binding(self)),
+            ("scheduling.k8s.io", "PriorityClass") => Box::pin(policy::priority_class(self)),
             ("storage.k8s.io", "CSINode") => Box::pin(storage::csi_node(self)),
             ("storage.k8s.io", "StorageClass") => Box::pin(storage::storage_class(self)),
             ("storage.k8s.io", "VolumeAttributesClass") => Box::pin(storage::volume_attributes_class(self)),
@@ -99,7 +99,7 @@ impl Asked<'_> {
     }
 
     /// The object, read again by the typed client.
-    async fn object(&self) -> Result<Json, Problem> {
+    async fn object(&self) -> Result<Json, KubectlError> {
         let i = self.info;
         self.get(
             &target(
@@ -113,7 +113,7 @@ impl Asked<'_> {
     }
 
     /// GET by a typed client.
-    async fn get(&self, to: &str, about: Option<&Info>) -> Result<Json, Problem> {
+    async fn get(&self, to: &str, about: Option<&Info>) -> Result<Json, KubectlError> {
         let req = Request::new("GET", to)
             .with_header("Accept", "application/vnd.kubernetes.protobuf,application/json");
         self.call.http.call(req, "", about).await
@@ -125,7 +125,7 @@ impl Asked<'_> {
         resource: &str,
         namespace: &str,
         query: &[(&str, String)],
-    ) -> Result<Vec<Json>, Problem> {
+    ) -> Result<Vec<Json>, KubectlError> {
         let mut parts = resource.rsplitn(3, '/');
         let (name, version, group) = (parts.next(), parts.next(), parts.next());
         let gvr = Gvr::new(group.unwrap_or(""), version.unwrap_or(""), name.unwrap_or(""));
@@ -146,10 +146,10 @@ impl Asked<'_> {
     }
 
     /// Most kinds: the object, its events, and what `write` makes of them.
-    async fn simple(&self, write: impl Fn(&mut Sheet, &Json)) -> Result<String, Problem> {
+    async fn simple(&self, write: impl Fn(&mut PrefixWriter, &Json)) -> Result<String, KubectlError> {
         let o = self.object().await?;
         let events = self.events(&o).await;
-        let mut w = Sheet::default();
+        let mut w = PrefixWriter::default();
         write(&mut w, &o);
         self.put_events(&mut w, events);
         Ok(w.finish())
@@ -157,11 +157,11 @@ impl Asked<'_> {
 }
 
 /// `kubectl describe`
-pub(crate) async fn describe(call: &Call) -> Done {
+pub(crate) async fn describe(call: &Call) -> RunResult {
     let flags = &call.flags;
     let files = flags.get("filename").is_some() || flags.get("kustomize").is_some();
     if flags.args.is_empty() && !files {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "You must specify the type of resource to describe. Use \"kubectl api-resources\" for a complete list of \
              supported resources.\n",
         ));
@@ -196,10 +196,10 @@ pub(crate) async fn describe(call: &Call) -> Done {
     for info in &infos {
         match (Asked { call, info, show_events, chunk }).text().await {
             Ok(text) => {
-                let between = if core::mem::take(&mut first) { "" } else { "\n\n" };
+                let between = if std::mem::take(&mut first) { "" } else { "\n\n" };
                 call.cmd.out(format!("{between}{text}")).await?;
             }
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) if errors.iter().any(|e| e.message() == p.message()) => {}
             Err(p) => errors.push(p),
         }
@@ -216,10 +216,10 @@ async fn by_prefix(
     call: &Call,
     word: &str,
     prefix: &str,
-    missing: Problem,
+    missing: KubectlError,
     show_events: bool,
     chunk: i64,
-) -> Done {
+) -> RunResult {
     let mut builder = Builder { args: vec![word.to_owned()], ..Builder::default() };
     builder.allow_empty_selector = true;
     builder.single_type = true;
@@ -241,7 +241,7 @@ async fn by_prefix(
 
 /// A Pod template as `rollout` shows it: with the tabs that a description aligns.
 pub(crate) fn template_text(template: Option<&Json>) -> String {
-    let mut sheet = sheet::Sheet::default();
+    let mut sheet = prefix_writer::PrefixWriter::default();
     pod::template(&mut sheet, template);
     sheet.plain()
 }

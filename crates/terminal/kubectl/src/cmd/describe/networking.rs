@@ -1,10 +1,10 @@
 //! Descriptions of what directs traffic: Ingresses, their classes, NetworkPolicies.
 
-use super::super::errors::Problem;
 use super::Asked;
-use super::network::endpoints;
-use super::parts::{joined, or, or_none, plain, selector_text};
-use super::sheet::{Sheet, put};
+use super::common::{joined, or, or_none, plain, selector_text};
+use super::prefix_writer::{PrefixWriter, put};
+use super::service::endpoints;
+use crate::errors::KubectlError;
 use apimachinery::json::Json;
 
 /// `web:80 (10.0.0.1:8080)`: a backend and where its endpoints are.
@@ -20,7 +20,7 @@ async fn backend(a: &Asked<'_>, namespace: &str, b: &Json) -> String {
     let found = async {
         let slices = a.slices(namespace, name).await?;
         let service = a.get(&format!("/api/v1/namespaces/{namespace}/services/{name}"), None).await?;
-        Ok::<_, Problem>((slices, service))
+        Ok::<_, KubectlError>((slices, service))
     };
     match found.await {
         Err(p) => format!("{shown} (<error: {}>)", p.message()),
@@ -36,11 +36,11 @@ async fn backend(a: &Asked<'_>, namespace: &str, b: &Json) -> String {
     }
 }
 
-pub(crate) async fn ingress(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn ingress(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let events = a.events(&o).await;
     let namespace = o.str_at("metadata.namespace");
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.row(0, "Name", o.str_at("metadata.name"));
     w.labels("Labels", o.at("metadata.labels"));
     w.row(0, "Namespace", namespace);
@@ -87,8 +87,8 @@ pub(crate) async fn ingress(a: &Asked<'_>) -> Result<String, Problem> {
     Ok(w.finish())
 }
 
-pub(crate) async fn ingress_class(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn ingress_class(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.marks(o);
         w.row(0, "Controller", o.str_at("spec.controller"));
@@ -126,7 +126,7 @@ const OUT: Way = Way {
     anyone: "To: <any> (traffic not restricted by destination)",
 };
 
-fn way(w: &mut Sheet, o: &Json, way: &Way) {
+fn way(w: &mut PrefixWriter, o: &Json, way: &Way) {
     let rules = o.items_at(way.rules);
     if rules.is_empty() {
         put!(w, 2, "{}\n", way.isolated);
@@ -166,9 +166,9 @@ fn way(w: &mut Sheet, o: &Json, way: &Way) {
     }
 }
 
-pub(crate) async fn network_policy(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn network_policy(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.name(&o);
     // Go's own form of a time: `2026-12-01 03:18:07 +0000 UTC`.
     let created = o.str_at("metadata.creationTimestamp").replace('T', " ").replace('Z', " +0000 UTC");

@@ -1,9 +1,9 @@
 //! Descriptions of Nodes: who they are, what they have, and what their Pods take of it.
 
-use super::super::errors::Problem;
 use super::Asked;
-use super::parts::{date, joined, or, plain};
-use super::sheet::{Sheet, put};
+use super::common::{date, joined, or, plain};
+use super::prefix_writer::{PrefixWriter, put};
+use crate::errors::KubectlError;
 use api::resources::{ResourceList, is_huge_page, of_pod};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
@@ -11,7 +11,7 @@ use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
 use std::collections::BTreeMap;
 
-pub(crate) async fn node(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn node(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let name = o.str_at("metadata.name");
     let fields = format!("spec.nodeName={name},status.phase!=Succeeded,status.phase!=Failed");
@@ -29,7 +29,7 @@ pub(crate) async fn node(a: &Asked<'_>) -> Result<String, Problem> {
     let slices = a.list("resource.k8s.io/v1/resourceslices", "", &query).await.unwrap_or_default();
     let lease =
         a.get(&format!("/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/{name}"), None).await;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     head(&mut w, &o, lease);
     for (title, field) in [("Capacity", "status.capacity"), ("Allocatable", "status.allocatable")] {
         let Some(all) = o.at(field).and_then(Json::as_obj).filter(|m| !m.is_empty()) else { continue };
@@ -81,7 +81,7 @@ fn roles(o: &Json) -> String {
     roles.join(",")
 }
 
-fn head(w: &mut Sheet, o: &Json, lease: Result<Json, Problem>) {
+fn head(w: &mut PrefixWriter, o: &Json, lease: Result<Json, KubectlError>) {
     w.row(0, "Name", o.str_at("metadata.name"));
     w.row(0, "Roles", or(&roles(o), "<none>"));
     w.marks(o);
@@ -131,7 +131,7 @@ fn head(w: &mut Sheet, o: &Json, lease: Result<Json, Problem>) {
     }
 }
 
-fn resource_slices(w: &mut Sheet, slices: &[Json]) {
+fn resource_slices(w: &mut PrefixWriter, slices: &[Json]) {
     const MOST: usize = 10;
     let mut pools: BTreeMap<(&str, &str), (usize, usize)> = BTreeMap::new();
     for s in slices {
@@ -167,7 +167,7 @@ fn share(list: &ResourceList, all: &ResourceList, name: &str) -> (String, i64) {
 }
 
 /// What the Pods of a node take, each and all together.
-fn taken(a: &Asked<'_>, w: &mut Sheet, o: &Json, pods: &[Json]) {
+fn taken(a: &Asked<'_>, w: &mut PrefixWriter, o: &Json, pods: &[Json]) {
     let list = |path: &str| -> ResourceList {
         let all = o.at(path).and_then(Json::as_obj).into_iter().flatten();
         all.filter_map(|(k, v)| Some((k.clone(), Quantity::parse(v.as_str()?).ok()?))).collect()

@@ -1,22 +1,22 @@
 //! Descriptions of Pods and of templates for them.
 
-use super::super::errors::Problem;
 use super::Asked;
+use super::common::{date, int, selector_text};
 use super::containers::{containers, resources};
-use super::parts::{date, int, selector_text};
-use super::sheet::{Sheet, put};
+use super::prefix_writer::{PrefixWriter, put};
 use super::volumes::volumes;
+use crate::errors::KubectlError;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
 
-pub(crate) async fn pod(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn pod(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     // Of a mirror Pod the kubelet tells events by the uid of its file.
     let mirror = o.at("metadata.annotations").and_then(|m| m.get("kubernetes.io/config.mirror"));
     let uid = mirror.and_then(Json::as_str).unwrap_or(o.str_at("metadata.uid"));
     let events = a.events_about(&o, "", uid).await;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     head(a, &mut w, &o);
     if let Some(r) = o.at("spec.resources") {
         w.write(0, "Resources:\n");
@@ -60,7 +60,7 @@ pub(crate) async fn pod(a: &Asked<'_>) -> Result<String, Problem> {
 }
 
 /// What stands before the containers.
-fn head(a: &Asked<'_>, w: &mut Sheet, o: &Json) {
+fn head(a: &Asked<'_>, w: &mut PrefixWriter, o: &Json) {
     let some = |path: &str| Some(o.str_at(path)).filter(|s| !s.is_empty());
     w.name(o);
     w.some(0, "Priority", o.int_at("spec.priority"));
@@ -114,7 +114,7 @@ fn qos(o: &Json) -> String {
     }
 }
 
-fn spread(w: &mut Sheet, spec: &Json, space: &str) {
+fn spread(w: &mut PrefixWriter, spec: &Json, space: &str) {
     let mut all: Vec<&Json> = spec.items_at("topologySpreadConstraints").iter().collect();
     if !all.is_empty() {
         put!(w, 0, "{space}Topology Spread Constraints:\t");
@@ -137,7 +137,7 @@ fn spread(w: &mut Sheet, spec: &Json, space: &str) {
     }
 }
 
-fn group(w: &mut Sheet, spec: &Json, space: &str) {
+fn group(w: &mut PrefixWriter, spec: &Json, space: &str) {
     if let Some(g) = spec.get("schedulingGroup") {
         put!(w, 0, "{space}SchedulingGroup:\n");
         w.row(1, "PodGroupName", g.str_at("podGroupName"));
@@ -145,7 +145,7 @@ fn group(w: &mut Sheet, spec: &Json, space: &str) {
 }
 
 /// The template of a workload.
-pub(crate) fn template(w: &mut Sheet, t: Option<&Json>) {
+pub(crate) fn template(w: &mut PrefixWriter, t: Option<&Json>) {
     w.write(0, "Pod Template:\n");
     let Some(t) = t else { return w.write(1, "<unset>") };
     w.labels("  Labels", t.at("metadata.labels"));

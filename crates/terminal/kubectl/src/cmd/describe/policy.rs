@@ -1,13 +1,13 @@
 //! Descriptions of what bounds workloads: autoscalers, disruption budgets, priorities.
 
-use super::super::errors::Problem;
 use super::Asked;
-use super::parts::{date, int, label_text, or, plain, selector_text};
-use super::sheet::{Sheet, put};
+use super::common::{date, int, label_text, or, plain, selector_text};
+use super::prefix_writer::{PrefixWriter, put};
+use crate::errors::KubectlError;
 use apimachinery::json::{Json, go_quote};
 
-pub(crate) async fn pod_disruption_budget(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn pod_disruption_budget(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.name(o);
         if let Some(m) = o.at("spec.minAvailable") {
             w.row(0, "Min available", plain(Some(m)));
@@ -25,8 +25,8 @@ pub(crate) async fn pod_disruption_budget(a: &Asked<'_>) -> Result<String, Probl
     a.simple(write).await
 }
 
-pub(crate) async fn priority_class(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn priority_class(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.row(0, "Value", int(o, "value"));
         w.row(0, "GlobalDefault", o.bool_at("globalDefault") == Some(true));
@@ -43,7 +43,7 @@ fn now(current: Option<&Json>, path: &str) -> String {
 }
 
 /// `resource cpu on pods  (as a percentage of request):  12% (24m) / 80%`
-fn resource(w: &mut Sheet, target: &Json, current: Option<&Json>) {
+fn resource(w: &mut PrefixWriter, target: &Json, current: Option<&Json>) {
     if let Some(t) = target.at("target.averageValue") {
         put!(w, 0, ":\t{} / {}\n", now(current, "current.averageValue"), plain(Some(t)));
         return;
@@ -56,7 +56,7 @@ fn resource(w: &mut Sheet, target: &Json, current: Option<&Json>) {
     put!(w, 1, "(as a percentage of request):\t{used} / {wanted}\n");
 }
 
-fn metric(w: &mut Sheet, m: &Json, current: Option<&Json>) {
+fn metric(w: &mut PrefixWriter, m: &Json, current: Option<&Json>) {
     let ty = m.str_at("type");
     let field = match ty {
         "External" => "external",
@@ -112,7 +112,7 @@ fn metric(w: &mut Sheet, m: &Json, current: Option<&Json>) {
     }
 }
 
-fn behavior(w: &mut Sheet, title: &str, rules: Option<&Json>) {
+fn behavior(w: &mut PrefixWriter, title: &str, rules: Option<&Json>) {
     let Some(r) = rules else { return };
     put!(w, 1, "{title}:\n");
     if let Some(s) = r.int_at("stabilizationWindowSeconds") {
@@ -128,8 +128,8 @@ fn behavior(w: &mut Sheet, title: &str, rules: Option<&Json>) {
     }
 }
 
-pub(crate) async fn autoscaler(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn autoscaler(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         let kind = o.str_at("spec.scaleTargetRef.kind");
         w.head(o);
         w.row(0, "CreationTimestamp", date(o, "metadata.creationTimestamp"));

@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 /// What a description is written on.
 #[derive(Debug, Default)]
-pub(crate) struct Sheet {
+pub(crate) struct PrefixWriter {
     text: String,
     /// Levels that every write is indented by.
     pub(crate) indent: usize,
@@ -17,7 +17,7 @@ macro_rules! put {
 }
 pub(crate) use put;
 
-impl Sheet {
+impl PrefixWriter {
     /// Adds a text behind two blanks a level; characters that steer terminals are made visible.
     pub(crate) fn write(&mut self, level: usize, text: &str) {
         for _ in 0..level + self.indent {

@@ -1,8 +1,8 @@
 //! Descriptions of roles and their bindings.
 
-use super::super::errors::Problem;
 use super::Asked;
-use super::sheet::{Sheet, put};
+use super::prefix_writer::{PrefixWriter, put};
+use crate::errors::KubectlError;
 use apimachinery::json::Json;
 
 /// A rule taken apart and put together again.
@@ -89,9 +89,9 @@ fn rules(o: &Json) -> Vec<Rule> {
     out
 }
 
-pub(crate) async fn role(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn role(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.row(0, "Name", o.str_at("metadata.name"));
     w.marks(&o);
     w.write(0, "PolicyRule:\n");
@@ -104,9 +104,9 @@ pub(crate) async fn role(a: &Asked<'_>) -> Result<String, Problem> {
     Ok(w.finish())
 }
 
-pub(crate) async fn binding(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn binding(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.row(0, "Name", o.str_at("metadata.name"));
     w.marks(&o);
     w.write(0, "Role:\n");

@@ -1,10 +1,10 @@
 //! Descriptions of Services, their endpoints, and addresses.
 
-use super::super::errors::Problem;
 use super::Asked;
-use super::data::conditions;
-use super::parts::{int, joined, label_text, or, or_none, plain};
-use super::sheet::{Sheet, put};
+use super::common::{int, joined, label_text, or, or_none, plain};
+use super::core::conditions;
+use super::prefix_writer::{PrefixWriter, put};
+use crate::errors::KubectlError;
 use apimachinery::json::Json;
 
 /// Endpoints that are named; more are counted.
@@ -12,7 +12,7 @@ const NAMED: usize = 3;
 
 impl Asked<'_> {
     /// The slices of a Service's endpoints.
-    pub(crate) async fn slices(&self, namespace: &str, service: &str) -> Result<Vec<Json>, Problem> {
+    pub(crate) async fn slices(&self, namespace: &str, service: &str) -> Result<Vec<Json>, KubectlError> {
         let query = [("labelSelector", format!("kubernetes.io/service-name={service}"))];
         self.list("discovery.k8s.io/v1/endpointslices", namespace, &query).await
     }
@@ -54,14 +54,14 @@ pub(crate) fn endpoints(slices: &[Json], port: &str) -> String {
     }
 }
 
-pub(crate) async fn service(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn service(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let slices =
         a.slices(o.str_at("metadata.namespace"), o.str_at("metadata.name")).await.unwrap_or_default();
     let events = a.events(&o).await;
     let some = |path: &str| Some(o.str_at(path)).filter(|s| !s.is_empty());
     let list = |path: &str| Some(joined(&o, path, ",")).filter(|s| !s.is_empty());
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.head(&o);
     w.row(0, "Selector", label_text(o.at("spec.selector")));
     w.row(0, "Type", o.str_at("spec.type"));
@@ -98,8 +98,8 @@ pub(crate) async fn service(a: &Asked<'_>) -> Result<String, Problem> {
     Ok(w.finish())
 }
 
-pub(crate) async fn endpoints_object(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn endpoints_object(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.head(o);
         w.write(0, "Subsets:\n");
         for s in o.items_at("subsets") {
@@ -128,8 +128,8 @@ pub(crate) async fn endpoints_object(a: &Asked<'_>) -> Result<String, Problem> {
     a.simple(write).await
 }
 
-pub(crate) async fn endpoint_slice(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn endpoint_slice(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         let unset = |v: Option<&Json>| v.map_or("<unset>".to_owned(), |v| plain(Some(v)));
         w.head(o);
         w.row(0, "AddressType", o.str_at("addressType"));
@@ -159,8 +159,8 @@ pub(crate) async fn endpoint_slice(a: &Asked<'_>) -> Result<String, Problem> {
     a.simple(write).await
 }
 
-pub(crate) async fn service_cidr(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn service_cidr(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.marks(o);
         w.row(0, "CIDRs", joined(o, "spec.cidrs", ", "));
@@ -172,8 +172,8 @@ pub(crate) async fn service_cidr(a: &Asked<'_>) -> Result<String, Problem> {
     a.simple(write).await
 }
 
-pub(crate) async fn ip_address(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn ip_address(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.marks(o);
         if let Some(p) = o.at("spec.parentRef") {

@@ -1,10 +1,10 @@
 //! Descriptions of claims, volumes and their classes.
 
-use super::super::errors::Problem;
 use super::Asked;
-use super::parts::{date, int, joined, label_text, plain, truth};
-use super::sheet::{Sheet, put};
+use super::common::{date, int, joined, label_text, plain, truth};
+use super::prefix_writer::{PrefixWriter, put};
 use super::volumes::source;
+use crate::errors::KubectlError;
 use apimachinery::json::Json;
 
 /// The storage class of a volume or a claim: the old annotation, or the field.
@@ -37,7 +37,7 @@ fn status(a: &Asked<'_>, o: &Json) -> String {
 }
 
 /// A claim, or a template for claims, which has no status.
-pub(crate) fn claim(w: &mut Sheet, o: &Json, status: Option<String>) {
+pub(crate) fn claim(w: &mut PrefixWriter, o: &Json, status: Option<String>) {
     w.row(0, "StorageClass", class(o));
     let full = status.is_some();
     w.some(0, "Status", status);
@@ -59,7 +59,7 @@ pub(crate) fn claim(w: &mut Sheet, o: &Json, status: Option<String>) {
     }
 }
 
-pub(crate) async fn persistent_volume_claim(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn persistent_volume_claim(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let name = o.str_at("metadata.name");
     let all = a.list("/v1/pods", o.str_at("metadata.namespace"), &[]).await?;
@@ -76,7 +76,7 @@ pub(crate) async fn persistent_volume_claim(a: &Asked<'_>) -> Result<String, Pro
     }
     pods.sort_unstable();
     let events = a.events(&o).await;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.name(&o);
     claim(&mut w, &o, Some(status(a, &o)));
     w.list("Used By", &pods);
@@ -100,8 +100,8 @@ pub(crate) async fn persistent_volume_claim(a: &Asked<'_>) -> Result<String, Pro
     Ok(w.finish())
 }
 
-pub(crate) async fn persistent_volume(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn persistent_volume(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.marks(o);
         w.row(0, "Finalizers", finalizers(o));
@@ -135,7 +135,7 @@ pub(crate) async fn persistent_volume(a: &Asked<'_>) -> Result<String, Problem> 
 }
 
 /// `Term 0:  key in [a, b]`
-fn term(w: &mut Sheet, level: usize, i: usize, requirements: &[Json]) {
+fn term(w: &mut PrefixWriter, level: usize, i: usize, requirements: &[Json]) {
     put!(w, level, "Term {i}:\t");
     if requirements.is_empty() {
         w.line("<none>");
@@ -151,8 +151,8 @@ fn term(w: &mut Sheet, level: usize, i: usize, requirements: &[Json]) {
     }
 }
 
-pub(crate) async fn storage_class(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn storage_class(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         let on = |k: &str| {
             o.at("metadata.annotations").and_then(|a| a.get(k)).and_then(Json::as_str) == Some("true")
@@ -182,8 +182,8 @@ pub(crate) async fn storage_class(a: &Asked<'_>) -> Result<String, Problem> {
     a.simple(write).await
 }
 
-pub(crate) async fn volume_attributes_class(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn volume_attributes_class(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.row(0, "Annotations", label_text(o.at("metadata.annotations")));
         w.row(0, "DriverName", o.str_at("driverName"));
@@ -192,8 +192,8 @@ pub(crate) async fn volume_attributes_class(a: &Asked<'_>) -> Result<String, Pro
     a.simple(write).await
 }
 
-pub(crate) async fn csi_node(a: &Asked<'_>) -> Result<String, Problem> {
-    let write = |w: &mut Sheet, o: &Json| {
+pub(crate) async fn csi_node(a: &Asked<'_>) -> Result<String, KubectlError> {
+    let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.marks(o);
         w.row(0, "CreationTimestamp", date(o, "metadata.creationTimestamp"));

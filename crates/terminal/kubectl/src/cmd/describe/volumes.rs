@@ -1,10 +1,11 @@
 //! What a volume is made of, for Pods and for PersistentVolumes.
 
-use super::super::jsonpath::go_print;
-use super::parts::{cut, int, joined, or_none};
-use super::sheet::{Sheet, pairs, put};
+use super::common::{cut, int, joined, or_none};
+use super::prefix_writer::{PrefixWriter, pairs, put};
 use super::storage::claim;
+use Show::{List, Map, Maybe, Number, Secret, Switch, Text, Texts};
 use apimachinery::json::Json;
+use apimachinery::jsonpath::go_print;
 
 /// How a field is shown.
 #[derive(Clone, Copy)]
@@ -23,7 +24,6 @@ enum Show {
     /// Where a secret is.
     Secret,
 }
-use Show::{List, Map, Maybe, Number, Secret, Switch, Text, Texts};
 
 /// A source: its field, what it is, and its rows.
 type Source = (&'static str, &'static str, &'static [(&'static str, &'static str, Show)]);
@@ -127,7 +127,7 @@ fn shown(source: &Json, path: &str, show: Show) -> String {
         Switch => (source.bool_at(path) == Some(true)).to_string(),
         Maybe => match v {
             None if path == "endpointsNamespace" => "<unset>".into(),
-            v => v.map_or("<none>".into(), |v| super::parts::plain(Some(v))),
+            v => v.map_or("<none>".into(), |v| super::common::plain(Some(v))),
         },
         Texts => joined(source, path, ", "),
         List => v.map_or("[]".into(), go_print),
@@ -143,7 +143,7 @@ fn shown(source: &Json, path: &str, show: Show) -> String {
 }
 
 /// `a=b` of a CSI volume's attributes, cut when they are long.
-fn attributes(w: &mut Sheet, map: Option<&Json>) {
+fn attributes(w: &mut PrefixWriter, map: Option<&Json>) {
     w.write(2, "VolumeAttributes:\t");
     let all = pairs(map);
     if all.is_empty() {
@@ -160,7 +160,7 @@ fn attributes(w: &mut Sheet, map: Option<&Json>) {
 }
 
 /// The source of a volume (`persistent`: of a PersistentVolume's spec).
-pub(crate) fn source(w: &mut Sheet, volume: &Json, persistent: bool) {
+pub(crate) fn source(w: &mut PrefixWriter, volume: &Json, persistent: bool) {
     let other = if persistent { OF_PERSISTENT } else { OF_PODS };
     if let Some((field, about, rows)) = SOURCES.iter().chain(other).find(|s| volume.get(s.0).is_some()) {
         let source = &volume.at(field).cloned().unwrap_or_default();
@@ -223,7 +223,7 @@ pub(crate) fn source(w: &mut Sheet, volume: &Json, persistent: bool) {
 }
 
 /// The volumes of a Pod, or of a template (`space` is its indentation).
-pub(crate) fn volumes(w: &mut Sheet, spec: &Json, space: &str) {
+pub(crate) fn volumes(w: &mut PrefixWriter, spec: &Json, space: &str) {
     let all = spec.items_at("volumes");
     if all.is_empty() {
         put!(w, 0, "{space}Volumes:\t{}\n", or_none(""));

@@ -1,17 +1,17 @@
 //! Descriptions of what makes Pods: Deployments, ReplicaSets, ReplicationControllers, StatefulSets, DaemonSets.
 
-use super::super::errors::Problem;
 use super::Asked;
-use super::parts::{controller, date, int, joined, label_text, plain, selector_text};
+use super::common::{controller, date, int, joined, label_text, plain, selector_text};
 use super::pod::template;
-use super::sheet::{Sheet, put};
+use super::prefix_writer::{PrefixWriter, put};
 use super::storage::class;
+use crate::errors::KubectlError;
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 
 impl Asked<'_> {
     /// `1 Running / 0 Waiting / 0 Succeeded / 0 Failed`: the Pods that a workload controls.
-    async fn pods(&self, o: &Json, selector: &str) -> Result<String, Problem> {
+    async fn pods(&self, o: &Json, selector: &str) -> Result<String, KubectlError> {
         let query = [("labelSelector", selector.to_owned())];
         let pods = self.list("/v1/pods", o.str_at("metadata.namespace"), &query).await?;
         let uid = o.str_at("metadata.uid");
@@ -29,8 +29,8 @@ impl Asked<'_> {
     }
 }
 
-fn selector(o: &Json) -> Result<String, Problem> {
-    Selector::from_json(o.at("spec.selector")).map(|s| s.to_string()).map_err(Problem::text)
+fn selector(o: &Json) -> Result<String, KubectlError> {
+    Selector::from_json(o.at("spec.selector")).map(|s| s.to_string()).map_err(KubectlError::text)
 }
 
 /// The ReplicaSets of a Deployment: the old ones, and the one with its template.
@@ -67,11 +67,11 @@ fn names(sets: &[Json]) -> String {
     if all.is_empty() { "<none>".into() } else { all.join(", ") }
 }
 
-pub(crate) async fn deployment(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn deployment(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let events = a.events(&o).await;
     let (old, new) = replica_sets(a, &o).await.unwrap_or_default();
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.name(&o);
     w.row(0, "CreationTimestamp", date(&o, "metadata.creationTimestamp"));
     w.marks(&o);
@@ -102,15 +102,15 @@ pub(crate) async fn deployment(a: &Asked<'_>) -> Result<String, Problem> {
     Ok(w.finish())
 }
 
-pub(crate) async fn replica_set(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn replica_set(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let pods = a.pods(&o, &selector(&o)?).await;
     replicas(a, &o, selector_text(o.at("spec.selector")), pods).await
 }
 
-pub(crate) async fn replication_controller(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn replication_controller(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
-    let of = super::sheet::pairs(o.at("spec.selector")).join(",");
+    let of = super::prefix_writer::pairs(o.at("spec.selector")).join(",");
     let pods = a.pods(&o, &of).await?;
     replicas(a, &o, label_text(o.at("spec.selector")), Ok(pods)).await
 }
@@ -119,10 +119,10 @@ async fn replicas(
     a: &Asked<'_>,
     o: &Json,
     selector: String,
-    pods: Result<String, Problem>,
-) -> Result<String, Problem> {
+    pods: Result<String, KubectlError>,
+) -> Result<String, KubectlError> {
     let events = a.events(o).await;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.name(o);
     w.row(0, "Selector", selector);
     w.marks(o);
@@ -138,11 +138,11 @@ async fn replicas(
     Ok(w.finish())
 }
 
-pub(crate) async fn stateful_set(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn stateful_set(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let pods = a.pods(&o, &selector(&o)?).await?;
     let events = a.events(&o).await;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.name(&o);
     w.row(0, "CreationTimestamp", date(&o, "metadata.creationTimestamp"));
     w.row(0, "Selector", selector(&o)?);
@@ -167,7 +167,7 @@ pub(crate) async fn stateful_set(a: &Asked<'_>) -> Result<String, Problem> {
         w.row(1, "StorageClass", class(c));
         for (title, field) in [("Labels", "metadata.labels"), ("Annotations", "metadata.annotations")] {
             put!(w, 0, "  {title}:\t");
-            let all = super::sheet::pairs(c.at(field));
+            let all = super::prefix_writer::pairs(c.at(field));
             if all.is_empty() {
                 w.line("<none>");
             }
@@ -181,11 +181,11 @@ pub(crate) async fn stateful_set(a: &Asked<'_>) -> Result<String, Problem> {
     Ok(w.finish())
 }
 
-pub(crate) async fn daemon_set(a: &Asked<'_>) -> Result<String, Problem> {
+pub(crate) async fn daemon_set(a: &Asked<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let pods = a.pods(&o, &selector(&o)?).await?;
     let events = a.events(&o).await;
-    let mut w = Sheet::default();
+    let mut w = PrefixWriter::default();
     w.name(&o);
     w.row(0, "Selector", selector(&o)?);
     w.row(0, "Node-Selector", label_text(o.at("spec.template.spec.nodeSelector")));

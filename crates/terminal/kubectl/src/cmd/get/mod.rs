@@ -1,18 +1,21 @@
 //! `kubectl get`: the server's tables, or the objects in another form.
 
-use super::ages::since;
-use super::builder::{Builder, Found, Info, bad_name};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::http::TABLE;
-use super::printers::{Shown, TablePrinter, Tabs};
-use super::resources::type_name;
-use super::{Call, Done, Fail, sort};
+mod watch;
+
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::http::TABLE;
+use crate::printers::age::since;
+use crate::printers::sort;
+use crate::printers::table::{Shown, TablePrinter, Tabs};
+use crate::resource::builder::{Builder, Found, Info, bad_name};
+use crate::resource::type_name;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::Resource;
 use apimachinery::json::Json;
 use wire::http::Request;
 
-pub(crate) use super::form::Form;
+pub(crate) use crate::printers::ObjectPrinter;
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("all-namespaces", 'A', Takes::Switch),
@@ -44,13 +47,13 @@ pub(crate) const FLAGS: &[Spec] = &[
 pub(crate) const NOTHING: &str = "You must specify the type of resource to get. Use \"kubectl api-resources\" for a complete \
     list of supported resources.\n";
 
-pub(crate) async fn get(call: &Call) -> Done {
+pub(crate) async fn get(call: &Call) -> RunResult {
     let flags = &call.flags;
     let output = flags.get("output").unwrap_or("");
     let watch = flags.on("watch") || flags.on("watch-only");
     let raw = flags.get("raw").unwrap_or("");
     if !raw.is_empty() && !flags.args.is_empty() {
-        return Err(Fail::error("arguments may not be passed when --raw is specified"));
+        return Err(ExitError::error("arguments may not be passed when --raw is specified"));
     }
     if raw.is_empty() {
         call.http.usable()?;
@@ -80,10 +83,10 @@ pub(crate) async fn get(call: &Call) -> Done {
         return Ok(0);
     }
     if flags.on("show-labels") && !output.is_empty() && output != "wide" {
-        return Err(Fail::error(format!("--show-labels option cannot be used with {output} printer")));
+        return Err(ExitError::error(format!("--show-labels option cannot be used with {output} printer")));
     }
     if flags.on("output-watch-events") && !watch {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "--output-watch-events option can only be used with --watch or --watch-only",
         ));
     }
@@ -95,7 +98,7 @@ pub(crate) async fn get(call: &Call) -> Done {
         Err(errors) => return done(errors),
     };
     if watch {
-        return super::watch::watch(call, found).await;
+        return watch::watch(call, found).await;
     }
     let template = flags.get("template").is_some_and(|t| !t.is_empty());
     if output.is_empty() && !template || output == "wide" {
@@ -106,17 +109,17 @@ pub(crate) async fn get(call: &Call) -> Done {
 }
 
 /// Whether `--raw` is a path that other flags leave alone.
-pub(crate) fn check_raw(raw: &str, output: &str, filtered: bool) -> Result<(), Fail> {
+pub(crate) fn check_raw(raw: &str, output: &str, filtered: bool) -> Result<(), ExitError> {
     if filtered {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "--raw may not be specified with other flags that filter the server request or alter the output",
         ));
     }
     if !output.is_empty() {
-        return Err(Fail::error("--raw and --output are mutually exclusive"));
+        return Err(ExitError::error("--raw and --output are mutually exclusive"));
     }
     if !raw.starts_with('/') {
-        return Err(Fail::error(format!(
+        return Err(ExitError::error(format!(
             "--raw must be a valid URL path: parse {}: invalid URI for request",
             apimachinery::json::go_quote(raw)
         )));
@@ -137,12 +140,12 @@ pub(crate) fn shown(call: &Call, r: &Resource, with_kind: bool) -> Shown {
     }
 }
 
-async fn tables(call: &Call, found: Found) -> Done {
+async fn tables(call: &Call, found: Found) -> RunResult {
     let sort_by = call.flags.get("sort-by").filter(|s| !s.is_empty());
     let ignore = call.flags.on("ignore-not-found");
     let more: &[(&str, &str)] = if sort_by.is_some() { &[("includeObject", "Object")] } else { &[] };
     let chunk = if sort_by.is_some() { 0 } else { call.flags.int("chunk-size").unwrap_or(500) };
-    let mut errors: Vec<Problem> = Vec::new();
+    let mut errors: Vec<KubectlError> = Vec::new();
     let files = call.flags.get("filename").is_some();
     let printed = call.flags.not_off("server-print");
     let accept = if printed { TABLE } else { "application/json" };
@@ -162,9 +165,9 @@ async fn tables(call: &Call, found: Found) -> Done {
         match answer {
             Ok((i, pages)) => tables.extend(pages.into_iter().map(|p| (i.clone(), p))),
             Err(p) if ignore && p.is("NotFound") => {}
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             // Errors of files come as a list of their own, which is printed without a prefix.
-            Err(Problem::Text(t)) if files => errors.push(Problem::Raw(t)),
+            Err(KubectlError::Text(t)) if files => errors.push(KubectlError::Raw(t)),
             Err(p) => errors.push(p),
         }
     }
@@ -245,10 +248,10 @@ fn is_list(o: &Json) -> bool {
     o.get("items").and_then(Json::as_arr).is_some()
 }
 
-async fn objects(call: &Call, found: Found) -> Done {
+async fn objects(call: &Call, found: Found) -> RunResult {
     let ignore = call.flags.on("ignore-not-found");
     let (single, chunk) = (found.single, call.flags.int("chunk-size").unwrap_or(500));
-    let mut errors: Vec<Problem> = Vec::new();
+    let mut errors: Vec<KubectlError> = Vec::new();
     let mut got: Vec<(Resource, Json)> = Vec::new();
     for info in found.infos {
         let answer = match info {
@@ -272,7 +275,7 @@ async fn objects(call: &Call, found: Found) -> Done {
                 }
             }
             Err(p) if ignore && p.is("NotFound") => {}
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             Err(p) if single => return Err(p.into()),
             Err(p) => errors.push(p),
         }
@@ -280,7 +283,7 @@ async fn objects(call: &Call, found: Found) -> Done {
     if got.is_empty() && ignore {
         return done(errors);
     }
-    let Some(form) = Form::of_get(call)? else { return Ok(0) };
+    let Some(form) = ObjectPrinter::of_get(call)? else { return Ok(0) };
     if let Some(path) = call.flags.get("sort-by").filter(|s| !s.is_empty() && !single)
         && !got.is_empty()
     {
@@ -312,13 +315,13 @@ async fn objects(call: &Call, found: Found) -> Done {
         form.try_text(&list, "")
     };
     match call.show(printed).await {
-        Err(p @ Problem::Closed(_)) => return Err(p.into()),
+        Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
         shown => errors.extend(shown.err()),
     }
     done(errors)
 }
 
 /// Whether a name can be asked for at all.
-pub(crate) fn check_name(info: &Info) -> Result<(), Problem> {
+pub(crate) fn check_name(info: &Info) -> Result<(), KubectlError> {
     bad_name(&info.name).filter(|_| !info.list).map_or(Ok(()), Err)
 }

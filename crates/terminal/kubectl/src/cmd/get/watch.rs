@@ -1,17 +1,17 @@
 //! `kubectl get -w`: what is there, then every event, a row each, from the list's revision on.
 
-use super::builder::{Found, Info};
-use super::errors::Problem;
-use super::get::{Form, check_name, shown};
-use super::http::TABLE;
-use super::printers::{TablePrinter, Tabs};
-use super::resources::type_name;
-use super::{Call, Done, Fail};
+use super::{ObjectPrinter, check_name, shown};
+use crate::errors::KubectlError;
+use crate::http::TABLE;
+use crate::printers::table::{TablePrinter, Tabs};
+use crate::resource::builder::{Found, Info};
+use crate::resource::type_name;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use wire::http::Request;
 
 struct Printer {
-    form: Option<Form>,
+    form: Option<ObjectPrinter>,
     table: TablePrinter,
     tabs: Tabs,
     events: bool,
@@ -21,7 +21,7 @@ struct Printer {
 }
 
 impl Printer {
-    fn text(&mut self, event: &str, object: &Json) -> Result<String, Problem> {
+    fn text(&mut self, event: &str, object: &Json) -> Result<String, KubectlError> {
         let Some(form) = &self.form else {
             let mut table = object.clone();
             if !self.output {
@@ -44,9 +44,9 @@ impl Printer {
     }
 }
 
-pub(crate) async fn watch(call: &Call, mut found: Found) -> Done {
+pub(crate) async fn watch(call: &Call, mut found: Found) -> RunResult {
     if found.infos.is_empty() {
-        return Err(Fail::error("no resources found"));
+        return Err(ExitError::error("no resources found"));
     }
     let info = found.infos.remove(0)?;
     check_name(&info)?;
@@ -54,7 +54,7 @@ pub(crate) async fn watch(call: &Call, mut found: Found) -> Done {
     for other in found.infos {
         call.get_object(&other?).await?;
     }
-    let form = Form::of_get(call)?;
+    let form = ObjectPrinter::of_get(call)?;
     let accept = if form.is_some() { "application/json" } else { TABLE };
     let mut p = Printer {
         form,
@@ -65,7 +65,7 @@ pub(crate) async fn watch(call: &Call, mut found: Found) -> Done {
         info: info.clone(),
     };
     // Columns of a list stand below each other: they are printed together.
-    let together = !p.events && p.output && p.form.as_ref().is_some_and(Form::align);
+    let together = !p.events && p.output && p.form.as_ref().is_some_and(ObjectPrinter::align);
     let mut version = "0".to_owned();
     if info.list {
         let chunk = call.flags.int("chunk-size").unwrap_or(500);
@@ -118,12 +118,12 @@ pub(crate) async fn watch(call: &Call, mut found: Found) -> Done {
             let line: Vec<u8> = buf.drain(..=end).collect();
             let Ok(event) = Json::parse(&line) else { continue };
             if event.str_at("kind") == "Status" {
-                return Err(Problem::Status(event).into());
+                return Err(KubectlError::Status(event).into());
             }
             let object = event.get("object").cloned().unwrap_or_default();
             match event.str_at("type") {
                 "BOOKMARK" => continue,
-                "ERROR" => return Err(Problem::Status(object).into()),
+                "ERROR" => return Err(KubectlError::Status(object).into()),
                 kind => {
                     let text = p.text(kind, &object)?;
                     call.cmd.out(text).await?;

@@ -1,7 +1,7 @@
 //! `configMapGenerator` and `secretGenerator`: objects made of files and literals, named by a hash of what they hold.
 
-use super::super::generate::data::short_hash;
 use super::{Fault, Folder, Res};
+use crate::cmd::create::data_sources::short_hash;
 use apimachinery::json::{Json, Map, go_quote};
 use base64::Engine;
 

@@ -4,12 +4,12 @@
 //! within folders first; in the end generated names get their hash, references follow, and the objects are sorted.
 
 mod generate;
-mod names;
+mod name_references;
 mod transform;
 
-use super::errors::Problem;
-use super::flags::{Spec, Takes};
-use super::{Call, Done, Fail};
+use crate::errors::KubectlError;
+use crate::flags::{Spec, Takes};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::Gvk;
 use apimachinery::json::{Json, go_quote};
 
@@ -167,15 +167,15 @@ struct Folder<'a> {
 
 impl Folder<'_> {
     fn full(&self, file: &str) -> String {
-        crate::Fs::resolve(&self.path, file)
+        shell::Fs::resolve(&self.path, file)
     }
 
     fn read(&self, file: &str) -> Result<Vec<u8>, Fault> {
         let full = self.full(file);
         let read = self.call.cmd.fs().read(&full);
         read.map(|d| d.to_vec()).map_err(|e| match e {
-            crate::FsError::IsDirectory => format!("read {full}: is a directory"),
-            crate::FsError::NotFound => {
+            shell::FsError::IsDirectory => format!("read {full}: is a directory"),
+            shell::FsError::NotFound => {
                 format!("evalsymlink failure on '{full}' : lstat {full}: no such file or directory")
             }
             e => format!("open {full}: {}", e.to_string().to_lowercase()),
@@ -306,9 +306,9 @@ impl Folder<'_> {
 }
 
 /// The text of the objects that a folder makes.
-pub(crate) async fn text(call: &Call, folder: &str) -> Result<String, Problem> {
+pub(crate) async fn text(call: &Call, folder: &str) -> Result<String, KubectlError> {
     if folder.contains("://") || folder.starts_with("github.com/") {
-        return Err(Problem::missing("kustomizations from a URL"));
+        return Err(KubectlError::missing("kustomizations from a URL"));
     }
     let path = call.cmd.path(folder);
     if !call.cmd.fs().is_dir(&path) {
@@ -319,7 +319,7 @@ pub(crate) async fn text(call: &Call, folder: &str) -> Result<String, Problem> {
                  file or directory"
             ),
         };
-        return Err(Problem::text(text));
+        return Err(KubectlError::text(text));
     }
     let mut notes = Vec::new();
     let built = Folder { call, path }.build(Vec::new(), 0, &mut notes);
@@ -327,32 +327,33 @@ pub(crate) async fn text(call: &Call, folder: &str) -> Result<String, Problem> {
         call.note(n).await?;
     }
     let mut all = built.map_err(|e| match e.find("not modelled here") {
-        Some(at) => Problem::Raw(e[at..].to_owned()),
-        None => Problem::Text(e),
+        Some(at) => KubectlError::Raw(e[at..].to_owned()),
+        None => KubectlError::Text(e),
     })?;
     for r in all.iter_mut().filter(|r| r.hashed) {
         let name = format!("{}-{}", r.name(), generate::hash(&r.object));
         r.rename(&name);
     }
-    names::follow(&mut all);
+    name_references::follow(&mut all);
     all.sort_by_cached_key(Res::place);
     let texts: Vec<String> = all.iter().map(|r| apimachinery::yaml::from_json(&r.object)).collect();
     Ok(texts.join("---\n"))
 }
 
 /// `kubectl kustomize`
-pub(crate) async fn kustomize(call: &Call) -> Done {
+pub(crate) async fn kustomize(call: &Call) -> RunResult {
     let folder = match call.flags.args.as_slice() {
         [] => ".",
         [one] => one,
-        _ => return Err(Fail::error("specify one path to kustomization.yaml")),
+        _ => return Err(ExitError::error("specify one path to kustomization.yaml")),
     };
     let text = text(call, folder).await?;
     match call.flags.get("output").filter(|o| !o.is_empty()) {
         None => call.cmd.out(text).await?,
         Some(file) => {
             let written = call.cmd.fs().write(&call.cmd.path(file), text.as_bytes());
-            written.map_err(|e| Fail::error(format!("open {file}: {}", e.to_string().to_lowercase())))?;
+            written
+                .map_err(|e| ExitError::error(format!("open {file}: {}", e.to_string().to_lowercase())))?;
         }
     }
     Ok(0)

@@ -1,6 +1,6 @@
 //! What a kustomization does to the objects it has: patches, names, namespaces, labels, images, replicas.
 
-use super::names::{each, pods_of};
+use super::name_references::{each, pods_of};
 use super::{Fault, Folder, Res};
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::json::{Json, Map, go_quote};

@@ -1,11 +1,11 @@
 //! `kubectl rollout history` and `undo`: old Pod templates, kept in ReplicaSets and ControllerRevisions.
 
 use super::workloads;
-use crate::kubectl::builder::Info;
-use crate::kubectl::errors::{Problem, done};
-use crate::kubectl::form::Form;
-use crate::kubectl::options::{DryRun, LAST_APPLIED, last_applied, shown};
-use crate::kubectl::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::options::{DryRun, LAST_APPLIED, last_applied, shown};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::Info;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::{self, Gvr};
 use apimachinery::json::{Json, Map};
 use std::collections::BTreeMap;
@@ -36,7 +36,7 @@ fn annotation<'a>(o: &'a Json, name: &str) -> &'a str {
 
 impl Past {
     /// The revisions that the workload controls; `what` is what the command needs them for.
-    async fn of(call: &Call, info: &Info, what: &str) -> Result<Past, Problem> {
+    async fn of(call: &Call, info: &Info, what: &str) -> Result<Past, KubectlError> {
         let (group, kind) = (info.resource.group.as_str(), info.resource.kind.as_str());
         let resource = match (group, kind) {
             ("apps", "Deployment") => "replicasets",
@@ -44,7 +44,7 @@ impl Past {
             _ => {
                 let dot = if group.is_empty() { "" } else { "." };
                 let pods = ["CronJob", "Job", "Pod", "ReplicaSet", "ReplicationController"].contains(&kind);
-                return Err(Problem::text(if pods {
+                return Err(KubectlError::text(if pods {
                     format!("no {what} has been implemented for \"{kind}{dot}{group}\"")
                 } else {
                     let what = if what == "rollbacker" { what } else { "history" };
@@ -55,10 +55,10 @@ impl Past {
             }
         };
         let Some(r) = catalog::by_gvr(&Gvr::new("apps", "v1", resource)) else {
-            return Err(Problem::missing(resource));
+            return Err(KubectlError::missing(resource));
         };
         let selector = apimachinery::selector::labels::Selector::from_json(info.object.at("spec.selector"))
-            .map_err(Problem::Text)?;
+            .map_err(KubectlError::Text)?;
         let mut list = info.clone();
         (list.list, list.resource) = (true, r.clone());
         list.query = vec![("labelSelector", selector.to_string())];
@@ -85,24 +85,25 @@ impl Past {
     }
 
     /// The workload as it was: what keeps the revision, or the workload with the revision's template.
-    fn object(&self, info: &Info, kept: &Json) -> Result<Json, Problem> {
+    fn object(&self, info: &Info, kept: &Json) -> Result<Json, KubectlError> {
         if self.sets {
             return Ok(kept.clone());
         }
         let data = kept.get("data").cloned().unwrap_or_default();
-        apimachinery::patch::strategic_merge(&info.resource.gvk(), &info.object, &data)
-            .map_err(|_| Problem::text(format!("unable to parse history {}", kept.str_at("metadata.name"))))
+        apimachinery::patch::strategic_merge(&info.resource.gvk(), &info.object, &data).map_err(|_| {
+            KubectlError::text(format!("unable to parse history {}", kept.str_at("metadata.name")))
+        })
     }
 }
 
 /// `kubectl rollout history`
-pub(crate) async fn history(call: &Call) -> Done {
+pub(crate) async fn history(call: &Call) -> RunResult {
     let revision = call.flags.int("revision").unwrap_or(0);
     if revision < 0 {
-        return Err(Fail::error(format!("revision must be a positive integer: {revision}")));
+        return Err(ExitError::error(format!("revision must be a positive integer: {revision}")));
     }
     let found = workloads(call).await?;
-    let mut form = Form::of_objects(call)?;
+    let mut form = ObjectPrinter::of_objects(call)?;
     if let Some(f) = &mut form {
         f.typed = true;
     }
@@ -113,18 +114,23 @@ pub(crate) async fn history(call: &Call) -> Done {
             Ok(i) => show(call, &i, form.as_ref(), revision).await,
         };
         match shown {
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             r => errors.extend(r.err()),
         }
     }
     done(errors)
 }
 
-async fn show(call: &Call, info: &Info, form: Option<&Form>, revision: i64) -> Result<(), Problem> {
+async fn show(
+    call: &Call,
+    info: &Info,
+    form: Option<&ObjectPrinter>,
+    revision: i64,
+) -> Result<(), KubectlError> {
     let past = Past::of(call, info, "history viewer").await?;
     let one = past.revisions.get(&revision);
     if revision > 0 && one.is_none() && (form.is_some() || !past.revisions.is_empty()) {
-        return Err(Problem::text("unable to find the specified revision"));
+        return Err(KubectlError::text("unable to find the specified revision"));
     }
     if let Some(form) = form {
         for (_, kept) in past.revisions.iter().filter(|r| revision == 0 || *r.0 == revision) {
@@ -159,14 +165,14 @@ fn template_text(o: &Json) -> String {
         all.insert(CAUSE.to_owned(), cause.into());
         t.set_at("metadata.annotations", all);
     }
-    crate::kubectl::describe::template_text(Some(&t))
+    crate::cmd::describe::template_text(Some(&t))
 }
 
 /// `kubectl rollout undo`
-pub(crate) async fn undo(call: &Call) -> Done {
+pub(crate) async fn undo(call: &Call) -> RunResult {
     let dry = call.dry_run_mode().await?;
     let found = workloads(call).await?;
-    let form = Form::of_objects(call)?;
+    let form = ObjectPrinter::of_objects(call)?;
     let mut errors = Vec::new();
     for info in found {
         let back = match info {
@@ -174,14 +180,19 @@ pub(crate) async fn undo(call: &Call) -> Done {
             Ok(i) => go_back(call, &i, form.as_ref(), dry).await,
         };
         match back {
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             r => errors.extend(r.err()),
         }
     }
     done(errors)
 }
 
-async fn go_back(call: &Call, info: &Info, form: Option<&Form>, dry: DryRun) -> Result<(), Problem> {
+async fn go_back(
+    call: &Call,
+    info: &Info,
+    form: Option<&ObjectPrinter>,
+    dry: DryRun,
+) -> Result<(), KubectlError> {
     if last_applied(&info.object).is_some() {
         let text = format!(
             "Warning: resource {}/{} was previously managed with 'kubectl apply'. Rolling back will not update the \
@@ -195,7 +206,7 @@ async fn go_back(call: &Call, info: &Info, form: Option<&Form>, dry: DryRun) -> 
     let to = call.flags.int("to-revision").unwrap_or(0);
     let kept = match to {
         0 if past.revisions.len() < 2 => {
-            return Err(Problem::text(if past.sets {
+            return Err(KubectlError::text(if past.sets {
                 format!("no rollout history found for deployment \"{}\"", info.name)
             } else {
                 "no last revision to roll back to".to_owned()
@@ -205,7 +216,7 @@ async fn go_back(call: &Call, info: &Info, form: Option<&Form>, dry: DryRun) -> 
         n => past.revisions.get(&n),
     };
     let Some(kept) = kept else {
-        return Err(Problem::text(format!("unable to find specified revision {to} in history")));
+        return Err(KubectlError::text(format!("unable to find specified revision {to} in history")));
     };
     let name = shown(info, &info.object);
     if dry == DryRun::Client {
@@ -214,7 +225,7 @@ async fn go_back(call: &Call, info: &Info, form: Option<&Form>, dry: DryRun) -> 
         return call.print(form, &info.object, &name, &format!("{will}{text}"), dry).await;
     }
     if past.sets && info.object.bool_at("spec.paused") == Some(true) {
-        return Err(Problem::text(
+        return Err(KubectlError::text(
             "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
         ));
     }
@@ -241,8 +252,8 @@ async fn go_back(call: &Call, info: &Info, form: Option<&Form>, dry: DryRun) -> 
     let target = info.target(&[("dryRun", server)]);
     let sent = call.http.put("PATCH", &target, content, &patch, "", info).await;
     sent.map_err(|p| match p {
-        Problem::Closed(_) => p,
-        p => Problem::text(format!("failed restoring revision {to}: {}", p.message())),
+        KubectlError::Closed(_) => p,
+        p => KubectlError::text(format!("failed restoring revision {to}: {}", p.message())),
     })?;
     call.print(form, &info.object, &name, "rolled back", dry).await
 }

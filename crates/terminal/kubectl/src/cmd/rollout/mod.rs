@@ -1,17 +1,14 @@
 //! `kubectl rollout`: how a workload changes from one Pod template to the next, and making it do so.
 
-mod history;
-mod status;
+pub(crate) mod history;
+pub(crate) mod status;
 
-pub(crate) use history::{history, undo};
-pub(crate) use status::status;
-
-use super::builder::{Builder, Info};
-use super::errors::{Problem, done};
-use super::flags::{Spec, Takes};
-use super::form::Form;
-use super::options::{DryRun, shown};
-use super::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, shown};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, go_quote};
 
 pub(crate) const STATUS: &[Spec] = &[
@@ -59,12 +56,12 @@ pub(crate) const CHANGE: &[Spec] = &[
 ];
 
 /// The objects asked for, as the server has them. Errors that leave nothing to work on end the command.
-async fn workloads(call: &Call) -> Result<Vec<Result<Info, Problem>>, Fail> {
+async fn workloads(call: &Call) -> Result<Vec<Result<Info, KubectlError>>, ExitError> {
     if call.flags.args.is_empty()
         && call.flags.get("filename").is_none()
         && call.flags.get("kustomize").is_none()
     {
-        return Err(Fail::error("required resource not specified"));
+        return Err(ExitError::error("required resource not specified"));
     }
     let mut builder = Builder::of(call);
     builder.allow_empty_selector = true;
@@ -74,7 +71,7 @@ async fn workloads(call: &Call) -> Result<Vec<Result<Info, Problem>>, Fail> {
     }
 }
 
-async fn nothing_found(call: &Call) -> Done {
+async fn nothing_found(call: &Call) -> RunResult {
     call.note(format!("No resources found in {} namespace.", call.namespace)).await?;
     Ok(0)
 }
@@ -83,8 +80,8 @@ async fn nothing_found(call: &Call) -> Done {
 type Change = fn(&mut Json, &Call) -> Result<(), &'static str>;
 
 /// Patches each workload with what `change` makes of it.
-async fn change(call: &Call, change: Change, done_word: &str, unchanged: Option<&str>) -> Done {
-    let form = Form::of_objects(call)?;
+async fn change(call: &Call, change: Change, done_word: &str, unchanged: Option<&str>) -> RunResult {
+    let form = ObjectPrinter::of_objects(call)?;
     let found = workloads(call).await?;
     if found.is_empty() {
         return nothing_found(call).await;
@@ -96,7 +93,7 @@ async fn change(call: &Call, change: Change, done_word: &str, unchanged: Option<
             Ok(i) => one(call, i, form.as_ref(), change, done_word, unchanged).await,
         };
         match changed {
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             r => errors.extend(r.err()),
         }
     }
@@ -106,23 +103,27 @@ async fn change(call: &Call, change: Change, done_word: &str, unchanged: Option<
 async fn one(
     call: &Call,
     mut info: Info,
-    form: Option<&Form>,
+    form: Option<&ObjectPrinter>,
     change: Change,
     done_word: &str,
     unchanged: Option<&str>,
-) -> Result<(), Problem> {
+) -> Result<(), KubectlError> {
     let mut new = info.object.clone();
     if let Err(why) = change(&mut new, call) {
         let r = &info.resource;
         let group = if r.group.is_empty() { String::new() } else { format!(".{}", r.group) };
-        return Err(Problem::text(format!("error: {}{group} {} {why}", r.resource, go_quote(&info.name))));
+        return Err(KubectlError::text(format!(
+            "error: {}{group} {} {why}",
+            r.resource,
+            go_quote(&info.name)
+        )));
     }
     let patch = apimachinery::patch::create_two_way(&info.resource.gvk(), &info.object, &new)
-        .map_err(|e| Problem::text(e.to_string()))?;
+        .map_err(|e| KubectlError::text(e.to_string()))?;
     let mut what = done_word;
     if patch.as_obj().is_some_and(|p| p.is_empty()) {
         what = unchanged.ok_or_else(|| {
-            Problem::text(format!(
+            KubectlError::text(format!(
                 "failed to create patch for {}: if restart has already been triggered within the past second, please wait \
                  before attempting to trigger another",
                 info.name
@@ -133,15 +134,15 @@ async fn one(
         let content = "application/strategic-merge-patch+json";
         let sent = call.http.put("PATCH", &to, content, &patch, &info.text, &info).await;
         info.object = sent.map_err(|p| match p {
-            Problem::Closed(_) => p,
-            p => Problem::text(format!("failed to patch: {}", p.message())),
+            KubectlError::Closed(_) => p,
+            p => KubectlError::text(format!("failed to patch: {}", p.message())),
         })?;
     }
     call.print(form, &info.object, &shown(&info, &info.object), what, DryRun::None).await
 }
 
 /// `kubectl rollout restart`
-pub(crate) async fn restart(call: &Call) -> Done {
+pub(crate) async fn restart(call: &Call) -> RunResult {
     let restarted = |o: &mut Json, call: &Call| {
         match o.str_at("kind") {
             "Deployment" if o.bool_at("spec.paused") == Some(true) => {
@@ -161,7 +162,7 @@ pub(crate) async fn restart(call: &Call) -> Done {
 }
 
 /// `kubectl rollout pause`
-pub(crate) async fn pause(call: &Call) -> Done {
+pub(crate) async fn pause(call: &Call) -> RunResult {
     let paused = |o: &mut Json, _: &Call| match (o.str_at("kind"), o.bool_at("spec.paused")) {
         ("Deployment", Some(true)) => Err("is already paused"),
         ("Deployment", _) => {
@@ -174,7 +175,7 @@ pub(crate) async fn pause(call: &Call) -> Done {
 }
 
 /// `kubectl rollout resume`
-pub(crate) async fn resume(call: &Call) -> Done {
+pub(crate) async fn resume(call: &Call) -> RunResult {
     let resumed = |o: &mut Json, _: &Call| match (o.str_at("kind"), o.bool_at("spec.paused")) {
         ("Deployment", Some(true)) => {
             o.remove_at("spec.paused");

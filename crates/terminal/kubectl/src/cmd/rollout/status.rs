@@ -1,23 +1,23 @@
 //! `kubectl rollout status`: what is still missing until a workload runs its newest template, told again at each change.
 
 use super::{nothing_found, workloads};
-use crate::kubectl::builder::Info;
-use crate::kubectl::errors::{Problem, done};
-use crate::kubectl::{Call, Done, Fail};
+use crate::errors::{KubectlError, done};
+use crate::resource::builder::Info;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, go_quote};
 use sim::Duration;
 use wire::http::Request;
 
 /// `kubectl rollout status`
-pub(crate) async fn status(call: &Call) -> Done {
+pub(crate) async fn status(call: &Call) -> RunResult {
     if let Some(r) = call.flags.int("revision").filter(|r| *r < 0) {
-        return Err(Fail::error(format!("revision must be a positive integer: {r}")));
+        return Err(ExitError::error(format!("revision must be a positive integer: {r}")));
     }
     let found = workloads(call).await?;
     if found.is_empty() {
         return nothing_found(call).await;
     }
-    let timeout = crate::kubectl::scale::duration(call, "timeout").and_then(|t| u64::try_from(t).ok());
+    let timeout = crate::cmd::scale::duration(call, "timeout").and_then(|t| u64::try_from(t).ok());
     let mut errors = Vec::new();
     for info in found {
         let ended = match info {
@@ -28,27 +28,27 @@ pub(crate) async fn status(call: &Call) -> Done {
                     None => watching.await,
                     Some(t) => match call.cmd.sim().timeout(Duration::from_nanos(t), watching).await {
                         Ok(r) => r,
-                        Err(_) => Err(Problem::text("timed out waiting for the condition")),
+                        Err(_) => Err(KubectlError::text("timed out waiting for the condition")),
                     },
                 }
             }
         };
         match ended {
-            Err(p @ Problem::Closed(_)) => return Err(p.into()),
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
             r => errors.extend(r.err()),
         }
     }
     done(errors)
 }
 
-async fn follow(call: &Call, info: &Info) -> Result<(), Problem> {
+async fn follow(call: &Call, info: &Info) -> Result<(), KubectlError> {
     let view = match (info.resource.group.as_str(), info.resource.kind.as_str()) {
         ("apps", "Deployment") => deployment,
         ("apps", "DaemonSet") => daemon_set,
         ("apps", "StatefulSet") => stateful_set,
         (group, kind) => {
             let dot = if group.is_empty() { "" } else { "." };
-            return Err(Problem::text(format!(
+            return Err(KubectlError::text(format!(
                 "no status viewer has been implemented for {kind}{dot}{group}"
             )));
         }
@@ -65,13 +65,13 @@ async fn follow(call: &Call, info: &Info) -> Result<(), Problem> {
             let object = event.get("object").cloned().unwrap_or_default();
             match event.str_at("type") {
                 "ADDED" | "MODIFIED" => {
-                    let (text, ready) = view(&object, revision).map_err(Problem::Text)?;
+                    let (text, ready) = view(&object, revision).map_err(KubectlError::Text)?;
                     call.cmd.out(text).await?;
                     if ready || !call.flags.not_off("watch") {
                         return Ok(());
                     }
                 }
-                "DELETED" => return Err(Problem::text("object has been deleted")),
+                "DELETED" => return Err(KubectlError::text("object has been deleted")),
                 "BOOKMARK" => {}
                 _ => break,
             }

@@ -1,10 +1,10 @@
 //! `kubectl set env`: the environment variables of containers, given or taken from ConfigMaps and Secrets.
 
 use super::{NO_RESOURCE, Setting, containers, flags, pod_spec};
-use crate::kubectl::errors::Problem;
-use crate::kubectl::flags::{Spec, Takes};
-use crate::kubectl::options::DryRun;
-use crate::kubectl::{Call, Done, Fail};
+use crate::errors::KubectlError;
+use crate::flags::{Spec, Takes};
+use crate::options::DryRun;
+use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, go_quote};
 use apimachinery::quantity::Quantity;
 use std::collections::BTreeMap;
@@ -30,7 +30,7 @@ fn variable(name: &str, value: &str) -> Json {
 }
 
 /// Variables to set, and names to remove.
-async fn given(call: &Call, specs: &[String]) -> Result<(Vec<Json>, Vec<String>), Fail> {
+async fn given(call: &Call, specs: &[String]) -> Result<(Vec<Json>, Vec<String>), ExitError> {
     let (mut set, mut remove) = (Vec::new(), Vec::new());
     for s in specs {
         if s == "-" {
@@ -43,17 +43,17 @@ async fn given(call: &Call, specs: &[String]) -> Result<(Vec<Json>, Vec<String>)
             let errors = apimachinery::meta::is_env_var_name(k);
             if !errors.is_empty() {
                 let text = format!("{} is not a valid key name: {}", go_quote(k), errors.join(";"));
-                return Err(Fail::error(text));
+                return Err(ExitError::error(text));
             }
             set.push(variable(k, v));
         } else if let Some(k) = s.strip_suffix('-') {
             remove.push(k.to_owned());
         } else {
-            return Err(Fail::error(format!("unknown environment variable: {s}")));
+            return Err(ExitError::error(format!("unknown environment variable: {s}")));
         }
     }
     if remove.iter().any(|r| set.iter().any(|s: &Json| s.str_at("name") == r)) {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "can not both modify and remove the same environment variable in the same command",
         ));
     }
@@ -61,14 +61,14 @@ async fn given(call: &Call, specs: &[String]) -> Result<(Vec<Json>, Vec<String>)
 }
 
 /// Variables that refer to the keys of a ConfigMap or Secret.
-async fn from(call: &Call, source: &str) -> Result<Vec<Json>, Fail> {
+async fn from(call: &Call, source: &str) -> Result<Vec<Json>, ExitError> {
     let keys = call.comma_list("keys");
     let mut out = Vec::new();
     for info in Setting::of(call, &[source.to_owned()]).await?.infos {
         let reference = match info.object.str_at("kind") {
             "Secret" => "secretKeyRef",
             "ConfigMap" => "configMapKeyRef",
-            _ => return Err(Fail::error("unsupported resource specified in --from")),
+            _ => return Err(ExitError::error("unsupported resource specified in --from")),
         };
         for key in info.object.get("data").and_then(Json::as_obj).into_iter().flat_map(|m| m.keys()) {
             if !keys.is_empty() && !keys.contains(key) {
@@ -206,35 +206,35 @@ async fn resolved(call: &Call, from: &Json, object: &Json, container: &Json) -> 
 }
 
 /// `kubectl set env`
-pub(crate) async fn env(call: &Call) -> Done {
+pub(crate) async fn env(call: &Call) -> RunResult {
     let flags = &call.flags;
     if flags.on("all") && flags.get("selector").is_some_and(|s| !s.is_empty()) {
-        return Err(Fail::error("cannot set --all and --selector at the same time"));
+        return Err(ExitError::error("cannot set --all and --selector at the same time"));
     }
     let is_env = |s: &String| s.find('=').is_some_and(|at| at > 0) || s.ends_with('-');
     let first = flags.args.iter().position(is_env).unwrap_or(flags.args.len());
     let (resources, specs) = flags.args.split_at(first);
     if !specs.iter().all(is_env) {
         let args = flags.args.join(" ");
-        return Err(Fail::error(format!(
+        return Err(ExitError::error(format!(
             "all resources must be specified before environment changes: {args}"
         )));
     }
     let output = flags.get("output").is_some_and(|o| !o.is_empty());
     let source = flags.get("from").filter(|f| !f.is_empty());
     if flags.on("local") && call.dry_run_mode().await? == DryRun::Server {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "cannot specify --local and --dry-run=server - did you mean --dry-run=client?",
         ));
     }
     if flags.get("filename").is_none() && resources.is_empty() {
-        return Err(Fail::error(NO_RESOURCE));
+        return Err(ExitError::error(NO_RESOURCE));
     }
     if flags.on("list") && output {
-        return Err(Fail::error("--list and --output may not be specified together"));
+        return Err(ExitError::error("--list and --output may not be specified together"));
     }
     if flags.get("keys").is_some() && source.is_none() {
-        return Err(Fail::error(
+        return Err(ExitError::error(
             "when specifying --keys, a configmap or secret must be provided with --from",
         ));
     }
@@ -256,7 +256,7 @@ pub(crate) async fn env(call: &Call) -> Done {
     let (mut out, mut warnings) = (String::new(), String::new());
     let resolve = flags.on("resolve");
     let mut asked: Vec<(String, Json, Json, Json)> = Vec::new(); // what `out` says of a variable, it, its object, its container
-    let mut change = |o: &mut Json, _: &mut Vec<Problem>| {
+    let mut change = |o: &mut Json, _: &mut Vec<KubectlError>| {
         let (kind, name) = (o.str_at("kind").to_owned(), o.str_at("metadata.name").to_owned());
         let whole = o.clone();
         let found = containers(pod_spec(o)?, pattern);

@@ -1,8 +1,7 @@
 //! Runs a template. A value remembers, as Go's do, whether it stands in an `interface{}`: error texts and nil depend on it.
 
-use super::Failed;
-use super::funcs;
 use super::parse::{Node, Trees, What};
+use super::{Failed, funcs};
 use apimachinery::json::{Json, go_quote};
 use apimachinery::patch::go_value;
 use std::borrow::Cow;
@@ -102,7 +101,7 @@ enum Stop {
     Error(String),
 }
 
-type Ran<T> = Result<T, Stop>;
+type ExecResult<T> = Result<T, Stop>;
 
 struct Run<'a> {
     trees: &'a Trees,
@@ -143,7 +142,7 @@ pub(super) fn run(trees: &Trees, text: &str, data: &Json, strict: bool) -> Resul
 }
 
 impl<'a> Run<'a> {
-    fn fail<T>(&self, why: impl AsRef<str>) -> Ran<T> {
+    fn fail<T>(&self, why: impl AsRef<str>) -> ExecResult<T> {
         let (pos, shown) = self.at.map_or((0, String::new()), |n| (n.pos, n.shown()));
         let before = self.text.get(..pos).unwrap_or_default();
         let (line, column) =
@@ -155,11 +154,11 @@ impl<'a> Run<'a> {
         )))
     }
 
-    fn list(&mut self, dot: &Value<'a>, nodes: &'a [Node]) -> Ran<()> {
+    fn list(&mut self, dot: &Value<'a>, nodes: &'a [Node]) -> ExecResult<()> {
         nodes.iter().try_for_each(|n| self.walk(dot, n))
     }
 
-    fn walk(&mut self, dot: &Value<'a>, node: &'a Node) -> Ran<()> {
+    fn walk(&mut self, dot: &Value<'a>, node: &'a Node) -> ExecResult<()> {
         self.steps += 1;
         if self.steps > STEPS || self.out.len() > 64 << 20 {
             return Err(Stop::Error("not modelled here: templates that run for so long".into()));
@@ -194,7 +193,7 @@ impl<'a> Run<'a> {
         Ok(())
     }
 
-    fn template(&mut self, dot: &Value<'a>, name: &'a str, pipe: Option<&'a Node>) -> Ran<()> {
+    fn template(&mut self, dot: &Value<'a>, name: &'a str, pipe: Option<&'a Node>) -> ExecResult<()> {
         let Some(nodes) = self.trees.get(name) else {
             return self.fail(format!("template {} not defined", go_quote(name)));
         };
@@ -220,7 +219,7 @@ impl<'a> Run<'a> {
         pipe: &'a Node,
         body: &'a [Node],
         other: Option<&'a [Node]>,
-    ) -> Ran<()> {
+    ) -> ExecResult<()> {
         let before = self.vars.len();
         let value = self.pipeline(dot, pipe)?;
         let What::Pipe(names, assign, _) = &pipe.what else { return Ok(()) };
@@ -277,7 +276,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    fn pipeline(&mut self, dot: &Value<'a>, pipe: &'a Node) -> Ran<Value<'a>> {
+    fn pipeline(&mut self, dot: &Value<'a>, pipe: &'a Node) -> ExecResult<Value<'a>> {
         self.at = Some(pipe);
         let What::Pipe(names, assign, commands) = &pipe.what else { return Ok(Value::Invalid) };
         let mut last: Option<Value> = None;
@@ -303,7 +302,7 @@ impl<'a> Run<'a> {
         command: &'a Node,
         args: &'a [Node],
         last: Option<Value<'a>>,
-    ) -> Ran<Value<'a>> {
+    ) -> ExecResult<Value<'a>> {
         let first = &args[0];
         let given = args.len() > 1 || last.is_some();
         match &first.what {
@@ -323,7 +322,7 @@ impl<'a> Run<'a> {
     }
 
     /// The value of an argument; `given`: it stands where a function could be and has arguments.
-    fn operand(&mut self, dot: &Value<'a>, node: &'a Node, given: bool) -> Ran<Value<'a>> {
+    fn operand(&mut self, dot: &Value<'a>, node: &'a Node, given: bool) -> ExecResult<Value<'a>> {
         self.at = Some(node);
         let (mut value, fields) = match &node.what {
             What::Dot => return Ok(dot.clone()),
@@ -353,7 +352,7 @@ impl<'a> Run<'a> {
         Ok(value)
     }
 
-    fn field(&self, of: &Value<'a>, name: &str, given: bool) -> Ran<Value<'a>> {
+    fn field(&self, of: &Value<'a>, name: &str, given: bool) -> ExecResult<Value<'a>> {
         if matches!(of, Value::Invalid) {
             if self.strict {
                 return self.fail(format!("nil data; no entry for key {}", go_quote(name)));
@@ -380,7 +379,7 @@ impl<'a> Run<'a> {
         name: &str,
         args: &'a [Node],
         last: Option<Value<'a>>,
-    ) -> Ran<Value<'a>> {
+    ) -> ExecResult<Value<'a>> {
         self.at = Some(node);
         let (least, most) = funcs::arity(name);
         let count = args.len() + usize::from(last.is_some());
@@ -425,7 +424,7 @@ impl<'a> Run<'a> {
     }
 
     /// Whether a value can be an argument that has to be a string.
-    fn fits(&self, name: &str, at: usize, value: Value<'a>, node: Option<&Node>) -> Ran<Value<'a>> {
+    fn fits(&self, name: &str, at: usize, value: Value<'a>, node: Option<&Node>) -> ExecResult<Value<'a>> {
         if !(name == "printf" && at == 0 || name == "base64decode") {
             return Ok(value);
         }

@@ -1,10 +1,10 @@
 //! Go's `fmt` for decoded values: `Sprint`, `Sprintln` and `Sprintf` with its complaints (`%!d(float64=3)`).
 
-use super::super::jsonpath::go_syntax;
 use super::exec::{Value, type_name};
-use crate::tools::cformat::exponent;
 use apimachinery::json::{Json, go_quote};
+use apimachinery::jsonpath::go_syntax;
 use apimachinery::patch::go_value;
+use shell::cformat::exponent;
 
 fn shown(v: &Value) -> String {
     v.inner().map_or_else(|| "<nil>".to_owned(), go_value)

@@ -56,7 +56,7 @@ pub(super) fn call<'a>(name: &str, mut args: Vec<Value<'a>>) -> Called<'a> {
         }
         "html" => Ok(Value::of(html(&text(&args)))),
         "js" => Ok(Value::of(js(&text(&args)))),
-        "urlquery" => Ok(Value::of(super::super::resources::escape(&text(&args)).replace("%20", "+"))),
+        "urlquery" => Ok(Value::of(crate::resource::escape(&text(&args)).replace("%20", "+"))),
         "not" => Ok(Value::of(!args[0].truth())),
         "len" => match args[0].inner() {
             Some(Json::Str(s)) => Ok(Value::of(raw::bytes(s).len() as i64)),

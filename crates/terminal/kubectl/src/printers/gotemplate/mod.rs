@@ -12,6 +12,8 @@ mod lex;
 mod literal;
 mod parse;
 mod raw;
+#[cfg(test)]
+mod tests;
 
 use apimachinery::json::Json;
 use apimachinery::patch::go_value;
@@ -67,6 +69,3 @@ impl Template {
         })
     }
 }
-
-#[cfg(test)]
-mod tests;

@@ -1,0 +1,10 @@
+//! `less`.
+
+use shell::{Cmd, CommandResult};
+
+/// The whole text: the terminal scrolls itself.
+pub(crate) async fn less(cmd: Cmd) -> CommandResult {
+    let files: Vec<String> = cmd.args.iter().filter(|a| !a.starts_with('-')).cloned().collect();
+    let io = cmd.io.clone();
+    Ok(cmd.run("cat", files, &io).await)
+}

@@ -1,0 +1,71 @@
+//! `pgrep`.
+
+use crate::getopt::{Opt, Opts};
+use shell::{Cmd, CommandResult};
+
+/// `pgrep`, `pkill`, `killall`: the programs of this machine's shells.
+pub(crate) async fn by_name(cmd: Cmd) -> CommandResult {
+    let (mut signal, mut rest) = (15, Vec::new());
+    for a in &cmd.args {
+        match a.strip_prefix('-').and_then(shell::signal::number) {
+            Some(n) => signal = n,
+            None => rest.push(a.clone()),
+        }
+    }
+    const FLAGS: &[Opt] = &[
+        Opt::flag('f', "full"),
+        Opt::flag('x', "exact"),
+        Opt::flag('l', "list-name"),
+        Opt::flag('a', "list-full"),
+        Opt::flag('c', "count"),
+        Opt::flag('q', "quiet"),
+        Opt::flag('w', "wait"),
+        Opt::value('s', "signal"),
+    ];
+    let o = match Opts::parse(&rest, FLAGS) {
+        Ok(o) => o,
+        Err(e) => return e.tell(&cmd, 2).await,
+    };
+    if let Some(name) = o.get('s') {
+        signal = shell::signal::number(name).unwrap_or(signal);
+    }
+    let Some(pattern) = o.operands.first() else {
+        let text = "no matching criteria specified\nTry `{} --help' for more information.";
+        return cmd.fail(2, &text.replace("{}", &cmd.name)).await;
+    };
+    let all = cmd.name == "killall";
+    let source = if o.has('x') || all { format!("^(?:{pattern})$") } else { pattern.clone() };
+    let regex = match shell::regexp::build(&source, shell::regexp::Flags::default()) {
+        Ok(regex) => regex,
+        Err(e) => return cmd.fail(2, &e).await,
+    };
+    let found = cmd.shell.programs(|p| {
+        let text = if o.has('f') { &p.line } else { &p.name };
+        !["pgrep", "pkill", "killall"].contains(&p.name.as_str()) && regex.is_match(text.as_bytes())
+    });
+    if cmd.name != "pgrep" {
+        for (pid, _) in &found {
+            cmd.shell.signal_program(*pid, signal);
+        }
+        if all && found.is_empty() && !o.has('q') {
+            cmd.err(format!("{pattern}: no process found\n")).await?;
+        }
+    }
+    if o.has('c') {
+        cmd.io.stdout.line(&found.len().to_string()).await?;
+    } else if cmd.name == "pgrep" {
+        for (pid, line) in &found {
+            let name = line.split(' ').next().unwrap_or_default();
+            let text = if o.has('a') { format!("{pid} {line}") } else { format!("{pid} {name}") };
+            cmd.io
+                .stdout
+                .line(if o.has('a') || o.has('l') {
+                    &text
+                } else {
+                    text.split(' ').next().unwrap_or_default()
+                })
+                .await?;
+        }
+    }
+    Ok(i32::from(found.is_empty()))
+}

@@ -1,0 +1,17 @@
+//! `etcdctl compaction`.
+
+use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult};
+use wire::etcdserverpb::*;
+
+pub(crate) async fn compaction(call: &Call) -> RunResult {
+    let [a] = call.args() else {
+        return Err(ExitError(BAD_ARGS, "compaction command needs 1 argument".to_owned()));
+    };
+    let revision: i64 = a
+        .parse()
+        .map_err(|_| ExitError(GENERIC, format!("strconv.ParseInt: parsing \"{a}\": invalid syntax")))?;
+    let physical = call.flags.on("physical");
+    call.client.compact(call.ctx, CompactionRequest { revision, physical }).await?;
+    call.print(format!("compacted revision {revision}\n")).await?;
+    Ok(0)
+}

@@ -1,0 +1,25 @@
+//! `etcdctl defrag`.
+
+use super::endpoint::endpoints;
+use crate::log::LIBRARY;
+use crate::{Call, GENERIC, RunResult, error_text, printer};
+use wire::etcdserverpb::*;
+
+pub(crate) async fn defrag(call: &Call) -> RunResult {
+    let mut status = 0;
+    for (name, client) in endpoints(call, LIBRARY).await? {
+        let start = call.cmd.sim().now();
+        let r = client.defragment(call.ctx, DefragmentRequest {}).await;
+        let took = printer::go_duration(call.cmd.sim().now() - start);
+        match r {
+            Ok(_) => call.print(format!("Finished defragmenting etcd member[{name}]. took {took}\n")).await?,
+            Err(e) => {
+                let text =
+                    format!("Failed to defragment etcd member[{name}]. took {took}. ({})\n", error_text(&e));
+                call.say(text).await?;
+                status = GENERIC;
+            }
+        }
+    }
+    Ok(status)
+}

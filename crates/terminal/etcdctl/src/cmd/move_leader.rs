@@ -1,0 +1,32 @@
+//! `etcdctl move-leader`.
+
+use super::endpoint::endpoints;
+use crate::log::LIBRARY;
+use crate::printer::Format;
+use crate::{BAD_ARGS, Call, ExitError, RunResult};
+use wire::etcdserverpb::*;
+
+pub(crate) async fn move_leader(call: &Call) -> RunResult {
+    let [a] = call.args() else {
+        return Err(ExitError(BAD_ARGS, "move-leader command needs 1 argument".to_owned()));
+    };
+    let target = u64::from_str_radix(a, 16)
+        .map_err(|_| ExitError(BAD_ARGS, format!("strconv.ParseUint: parsing \"{a}\": invalid syntax")))?;
+    let all = endpoints(call, LIBRARY).await?;
+    let names: Vec<String> = all.iter().map(|e| e.0.clone()).collect();
+    for (_, client) in all {
+        let Ok(s) = client.status(call.ctx, StatusRequest {}).await else { continue };
+        let me = s.header.as_ref().map_or(0, |h| h.member_id);
+        if s.leader != me {
+            continue;
+        }
+        client.move_leader(call.ctx, MoveLeaderRequest { target_id: target }).await?;
+        let text = match call.format() {
+            Format::Json => "{}\n".to_owned(),
+            _ => format!("Leadership transferred from {me:x} to {target:x}\n"),
+        };
+        call.print(text).await?;
+        return Ok(0);
+    }
+    Err(ExitError(BAD_ARGS, format!("no leader endpoint given at [{}]", names.join(" "))))
+}

@@ -1,0 +1,57 @@
+//! `kubectl auth whoami`.
+
+use super::review;
+use crate::flags::{Spec, Takes};
+use crate::printers::ObjectPrinter;
+use crate::printers::table::Tabs;
+use crate::{Call, ExitError, RunResult};
+use apimachinery::json::Json;
+
+pub(crate) const WHOAMI: &[Spec] = &[
+    ("allow-missing-template-keys", ' ', Takes::Switch),
+    ("output", 'o', Takes::Value),
+    ("show-managed-fields", ' ', Takes::Switch),
+    ("template", ' ', Takes::Value),
+];
+
+/// `kubectl auth whoami`
+pub(crate) async fn whoami(call: &Call) -> RunResult {
+    let mut form = ObjectPrinter::of_objects(call)?;
+    if let Some(f) = &mut form {
+        f.typed = true;
+    }
+    let answer = match review(call, "authentication.k8s.io/v1", "SelfSubjectReview", None).await {
+        Err(p) if p.is("Forbidden") => {
+            return Err(ExitError::error(
+                "the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it",
+            ));
+        }
+        Err(p) if p.is("NotFound") => {
+            return Err(ExitError::error("the selfsubjectreviews API is not enabled in the cluster"));
+        }
+        answer => answer?,
+    };
+    if let Some(f) = form {
+        call.show(f.try_text(&answer, "selfsubjectreview.authentication.k8s.io/")).await?;
+        return Ok(0);
+    }
+    let user = answer.at("status.userInfo").cloned().unwrap_or_default();
+    let mut rows = vec![vec!["ATTRIBUTE".to_owned(), "VALUE".to_owned()]];
+    let list = |l: &Json| {
+        let all: Vec<&str> = l.as_arr().into_iter().flatten().filter_map(Json::as_str).collect();
+        format!("[{}]", all.join(" "))
+    };
+    for (name, field) in [("Username", "username"), ("UID", "uid")] {
+        if !user.str_at(field).is_empty() {
+            rows.push(vec![name.to_owned(), user.str_at(field).to_owned()]);
+        }
+    }
+    if let Some(g) = user.get("groups").filter(|_| !user.items_at("groups").is_empty()) {
+        rows.push(vec!["Groups".to_owned(), list(g)]);
+    }
+    for (k, v) in user.get("extra").and_then(Json::as_obj).into_iter().flatten() {
+        rows.push(vec![format!("Extra: {k}"), list(v)]);
+    }
+    call.cmd.out(Tabs::default().text(&rows)).await?;
+    Ok(0)
+}

@@ -1,0 +1,152 @@
+//! `kubectl replace`.
+
+use super::create::send_raw;
+use super::delete::Delete;
+use crate::errors::{KubectlError, done};
+use crate::flags::{Spec, Takes};
+use crate::options::{DryRun, last_applied, shown, with_last_applied};
+use crate::printers::ObjectPrinter;
+use crate::resource::builder::{Builder, Info};
+use crate::{Call, ExitError, RunResult};
+use apimachinery::json::Json;
+
+pub(crate) const REPLACE: &[Spec] = &[
+    ("allow-missing-template-keys", ' ', Takes::Switch),
+    ("cascade", ' ', Takes::Default("background")),
+    ("dry-run", ' ', Takes::Default("unchanged")),
+    ("field-manager", ' ', Takes::Value),
+    ("filename", 'f', Takes::Value),
+    ("force", ' ', Takes::Switch),
+    ("grace-period", ' ', Takes::Int),
+    ("kustomize", 'k', Takes::Value),
+    ("output", 'o', Takes::Value),
+    ("raw", ' ', Takes::Value),
+    ("record", ' ', Takes::Switch),
+    ("recursive", 'R', Takes::Switch),
+    ("save-config", ' ', Takes::Switch),
+    ("show-managed-fields", ' ', Takes::Switch),
+    ("subresource", ' ', Takes::Value),
+    ("template", ' ', Takes::Value),
+    ("timeout", ' ', Takes::Duration),
+    ("validate", ' ', Takes::Default("strict")),
+    ("wait", ' ', Takes::Switch),
+];
+
+/// `kubectl replace`
+pub(crate) async fn replace(call: &Call) -> RunResult {
+    let flags = &call.flags;
+    let (dry, validation) = (call.dry_run_mode().await?, call.validation()?);
+    let form = ObjectPrinter::of_objects(call)?;
+    if flags.get("filename").is_none() && flags.get("kustomize").is_none() {
+        return Err(ExitError::error("must specify one of -f and -k"));
+    }
+    let force = flags.on("force");
+    if flags.int("grace-period").is_some_and(|g| g >= 0) && !force {
+        return Err(ExitError::error("--grace-period must have --force specified"));
+    }
+    if flags.get("timeout").is_some() && !force {
+        return Err(ExitError::error("--timeout must have --force specified"));
+    }
+    if force && dry != DryRun::None {
+        return Err(ExitError::error("--dry-run can not be used when --force is set"));
+    }
+    if let Some(raw) = flags.get("raw").filter(|r| !r.is_empty()) {
+        return send_raw(call, "PUT", raw).await;
+    }
+    call.http.usable()?;
+    let mut builder = Builder::of(call);
+    builder.validate = true;
+    // The original takes arguments only with --force.
+    builder.args.clear();
+    let found = match builder.find(call).await {
+        Ok(f) => f,
+        Err(errors) => return done(errors),
+    };
+    if force {
+        return again(call, found.infos, form.as_ref(), validation).await;
+    }
+    let mut errors = Vec::new();
+    for info in found.infos {
+        let replaced = match info {
+            Ok(i) => put(call, i, form.as_ref(), dry, validation).await,
+            Err(p) => Err(p),
+        };
+        match replaced {
+            Ok(()) => {}
+            Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
+            Err(p) => errors.push(p),
+        }
+    }
+    done(errors)
+}
+
+/// The annotation is written anew where asked for, or where it is.
+fn annotated(call: &Call, object: &Json) -> Json {
+    if call.flags.on("save-config") || last_applied(object).is_some() {
+        with_last_applied(object)
+    } else {
+        object.clone()
+    }
+}
+
+async fn put(
+    call: &Call,
+    mut info: Info,
+    form: Option<&ObjectPrinter>,
+    dry: DryRun,
+    validation: &str,
+) -> Result<(), KubectlError> {
+    info.object = annotated(call, &info.object);
+    call.record(&mut info.object);
+    if dry != DryRun::Client {
+        if let Some(p) = crate::resource::builder::bad_name(&info.name) {
+            return Err(p.sourced("replacing", &info.source));
+        }
+        // Without a version it replaces what is there now; what is not there is the server's to say.
+        if info.object.str_at("metadata.resourceVersion").is_empty()
+            && let Ok(live) = call.http.get(&info.target(&[])).await?
+        {
+            info.object.set_at("metadata.resourceVersion", live.str_at("metadata.resourceVersion"));
+        }
+        let to = info.target(&call.write_query("kubectl-replace", validation, dry));
+        let new = call.http.put("PUT", &to, "application/json", &info.object, &info.text, &info).await;
+        info.object = new.map_err(|p| p.sourced("replacing", &info.source))?;
+    }
+    let name = shown(&info, &info.object);
+    call.print(form, &info.object, &name, "replaced", dry).await
+}
+
+/// `--force`: deletes all, waits until they are gone, creates all.
+async fn again(
+    call: &Call,
+    infos: Vec<Result<Info, KubectlError>>,
+    form: Option<&ObjectPrinter>,
+    validation: &str,
+) -> RunResult {
+    let mut d = Delete::of(call).await?;
+    d.ignore_not_found = true;
+    // Unless told otherwise the objects end as gracefully as they would without --force.
+    d.grace = call.flags.int("grace-period").filter(|g| *g >= 0).map(|g| g.max(1));
+    d.wait = true;
+    d.quiet = form.is_some_and(|f| !f.is_name());
+    let found = crate::resource::builder::Found {
+        infos: infos.clone(),
+        ..crate::resource::builder::Found::default()
+    };
+    d.all(call, found).await?;
+    let mut errors = Vec::new();
+    for info in infos {
+        let mut info = info?;
+        info.object = annotated(call, &info.object);
+        call.record(&mut info.object);
+        let to = info.collection(&call.write_query("kubectl-replace", validation, DryRun::None));
+        match call.http.put("POST", &to, "application/json", &info.object, &info.text, &info).await {
+            Ok(o) => {
+                let name = shown(&info, &o);
+                call.print(form, &o, &name, "replaced", DryRun::None).await?;
+            }
+            Err(p) => errors.push(p),
+        }
+    }
+    done(errors)
+}
