@@ -14,34 +14,19 @@
 
 #![warn(missing_docs)]
 
-pub mod admission;
-pub mod authn;
-pub mod authz;
-mod bootstrap;
-pub mod cacher;
+mod admission;
+mod apiextensions;
+mod authentication;
+mod authorization;
 mod controlplane;
-pub mod convert;
-pub mod crd;
-mod crdcontroller;
-pub mod env;
-mod escalation;
-pub mod files;
-pub mod flags;
-mod flowcontrol;
-mod formats;
-pub mod handlers;
-pub mod metrics;
-pub mod negotiate;
-pub mod object;
+mod endpoints;
+mod healthz;
+mod lister;
+mod options;
 pub mod registry;
-pub mod request;
-mod rules;
-mod schema;
-pub mod selector;
-mod selfobjects;
-pub mod server;
-pub mod storage;
+mod request;
+mod server;
 
-pub use files::{Files, NoFiles};
-pub use flags::{Flags, Refusal};
-pub use server::{ApiServer, ApiServerHandle};
+pub use endpoints::decode_typed;
+pub use options::{Files, Flags, NoFiles, StartError};
+pub use server::ApiServer;

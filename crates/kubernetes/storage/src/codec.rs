@@ -1,11 +1,32 @@
 //! From an object to the bytes of its value and back: the storage version, the media type, the defaults on reading.
 
-use crate::convert;
-use crate::flags::MediaType;
+use crate::conversion;
 use crate::object::Object;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
+
+/// Form of the bytes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MediaType {
+    /// `application/json`
+    Json,
+    /// `application/yaml`
+    Yaml,
+    /// `application/vnd.kubernetes.protobuf`
+    Protobuf,
+}
+
+impl MediaType {
+    /// The media type.
+    pub fn name(self) -> &'static str {
+        match self {
+            MediaType::Json => "application/json",
+            MediaType::Yaml => "application/yaml",
+            MediaType::Protobuf => "application/vnd.kubernetes.protobuf",
+        }
+    }
+}
 
 /// How the objects of one resource are stored.
 #[derive(Clone, Debug)]
@@ -39,7 +60,9 @@ impl Codec {
         let mut obj = obj.clone();
         obj.set_resource_version(0);
         match (self, obj) {
-            (Codec::Typed { stored, .. }, Object::Typed(s)) => Object::Typed(convert::to_version(s, stored)),
+            (Codec::Typed { stored, .. }, Object::Typed(s)) => {
+                Object::Typed(conversion::to_version(s, stored))
+            }
             (Codec::Custom { stored }, mut o) => {
                 o.set_str("apiVersion", &stored.api_version());
                 o
@@ -102,7 +125,7 @@ impl Codec {
                         .0
                 };
                 api::defaults::apply(&mut s);
-                Ok(Object::Typed(convert::to_version(s, hub)))
+                Ok(Object::Typed(conversion::to_version(s, hub)))
             }
         }
     }

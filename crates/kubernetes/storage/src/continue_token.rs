@@ -15,11 +15,16 @@ pub struct ContinueToken {
     pub revision: i64,
 }
 
+/// A malformed token, with upstream's description of the problem.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[error("continue key is not valid: {0}")]
+pub struct InvalidToken(String);
+
 const VERSION: &str = "meta.k8s.io/v1";
 
 /// Reads a token; the error is the text after `invalid continue token: `.
-pub fn decode(token: &str, prefix: &str) -> Result<ContinueToken, String> {
-    let not_valid = |why: &str| format!("continue key is not valid: {why}");
+pub fn decode(token: &str, prefix: &str) -> Result<ContinueToken, InvalidToken> {
+    let not_valid = |why: &str| InvalidToken(why.to_owned());
     // As Go reads it: bits that are left over do not matter.
     let lenient = base64::engine::GeneralPurposeConfig::new()
         .with_decode_allow_trailing_bits(true)
@@ -119,10 +124,13 @@ mod tests {
                 "server does not recognize this encoded version \"x\"",
             ),
         ] {
-            assert_eq!(decode(&t, "/p/").unwrap_err(), format!("continue key is not valid: {text}"));
+            assert_eq!(
+                decode(&t, "/p/").unwrap_err().to_string(),
+                format!("continue key is not valid: {text}")
+            );
         }
         assert_eq!(
-            decode("*", "/p/").unwrap_err(),
+            decode("*", "/p/").unwrap_err().to_string(),
             "continue key is not valid: illegal base64 data at input byte 0"
         );
     }

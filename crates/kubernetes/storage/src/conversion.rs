@@ -94,22 +94,21 @@ fn event_to_core(s: &Struct, to: &Gvk) -> Struct {
     out
 }
 
+/// Fields that autoscaling/v1 and v2 have in common.
+const HPA_FIELDS: &[(&str, &str)] = &[
+    ("metadata", "metadata"),
+    ("spec.scaleTargetRef", "spec.scaleTargetRef"),
+    ("spec.minReplicas", "spec.minReplicas"),
+    ("spec.maxReplicas", "spec.maxReplicas"),
+    ("status.observedGeneration", "status.observedGeneration"),
+    ("status.lastScaleTime", "status.lastScaleTime"),
+    ("status.currentReplicas", "status.currentReplicas"),
+    ("status.desiredReplicas", "status.desiredReplicas"),
+];
+
 fn hpa_to_v2(s: &Struct, to: &Gvk) -> Struct {
     let mut out = Struct::of_kind(to).unwrap_or_else(|| s.clone());
-    copy(
-        s,
-        &mut out,
-        &[
-            ("metadata", "metadata"),
-            ("spec.scaleTargetRef", "spec.scaleTargetRef"),
-            ("spec.minReplicas", "spec.minReplicas"),
-            ("spec.maxReplicas", "spec.maxReplicas"),
-            ("status.observedGeneration", "status.observedGeneration"),
-            ("status.lastScaleTime", "status.lastScaleTime"),
-            ("status.currentReplicas", "status.currentReplicas"),
-            ("status.desiredReplicas", "status.desiredReplicas"),
-        ],
-    );
+    copy(s, &mut out, HPA_FIELDS);
     if let Some(percent) = s.int_at("spec.targetCPUUtilizationPercentage") {
         out.set_at(
             "spec.metrics",
@@ -139,20 +138,7 @@ fn cpu_metric(side: &str, field: &str, percent: i64, typed: bool) -> Json {
 
 fn hpa_to_v1(s: &Struct, to: &Gvk) -> Struct {
     let mut out = Struct::of_kind(to).unwrap_or_else(|| s.clone());
-    copy(
-        s,
-        &mut out,
-        &[
-            ("metadata", "metadata"),
-            ("spec.scaleTargetRef", "spec.scaleTargetRef"),
-            ("spec.minReplicas", "spec.minReplicas"),
-            ("spec.maxReplicas", "spec.maxReplicas"),
-            ("status.observedGeneration", "status.observedGeneration"),
-            ("status.lastScaleTime", "status.lastScaleTime"),
-            ("status.currentReplicas", "status.currentReplicas"),
-            ("status.desiredReplicas", "status.desiredReplicas"),
-        ],
-    );
+    copy(s, &mut out, HPA_FIELDS);
     for (list, side, into) in [
         ("spec.metrics", "target", "spec.targetCPUUtilizationPercentage"),
         ("status.currentMetrics", "current", "status.currentCPUUtilizationPercentage"),
@@ -266,17 +252,5 @@ fn from_json(json: &Json, to: &Gvk, fallback: &Struct) -> Struct {
             out
         }
         Err(_) => fallback.clone(),
-    }
-}
-
-/// Whether a value is set and not empty.
-pub fn filled(v: Option<&Value>) -> bool {
-    match v {
-        None | Some(Value::Null) => false,
-        Some(Value::Str(s)) => !s.is_empty(),
-        Some(Value::List(l)) => !l.is_empty(),
-        Some(Value::Map(m)) => !m.is_empty(),
-        Some(Value::Struct(s)) => !s.is_empty(),
-        Some(_) => true,
     }
 }

@@ -1,12 +1,10 @@
 //! What every part of one API server shares: the simulated machine, its process, metrics, flags.
 
-use crate::flags::Flags;
 use crate::metrics::Metrics;
 use crate::object::Object;
 use api::hash::SAFE_LETTERS;
 use bytes::Bytes;
 use sim::{Ctx, Process, Rng, Sim, Span, Stage};
-use std::rc::Rc;
 
 /// Shared handles. Clones are cheap.
 #[derive(Clone)]
@@ -17,8 +15,6 @@ pub struct Env {
     pub process: Process,
     /// What it counts for `/metrics`.
     pub metrics: Metrics,
-    /// The flags it was started with.
-    pub flags: Rc<Flags>,
 }
 
 impl Env {

@@ -3,43 +3,54 @@
 use apimachinery::errors::ApiError;
 use wire::rpc::{Code, Status, errors as etcd};
 
-/// Why a storage operation failed.
-#[derive(Clone, Debug, PartialEq)]
+/// The failure of a storage operation. It displays as upstream's error does.
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum StorageError {
-    /// Code 1.
+    /// No object is stored at the key.
+    #[error(
+        "StorageError: key not found, Code: 1, Key: {key}, ResourceVersion: 0, AdditionalErrorMsg: <nil>"
+    )]
     KeyNotFound {
         /// The etcd key.
         key: String,
     },
-    /// Code 2.
+    /// A create found an object at the key.
+    #[error("StorageError: key exists, Code: 2, Key: {key}, ResourceVersion: 0, AdditionalErrorMsg: <nil>")]
     KeyExists {
         /// The etcd key.
         key: String,
     },
-    /// Code 4: a precondition does not hold.
+    /// A precondition failed.
+    #[error(
+        "StorageError: invalid object, Code: 4, Key: {key}, ResourceVersion: 0, AdditionalErrorMsg: {reason}"
+    )]
     InvalidObject {
         /// The etcd key.
         key: String,
-        /// Which precondition, and both sides of it.
-        why: String,
+        /// The precondition, with the expected and the actual value.
+        reason: String,
     },
-    /// The value cannot be transformed or decoded.
-    Internal(String),
-    /// A resourceVersion from the future.
-    TooLargeResourceVersion {
-        /// Asked for.
-        wanted: u64,
-        /// Present.
-        current: u64,
-        /// Seconds to wait, 0 for none.
-        retry: i64,
-    },
-    /// Already a Status: from admission, validation, strategies.
+    /// The key is empty, has a `.` or `..` segment, or is outside the resource prefix.
+    #[error("{0}")]
+    InvalidKey(String),
+    /// The object passed to a create has a resourceVersion.
+    #[error("resourceVersion should not be set on objects to be created")]
+    ResourceVersionSetOnCreate,
+    /// The stored value could not be decrypted.
+    #[error("{0}")]
+    Transform(String),
+    /// The plaintext could not be decoded.
+    #[error("{0}")]
+    Decode(String),
+    /// The update function chose not to write, for example in a dry run.
+    #[error("update aborted")]
+    Aborted,
+    /// An API status, such as a rejection by the caller's update function or an expired list.
+    #[error("{0}")]
     Api(Box<ApiError>),
-    /// What etcd answered.
+    /// The etcd request failed.
+    #[error("{}", etcd_error_message(.0))]
     Etcd(Status),
-    /// Anything else, passed on as it is.
-    Other(String),
 }
 
 impl From<ApiError> for StorageError {
@@ -55,18 +66,13 @@ impl From<Status> for StorageError {
 }
 
 /// The text of an etcd error as Go's client gives it: bare for errors it knows, with `rpc error:` for others.
-pub fn etcd_text(s: &Status) -> String {
+pub fn etcd_error_message(s: &Status) -> String {
     if s.known().is_some() { s.message.clone() } else { s.to_string() }
 }
 
 /// Whether the request was too large for etcd or for its client; then the request is tried once without managedFields.
 pub fn is_too_large(e: &ApiError) -> bool {
     e.message == etcd::REQUEST_TOO_LARGE.text || e.message.contains("trying to send message larger than max")
-}
-
-/// Whether an etcd error says that the revision is compacted.
-pub fn is_compacted(s: &Status) -> bool {
-    s.is(etcd::COMPACTED)
 }
 
 /// Which operation failed; it decides what an error becomes.
@@ -85,43 +91,26 @@ pub enum Operation {
 }
 
 impl StorageError {
-    /// `StorageError: …` as the original prints it.
-    fn text(name: &str, code: u8, key: &str, more: &str) -> String {
-        format!(
-            "StorageError: {name}, Code: {code}, Key: {key}, ResourceVersion: 0, AdditionalErrorMsg: {more}"
-        )
-    }
-
     /// The Status for an operation on `name` of a resource.
     pub fn interpret(self, op: Operation, group: &str, resource: &str, name: &str) -> ApiError {
         match self {
             StorageError::Api(e) => *e,
-            StorageError::KeyNotFound { key } if op == Operation::Create || op == Operation::List => {
-                ApiError::raw(Self::text("key not found", 1, &key, "<nil>"))
+            StorageError::KeyNotFound { .. } if !matches!(op, Operation::Create | Operation::List) => {
+                ApiError::not_found(group, resource, name)
             }
-            StorageError::KeyNotFound { .. } => ApiError::not_found(group, resource, name),
             StorageError::KeyExists { .. } if op == Operation::Create => {
                 ApiError::already_exists(group, resource, name)
             }
-            StorageError::KeyExists { key } => {
-                ApiError::conflict(group, resource, name, &Self::text("key exists", 2, &key, "<nil>"))
+            StorageError::KeyExists { .. } | StorageError::InvalidObject { .. } => {
+                ApiError::conflict(group, resource, name, &self.to_string())
             }
-            StorageError::InvalidObject { key, why } => {
-                let text = Self::text("invalid object", 4, &key, &why);
-                ApiError::conflict(group, resource, name, &text)
+            StorageError::Transform(message) => ApiError::internal(&message),
+            StorageError::Etcd(s) if matches!(s.code, Code::DeadlineExceeded | Code::Canceled) => {
+                ApiError::timeout(
+                    "request did not complete within requested timeout - context deadline exceeded",
+                )
             }
-            StorageError::Internal(text) => ApiError::internal(&text),
-            StorageError::TooLargeResourceVersion { wanted, current, retry } => {
-                ApiError::too_large_resource_version(wanted, current, retry)
-            }
-            StorageError::Etcd(s) if s.code == Code::DeadlineExceeded || s.code == Code::Canceled => {
-                ApiError::timeout(&format!(
-                    "request did not complete within requested timeout - {}",
-                    "context deadline exceeded"
-                ))
-            }
-            StorageError::Etcd(s) => ApiError::raw(etcd_text(&s)),
-            StorageError::Other(text) => ApiError::raw(text),
+            other => ApiError::raw(other.to_string()),
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Metrics of the storage path, as `/metrics` prints them. Every number comes from an event that happened; virtual time
 //! gives the durations.
 
+use Kind::{Counter, Gauge, Histogram};
 use std::cell::{RefCell, RefMut};
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -46,7 +47,6 @@ macro_rules! families {
     };
 }
 
-use Kind::{Counter, Gauge, Histogram};
 families! {
     Counter, "apiserver_cache_list_fetched_objects_total", "[ALPHA] Objects looked at by lists from the watch cache";
     Counter, "apiserver_cache_list_returned_objects_total", "[ALPHA] Objects returned by lists from the watch cache";

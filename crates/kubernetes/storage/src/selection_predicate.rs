@@ -8,7 +8,7 @@ use std::borrow::Cow;
 
 /// What a list or watch selects.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Selectors {
+pub struct SelectionPredicate {
     /// Requirements on labels, all of which must hold.
     pub labels: labels::Selector,
     /// Requirements on fields, all of which must hold.
@@ -159,7 +159,7 @@ fn own_conversion(group: &str, resource: &str) -> bool {
     !selectable(group, resource).is_empty() || (group, resource) == ("", "endpoints")
 }
 
-impl Selectors {
+impl SelectionPredicate {
     /// Parses both selectors of a request on a resource. `custom`: the fields that its definition lets select by.
     pub fn parse(
         labels: &str,
@@ -167,7 +167,7 @@ impl Selectors {
         group: &str,
         resource: &str,
         custom: &[String],
-    ) -> Result<Selectors, ApiError> {
+    ) -> Result<SelectionPredicate, ApiError> {
         let labels = labels::Selector::parse(labels).map_err(ApiError::bad_request)?;
         let mut fields = fields::Selector::parse(fields).map_err(ApiError::bad_request)?;
         for r in &mut fields.requirements {
@@ -182,7 +182,7 @@ impl Selectors {
                 }
             })?;
         }
-        Ok(Selectors { labels, fields })
+        Ok(SelectionPredicate { labels, fields })
     }
 
     /// Whether everything is selected.
@@ -235,7 +235,7 @@ mod tests {
     use super::*;
 
     fn matches(selector: &str, labels: &[(&str, &str)]) -> bool {
-        let s = Selectors::parse(selector, "", "", "pods", &[]).expect(selector);
+        let s = SelectionPredicate::parse(selector, "", "", "pods", &[]).expect(selector);
         let labels = labels.iter().map(|(k, v)| ((*k).into(), (*v).into())).collect();
         s.matches(&Attributes { labels, ..Attributes::default() })
     }
@@ -262,11 +262,11 @@ mod tests {
 
     #[test]
     fn field_selectors() {
-        let s = Selectors::parse("", "spec.host=n1,status.phase!=Running", "", "pods", &[]).unwrap();
+        let s = SelectionPredicate::parse("", "spec.host=n1,status.phase!=Running", "", "pods", &[]).unwrap();
         assert_eq!(s.pinned("spec.nodeName"), Some("n1"));
-        let e = Selectors::parse("", "spec.foo=1", "", "pods", &[]).unwrap_err();
+        let e = SelectionPredicate::parse("", "spec.foo=1", "", "pods", &[]).unwrap_err();
         assert_eq!(e.message, "field label not supported: spec.foo");
-        let e = Selectors::parse("", "spec.foo=1", "", "configmaps", &[]).unwrap_err();
+        let e = SelectionPredicate::parse("", "spec.foo=1", "", "configmaps", &[]).unwrap_err();
         assert_eq!(
             e.message,
             "\"spec.foo\" is not a known field selector: only \"metadata.name\", \"metadata.namespace\""

@@ -1,14 +1,13 @@
 //! LimitRanger: defaults for containers from the namespace's LimitRanges, and their bounds.
 
-use super::{Attributes, Verb, all};
-use crate::object::Object;
-use crate::server::Server;
+use super::{Attributes, Verb};
+use crate::lister::Lister;
 use api::resources::{self, ResourceList};
 use apimachinery::errors::{ApiError, aggregate};
 use apimachinery::object::{Struct, Value};
 use apimachinery::quantity::Quantity;
 use std::collections::BTreeMap;
-use std::rc::Rc;
+use storage::Object;
 
 const ANNOTATION: &str = "kubernetes.io/limit-ranger";
 
@@ -27,8 +26,9 @@ fn quantities(s: &Struct, path: &str) -> BTreeMap<String, Quantity> {
         .collect()
 }
 
-fn items(server: &Rc<Server>, namespace: &str) -> Vec<Struct> {
-    all(server, "", "limitranges", namespace)
+fn items(lister: &dyn Lister, namespace: &str) -> Vec<Struct> {
+    lister
+        .list("", "limitranges", namespace)
         .iter()
         .filter_map(|r| r.typed().cloned())
         .flat_map(|r| r.structs_at("spec.limits").cloned().collect::<Vec<_>>())
@@ -36,14 +36,14 @@ fn items(server: &Rc<Server>, namespace: &str) -> Vec<Struct> {
 }
 
 /// Containers without requests or limits get the defaults.
-pub(super) fn mutate(server: &Rc<Server>, a: &Attributes, obj: &mut Object) -> Result<(), ApiError> {
+pub(super) fn mutate(lister: &dyn Lister, a: &Attributes, obj: &mut Object) -> Result<(), ApiError> {
     let Object::Typed(pod) = obj else { return Ok(()) };
     if !applies(a) {
         return Ok(());
     }
     let mut limits = BTreeMap::new();
     let mut requests = BTreeMap::new();
-    for item in items(server, &a.namespace) {
+    for item in items(lister, &a.namespace) {
         if item.str_at("type") == "Container" {
             limits.extend(quantities(&item, "default"));
             requests.extend(quantities(&item, "defaultRequest"));
@@ -83,14 +83,14 @@ pub(super) fn mutate(server: &Rc<Server>, a: &Attributes, obj: &mut Object) -> R
 }
 
 /// Every container, every Pod and every claim within its bounds.
-pub(super) fn validate(server: &Rc<Server>, a: &Attributes, obj: &Object) -> Result<(), ApiError> {
+pub(super) fn validate(lister: &dyn Lister, a: &Attributes, obj: &Object) -> Result<(), ApiError> {
     let Object::Typed(object) = obj else { return Ok(()) };
     let claim = a.core("persistentvolumeclaims") && a.subresource.is_empty();
     if !claim && !applies(a) {
         return Ok(());
     }
     let mut errors = Vec::new();
-    for item in items(server, &a.namespace) {
+    for item in items(lister, &a.namespace) {
         let side = |s: &Struct, side: &str| resources::list_at(s, &format!("resources.{side}"));
         let mut check = |requests: ResourceList, limits: Option<ResourceList>| {
             errors.extend(out_of_bounds(&item, &requests, limits.as_ref()));

@@ -1,14 +1,14 @@
 //! Which requests a policy or a webhook is asked about: by resource, by labels of the object and of its namespace.
 
-use super::{Attributes, Verb, find};
-use crate::object::Object;
-use crate::server::Server;
+use super::{Attributes, Verb};
+use crate::lister::Lister;
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use cel::Value;
 use sim::Ctx;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use storage::Object;
 
 /// A request that they are asked about.
 pub(super) struct Asked<'a> {
@@ -26,7 +26,7 @@ fn selects(selector: Option<&Json>, labels: &BTreeMap<String, String>) -> bool {
 impl<'a> Asked<'a> {
     /// Reads the namespace that the object is in.
     pub async fn new(
-        server: &Rc<Server>,
+        lister: &dyn Lister,
         ctx: Option<Ctx>,
         a: &'a Attributes,
         obj: Option<&'a Object>,
@@ -34,7 +34,7 @@ impl<'a> Asked<'a> {
     ) -> Asked<'a> {
         let namespace = match a.namespace.as_str() {
             "" => None,
-            name => find(server, ctx, "", "namespaces", "", name).await,
+            name => lister.find(ctx, "", "namespaces", "", name).await,
         };
         Asked { a, obj, old, namespace }
     }

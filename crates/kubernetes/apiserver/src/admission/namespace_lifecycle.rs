@@ -1,14 +1,13 @@
 //! NamespaceLifecycle: nothing is created in a namespace that is missing or terminating; some namespaces stay.
 
-use super::{Attributes, Verb, find};
-use crate::server::Server;
+use super::{Attributes, Verb};
+use crate::lister::Lister;
 use apimachinery::errors::{ApiError, StatusCause};
 use sim::Ctx;
-use std::rc::Rc;
 
 const IMMORTAL: [&str; 3] = ["default", "kube-system", "kube-public"];
 
-pub(super) async fn lifecycle(server: &Rc<Server>, ctx: Option<Ctx>, a: &Attributes) -> Result<(), ApiError> {
+pub(super) async fn lifecycle(lister: &dyn Lister, ctx: Option<Ctx>, a: &Attributes) -> Result<(), ApiError> {
     if a.verb == Verb::Delete && a.core("namespaces") && IMMORTAL.contains(&a.name.as_str()) {
         return Err(ApiError::forbidden("", "namespaces", &a.name, "this namespace may not be deleted"));
     }
@@ -19,7 +18,7 @@ pub(super) async fn lifecycle(server: &Rc<Server>, ctx: Option<Ctx>, a: &Attribu
     if a.resource == "localsubjectaccessreviews" {
         return Ok(());
     }
-    let Some(ns) = find(server, ctx, "", "namespaces", "", &a.namespace).await else {
+    let Some(ns) = lister.find(ctx, "", "namespaces", "", &a.namespace).await else {
         return Err(ApiError::not_found("", "namespaces", &a.namespace));
     };
     if a.verb == Verb::Create && ns.str_at("status.phase") == "Terminating" {

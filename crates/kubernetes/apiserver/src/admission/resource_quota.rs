@@ -2,18 +2,29 @@
 //!
 //! A quota counts once the controller has written its status (`k8s.io/apiserver/pkg/admission/plugin/resourcequota`).
 
-use super::{Attributes, Verb, all};
-use crate::object::Object;
-use crate::server::Server;
-use crate::storage::{Changed, StorageError, UpdateOptions};
+use super::{Attributes, Verb};
+use crate::lister::Lister;
 use api::quota;
 use api::resources::{ResourceList, list_at};
 use apimachinery::errors::ApiError;
 use apimachinery::object::{Struct, Value};
 use apimachinery::quantity::{Format, Quantity};
 use apimachinery::time::Time;
+use futures::future::LocalBoxFuture;
 use sim::Ctx;
-use std::rc::Rc;
+use storage::{Env, Object};
+
+/// Write access to ResourceQuota objects, the only ones that admission changes.
+pub trait QuotaAccessor {
+    /// Stores the result of `update`, calling it again if another writer changed the quota first.
+    fn update_quota<'a>(
+        &'a self,
+        ctx: Option<Ctx>,
+        namespace: &'a str,
+        name: &'a str,
+        update: &'a dyn Fn(&Struct) -> Result<Struct, ApiError>,
+    ) -> LocalBoxFuture<'a, Result<(), ApiError>>;
+}
 
 fn handles(a: &Attributes, obj: &Object, old: Option<&Object>) -> bool {
     let updates = a.verb == Verb::Update;
@@ -30,7 +41,9 @@ fn handles(a: &Attributes, obj: &Object, old: Option<&Object>) -> bool {
 }
 
 pub(super) async fn validate(
-    server: &Rc<Server>,
+    env: &Env,
+    lister: &dyn Lister,
+    quotas: &dyn QuotaAccessor,
     ctx: Option<Ctx>,
     a: &Attributes,
     obj: &Object,
@@ -39,10 +52,10 @@ pub(super) async fn validate(
     if a.namespace.is_empty() || !handles(a, obj, old) {
         return Ok(());
     }
-    let now = Time::from_unix(server.env.unix_seconds());
+    let now = Time::from_unix(env.unix_seconds());
     let usage = |o: &Object| quota::usage(&a.group, &a.resource, o.typed(), now);
     let mut charges = Vec::new();
-    for found in all(server, "", "resourcequotas", &a.namespace) {
+    for found in lister.list("", "resourcequotas", &a.namespace) {
         let Some(q) = found.typed() else { continue };
         let mut delta = usage(obj);
         if let Some(old) = old.filter(|o| takes(q, a, o)) {
@@ -56,7 +69,7 @@ pub(super) async fn validate(
         return Ok(());
     }
     for (name, charge) in charges {
-        self::charge(server, ctx, a, obj, &name, &charge).await?;
+        quotas.update_quota(ctx, &a.namespace, &name, &|quota| add_usage(quota, a, obj, &charge)).await?;
     }
     Ok(())
 }
@@ -125,33 +138,15 @@ fn check(
 }
 
 /// Adds to what is used, unless another request was quicker and nothing is left.
-async fn charge(
-    server: &Rc<Server>,
-    ctx: Option<Ctx>,
-    a: &Attributes,
-    obj: &Object,
-    quota: &str,
-    delta: &ResourceList,
-) -> Result<(), ApiError> {
-    let Some(registry) = server.registry("", "resourcequotas") else { return Ok(()) };
-    let key = registry.key(&a.namespace, quota)?;
-    let change = async |existing: Option<Rc<Object>>, _: u32| {
-        let Some(Object::Typed(s)) = existing.as_deref() else {
-            return Err(StorageError::Other("the quota is gone".to_owned()));
-        };
-        check(s, a, obj, delta.clone()).map_err(StorageError::from)?;
-        let mut s = s.clone();
-        if let Some(used) = s.ensure_map("status.used") {
-            for (name, more) in delta {
-                let zero = || Quantity::from_int(0, Format::DecimalSI);
-                let now = used.get(name).and_then(Value::as_quantity).cloned().unwrap_or_else(zero);
-                used.insert(name.clone(), Value::Quantity(now.add(more)));
-            }
+fn add_usage(s: &Struct, a: &Attributes, obj: &Object, delta: &ResourceList) -> Result<Struct, ApiError> {
+    check(s, a, obj, delta.clone())?;
+    let mut s = s.clone();
+    if let Some(used) = s.ensure_map("status.used") {
+        for (name, more) in delta {
+            let zero = || Quantity::from_int(0, Format::DecimalSI);
+            let now = used.get(name).and_then(Value::as_quantity).cloned().unwrap_or_else(zero);
+            used.insert(name.clone(), Value::Quantity(now.add(more)));
         }
-        Ok(Changed { object: Object::Typed(s), ttl: 0 })
-    };
-    let result = registry.store.guaranteed_update(ctx, &key, UpdateOptions::default(), change).await;
-    result
-        .map(|_| ())
-        .map_err(|e| e.interpret(crate::storage::Operation::Update, "", "resourcequotas", quota))
+    }
+    Ok(s)
 }

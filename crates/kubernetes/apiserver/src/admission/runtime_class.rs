@@ -1,12 +1,12 @@
 //! RuntimeClass: what a Pod's runtime needs besides the Pod itself, and on which nodes it is.
 
-use super::{Attributes, Verb, find};
-use crate::object::Object;
-use crate::server::Server;
+use super::{Attributes, Verb};
+use crate::lister::Lister;
 use apimachinery::errors::ApiError;
 use apimachinery::object::Struct;
 use sim::Ctx;
 use std::rc::Rc;
+use storage::Object;
 
 fn applies(a: &Attributes) -> bool {
     a.core("pods") && a.verb == Verb::Create && a.subresource.is_empty()
@@ -18,7 +18,7 @@ fn refuse(a: &Attributes, why: &str) -> ApiError {
 
 /// The class that a Pod names.
 async fn class(
-    server: &Rc<Server>,
+    lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
     pod: &Struct,
@@ -27,7 +27,7 @@ async fn class(
     if name.is_empty() {
         return Ok(None);
     }
-    let found = find(server, ctx, "node.k8s.io", "runtimeclasses", "", name).await;
+    let found = lister.find(ctx, "node.k8s.io", "runtimeclasses", "", name).await;
     match found {
         Some(class) => Ok(Some(class)),
         None => Err(refuse(a, &format!("pod rejected: RuntimeClass \"{name}\" not found"))),
@@ -36,7 +36,7 @@ async fn class(
 
 /// Gives a Pod its class's overhead, node selector and tolerations.
 pub(super) async fn mutate(
-    server: &Rc<Server>,
+    lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
     obj: &mut Object,
@@ -45,7 +45,7 @@ pub(super) async fn mutate(
     if !applies(a) {
         return Ok(());
     }
-    let class = class(server, ctx, a, pod).await?;
+    let class = class(lister, ctx, a, pod).await?;
     let Some(class) = class.as_ref().and_then(|c| c.typed()) else { return Ok(()) };
     if let Some(overhead) = class.map_at("overhead.podFixed") {
         if pod.map_at("spec.overhead").is_some_and(|given| given != overhead) {
@@ -79,13 +79,13 @@ pub(super) async fn mutate(
 
 /// Only the runtime's class says what it costs.
 pub(super) async fn validate(
-    server: &Rc<Server>,
+    lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
     obj: &Object,
 ) -> Result<(), ApiError> {
     let Some(pod) = obj.typed().filter(|_| applies(a)) else { return Ok(()) };
-    let class = class(server, ctx, a, pod).await?;
+    let class = class(lister, ctx, a, pod).await?;
     let defined = class.as_ref().and_then(|c| c.typed()).is_some_and(|c| c.has("overhead"));
     if pod.has("spec.overhead") && !defined {
         let why = "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead";

@@ -1,12 +1,11 @@
 //! Priority, DefaultTolerationSeconds and TaintNodesByCondition.
 
-use super::{Attributes, Verb, all, find};
-use crate::object::Object;
-use crate::server::Server;
+use super::{Attributes, Verb};
+use crate::lister::Lister;
 use apimachinery::errors::ApiError;
 use apimachinery::object::Struct;
 use sim::Ctx;
-use std::rc::Rc;
+use storage::Object;
 
 const NOT_READY: &str = "node.kubernetes.io/not-ready";
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
@@ -53,7 +52,7 @@ pub(super) fn tolerations(a: &Attributes, obj: &mut Object) -> Result<(), ApiErr
 
 /// A Pod's priority and preemption policy from its class, or from the default class.
 pub(super) async fn priority(
-    server: &Rc<Server>,
+    lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
     obj: &mut Object,
@@ -76,7 +75,8 @@ pub(super) async fn priority(
     }
     let class = pod.str_at("spec.priorityClassName").to_owned();
     let found = if class.is_empty() {
-        let default = all(server, "scheduling.k8s.io", "priorityclasses", "")
+        let default = lister
+            .list("scheduling.k8s.io", "priorityclasses", "")
             .into_iter()
             .filter(|c| c.typed().and_then(|s| s.bool_at("globalDefault")) == Some(true))
             .min_by_key(|c| c.int_at("value").unwrap_or(0));
@@ -85,7 +85,7 @@ pub(super) async fn priority(
         }
         default
     } else {
-        let found = find(server, ctx, "scheduling.k8s.io", "priorityclasses", "", &class).await;
+        let found = lister.find(ctx, "scheduling.k8s.io", "priorityclasses", "", &class).await;
         if found.is_none() {
             let why = format!("no PriorityClass with name {class} was found");
             return Err(ApiError::forbidden("", "pods", &a.name, &why));
@@ -122,14 +122,15 @@ pub(super) async fn priority(
 }
 
 /// Only one PriorityClass may be the default.
-pub(super) fn validate_priority(server: &Rc<Server>, a: &Attributes, obj: &Object) -> Result<(), ApiError> {
+pub(super) fn validate_priority(lister: &dyn Lister, a: &Attributes, obj: &Object) -> Result<(), ApiError> {
     if a.resource != "priorityclasses" || a.group != "scheduling.k8s.io" {
         return Ok(());
     }
     if obj.typed().and_then(|s| s.bool_at("globalDefault")) != Some(true) {
         return Ok(());
     }
-    let other = all(server, "scheduling.k8s.io", "priorityclasses", "")
+    let other = lister
+        .list("scheduling.k8s.io", "priorityclasses", "")
         .into_iter()
         .find(|c| c.name() != obj.name() && c.typed().and_then(|s| s.bool_at("globalDefault")) == Some(true));
     match other {

@@ -1,13 +1,14 @@
 //! ServiceAccount: a Pod without an account gets `default` and, unless that is switched off, the token volume.
 
-use super::{Attributes, Verb, find};
-use crate::object::Object;
-use crate::server::Server;
+use super::{Attributes, Verb};
+use crate::lister::Lister;
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::{Struct, Value};
-use sim::{Ctx, Duration};
+use sim::Ctx;
 use std::rc::Rc;
+use std::time::Duration;
+use storage::{Env, Object};
 
 const MOUNT_PATH: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 const MIRROR: &str = "kubernetes.io/config.mirror";
@@ -17,7 +18,8 @@ fn applies(a: &Attributes) -> bool {
 }
 
 pub(super) async fn mutate(
-    server: &Rc<Server>,
+    env: &Env,
+    lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
     obj: &mut Object,
@@ -31,7 +33,7 @@ pub(super) async fn mutate(
     }
     let name = pod.str_at("spec.serviceAccountName").to_owned();
     pod.set_at("spec.serviceAccount", name.as_str());
-    let account = account(server, ctx, a, &name).await?;
+    let account = account(env, lister, ctx, a, &name).await?;
     if pod.list_at("spec.imagePullSecrets").is_empty() {
         let secrets: Vec<Struct> =
             account.typed().into_iter().flat_map(|s| s.structs_at("imagePullSecrets")).cloned().collect();
@@ -44,13 +46,14 @@ pub(super) async fn mutate(
         .or_else(|| account.typed().and_then(|s| s.bool_at("automountServiceAccountToken")))
         .unwrap_or(true);
     if wanted {
-        mount_token(server, pod);
+        mount_token(env, pod);
     }
     Ok(())
 }
 
 async fn account(
-    server: &Rc<Server>,
+    env: &Env,
+    lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
     name: &str,
@@ -59,9 +62,9 @@ async fn account(
     let attempts = if name == "default" { 10 } else { 1 };
     for attempt in 0..attempts {
         if attempt > 0 {
-            server.env.sim.sleep(Duration::from_millis(150)).await;
+            env.sim.sleep(Duration::from_millis(150)).await;
         }
-        if let Some(found) = find(server, ctx, "", "serviceaccounts", &a.namespace, name).await {
+        if let Some(found) = lister.find(ctx, "", "serviceaccounts", &a.namespace, name).await {
             return Ok(found);
         }
     }
@@ -70,7 +73,7 @@ async fn account(
     Err(ApiError::forbidden("", "pods", &a.name, &why))
 }
 
-fn mount_token(server: &Rc<Server>, pod: &mut Struct) {
+fn mount_token(env: &Env, pod: &mut Struct) {
     let mut volume = None;
     for v in pod.structs_at("spec.volumes") {
         if v.str_at("name").starts_with("kube-api-access-") {
@@ -78,7 +81,7 @@ fn mount_token(server: &Rc<Server>, pod: &mut Struct) {
         }
     }
     let known = volume.is_some();
-    let volume = volume.unwrap_or_else(|| format!("kube-api-access-{}", server.env.name_suffix()));
+    let volume = volume.unwrap_or_else(|| format!("kube-api-access-{}", env.name_suffix()));
     let mut needed = false;
     for list in ["spec.initContainers", "spec.containers"] {
         let count = pod.list_at(list).len();
@@ -114,7 +117,8 @@ fn mount_token(server: &Rc<Server>, pod: &mut Struct) {
 }
 
 pub(super) async fn validate(
-    server: &Rc<Server>,
+    env: &Env,
+    lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
     obj: &Object,
@@ -134,5 +138,5 @@ pub(super) async fn validate(
         }
         return Ok(());
     }
-    account(server, ctx, a, pod.str_at("spec.serviceAccountName")).await.map(|_| ())
+    account(env, lister, ctx, a, pod.str_at("spec.serviceAccountName")).await.map(|_| ())
 }

@@ -3,23 +3,23 @@
 //!
 //! An expression with a function that is not modelled holds; there is no `authorizer`.
 
-use super::asked::Asked;
-use super::{Attributes, all, find};
-use crate::object::Object;
-use crate::rules::{Names, why};
-use crate::server::Server;
-use apimachinery::catalog::{self, Gvk};
+use super::Attributes;
+use super::matching::Asked;
+use crate::apiextensions::cel_rules::{Names, why};
+use crate::lister::Lister;
+use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
 use cel::{EvalError, Program, Value};
 use sim::Ctx;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use storage::Object;
 
 const GROUP: &str = "admissionregistration.k8s.io";
 
 pub(super) async fn validate(
-    server: &Rc<Server>,
+    lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
     obj: Option<&Object>,
@@ -29,12 +29,12 @@ pub(super) async fn validate(
     if a.group == GROUP {
         return Ok(()); // policies do not keep anybody from mending policies
     }
-    let bindings = all(server, GROUP, "validatingadmissionpolicybindings", "");
+    let bindings = lister.list(GROUP, "validatingadmissionpolicybindings", "");
     if bindings.is_empty() {
         return Ok(());
     }
-    let asked = Asked::new(server, ctx, a, obj, old).await;
-    let policies = all(server, GROUP, "validatingadmissionpolicies", "");
+    let asked = Asked::new(lister, ctx, a, obj, old).await;
+    let policies = lister.list(GROUP, "validatingadmissionpolicies", "");
     let mut first = None;
     for policy in &policies {
         let spec = policy.to_json().get("spec").cloned().unwrap_or_default();
@@ -50,7 +50,7 @@ pub(super) async fn validate(
             if bound.str_at("policyName") != policy.name() || !resources {
                 continue;
             }
-            let Some(params) = params(server, ctx, a, &spec, &bound).await else { continue };
+            let Some(params) = params(lister, ctx, a, &spec, &bound).await else { continue };
             let actions = || bound.items_at("validationActions").iter().filter_map(Json::as_str);
             let names = format!("'{}' with binding '{}'", policy.name(), binding.name());
             for (text, reason) in asked.refusals(&spec, params) {
@@ -83,7 +83,7 @@ fn denied(a: &Attributes, text: String, reason: &str) -> ApiError {
 
 /// The object that a binding gives its policy, null where none is asked for; `None`: it is missing, and that is allowed.
 async fn params(
-    server: &Rc<Server>,
+    lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
     policy: &Json,
@@ -93,20 +93,13 @@ async fn params(
         return Some(Value::Null);
     };
     let gvk = Gvk::from_api_version(kind.str_at("apiVersion"), kind.str_at("kind"));
-    let (resource, namespaced) = match catalog::by_kind(&gvk) {
-        Some(r) => (r.resource.clone(), r.namespaced),
-        None => {
-            let crds = server.crds();
-            let crd = crds.iter().find(|c| c.group == gvk.group && c.kind == gvk.kind)?;
-            (crd.plural.clone(), crd.namespaced)
-        }
-    };
+    let (resource, namespaced) = lister.resource_for(&gvk)?;
     let namespace = match (namespaced, named.str_at("namespace")) {
         (false, _) => "",
         (true, "") => a.namespace.as_str(),
         (true, n) => n,
     };
-    match find(server, ctx, &gvk.group, &resource, namespace, named.str_at("name")).await {
+    match lister.find(ctx, &gvk.group, &resource, namespace, named.str_at("name")).await {
         Some(found) => Some(Value::from(&found.to_json())),
         None if named.str_at("parameterNotFoundAction") == "Allow" => None,
         None => Some(Value::Null),

@@ -3,39 +3,39 @@
 //!
 //! Not modelled here: `matchConditions`.
 
-use super::asked::Asked;
-use super::{Attributes, all, find};
-use crate::object::Object;
-use crate::server::Server;
+use super::Attributes;
+use super::matching::Asked;
+use crate::lister::Lister;
 use apimachinery::errors::ApiError;
 use apimachinery::json::{Json, go_quote};
 use kube_client::transport::{ClientError, HttpClient};
 use sim::Ctx;
-use std::rc::Rc;
 use std::time::Duration;
+use storage::{Env, Object};
 use wire::http::Request;
 
 const GROUP: &str = "admissionregistration.k8s.io";
 
 /// Asks every webhook of a kind (`validatingwebhookconfigurations`) that wants to know of the request.
 pub(super) async fn ask(
-    server: &Rc<Server>,
+    env: &Env,
+    lister: &dyn Lister,
     ctx: Option<Ctx>,
     kind: &str,
     a: &Attributes,
     obj: Option<&Object>,
     old: Option<&Object>,
 ) -> Result<(), ApiError> {
-    let configurations = all(server, GROUP, kind, "");
+    let configurations = lister.list(GROUP, kind, "");
     // Nothing keeps anybody from mending webhooks.
     if configurations.is_empty() || a.group == GROUP {
         return Ok(());
     }
-    let asked = Asked::new(server, ctx, a, obj, old).await;
+    let asked = Asked::new(lister, ctx, a, obj, old).await;
     for configuration in configurations {
         let json = configuration.to_json();
         for hook in json.items_at("webhooks").iter().filter(|h| asked.matches(h, h.items_at("rules"))) {
-            let why = call(server, ctx, hook).await;
+            let why = call(env, lister, ctx, hook).await;
             if hook.str_at("failurePolicy") != "Ignore" {
                 let name = go_quote(hook.str_at("name"));
                 return Err(ApiError::internal(&format!(
@@ -48,7 +48,7 @@ pub(super) async fn ask(
 }
 
 /// Why a webhook does not answer.
-async fn call(server: &Rc<Server>, ctx: Option<Ctx>, hook: &Json) -> String {
+async fn call(env: &Env, lister: &dyn Lister, ctx: Option<Ctx>, hook: &Json) -> String {
     let seconds = hook.at("timeoutSeconds").and_then(Json::as_int).unwrap_or(10).clamp(1, 30).unsigned_abs();
     let (url, reached) = match hook.at("clientConfig.service") {
         Some(service) => {
@@ -56,7 +56,7 @@ async fn call(server: &Rc<Server>, ctx: Option<Ctx>, hook: &Json) -> String {
             let port = service.get("port").and_then(Json::as_int).unwrap_or(443);
             let path = service.str_at("path");
             let url = format!("https://{name}.{namespace}.svc:{port}{path}");
-            let found = find(server, ctx, "", "services", namespace, name).await;
+            let found = lister.find(ctx, "", "services", namespace, name).await;
             (url, found.map(|_| None).ok_or_else(|| format!("service {} not found", go_quote(name))))
         }
         None => {
@@ -67,7 +67,7 @@ async fn call(server: &Rc<Server>, ctx: Option<Ctx>, hook: &Json) -> String {
         }
     };
     let wait = Duration::from_secs(seconds);
-    let sim = &server.env.sim;
+    let sim = &env.sim;
     let why = match reached {
         Err(why) => why,
         // Behind an address of a Service there are Pods, in which nothing runs.
@@ -76,7 +76,7 @@ async fn call(server: &Rc<Server>, ctx: Option<Ctx>, hook: &Json) -> String {
             "context deadline exceeded".to_owned()
         }
         Ok(Some(address)) => {
-            let client = HttpClient::new(sim, &server.env.process, &address).with_tls();
+            let client = HttpClient::new(sim, &env.process, &address).with_tls();
             match sim.timeout(wait, client.request(ctx, Request::new("GET", "/"))).await {
                 Err(_) => "context deadline exceeded".to_owned(),
                 Ok(Err(e @ (ClientError::Connect { .. } | ClientError::Unknown(_)))) => e.to_string(),

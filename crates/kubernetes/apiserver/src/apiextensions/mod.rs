@@ -1,13 +1,18 @@
 //! Custom resources: what a CustomResourceDefinition makes of objects (pruning, defaults, checks by its schema).
 
-use crate::object::Object;
-use crate::registry::Info;
-use crate::rules;
-use crate::schema::{self, DEPTH, ROOT_MEMBERS};
-use crate::server::version_priority;
-use apimachinery::catalog::Gvk;
+pub mod cel_rules;
+pub mod conditions;
+mod formats;
+mod pruning;
+mod schema_validation;
+
 use apimachinery::errors::StatusCause;
 use apimachinery::json::Json;
+use pruning::{apply_defaults, prune};
+use storage::Object;
+
+/// The finalizer that keeps a CustomResourceDefinition until its objects are deleted.
+pub const CLEANUP_FINALIZER: &str = "customresourcecleanup.apiextensions.k8s.io";
 
 /// One served version of a custom resource.
 #[derive(Clone, Debug, PartialEq)]
@@ -128,17 +133,6 @@ impl Crd {
         self.versions.iter().find(|v| v.storage)
     }
 
-    /// As a resource of the registry.
-    pub fn info(&self) -> Info {
-        let version = self.storage().map_or("", |v| v.name.as_str());
-        Info {
-            group: self.group.clone(),
-            resource: self.plural.clone(),
-            hub: Gvk::new(&self.group, version, &self.kind),
-            namespaced: self.namespaced,
-        }
-    }
-
     fn schema(&self) -> &Json {
         self.storage().map_or(&Json::Null, |v| &v.schema)
     }
@@ -189,7 +183,17 @@ impl Crd {
             new.copy_from(old, "status");
         }
         self.prune_for_storage(new);
-        crate::registry::custom_generation(new, old, self.has_status());
+        // The generation counts changes outside of the metadata and of a status subresource.
+        let content = |o: &Object| {
+            let mut json = o.to_json();
+            json.remove_at("metadata");
+            if self.has_status() {
+                json.remove_at("status");
+            }
+            json
+        };
+        let changed = content(new) != content(old);
+        new.set_int("metadata.generation", old.generation() + i64::from(changed));
     }
 
     /// Fills schema defaults and drops what the schema does not know; the paths dropped, as `unknown field` texts have them.
@@ -202,7 +206,7 @@ impl Crd {
         if !self.preserve_unknown {
             prune(obj, &v.schema, true, "", &mut dropped, 0);
         }
-        default(obj, &v.schema, 0);
+        apply_defaults(obj, &v.schema, 0);
         dropped
     }
 
@@ -223,20 +227,18 @@ impl Crd {
         let schema = self.schema();
         if !schema.is_null() {
             let old = old.and_then(|o| if let Object::Custom(j) = o { Some(j) } else { None });
-            let mut found = schema::check(j, old, schema);
-            if rules::any(schema) {
-                match rules::blocked(&found) {
+            let mut found = schema_validation::check(j, old, schema);
+            if cel_rules::any(schema) {
+                match cel_rules::blocked(&found) {
                     Some(fault) => found.push(fault),
-                    None => rules::check(j, old, schema, &mut found),
+                    None => cel_rules::check(j, old, schema, &mut found),
                 }
             }
             faults.extend(found);
         }
         faults
     }
-}
 
-impl Crd {
     /// Checks a changed object: what may not change in its metadata, and all that holds for a new one.
     pub fn validate_update(&self, new: &Object, old: &Object) -> Vec<StatusCause> {
         let mut faults = Vec::new();
@@ -277,79 +279,17 @@ fn metadata_of(j: &Json) -> Option<apimachinery::object::Struct> {
         .map(|(s, _)| s)
 }
 
-fn prune(v: &mut Json, schema: &Json, root: bool, path: &str, dropped: &mut Vec<String>, depth: u32) {
-    if depth > DEPTH || schema.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true) {
-        return;
-    }
-    match v {
-        Json::Obj(map) => {
-            let names: Vec<String> = map.keys().cloned().collect();
-            for name in names {
-                if root && ROOT_MEMBERS.contains(&name.as_str()) {
-                    continue;
-                }
-                let here = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
-                let child = schema
-                    .get("properties")
-                    .and_then(|p| p.get(&name))
-                    .or_else(|| schema.get("additionalProperties").filter(|a| matches!(a, Json::Obj(_))));
-                let embedded = schema.bool_at("x-kubernetes-embedded-resource") == Some(true)
-                    && ROOT_MEMBERS.contains(&name.as_str());
-                match child {
-                    Some(s) => {
-                        if let Some(inner) = map.get_mut(&name) {
-                            prune(inner, s, false, &here, dropped, depth + 1);
-                        }
-                    }
-                    None if embedded || schema.get("additionalProperties") == Some(&Json::Bool(true)) => {}
-                    None => {
-                        map.remove(&name);
-                        dropped.push(here);
-                    }
-                }
-            }
-        }
-        Json::Arr(items) => {
-            if let Some(s) = schema.get("items") {
-                for (i, item) in items.iter_mut().enumerate() {
-                    prune(item, s, false, &format!("{path}[{i}]"), dropped, depth + 1);
-                }
-            }
-        }
-        _ => {}
-    }
-}
-
-fn default(v: &mut Json, schema: &Json, depth: u32) {
-    if depth > DEPTH {
-        return;
-    }
-    match v {
-        Json::Obj(map) => {
-            if let Some(Json::Obj(properties)) = schema.get("properties") {
-                for (name, s) in properties {
-                    let nullable = s.bool_at("nullable") == Some(true);
-                    if let Some(d) = s.get("default")
-                        && map.get(name).is_none_or(|v| v.is_null() && !nullable)
-                    {
-                        map.insert(name.clone(), d.clone());
-                    }
-                    if let Some(inner) = map.get_mut(name) {
-                        default(inner, s, depth + 1);
-                    }
-                }
-            }
-            if let Some(s @ Json::Obj(_)) = schema.get("additionalProperties") {
-                for inner in map.values_mut() {
-                    default(inner, s, depth + 1);
-                }
-            }
-        }
-        Json::Arr(items) => {
-            if let Some(s) = schema.get("items") {
-                items.iter_mut().for_each(|i| default(i, s, depth + 1));
-            }
-        }
-        _ => {}
+/// Stable before beta before alpha, higher numbers first.
+pub(crate) fn version_priority(v: &str) -> (u8, u64, u64) {
+    let Some(rest) = v.strip_prefix('v') else { return (0, 0, 0) };
+    let digits = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
+    let Ok(major) = rest[..digits].parse::<u64>() else { return (0, 0, 0) };
+    let tail = &rest[digits..];
+    let number = |p: &str| tail.strip_prefix(p).and_then(|n| n.parse::<u64>().ok());
+    match (tail.is_empty(), number("beta"), number("alpha")) {
+        (true, _, _) => (3, major, 0),
+        (_, Some(n), _) => (2, major, n),
+        (_, _, Some(n)) => (1, major, n),
+        _ => (0, 0, 0),
     }
 }

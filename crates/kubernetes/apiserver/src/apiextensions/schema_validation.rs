@@ -1,6 +1,6 @@
 //! What a custom resource's schema demands of a value (`kube-openapi/pkg/validation/validate`), in the order of the original.
 
-use crate::formats;
+use super::formats;
 use apimachinery::errors::StatusCause;
 use apimachinery::json::{Json, go_quote};
 

@@ -5,6 +5,8 @@
 //! TLS layer would learn from the certificate (common name and organizations) stands in the header
 //! [`CERTIFICATE_SUBJECT`], written as `CN=kubernetes-admin,O=system:masters`. A request with neither is anonymous.
 
+pub mod service_account;
+
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use kube_client::transport::CERTIFICATE_SUBJECT;
@@ -34,6 +36,17 @@ impl User {
             groups: vec!["system:authenticated".into(), "system:masters".into()],
             ..User::default()
         }
+    }
+
+    /// Returns whether the user is in `system:masters`, which bypasses authorization.
+    pub fn is_privileged(&self) -> bool {
+        self.groups.iter().any(|g| g == "system:masters")
+    }
+
+    /// Returns the user of a ServiceAccount.
+    pub fn service_account(namespace: &str, name: &str, uid: &str) -> User {
+        let groups = vec!["system:serviceaccounts".to_owned(), format!("system:serviceaccounts:{namespace}")];
+        User::authenticated(&format!("system:serviceaccount:{namespace}:{name}"), uid, groups)
     }
 
     fn authenticated(name: &str, uid: &str, groups: Vec<String>) -> User {
@@ -72,26 +85,32 @@ pub struct Authenticated {
     pub by: &'static str,
 }
 
+/// A malformed `--token-auth-file`.
+#[derive(Debug, thiserror::Error)]
+pub enum TokenFileError {
+    #[error("token file must have at least 3 columns (token, user name, user uid), found {0}")]
+    TooFewColumns(usize),
+    #[error("empty token has been found in token file, record number {0}")]
+    EmptyToken(usize),
+}
+
 impl Authenticator {
     /// Reads a token file: lines of `token,user,uid,"group1,group2"`.
     ///
     /// # Errors
     /// A line with fewer than three columns.
-    pub fn new(token_file: Option<&str>, anonymous: bool) -> Result<Authenticator, String> {
+    pub fn new(token_file: &str, anonymous: bool) -> Result<Authenticator, TokenFileError> {
         let mut tokens = BTreeMap::new();
-        for (i, line) in token_file.unwrap_or("").lines().enumerate() {
+        for (i, line) in token_file.lines().enumerate() {
             if line.trim().is_empty() {
                 continue;
             }
             let columns = csv(line);
             let [token, name, uid, rest @ ..] = columns.as_slice() else {
-                return Err(format!(
-                    "token file must have at least 3 columns (token, user name, user uid), found {}",
-                    columns.len()
-                ));
+                return Err(TokenFileError::TooFewColumns(columns.len()));
             };
             if token.is_empty() {
-                return Err(format!("empty token has been found in token file, record number {}", i + 1));
+                return Err(TokenFileError::EmptyToken(i + 1));
             }
             let groups = rest.first().map_or_else(Vec::new, |g| g.split(',').map(str::to_owned).collect());
             tokens.insert(token.clone(), User::authenticated(name, uid, groups));
@@ -202,7 +221,7 @@ mod tests {
 
     #[test]
     fn tokens_certificates_and_nobody() {
-        let a = Authenticator::new(Some("t1,kubernetes-admin,1,\"system:masters,dev\"\n"), true).unwrap();
+        let a = Authenticator::new("t1,kubernetes-admin,1,\"system:masters,dev\"\n", true).unwrap();
         let with = |name: &str, value: &str| Request::new("GET", "/").with_header(name, value);
         let who = a.authenticate(&with("Authorization", "Bearer t1")).unwrap();
         assert_eq!(who.user.groups, ["system:masters", "dev", "system:authenticated"]);

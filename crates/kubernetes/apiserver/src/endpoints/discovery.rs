@@ -1,7 +1,8 @@
 //! Discovery: which groups, versions and resources are served; also the aggregated form that kubectl asks for.
 
-use super::Server;
-use crate::handlers::{Call, raw_response};
+use super::response::raw_response;
+use super::{Call, negotiation};
+use crate::apiextensions::{Crd, version_priority};
 use apimachinery::catalog::{self, Resource};
 use apimachinery::errors::ApiError;
 use apimachinery::json::append_string;
@@ -69,10 +70,10 @@ fn built_in(r: &Resource) -> Entry {
     }
 }
 
-fn entries(server: &Server, group: &str, version: &str) -> Vec<Entry> {
+fn entries(crds: &[Rc<Crd>], group: &str, version: &str) -> Vec<Entry> {
     let mut out: Vec<Entry> =
         catalog::enabled().filter(|r| r.group == group && r.version == version).map(built_in).collect();
-    for crd in server.crds() {
+    for crd in crds {
         let Some(v) = crd.served(version).filter(|_| crd.group == group) else { continue };
         let verbs = ["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"];
         let rw: Vec<String> = ["get", "patch", "update"].iter().map(|s| (*s).to_owned()).collect();
@@ -120,7 +121,7 @@ fn storage_hash(text: &str) -> String {
 }
 
 /// All served groups in the order of discovery.
-pub fn groups(server: &Server) -> Vec<GroupVersions> {
+pub fn groups(crds: &[Rc<Crd>]) -> Vec<GroupVersions> {
     let mut out: Vec<GroupVersions> = Vec::new();
     let mut add = |name: &str, version: &str| match out.iter_mut().find(|g| g.name == name) {
         Some(g) => {
@@ -133,7 +134,7 @@ pub fn groups(server: &Server) -> Vec<GroupVersions> {
     for r in catalog::enabled() {
         add(&r.group, &r.version);
     }
-    for crd in server.crds() {
+    for crd in crds {
         let mut versions: Vec<&str> =
             crd.versions.iter().filter(|v| v.served).map(|v| v.name.as_str()).collect();
         versions.sort_by(|a, b| version_priority(b).cmp(&version_priority(a)).then(a.cmp(b)));
@@ -142,21 +143,6 @@ pub fn groups(server: &Server) -> Vec<GroupVersions> {
         }
     }
     out
-}
-
-/// Stable before beta before alpha, higher numbers first.
-pub(crate) fn version_priority(v: &str) -> (u8, u64, u64) {
-    let Some(rest) = v.strip_prefix('v') else { return (0, 0, 0) };
-    let digits = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
-    let Ok(major) = rest[..digits].parse::<u64>() else { return (0, 0, 0) };
-    let tail = &rest[digits..];
-    let number = |p: &str| tail.strip_prefix(p).and_then(|n| n.parse::<u64>().ok());
-    match (tail.is_empty(), number("beta"), number("alpha")) {
-        (true, _, _) => (3, major, 0),
-        (_, Some(n), _) => (2, major, n),
-        (_, _, Some(n)) => (1, major, n),
-        _ => (0, 0, 0),
-    }
 }
 
 struct Out(Vec<u8>);
@@ -187,11 +173,11 @@ impl Out {
 }
 
 /// Answers a request for what is served.
-pub(super) fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
+pub fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
     let mut found = answer(call)?;
     if let Some(resp) = &mut found
         && resp.header("content-type") == Some("application/json")
-        && crate::negotiate::pretty(&call.req, &call.query)
+        && negotiation::pretty(&call.req, &call.query)
     {
         resp.body = apimachinery::json::indent_text(resp.body.trim_ascii_end(), "  ").into();
     }
@@ -200,7 +186,7 @@ pub(super) fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
 
 /// Answers, if the path is one of discovery's.
 fn answer(call: &Call) -> Result<Option<Response>, ApiError> {
-    let server = &call.server;
+    let crds = &call.deps.registries.crds();
     let path = call.info.path.trim_end_matches('/');
     let accept = call.req.header("accept").unwrap_or("");
     let aggregated = accept.contains("as=APIGroupDiscoveryList") && accept.contains("v=v2");
@@ -214,22 +200,21 @@ fn answer(call: &Call) -> Result<Option<Response>, ApiError> {
         };
     }
     match parts.as_slice() {
-        ["api"] if aggregated => Ok(Some(aggregated_list(server, true))),
-        ["apis"] if aggregated => Ok(Some(aggregated_list(server, false))),
+        ["api"] if aggregated => Ok(Some(aggregated_list(crds, true))),
+        ["apis"] if aggregated => Ok(Some(aggregated_list(crds, false))),
         ["api"] => {
-            let addr = format!("{}:{}", server.env.flags.advertise_address, server.env.flags.secure_port);
+            let addr = format!("{}:{}", call.deps.flags.advertise_address, call.deps.flags.secure_port);
             let mut o = Out(Vec::new());
             o.raw("{\"kind\":\"APIVersions\",\"versions\":[\"v1\"],\"serverAddressByClientCIDRs\":[{\"clientCIDR\":\"0.0.0.0/0\",\"serverAddress\":")
                 .text(&addr)
                 .raw("}]}");
             Ok(Some(o.response()))
         }
-        ["api", "v1"] => Ok(Some(resources(server, "", "v1"))),
+        ["api", "v1"] => Ok(Some(resources(crds, "", "v1"))),
         ["apis"] => {
             let mut o = Out(Vec::new());
             o.raw("{\"kind\":\"APIGroupList\",\"apiVersion\":\"v1\",\"groups\":[");
-            let list: Vec<GroupVersions> =
-                groups(server).into_iter().filter(|g| !g.name.is_empty()).collect();
+            let list: Vec<GroupVersions> = groups(crds).into_iter().filter(|g| !g.name.is_empty()).collect();
             for (i, g) in list.iter().enumerate() {
                 if i > 0 {
                     o.raw(",");
@@ -239,7 +224,7 @@ fn answer(call: &Call) -> Result<Option<Response>, ApiError> {
             o.raw("]}");
             Ok(Some(o.response()))
         }
-        ["apis", name] => match groups(server).iter().find(|g| g.name == *name) {
+        ["apis", name] => match groups(crds).iter().find(|g| g.name == *name) {
             Some(g) => {
                 let mut o = Out(Vec::new());
                 group(&mut o, g, true);
@@ -249,8 +234,8 @@ fn answer(call: &Call) -> Result<Option<Response>, ApiError> {
         },
         ["apis", name, version] => {
             let served =
-                groups(server).iter().any(|g| g.name == *name && g.versions.iter().any(|v| v == version));
-            if served { Ok(Some(resources(server, name, version))) } else { Ok(None) }
+                groups(crds).iter().any(|g| g.name == *name && g.versions.iter().any(|v| v == version));
+            if served { Ok(Some(resources(crds, name, version))) } else { Ok(None) }
         }
         _ => Ok(None),
     }
@@ -278,7 +263,7 @@ fn group(o: &mut Out, g: &GroupVersions, whole: bool) {
     o.raw("}");
 }
 
-fn resources(server: &Rc<Server>, group: &str, version: &str) -> Response {
+fn resources(crds: &[Rc<Crd>], group: &str, version: &str) -> Response {
     let gv = if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") };
     let mut o = Out(Vec::new());
     o.raw("{\"kind\":\"APIResourceList\",");
@@ -287,7 +272,7 @@ fn resources(server: &Rc<Server>, group: &str, version: &str) -> Response {
     }
     o.raw("\"groupVersion\":").text(&gv).raw(",\"resources\":[");
     let mut first = true;
-    for e in entries(server, group, version) {
+    for e in entries(crds, group, version) {
         if !first {
             o.raw(",");
         }
@@ -322,10 +307,10 @@ fn resources(server: &Rc<Server>, group: &str, version: &str) -> Response {
 }
 
 /// `APIGroupDiscoveryList` of `/api` or `/apis`.
-fn aggregated_list(server: &Rc<Server>, core: bool) -> Response {
+fn aggregated_list(crds: &[Rc<Crd>], core: bool) -> Response {
     let mut o = Out(Vec::new());
     o.raw("{\"kind\":\"APIGroupDiscoveryList\",\"apiVersion\":\"apidiscovery.k8s.io/v2\",\"metadata\":{},\"items\":[");
-    let list = groups(server).into_iter().filter(|g| g.name.is_empty() == core);
+    let list = groups(crds).into_iter().filter(|g| g.name.is_empty() == core);
     for (i, g) in list.enumerate() {
         if i > 0 {
             o.raw(",");
@@ -340,7 +325,7 @@ fn aggregated_list(server: &Rc<Server>, core: bool) -> Response {
                 o.raw(",");
             }
             o.raw("{\"version\":").text(v).raw(",\"resources\":[");
-            for (k, e) in entries(server, &g.name, v).iter().enumerate() {
+            for (k, e) in entries(crds, &g.name, v).iter().enumerate() {
                 if k > 0 {
                     o.raw(",");
                 }

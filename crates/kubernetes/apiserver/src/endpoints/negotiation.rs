@@ -2,29 +2,8 @@
 
 use crate::request::Query;
 use apimachinery::errors::ApiError;
+use storage::MediaType;
 use wire::http::Request;
-
-/// Form of the bytes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Media {
-    /// `application/json`
-    Json,
-    /// `application/yaml`
-    Yaml,
-    /// `application/vnd.kubernetes.protobuf`
-    Protobuf,
-}
-
-impl Media {
-    /// The media type.
-    pub fn name(self) -> &'static str {
-        match self {
-            Media::Json => "application/json",
-            Media::Yaml => "application/yaml",
-            Media::Protobuf => "application/vnd.kubernetes.protobuf",
-        }
-    }
-}
 
 /// What the object becomes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,7 +20,7 @@ pub enum As {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Output {
     /// Form of the bytes.
-    pub media: Media,
+    pub media: MediaType,
     /// What the object becomes.
     pub convert: As,
     /// Two-space indentation.
@@ -51,7 +30,7 @@ pub struct Output {
 const ACCEPTED: [&str; 3] = ["application/json", "application/yaml", "application/vnd.kubernetes.protobuf"];
 
 /// What the routes of collections offer.
-pub const LIST_FORMS: [&str; 5] = [
+const LIST_FORMS: [&str; 5] = [
     "application/json",
     "application/yaml",
     "application/vnd.kubernetes.protobuf",
@@ -59,11 +38,11 @@ pub const LIST_FORMS: [&str; 5] = [
     "application/vnd.kubernetes.protobuf;stream=watch",
 ];
 
-fn media(name: &str) -> Option<Media> {
+fn media(name: &str) -> Option<MediaType> {
     match name.trim() {
-        "application/json" | "*/*" | "application/*" => Some(Media::Json),
-        "application/yaml" => Some(Media::Yaml),
-        "application/vnd.kubernetes.protobuf" => Some(Media::Protobuf),
+        "application/json" | "*/*" | "application/*" => Some(MediaType::Json),
+        "application/yaml" => Some(MediaType::Yaml),
+        "application/vnd.kubernetes.protobuf" => Some(MediaType::Protobuf),
         _ => None,
     }
 }
@@ -81,11 +60,12 @@ pub fn pretty(req: &Request, query: &Query) -> bool {
 ///
 /// # Errors
 /// 406.
-pub fn output(req: &Request, query: &Query, custom: bool, watch: bool) -> Result<Output, ApiError> {
+pub fn output(req: &Request, query: &Query, custom: bool, verb: &str) -> Result<Output, ApiError> {
     let accept = req.header("accept").filter(|a| !a.trim().is_empty()).unwrap_or("*/*");
     let pretty = pretty(req, query);
     if !routed(accept, custom) {
-        return Err(ApiError::no_representation(if custom { &ACCEPTED[..2] } else { &ACCEPTED }));
+        let collection = matches!(verb, "list" | "watch");
+        return Err(ApiError::no_representation(if collection { &LIST_FORMS } else { &ACCEPTED }));
     }
     for clause in accept.split(',') {
         let mut parts = clause.split(';');
@@ -101,7 +81,7 @@ pub fn output(req: &Request, query: &Query, custom: bool, watch: bool) -> Result
         if convert != As::Object && (param("g") != Some("meta.k8s.io") || param("v") != Some("v1")) {
             continue;
         }
-        if custom && media == Media::Protobuf || watch && media == Media::Yaml {
+        if custom && media == MediaType::Protobuf || verb == "watch" && media == MediaType::Yaml {
             continue;
         }
         return Ok(Output { media, convert, pretty });
@@ -123,13 +103,13 @@ fn routed(accept: &str, custom: bool) -> bool {
 ///
 /// # Errors
 /// 415.
-pub fn input(req: &Request) -> Result<Media, ApiError> {
+pub fn input(req: &Request) -> Result<MediaType, ApiError> {
     let given = req.header("content-type").unwrap_or("");
     let name = given.split(';').next().unwrap_or("").trim();
     match name {
-        "" | "application/json" => Ok(Media::Json),
-        "application/yaml" => Ok(Media::Yaml),
-        "application/vnd.kubernetes.protobuf" => Ok(Media::Protobuf),
+        "" | "application/json" => Ok(MediaType::Json),
+        "application/yaml" => Ok(MediaType::Yaml),
+        "application/vnd.kubernetes.protobuf" => Ok(MediaType::Protobuf),
         _ => Err(ApiError::unsupported_media_type(&ACCEPTED)),
     }
 }
@@ -139,7 +119,7 @@ mod tests {
     use super::*;
 
     fn of(accept: &str) -> Result<Output, ApiError> {
-        output(&Request::new("GET", "/").with_header("Accept", accept), &Query::default(), false, false)
+        output(&Request::new("GET", "/").with_header("Accept", accept), &Query::default(), false, "get")
     }
 
     #[test]
@@ -150,7 +130,7 @@ mod tests {
             of("application/json;as=Table;v=v2;g=meta.k8s.io,application/json").unwrap().convert,
             As::Object
         );
-        assert_eq!(of("application/vnd.kubernetes.protobuf, */*").unwrap().media, Media::Protobuf);
+        assert_eq!(of("application/vnd.kubernetes.protobuf, */*").unwrap().media, MediaType::Protobuf);
         assert_eq!(
             of("text/html").unwrap_err().message,
             "406: Not Acceptable\n\nAvailable representations: application/json, application/yaml, application/vnd.kubernetes.protobuf"

@@ -1,12 +1,13 @@
 //! `/openapi/v3`: the structure of every served kind, made from the schema. The original's prose is not carried over, ours
 //! says less; every operation's parameters are not modelled here: of a path only its `get` is told, with the kind it answers.
 
-use super::Server;
+use crate::apiextensions::Crd;
 use apimachinery::catalog;
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::schema::{Field, Kind, Type, TypeId, schema};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 const META: &str = "io.k8s.apimachinery.pkg.apis.meta.v1";
 const QUANTITY: &str = "io.k8s.apimachinery.pkg.api.resource.Quantity";
@@ -231,9 +232,9 @@ fn scalar(name: &str) -> (String, Json) {
 }
 
 /// The groups and versions that have a document: `api/v1`, `apis/apps/v1`.
-fn documents(server: &Server) -> Vec<(String, String, String)> {
+fn documents(crds: &[Rc<Crd>]) -> Vec<(String, String, String)> {
     let mut out = Vec::new();
-    for g in super::discovery::groups(server) {
+    for g in super::discovery::groups(crds) {
         for v in &g.versions {
             let path = if g.name.is_empty() { format!("api/{v}") } else { format!("apis/{}/{v}", g.name) };
             out.push((path, g.name.clone(), v.clone()));
@@ -264,7 +265,7 @@ fn path_item(action: &str, group: &str, version: &str, kind: &str, name: Option<
     obj([("get", get)])
 }
 
-fn document(server: &Server, root: &str, group: &str, version: &str) -> Json {
+fn document(crds: &[Rc<Crd>], root: &str, group: &str, version: &str) -> Json {
     let mut needed = Needed::default();
     let mut paths = BTreeMap::new();
     let mut schemas = BTreeMap::new();
@@ -281,7 +282,7 @@ fn document(server: &Server, root: &str, group: &str, version: &str) -> Json {
             }
         }
     }
-    for crd in server.crds() {
+    for crd in crds {
         let Some(v) = crd.served(version).filter(|_| crd.group == group) else { continue };
         let mut reversed: Vec<&str> = group.split('.').collect();
         reversed.reverse();
@@ -325,9 +326,9 @@ fn hash(bytes: &[u8]) -> String {
 }
 
 /// Paths beside those of groups and versions, each with a document of its own.
-fn others(server: &Server) -> Vec<String> {
+fn others(crds: &[Rc<Crd>]) -> Vec<String> {
     let fixed = [".well-known/openid-configuration", "api", "apis", "logs", "openid/v1/jwks", "version"];
-    let groups = super::discovery::groups(server).into_iter().map(|g| g.name).filter(|g| !g.is_empty());
+    let groups = super::discovery::groups(crds).into_iter().map(|g| g.name).filter(|g| !g.is_empty());
     fixed.into_iter().map(str::to_owned).chain(groups.map(|g| format!("apis/{g}"))).collect()
 }
 
@@ -347,25 +348,25 @@ fn plain(path: &str) -> Json {
 ///
 /// # Errors
 /// 404 for a group and version that nobody serves.
-pub(super) fn serve(server: &Server, path: &str) -> Result<Vec<u8>, ApiError> {
+pub fn serve(crds: &[Rc<Crd>], path: &str) -> Result<Vec<u8>, ApiError> {
     let rest = path.trim_start_matches("/openapi/v3").trim_matches('/');
-    let all = documents(server);
+    let all = documents(crds);
     if rest.is_empty() {
         let mut paths = BTreeMap::new();
         for (doc, group, version) in &all {
-            let body = document(server, doc, group, version).to_vec();
+            let body = document(crds, doc, group, version).to_vec();
             let url = format!("/openapi/v3/{doc}?hash={}", hash(&body));
             paths.insert(doc.clone(), obj([("serverRelativeURL", text(&url))]));
         }
-        for path in others(server) {
+        for path in others(crds) {
             let url = format!("/openapi/v3/{path}?hash={}", hash(&plain(&path).to_vec()));
             paths.insert(path, obj([("serverRelativeURL", text(&url))]));
         }
         return Ok(obj([("paths", Json::Obj(paths))]).to_vec());
     }
     match all.iter().find(|(doc, ..)| doc == rest) {
-        Some((doc, group, version)) => Ok(document(server, doc, group, version).to_vec()),
-        None if others(server).iter().any(|p| p == rest) => Ok(plain(rest).to_vec()),
+        Some((doc, group, version)) => Ok(document(crds, doc, group, version).to_vec()),
+        None if others(crds).iter().any(|p| p == rest) => Ok(plain(rest).to_vec()),
         None => Err(ApiError::no_such_resource()),
     }
 }

@@ -1,12 +1,9 @@
 //! Encoding of answers: the object in the request's version, as JSON, YAML, protobuf, a Table or only its metadata;
 //! lists and watch events likewise. The stage *answer*.
 
-use super::{Call, Scope};
-use crate::cacher::ClientEvent;
-use crate::env::Note;
-use crate::negotiate::{As, Media, Output};
-use crate::object::Object;
-use crate::storage::{EventType, ListResult};
+use super::Call;
+use super::negotiation::{As, Output};
+use super::scope::Scope;
 use api::printers;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::ApiError;
@@ -15,6 +12,7 @@ use apimachinery::object::{Struct, Value};
 use bytes::Bytes;
 use sim::Stage;
 use std::rc::Rc;
+use storage::{EventType, ListResult, MediaType, Note, Object, WatchEvent, conversion};
 use wire::http::Response;
 
 /// The object in the version of the request.
@@ -22,7 +20,7 @@ fn versioned(scope: &Scope, obj: &Object) -> Object {
     let wanted = &scope.gvk;
     match obj {
         Object::Typed(s) if s.gvk().kind == wanted.kind => {
-            Object::Typed(crate::convert::to_version(s.clone(), wanted))
+            Object::Typed(conversion::to_version(s.clone(), wanted))
         }
         Object::Custom(j) => {
             let mut j = j.clone();
@@ -38,7 +36,7 @@ fn versioned(scope: &Scope, obj: &Object) -> Object {
 
 fn finish(output: Output, json: Vec<u8>) -> Vec<u8> {
     match output.media {
-        Media::Yaml => {
+        MediaType::Yaml => {
             let j = Json::parse(&json).unwrap_or_default();
             apimachinery::yaml::from_json(&j).into_bytes()
         }
@@ -65,10 +63,13 @@ pub fn page_not_found() -> Response {
 /// A Status as a response.
 pub fn error_response(output: Option<Output>, e: &ApiError) -> Response {
     let Some(output) = output else {
-        return raw_response(e.code, Media::Json.name(), indent_text(&e.to_json(), "  "));
+        return raw_response(e.code, MediaType::Json.name(), indent_text(&e.to_json(), "  "));
     };
-    let output =
-        if output.media == Media::Protobuf { Output { media: Media::Json, ..output } } else { output };
+    let output = if output.media == MediaType::Protobuf {
+        Output { media: MediaType::Json, ..output }
+    } else {
+        output
+    };
     let mut resp = raw_response(e.code, output.media.name(), finish(output, e.to_json()));
     if let Some(s) = e.retry_after() {
         resp.headers.push(("Retry-After".into(), s.to_string()));
@@ -83,7 +84,7 @@ pub async fn status_body(
     status: u16,
     json: Vec<u8>,
 ) -> Result<Response, ApiError> {
-    let span = call.server.env.stage(call.ctx, Stage::Answer).await;
+    let span = call.deps.env.stage(call.ctx, Stage::Answer).await;
     span.note("status", status.to_string());
     let body: Bytes = finish(output, json).into();
     span.went(|| body.clone());
@@ -98,13 +99,13 @@ pub async fn object(
     status: u16,
     obj: &Object,
 ) -> Result<Response, ApiError> {
-    let span = call.server.env.stage(call.ctx, Stage::Answer).await;
+    let span = call.deps.env.stage(call.ctx, Stage::Answer).await;
     span.note("status", status.to_string());
     span.note("content type", output.media.name());
     span.came_as(obj);
     let shown = versioned(scope, obj);
     let body: Bytes = match output.convert {
-        As::Object if output.media == Media::Protobuf => match &shown {
+        As::Object if output.media == MediaType::Protobuf => match &shown {
             Object::Typed(s) => apimachinery::codec::proto::encode(&s.gvk(), s),
             Object::Custom(_) => return Err(ApiError::not_acceptable(&["application/json"])),
         },
@@ -165,7 +166,7 @@ pub async fn list(
     output: Output,
     list: &ListResult,
 ) -> Result<Response, ApiError> {
-    let span = call.server.env.stage(call.ctx, Stage::Answer).await;
+    let span = call.deps.env.stage(call.ctx, Stage::Answer).await;
     span.note("status", "200");
     span.note("content type", output.media.name());
     let meta = ListMeta {
@@ -189,7 +190,7 @@ pub async fn list(
             out.push(b'}');
             finish(output, out)
         }
-        As::Object if output.media == Media::Protobuf => protobuf_list(scope, &kind, list),
+        As::Object if output.media == MediaType::Protobuf => protobuf_list(scope, &kind, list),
         As::Object if scope.registry.crd.is_some() => {
             let mut out = b"{\"apiVersion\":".to_vec();
             append_string(&scope.gvk.api_version(), &mut out);
@@ -293,7 +294,7 @@ fn table(call: &Call, scope: &Scope, items: &[Rc<Object>], meta: &ListMeta, colu
         Some(version) => printers::Printer::custom(&version.columns),
         None => printers::Printer::builtin(&scope.gvk),
     };
-    let now = call.server.env.unix_seconds();
+    let now = call.deps.env.unix_seconds();
     let mut out = b"{\"kind\":\"Table\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":".to_vec();
     out.extend(meta.text());
     out.extend_from_slice(b",\"columnDefinitions\":");
@@ -348,13 +349,13 @@ pub fn event_name(kind: EventType) -> &'static str {
 }
 
 /// One event of a watch stream. `first`: a Table event carries its columns.
-pub fn watch_event(call: &Call, scope: &Scope, output: Output, e: &ClientEvent, first: bool) -> Bytes {
+pub fn watch_event(call: &Call, scope: &Scope, output: Output, e: &WatchEvent, first: bool) -> Bytes {
     let obj = match &e.object {
         Some(o) => o.clone(),
         None => Rc::new(bookmark(scope, e)),
     };
     let shown = versioned(scope, &obj);
-    if output.media == Media::Protobuf
+    if output.media == MediaType::Protobuf
         && output.convert == As::Object
         && let Object::Typed(s) = &shown
     {
@@ -397,7 +398,7 @@ fn protobuf_event(kind: &str, object: &[u8]) -> Bytes {
     out.into()
 }
 
-fn bookmark(scope: &Scope, e: &ClientEvent) -> Object {
+fn bookmark(scope: &Scope, e: &WatchEvent) -> Object {
     let end = "k8s.io/initial-events-end";
     if scope.registry.crd.is_some() {
         let mut j = Json::obj();
@@ -426,7 +427,7 @@ fn bookmark(scope: &Scope, e: &ClientEvent) -> Object {
 
 /// An ERROR event.
 pub fn watch_error(output: Output, e: &ApiError) -> Bytes {
-    if output.media == Media::Protobuf {
+    if output.media == MediaType::Protobuf {
         let gvk = Gvk::new("", "v1", "Status");
         let json = Json::parse(&e.to_json()).unwrap_or_default();
         let decoded = apimachinery::codec::json::decode(
@@ -439,4 +440,41 @@ pub fn watch_error(output: Output, e: &ApiError) -> Bytes {
         }
     }
     event_text("ERROR", &e.to_json()).into()
+}
+
+/// Header fields of every answer.
+pub(crate) fn common_headers(call: &Call, resp: &mut Response) {
+    let audit = call.req.header("audit-id").map_or_else(|| call.deps.env.uuid(), str::to_owned);
+    let mut head =
+        vec![("Audit-Id".to_owned(), audit), ("Cache-Control".to_owned(), "no-cache, private".to_owned())];
+    head.append(&mut resp.headers);
+    for (name, uid) in ["Flowschema", "Prioritylevel"].iter().zip(call.flow.iter().flatten()) {
+        head.push((format!("X-Kubernetes-Pf-{name}-Uid"), uid.clone()));
+    }
+    for w in call.warnings.borrow().iter() {
+        head.push(("Warning".to_owned(), format!("299 - {}", apimachinery::json::go_quote(w))));
+    }
+    head.push(("Date".to_owned(), http_date(call.deps.env.unix_seconds())));
+    resp.headers = head;
+}
+
+/// As `Thu, 01 Jan 2026 00:00:00 GMT`.
+fn http_date(unix: i64) -> String {
+    const DAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
+    const MONTHS: [&str; 12] =
+        ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+    let (y, m, d, h, mi, s) = apimachinery::time::civil(unix);
+    let day = DAYS[unix.div_euclid(86_400).rem_euclid(7) as usize];
+    let month = MONTHS[(m.clamp(1, 12) - 1) as usize];
+    format!("{day}, {d:02} {month} {y:04} {h:02}:{mi:02}:{s:02} GMT")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::http_date;
+
+    #[test]
+    fn dates() {
+        assert_eq!(http_date(1_767_225_600), "Thu, 01 Jan 2026 00:00:00 GMT");
+    }
 }

@@ -1,36 +1,28 @@
 //! Command-line flags of kube-apiserver: those that matter to storage are modelled, the others are accepted by name (they
 //! would change nothing that is modelled here) and named in the server's log, and an unknown one ends the start as pflag ends it.
 
-mod check;
+mod files;
+mod known_flags;
 mod parse;
-mod table;
+mod validation;
 
+use crate::admission::plugins;
+pub use files::{Files, NoFiles};
 use parse::Raw;
 pub(crate) use parse::duration as parse_duration;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::time::Duration;
+use storage::MediaType;
 
 /// Why the server does not start.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Refusal {
+pub enum StartError {
     /// The command line cannot be read: printed behind `Error: `.
     #[error("{0}")]
     Usage(String),
     /// Anything later: logged as `"command failed"`.
     #[error("{0}")]
     Failed(String),
-}
-
-/// `--storage-media-type`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum MediaType {
-    /// `application/vnd.kubernetes.protobuf`
-    #[default]
-    Protobuf,
-    /// `application/json`
-    Json,
-    /// `application/yaml`
-    Yaml,
 }
 
 /// The flags in force. Durations are virtual time.
@@ -142,13 +134,13 @@ impl Default for Flags {
 impl Flags {
     /// Reads the arguments of the command (without the program's name). The error is what the original says before it ends
     /// with status 1.
-    pub fn parse(args: &[String]) -> Result<Flags, Refusal> {
-        let raw = parse::parse(args).map_err(Refusal::Usage)?;
+    pub fn parse(args: &[String]) -> Result<Flags, StartError> {
+        let raw = parse::parse(args).map_err(StartError::Usage)?;
         let mut flags = Flags { etcd_servers: Vec::new(), ..Flags::default() };
-        flags.read(&raw).map_err(Refusal::Usage)?;
-        check::feature_gates(&raw.list("feature-gates")).map_err(Refusal::Failed)?;
+        flags.read(&raw).map_err(StartError::Usage)?;
+        validation::feature_gates(&raw.list("feature-gates")).map_err(StartError::Failed)?;
         flags.validate(&raw)?;
-        check::runtime_config(&raw.list("runtime-config")).map_err(Refusal::Failed)?;
+        validation::runtime_config(&raw.list("runtime-config")).map_err(StartError::Failed)?;
         Ok(flags)
     }
 
@@ -205,11 +197,12 @@ impl Flags {
                     .into(),
             );
         }
-        self.not_modelled = raw.names().filter(|n| !table::MODELLED.contains(n)).map(str::to_owned).collect();
+        self.not_modelled =
+            raw.names().filter(|n| !known_flags::MODELLED.contains(n)).map(str::to_owned).collect();
         Ok(())
     }
 
-    fn validate(&mut self, raw: &Raw) -> Result<(), Refusal> {
+    fn validate(&mut self, raw: &Raw) -> Result<(), StartError> {
         let mut errors = Vec::new();
         if self.etcd_servers.is_empty() {
             errors.push("--etcd-servers must be specified".to_owned());
@@ -251,7 +244,7 @@ impl Flags {
             match port_range(range) {
                 Some(r) => self.service_node_port_range = r,
                 None => {
-                    return Err(Refusal::Usage(format!(
+                    return Err(StartError::Usage(format!(
                         "invalid argument {range:?} for \"--service-node-port-range\" flag: {range:?} is not a valid \
                          port range"
                     )));
@@ -271,35 +264,24 @@ impl Flags {
                 errors.push("not modelled here: --etcd-servers-overrides".to_owned());
             }
         }
-        errors.extend(check::authorization(&self.authorization_mode));
+        errors.extend(validation::authorization(&self.authorization_mode));
         for name in &self.enable_admission_plugins {
-            if !crate::admission::NAMES.contains(&name.as_str()) {
+            if !plugins::is_known(name) {
                 errors.push(format!("enable-admission-plugins plugin {name:?} is unknown"));
-            } else if crate::admission::does_nothing(name) {
+            } else if plugins::NOT_MODELLED.contains(&name.as_str()) {
                 errors.push(format!("not modelled here: --enable-admission-plugins={name}"));
             }
         }
         for name in &self.disable_admission_plugins {
-            if !crate::admission::NAMES.contains(&name.as_str()) {
+            if !plugins::is_known(name) {
                 errors.push(format!("disable-admission-plugins plugin {name:?} is unknown"));
             }
         }
         match errors.len() {
             0 => Ok(()),
-            1 => Err(Refusal::Failed(errors.remove(0))),
-            _ => Err(Refusal::Failed(format!("[{}]", errors.join(", ")))),
+            1 => Err(StartError::Failed(errors.remove(0))),
+            _ => Err(StartError::Failed(format!("[{}]", errors.join(", ")))),
         }
-    }
-
-    /// Flags as a table of name and value, for the page.
-    pub fn summary(&self) -> BTreeMap<&'static str, String> {
-        let mut out = BTreeMap::new();
-        out.insert("etcd-servers", self.etcd_servers.join(","));
-        out.insert("etcd-prefix", self.etcd_prefix.clone());
-        out.insert("watch-cache", self.watch_cache.to_string());
-        out.insert("encryption-provider-config", self.encryption_provider_config.clone());
-        out.insert("event-ttl", format!("{}s", self.event_ttl.as_secs()));
-        out
     }
 }
 

@@ -1,6 +1,6 @@
 //! pflag's grammar: `--name=value`, `--name value`, switches, and its error texts.
 
-use super::table;
+use super::known_flags;
 use std::time::Duration;
 
 /// Flags as given, in order.
@@ -34,11 +34,11 @@ pub(super) fn parse(args: &[String]) -> Result<Raw, String> {
             None => (body, None),
         };
         let name = name.replace('_', "-");
-        let value = match (value, table::kind(&name)) {
+        let value = match (value, known_flags::kind(&name)) {
             (_, None) => return Err(format!("unknown flag: --{name}")),
             (Some(v), Some(_)) => v,
-            (None, Some(table::Kind::Switch)) => "true".to_owned(),
-            (None, Some(table::Kind::Value)) => {
+            (None, Some(known_flags::Kind::Switch)) => "true".to_owned(),
+            (None, Some(known_flags::Kind::Value)) => {
                 rest.next().cloned().ok_or_else(|| format!("flag needs an argument: --{name}"))?
             }
         };

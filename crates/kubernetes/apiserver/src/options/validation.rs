@@ -3,7 +3,7 @@
 use apimachinery::catalog;
 
 /// Every gate's name. Made from `featuregate.Feature` in the released modules, and tried with the original.
-const GATES: &str = include_str!("gates.txt");
+const GATES: &str = include_str!("feature_gates.txt");
 
 fn boolean(value: &str) -> Result<bool, String> {
     match value {

@@ -1,16 +1,10 @@
 //! Create: system fields, strategy, validation, validating admission, storage.
 
-use super::ipalloc::{self, EtcdPool};
-use super::{Registry, csr, fill_system_fields, meta, prepare, service, strategy, warnings};
-use crate::admission::{self, Attributes};
-use crate::env::Note;
-use crate::escalation;
-use crate::object::Object;
-use crate::server::Server;
-use crate::storage::{Operation, StorageError};
+use super::{Registry, WriteHooks, csr, meta, rbac_escalation, service, strategy, warnings};
+use crate::admission::Attributes;
 use apimachinery::errors::ApiError;
 use sim::{Ctx, Stage};
-use std::rc::Rc;
+use storage::{Note, Object, Operation, StorageError};
 
 /// What a create is about.
 pub struct Creation<'a> {
@@ -30,18 +24,18 @@ const NAME_BASE: usize = 58;
 
 impl Registry {
     /// Creates an object that mutating admission has seen.
-    pub async fn create(
+    pub(crate) async fn create(
         &self,
-        server: &Rc<Server>,
+        hooks: &WriteHooks,
         c: &Creation<'_>,
         obj: Object,
     ) -> Result<Object, ApiError> {
-        escalation::check(server, c.attributes, &obj, None).await?;
+        rbac_escalation::check(&hooks.authorizer, c.attributes, &obj, None).await?;
         let generated = obj.name().is_empty() && !obj.str_at("metadata.generateName").is_empty();
         let mut tries = 0;
         loop {
             tries += 1;
-            match self.create_once(server, c, obj.clone()).await {
+            match self.create_once(hooks, c, obj.clone()).await {
                 Err(e) if generated && e.reason == "AlreadyExists" => {
                     if tries < NAME_TRIES {
                         continue;
@@ -60,7 +54,7 @@ impl Registry {
 
     async fn create_once(
         &self,
-        server: &Rc<Server>,
+        hooks: &WriteHooks,
         c: &Creation<'_>,
         mut obj: Object,
     ) -> Result<Object, ApiError> {
@@ -68,7 +62,7 @@ impl Registry {
         let span = self.env.stage(c.ctx, Stage::Strategy).await;
         span.came_as(&obj);
         meta::wipe_system_fields(&mut obj);
-        fill_system_fields(&self.env, &mut obj);
+        meta::fill_system_fields(&self.env, &mut obj);
         if obj.name().is_empty() {
             let base = obj.str_at("metadata.generateName");
             if !base.is_empty() {
@@ -79,26 +73,24 @@ impl Registry {
             }
         }
         let mut pool = None;
-        if ipalloc::is_service(info)
+        if info.is_service()
             && let Object::Typed(s) = &mut obj
         {
-            let mut p = EtcdPool::new(server, span.inside(c.ctx), c.dry_run);
+            let mut p = hooks.allocator.begin(span.inside(c.ctx), c.dry_run);
             if let Err(e) = service::begin_create(&mut p, s).await {
                 span.note("refused", e.message.as_str());
-                p.revert().await;
+                p.finish(false).await;
                 return Err(e);
             }
             span.note("cluster IP", s.str_at("spec.clusterIP"));
             pool = Some(p);
         }
         let result = match self.prepare_and_validate(c, span, obj).await {
-            Ok(obj) => self.admit_and_store(server, c, obj).await,
+            Ok(obj) => self.admit_and_store(hooks, c, obj).await,
             Err(e) => Err(e),
         };
-        match (pool, result.is_ok()) {
-            (Some(p), true) => p.commit().await,
-            (Some(p), false) => p.revert().await,
-            _ => {}
+        if let Some(pool) = pool {
+            pool.finish(result.is_ok()).await;
         }
         result
     }
@@ -128,7 +120,7 @@ impl Registry {
             None => strategy::validate_create(info, &c.attributes.group, &obj),
         };
         span.note("errors", faults.len().to_string());
-        if let Err(e) = prepare::refuse(info, obj.name(), &faults) {
+        if let Err(e) = strategy::refuse(info, obj.name(), &faults) {
             span.note("refused", e.message.as_str());
             return Err(e);
         }
@@ -144,16 +136,16 @@ impl Registry {
 
     async fn admit_and_store(
         &self,
-        server: &Rc<Server>,
+        hooks: &WriteHooks,
         c: &Creation<'_>,
         obj: Object,
     ) -> Result<Object, ApiError> {
         let info = &self.info;
-        admission::validate(server, c.ctx, c.attributes, Some(&obj), None, c.warn).await?;
+        hooks.admission.validate(c.ctx, c.attributes, Some(&obj), None, c.warn).await?;
         let name = obj.name().to_owned();
         let key = self.key(obj.namespace(), &name)?;
         if c.dry_run {
-            let found = self.store.get(c.ctx, &key).await;
+            let found = self.storage.store.get(c.ctx, &key).await;
             let existing =
                 found.map_err(|e| e.interpret(Operation::Get, &info.group, &info.resource, &name))?;
             if existing.is_some() {
@@ -161,11 +153,11 @@ impl Registry {
             }
             return Ok(obj);
         }
-        match self.store.create(c.ctx, &key, &obj, self.ttl()).await {
+        match self.storage.store.create(c.ctx, &key, &obj, self.ttl).await {
             Ok(stored) => Ok(stored),
             Err(e @ StorageError::KeyExists { .. }) => {
                 let mut e = e.interpret(Operation::Create, &info.group, &info.resource, &name);
-                if let Ok(Some(existing)) = self.store.get(c.ctx, &key).await
+                if let Ok(Some(existing)) = self.storage.store.get(c.ctx, &key).await
                     && existing.deletion_timestamp().is_some()
                 {
                     e.message = format!("object is being deleted: {}", e.message);

@@ -2,10 +2,10 @@
 //! (`pkg/registry/certificates/certificates/strategy.go`).
 
 use super::Info;
-use crate::authn::User;
-use crate::object::Object;
+use crate::authentication::User;
 use apimachinery::object::{Struct, Value};
 use apimachinery::time::Time;
+use storage::Object;
 
 fn request<'a>(info: &Info, obj: &'a mut Object) -> Option<&'a mut Struct> {
     match obj {

@@ -1,18 +1,16 @@
 //! Delete: options and preconditions, grace, finalizers, and only then the storage.
 
-use super::Registry;
-use crate::admission::{self, Attributes};
-use crate::crdcontroller::CLEANUP;
-use crate::env::Note;
-use crate::object::Object;
-use crate::server::Server;
-use crate::storage::{Changed, Operation, Preconditions, StorageError, UpdateOptions};
-use apimachinery::errors::{ApiError, StatusCause};
+use super::{Registry, WriteHooks};
+use crate::admission::Attributes;
+use crate::apiextensions::CLEANUP_FINALIZER;
+use crate::request::dry_run_fault;
+use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use sim::{Ctx, Stage};
 use std::cell::Cell;
 use std::rc::Rc;
+use storage::{Note, Object, Operation, Preconditions, StorageError, UpdateOptions, UpdatedObject};
 
 /// What happens to dependents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +63,7 @@ impl DeleteOptions {
             ));
         }
         let dry: Vec<&str> = j.items_at("dryRun").iter().filter_map(Json::as_str).collect();
-        faults.extend(crate::request::dry_run_fault(&dry));
+        faults.extend(dry_run_fault(&dry));
         if !faults.is_empty() {
             return Err(ApiError::invalid("meta.k8s.io", "DeleteOptions", "", &faults));
         }
@@ -96,9 +94,9 @@ const FOREGROUND: &str = "foregroundDeletion";
 
 impl Registry {
     /// Deletes the object `name`.
-    pub async fn delete(
+    pub(crate) async fn delete(
         &self,
-        server: &Rc<Server>,
+        hooks: &WriteHooks,
         ctx: Option<Ctx>,
         attributes: &Attributes,
         namespace: &str,
@@ -108,7 +106,7 @@ impl Registry {
         let info = &self.info;
         let failed = |e: StorageError| e.interpret(Operation::Delete, &info.group, &info.resource, name);
         let key = self.key(namespace, name)?;
-        let found = self.store.get(ctx, &key).await.map_err(failed)?;
+        let found = self.storage.store.get(ctx, &key).await.map_err(failed)?;
         let object = found.ok_or_else(|| ApiError::not_found(&info.group, &info.resource, name))?;
         self.check_preconditions(&object, options)?;
 
@@ -117,7 +115,7 @@ impl Registry {
             return Ok(Deletion { object: (*object).clone(), removed: false });
         }
         if plan.mark {
-            let marked = self.mark(server, ctx, attributes, &key, name, options).await?;
+            let marked = self.mark(hooks, ctx, attributes, &key, name, options).await?;
             if !marked.1 {
                 return Ok(Deletion { object: marked.0, removed: false });
             }
@@ -127,7 +125,7 @@ impl Registry {
         }
         let mut rest = options.clone();
         rest.preconditions.resource_version = None;
-        self.finalize(server, ctx, attributes, namespace, name, &rest)
+        self.finalize(hooks, ctx, attributes, namespace, name, &rest)
             .await
             .map(|object| Deletion { object, removed: true })
     }
@@ -135,7 +133,7 @@ impl Registry {
     /// Removes the object from the storage.
     pub(super) async fn finalize(
         &self,
-        server: &Rc<Server>,
+        hooks: &WriteHooks,
         ctx: Option<Ctx>,
         attributes: &Attributes,
         namespace: &str,
@@ -144,25 +142,30 @@ impl Registry {
     ) -> Result<Object, ApiError> {
         let info = &self.info;
         let key = self.key(namespace, name)?;
-        let cached = self.cacher.as_ref().filter(|c| c.ready()).and_then(|c| c.peek(&key));
+        let cached = self.storage.cached(&key);
         let validate = async |old: Rc<Object>| {
-            admission::validate(server, ctx, attributes, None, Some(&old), &|_| ())
+            hooks
+                .admission
+                .validate(ctx, attributes, None, Some(&old), &|_| ())
                 .await
                 .map_err(StorageError::from)
         };
         let removed = self
+            .storage
             .store
             .delete(ctx, &key, &options.preconditions, cached, validate)
             .await
             .map_err(|e| e.interpret(Operation::Delete, &info.group, &info.resource, name))?;
-        super::ipalloc::released(server, ctx, info, &removed).await;
+        if info.is_service() {
+            hooks.allocator.release_service(ctx, &removed).await;
+        }
         Ok(removed)
     }
 
     fn check_preconditions(&self, obj: &Object, options: &DeleteOptions) -> Result<(), ApiError> {
         let p = &options.preconditions;
         let conflict = |why: String| ApiError {
-            details: Some(Box::new(apimachinery::errors::StatusDetails {
+            details: Some(Box::new(StatusDetails {
                 name: obj.name().to_owned(),
                 group: self.info.group.clone(),
                 kind: self.info.hub.kind.clone(),
@@ -241,12 +244,15 @@ impl Registry {
     /// Finalizers after the garbage collector's were added or removed.
     fn wanted_finalizers(&self, obj: &Object, options: &DeleteOptions) -> Vec<String> {
         let mut list = obj.finalizers();
-        if self.definition() && obj.deletion_timestamp().is_none() && !list.iter().any(|f| f == CLEANUP) {
-            list.push(CLEANUP.to_owned());
+        if self.definition()
+            && obj.deletion_timestamp().is_none()
+            && !list.iter().any(|f| f == CLEANUP_FINALIZER)
+        {
+            list.push(CLEANUP_FINALIZER.to_owned());
         }
         let exempt =
             self.info.resource == "events" && ["", "events.k8s.io"].contains(&self.info.group.as_str());
-        if !self.env.flags.enable_garbage_collector || exempt {
+        if !self.garbage_collection || exempt {
             return list;
         }
         let has = |f: &str| obj.finalizers().iter().any(|x| x == f);
@@ -274,7 +280,7 @@ impl Registry {
     /// Writes the deletion into the object. True: nothing keeps it, it may go at once.
     async fn mark(
         &self,
-        server: &Rc<Server>,
+        hooks: &WriteHooks,
         ctx: Option<Ctx>,
         attributes: &Attributes,
         key: &str,
@@ -293,7 +299,9 @@ impl Registry {
             let Some(old) = existing else {
                 return Err(ApiError::not_found(&info.group, &info.resource, name).into());
             };
-            admission::validate(server, ctx, attributes, None, Some(&old), &|_| ())
+            hooks
+                .admission
+                .validate(ctx, attributes, None, Some(&old), &|_| ())
                 .await
                 .map_err(StorageError::from)?;
             let span = self.env.stage(ctx, Stage::Strategy).await;
@@ -349,11 +357,11 @@ impl Registry {
             drop(span);
             if options.dry_run {
                 dry.set(Some(obj));
-                return Err(StorageError::Other("dry run".to_owned()));
+                return Err(StorageError::Aborted);
             }
-            Ok(Changed { object: obj, ttl: 0 })
+            Ok(UpdatedObject { object: obj, ttl: 0 })
         };
-        let result = self.store.guaranteed_update(ctx, key, update, change).await;
+        let result = self.storage.store.guaranteed_update(ctx, key, update, change).await;
         if let Some(obj) = dry.take() {
             return Ok((obj, at_once.get()));
         }

@@ -1,31 +1,104 @@
 //! managedFields of a request's object.
 
-use super::{Call, Scope};
-use crate::object::Object;
-use crate::registry::{Registry, strategy};
+use super::{Registry, strategy};
 use crate::request::WriteQuery;
-use crate::server::Server;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
 use apimachinery::json::Json;
 use apimachinery::managedfields::{self, Entry, Set, Shape, Update};
 use apimachinery::object::{Struct, Value};
-use std::rc::Rc;
+use storage::{Env, Object, conversion};
 
 /// What a request's fields are read by.
-struct Reading<'a> {
+pub struct FieldManager<'a> {
     registry: &'a Registry,
     /// Version of the request.
     api_version: &'a str,
     subresource: &'a str,
 }
 
-impl Reading<'_> {
+impl<'a> FieldManager<'a> {
+    pub fn new(registry: &'a Registry, api_version: &'a str, subresource: &'a str) -> Self {
+        FieldManager { registry, api_version, subresource }
+    }
+
+    /// Writes `metadata.managedFields` of `new`, which changes `old` (`None`: it is created).
+    pub fn update(&self, old: Option<&Object>, new: &mut Object, manager: &str) {
+        let FieldManager { api_version, subresource, .. } = *self;
+        let typed = new.typed().map(|s| self.spoken(s));
+        let live = match (old, &typed) {
+            (Some(o), _) => self.json(o),
+            (None, Some(s)) => apimachinery::codec::json::encode(&Struct::new(s.type_id())),
+            (None, None) => Json::obj(),
+        };
+        let wanted = typed.as_ref().map_or_else(|| new.to_json(), apimachinery::codec::json::encode);
+        let entries = managedfields::update(&Update {
+            live: &live,
+            new: &wanted,
+            shape: &self.shape(typed.as_ref()),
+            api_version,
+            subresource,
+            manager,
+            now: &self.now(),
+            reset_fields: &self.reset(),
+        });
+        match entries {
+            Some(list) => store_entries(new, &list),
+            None => new.remove_at("metadata.managedFields"),
+        }
+    }
+
+    /// Applies a manifest to `old` (`None`: there is nothing yet): the object as the request's version prints it, and the
+    /// entries of its managers, for [`store_entries`].
+    pub fn apply(
+        &self,
+        gvk: &Gvk,
+        old: Option<&Object>,
+        manifest: &Json,
+        options: &WriteQuery,
+    ) -> Result<(Json, Vec<Entry>), ApiError> {
+        let empty = Struct::of_kind(gvk).filter(|_| self.registry.crd.is_none());
+        let live = match (old, &empty) {
+            (Some(o), _) => self.json(o),
+            (None, Some(s)) => apimachinery::codec::json::encode(s),
+            (None, None) => Json::obj(),
+        };
+        let shape = self.shape(empty.as_ref());
+        managedfields::validate(manifest, &shape).map_err(|e| {
+            let name =
+                format!("{}/{}", manifest.str_at("metadata.namespace"), manifest.str_at("metadata.name"));
+
+            let kind = format!("{}/{}, Kind={}", gvk.group, gvk.version, gvk.kind);
+            ApiError::raw(format!("failed to create typed patch object ({name}; {kind}): {e}"))
+        })?;
+        let apply = managedfields::Apply {
+            request: Update {
+                live: &live,
+                new: manifest,
+                shape: &shape,
+                api_version: self.api_version,
+                subresource: self.subresource,
+                manager: &options.field_manager,
+                now: &self.now(),
+                reset_fields: &self.reset(),
+            },
+            force: options.force,
+        };
+        managedfields::apply(&apply).map_err(|c| {
+            let mut e = ApiError::new(409, "Conflict", c.message());
+            let cause =
+                |(message, field)| StatusCause { reason: "FieldManagerConflict".into(), message, field };
+            let causes = c.causes().into_iter().map(cause).collect();
+            e.details = Some(Box::new(StatusDetails { causes, ..StatusDetails::default() }));
+            e
+        })
+    }
+
     /// Fields have the names of the version that the request speaks.
     fn spoken(&self, s: &Struct) -> Struct {
         let wanted = Gvk::from_api_version(self.api_version, &s.gvk().kind);
         let other = s.gvk() != wanted && self.registry.info.hub.kind == wanted.kind;
-        if other { crate::convert::to_version(s.clone(), &wanted) } else { s.clone() }
+        if other { conversion::to_version(s.clone(), &wanted) } else { s.clone() }
     }
 
     fn json(&self, obj: &Object) -> Json {
@@ -61,50 +134,16 @@ impl Reading<'_> {
     }
 
     /// A change through the scale tells no time.
-    fn now(&self, server: &Server) -> String {
+    fn now(&self) -> String {
         match self.subresource {
             "scale" => String::new(),
-            _ => apimachinery::time::Time::from_unix(server.env.unix_seconds()).to_rfc3339(),
+            _ => apimachinery::time::Time::from_unix(self.registry.env.unix_seconds()).to_rfc3339(),
         }
     }
 }
 
-/// Writes `metadata.managedFields` of `new`, which changes `old` (`None`: it is created).
-pub fn track_fields(
-    server: &Rc<Server>,
-    registry: &Registry,
-    old: Option<&Object>,
-    new: &mut Object,
-    manager: &str,
-    subresource: &str,
-    api_version: &str,
-) {
-    let reading = Reading { registry, api_version, subresource };
-    let typed = new.typed().map(|s| reading.spoken(s));
-    let live = match (old, &typed) {
-        (Some(o), _) => reading.json(o),
-        (None, Some(s)) => apimachinery::codec::json::encode(&Struct::new(s.type_id())),
-        (None, None) => Json::obj(),
-    };
-    let wanted = typed.as_ref().map_or_else(|| new.to_json(), apimachinery::codec::json::encode);
-    let entries = managedfields::update(&Update {
-        live: &live,
-        new: &wanted,
-        shape: &reading.shape(typed.as_ref()),
-        api_version,
-        subresource,
-        manager,
-        now: &reading.now(server),
-        reset_fields: &reading.reset(),
-    });
-    match entries {
-        Some(list) => store_entries(new, &list),
-        None => new.remove_at("metadata.managedFields"),
-    }
-}
-
 /// [`track_fields`] for an object that is answered but never stored.
-pub fn track_unstored(server: &Server, s: &mut Struct, manager: &str, api_version: &str) {
+pub fn track_unstored(env: &Env, s: &mut Struct, manager: &str, api_version: &str) {
     let entries = managedfields::update(&Update {
         live: &apimachinery::codec::json::encode(&Struct::new(s.type_id())),
         new: &apimachinery::codec::json::encode(s),
@@ -112,7 +151,7 @@ pub fn track_unstored(server: &Server, s: &mut Struct, manager: &str, api_versio
         api_version,
         subresource: "",
         manager,
-        now: &apimachinery::time::Time::from_unix(server.env.unix_seconds()).to_rfc3339(),
+        now: &apimachinery::time::Time::from_unix(env.unix_seconds()).to_rfc3339(),
         reset_fields: &Set::default(),
     });
     let mut obj = Object::Typed(s.clone());
@@ -123,7 +162,7 @@ pub fn track_unstored(server: &Server, s: &mut Struct, manager: &str, api_versio
 }
 
 /// Sets `metadata.managedFields`.
-pub(super) fn store_entries(obj: &mut Object, list: &[Entry]) {
+pub fn store_entries(obj: &mut Object, list: &[Entry]) {
     if list.is_empty() {
         return obj.remove_at("metadata.managedFields");
     }
@@ -166,66 +205,5 @@ pub(super) fn store_entries(obj: &mut Object, list: &[Entry]) {
             });
             j.set_at("metadata.managedFields", Json::Arr(entries.collect()));
         }
-    }
-}
-
-impl Call {
-    /// Applies a manifest to `old` (`None`: there is nothing yet): the object as the request's version prints it, and the
-    /// entries of its managers, for [`store_entries`].
-    pub(super) fn apply_fields(
-        &self,
-        scope: &Scope,
-        old: Option<&Object>,
-        manifest: &Json,
-        options: &WriteQuery,
-    ) -> Result<(Json, Vec<Entry>), ApiError> {
-        let api_version = self.info.group_version();
-        let reading = Reading {
-            registry: &scope.registry,
-            api_version: &api_version,
-            subresource: &self.info.subresource,
-        };
-        let empty = Struct::of_kind(&scope.gvk).filter(|_| scope.registry.crd.is_none());
-        let live = match (old, &empty) {
-            (Some(o), _) => reading.json(o),
-            (None, Some(s)) => apimachinery::codec::json::encode(s),
-            (None, None) => Json::obj(),
-        };
-        let shape = reading.shape(empty.as_ref());
-        managedfields::validate(manifest, &shape).map_err(|e| {
-            let name =
-                format!("{}/{}", manifest.str_at("metadata.namespace"), manifest.str_at("metadata.name"));
-            let g = &scope.gvk;
-            let kind = format!("{}/{}, Kind={}", g.group, g.version, g.kind);
-            ApiError::raw(format!("failed to create typed patch object ({name}; {kind}): {e}"))
-        })?;
-        let apply = managedfields::Apply {
-            request: Update {
-                live: &live,
-                new: manifest,
-                shape: &shape,
-                api_version: &api_version,
-                subresource: &self.info.subresource,
-                manager: &options.field_manager,
-                now: &reading.now(&self.server),
-                reset_fields: &reading.reset(),
-            },
-            force: options.force,
-        };
-        managedfields::apply(&apply).map_err(|c| {
-            let mut e = ApiError::new(409, "Conflict", c.message());
-            let cause =
-                |(message, field)| StatusCause { reason: "FieldManagerConflict".into(), message, field };
-            let causes = c.causes().into_iter().map(cause).collect();
-            e.details = Some(Box::new(StatusDetails { causes, ..StatusDetails::default() }));
-            e
-        })
-    }
-
-    /// [`track_fields`] with this request's manager.
-    pub fn track(&self, registry: &Registry, old: Option<&Object>, new: &mut Object, field_manager: &str) {
-        let manager = self.manager(field_manager);
-        let version = self.info.group_version();
-        track_fields(&self.server, registry, old, new, &manager, &self.info.subresource, &version);
     }
 }

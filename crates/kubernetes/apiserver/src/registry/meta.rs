@@ -1,9 +1,10 @@
 //! ObjectMeta as the server fills and checks it.
 
-use crate::env::Env;
-use crate::object::Object;
+use super::Info;
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::Value;
+use storage::{Env, Object};
 
 /// uid and creationTimestamp of a new object.
 pub fn fill_system_fields(env: &Env, obj: &mut Object) {
@@ -57,5 +58,27 @@ pub fn dedup_owners(obj: &mut Object) -> bool {
             j.set_at("metadata.ownerReferences", Json::Arr(kept));
             true
         }
+    }
+}
+
+/// The object's namespace must be the request's; an empty one is filled in.
+///
+/// # Errors
+/// 400 if they differ.
+pub fn match_namespace(info: &Info, namespace: &str, obj: &mut Object) -> Result<(), ApiError> {
+    let expected = if info.namespaced { namespace } else { "" };
+    match obj.namespace() {
+        ns if ns == expected => Ok(()),
+        "" => {
+            obj.set_str("metadata.namespace", expected);
+            Ok(())
+        }
+        _ if expected.is_empty() => {
+            obj.set_str("metadata.namespace", "");
+            Ok(())
+        }
+        _ => Err(ApiError::bad_request(
+            "the namespace of the provided object does not match the namespace sent on the request",
+        )),
     }
 }

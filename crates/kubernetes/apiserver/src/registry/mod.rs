@@ -3,31 +3,35 @@
 mod create;
 mod csr;
 mod delete;
-mod generation;
-pub mod ipalloc;
+mod field_manager;
+mod key;
 mod meta;
-mod policies;
-pub mod prepare;
+mod policy_validation;
+mod rbac_escalation;
 mod read;
+mod registries;
 pub mod service;
+mod storage_factory;
 pub mod strategy;
 mod update;
 pub mod warnings;
 
-pub use create::Creation;
-pub use delete::{DeleteOptions, Deletion, Propagation, returns_deleted_object};
-pub use generation::custom_at_update as custom_generation;
-pub use meta::{dedup_owners, fill_system_fields, wipe_system_fields};
-pub use read::{ReadOptions, parse_watch_version};
-pub use update::{NewObject, Updated, Updating};
+pub(crate) use create::Creation;
+pub(crate) use delete::{DeleteOptions, returns_deleted_object};
+pub(crate) use field_manager::{FieldManager, store_entries, track_unstored};
+pub use meta::{dedup_owners, match_namespace, wipe_system_fields};
+pub(crate) use read::parse_watch_version;
+pub(crate) use registries::Registries;
+pub(crate) use storage_factory::StorageFactory;
+pub(crate) use update::{NewObject, Updating};
 
-use crate::cacher::Cacher;
-use crate::crd::Crd;
-use crate::env::Env;
-use crate::storage::Store;
-use apimachinery::catalog::Gvk;
-use apimachinery::errors::ApiError;
+use crate::admission;
+use crate::apiextensions::Crd;
+use crate::authorization::Authorizer;
+use apimachinery::catalog::{self, Gvk};
+use service::Allocator;
 use std::rc::Rc;
+use storage::{CacheDelegator, Env};
 
 /// What a resource is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,81 +46,49 @@ pub struct Info {
     pub namespaced: bool,
 }
 
+impl Info {
+    /// Describes a built-in resource. The Events of both API groups are stored as core Events.
+    pub fn builtin(r: &catalog::Resource) -> Info {
+        let hub = if r.resource == "events" { Gvk::new("", "v1", "Event") } else { r.gvk() };
+        Info { group: hub.group.clone(), resource: r.resource.clone(), hub, namespaced: r.namespaced }
+    }
+
+    /// Returns whether this is the core `services` resource.
+    pub fn is_service(&self) -> bool {
+        self.group.is_empty() && self.resource == "services"
+    }
+}
+
 /// The registry of one resource.
 pub struct Registry {
     /// Shared handles.
-    pub env: Env,
+    env: Env,
     /// What it is.
     pub info: Info,
     /// Its storage.
-    pub store: Rc<Store>,
-    /// Its watch cache, if it has one.
-    pub cacher: Option<Rc<Cacher>>,
+    pub storage: CacheDelegator,
     /// For custom resources, their definition.
-    pub crd: Option<Rc<Crd>>,
+    pub(crate) crd: Option<Rc<Crd>>,
+    /// TTL of the objects in seconds; 0 for none. Only Events have one.
+    ttl: i64,
+    /// Whether deletions add the garbage collector's finalizers.
+    garbage_collection: bool,
+}
+
+/// The checks and allocations that accompany a write. They read other resources through [`Registries`], so
+/// a registry receives them with each call; owning them would create a reference cycle.
+pub(crate) struct WriteHooks {
+    /// Runs validating admission just before the object is stored.
+    pub admission: Rc<admission::Chain>,
+    /// Prevents privilege escalation through roles and bindings.
+    pub authorizer: Rc<Authorizer>,
+    /// Allocates cluster IPs and node ports for Services.
+    pub allocator: Allocator,
 }
 
 impl Registry {
     /// Group and resource as errors name them.
     pub fn qualified(&self) -> String {
         apimachinery::errors::qualified(&self.info.group, &self.info.resource)
-    }
-
-    /// Key of an object, without the path prefix.
-    ///
-    /// # Errors
-    /// 400 for a missing namespace or an impossible name.
-    pub fn key(&self, namespace: &str, name: &str) -> Result<String, ApiError> {
-        let mut key = self.store.resource_prefix.clone();
-        if self.info.namespaced {
-            if namespace.is_empty() {
-                return Err(ApiError::bad_request("Namespace parameter required."));
-            }
-            key.push('/');
-            key.push_str(namespace);
-        }
-        if name.is_empty() {
-            return Err(ApiError::bad_request("Name parameter required."));
-        }
-        let mut faults = Vec::new();
-        match name {
-            "." => faults.push("may not be '.'"),
-            ".." => faults.push("may not be '..'"),
-            _ => {
-                if name.contains('/') {
-                    faults.push("may not contain '/'");
-                }
-                if name.contains('%') {
-                    faults.push("may not contain '%'");
-                }
-            }
-        }
-        if !faults.is_empty() {
-            return Err(ApiError::bad_request(format!(
-                "Name parameter invalid: {name:?}: {}",
-                faults.join(";")
-            )));
-        }
-        key.push('/');
-        key.push_str(name);
-        Ok(key)
-    }
-
-    /// Root of a list, without the path prefix; ends with a slash.
-    pub fn root(&self, namespace: &str) -> String {
-        if self.info.namespaced && !namespace.is_empty() {
-            format!("{}/{namespace}/", self.store.resource_prefix)
-        } else {
-            format!("{}/", self.store.resource_prefix)
-        }
-    }
-
-    /// TTL of an object in seconds: only events have one.
-    pub fn ttl(&self) -> i64 {
-        if self.info.group.is_empty() && self.info.resource == "events" {
-            i64::try_from(self.env.flags.event_ttl.as_secs()).unwrap_or(i64::MAX)
-        } else {
-            0
-        }
     }
 }

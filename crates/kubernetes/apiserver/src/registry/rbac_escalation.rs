@@ -1,16 +1,14 @@
 //! Who may grant rights: only those who hold them, or may `escalate` roles or `bind` them (`pkg/registry/rbac`).
 
 use crate::admission::{Attributes, Verb};
-use crate::authz::{self, Ask};
-use crate::object::Object;
-use crate::server::Server;
+use crate::authorization::rbac::{self, GROUP};
+use crate::authorization::{Ask, Authorizer};
 use apimachinery::errors::ApiError;
 use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-
-const GROUP: &str = "rbac.authorization.k8s.io";
+use storage::Object;
 
 /// What a verb may be done to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -90,7 +88,7 @@ fn lines(missing: Vec<(Target, String)>) -> BTreeSet<String> {
 
 /// Refuses a role or binding that would grant what its author does not hold. `old` is the stored object.
 pub(crate) async fn check(
-    server: &Rc<Server>,
+    authorizer: &Authorizer,
     a: &Attributes,
     obj: &Object,
     old: Option<&Object>,
@@ -112,17 +110,17 @@ pub(crate) async fn check(
         ask.resource = a.resource.clone();
         ask.name = if a.verb == Verb::Create { String::new() } else { a.name.clone() };
     }
-    if authz::authorize(server, &a.user, &ask).await.allowed || old.is_some_and(|o| only_ownership(obj, o)) {
+    if authorizer.authorize(&a.user, &ask).await.allowed || old.is_some_and(|o| only_ownership(obj, o)) {
         return Ok(());
     }
     let role = if binds {
         let kind = ask.resource.trim_end_matches('s');
-        let found = authz::role(server, obj, &a.namespace).await;
+        let found = rbac::role(&*authorizer.lister, obj, &a.namespace).await;
         found.map_err(|_| ApiError::not_found(GROUP, kind, &ask.name))?
     } else {
         Rc::new(obj.clone())
     };
-    let held = authz::rules_of(server, &a.user, &a.namespace).await;
+    let held = rbac::rules_of(&*authorizer.lister, &a.user, &a.namespace).await;
     let lacks = |right: &(Target, String)| !held.iter().any(|rule| covers(rule, right));
     let granted = role.typed().into_iter().flat_map(|r| r.structs_at("rules")).flat_map(rights);
     let missing: Vec<_> = granted.filter(lacks).collect();

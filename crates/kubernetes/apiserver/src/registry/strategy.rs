@@ -1,12 +1,12 @@
 //! Strategies: what a kind does to its objects before they are checked and stored.
 
-use super::{Info, policies};
-use crate::object::Object;
+use super::{Info, policy_validation};
 use apimachinery::catalog::Gvk;
-use apimachinery::errors::StatusCause;
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::object::Struct;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
+use storage::{Object, conversion};
 
 /// Resources whose PUT creates a missing object.
 pub fn allow_create_on_update(info: &Info) -> bool {
@@ -98,7 +98,7 @@ fn faults(list: Vec<apimachinery::field::FieldError>) -> Vec<StatusCause> {
 fn judged<'a>(group: &str, s: &'a Struct) -> Cow<'a, Struct> {
     if group == "events.k8s.io" && s.gvk().group != group {
         let gvk = Gvk::new(group, "v1", "Event");
-        return Cow::Owned(crate::convert::to_version(s.clone(), &gvk));
+        return Cow::Owned(conversion::to_version(s.clone(), &gvk));
     }
     Cow::Borrowed(s)
 }
@@ -109,7 +109,7 @@ pub fn validate_create(info: &Info, group: &str, obj: &Object) -> Vec<StatusCaus
     let s = judged(group, s);
     let gvk = if s.gvk().group == info.hub.group { info.hub.clone() } else { s.gvk() };
     let found = faults(api::validation::validate_create(&gvk, &s));
-    if found.is_empty() { policies::compile(&s) } else { found }
+    if found.is_empty() { policy_validation::compile(&s) } else { found }
 }
 
 /// Validation of a prepared changed object; `group` is the request's.
@@ -124,7 +124,7 @@ pub fn validate_update(
     let (n, o) = (judged(group, n), judged(group, o));
     let gvk = if n.gvk().group == info.hub.group { info.hub.clone() } else { n.gvk() };
     let found = faults(api::validation::validate_update(&gvk, &n, &o, subresource));
-    if found.is_empty() && n.at("spec") != o.at("spec") { policies::compile(&n) } else { found }
+    if found.is_empty() && n.at("spec") != o.at("spec") { policy_validation::compile(&n) } else { found }
 }
 
 /// Paths that the strategy resets, which therefore no manager owns by such a request.
@@ -139,4 +139,15 @@ pub fn reset_fields(info: &Info, subresource: &str) -> apimachinery::managedfiel
         _ => &[],
     };
     apimachinery::managedfields::Set::of_fields(paths)
+}
+
+/// The faults of an object, as the Status that refuses it.
+///
+/// # Errors
+/// 422 if there is any fault.
+pub fn refuse(info: &Info, name: &str, faults: &[StatusCause]) -> Result<(), ApiError> {
+    if faults.is_empty() {
+        return Ok(());
+    }
+    Err(ApiError::invalid(&info.hub.group, &info.hub.kind, name, faults))
 }

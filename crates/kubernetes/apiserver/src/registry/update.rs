@@ -1,17 +1,12 @@
 //! Update: the function that runs inside GuaranteedUpdate, once per attempt.
 
-use super::ipalloc::{self, EtcdPool};
-use super::{Registry, csr, delete::DeleteOptions, prepare, service, strategy, warnings};
-use crate::admission::{self, Attributes, Verb};
-use crate::env::Note;
-use crate::escalation;
-use crate::object::Object;
-use crate::server::Server;
-use crate::storage::{Operation, Preconditions, StorageError, UpdateOptions};
+use super::{DeleteOptions, Registry, WriteHooks, csr, meta, rbac_escalation, service, strategy, warnings};
+use crate::admission::{Attributes, Verb};
 use apimachinery::errors::{ApiError, StatusCause};
 use sim::{Ctx, Stage};
 use std::cell::Cell;
 use std::rc::Rc;
+use storage::{Note, Object, Operation, Preconditions, StorageError, UpdateOptions, UpdatedObject};
 
 /// Makes the new object from the present one, for the attempt of that number.
 pub trait NewObject {
@@ -51,9 +46,9 @@ pub struct Updated {
 
 impl Registry {
     /// Updates the object `name`.
-    pub async fn update(
+    pub(crate) async fn update(
         &self,
-        server: &Rc<Server>,
+        hooks: &WriteHooks,
         u: &Updating<'_>,
         namespace: &str,
         name: &str,
@@ -64,7 +59,7 @@ impl Registry {
         let options = UpdateOptions {
             ignore_not_found: u.may_create,
             preconditions: Preconditions { uid: u.uid.clone(), resource_version: None },
-            cached: self.cacher.as_ref().filter(|c| c.ready()).and_then(|c| c.peek(&key)),
+            cached: self.storage.cached(&key),
         };
         let created = Cell::new(false);
         let gone: Cell<Option<Object>> = Cell::new(None);
@@ -73,20 +68,22 @@ impl Registry {
             let api = StorageError::from;
             created.set(existing.is_none());
             let obj = new.build(existing.as_deref(), attempt).await.map_err(api)?;
-            escalation::check(server, u.attributes, &obj, existing.as_deref()).await.map_err(api)?;
+            rbac_escalation::check(&hooks.authorizer, u.attributes, &obj, existing.as_deref())
+                .await
+                .map_err(api)?;
             let obj = match &existing {
                 None if !u.may_create => {
                     return Err(ApiError::not_found(&info.group, &info.resource, name).into());
                 }
-                None => self.prepare_missing(server, u, obj).await.map_err(api)?,
-                Some(old) => self.prepare_existing(server, u, obj, old, attempt).await.map_err(api)?,
+                None => self.prepare_missing(hooks, u, obj).await.map_err(api)?,
+                Some(old) => self.prepare_existing(hooks, u, obj, old, attempt).await.map_err(api)?,
             };
             if let Some(old) = &existing
                 && delete_during_update(&obj, old)
                 && !self.namespace_like(&obj)
             {
                 gone.set(Some(obj.clone()));
-                return Err(StorageError::Other("delete during update".to_owned()));
+                return Err(StorageError::Aborted);
             }
             if u.dry_run {
                 let mut shown = obj;
@@ -94,18 +91,17 @@ impl Registry {
                     shown.copy_from(old, "metadata.resourceVersion");
                 }
                 dry.set(Some(shown));
-                return Err(StorageError::Other("dry run".to_owned()));
+                return Err(StorageError::Aborted);
             }
-            Ok(crate::storage::Changed { object: obj, ttl: self.ttl() })
+            Ok(UpdatedObject { object: obj, ttl: self.ttl })
         };
-        let result = self.store.guaranteed_update(u.ctx, &key, options, change).await;
+        let result = self.storage.store.guaranteed_update(u.ctx, &key, options, change).await;
         if let Some(object) = dry.take() {
             return Ok(Updated { object, created: created.get() });
         }
         if let Some(object) = gone.take() {
             if !u.dry_run {
-                self.finalize(server, u.ctx, u.attributes, namespace, name, &DeleteOptions::default())
-                    .await?;
+                self.finalize(hooks, u.ctx, u.attributes, namespace, name, &DeleteOptions::default()).await?;
             }
             return Ok(Updated { object, created: false });
         }
@@ -120,20 +116,20 @@ impl Registry {
 
     async fn prepare_missing(
         &self,
-        server: &Rc<Server>,
+        hooks: &WriteHooks,
         u: &Updating<'_>,
         mut obj: Object,
     ) -> Result<Object, ApiError> {
         let info = &self.info;
-        super::fill_system_fields(&self.env, &mut obj);
+        meta::fill_system_fields(&self.env, &mut obj);
         obj.set_resource_version(0);
         let mut pool = None;
-        if ipalloc::is_service(info)
+        if info.is_service()
             && let Object::Typed(s) = &mut obj
         {
-            let mut p = EtcdPool::new(server, u.ctx, u.dry_run);
+            let mut p = hooks.allocator.begin(u.ctx, u.dry_run);
             if let Err(e) = service::begin_create(&mut p, s).await {
-                p.revert().await;
+                p.finish(false).await;
                 return Err(e);
             }
             pool = Some(p);
@@ -149,28 +145,26 @@ impl Registry {
                 strategy::validate_create(info, &u.attributes.group, &obj)
             }
         };
-        let result = match prepare::refuse(info, obj.name(), &faults) {
+        let result = match strategy::refuse(info, obj.name(), &faults) {
             Ok(()) => {
                 if let Object::Typed(s) = &obj {
                     warnings::on_create(info, s).into_iter().for_each(u.warn);
                 }
                 strategy::canonicalize(info, &mut obj);
                 let creation = Attributes { verb: Verb::Create, ..u.attributes.clone() };
-                admission::validate(server, u.ctx, &creation, Some(&obj), None, u.warn).await
+                hooks.admission.validate(u.ctx, &creation, Some(&obj), None, u.warn).await
             }
             Err(e) => Err(e),
         };
-        match (pool, result.is_ok()) {
-            (Some(p), true) => p.commit().await,
-            (Some(p), false) => p.revert().await,
-            _ => {}
+        if let Some(pool) = pool {
+            pool.finish(result.is_ok()).await;
         }
         result.map(|()| obj)
     }
 
     async fn prepare_existing(
         &self,
-        server: &Rc<Server>,
+        hooks: &WriteHooks,
         u: &Updating<'_>,
         mut obj: Object,
         old: &Object,
@@ -211,14 +205,14 @@ impl Registry {
             return Ok(obj);
         }
         let mut pool = None;
-        if ipalloc::is_service(info)
+        if info.is_service()
             && u.subresource.is_empty()
             && let (Object::Typed(new), Object::Typed(before)) = (&mut obj, old)
         {
-            let mut p = EtcdPool::new(server, span.inside(u.ctx), u.dry_run);
+            let mut p = hooks.allocator.begin(span.inside(u.ctx), u.dry_run);
             if let Err(e) = service::begin_update(&mut p, new, before).await {
                 span.note("refused", e.message.as_str());
-                p.revert().await;
+                p.finish(false).await;
                 return Err(e);
             }
             pool = Some(p);
@@ -236,18 +230,16 @@ impl Registry {
         span.note("generation", obj.generation().to_string());
         span.went_as(&obj);
         drop(span);
-        let result = self.check_existing(server, u, obj, old, attempt).await;
-        match (pool, result.is_ok()) {
-            (Some(p), true) => p.commit().await,
-            (Some(p), false) => p.revert().await,
-            _ => {}
+        let result = self.check_existing(hooks, u, obj, old, attempt).await;
+        if let Some(pool) = pool {
+            pool.finish(result.is_ok()).await;
         }
         result
     }
 
     async fn check_existing(
         &self,
-        server: &Rc<Server>,
+        hooks: &WriteHooks,
         u: &Updating<'_>,
         mut obj: Object,
         old: &Object,
@@ -264,7 +256,7 @@ impl Registry {
             None => strategy::validate_update(info, &u.attributes.group, u.subresource, &obj, old),
         };
         span.note("errors", faults.len().to_string());
-        if let Err(e) = prepare::refuse(info, obj.name(), &faults) {
+        if let Err(e) = strategy::refuse(info, obj.name(), &faults) {
             span.note("refused", e.message.as_str());
             return Err(e);
         }
@@ -277,7 +269,7 @@ impl Registry {
         strategy::canonicalize(info, &mut obj);
         drop(span);
         restore_timestamps(&mut obj, old);
-        admission::validate(server, u.ctx, u.attributes, Some(&obj), Some(old), u.warn).await?;
+        hooks.admission.validate(u.ctx, u.attributes, Some(&obj), Some(old), u.warn).await?;
         Ok(obj)
     }
 }

@@ -5,5 +5,5 @@ mod options;
 mod query;
 
 pub use info::RequestInfo;
-pub use options::{FieldValidation, ListQuery, MatchRule, WriteQuery, dry_run_fault};
-pub use query::{Query, unescape};
+pub use options::{ListQuery, WriteQuery, dry_run_fault};
+pub use query::Query;

@@ -1,19 +1,9 @@
 //! ListOptions and the options of writes, read from the query and checked as the original checks them.
 
 use super::Query;
+use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
-
-/// `resourceVersionMatch`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum MatchRule {
-    /// Not given.
-    #[default]
-    Unset,
-    /// `Exact`
-    Exact,
-    /// `NotOlderThan`
-    NotOlderThan,
-}
+use storage::ResourceVersionMatch;
 
 /// Options of list, watch and deletecollection.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,7 +15,7 @@ pub struct ListQuery {
     /// Empty, or what the client sent.
     pub resource_version: String,
     /// How to read it.
-    pub match_rule: MatchRule,
+    pub resource_version_match: ResourceVersionMatch,
     /// 0 for no limit.
     pub limit: i64,
     /// Token of an earlier page.
@@ -53,10 +43,10 @@ impl ListQuery {
             ..ListQuery::default()
         };
         let given = q.text("resourceVersionMatch");
-        out.match_rule = match given {
-            "Exact" => MatchRule::Exact,
-            "NotOlderThan" => MatchRule::NotOlderThan,
-            _ => MatchRule::Unset,
+        out.resource_version_match = match given {
+            "Exact" => ResourceVersionMatch::Exact,
+            "NotOlderThan" => ResourceVersionMatch::NotOlderThan,
+            _ => ResourceVersionMatch::Unset,
         };
         let faults = if watch { out.watch_faults(given) } else { out.list_faults(given) };
         if !faults.is_empty() {
@@ -68,7 +58,7 @@ impl ListQuery {
             && given.is_empty()
         {
             out.send_initial_events = Some(true);
-            out.match_rule = MatchRule::NotOlderThan;
+            out.resource_version_match = ResourceVersionMatch::NotOlderThan;
         }
         Ok(out)
     }
@@ -89,10 +79,10 @@ impl ListQuery {
             if !self.continue_token.is_empty() {
                 forbid(&mut faults, rule, "resourceVersionMatch is forbidden when continue is provided");
             }
-            if self.match_rule == MatchRule::Unset {
+            if self.resource_version_match == ResourceVersionMatch::Unset {
                 faults.push(StatusCause::not_supported(rule, &quoted(given), &["Exact", "NotOlderThan", ""]));
             }
-            if self.match_rule == MatchRule::Exact && self.resource_version == "0" {
+            if self.resource_version_match == ResourceVersionMatch::Exact && self.resource_version == "0" {
                 forbid(
                     &mut faults,
                     rule,
@@ -122,7 +112,7 @@ impl ListQuery {
         if !self.continue_token.is_empty() {
             forbid("resourceVersionMatch is forbidden when continue is provided");
         }
-        if self.match_rule != MatchRule::NotOlderThan {
+        if self.resource_version_match != ResourceVersionMatch::NotOlderThan {
             faults.push(StatusCause::not_supported(rule, &quoted(given), &["NotOlderThan"]));
         }
         faults
@@ -146,9 +136,6 @@ fn number(q: &Query, name: &str) -> Result<Option<i64>, ApiError> {
         }),
     }
 }
-
-/// `fieldValidation`.
-pub use apimachinery::codec::json::FieldValidation;
 
 /// Options of create, update and patch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -279,6 +266,9 @@ mod tests {
     #[test]
     fn a_watch_without_version_gets_initial_events() {
         let q = ListQuery::parse(&Query::parse("watch=1"), true).unwrap();
-        assert_eq!((q.send_initial_events, q.match_rule), (Some(true), MatchRule::NotOlderThan));
+        assert_eq!(
+            (q.send_initial_events, q.resource_version_match),
+            (Some(true), ResourceVersionMatch::NotOlderThan)
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! Connections: one task each, requests one after the other.
 
-use super::{Server, chain};
-use crate::handlers::Answer;
+use super::{ApiServer, handler_chain};
+use crate::endpoints::Answer;
 use bytes::Bytes;
 use kube_client::transport::OVER_TLS;
 use sim::{Conn, Ctx, Listener};
@@ -11,14 +11,14 @@ use wire::http::{Limits, Parser, Request, Response, Version};
 /// What a server that speaks TLS says to who does not.
 const PLAIN: &[u8] = b"HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n";
 
-pub(super) async fn accept(server: Rc<Server>, listener: Listener) {
+pub(super) async fn accept(server: Rc<ApiServer>, listener: Listener) {
     while let Some(conn) = listener.accept().await {
-        let process = server.env.process.clone();
+        let process = server.deps.env.process.clone();
         process.spawn(serve(server.clone(), conn));
     }
 }
 
-async fn serve(server: Rc<Server>, conn: Conn) {
+async fn serve(server: Rc<ApiServer>, conn: Conn) {
     let limits = Limits { body: 64 << 20, ..Limits::default() };
     let mut parser = Parser::requests(limits);
     let mut partial: Option<Request> = None;
@@ -32,10 +32,11 @@ async fn serve(server: Rc<Server>, conn: Conn) {
             }
             Ok(Some(req)) => {
                 let title = format!("{} {}", req.method, req.target);
-                let ctx = ctx.take().unwrap_or_else(|| server.env.sim.trace().begin(&title, conn.peer()));
+                let ctx =
+                    ctx.take().unwrap_or_else(|| server.deps.env.sim.trace().begin(&title, conn.peer()));
                 let close = req.header("connection").is_some_and(|c| c.eq_ignore_ascii_case("close"));
                 let (head, version) = (req.method == "HEAD", req.version);
-                match chain::handle(&server, ctx, req, &conn).await {
+                match handler_chain::handle(&server, ctx, req, &conn).await {
                     Answer::Whole(mut resp) => {
                         resp.version = version;
                         let bytes = if head { head_only(&resp) } else { resp.encode() };

@@ -1,11 +1,10 @@
 //! Which FlowSchema a request belongs to, and its priority level (`k8s.io/apiserver/pkg/util/flowcontrol`). Nothing waits here: the
 //! answer says who would have been first.
 
-use crate::authn::User;
-use crate::object::Object;
-use crate::registry::Registry;
+use crate::authentication::User;
+use crate::lister::Lister;
+use crate::registry::{Registries, Registry};
 use crate::request::RequestInfo;
-use crate::server::Server;
 use apimachinery::json::Json;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -23,26 +22,31 @@ struct Schema {
 #[derive(Default)]
 pub struct Schemas(RefCell<([u64; 2], Rc<Vec<Schema>>)>);
 
-/// The uids of the FlowSchema and the PriorityLevelConfiguration that a request falls under.
-pub(crate) fn classify(server: &Server, user: &User, info: &RequestInfo) -> Option<[String; 2]> {
-    let all = server.schemas.read(server)?;
-    let found = all.iter().find(|s| s.rules.iter().any(|rule| takes(rule, user, info)))?;
-    Some([found.uid.clone(), found.level.clone()])
-}
-
 impl Schemas {
-    fn read(&self, server: &Server) -> Option<Rc<Vec<Schema>>> {
-        let schemas = server.registry(GROUP, "flowschemas")?;
-        let levels = server.registry(GROUP, "prioritylevelconfigurations")?;
-        let version = |r: &Registry| r.cacher.as_ref().map_or(0, |c| c.resource_version());
+    /// The uids of the FlowSchema and the PriorityLevelConfiguration that a request falls under.
+    pub(crate) fn classify(
+        &self,
+        registries: &Registries,
+        user: &User,
+        info: &RequestInfo,
+    ) -> Option<[String; 2]> {
+        let all = self.read(registries)?;
+        let found = all.iter().find(|s| s.rules.iter().any(|rule| takes(rule, user, info)))?;
+        Some([found.uid.clone(), found.level.clone()])
+    }
+
+    fn read(&self, registries: &Registries) -> Option<Rc<Vec<Schema>>> {
+        let schemas = registries.get(GROUP, "flowschemas")?;
+        let levels = registries.get(GROUP, "prioritylevelconfigurations")?;
+        let version = |r: &Registry| r.storage.cacher.as_ref().map_or(0, |c| c.resource_version());
         let now = [version(&schemas), version(&levels)];
         if self.0.borrow().0 != now {
             let uid = |name: &str| {
                 let key = levels.key("", name).ok()?;
-                Some(levels.cacher.as_ref()?.peek(&key)?.uid().to_owned())
+                Some(levels.storage.cacher.as_ref()?.peek(&key)?.uid().to_owned())
             };
             let mut found: Vec<(i64, String, Schema)> = Vec::new();
-            for object in objects(&schemas) {
+            for object in registries.list(GROUP, "flowschemas", "") {
                 let j = object.to_json();
                 let level = uid(j.str_at("spec.priorityLevelConfiguration.name")).unwrap_or_default();
                 let rules = j.items_at("spec.rules").to_vec();
@@ -58,10 +62,6 @@ impl Schemas {
         }
         Some(self.0.borrow().1.clone())
     }
-}
-
-fn objects(registry: &Registry) -> Vec<Rc<Object>> {
-    registry.cacher.as_ref().map(|c| c.peek_all(&registry.root(""))).unwrap_or_default()
 }
 
 fn has(rule: &Json, list: &str, wanted: &str) -> bool {

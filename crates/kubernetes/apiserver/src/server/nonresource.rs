@@ -1,105 +1,22 @@
 //! `/version`, `/healthz`, `/livez`, `/readyz`, `/metrics`, and the paths that are named as not modelled.
 
-use super::Server;
-use crate::handlers::{Call, raw_response};
+use crate::apiextensions::Crd;
+use crate::endpoints::response::raw_response;
+use crate::endpoints::{Call, discovery, openapi};
+use crate::healthz::Health;
 use api::serviceaccount::ISSUER;
 use apimachinery::errors::ApiError;
-use sim::Duration;
 use std::rc::Rc;
 use wire::http::Response;
 
 /// The version that is modelled, as `/version` prints it.
 pub const VERSION: &str = "{\n  \"major\": \"1\",\n  \"minor\": \"36\",\n  \"emulationMajor\": \"1\",\n  \"emulationMinor\": \"36\",\n  \"minCompatibilityMajor\": \"1\",\n  \"minCompatibilityMinor\": \"35\",\n  \"gitVersion\": \"v1.36.2\",\n  \"gitCommit\": \"\",\n  \"gitTreeState\": \"clean\",\n  \"buildDate\": \"1970-01-01T00:00:00Z\",\n  \"goVersion\": \"\",\n  \"compiler\": \"gc\",\n  \"platform\": \"linux/amd64\"\n}";
 
-/// Names of the checks that have not passed.
-pub(super) fn failing(server: &Server) -> Vec<String> {
-    checks(server, true).into_iter().filter(|(_, ok)| !ok).map(|(n, _)| n).collect()
-}
-
-/// The checks of the original in its order. `true`: a post-start hook. What a hook prepares may not be modelled here; it
-/// then passes as soon as the watch caches are filled.
-const CHECKS: [(&str, bool); 30] = [
-    ("start-apiserver-admission-initializer", true),
-    ("generic-apiserver-start-informers", true),
-    ("priority-and-fairness-config-consumer", true),
-    ("priority-and-fairness-filter", true),
-    ("storage-object-count-tracker-hook", true),
-    ("start-apiextensions-informers", true),
-    ("start-apiextensions-controllers", true),
-    ("crd-informer-synced", true),
-    ("start-system-namespaces-controller", true),
-    ("peer-endpoint-reconciler-controller", true),
-    ("start-cluster-authentication-info-controller", true),
-    ("start-kube-apiserver-identity-lease-controller", true),
-    ("start-kube-apiserver-identity-lease-garbage-collector", true),
-    ("storage-readiness", true),
-    ("start-legacy-token-tracking-controller", true),
-    ("start-service-ip-repair-controllers", true),
-    ("rbac/bootstrap-roles", true),
-    ("scheduling/bootstrap-system-priority-classes", true),
-    ("priority-and-fairness-config-producer", true),
-    ("bootstrap-controller", true),
-    ("start-kubernetes-service-cidr-controller", true),
-    ("start-kube-aggregator-informers", true),
-    ("apiservice-status-local-available-controller", true),
-    ("apiservice-status-remote-available-controller", true),
-    ("apiservice-registration-controller", true),
-    ("apiservice-discovery-controller", true),
-    ("kube-apiserver-autoregistration", true),
-    ("autoregister-completion", false),
-    ("apiservice-openapi-controller", true),
-    ("apiservice-openapiv3-controller", true),
-];
-
-fn checks(server: &Server, ready: bool) -> Vec<(String, bool)> {
-    let mut out = vec![("ping".to_owned(), true), ("log".to_owned(), true)];
-    if !ready {
-        out.push(("loopback-serving-certificate".to_owned(), true));
-    }
-    let etcd = server.etcd_checked.get();
-    out.push(("etcd".to_owned(), etcd));
-    if ready {
-        out.push(("etcd-readiness".to_owned(), etcd));
-        out.push(("informer-sync".to_owned(), informers_synced(server)));
-    }
-    let (synced, filled) = (etcd && server.startable(), etcd && server.caches_ready());
-    let hooks = server.hooks.borrow();
-    for (name, hook) in &CHECKS {
-        let usual = if *name == "storage-readiness" { filled || server.runs_for(STORAGE) } else { synced };
-        let done = hooks.get(name).copied().unwrap_or(usual);
-        out.push((if *hook { format!("poststarthook/{name}") } else { (*name).to_owned() }, done));
-    }
-    if ready {
-        out.push(("shutdown".to_owned(), true));
-    }
-    out
-}
-
-/// So long the server waits for watch caches that cannot be filled.
-const STORAGE: Duration = Duration::from_secs(60);
-
-/// The server's own informers list their resources through the watch caches.
-pub(super) fn informers_synced(server: &Server) -> bool {
-    let needed = [
-        ("", "namespaces"),
-        ("", "secrets"),
-        ("", "serviceaccounts"),
-        ("rbac.authorization.k8s.io", "clusterroles"),
-        ("rbac.authorization.k8s.io", "clusterrolebindings"),
-        ("rbac.authorization.k8s.io", "roles"),
-        ("rbac.authorization.k8s.io", "rolebindings"),
-        ("apiextensions.k8s.io", "customresourcedefinitions"),
-    ];
-    needed
-        .iter()
-        .all(|(g, r)| server.registry(g, r).is_some_and(|r| r.cacher.as_ref().is_none_or(|c| c.ready())))
-}
-
 /// Paths of the original that have no answer here.
 const MISSING: [&str; 5] = ["/flagz", "/metrics/slis", "/openapi/v2", "/openid/v1/jwks", "/statusz"];
 
 /// Answers, if the path is one of these.
-pub(super) async fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
+pub(super) fn handle(health: &Health, call: &Call) -> Result<Option<Response>, ApiError> {
     let path = call.info.path.as_str();
     let known = ["/version", "/metrics", "/openapi/v2", "/openapi/v3"];
     let head = call.req.method == "HEAD" && path != "/version";
@@ -108,20 +25,20 @@ pub(super) async fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
     }
     for (root, ready) in [("/healthz", false), ("/livez", false), ("/readyz", true)] {
         if path == root || path.strip_prefix(root).is_some_and(|r| r.starts_with('/')) {
-            return Ok(Some(health(&call.server, call, root, ready)));
+            return Ok(Some(serve_health(health, call, root, ready)));
         }
     }
     Ok(Some(match path {
         "/version" | "/version/" => raw_response(200, "application/json", VERSION),
         "/metrics" => {
-            let body = call.server.env.metrics.render();
+            let body = call.deps.env.metrics.render();
             raw_response(200, "text/plain; version=0.0.4; charset=utf-8; escaping=underscores", body)
         }
         p if p == "/openapi/v3" || p.starts_with("/openapi/v3/") => {
-            raw_response(200, "application/json", super::openapi::serve(&call.server, p)?)
+            raw_response(200, "application/json", openapi::serve(&call.deps.registries.crds(), p)?)
         }
         "/.well-known/openid-configuration" => {
-            let flags = &call.server.env.flags;
+            let flags = &call.deps.flags;
             let keys = format!("https://{}:{}/openid/v1/jwks", flags.advertise_address, flags.secure_port);
             let body = format!(
                 "{{\"issuer\":\"{ISSUER}\",\"jwks_uri\":\"{keys}\",\"response_types_supported\":[\"id_token\"],\
@@ -132,13 +49,13 @@ pub(super) async fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
         p if p.starts_with("/debug/") || p.starts_with("/logs") || MISSING.contains(&p) => {
             return Err(ApiError::new(501, "", format!("not modelled here: {p}")));
         }
-        "/" => raw_response(200, "application/json", paths(&call.server)),
+        "/" => raw_response(200, "application/json", paths(health, &call.deps.registries.crds())),
         _ => return Ok(None),
     }))
 }
 
-fn health(server: &Rc<Server>, call: &Call, root: &str, ready: bool) -> Response {
-    let all = checks(server, ready);
+fn serve_health(health: &Health, call: &Call, root: &str, ready: bool) -> Response {
+    let all = health.checks(ready);
     let text = |status: u16, body: String| {
         raw_response(status, "text/plain; charset=utf-8", body)
             .with_header("X-Content-Type-Options", "nosniff")
@@ -171,7 +88,7 @@ fn health(server: &Rc<Server>, call: &Call, root: &str, ready: bool) -> Response
     text(if failed { 500 } else { 200 }, body)
 }
 
-fn paths(server: &Rc<Server>) -> Vec<u8> {
+fn paths(health: &Health, crds: &[Rc<Crd>]) -> Vec<u8> {
     let mut list: Vec<String> = [
         "/.well-known/openid-configuration",
         "/api",
@@ -192,9 +109,9 @@ fn paths(server: &Rc<Server>) -> Vec<u8> {
     .to_vec();
     for (root, ready) in [("/healthz", false), ("/livez", false), ("/readyz", true)] {
         list.push(root.to_owned());
-        list.extend(checks(server, ready).into_iter().map(|(n, _)| format!("{root}/{n}")));
+        list.extend(health.checks(ready).into_iter().map(|(n, _)| format!("{root}/{n}")));
     }
-    for g in super::discovery::groups(server) {
+    for g in discovery::groups(crds) {
         if !g.name.is_empty() {
             list.push(format!("/apis/{}", g.name));
             list.extend(g.versions.iter().map(|v| format!("/apis/{}/{v}", g.name)));

@@ -1,6 +1,7 @@
 //! Paths that nobody serves.
 
-use crate::handlers::{Call, page_not_found};
+use crate::endpoints::Call;
+use crate::endpoints::response::page_not_found;
 use apimachinery::errors::ApiError;
 use wire::http::Response;
 
@@ -21,5 +22,5 @@ pub(super) fn nobody_serves(call: &Call) -> bool {
     let (group, resource) = (call.info.group.as_str(), call.info.resource.as_str());
     call.info.is_resource
         && !apimachinery::catalog::enabled().any(|r| r.group == group)
-        && call.server.registry(group, resource).is_none()
+        && call.deps.registries.get(group, resource).is_none()
 }

@@ -1,7 +1,7 @@
 //! A world for tests: an etcd cluster, one API server, a client with an administrator's certificate.
 
 use apimachinery::json::Json;
-use apiserver::{ApiServer, ApiServerHandle, Files, Flags};
+use apiserver::{ApiServer, Files, Flags};
 use bytes::Bytes;
 use etcd_server::{Cluster, ClusterConfig};
 use kube_client::transport::{HttpClient, ResponseStream};
@@ -26,7 +26,7 @@ impl Files for TestFiles {
 pub struct World {
     pub sim: Sim,
     pub cluster: Cluster,
-    pub server: ApiServerHandle,
+    pub server: Rc<ApiServer>,
     pub client: HttpClient,
 }
 
@@ -56,9 +56,8 @@ impl World {
     }
 
     pub fn until_ready(&self) {
-        let server = self.server.server();
         let deadline = self.sim.now() + Duration::from_secs(60);
-        self.sim.run_while(|s| !server.ready() && s.now() < deadline);
+        self.sim.run_while(|s| !self.server.ready() && s.now() < deadline);
         assert!(self.server.ready(), "not ready: {:?}", self.server.not_ready());
     }
 
@@ -157,9 +156,9 @@ impl World {
     }
 }
 
-fn start(sim: &Sim, args: &[&str], files: Rc<TestFiles>) -> ApiServerHandle {
+fn start(sim: &Sim, args: &[&str], files: Rc<TestFiles>) -> Rc<ApiServer> {
     let mut all = vec!["--etcd-servers=http://127.0.0.1:2379".to_owned()];
     all.extend(args.iter().map(|a| (*a).to_owned()));
     let flags = Flags::parse(&all).expect("flags");
-    ApiServer::start(sim, sim.process("kube-apiserver"), Vec::new(), flags, files).expect("a server")
+    ApiServer::start(sim, sim.process("kube-apiserver"), flags, &*files).expect("a server")
 }

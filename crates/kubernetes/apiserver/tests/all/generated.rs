@@ -4,14 +4,13 @@
 //! `SHOW=text` prints what differs for the kinds whose name has the text. A case agrees if the object, its protobuf and the warnings are equal, or the
 //! Status is. How many agree may only grow: the number stands in `AGREE`.
 
+use crate::in_memory::{self, Drawn};
 use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
 use apimachinery::time::Time;
-use apiserver::negotiate::Media;
-use apiserver::object::Object;
-use apiserver::registry::prepare::{self, Drawn};
-use apiserver::request::FieldValidation;
 use std::io::Read;
+use storage::{MediaType, Object, conversion};
 
 /// Cases that agree.
 const AGREE: usize = 1200;
@@ -34,7 +33,7 @@ fn outcome(c: &Json) -> Json {
     let gvk = gvk(c.str_at("gvk"));
     let mut warned = Vec::new();
     let decode = |text: &str, warned: &mut Vec<String>| {
-        prepare::decode(&gvk, text.as_bytes(), Media::Json, FieldValidation::Strict).map(|(o, w)| {
+        in_memory::decode(&gvk, text.as_bytes(), MediaType::Json, FieldValidation::Strict).map(|(o, w)| {
             warned.extend(w);
             o
         })
@@ -59,13 +58,13 @@ fn outcome(c: &Json) -> Json {
                 node_port: 30007,
                 health_check_node_port: 31007,
             };
-            let (o, w) = prepare::create(&gvk, "default", obj, &drawn)?;
+            let (o, w) = in_memory::create(&gvk, "default", obj, &drawn)?;
             warned.extend(w);
             Ok(o)
         }
         _ => {
             let old = decode(c.str_at("old"), &mut Vec::new())?;
-            let (o, w) = prepare::update(&gvk, "default", obj, &old)?;
+            let (o, w) = in_memory::update(&gvk, "default", obj, &old)?;
             warned.extend(w);
             Ok(o)
         }
@@ -76,7 +75,7 @@ fn outcome(c: &Json) -> Json {
     }
     match result {
         Ok(Object::Typed(s)) => {
-            let s = apiserver::convert::to_version(s, &gvk);
+            let s = conversion::to_version(s, &gvk);
             let text = String::from_utf8(apimachinery::codec::json::to_vec(&gvk, &s)).expect("text");
             out.set_at("object_json", Json::parse(text.as_bytes()).expect("JSON"));
             let bytes = apimachinery::codec::proto::encode(&gvk, &s);

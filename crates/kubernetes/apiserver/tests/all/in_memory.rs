@@ -2,15 +2,14 @@
 //! fields, and what a server would draw at random or read from the clock is given. The handlers go through the same steps,
 //! one stage after the other.
 
-use super::service::{self, Pool, Refusal};
-use super::{Info, meta, strategy, warnings};
-use crate::handlers::decode_typed;
-use crate::negotiate::Media;
-use crate::object::Object;
-use crate::request::FieldValidation;
-use apimachinery::catalog::Gvk;
-use apimachinery::errors::{ApiError, StatusCause};
+use apimachinery::catalog::{self, Gvk};
+use apimachinery::codec::json::FieldValidation;
+use apimachinery::errors::ApiError;
+use apiserver::decode_typed;
+use apiserver::registry::service::{self, Pool, Refusal};
+use apiserver::registry::{Info, match_namespace, strategy, warnings, wipe_system_fields};
 use futures::FutureExt;
+use storage::{MediaType, Object, conversion};
 
 /// What a server would draw at random or read from the clock.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,20 +30,6 @@ pub struct Drawn {
     pub health_check_node_port: i64,
 }
 
-impl Info {
-    /// Of a built-in kind, as long as it is served.
-    pub fn of_kind(gvk: &Gvk) -> Option<Info> {
-        let r = apimachinery::catalog::by_kind(gvk)?;
-        let event = r.resource == "events";
-        Some(Info {
-            group: if event { String::new() } else { r.group.clone() },
-            resource: r.resource.clone(),
-            hub: if event { Gvk::new("", "v1", "Event") } else { gvk.clone() },
-            namespaced: r.namespaced,
-        })
-    }
-}
-
 /// A body as an object with its defaults, and warnings.
 ///
 /// # Errors
@@ -52,46 +37,13 @@ impl Info {
 pub fn decode(
     gvk: &Gvk,
     body: &[u8],
-    media: Media,
+    media: MediaType,
     validation: FieldValidation,
 ) -> Result<(Object, Vec<String>), ApiError> {
     let (mut s, warned) = decode_typed(body, media, gvk, validation)?;
     api::defaults::apply(&mut s);
-    let info = Info::of_kind(gvk).ok_or_else(ApiError::no_such_resource)?;
-    Ok((Object::Typed(crate::convert::to_version(s, &info.hub)), warned))
-}
-
-/// The object's namespace must be the request's; an empty one is filled in.
-///
-/// # Errors
-/// 400 if they differ.
-pub fn match_namespace(info: &Info, namespace: &str, obj: &mut Object) -> Result<(), ApiError> {
-    let expected = if info.namespaced { namespace } else { "" };
-    match obj.namespace() {
-        ns if ns == expected => Ok(()),
-        "" => {
-            obj.set_str("metadata.namespace", expected);
-            Ok(())
-        }
-        _ if expected.is_empty() => {
-            obj.set_str("metadata.namespace", "");
-            Ok(())
-        }
-        _ => Err(ApiError::bad_request(
-            "the namespace of the provided object does not match the namespace sent on the request",
-        )),
-    }
-}
-
-/// The faults of an object, as the Status that refuses it.
-///
-/// # Errors
-/// 422 if there is any fault.
-pub fn refuse(info: &Info, name: &str, faults: &[StatusCause]) -> Result<(), ApiError> {
-    if faults.is_empty() {
-        return Ok(());
-    }
-    Err(ApiError::invalid(&info.hub.group, &info.hub.kind, name, faults))
+    let info = catalog::by_kind(gvk).map(Info::builtin).ok_or_else(ApiError::no_such_resource)?;
+    Ok((Object::Typed(conversion::to_version(s, &info.hub)), warned))
 }
 
 /// A new object as it is stored, and warnings.
@@ -104,16 +56,16 @@ pub fn create(
     mut obj: Object,
     drawn: &Drawn,
 ) -> Result<(Object, Vec<String>), ApiError> {
-    let info = Info::of_kind(gvk).ok_or_else(ApiError::no_such_resource)?;
+    let info = catalog::by_kind(gvk).map(Info::builtin).ok_or_else(ApiError::no_such_resource)?;
     match_namespace(&info, namespace, &mut obj)?;
-    meta::wipe_system_fields(&mut obj);
+    wipe_system_fields(&mut obj);
     obj.set_time("metadata.creationTimestamp", drawn.unix_seconds);
     obj.set_str("metadata.uid", &drawn.uid);
     if obj.name().is_empty() && !obj.str_at("metadata.generateName").is_empty() {
         let name = format!("{}{}", obj.str_at("metadata.generateName"), drawn.suffix);
         obj.set_str("metadata.name", &name);
     }
-    if super::ipalloc::is_service(&info)
+    if info.is_service()
         && let Object::Typed(s) = &mut obj
     {
         let asked: Vec<bool> =
@@ -134,7 +86,7 @@ pub fn create(
         }
     }
     strategy::prepare_for_create(&info, &mut obj, drawn.now);
-    refuse(&info, obj.name(), &strategy::validate_create(&info, &gvk.group, &obj))?;
+    strategy::refuse(&info, obj.name(), &strategy::validate_create(&info, &gvk.group, &obj))?;
     let warned = obj.typed().map(|s| warnings::on_create(&info, s)).unwrap_or_default();
     strategy::canonicalize(&info, &mut obj);
     Ok((obj, warned))
@@ -150,10 +102,10 @@ pub fn update(
     mut obj: Object,
     old: &Object,
 ) -> Result<(Object, Vec<String>), ApiError> {
-    let info = Info::of_kind(gvk).ok_or_else(ApiError::no_such_resource)?;
+    let info = catalog::by_kind(gvk).map(Info::builtin).ok_or_else(ApiError::no_such_resource)?;
     match_namespace(&info, namespace, &mut obj)?;
     strategy::before_update(&info, "", &mut obj, old);
-    refuse(&info, obj.name(), &strategy::validate_update(&info, &gvk.group, "", &obj, old))?;
+    strategy::refuse(&info, obj.name(), &strategy::validate_update(&info, &gvk.group, "", &obj, old))?;
     let warned = match (&obj, old) {
         (Object::Typed(new), Object::Typed(old)) => warnings::on_update(&info, new, old, ""),
         _ => Vec::new(),
@@ -174,7 +126,7 @@ impl Pool for FixedPool<'_> {
         if wanted.is_empty() {
             return Ok(self.drawn.cluster_ip.clone());
         }
-        let range = super::ipalloc::Cidr::parse("10.96.0.0/12");
+        let range = service::Cidr::parse("10.96.0.0/12");
         if range.is_some_and(|c| c.contains(wanted)) {
             return Ok(wanted.to_owned());
         }

@@ -1,7 +1,8 @@
 //! The API server, asked over HTTP.
 
 mod common;
+mod conflicts;
 mod generated;
-mod path;
-mod race;
-mod stored;
+mod in_memory;
+mod requests;
+mod stored_bytes;

@@ -1,8 +1,10 @@
 //! Lists from the cache: fresh enough, at an exact resourceVersion from the ring's past, or not at all (then from etcd).
 
 use super::{Cached, Cacher};
-use crate::selector::Selectors;
-use crate::storage::{ListResult, continue_token};
+use crate::continue_token;
+use crate::error::Operation;
+use crate::interface::ListResult;
+use crate::selection_predicate::SelectionPredicate;
 use apimachinery::errors::ApiError;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -21,12 +23,12 @@ pub struct CacheList {
     /// Exactly at this resourceVersion; `None`: as the cache is now.
     pub exact: Option<u64>,
     /// What is selected.
-    pub selectors: Selectors,
+    pub selectors: SelectionPredicate,
 }
 
 impl Cacher {
     /// Lists. `None` if an exact list lies before the ring's past.
-    pub fn list(&self, o: &CacheList) -> Option<ListResult> {
+    pub(crate) fn list(&self, o: &CacheList) -> Option<ListResult> {
         let state = self.state.borrow();
         let past: BTreeMap<Rc<str>, Rc<Cached>>;
         let (objects, revision) = match o.exact {
@@ -49,15 +51,13 @@ impl Cacher {
             Some(rv) => (&state.objects, rv),
             None => (&state.objects, state.resource_version),
         };
-        let mut out = ListResult {
-            items: Vec::new(),
-            revision: i64::try_from(revision).ok()?,
-            continue_token: String::new(),
-            remaining: None,
-        };
+        let mut out = ListResult { revision: i64::try_from(revision).ok()?, ..ListResult::default() };
         let begin = o.from.clone().unwrap_or_else(|| o.key.clone());
         let in_scope: Vec<(&Rc<str>, &Rc<Cached>)> = if o.recursive {
-            objects.range::<str, _>(super::from(&begin)).take_while(|(k, _)| k.starts_with(&o.key)).collect()
+            objects
+                .range::<str, _>(super::keys_from(&begin))
+                .take_while(|(k, _)| k.starts_with(&o.key))
+                .collect()
         } else {
             objects.get_key_value(o.key.as_str()).into_iter().collect()
         };
@@ -96,9 +96,11 @@ impl Cacher {
     /// # Errors
     /// 504 if the cache does not get there in three seconds; then the list is done on etcd.
     pub async fn consistent(&self, ctx: Option<sim::Ctx>) -> Result<(), ApiError> {
-        let current = self.store.current_revision(ctx).await.map_err(|e| {
-            e.interpret(crate::storage::Operation::List, &self.store.group, &self.store.resource, "")
-        })?;
+        let current = self
+            .store
+            .current_revision(ctx)
+            .await
+            .map_err(|e| self.store.api_error(e, Operation::List, ""))?;
         self.told(ctx, "etcd revision", current.to_string());
         let fresh = self.wait_until_fresh(ctx, current.unsigned_abs()).await;
         let mut labels = self.labels();

@@ -11,23 +11,25 @@
 mod dispatch;
 mod list;
 mod reflector;
-mod ring;
+mod ring_buffer;
 mod view;
 mod watcher;
 
-pub use list::CacheList;
-pub use ring::{Ring, RingEvent};
+pub(crate) use list::CacheList;
+
 pub use view::{CacheView, RingEventView, WatcherView};
-pub use watcher::{CacheWatch, ClientEvent, Closed, WatchStart};
+pub use watcher::{CacheWatch, Closed};
 
 use crate::env::Env;
+use crate::etcd3::{RawEvent, Store};
+use crate::interface::EventType;
 use crate::metrics::{Labels, group_resource};
 use crate::object::Object;
-use crate::selector::Attributes;
-use crate::storage::{Store, StoredEvent};
+use crate::selection_predicate::Attributes;
 use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use futures::channel::{mpsc, oneshot};
+use ring_buffer::{Resize, Ring, RingEvent};
 use sim::Time;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
@@ -37,7 +39,7 @@ use std::time::Duration;
 use watcher::WatcherState;
 
 /// Longest wait for a resourceVersion.
-pub const FRESH_WAIT: Duration = Duration::from_secs(3);
+const FRESH_WAIT: Duration = Duration::from_secs(3);
 /// How often etcd is asked for progress while somebody waits.
 const PROGRESS_PERIOD: Duration = Duration::from_millis(100);
 
@@ -46,7 +48,7 @@ const DECODED: usize = 128;
 
 /// One object in the cache.
 #[derive(Debug)]
-pub struct Cached {
+struct Cached {
     /// Serialized bytes.
     pub data: Bytes,
     /// mod_revision
@@ -73,7 +75,7 @@ const GONE: usize = 4;
 /// The watch cache of one resource.
 pub struct Cacher {
     /// The etcd storage below.
-    pub store: Rc<Store>,
+    store: Rc<Store>,
     env: Env,
     state: RefCell<State>,
     decoded: RefCell<VecDeque<Rc<Cached>>>,
@@ -90,15 +92,15 @@ pub struct Cacher {
 }
 
 /// All keys from one on.
-pub(crate) fn from(key: &str) -> (Bound<&str>, Bound<&str>) {
+fn keys_from(key: &str) -> (Bound<&str>, Bound<&str>) {
     (Bound::Included(key), Bound::Unbounded)
 }
 
 impl Cacher {
     /// A cache for `store`, and starts to fill it.
-    pub fn start(store: Rc<Store>) -> Rc<Cacher> {
+    pub fn start(store: Rc<Store>, request_timeout: Duration) -> Rc<Cacher> {
         let env = store.env.clone();
-        let window = (env.flags.request_timeout + Duration::from_secs(15)).max(Duration::from_secs(75));
+        let window = (request_timeout + Duration::from_secs(15)).max(Duration::from_secs(75));
         let cacher = Rc::new(Cacher {
             state: RefCell::new(State {
                 ready: false,
@@ -189,7 +191,7 @@ impl Cacher {
     }
 
     /// Decodes what the cache holds as bytes, once for each object.
-    pub fn object(&self, c: &Rc<Cached>) -> Rc<Object> {
+    fn object(&self, c: &Rc<Cached>) -> Rc<Object> {
         if let Some(decoded) = &*c.object.borrow() {
             return decoded.clone();
         }
@@ -216,7 +218,7 @@ impl Cacher {
             let state = self.state.borrow();
             state
                 .objects
-                .range::<str, _>(from(prefix))
+                .range::<str, _>(keys_from(prefix))
                 .take_while(|(k, _)| k.starts_with(prefix))
                 .map(|(_, c)| c.clone())
                 .collect()
@@ -229,7 +231,7 @@ impl Cacher {
     }
 
     /// Applies one event of the etcd watch: ring, resourceVersion, store; then wakes the readers.
-    fn apply(&self, e: &StoredEvent) -> Rc<RingEvent> {
+    fn apply(&self, e: &RawEvent) -> Rc<RingEvent> {
         let key: Rc<str> = e.key.as_str().into();
         // Copied, so that the cache does not hold on to the whole message the object came in.
         let current = e.object.as_ref().map(|o| self.cached(o, Bytes::copy_from_slice(&e.data)));
@@ -249,7 +251,7 @@ impl Cacher {
             let resized = state.ring.push(event.clone(), now);
             state.resource_version = event.revision;
             match (e.kind, current) {
-                (crate::storage::EventType::Deleted, _) | (_, None) => {
+                (EventType::Deleted, _) | (_, None) => {
                     state.objects.remove(&key);
                 }
                 (_, Some(c)) => {
@@ -258,15 +260,9 @@ impl Cacher {
             }
             let m = &self.env.metrics;
             match resized {
-                0 => {}
-                n => {
-                    let name = if n > 0 {
-                        "watch_cache_capacity_increase_total"
-                    } else {
-                        "watch_cache_capacity_decrease_total"
-                    };
-                    m.inc(name, self.labels());
-                }
+                Some(Resize::Increased) => m.inc("watch_cache_capacity_increase_total", self.labels()),
+                Some(Resize::Decreased) => m.inc("watch_cache_capacity_decrease_total", self.labels()),
+                None => {}
             }
             m.set("watch_cache_capacity", self.labels(), state.ring.capacity() as f64);
             event

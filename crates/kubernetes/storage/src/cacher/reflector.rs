@@ -1,8 +1,12 @@
 //! The reflector: lists the resource once, then follows etcd's watch; after an error it starts over a second later.
 
 use super::{Cached, Cacher, PROGRESS_PERIOD, RingEvent};
+use crate::continue_token;
 use crate::env::Note;
-use crate::storage::{EventType, ListOptions, Operation, ReadAt, StorageWatch};
+use crate::error::{Operation, StorageError};
+use crate::etcd3::{RangeOptions, RawEvent, RawWatch, ReadAt};
+use crate::interface::EventType;
+use apimachinery::errors::ApiError;
 use futures::channel::mpsc;
 use futures::{FutureExt, SinkExt, StreamExt, select_biased};
 use sim::Stage;
@@ -44,24 +48,19 @@ pub(super) async fn run(
 }
 
 /// Lists everything, page by page at one revision, and replaces the store.
-async fn load(cacher: &Rc<Cacher>) -> Result<StorageWatch, String> {
+async fn load(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
     let store = &cacher.store;
     let root = format!("{}/", store.resource_prefix);
-    let full = store.full(&root);
+    let full = store.etcd_key(&root);
     let mut objects: BTreeMap<Rc<str>, Rc<Cached>> = BTreeMap::new();
-    let mut o = ListOptions {
-        key: root.clone(),
-        recursive: true,
-        at: ReadAt::Latest,
-        limit: PAGE,
-        from: None,
-        predicate: None,
-    };
+    let mut o = RangeOptions { limit: PAGE, ..RangeOptions::all(&root, true) };
     let kind = store.codec.stored().kind.clone();
     let revision = loop {
         let page = store.get_list(None, &o).await.map_err(|e| {
-            let e = e.interpret(Operation::List, &store.group, &store.resource, "");
-            let text = e.message.strip_prefix("Internal error occurred: ").unwrap_or(&e.message).to_owned();
+            let text = match e {
+                StorageError::Transform(message) => message,
+                e => store.api_error(e, Operation::List, "").message,
+            };
             format!("failed to list *core.{kind}: {text}")
         })?;
         for obj in &page.items {
@@ -75,11 +74,11 @@ async fn load(cacher: &Rc<Cacher>) -> Result<StorageWatch, String> {
         if page.continue_token.is_empty() {
             break page.revision;
         }
-        let token = crate::storage::continue_token::decode(&page.continue_token, &full)?;
+        let token = continue_token::decode(&page.continue_token, &full).map_err(|e| e.to_string())?;
         o.at = ReadAt::Exact(page.revision.unsigned_abs());
         o.from = Some(token);
     };
-    let watch = store.watch(&root, true, revision, true);
+    let watch = store.watch_raw(&root, true, revision, true);
     {
         let mut state = cacher.state.borrow_mut();
         state.objects = objects;
@@ -99,7 +98,7 @@ async fn load(cacher: &Rc<Cacher>) -> Result<StorageWatch, String> {
 /// Follows the watch until it fails.
 async fn follow(
     cacher: &Rc<Cacher>,
-    watch: &mut StorageWatch,
+    watch: &mut RawWatch,
     incoming: &mut mpsc::Sender<Incoming>,
     progress: &mut mpsc::UnboundedReceiver<()>,
 ) {
@@ -111,7 +110,7 @@ async fn follow(
             return;
         }
         enum Next {
-            Event(Box<Result<crate::storage::StoredEvent, apimachinery::errors::ApiError>>),
+            Event(Box<Result<RawEvent, ApiError>>),
             AskProgress,
         }
         let next = {

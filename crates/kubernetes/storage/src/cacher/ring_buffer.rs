@@ -1,7 +1,7 @@
 //! The ring of recent events, and how its capacity follows the load.
 
 use super::Cached;
-use crate::storage::EventType;
+use crate::interface::EventType;
 use sim::{Ctx, Time};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -12,7 +12,7 @@ const UPPER: u64 = 100 * 1024;
 
 /// One change of an object, as etcd's watch told it.
 #[derive(Clone, Debug)]
-pub struct RingEvent {
+pub(super) struct RingEvent {
     /// What happened.
     pub kind: EventType,
     /// Key without the path prefix.
@@ -29,9 +29,15 @@ pub struct RingEvent {
     pub ctx: Option<Ctx>,
 }
 
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Resize {
+    Increased,
+    Decreased,
+}
+
 /// A circular buffer of events.
 #[derive(Debug)]
-pub struct Ring {
+pub(super) struct Ring {
     events: VecDeque<Rc<RingEvent>>,
     capacity: u64,
     upper: u64,
@@ -63,11 +69,6 @@ impl Ring {
         self.events.len()
     }
 
-    /// Whether it is empty.
-    pub fn is_empty(&self) -> bool {
-        self.events.is_empty()
-    }
-
     /// Index of the oldest event since the server's start; it only grows.
     pub fn start_index(&self) -> u64 {
         self.start
@@ -91,7 +92,7 @@ impl Ring {
     }
 
     /// Adds an event. 1 if the ring grew, -1 if it shrank.
-    pub fn push(&mut self, event: Rc<RingEvent>, now: Time) -> i32 {
+    pub fn push(&mut self, event: Rc<RingEvent>, now: Time) -> Option<Resize> {
         let resized = self.resize(now);
         while self.events.len() as u64 >= self.capacity {
             self.events.pop_front();
@@ -102,30 +103,25 @@ impl Ring {
         resized
     }
 
-    fn resize(&mut self, now: Time) -> i32 {
+    fn resize(&mut self, now: Time) -> Option<Resize> {
         if (self.events.len() as u64) < self.capacity {
-            return 0;
+            return None;
         }
         let fresh = |e: &Rc<RingEvent>| now.since(e.time) < self.window;
         if self.events.front().is_some_and(fresh) {
             let wanted = (self.capacity * 2).min(self.upper);
             let grew = wanted > self.capacity;
             self.capacity = wanted;
-            return i32::from(grew);
+            return grew.then_some(Resize::Increased);
         }
         let quarter = self.events.len() - (self.capacity / 4) as usize;
         if self.events.get(quarter).is_some_and(|e| !fresh(e)) {
             let wanted = (self.capacity / 2).max(LOWER);
             let shrank = wanted < self.capacity;
             self.capacity = wanted;
-            while self.events.len() as u64 > self.capacity {
-                self.events.pop_front();
-                self.start += 1;
-                self.dropped = true;
-            }
-            return -i32::from(shrank);
+            return shrank.then_some(Resize::Decreased);
         }
-        0
+        None
     }
 
     /// resourceVersion of the oldest event that can be delivered; `loaded` is that of the last load.
@@ -163,9 +159,9 @@ mod tests {
     fn the_101st_event_within_the_window_doubles_the_ring() {
         let mut ring = Ring::new(Duration::from_secs(75));
         for i in 0..100 {
-            assert_eq!(ring.push(event(i + 1, 0), Time(0)), 0);
+            assert_eq!(ring.push(event(i + 1, 0), Time(0)), None);
         }
-        assert_eq!(ring.push(event(101, 1), Time(1_000_000_000)), 1);
+        assert_eq!(ring.push(event(101, 1), Time(1_000_000_000)), Some(Resize::Increased));
         assert_eq!((ring.capacity(), ring.len()), (200, 101));
         assert_eq!(ring.oldest(0), 1);
     }
@@ -178,7 +174,7 @@ mod tests {
         }
         assert_eq!(ring.capacity(), 200);
         let late = Time(200 * 1_000_000_000);
-        assert_eq!(ring.push(event(201, 200), late), -1);
+        assert_eq!(ring.push(event(201, 200), late), Some(Resize::Decreased));
         assert_eq!((ring.capacity(), ring.len()), (100, 100));
         assert_eq!(ring.oldest(0), 102);
         assert_eq!(ring.after(200).len(), 1);

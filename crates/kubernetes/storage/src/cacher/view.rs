@@ -2,7 +2,7 @@
 
 use super::watcher::WatcherState;
 use super::{Cacher, Closed};
-use crate::storage::EventType;
+use crate::interface::EventType;
 use sim::Time;
 
 /// A watch cache at one moment.

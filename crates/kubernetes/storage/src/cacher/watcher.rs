@@ -1,11 +1,11 @@
 //! One client's watch on the cache: a bounded channel, the selection, and what it has already been sent.
 
 use super::{Cached, Cacher, RingEvent};
-use crate::object::Object;
-use crate::selector::Selectors;
-use crate::storage::EventType;
+use crate::error::Operation;
+use crate::interface::{EventType, WatchEvent, WatchOptions};
+use crate::selection_predicate::SelectionPredicate;
 use apimachinery::errors::ApiError;
-use sim::{Ctx, Time};
+use sim::Time;
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -14,44 +14,6 @@ use std::time::Duration;
 
 const BOOKMARK_PERIOD: Duration = Duration::from_secs(60);
 const BOOKMARK_BEFORE_DEADLINE: Duration = Duration::from_secs(2);
-
-/// How a watch begins.
-#[derive(Clone, Debug)]
-pub struct WatchStart {
-    /// As `/pods/` or `/pods/default/`, or a whole key.
-    pub key: String,
-    /// A prefix, not one key.
-    pub recursive: bool,
-    /// What is selected.
-    pub selectors: Selectors,
-    /// Where to go on from; 0: first what there is.
-    pub resource_version: u64,
-    /// `sendInitialEvents`: what there is, then a bookmark that says so (KEP-3157).
-    pub send_initial_events: Option<bool>,
-    /// Whether bookmarks are wanted.
-    pub bookmarks: bool,
-    /// When the server ends the watch: `timeoutSeconds`, or a random time of half an hour to an hour.
-    pub deadline: Time,
-    /// Who watches: name of the process, and the first word of its User-Agent.
-    pub client: (String, String),
-    /// The request.
-    pub ctx: Option<Ctx>,
-}
-
-/// What the client gets.
-#[derive(Clone, Debug)]
-pub struct ClientEvent {
-    /// ADDED, MODIFIED, DELETED or BOOKMARK.
-    pub kind: EventType,
-    /// The object; `None` for a bookmark.
-    pub object: Option<Rc<Object>>,
-    /// resourceVersion of the event.
-    pub revision: u64,
-    /// A bookmark that ends the initial events.
-    pub initial_events_end: bool,
-    /// The write that caused it, if it is traced.
-    pub ctx: Option<Ctx>,
-}
 
 /// Why a watch has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -160,8 +122,8 @@ fn wake(slot: &RefCell<Option<Waker>>) {
 pub struct CacheWatch {
     cacher: Rc<Cacher>,
     state: Rc<WatcherState>,
-    selectors: Selectors,
-    initial: VecDeque<ClientEvent>,
+    selectors: SelectionPredicate,
+    initial: VecDeque<WatchEvent>,
     revision: u64,
     bookmarks: bool,
     deadline: Time,
@@ -174,13 +136,15 @@ impl Cacher {
     /// # Errors
     /// 429 while the cache is being filled (an HTTP status), 410 for a resourceVersion that is too old, 504 for one from
     /// the future; the last two are sent as an ERROR event.
-    pub async fn watch(self: &Rc<Cacher>, start: WatchStart) -> Result<CacheWatch, ApiError> {
+    pub async fn watch(self: &Rc<Cacher>, start: WatchOptions) -> Result<CacheWatch, ApiError> {
         let mut wanted = start.resource_version;
         let mut from_current = false;
         if start.send_initial_events == Some(false) && wanted == 0 {
-            let current = self.store.current_revision(None).await.map_err(|e| {
-                e.interpret(crate::storage::Operation::List, &self.store.group, &self.store.resource, "")
-            })?;
+            let current = self
+                .store
+                .current_revision(None)
+                .await
+                .map_err(|e| self.store.api_error(e, Operation::List, ""))?;
             wanted = current.unsigned_abs();
             from_current = true;
         }
@@ -235,18 +199,18 @@ impl Cacher {
     /// What is sent before the live events, and the resourceVersion after which they begin.
     fn interval(
         &self,
-        start: &WatchStart,
+        start: &WatchOptions,
         initial_events: bool,
         wanted: u64,
         state: &WatcherState,
-    ) -> Result<(VecDeque<ClientEvent>, u64), ApiError> {
+    ) -> Result<(VecDeque<WatchEvent>, u64), ApiError> {
         let cache = self.state.borrow();
         let mut out = VecDeque::new();
         if initial_events {
             let in_scope: Vec<Rc<Cached>> = if start.recursive {
                 cache
                     .objects
-                    .range::<str, _>(super::from(&start.key))
+                    .range::<str, _>(super::keys_from(&start.key))
                     .take_while(|(k, _)| k.starts_with(&start.key))
                     .map(|(_, c)| c.clone())
                     .collect()
@@ -255,24 +219,12 @@ impl Cacher {
             };
             for c in in_scope {
                 if start.selectors.matches(&c.attributes) {
-                    out.push_back(ClientEvent {
-                        kind: EventType::Added,
-                        revision: c.revision.unsigned_abs(),
-                        object: Some(self.object(&c)),
-                        initial_events_end: false,
-                        ctx: None,
-                    });
+                    out.push_back(WatchEvent::initial(self.object(&c)));
                 }
             }
             let revision = cache.resource_version;
             if start.bookmarks && start.send_initial_events == Some(true) {
-                out.push_back(ClientEvent {
-                    kind: EventType::Bookmark,
-                    object: None,
-                    revision,
-                    initial_events_end: true,
-                    ctx: None,
-                });
+                out.push_back(WatchEvent::bookmark(revision, true));
             }
             return Ok((out, revision));
         }
@@ -291,7 +243,7 @@ impl Cacher {
     }
 
     /// The field by which events of this resource find their watchers, if the selector pins it.
-    fn trigger(&self, selectors: &Selectors) -> Option<(&'static str, String)> {
+    fn trigger(&self, selectors: &SelectionPredicate) -> Option<(&'static str, String)> {
         let field = self.trigger_field()?;
         selectors.pinned(field).map(|v| (field, v.to_owned()))
     }
@@ -316,7 +268,7 @@ impl Cacher {
     }
 
     /// What an event is to a client with these selectors; `None`: nothing.
-    pub(super) fn select(&self, e: &RingEvent, selectors: &Selectors) -> Option<ClientEvent> {
+    pub(super) fn select(&self, e: &RingEvent, selectors: &SelectionPredicate) -> Option<WatchEvent> {
         let matches = |c: &Option<Rc<Cached>>| c.as_ref().is_some_and(|c| selectors.matches(&c.attributes));
         let now = e.kind != EventType::Deleted && matches(&e.object);
         let before = matches(&e.previous);
@@ -330,7 +282,7 @@ impl Cacher {
             }
             (false, false) => return None,
         };
-        Some(ClientEvent {
+        Some(WatchEvent {
             kind,
             object: Some(object),
             revision: e.revision,
@@ -348,7 +300,7 @@ fn next_bookmark(now: Time, deadline: Time) -> Time {
 
 impl CacheWatch {
     /// The next event for the client; `None` at the deadline or when the watcher was terminated.
-    pub async fn next(&mut self) -> Option<ClientEvent> {
+    pub async fn next(&mut self) -> Option<WatchEvent> {
         if let Some(e) = self.initial.pop_front() {
             self.state.sent.set(self.state.sent.get() + 1);
             return Some(e);
@@ -377,13 +329,7 @@ impl CacheWatch {
                     self.next_bookmark = next_bookmark(sim.now(), self.deadline);
                     let rv = self.cacher.dispatched.get().max(self.cacher.resource_version());
                     if self.state.queue.borrow().is_empty() {
-                        return Some(ClientEvent {
-                            kind: EventType::Bookmark,
-                            object: None,
-                            revision: rv.max(self.revision),
-                            initial_events_end: false,
-                            ctx: None,
-                        });
+                        return Some(WatchEvent::bookmark(rv.max(self.revision), false));
                     }
                 }
                 Err(_) => return None,

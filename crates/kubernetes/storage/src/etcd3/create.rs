@@ -1,7 +1,8 @@
 //! Create: put if the key does not exist.
 
-use super::{StorageError, Store, txn};
+use super::{Store, txn};
 use crate::env::Note;
+use crate::error::StorageError;
 use crate::object::Object;
 use sim::{Ctx, Stage};
 
@@ -15,9 +16,7 @@ impl Store {
         ttl: i64,
     ) -> Result<Object, StorageError> {
         if obj.resource_version() != 0 {
-            return Err(StorageError::Other(
-                "resourceVersion should not be set on objects to be created".to_owned(),
-            ));
+            return Err(StorageError::ResourceVersionSetOnCreate);
         }
         let full = self.prepare(key)?;
         let span = self.env.stage(ctx, Stage::Storage).await;

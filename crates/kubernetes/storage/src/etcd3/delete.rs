@@ -1,7 +1,9 @@
 //! Delete: remove the key if nobody wrote it since it was checked.
 
-use super::{Preconditions, State, StorageError, Store, txn};
+use super::{State, Store, txn};
 use crate::env::Note;
+use crate::error::StorageError;
+use crate::interface::Preconditions;
 use crate::object::Object;
 use sim::{Ctx, Stage};
 use std::rc::Rc;

@@ -1,53 +1,12 @@
 //! GuaranteedUpdate: read, change, write if nobody else wrote meanwhile, else again with what is there now.
 
-use super::{State, StorageError, Store, txn};
+use super::{State, Store, txn};
 use crate::env::Note;
+use crate::error::StorageError;
+use crate::interface::{UpdateOptions, UpdatedObject};
 use crate::object::Object;
 use sim::{Ctx, Stage};
 use std::rc::Rc;
-
-/// What must hold of the object, or the operation fails.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Preconditions {
-    /// metadata.uid
-    pub uid: Option<String>,
-    /// metadata.resourceVersion
-    pub resource_version: Option<String>,
-}
-
-impl Preconditions {
-    /// The storage error if one does not hold.
-    pub fn check(&self, key: &str, obj: &Object) -> Result<(), StorageError> {
-        let differs = |what: &str, wanted: &Option<String>, is: &str| match wanted {
-            Some(w) if w != is => Err(StorageError::InvalidObject {
-                key: key.to_owned(),
-                why: format!("Precondition failed: {what} in precondition: {w}, {what} in object meta: {is}"),
-            }),
-            _ => Ok(()),
-        };
-        differs("UID", &self.uid, obj.uid())?;
-        differs("ResourceVersion", &self.resource_version, obj.str_at("metadata.resourceVersion"))
-    }
-}
-
-/// How an update is to be done.
-#[derive(Clone, Debug, Default)]
-pub struct UpdateOptions {
-    /// A missing key is an absent object, not an error.
-    pub ignore_not_found: bool,
-    /// What must hold.
-    pub preconditions: Preconditions,
-    /// Where to start: an object of the watch cache, perhaps behind.
-    pub cached: Option<Rc<Object>>,
-}
-
-/// What the change wants stored.
-pub struct Changed {
-    /// Still without the version it will be stored in.
-    pub object: Object,
-    /// TTL in seconds, 0 for none.
-    pub ttl: i64,
-}
 
 impl Store {
     async fn start_state(
@@ -66,19 +25,6 @@ impl Store {
         Ok((state, true))
     }
 
-    pub(super) async fn read_existing(
-        &self,
-        ctx: Option<Ctx>,
-        full: &str,
-        must_exist: bool,
-    ) -> Result<State, StorageError> {
-        let state = self.read(ctx, full).await?;
-        if state.object.is_none() && must_exist {
-            return Err(StorageError::KeyNotFound { key: full.to_owned() });
-        }
-        Ok(state)
-    }
-
     /// Updates the object at `key`. `change` is called once per attempt with the present object (`None` if there is none)
     /// and the attempt's number, beginning with 1; it says what to store. Nothing is written if the bytes stay the same.
     pub async fn guaranteed_update(
@@ -86,7 +32,7 @@ impl Store {
         ctx: Option<Ctx>,
         key: &str,
         options: UpdateOptions,
-        mut change: impl AsyncFnMut(Option<Rc<Object>>, u32) -> Result<Changed, StorageError>,
+        mut change: impl AsyncFnMut(Option<Rc<Object>>, u32) -> Result<UpdatedObject, StorageError>,
     ) -> Result<Object, StorageError> {
         let full = self.prepare(key)?;
         let must_exist = !options.ignore_not_found;

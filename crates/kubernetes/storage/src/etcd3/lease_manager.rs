@@ -22,20 +22,33 @@ struct Previous {
 }
 
 /// The lease handed out last.
-#[derive(Default)]
-pub struct LeaseManager(RefCell<Previous>);
+pub struct LeaseManager {
+    reuse_seconds: i64,
+    previous: RefCell<Previous>,
+}
 
 impl LeaseManager {
+    /// Creates a manager that reuses a lease for at most `reuse_seconds`.
+    pub fn new(reuse_seconds: i64) -> LeaseManager {
+        LeaseManager { reuse_seconds, previous: RefCell::default() }
+    }
+
     /// A lease for `ttl` seconds; 0 for no TTL.
-    pub async fn get(&self, env: &Env, client: &Client, ctx: Option<Ctx>, ttl: i64) -> Result<i64, Status> {
+    pub(super) async fn get(
+        &self,
+        env: &Env,
+        client: &Client,
+        ctx: Option<Ctx>,
+        ttl: i64,
+    ) -> Result<i64, Status> {
         if ttl <= 0 {
             return Ok(0);
         }
-        let reuse = (ttl / 20).min(env.flags.lease_reuse_duration_seconds).max(0);
+        let reuse = (ttl / 20).min(self.reuse_seconds).max(0);
         let now = env.sim.now();
         let until = now + Duration::from_secs(ttl.unsigned_abs());
         {
-            let mut p = self.0.borrow_mut();
+            let mut p = self.previous.borrow_mut();
             let slack = Duration::from_secs(reuse.unsigned_abs());
             if p.id != 0 && until < p.expires && until + slack > p.expires && p.objects < MAX_OBJECTS {
                 p.objects += 1;
@@ -44,7 +57,7 @@ impl LeaseManager {
         }
         let granted = ttl + reuse;
         let answer = client.lease_grant(ctx, LeaseGrantRequest { ttl: granted, id: 0 }).await?;
-        let mut p = self.0.borrow_mut();
+        let mut p = self.previous.borrow_mut();
         if p.id != 0 {
             env.metrics.observe("etcd_lease_object_counts", Labels::new(), p.objects as f64);
         }

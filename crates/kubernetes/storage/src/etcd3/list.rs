@@ -1,13 +1,15 @@
 //! GetList: pages of a prefix, read at one revision, selected after decoding.
 
-use super::{StorageError, Store, continue_token, error, prefix_end};
+use super::Store;
+use super::txn::prefix_end;
+use crate::continue_token;
+use crate::error::StorageError;
+use crate::interface::{ListOptions, ListResult, ResourceVersionMatch};
 use crate::metrics::group_resource;
-use crate::object::Object;
-use crate::request::{ListQuery, MatchRule};
+use crate::selection_predicate::SelectionPredicate;
 use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use sim::Ctx;
-use std::rc::Rc;
 use wire::etcdserverpb::RangeRequest;
 
 /// At which revision to read.
@@ -21,12 +23,9 @@ pub enum ReadAt {
     Exact(u64),
 }
 
-/// Which objects are wanted.
-pub type Predicate = Rc<dyn Fn(&Object) -> bool>;
-
 /// What to list.
 #[derive(Clone)]
-pub struct ListOptions {
+pub struct RangeOptions {
     /// As `/pods/` or `/pods/default/`, or a whole key if `recursive` is false.
     pub key: String,
     /// A prefix, not one key.
@@ -38,23 +37,7 @@ pub struct ListOptions {
     /// Where to go on: etcd key and revision (negative: latest).
     pub from: Option<continue_token::ContinueToken>,
     /// `None` takes everything, and then the remaining number is told.
-    pub predicate: Option<Predicate>,
-}
-
-/// One object of a list.
-pub type Item = Rc<Object>;
-
-/// A page.
-#[derive(Clone)]
-pub struct ListResult {
-    /// In key order.
-    pub items: Vec<Item>,
-    /// `metadata.resourceVersion` of the list.
-    pub revision: i64,
-    /// Token of the next page; empty after the last.
-    pub continue_token: String,
-    /// How many are left, if that is known.
-    pub remaining: Option<i64>,
+    pub predicate: SelectionPredicate,
 }
 
 const MAX_PAGE: i64 = 10_000;
@@ -66,7 +49,7 @@ const INCONSISTENT: &str = "The provided continue parameter is too old to displa
     created, modified, or deleted between the time the first chunk was returned and now may show up in the list.";
 
 /// `resourceVersion` of a list; empty and `0` are 0.
-pub fn parse_resource_version(text: &str) -> Result<u64, ApiError> {
+fn parse_resource_version(text: &str) -> Result<u64, ApiError> {
     if text.is_empty() {
         return Ok(0);
     }
@@ -79,21 +62,25 @@ pub fn parse_resource_version(text: &str) -> Result<u64, ApiError> {
     })
 }
 
-impl ListOptions {
+impl RangeOptions {
+    /// Selects every object at or under `key`, at the latest revision.
+    pub fn all(key: &str, recursive: bool) -> RangeOptions {
+        let predicate = SelectionPredicate::default();
+        RangeOptions { key: key.to_owned(), recursive, at: ReadAt::Latest, limit: 0, from: None, predicate }
+    }
+
     /// From the client's options. `prefix` is the list's root with the path prefix, for continue tokens.
-    pub fn from_query(
-        q: &ListQuery,
-        key: String,
-        recursive: bool,
-        full_prefix: &str,
-    ) -> Result<ListOptions, ApiError> {
-        let rv = parse_resource_version(&q.resource_version)?;
-        let mut out =
-            ListOptions { key, recursive, at: ReadAt::Latest, limit: q.limit, from: None, predicate: None };
-        if !q.continue_token.is_empty() && recursive {
-            let token = continue_token::decode(&q.continue_token, full_prefix)
+    pub fn resolve(q: &ListOptions<'_>, full_prefix: &str) -> Result<RangeOptions, ApiError> {
+        let rv = parse_resource_version(q.resource_version)?;
+        let mut out = RangeOptions {
+            limit: q.limit,
+            predicate: q.predicate.clone(),
+            ..RangeOptions::all(&q.key, q.recursive)
+        };
+        if !q.continue_token.is_empty() && q.recursive {
+            let token = continue_token::decode(q.continue_token, full_prefix)
                 .map_err(|e| ApiError::bad_request(format!("invalid continue token: {e}")))?;
-            if !["", "0"].contains(&q.resource_version.as_str()) {
+            if !["", "0"].contains(&q.resource_version) {
                 return Err(ApiError::bad_request(
                     "specifying resource version is not allowed when using continue",
                 ));
@@ -104,12 +91,12 @@ impl ListOptions {
             out.from = Some(token);
             return Ok(out);
         }
-        out.at = match q.match_rule {
+        out.at = match q.resource_version_match {
             _ if rv == 0 => ReadAt::Latest,
-            MatchRule::Exact => ReadAt::Exact(rv),
-            MatchRule::NotOlderThan => ReadAt::NotOlderThan(rv),
-            MatchRule::Unset if recursive && q.limit > 0 => ReadAt::Exact(rv),
-            MatchRule::Unset => ReadAt::NotOlderThan(rv),
+            ResourceVersionMatch::Exact => ReadAt::Exact(rv),
+            ResourceVersionMatch::NotOlderThan => ReadAt::NotOlderThan(rv),
+            ResourceVersionMatch::Unset if q.recursive && q.limit > 0 => ReadAt::Exact(rv),
+            ResourceVersionMatch::Unset => ReadAt::NotOlderThan(rv),
         };
         Ok(out)
     }
@@ -117,8 +104,8 @@ impl ListOptions {
 
 impl Store {
     /// Lists from etcd.
-    pub async fn get_list(&self, ctx: Option<Ctx>, o: &ListOptions) -> Result<ListResult, StorageError> {
-        let prefix = self.full(&o.key);
+    pub async fn get_list(&self, ctx: Option<Ctx>, o: &RangeOptions) -> Result<ListResult, StorageError> {
+        let prefix = self.etcd_key(&o.key);
         let mut key: Bytes = match &o.from {
             Some(t) => t.from_key.clone().into_bytes().into(),
             None => prefix.clone().into_bytes().into(),
@@ -130,8 +117,7 @@ impl Store {
         };
         let mut list_revision = at;
         let mut page = if o.recursive { o.limit } else { 0 };
-        let mut out =
-            ListResult { items: Vec::new(), revision: 0, continue_token: String::new(), remaining: None };
+        let mut out = ListResult::default();
         let (mut fetched, mut evaluated) = (0, 0);
         let mut last_key = Bytes::new();
         let mut more;
@@ -155,8 +141,7 @@ impl Store {
             if let ReadAt::NotOlderThan(rv) = o.at
                 && header.unsigned_abs() < rv
             {
-                let current = header.unsigned_abs();
-                return Err(StorageError::TooLargeResourceVersion { wanted: rv, current, retry: 0 });
+                return Err(ApiError::too_large_resource_version(rv, header.unsigned_abs(), 0).into());
             }
             if list_revision == 0 {
                 list_revision = header;
@@ -176,7 +161,7 @@ impl Store {
                 }
                 last_key = kv.key.clone();
                 let state = self.open(kv).map_err(|e| match e {
-                    StorageError::Internal(text) => StorageError::Internal(format!(
+                    StorageError::Transform(text) => StorageError::Transform(format!(
                         "unable to transform key {:?}: {text}",
                         String::from_utf8_lossy(&kv.key)
                     )),
@@ -184,7 +169,7 @@ impl Store {
                 })?;
                 evaluated += 1;
                 if let Some(obj) = state.object
-                    && o.predicate.as_ref().is_none_or(|p| p(&obj))
+                    && self.matches(&o.predicate, &obj)
                 {
                     out.items.push(obj);
                 }
@@ -206,12 +191,9 @@ impl Store {
         out.revision = list_revision;
         if more && o.limit > 0 {
             let next = format!("{}\0", String::from_utf8_lossy(&last_key));
-            let token_revision = match &o.from {
-                Some(t) if t.revision < 0 => list_revision,
-                _ => list_revision,
-            };
-            out.continue_token = continue_token::encode(&next, &prefix, token_revision).unwrap_or_default();
-            if o.predicate.is_none() {
+
+            out.continue_token = continue_token::encode(&next, &prefix, list_revision).unwrap_or_default();
+            if o.predicate.is_empty() {
                 out.remaining = Some(count - o.limit);
             }
         }
@@ -221,12 +203,12 @@ impl Store {
     fn list_error(
         &self,
         s: wire::rpc::Status,
-        o: &ListOptions,
+        o: &RangeOptions,
         key: &Bytes,
         prefix: &str,
         at: i64,
     ) -> StorageError {
-        if error::is_compacted(&s) {
+        if s.is(wire::rpc::errors::COMPACTED) {
             if o.from.is_none() {
                 return ApiError::expired(EXPIRED).into();
             }
@@ -241,8 +223,7 @@ impl Store {
             return e.into();
         }
         if s.is(wire::rpc::errors::FUTURE_REV) {
-            let (wanted, current) = (at.unsigned_abs(), 0);
-            return StorageError::TooLargeResourceVersion { wanted, current, retry: 0 };
+            return ApiError::too_large_resource_version(at.unsigned_abs(), 0, 0).into();
         }
         s.into()
     }

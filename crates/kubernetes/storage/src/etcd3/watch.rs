@@ -1,33 +1,23 @@
 //! Watch on etcd: what uncached resources' clients get, and what feeds the watch cache.
 
-use super::{ListOptions, ReadAt, State, StorageError, Store, error, prefix_end};
+use super::txn::prefix_end;
+use super::{State, Store};
+use crate::error::{Operation, etcd_error_message};
+use crate::interface::EventType;
 use crate::metrics::group_resource;
 use crate::object::Object;
 use apimachinery::errors::ApiError;
 use bytes::Bytes;
-use etcd_client::{WatchOptions, Watcher};
+use etcd_client::Watcher;
 use sim::Ctx;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use wire::mvccpb::Event;
 use wire::mvccpb::event::EventType as Kind;
 
-/// What happened to an object.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EventType {
-    /// It came to be, or now matches the selectors.
-    Added,
-    /// Changed.
-    Modified,
-    /// Gone; the object is its last state.
-    Deleted,
-    /// Nothing; the revision moved.
-    Bookmark,
-}
-
 /// One event with the objects before and after, before any selection.
 #[derive(Clone, Debug)]
-pub struct StoredEvent {
+pub struct RawEvent {
     /// What happened.
     pub kind: EventType,
     /// Key without the path prefix.
@@ -45,7 +35,7 @@ pub struct StoredEvent {
 }
 
 /// An open watch on a prefix or a key.
-pub struct StorageWatch {
+pub struct RawWatch {
     store: Rc<Store>,
     watcher: Watcher,
     pending: VecDeque<Event>,
@@ -54,45 +44,32 @@ pub struct StorageWatch {
 
 impl Store {
     /// Watches `key` (a prefix if `recursive`) after `revision`. `progress`: ask etcd for progress notifications.
-    pub fn watch(
+    pub fn watch_raw(
         self: &Rc<Store>,
         key: &str,
         recursive: bool,
         revision: i64,
         progress: bool,
-    ) -> StorageWatch {
-        let full = self.full(key);
-        let options = WatchOptions {
+    ) -> RawWatch {
+        let full = self.etcd_key(key);
+        let options = etcd_client::WatchOptions {
             range_end: if recursive { prefix_end(&full) } else { Bytes::new() },
             key: full.into_bytes().into(),
             start_revision: revision + 1,
             prev_kv: true,
             progress_notify: progress,
-            ..WatchOptions::default()
+            ..etcd_client::WatchOptions::default()
         };
-        StorageWatch {
+        RawWatch {
             store: self.clone(),
             watcher: self.client.require_leader().watcher(None, options),
             pending: VecDeque::new(),
             ctx: None,
         }
     }
-
-    /// The present objects as ADDED events, and the revision to watch after.
-    pub async fn initial_events(
-        &self,
-        ctx: Option<Ctx>,
-        key: &str,
-        recursive: bool,
-        at: ReadAt,
-    ) -> Result<(Vec<Rc<Object>>, i64), StorageError> {
-        let o = ListOptions { key: key.to_owned(), recursive, at, limit: 0, from: None, predicate: None };
-        let list = self.get_list(ctx, &o).await?;
-        Ok((list.items, list.revision))
-    }
 }
 
-impl StorageWatch {
+impl RawWatch {
     /// Asks etcd for a progress notification.
     pub fn request_progress(&mut self) {
         self.watcher.request_progress();
@@ -102,7 +79,7 @@ impl StorageWatch {
     ///
     /// # Errors
     /// What ends the watch: a Status for the client's ERROR event.
-    pub async fn next(&mut self) -> Result<StoredEvent, ApiError> {
+    pub async fn next(&mut self) -> Result<RawEvent, ApiError> {
         loop {
             if let Some(e) = self.pending.pop_front() {
                 self.store.env.metrics.inc(
@@ -113,7 +90,7 @@ impl StorageWatch {
             }
             let resp = match self.watcher.recv().await {
                 Some(Ok(r)) => r,
-                Some(Err(s)) => return Err(ApiError::internal(&error::etcd_text(&s))),
+                Some(Err(s)) => return Err(ApiError::internal(&etcd_error_message(&s))),
                 None => return Err(ApiError::internal("etcdserver: watch canceled")),
             };
             if resp.canceled {
@@ -125,7 +102,7 @@ impl StorageWatch {
             self.ctx = self.watcher.last_ctx();
             if resp.events.is_empty() {
                 let revision = resp.header.map_or(0, |h| h.revision);
-                return Ok(StoredEvent {
+                return Ok(RawEvent {
                     kind: EventType::Bookmark,
                     key: String::new(),
                     object: None,
@@ -139,7 +116,7 @@ impl StorageWatch {
         }
     }
 
-    fn event(&self, e: &Event) -> Result<StoredEvent, ApiError> {
+    fn event(&self, e: &Event) -> Result<RawEvent, ApiError> {
         let Some(kv) = &e.kv else {
             return Err(ApiError::internal("etcd event received with no key"));
         };
@@ -148,7 +125,7 @@ impl StorageWatch {
         let deleted = e.r#type == Kind::Delete as i32;
         let created = !deleted && kv.create_revision == kv.mod_revision;
         let open = |kv: &wire::mvccpb::KeyValue| -> Result<State, ApiError> {
-            self.store.open(kv).map_err(|e| e.interpret(super::Operation::Get, "", "", ""))
+            self.store.open(kv).map_err(|e| e.interpret(Operation::Get, "", "", ""))
         };
         if !created && e.prev_kv.is_none() {
             let kind = if deleted { "DELETE" } else { "PUT" };
@@ -177,6 +154,6 @@ impl StorageWatch {
             _ => EventType::Modified,
         };
         let previous = previous.object;
-        Ok(StoredEvent { kind, key, object, data, previous, revision: kv.mod_revision, ctx: self.ctx })
+        Ok(RawEvent { kind, key, object, data, previous, revision: kv.mod_revision, ctx: self.ctx })
     }
 }

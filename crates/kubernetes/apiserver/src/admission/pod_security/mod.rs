@@ -2,16 +2,15 @@
 
 mod checks;
 
-use super::{Attributes, Verb, all, find};
-use crate::object::Object;
-use crate::server::Server;
+use super::{Attributes, Verb};
+use crate::lister::Lister;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
 use checks::{PodLike, Violation, violations};
 use sim::Ctx;
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
+use storage::Object;
 
 const PREFIX: &str = "pod-security.kubernetes.io/";
 /// Most Pods that are looked at when a namespace gets stricter.
@@ -137,7 +136,7 @@ fn images(pod: &Struct) -> Vec<(&str, &str)> {
 
 /// Looks at an object that is created or changed; warnings go to `warn`.
 pub(super) async fn validate(
-    server: &Rc<Server>,
+    lister: &dyn Lister,
     ctx: Option<Ctx>,
     a: &Attributes,
     obj: &Object,
@@ -146,7 +145,7 @@ pub(super) async fn validate(
 ) -> Result<(), ApiError> {
     let Some(new) = obj.typed() else { return Ok(()) };
     if a.core("namespaces") {
-        return if a.subresource.is_empty() { namespace(server, a, obj, old, warn) } else { Ok(()) };
+        return if a.subresource.is_empty() { namespace(lister, a, obj, old, warn) } else { Ok(()) };
     }
     let Some(path) = template(a) else { return Ok(()) };
     let is_pod = path.is_empty();
@@ -155,7 +154,7 @@ pub(super) async fn validate(
     {
         return Ok(());
     }
-    let Some(ns) = find(server, ctx, "", "namespaces", "", &a.namespace).await else { return Ok(()) };
+    let Some(ns) = lister.find(ctx, "", "namespaces", "", &a.namespace).await else { return Ok(()) };
     let policy = Policy::of(&ns.labels());
     let before = old.and_then(Object::typed);
     if is_pod && before.is_some_and(|b| images(b) == images(new)) {
@@ -180,7 +179,7 @@ pub(super) async fn validate(
 
 /// Wrong labels are refused; if a namespace gets stricter, the Pods that it would not take now are named.
 fn namespace(
-    server: &Rc<Server>,
+    lister: &dyn Lister,
     a: &Attributes,
     obj: &Object,
     old: Option<&Object>,
@@ -196,12 +195,12 @@ fn namespace(
     if now == was || now.level == Level::Privileged || now.minor == was.minor && now.level <= was.level {
         return Ok(());
     }
-    existing(server, obj.name(), &now).into_iter().for_each(warn);
+    existing(lister, obj.name(), &now).into_iter().for_each(warn);
     Ok(())
 }
 
-fn existing(server: &Rc<Server>, namespace: &str, standard: &Standard) -> Vec<String> {
-    let pods = all(server, "", "pods", namespace);
+fn existing(lister: &dyn Lister, namespace: &str, standard: &Standard) -> Vec<String> {
+    let pods = lister.list("", "pods", namespace);
     // Of the Pods of one controller the first tells enough; the others come last.
     let mut seen = BTreeSet::new();
     let (first, rest): (Vec<_>, Vec<_>) = pods.iter().filter_map(|p| p.typed()).partition(|p| {

@@ -1,18 +1,18 @@
 //! PATCH with a manifest: server-side apply. What does not exist is created.
 
+use super::decode;
 use super::patch::reread;
 use super::update::check_name;
-use super::{Call, Scope, decode, fields, respond};
-use crate::admission::{self, Attributes, Verb};
-use crate::env::Note;
-use crate::object::Object;
-use crate::registry::prepare::match_namespace;
-use crate::registry::{NewObject, Updating, dedup_owners};
+use crate::admission::{Attributes, Verb};
+use crate::endpoints::scope::Scope;
+use crate::endpoints::{Call, response};
+use crate::registry::{FieldManager, NewObject, Updating, dedup_owners, match_namespace, store_entries};
 use crate::request::WriteQuery;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
 use sim::Stage;
+use storage::{Note, Object};
 use wire::http::Response;
 
 struct Applied<'a> {
@@ -26,7 +26,7 @@ struct Applied<'a> {
 impl NewObject for Applied<'_> {
     async fn build(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
-        let span = call.server.env.stage(call.ctx, Stage::Decode).await;
+        let span = call.deps.env.stage(call.ctx, Stage::Decode).await;
         span.note("attempt", attempt.to_string());
         span.note("patch", "Apply");
         span.came(|| call.req.body.clone());
@@ -42,7 +42,7 @@ impl NewObject for Applied<'_> {
         dedup_owners(&mut obj);
         let creation = Attributes { verb: Verb::Create, ..self.attributes.clone() };
         let a = if existing.is_some() { self.attributes } else { &creation };
-        admission::mutate(&call.server, call.ctx, a, &mut obj, existing, attempt).await?;
+        call.deps.admission.mutate(call.ctx, a, &mut obj, existing, attempt).await?;
         dedup_owners(&mut obj);
         Ok(obj)
     }
@@ -52,10 +52,12 @@ impl Applied<'_> {
     /// The manifest merged into what is there, with its managers.
     fn merged(&self, existing: Option<&Object>) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
-        let (json, entries) = call.apply_fields(scope, existing, self.manifest, self.options)?;
+        let version = call.info.group_version();
+        let manager = FieldManager::new(&scope.registry, &version, &call.info.subresource);
+        let (json, entries) = manager.apply(&scope.gvk, existing, self.manifest, self.options)?;
         let shown = || json.to_text();
         let mut obj = reread(call, scope, &json, self.options.field_validation, &shown)?;
-        fields::store_entries(&mut obj, &entries);
+        store_entries(&mut obj, &entries);
         if existing.is_none() && !obj.uid().is_empty() {
             let text = format!(
                 "uid mismatch: the provided object specified uid {}, and no existing object was found",
@@ -70,9 +72,7 @@ impl Applied<'_> {
 
 /// The manifest, of the request's kind.
 fn manifest(call: &Call, scope: &Scope) -> Result<Json, ApiError> {
-    if call.req.body.len() > decode::MAX_BODY {
-        return Err(ApiError::request_entity_too_large("limit is 3145728"));
-    }
+    decode::check_body_size(&call.req.body)?;
     let json = apimachinery::yaml::to_json(&call.req.body)
         .map_err(|e| ApiError::bad_request(format!("error decoding YAML: {}", e.converting())))?;
     let found = Gvk::from_api_version(json.str_at("apiVersion"), json.str_at("kind"));
@@ -106,8 +106,7 @@ pub async fn apply(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     };
     let mut new = Applied { call, scope, attributes: &attributes, manifest: &manifest, options: &options };
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
-    let updated = scope.registry.update(&call.server, &updating, ns, name, &mut new).await?;
-    call.server.updated(scope, &updated.object).await;
+    let updated = scope.registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await?;
     let status = if updated.created { 201 } else { 200 };
-    respond::object(call, scope, output, status, &updated.object).await
+    response::object(call, scope, output, status, &updated.object).await
 }

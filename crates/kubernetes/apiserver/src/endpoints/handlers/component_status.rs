@@ -1,13 +1,14 @@
 //! `componentstatuses`: nothing is stored, each request looks how etcd, the scheduler and the controller manager are.
 
-use super::{Call, Scope, page_not_found, respond};
-use crate::object::Object;
-use crate::storage::ListResult;
+use crate::endpoints::Call;
+use crate::endpoints::response::{self, page_not_found};
+use crate::endpoints::scope::Scope;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use std::rc::Rc;
+use storage::{ListResult, Object};
 use wire::etcdserverpb::RangeRequest;
 use wire::http::Response;
 
@@ -26,7 +27,7 @@ fn status(name: &str, healthy: bool, message: &str) -> Option<Object> {
 }
 
 async fn all(call: &Call) -> Vec<Object> {
-    let env = &call.server.env;
+    let env = &call.deps.env;
     let mut out = Vec::new();
     for (name, port) in PORTS {
         let addr = format!("127.0.0.1:{port}");
@@ -39,11 +40,11 @@ async fn all(call: &Call) -> Vec<Object> {
         out.extend(status(name, up, &message));
     }
     let probe = RangeRequest {
-        key: format!("{}/health", env.flags.etcd_prefix).into_bytes().into(),
+        key: format!("{}/health", call.deps.flags.etcd_prefix).into_bytes().into(),
         ..Default::default()
     };
-    let etcd = call.server.client.range(call.ctx, probe).await;
-    let message = etcd.as_ref().err().map_or_else(|| "ok".to_owned(), crate::storage::etcd_text);
+    let etcd = call.deps.etcd.range(call.ctx, probe).await;
+    let message = etcd.as_ref().err().map_or_else(|| "ok".to_owned(), storage::etcd_error_message);
     out.extend(status("etcd-0", etcd.is_ok(), &message));
     out
 }
@@ -58,7 +59,7 @@ pub async fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
         return Err(ApiError::method_not_allowed());
     }
     call.warn("v1 ComponentStatus is deprecated in v1.19+");
-    let Some(registry) = call.server.registry("", "configmaps") else {
+    let Some(registry) = call.deps.registries.get("", "configmaps") else {
         return Ok(Some(page_not_found()));
     };
     let gvk = Gvk::new("", "v1", "ComponentStatus");
@@ -68,9 +69,9 @@ pub async fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
     if info.verb == "get" {
         let one = found.into_iter().find(|o| o.name() == info.name);
         let one = one.ok_or_else(|| ApiError::not_found("", "componentstatus", &info.name))?;
-        return respond::object(call, &scope, output, 200, &one).await.map(Some);
+        return response::object(call, &scope, output, 200, &one).await.map(Some);
     }
     let items = found.into_iter().map(Rc::new).collect();
-    let list = ListResult { items, revision: 0, continue_token: String::new(), remaining: None };
-    respond::list(call, &scope, output, &list).await.map(Some)
+    let list = ListResult { items, ..ListResult::default() };
+    response::list(call, &scope, output, &list).await.map(Some)
 }

@@ -1,13 +1,14 @@
 //! POST on a collection.
 
-use super::{Call, Scope, decode, respond};
-use crate::admission::{self, Verb};
-use crate::object::Object;
-use crate::registry::prepare::match_namespace;
-use crate::registry::{Creation, dedup_owners, wipe_system_fields};
+use super::decode;
+use crate::admission::Verb;
+use crate::apiextensions::conditions;
+use crate::endpoints::scope::Scope;
+use crate::endpoints::{Call, response};
+use crate::registry::{Creation, dedup_owners, match_namespace, wipe_system_fields};
 use crate::request::WriteQuery;
-use crate::storage::is_too_large;
 use apimachinery::errors::ApiError;
+use storage::is_too_large;
 use wire::http::Response;
 
 pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
@@ -25,7 +26,8 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     }
     let name = obj.name().to_owned();
     if let Some(crd) = &scope.registry.crd
-        && crate::crdcontroller::is_terminating(&call.server, &crd.name)
+        && let Some(definition) = call.deps.registries.cached_crd(&crd.name)
+        && conditions::is_true(&definition.to_json(), "Terminating")
     {
         let why = "create not allowed while custom resource definition is terminating";
         return Err(ApiError::forbidden(&crd.group, &crd.plural, &name, why));
@@ -33,16 +35,12 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     // Who refuses an object before it has its name calls it by the beginning of it.
     let called = [&name, obj.str_at("metadata.generateName"), "Unknown"].into_iter().find(|n| !n.is_empty());
     let attributes = call.attributes(scope, Verb::Create, called.unwrap_or_default(), options.dry_run);
-    let with_fields = |mut o: Object| {
-        call.track(&scope.registry, None, &mut o, &options.field_manager);
-        o
-    };
-    let mut tracked = with_fields(obj.clone());
-    admission::mutate(&call.server, call.ctx, &attributes, &mut tracked, None, 1).await?;
-    dedup_owners(&mut tracked);
+    call.track(&scope.registry, None, &mut obj, &options.field_manager);
+    call.deps.admission.mutate(call.ctx, &attributes, &mut obj, None, 1).await?;
+    dedup_owners(&mut obj);
     if scope.gvk.group == "batch" && scope.gvk.kind == "Job" && !decode::gives(call, "metadata.labels") {
         // The labels that defaulting took from the template stay the template's: the strategy's are added to both.
-        tracked.remove_at("metadata.labels");
+        obj.remove_at("metadata.labels");
     }
     let creation = Creation {
         ctx: call.ctx,
@@ -53,14 +51,13 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     if versioned && !options.dry_run {
         return Err(ApiError::raw("resourceVersion should not be set on objects to be created"));
     }
-    let created = match scope.registry.create(&call.server, &creation, tracked.clone()).await {
+    let created = match scope.registry.create(&call.deps.hooks, &creation, obj.clone()).await {
         Err(e) if is_too_large(&e) => {
             // Too large: once more without managedFields.
-            tracked.remove_at("metadata.managedFields");
-            scope.registry.create(&call.server, &creation, tracked).await.map_err(|_| e)?
+            obj.remove_at("metadata.managedFields");
+            scope.registry.create(&call.deps.hooks, &creation, obj).await.map_err(|_| e)?
         }
         other => other?,
     };
-    call.server.created(scope, &created).await;
-    respond::object(call, scope, output, 201, &created).await
+    response::object(call, scope, output, 201, &created).await
 }

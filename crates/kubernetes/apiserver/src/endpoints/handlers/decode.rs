@@ -1,18 +1,25 @@
 //! From the bytes of a body to an object with its defaults: stages *decode* and *default*.
 
-use super::{Call, Scope};
-use crate::env::Note;
-use crate::negotiate::Media;
-use crate::object::Object;
+use crate::endpoints::scope::Scope;
+use crate::endpoints::{Call, negotiation};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{DecodeError, FieldValidation};
 use apimachinery::errors::ApiError;
 use apimachinery::json::{Json, JsonLike, View, go_quote, parse_node};
 use apimachinery::object::Struct;
 use sim::Stage;
+use storage::{MediaType, Note, Object, conversion};
 
 /// Longest body, bytes: 3 MiB, a little above etcd's limit for a request.
-pub const MAX_BODY: usize = 3_145_728;
+const MAX_BODY: usize = 3_145_728;
+
+/// Rejects a body above the size limit with 413.
+pub fn check_body_size(body: &[u8]) -> Result<(), ApiError> {
+    if body.len() > MAX_BODY {
+        return Err(ApiError::request_entity_too_large(&format!("limit is {MAX_BODY}")));
+    }
+    Ok(())
+}
 
 /// `ConfigMap in version "v1" cannot be handled as a Secret: …`, or what is said of bytes without a kind.
 fn unhandled(found: Option<&Gvk>, wanted: &Gvk, why: &str, body: &[u8]) -> ApiError {
@@ -59,11 +66,9 @@ pub async fn body(
     wanted: &Gvk,
     validation: FieldValidation,
 ) -> Result<Object, ApiError> {
-    let media = crate::negotiate::input(&call.req)?;
-    if call.req.body.len() > MAX_BODY {
-        return Err(ApiError::request_entity_too_large("limit is 3145728"));
-    }
-    let span = call.server.env.stage(call.ctx, Stage::Decode).await;
+    let media = negotiation::input(&call.req)?;
+    check_body_size(&call.req.body)?;
+    let span = call.deps.env.stage(call.ctx, Stage::Decode).await;
     span.note("content type", media.name());
     span.note("fieldValidation", format!("{validation:?}"));
     span.came(|| call.req.body.clone());
@@ -91,9 +96,9 @@ pub async fn body(
 /// Whether the request's body itself has something at a path.
 pub fn gives(call: &Call, path: &str) -> bool {
     let body = &call.req.body;
-    let json = match crate::negotiate::input(&call.req) {
-        Ok(Media::Json) => Json::parse(body).ok(),
-        Ok(Media::Yaml) => apimachinery::yaml::to_json(body).ok(),
+    let json = match negotiation::input(&call.req) {
+        Ok(MediaType::Json) => Json::parse(body).ok(),
+        Ok(MediaType::Yaml) => apimachinery::yaml::to_json(body).ok(),
         _ => None,
     };
     json.is_none_or(|j| j.at(path).and_then(Json::as_obj).is_some_and(|m| !m.is_empty()))
@@ -101,7 +106,7 @@ pub fn gives(call: &Call, path: &str) -> bool {
 
 /// Version defaulting, and for custom resources pruning and the schema's defaults.
 pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) -> Result<Object, ApiError> {
-    let span = call.server.env.stage(call.ctx, Stage::Default).await;
+    let span = call.deps.env.stage(call.ctx, Stage::Default).await;
     span.came_as(&obj);
     match (&mut obj, &scope.registry.crd) {
         (Object::Typed(s), _) => api::defaults::apply(s),
@@ -116,7 +121,7 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
         // The server works with one version of each kind.
         let hub = &scope.registry.info.hub;
         let same_kind = s.gvk().kind == hub.kind;
-        return Ok(Object::Typed(if same_kind { crate::convert::to_version(s, hub) } else { s }));
+        return Ok(Object::Typed(if same_kind { conversion::to_version(s, hub) } else { s }));
     }
     Ok(obj)
 }
@@ -127,18 +132,18 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
 /// 400 in the original's words.
 pub fn decode_typed(
     body: &[u8],
-    media: Media,
+    media: MediaType,
     wanted: &Gvk,
     validation: FieldValidation,
 ) -> Result<(Struct, Vec<String>), ApiError> {
-    if media == Media::Protobuf {
+    if media == MediaType::Protobuf {
         let (found, mut s) = apimachinery::codec::proto::decode(body)
             .map_err(|e| unhandled(None, wanted, &e.to_string(), body))?;
         check_kind(&found, wanted, body)?;
         s.set_gvk(&found);
         return Ok((s, Vec::new()));
     }
-    let text: std::borrow::Cow<'_, [u8]> = if media == Media::Yaml {
+    let text: std::borrow::Cow<'_, [u8]> = if media == MediaType::Yaml {
         let json = apimachinery::yaml::to_json(body).map_err(|e| e.converting()).map_err(|e| {
             unhandled(None, wanted, &format!("couldn't get version/kind; json parse error: {e}"), body)
         })?;
@@ -248,7 +253,7 @@ fn check_kind(found: &Gvk, wanted: &Gvk, body: &[u8]) -> Result<(), ApiError> {
 fn custom(
     call: &Call,
     scope: &Scope,
-    media: Media,
+    media: MediaType,
     wanted: &Gvk,
     validation: FieldValidation,
 ) -> Result<Object, ApiError> {
@@ -257,11 +262,13 @@ fn custom(
         unhandled(None, wanted, &format!("couldn't get version/kind; json parse error: {e}"), body)
     };
     let mut json = match media {
-        Media::Protobuf => {
+        MediaType::Protobuf => {
             return Err(ApiError::unsupported_media_type(&["application/json", "application/yaml"]));
         }
-        Media::Yaml => apimachinery::yaml::to_json(body).map_err(|e| e.converting()).map_err(parse_error)?,
-        Media::Json => Json::parse(body).map_err(|e| parse_error(e.to_string()))?,
+        MediaType::Yaml => {
+            apimachinery::yaml::to_json(body).map_err(|e| e.converting()).map_err(parse_error)?
+        }
+        MediaType::Json => Json::parse(body).map_err(|e| parse_error(e.to_string()))?,
     };
     let Json::Obj(_) = &json else {
         return Err(parse_error(format!(

@@ -1,30 +1,29 @@
 //! DELETE of one object or of a collection.
 
-use super::{Call, Scope, decode, respond};
-use crate::admission::{self, Verb};
-use crate::negotiate::Media;
-use crate::registry::{DeleteOptions, ReadOptions, returns_deleted_object};
+use super::decode;
+use crate::admission::Verb;
+use crate::endpoints::scope::Scope;
+use crate::endpoints::{Call, negotiation, response};
+use crate::registry::{DeleteOptions, returns_deleted_object};
 use crate::request::ListQuery;
-use crate::storage::ListResult;
 use apimachinery::errors::{ApiError, deleted_status};
 use apimachinery::json::Json;
+use storage::{ListResult, MediaType, Object};
 use wire::http::Response;
 
 fn options(call: &Call) -> Result<DeleteOptions, ApiError> {
-    if call.req.body.len() > decode::MAX_BODY {
-        return Err(ApiError::request_entity_too_large("limit is 3145728"));
-    }
+    decode::check_body_size(&call.req.body)?;
     let mut json = if call.req.body.is_empty() {
         Json::obj()
     } else {
-        match crate::negotiate::input(&call.req)? {
-            Media::Yaml => apimachinery::yaml::to_json(&call.req.body)
+        match negotiation::input(&call.req)? {
+            MediaType::Yaml => apimachinery::yaml::to_json(&call.req.body)
                 .map_err(|e| e.converting())
                 .map_err(ApiError::bad_request)?,
-            Media::Json => Json::parse(&call.req.body).map_err(|e| {
+            MediaType::Json => Json::parse(&call.req.body).map_err(|e| {
                 ApiError::bad_request(format!("couldn't get version/kind; json parse error: {e}"))
             })?,
-            Media::Protobuf => protobuf_options(&call.req.body)?,
+            MediaType::Protobuf => protobuf_options(&call.req.body)?,
         }
     };
     let q = &call.query;
@@ -70,18 +69,15 @@ pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         return Err(ApiError::forbidden(&info.group, &info.resource, name, why));
     }
     let attributes = call.attributes(scope, Verb::Delete, name, options.dry_run);
-    let mut nothing = crate::object::Object::Custom(Json::obj());
-    admission::mutate(&call.server, call.ctx, &attributes, &mut nothing, None, 1).await?;
-    let deletion = scope.registry.delete(&call.server, call.ctx, &attributes, ns, name, &options).await?;
-    if deletion.removed && !options.dry_run {
-        call.server.deleted(scope, &deletion.object).await;
-    }
+    let mut nothing = Object::Custom(Json::obj());
+    call.deps.admission.mutate(call.ctx, &attributes, &mut nothing, None, 1).await?;
+    let deletion = scope.registry.delete(&call.deps.hooks, call.ctx, &attributes, ns, name, &options).await?;
     if deletion.removed && !returns_deleted_object(&info.group, &info.resource) {
         let body = deleted_status(&info.group, &info.resource, name, deletion.object.uid());
-        return respond::status_body(call, output, 200, body).await;
+        return response::status_body(call, output, 200, body).await;
     }
     let status = if !deletion.removed && options.orphan_dependents == Some(false) { 202 } else { 200 };
-    respond::object(call, scope, output, status, &deletion.object).await
+    response::object(call, scope, output, status, &deletion.object).await
 }
 
 pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
@@ -89,8 +85,7 @@ pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError
     let options = options(call)?;
     let query = ListQuery::parse(&call.query, false)?;
     let selectors = call.selectors(scope, &query)?;
-    let read = ReadOptions { query: &query, namespace: &call.info.namespace, selectors };
-    let (list, _) = scope.registry.list(call.ctx, read).await?;
+    let (list, _) = scope.registry.list(call.ctx, &call.info.namespace, &query, selectors).await?;
     let mut gone = Vec::new();
     for obj in &list.items {
         let name = obj.name().to_owned();
@@ -98,19 +93,14 @@ pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError
         obj.namespace().clone_into(&mut attributes.namespace);
         let result = scope
             .registry
-            .delete(&call.server, call.ctx, &attributes, obj.namespace(), &name, &options)
+            .delete(&call.deps.hooks, call.ctx, &attributes, obj.namespace(), &name, &options)
             .await;
         match result {
-            Ok(d) => {
-                if d.removed && !options.dry_run {
-                    call.server.deleted(scope, &d.object).await;
-                }
-                gone.push(obj.clone());
-            }
+            Ok(_) => gone.push(obj.clone()),
             Err(e) if e.code == 404 => {}
             Err(e) => return Err(e),
         }
     }
     let answer = ListResult { items: gone, ..list };
-    respond::list(call, scope, output, &answer).await
+    response::list(call, scope, output, &answer).await
 }

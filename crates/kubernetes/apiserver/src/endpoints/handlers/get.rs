@@ -1,14 +1,15 @@
 //! GET of one object.
 
-use super::{Call, Scope, respond};
-use crate::env::Note;
+use crate::endpoints::scope::Scope;
+use crate::endpoints::{Call, response};
 use apimachinery::errors::ApiError;
 use sim::Stage;
+use storage::Note;
 use wire::http::Response;
 
 pub async fn get(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let span = call.server.env.stage(call.ctx, Stage::Storage).await;
+    let span = call.deps.env.stage(call.ctx, Stage::Storage).await;
     span.note("operation", "Get");
     let version = call.query.text("resourceVersion");
     let found =
@@ -24,5 +25,5 @@ pub async fn get(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     span.note("resourceVersion", object.str_at("metadata.resourceVersion"));
     span.went_as(&object);
     drop(span);
-    respond::object(call, scope, output, 200, &object).await
+    response::object(call, scope, output, 200, &object).await
 }

@@ -1,26 +1,27 @@
 //! PATCH: JSON patch, merge patch, strategic merge patch; applied to the present object in every attempt.
 
-use super::{Call, Scope, decode, respond};
-use crate::admission::{self, Attributes, Verb};
-use crate::env::Note;
-use crate::object::Object;
-use crate::registry::{NewObject, Updating, dedup_owners};
-use crate::request::{FieldValidation, WriteQuery};
-use crate::storage::is_too_large;
+use super::decode;
+use crate::admission::{Attributes, Verb};
+use crate::endpoints::scope::Scope;
+use crate::endpoints::{Call, response};
+use crate::registry::{NewObject, Updating, dedup_owners, match_namespace};
+use crate::request::WriteQuery;
 use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::{Json, append_string, go_quote};
 use apimachinery::object::Value;
 use apimachinery::patch::{PatchError, PatchType, go_value};
 use bytes::Bytes;
 use sim::Stage;
+use storage::{Note, Object, conversion, is_too_large};
 use wire::http::Response;
 
 const JSON_PATCH: &str = "application/json-patch+json";
 const MERGE_PATCH: &str = "application/merge-patch+json";
 const STRATEGIC: &str = "application/strategic-merge-patch+json";
 /// The media type of server-side apply.
-pub(crate) const APPLY: &str = "application/apply-patch+yaml";
+pub const APPLY: &str = "application/apply-patch+yaml";
 
 pub(super) fn patch_type(call: &Call, custom: bool) -> Result<PatchType, ApiError> {
     let given = call.req.header("content-type").unwrap_or("");
@@ -51,7 +52,7 @@ impl NewObject for Patch<'_> {
         let Some(old) = existing.filter(|o| !o.uid().is_empty()) else {
             return Err(ApiError::not_found(&info.group, &info.resource, &self.call.info.name));
         };
-        let env = &self.call.server.env;
+        let env = &self.call.deps.env;
         let span = env.stage(self.call.ctx, Stage::Decode).await;
         span.note("attempt", attempt.to_string());
         span.note("patch", format!("{:?}", self.kind));
@@ -92,7 +93,7 @@ impl NewObject for Patch<'_> {
         drop(span);
         super::update::check_name(&obj, &self.call.info.name)?;
         let mut obj = decode::defaults(self.call, self.scope, &self.scope.gvk, obj).await?;
-        crate::registry::prepare::match_namespace(info, &self.call.info.namespace, &mut obj)?;
+        match_namespace(info, &self.call.info.namespace, &mut obj)?;
         if self.track {
             self.call.track(&self.scope.registry, Some(old), &mut obj, &self.options.field_manager);
         } else {
@@ -100,7 +101,7 @@ impl NewObject for Patch<'_> {
         }
         dedup_owners(&mut obj);
         let a = self.attributes;
-        admission::mutate(&self.call.server, self.call.ctx, a, &mut obj, existing, attempt).await?;
+        self.call.deps.admission.mutate(self.call.ctx, a, &mut obj, existing, attempt).await?;
         dedup_owners(&mut obj);
         Ok(obj)
     }
@@ -115,7 +116,7 @@ fn apply(scope: &Scope, kind: PatchType, body: &Json, old: &Object) -> Result<Js
 /// The object in the version of the request.
 fn shown_as(scope: &Scope, old: &Object) -> Object {
     match old {
-        Object::Typed(s) => Object::Typed(crate::convert::to_version(s.clone(), &scope.gvk)),
+        Object::Typed(s) => Object::Typed(conversion::to_version(s.clone(), &scope.gvk)),
         Object::Custom(j) => {
             let mut j = j.clone();
             j.set_at("apiVersion", Json::Str(scope.gvk.api_version()));
@@ -247,9 +248,7 @@ fn strict_error(shown: &str, text: &str) -> ApiError {
 
 /// The body as JSON.
 pub(super) fn parse_body(body: &Bytes, kind: PatchType) -> Result<Json, ApiError> {
-    if body.len() > decode::MAX_BODY {
-        return Err(ApiError::request_entity_too_large("limit is 3145728"));
-    }
+    decode::check_body_size(body)?;
     Json::parse(body).map_err(|e| {
         let before = if kind == PatchType::Strategic { "" } else { "error decoding patch: " };
         ApiError::bad_request(format!("{before}{e}"))
@@ -283,13 +282,12 @@ pub async fn patch(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         Patch { call, scope, attributes: &attributes, kind, body: &body, options: &options, track: true };
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     let registry = &scope.registry;
-    let updated = match registry.update(&call.server, &updating, ns, name, &mut new).await {
+    let updated = match registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await {
         Err(e) if is_too_large(&e) => {
             new.track = false;
-            registry.update(&call.server, &updating, ns, name, &mut new).await.map_err(|_| e)?
+            registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await.map_err(|_| e)?
         }
         other => other?,
     };
-    call.server.updated(scope, &updated.object).await;
-    respond::object(call, scope, output, 200, &updated.object).await
+    response::object(call, scope, output, 200, &updated.object).await
 }

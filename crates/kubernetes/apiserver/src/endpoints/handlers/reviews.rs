@@ -1,12 +1,17 @@
 //! Reviews: requests that ask the server's authentication and authorization and are never stored.
 
-use super::{Call, decode, raw_response};
-use crate::authn::{User, user_json};
-use crate::authz::{self, Ask};
+use super::decode;
+use crate::authentication::{User, user_json};
+use crate::authorization::{Ask, rbac};
+use crate::endpoints::response::raw_response;
+use crate::endpoints::{Call, negotiation};
+use crate::registry::track_unstored;
 use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::{Json, go_quote};
 use apimachinery::object::Struct;
+use storage::MediaType;
 use wire::http::Response;
 
 /// Answers a review; `None` if the request is none.
@@ -32,20 +37,18 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
     if info.verb != "create" {
         return Err(ApiError::method_not_allowed());
     }
-    if call.req.body.len() > decode::MAX_BODY {
-        return Err(ApiError::request_entity_too_large("limit is 3145728"));
-    }
+    decode::check_body_size(&call.req.body)?;
     let gvk = Gvk::new(&info.group, "v1", kind);
-    let Some(mut s) = read(call, &gvk)? else { return Ok(None) };
-    super::fields::track_unstored(
-        &call.server,
+    let mut s = read(call, &gvk)?;
+    track_unstored(
+        &call.deps.env,
         &mut s,
         &call.manager(call.query.text("fieldManager")),
         &gvk.api_version(),
     );
     match kind {
         "SelfSubjectReview" => {
-            let now = apimachinery::time::Time::from_unix(call.server.env.unix_seconds());
+            let now = apimachinery::time::Time::from_unix(call.deps.env.unix_seconds());
             s.set_at("metadata.creationTimestamp", now);
             s.remove("status");
             let mut status = Json::obj();
@@ -55,7 +58,7 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
         "TokenReview" => {
             let token = s.str_at("spec.token").to_owned();
             s.remove("status");
-            match call.server.authenticator.token(&token) {
+            match call.deps.authenticator.token(&token) {
                 Some(user) => {
                     let mut status = Json::obj();
                     status.set_at("authenticated", Json::Bool(true));
@@ -87,17 +90,17 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
                     ..User::default()
                 }
             };
-            let decision = authz::authorize(&call.server, &user, &ask(&s)).await;
+            let decision = call.deps.authorizer.authorize(&user, &ask(&s)).await;
             s.remove("status");
             s.set_at("status.allowed", decision.allowed);
-            if !decision.reason.is_empty() && !decision.reason.starts_with("group ") {
+            if !decision.reason.is_empty() && !user.is_privileged() {
                 s.set_at("status.reason", decision.reason);
             }
         }
     }
     s.set_gvk(&gvk);
-    let output = crate::negotiate::output(&call.req, &call.query, false, false)?;
-    let body = if output.media == crate::negotiate::Media::Protobuf {
+    let output = negotiation::output(&call.req, &call.query, false, "get")?;
+    let body = if output.media == MediaType::Protobuf {
         apimachinery::codec::proto::encode(&gvk, &s)
     } else {
         let mut text = apimachinery::codec::json::to_vec(&gvk, &s);
@@ -107,18 +110,17 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
     Ok(Some(raw_response(201, output.media.name(), body)))
 }
 
-fn read(call: &Call, gvk: &Gvk) -> Result<Option<Struct>, ApiError> {
-    use crate::negotiate::Media;
-    let validation = crate::request::FieldValidation::Warn;
+fn read(call: &Call, gvk: &Gvk) -> Result<Struct, ApiError> {
+    let validation = FieldValidation::Warn;
     let bad = |e: String| ApiError::bad_request(e);
-    let s = match crate::negotiate::input(&call.req)? {
-        Media::Protobuf => apimachinery::codec::proto::decode(&call.req.body)
+    let s = match negotiation::input(&call.req)? {
+        MediaType::Protobuf => apimachinery::codec::proto::decode(&call.req.body)
             .map(|(_, s)| s)
             .map_err(|e| bad(e.to_string()))?,
-        Media::Json => apimachinery::codec::json::decode_text(gvk, &call.req.body, validation)
+        MediaType::Json => apimachinery::codec::json::decode_text(gvk, &call.req.body, validation)
             .map(|(s, _)| s)
             .map_err(|e| bad(e.to_string()))?,
-        Media::Yaml => {
+        MediaType::Yaml => {
             let json =
                 apimachinery::yaml::to_json(&call.req.body).map_err(|e| e.converting()).map_err(bad)?;
             apimachinery::codec::json::decode(gvk, &json, validation)
@@ -126,7 +128,7 @@ fn read(call: &Call, gvk: &Gvk) -> Result<Option<Struct>, ApiError> {
                 .map_err(|e| bad(e.to_string()))?
         }
     };
-    Ok(Some(s))
+    Ok(s)
 }
 
 /// What a question about access must say (`pkg/apis/authorization/validation`).
@@ -187,7 +189,7 @@ fn ask(s: &Struct) -> Ask {
 
 async fn rules(call: &Call, s: &mut Struct, namespace: &str) {
     let (mut resources, mut others) = (Vec::new(), Vec::new());
-    for rule in authz::rules_of(&call.server, &call.user, namespace).await {
+    for rule in rbac::rules_of(&*call.deps.registries, &call.user, namespace).await {
         let j = apimachinery::codec::json::encode(&rule);
         if j.items_at("resources").is_empty() {
             others.push(j);

@@ -1,17 +1,18 @@
 //! The `scale` subresource: a Scale made from the object, and replicas written back.
 
-use super::patch;
-use super::{Call, Scope, decode, respond};
-use crate::admission::{self, Attributes, Verb};
-use crate::object::Object;
-use crate::registry::{NewObject, Updating};
+use super::{decode, patch};
+use crate::admission::{Attributes, Verb};
+use crate::endpoints::scope::Scope;
+use crate::endpoints::{Call, response};
+use crate::registry::{FieldManager, NewObject, Updating};
 use crate::request::WriteQuery;
 use apimachinery::catalog::Gvk;
-use apimachinery::errors::ApiError;
+use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use apimachinery::patch::PatchType;
 use std::collections::BTreeMap;
+use storage::Object;
 use wire::http::Response;
 
 /// Where replicas and selector are.
@@ -110,7 +111,7 @@ impl NewObject for SetReplicas<'_> {
         obj.set_str("metadata.resourceVersion", rv);
         let wanted = scale.int_at("spec.replicas").unwrap_or(0);
         if wanted < 0 {
-            let fault = apimachinery::errors::StatusCause::invalid(
+            let fault = StatusCause::invalid(
                 "spec.replicas",
                 &wanted.to_string(),
                 "must be greater than or equal to 0",
@@ -121,9 +122,9 @@ impl NewObject for SetReplicas<'_> {
         let manager = self.call.manager(&self.options.field_manager);
         let version = self.scope.gvk.api_version();
         let registry = &self.scope.registry;
-        super::track_fields(&self.call.server, registry, existing, &mut obj, &manager, "scale", &version);
+        FieldManager::new(registry, &version, "scale").update(existing, &mut obj, &manager);
         let a = self.attributes;
-        admission::mutate(&self.call.server, self.call.ctx, a, &mut obj, existing, attempt).await?;
+        self.call.deps.admission.mutate(self.call.ctx, a, &mut obj, existing, attempt).await?;
         Ok(obj)
     }
 }
@@ -140,7 +141,7 @@ pub async fn scale(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     if call.info.verb == "get" {
         let version = call.query.text("resourceVersion");
         let (obj, _) = scope.registry.get(call.ctx, ns, name, version).await?;
-        return respond::object(call, &scale_scope, output, 200, &scale_of(scope, &obj)).await;
+        return response::object(call, &scale_scope, output, 200, &scale_of(scope, &obj)).await;
     }
     let options = WriteQuery::parse(&call.query, "UpdateOptions")?;
     let attributes = call.attributes(scope, Verb::Update, name, options.dry_run);
@@ -164,7 +165,6 @@ pub async fn scale(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         warn: &|w| call.warn(w),
     };
     let mut new = SetReplicas { call, scope, attributes: &attributes, options: &options, source };
-    let updated = scope.registry.update(&call.server, &updating, ns, name, &mut new).await?;
-    call.server.updated(scope, &updated.object).await;
-    respond::object(call, &scale_scope, output, 200, &scale_of(scope, &updated.object)).await
+    let updated = scope.registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await?;
+    response::object(call, &scale_scope, output, 200, &scale_of(scope, &updated.object)).await
 }

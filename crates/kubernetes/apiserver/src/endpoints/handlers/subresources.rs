@@ -1,13 +1,16 @@
 //! Subresources that are not simply the object again: binding, eviction, scale, token. `status`, `finalize` and
 //! `ephemeralcontainers` go the ordinary way.
 
-use super::{Call, Scope, decode, respond, scale};
-use crate::admission::{self, Verb};
-use crate::object::Object;
+use super::{decode, scale};
+use crate::admission::Verb;
+use crate::endpoints::scope::Scope;
+use crate::endpoints::{Call, response};
+use crate::lister::Lister;
 use crate::registry::{DeleteOptions, NewObject, Updating};
 use crate::request::WriteQuery;
-use apimachinery::errors::{ApiError, StatusDetails};
+use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
 use apimachinery::object::Struct;
+use storage::Object;
 use wire::http::Response;
 
 /// `None`: the ordinary handlers take it.
@@ -41,7 +44,7 @@ struct Bind<'a> {
 }
 
 impl NewObject for Bind<'_> {
-    async fn build(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
+    async fn build(&mut self, existing: Option<&Object>, _attempt: u32) -> Result<Object, ApiError> {
         let name = &self.call.info.name;
         let Some(old) = existing else { return Err(ApiError::not_found("", "pods", name)) };
         let conflict = |why: String| {
@@ -68,10 +71,9 @@ impl NewObject for Bind<'_> {
             if !annotations.is_empty() {
                 pod.set_at("metadata.annotations", annotations);
             }
-            scheduled(pod, self.call.server.env.unix_seconds());
+            scheduled(pod, self.call.deps.env.unix_seconds());
         }
         // Nobody becomes the manager of what a binding sets.
-        let _ = attempt;
         Ok(obj)
     }
 }
@@ -105,12 +107,12 @@ async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         return Err(ApiError::bad_request("name in URL does not match name in Binding object".to_string()));
     }
     if binding.str_at("target.name").is_empty() {
-        let fault = apimachinery::errors::StatusCause::required("target.name", "");
+        let fault = StatusCause::required("target.name", "");
         return Err(ApiError::invalid("", "Binding", name, &[fault]));
     }
     let attributes = call.attributes(scope, Verb::Create, name, options.dry_run);
     let mut shown = binding.clone();
-    admission::mutate(&call.server, call.ctx, &attributes, &mut shown, None, 1).await?;
+    call.deps.admission.mutate(call.ctx, &attributes, &mut shown, None, 1).await?;
     let updating = Updating {
         ctx: call.ctx,
         attributes: &attributes,
@@ -121,11 +123,11 @@ async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         warn: &|w| call.warn(w),
     };
     let mut new = Bind { call, binding: &binding };
-    scope.registry.update(&call.server, &updating, &call.info.namespace, name, &mut new).await?;
+    scope.registry.update(&call.deps.hooks, &updating, &call.info.namespace, name, &mut new).await?;
     let body =
         b"{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Success\",\"code\":201}"
             .to_vec();
-    respond::status_body(call, output, 201, body).await
+    response::status_body(call, output, 201, body).await
 }
 
 async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
@@ -140,7 +142,7 @@ async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     let (pod, _) = scope.registry.get(call.ctx, ns, name, "").await?;
     let labels = pod.labels();
-    for pdb in admission::all(&call.server, "policy", "poddisruptionbudgets", ns) {
+    for pdb in call.deps.registries.list("policy", "poddisruptionbudgets", ns) {
         let Some(s) = pdb.typed() else { continue };
         let wanted = s.str_map_at("spec.selector.matchLabels");
         let matches = !wanted.is_empty() && wanted.iter().all(|(k, v)| labels.get(k) == Some(v));
@@ -152,7 +154,7 @@ async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
             let healthy = s.int_at("status.currentHealthy").unwrap_or(0);
             let desired = s.int_at("status.desiredHealthy").unwrap_or(0);
             e.details = Some(Box::new(StatusDetails {
-                causes: vec![apimachinery::errors::StatusCause {
+                causes: vec![StatusCause {
                     reason: "DisruptionBudget".into(),
                     message: format!(
                         "The disruption budget {} needs {desired} healthy pods and has {healthy} currently",
@@ -166,9 +168,9 @@ async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         }
     }
     let attributes = call.attributes(scope, Verb::Create, name, delete.dry_run);
-    scope.registry.delete(&call.server, call.ctx, &attributes, ns, name, &delete).await?;
+    scope.registry.delete(&call.deps.hooks, call.ctx, &attributes, ns, name, &delete).await?;
     let body =
         b"{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Success\",\"code\":201}"
             .to_vec();
-    respond::status_body(call, output, 201, body).await
+    response::status_body(call, output, 201, body).await
 }

@@ -3,10 +3,10 @@
 //! They read as the original's: a JWT whose claims say whose it is and how long it holds. Its signature is random, since the
 //! server remembers the tokens that it gave.
 
-use super::sub::sub_body;
-use super::{Call, Scope, respond};
-use crate::authn::User;
-use crate::object::Object;
+use super::subresources::sub_body;
+use crate::authentication::User;
+use crate::endpoints::scope::Scope;
+use crate::endpoints::{Call, response};
 use api::serviceaccount::{ISSUER, token_header};
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
@@ -15,6 +15,7 @@ use apimachinery::object::Struct;
 use apimachinery::time::Time;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use storage::Object;
 use wire::http::Response;
 
 const HOUR: i64 = 3600;
@@ -33,7 +34,7 @@ fn check(seconds: i64) -> Result<(), ApiError> {
 
 /// Header, claims and signature of a token.
 fn sign(call: &Call, account: &Object, request: &Struct, id: &str, now: i64, seconds: i64) -> String {
-    let env = &call.server.env;
+    let env = &call.deps.env;
     let (ns, name, uid) = (account.namespace(), account.name(), account.uid());
     let mut claims = Json::obj();
     let audiences: Vec<Json> = request.strs_at("spec.audiences").map(Json::from).collect();
@@ -76,22 +77,15 @@ pub(super) async fn token(call: &Call, scope: &Scope) -> Result<Response, ApiErr
     if answer.list_at("spec.audiences").is_empty() {
         answer.push_at("spec.audiences", ISSUER);
     }
-    let now = call.server.env.unix_seconds();
-    let id = call.server.env.uuid();
+    let now = call.deps.env.unix_seconds();
+    let id = call.deps.env.uuid();
     let token = sign(call, &account, &answer, &id, now, seconds);
     if !options.dry_run {
-        let groups = [
-            "system:serviceaccounts".to_owned(),
-            format!("system:serviceaccounts:{ns}"),
-            "system:authenticated".to_owned(),
-        ];
         let user = User {
-            name: format!("system:serviceaccount:{ns}:{name}"),
-            uid: account.uid().to_owned(),
-            groups: groups.to_vec(),
             extra: vec![("authentication.kubernetes.io/credential-id".to_owned(), format!("JTI={id}"))],
+            ..User::service_account(ns, name, account.uid())
         };
-        call.server.authenticator.add_token(&token, user);
+        call.deps.authenticator.add_token(&token, user);
     }
     answer.set_at("metadata.name", name);
     answer.set_at("metadata.namespace", ns);
@@ -103,5 +97,5 @@ pub(super) async fn token(call: &Call, scope: &Scope) -> Result<Response, ApiErr
     answer.set_gvk(&gvk);
     let token_scope =
         Scope { registry: scope.registry.clone(), gvk: gvk.clone(), sub_gvk: Some(gvk), verbs: Vec::new() };
-    respond::object(call, &token_scope, output, 201, &Object::Typed(answer)).await
+    response::object(call, &token_scope, output, 201, &Object::Typed(answer)).await
 }

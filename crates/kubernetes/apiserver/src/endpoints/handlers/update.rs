@@ -1,13 +1,13 @@
 //! PUT: the body replaces the object.
 
-use super::{Call, Scope, decode, respond};
-use crate::admission::{self, Attributes, Verb};
-use crate::object::Object;
-use crate::registry::prepare::match_namespace;
-use crate::registry::{NewObject, Updating, dedup_owners};
+use super::decode;
+use crate::admission::{Attributes, Verb};
+use crate::endpoints::scope::Scope;
+use crate::endpoints::{Call, response};
+use crate::registry::{NewObject, Updating, dedup_owners, match_namespace};
 use crate::request::WriteQuery;
-use crate::storage::is_too_large;
 use apimachinery::errors::ApiError;
+use storage::{Object, is_too_large};
 use wire::http::Response;
 
 /// The body of a PUT, made anew for each attempt.
@@ -30,7 +30,7 @@ impl NewObject for Replacement<'_> {
         }
         let creation = Attributes { verb: Verb::Create, ..self.attributes.clone() };
         let a = if existing.is_some() { self.attributes } else { &creation };
-        admission::mutate(&self.call.server, self.call.ctx, a, &mut obj, existing, attempt).await?;
+        self.call.deps.admission.mutate(self.call.ctx, a, &mut obj, existing, attempt).await?;
         dedup_owners(&mut obj);
         Ok(obj)
     }
@@ -81,14 +81,13 @@ pub async fn update(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     };
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     let registry = &scope.registry;
-    let updated = match registry.update(&call.server, &updating, ns, name, &mut new).await {
+    let updated = match registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await {
         Err(e) if is_too_large(&e) => {
             new.track = false;
-            registry.update(&call.server, &updating, ns, name, &mut new).await.map_err(|_| e)?
+            registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await.map_err(|_| e)?
         }
         other => other?,
     };
-    call.server.updated(scope, &updated.object).await;
     let status = if updated.created { 201 } else { 200 };
-    respond::object(call, scope, output, status, &updated.object).await
+    response::object(call, scope, output, status, &updated.object).await
 }

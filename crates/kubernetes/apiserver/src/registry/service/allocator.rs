@@ -2,16 +2,16 @@
 //!
 //! Written in the original's order: `/registry/ipaddresses/‹ip›`, then `/registry/ranges/servicenodeports`, then the Service.
 
-use super::Info;
-use super::service::{self, Pool, Refusal};
-use crate::object::Object;
-use crate::server::Server;
-use crate::storage::{Changed, Operation, Preconditions, StorageError, UpdateOptions};
+use super::{Pool, Refusal};
+use crate::options::Flags;
+use crate::registry::{FieldManager, Registries, StorageFactory, meta};
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::ApiError;
 use apimachinery::object::{Struct, Value};
 use sim::Ctx;
 use std::rc::Rc;
+use storage::etcd3::Store;
+use storage::{Env, Object, Operation, Preconditions, StorageError, UpdateOptions, UpdatedObject};
 
 /// An IPv4 range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,14 +63,9 @@ fn parse_ip(text: &str) -> Option<u32> {
     }
 }
 
-/// Whether the resource takes something from the pools.
-pub fn is_service(info: &Info) -> bool {
-    info.group.is_empty() && info.resource == "services"
-}
-
 /// The pools in etcd, for one request.
-pub struct EtcdPool {
-    server: Rc<Server>,
+pub struct EtcdPool<'a> {
+    allocator: &'a Allocator,
     ctx: Option<Ctx>,
     dry_run: bool,
     taken_ips: Vec<String>,
@@ -79,63 +74,41 @@ pub struct EtcdPool {
     later_ports: Vec<i64>,
 }
 
-impl EtcdPool {
-    /// With `dry_run` nothing is written.
-    pub fn new(server: &Rc<Server>, ctx: Option<Ctx>, dry_run: bool) -> EtcdPool {
-        EtcdPool {
-            server: server.clone(),
-            ctx,
-            dry_run,
-            taken_ips: Vec::new(),
-            taken_ports: Vec::new(),
-            later_ips: Vec::new(),
-            later_ports: Vec::new(),
-        }
-    }
-
-    /// The Service will be stored: what it does not need any more is given back.
-    pub async fn commit(self) {
+impl EtcdPool<'_> {
+    /// Commits, releasing what the Service no longer uses, or reverts, releasing the new allocations.
+    pub async fn finish(self, commit: bool) {
         if self.dry_run {
             return;
         }
-        for ip in &self.later_ips {
-            release_ip(&self.server, self.ctx, ip).await;
+        let (ips, ports) =
+            if commit { (&self.later_ips, &self.later_ports) } else { (&self.taken_ips, &self.taken_ports) };
+        for ip in ips {
+            self.allocator.release_ip(self.ctx, ip).await;
         }
-        release_ports(&self.server, self.ctx, &self.later_ports).await;
-    }
-
-    /// The Service is refused: what was taken is given back.
-    pub async fn revert(self) {
-        if self.dry_run {
-            return;
-        }
-        for ip in &self.taken_ips {
-            release_ip(&self.server, self.ctx, ip).await;
-        }
-        release_ports(&self.server, self.ctx, &self.taken_ports).await;
+        self.allocator.release_ports(self.ctx, ports).await;
     }
 
     fn cidr(&self) -> Cidr {
-        let text = &self.server.env.flags.service_cluster_ip_range;
+        let text = &self.allocator.flags.service_cluster_ip_range;
         Cidr::parse(text).unwrap_or(Cidr { base: 0x0a60_0000, bits: 12 })
     }
 }
 
-impl Pool for EtcdPool {
+impl Pool for EtcdPool<'_> {
     async fn take_ip(&mut self, wanted: &str, namespace: &str, name: &str) -> Result<String, Refusal> {
         let cidr = self.cidr();
         if wanted.is_empty() {
             if self.dry_run {
                 return Ok(cidr.address(0));
             }
-            let rng = self.server.env.rng("clusterips");
+            let rng = self.allocator.env.rng("clusterips");
             let (size, low) = (cidr.size(), cidr.reserved());
             let upper = (size - low).max(1);
             let start = rng.below(upper);
             for k in 0..size {
                 let index = if k < upper { low + (start + k) % upper } else { k - upper };
                 let ip = cidr.address(index);
-                if store_ip(&self.server, self.ctx, &ip, namespace, name).await.map_err(Refusal::Other)? {
+                if self.allocator.store_ip(self.ctx, &ip, namespace, name).await.map_err(Refusal::Other)? {
                     self.taken_ips.push(ip.clone());
                     return Ok(ip);
                 }
@@ -148,13 +121,13 @@ impl Pool for EtcdPool {
             return Err(Refusal::Field("the provided network does not match the current range".to_owned()));
         }
         let free = if self.dry_run {
-            let found = self.server.registry("networking.k8s.io", "ipaddresses");
+            let found = self.allocator.registries.get("networking.k8s.io", "ipaddresses");
             match found.as_ref().and_then(|r| Some((r, r.key("", wanted).ok()?))) {
-                Some((r, key)) => !matches!(r.store.get(self.ctx, &key).await, Ok(Some(_))),
+                Some((r, key)) => !matches!(r.storage.store.get(self.ctx, &key).await, Ok(Some(_))),
                 None => true,
             }
         } else {
-            store_ip(&self.server, self.ctx, wanted, namespace, name).await.map_err(Refusal::Other)?
+            self.allocator.store_ip(self.ctx, wanted, namespace, name).await.map_err(Refusal::Other)?
         };
         if !free {
             return Err(Refusal::Field("provided IP is already allocated".to_owned()));
@@ -164,14 +137,14 @@ impl Pool for EtcdPool {
     }
 
     async fn take_port(&mut self, wanted: Option<i64>) -> Result<i64, Refusal> {
-        let (first, last) = self.server.env.flags.service_node_port_range;
+        let (first, last) = self.allocator.flags.service_node_port_range;
         let in_range = |n: i64| u16::try_from(n).ok().filter(|p| (first..=last).contains(p));
         if self.dry_run {
             let port = match wanted {
                 Some(n) => n,
                 None => self.taken_ports.iter().copied().max().unwrap_or(32768) + 1,
             };
-            let used = change_ports(&self.server, self.ctx, &[], &[]).await.map_err(Refusal::Other)?;
+            let used = self.allocator.change_ports(self.ctx, &[], &[]).await.map_err(Refusal::Other)?;
             if self.taken_ports.contains(&port) || in_range(port).is_some_and(|p| used.contains(&p)) {
                 return Err(Refusal::Field("provided port is already allocated".to_owned()));
             }
@@ -184,7 +157,7 @@ impl Pool for EtcdPool {
                     "provided port is not in the valid range. The range of valid ports is {first}-{last}"
                 )));
             };
-            let used = change_ports(&self.server, self.ctx, &[port], &[]).await.map_err(Refusal::Other)?;
+            let used = self.allocator.change_ports(self.ctx, &[port], &[]).await.map_err(Refusal::Other)?;
             if used.contains(&port) {
                 return Err(Refusal::Field("provided port is already allocated".to_owned()));
             }
@@ -195,7 +168,7 @@ impl Pool for EtcdPool {
         let size = u64::from(last - first) + 1;
         let low = if size < 32 { 0 } else { (size / 32).clamp(16, 128) };
         let upper = (size - low).max(1);
-        let start = self.server.env.rng("nodeports").below(upper);
+        let start = self.allocator.env.rng("nodeports").below(upper);
         let mut used = Vec::new();
         for k in 0..size {
             let index = if k < upper { low + (start + k) % upper } else { k - upper };
@@ -203,7 +176,7 @@ impl Pool for EtcdPool {
             if used.contains(&port) {
                 continue;
             }
-            used = change_ports(&self.server, self.ctx, &[port], &[]).await.map_err(Refusal::Other)?;
+            used = self.allocator.change_ports(self.ctx, &[port], &[]).await.map_err(Refusal::Other)?;
             if !used.contains(&port) {
                 self.taken_ports.push(i64::from(port));
                 return Ok(i64::from(port));
@@ -221,109 +194,133 @@ impl Pool for EtcdPool {
     }
 }
 
-/// Stores the IPAddress; false if it exists.
-async fn store_ip(
-    server: &Rc<Server>,
-    ctx: Option<Ctx>,
-    ip: &str,
-    namespace: &str,
-    name: &str,
-) -> Result<bool, ApiError> {
-    let Some(registry) = server.registry("networking.k8s.io", "ipaddresses") else {
-        return Err(ApiError::internal("ipaddresses are not served"));
-    };
-    let Some(mut s) = Struct::of_kind(&Gvk::new("networking.k8s.io", "v1", "IPAddress")) else {
-        return Err(ApiError::internal("IPAddress has no schema"));
-    };
-    s.set_at("metadata.name", ip);
-    s.set_at(
-        "metadata.labels",
-        std::collections::BTreeMap::from([
-            ("ipaddress.kubernetes.io/ip-family".to_owned(), "IPv4".to_owned()),
-            ("ipaddress.kubernetes.io/managed-by".to_owned(), "ipallocator.k8s.io".to_owned()),
-        ]),
-    );
-    s.set_at("spec.parentRef.resource", "services");
-    s.set_at("spec.parentRef.namespace", namespace);
-    s.set_at("spec.parentRef.name", name);
-    let mut obj = Object::Typed(s);
-    super::fill_system_fields(&server.env, &mut obj);
-    let manager = "kube-apiserver";
-    crate::handlers::track_fields(server, &registry, None, &mut obj, manager, "", "networking.k8s.io/v1");
-    let key = registry.key("", ip)?;
-    match registry.store.create(ctx, &key, &obj, 0).await {
-        Ok(_) => Ok(true),
-        Err(StorageError::KeyExists { .. }) => Ok(false),
-        Err(e) => Err(e.interpret(Operation::Create, "networking.k8s.io", "ipaddresses", ip)),
-    }
+/// Keeps the cluster IP and node port allocations in etcd.
+pub struct Allocator {
+    env: Env,
+    flags: Rc<Flags>,
+    /// Provides the stores of IPAddress and Endpoints objects.
+    registries: Rc<Registries>,
+    node_ports: Store,
 }
 
-async fn release_ip(server: &Rc<Server>, ctx: Option<Ctx>, ip: &str) {
-    let Some(registry) = server.registry("networking.k8s.io", "ipaddresses") else { return };
-    let Ok(key) = registry.key("", ip) else { return };
-    let _ = registry.store.delete(ctx, &key, &Preconditions::default(), None, async |_| Ok(())).await; // it may be gone already
-}
+impl Allocator {
+    pub(crate) fn new(factory: &StorageFactory, registries: Rc<Registries>) -> Allocator {
+        let node_ports = factory.internal("RangeAllocation", "servicenodeportallocations", "/ranges");
+        Allocator { env: factory.env.clone(), flags: factory.flags.clone(), registries, node_ports }
+    }
 
-/// Each port is a write of its own.
-async fn release_ports(server: &Rc<Server>, ctx: Option<Ctx>, ports: &[i64]) {
-    for p in ports.iter().filter_map(|p| u16::try_from(*p).ok()) {
-        let _ = change_ports(server, ctx, &[], &[p]).await; // the repair loop would find it
+    /// Starts the allocations of one request. A dry run reserves nothing.
+    pub fn begin(&self, ctx: Option<Ctx>, dry_run: bool) -> EtcdPool<'_> {
+        EtcdPool {
+            allocator: self,
+            ctx,
+            dry_run,
+            taken_ips: Vec::new(),
+            taken_ports: Vec::new(),
+            later_ips: Vec::new(),
+            later_ports: Vec::new(),
+        }
     }
-}
 
-/// Gives back what a removed Service held.
-pub async fn released(server: &Rc<Server>, ctx: Option<Ctx>, info: &Info, gone: &Object) {
-    if !is_service(info) {
-        return;
-    }
-    let Some(s) = gone.typed() else { return };
-    if let Some(endpoints) = server.registry("", "endpoints")
-        && let Ok(key) = endpoints.key(gone.namespace(), gone.name())
-    {
-        let none = Preconditions::default();
-        let _ = endpoints.store.delete(ctx, &key, &none, None, async |_| Ok(())).await; // there may be none
-    }
-    let (ips, ports) = service::held(s);
-    for ip in &ips {
-        release_ip(server, ctx, ip).await;
-    }
-    release_ports(server, ctx, &ports).await;
-}
-
-/// Adds and removes ports in the bitmap; the ports in use before. Nothing is written if nothing changes.
-pub async fn change_ports(
-    server: &Rc<Server>,
-    ctx: Option<Ctx>,
-    add: &[u16],
-    remove: &[u16],
-) -> Result<Vec<u16>, ApiError> {
-    let (first, last) = server.env.flags.service_node_port_range;
-    let before = std::cell::RefCell::new(Vec::new());
-    let change = async |existing: Option<Rc<Object>>, _: u32| {
-        let mut s = match existing.as_deref() {
-            Some(Object::Typed(s)) => s.clone(),
-            _ => Struct::of_kind(&Gvk::new("", "v1", "RangeAllocation"))
-                .ok_or_else(|| StorageError::Other("RangeAllocation has no schema".to_owned()))?,
+    /// Stores the IPAddress; false if it exists.
+    async fn store_ip(
+        &self,
+        ctx: Option<Ctx>,
+        ip: &str,
+        namespace: &str,
+        name: &str,
+    ) -> Result<bool, ApiError> {
+        let Some(registry) = self.registries.get("networking.k8s.io", "ipaddresses") else {
+            return Err(ApiError::internal("ipaddresses are not served"));
         };
-        let bits = match s.get("data") {
-            Some(Value::Bytes(b)) => b.clone(),
-            _ => Vec::new(),
+        let Some(mut s) = Struct::of_kind(&Gvk::new("networking.k8s.io", "v1", "IPAddress")) else {
+            return Err(ApiError::internal("IPAddress has no schema"));
         };
-        let mut used = ports_of(&bits, first);
-        *before.borrow_mut() = used.clone();
-        used.extend(add.iter().copied().filter(|p| *p >= first && *p <= last));
-        used.retain(|p| !remove.contains(p));
-        s.set("range", format!("{first}-{last}"));
-        s.set("data", Value::Bytes(bits_of(&used, first)));
-        Ok(Changed { object: Object::Typed(s), ttl: 0 })
-    };
-    let options = UpdateOptions { ignore_not_found: true, ..UpdateOptions::default() };
-    server
-        .node_ports
-        .guaranteed_update(ctx, "/ranges/servicenodeports", options, change)
-        .await
-        .map_err(|e| e.interpret(Operation::Update, "", "servicenodeportallocations", "servicenodeports"))?;
-    Ok(before.into_inner())
+        s.set_at("metadata.name", ip);
+        s.set_at(
+            "metadata.labels",
+            std::collections::BTreeMap::from([
+                ("ipaddress.kubernetes.io/ip-family".to_owned(), "IPv4".to_owned()),
+                ("ipaddress.kubernetes.io/managed-by".to_owned(), "ipallocator.k8s.io".to_owned()),
+            ]),
+        );
+        s.set_at("spec.parentRef.resource", "services");
+        s.set_at("spec.parentRef.namespace", namespace);
+        s.set_at("spec.parentRef.name", name);
+        let mut obj = Object::Typed(s);
+        meta::fill_system_fields(&self.env, &mut obj);
+        FieldManager::new(&registry, "networking.k8s.io/v1", "").update(None, &mut obj, "kube-apiserver");
+        let key = registry.key("", ip)?;
+        match registry.storage.store.create(ctx, &key, &obj, 0).await {
+            Ok(_) => Ok(true),
+            Err(StorageError::KeyExists { .. }) => Ok(false),
+            Err(e) => Err(e.interpret(Operation::Create, "networking.k8s.io", "ipaddresses", ip)),
+        }
+    }
+
+    async fn release_ip(&self, ctx: Option<Ctx>, ip: &str) {
+        let Some(registry) = self.registries.get("networking.k8s.io", "ipaddresses") else { return };
+        let Ok(key) = registry.key("", ip) else { return };
+        let _ =
+            registry.storage.store.delete(ctx, &key, &Preconditions::default(), None, async |_| Ok(())).await; // it may be gone already
+    }
+
+    /// Each port is a write of its own.
+    async fn release_ports(&self, ctx: Option<Ctx>, ports: &[i64]) {
+        for p in ports.iter().filter_map(|p| u16::try_from(*p).ok()) {
+            let _ = self.change_ports(ctx, &[], &[p]).await; // the repair loop would find it
+        }
+    }
+
+    /// Gives back what a removed Service held.
+    pub async fn release_service(&self, ctx: Option<Ctx>, gone: &Object) {
+        let Some(s) = gone.typed() else { return };
+        if let Some(endpoints) = self.registries.get("", "endpoints")
+            && let Ok(key) = endpoints.key(gone.namespace(), gone.name())
+        {
+            let none = Preconditions::default();
+            let _ = endpoints.storage.store.delete(ctx, &key, &none, None, async |_| Ok(())).await; // there may be none
+        }
+        let (ips, ports) = super::held(s);
+        for ip in &ips {
+            self.release_ip(ctx, ip).await;
+        }
+        self.release_ports(ctx, &ports).await;
+    }
+
+    /// Adds and removes ports in the bitmap; the ports in use before. Nothing is written if nothing changes.
+    pub async fn change_ports(
+        &self,
+        ctx: Option<Ctx>,
+        add: &[u16],
+        remove: &[u16],
+    ) -> Result<Vec<u16>, ApiError> {
+        let (first, last) = self.flags.service_node_port_range;
+        let before = std::cell::RefCell::new(Vec::new());
+        let change = async |existing: Option<Rc<Object>>, _: u32| {
+            let mut s = match existing.as_deref() {
+                Some(Object::Typed(s)) => s.clone(),
+                _ => Struct::of_kind(&Gvk::new("", "v1", "RangeAllocation"))
+                    .ok_or_else(|| StorageError::from(ApiError::raw("RangeAllocation has no schema")))?,
+            };
+            let bits = match s.get("data") {
+                Some(Value::Bytes(b)) => b.clone(),
+                _ => Vec::new(),
+            };
+            let mut used = ports_of(&bits, first);
+            *before.borrow_mut() = used.clone();
+            used.extend(add.iter().copied().filter(|p| *p >= first && *p <= last));
+            used.retain(|p| !remove.contains(p));
+            s.set("range", format!("{first}-{last}"));
+            s.set("data", Value::Bytes(bits_of(&used, first)));
+            Ok(UpdatedObject { object: Object::Typed(s), ttl: 0 })
+        };
+        let options = UpdateOptions { ignore_not_found: true, ..UpdateOptions::default() };
+        self.node_ports.guaranteed_update(ctx, "/ranges/servicenodeports", options, change).await.map_err(
+            |e| e.interpret(Operation::Update, "", "servicenodeportallocations", "servicenodeports"),
+        )?;
+        Ok(before.into_inner())
+    }
 }
 
 /// The bitmap is a big-endian integer without leading zero bytes; bit i stands for port first + i.

@@ -4,15 +4,19 @@
 //! What must be drawn from a pool (addresses, node ports) is asked of a [`Pool`], so that the rules are the same for the
 //! pools in etcd and for fixed ones. The order is the original's: families, addresses, node ports, the port of health checks.
 
-mod families;
-mod take;
+mod allocate;
+mod allocator;
+mod ip_families;
 
+pub(crate) use allocator::Allocator;
+pub use allocator::Cidr;
+
+use allocate::{take_health_check_port, take_ips, take_node_ports, update_node_ports};
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
-use families::{init_families, unchanged_preference};
+use ip_families::{init_families, unchanged_preference};
 use std::collections::BTreeSet;
-use take::{take_health_check_port, take_ips, take_node_ports, update_node_ports};
 
 /// Why a pool has nothing to give.
 #[derive(Clone, Debug, PartialEq, Eq)]

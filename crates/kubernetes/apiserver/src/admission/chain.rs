@@ -1,0 +1,111 @@
+//! Runs the enabled plugins in order, stopping at the first rejection.
+
+use super::{
+    Attributes, QuotaAccessor, default_class, limit_ranger, namespace_lifecycle, plugins, pod_security,
+    resource_quota, runtime_class, scheduling, service_account, validating_policy, volumes, webhook,
+};
+use crate::lister::Lister;
+use apimachinery::errors::ApiError;
+use sim::{Ctx, Stage};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+use storage::{Env, Note, Object};
+
+/// The admission chain of one API server.
+pub struct Chain {
+    pub env: Env,
+    pub lister: Rc<dyn Lister>,
+    pub quotas: Rc<dyn QuotaAccessor>,
+    /// The plugins named by `--disable-admission-plugins`.
+    pub disabled: BTreeSet<String>,
+}
+
+impl Chain {
+    /// The mutating phase: stage *mutate*.
+    pub async fn mutate(
+        &self,
+        ctx: Option<Ctx>,
+        a: &Attributes,
+        obj: &mut Object,
+        old: Option<&Object>,
+        attempt: u32,
+    ) -> Result<(), ApiError> {
+        let (env, lister) = (&self.env, &*self.lister);
+        let span = env.stage(ctx, Stage::Mutate).await;
+        span.note("attempt", attempt.to_string());
+        span.came_as(obj);
+        let mut before = span.is_some().then(|| obj.clone());
+        for name in plugins::MUTATING.iter().filter(|name| !self.disabled.contains(**name)) {
+            let result = match *name {
+                "NamespaceLifecycle" => namespace_lifecycle::lifecycle(lister, ctx, a).await,
+                "LimitRanger" => limit_ranger::mutate(lister, a, obj),
+                "ServiceAccount" => service_account::mutate(env, lister, ctx, a, obj).await,
+                "TaintNodesByCondition" => scheduling::taint_node(a, obj),
+                "Priority" => scheduling::priority(lister, ctx, a, obj, old).await,
+                "DefaultTolerationSeconds" => scheduling::tolerations(a, obj),
+                "RuntimeClass" => runtime_class::mutate(lister, ctx, a, obj).await,
+                "DefaultStorageClass" => default_class::default_storage_class(lister, a, obj),
+                "DefaultIngressClass" => default_class::default_ingress_class(lister, a, obj),
+                "StorageObjectInUseProtection" => volumes::protect(a, obj),
+                "MutatingAdmissionWebhook" => {
+                    webhook::ask(env, lister, ctx, "mutatingwebhookconfigurations", a, Some(&*obj), old).await
+                }
+                _ => Ok(()),
+            };
+            if let Err(e) = result {
+                span.note("refused by", format!("{name}: {}", e.message));
+                return Err(e);
+            }
+            if before.as_ref().is_some_and(|b| b != obj) {
+                before = Some(obj.clone());
+                span.word("changed by", name);
+            } else {
+                span.word("passed", name);
+            }
+        }
+        span.went_as(obj);
+        Ok(())
+    }
+
+    /// The validating phase: stage *admit*. For a deletion only the old object is given. `warn` takes warnings for the client.
+    pub async fn validate(
+        &self,
+        ctx: Option<Ctx>,
+        a: &Attributes,
+        obj: Option<&Object>,
+        old: Option<&Object>,
+        warn: &dyn Fn(String),
+    ) -> Result<(), ApiError> {
+        let (env, lister) = (&self.env, &*self.lister);
+        let span = env.stage(ctx, Stage::Admit).await;
+        if let Some(obj) = obj.or(old) {
+            span.came_as(obj);
+        }
+        for name in plugins::VALIDATING.iter().filter(|name| !self.disabled.contains(**name)) {
+            let result = match (*name, obj) {
+                ("LimitRanger", Some(obj)) => limit_ranger::validate(lister, a, obj),
+                ("ServiceAccount", Some(obj)) => service_account::validate(env, lister, ctx, a, obj).await,
+                ("PodSecurity", Some(obj)) => pod_security::validate(lister, ctx, a, obj, old, warn).await,
+                ("PersistentVolumeClaimResize", Some(obj)) => volumes::resize(lister, a, obj, old),
+                ("RuntimeClass", Some(obj)) => runtime_class::validate(lister, ctx, a, obj).await,
+                ("Priority", Some(obj)) => scheduling::validate_priority(lister, a, obj),
+                ("ValidatingAdmissionPolicy", _) => {
+                    validating_policy::validate(lister, ctx, a, obj, old, warn).await
+                }
+                ("ValidatingAdmissionWebhook", _) => {
+                    webhook::ask(env, lister, ctx, "validatingwebhookconfigurations", a, obj, old).await
+                }
+                ("ResourceQuota", Some(obj)) => {
+                    resource_quota::validate(env, lister, &*self.quotas, ctx, a, obj, old).await
+                }
+                _ => Ok(()),
+            };
+            if let Err(e) = result {
+                span.note("refused by", format!("{name}: {}", e.message));
+                return Err(e);
+            }
+            span.word("passed", name);
+        }
+        Ok(())
+    }
+}

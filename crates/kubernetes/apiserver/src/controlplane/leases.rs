@@ -1,0 +1,156 @@
+//! The leases by which API servers announce themselves: master, peer and identity leases.
+
+use super::LoopbackClient;
+use super::loopback::MANAGER;
+use crate::options::Flags;
+use crate::registry::StorageFactory;
+use apimachinery::catalog::Gvk;
+use apimachinery::errors::ApiError;
+use apimachinery::object::Struct;
+use apimachinery::time::Time;
+use std::rc::Rc;
+use std::time::Duration;
+use storage::etcd3::Store;
+use storage::{Env, Object, StorageError, UpdateOptions, UpdatedObject};
+
+const LEASE_TTL: i64 = 15;
+
+const REFRESH: Duration = Duration::from_secs(10);
+
+/// The machine's name, as `hostname` says it.
+const HOST: &str = "etcdscope";
+
+/// The server's identity: `apiserver-` and a hash of the host's and the server's name, each after its length in two bytes.
+fn identity() -> String {
+    use sha2::{Digest, Sha256};
+    const ALPHABET: &[u8; 32] = b"abcdefghijklmnopqrstuvwxyz234567";
+    let mut hash = Sha256::new();
+    for name in [HOST, MANAGER] {
+        hash.update((name.len() as u16).to_be_bytes());
+        hash.update(name);
+    }
+    let hash = hash.finalize();
+    let (mut bits, mut n, mut out) = (0u32, 0u32, String::from("apiserver-"));
+    for b in &hash[..16] {
+        bits = bits << 8 | u32::from(*b);
+        n += 8;
+        while n >= 5 {
+            n -= 5;
+            out.push(ALPHABET[(bits >> n & 31) as usize] as char);
+        }
+    }
+    if n > 0 {
+        out.push(ALPHABET[(bits << (5 - n) & 31) as usize] as char);
+    }
+    out
+}
+
+/// An Endpoints object that holds an address; its generation moves, or an unchanged object would not be written.
+fn lease_object(existing: Option<&Object>, ip: &str) -> Option<Object> {
+    let mut s = Struct::of_kind(&Gvk::new("", "v1", "Endpoints"))?;
+    let generation = existing.map_or(0, Object::generation) + 1;
+    s.set_at("metadata.generation", generation);
+    let mut subset = Struct::named("core/v1.EndpointSubset")?;
+    let mut address = Struct::named("core/v1.EndpointAddress")?;
+    address.set("ip", ip);
+    subset.set("addresses", vec![address]);
+    s.set("subsets", vec![subset]);
+    Some(Object::Typed(s))
+}
+
+/// Writes an object that is no API resource of its own (leases of servers), with a TTL.
+async fn put_internal(
+    store: &Store,
+    key: &str,
+    ttl: i64,
+    mut fill: impl FnMut(Option<&Object>) -> Option<Object>,
+) -> Result<(), StorageError> {
+    let change = async |existing: Option<Rc<Object>>, _: u32| {
+        fill(existing.as_deref())
+            .map(|object| UpdatedObject { object, ttl })
+            .ok_or_else(|| StorageError::from(ApiError::raw("no schema")))
+    };
+    let options = UpdateOptions { ignore_not_found: true, ..Default::default() };
+    store.guaranteed_update(None, key, options, change).await.map(|_| ())
+}
+
+pub async fn renew_master_lease(factory: &StorageFactory) -> Result<(), StorageError> {
+    let ip = factory.flags.advertise_address.clone();
+    let leases = factory.internal("Endpoints", "apiServerIPInfo", "/masterleases");
+    put_internal(&leases, &format!("/masterleases/{ip}"), LEASE_TTL, |old| lease_object(old, &ip)).await
+}
+
+pub async fn renew_peer_lease(factory: &StorageFactory) -> Result<(), StorageError> {
+    let (ip, id) = (factory.flags.advertise_address.clone(), identity());
+    let leases = factory.internal("Endpoints", "apiServerPeerIPInfo", "/peerserverleases");
+    let port = i64::from(factory.flags.secure_port);
+    put_internal(&leases, &format!("/peerserverleases/{id}"), LEASE_TTL, |old| {
+        let mut obj = lease_object(old, &ip)?;
+        let s = obj.typed_mut()?;
+        s.set_at(
+            "metadata.labels",
+            std::collections::BTreeMap::from([("apiserverIdentity".to_owned(), id.clone())]),
+        );
+        let mut p = Struct::named("core/v1.EndpointPort")?;
+        p.set("name", "https");
+        p.set("protocol", "TCP");
+        p.set("port", port);
+        s.set_at("subsets[0].ports", vec![p]);
+        Some(obj)
+    })
+    .await
+}
+
+/// Refreshes the leases among the servers every ten seconds.
+pub async fn run_endpoint_leases(factory: StorageFactory) {
+    loop {
+        factory.env.sim.sleep(REFRESH).await;
+        let _ = renew_master_lease(&factory).await; // the next round tries again
+        let _ = renew_peer_lease(&factory).await; // the next round tries again
+    }
+}
+
+/// What the Lease in kube-system says, as long as the process lives.
+pub struct Identity {
+    id: String,
+    holder: String,
+    peer: String,
+}
+
+impl Identity {
+    pub fn new(env: &Env, flags: &Flags) -> Identity {
+        let id = identity();
+        Identity {
+            holder: format!("{id}_{}", env.uuid()),
+            peer: format!("{}:{}", flags.advertise_address, flags.secure_port),
+            id,
+        }
+    }
+
+    pub async fn renew(&self, client: &LoopbackClient) -> Result<(), ApiError> {
+        let Identity { id, holder, peer } = self;
+        let now = Time::from_unix_nanos(client.env.sim.unix_nanos()).to_rfc3339_micro();
+        let text = format!(
+            r#"{{"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{{"name":"{id}","namespace":"kube-system","labels":{{"apiserver.kubernetes.io/identity":"kube-apiserver","kubernetes.io/hostname":"{HOST}"}},"annotations":{{"kubernetes.io/peer-advertise-address":"{peer}"}}}},"spec":{{"holderIdentity":"{holder}","leaseDurationSeconds":3600,"renewTime":"{now}"}}}}"#
+        );
+        let mut lease = client.ensure("coordination.k8s.io", "leases", text).await?;
+        let Some(registry) = client.registries.get("coordination.k8s.io", "leases") else { return Ok(()) };
+        if lease.str_at("spec.renewTime") != now
+            && let Some(s) = lease.typed_mut()
+        {
+            s.set_at("spec.holderIdentity", holder.as_str());
+            s.set_at("spec.renewTime", now.as_str());
+            let gvk = Gvk::new("coordination.k8s.io", "v1", "Lease");
+            client.update(&registry, &gvk, lease, MANAGER, "").await?;
+        }
+        Ok(())
+    }
+}
+
+/// The Lease in kube-system that says that this server lives.
+pub async fn run_identity_lease(client: Rc<LoopbackClient>, identity: Identity) {
+    loop {
+        client.env.sim.sleep(REFRESH).await;
+        let _ = identity.renew(&client).await; // the next round tries again
+    }
+}

@@ -1,0 +1,116 @@
+//! Writes by the server itself. They skip HTTP but pass through admission, strategies and validation.
+
+use crate::admission::{Attributes, Verb};
+use crate::authentication::User;
+use crate::registry::{Creation, FieldManager, NewObject, Registries, Registry, Updating, WriteHooks};
+use apimachinery::catalog::Gvk;
+use apimachinery::codec::json::FieldValidation;
+use apimachinery::errors::ApiError;
+use apimachinery::json::Json;
+use apimachinery::object::Struct;
+use std::rc::Rc;
+use storage::{Env, Object};
+
+/// The field manager of the server's own writes.
+pub const MANAGER: &str = "kube-apiserver";
+
+/// Writes objects as `system:apiserver`, like upstream's loopback client.
+pub(crate) struct LoopbackClient {
+    pub env: Env,
+    pub registries: Rc<Registries>,
+    pub hooks: Rc<WriteHooks>,
+}
+
+impl LoopbackClient {
+    /// Creates an object in the server's own name.
+    pub async fn create(
+        &self,
+        registry: &Registry,
+        gvk: &Gvk,
+        mut obj: Object,
+        manager: &str,
+    ) -> Result<Object, ApiError> {
+        let a = attributes(registry, &obj, Verb::Create, "");
+        FieldManager::new(registry, &gvk.api_version(), "").update(None, &mut obj, manager);
+        self.hooks.admission.mutate(None, &a, &mut obj, None, 1).await?;
+        let creation = Creation { ctx: None, attributes: &a, dry_run: false, warn: &|_| {} };
+        registry.create(&self.hooks, &creation, obj).await
+    }
+
+    /// Updates an object in the server's own name.
+    pub async fn update(
+        &self,
+        registry: &Registry,
+        gvk: &Gvk,
+        obj: Object,
+        manager: &str,
+        subresource: &str,
+    ) -> Result<Object, ApiError> {
+        let a = attributes(registry, &obj, Verb::Update, subresource);
+        let updating = Updating {
+            ctx: None,
+            attributes: &a,
+            subresource,
+            may_create: false,
+            dry_run: false,
+            uid: None,
+            warn: &|_| {},
+        };
+        let (ns, name) = (obj.namespace().to_owned(), obj.name().to_owned());
+        let version = gvk.api_version();
+        let mut new = Fixed { fields: FieldManager::new(registry, &version, subresource), obj, manager };
+        registry.update(&self.hooks, &updating, &ns, &name, &mut new).await.map(|u| u.object)
+    }
+
+    /// Creates the object if it is missing; the answer is the object as it is now.
+    pub async fn ensure(&self, group: &str, resource: &str, text: String) -> Result<Object, ApiError> {
+        let json = Json::parse(text.as_bytes()).map_err(|e| ApiError::internal(&e.to_string()))?;
+        let registry = self.registries.get(group, resource).ok_or_else(ApiError::no_such_resource)?;
+        let (gvk, s) = typed(&json).ok_or_else(|| ApiError::internal("no schema"))?;
+        let (ns, name) = (s.namespace().to_owned(), s.name().to_owned());
+        match registry.get(None, &ns, &name, "").await {
+            Ok((found, _)) => Ok((*found).clone()),
+            Err(e) if e.code == 404 => self.create(&registry, &gvk, Object::Typed(s), MANAGER).await,
+            Err(e) => Err(e),
+        }
+    }
+}
+
+pub(crate) fn attributes(registry: &Registry, obj: &Object, verb: Verb, subresource: &str) -> Attributes {
+    Attributes {
+        verb,
+        group: registry.info.group.clone(),
+        resource: registry.info.resource.clone(),
+
+        subresource: subresource.to_owned(),
+        namespace: obj.namespace().to_owned(),
+        name: obj.name().to_owned(),
+        user: User::apiserver(),
+        dry_run: false,
+    }
+}
+
+fn typed(text: &Json) -> Option<(Gvk, Struct)> {
+    let gvk = Gvk::from_api_version(text.str_at("apiVersion"), text.str_at("kind"));
+    let (mut s, _) = apimachinery::codec::json::decode(&gvk, text, FieldValidation::Ignore).ok()?;
+    s.set_gvk(&gvk);
+    api::defaults::apply(&mut s);
+    Some((gvk, s))
+}
+
+struct Fixed<'a> {
+    fields: FieldManager<'a>,
+    obj: Object,
+    manager: &'a str,
+}
+
+impl NewObject for Fixed<'_> {
+    async fn build(&mut self, existing: Option<&Object>, _attempt: u32) -> Result<Object, ApiError> {
+        let mut obj = self.obj.clone();
+        if let Some(old) = existing {
+            obj.copy_from(old, "metadata.resourceVersion");
+        }
+        self.fields.update(existing, &mut obj, self.manager);
+        Ok(obj)
+    }
+}

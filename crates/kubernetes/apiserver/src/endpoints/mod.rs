@@ -1,0 +1,32 @@
+//! The REST endpoints (`k8s.io/apiserver/pkg/endpoints`): resource handlers, discovery and OpenAPI.
+
+mod call;
+pub mod discovery;
+pub mod handlers;
+pub mod negotiation;
+pub mod openapi;
+pub mod response;
+mod scope;
+
+use crate::admission;
+use crate::authentication::Authenticator;
+use crate::authorization::Authorizer;
+use crate::options::Flags;
+use crate::registry::{Registries, WriteHooks};
+pub use call::{Answer, Call};
+pub use handlers::{APPLY, decode_typed};
+use std::rc::Rc;
+use storage::Env;
+
+/// The components that handlers call. None of them refers back to this struct.
+pub(crate) struct HandlerDeps {
+    pub env: Env,
+    pub flags: Rc<Flags>,
+    /// Used only for the etcd probe of `componentstatuses`.
+    pub etcd: etcd_client::Client,
+    pub registries: Rc<Registries>,
+    pub authenticator: Authenticator,
+    pub authorizer: Rc<Authorizer>,
+    pub admission: Rc<admission::Chain>,
+    pub hooks: Rc<WriteHooks>,
+}

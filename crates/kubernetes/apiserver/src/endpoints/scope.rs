@@ -1,0 +1,82 @@
+//! Resolves a request's group, version and resource to the registry that serves it.
+
+use crate::registry::{Registries, Registry};
+use crate::request::RequestInfo;
+use apimachinery::catalog::{self, Gvk, StorageForm};
+use apimachinery::errors::ApiError;
+use std::rc::Rc;
+
+/// The resource a request is about.
+pub struct Scope {
+    /// How its objects are defaulted, checked and stored.
+    pub registry: Rc<Registry>,
+    /// Group, version and kind of the request.
+    pub gvk: Gvk,
+    /// Kind that the subresource speaks, if it is another.
+    pub sub_gvk: Option<Gvk>,
+    /// Verbs of the resource or subresource.
+    pub verbs: Vec<String>,
+}
+
+/// Whether a request is about a group that is not built in, and a resource of it that no definition serves.
+pub fn is_unserved(registries: &Registries, info: &RequestInfo) -> bool {
+    let definition = registries.get(&info.group, &info.resource).and_then(|r| r.crd.clone());
+    catalog::enabled().all(|r| r.group != info.group)
+        && definition.is_none_or(|crd| crd.served(&info.version).is_none())
+}
+
+/// What a request is about.
+///
+/// # Errors
+/// 404 for a resource that is not served.
+pub fn resolve(registries: &Registries, info: &RequestInfo) -> Result<Scope, ApiError> {
+    let built_in = catalog::enabled()
+        .find(|r| r.group == info.group && r.version == info.version && r.resource == info.resource);
+    if let Some(r) = built_in {
+        if !info.namespace.is_empty() && !r.namespaced && info.resource != "namespaces" {
+            return Err(ApiError::no_such_resource());
+        }
+        // All namespaces at once can only be read.
+        if info.namespace.is_empty() && r.namespaced && !["list", "watch"].contains(&info.verb.as_str()) {
+            let collection = info.name.is_empty() && info.subresource.is_empty();
+            return Err(match collection {
+                true => ApiError::method_not_allowed(),
+                false => ApiError::no_such_resource(),
+            });
+        }
+        if r.storage_form == StorageForm::None && !r.verbs.contains(&info.verb) {
+            return Err(ApiError::method_not_allowed());
+        }
+        let Some(registry) = registries.get(&r.group, &r.resource) else {
+            return Err(ApiError::new(501, "", format!("not modelled here: {}", r.resource)));
+        };
+        let (sub_gvk, verbs) = match info.subresource.as_str() {
+            "" => (None, r.verbs.clone()),
+            sub => {
+                let s = r.subresource(sub).ok_or_else(ApiError::no_such_resource)?;
+                (s.kind.clone(), s.verbs.clone())
+            }
+        };
+        return Ok(Scope { registry, gvk: r.gvk(), sub_gvk, verbs });
+    }
+    let registry = registries.get(&info.group, &info.resource).ok_or_else(ApiError::no_such_resource)?;
+    let crd = registry.crd.clone().ok_or_else(ApiError::no_such_resource)?;
+    let version = crd.served(&info.version).ok_or_else(ApiError::no_such_resource)?;
+    if crd.namespaced == info.namespace.is_empty()
+        && !(crd.namespaced && ["list", "watch"].contains(&info.verb.as_str()))
+    {
+        return Err(ApiError::no_such_resource());
+    }
+    let verbs: &[&str] = match info.subresource.as_str() {
+        "" => &["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"],
+        "status" if version.status => &["get", "patch", "update"],
+        "scale" if !version.scale.is_null() => &["get", "patch", "update"],
+        _ => return Err(ApiError::not_found(&info.group, &info.resource, &info.name)),
+    };
+    Ok(Scope {
+        gvk: Gvk::new(&crd.group, &info.version, &crd.kind),
+        sub_gvk: (info.subresource == "scale").then(|| Gvk::new("autoscaling", "v1", "Scale")),
+        verbs: verbs.iter().map(|v| (*v).to_owned()).collect(),
+        registry,
+    })
+}

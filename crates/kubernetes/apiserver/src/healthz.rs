@@ -1,0 +1,123 @@
+//! The checks behind `/healthz`, `/livez` and `/readyz`.
+
+use crate::registry::Registries;
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use std::time::Duration;
+
+/// The checks of the original in its order. `true`: a post-start hook. What a hook prepares may not be modelled here; it
+/// then passes as soon as the watch caches are filled.
+const CHECKS: [(&str, bool); 30] = [
+    ("start-apiserver-admission-initializer", true),
+    ("generic-apiserver-start-informers", true),
+    ("priority-and-fairness-config-consumer", true),
+    ("priority-and-fairness-filter", true),
+    ("storage-object-count-tracker-hook", true),
+    ("start-apiextensions-informers", true),
+    ("start-apiextensions-controllers", true),
+    ("crd-informer-synced", true),
+    ("start-system-namespaces-controller", true),
+    ("peer-endpoint-reconciler-controller", true),
+    ("start-cluster-authentication-info-controller", true),
+    ("start-kube-apiserver-identity-lease-controller", true),
+    ("start-kube-apiserver-identity-lease-garbage-collector", true),
+    ("storage-readiness", true),
+    ("start-legacy-token-tracking-controller", true),
+    ("start-service-ip-repair-controllers", true),
+    ("rbac/bootstrap-roles", true),
+    ("scheduling/bootstrap-system-priority-classes", true),
+    ("priority-and-fairness-config-producer", true),
+    ("bootstrap-controller", true),
+    ("start-kubernetes-service-cidr-controller", true),
+    ("start-kube-aggregator-informers", true),
+    ("apiservice-status-local-available-controller", true),
+    ("apiservice-status-remote-available-controller", true),
+    ("apiservice-registration-controller", true),
+    ("apiservice-discovery-controller", true),
+    ("kube-apiserver-autoregistration", true),
+    ("autoregister-completion", false),
+    ("apiservice-openapi-controller", true),
+    ("apiservice-openapiv3-controller", true),
+];
+
+/// So long the server waits for watch caches that cannot be filled.
+const STORAGE: Duration = Duration::from_secs(60);
+
+/// Startup progress, which the control plane reports and the health endpoints read.
+pub struct Health {
+    sim: sim::Sim,
+    started: sim::Time,
+    registries: Rc<Registries>,
+    /// Whether etcd has responded to a probe since the start.
+    pub etcd_checked: Cell<bool>,
+    /// Whether each modelled post-start hook has finished.
+    pub hooks: RefCell<BTreeMap<&'static str, bool>>,
+}
+
+impl Health {
+    pub fn new(sim: &sim::Sim, registries: Rc<Registries>) -> Health {
+        Health {
+            sim: sim.clone(),
+            started: sim.now(),
+            registries,
+            etcd_checked: Cell::new(false),
+            hooks: RefCell::default(),
+        }
+    }
+
+    /// Names of the checks that have not passed.
+    pub fn failing(&self) -> Vec<String> {
+        self.checks(true).into_iter().filter(|(_, ok)| !ok).map(|(n, _)| n).collect()
+    }
+
+    pub fn checks(&self, ready: bool) -> Vec<(String, bool)> {
+        let mut out = vec![("ping".to_owned(), true), ("log".to_owned(), true)];
+        if !ready {
+            out.push(("loopback-serving-certificate".to_owned(), true));
+        }
+        let etcd = self.etcd_checked.get();
+        out.push(("etcd".to_owned(), etcd));
+        if ready {
+            out.push(("etcd-readiness".to_owned(), etcd));
+            out.push(("informer-sync".to_owned(), self.informers_synced()));
+        }
+        let (synced, filled) = (etcd && self.startable(), etcd && self.registries.caches_ready());
+        let hooks = self.hooks.borrow();
+        for (name, hook) in &CHECKS {
+            let usual = if *name == "storage-readiness" { filled || self.runs_for(STORAGE) } else { synced };
+            let done = hooks.get(name).copied().unwrap_or(usual);
+            out.push((if *hook { format!("poststarthook/{name}") } else { (*name).to_owned() }, done));
+        }
+        if ready {
+            out.push(("shutdown".to_owned(), true));
+        }
+        out
+    }
+
+    /// The server's own informers list their resources through the watch caches.
+    fn informers_synced(&self) -> bool {
+        let needed = [
+            ("", "namespaces"),
+            ("", "secrets"),
+            ("", "serviceaccounts"),
+            ("rbac.authorization.k8s.io", "clusterroles"),
+            ("rbac.authorization.k8s.io", "clusterrolebindings"),
+            ("rbac.authorization.k8s.io", "roles"),
+            ("rbac.authorization.k8s.io", "rolebindings"),
+            ("apiextensions.k8s.io", "customresourcedefinitions"),
+        ];
+        needed.iter().all(|(g, r)| self.registries.get(g, r).is_some_and(|r| r.storage.ready()))
+    }
+
+    /// Whether the hooks may begin: watch caches that cannot be filled (their values cannot be decrypted) are not waited for,
+    /// unless the server needs them itself.
+    pub(crate) fn startable(&self) -> bool {
+        self.registries.caches_ready() || self.runs_for(Duration::from_secs(2)) && self.informers_synced()
+    }
+
+    /// Whether it was started so long ago.
+    fn runs_for(&self, time: Duration) -> bool {
+        self.sim.now().since(self.started) >= time
+    }
+}

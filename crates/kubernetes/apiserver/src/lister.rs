@@ -1,0 +1,26 @@
+//! Read-only access to stored objects for authentication, authorization and admission.
+
+use apimachinery::catalog::Gvk;
+use futures::future::LocalBoxFuture;
+use sim::Ctx;
+use std::rc::Rc;
+use storage::Object;
+
+/// Looks up objects of any resource. It takes the place of upstream's informers and REST mapper.
+pub trait Lister {
+    /// Returns an object from the watch cache, or from etcd on a cache miss. Errors count as not found.
+    fn find<'a>(
+        &'a self,
+        ctx: Option<Ctx>,
+        group: &'a str,
+        resource: &'a str,
+        namespace: &'a str,
+        name: &'a str,
+    ) -> LocalBoxFuture<'a, Option<Rc<Object>>>;
+
+    /// Returns the cached objects in `namespace` (all if it is empty); none if the resource has no cache.
+    fn list(&self, group: &str, resource: &str, namespace: &str) -> Vec<Rc<Object>>;
+
+    /// Returns the resource that serves a kind, and whether it is namespaced.
+    fn resource_for(&self, gvk: &Gvk) -> Option<(String, bool)>;
+}

@@ -1,0 +1,93 @@
+//! Builds the registry key under which an object is stored in etcd.
+//!
+//! ```text
+//! path prefix   resource prefix         namespace   name
+//! /registry     /pods                   /default    /web
+//! /registry     /minions                            /node-1    cluster-scoped: a Node
+//! /registry     /services/specs         /default    /web
+//! /registry     /example.com/crontabs   /default    /nightly   a custom resource
+//! ```
+//!
+//! The path prefix (`--etcd-prefix`) is added last, by [`storage::etcd3::Store::etcd_key`]. Upstream:
+//! `NamespaceKeyFunc` and `NoNamespaceKeyFunc` in `registry/generic/registry/store.go`.
+
+use super::Registry;
+use crate::apiextensions::Crd;
+use apimachinery::catalog;
+use apimachinery::errors::ApiError;
+use storage::SelectionPredicate;
+
+/// Returns the resource prefix of a built-in resource, which the catalog records.
+pub(super) fn builtin_prefix(resource: &catalog::Resource) -> &str {
+    let prefix = resource.etcd_prefix.trim_end_matches('/');
+    prefix.strip_prefix("/registry").unwrap_or(prefix)
+}
+
+/// Returns the resource prefix of a custom resource.
+pub(super) fn custom_prefix(crd: &Crd) -> String {
+    format!("/{}/{}", crd.group, crd.plural)
+}
+
+impl Registry {
+    /// Key of an object, without the path prefix.
+    ///
+    /// # Errors
+    /// 400 for a missing namespace or an impossible name.
+    pub fn key(&self, namespace: &str, name: &str) -> Result<String, ApiError> {
+        let mut key = self.storage.store.resource_prefix.clone();
+        if self.info.namespaced {
+            if namespace.is_empty() {
+                return Err(ApiError::bad_request("Namespace parameter required."));
+            }
+            key.push('/');
+            key.push_str(namespace);
+        }
+        if name.is_empty() {
+            return Err(ApiError::bad_request("Name parameter required."));
+        }
+        let mut faults = Vec::new();
+        match name {
+            "." => faults.push("may not be '.'"),
+            ".." => faults.push("may not be '..'"),
+            _ => {
+                if name.contains('/') {
+                    faults.push("may not contain '/'");
+                }
+                if name.contains('%') {
+                    faults.push("may not contain '%'");
+                }
+            }
+        }
+        if !faults.is_empty() {
+            return Err(ApiError::bad_request(format!(
+                "Name parameter invalid: {name:?}: {}",
+                faults.join(";")
+            )));
+        }
+        key.push('/');
+        key.push_str(name);
+        Ok(key)
+    }
+
+    /// Root of a list, without the path prefix; ends with a slash.
+    pub fn root(&self, namespace: &str) -> String {
+        if self.info.namespaced && !namespace.is_empty() {
+            format!("{}/{namespace}/", self.storage.store.resource_prefix)
+        } else {
+            format!("{}/", self.storage.store.resource_prefix)
+        }
+    }
+
+    /// The key range of a list or watch: root, or one key if a selector pins the name.
+    pub fn scope(&self, namespace: &str, selectors: &SelectionPredicate) -> (String, bool) {
+        let pinned = selectors.pinned("metadata.namespace").filter(|n| !n.is_empty() && !n.contains('/'));
+        let namespace = if namespace.is_empty() { pinned.unwrap_or("") } else { namespace };
+        if let Some(name) = selectors.pinned("metadata.name")
+            && (!self.info.namespaced || !namespace.is_empty())
+            && let Ok(key) = self.key(namespace, name)
+        {
+            return (key, false);
+        }
+        (self.root(namespace), true)
+    }
+}

@@ -1,0 +1,141 @@
+//! The registries of all served resources, and the narrow views of them that other modules receive.
+
+use super::{Registry, StorageFactory};
+use crate::admission::QuotaAccessor;
+use crate::apiextensions::Crd;
+use crate::lister::Lister;
+use apimachinery::catalog::{self, Gvk};
+use apimachinery::errors::ApiError;
+use apimachinery::object::Struct;
+use futures::future::LocalBoxFuture;
+use sim::Ctx;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use storage::{Object, Operation, StorageError, UpdateOptions, UpdatedObject};
+
+/// The served resources. Custom resources are added and removed at run time.
+pub struct Registries {
+    factory: StorageFactory,
+    /// Keyed by group and resource.
+    by_resource: RefCell<BTreeMap<(String, String), Rc<Registry>>>,
+    /// The established CustomResourceDefinitions, by name.
+    crds: RefCell<BTreeMap<String, Rc<Crd>>>,
+}
+
+impl Registries {
+    /// Creates the registries of the built-in resources. The catalog lists preferred versions first.
+    pub fn new(factory: StorageFactory) -> Registries {
+        let registries = Registries { factory, by_resource: RefCell::default(), crds: RefCell::default() };
+        for r in catalog::enabled().filter(|r| r.storage_form != catalog::StorageForm::None) {
+            if registries.get(&r.group, &r.resource).is_none()
+                && let Some(registry) = registries.factory.builtin(r)
+            {
+                registries.insert(registry);
+            }
+        }
+        registries
+    }
+
+    fn insert(&self, registry: Registry) {
+        let key = (registry.info.group.clone(), registry.info.resource.clone());
+        self.by_resource.borrow_mut().insert(key, Rc::new(registry));
+    }
+
+    /// Returns the registry of a resource. The Events of both API groups share one.
+    pub fn get(&self, group: &str, resource: &str) -> Option<Rc<Registry>> {
+        let group = if group == "events.k8s.io" && resource == "events" { "" } else { group };
+        self.by_resource.borrow().get(&(group.to_owned(), resource.to_owned())).cloned()
+    }
+
+    pub fn all(&self) -> Vec<Rc<Registry>> {
+        self.by_resource.borrow().values().cloned().collect()
+    }
+
+    pub fn crds(&self) -> Vec<Rc<Crd>> {
+        self.crds.borrow().values().cloned().collect()
+    }
+
+    /// Returns whether every watch cache is initialized.
+    pub fn caches_ready(&self) -> bool {
+        self.by_resource.borrow().values().all(|r| r.storage.ready())
+    }
+
+    /// Returns the CustomResourceDefinition `name` from the watch cache.
+    pub fn cached_crd(&self, name: &str) -> Option<Rc<Object>> {
+        let registry = self.get("apiextensions.k8s.io", "customresourcedefinitions")?;
+        registry.storage.cacher.as_ref()?.peek(&registry.key("", name).ok()?)
+    }
+
+    /// Starts serving a custom resource, or stops if `crd` is `None`. A change restarts its watch cache.
+    pub fn set_crd(&self, name: &str, crd: Option<Crd>) {
+        let mut crds = self.crds.borrow_mut();
+        if crds.get(name).map(Rc::as_ref) == crd.as_ref() {
+            return;
+        }
+        if let Some(old) = crds.remove(name) {
+            let removed = self.by_resource.borrow_mut().remove(&(old.group.clone(), old.plural.clone()));
+            if let Some(cacher) = removed.and_then(|r| r.storage.cacher.clone()) {
+                cacher.stop();
+            }
+        }
+        if let Some(crd) = crd.map(Rc::new) {
+            self.insert(self.factory.custom(&crd));
+            crds.insert(name.to_owned(), crd);
+        }
+    }
+}
+
+impl Lister for Registries {
+    fn find<'a>(
+        &'a self,
+        ctx: Option<Ctx>,
+        group: &'a str,
+        resource: &'a str,
+        namespace: &'a str,
+        name: &'a str,
+    ) -> LocalBoxFuture<'a, Option<Rc<Object>>> {
+        Box::pin(async move {
+            let registry = self.get(group, resource)?;
+            let key = registry.key(namespace, name).ok()?;
+            match registry.storage.cached(&key) {
+                None => registry.storage.store.get(ctx, &key).await.ok().flatten(),
+                cached => cached,
+            }
+        })
+    }
+
+    fn list(&self, group: &str, resource: &str, namespace: &str) -> Vec<Rc<Object>> {
+        let Some(registry) = self.get(group, resource) else { return Vec::new() };
+        registry.storage.cacher.as_ref().map(|c| c.peek_all(&registry.root(namespace))).unwrap_or_default()
+    }
+
+    fn resource_for(&self, gvk: &Gvk) -> Option<(String, bool)> {
+        if let Some(r) = catalog::by_kind(gvk) {
+            return Some((r.resource.clone(), r.namespaced));
+        }
+        let crd = self.crds().into_iter().find(|c| c.group == gvk.group && c.kind == gvk.kind)?;
+        Some((crd.plural.clone(), crd.namespaced))
+    }
+}
+
+impl QuotaAccessor for Registries {
+    fn update_quota<'a>(
+        &'a self,
+        ctx: Option<Ctx>,
+        namespace: &'a str,
+        name: &'a str,
+        update: &'a dyn Fn(&Struct) -> Result<Struct, ApiError>,
+    ) -> LocalBoxFuture<'a, Result<(), ApiError>> {
+        Box::pin(async move {
+            let Some(registry) = self.get("", "resourcequotas") else { return Ok(()) };
+            let (store, key) = (&registry.storage.store, registry.key(namespace, name)?);
+            let try_update = async |existing: Option<Rc<Object>>, _: u32| {
+                let quota = existing.as_deref().and_then(Object::typed).ok_or(StorageError::Aborted)?;
+                Ok(UpdatedObject { object: Object::Typed(update(quota)?), ttl: 0 })
+            };
+            let result = store.guaranteed_update(ctx, &key, UpdateOptions::default(), try_update).await;
+            result.map(drop).map_err(|e| store.api_error(e, Operation::Update, name))
+        })
+    }
+}

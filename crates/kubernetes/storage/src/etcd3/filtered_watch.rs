@@ -1,0 +1,79 @@
+//! A client's watch on a resource that has no watch cache: each client gets its own etcd watch.
+
+use super::{RangeOptions, RawWatch, ReadAt, Store};
+use crate::error::StorageError;
+use crate::interface::{EventType, WatchEvent, WatchOptions};
+use crate::object::Object;
+use apimachinery::errors::ApiError;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// An etcd watch with initial events, selectors and a deadline.
+pub struct FilteredWatch {
+    store: Rc<Store>,
+    watch: RawWatch,
+    initial: VecDeque<WatchEvent>,
+    options: WatchOptions,
+}
+
+impl Store {
+    /// Starts a client's watch, first listing the existing objects if it requests initial events.
+    pub async fn watch(self: &Rc<Store>, options: WatchOptions) -> Result<FilteredWatch, StorageError> {
+        let version = options.resource_version;
+        let mut initial = VecDeque::new();
+        let revision = if options.send_initial_events.unwrap_or(version == 0) {
+            let at = if version > 0 { ReadAt::NotOlderThan(version) } else { ReadAt::Latest };
+            let range = RangeOptions { at, ..RangeOptions::all(&options.key, options.recursive) };
+            let list = self.get_list(options.ctx, &range).await?;
+            let selected = list.items.into_iter().filter(|o| self.matches(&options.selectors, o));
+            initial.extend(selected.map(WatchEvent::initial));
+            if options.bookmarks && options.send_initial_events == Some(true) {
+                initial.push_back(WatchEvent::bookmark(list.revision.unsigned_abs(), true));
+            }
+            list.revision
+        } else if version == 0 {
+            self.current_revision(options.ctx).await?
+        } else {
+            i64::try_from(version).unwrap_or(i64::MAX)
+        };
+        let watch = self.watch_raw(&options.key, options.recursive, revision, false);
+        Ok(FilteredWatch { store: self.clone(), watch, initial, options })
+    }
+}
+
+impl FilteredWatch {
+    pub(crate) async fn next(&mut self) -> Option<Result<WatchEvent, ApiError>> {
+        if let Some(e) = self.initial.pop_front() {
+            return Some(Ok(e));
+        }
+        let sim = &self.store.env.sim;
+        loop {
+            let left = self.options.deadline.since(sim.now());
+            let e = match sim.timeout(left, self.watch.next()).await {
+                Ok(Ok(e)) => e,
+                Ok(Err(e)) => return Some(Err(e)),
+                Err(_) => return None,
+            };
+            let matches = |o: &Option<Rc<Object>>| {
+                o.as_ref().is_some_and(|o| self.store.matches(&self.options.selectors, o))
+            };
+            let now = e.kind != EventType::Deleted && matches(&e.object);
+            let before = matches(&e.previous);
+            let revision = e.revision.unsigned_abs();
+            let (kind, object) = match (before, now) {
+                (false, true) => (EventType::Added, e.object),
+                (true, true) => (EventType::Modified, e.object),
+                (true, false) => {
+                    let last = e.previous.map(|p| {
+                        let mut last = (*p).clone();
+                        last.set_resource_version(e.revision);
+                        Rc::new(last)
+                    });
+                    (EventType::Deleted, last)
+                }
+                (false, false) => continue,
+            };
+            return Some(Ok(WatchEvent { kind, object, revision, initial_events_end: false, ctx: e.ctx }));
+        }
+    }
+}

@@ -1,0 +1,68 @@
+//! Get, and the other reads that need a single range request.
+
+use super::txn::prefix_end;
+use super::{State, Store};
+use crate::error::StorageError;
+use crate::object::Object;
+use bytes::Bytes;
+use sim::Ctx;
+use std::rc::Rc;
+use wire::etcdserverpb::RangeRequest;
+
+impl Store {
+    /// `Get`.
+    pub async fn get(&self, ctx: Option<Ctx>, key: &str) -> Result<Option<Rc<Object>>, StorageError> {
+        let full = self.prepare(key)?;
+        Ok(self.read(ctx, &full).await?.object)
+    }
+
+    /// The store's present revision, learnt from a key that never exists.
+    pub async fn current_revision(&self, ctx: Option<Ctx>) -> Result<i64, StorageError> {
+        let key = self.etcd_key(&self.resource_prefix).into_bytes().into();
+        let start = self.env.sim.now();
+        let result = self.client.range(ctx, RangeRequest { key, ..RangeRequest::default() }).await;
+        self.measured("get", start, &result);
+        Ok(result?.header.map_or(0, |h| h.revision))
+    }
+
+    /// Number of objects.
+    pub async fn count(&self) -> Result<i64, StorageError> {
+        let prefix = self.etcd_key(&format!("{}/", self.resource_prefix));
+        let req = RangeRequest {
+            range_end: prefix_end(&prefix),
+            key: prefix.into_bytes().into(),
+            count_only: true,
+            ..RangeRequest::default()
+        };
+        let start = self.env.sim.now();
+        let result = self.client.range(None, req).await;
+        self.measured("listWithCount", start, &result);
+        Ok(result?.count)
+    }
+
+    /// One range on one key.
+    async fn read(&self, ctx: Option<Ctx>, key: &str) -> Result<State, StorageError> {
+        let req =
+            RangeRequest { key: Bytes::copy_from_slice(key.as_bytes()), limit: 1, ..RangeRequest::default() };
+        let start = self.env.sim.now();
+        let result = self.client.range(ctx, req).await;
+        self.measured("get", start, &result);
+        match result?.kvs.first() {
+            Some(kv) => self.open(kv),
+            None => Ok(State::absent()),
+        }
+    }
+
+    pub(super) async fn read_existing(
+        &self,
+        ctx: Option<Ctx>,
+        full: &str,
+        must_exist: bool,
+    ) -> Result<State, StorageError> {
+        let state = self.read(ctx, full).await?;
+        if state.object.is_none() && must_exist {
+            return Err(StorageError::KeyNotFound { key: full.to_owned() });
+        }
+        Ok(state)
+    }
+}

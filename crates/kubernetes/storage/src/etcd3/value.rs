@@ -1,0 +1,112 @@
+//! Turns an object into a stored value and back: conversion, serialization and encryption.
+
+use super::{State, Store};
+use crate::env::Note;
+use crate::error::StorageError;
+use crate::metrics::group_resource;
+use crate::object::Object;
+use bytes::Bytes;
+use encryption::{Direction, Operation as SealStep};
+use sim::{Ctx, Stage};
+use std::rc::Rc;
+use wire::mvccpb::KeyValue;
+
+impl Store {
+    /// Object to serialized bytes: stages *convert* and *codec*.
+    pub(super) async fn serialize(&self, ctx: Option<Ctx>, obj: &Object) -> Bytes {
+        let span = self.env.stage(ctx, Stage::Convert).await;
+        span.came_as(obj);
+        let stored = self.codec.to_storage_version(obj);
+        span.note("storageVersion", self.codec.stored().api_version());
+        let changed = obj.gvk() != *self.codec.stored();
+        span.note("conversion", if changed { "other version" } else { "same version" });
+        span.went_as(&stored);
+        drop(span);
+        let span = self.env.stage(ctx, Stage::Codec).await;
+        span.came_as(&stored);
+        let data: Bytes = self.codec.encode(&stored).into();
+        span.note("mediaType", media_type(&data));
+        span.note("bytes", data.len().to_string());
+        span.went(|| data.clone());
+        data
+    }
+
+    /// Serialized bytes to stored bytes: the stage *transformer*.
+    pub(super) async fn seal(&self, ctx: Option<Ctx>, key: &str, data: &Bytes) -> Bytes {
+        let span = self.env.stage(ctx, Stage::Transformer).await;
+        span.came(|| data.clone());
+        let transformer = self.transformers.borrow().lookup(&self.group, &self.resource);
+        let rng = self.env.rng("iv");
+        let sealed = transformer.seal(data, key.as_bytes(), &mut |out| rng.fill(out));
+        self.count_seals(&sealed.operations);
+        let prefix = transformer.write_prefix();
+        span.note("transformer", if prefix.is_empty() { "identity".to_owned() } else { prefix });
+        span.note("key", key);
+        let out: Bytes = if sealed.data == *data { data.clone() } else { sealed.data.into() };
+        span.went(|| out.clone());
+        out
+    }
+
+    /// Stored bytes to an object. Errors are the transformer's and the codec's texts.
+    pub(super) fn open(&self, kv: &KeyValue) -> Result<State, StorageError> {
+        let transformer = self.transformers.borrow().lookup(&self.group, &self.resource);
+        let (data, stale) = if transformer.is_chain() || kv.value.starts_with(b"k8s:enc:") {
+            let opened = transformer.open(&kv.value, &kv.key);
+            self.count_seals(&opened.operations);
+            let (plain, stale) = opened.result.map_err(|e| StorageError::Transform(e.to_string()))?;
+            (if kv.value == plain { kv.value.clone() } else { plain.into() }, stale)
+        } else {
+            (kv.value.clone(), false)
+        };
+        let object = self.decode(&data, kv.mod_revision)?;
+        Ok(State { object: Some(Rc::new(object)), revision: kv.mod_revision, data, stale })
+    }
+
+    /// Serialized bytes to an object with its resourceVersion.
+    pub(super) fn decode(&self, data: &[u8], revision: i64) -> Result<Object, StorageError> {
+        match self.codec.decode(data) {
+            Ok(mut object) => {
+                object.set_resource_version(revision);
+                Ok(object)
+            }
+            Err(text) => {
+                self.env.metrics.inc(
+                    "apiserver_storage_decode_errors_total",
+                    group_resource(&self.group, &self.resource),
+                );
+                Err(StorageError::Decode(text))
+            }
+        }
+    }
+
+    fn count_seals(&self, steps: &[SealStep]) {
+        let resource = apimachinery::errors::qualified(&self.group, &self.resource);
+        for s in steps {
+            let direction = match s.direction {
+                Direction::FromStorage => "from_storage",
+                Direction::ToStorage => "to_storage",
+            };
+            let status = if s.ok { "OK" } else { "unknown-non-grpc" };
+            self.env.metrics.inc(
+                "apiserver_storage_transformation_operations_total",
+                vec![
+                    ("resource", resource.clone()),
+                    ("status", status.to_owned()),
+                    ("transformation_type", direction.to_owned()),
+                    ("transformer_prefix", s.prefix.clone()),
+                ],
+            );
+        }
+    }
+}
+
+/// The media type of serialized bytes, by their first ones.
+fn media_type(data: &[u8]) -> &'static str {
+    if data.starts_with(b"k8s\0") {
+        "application/vnd.kubernetes.protobuf"
+    } else if data.first() == Some(&b'{') {
+        "application/json"
+    } else {
+        "application/yaml"
+    }
+}
