@@ -1,6 +1,5 @@
 //! What every part of one API server shares: the simulated machine, its process, metrics, flags.
 
-use crate::metrics::Metrics;
 use crate::object::Object;
 use api::hash::SAFE_LETTERS;
 use bytes::Bytes;
@@ -14,7 +13,7 @@ pub struct Env {
     /// The API server's process.
     pub process: Process,
     /// What it counts for `/metrics`.
-    pub metrics: Metrics,
+    pub metrics: metrics::Registry,
 }
 
 impl Env {

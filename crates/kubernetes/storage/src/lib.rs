@@ -46,7 +46,7 @@
 //! let gvk = Gvk::new("", "v1", "ConfigMap");
 //! let store = Store {
 //!     client: etcd.client(&process),
-//!     env: Env { sim: sim.clone(), process, metrics: Default::default() },
+//!     env: Env { sim: sim.clone(), process, metrics: metrics::Registry::new(&[]) },
 //!     group: "".into(),
 //!     resource: "configmaps".into(),
 //!     path_prefix: "/registry".into(),
@@ -97,7 +97,6 @@ mod env;
 mod error;
 pub mod etcd3;
 mod interface;
-pub mod metrics;
 mod object;
 mod selection_predicate;
 

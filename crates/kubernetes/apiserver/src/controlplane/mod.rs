@@ -11,10 +11,10 @@ pub(crate) use loopback::LoopbackClient;
 use crate::healthz::Health;
 use crate::registry::{Registries, StorageFactory};
 use bytes::Bytes;
+use metrics::Labels;
 use std::rc::Rc;
 use std::time::Duration;
 use storage::Env;
-use storage::metrics::{Labels, group_resource};
 use wire::etcdserverpb::{RangeRequest, StatusRequest};
 
 /// The dependencies of the background tasks.
@@ -69,7 +69,7 @@ async fn poll_counts(env: Env, registries: Rc<Registries>, period: Duration) {
                 None => r.storage.store.count().await.map_or(-1.0, |n| n as f64),
             };
             let m = &env.metrics;
-            m.set("apiserver_resource_objects", group_resource(&r.info.group, &r.info.resource), n);
+            m.set("apiserver_resource_objects", r.storage.store.metric_labels(), n);
             m.set("apiserver_storage_objects", vec![("resource", r.qualified())], n);
         }
         env.sim.sleep(period).await;

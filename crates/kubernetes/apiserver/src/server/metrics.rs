@@ -1,8 +1,99 @@
-//! Request metrics.
+//! The metric families behind `/metrics`, and the recording of request metrics.
 
 use super::ApiServer;
 use crate::endpoints::{APPLY, Call};
+use metrics::Kind::{Counter, Gauge, Histogram};
+use metrics::{Family, Labels, Registry};
 use std::time::Duration;
+
+const REQUEST_BUCKETS: &[f64] = &[
+    0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1.0, 1.25, 1.5, 2.0, 3.0, 4.0, 5.0, 6.0, 8.0, 10.0, 15.0,
+    20.0, 30.0, 45.0, 60.0,
+];
+const LEASE_BUCKETS: &[f64] = &[10.0, 50.0, 100.0, 500.0, 1000.0, 2500.0, 5000.0];
+const WAIT_BUCKETS: &[f64] = &[0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1.0, 1.25, 1.5, 2.0, 3.0];
+const WATCH_SIZE_BUCKETS: &[f64] = &[1024.0, 2048.0, 4096.0, 8192.0, 16384.0, 32768.0, 65536.0, 131072.0];
+const TRANSFORM_BUCKETS: &[f64] = &[
+    5e-06, 1e-05, 2e-05, 4e-05, 8e-05, 0.00016, 0.00032, 0.00064, 0.00128, 0.00256, 0.00512, 0.01024,
+    0.02048, 0.04096, 0.08192, 0.16384, 0.32768, 0.65536, 1.31072, 2.62144, 5.24288, 10.48576, 20.97152,
+    41.94304, 83.88608,
+];
+
+#[rustfmt::skip]
+const FAMILIES: &[Family] = &[
+    (Counter, "apiserver_cache_list_fetched_objects_total", "[ALPHA] Objects looked at by lists from the watch cache"),
+    (Counter, "apiserver_cache_list_returned_objects_total", "[ALPHA] Objects returned by lists from the watch cache"),
+    (Counter, "apiserver_cache_list_total", "[ALPHA] Lists served from the watch cache"),
+    (Gauge, "apiserver_current_inflight_requests", "[STABLE] Requests being handled, by kind"),
+    (Counter, "apiserver_init_events_total", "[ALPHA] Initial events sent to new watchers"),
+    (Gauge, "apiserver_longrunning_requests", "[STABLE] Open watches and the like"),
+    (Histogram(REQUEST_BUCKETS), "apiserver_request_duration_seconds", "[STABLE] Time of requests"),
+    (Counter, "apiserver_request_total", "[STABLE] Requests, by what they asked for and how they were answered"),
+    (Gauge, "apiserver_resource_objects", "[ALPHA] Objects of each resource at the last count; -1 when counting failed"),
+    (Histogram(TRANSFORM_BUCKETS), "apiserver_storage_data_key_generation_duration_seconds", "[ALPHA] Time to generate data encryption keys"),
+    (Counter, "apiserver_storage_data_key_generation_failures_total", "[ALPHA] Data encryption keys that could not be generated"),
+    (Counter, "apiserver_storage_decode_errors_total", "[ALPHA] Stored values that could not be decoded"),
+    (Counter, "apiserver_storage_envelope_transformation_cache_misses_total", "[ALPHA] Data encryption keys that were not in the cache"),
+    (Counter, "apiserver_storage_events_received_total", "[BETA] Events received from etcd's watches"),
+    (Counter, "apiserver_storage_list_evaluated_objects_total", "[ALPHA] Objects tested against selectors in lists from etcd"),
+    (Counter, "apiserver_storage_list_fetched_objects_total", "[ALPHA] Objects read from etcd for lists"),
+    (Counter, "apiserver_storage_list_returned_objects_total", "[ALPHA] Objects returned by lists from etcd"),
+    (Counter, "apiserver_storage_list_total", "[ALPHA] Lists served from etcd"),
+    (Gauge, "apiserver_storage_objects", "[STABLE] (Deprecated since 1.34.0) Objects of each resource at the last count"),
+    (Gauge, "apiserver_storage_size_bytes", "[STABLE] Size of etcd's database file"),
+    (Histogram(TRANSFORM_BUCKETS), "apiserver_storage_transformation_duration_seconds", "[ALPHA] Time of successful transformations"),
+    (Counter, "apiserver_storage_transformation_operations_total", "[ALPHA] Transformations of stored values"),
+    (Counter, "apiserver_terminated_watchers_total", "[ALPHA] Watchers cut because they were too slow"),
+    (Counter, "apiserver_watch_cache_consistent_read_total", "[ALPHA] Consistent lists tried from the watch cache"),
+    (Counter, "apiserver_watch_cache_events_dispatched_total", "[ALPHA] Events handed to watchers"),
+    (Counter, "apiserver_watch_cache_events_received_total", "[ALPHA] Events put into the watch cache"),
+    (Counter, "apiserver_watch_cache_initializations_total", "[ALPHA] Times a watch cache was filled"),
+    (Histogram(WAIT_BUCKETS), "apiserver_watch_cache_read_wait_seconds", "[ALPHA] Time that reads waited for the cache to be fresh"),
+    (Gauge, "apiserver_watch_cache_resource_version", "[ALPHA] resourceVersion of the watch cache, modulo 10^15"),
+    (Histogram(WATCH_SIZE_BUCKETS), "apiserver_watch_events_sizes", "[ALPHA] Size of events sent to clients"),
+    (Counter, "apiserver_watch_events_total", "[ALPHA] Events sent to clients"),
+    (Counter, "etcd_bookmark_total", "[ALPHA] Progress notifications received from etcd"),
+    (Histogram(LEASE_BUCKETS), "etcd_lease_object_counts", "[ALPHA] Objects attached to a lease when it is replaced"),
+    (Histogram(REQUEST_BUCKETS), "etcd_request_duration_seconds", "[ALPHA] Time of requests to etcd"),
+    (Counter, "etcd_request_errors_total", "[ALPHA] Requests to etcd that failed"),
+    (Counter, "etcd_requests_total", "[ALPHA] Requests to etcd"),
+    (Gauge, "kubernetes_build_info", "[ALPHA] Which version this is"),
+    (Gauge, "watch_cache_capacity", "[ALPHA] Events that a watch cache keeps"),
+    (Counter, "watch_cache_capacity_decrease_total", "[ALPHA] Times a watch cache shrank"),
+    (Counter, "watch_cache_capacity_increase_total", "[ALPHA] Times a watch cache grew"),
+];
+
+/// Families that are reported as zero before their first update.
+const UNLABELLED: [&str; 4] = [
+    "apiserver_storage_data_key_generation_duration_seconds",
+    "apiserver_storage_data_key_generation_failures_total",
+    "apiserver_storage_envelope_transformation_cache_misses_total",
+    "etcd_lease_object_counts",
+];
+
+fn build_info() -> Labels {
+    let labels = [
+        ("build_date", "1970-01-01T00:00:00Z"),
+        ("compiler", "gc"),
+        ("git_commit", ""),
+        ("git_tree_state", "clean"),
+        ("git_version", "v1.36.2"),
+        ("go_version", ""),
+        ("major", "1"),
+        ("minor", "36"),
+        ("platform", "linux/amd64"),
+    ];
+    labels.map(|(name, value)| (name, value.to_owned())).into()
+}
+
+pub(super) fn new_registry() -> Registry {
+    let registry = Registry::new(FAMILIES);
+    for name in UNLABELLED {
+        registry.init(name);
+    }
+    registry.set("kubernetes_build_info", build_info(), 1.0);
+    registry
+}
 
 impl ApiServer {
     pub(super) fn count_inflight(&self, mutating: bool, long: bool, by: i64) {

@@ -25,7 +25,6 @@ use std::rc::Rc;
 use storage::Env;
 use storage::cacher::CacheView;
 use storage::etcd3::SharedTransformers;
-use storage::metrics::Metrics;
 
 /// A running kube-apiserver. It stops when its process does.
 pub struct ApiServer {
@@ -52,7 +51,7 @@ impl ApiServer {
         let authenticator = load_authenticator(&flags, files)?;
         let flags = Rc::new(flags);
         let etcd = Client::new(sim, &process, flags.etcd_servers.clone());
-        let env = Env { sim: sim.clone(), process: process.clone(), metrics: Metrics::default() };
+        let env = Env { sim: sim.clone(), process: process.clone(), metrics: metrics::new_registry() };
 
         let factory = StorageFactory {
             env: env.clone(),
@@ -110,7 +109,7 @@ impl ApiServer {
     }
 
     /// Returns the metrics behind `/metrics`.
-    pub fn metrics(&self) -> Metrics {
+    pub fn metrics(&self) -> ::metrics::Registry {
         self.deps.env.metrics.clone()
     }
 

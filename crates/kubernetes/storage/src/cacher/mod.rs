@@ -23,12 +23,12 @@ pub use watcher::{CacheWatch, Closed};
 use crate::env::Env;
 use crate::etcd3::{RawEvent, Store};
 use crate::interface::EventType;
-use crate::metrics::{Labels, group_resource};
 use crate::object::Object;
 use crate::selection_predicate::Attributes;
 use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use futures::channel::{mpsc, oneshot};
+use metrics::Labels;
 use ring_buffer::{Resize, Ring, RingEvent};
 use sim::Time;
 use std::cell::{Cell, RefCell};
@@ -140,7 +140,7 @@ impl Cacher {
     }
 
     fn labels(&self) -> Labels {
-        group_resource(&self.store.group, &self.store.resource)
+        self.store.metric_labels()
     }
 
     /// Whether it has been filled.

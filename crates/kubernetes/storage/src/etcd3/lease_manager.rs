@@ -4,8 +4,8 @@
 //! at least its ttl and at most `reuse` longer, and fewer than 1000 objects hang on it.
 
 use crate::env::Env;
-use crate::metrics::Labels;
 use etcd_client::Client;
+use metrics::Labels;
 use sim::{Ctx, Time};
 use std::cell::RefCell;
 use std::time::Duration;

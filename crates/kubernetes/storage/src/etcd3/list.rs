@@ -5,7 +5,6 @@ use super::txn::prefix_end;
 use crate::continue_token;
 use crate::error::StorageError;
 use crate::interface::{ListOptions, ListResult, ResourceVersionMatch};
-use crate::metrics::group_resource;
 use crate::selection_predicate::SelectionPredicate;
 use apimachinery::errors::ApiError;
 use bytes::Bytes;
@@ -182,7 +181,7 @@ impl Store {
             next.push(0);
             key = next.into();
         }
-        let labels = || group_resource(&self.group, &self.resource);
+        let labels = || self.metric_labels();
         let m = &self.env.metrics;
         m.inc("apiserver_storage_list_total", labels());
         m.add("apiserver_storage_list_fetched_objects_total", labels(), fetched as f64);

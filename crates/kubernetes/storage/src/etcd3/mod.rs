@@ -27,13 +27,13 @@ pub use watch::{RawEvent, RawWatch};
 use crate::codec::Codec;
 use crate::env::{Env, Note};
 use crate::error::{Operation, StorageError, etcd_error_message};
-use crate::metrics::Labels;
 use crate::object::Object;
 use crate::selection_predicate::{Attributes, SelectionPredicate};
 use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use encryption::TransformerMap;
 use etcd_client::Client;
+use metrics::Labels;
 use sim::{Ctx, Stage, Time};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -113,6 +113,11 @@ impl Store {
 
     fn matches(&self, predicate: &SelectionPredicate, obj: &Object) -> bool {
         predicate.is_empty() || predicate.matches(&Attributes::of(obj, &self.group, &self.resource))
+    }
+
+    /// Returns the labels `group` and `resource`. The API server declares the metric families.
+    pub fn metric_labels(&self) -> Labels {
+        vec![("group", self.group.clone()), ("resource", self.resource.clone())]
     }
 
     fn labels(&self, operation: &str) -> Labels {

@@ -3,7 +3,6 @@
 use super::{State, Store};
 use crate::env::Note;
 use crate::error::StorageError;
-use crate::metrics::group_resource;
 use crate::object::Object;
 use bytes::Bytes;
 use encryption::{Direction, Operation as SealStep};
@@ -70,10 +69,7 @@ impl Store {
                 Ok(object)
             }
             Err(text) => {
-                self.env.metrics.inc(
-                    "apiserver_storage_decode_errors_total",
-                    group_resource(&self.group, &self.resource),
-                );
+                self.env.metrics.inc("apiserver_storage_decode_errors_total", self.metric_labels());
                 Err(StorageError::Decode(text))
             }
         }

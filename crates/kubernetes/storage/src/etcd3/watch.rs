@@ -4,7 +4,6 @@ use super::txn::prefix_end;
 use super::{State, Store};
 use crate::error::{Operation, etcd_error_message};
 use crate::interface::EventType;
-use crate::metrics::group_resource;
 use crate::object::Object;
 use apimachinery::errors::ApiError;
 use bytes::Bytes;
@@ -82,10 +81,10 @@ impl RawWatch {
     pub async fn next(&mut self) -> Result<RawEvent, ApiError> {
         loop {
             if let Some(e) = self.pending.pop_front() {
-                self.store.env.metrics.inc(
-                    "apiserver_storage_events_received_total",
-                    group_resource(&self.store.group, &self.store.resource),
-                );
+                self.store
+                    .env
+                    .metrics
+                    .inc("apiserver_storage_events_received_total", self.store.metric_labels());
                 return self.event(&e);
             }
             let resp = match self.watcher.recv().await {

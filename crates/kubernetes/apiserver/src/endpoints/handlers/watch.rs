@@ -7,9 +7,9 @@ use crate::registry::parse_watch_version;
 use crate::request::ListQuery;
 use apimachinery::errors::ApiError;
 use futures::{FutureExt, pin_mut, select_biased};
+use metrics::Labels;
 use sim::{Conn, Stage};
 use std::time::Duration;
-use storage::metrics::Labels;
 use storage::{EventType, MediaType, Note, Watch, WatchOptions};
 use wire::http::{LAST_CHUNK, Response, chunk};
 
