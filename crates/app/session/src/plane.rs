@@ -7,7 +7,7 @@
 
 use apimachinery::json::Json;
 use apimachinery::klog;
-use apiserver::{ApiServer, ApiServerHandle, Files, Flags, Refusal};
+use apiserver::{ApiServer, Files, Flags, StartError};
 use protocol::Config;
 use shell::Fs;
 use sim::{Duration, Process, Sim};
@@ -44,7 +44,7 @@ pub struct Plane {
     sim: Sim,
     fs: Fs,
     process: Process,
-    server: Rc<RefCell<Option<ApiServerHandle>>>,
+    server: Rc<RefCell<Option<Rc<ApiServer>>>>,
 }
 
 fn kubeconfig() -> String {
@@ -183,8 +183,8 @@ impl Plane {
             Err(why) => {
                 self.process.crash();
                 self.log(&match &why {
-                    Refusal::Usage(text) => format!("Error: {text}"),
-                    Refusal::Failed(text) => {
+                    StartError::Usage(text) => format!("Error: {text}"),
+                    StartError::Failed(text) => {
                         let text = format!("\"command failed\" err={}", klog::value(text));
                         klog::line('E', self.sim.unix_nanos(), "run.go:72", &text)
                     }
@@ -203,13 +203,13 @@ impl Plane {
         let _ = self.fs.write_all(LOG, &log);
     }
 
-    fn try_begin(&self) -> Result<ApiServerHandle, Refusal> {
-        let text = self.fs.read(MANIFEST).map_err(|e| Refusal::Usage(format!("{MANIFEST}: {e}")))?;
-        let flags = Flags::parse(&flags_of(&text).map_err(Refusal::Usage)?)?;
+    fn try_begin(&self) -> Result<Rc<ApiServer>, StartError> {
+        let text = self.fs.read(MANIFEST).map_err(|e| StartError::Usage(format!("{MANIFEST}: {e}")))?;
+        let flags = Flags::parse(&flags_of(&text).map_err(StartError::Usage)?)?;
         flags.not_modelled.iter().for_each(|name| self.log(&format!("not modelled here: --{name}")));
         self.process.restart();
-        let files = Rc::new(Disk(self.fs.clone()));
-        ApiServer::start(&self.sim, self.process.clone(), Vec::new(), flags, files).map_err(Refusal::Failed)
+        let files = Disk(self.fs.clone());
+        ApiServer::start(&self.sim, self.process.clone(), flags, &files)
     }
 
     /// Ends the server in order.
@@ -230,8 +230,8 @@ impl Plane {
     }
 
     /// Looks at the running server; `None` while there is none.
-    pub fn with_server<T>(&self, f: impl FnOnce(&ApiServerHandle) -> T) -> Option<T> {
-        self.server.borrow().as_ref().map(f)
+    pub fn with_server<T>(&self, f: impl FnOnce(&ApiServer) -> T) -> Option<T> {
+        self.server.borrow().as_deref().map(f)
     }
 
     /// Turns encryption at rest on with this configuration, or off, by saving [`ENCRYPTION`] and [`MANIFEST`].

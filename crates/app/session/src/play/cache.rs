@@ -1,12 +1,12 @@
 //! A watch cache and how reads of its resource were answered, from the cache itself and from the trace.
 
 use super::Playground;
-use apiserver::cacher::CacheView;
-use apiserver::storage::EventType;
 use protocol::window::cache::{
     Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Rule,
 };
 use sim::{SpanRecord, Stage, TraceId, TraceRecord};
+use storage::EventType;
+use storage::cacher::CacheView;
 
 /// Objects of the store that are sent.
 const STORE: usize = 12;
@@ -104,13 +104,13 @@ impl Playground {
     pub(super) fn cache(&self, name: &str) -> Option<Cache> {
         let (resource, group) = name.split_once('.').unwrap_or((name, ""));
         let looked = self.world.plane()?.with_server(|s| {
-            let version = s.server().registry(group, resource).map(|r| r.info.hub.version.clone());
+            let version = s.registry(group, resource).map(|r| r.info.hub.version.clone());
             let all: Vec<CacheRow> = s.watch_caches().iter().map(row).collect();
             (all, s.watch_cache(group, resource, EVENTS, STORE), version.unwrap_or_default())
         });
         let (all, found, version) = looked?;
         let c = found?;
-        let event = |e: &apiserver::cacher::RingEventView| CacheEvent {
+        let event = |e: &storage::cacher::RingEventView| CacheEvent {
             change: match e.kind {
                 EventType::Deleted => Change::Deleted,
                 EventType::Added => Change::Added,
@@ -120,7 +120,7 @@ impl Playground {
             revision: e.revision,
             time: e.time.0,
         };
-        use apiserver::cacher::Closed as Why;
+        use storage::cacher::Closed as Why;
         let closed = |(why, at): (Why, sim::Time)| {
             let why = match why {
                 Why::Client => Closed::Client,
@@ -130,7 +130,7 @@ impl Playground {
             };
             (why, at.0)
         };
-        let watcher = |w: &apiserver::cacher::WatcherView| CacheWatcher {
+        let watcher = |w: &storage::cacher::WatcherView| CacheWatcher {
             id: w.id,
             client: w.client.clone(),
             agent: w.agent.clone(),

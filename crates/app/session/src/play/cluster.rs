@@ -24,9 +24,8 @@ fn row(process: &sim::Process, ready: bool) -> Process {
 }
 
 /// What each resource named in the encryption configuration is written with: `k8s:enc:aescbc:v1:key1:`.
-fn writing_providers(server: &apiserver::ApiServerHandle) -> Vec<(String, String)> {
-    let server = server.server();
-    let seals = server.seals.borrow();
+fn writing_providers(server: &apiserver::ApiServer) -> Vec<(String, String)> {
+    let seals = server.transformers();
     seals.entries().map(|(resource, t)| (resource.to_string(), t.write_prefix())).collect()
 }
 

@@ -150,10 +150,9 @@ impl Playground {
     /// Names of the stored objects of a resource.
     fn names(&self, resource: &str, namespace: &str) -> Vec<(String, String)> {
         let Some(r) = catalog::lookup(resource) else { return Vec::new() };
-        let find = |s: &apiserver::ApiServerHandle| {
-            let server = s.server();
+        let find = |server: &apiserver::ApiServer| {
             let registry = server.registry(&r.group, &r.resource)?;
-            Some(registry.store.full(&registry.store.resource_prefix))
+            Some(registry.storage.store.etcd_key(&registry.storage.store.resource_prefix))
         };
         let Some(Some(mut prefix)) = self.world.plane().and_then(|p| p.with_server(find)) else {
             return Vec::new();

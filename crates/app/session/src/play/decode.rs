@@ -94,7 +94,7 @@ impl Playground {
         out.title = String::from_utf8_lossy(&key).into_owned();
         out.revision = mod_revision;
         let map = if config.trim().is_empty() {
-            self.world.plane().and_then(|p| p.with_server(|s| s.server().seals.borrow().clone()))
+            self.world.plane().and_then(|p| p.with_server(|s| s.transformers().clone()))
         } else {
             let read = EncryptionConfiguration::load("encryption.yaml", Some(config.as_bytes()), false);
             match read.and_then(|c| TransformerMap::build(&c)) {

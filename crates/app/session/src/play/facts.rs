@@ -202,7 +202,7 @@ impl Playground {
     pub fn object(&self, resource: &str, namespace: &str, name: &str) -> Fact<Json> {
         self.with_registry(resource, |r| {
             let key = r.key(namespace, name).map_err(|e| e.to_string())?;
-            let stored = self.key_at(&r.store.full(&key), None)?;
+            let stored = self.key_at(&r.storage.store.etcd_key(&key), None)?;
             stored.map(|s| object(r, &s.kv)).transpose()
         })
     }
@@ -213,7 +213,9 @@ impl Playground {
     /// As [`Playground::object`].
     pub fn objects(&self, resource: &str, namespace: &str) -> Result<Vec<Json>, String> {
         self.with_registry(resource, |r| {
-            let found = self.with_store(|s| rows(s, &r.store.full(&r.root(namespace)))).unwrap_or_default();
+            let found = self
+                .with_store(|s| rows(s, &r.storage.store.etcd_key(&r.root(namespace))))
+                .unwrap_or_default();
             found.iter().map(|kv| object(r, kv)).collect()
         })
     }
@@ -225,7 +227,7 @@ impl Playground {
     ) -> Result<T, String> {
         let (name, group) = resource.split_once('.').unwrap_or((resource, ""));
         let plane = self.world.plane().ok_or("this world has no API server")?;
-        let found = plane.with_server(|s| s.server().registry(group, name));
+        let found = plane.with_server(|s| s.registry(group, name));
         let registry = found.ok_or("kube-apiserver is not running")?;
         f(&*registry.ok_or_else(|| format!("the server doesn't have a resource type {resource:?}"))?)
     }
@@ -282,13 +284,13 @@ fn rows(s: &Store, prefix: &str) -> Vec<Rc<KeyValue>> {
 
 /// A stored value as the API server reads it.
 fn object(r: &apiserver::registry::Registry, kv: &KeyValue) -> Result<Json, String> {
-    let transformer = r.store.seals.borrow().lookup(&r.store.group, &r.store.resource);
+    let transformer = r.storage.store.transformer();
     let plain: Bytes = if transformer.is_chain() || kv.value.starts_with(b"k8s:enc:") {
         transformer.open(&kv.value, &kv.key).result.map_err(|e| e.to_string())?.0.into()
     } else {
         kv.value.clone()
     };
-    let mut object = r.store.codec.decode(&plain)?;
+    let mut object = r.storage.store.codec.decode(&plain)?;
     object.set_resource_version(kv.mod_revision);
     object.remove_at("metadata.managedFields");
     Ok(object.to_json())

@@ -2,7 +2,7 @@
 //! the next ones are taken half as often, so that a world's whole life always fits.
 
 use crate::World;
-use apiserver::ApiServerHandle;
+use apiserver::ApiServer;
 use etcd_server::metrics::Figures;
 use protocol::window::metrics::{Line, Metrics, Series, SeriesKind};
 use sim::{Duration, Time};
@@ -84,7 +84,7 @@ impl History {
             return;
         }
         let server = world.plane().and_then(|plane| {
-            let metrics = plane.with_server(ApiServerHandle::metrics)?;
+            let metrics = plane.with_server(ApiServer::metrics)?;
             let at = (plane.process().starts(), metrics.changes());
             self.summed.take_if(|(then, _)| *then != at);
             let sum = || (at, SERVER.map(|(name, _, without)| metrics.total(name, without)));

@@ -72,20 +72,19 @@ impl Playground {
                 .unwrap_or_default()
         };
         let next = draft.as_ref().and_then(|d| d.as_ref().ok());
-        let looked = plane.with_server(|s| {
-            let server = s.server();
-            let seals = server.seals.borrow();
+        let looked = plane.with_server(|server| {
+            let seals = server.transformers();
             let resources: Vec<Resource> = server
                 .registries()
                 .iter()
                 .map(|r| Resource {
-                    name: super::cache::qualified(&r.store.group, &r.store.resource),
-                    prefix: format!("{}/", r.store.full(&r.store.resource_prefix)).into(),
-                    transformer: seals.lookup(&r.store.group, &r.store.resource),
-                    next: next.map(|d| d.lookup(&r.store.group, &r.store.resource)),
+                    name: super::cache::qualified(&r.info.group, &r.info.resource),
+                    prefix: r.storage.store.etcd_prefix().into(),
+                    transformer: seals.lookup(&r.info.group, &r.info.resource),
+                    next: next.map(|d| d.lookup(&r.info.group, &r.info.resource)),
                 })
                 .collect();
-            (resources, rules(&seals), server.env.flags.encryption_provider_config.clone(), s.ready())
+            (resources, rules(&seals), server.flags().encryption_provider_config.clone(), server.ready())
         });
         let Some((resources, rules, path, ready)) = looked else {
             out.error = read(plane::LOG).lines().last().unwrap_or_default().to_owned();

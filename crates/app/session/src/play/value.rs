@@ -284,17 +284,12 @@ pub(super) fn object_json(b: &[u8]) -> Result<Option<Json>, String> {
 }
 
 /// Opens a stored value as the API server would for this key.
-pub(super) fn unseal(
-    server: &apiserver::ApiServerHandle,
-    key: &[u8],
-    stored: &Bytes,
-) -> Result<Bytes, String> {
-    let server = server.server();
+pub(super) fn unseal(server: &apiserver::ApiServer, key: &[u8], stored: &Bytes) -> Result<Bytes, String> {
     let text = String::from_utf8_lossy(key);
-    let below = |r: &apiserver::registry::Registry| format!("{}/", r.store.full(&r.store.resource_prefix));
+    let below = |r: &apiserver::registry::Registry| r.storage.store.etcd_prefix();
     let owner = server.registries().into_iter().find(|r| text.starts_with(&below(r)));
     let transformer = match owner {
-        Some(r) => server.seals.borrow().lookup(&r.store.group, &r.store.resource),
+        Some(r) => r.storage.store.transformer(),
         None => encryption::Transformer::identity(),
     };
     if !transformer.is_chain() && !stored.starts_with(b"k8s:enc:") {

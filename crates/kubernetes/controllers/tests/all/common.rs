@@ -1,7 +1,7 @@
 //! A world for tests: an etcd cluster, one API server, the components, a client with an administrator's certificate.
 
 use apimachinery::json::Json;
-use apiserver::{ApiServer, ApiServerHandle, Flags, NoFiles};
+use apiserver::{ApiServer, Flags, NoFiles};
 use bytes::Bytes;
 use controllers::{Config, Controllers};
 use etcd_server::{Cluster, ClusterConfig};
@@ -14,7 +14,7 @@ use wire::http::Request;
 pub struct World {
     pub sim: Sim,
     _cluster: Cluster,
-    pub server: ApiServerHandle,
+    pub server: Rc<ApiServer>,
     pub controllers: Controllers,
     pub client: HttpClient,
 }
@@ -26,7 +26,7 @@ impl World {
         let args = ["--etcd-servers=http://127.0.0.1:2379".to_owned()];
         let flags = Flags::parse(&args).expect("flags");
         let process = sim.process("kube-apiserver");
-        let server = ApiServer::start(&sim, process, Vec::new(), flags, Rc::new(NoFiles)).expect("a server");
+        let server = ApiServer::start(&sim, process, flags, &NoFiles).expect("a server");
         let controllers = Controllers::start(&sim, config, "127.0.0.1:6443");
         let client = HttpClient::new(&sim, &sim.process("kubectl"), "127.0.0.1:6443")
             .with_tls()

@@ -27,7 +27,7 @@ impl Store {
 
     /// Number of objects.
     pub async fn count(&self) -> Result<i64, StorageError> {
-        let prefix = self.etcd_key(&format!("{}/", self.resource_prefix));
+        let prefix = self.etcd_prefix();
         let req = RangeRequest {
             range_end: prefix_end(&prefix),
             key: prefix.into_bytes().into(),

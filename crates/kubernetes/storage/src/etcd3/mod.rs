@@ -90,6 +90,16 @@ impl Store {
         format!("{}{key}", self.path_prefix)
     }
 
+    /// Returns the prefix of all etcd keys of the resource, such as `/registry/pods/`.
+    pub fn etcd_prefix(&self) -> String {
+        format!("{}{}/", self.path_prefix, self.resource_prefix)
+    }
+
+    /// Returns the transformer that is currently configured for the resource.
+    pub fn transformer(&self) -> encryption::Transformer {
+        self.transformers.borrow().lookup(&self.group, &self.resource)
+    }
+
     /// Checks a key and gives the etcd key.
     fn prepare(&self, key: &str) -> Result<String, StorageError> {
         let other = |text: String| Err(StorageError::InvalidKey(text));

@@ -34,7 +34,7 @@ impl Store {
     pub(super) async fn seal(&self, ctx: Option<Ctx>, key: &str, data: &Bytes) -> Bytes {
         let span = self.env.stage(ctx, Stage::Transformer).await;
         span.came(|| data.clone());
-        let transformer = self.transformers.borrow().lookup(&self.group, &self.resource);
+        let transformer = self.transformer();
         let rng = self.env.rng("iv");
         let sealed = transformer.seal(data, key.as_bytes(), &mut |out| rng.fill(out));
         self.count_seals(&sealed.operations);
@@ -48,7 +48,7 @@ impl Store {
 
     /// Stored bytes to an object. Errors are the transformer's and the codec's texts.
     pub(super) fn open(&self, kv: &KeyValue) -> Result<State, StorageError> {
-        let transformer = self.transformers.borrow().lookup(&self.group, &self.resource);
+        let transformer = self.transformer();
         let (data, stale) = if transformer.is_chain() || kv.value.starts_with(b"k8s:enc:") {
             let opened = transformer.open(&kv.value, &kv.key);
             self.count_seals(&opened.operations);
