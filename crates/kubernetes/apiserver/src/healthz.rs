@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
 
-/// The checks of the original in its order. `true`: a post-start hook. What a hook prepares may not be modelled here; it
-/// then passes as soon as the watch caches are filled.
+/// Upstream's checks in order, and whether each is a post-start hook. Those that are not modelled pass as
+/// soon as hooks may run.
 const CHECKS: [(&str, bool); 30] = [
     ("start-apiserver-admission-initializer", true),
     ("generic-apiserver-start-informers", true),
@@ -41,7 +41,7 @@ const CHECKS: [(&str, bool); 30] = [
     ("apiservice-openapiv3-controller", true),
 ];
 
-/// So long the server waits for watch caches that cannot be filled.
+/// How long readiness waits for watch caches to initialize.
 const STORAGE: Duration = Duration::from_secs(60);
 
 /// Startup progress, which the control plane reports and the health endpoints read.
@@ -66,7 +66,7 @@ impl Health {
         }
     }
 
-    /// Names of the checks that have not passed.
+    /// Returns the names of the failing readiness checks.
     pub fn failing(&self) -> Vec<String> {
         self.checks(true).into_iter().filter(|(_, ok)| !ok).map(|(n, _)| n).collect()
     }
@@ -95,7 +95,7 @@ impl Health {
         out
     }
 
-    /// The server's own informers list their resources through the watch caches.
+    /// Returns whether the caches of the resources that the server itself reads are initialized.
     fn informers_synced(&self) -> bool {
         let needed = [
             ("", "namespaces"),
@@ -110,13 +110,13 @@ impl Health {
         needed.iter().all(|(g, r)| self.registries.get(g, r).is_some_and(|r| r.storage.ready()))
     }
 
-    /// Whether the hooks may begin: watch caches that cannot be filled (their values cannot be decrypted) are not waited for,
-    /// unless the server needs them itself.
+    /// Returns whether the post-start hooks may run. After two seconds, only the caches that the server
+    /// itself needs are awaited: others may never initialize, for example if their values cannot be
+    /// decrypted.
     pub(crate) fn startable(&self) -> bool {
         self.registries.caches_ready() || self.runs_for(Duration::from_secs(2)) && self.informers_synced()
     }
 
-    /// Whether it was started so long ago.
     fn runs_for(&self, time: Duration) -> bool {
         self.sim.now().since(self.started) >= time
     }

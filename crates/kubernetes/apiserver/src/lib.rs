@@ -1,16 +1,22 @@
-//! The storage half of a kube-apiserver: REST over HTTP on the simulated network, a storage on etcd, a watch cache.
+//! A simulated kube-apiserver, laid out like `k8s.io/apiserver`. The `storage` crate is the layer below it.
 //!
 //! ```text
-//!   HTTP ─ authn ─ authz ─ decode ─ default ─ mutate ─ strategy ─ validate ─ admit
-//!       ─ storage ─ convert ─ codec ─ transformer ─ client txn ─▶ etcd
-//!   etcd watch ─ reflector ─ watch cache ─ client watcher ─▶ HTTP
+//! server      HTTP ─ authentication ─ authorization
+//! endpoints       ─ decode ─ default ─ mutating admission
+//! registry        ─ strategy ─ validation ─ validating admission ─ key
+//! storage         ─ convert ─ encode ─ encrypt ─ etcd transaction
 //! ```
 //!
-//! Each stage is a span of the request's trace with what came in, what went out and what was decided. For updates and
-//! patches the stages from *mutate* to *admit* run inside GuaranteedUpdate, once per attempt.
+//! Each stage is a span of the request's trace. For updates and patches, the stages from mutating to
+//! validating admission run inside `guaranteed_update`, once per attempt.
 //!
-//! Not modelled here, each by name where it is met: TLS, answers of admission webhooks, the queues of priority and fairness,
-//! aggregated API servers, exec, logs, proxy.
+//! [`ApiServer::start`] connects the components, and dependencies point one way: authentication,
+//! authorization and admission see other objects only through the `Lister` trait, which the registries
+//! implement. `controlplane` holds the server's background tasks, and `apiextensions` the schemas of custom
+//! resources.
+//!
+//! Not modelled here: TLS, webhook responses, priority and fairness queues, aggregated API servers, exec,
+//! logs and proxy.
 
 #![warn(missing_docs)]
 

@@ -1,4 +1,4 @@
-//! From an object to the bytes of its value and back: the storage version, the media type, the defaults on reading.
+//! The storage codec: converts objects to the storage version and serializes them, and the reverse.
 
 use crate::conversion;
 use crate::object::Object;
@@ -6,7 +6,7 @@ use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
 
-/// Form of the bytes.
+/// A serialization format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MediaType {
     /// `application/json`
@@ -18,7 +18,7 @@ pub enum MediaType {
 }
 
 impl MediaType {
-    /// The media type.
+    /// Returns the name used in `Content-Type`.
     pub fn name(self) -> &'static str {
         match self {
             MediaType::Json => "application/json",
@@ -28,16 +28,16 @@ impl MediaType {
     }
 }
 
-/// How the objects of one resource are stored.
+/// The encoding of one resource's objects in etcd.
 #[derive(Clone, Debug)]
 pub enum Codec {
     /// A built-in kind.
     Typed {
-        /// Version the server works with.
+        /// The in-memory version, which takes the place of upstream's internal version.
         hub: Gvk,
-        /// Version of the stored bytes.
+        /// The storage version.
         stored: Gvk,
-        /// Form of the stored bytes.
+        /// The serialization format.
         media: MediaType,
     },
     /// A custom resource: JSON with sorted keys.
@@ -48,14 +48,14 @@ pub enum Codec {
 }
 
 impl Codec {
-    /// The version of the stored bytes.
+    /// Returns the storage version.
     pub fn stored(&self) -> &Gvk {
         match self {
             Codec::Typed { stored, .. } | Codec::Custom { stored } => stored,
         }
     }
 
-    /// The object in its storage version, without resourceVersion: the stage *convert*.
+    /// Converts `obj` to the storage version and clears its resourceVersion.
     pub fn to_storage_version(&self, obj: &Object) -> Object {
         let mut obj = obj.clone();
         obj.set_resource_version(0);
@@ -71,7 +71,7 @@ impl Codec {
         }
     }
 
-    /// The serialized bytes of an object in its storage version: the stage *codec*.
+    /// Serializes an object that is already in the storage version.
     pub fn encode(&self, obj: &Object) -> Vec<u8> {
         match (self, obj) {
             (Codec::Typed { stored, media: MediaType::Protobuf, .. }, Object::Typed(s)) => {
@@ -94,7 +94,11 @@ impl Codec {
         }
     }
 
-    /// Reads a value in any form that was ever stored: protobuf, JSON, YAML. Defaults of the stored version are applied.
+    /// Decodes protobuf, JSON or YAML, whichever `data` is. A built-in kind is then defaulted and converted
+    /// to the hub version.
+    ///
+    /// # Errors
+    /// Returns the message of upstream's decoder.
     pub fn decode(&self, data: &[u8]) -> Result<Object, String> {
         match self {
             Codec::Custom { stored } => {
@@ -135,7 +139,7 @@ fn missing(what: &str, data: &[u8]) -> String {
     format!("Object '{what}' is missing in '{}'", String::from_utf8_lossy(data))
 }
 
-/// JSON by its first byte, else YAML; what is neither is tried as base64, the form of very old data.
+/// Parses JSON or YAML, falling back to base64-encoded JSON as written to etcd v2.
 fn parse_text(data: &[u8]) -> Result<Json, String> {
     if data.is_empty() {
         return Err("empty data".to_owned());

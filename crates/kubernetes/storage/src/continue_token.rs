@@ -1,17 +1,18 @@
-//! Continue tokens: where the next page of a list starts and at which revision.
+//! Continue tokens, which hold the start key and the revision of a list's next page (`storage/continue.go`).
 //!
-//! A token is base64url without padding of `{"v":"meta.k8s.io/v1","rv":‹int›,"start":"‹key suffix›\u0000"}`. The suffix is
-//! the last key without the list's prefix; from the watch cache it begins with a slash, both forms are read.
+//! A token is the unpadded base64url encoding of `{"v":"meta.k8s.io/v1","rv":42,"start":"name\u0000"}`.
+//! `start` is the last returned key, relative to the list's prefix, followed by a zero byte. The watch cache
+//! writes it with a leading slash; both forms are accepted.
 
 use apimachinery::json::{Json, append_string};
 use base64::Engine;
 
-/// A token taken apart.
+/// A decoded continue token.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ContinueToken {
-    /// Key to start at, with the list's prefix.
+    /// The first key of the page, including the list's prefix.
     pub from_key: String,
-    /// Revision to read at; negative: the latest.
+    /// The revision to read at; negative for the latest.
     pub revision: i64,
 }
 
@@ -22,10 +23,10 @@ pub struct InvalidToken(String);
 
 const VERSION: &str = "meta.k8s.io/v1";
 
-/// Reads a token; the error is the text after `invalid continue token: `.
+/// Decodes a token for a list under `prefix`.
 pub fn decode(token: &str, prefix: &str) -> Result<ContinueToken, InvalidToken> {
     let not_valid = |why: &str| InvalidToken(why.to_owned());
-    // As Go reads it: bits that are left over do not matter.
+    // Go's decoder ignores trailing bits.
     let lenient = base64::engine::GeneralPurposeConfig::new()
         .with_decode_allow_trailing_bits(true)
         .with_decode_padding_mode(base64::engine::DecodePaddingMode::RequireNone);
@@ -64,7 +65,7 @@ pub fn decode(token: &str, prefix: &str) -> Result<ContinueToken, InvalidToken> 
     Ok(ContinueToken { from_key, revision })
 }
 
-/// Makes the token for the page after `last_key`. `None` if the key does not lie below `prefix`.
+/// Encodes a token for the page that starts at `start_key`. Returns `None` unless the key is under `prefix`.
 pub fn encode(last_key: &str, prefix: &str, revision: i64) -> Option<String> {
     let suffix = last_key.strip_prefix(prefix)?;
     if suffix.is_empty() {
@@ -76,7 +77,7 @@ pub fn encode(last_key: &str, prefix: &str, revision: i64) -> Option<String> {
     Some(base64::engine::general_purpose::URL_SAFE_NO_PAD.encode(text))
 }
 
-/// Go's `path.Clean` for absolute paths.
+/// Normalizes an absolute path like Go's `path.Clean`.
 fn clean(path: &str) -> String {
     let mut out: Vec<&str> = Vec::new();
     for part in path.split('/') {

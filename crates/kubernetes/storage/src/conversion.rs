@@ -1,11 +1,11 @@
-//! Conversion between versions of one kind: Events of two groups, autoscaling v1 and v2, and kinds whose versions differ
-//! only in name. Every other kind has one version.
+//! Conversion between API versions. Events, HorizontalPodAutoscalers and CustomResourceDefinitions have
+//! conversion functions; all other kinds are converted by field name.
 
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use apimachinery::object::{Struct, Value};
 
-/// The object in the version `to`. Fields that `to` has under the same name are kept.
+/// Converts `s` to the version `to`, dropping fields that it has no mapping for.
 pub fn to_version(s: Struct, to: &Gvk) -> Struct {
     let from = s.gvk();
     if from == *to {
@@ -28,7 +28,7 @@ pub fn to_version(s: Struct, to: &Gvk) -> Struct {
     }
 }
 
-/// The same content under another version.
+/// Converts between versions that use the same field names.
 fn renamed(s: Struct, to: &Gvk) -> Struct {
     let Some(mut out) = Struct::of_kind(to) else { return s };
     if out.type_id() == s.type_id() {
@@ -49,7 +49,7 @@ fn renamed(s: Struct, to: &Gvk) -> Struct {
 fn copy(from: &Struct, to: &mut Struct, pairs: &[(&str, &str)]) {
     for (a, b) in pairs {
         match from.at(a) {
-            // Types of two groups may have one shape.
+            // The two versions have distinct types with the same fields: convert through JSON.
             Some(Value::Struct(s)) if !to.set_at(b, (**s).clone()) => {
                 to.set_at(b, Value::Raw(apimachinery::codec::json::to_text(s)));
             }
@@ -61,7 +61,7 @@ fn copy(from: &Struct, to: &mut Struct, pairs: &[(&str, &str)]) {
     }
 }
 
-/// core/v1 name, events.k8s.io/v1 name.
+/// Corresponding fields of core/v1 and events.k8s.io/v1.
 const EVENT_FIELDS: &[(&str, &str)] = &[
     ("metadata", "metadata"),
     ("involvedObject", "regarding"),
@@ -154,7 +154,7 @@ fn hpa_to_v1(s: &Struct, to: &Gvk) -> Struct {
     out
 }
 
-/// Members of a version that stand at the top in v1beta1 when all versions agree: top-level name, name in a version.
+/// Fields that v1beta1 moves up to `spec` if all versions agree: (top-level name, per-version name).
 const CRD_SHARED: &[(&str, &str)] = &[
     ("validation", "schema"),
     ("subresources", "subresources"),
@@ -233,7 +233,7 @@ fn crd_to_v1(s: &Struct, to: &Gvk) -> Struct {
     from_json(&json, to, s)
 }
 
-/// The path of a printer column is spelled differently in the two versions.
+/// Renames a field of each printer column.
 fn rename_columns(mut version: Json, from: &str, to: &str) -> Json {
     if let Some(Json::Arr(columns)) = version.get_mut("additionalPrinterColumns") {
         for c in columns {

@@ -53,7 +53,10 @@ impl CacheDelegator {
         self.cacher.as_ref().filter(|c| c.ready())?.peek(key)
     }
 
-    /// The object `name`, as fresh as `resource_version` asks.
+    /// Reads the object at `key`, and reports where it was read from.
+    ///
+    /// # Errors
+    /// 404 if it does not exist, 400 for a malformed `resource_version`, 504 for one in the future.
     pub async fn get(
         &self,
         ctx: Option<Ctx>,
@@ -91,7 +94,11 @@ impl CacheDelegator {
         Ok((object, "etcd"))
     }
 
-    /// Lists. The second value says who served it.
+    /// Reads one page of a list, and reports where it was read from.
+    ///
+    /// # Errors
+    /// 429 while the cache is initializing, unless the list has a limit and no selectors. See also
+    /// [`RangeOptions::resolve`] and [`Store::get_list`].
     pub async fn list(
         &self,
         ctx: Option<Ctx>,
@@ -106,7 +113,7 @@ impl CacheDelegator {
         result.map(|r| (r, "etcd")).map_err(|e| self.store.api_error(e, Operation::List, ""))
     }
 
-    /// `None`: the list goes to etcd.
+    /// Lists from the cache. Returns `None` if the list has to be read from etcd.
     async fn list_cached(
         &self,
         ctx: Option<Ctx>,

@@ -1,28 +1,28 @@
-//! What every part of one API server shares: the simulated machine, its process, metrics, flags.
+//! The runtime environment of an API server process: clock, randomness, tracing and metrics.
 
 use crate::object::Object;
 use api::hash::SAFE_LETTERS;
 use bytes::Bytes;
 use sim::{Ctx, Process, Rng, Sim, Span, Stage};
 
-/// Shared handles. Clones are cheap.
+/// Handles shared by all components of one API server. Cloning is cheap.
 #[derive(Clone)]
 pub struct Env {
-    /// The simulated machine.
+    /// The simulation.
     pub sim: Sim,
     /// The API server's process.
     pub process: Process,
-    /// What it counts for `/metrics`.
+    /// The registry behind `/metrics`.
     pub metrics: metrics::Registry,
 }
 
 impl Env {
-    /// The process's name, as spans show it.
+    /// Returns the process name used in spans.
     pub fn name(&self) -> &str {
         self.process.name()
     }
 
-    /// Arrives at a stage, if the work belongs to a request that is traced.
+    /// Enters `stage` and opens its span. Returns `None` if the work is not traced.
     pub async fn stage(&self, ctx: Option<Ctx>, stage: Stage) -> Option<Span> {
         match ctx {
             Some(ctx) => Some(self.sim.stage(&ctx, stage, self.name()).await),
@@ -30,17 +30,17 @@ impl Env {
         }
     }
 
-    /// A random stream of this server.
+    /// Returns this server's random stream named `part`.
     pub fn rng(&self, part: &str) -> Rng {
         self.sim.rng(&format!("{}/{part}", self.name()))
     }
 
-    /// The wall clock in seconds.
+    /// Returns the simulated Unix time in seconds.
     pub fn unix_seconds(&self) -> i64 {
         self.sim.unix_nanos().div_euclid(1_000_000_000)
     }
 
-    /// A new version-4 UUID.
+    /// Generates a version 4 UUID.
     pub fn uuid(&self) -> String {
         let mut b = [0u8; 16];
         self.rng("uuid").fill(&mut b);
@@ -50,7 +50,7 @@ impl Env {
         format!("{}-{}-{}-{}-{}", &hex[..8], &hex[8..12], &hex[12..16], &hex[16..20], &hex[20..])
     }
 
-    /// Five characters as `generateName` appends them: no vowels, nothing that looks like another character.
+    /// Generates the five-character suffix for `generateName`.
     pub fn name_suffix(&self) -> String {
         let rng = self.rng("names");
         (0..5).map(|_| SAFE_LETTERS[rng.below(SAFE_LETTERS.len() as u64) as usize] as char).collect()

@@ -1,4 +1,4 @@
-//! Errors of the storage and the Status each becomes, by operation.
+//! Storage errors and their conversion to API statuses (`storage/errors`).
 
 use apimachinery::errors::ApiError;
 use wire::rpc::{Code, Status, errors as etcd};
@@ -65,33 +65,33 @@ impl From<Status> for StorageError {
     }
 }
 
-/// The text of an etcd error as Go's client gives it: bare for errors it knows, with `rpc error:` for others.
+/// Formats an etcd error like the Go client, which omits the `rpc error:` prefix for known errors.
 pub fn etcd_error_message(s: &Status) -> String {
     if s.known().is_some() { s.message.clone() } else { s.to_string() }
 }
 
-/// Whether the request was too large for etcd or for its client; then the request is tried once without managedFields.
+/// Returns whether a write exceeded the size limit of etcd or its client (upstream's `isTooLargeError`).
 pub fn is_too_large(e: &ApiError) -> bool {
     e.message == etcd::REQUEST_TOO_LARGE.text || e.message.contains("trying to send message larger than max")
 }
 
-/// Which operation failed; it decides what an error becomes.
+/// The operation that failed, which determines the API status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operation {
-    /// One object read.
+    /// A read of one object.
     Get,
-    /// Many.
+    /// A list, or the start of a watch.
     List,
-    /// Store an object under a key that is free.
+    /// A create.
     Create,
-    /// A changed one.
+    /// An update.
     Update,
-    /// A removed one.
+    /// A delete.
     Delete,
 }
 
 impl StorageError {
-    /// The Status for an operation on `name` of a resource.
+    /// Converts the failure of `op` on the object `name` to an API status.
     pub fn interpret(self, op: Operation, group: &str, resource: &str, name: &str) -> ApiError {
         match self {
             StorageError::Api(e) => *e,

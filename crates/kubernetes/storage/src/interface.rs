@@ -6,17 +6,17 @@ use crate::selection_predicate::SelectionPredicate;
 use sim::{Ctx, Time};
 use std::rc::Rc;
 
-/// What must hold of the object, or the operation fails.
+/// Conditions that the stored object must meet.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Preconditions {
-    /// metadata.uid
+    /// The required `metadata.uid`.
     pub uid: Option<String>,
-    /// metadata.resourceVersion
+    /// The required `metadata.resourceVersion`.
     pub resource_version: Option<String>,
 }
 
 impl Preconditions {
-    /// The storage error if one does not hold.
+    /// Returns [`StorageError::InvalidObject`] if `obj` does not meet a condition.
     pub fn check(&self, key: &str, obj: &Object) -> Result<(), StorageError> {
         let differs = |what: &str, wanted: &Option<String>, is: &str| match wanted {
             Some(w) if w != is => Err(StorageError::InvalidObject {
@@ -32,34 +32,34 @@ impl Preconditions {
     }
 }
 
-/// How an update is to be done.
+/// Options of `guaranteed_update`.
 #[derive(Clone, Debug, Default)]
 pub struct UpdateOptions {
-    /// A missing key is an absent object, not an error.
+    /// Whether a missing key is passed to the update function as `None` instead of being an error.
     pub ignore_not_found: bool,
-    /// What must hold.
+    /// Conditions that the stored object must meet.
     pub preconditions: Preconditions,
-    /// Where to start: an object of the watch cache, perhaps behind.
+    /// A possibly stale object to use for the first attempt.
     pub cached: Option<Rc<Object>>,
 }
 
-/// What the change wants stored.
+/// The result of an update function.
 pub struct UpdatedObject {
-    /// Still without the version it will be stored in.
+    /// The object to store, in the hub version.
     pub object: Object,
     /// TTL in seconds, 0 for none.
     pub ttl: i64,
 }
 
-/// `resourceVersionMatch`.
+/// The `resourceVersionMatch` parameter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ResourceVersionMatch {
-    /// Not given.
+    /// Exact for a paginated list, otherwise not older than.
     #[default]
     Unset,
-    /// `Exact`
+    /// At exactly the given revision.
     Exact,
-    /// `NotOlderThan`
+    /// At the given revision or a later one.
     NotOlderThan,
 }
 
@@ -81,67 +81,67 @@ pub struct ListOptions<'a> {
     pub predicate: SelectionPredicate,
 }
 
-/// A page.
+/// One page of a list.
 #[derive(Clone, Default)]
 pub struct ListResult {
-    /// In key order.
+    /// The objects, in key order.
     pub items: Vec<Rc<Object>>,
     /// `metadata.resourceVersion` of the list.
     pub revision: i64,
-    /// Token of the next page; empty after the last.
+    /// The token for the next page; empty on the last page.
     pub continue_token: String,
-    /// How many are left, if that is known.
+    /// `remainingItemCount`, which is unknown if the list has selectors.
     pub remaining: Option<i64>,
 }
 
-/// What happened to an object.
+/// The type of a watch event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventType {
-    /// It came to be, or now matches the selectors.
+    /// The object was created, or started to match the selectors.
     Added,
-    /// Changed.
+    /// The object changed.
     Modified,
-    /// Gone; the object is its last state.
+    /// The object was deleted, or stopped matching the selectors.
     Deleted,
-    /// Nothing; the revision moved.
+    /// No object changed; the event only reports a revision.
     Bookmark,
 }
 
-/// How a watch begins.
+/// Options of a watch.
 #[derive(Clone, Debug)]
 pub struct WatchOptions {
-    /// As `/pods/` or `/pods/default/`, or a whole key.
+    /// A prefix such as `/pods/default/`, or one object's key.
     pub key: String,
-    /// A prefix, not one key.
+    /// Whether `key` is a prefix.
     pub recursive: bool,
-    /// What is selected.
+    /// Label and field selectors.
     pub selectors: SelectionPredicate,
-    /// Where to go on from; 0: first what there is.
+    /// The revision after which events are sent; 0 starts from the current state.
     pub resource_version: u64,
-    /// `sendInitialEvents`: what there is, then a bookmark that says so (KEP-3157).
+    /// `sendInitialEvents`: whether to send the existing objects first, followed by a bookmark (KEP-3157).
     pub send_initial_events: Option<bool>,
-    /// Whether bookmarks are wanted.
+    /// `allowWatchBookmarks`.
     pub bookmarks: bool,
-    /// When the server ends the watch: `timeoutSeconds`, or a random time of half an hour to an hour.
+    /// When the server ends the watch.
     pub deadline: Time,
-    /// Who watches: name of the process, and the first word of its User-Agent.
+    /// The client's process name, and the product name in its User-Agent.
     pub client: (String, String),
-    /// The request.
+    /// The trace of the request.
     pub ctx: Option<Ctx>,
 }
 
-/// What the client gets.
+/// An event as a client receives it.
 #[derive(Clone, Debug)]
 pub struct WatchEvent {
-    /// ADDED, MODIFIED, DELETED or BOOKMARK.
+    /// The event type.
     pub kind: EventType,
     /// The object; `None` for a bookmark.
     pub object: Option<Rc<Object>>,
-    /// resourceVersion of the event.
+    /// The revision of the event.
     pub revision: u64,
-    /// A bookmark that ends the initial events.
+    /// Whether this bookmark marks the end of the initial events.
     pub initial_events_end: bool,
-    /// The write that caused it, if it is traced.
+    /// The trace of the write that caused the event.
     pub ctx: Option<Ctx>,
 }
 

@@ -1,4 +1,4 @@
-//! An object in the API server: a typed struct of a built-in kind, or the JSON of a custom resource.
+//! The in-memory form of an API object (upstream's `runtime.Object`).
 
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
@@ -6,7 +6,7 @@ use apimachinery::object::{Struct, Value};
 use apimachinery::time::Time;
 use std::collections::BTreeMap;
 
-/// One object, in the version the server works with.
+/// An object of any kind. Fields are addressed by paths such as `spec.containers[0].name`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Object {
     /// A built-in kind.
@@ -16,7 +16,7 @@ pub enum Object {
 }
 
 impl Object {
-    /// apiVersion and kind.
+    /// Returns the group, version and kind.
     pub fn gvk(&self) -> Gvk {
         match self {
             Object::Typed(s) => s.gvk(),
@@ -24,7 +24,7 @@ impl Object {
         }
     }
 
-    /// The text at a path; empty if there is none.
+    /// Returns the string at `path`, or an empty string.
     pub fn str_at(&self, path: &str) -> &str {
         match self {
             Object::Typed(s) => s.str_at(path),
@@ -32,7 +32,7 @@ impl Object {
         }
     }
 
-    /// The integer at a path.
+    /// Returns the integer at `path`.
     pub fn int_at(&self, path: &str) -> Option<i64> {
         match self {
             Object::Typed(s) => s.int_at(path),
@@ -40,7 +40,7 @@ impl Object {
         }
     }
 
-    /// The time at a path; `None` where there is none, or none that can be read.
+    /// Returns the timestamp at `path`, if there is a valid one.
     pub fn time_at(&self, path: &str) -> Option<Time> {
         match self {
             Object::Typed(s) => s.time_at(path),
@@ -48,7 +48,7 @@ impl Object {
         }
     }
 
-    /// Whether there is anything at a path.
+    /// Returns whether `path` is set.
     pub fn has(&self, path: &str) -> bool {
         match self {
             Object::Typed(s) => s.has(path),
@@ -56,7 +56,7 @@ impl Object {
         }
     }
 
-    /// Sets a text.
+    /// Sets a string. An empty string clears the field.
     pub fn set_str(&mut self, path: &str, v: &str) {
         match self {
             Object::Typed(s) => {
@@ -83,7 +83,7 @@ impl Object {
         }
     }
 
-    /// Sets a time, cut to seconds.
+    /// Sets a timestamp.
     pub fn set_time(&mut self, path: &str, unix_seconds: i64) {
         let t = Time::from_unix(unix_seconds);
         match self {
@@ -96,7 +96,7 @@ impl Object {
         }
     }
 
-    /// Removes what is at a path.
+    /// Removes the value at `path`.
     pub fn remove_at(&mut self, path: &str) {
         match self {
             Object::Typed(s) => {
@@ -108,7 +108,7 @@ impl Object {
         }
     }
 
-    /// Copies what is at `path` from another object of the kind, absence included.
+    /// Copies `path` from an object of the same kind, or removes it if it is unset there.
     pub fn copy_from(&mut self, other: &Object, path: &str) {
         match (self, other) {
             (Object::Typed(a), Object::Typed(b)) => match b.at(path).cloned() {
@@ -131,7 +131,7 @@ impl Object {
         }
     }
 
-    /// Whether what is at `path` is the same in both, as Go's semantic equality says.
+    /// Compares `path` in two objects. For built-in kinds, empty equals unset (`equality.Semantic`).
     pub fn same_at(&self, other: &Object, path: &str) -> bool {
         match (self, other) {
             (Object::Typed(a), Object::Typed(b)) => match (a.at(path), b.at(path)) {
@@ -150,22 +150,22 @@ impl Object {
         }
     }
 
-    /// `metadata.name`
+    /// Returns `metadata.name`.
     pub fn name(&self) -> &str {
         self.str_at("metadata.name")
     }
 
-    /// `metadata.namespace`
+    /// Returns `metadata.namespace`.
     pub fn namespace(&self) -> &str {
         self.str_at("metadata.namespace")
     }
 
-    /// `metadata.uid`
+    /// Returns `metadata.uid`.
     pub fn uid(&self) -> &str {
         self.str_at("metadata.uid")
     }
 
-    /// `metadata.resourceVersion` as a number; 0 if there is none.
+    /// Returns `metadata.resourceVersion` as a number, or 0.
     pub fn resource_version(&self) -> u64 {
         self.str_at("metadata.resourceVersion").parse().unwrap_or(0)
     }
@@ -179,22 +179,22 @@ impl Object {
         }
     }
 
-    /// `metadata.generation`; 0 if there is none.
+    /// Returns `metadata.generation`, or 0.
     pub fn generation(&self) -> i64 {
         self.int_at("metadata.generation").unwrap_or(0)
     }
 
-    /// `metadata.deletionTimestamp`
+    /// Returns `metadata.deletionTimestamp`.
     pub fn deletion_timestamp(&self) -> Option<Time> {
         self.time_at("metadata.deletionTimestamp")
     }
 
-    /// `metadata.deletionGracePeriodSeconds`
+    /// Returns `metadata.deletionGracePeriodSeconds`.
     pub fn deletion_grace(&self) -> Option<i64> {
         self.int_at("metadata.deletionGracePeriodSeconds")
     }
 
-    /// A list of texts.
+    /// Returns the string list at `path`.
     pub fn strs_at(&self, path: &str) -> Vec<String> {
         match self {
             Object::Typed(s) => s.strs_at(path).map(str::to_owned).collect(),
@@ -204,7 +204,7 @@ impl Object {
         }
     }
 
-    /// Sets a list of texts; an empty one removes it.
+    /// Sets a string list. An empty list removes the field.
     pub fn set_strs(&mut self, path: &str, list: Vec<String>) {
         if list.is_empty() {
             return self.remove_at(path);
@@ -219,12 +219,12 @@ impl Object {
         }
     }
 
-    /// `metadata.finalizers`
+    /// Returns `metadata.finalizers`.
     pub fn finalizers(&self) -> Vec<String> {
         self.strs_at("metadata.finalizers")
     }
 
-    /// A map of texts.
+    /// Returns the string map at `path`.
     pub fn map_at(&self, path: &str) -> BTreeMap<String, String> {
         match self {
             Object::Typed(s) => s.str_map_at(path),
@@ -238,12 +238,12 @@ impl Object {
         }
     }
 
-    /// `metadata.labels`
+    /// Returns `metadata.labels`.
     pub fn labels(&self) -> BTreeMap<String, String> {
         self.map_at("metadata.labels")
     }
 
-    /// The object as it prints, with apiVersion and kind.
+    /// Converts to JSON, including `apiVersion` and `kind`.
     pub fn to_json(&self) -> Json {
         match self {
             Object::Typed(s) => apimachinery::codec::json::encode(s),
@@ -251,7 +251,7 @@ impl Object {
         }
     }
 
-    /// The JSON text as it prints: struct order for built-in kinds, sorted keys for custom resources.
+    /// Serializes to JSON, in Go's field order for built-in kinds and with sorted keys otherwise.
     pub fn to_text(&self) -> Vec<u8> {
         match self {
             Object::Typed(s) => apimachinery::codec::json::to_text(s),
@@ -259,7 +259,7 @@ impl Object {
         }
     }
 
-    /// The struct of a built-in kind.
+    /// Returns the struct of a built-in kind.
     pub fn typed(&self) -> Option<&Struct> {
         match self {
             Object::Typed(s) => Some(s),
@@ -267,7 +267,7 @@ impl Object {
         }
     }
 
-    /// The struct of a built-in kind.
+    /// Returns the struct of a built-in kind for modification.
     pub fn typed_mut(&mut self) -> Option<&mut Struct> {
         match self {
             Object::Typed(s) => Some(s),

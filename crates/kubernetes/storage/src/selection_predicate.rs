@@ -1,4 +1,4 @@
-//! Label and field selectors of list and watch, and the fields each resource can be selected by.
+//! Matches objects against label and field selectors, and defines each resource's selectable fields.
 
 use crate::object::Object;
 use apimachinery::errors::ApiError;
@@ -6,30 +6,27 @@ use apimachinery::json::{Json, go_quote};
 use apimachinery::selector::{fields, labels};
 use std::borrow::Cow;
 
-/// What a list or watch selects.
+/// The selectors of a list or watch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SelectionPredicate {
-    /// Requirements on labels, all of which must hold.
+    /// The label selector.
     pub labels: labels::Selector,
-    /// Requirements on fields, all of which must hold.
+    /// The field selector.
     pub fields: fields::Selector,
 }
 
-/// What selectors see of an object.
+/// The labels and selectable fields of an object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Attributes {
-    /// metadata.labels
     pub labels: Vec<(Box<str>, Box<str>)>,
-    /// Fields that are not empty, without name and namespace.
+    /// The non-empty fields other than name and namespace.
     pub fields: Vec<(Cow<'static, str>, Box<str>)>,
-    /// metadata.name
     pub name: Box<str>,
-    /// metadata.namespace
     pub namespace: Box<str>,
 }
 
 impl Attributes {
-    /// Reads an object of a resource.
+    /// Extracts the attributes of an object (upstream's `GetAttrs`).
     pub fn of(obj: &Object, group: &str, resource: &str) -> Attributes {
         let mut fields = Vec::new();
         for (name, path) in selectable(group, resource) {
@@ -51,7 +48,7 @@ impl Attributes {
             }
         }
         if let Object::Custom(Json::Obj(members)) = obj {
-            // A definition may let any scalar be selected by.
+            // A CustomResourceDefinition can make any scalar field selectable.
             let own =
                 members.iter().filter(|(k, _)| !["apiVersion", "kind", "metadata"].contains(&k.as_str()));
             own.for_each(|(k, v)| scalars(k, v, &mut fields));
@@ -78,7 +75,7 @@ impl Attributes {
     }
 }
 
-/// The scalars below a value with their paths; those in lists cannot be selected by.
+/// Collects the scalars under `v` with their paths, except those in lists.
 fn scalars(path: &str, v: &Json, out: &mut Vec<(Cow<'static, str>, Box<str>)>) {
     match v {
         Json::Str(s) => out.push((path.to_owned().into(), s.as_str().into())),
@@ -88,7 +85,7 @@ fn scalars(path: &str, v: &Json, out: &mut Vec<(Cow<'static, str>, Box<str>)>) {
     }
 }
 
-/// A scalar as selectors compare it.
+/// Formats a scalar field for comparison with a selector.
 fn text(obj: &Object, path: &str) -> String {
     let found = match obj {
         Object::Typed(s) => match s.at(path) {
@@ -113,7 +110,7 @@ fn text(obj: &Object, path: &str) -> String {
     }
 }
 
-/// Selector names and paths of a resource beyond name and namespace. An empty path never matches anything.
+/// Returns a resource's additional field labels, each with its path in the object if it has one.
 fn selectable(group: &str, resource: &str) -> &'static [(&'static str, &'static str)] {
     match (group, resource) {
         ("", "pods") => &[
@@ -154,13 +151,16 @@ fn selectable(group: &str, resource: &str) -> &'static [(&'static str, &'static 
     }
 }
 
-/// Whether a resource has its own conversion of field labels, which has its own error text.
+/// Returns whether upstream has a field label conversion for the resource, which changes the error message.
 fn own_conversion(group: &str, resource: &str) -> bool {
     !selectable(group, resource).is_empty() || (group, resource) == ("", "endpoints")
 }
 
 impl SelectionPredicate {
-    /// Parses both selectors of a request on a resource. `custom`: the fields that its definition lets select by.
+    /// Parses the selectors of a request. `custom` holds the `selectableFields` of a custom resource.
+    ///
+    /// # Errors
+    /// 400 for invalid syntax or an unsupported field.
     pub fn parse(
         labels: &str,
         fields: &str,
@@ -185,17 +185,17 @@ impl SelectionPredicate {
         Ok(SelectionPredicate { labels, fields })
     }
 
-    /// Whether everything is selected.
+    /// Returns whether every object matches.
     pub fn is_empty(&self) -> bool {
         self.labels.is_empty() && self.fields.is_empty()
     }
 
-    /// Whether an object is selected.
+    /// Returns whether an object with these attributes matches.
     pub fn matches(&self, a: &Attributes) -> bool {
         self.labels.matches_with(|key| a.label(key)) && self.fields.matches(|field| Some(a.field(field)))
     }
 
-    /// The value a field is pinned to by `=`.
+    /// Returns the value that the selector requires `field` to equal, if any.
     pub fn pinned(&self, field: &str) -> Option<&str> {
         self.fields.requirements.iter().find(|r| r.field == field && !r.negated).map(|r| r.value.as_str())
     }

@@ -21,7 +21,7 @@ pub struct Chain {
 }
 
 impl Chain {
-    /// The mutating phase: stage *mutate*.
+    /// Runs the mutating plugins on `obj`.
     pub async fn mutate(
         &self,
         ctx: Option<Ctx>,
@@ -67,7 +67,7 @@ impl Chain {
         Ok(())
     }
 
-    /// The validating phase: stage *admit*. For a deletion only the old object is given. `warn` takes warnings for the client.
+    /// Runs the validating plugins. A deletion has only `old`. `warn` receives warnings for the client.
     pub async fn validate(
         &self,
         ctx: Option<Ctx>,

@@ -6,7 +6,7 @@ use apimachinery::errors::ApiError;
 use std::rc::Rc;
 use storage::Object;
 
-/// The newest class that an annotation makes the default.
+/// Returns the newest class that `annotation` marks as the default.
 fn newest(lister: &dyn Lister, group: &str, resource: &str, annotation: &str) -> Option<Rc<Object>> {
     lister
         .list(group, resource, "")
@@ -18,7 +18,7 @@ fn newest(lister: &dyn Lister, group: &str, resource: &str, annotation: &str) ->
         })
 }
 
-/// A claim without a class gets the newest default class.
+/// Sets the default class on a new claim that has none.
 pub(super) fn default_storage_class(
     lister: &dyn Lister,
     a: &Attributes,
@@ -34,7 +34,7 @@ pub(super) fn default_storage_class(
     Ok(())
 }
 
-/// An Ingress without a class gets the newest default class.
+/// Sets the default class on a new Ingress that has none.
 pub(super) fn default_ingress_class(
     lister: &dyn Lister,
     a: &Attributes,

@@ -1,4 +1,4 @@
-//! LimitRanger: defaults for containers from the namespace's LimitRanges, and their bounds.
+//! The LimitRanger plugin: applies the defaults and bounds of a namespace's LimitRanges.
 
 use super::{Attributes, Verb};
 use crate::lister::Lister;
@@ -35,7 +35,7 @@ fn items(lister: &dyn Lister, namespace: &str) -> Vec<Struct> {
         .collect()
 }
 
-/// Containers without requests or limits get the defaults.
+/// Sets default requests and limits on containers.
 pub(super) fn mutate(lister: &dyn Lister, a: &Attributes, obj: &mut Object) -> Result<(), ApiError> {
     let Object::Typed(pod) = obj else { return Ok(()) };
     if !applies(a) {
@@ -82,7 +82,7 @@ pub(super) fn mutate(lister: &dyn Lister, a: &Attributes, obj: &mut Object) -> R
     Ok(())
 }
 
-/// Every container, every Pod and every claim within its bounds.
+/// Checks containers, Pods and claims against their bounds.
 pub(super) fn validate(lister: &dyn Lister, a: &Attributes, obj: &Object) -> Result<(), ApiError> {
     let Object::Typed(object) = obj else { return Ok(()) };
     let claim = a.core("persistentvolumeclaims") && a.subresource.is_empty();
@@ -119,7 +119,7 @@ pub(super) fn validate(lister: &dyn Lister, a: &Attributes, obj: &Object) -> Res
     Err(ApiError::forbidden("", &a.resource, &a.name, &aggregate(errors)))
 }
 
-/// What of an item's minimum, maximum and ratio does not hold. Of a claim only requests are known.
+/// Returns the violations of an item's minimum, maximum and ratio. A claim has no `limits`.
 fn out_of_bounds(item: &Struct, requests: &ResourceList, limits: Option<&ResourceList>) -> Vec<String> {
     let kind = item.str_at("type");
     let mut errors = Vec::new();

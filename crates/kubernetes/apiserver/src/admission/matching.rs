@@ -1,4 +1,4 @@
-//! Which requests a policy or a webhook is asked about: by resource, by labels of the object and of its namespace.
+//! Matches requests against the rules and selectors of admission policies and webhooks.
 
 use super::{Attributes, Verb};
 use crate::lister::Lister;
@@ -10,12 +10,11 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use storage::Object;
 
-/// A request that they are asked about.
+/// A request as policies and webhooks see it.
 pub(super) struct Asked<'a> {
     pub a: &'a Attributes,
     pub obj: Option<&'a Object>,
     pub old: Option<&'a Object>,
-    /// The namespace that the object is in.
     pub namespace: Option<Rc<Object>>,
 }
 
@@ -24,7 +23,7 @@ fn selects(selector: Option<&Json>, labels: &BTreeMap<String, String>) -> bool {
 }
 
 impl<'a> Asked<'a> {
-    /// Reads the namespace that the object is in.
+    /// Builds the request, looking up its Namespace.
     pub async fn new(
         lister: &dyn Lister,
         ctx: Option<Ctx>,
@@ -39,12 +38,12 @@ impl<'a> Asked<'a> {
         Asked { a, obj, old, namespace }
     }
 
-    /// Whether one of the rules holds for the request, none of those that except, and the selectors.
+    /// Returns whether one of `rules` matches and `constraints` select the request.
     pub fn matches(&self, m: &Json, rules: &[Json]) -> bool {
         rules.iter().any(|r| self.rule(r)) && self.selected(m)
     }
 
-    /// Whether the selectors take the object and its namespace, and no rule excepts it.
+    /// Returns whether the object and namespace selectors match and no exclusion rule does.
     pub fn selected(&self, m: &Json) -> bool {
         if m.items_at("excludeResourceRules").iter().any(|r| self.rule(r)) {
             return false;
@@ -85,7 +84,7 @@ impl<'a> Asked<'a> {
             }
     }
 
-    /// The request as expressions see it.
+    /// Builds the CEL variable `request`.
     pub fn request(&self) -> Value {
         let a = self.a;
         let gvk = self.obj.or(self.old).map(Object::gvk).unwrap_or_default();

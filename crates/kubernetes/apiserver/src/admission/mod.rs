@@ -1,5 +1,5 @@
-//! Admission: the plugins that are on by default, in the original's order. Mutating ones change the object before the
-//! strategy, validating ones look at it just before it is stored.
+//! Admission control. Mutating plugins run before the registry's strategy, and validating plugins just before
+//! the object is stored.
 
 mod chain;
 mod default_class;
@@ -21,40 +21,32 @@ pub use resource_quota::QuotaAccessor;
 
 use crate::authentication::User;
 
-/// What is being done.
+/// The admission operation. A patch is an update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verb {
-    /// POST
     Create,
-    /// PUT, PATCH
     Update,
-    /// DELETE
     Delete,
 }
 
-/// What the plugins know of a request.
+/// The request under admission (`admission.Attributes`).
 #[derive(Clone, Debug)]
 pub struct Attributes {
-    /// What is being done.
     pub verb: Verb,
-    /// API group; empty: core.
     pub group: String,
-    /// Plural: `pods`.
     pub resource: String,
-    /// As `status`, or empty.
     pub subresource: String,
     /// Empty for cluster-scoped objects.
     pub namespace: String,
-    /// Empty if it is not known yet.
+    /// The object's name, or its `generateName` before a name is generated.
     pub name: String,
-    /// Who asks.
     pub user: User,
-    /// `dryRun=All`: nothing will be stored, so plugins must not count it.
+    /// Whether plugins must avoid side effects.
     pub dry_run: bool,
 }
 
 impl Attributes {
-    /// Whether it is about this resource of the core group.
+    /// Returns whether the request is for `resource` in the core group.
     fn core(&self, resource: &str) -> bool {
         self.group.is_empty() && self.resource == resource
     }

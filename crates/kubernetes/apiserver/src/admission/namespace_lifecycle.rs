@@ -1,4 +1,5 @@
-//! NamespaceLifecycle: nothing is created in a namespace that is missing or terminating; some namespaces stay.
+//! The NamespaceLifecycle plugin: rejects creation in missing or terminating namespaces, and the deletion of
+//! system namespaces.
 
 use super::{Attributes, Verb};
 use crate::lister::Lister;

@@ -1,6 +1,7 @@
-//! ResourceQuota: what an object uses is checked against every quota that counts it, and charged before it is stored.
+//! The ResourceQuota plugin: checks an object against each matching quota and adds its usage before it is
+//! stored (`k8s.io/apiserver/pkg/admission/plugin/resourcequota`).
 //!
-//! A quota counts once the controller has written its status (`k8s.io/apiserver/pkg/admission/plugin/resourcequota`).
+//! A quota takes effect once the controller has written its status.
 
 use super::{Attributes, Verb};
 use crate::lister::Lister;
@@ -82,7 +83,7 @@ fn less(from: &ResourceList, what: &ResourceList) -> ResourceList {
     from.iter().map(one).collect()
 }
 
-/// The resources of a quota that objects of this type use.
+/// Returns the names in `hard` that the request's resource counts towards.
 fn counted<'a>(hard: &'a ResourceList, a: &Attributes) -> Vec<&'a str> {
     hard.keys().map(String::as_str).filter(|n| quota::tracks(&a.group, &a.resource, n)).collect()
 }
@@ -97,7 +98,7 @@ fn text(list: &ResourceList, names: &[&str]) -> String {
     all.join(",")
 }
 
-/// What to charge a quota with; `None`: it has no part in this.
+/// Returns the usage to add to a quota, if any, or 403 if the quota would be exceeded.
 fn check(
     q: &Struct,
     a: &Attributes,
@@ -137,7 +138,7 @@ fn check(
     Ok((!delta.is_empty()).then_some(delta))
 }
 
-/// Adds to what is used, unless another request was quicker and nothing is left.
+/// Adds `delta` to `status.used`, checking again because a concurrent request may have used the remainder.
 fn add_usage(s: &Struct, a: &Attributes, obj: &Object, delta: &ResourceList) -> Result<Struct, ApiError> {
     check(s, a, obj, delta.clone())?;
     let mut s = s.clone();

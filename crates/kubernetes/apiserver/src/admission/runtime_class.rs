@@ -1,4 +1,4 @@
-//! RuntimeClass: what a Pod's runtime needs besides the Pod itself, and on which nodes it is.
+//! The RuntimeClass plugin: applies a runtime's overhead and scheduling constraints to Pods.
 
 use super::{Attributes, Verb};
 use crate::lister::Lister;
@@ -16,7 +16,7 @@ fn refuse(a: &Attributes, why: &str) -> ApiError {
     ApiError::forbidden("", "pods", &a.name, why)
 }
 
-/// The class that a Pod names.
+/// Looks up the Pod's RuntimeClass.
 async fn class(
     lister: &dyn Lister,
     ctx: Option<Ctx>,
@@ -34,7 +34,7 @@ async fn class(
     }
 }
 
-/// Gives a Pod its class's overhead, node selector and tolerations.
+/// Sets the overhead, node selector and tolerations from the RuntimeClass.
 pub(super) async fn mutate(
     lister: &dyn Lister,
     ctx: Option<Ctx>,
@@ -77,7 +77,7 @@ pub(super) async fn mutate(
     Ok(())
 }
 
-/// Only the runtime's class says what it costs.
+/// Rejects overhead that no RuntimeClass defines.
 pub(super) async fn validate(
     lister: &dyn Lister,
     ctx: Option<Ctx>,
@@ -94,7 +94,7 @@ pub(super) async fn validate(
     Ok(())
 }
 
-/// Tolerations without those that another one of them covers.
+/// Removes the tolerations that another one covers.
 fn merged(all: &[Struct]) -> Vec<Struct> {
     let mut out: Vec<Struct> = Vec::new();
     for (i, t) in all.iter().enumerate() {
@@ -106,7 +106,7 @@ fn merged(all: &[Struct]) -> Vec<Struct> {
     out
 }
 
-/// Whether what `t` tolerates `other` does too.
+/// Returns whether `other` tolerates everything that `t` does.
 fn covers(other: &Struct, t: &Struct) -> bool {
     if other == t {
         return true;

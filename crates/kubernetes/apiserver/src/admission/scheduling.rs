@@ -1,4 +1,4 @@
-//! Priority, DefaultTolerationSeconds and TaintNodesByCondition.
+//! The Priority, DefaultTolerationSeconds and TaintNodesByCondition plugins.
 
 use super::{Attributes, Verb};
 use crate::lister::Lister;
@@ -10,7 +10,7 @@ use storage::Object;
 const NOT_READY: &str = "node.kubernetes.io/not-ready";
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 
-/// A new node is tainted until its conditions say that it is ready.
+/// Taints a new Node as not ready.
 pub(super) fn taint_node(a: &Attributes, obj: &mut Object) -> Result<(), ApiError> {
     let Object::Typed(node) = obj else { return Ok(()) };
     if !a.core("nodes") || a.verb != Verb::Create || !a.subresource.is_empty() {
@@ -27,7 +27,7 @@ pub(super) fn taint_node(a: &Attributes, obj: &mut Object) -> Result<(), ApiErro
     Ok(())
 }
 
-/// Pods stay five minutes on a node that is not ready or not reachable, unless they say otherwise.
+/// Adds five-minute tolerations for unready and unreachable nodes, unless the Pod has its own.
 pub(super) fn tolerations(a: &Attributes, obj: &mut Object) -> Result<(), ApiError> {
     let Object::Typed(pod) = obj else { return Ok(()) };
     if !a.core("pods") || a.verb == Verb::Delete || !a.subresource.is_empty() {
@@ -50,7 +50,7 @@ pub(super) fn tolerations(a: &Attributes, obj: &mut Object) -> Result<(), ApiErr
     Ok(())
 }
 
-/// A Pod's priority and preemption policy from its class, or from the default class.
+/// Sets a Pod's priority and preemption policy from its PriorityClass or the default one.
 pub(super) async fn priority(
     lister: &dyn Lister,
     ctx: Option<Ctx>,
@@ -62,7 +62,7 @@ pub(super) async fn priority(
     if !a.core("pods") || !a.subresource.is_empty() {
         return Ok(());
     }
-    // Who replaces a Pod need not know what was worked out for it.
+    // An update may omit the computed fields.
     if let Some(old) = old.and_then(Object::typed) {
         for path in ["spec.priority", "spec.preemptionPolicy"] {
             if let (None, Some(value)) = (pod.at(path), old.at(path)) {
@@ -121,7 +121,7 @@ pub(super) async fn priority(
     Ok(())
 }
 
-/// Only one PriorityClass may be the default.
+/// Rejects a second default PriorityClass.
 pub(super) fn validate_priority(lister: &dyn Lister, a: &Attributes, obj: &Object) -> Result<(), ApiError> {
     if a.resource != "priorityclasses" || a.group != "scheduling.k8s.io" {
         return Ok(());

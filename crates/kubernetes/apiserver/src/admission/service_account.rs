@@ -1,4 +1,4 @@
-//! ServiceAccount: a Pod without an account gets `default` and, unless that is switched off, the token volume.
+//! The ServiceAccount plugin: defaults a Pod's ServiceAccount and mounts its token.
 
 use super::{Attributes, Verb};
 use crate::lister::Lister;
@@ -58,7 +58,7 @@ async fn account(
     a: &Attributes,
     name: &str,
 ) -> Result<Rc<Object>, ApiError> {
-    // The one that every namespace gets may be on its way.
+    // In a new namespace, the controller may not have created `default` yet.
     let attempts = if name == "default" { 10 } else { 1 };
     for attempt in 0..attempts {
         if attempt > 0 {

@@ -1,7 +1,6 @@
-//! ValidatingAdmissionPolicy: expressions that every write has to satisfy, where a binding says so
-//! (`k8s.io/apiserver/pkg/admission/plugin/policy/validating`).
+//! The ValidatingAdmissionPolicy plugin (`k8s.io/apiserver/pkg/admission/plugin/policy/validating`).
 //!
-//! An expression with a function that is not modelled holds; there is no `authorizer`.
+//! Not modelled here: the `authorizer` variable. An unknown function is an evaluation error.
 
 use super::Attributes;
 use super::matching::Asked;
@@ -81,7 +80,7 @@ fn denied(a: &Attributes, text: String, reason: &str) -> ApiError {
     e
 }
 
-/// The object that a binding gives its policy, null where none is asked for; `None`: it is missing, and that is allowed.
+/// Resolves a binding's `params`, which are null if there are none. Returns `None` to skip the binding.
 async fn params(
     lister: &dyn Lister,
     ctx: Option<Ctx>,
@@ -107,7 +106,7 @@ async fn params(
 }
 
 impl Asked<'_> {
-    /// What a policy has against the request, each with the reason it gives.
+    /// Evaluates a policy, and returns the message and reason of each failed validation.
     fn refusals(&self, spec: &Json, params: Value) -> Vec<(String, String)> {
         let object = |o: Option<&Object>| o.map_or(Value::Null, |o| Value::from(&o.to_json()));
         let mut names = Names(BTreeMap::from([
@@ -135,7 +134,7 @@ impl Asked<'_> {
         }
         let mut variables = BTreeMap::new();
         for v in spec.items_at("variables") {
-            // One that has no value is missed only where it is used.
+            // A variable that fails to evaluate is an error only where it is used.
             if let Ok(value) = ask(v.str_at("expression"), &names) {
                 variables.insert(v.str_at("name").into(), value);
                 names.0.insert("variables", Value::Map(Rc::new(variables.clone())));

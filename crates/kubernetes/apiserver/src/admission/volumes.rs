@@ -1,4 +1,4 @@
-//! DefaultStorageClass, DefaultIngressClass, StorageObjectInUseProtection and PersistentVolumeClaimResize.
+//! The StorageObjectInUseProtection and PersistentVolumeClaimResize plugins.
 
 use super::{Attributes, Verb};
 use crate::lister::Lister;
@@ -6,7 +6,7 @@ use apimachinery::errors::ApiError;
 use apimachinery::object::Struct;
 use storage::Object;
 
-/// Claims and volumes in use are kept by a finalizer.
+/// Adds the protection finalizer to new claims and volumes.
 pub(super) fn protect(a: &Attributes, obj: &mut Object) -> Result<(), ApiError> {
     if a.verb != Verb::Create || !a.subresource.is_empty() {
         return Ok(());
@@ -26,7 +26,7 @@ pub(super) fn protect(a: &Attributes, obj: &mut Object) -> Result<(), ApiError> 
     Ok(())
 }
 
-/// A claim may ask for more only when it is bound and its class lets volumes grow.
+/// Allows a claim to grow only if it is bound and its class allows volume expansion.
 pub(super) fn resize(
     lister: &dyn Lister,
     a: &Attributes,

@@ -1,5 +1,5 @@
-//! Admission webhooks (`k8s.io/apiserver/pkg/admission/plugin/webhook`): who they are, when they are asked, and what becomes of a
-//! request when they do not answer. Nobody answers here: no process of this world but the API server has a certificate.
+//! Admission webhooks (`k8s.io/apiserver/pkg/admission/plugin/webhook`): matching and failure policy. No
+//! webhook server runs in the simulation, so every call fails.
 //!
 //! Not modelled here: `matchConditions`.
 
@@ -16,7 +16,7 @@ use wire::http::Request;
 
 const GROUP: &str = "admissionregistration.k8s.io";
 
-/// Asks every webhook of a kind (`validatingwebhookconfigurations`) that wants to know of the request.
+/// Calls the matching webhooks of `resource`, such as `validatingwebhookconfigurations`.
 pub(super) async fn ask(
     env: &Env,
     lister: &dyn Lister,
@@ -27,7 +27,7 @@ pub(super) async fn ask(
     old: Option<&Object>,
 ) -> Result<(), ApiError> {
     let configurations = lister.list(GROUP, kind, "");
-    // Nothing keeps anybody from mending webhooks.
+    // Webhook configurations are exempt, so that a broken one can be fixed.
     if configurations.is_empty() || a.group == GROUP {
         return Ok(());
     }
@@ -47,7 +47,7 @@ pub(super) async fn ask(
     Ok(())
 }
 
-/// Why a webhook does not answer.
+/// Attempts a call and returns its error message.
 async fn call(env: &Env, lister: &dyn Lister, ctx: Option<Ctx>, hook: &Json) -> String {
     let seconds = hook.at("timeoutSeconds").and_then(Json::as_int).unwrap_or(10).clamp(1, 30).unsigned_abs();
     let (url, reached) = match hook.at("clientConfig.service") {
@@ -70,7 +70,7 @@ async fn call(env: &Env, lister: &dyn Lister, ctx: Option<Ctx>, hook: &Json) -> 
     let sim = &env.sim;
     let why = match reached {
         Err(why) => why,
-        // Behind an address of a Service there are Pods, in which nothing runs.
+        // The Service's Pods run no real containers, so the call times out.
         Ok(None) => {
             sim.sleep(wait).await;
             "context deadline exceeded".to_owned()

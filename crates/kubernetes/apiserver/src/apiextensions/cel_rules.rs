@@ -1,7 +1,8 @@
-//! Rules of custom resources (`x-kubernetes-validations`), in CEL (`apiextensions-apiserver/pkg/apiserver/schema/cel`).
+//! Evaluates the CEL rules in `x-kubernetes-validations`
+//! (`apiextensions-apiserver/pkg/apiserver/schema/cel`).
 //!
-//! What a rule costs is bounded but not counted as the original counts it, and a definition's rules are read when an object is
-//! checked, not when the definition is made. A rule with a function that is not modelled holds.
+//! Unlike upstream, rules are compiled when an object is validated, and their cost is bounded but not
+//! estimated. An unknown function is reported as not modelled.
 
 use apimachinery::errors::StatusCause;
 use apimachinery::json::{Json, go_quote};
@@ -10,10 +11,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const RULES: &str = "x-kubernetes-validations";
-/// Deepest nesting that is followed.
 const DEPTH: u32 = 200;
 
-/// What rules see by name.
+/// The variables of an expression.
 pub(crate) struct Names(pub(crate) BTreeMap<&'static str, Value>);
 
 impl Scope for Names {
@@ -25,7 +25,7 @@ impl Scope for Names {
     }
 }
 
-/// An error in the words of the original's library.
+/// Formats an error like cel-go.
 pub(crate) fn why(e: &EvalError) -> String {
     match e {
         EvalError::NoKey { key, .. } => format!("no such key: {key}"),
@@ -34,18 +34,18 @@ pub(crate) fn why(e: &EvalError) -> String {
     }
 }
 
-/// The parts of a schema, with how a path names each.
+/// Returns the direct subschemas.
 fn parts(schema: &Json) -> impl Iterator<Item = &Json> {
     let properties = schema.get("properties").and_then(Json::as_obj).into_iter().flat_map(|p| p.values());
     properties.chain(schema.get("items")).chain(schema.get("additionalProperties"))
 }
 
-/// Whether a schema has rules anywhere.
+/// Returns whether the schema or any subschema has rules.
 pub(crate) fn any(schema: &Json) -> bool {
     !schema.items_at(RULES).is_empty() || parts(schema).any(any)
 }
 
-/// Whether faults of the schema keep the rules from being asked; then one fault more says so.
+/// Returns an additional error if schema errors prevent the rules from being evaluated.
 pub(crate) fn blocked(faults: &[StatusCause]) -> Option<StatusCause> {
     const BLOCK: [&str; 5] = [
         "FieldValueNotSupported",
@@ -60,7 +60,7 @@ pub(crate) fn blocked(faults: &[StatusCause]) -> Option<StatusCause> {
     blocks.then(|| StatusCause::invalid("<nil>", "null", text))
 }
 
-/// A property's name as rules write it.
+/// Escapes a property name for use as a CEL identifier.
 fn escaped(name: &str) -> String {
     const RESERVED: [&str; 17] = [
         "true",
@@ -90,7 +90,7 @@ fn escaped(name: &str) -> String {
         .replace('/', "__slash__")
 }
 
-/// A value as rules see it: only what the schema knows, its names escaped.
+/// Converts a value to CEL, keeping the fields in the schema and escaping their names.
 fn seen(v: &Json, schema: &Json, depth: u32) -> Value {
     let free = schema.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true);
     match v {
@@ -114,7 +114,7 @@ fn seen(v: &Json, schema: &Json, depth: u32) -> Value {
     }
 }
 
-/// The whole object as the rules at its root see it.
+/// Converts the root object, which exposes only `name` and `generateName` of its metadata.
 fn root(v: &Json, schema: &Json) -> Value {
     let Value::Map(map) = seen(v, schema, 0) else { return Value::Null };
     let mut map = (*map).clone();
@@ -131,7 +131,7 @@ fn root(v: &Json, schema: &Json) -> Value {
     Value::Map(Rc::new(map))
 }
 
-/// Asks all rules of a schema about an object.
+/// Evaluates all rules and appends the failures to `errors`.
 pub(crate) fn check(new: &Json, old: Option<&Json>, schema: &Json, faults: &mut Vec<StatusCause>) {
     walk(new, old, schema, "", faults, 0);
 }
@@ -181,7 +181,7 @@ fn walk(v: &Json, old: Option<&Json>, schema: &Json, path: &str, faults: &mut Ve
     }
 }
 
-/// What one rule has against a value.
+/// Evaluates one rule.
 fn ask(
     rule: &Json,
     names: &Names,
@@ -206,7 +206,7 @@ fn ask(
     }
     match program.eval(names) {
         Ok(Value::Bool(true)) => None,
-        // What has not changed may stay as it is.
+        // Ratcheting: an unchanged value may remain invalid.
         _ if !before && old == Some(v) => None,
         Err(e) => {
             let text = format!("{} evaluating rule: {called}", why(&e));

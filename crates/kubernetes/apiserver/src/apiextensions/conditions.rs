@@ -10,7 +10,7 @@ pub fn is_true(j: &Json, kind: &str) -> bool {
     condition(j, kind).is_some_and(|c| c.str_at("status") == "True")
 }
 
-/// Sets a condition; the time moves only with the status.
+/// Sets a condition. `lastTransitionTime` changes only if the status does.
 pub fn set_condition(j: &mut Json, now: &str, kind: &str, status: &str, reason: &str, message: &str) {
     let mut list: Vec<Json> = j.items_at("status.conditions").to_vec();
     let mut c = Json::obj();

@@ -1,14 +1,14 @@
-//! Formats of texts that a custom resource's schema may name (`kube-openapi/pkg/validation/strfmt`).
+//! String formats in custom resource schemas (`kube-openapi/pkg/validation/strfmt`).
 
 use std::net::{Ipv4Addr, Ipv6Addr};
 
-/// Those that are checked. Of the original's, the numbers of books, cards and people are missing.
+/// The validated formats. Not modelled here: ISBNs, credit card numbers and SSNs.
 const KNOWN: [&str; 16] = [
     "byte", "cidr", "date", "datetime", "duration", "email", "hexcolor", "hostname", "ipv4", "ipv6", "mac",
     "uri", "uuid", "uuid3", "uuid4", "uuid5",
 ];
 
-/// A format's name without hyphens, if it is checked; others mean nothing, as `int32` does.
+/// Returns the normalized name of a validated format. Other formats, such as `int32`, are ignored.
 pub(crate) fn known(format: &str) -> Option<&'static str> {
     let plain = format.replace('-', "");
     KNOWN.into_iter().find(|k| *k == plain)
@@ -23,7 +23,7 @@ fn date(s: &str) -> bool {
         && apimachinery::time::Time::parse(&format!("{s}T00:00:00Z")).is_ok()
 }
 
-/// Whether a text is written in a format that [`known`] names.
+/// Returns whether `s` is valid in a format returned by [`known`].
 pub(crate) fn fits(format: &str, s: &str) -> bool {
     let uuid = |version: &str, variant: &str| {
         let (version, variant) = (format!("{version}[0-9a-f]{{3}}"), format!("{variant}[0-9a-f]{{3}}"));

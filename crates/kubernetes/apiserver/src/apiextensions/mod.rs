@@ -1,4 +1,5 @@
-//! Custom resources: what a CustomResourceDefinition makes of objects (pruning, defaults, checks by its schema).
+//! Custom resources: the strategy, pruning, defaulting and validation that a CustomResourceDefinition
+//! defines.
 
 pub mod cel_rules;
 pub mod conditions;
@@ -14,14 +15,11 @@ use storage::Object;
 /// The finalizer that keeps a CustomResourceDefinition until its objects are deleted.
 pub const CLEANUP_FINALIZER: &str = "customresourcecleanup.apiextensions.k8s.io";
 
-/// One served version of a custom resource.
+/// One version of a custom resource.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CrdVersion {
-    /// As `v1`.
     pub name: String,
-    /// Whether it is served.
     pub served: bool,
-    /// Whether it is the stored one.
     pub storage: bool,
     /// `openAPIV3Schema` as JSON, or null.
     pub schema: Json,
@@ -31,41 +29,32 @@ pub struct CrdVersion {
     pub scale: Json,
     /// `additionalPrinterColumns`
     pub columns: Vec<Json>,
-    /// Paths of `selectableFields`, as field selectors name them: `spec.color`.
+    /// The `selectableFields` as field labels, such as `spec.color`.
     pub selectable: Vec<String>,
-    /// What is told to who uses a deprecated version; empty for one that is not.
+    /// The deprecation warning; empty unless the version is deprecated.
     pub warning: String,
 }
 
-/// What a CustomResourceDefinition says of its resource.
+/// The parts of a CustomResourceDefinition that are needed to serve its resource.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Crd {
     /// `crontabs.stable.example.com`
     pub name: String,
-    /// API group.
     pub group: String,
-    /// Names the resource in paths: `crontabs`.
     pub plural: String,
-    /// What `kubectl get` takes too: `crontab`.
     pub singular: String,
-    /// `spec.names.kind`: what objects call themselves.
     pub kind: String,
-    /// What a list of them calls itself; the kind with `List` unless it is given.
     pub list_kind: String,
-    /// What `kubectl get` takes for the plural too.
     pub short_names: Vec<String>,
-    /// Words for several resources that include this one: `all`.
     pub categories: Vec<String>,
-    /// Whether objects lie in namespaces.
     pub namespaced: bool,
-    /// Fields unknown to the schema are kept.
+    /// `spec.preserveUnknownFields`.
     pub preserve_unknown: bool,
-    /// All versions, in order.
     pub versions: Vec<CrdVersion>,
 }
 
 impl Crd {
-    /// Reads a definition; `None` if it lacks what serving needs.
+    /// Parses a definition. Returns `None` if it has no kind or plural name.
     pub fn from_object(obj: &Object) -> Option<Crd> {
         let j = obj.to_json();
         let names = j.at("spec.names")?;
@@ -123,12 +112,12 @@ impl Crd {
         })
     }
 
-    /// The version of that name, if it is served.
+    /// Returns the named version if it is served.
     pub fn served(&self, version: &str) -> Option<&CrdVersion> {
         self.versions.iter().find(|v| v.name == version && v.served)
     }
 
-    /// The stored version.
+    /// Returns the storage version.
     pub fn storage(&self) -> Option<&CrdVersion> {
         self.versions.iter().find(|v| v.storage)
     }
@@ -141,7 +130,7 @@ impl Crd {
         self.storage().is_some_and(|v| v.status)
     }
 
-    /// Strategy of a new object.
+    /// Implements `PrepareForCreate`.
     pub fn prepare_for_create(&self, obj: &mut Object) {
         if self.has_status() {
             obj.remove_at("status");
@@ -150,7 +139,7 @@ impl Crd {
         self.prune_for_storage(obj);
     }
 
-    /// Drops what the stored version has no place for.
+    /// Drops the fields that are not in the storage version's schema.
     fn prune_for_storage(&self, obj: &mut Object) {
         let schema = self.schema();
         if let Object::Custom(j) = obj
@@ -161,7 +150,7 @@ impl Crd {
         }
     }
 
-    /// Strategy of a changed object.
+    /// Implements `PrepareForUpdate`.
     pub fn prepare_for_update(&self, new: &mut Object, old: &Object, subresource: &str) {
         if subresource == "status" {
             if let (Object::Custom(n), Object::Custom(o)) = (&mut *new, old) {
@@ -196,7 +185,7 @@ impl Crd {
         new.set_int("metadata.generation", old.generation() + i64::from(changed));
     }
 
-    /// Fills schema defaults and drops what the schema does not know; the paths dropped, as `unknown field` texts have them.
+    /// Prunes and defaults `obj` by the schema of `version`, and returns the pruned paths.
     pub fn prune_and_default(&self, version: &str, obj: &mut Json) -> Vec<String> {
         let mut dropped = Vec::new();
         let Some(v) = self.versions.iter().find(|v| v.name == version) else { return dropped };
@@ -210,7 +199,7 @@ impl Crd {
         dropped
     }
 
-    /// Checks an object against the schema.
+    /// Validates a new object's metadata, schema and CEL rules.
     pub fn validate(&self, obj: &Object) -> Vec<StatusCause> {
         self.validated(obj, None)
     }
@@ -239,7 +228,7 @@ impl Crd {
         faults
     }
 
-    /// Checks a changed object: what may not change in its metadata, and all that holds for a new one.
+    /// Validates an update, including immutable metadata and transition rules.
     pub fn validate_update(&self, new: &Object, old: &Object) -> Vec<StatusCause> {
         let mut faults = Vec::new();
         if let (Object::Custom(n), Object::Custom(o)) = (new, old)
@@ -254,7 +243,7 @@ impl Crd {
     }
 }
 
-/// The warning for a deprecated version that has none of its own: it names the best version to use instead.
+/// Builds the default deprecation warning, which recommends the highest current version.
 fn deprecated(definition: &Json, version: &str) -> String {
     let (group, kind) = (definition.str_at("spec.group"), definition.str_at("spec.names.kind"));
     let good = definition.items_at("spec.versions").iter();
@@ -266,7 +255,7 @@ fn deprecated(definition: &Json, version: &str) -> String {
     }
 }
 
-/// The metadata as a struct of its schema, in an object that has nothing else.
+/// Decodes only the metadata, into a typed object.
 fn metadata_of(j: &Json) -> Option<apimachinery::object::Struct> {
     let gvk = apimachinery::catalog::Gvk::new("meta.k8s.io", "v1", "PartialObjectMetadata");
     let mut only = Json::obj();
@@ -279,7 +268,7 @@ fn metadata_of(j: &Json) -> Option<apimachinery::object::Struct> {
         .map(|(s, _)| s)
 }
 
-/// Stable before beta before alpha, higher numbers first.
+/// Ranks a version name: stable above beta above alpha, then by number.
 pub(crate) fn version_priority(v: &str) -> (u8, u64, u64) {
     let Some(rest) = v.strip_prefix('v') else { return (0, 0, 0) };
     let digits = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());

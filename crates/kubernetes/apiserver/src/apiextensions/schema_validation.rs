@@ -1,15 +1,15 @@
-//! What a custom resource's schema demands of a value (`kube-openapi/pkg/validation/validate`), in the order of the original.
+//! Validates custom resources against their OpenAPI schema, reporting errors in upstream's order
+//! (`kube-openapi/pkg/validation/validate`).
 
 use super::formats;
 use apimachinery::errors::StatusCause;
 use apimachinery::json::{Json, go_quote};
 
-/// Members of an object that a schema need not describe.
+/// Root fields that a schema need not declare.
 pub(crate) const ROOT_MEMBERS: [&str; 3] = ["apiVersion", "kind", "metadata"];
-/// Deepest nesting that is followed.
 pub(crate) const DEPTH: u32 = 200;
 
-/// What was found wrong, and how much was right: of several alternatives the best one is told about.
+/// The errors and the number of passed checks, which determines the best of several alternatives.
 #[derive(Default)]
 struct Found {
     faults: Vec<StatusCause>,
@@ -29,7 +29,7 @@ impl Found {
     }
 }
 
-/// A value, the one that it replaces, and where it is.
+/// A value under validation, with its old value and its path.
 struct Place<'a> {
     value: &'a Json,
     old: Option<&'a Json>,
@@ -37,12 +37,11 @@ struct Place<'a> {
     depth: u32,
 }
 
-/// Checks a whole object. What is wrong but was so in the old object, and is the same, is let through.
+/// Validates an object. Errors in values that are unchanged from `old` are ignored (ratcheting).
 pub(crate) fn check(object: &Json, old: Option<&Json>, schema: &Json) -> Vec<StatusCause> {
     Place { value: object, old, path: "", depth: 0 }.check(schema).faults
 }
 
-/// A value as errors show it.
 fn shown(v: &Json) -> String {
     match v {
         Json::Str(s) => go_quote(s),
@@ -66,7 +65,7 @@ impl Place<'_> {
         StatusCause::invalid(self.field(), value, &format!("{} in body should {demand}", self.path))
     }
 
-    /// A fault of a whole that no field is named for.
+    /// Builds an error without a field path.
     fn whole(text: String) -> StatusCause {
         StatusCause::invalid("<nil>", "\"\"", &text)
     }
@@ -143,12 +142,12 @@ impl Place<'_> {
         }
     }
 
-    /// `anyOf`, `oneOf`, `allOf` and `not`.
+    /// Checks `anyOf`, `oneOf`, `allOf` and `not`.
     fn combined(&self, schema: &Json) -> Found {
         let mut found = Found { right: 1, ..Found::default() };
         let quoted = go_quote(self.path);
         let all = |name: &str| schema.items_at(name).iter().map(|s| self.check(s)).collect::<Vec<_>>();
-        // The first one that is right, or the first of those with the most right in them.
+        // Choose the first valid alternative, or else the first with the most passed checks.
         let best = |results: Vec<Found>| {
             let mut best: Option<Found> = None;
             for r in results {
@@ -192,7 +191,7 @@ impl Place<'_> {
         found
     }
 
-    /// The first demand on a text that is not met, and its format.
+    /// Checks a string's length and pattern, up to the first failure, and its format.
     fn text(&self, s: &str, schema: &Json) -> Vec<StatusCause> {
         let length = s.chars().count() as i64;
         let mut faults = Vec::new();

@@ -1,9 +1,8 @@
-//! Authentication: who sends a request.
+//! Authentication by client certificate or bearer token. A request with neither is anonymous.
 //!
-//! Two ways are modelled. A *bearer token* is looked up in a static table (`--token-auth-file`, plus the tokens this server
-//! issued for ServiceAccounts). A *client certificate* is represented by its subject: TLS is not modelled here, so what the
-//! TLS layer would learn from the certificate (common name and organizations) stands in the header
-//! [`CERTIFICATE_SUBJECT`], written as `CN=kubernetes-admin,O=system:masters`. A request with neither is anonymous.
+//! Tokens come from `--token-auth-file` or were issued by this server for a ServiceAccount. TLS is not
+//! modelled, so a certificate is represented by its subject in the [`CERTIFICATE_SUBJECT`] header, such as
+//! `CN=kubernetes-admin,O=system:masters`.
 
 pub mod service_account;
 
@@ -14,21 +13,20 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use wire::http::Request;
 
-/// Who sends a request, as authorization and audit know him.
+/// The identity of a client (`user.Info`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct User {
-    /// As `kubernetes-admin`.
     pub name: String,
     /// Empty for certificates.
     pub uid: String,
-    /// With `system:authenticated` or `system:unauthenticated`.
+    /// Includes `system:authenticated` or `system:unauthenticated`.
     pub groups: Vec<String>,
-    /// What else is known, as which token it was.
+    /// Additional attributes, such as the credential ID.
     pub extra: Vec<(String, String)>,
 }
 
 impl User {
-    /// The server's own loopback user.
+    /// Returns the loopback user.
     pub fn apiserver() -> User {
         User {
             name: "system:apiserver".into(),
@@ -58,28 +56,26 @@ impl User {
     }
 }
 
-/// How long a token that was found good is not looked at again (`TokenSuccessCacheTTL`), in seconds.
+/// How long a validated token is cached, in seconds (`TokenSuccessCacheTTL`).
 const REMEMBERED: i64 = 10;
 
-/// The token of a request.
+/// Returns the request's bearer token.
 pub fn bearer(req: &Request) -> Option<&str> {
     let (scheme, token) = req.header("authorization")?.split_once(' ')?;
     Some(token.trim()).filter(|t| scheme.eq_ignore_ascii_case("bearer") && !t.is_empty())
 }
 
-/// The authenticators of one server.
 #[derive(Default)]
 pub struct Authenticator {
-    /// When tokens were found good.
+    /// When each cached token was validated, in Unix seconds.
     good: RefCell<BTreeMap<String, i64>>,
     tokens: RefCell<BTreeMap<String, User>>,
     anonymous: bool,
 }
 
-/// Who it is and how that was found out.
+/// A user and the method that authenticated it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Authenticated {
-    /// With the groups that authentication adds.
     pub user: User,
     /// `client certificate`, `bearer token` or `anonymous`.
     pub by: &'static str,
@@ -95,10 +91,7 @@ pub enum TokenFileError {
 }
 
 impl Authenticator {
-    /// Reads a token file: lines of `token,user,uid,"group1,group2"`.
-    ///
-    /// # Errors
-    /// A line with fewer than three columns.
+    /// Creates an authenticator from a token file with lines of `token,user,uid,"group1,group2"`.
     pub fn new(token_file: &str, anonymous: bool) -> Result<Authenticator, TokenFileError> {
         let mut tokens = BTreeMap::new();
         for (i, line) in token_file.lines().enumerate() {
@@ -118,33 +111,33 @@ impl Authenticator {
         Ok(Authenticator { tokens: RefCell::new(tokens), anonymous, ..Authenticator::default() })
     }
 
-    /// Makes a token known.
+    /// Registers an issued token.
     pub fn add_token(&self, token: &str, user: User) {
         self.tokens.borrow_mut().insert(token.to_owned(), user);
     }
 
-    /// Whom a bearer token stands for; `None`: nobody knows it.
+    /// Returns the user of a known token.
     pub fn token(&self, token: &str) -> Option<User> {
         self.tokens.borrow().get(token).cloned()
     }
 
-    /// Whether the request's token was found good a moment ago.
+    /// Returns whether the request's token was validated recently.
     pub fn remembered(&self, req: &Request, now: i64) -> bool {
         let good = self.good.borrow();
         bearer(req).and_then(|t| good.get(t)).is_some_and(|since| now < since + REMEMBERED)
     }
 
-    /// The request's token is good.
+    /// Caches the request's token as valid.
     pub fn remember(&self, req: &Request, now: i64) {
         let mut good = self.good.borrow_mut();
         good.retain(|_, since| now < *since + REMEMBERED);
         good.extend(bearer(req).map(|t| (t.to_owned(), now)));
     }
 
-    /// Who sends the request.
+    /// Identifies the request's user.
     ///
     /// # Errors
-    /// 401 for a token that is not known, or no credentials when anonymous requests are off.
+    /// 401 for an unknown token, or for missing credentials if anonymous requests are disabled.
     pub fn authenticate(&self, req: &Request) -> Result<Authenticated, ApiError> {
         if let Some(subject) = req.header(CERTIFICATE_SUBJECT) {
             let mut name = "";
@@ -182,7 +175,7 @@ impl Authenticator {
     }
 }
 
-/// One line of comma-separated values, with quotes.
+/// Splits one line of CSV.
 fn csv(line: &str) -> Vec<String> {
     let mut out = vec![String::new()];
     let mut quoted = false;
@@ -200,7 +193,7 @@ fn csv(line: &str) -> Vec<String> {
     out
 }
 
-/// A user as `SelfSubjectReview` prints it.
+/// Converts a user to `UserInfo` JSON.
 pub fn user_json(user: &User) -> Json {
     let mut j = Json::obj();
     j.set_at("username", Json::Str(user.name.clone()));

@@ -8,7 +8,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use wire::http::Request;
 
-/// What a token says of itself.
+/// Decodes the JWT claims of the bearer token.
 fn claims(req: &Request) -> Option<Json> {
     let token = super::bearer(req)?;
     Json::parse(&URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?).ok()
@@ -18,7 +18,7 @@ pub fn expired(req: &Request, now: i64) -> bool {
     claims(req).and_then(|c| c.int_at("exp")).is_some_and(|exp| exp < now)
 }
 
-/// Whether the ServiceAccount that a token was made for is still the one of that name. Others have none to lose.
+/// Returns false if the user is a ServiceAccount that has since been deleted or recreated.
 pub async fn account_lives(lister: &dyn Lister, user: &User) -> bool {
     let account = user.name.strip_prefix("system:serviceaccount:").and_then(|a| a.split_once(':'));
     let Some((namespace, name)) = account.filter(|_| !user.uid.is_empty()) else { return true };
@@ -26,7 +26,7 @@ pub async fn account_lives(lister: &dyn Lister, user: &User) -> bool {
     found.is_some_and(|a| a.uid() == user.uid)
 }
 
-/// The account whose token a Secret holds: it is good as long as the Secret is there.
+/// Authenticates a legacy token, which is valid as long as its Secret contains it.
 pub async fn held_token(lister: &dyn Lister, req: &Request) -> Option<User> {
     let token = super::bearer(req)?;
     let claims = claims(req).filter(|c| c.str_at("iss") == "kubernetes/serviceaccount")?;

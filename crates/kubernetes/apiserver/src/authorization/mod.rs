@@ -1,7 +1,7 @@
-//! Authorization by RBAC: roles and bindings are read from the server's own storage.
+//! Authorization. Members of `system:masters` are always allowed.
 //!
-//! Members of `system:masters` may do everything. Mode `Node` is modelled only as the rules of the ClusterRole
-//! `system:node` for members of `system:nodes`; which node may see which Pod's objects is not modelled here.
+//! The Node mode grants the ClusterRole `system:node` to the group `system:nodes`. Its restriction to the
+//! objects of a node's own Pods is not modelled here.
 
 pub mod rbac;
 
@@ -11,27 +11,22 @@ use crate::request::RequestInfo;
 use apimachinery::errors::ApiError;
 use std::rc::Rc;
 
-/// What is asked for.
+/// The action to authorize (`authorizer.Attributes`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ask {
-    /// As `get`.
     pub verb: String,
-    /// Empty for cluster-scoped.
+    /// Empty at the cluster scope.
     pub namespace: String,
-    /// API group.
     pub group: String,
-    /// Plural: `pods`.
     pub resource: String,
-    /// As `status`, or empty.
     pub subresource: String,
     /// Empty for collections.
     pub name: String,
-    /// For paths that are no resources.
+    /// Set for non-resource requests.
     pub path: Option<String>,
 }
 
 impl Ask {
-    /// What has to be allowed for a request: a verb on a resource, or on a path that is none.
     pub fn of(info: &RequestInfo) -> Ask {
         if !info.is_resource {
             return Ask { verb: info.verb.clone(), path: Some(info.path.clone()), ..Ask::default() };
@@ -48,12 +43,10 @@ impl Ask {
     }
 }
 
-/// The answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decision {
-    /// Whether it is allowed.
     pub allowed: bool,
-    /// Why, as the audit log has it, or what was wrong with roles.
+    /// The binding that allowed the request, or the errors from resolving roles.
     pub reason: String,
 }
 
@@ -66,7 +59,7 @@ pub struct Authorizer {
 }
 
 impl Authorizer {
-    /// Decides.
+    /// Allows the action if any mode does.
     pub async fn authorize(&self, user: &User, ask: &Ask) -> Decision {
         if user.is_privileged() {
             return Decision { allowed: true, reason: "group system:masters".to_owned() };
@@ -89,7 +82,7 @@ impl Authorizer {
     }
 }
 
-/// The 403 of a refused request.
+/// Builds the 403 for a denied request.
 pub fn forbidden(user: &User, ask: &Ask, reason: &str) -> ApiError {
     let name = &user.name;
     let mut why = match &ask.path {

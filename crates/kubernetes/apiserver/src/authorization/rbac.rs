@@ -54,7 +54,7 @@ pub(super) async fn authorize(lister: &dyn Lister, user: &User, ask: &Ask) -> De
     Decision { allowed: false, reason }
 }
 
-/// The role that a binding names; the error says that there is none.
+/// Resolves a binding's `roleRef`. The error is upstream's message for a missing role.
 pub(crate) async fn role(
     lister: &dyn Lister,
     binding: &Object,
@@ -71,12 +71,12 @@ pub(crate) async fn role(
     })
 }
 
-/// How a binding names the user, if it does.
+/// Describes the binding's subject that matches the user, if any.
 fn bound(binding: &Object, user: &User, namespace: &str) -> Option<String> {
     let s = binding.typed()?;
     s.structs_at("subjects").find_map(|subject| {
         let name = subject.str_at("name");
-        // Nearly every binding is about somebody else.
+        // Fast path: most subjects do not match.
         if !user.name.ends_with(name) && !user.groups.iter().any(|g| g == name) {
             return None;
         }
@@ -97,7 +97,6 @@ fn bound(binding: &Object, user: &User, namespace: &str) -> Option<String> {
     })
 }
 
-/// Whether a role's rules allow it.
 pub fn rules_allow(role: &Object, ask: &Ask) -> bool {
     role.typed().is_some_and(|s| s.structs_at("rules").any(|r| rule_allows(r, ask)))
 }
@@ -127,7 +126,7 @@ fn rule_allows(rule: &Struct, ask: &Ask) -> bool {
     has("apiGroups", &ask.group) && resource && named
 }
 
-/// Rules of a user in a namespace, or in none.
+/// Returns the user's cluster-wide rules, and those in `namespace` unless it is empty.
 pub async fn rules_of(lister: &dyn Lister, user: &User, namespace: &str) -> Vec<Struct> {
     let mut out = Vec::new();
     let cluster = lister.list(GROUP, "clusterrolebindings", "");

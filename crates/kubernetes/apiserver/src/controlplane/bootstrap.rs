@@ -1,8 +1,8 @@
-//! The objects of a fresh cluster: namespaces, RBAC, priority classes, flow control, APIServices and what the server keeps
-//! about itself. They go through admission, strategies, validation and storage like any other.
+//! The post-start hooks that create a new cluster's namespaces, RBAC policy, priority classes, flow control
+//! configuration and APIServices.
 //!
-//! The static ones come from `data/bootstrap.jsonl`, recorded from a kube-apiserver 1.36.2 without uids, versions and
-//! times; each line names the post-start hook that writes it and its field managers.
+//! The objects are in `data/bootstrap.jsonl`, recorded from kube-apiserver 1.36.2 without UIDs, versions and
+//! timestamps. Each line names its hook and its field managers.
 
 use super::{ControlPlane, LoopbackClient, kubernetes_service, leases};
 use apimachinery::catalog::Gvk;
@@ -14,12 +14,12 @@ use std::rc::Rc;
 use std::time::Duration;
 use storage::{Object, conversion};
 
-/// Its data is the day on which the server began to track tokens.
+/// The ConfigMap that holds the date on which legacy token tracking started.
 const TOKEN_TRACKING: &str = "kube-apiserver-legacy-service-account-token-tracking";
 
 static DATA: &str = include_str!("../../data/bootstrap.jsonl");
 
-/// Post-start hooks in the order in which they finish here.
+/// The modelled post-start hooks, in execution order.
 pub const HOOKS: [&str; 6] = [
     "start-system-namespaces-controller",
     "priority-and-fairness-config-producer",
@@ -29,7 +29,6 @@ pub const HOOKS: [&str; 6] = [
     "bootstrap-controller",
 ];
 
-/// One object of the data file.
 struct Line {
     hook: String,
     manager: String,
@@ -49,7 +48,7 @@ fn lines() -> Vec<Line> {
         .collect()
 }
 
-/// Runs every hook; what exists already stays as it is.
+/// Runs the hooks. Existing objects are left unchanged.
 pub(crate) async fn run(plane: Rc<ControlPlane>) {
     let ControlPlane { loopback: client, health, .. } = &*plane;
     for hook in HOOKS {
@@ -61,7 +60,7 @@ pub(crate) async fn run(plane: Rc<ControlPlane>) {
     let all = lines();
     for hook in HOOKS {
         if hook == "rbac/bootstrap-roles" {
-            // The original first sees whether these can be read.
+            // Upstream lists these first.
             for resource in ["clusterroles", "clusterrolebindings"] {
                 let registry = client.registries.get("rbac.authorization.k8s.io", resource);
                 if let Some(cacher) = registry.and_then(|r| r.storage.cacher.clone()) {
@@ -95,7 +94,7 @@ async fn register_server(plane: &ControlPlane) {
     client.env.process.spawn(leases::run_identity_lease(client.clone(), identity));
 }
 
-/// Tries until the object is there: etcd may have no leader yet.
+/// Creates the object, retrying on transient errors: etcd may have no leader yet.
 async fn until_done(client: &LoopbackClient, line: &Line) {
     loop {
         match ensure(client, line).await {

@@ -1,5 +1,4 @@
-//! The controllers of definitions: names are accepted, the resource is established and served; a deleted definition takes
-//! its objects with it.
+//! The naming, establishing and finalizer controllers for CustomResourceDefinitions.
 
 use super::LoopbackClient;
 use super::loopback::MANAGER;
@@ -17,7 +16,7 @@ use storage::{EventType, ListResult, Object};
 
 const GROUP: &str = "apiextensions.k8s.io";
 
-/// Follows all definitions.
+/// Lists and watches the definitions, and reconciles each change.
 pub(crate) async fn run(client: Rc<LoopbackClient>) {
     let Some(registry) = client.registries.get(GROUP, "customresourcedefinitions") else { return };
     let root = registry.root("");
@@ -41,7 +40,7 @@ pub(crate) async fn run(client: Rc<LoopbackClient>) {
     }
 }
 
-/// Brings a definition further; `found`: it was there already when the server began to look.
+/// Reconciles one definition. `from_list` resumes a cleanup that a restart may have interrupted.
 async fn sync(client: &Rc<LoopbackClient>, obj: &Rc<Object>, found: bool) {
     let j = obj.to_json();
     if obj.deletion_timestamp().is_some() {
@@ -93,7 +92,7 @@ async fn sync(client: &Rc<LoopbackClient>, obj: &Rc<Object>, found: bool) {
     }
 }
 
-/// A name that another resource of the group has.
+/// Returns the reason and message if another resource of the group uses one of the names.
 fn conflict(client: &LoopbackClient, j: &Json) -> Option<(&'static str, String)> {
     let group = j.str_at("spec.group");
     for other in
@@ -127,8 +126,8 @@ async fn write_status(client: &LoopbackClient, obj: &Object, next: &Json) {
     let _ = client.update(&registry, &gvk, changed, MANAGER, "status").await; // the next event tries again
 }
 
-/// Deletes all objects of a definition, then lets it go. Finalizers keep some: they are looked at again later, unless somebody has
-/// let the definition go meanwhile: one of the same name that was made since has objects of its own.
+/// Deletes a definition's objects, waits until none remain, and removes its finalizer. Stops early if the
+/// definition disappears, so that a new one of the same name keeps its objects.
 async fn cleanup(client: &LoopbackClient, obj: &Rc<Object>) {
     let Some(crd) = Crd::from_object(obj) else { return };
     let same = || client.registries.cached_crd(obj.name()).is_some_and(|now| now.uid() == obj.uid());

@@ -1,5 +1,4 @@
-//! What the server keeps about itself: the Service `kubernetes` with its endpoints, its leases among the API servers, the
-//! range of node ports, the service network.
+//! The default ServiceCIDR, and the `kubernetes` Service with its endpoints.
 
 use super::LoopbackClient;
 use crate::options::Flags;
@@ -21,7 +20,7 @@ pub async fn ensure_service_cidr(client: &LoopbackClient, flags: &Flags) -> Resu
     if obj.typed().is_none_or(|s| !s.list_at("status.conditions").is_empty()) {
         return Ok(());
     }
-    // The original's controller applies the condition server-side; the entry it leaves is written here by hand.
+    // Upstream sets the condition with server-side apply; write the resulting managedFields entry directly.
     let registry =
         client.registries.get("networking.k8s.io", "servicecidrs").ok_or_else(ApiError::no_such_resource)?;
     let now = Time::from_unix(client.env.unix_seconds());

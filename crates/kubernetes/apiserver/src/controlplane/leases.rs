@@ -17,10 +17,10 @@ const LEASE_TTL: i64 = 15;
 
 const REFRESH: Duration = Duration::from_secs(10);
 
-/// The machine's name, as `hostname` says it.
+/// The simulated host name.
 const HOST: &str = "etcdscope";
 
-/// The server's identity: `apiserver-` and a hash of the host's and the server's name, each after its length in two bytes.
+/// Returns the server ID: `apiserver-` and a base32 hash of the length-prefixed host and component names.
 fn identity() -> String {
     use sha2::{Digest, Sha256};
     const ALPHABET: &[u8; 32] = b"abcdefghijklmnopqrstuvwxyz234567";
@@ -45,7 +45,7 @@ fn identity() -> String {
     out
 }
 
-/// An Endpoints object that holds an address; its generation moves, or an unchanged object would not be written.
+/// Builds a lease's Endpoints object. The generation is incremented so that a renewal is never a no-op.
 fn lease_object(existing: Option<&Object>, ip: &str) -> Option<Object> {
     let mut s = Struct::of_kind(&Gvk::new("", "v1", "Endpoints"))?;
     let generation = existing.map_or(0, Object::generation) + 1;
@@ -58,7 +58,7 @@ fn lease_object(existing: Option<&Object>, ip: &str) -> Option<Object> {
     Some(Object::Typed(s))
 }
 
-/// Writes an object that is no API resource of its own (leases of servers), with a TTL.
+/// Creates or updates an object with a TTL.
 async fn put_internal(
     store: &Store,
     key: &str,
@@ -101,7 +101,7 @@ pub async fn renew_peer_lease(factory: &StorageFactory) -> Result<(), StorageErr
     .await
 }
 
-/// Refreshes the leases among the servers every ten seconds.
+/// Renews the master and peer leases periodically.
 pub async fn run_endpoint_leases(factory: StorageFactory) {
     loop {
         factory.env.sim.sleep(REFRESH).await;
@@ -110,7 +110,7 @@ pub async fn run_endpoint_leases(factory: StorageFactory) {
     }
 }
 
-/// What the Lease in kube-system says, as long as the process lives.
+/// The contents of this server's Lease in kube-system.
 pub struct Identity {
     id: String,
     holder: String,
@@ -147,7 +147,7 @@ impl Identity {
     }
 }
 
-/// The Lease in kube-system that says that this server lives.
+/// Renews the identity Lease periodically.
 pub async fn run_identity_lease(client: Rc<LoopbackClient>, identity: Identity) {
     loop {
         client.env.sim.sleep(REFRESH).await;

@@ -22,7 +22,7 @@ pub(crate) struct LoopbackClient {
 }
 
 impl LoopbackClient {
-    /// Creates an object in the server's own name.
+    /// Creates an object, with `manager` as its field manager.
     pub async fn create(
         &self,
         registry: &Registry,
@@ -37,7 +37,7 @@ impl LoopbackClient {
         registry.create(&self.hooks, &creation, obj).await
     }
 
-    /// Updates an object in the server's own name.
+    /// Replaces an object or its subresource, regardless of its resourceVersion.
     pub async fn update(
         &self,
         registry: &Registry,
@@ -62,7 +62,7 @@ impl LoopbackClient {
         registry.update(&self.hooks, &updating, &ns, &name, &mut new).await.map(|u| u.object)
     }
 
-    /// Creates the object if it is missing; the answer is the object as it is now.
+    /// Returns the stored object that the JSON `text` names, creating it if it is missing.
     pub async fn ensure(&self, group: &str, resource: &str, text: String) -> Result<Object, ApiError> {
         let json = Json::parse(text.as_bytes()).map_err(|e| ApiError::internal(&e.to_string()))?;
         let registry = self.registries.get(group, resource).ok_or_else(ApiError::no_such_resource)?;

@@ -1,4 +1,4 @@
-//! What the server does by itself: post-start hooks, the compactor, its lease among the masters, metric polls.
+//! The server's background tasks: post-start hooks, leases, CRD controllers, compaction and metric polling.
 
 mod bootstrap;
 mod crd_controller;
@@ -42,7 +42,7 @@ impl ControlPlane {
     }
 }
 
-/// The health probe, until it has answered once; later failures show in the requests themselves.
+/// Probes etcd until it has responded once.
 async fn check_etcd(plane: Rc<ControlPlane>) {
     let StorageFactory { env, flags, client, .. } = &plane.factory;
     let key: Bytes = format!("{}/health", flags.etcd_prefix).into_bytes().into();
@@ -57,7 +57,7 @@ async fn check_etcd(plane: Rc<ControlPlane>) {
     }
 }
 
-/// `apiserver_resource_objects`, at the start and once a minute.
+/// Updates the object count metrics every `period`; zero disables it.
 async fn poll_counts(env: Env, registries: Rc<Registries>, period: Duration) {
     if period.is_zero() {
         return;
@@ -76,7 +76,7 @@ async fn poll_counts(env: Env, registries: Rc<Registries>, period: Duration) {
     }
 }
 
-/// `apiserver_storage_size_bytes`, at the start and every 30 seconds.
+/// Updates the database size metric every `period`; zero disables it.
 async fn poll_size(env: Env, client: etcd_client::Client, period: Duration) {
     if period.is_zero() {
         return;

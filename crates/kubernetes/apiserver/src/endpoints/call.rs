@@ -14,38 +14,31 @@ use std::rc::Rc;
 use storage::{Object, SelectionPredicate};
 use wire::http::{Request, Response};
 
-/// One request on its way through the handlers.
+/// A request and the values that the handler chain derives from it.
 pub struct Call {
-    /// What all requests share.
     pub deps: Rc<HandlerDeps>,
-    /// The trace.
     pub ctx: Option<Ctx>,
-    /// As it came over the connection.
     pub req: Request,
-    /// Its URL, read.
     pub info: RequestInfo,
-    /// The parameters behind the path's question mark, decoded.
     pub query: Query,
-    /// Who asks.
     pub user: User,
-    /// Warnings for the answer, each once.
+    /// Warnings for the response, without duplicates.
     pub warnings: RefCell<Vec<String>>,
-    /// The authorizer refused it.
+    /// Whether authorization denied the request.
     pub refused: Cell<bool>,
-    /// The uids of its FlowSchema and priority level.
+    /// The UIDs of the FlowSchema and the priority level.
     pub flow: Option<[String; 2]>,
 }
 
-/// What a handler answers.
 pub enum Answer {
-    /// To be sent with its length.
+    /// A response that has yet to be sent.
     Whole(Response),
-    /// It was streamed already.
+    /// The handler has already streamed its response.
     Streamed,
 }
 
 impl Call {
-    /// Adds a warning header to the answer.
+    /// Adds a `Warning` header to the response.
     pub fn warn(&self, text: impl Into<String>) {
         let text = text.into();
         let mut list = self.warnings.borrow_mut();
@@ -54,12 +47,12 @@ impl Call {
         }
     }
 
-    /// The field manager of the request.
+    /// Returns `field_manager`, or a name derived from the User-Agent if it is empty.
     pub fn manager(&self, field_manager: &str) -> String {
         apimachinery::managedfields::manager_name(field_manager, self.req.header("user-agent").unwrap_or(""))
     }
 
-    /// For admission.
+    /// Builds the admission attributes.
     pub fn attributes(&self, scope: &Scope, verb: Verb, name: &str, dry_run: bool) -> Attributes {
         Attributes {
             verb,
@@ -78,13 +71,13 @@ impl Call {
         }
     }
 
-    /// The negotiated form of the answer.
+    /// Negotiates the response format.
     pub fn output(&self, scope: &Scope) -> Result<Output, ApiError> {
         let custom = scope.registry.crd.is_some();
         negotiation::output(&self.req, &self.query, custom, &self.info.verb)
     }
 
-    /// What a list or watch selects.
+    /// Parses the selectors of a list or watch.
     pub fn selectors(&self, scope: &Scope, query: &ListQuery) -> Result<SelectionPredicate, ApiError> {
         let (group, resource) = (&self.info.group, &self.info.resource);
         let version = scope.registry.crd.as_ref().and_then(|c| c.served(&self.info.version));
@@ -92,7 +85,7 @@ impl Call {
         SelectionPredicate::parse(&query.label_selector, &query.field_selector, group, resource, custom)
     }
 
-    /// [`track_fields`] with this request's manager.
+    /// Updates the managedFields of `new` for this request's manager.
     pub fn track(&self, registry: &Registry, old: Option<&Object>, new: &mut Object, field_manager: &str) {
         let manager = self.manager(field_manager);
         let version = self.info.group_version();

@@ -1,4 +1,4 @@
-//! Discovery: which groups, versions and resources are served; also the aggregated form that kubectl asks for.
+//! API discovery under `/api` and `/apis`, in the legacy and the aggregated format.
 
 use super::response::raw_response;
 use super::{Call, negotiation};
@@ -9,16 +9,14 @@ use apimachinery::json::append_string;
 use std::rc::Rc;
 use wire::http::Response;
 
-/// A served group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupVersions {
     /// Empty for the core group.
     pub name: String,
-    /// The preferred one first.
+    /// The preferred version comes first.
     pub versions: Vec<String>,
 }
 
-/// One resource as discovery prints it.
 struct Entry {
     name: String,
     singular: String,
@@ -114,13 +112,13 @@ fn entries(crds: &[Rc<Crd>], group: &str, version: &str) -> Vec<Entry> {
     out
 }
 
-/// Standard base64 of the first eight bytes of the SHA-256.
+/// Computes a `storageVersionHash`.
 fn storage_hash(text: &str) -> String {
     use sha2::{Digest, Sha256};
     apimachinery::codec::base64_encode(&Sha256::digest(text.as_bytes())[..8])
 }
 
-/// All served groups in the order of discovery.
+/// Returns the served groups in discovery order.
 pub fn groups(crds: &[Rc<Crd>]) -> Vec<GroupVersions> {
     let mut out: Vec<GroupVersions> = Vec::new();
     let mut add = |name: &str, version: &str| match out.iter_mut().find(|g| g.name == name) {
@@ -172,7 +170,7 @@ impl Out {
     }
 }
 
-/// Answers a request for what is served.
+/// Serves a discovery request. Returns `None` for any other path.
 pub fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
     let mut found = answer(call)?;
     if let Some(resp) = &mut found
@@ -184,14 +182,13 @@ pub fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
     Ok(found)
 }
 
-/// Answers, if the path is one of discovery's.
 fn answer(call: &Call) -> Result<Option<Response>, ApiError> {
     let crds = &call.deps.registries.crds();
     let path = call.info.path.trim_end_matches('/');
     let accept = call.req.header("accept").unwrap_or("");
     let aggregated = accept.contains("as=APIGroupDiscoveryList") && accept.contains("v=v2");
     let parts: Vec<&str> = path.trim_start_matches('/').split('/').collect();
-    // The list of groups and each group answer every method.
+    // `/apis` and `/apis/GROUP` accept any method.
     if call.req.method != "GET" && !matches!(parts.as_slice(), ["apis"] | ["apis", _]) {
         return if ["api", "apis"].contains(&parts[0]) {
             Err(ApiError::method_not_allowed())
@@ -306,7 +303,7 @@ fn resources(crds: &[Rc<Crd>], group: &str, version: &str) -> Response {
     o.response()
 }
 
-/// `APIGroupDiscoveryList` of `/api` or `/apis`.
+/// Builds the `APIGroupDiscoveryList` of `/api` or `/apis`.
 fn aggregated_list(crds: &[Rc<Crd>], core: bool) -> Response {
     let mut o = Out(Vec::new());
     o.raw("{\"kind\":\"APIGroupDiscoveryList\",\"apiVersion\":\"apidiscovery.k8s.io/v2\",\"metadata\":{},\"items\":[");

@@ -1,35 +1,30 @@
-//! Content negotiation: in which form the client wants its answer and sends its body.
+//! Content negotiation by the `Accept` and `Content-Type` headers.
 
 use crate::request::Query;
 use apimachinery::errors::ApiError;
 use storage::MediaType;
 use wire::http::Request;
 
-/// What the object becomes.
+/// The `as` parameter of an accepted media type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum As {
-    /// Itself.
     Object,
-    /// A Table with columns and cells.
     Table,
-    /// Only metadata.
     PartialMetadata,
 }
 
-/// The negotiated form of an answer.
+/// The negotiated response format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Output {
-    /// Form of the bytes.
     pub media: MediaType,
-    /// What the object becomes.
     pub convert: As,
-    /// Two-space indentation.
+    /// Whether JSON is indented.
     pub pretty: bool,
 }
 
 const ACCEPTED: [&str; 3] = ["application/json", "application/yaml", "application/vnd.kubernetes.protobuf"];
 
-/// What the routes of collections offer.
+/// The media types that collection routes produce.
 const LIST_FORMS: [&str; 5] = [
     "application/json",
     "application/yaml",
@@ -47,7 +42,7 @@ fn media(name: &str) -> Option<MediaType> {
     }
 }
 
-/// Whether JSON is indented: where it is asked for, and for programs that people read with.
+/// Returns whether to indent JSON: on request, and by default for curl, Wget and browsers.
 pub fn pretty(req: &Request, query: &Query) -> bool {
     let agent = req.header("user-agent").unwrap_or("");
     match query.get("pretty") {
@@ -56,10 +51,7 @@ pub fn pretty(req: &Request, query: &Query) -> bool {
     }
 }
 
-/// Chooses the answer's form. `custom`: protobuf is not offered for custom resources; `watch`: YAML is not offered.
-///
-/// # Errors
-/// 406.
+/// Chooses the response format, or fails with 406. Custom resources have no protobuf, and watches no YAML.
 pub fn output(req: &Request, query: &Query, custom: bool, verb: &str) -> Result<Output, ApiError> {
     let accept = req.header("accept").filter(|a| !a.trim().is_empty()).unwrap_or("*/*");
     let pretty = pretty(req, query);
@@ -89,7 +81,7 @@ pub fn output(req: &Request, query: &Query, custom: bool, verb: &str) -> Result<
     Err(ApiError::not_acceptable(if custom { &ACCEPTED[..2] } else { &ACCEPTED }))
 }
 
-/// Whether the router finds a route: it looks at types without their parameters.
+/// Returns whether upstream's router, which ignores media type parameters, would find a route.
 fn routed(accept: &str, custom: bool) -> bool {
     // Custom resources are not served through the router.
     custom
@@ -99,10 +91,7 @@ fn routed(accept: &str, custom: bool) -> bool {
         })
 }
 
-/// Form of a request's body.
-///
-/// # Errors
-/// 415.
+/// Returns the media type of the request body, or 415.
 pub fn input(req: &Request) -> Result<MediaType, ApiError> {
     let given = req.header("content-type").unwrap_or("");
     let name = given.split(';').next().unwrap_or("").trim();

@@ -1,5 +1,5 @@
-//! `/openapi/v3`: the structure of every served kind, made from the schema. The original's prose is not carried over, ours
-//! says less; every operation's parameters are not modelled here: of a path only its `get` is told, with the kind it answers.
+//! Generates the `/openapi/v3` documents from the schema. Descriptions are shorter than upstream's, and each
+//! path has only its GET operation, without parameters.
 
 use crate::apiextensions::Crd;
 use apimachinery::catalog;
@@ -23,7 +23,7 @@ fn text(s: &str) -> Json {
     Json::Str(s.to_owned())
 }
 
-/// `io.k8s.api.core.v1.Pod`
+/// Returns a type's OpenAPI name, such as `io.k8s.api.core.v1.Pod`.
 fn full_name(ty: &Type) -> String {
     let (package, kind) = ty.name.rsplit_once('.').unwrap_or(("", ty.name));
     let (group, version) = package.split_once('/').unwrap_or((package, "v1"));
@@ -41,7 +41,7 @@ fn reference(name: &str) -> Json {
     obj([("$ref", text(&format!("#/components/schemas/{name}")))])
 }
 
-/// What a document needs beyond the types that were asked for.
+/// The types that a document refers to and must therefore define.
 #[derive(Default)]
 struct Needed {
     types: BTreeSet<u16>,
@@ -121,7 +121,8 @@ fn kind_schema(kind: &Kind, needed: &mut Needed) -> Json {
     }
 }
 
-/// A reference stands alone in `allOf`, so that a default can stand beside it.
+/// Builds the schema of a list or map element. A reference is wrapped in `allOf` so that it can have a
+/// default.
 fn element(kind: &Kind, needed: &mut Needed) -> Json {
     let j = kind_schema(kind, needed);
     let mut out = if j.get("$ref").is_some() { obj([("allOf", Json::Arr(vec![j]))]) } else { j };
@@ -231,7 +232,7 @@ fn scalar(name: &str) -> (String, Json) {
     }
 }
 
-/// The groups and versions that have a document: `api/v1`, `apis/apps/v1`.
+/// Returns the path, group and version of each group version's document.
 fn documents(crds: &[Rc<Crd>]) -> Vec<(String, String, String)> {
     let mut out = Vec::new();
     for g in super::discovery::groups(crds) {
@@ -319,20 +320,20 @@ fn document(crds: &[Rc<Crd>], root: &str, group: &str, version: &str) -> Json {
     ])
 }
 
-/// Upper-case hexadecimal of the document's SHA-512, as the original marks versions of it.
+/// Computes the `hash` parameter of a document's URL.
 fn hash(bytes: &[u8]) -> String {
     use sha2::{Digest, Sha512};
     Sha512::digest(bytes).iter().map(|b| format!("{b:02X}")).collect()
 }
 
-/// Paths beside those of groups and versions, each with a document of its own.
+/// Returns the paths of the documents that describe no group version.
 fn others(crds: &[Rc<Crd>]) -> Vec<String> {
     let fixed = [".well-known/openid-configuration", "api", "apis", "logs", "openid/v1/jwks", "version"];
     let groups = super::discovery::groups(crds).into_iter().map(|g| g.name).filter(|g| !g.is_empty());
     fixed.into_iter().map(str::to_owned).chain(groups.map(|g| format!("apis/{g}"))).collect()
 }
 
-/// The document of a path that answers no kind.
+/// Builds the document of a non-resource path.
 fn plain(path: &str) -> Json {
     let slash = if path.starts_with(['.', 'o']) { "" } else { "/" };
     let ok = obj([("description", text("OK"))]);
@@ -344,10 +345,7 @@ fn plain(path: &str) -> Json {
     ])
 }
 
-/// The index, or one document.
-///
-/// # Errors
-/// 404 for a group and version that nobody serves.
+/// Serves the index or one document; 404 if the group version is not served.
 pub fn serve(crds: &[Rc<Crd>], path: &str) -> Result<Vec<u8>, ApiError> {
     let rest = path.trim_start_matches("/openapi/v3").trim_matches('/');
     let all = documents(crds);

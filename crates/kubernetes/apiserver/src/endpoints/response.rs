@@ -1,5 +1,4 @@
-//! Encoding of answers: the object in the request's version, as JSON, YAML, protobuf, a Table or only its metadata;
-//! lists and watch events likewise. The stage *answer*.
+//! Encodes objects, lists, watch events and errors in the request's version and the negotiated format.
 
 use super::Call;
 use super::negotiation::{As, Output};
@@ -15,7 +14,7 @@ use std::rc::Rc;
 use storage::{EventType, ListResult, MediaType, Note, Object, WatchEvent, conversion};
 use wire::http::Response;
 
-/// The object in the version of the request.
+/// Converts an object to the request's version.
 fn versioned(scope: &Scope, obj: &Object) -> Object {
     let wanted = &scope.gvk;
     match obj {
@@ -49,18 +48,18 @@ fn finish(output: Output, json: Vec<u8>) -> Vec<u8> {
     }
 }
 
-/// A response with bytes that are ready.
+/// Builds a response from an encoded body.
 pub fn raw_response(status: u16, content_type: &str, body: impl Into<Bytes>) -> Response {
     Response::new(status).with_header("Content-Type", content_type).with_body(body)
 }
 
-/// What Go's own multiplexer says of a path that it does not know.
+/// Builds the plain-text 404 of Go's HTTP server.
 pub fn page_not_found() -> Response {
     raw_response(404, "text/plain; charset=utf-8", "404 page not found\n")
         .with_header("X-Content-Type-Options", "nosniff")
 }
 
-/// A Status as a response.
+/// Encodes an error as a Status. `output` is `None` if negotiation failed.
 pub fn error_response(output: Option<Output>, e: &ApiError) -> Response {
     let Some(output) = output else {
         return raw_response(e.code, MediaType::Json.name(), indent_text(&e.to_json(), "  "));
@@ -77,7 +76,7 @@ pub fn error_response(output: Option<Output>, e: &ApiError) -> Response {
     resp
 }
 
-/// A Status that is a success.
+/// Responds with a success Status.
 pub async fn status_body(
     call: &Call,
     output: Output,
@@ -91,7 +90,7 @@ pub async fn status_body(
     Ok(raw_response(status, output.media.name(), body))
 }
 
-/// One object as an answer.
+/// Responds with one object.
 pub async fn object(
     call: &Call,
     scope: &Scope,
@@ -123,7 +122,6 @@ pub async fn object(
     Ok(raw_response(status, output.media.name(), body))
 }
 
-/// Metadata of a list.
 #[derive(Default)]
 struct ListMeta {
     revision: String,
@@ -147,7 +145,7 @@ impl ListMeta {
     }
 }
 
-/// Items of a list print without kind and version when they are built in.
+/// Removes `kind` and `apiVersion`, which list items of built-in kinds omit.
 fn item(obj: Object) -> Object {
     match obj {
         Object::Typed(mut s) => {
@@ -159,7 +157,7 @@ fn item(obj: Object) -> Object {
     }
 }
 
-/// A list as an answer.
+/// Responds with a list.
 pub async fn list(
     call: &Call,
     scope: &Scope,
@@ -259,7 +257,7 @@ fn protobuf_list(scope: &Scope, kind: &str, list: &ListResult) -> Vec<u8> {
     apimachinery::codec::proto::encode(&gvk, &s)
 }
 
-/// `PartialObjectMetadata`.
+/// Encodes an object as `PartialObjectMetadata`.
 fn partial(obj: &Object) -> Vec<u8> {
     let mut out =
         b"{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":".to_vec();
@@ -274,7 +272,7 @@ fn metadata_text(obj: &Object) -> Vec<u8> {
             s.struct_at("metadata").map_or_else(|| b"{}".to_vec(), apimachinery::codec::json::to_text)
         }
         Object::Custom(j) => {
-            // The typed form of ObjectMeta, so that the order is the struct's.
+            // Decode as ObjectMeta to get Go's field order.
             let meta = j.get("metadata").cloned().unwrap_or_else(Json::obj);
             let ty = apimachinery::schema::schema().by_name("meta/v1.ObjectMeta").map(|t| t.id);
             let decoded = ty.and_then(|t| {
@@ -288,7 +286,7 @@ fn metadata_text(obj: &Object) -> Vec<u8> {
     }
 }
 
-/// A Table of objects.
+/// Encodes objects as a Table, with the column definitions if `columns` is set.
 fn table(call: &Call, scope: &Scope, items: &[Rc<Object>], meta: &ListMeta, columns: bool) -> Vec<u8> {
     let printer = match scope.registry.crd.as_ref().and_then(|crd| crd.served(&scope.gvk.version)) {
         Some(version) => printers::Printer::custom(&version.columns),
@@ -338,7 +336,6 @@ fn table(call: &Call, scope: &Scope, items: &[Rc<Object>], meta: &ListMeta, colu
     out
 }
 
-/// The name of an event's type.
 pub fn event_name(kind: EventType) -> &'static str {
     match kind {
         EventType::Added => "ADDED",
@@ -348,7 +345,7 @@ pub fn event_name(kind: EventType) -> &'static str {
     }
 }
 
-/// One event of a watch stream. `first`: a Table event carries its columns.
+/// Encodes a watch event. Only the `first` Table event has column definitions.
 pub fn watch_event(call: &Call, scope: &Scope, output: Output, e: &WatchEvent, first: bool) -> Bytes {
     let obj = match &e.object {
         Some(o) => o.clone(),
@@ -425,7 +422,7 @@ fn bookmark(scope: &Scope, e: &WatchEvent) -> Object {
     Object::Typed(s)
 }
 
-/// An ERROR event.
+/// Encodes an ERROR event.
 pub fn watch_error(output: Output, e: &ApiError) -> Bytes {
     if output.media == MediaType::Protobuf {
         let gvk = Gvk::new("", "v1", "Status");
@@ -442,7 +439,7 @@ pub fn watch_error(output: Output, e: &ApiError) -> Bytes {
     event_text("ERROR", &e.to_json()).into()
 }
 
-/// Header fields of every answer.
+/// Adds the headers that every response carries.
 pub(crate) fn common_headers(call: &Call, resp: &mut Response) {
     let audit = call.req.header("audit-id").map_or_else(|| call.deps.env.uuid(), str::to_owned);
     let mut head =
@@ -458,7 +455,7 @@ pub(crate) fn common_headers(call: &Call, resp: &mut Response) {
     resp.headers = head;
 }
 
-/// As `Thu, 01 Jan 2026 00:00:00 GMT`.
+/// Formats a time like `Thu, 01 Jan 2026 00:00:00 GMT`.
 fn http_date(unix: i64) -> String {
     const DAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
     const MONTHS: [&str; 12] =

@@ -6,29 +6,28 @@ use apimachinery::catalog::{self, Gvk, StorageForm};
 use apimachinery::errors::ApiError;
 use std::rc::Rc;
 
-/// The resource a request is about.
+/// The resource that a request addresses.
 pub struct Scope {
-    /// How its objects are defaulted, checked and stored.
     pub registry: Rc<Registry>,
     /// Group, version and kind of the request.
     pub gvk: Gvk,
-    /// Kind that the subresource speaks, if it is another.
+    /// The subresource's kind, if it differs from its parent's.
     pub sub_gvk: Option<Gvk>,
-    /// Verbs of the resource or subresource.
+    /// The verbs that the resource or subresource supports.
     pub verbs: Vec<String>,
 }
 
-/// Whether a request is about a group that is not built in, and a resource of it that no definition serves.
+/// Returns whether the request is for a custom resource version that is not served.
 pub fn is_unserved(registries: &Registries, info: &RequestInfo) -> bool {
     let definition = registries.get(&info.group, &info.resource).and_then(|r| r.crd.clone());
     catalog::enabled().all(|r| r.group != info.group)
         && definition.is_none_or(|crd| crd.served(&info.version).is_none())
 }
 
-/// What a request is about.
+/// Resolves a request's resource.
 ///
 /// # Errors
-/// 404 for a resource that is not served.
+/// 404 if it is not served, 405 if the path does not allow the verb.
 pub fn resolve(registries: &Registries, info: &RequestInfo) -> Result<Scope, ApiError> {
     let built_in = catalog::enabled()
         .find(|r| r.group == info.group && r.version == info.version && r.resource == info.resource);
@@ -36,7 +35,7 @@ pub fn resolve(registries: &Registries, info: &RequestInfo) -> Result<Scope, Api
         if !info.namespace.is_empty() && !r.namespaced && info.resource != "namespaces" {
             return Err(ApiError::no_such_resource());
         }
-        // All namespaces at once can only be read.
+        // Only list and watch work across namespaces.
         if info.namespace.is_empty() && r.namespaced && !["list", "watch"].contains(&info.verb.as_str()) {
             let collection = info.name.is_empty() && info.subresource.is_empty();
             return Err(match collection {

@@ -1,12 +1,12 @@
-//! Files that flags name: the API server reads them through this, since the world's file system belongs to the shell.
+//! Access to the files that flags refer to.
 
 /// Read access to files by absolute path.
 pub trait Files {
-    /// The content; `None` if there is no such file.
+    /// Returns the contents, or `None` if the file does not exist.
     fn read(&self, path: &str) -> Option<Vec<u8>>;
 }
 
-/// No files at all.
+/// An empty file system.
 pub struct NoFiles;
 
 impl Files for NoFiles {

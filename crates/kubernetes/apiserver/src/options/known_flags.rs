@@ -1,4 +1,4 @@
-//! Names of kube-apiserver's flags. Those outside [`MODELLED`] are known, take an argument or not, and change nothing here.
+//! The names of kube-apiserver's flags. Those not in [`MODELLED`] are accepted and ignored.
 
 /// Whether a flag may stand without a value.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -7,7 +7,7 @@ pub(super) enum Kind {
     Value,
 }
 
-/// Flags whose value has an effect here, or is what holds here anyway.
+/// Flags that take effect, or that describe how the simulation behaves anyway.
 pub(super) const MODELLED: &[&str] = &[
     "advertise-address",
     "allow-privileged",

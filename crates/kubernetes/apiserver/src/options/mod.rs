@@ -1,5 +1,5 @@
-//! Command-line flags of kube-apiserver: those that matter to storage are modelled, the others are accepted by name (they
-//! would change nothing that is modelled here) and named in the server's log, and an unknown one ends the start as pflag ends it.
+//! The command-line flags of kube-apiserver. Those that affect storage are modelled, other upstream flags are
+//! accepted and logged as not modelled, and unknown flags are an error.
 
 mod files;
 mod known_flags;
@@ -14,29 +14,29 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 use storage::MediaType;
 
-/// Why the server does not start.
+/// A failure to start, with upstream's message.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum StartError {
-    /// The command line cannot be read: printed behind `Error: `.
+    /// The command line is malformed. Printed after `Error: `.
     #[error("{0}")]
     Usage(String),
-    /// Anything later: logged as `"command failed"`.
+    /// Validation or initialization failed. Logged as `"command failed"`.
     #[error("{0}")]
     Failed(String),
 }
 
-/// The flags in force. Durations are virtual time.
+/// The parsed flags. Durations are in virtual time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flags {
     /// `--etcd-servers`, as addresses without a scheme.
     pub etcd_servers: Vec<String>,
     /// `--etcd-prefix` with a leading slash and none at the end.
     pub etcd_prefix: String,
-    /// `--etcd-compaction-interval`; zero: never.
+    /// `--etcd-compaction-interval`; zero disables compaction.
     pub etcd_compaction_interval: Duration,
-    /// `--etcd-count-metric-poll-period`; zero: never.
+    /// `--etcd-count-metric-poll-period`; zero disables polling.
     pub etcd_count_metric_poll_period: Duration,
-    /// `--etcd-db-metric-poll-interval`; zero: never.
+    /// `--etcd-db-metric-poll-interval`; zero disables polling.
     pub etcd_db_metric_poll_interval: Duration,
     /// `--etcd-healthcheck-timeout`
     pub etcd_healthcheck_timeout: Duration,
@@ -54,7 +54,7 @@ pub struct Flags {
     pub enable_garbage_collector: bool,
     /// `--event-ttl`
     pub event_ttl: Duration,
-    /// `--encryption-provider-config`; empty: none.
+    /// `--encryption-provider-config`; empty if unset.
     pub encryption_provider_config: String,
     /// `--encryption-provider-config-automatic-reload`
     pub encryption_provider_config_automatic_reload: bool,
@@ -84,11 +84,11 @@ pub struct Flags {
     pub secure_port: u16,
     /// `--allow-privileged`
     pub allow_privileged: bool,
-    /// `--token-auth-file`; empty: the built-in table only.
+    /// `--token-auth-file`; empty if unset.
     pub token_auth_file: String,
-    /// Flags that were given and change nothing that is modelled, by name.
+    /// The names of the given flags that are not modelled.
     pub not_modelled: Vec<String>,
-    /// Lines that the original logs at start because of flags.
+    /// The warnings that upstream logs for these flags.
     pub warnings: Vec<String>,
 }
 
@@ -132,8 +132,7 @@ impl Default for Flags {
 }
 
 impl Flags {
-    /// Reads the arguments of the command (without the program's name). The error is what the original says before it ends
-    /// with status 1.
+    /// Parses and validates the arguments, which exclude the program name.
     pub fn parse(args: &[String]) -> Result<Flags, StartError> {
         let raw = parse::parse(args).map_err(StartError::Usage)?;
         let mut flags = Flags { etcd_servers: Vec::new(), ..Flags::default() };
@@ -285,7 +284,7 @@ impl Flags {
     }
 }
 
-/// An address in the simulated network from an URL: the scheme does not matter, since TLS is not modelled.
+/// Converts a URL to an address on the simulated network, ignoring its scheme.
 fn address(url: &str) -> String {
     let rest = url.split_once("://").map_or(url, |(_, r)| r);
     let rest = rest.trim_end_matches('/');

@@ -1,8 +1,8 @@
-//! Values that the original refuses although nothing here depends on them.
+//! Validates flag values as upstream does, including those that have no effect here.
 
 use apimachinery::catalog;
 
-/// Every gate's name. Made from `featuregate.Feature` in the released modules, and tried with the original.
+/// The feature gate names, taken from the released Go modules and checked against kube-apiserver.
 const GATES: &str = include_str!("feature_gates.txt");
 
 fn boolean(value: &str) -> Result<bool, String> {
@@ -13,7 +13,7 @@ fn boolean(value: &str) -> Result<bool, String> {
     }
 }
 
-/// `--feature-gates`: `Name=true`, `kube:Name=false`.
+/// Validates `--feature-gates` entries such as `Name=true` or `kube:Name=false`.
 pub(super) fn feature_gates(list: &[String]) -> Result<(), String> {
     for entry in list {
         let Some((name, value)) = entry.split_once('=') else {
@@ -31,9 +31,9 @@ pub(super) fn feature_gates(list: &[String]) -> Result<(), String> {
     Ok(())
 }
 
-/// `--runtime-config`: `api/all=false`, `apps/v1=true`, `batch/v1/jobs=false`.
+/// Validates `--runtime-config` entries such as `api/all=false` or `batch/v1/jobs=false`.
 pub(super) fn runtime_config(list: &[String]) -> Result<(), String> {
-    // Of several mistakes the original names one by chance; here it is the last one's.
+    // Upstream reports an arbitrary one of several errors; report the last.
     for entry in list.iter().rev() {
         let (key, value) = entry.split_once('=').unwrap_or((entry, "true"));
         let mut parts = key.split('/');
@@ -55,7 +55,7 @@ pub(super) fn runtime_config(list: &[String]) -> Result<(), String> {
     Ok(())
 }
 
-/// `--authorization-mode`: mistakes among the modes.
+/// Returns the errors in `--authorization-mode`.
 pub(super) fn authorization(modes: &[String]) -> Vec<String> {
     const KNOWN: [&str; 6] = ["AlwaysAllow", "AlwaysDeny", "ABAC", "Webhook", "RBAC", "Node"];
     let strange = modes.iter().filter(|m| !KNOWN.contains(&m.as_str()));

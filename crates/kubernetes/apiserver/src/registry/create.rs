@@ -6,24 +6,21 @@ use apimachinery::errors::ApiError;
 use sim::{Ctx, Stage};
 use storage::{Note, Object, Operation, StorageError};
 
-/// What a create is about.
+/// The parameters of a create.
 pub struct Creation<'a> {
-    /// The trace.
     pub ctx: Option<Ctx>,
-    /// For admission.
     pub attributes: &'a Attributes,
-    /// Everything but the write.
     pub dry_run: bool,
-    /// Takes warnings for the client.
+    /// Receives warnings for the client.
     pub warn: &'a dyn Fn(String),
 }
 
 const NAME_TRIES: u32 = 8;
-/// Longest base of a generated name.
+/// The maximum length of a generated name without its suffix.
 const NAME_BASE: usize = 58;
 
 impl Registry {
-    /// Creates an object that mutating admission has seen.
+    /// Creates an object that has passed mutating admission, retrying if a generated name is taken.
     pub(crate) async fn create(
         &self,
         hooks: &WriteHooks,
@@ -95,7 +92,7 @@ impl Registry {
         result
     }
 
-    /// The strategy's preparation in the open stage, then the stage of validation.
+    /// Runs `PrepareForCreate` within `span`, then validation.
     async fn prepare_and_validate(
         &self,
         c: &Creation<'_>,

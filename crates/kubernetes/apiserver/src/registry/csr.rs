@@ -1,4 +1,4 @@
-//! What the server itself writes into certificate signing requests: who asked, and when a condition changed
+//! Sets the requester and the condition timestamps of CertificateSigningRequests
 //! (`pkg/registry/certificates/certificates/strategy.go`).
 
 use super::Info;
@@ -14,7 +14,7 @@ fn request<'a>(info: &Info, obj: &'a mut Object) -> Option<&'a mut Struct> {
     }
 }
 
-/// A new request is in the name of who sends it.
+/// Records `user` as the requester.
 pub(super) fn created(info: &Info, obj: &mut Object, user: &User) {
     let Some(s) = request(info, obj) else { return };
     s.remove("status");
@@ -25,7 +25,8 @@ pub(super) fn created(info: &Info, obj: &mut Object, user: &User) {
     s.set_at("spec.groups", groups);
 }
 
-/// An approval changes only the conditions that are one; each condition gets its times.
+/// Restricts `/approval` to the Approved and Denied conditions and `/status` to the rest, and sets
+/// timestamps.
 pub(super) fn updated(info: &Info, obj: &mut Object, old: &Object, subresource: &str, now: Time) {
     let Some(s) = request(info, obj) else { return };
     let Some(before) = old.typed().filter(|_| ["approval", "status"].contains(&subresource)) else { return };

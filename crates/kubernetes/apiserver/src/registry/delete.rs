@@ -1,4 +1,4 @@
-//! Delete: options and preconditions, grace, finalizers, and only then the storage.
+//! Delete: preconditions, graceful deletion, finalizers, and removal from storage.
 
 use super::{Registry, WriteHooks};
 use crate::admission::Attributes;
@@ -12,34 +12,30 @@ use std::cell::Cell;
 use std::rc::Rc;
 use storage::{Note, Object, Operation, Preconditions, StorageError, UpdateOptions, UpdatedObject};
 
-/// What happens to dependents.
+/// The `propagationPolicy` of a deletion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Propagation {
-    /// They lose their owner reference first.
+    /// Dependents lose their owner reference and remain.
     Orphan,
-    /// The garbage collector removes them later.
+    /// Dependents are deleted after the owner.
     Background,
-    /// They go first.
+    /// Dependents are deleted before the owner.
     Foreground,
 }
 
-/// `DeleteOptions`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DeleteOptions {
-    /// Seconds to wait.
     pub grace_period_seconds: Option<i64>,
-    /// What must hold.
+    /// Conditions that the stored object must meet.
     pub preconditions: Preconditions,
-    /// What happens to dependents.
     pub propagation: Option<Propagation>,
-    /// The deprecated form.
+    /// The deprecated predecessor of `propagation`.
     pub orphan_dependents: Option<bool>,
-    /// Everything but the write.
     pub dry_run: bool,
 }
 
 impl DeleteOptions {
-    /// Reads the JSON of a body; fields that are not set come from nowhere else.
+    /// Parses and validates the options.
     pub fn from_json(j: &Json) -> Result<DeleteOptions, ApiError> {
         let mut faults = Vec::new();
         let propagation = match j.get("propagationPolicy").and_then(Json::as_str) {
@@ -81,11 +77,10 @@ impl DeleteOptions {
     }
 }
 
-/// The answer to a deletion.
 pub struct Deletion {
-    /// The object: its last state, or as it waits for its end.
+    /// The last state of the object, or its terminating state.
     pub object: Object,
-    /// Whether it is gone.
+    /// Whether the object was removed from storage.
     pub removed: bool,
 }
 
@@ -93,7 +88,7 @@ const ORPHAN: &str = "orphan";
 const FOREGROUND: &str = "foregroundDeletion";
 
 impl Registry {
-    /// Deletes the object `name`.
+    /// Deletes the object `name`, or only marks it if it has finalizers or a grace period.
     pub(crate) async fn delete(
         &self,
         hooks: &WriteHooks,
@@ -130,7 +125,7 @@ impl Registry {
             .map(|object| Deletion { object, removed: true })
     }
 
-    /// Removes the object from the storage.
+    /// Removes the object from storage and releases its allocations.
     pub(super) async fn finalize(
         &self,
         hooks: &WriteHooks,
@@ -190,7 +185,7 @@ impl Registry {
         Ok(())
     }
 
-    /// Whether the kind waits before it goes, and how long: only Pods do.
+    /// Returns the grace period in seconds. Only Pods have one.
     fn grace(&self, obj: &Object, options: &DeleteOptions) -> Option<i64> {
         if !(self.info.group.is_empty() && self.info.resource == "pods") {
             return None;
@@ -229,19 +224,18 @@ impl Registry {
         Plan { mark: grace.is_some() || !finalizers.is_empty() || self.namespace_like(obj), unchanged: false }
     }
 
-    /// A CustomResourceDefinition goes when its objects are gone.
     fn definition(&self) -> bool {
         self.info.group == "apiextensions.k8s.io" && self.info.resource == "customresourcedefinitions"
     }
 
-    /// Namespaces keep `spec.finalizers` until their content is gone.
+    /// Returns whether `obj` is a Namespace that still has `spec.finalizers`.
     pub(super) fn namespace_like(&self, obj: &Object) -> bool {
         self.info.group.is_empty()
             && self.info.resource == "namespaces"
             && !obj.strs_at("spec.finalizers").is_empty()
     }
 
-    /// Finalizers after the garbage collector's were added or removed.
+    /// Returns the finalizers that the object should have for this deletion.
     fn wanted_finalizers(&self, obj: &Object, options: &DeleteOptions) -> Vec<String> {
         let mut list = obj.finalizers();
         if self.definition()
@@ -277,7 +271,8 @@ impl Registry {
         list
     }
 
-    /// Writes the deletion into the object. True: nothing keeps it, it may go at once.
+    /// Sets the deletion timestamp and finalizers. Also returns whether the object can be removed
+    /// immediately.
     async fn mark(
         &self,
         hooks: &WriteHooks,
@@ -370,7 +365,7 @@ impl Registry {
     }
 }
 
-/// The condition Terminating of a definition.
+/// Adds the Terminating condition to a CustomResourceDefinition.
 fn terminating(obj: &mut Object, now: i64) {
     let Some(s) = obj.typed_mut() else { return };
     let name = "apiextensions/v1.CustomResourceDefinitionCondition";
@@ -385,13 +380,13 @@ fn terminating(obj: &mut Object, now: i64) {
 
 #[derive(Default)]
 struct Plan {
-    /// Write deletionTimestamp first.
+    /// The deletion timestamp or the finalizers must be written first.
     mark: bool,
-    /// It is being deleted already.
+    /// The deletion is already in progress.
     unchanged: bool,
 }
 
-/// Kinds whose deletion is answered with the object even if it is gone.
+/// Returns whether a completed deletion responds with the object instead of a Status.
 pub fn returns_deleted_object(group: &str, resource: &str) -> bool {
     match group {
         "" => matches!(

@@ -1,4 +1,4 @@
-//! managedFields of a request's object.
+//! Maintains `metadata.managedFields` for updates and server-side apply.
 
 use super::{Registry, strategy};
 use crate::request::WriteQuery;
@@ -9,10 +9,9 @@ use apimachinery::managedfields::{self, Entry, Set, Shape, Update};
 use apimachinery::object::{Struct, Value};
 use storage::{Env, Object, conversion};
 
-/// What a request's fields are read by.
+/// Tracks field ownership for one resource, API version and subresource.
 pub struct FieldManager<'a> {
     registry: &'a Registry,
-    /// Version of the request.
     api_version: &'a str,
     subresource: &'a str,
 }
@@ -22,7 +21,7 @@ impl<'a> FieldManager<'a> {
         FieldManager { registry, api_version, subresource }
     }
 
-    /// Writes `metadata.managedFields` of `new`, which changes `old` (`None`: it is created).
+    /// Records `manager` as the owner of the fields that differ from `old`, which is `None` for a create.
     pub fn update(&self, old: Option<&Object>, new: &mut Object, manager: &str) {
         let FieldManager { api_version, subresource, .. } = *self;
         let typed = new.typed().map(|s| self.spoken(s));
@@ -48,8 +47,11 @@ impl<'a> FieldManager<'a> {
         }
     }
 
-    /// Applies a manifest to `old` (`None`: there is nothing yet): the object as the request's version prints it, and the
-    /// entries of its managers, for [`store_entries`].
+    /// Merges `manifest` into `old`. Returns the object in the request's version, and the entries for
+    /// [`store_entries`].
+    ///
+    /// # Errors
+    /// 409 if another manager owns a changed field and the apply is not forced.
     pub fn apply(
         &self,
         gvk: &Gvk,
@@ -94,7 +96,7 @@ impl<'a> FieldManager<'a> {
         })
     }
 
-    /// Fields have the names of the version that the request speaks.
+    /// Converts to the request's version, whose field names managedFields use.
     fn spoken(&self, s: &Struct) -> Struct {
         let wanted = Gvk::from_api_version(self.api_version, &s.gvk().kind);
         let other = s.gvk() != wanted && self.registry.info.hub.kind == wanted.kind;
@@ -108,7 +110,7 @@ impl<'a> FieldManager<'a> {
         }
     }
 
-    /// `like`: an object of a built-in kind.
+    /// Returns the schema of `typed`, or of the custom resource if it is `None`.
     fn shape(&self, like: Option<&Struct>) -> Shape<'_> {
         match (like, &self.registry.crd) {
             (Some(s), _) => Shape::Struct(s.ty()),
@@ -120,7 +122,7 @@ impl<'a> FieldManager<'a> {
         }
     }
 
-    /// What the strategy resets.
+    /// Returns the fields that the strategy resets.
     fn reset(&self) -> Set {
         let Some(crd) = &self.registry.crd else {
             return strategy::reset_fields(&self.registry.info, self.subresource);
@@ -133,7 +135,7 @@ impl<'a> FieldManager<'a> {
         }
     }
 
-    /// A change through the scale tells no time.
+    /// Returns the timestamp for a new entry. Entries of `/scale` have none.
     fn now(&self) -> String {
         match self.subresource {
             "scale" => String::new(),
@@ -142,7 +144,7 @@ impl<'a> FieldManager<'a> {
     }
 }
 
-/// [`track_fields`] for an object that is answered but never stored.
+/// Sets the managedFields of an object that is returned but never stored.
 pub fn track_unstored(env: &Env, s: &mut Struct, manager: &str, api_version: &str) {
     let entries = managedfields::update(&Update {
         live: &apimachinery::codec::json::encode(&Struct::new(s.type_id())),

@@ -29,10 +29,10 @@ pub(super) fn custom_prefix(crd: &Crd) -> String {
 }
 
 impl Registry {
-    /// Key of an object, without the path prefix.
+    /// Returns an object's key, without the path prefix.
     ///
     /// # Errors
-    /// 400 for a missing namespace or an impossible name.
+    /// 400 if the namespace or name is missing, or the name is not a valid path segment.
     pub fn key(&self, namespace: &str, name: &str) -> Result<String, ApiError> {
         let mut key = self.storage.store.resource_prefix.clone();
         if self.info.namespaced {
@@ -69,7 +69,7 @@ impl Registry {
         Ok(key)
     }
 
-    /// Root of a list, without the path prefix; ends with a slash.
+    /// Returns the key prefix, ending in a slash, of one namespace or of all if `namespace` is empty.
     pub fn root(&self, namespace: &str) -> String {
         if self.info.namespaced && !namespace.is_empty() {
             format!("{}/{namespace}/", self.storage.store.resource_prefix)
@@ -78,7 +78,8 @@ impl Registry {
         }
     }
 
-    /// The key range of a list or watch: root, or one key if a selector pins the name.
+    /// Returns the key of a list or watch, and whether it is a prefix. Selectors on name and namespace narrow
+    /// it.
     pub fn scope(&self, namespace: &str, selectors: &SelectionPredicate) -> (String, bool) {
         let pinned = selectors.pinned("metadata.namespace").filter(|n| !n.is_empty() && !n.contains('/'));
         let namespace = if namespace.is_empty() { pinned.unwrap_or("") } else { namespace };

@@ -1,4 +1,4 @@
-//! ObjectMeta as the server fills and checks it.
+//! The server's handling of ObjectMeta.
 
 use super::Info;
 use apimachinery::errors::ApiError;
@@ -6,14 +6,14 @@ use apimachinery::json::Json;
 use apimachinery::object::Value;
 use storage::{Env, Object};
 
-/// uid and creationTimestamp of a new object.
+/// Sets the UID and the creation timestamp.
 pub fn fill_system_fields(env: &Env, obj: &mut Object) {
     obj.set_time("metadata.creationTimestamp", env.unix_seconds());
     let uid = env.uuid();
     obj.set_str("metadata.uid", &uid);
 }
 
-/// Takes away what only the server may set.
+/// Clears the fields that only the server may set.
 pub fn wipe_system_fields(obj: &mut Object) {
     for path in [
         "metadata.uid",
@@ -27,7 +27,7 @@ pub fn wipe_system_fields(obj: &mut Object) {
     }
 }
 
-/// Removes ownerReferences that repeat an earlier one; true if there were any.
+/// Removes duplicate owner references, and returns whether there were any.
 pub fn dedup_owners(obj: &mut Object) -> bool {
     match obj {
         Object::Typed(s) => {
@@ -61,10 +61,10 @@ pub fn dedup_owners(obj: &mut Object) -> bool {
     }
 }
 
-/// The object's namespace must be the request's; an empty one is filled in.
+/// Sets the object's namespace to the request's, or clears it for a cluster-scoped resource.
 ///
 /// # Errors
-/// 400 if they differ.
+/// 400 if the object names a different namespace.
 pub fn match_namespace(info: &Info, namespace: &str, obj: &mut Object) -> Result<(), ApiError> {
     let expected = if info.namespaced { namespace } else { "" };
     match obj.namespace() {

@@ -1,4 +1,5 @@
-//! The registry of one resource: where its objects are stored, how they are prepared, checked and removed.
+//! The registries, which implement create, update, delete and reads on top of storage
+//! (`k8s.io/apiserver/pkg/registry/generic/registry`).
 
 mod create;
 mod csr;
@@ -33,16 +34,16 @@ use service::Allocator;
 use std::rc::Rc;
 use storage::{CacheDelegator, Env};
 
-/// What a resource is.
+/// The identity of a resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Info {
-    /// API group.
+    /// The API group; empty for the core group.
     pub group: String,
-    /// Plural name.
+    /// The plural resource name, such as `pods`.
     pub resource: String,
-    /// Kind in the version the server works with.
+    /// The kind in its in-memory version.
     pub hub: Gvk,
-    /// Whether objects lie in namespaces.
+    /// Whether the resource is namespaced.
     pub namespaced: bool,
 }
 
@@ -59,15 +60,14 @@ impl Info {
     }
 }
 
-/// The registry of one resource.
+/// The REST storage of one resource (upstream's `registry.Store`).
 pub struct Registry {
-    /// Shared handles.
     env: Env,
-    /// What it is.
+    /// The resource.
     pub info: Info,
-    /// Its storage.
+    /// The etcd3 store and the watch cache.
     pub storage: CacheDelegator,
-    /// For custom resources, their definition.
+    /// The definition of a custom resource.
     pub(crate) crd: Option<Rc<Crd>>,
     /// TTL of the objects in seconds; 0 for none. Only Events have one.
     ttl: i64,
@@ -87,7 +87,7 @@ pub(crate) struct WriteHooks {
 }
 
 impl Registry {
-    /// Group and resource as errors name them.
+    /// Returns the group-qualified resource name, such as `deployments.apps`.
     pub fn qualified(&self) -> String {
         apimachinery::errors::qualified(&self.info.group, &self.info.resource)
     }

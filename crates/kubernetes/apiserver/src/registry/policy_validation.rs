@@ -1,15 +1,15 @@
-//! The expressions of a ValidatingAdmissionPolicy are read when it is written, and refused as cel-go refuses them
-//! (`pkg/apis/admissionregistration/validation`, `validateValidationExpression`).
+//! Compiles the expressions of a ValidatingAdmissionPolicy when it is written
+//! (`pkg/apis/admissionregistration/validation`).
 //!
-//! Found are errors of syntax, names that there are not, and values of the wrong kind where that can be told from the expression
-//! alone. Functions that there are not, and fields that a kind does not have, are found when the policy is asked.
+//! This detects syntax errors, undeclared variables and evident result type errors. Unknown functions and
+//! fields are detected only on evaluation.
 
 use apimachinery::errors::StatusCause;
 use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
 use cel::Program;
 
-/// What every expression may speak of: the request, and kinds of values.
+/// The variables and type names available to every expression.
 const NAMES: [&str; 16] = [
     "object",
     "oldObject",
@@ -29,10 +29,10 @@ const NAMES: [&str; 16] = [
     "uint",
 ];
 
-/// What may stand where an operand is missing.
+/// The tokens that cel-go expects in place of a missing operand.
 const OPERAND: &str = "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
 
-/// What is wrong with the expressions of an object, if it is a policy.
+/// Returns the compilation errors of a policy; none for other kinds.
 pub(super) fn compile(s: &Struct) -> Vec<StatusCause> {
     if s.gvk().kind != "ValidatingAdmissionPolicy" {
         return Vec::new();
@@ -83,7 +83,7 @@ fn wrong(source: &str, wanted: &str, parameters: bool) -> Option<String> {
     Some(format!("must evaluate to {wanted} but got {kind}"))
 }
 
-/// Where a name stands by itself: not in a text, and not as a member.
+/// Finds `name` as an identifier, outside of string literals and field selections.
 fn place(source: &str, name: &str) -> Option<usize> {
     let part = |c: char| c.is_ascii_alphanumeric() || c == '_';
     source.match_indices(name).map(|m| m.0).find(|at| {
@@ -94,7 +94,7 @@ fn place(source: &str, name: &str) -> Option<usize> {
     })
 }
 
-/// An error of cel-go's with the line that it is in.
+/// Formats an error with its source line, like cel-go.
 fn at(source: &str, offset: usize, text: &str) -> String {
     let before = &source[..offset];
     let line = before.matches('\n').count();
@@ -103,7 +103,7 @@ fn at(source: &str, offset: usize, text: &str) -> String {
     format!("ERROR: <input>:{}:{}: {text}\n | {shown}\n | {}^", line + 1, column + 1, ".".repeat(column))
 }
 
-/// Our parser's error as theirs words it.
+/// Rewrites a parser error in cel-go's wording.
 fn in_their_words(text: &str, source: &str) -> String {
     let Some((place, _)) = text.strip_prefix("ERROR: <input>:").and_then(|t| t.split_once(": ")) else {
         return text.to_owned();

@@ -1,4 +1,5 @@
-//! Who may grant rights: only those who hold them, or may `escalate` roles or `bind` them (`pkg/registry/rbac`).
+//! Prevents privilege escalation: users can grant only permissions that they hold, unless they are allowed to
+//! `escalate` or `bind` (`pkg/registry/rbac`).
 
 use crate::admission::{Attributes, Verb};
 use crate::authorization::rbac::{self, GROUP};
@@ -10,14 +11,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use storage::Object;
 
-/// What a verb may be done to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Target {
     Resource { group: String, resource: String, name: Option<String> },
     Path(String),
 }
 
-/// The single rights of a rule: target and verb.
+/// Expands a rule into pairs of target and verb.
 fn rights(rule: &Struct) -> Vec<(Target, String)> {
     let list = |field: &str| rule.strs_at(field).map(str::to_owned).collect::<Vec<_>>();
     let mut names: Vec<Option<String>> = list("resourceNames").into_iter().map(Some).collect();
@@ -42,7 +42,7 @@ fn rights(rule: &Struct) -> Vec<(Target, String)> {
     out
 }
 
-/// Whether a rule holds a right.
+/// Returns whether `rule` grants a permission.
 fn covers(rule: &Struct, (target, verb): &(Target, String)) -> bool {
     let has = |list: &str, wanted: &str| rule.strs_at(list).any(|v| v == "*" || v == wanted);
     let target = match target {
@@ -60,12 +60,12 @@ fn covers(rule: &Struct, (target, verb): &(Target, String)) -> bool {
     target && has("verbs", verb)
 }
 
-/// A list as Go's `%q` prints it.
+/// Formats a list like Go's `%q`.
 fn quoted(list: &[String]) -> String {
     format!("[{}]", list.iter().map(|s| go_quote(s)).collect::<Vec<_>>().join(" "))
 }
 
-/// Rights as rules, those of one resource together.
+/// Formats permissions as rules, combining the verbs of each resource.
 fn lines(missing: Vec<(Target, String)>) -> BTreeSet<String> {
     let mut out = BTreeSet::new();
     let mut resources: BTreeMap<Target, Vec<String>> = BTreeMap::new();
@@ -86,7 +86,7 @@ fn lines(missing: Vec<(Target, String)>) -> BTreeSet<String> {
     out
 }
 
-/// Refuses a role or binding that would grant what its author does not hold. `old` is the stored object.
+/// Rejects a role or binding that grants permissions which the requesting user lacks.
 pub(crate) async fn check(
     authorizer: &Authorizer,
     a: &Attributes,
@@ -134,7 +134,7 @@ pub(crate) async fn check(
             lines.join("\n")
         ));
     }
-    // A role that gathers others may come to hold anything.
+    // An aggregated role can acquire any permission.
     let any = || "*".to_owned();
     let everything = [
         (Target::Resource { group: any(), resource: any(), name: None }, any()),
@@ -148,7 +148,7 @@ pub(crate) async fn check(
     Ok(())
 }
 
-/// Whether only owners and finalizers change, as the garbage collector changes them.
+/// Returns whether the update changes only the fields that the garbage collector writes.
 fn only_ownership(new: &Object, old: &Object) -> bool {
     let mut new = new.clone();
     for path in ["metadata.ownerReferences", "metadata.finalizers", "metadata.managedFields"] {

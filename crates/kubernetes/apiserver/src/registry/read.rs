@@ -1,4 +1,4 @@
-//! Get, list and the start of a watch: from the watch cache or from etcd, as the resourceVersion asks.
+//! Get and list: builds the key and delegates to storage.
 
 use super::Registry;
 use crate::request::ListQuery;
@@ -7,10 +7,7 @@ use sim::Ctx;
 use std::rc::Rc;
 use storage::{ListOptions, ListResult, Object, SelectionPredicate};
 
-/// resourceVersion of a watch.
-///
-/// # Errors
-/// 500 with the parser's text and no reason, as the original answers.
+/// Parses the resourceVersion of a watch. As upstream, a malformed one is a 500.
 pub fn parse_watch_version(text: &str) -> Result<u64, ApiError> {
     if text.is_empty() {
         return Ok(0);

@@ -1,4 +1,4 @@
-//! Strategies: what a kind does to its objects before they are checked and stored.
+//! The create and update strategies of built-in resources. The per-kind rules are in the `api` crate.
 
 use super::{Info, policy_validation};
 use apimachinery::catalog::Gvk;
@@ -8,7 +8,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use storage::{Object, conversion};
 
-/// Resources whose PUT creates a missing object.
+/// Returns whether a PUT creates a missing object.
 pub fn allow_create_on_update(info: &Info) -> bool {
     matches!(
         (info.group.as_str(), info.resource.as_str()),
@@ -19,7 +19,7 @@ pub fn allow_create_on_update(info: &Info) -> bool {
     )
 }
 
-/// Whether a PUT without resourceVersion overwrites the latest object.
+/// Returns whether a PUT may omit the resourceVersion.
 pub fn allow_unconditional_update(info: &Info, custom: bool) -> bool {
     !custom
         && !matches!(
@@ -41,29 +41,28 @@ pub fn allow_unconditional_update(info: &Info, custom: bool) -> bool {
         )
 }
 
-/// Whether the kind's status belongs to the `/status` subresource, so that other writes keep it.
+/// Returns whether the resource has a `/status` subresource.
 fn has_status(info: &Info) -> bool {
     apimachinery::catalog::all()
         .iter()
         .any(|r| r.group == info.group && r.resource == info.resource && r.subresource("status").is_some())
 }
 
-/// `PrepareForCreate`.
+/// Runs the kind's `PrepareForCreate`.
 pub fn prepare_for_create(info: &Info, obj: &mut Object, unix_seconds: i64) {
     if let Object::Typed(s) = obj {
         api::strategy::prepare_for_create(&info.hub, s, apimachinery::time::Time::from_unix(unix_seconds));
     }
 }
 
-/// What an update does before it validates: the old generation, `PrepareForUpdate`, then the metadata that no update
-/// changes.
+/// Runs the kind's `PrepareForUpdate` and restores server-owned metadata.
 pub fn before_update(info: &Info, subresource: &str, new: &mut Object, old: &Object) {
     if let (Object::Typed(n), Object::Typed(o)) = (new, old) {
         api::strategy::prepare_for_update(&info.hub, n, o, subresource);
     }
 }
 
-/// Metadata that no update changes.
+/// Copies server-owned metadata from the old object.
 pub fn keep_metadata(new: &mut Object, old: &Object) {
     if new.uid().is_empty() {
         new.copy_from(old, "metadata.uid");
@@ -78,7 +77,7 @@ pub fn keep_metadata(new: &mut Object, old: &Object) {
     }
 }
 
-/// `Canonicalize`: after validation.
+/// Normalizes an object after validation.
 pub fn canonicalize(info: &Info, obj: &mut Object) {
     if info.group.is_empty()
         && info.resource == "namespaces"
@@ -94,7 +93,7 @@ fn faults(list: Vec<apimachinery::field::FieldError>) -> Vec<StatusCause> {
     list.into_iter().map(StatusCause::from).collect()
 }
 
-/// The object in the version whose rules hold: those of Events depend on the group that was asked for.
+/// Converts an Event to the request's group, because each group has its own validation rules.
 fn judged<'a>(group: &str, s: &'a Struct) -> Cow<'a, Struct> {
     if group == "events.k8s.io" && s.gvk().group != group {
         let gvk = Gvk::new(group, "v1", "Event");
@@ -103,7 +102,7 @@ fn judged<'a>(group: &str, s: &'a Struct) -> Cow<'a, Struct> {
     Cow::Borrowed(s)
 }
 
-/// Validation of a prepared new object; `group` is the request's.
+/// Validates a prepared new object. `group` is the request's API group.
 pub fn validate_create(info: &Info, group: &str, obj: &Object) -> Vec<StatusCause> {
     let Object::Typed(s) = obj else { return Vec::new() };
     let s = judged(group, s);
@@ -112,7 +111,7 @@ pub fn validate_create(info: &Info, group: &str, obj: &Object) -> Vec<StatusCaus
     if found.is_empty() { policy_validation::compile(&s) } else { found }
 }
 
-/// Validation of a prepared changed object; `group` is the request's.
+/// Validates a prepared update. `group` is the request's API group.
 pub fn validate_update(
     info: &Info,
     group: &str,
@@ -127,7 +126,7 @@ pub fn validate_update(
     if found.is_empty() && n.at("spec") != o.at("spec") { policy_validation::compile(&n) } else { found }
 }
 
-/// Paths that the strategy resets, which therefore no manager owns by such a request.
+/// Returns the paths that the strategy resets, which the request's field manager therefore cannot own.
 pub fn reset_fields(info: &Info, subresource: &str) -> apimachinery::managedfields::Set {
     let key = (info.group.as_str(), info.resource.as_str());
     let paths: &[&str] = match (subresource, key) {
@@ -141,10 +140,7 @@ pub fn reset_fields(info: &Info, subresource: &str) -> apimachinery::managedfiel
     apimachinery::managedfields::Set::of_fields(paths)
 }
 
-/// The faults of an object, as the Status that refuses it.
-///
-/// # Errors
-/// 422 if there is any fault.
+/// Returns a 422 with `errors` as its causes, unless there are none.
 pub fn refuse(info: &Info, name: &str, faults: &[StatusCause]) -> Result<(), ApiError> {
     if faults.is_empty() {
         return Ok(());

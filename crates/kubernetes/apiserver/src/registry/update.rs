@@ -1,4 +1,5 @@
-//! Update: the function that runs inside GuaranteedUpdate, once per attempt.
+//! Update: the resourceVersion check, strategy, validation and admission that run in each attempt of
+//! `guaranteed_update`.
 
 use super::{DeleteOptions, Registry, WriteHooks, csr, meta, rbac_escalation, service, strategy, warnings};
 use crate::admission::{Attributes, Verb};
@@ -8,9 +9,9 @@ use std::cell::Cell;
 use std::rc::Rc;
 use storage::{Note, Object, Operation, Preconditions, StorageError, UpdateOptions, UpdatedObject};
 
-/// Makes the new object from the present one, for the attempt of that number.
+/// The source of the new object in an update (`rest.UpdatedObjectInfo`).
 pub trait NewObject {
-    /// `None` for an object that does not exist. The result has not seen admission.
+    /// Builds the new object from the current one, including mutating admission. Called once per attempt.
     fn build(
         &mut self,
         existing: Option<&Object>,
@@ -18,34 +19,31 @@ pub trait NewObject {
     ) -> impl Future<Output = Result<Object, ApiError>>;
 }
 
-/// What an update is about.
+/// The parameters of an update.
 pub struct Updating<'a> {
-    /// The trace.
     pub ctx: Option<Ctx>,
-    /// For admission; the old object is filled in.
     pub attributes: &'a Attributes,
-    /// As `status`, or empty.
     pub subresource: &'a str,
     /// Whether a missing object is created.
     pub may_create: bool,
-    /// Everything but the write.
     pub dry_run: bool,
-    /// metadata.uid of the request's body.
+    /// The UID precondition from the request body.
     pub uid: Option<String>,
-    /// Takes warnings for the client.
+    /// Receives warnings for the client.
     pub warn: &'a dyn Fn(String),
 }
 
-/// The answer.
 pub struct Updated {
-    /// As stored.
     pub object: Object,
-    /// It did not exist before.
+    /// Whether the update created the object.
     pub created: bool,
 }
 
 impl Registry {
-    /// Updates the object `name`.
+    /// Updates the object `name`. Removing the last finalizer of a terminating object deletes it.
+    ///
+    /// # Errors
+    /// 409 if the new object has an outdated resourceVersion, or the error of validation or admission.
     pub(crate) async fn update(
         &self,
         hooks: &WriteHooks,
@@ -200,7 +198,7 @@ impl Registry {
             return Err(ApiError::conflict(&info.group, &info.resource, old.name(), why));
         }
         if u.subresource == "binding" {
-            // A binding goes to the storage without the Pod's strategy and validation.
+            // A binding bypasses the Pod's strategy and validation.
             span.note("passed", "a binding skips strategy and validation");
             return Ok(obj);
         }
@@ -251,7 +249,7 @@ impl Registry {
         span.came_as(&obj);
         let faults = match &self.crd {
             Some(crd) => crd.validate_update(&obj, old),
-            // The original's binding writes to the store by itself, past the Pod's strategy.
+            // A binding bypasses the Pod's strategy and validation.
             None if u.subresource == "binding" => Vec::new(),
             None => strategy::validate_update(info, &u.attributes.group, u.subresource, &obj, old),
         };
@@ -274,14 +272,14 @@ impl Registry {
     }
 }
 
-/// The last finalizer was taken from an object that is being deleted.
+/// Returns whether the update leaves a terminating object without finalizers or a grace period.
 fn delete_during_update(new: &Object, old: &Object) -> bool {
     new.finalizers().is_empty()
         && old.deletion_timestamp().is_some()
         && old.deletion_grace().unwrap_or(0) == 0
 }
 
-/// If only the times of managedFields differ, the old ones stay, and so nothing is written.
+/// Keeps the old managedFields timestamps if nothing else changed, so that the update is a no-op.
 fn restore_timestamps(new: &mut Object, old: &Object) {
     let mut probe = new.clone();
     probe.copy_from(old, "metadata.managedFields");

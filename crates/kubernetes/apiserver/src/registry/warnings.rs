@@ -1,4 +1,4 @@
-//! Warnings: what is accepted although it is probably not what the client wants. Sent as `Warning` header fields.
+//! Warnings about valid but probably unintended values, sent in `Warning` headers.
 
 use super::Info;
 use apimachinery::json::go_quote;
@@ -6,19 +6,19 @@ use apimachinery::meta::is_dns1123_label;
 use apimachinery::object::{Struct, Value};
 use std::collections::BTreeMap;
 
-/// `WarningsOnCreate`.
+/// Returns the warnings for a new object.
 pub fn on_create(info: &Info, s: &Struct) -> Vec<String> {
     of(info, s, None)
 }
 
-/// `WarningsOnUpdate`.
+/// Returns the warnings for an update.
 pub fn on_update(info: &Info, new: &Struct, old: &Struct, subresource: &str) -> Vec<String> {
     if subresource.is_empty() { of(info, new, Some(old)) } else { Vec::new() }
 }
 
 fn of(info: &Info, s: &Struct, old: Option<&Struct>) -> Vec<String> {
     let mut out = Vec::new();
-    // Templates are looked at again only when they change.
+    // Check templates only if the spec changed.
     let changed = old.is_none_or(|o| o.generation_of() != s.generation_of());
     match (info.group.as_str(), info.resource.as_str()) {
         ("", "pods") => {
@@ -88,7 +88,7 @@ fn of(info: &Info, s: &Struct, old: Option<&Struct>) -> Vec<String> {
     out
 }
 
-/// Names of controllers become names of Pods.
+/// Warns about a workload name that is unsuitable as a prefix of Pod names.
 fn pod_names(out: &mut Vec<String>, s: &Struct, old: Option<&Struct>) {
     let bad = is_dns1123_label(s.name());
     if old.is_none() && !bad.is_empty() {
@@ -116,7 +116,7 @@ fn template(out: &mut Vec<String>, s: &Struct, path: &str, changed: bool) {
     }
 }
 
-/// Initial, ordinary, then ephemeral containers, each with its path.
+/// Returns the init, regular and ephemeral containers with their field paths.
 fn containers<'a>(s: &'a Struct, at: &str) -> Vec<(String, &'a Struct)> {
     let mut out = Vec::new();
     for list in ["initContainers", "containers", "ephemeralContainers"] {
@@ -127,7 +127,7 @@ fn containers<'a>(s: &'a Struct, at: &str) -> Vec<(String, &'a Struct)> {
     out
 }
 
-/// `p` has `metadata` and `spec`; `at` is the prefix of its paths.
+/// Checks a Pod or Pod template whose field paths start with `prefix`.
 fn pod(out: &mut Vec<String>, at: &str, p: &Struct) {
     node_labels(out, at, p);
     spread(out, at, p);
@@ -155,7 +155,7 @@ fn pod(out: &mut Vec<String>, at: &str, p: &Struct) {
         if notes.contains_key(&key) && !c.has("securityContext.seccompProfile") {
             out.push(format!("{at}metadata.annotations[{key}]: {unused}"));
         }
-        // Memory first, in limits and in requests, then the other.
+        // The order of the warnings is upstream's.
         for resource in ["memory", "ephemeral-storage"] {
             for side in ["limits", "requests"] {
                 let map = c.map_at(&format!("resources.{side}"));
@@ -221,7 +221,7 @@ fn old_label(key: &str) -> Option<&'static str> {
     OLD_LABELS.iter().find(|l| l.0 == key).map(|l| l.1)
 }
 
-/// Labels of nodes that have other names now.
+/// Warns about deprecated node labels.
 fn node_labels(out: &mut Vec<String>, at: &str, p: &Struct) {
     for key in p.str_map_at("spec.nodeSelector").keys() {
         if let Some(why) = old_label(key) {
@@ -243,7 +243,7 @@ fn node_labels(out: &mut Vec<String>, at: &str, p: &Struct) {
     }
 }
 
-/// Files of a volume that lie over each other: each path with what it comes from.
+/// Warns about overlapping file paths within a volume.
 fn overlaps(out: &mut Vec<String>, p: &Struct) {
     for v in p.structs_at("spec.volumes") {
         let volume = go_quote(v.str_at("name"));
@@ -487,7 +487,7 @@ fn service(out: &mut Vec<String>, s: &Struct) {
     }
 }
 
-/// A key pair that no server could use. Certificates are not parsed here beyond their PEM frame.
+/// Warns about a TLS Secret without PEM data. The PEM contents are not parsed.
 fn secret(out: &mut Vec<String>, s: &Struct) {
     if s.str_at("type") != "kubernetes.io/tls" {
         return;

@@ -1,9 +1,9 @@
-//! `RequestInfo`: the stage that reads verb, group, version, namespace, resource, subresource and name off the URL.
+//! Parses the verb, group, version, namespace, resource, subresource and name from a request line.
 
 use super::Query;
 use super::query::unescape;
 
-/// What the handler chain knows about a request.
+/// The attributes of a request (`request.RequestInfo`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RequestInfo {
     /// False for `/healthz`, `/api`, `/apis/apps/v1` and the like.
@@ -16,13 +16,10 @@ pub struct RequestInfo {
     pub prefix: String,
     /// Empty for the core group.
     pub group: String,
-    /// As `v1`.
     pub version: String,
     /// Empty for cluster-scoped resources and all namespaces.
     pub namespace: String,
-    /// Plural.
     pub resource: String,
-    /// As `status`.
     pub subresource: String,
     /// Empty for collections.
     pub name: String,
@@ -30,11 +27,10 @@ pub struct RequestInfo {
     pub parts: Vec<String>,
 }
 
-/// Subresources of namespaces are not resources in a namespace.
+/// After `/namespaces/NAME`, these are subresources instead of namespaced resources.
 const NAMESPACE_SUBRESOURCES: [&str; 2] = ["status", "finalize"];
 
 impl RequestInfo {
-    /// Reads a request line.
     pub fn parse(method: &str, path: &str, query: &Query) -> RequestInfo {
         let mut info =
             RequestInfo { path: path.to_owned(), verb: method.to_lowercase(), ..RequestInfo::default() };
@@ -105,13 +101,13 @@ impl RequestInfo {
         info
     }
 
-    /// Whether the request may stay open without a deadline.
+    /// Returns whether the request is exempt from the request timeout.
     pub fn long_running(&self) -> bool {
         ["watch", "proxy"].contains(&self.verb.as_str())
             || ["attach", "exec", "proxy", "log", "portforward"].contains(&self.subresource.as_str())
     }
 
-    /// `apps/v1`, or `v1` for the core group.
+    /// Returns the API version, such as `apps/v1` or `v1`.
     pub fn group_version(&self) -> String {
         if self.group.is_empty() { self.version.clone() } else { format!("{}/{}", self.group, self.version) }
     }

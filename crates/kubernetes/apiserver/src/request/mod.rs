@@ -1,4 +1,4 @@
-//! What a request asks for: verb, group, version, resource, name from the URL; options from the query.
+//! Parsing of request paths and query parameters.
 
 mod info;
 mod options;

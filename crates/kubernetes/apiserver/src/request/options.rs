@@ -1,4 +1,4 @@
-//! ListOptions and the options of writes, read from the query and checked as the original checks them.
+//! Parses and validates the list and write options in a query string.
 
 use super::Query;
 use apimachinery::codec::json::FieldValidation;
@@ -8,28 +8,21 @@ use storage::ResourceVersionMatch;
 /// Options of list, watch and deletecollection.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ListQuery {
-    /// Selector text.
     pub label_selector: String,
-    /// Selector text.
     pub field_selector: String,
-    /// Empty, or what the client sent.
     pub resource_version: String,
-    /// How to read it.
     pub resource_version_match: ResourceVersionMatch,
-    /// 0 for no limit.
+    /// Maximum number of objects; 0 means no limit.
     pub limit: i64,
-    /// Token of an earlier page.
     pub continue_token: String,
     /// Seconds after which a watch ends.
     pub timeout_seconds: Option<i64>,
-    /// Whether the client wants bookmarks.
     pub allow_watch_bookmarks: bool,
-    /// `sendInitialEvents`.
     pub send_initial_events: Option<bool>,
 }
 
 impl ListQuery {
-    /// Reads and validates. `watch` changes the rules.
+    /// Parses and validates the options of a list or, if `watch` is set, of a watch.
     pub fn parse(q: &Query, watch: bool) -> Result<ListQuery, ApiError> {
         let mut out = ListQuery {
             label_selector: q.text("labelSelector").to_owned(),
@@ -140,18 +133,16 @@ fn number(q: &Query, name: &str) -> Result<Option<i64>, ApiError> {
 /// Options of create, update and patch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WriteQuery {
-    /// Everything but the write.
     pub dry_run: bool,
-    /// Name of the field manager; empty for the User-Agent's.
+    /// Empty if the name is to be derived from the User-Agent.
     pub field_manager: String,
-    /// How unknown fields are met.
     pub field_validation: FieldValidation,
     /// `force` of an apply patch.
     pub force: bool,
 }
 
 impl WriteQuery {
-    /// Reads and validates; `kind` is `CreateOptions`, `UpdateOptions` or `PatchOptions`.
+    /// Parses and validates the options. `kind` is `CreateOptions`, `UpdateOptions` or `PatchOptions`.
     pub fn parse(q: &Query, kind: &str) -> Result<WriteQuery, ApiError> {
         let mut faults = Vec::new();
         let dry: Vec<&str> = q.all("dryRun").filter(|v| !v.is_empty()).collect();
@@ -192,7 +183,7 @@ impl WriteQuery {
     }
 }
 
-/// Only `All` is a dry run.
+/// Returns an error for any `dryRun` value other than `All`.
 pub fn dry_run_fault(given: &[&str]) -> Option<StatusCause> {
     if given.iter().all(|v| *v == "All") {
         return None;

@@ -5,7 +5,7 @@
 pub struct Query(Vec<(String, String)>);
 
 impl Query {
-    /// Parses what follows the `?`. Pairs with bad escapes or a `;` are left out.
+    /// Parses a query string, skipping pairs that have an invalid escape or a `;`.
     pub fn parse(text: &str) -> Query {
         let pairs = text.split('&').filter(|p| !p.is_empty() && !p.contains(';'));
         let decoded = pairs.filter_map(|p| {
@@ -15,28 +15,28 @@ impl Query {
         Query(decoded.collect())
     }
 
-    /// The first value of that name.
+    /// Returns the first value of a parameter.
     pub fn get(&self, name: &str) -> Option<&str> {
         self.0.iter().find(|(n, _)| n == name).map(|(_, v)| v.as_str())
     }
 
-    /// The first value of that name, or an empty text.
+    /// Returns the first value of a parameter, or an empty string.
     pub fn text(&self, name: &str) -> &str {
         self.get(name).unwrap_or("")
     }
 
-    /// Every value of that name.
+    /// Returns all values of a parameter.
     pub fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
         self.0.iter().filter(move |(n, _)| n == name).map(|(_, v)| v.as_str())
     }
 
-    /// A flag as the original's conversion reads it: absent, or anything but `false` and `0`.
+    /// Returns whether a parameter is present with any value other than `false` or `0`.
     pub fn flag(&self, name: &str) -> bool {
         self.get(name).is_some_and(|v| v != "false" && v != "0")
     }
 }
 
-/// Undoes `%xx` and, in a query, `+`. `None` for a bad escape.
+/// Decodes `%xx` and, in a query, `+`. Returns `None` for an invalid escape.
 pub fn unescape(text: &str, query: bool) -> Option<String> {
     let mut out = Vec::with_capacity(text.len());
     let mut bytes = text.bytes();

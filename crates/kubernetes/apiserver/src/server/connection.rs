@@ -1,4 +1,4 @@
-//! Connections: one task each, requests one after the other.
+//! Accepts connections. Each has one task, which handles its requests sequentially.
 
 use super::{ApiServer, handler_chain};
 use crate::endpoints::Answer;
@@ -8,7 +8,7 @@ use sim::{Conn, Ctx, Listener};
 use std::rc::Rc;
 use wire::http::{Limits, Parser, Request, Response, Version};
 
-/// What a server that speaks TLS says to who does not.
+/// Go's response to plain HTTP on a TLS port.
 const PLAIN: &[u8] = b"HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n";
 
 pub(super) async fn accept(server: Rc<ApiServer>, listener: Listener) {
@@ -74,7 +74,7 @@ async fn serve(server: Rc<ApiServer>, conn: Conn) {
     }
 }
 
-/// The head of a response to HEAD.
+/// Encodes a response without its body.
 fn head_only(resp: &Response) -> Bytes {
     let full = resp.encode();
     full.slice(..full.len() - resp.body.len())

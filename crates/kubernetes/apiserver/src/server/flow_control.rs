@@ -1,5 +1,5 @@
-//! Which FlowSchema a request belongs to, and its priority level (`k8s.io/apiserver/pkg/util/flowcontrol`). Nothing waits here: the
-//! answer says who would have been first.
+//! Classifies requests by FlowSchema for the response headers (`k8s.io/apiserver/pkg/util/flowcontrol`).
+//! Requests are never queued.
 
 use crate::authentication::User;
 use crate::lister::Lister;
@@ -11,19 +11,18 @@ use std::rc::Rc;
 
 const GROUP: &str = "flowcontrol.apiserver.k8s.io";
 
-/// A FlowSchema as requests meet it.
 struct Schema {
     uid: String,
     level: String,
     rules: Vec<Json>,
 }
 
-/// All schemas in the order in which they are tried, and the versions of the caches that they were read from.
+/// The FlowSchemas in matching order, with the cache revisions that they were read at.
 #[derive(Default)]
 pub struct Schemas(RefCell<([u64; 2], Rc<Vec<Schema>>)>);
 
 impl Schemas {
-    /// The uids of the FlowSchema and the PriorityLevelConfiguration that a request falls under.
+    /// Returns the UIDs of the request's FlowSchema and PriorityLevelConfiguration.
     pub(crate) fn classify(
         &self,
         registries: &Registries,
@@ -68,7 +67,6 @@ fn has(rule: &Json, list: &str, wanted: &str) -> bool {
     rule.items_at(list).iter().filter_map(Json::as_str).any(|word| word == "*" || word == wanted)
 }
 
-/// Whether a rule names the user and what is asked for.
 fn takes(rule: &Json, user: &User, info: &RequestInfo) -> bool {
     let account = user.name.strip_prefix("system:serviceaccount:").and_then(|a| a.split_once(':'));
     let is = |pattern: &str, name: &str| pattern == "*" || pattern == name;

@@ -1,5 +1,4 @@
-//! The handler chain, outermost first, as the original builds it. Filters that decide something are stages; the others
-//! pass requests through and are named in the trace of the stage HTTP.
+//! The filters that every request passes through, outermost first (`DefaultBuildHandlerChain`).
 
 use super::impersonation::impersonate;
 use super::{ApiServer, nonresource, routes};
@@ -18,7 +17,7 @@ use std::time::Duration;
 use storage::Note;
 use wire::http::Request;
 
-/// Filters in order, and whether they do something here.
+/// Upstream's filters in order, and whether each is modelled.
 pub const FILTERS: &[(&str, bool)] = &[
     ("WithAuditInit", true),
     ("WithPanicRecovery", false),
@@ -41,10 +40,10 @@ pub const FILTERS: &[(&str, bool)] = &[
     ("WithAuthorization", true),
 ];
 
-/// Longest time a write may take.
+/// Upstream's `requestTimeoutUpperBound`.
 const WRITE_DEADLINE: Duration = Duration::from_secs(34);
 
-/// A request through the whole chain.
+/// Runs a request through the chain and turns any error into a response.
 pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn: &Conn) -> Answer {
     let env = &server.deps.env;
     let started = env.sim.now();
@@ -128,7 +127,7 @@ pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn:
     answer
 }
 
-/// How long the request may take: `timeout` of the query, at most `--request-timeout`; writes at most 34 s.
+/// Returns the `timeout` parameter, capped by `--request-timeout` and, for writes, at 34 seconds.
 fn deadline(call: &Call) -> Result<Duration, ApiError> {
     let most = call.deps.flags.request_timeout;
     let mut limit = most;

@@ -5,7 +5,7 @@ use crate::authorization::{self, Ask};
 use crate::endpoints::Call;
 use apimachinery::errors::ApiError;
 
-/// `Impersonate-User` and `Impersonate-Group`: the request is done in another's name, if RBAC lets.
+/// Replaces the request's user with the one in the `Impersonate-*` headers, if that is authorized.
 pub(super) async fn impersonate(call: &mut Call) -> Result<(), ApiError> {
     let groups: Vec<String> = call
         .req
@@ -19,7 +19,7 @@ pub(super) async fn impersonate(call: &mut Call) -> Result<(), ApiError> {
         if groups.is_empty() && uid.is_empty() {
             return Ok(());
         }
-        // The original shows its own value.
+        // Upstream prints its Go struct.
         let quoted: Vec<String> = groups.iter().map(|g| apimachinery::json::go_quote(g)).collect();
         let groups = if groups.is_empty() {
             "[]string(nil)".into()

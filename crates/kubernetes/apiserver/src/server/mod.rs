@@ -145,7 +145,6 @@ impl ApiServer {
     }
 }
 
-/// Reads the encryption configuration that the flags name.
 fn load_encryption(flags: &Flags, files: &dyn Files) -> Result<TransformerMap, StartError> {
     let path = flags.encryption_provider_config.as_str();
     if path.is_empty() {

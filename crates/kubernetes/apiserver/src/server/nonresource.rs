@@ -1,4 +1,4 @@
-//! `/version`, `/healthz`, `/livez`, `/readyz`, `/metrics`, and the paths that are named as not modelled.
+//! Non-resource paths: `/version`, `/healthz`, `/livez`, `/readyz`, `/metrics` and others.
 
 use crate::apiextensions::Crd;
 use crate::endpoints::response::raw_response;
@@ -9,13 +9,11 @@ use apimachinery::errors::ApiError;
 use std::rc::Rc;
 use wire::http::Response;
 
-/// The version that is modelled, as `/version` prints it.
 pub const VERSION: &str = "{\n  \"major\": \"1\",\n  \"minor\": \"36\",\n  \"emulationMajor\": \"1\",\n  \"emulationMinor\": \"36\",\n  \"minCompatibilityMajor\": \"1\",\n  \"minCompatibilityMinor\": \"35\",\n  \"gitVersion\": \"v1.36.2\",\n  \"gitCommit\": \"\",\n  \"gitTreeState\": \"clean\",\n  \"buildDate\": \"1970-01-01T00:00:00Z\",\n  \"goVersion\": \"\",\n  \"compiler\": \"gc\",\n  \"platform\": \"linux/amd64\"\n}";
 
-/// Paths of the original that have no answer here.
 const MISSING: [&str; 5] = ["/flagz", "/metrics/slis", "/openapi/v2", "/openid/v1/jwks", "/statusz"];
 
-/// Answers, if the path is one of these.
+/// Serves a non-resource path. Returns `None` for an unknown one.
 pub(super) fn handle(health: &Health, call: &Call) -> Result<Option<Response>, ApiError> {
     let path = call.info.path.as_str();
     let known = ["/version", "/metrics", "/openapi/v2", "/openapi/v3"];

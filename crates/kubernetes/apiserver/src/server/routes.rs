@@ -1,11 +1,11 @@
-//! Paths that nobody serves.
+//! Responses for unknown paths.
 
 use crate::endpoints::Call;
 use crate::endpoints::response::page_not_found;
 use apimachinery::errors::ApiError;
 use wire::http::Response;
 
-/// 404: a Status below `/api` and `/apis`, plain text elsewhere.
+/// Responds with 404: a Status for API paths, plain text otherwise.
 pub(super) fn not_found(call: &Call) -> Result<Response, ApiError> {
     let path = call.info.path.as_str();
     if !nobody_serves(call)
@@ -17,7 +17,7 @@ pub(super) fn not_found(call: &Call) -> Result<Response, ApiError> {
     Ok(page_not_found())
 }
 
-/// Whether a request is for a resource of a group that only definitions could make, and none does.
+/// Returns whether the request is for an unknown resource outside the built-in groups.
 pub(super) fn nobody_serves(call: &Call) -> bool {
     let (group, resource) = (call.info.group.as_str(), call.info.resource.as_str());
     call.info.is_resource

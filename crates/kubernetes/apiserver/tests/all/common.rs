@@ -1,4 +1,4 @@
-//! A world for tests: an etcd cluster, one API server, a client with an administrator's certificate.
+//! The test fixture: an etcd cluster, an API server, and a client with an administrator's certificate.
 
 use apimachinery::json::Json;
 use apiserver::{ApiServer, Files, Flags};
@@ -13,7 +13,6 @@ use std::time::Duration;
 use wire::etcdserverpb::RangeRequest;
 use wire::http::{Request, Response};
 
-/// Files of a test.
 #[derive(Default)]
 pub struct TestFiles(pub RefCell<BTreeMap<String, Vec<u8>>>);
 
@@ -37,7 +36,7 @@ impl World {
         World::with(&[], &[])
     }
 
-    /// With flags beside `--etcd-servers`, and files.
+    /// Starts with additional flags and the files that they refer to.
     pub fn with(args: &[&str], files: &[(&str, &str)]) -> World {
         let sim = Sim::new(1);
         let cluster = Cluster::start(&sim, ClusterConfig { members: 1, ..ClusterConfig::default() });
@@ -102,7 +101,7 @@ impl World {
         self.call("PUT", target, &body.to_text())
     }
 
-    /// The stored value and its mod_revision.
+    /// Returns the stored value and its `mod_revision`.
     pub fn stored(&self, key: &str) -> Option<(Bytes, i64)> {
         let client = self.cluster.client(&self.sim.process("etcdctl"));
         let req = RangeRequest { key: Bytes::copy_from_slice(key.as_bytes()), ..RangeRequest::default() };
@@ -114,7 +113,7 @@ impl World {
         resp.kvs.first().map(|kv| (kv.value.clone(), kv.mod_revision))
     }
 
-    /// Opens a watch and collects events until `n` have come or nothing comes for ten seconds.
+    /// Opens a watch and collects `n` events, or fewer if it is idle for ten seconds.
     pub fn watch(&self, target: &str, n: usize, meanwhile: impl FnOnce(&World)) -> Vec<Json> {
         let client = self.client.clone();
         let req = Request::new("GET", target).with_header("Accept", "application/json");

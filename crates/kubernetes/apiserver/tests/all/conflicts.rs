@@ -1,4 +1,4 @@
-//! Two writers on one object at the same time: what the second one is told, and what the trace shows of it.
+//! Concurrent writes to one object: responses and retries.
 
 use crate::common::World;
 use apimachinery::json::Json;
@@ -8,7 +8,7 @@ use wire::http::Request;
 
 const PATH: &str = "/api/v1/namespaces/default/configmaps/c";
 
-/// Sends two requests at once; their statuses, answers and traces, the successful one first.
+/// Sends two requests concurrently, and returns their statuses, bodies and traces, ordered by status.
 fn race(w: &World, method: &str, kind: &str, bodies: [String; 2]) -> Vec<(u16, Json, Ctx)> {
     let send = |body: &String| {
         let ctx = w.sim.trace().begin(&format!("{method} {PATH}"), "kubectl");
@@ -29,7 +29,7 @@ fn race(w: &World, method: &str, kind: &str, bodies: [String; 2]) -> Vec<(u16, J
     both
 }
 
-/// The highest attempt that the trace of a request names.
+/// Returns the highest attempt number in a trace.
 fn attempts(w: &World, ctx: Ctx) -> u32 {
     let trace = w.sim.trace().get(ctx.trace).expect("a trace");
     let noted = trace.spans.iter().flat_map(|s| &s.attributes).filter(|(name, _)| *name == "attempt");

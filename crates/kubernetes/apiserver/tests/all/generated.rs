@@ -1,8 +1,8 @@
-//! The generated cases: what the original's decoder, defaulting, strategies and validation said of mutated objects.
+//! Compares decoding, defaulting, strategies and validation with upstream's results for mutated objects.
 //!
-//! `tests/golden/README.md` describes the file; `ETCDSCOPE_CASES=file.jsonl.gz` replays another of that form and only counts,
-//! `SHOW=text` prints what differs for the kinds whose name has the text. A case agrees if the object, its protobuf and the warnings are equal, or the
-//! Status is. How many agree may only grow: the number stands in `AGREE`.
+//! `tests/golden/README.md` describes the recording. A case agrees if the object, its protobuf encoding and
+//! the warnings are equal, or the Status is. `ETCDSCOPE_CASES=file.jsonl.gz` replays another file without
+//! asserting, and `SHOW=text` prints the differences for kinds that contain the text.
 
 use crate::in_memory::{self, Drawn};
 use apimachinery::catalog::Gvk;
@@ -12,7 +12,7 @@ use apimachinery::time::Time;
 use std::io::Read;
 use storage::{MediaType, Object, conversion};
 
-/// Cases that agree.
+/// The minimum number of agreeing cases. It must never be lowered.
 const AGREE: usize = 1200;
 
 fn cases(other: Option<&String>) -> Vec<Json> {
@@ -28,7 +28,7 @@ fn gvk(text: &str) -> Gvk {
     Gvk::from_api_version(version, kind)
 }
 
-/// The outcome as the recording writes it: object text, protobuf and warnings, or a Status.
+/// Runs a case and returns its outcome in the recording's format.
 fn outcome(c: &Json) -> Json {
     let gvk = gvk(c.str_at("gvk"));
     let mut warned = Vec::new();
@@ -41,7 +41,7 @@ fn outcome(c: &Json) -> Json {
     let result = decode(c.str_at("input"), &mut warned).and_then(|obj| match c.str_at("op") {
         "decode" => Ok(obj),
         "create" => {
-            // The recording has the clock's time in conditions and the like.
+            // Use the recording's wall-clock time for conditions.
             let theirs = c.get("outcome").expect("an outcome");
             let times = ["status.conditions[0].lastTransitionTime", "status.lastPhaseTransitionTime"]
                 .map(|p| theirs.str_at(&format!("object_json.{p}")));

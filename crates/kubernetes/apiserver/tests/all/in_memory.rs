@@ -1,6 +1,4 @@
-//! The registry's part of a create or update as a function of the object alone: no storage, no admission, no managed
-//! fields, and what a server would draw at random or read from the clock is given. The handlers go through the same steps,
-//! one stage after the other.
+//! Runs the registry's create and update steps without storage, admission or managed fields.
 
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
@@ -11,29 +9,23 @@ use apiserver::registry::{Info, match_namespace, strategy, warnings, wipe_system
 use futures::FutureExt;
 use storage::{MediaType, Object, conversion};
 
-/// What a server would draw at random or read from the clock.
+/// Fixed replacements for random values and the clock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drawn {
-    /// `metadata.uid`
     pub uid: String,
     /// `metadata.creationTimestamp`, seconds since 1970.
     pub unix_seconds: i64,
-    /// Times of conditions, seconds since 1970.
+    /// The time of conditions, in Unix seconds.
     pub now: i64,
-    /// End of a generated name.
+    /// The suffix of a generated name.
     pub suffix: String,
-    /// Cluster IP of a Service that asks for any.
     pub cluster_ip: String,
-    /// Node port of a Service's first port that asks for any; the following ones count on from it.
+    /// The node port of the first Service port; later ports count up from it.
     pub node_port: i64,
-    /// Health check's node port.
     pub health_check_node_port: i64,
 }
 
-/// A body as an object with its defaults, and warnings.
-///
-/// # Errors
-/// 400 for what cannot be decoded.
+/// Decodes and defaults a request body, and returns the object and warnings.
 pub fn decode(
     gvk: &Gvk,
     body: &[u8],
@@ -46,10 +38,7 @@ pub fn decode(
     Ok((Object::Typed(conversion::to_version(s, &info.hub)), warned))
 }
 
-/// A new object as it is stored, and warnings.
-///
-/// # Errors
-/// 400 for a wrong namespace, 422 for what validation finds.
+/// Returns the object that a create would store, and warnings.
 pub fn create(
     gvk: &Gvk,
     namespace: &str,
@@ -92,10 +81,7 @@ pub fn create(
     Ok((obj, warned))
 }
 
-/// A changed object as it is stored, and warnings. The resourceVersion stays as it came.
-///
-/// # Errors
-/// 400 for a wrong namespace, 422 for what validation finds.
+/// Returns the object that an update would store, and warnings.
 pub fn update(
     gvk: &Gvk,
     namespace: &str,
@@ -114,7 +100,6 @@ pub fn update(
     Ok((obj, warned))
 }
 
-/// Gives the drawn values; remembers what it gave.
 struct FixedPool<'a> {
     drawn: &'a Drawn,
     taken: Vec<i64>,
@@ -138,7 +123,7 @@ impl Pool for FixedPool<'_> {
     async fn take_port(&mut self, wanted: Option<i64>) -> Result<i64, Refusal> {
         match wanted {
             None => {
-                // Far from the range, so that it never meets one that was asked for by number.
+                // Outside the valid range, so that it cannot collide with a requested port.
                 self.next += 1;
                 Ok(100_000 + self.next)
             }

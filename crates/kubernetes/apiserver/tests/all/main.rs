@@ -1,4 +1,4 @@
-//! The API server, asked over HTTP.
+//! Integration tests of the API server.
 
 mod common;
 mod conflicts;

@@ -1,4 +1,4 @@
-//! The thinnest path: create, get, list, watch; stored bytes; the trace's stages.
+//! Basic requests, the bytes that they store and the stages that they trace.
 
 use crate::common::World;
 use apimachinery::json::Json;
@@ -104,7 +104,7 @@ fn a_fresh_server_writes_its_bootstrap_objects() {
     assert_eq!(ip.str_at("spec.parentRef.name"), "kubernetes");
     let (range, revision) = w.stored("/registry/ranges/servicenodeports").unwrap();
     assert!(revision > 1);
-    // As a real 1.36.2 stores it.
+    // Recorded from kube-apiserver 1.36.2.
     assert_eq!(
         hex(&range),
         "6b3873000a150a027631120f52616e6765416c6c6f636174696f6e12210a100a0012001a0022002a00320038004200120b33303030302d33323736371a001a002200"

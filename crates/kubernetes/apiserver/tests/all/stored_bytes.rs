@@ -1,5 +1,5 @@
-//! Manifests applied as `kubectl apply` does, held against the keys and bytes that a real API server stored; then each
-//! patched, and held against the bytes after that. `tests/golden/README.md` describes the file.
+//! Applies and then patches manifests, comparing the stored keys and bytes with a real API server's after
+//! each step. `tests/golden/README.md` describes the recording.
 
 use crate::common::World;
 use apimachinery::catalog::Gvk;
@@ -9,12 +9,12 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 use wire::http::Request;
 
-/// Manifests whose created bytes, and whose changed bytes, agree.
+/// The minimum numbers of manifests that agree after the create and after the patch.
 const AGREE: (usize, usize) = (72, 72);
 
 const LAST: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-/// uids and times of different runs made the same, keeping every length.
+/// Masks UIDs and timestamps, preserving lengths.
 fn level(bytes: &[u8], uid: &str) -> Vec<u8> {
     let mut out = bytes.to_vec();
     let uid = uid.as_bytes();
@@ -34,7 +34,7 @@ fn level(bytes: &[u8], uid: &str) -> Vec<u8> {
     out
 }
 
-/// The path of the collection, and the path of the object. The key of a custom resource has its plural.
+/// Returns the collection path and the object path. A custom resource's plural is taken from its key.
 fn paths(j: &Json, key: &str) -> (String, String) {
     let gvk = Gvk::from_api_version(j.str_at("apiVersion"), j.str_at("kind"));
     let resource = match apimachinery::catalog::by_kind(&gvk) {
@@ -52,7 +52,7 @@ fn paths(j: &Json, key: &str) -> (String, String) {
     (all, one)
 }
 
-/// The object with the annotation that tells what was applied.
+/// Adds the last-applied-configuration annotation.
 fn annotated(mut j: Json) -> Json {
     let gvk = Gvk::from_api_version(j.str_at("apiVersion"), j.str_at("kind"));
     if apimachinery::catalog::by_kind(&gvk).is_none_or(|r| r.namespaced)
@@ -71,7 +71,7 @@ fn annotated(mut j: Json) -> Json {
     j
 }
 
-/// kubectl sends no members that are null.
+/// Removes null fields, as kubectl does.
 fn without_nulls(j: &mut Json) {
     match j {
         Json::Obj(m) => {
@@ -92,7 +92,7 @@ fn send(w: &World, method: &str, target: &str, media: &str, body: &Json) -> (u16
     (resp.status, Json::parse(&resp.body).unwrap_or_default())
 }
 
-/// What differs first: in the objects, or else in their bytes.
+/// Describes the first difference between the decoded objects, or else between the bytes.
 fn difference(ours: &[u8], theirs: &[u8]) -> String {
     let text = |b: &[u8]| {
         apimachinery::codec::proto::decode(b).map(|(_, s)| apimachinery::codec::json::to_text(&s)).ok()
@@ -139,14 +139,13 @@ fn stored_bytes_agree() {
             failed.insert(name, answer.str_at("message").to_owned());
             continue;
         }
-        // The definition of a kind gets its conditions from a controller.
+        // Wait for CustomResourceDefinitions to be established.
         w.sleep(1);
         let held = |recorded: &str, answer: &Json| -> Result<(), String> {
             let theirs = apimachinery::codec::base64_decode(recorded.as_bytes()).expect("base64");
             let (ours, _) = w.stored(c.str_at("key")).ok_or("the key is not there")?;
             let ours = level(&ours, answer.str_at("metadata.uid"));
             let theirs = level(&theirs, c.str_at("uid"));
-            // Addresses are drawn at random; they have the same length or not.
             if ours == theirs { Ok(()) } else { Err(difference(&ours, &theirs)) }
         };
         match held(c.str_at("value_b64"), &answer) {

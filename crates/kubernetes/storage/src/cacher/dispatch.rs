@@ -1,4 +1,4 @@
-//! The dispatcher: hands each event to the watchers whose scope it lies in; a watcher that does not read in time is cut.
+//! Dispatches events to watchers, and terminates watchers that do not keep up.
 
 use super::Cacher;
 use super::reflector::Incoming;
@@ -12,7 +12,7 @@ use std::time::Duration;
 const REFRESH: Duration = Duration::from_millis(50);
 const MOST: Duration = Duration::from_millis(100);
 
-/// Time that may be spent on slow watchers: grows by 50 ms a second, up to 100 ms.
+/// The time that dispatching may wait for slow watchers. It grows by 50 ms per second, up to 100 ms.
 struct Budget {
     left: Duration,
     since: Time,

@@ -1,4 +1,4 @@
-//! Lists from the cache: fresh enough, at an exact resourceVersion from the ring's past, or not at all (then from etcd).
+//! Serves lists from the cache, at its current revision or at an earlier one.
 
 use super::{Cached, Cacher};
 use crate::continue_token;
@@ -9,25 +9,24 @@ use apimachinery::errors::ApiError;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// What to list from the cache.
+/// Options of a list from the cache.
 #[derive(Clone, Debug)]
 pub struct CacheList {
-    /// As `/pods/` or `/pods/default/`, or a whole key.
+    /// A prefix such as `/pods/default/`, or one object's key.
     pub key: String,
-    /// A prefix, not one key.
+    /// Whether `key` is a prefix.
     pub recursive: bool,
-    /// At most so many; 0 for all.
+    /// Maximum number of objects; 0 means no limit.
     pub limit: i64,
-    /// Key to begin at, without the path prefix.
+    /// The first key, without the path prefix.
     pub from: Option<String>,
-    /// Exactly at this resourceVersion; `None`: as the cache is now.
+    /// The revision to list at; `None` for the cache's current state.
     pub exact: Option<u64>,
-    /// What is selected.
     pub selectors: SelectionPredicate,
 }
 
 impl Cacher {
-    /// Lists. `None` if an exact list lies before the ring's past.
+    /// Returns one page, or `None` if the ring buffer does not reach back to the requested revision.
     pub(crate) fn list(&self, o: &CacheList) -> Option<ListResult> {
         let state = self.state.borrow();
         let past: BTreeMap<Rc<str>, Rc<Cached>>;
@@ -91,10 +90,10 @@ impl Cacher {
         Some(out)
     }
 
-    /// For an empty resourceVersion: asks etcd for the present revision and waits for it.
+    /// Prepares a consistent read: fetches etcd's current revision and waits for the cache to reach it.
     ///
     /// # Errors
-    /// 504 if the cache does not get there in three seconds; then the list is done on etcd.
+    /// 504 after three seconds; the caller then falls back to etcd.
     pub async fn consistent(&self, ctx: Option<sim::Ctx>) -> Result<(), ApiError> {
         let current = self
             .store

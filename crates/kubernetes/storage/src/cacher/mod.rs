@@ -1,12 +1,14 @@
-//! The watch cache of one resource: all objects in memory, the recent events in a ring, client watchers fed from it.
+//! The watch cache (`storage/cacher`): serves reads and any number of watches from one etcd watch.
 //!
 //! ```text
-//!   etcd watch ─ reflector ─▶ store + ring (resourceVersion moves) ─ incoming ─▶ dispatcher ─▶ watchers' channels
-//!                                  ▲ wait until fresh                                           └▶ clients
+//! etcd watch ─▶ reflector ─▶ objects + ring buffer ─▶ dispatcher ─▶ watcher queues ─▶ clients
+//!                                ▲
+//!                   get and list wait until fresh
 //! ```
 //!
-//! Objects are held as their serialized bytes with the attributes that selectors need, and decoded when somebody wants
-//! them; those wanted last stay decoded. An exact list at an older resourceVersion is the store with the newer events of the ring undone.
+//! To save memory, objects are held serialized, with the attributes that selectors need; only the most
+//! recently decoded ones stay decoded. A list at an earlier revision is computed by undoing the newer events
+//! in the ring buffer.
 
 mod dispatch;
 mod list;
@@ -38,24 +40,22 @@ use std::rc::Rc;
 use std::time::Duration;
 use watcher::WatcherState;
 
-/// Longest wait for a resourceVersion.
+/// How long a read waits for the cache to reach a resourceVersion.
 const FRESH_WAIT: Duration = Duration::from_secs(3);
-/// How often etcd is asked for progress while somebody waits.
+/// The interval between progress requests while a read is waiting.
 const PROGRESS_PERIOD: Duration = Duration::from_millis(100);
 
-/// Objects that stay decoded.
+/// The number of objects that stay decoded.
 const DECODED: usize = 128;
 
-/// One object in the cache.
 #[derive(Debug)]
 struct Cached {
-    /// Serialized bytes.
+    /// The serialized object, unencrypted.
     pub data: Bytes,
     /// mod_revision
     pub revision: i64,
-    /// What selectors see.
     pub attributes: Attributes,
-    /// While it is one of the [`DECODED`].
+    /// The decoded object, until it is evicted.
     object: RefCell<Option<Rc<Object>>>,
 }
 
@@ -69,12 +69,11 @@ struct State {
     ring: Ring,
 }
 
-/// Watchers that are remembered after their end.
+/// The number of closed watchers kept for inspection.
 const GONE: usize = 4;
 
 /// The watch cache of one resource.
 pub struct Cacher {
-    /// The etcd storage below.
     store: Rc<Store>,
     env: Env,
     state: RefCell<State>,
@@ -84,20 +83,20 @@ pub struct Cacher {
     waiting: Cell<u32>,
     progress: RefCell<Option<mpsc::UnboundedSender<()>>>,
     watchers: RefCell<BTreeMap<u64, Rc<WatcherState>>>,
-    /// Those that have ended, the last one first.
+    /// Recently closed watchers, newest first.
     gone: RefCell<VecDeque<Rc<WatcherState>>>,
     next_watcher: Cell<u64>,
     dispatched: Cell<u64>,
     stopped: Cell<bool>,
 }
 
-/// All keys from one on.
 fn keys_from(key: &str) -> (Bound<&str>, Bound<&str>) {
     (Bound::Included(key), Bound::Unbounded)
 }
 
 impl Cacher {
-    /// A cache for `store`, and starts to fill it.
+    /// Creates a cache and spawns its reflector and dispatcher. It aims to keep events for 15 seconds longer
+    /// than `request_timeout`, and for at least 75 seconds.
     pub fn start(store: Rc<Store>, request_timeout: Duration) -> Rc<Cacher> {
         let env = store.env.clone();
         let window = (request_timeout + Duration::from_secs(15)).max(Duration::from_secs(75));
@@ -132,7 +131,7 @@ impl Cacher {
         cacher
     }
 
-    /// Ends it: the resource is not served any more.
+    /// Stops the cache and closes its watchers.
     pub fn stop(&self) {
         self.stopped.set(true);
         self.terminate_all();
@@ -143,12 +142,12 @@ impl Cacher {
         self.store.metric_labels()
     }
 
-    /// Whether it has been filled.
+    /// Returns whether the cache is initialized.
     pub fn ready(&self) -> bool {
         self.state.borrow().ready
     }
 
-    /// 429 while it is being filled.
+    /// Returns the 429 for a request during initialization, or `None` if the cache is ready.
     pub fn not_ready(&self) -> Option<ApiError> {
         let state = self.state.borrow();
         if state.ready {
@@ -163,7 +162,7 @@ impl Cacher {
         Some(ApiError::too_many_requests(&text, retry))
     }
 
-    /// The highest resourceVersion seen.
+    /// Returns the latest revision that the cache has seen.
     pub fn resource_version(&self) -> u64 {
         self.state.borrow().resource_version
     }
@@ -190,14 +189,14 @@ impl Cacher {
         }
     }
 
-    /// Decodes what the cache holds as bytes, once for each object.
+    /// Returns the decoded form of a cached object.
     fn object(&self, c: &Rc<Cached>) -> Rc<Object> {
         if let Some(decoded) = &*c.object.borrow() {
             return decoded.clone();
         }
         let mut obj = match self.store.codec.decode(&c.data) {
             Ok(o) => o,
-            // It was decoded once before it got here.
+            // These bytes were decoded before they were cached.
             Err(e) => unreachable!("a cached object must decode: {e}"),
         };
         obj.set_resource_version(c.revision);
@@ -206,13 +205,13 @@ impl Cacher {
         obj
     }
 
-    /// The object at a key as the cache has it, perhaps old.
+    /// Returns the possibly stale object at `key`, without waiting.
     pub fn peek(&self, key: &str) -> Option<Rc<Object>> {
         let found = self.state.borrow().objects.get(key).cloned();
         found.map(|c| self.object(&c))
     }
 
-    /// All objects below a prefix as the cache has them.
+    /// Returns the possibly stale objects under `prefix`, without waiting.
     pub fn peek_all(&self, prefix: &str) -> Vec<Rc<Object>> {
         let found: Vec<Rc<Cached>> = {
             let state = self.state.borrow();
@@ -230,10 +229,10 @@ impl Cacher {
         self.store.codec.encode(&self.store.codec.to_storage_version(obj)).into()
     }
 
-    /// Applies one event of the etcd watch: ring, resourceVersion, store; then wakes the readers.
+    /// Applies an etcd event to the ring buffer and the objects, and wakes waiting reads.
     fn apply(&self, e: &RawEvent) -> Rc<RingEvent> {
         let key: Rc<str> = e.key.as_str().into();
-        // Copied, so that the cache does not hold on to the whole message the object came in.
+        // Copy, so that the cache does not keep the whole watch response alive.
         let current = e.object.as_ref().map(|o| self.cached(o, Bytes::copy_from_slice(&e.data)));
         let now = self.env.sim.now();
         let event = {
@@ -272,7 +271,7 @@ impl Cacher {
         event
     }
 
-    /// The resourceVersion moved, by an event or by a progress notification.
+    /// Advances the cache's resourceVersion after an event or a progress notification.
     fn moved(&self, revision: u64) {
         {
             let mut state = self.state.borrow_mut();
@@ -282,7 +281,7 @@ impl Cacher {
         let modulo = rv % 1_000_000_000_000_000;
         self.env.metrics.set("apiserver_watch_cache_resource_version", self.labels(), modulo as f64);
         self.waiters.borrow_mut().retain_mut(|(wanted, tx)| *wanted > rv && !tx.is_canceled());
-        // Dropping a sender wakes its reader, which looks again.
+        // Dropping a sender wakes its reader.
     }
 
     /// Notes on a read's span how fresh the cache was for it.
@@ -292,10 +291,10 @@ impl Cacher {
         }
     }
 
-    /// Waits until the cache has seen `wanted`, at most three seconds.
+    /// Waits until the cache has reached the revision `wanted`.
     ///
     /// # Errors
-    /// 504, Too large resource version.
+    /// 504 "Too large resource version" after three seconds.
     pub async fn wait_until_fresh(&self, ctx: Option<sim::Ctx>, wanted: u64) -> Result<(), ApiError> {
         let start = self.env.sim.now();
         self.told(ctx, "cache revision", self.resource_version().to_string());
@@ -335,7 +334,7 @@ impl Cacher {
         all.iter().for_each(|w| self.close(w, Closed::Reloaded));
     }
 
-    /// Ends a watcher and remembers it for a while.
+    /// Terminates a watcher and moves it to the recently closed ones.
     fn close(&self, w: &Rc<WatcherState>, why: Closed) {
         w.terminate(why, self.env.sim.now());
         if self.watchers.borrow_mut().remove(&w.id).is_some() {

@@ -1,4 +1,5 @@
-//! The reflector: lists the resource once, then follows etcd's watch; after an error it starts over a second later.
+//! The reflector: fills the cache with a list, then keeps it current with a watch. After an error it closes
+//! all watchers and lists again a second later.
 
 use super::{Cached, Cacher, PROGRESS_PERIOD, RingEvent};
 use crate::continue_token;
@@ -14,7 +15,6 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
 
-/// What the dispatcher gets.
 pub(super) type Incoming = Rc<RingEvent>;
 
 const PAGE: i64 = 10_000;
@@ -47,7 +47,7 @@ pub(super) async fn run(
     }
 }
 
-/// Lists everything, page by page at one revision, and replaces the store.
+/// Lists all objects at one revision, replaces the cache's contents, and starts a watch from there.
 async fn load(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
     let store = &cacher.store;
     let root = format!("{}/", store.resource_prefix);
@@ -95,7 +95,7 @@ async fn load(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
     Ok(watch)
 }
 
-/// Follows the watch until it fails.
+/// Applies watch events until the watch fails, and requests progress notifications for waiting reads.
 async fn follow(
     cacher: &Rc<Cacher>,
     watch: &mut RawWatch,
@@ -103,7 +103,7 @@ async fn follow(
     progress: &mut mpsc::UnboundedReceiver<()>,
 ) {
     let sim = cacher.env.sim.clone();
-    // The first reader who has to wait after a quiet while does not wait for the period.
+    // After an idle period this is in the past, so the next progress request is sent immediately.
     let mut due = sim.now() + PROGRESS_PERIOD;
     loop {
         if cacher.stopped.get() {
@@ -116,7 +116,7 @@ async fn follow(
         let next = {
             let waiting = cacher.waiting.get() > 0;
             let tick = async {
-                // Nobody waits: only a new reader wakes this up.
+                // Stay idle until a read starts waiting.
                 if !waiting && progress.next().await.is_none() {
                     futures::future::pending::<()>().await;
                 }

@@ -1,4 +1,8 @@
-//! The ring of recent events, and how its capacity follows the load.
+//! The ring buffer of recent events, and its resizing (`resizeCacheLocked` in `watch_cache.go`).
+//!
+//! A watch can resume from any revision that the buffer covers. When the buffer is full, its capacity doubles
+//! if even the oldest event is within the history window, and halves if less than a quarter of the events
+//! are.
 
 use super::Cached;
 use crate::interface::EventType;
@@ -10,22 +14,20 @@ use std::time::Duration;
 const LOWER: u64 = 100;
 const UPPER: u64 = 100 * 1024;
 
-/// One change of an object, as etcd's watch told it.
+/// One change to an object (upstream's `watchCacheEvent`).
 #[derive(Clone, Debug)]
 pub(super) struct RingEvent {
-    /// What happened.
     pub kind: EventType,
     /// Key without the path prefix.
     pub key: Rc<str>,
-    /// The object now; for a deletion its last state.
+    /// The new object. For a deletion, its last state with the revision of the deletion.
     pub object: Option<Rc<Cached>>,
-    /// The object before.
+    /// The object before the event.
     pub previous: Option<Rc<Cached>>,
-    /// resourceVersion of the event.
     pub revision: u64,
-    /// When it was applied.
+    /// When the cache applied the event.
     pub time: Time,
-    /// The write that caused it, if it is traced.
+    /// The trace of the write that caused the event.
     pub ctx: Option<Ctx>,
 }
 
@@ -35,20 +37,19 @@ pub(super) enum Resize {
     Decreased,
 }
 
-/// A circular buffer of events.
 #[derive(Debug)]
 pub(super) struct Ring {
     events: VecDeque<Rc<RingEvent>>,
     capacity: u64,
     upper: u64,
     window: Duration,
-    /// Something was dropped since the last load.
+    /// Whether an event has been evicted since the last list.
     dropped: bool,
     start: u64,
 }
 
 impl Ring {
-    /// An empty ring for a history of `window`.
+    /// Creates an empty buffer that aims to hold the events of the last `window`.
     pub fn new(window: Duration) -> Ring {
         let mut upper = UPPER;
         let mut covered = Duration::from_secs(75);
@@ -59,39 +60,36 @@ impl Ring {
         Ring { events: VecDeque::new(), capacity: LOWER, upper, window, dropped: false, start: 0 }
     }
 
-    /// How many events it keeps.
     pub fn capacity(&self) -> u64 {
         self.capacity
     }
 
-    /// How many are in it.
     pub fn len(&self) -> usize {
         self.events.len()
     }
 
-    /// Index of the oldest event since the server's start; it only grows.
+    /// Returns the number of events removed so far, which is the index of the oldest one.
     pub fn start_index(&self) -> u64 {
         self.start
     }
 
-    /// Length of the history that is kept.
     pub fn window(&self) -> Duration {
         self.window
     }
 
-    /// Events, oldest first.
+    /// Iterates from the oldest event.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Rc<RingEvent>> {
         self.events.iter()
     }
 
-    /// Forgets everything after a load.
+    /// Clears the buffer after a list.
     pub fn reset(&mut self) {
         self.start += self.events.len() as u64;
         self.events.clear();
         self.dropped = false;
     }
 
-    /// Adds an event. 1 if the ring grew, -1 if it shrank.
+    /// Appends an event, resizing and evicting as needed.
     pub fn push(&mut self, event: Rc<RingEvent>, now: Time) -> Option<Resize> {
         let resized = self.resize(now);
         while self.events.len() as u64 >= self.capacity {
@@ -124,7 +122,7 @@ impl Ring {
         None
     }
 
-    /// resourceVersion of the oldest event that can be delivered; `loaded` is that of the last load.
+    /// Returns the oldest revision that a watch can receive. `list_revision` is that of the last list.
     pub fn oldest(&self, loaded: u64) -> u64 {
         match self.events.front() {
             Some(e) if self.dropped => e.revision,
@@ -132,7 +130,7 @@ impl Ring {
         }
     }
 
-    /// Events after `revision`, oldest first.
+    /// Returns the events after `revision`, oldest first.
     pub fn after(&self, revision: u64) -> Vec<Rc<RingEvent>> {
         let at = self.events.partition_point(|e| e.revision <= revision);
         self.events.range(at..).cloned().collect()

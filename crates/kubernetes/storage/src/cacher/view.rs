@@ -1,87 +1,87 @@
-//! What the page shows of a watch cache.
+//! Read-only snapshots of a watch cache, for inspection.
 
 use super::watcher::WatcherState;
 use super::{Cacher, Closed};
 use crate::interface::EventType;
 use sim::Time;
 
-/// A watch cache at one moment.
+/// A snapshot of a watch cache.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CacheView {
-    /// API group; empty: core.
+    /// The API group; empty for the core group.
     pub group: String,
-    /// Plural: `pods`.
+    /// The plural resource name, such as `pods`.
     pub resource: String,
-    /// Whether it is filled.
+    /// Whether the cache is initialized.
     pub ready: bool,
-    /// Why the last attempt to fill it failed.
+    /// The reflector's last error; empty if there is none.
     pub last_error: String,
     /// Number of objects.
     pub objects: u64,
     /// Highest resourceVersion seen.
     pub resource_version: u64,
-    /// resourceVersion of the last load.
+    /// The revision of the reflector's last list.
     pub list_resource_version: u64,
-    /// Events the ring keeps.
+    /// The capacity of the ring buffer.
     pub capacity: u64,
     /// Index of the oldest event in the ring.
     pub start_index: u64,
-    /// Events in the ring.
+    /// The number of events in the ring buffer.
     pub count: u64,
-    /// The newest of them, oldest first.
+    /// The most recent events, oldest first.
     pub events: Vec<RingEventView>,
     /// resourceVersion of the oldest event that can be delivered.
     pub oldest: u64,
     /// The first objects in key order, with their resourceVersions.
     pub store: Vec<(String, u64)>,
-    /// Clients that watch through the cache.
+    /// The open watchers.
     pub watchers: Vec<WatcherView>,
-    /// Those that did until a while ago, the last one first.
+    /// Recently closed watchers, newest first.
     pub gone: Vec<WatcherView>,
 }
 
-/// What the page shows of a `RingEvent`.
+/// An event in the ring buffer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RingEventView {
-    /// What happened.
+    /// The event type.
     pub kind: EventType,
     /// Key without the path prefix.
     pub key: String,
-    /// resourceVersion.
+    /// The revision of the event.
     pub revision: u64,
-    /// When the cache took it in.
+    /// When the cache applied the event.
     pub time: Time,
 }
 
 /// One client watcher.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WatcherView {
-    /// Number of the watcher in its cache.
+    /// An ID that is unique within the cache.
     pub id: u64,
     /// Name of the client's process.
     pub client: String,
-    /// The first word of its User-Agent.
+    /// The product name in the client's User-Agent.
     pub agent: String,
-    /// What it watches.
+    /// The watched key or prefix.
     pub key: String,
-    /// Label selector as text; empty: all.
+    /// The label selector; empty if there is none.
     pub labels: String,
-    /// Field selector as text; empty: all.
+    /// The field selector; empty if there is none.
     pub fields: String,
-    /// Everything up to this revision was taken out of its channel.
+    /// The revision up to which events have been dequeued.
     pub read: u64,
-    /// Revisions of the events in its channel.
+    /// The revisions of the queued events.
     pub queue: Vec<u64>,
-    /// Events that its channel holds.
+    /// The capacity of the queue.
     pub capacity: u64,
-    /// Events delivered since it began.
+    /// The number of events delivered.
     pub sent: u64,
-    /// Why and when it ended.
+    /// Why and when the watcher was closed.
     pub closed: Option<(Closed, Time)>,
 }
 
 impl Cacher {
-    /// The cache now, with at most `events` of the newest events and `objects` of its store.
+    /// Takes a snapshot with at most `events` recent events and the first `objects` objects.
     pub fn view(&self, events: usize, objects: usize) -> CacheView {
         let s = self.state.borrow();
         let skip = s.ring.len().saturating_sub(events);

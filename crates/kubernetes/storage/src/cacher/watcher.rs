@@ -1,4 +1,5 @@
-//! One client's watch on the cache: a bounded channel, the selection, and what it has already been sent.
+//! A client's watch on the cache: initial events, a bounded queue, filtering and bookmarks
+//! (`cache_watcher.go`).
 
 use super::{Cached, Cacher, RingEvent};
 use crate::error::Operation;
@@ -15,16 +16,16 @@ use std::time::Duration;
 const BOOKMARK_PERIOD: Duration = Duration::from_secs(60);
 const BOOKMARK_BEFORE_DEADLINE: Duration = Duration::from_secs(2);
 
-/// Why a watch has ended.
+/// The reason that a watcher was closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Closed {
-    /// The client went away.
+    /// The client disconnected.
     Client,
-    /// Its time was over: `timeoutSeconds`, or what the server allows.
+    /// The watch timed out.
     Deadline,
-    /// It did not read its events in time.
+    /// The client did not keep up.
     Slow,
-    /// The cache was loaded anew.
+    /// The cache was stopped or reinitialized.
     Reloaded,
 }
 
@@ -37,7 +38,7 @@ pub(super) struct WatcherState {
     pub(super) capacity: usize,
     pub(super) closed: Cell<Option<(Closed, Time)>>,
     pub(super) sent: Cell<u64>,
-    /// Everything up to this revision was taken out of the channel.
+    /// The revision up to which events have been dequeued.
     pub(super) read: Cell<u64>,
     pub(super) client: (String, String),
     pub(super) labels: String,
@@ -47,7 +48,7 @@ pub(super) struct WatcherState {
 }
 
 impl WatcherState {
-    /// Whether an event lies in its scope.
+    /// Returns whether the event matches the watcher's key range and trigger value.
     pub(super) fn wants(&self, e: &RingEvent) -> bool {
         let in_scope =
             if self.recursive { e.key.starts_with(&self.key) } else { &*e.key == self.key.as_str() };
@@ -62,7 +63,7 @@ impl WatcherState {
             })
     }
 
-    /// Puts an event into the channel if there is room.
+    /// Enqueues an event. Returns false if the queue is full.
     pub(super) fn try_add(&self, e: &Rc<RingEvent>) -> bool {
         if self.closed.get().is_some() {
             return true;
@@ -75,7 +76,7 @@ impl WatcherState {
         true
     }
 
-    /// Completes when there is room or the watcher is gone.
+    /// Waits until the queue has space or the watcher is closed.
     pub(super) async fn room(&self) {
         core::future::poll_fn(|cx| {
             if self.closed.get().is_some() || self.queue.borrow().len() < self.capacity {
@@ -87,14 +88,14 @@ impl WatcherState {
         .await;
     }
 
-    /// Ends it; the first reason counts.
+    /// Closes the watcher. The first reason is kept.
     pub(super) fn terminate(&self, why: Closed, now: Time) {
         self.closed.set(self.closed.get().or(Some((why, now))));
         wake(&self.reader);
         wake(&self.writer);
     }
 
-    /// The next event; `None` once the watcher was terminated.
+    /// Waits for the next event. Returns `None` once the watcher is closed.
     async fn take(&self) -> Option<Rc<RingEvent>> {
         core::future::poll_fn(|cx| {
             if self.closed.get().is_some() {
@@ -118,7 +119,7 @@ fn wake(slot: &RefCell<Option<Waker>>) {
     }
 }
 
-/// An open watch.
+/// An open watch on the cache. Dropping it closes the watcher.
 pub struct CacheWatch {
     cacher: Rc<Cacher>,
     state: Rc<WatcherState>,
@@ -131,11 +132,11 @@ pub struct CacheWatch {
 }
 
 impl Cacher {
-    /// Begins a watch.
+    /// Starts a watch.
     ///
     /// # Errors
-    /// 429 while the cache is being filled (an HTTP status), 410 for a resourceVersion that is too old, 504 for one from
-    /// the future; the last two are sent as an ERROR event.
+    /// 429 while the cache is initializing, 410 if the resourceVersion is older than the ring buffer, and 504
+    /// if initial events are requested at a revision that the cache does not reach in time.
     pub async fn watch(self: &Rc<Cacher>, start: WatchOptions) -> Result<CacheWatch, ApiError> {
         let mut wanted = start.resource_version;
         let mut from_current = false;
@@ -196,7 +197,7 @@ impl Cacher {
         })
     }
 
-    /// What is sent before the live events, and the resourceVersion after which they begin.
+    /// Returns the initial or replayed events, and the revision after which live events follow.
     fn interval(
         &self,
         start: &WatchOptions,
@@ -242,7 +243,7 @@ impl Cacher {
         Ok((out, wanted.max(cache.resource_version)))
     }
 
-    /// The field by which events of this resource find their watchers, if the selector pins it.
+    /// Returns the resource's indexed field and its value, if the selector requires an exact match on it.
     fn trigger(&self, selectors: &SelectionPredicate) -> Option<(&'static str, String)> {
         let field = self.trigger_field()?;
         selectors.pinned(field).map(|v| (field, v.to_owned()))
@@ -267,7 +268,7 @@ impl Cacher {
         size.clamp(10, most) as usize
     }
 
-    /// What an event is to a client with these selectors; `None`: nothing.
+    /// Filters an event. An object that starts or stops matching appears as added or deleted.
     pub(super) fn select(&self, e: &RingEvent, selectors: &SelectionPredicate) -> Option<WatchEvent> {
         let matches = |c: &Option<Rc<Cached>>| c.as_ref().is_some_and(|c| selectors.matches(&c.attributes));
         let now = e.kind != EventType::Deleted && matches(&e.object);
@@ -299,7 +300,7 @@ fn next_bookmark(now: Time, deadline: Time) -> Time {
 }
 
 impl CacheWatch {
-    /// The next event for the client; `None` at the deadline or when the watcher was terminated.
+    /// Waits for the next event. Returns `None` at the deadline or if the watcher was terminated.
     pub async fn next(&mut self) -> Option<WatchEvent> {
         if let Some(e) = self.initial.pop_front() {
             self.state.sent.set(self.state.sent.get() + 1);

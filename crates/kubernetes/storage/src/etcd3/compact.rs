@@ -9,7 +9,8 @@ use wire::etcdserverpb::{CompactionRequest, Compare, PutRequest, RangeRequest, R
 
 const COMPACT_KEY: &[u8] = b"compact_rev_key";
 
-/// Every five minutes what is older than the last round is compacted; of several servers one does it.
+/// Compacts every `interval`, up to the revision seen one interval earlier; zero disables it. A transaction
+/// on `compact_rev_key` ensures that only one of several API servers compacts in each round.
 pub async fn run_compactor(sim: sim::Sim, client: etcd_client::Client, interval: Duration) {
     if interval.is_zero() {
         return;

@@ -7,7 +7,10 @@ use crate::object::Object;
 use sim::{Ctx, Stage};
 
 impl Store {
-    /// Stores a new object; `ttl` in seconds, 0 for none. The answer is the stored object with its resourceVersion.
+    /// Stores a new object and returns it with its resourceVersion. `ttl` is in seconds; 0 means none.
+    ///
+    /// # Errors
+    /// [`StorageError::KeyExists`] if the key is in use.
     pub async fn create(
         &self,
         ctx: Option<Ctx>,

@@ -1,4 +1,4 @@
-//! Delete: remove the key if nobody wrote it since it was checked.
+//! Delete: remove the key if it has not changed since it was checked (`conditionalDelete`).
 
 use super::{State, Store, txn};
 use crate::env::Note;
@@ -9,8 +9,11 @@ use sim::{Ctx, Stage};
 use std::rc::Rc;
 
 impl Store {
-    /// Removes the object at `key`; `validate` may refuse (admission). The answer is the last state with the
-    /// resourceVersion of the deletion.
+    /// Deletes the object at `key` and returns its last state, with the revision of the deletion. It starts
+    /// from `cached` if given, and repeats the checks whenever the object turns out to have changed.
+    ///
+    /// # Errors
+    /// [`StorageError::KeyNotFound`], a failed precondition, or the error of `validate`.
     pub async fn delete(
         &self,
         ctx: Option<Ctx>,

@@ -10,13 +10,16 @@ use std::rc::Rc;
 use wire::etcdserverpb::RangeRequest;
 
 impl Store {
-    /// `Get`.
+    /// Reads the object at `key` with a linearizable range request. Returns `None` if there is none.
+    ///
+    /// # Errors
+    /// Fails if the key is invalid, the request fails, or the value cannot be decrypted or decoded.
     pub async fn get(&self, ctx: Option<Ctx>, key: &str) -> Result<Option<Rc<Object>>, StorageError> {
         let full = self.prepare(key)?;
         Ok(self.read(ctx, &full).await?.object)
     }
 
-    /// The store's present revision, learnt from a key that never exists.
+    /// Returns etcd's current revision, from the response header for a key that never exists.
     pub async fn current_revision(&self, ctx: Option<Ctx>) -> Result<i64, StorageError> {
         let key = self.etcd_key(&self.resource_prefix).into_bytes().into();
         let start = self.env.sim.now();
@@ -25,7 +28,7 @@ impl Store {
         Ok(result?.header.map_or(0, |h| h.revision))
     }
 
-    /// Number of objects.
+    /// Counts the resource's keys.
     pub async fn count(&self) -> Result<i64, StorageError> {
         let prefix = self.etcd_prefix();
         let req = RangeRequest {
@@ -40,7 +43,7 @@ impl Store {
         Ok(result?.count)
     }
 
-    /// One range on one key.
+    /// Reads one etcd key.
     async fn read(&self, ctx: Option<Ctx>, key: &str) -> Result<State, StorageError> {
         let req =
             RangeRequest { key: Bytes::copy_from_slice(key.as_bytes()), limit: 1, ..RangeRequest::default() };

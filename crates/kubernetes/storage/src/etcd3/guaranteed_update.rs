@@ -1,4 +1,16 @@
-//! GuaranteedUpdate: read, change, write if nobody else wrote meanwhile, else again with what is there now.
+//! GuaranteedUpdate: the read-modify-write loop that retries on conflict.
+//!
+//! ```text
+//! current object ─▶ preconditions ─▶ try_update ─▶ encode ─▶ same bytes? ── yes ─▶ done, no write
+//!       ▲                                                        │ no
+//!       └── conflict: the value that the Txn read ◀── Txn if mod_revision is unchanged ─▶ done
+//! ```
+//!
+//! The first attempt may start from the watch cache, which saves a read. A rejection or a no-op based on a
+//! cached object is confirmed against etcd before it is returned.
+//!
+//! Clients do not see these conflicts. A 409 comes from the registry's `try_update`, when the request names a
+//! resourceVersion other than the current one.
 
 use super::{State, Store, txn};
 use crate::env::Note;
@@ -25,8 +37,13 @@ impl Store {
         Ok((state, true))
     }
 
-    /// Updates the object at `key`. `change` is called once per attempt with the present object (`None` if there is none)
-    /// and the attempt's number, beginning with 1; it says what to store. Nothing is written if the bytes stay the same.
+    /// Updates the object at `key`, retrying until no other write intervenes, and returns the stored object.
+    ///
+    /// `try_update` receives the current object and the attempt number, starting at 1. If its result encodes
+    /// to the same bytes, nothing is written, unless the value has to be encrypted again.
+    ///
+    /// # Errors
+    /// [`StorageError::KeyNotFound`], a failed precondition, or the error of `try_update`.
     pub async fn guaranteed_update(
         &self,
         ctx: Option<Ctx>,
@@ -54,7 +71,7 @@ impl Store {
                 Ok(c) => c,
                 Err(e) if current => return Err(e),
                 Err(e) => {
-                    // The cached object may have been behind: only an error that stays is real.
+                    // The cached object may be stale: retry if etcd has a newer one.
                     let old = state.revision;
                     state = self.read_existing(ctx, &full, must_exist).await?;
                     current = true;

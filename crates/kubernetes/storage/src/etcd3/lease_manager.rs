@@ -1,7 +1,8 @@
-//! Leases for objects with a TTL: one lease is shared by what is written close together.
+//! Leases for objects with a TTL. Objects written close together share a lease.
 //!
-//! A lease is granted for `ttl + reuse`, reuse = min(60 s, 5 % of ttl). It serves a later request if the object would live
-//! at least its ttl and at most `reuse` longer, and fewer than 1000 objects hang on it.
+//! A lease is granted for `ttl + reuse`, where `reuse` is 5% of the TTL, capped by
+//! `--lease-reuse-duration-seconds`. Up to 1000 objects use it, as long as each lives for at least its TTL
+//! and at most `reuse` longer.
 
 use crate::env::Env;
 use etcd_client::Client;
@@ -21,7 +22,7 @@ struct Previous {
     objects: u64,
 }
 
-/// The lease handed out last.
+/// Grants leases and reuses the most recent one.
 pub struct LeaseManager {
     reuse_seconds: i64,
     previous: RefCell<Previous>,
@@ -33,7 +34,7 @@ impl LeaseManager {
         LeaseManager { reuse_seconds, previous: RefCell::default() }
     }
 
-    /// A lease for `ttl` seconds; 0 for no TTL.
+    /// Returns the ID of a lease that lasts at least `ttl` seconds, or 0 if there is no TTL.
     pub(super) async fn get(
         &self,
         env: &Env,

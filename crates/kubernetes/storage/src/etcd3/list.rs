@@ -1,4 +1,4 @@
-//! GetList: pages of a prefix, read at one revision, selected after decoding.
+//! GetList: reads a key range in pages at one revision, and filters the decoded objects.
 
 use super::Store;
 use super::txn::prefix_end;
@@ -11,31 +11,31 @@ use bytes::Bytes;
 use sim::Ctx;
 use wire::etcdserverpb::RangeRequest;
 
-/// At which revision to read.
+/// The revision that a list reads at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReadAt {
-    /// As new as etcd's leader knows it.
+    /// The current revision.
     Latest,
-    /// The latest, which must be at least this.
+    /// The current revision, which must be at least this one.
     NotOlderThan(u64),
-    /// Exactly this.
+    /// Exactly this revision.
     Exact(u64),
 }
 
-/// What to list.
+/// List options with the resourceVersion and the continue token resolved.
 #[derive(Clone)]
 pub struct RangeOptions {
-    /// As `/pods/` or `/pods/default/`, or a whole key if `recursive` is false.
+    /// A prefix such as `/pods/default/`, or one object's key.
     pub key: String,
-    /// A prefix, not one key.
+    /// Whether `key` is a prefix.
     pub recursive: bool,
-    /// At which revision.
+    /// The revision to read at.
     pub at: ReadAt,
-    /// At most so many objects; 0 for all.
+    /// Maximum number of objects; 0 means no limit.
     pub limit: i64,
-    /// Where to go on: etcd key and revision (negative: latest).
+    /// The position after the previous page.
     pub from: Option<continue_token::ContinueToken>,
-    /// `None` takes everything, and then the remaining number is told.
+    /// Label and field selectors.
     pub predicate: SelectionPredicate,
 }
 
@@ -47,7 +47,7 @@ const INCONSISTENT: &str = "The provided continue parameter is too old to displa
     remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were \
     created, modified, or deleted between the time the first chunk was returned and now may show up in the list.";
 
-/// `resourceVersion` of a list; empty and `0` are 0.
+/// Parses a list's resourceVersion; an empty one is 0.
 fn parse_resource_version(text: &str) -> Result<u64, ApiError> {
     if text.is_empty() {
         return Ok(0);
@@ -68,7 +68,10 @@ impl RangeOptions {
         RangeOptions { key: key.to_owned(), recursive, at: ReadAt::Latest, limit: 0, from: None, predicate }
     }
 
-    /// From the client's options. `prefix` is the list's root with the path prefix, for continue tokens.
+    /// Validates the client's options (`ValidateListOptions`). `full_prefix` is the list's etcd key.
+    ///
+    /// # Errors
+    /// 400 for a malformed resourceVersion or continue token, or if both are given.
     pub fn resolve(q: &ListOptions<'_>, full_prefix: &str) -> Result<RangeOptions, ApiError> {
         let rv = parse_resource_version(q.resource_version)?;
         let mut out = RangeOptions {
@@ -102,7 +105,10 @@ impl RangeOptions {
 }
 
 impl Store {
-    /// Lists from etcd.
+    /// Reads one page from etcd. While selectors leave the page short, it reads on with a doubled limit.
+    ///
+    /// # Errors
+    /// 410 if the revision is compacted, 504 if it is in the future. One unreadable value fails the list.
     pub async fn get_list(&self, ctx: Option<Ctx>, o: &RangeOptions) -> Result<ListResult, StorageError> {
         let prefix = self.etcd_key(&o.key);
         let mut key: Bytes = match &o.from {

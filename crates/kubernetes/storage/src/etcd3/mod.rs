@@ -1,10 +1,6 @@
-//! `storage.Interface` on etcd: Create, Delete, Get, GetList, Watch, GuaranteedUpdate of one resource.
+//! The etcd implementation of `storage.Interface` (`storage/etcd3/store.go`), with one file per operation.
 //!
-//! ```text
-//!   object ─ convert ─ codec ─ transformer ─ client txn ─▶ etcd        resourceVersion = mod_revision, never stored
-//! ```
-//!
-//! Keys here are without the path prefix (`/pods/default/web`), as the watch cache has them; [`Store::full`] adds it.
+//! Methods take keys without the path prefix, such as `/pods/default/web`; [`Store::etcd_key`] adds it.
 
 mod compact;
 mod create;
@@ -40,41 +36,41 @@ use std::rc::Rc;
 use wire::etcdserverpb::{TxnRequest, TxnResponse};
 use wire::rpc::Status;
 
-/// Transformers of all resources; replaced as a whole when the configuration is loaded again.
+/// The transformers of all resources, shared by the stores of one API server.
 pub type SharedTransformers = Rc<RefCell<TransformerMap>>;
 
-/// The storage of one resource.
+/// Reads and writes the objects of one resource in etcd.
 pub struct Store {
-    /// Shared handles.
+    /// The runtime environment.
     pub env: Env,
-    /// etcd's client.
+    /// The etcd client.
     pub client: Client,
-    /// API group, for labels and errors.
+    /// The API group, for metrics, errors and the choice of transformer.
     pub group: String,
-    /// Plural name.
+    /// The plural resource name, such as `pods`.
     pub resource: String,
-    /// `/registry`, or what `--etcd-prefix` says.
+    /// The value of `--etcd-prefix`, normally `/registry`.
     pub path_prefix: String,
-    /// `/pods`
+    /// The prefix of this resource's keys, such as `/pods`.
     pub resource_prefix: String,
-    /// How objects are stored.
+    /// The storage version and media type.
     pub codec: Codec,
-    /// Transformers of all resources.
+    /// Encryption at rest.
     pub transformers: SharedTransformers,
     /// Leases for objects with a TTL.
     pub leases: LeaseManager,
 }
 
-/// One object as read from etcd.
+/// The current state of a key (upstream's `objState`).
 #[derive(Clone, Debug)]
 struct State {
     /// The object with its resourceVersion; `None` if the key does not exist.
     pub object: Option<Rc<Object>>,
     /// mod_revision; 0 if the key does not exist.
     pub revision: i64,
-    /// The serialized bytes, before the transformer.
+    /// The serialized object, unencrypted.
     pub data: Bytes,
-    /// Not written by the first provider and key.
+    /// Whether the value was not written by the current provider and key, so that an update must rewrite it.
     pub stale: bool,
 }
 
@@ -85,7 +81,7 @@ impl State {
 }
 
 impl Store {
-    /// The etcd key.
+    /// Prepends the path prefix to `key`.
     pub fn etcd_key(&self, key: &str) -> String {
         format!("{}{key}", self.path_prefix)
     }
@@ -100,7 +96,7 @@ impl Store {
         self.transformers.borrow().lookup(&self.group, &self.resource)
     }
 
-    /// Checks a key and gives the etcd key.
+    /// Validates `key` and returns its etcd key.
     fn prepare(&self, key: &str) -> Result<String, StorageError> {
         let other = |text: String| Err(StorageError::InvalidKey(text));
         if key.is_empty() || key == "/" {
@@ -149,7 +145,7 @@ impl Store {
         m.observe_duration("etcd_request_duration_seconds", self.labels(operation), took);
     }
 
-    /// One transaction: the stage *client txn*, with the request's and the answer's bytes.
+    /// Sends a transaction and records its request and response.
     async fn transact(
         &self,
         ctx: Option<Ctx>,

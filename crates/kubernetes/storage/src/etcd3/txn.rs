@@ -1,4 +1,4 @@
-//! The etcd requests of the storage: one transaction on one key per write, comparing its mod_revision.
+//! Builds the transactions for writes. Each compares the `mod_revision` of one key.
 
 use bytes::Bytes;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
@@ -31,12 +31,12 @@ fn get(key: &Bytes) -> RequestOp {
     op(Request::RequestRange(RangeRequest { key: key.clone(), ..RangeRequest::default() }))
 }
 
-/// If the key does not exist, put it.
+/// Puts the key if it does not exist.
 pub fn create(key: &Bytes, value: Bytes, lease: i64) -> TxnRequest {
     TxnRequest { compare: vec![unchanged(key, 0)], success: vec![put(key, value, lease)], failure: vec![] }
 }
 
-/// If the key is as it was at `revision`, put it, else read it.
+/// Puts the key if its `mod_revision` is `revision`; otherwise reads it.
 pub fn update(key: &Bytes, revision: i64, value: Bytes, lease: i64) -> TxnRequest {
     TxnRequest {
         compare: vec![unchanged(key, revision)],
@@ -45,7 +45,7 @@ pub fn update(key: &Bytes, revision: i64, value: Bytes, lease: i64) -> TxnReques
     }
 }
 
-/// If the key is as it was at `revision`, delete it, else read it.
+/// Deletes the key if its `mod_revision` is `revision`; otherwise reads it.
 pub fn delete(key: &Bytes, revision: i64) -> TxnRequest {
     let delete = DeleteRangeRequest { key: key.clone(), ..DeleteRangeRequest::default() };
     TxnRequest {
@@ -55,12 +55,12 @@ pub fn delete(key: &Bytes, revision: i64) -> TxnRequest {
     }
 }
 
-/// The store's revision when it answered, from the response's header.
+/// Returns the revision in the response header.
 pub fn revision(resp: &TxnResponse) -> i64 {
     resp.header.as_ref().map_or(0, |h| h.revision)
 }
 
-/// What the else branch read.
+/// Returns the key-value pair that the failure branch read.
 pub fn read_back(resp: &TxnResponse) -> Option<KeyValue> {
     match resp.responses.first()?.response.as_ref()? {
         Response::ResponseRange(r) => r.kvs.first().cloned(),
@@ -68,7 +68,7 @@ pub fn read_back(resp: &TxnResponse) -> Option<KeyValue> {
     }
 }
 
-/// The end of the range of all keys with a prefix: its last byte incremented.
+/// Returns the `range_end` that selects all keys with `prefix`.
 pub fn prefix_end(prefix: &str) -> Bytes {
     let mut end = prefix.as_bytes().to_vec();
     while let Some(last) = end.pop() {

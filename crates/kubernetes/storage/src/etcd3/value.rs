@@ -11,7 +11,7 @@ use std::rc::Rc;
 use wire::mvccpb::KeyValue;
 
 impl Store {
-    /// Object to serialized bytes: stages *convert* and *codec*.
+    /// Converts `obj` to the storage version and encodes it.
     pub(super) async fn serialize(&self, ctx: Option<Ctx>, obj: &Object) -> Bytes {
         let span = self.env.stage(ctx, Stage::Convert).await;
         span.came_as(obj);
@@ -30,7 +30,7 @@ impl Store {
         data
     }
 
-    /// Serialized bytes to stored bytes: the stage *transformer*.
+    /// Encrypts `data` with the resource's first provider. `key` is the additional authenticated data.
     pub(super) async fn seal(&self, ctx: Option<Ctx>, key: &str, data: &Bytes) -> Bytes {
         let span = self.env.stage(ctx, Stage::Transformer).await;
         span.came(|| data.clone());
@@ -46,7 +46,7 @@ impl Store {
         out
     }
 
-    /// Stored bytes to an object. Errors are the transformer's and the codec's texts.
+    /// Decrypts and decodes a stored value.
     pub(super) fn open(&self, kv: &KeyValue) -> Result<State, StorageError> {
         let transformer = self.transformer();
         let (data, stale) = if transformer.is_chain() || kv.value.starts_with(b"k8s:enc:") {
@@ -61,7 +61,7 @@ impl Store {
         Ok(State { object: Some(Rc::new(object)), revision: kv.mod_revision, data, stale })
     }
 
-    /// Serialized bytes to an object with its resourceVersion.
+    /// Decodes an object and sets its resourceVersion to `revision`.
     pub(super) fn decode(&self, data: &[u8], revision: i64) -> Result<Object, StorageError> {
         match self.codec.decode(data) {
             Ok(mut object) => {
@@ -96,7 +96,7 @@ impl Store {
     }
 }
 
-/// The media type of serialized bytes, by their first ones.
+/// Detects the media type from the first bytes.
 fn media_type(data: &[u8]) -> &'static str {
     if data.starts_with(b"k8s\0") {
         "application/vnd.kubernetes.protobuf"

@@ -1,4 +1,4 @@
-//! Watch on etcd: what uncached resources' clients get, and what feeds the watch cache.
+//! Watches etcd and decodes its events (`storage/etcd3/watcher.go`).
 
 use super::txn::prefix_end;
 use super::{State, Store};
@@ -14,22 +14,22 @@ use std::rc::Rc;
 use wire::mvccpb::Event;
 use wire::mvccpb::event::EventType as Kind;
 
-/// One event with the objects before and after, before any selection.
+/// A decoded etcd event, before selectors are applied.
 #[derive(Clone, Debug)]
 pub struct RawEvent {
-    /// What happened.
+    /// The event type.
     pub kind: EventType,
     /// Key without the path prefix.
     pub key: String,
-    /// The object now; for a deletion its last state with the resourceVersion of the deletion.
+    /// The new object. For a deletion, its last state with the revision of the deletion.
     pub object: Option<Rc<Object>>,
-    /// The serialized bytes of `object`, before the transformer.
+    /// The serialized object, unencrypted.
     pub data: Bytes,
-    /// The object before.
+    /// The object before the event.
     pub previous: Option<Rc<Object>>,
     /// mod_revision, or the revision of a bookmark.
     pub revision: i64,
-    /// The write that caused it, if it is traced.
+    /// The trace of the write that caused the event.
     pub ctx: Option<Ctx>,
 }
 
@@ -42,7 +42,8 @@ pub struct RawWatch {
 }
 
 impl Store {
-    /// Watches `key` (a prefix if `recursive`) after `revision`. `progress`: ask etcd for progress notifications.
+    /// Watches `key` (a prefix if `recursive`) for changes after `revision`. `progress` enables etcd's
+    /// periodic progress notifications, which arrive as bookmarks.
     pub fn watch_raw(
         self: &Rc<Store>,
         key: &str,
@@ -69,15 +70,15 @@ impl Store {
 }
 
 impl RawWatch {
-    /// Asks etcd for a progress notification.
+    /// Requests a progress notification from etcd.
     pub fn request_progress(&mut self) {
         self.watcher.request_progress();
     }
 
-    /// The next event, in order of revisions.
+    /// Waits for the next event, in revision order.
     ///
     /// # Errors
-    /// What ends the watch: a Status for the client's ERROR event.
+    /// Any error ends the watch: 410 if its revision was compacted, otherwise 500.
     pub async fn next(&mut self) -> Result<RawEvent, ApiError> {
         loop {
             if let Some(e) = self.pending.pop_front() {

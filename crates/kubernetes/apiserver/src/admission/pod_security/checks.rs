@@ -1,30 +1,30 @@
-//! The Pod Security Standards, check by check, in the order and the words of `k8s.io/pod-security-admission/policy`.
+//! The checks of the Pod Security Standards, with the order and messages of
+//! `k8s.io/pod-security-admission/policy`.
 
 use apimachinery::object::Struct;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a control has against a Pod, as of a version of the standards.
+/// Checks a Pod against one control, as defined in a Kubernetes minor version.
 type Check = fn(&PodLike<'_>, u32) -> Option<Violation>;
 
-/// A Pod, or what a template makes of one.
+/// A Pod or a Pod template.
 pub struct PodLike<'a> {
-    /// Profiles of AppArmor stand here, before Kubernetes 1.19 also those of seccomp.
+    /// May name AppArmor profiles and, before Kubernetes 1.19, seccomp profiles.
     pub annotations: BTreeMap<String, String>,
-    /// The `PodSpec`.
     pub spec: &'a Struct,
 }
 
-/// Reason, and which parts of the Pod it is about (or empty).
+/// A reason and its detail, which may be empty.
 pub type Violation = (&'static str, String);
 
 /// Newest minor version that changed a check.
 const NEWEST: u32 = 35;
 
-/// What a Pod violates at a level (`baseline`, else restricted) as of Kubernetes 1.`minor`.
+/// Returns the violations of the baseline or else the restricted level, as of Kubernetes 1.`minor`.
 pub fn violations(pod: &PodLike<'_>, baseline: bool, minor: u32) -> Vec<Violation> {
     let v = minor.min(NEWEST);
     let strict = !baseline;
-    // From 1.25 on Windows has no such settings, from 1.35 on user namespaces make some of them harmless.
+    // Some checks exempt Windows Pods (since 1.25) and Pods with a user namespace (since 1.35).
     let windows = v >= 25 && pod.spec.str_at("os.name") == "windows";
     let own_users = v >= 35 && pod.spec.bool_at("hostUsers") == Some(false);
     let checks: [(bool, Check); 19] = [
@@ -58,7 +58,7 @@ impl PodLike<'_> {
             .flat_map(|l| self.spec.structs_at(l))
     }
 
-    /// Names of the containers that `bad` takes.
+    /// Returns the names of the containers for which `bad` is true.
     fn named(&self, mut bad: impl FnMut(&Struct) -> bool) -> Vec<&str> {
         self.containers().filter(|c| bad(c)).map(|c| c.str_at("name")).collect()
     }
@@ -73,24 +73,24 @@ fn plural(one: &str, n: usize) -> String {
     if n == 1 { one.to_owned() } else { format!("{one}s") }
 }
 
-/// `containers "a", "b"`
+/// Formats `containers "a", "b"`.
 fn containers(names: &[&str]) -> String {
     format!("{} {}", plural("container", names.len()), quoted(names.iter().copied()))
 }
 
-/// `pod and container "a"`; `None`: nobody.
+/// Formats `pod and container "a"`, or returns `None` if there is neither.
 fn setters(pod: bool, names: &[&str]) -> Option<String> {
     let own = pod.then(|| "pod".to_owned());
     let all: Vec<String> = own.into_iter().chain((!names.is_empty()).then(|| containers(names))).collect();
     (!all.is_empty()).then(|| all.join(" and "))
 }
 
-/// The type of a security profile at `securityContext.‹field›`.
+/// Returns the type of the profile in a field of `securityContext`.
 fn profile(s: &Struct, field: &str) -> Option<String> {
     s.struct_at(&format!("securityContext.{field}")).map(|p| p.str_at("type").to_owned())
 }
 
-/// Who sets a profile other than RuntimeDefault and Localhost, and which.
+/// Returns where profiles other than RuntimeDefault and Localhost are set, and their types.
 fn wrong_profiles(pod: &PodLike<'_>, field: &str) -> (Option<String>, BTreeSet<String>) {
     let wrong =
         |s: &Struct| profile(s, field).filter(|t| !matches!(t.as_str(), "Localhost" | "RuntimeDefault"));
@@ -115,7 +115,7 @@ fn app_armor(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     })
 }
 
-/// What containers add of capabilities beyond `allowed`.
+/// Describes the capabilities that containers add beyond `allowed`.
 fn added<'a>(pod: &'a PodLike<'_>, allowed: &[&str]) -> Option<String> {
     let mut found: BTreeSet<&'a str> = BTreeSet::new();
     let names: Vec<&str> = pod
@@ -264,7 +264,7 @@ fn se_linux(pod: &PodLike<'_>, minor: u32) -> Option<Violation> {
     ))
 }
 
-/// `strict`: the Pod or each container must have a profile.
+/// Checks seccomp profiles. If `strict`, the Pod or each container must have one.
 fn seccomp(pod: &PodLike<'_>, minor: u32, strict: bool) -> Option<Violation> {
     const REASON: &str = "seccompProfile";
     if minor < 19 {
@@ -299,7 +299,7 @@ fn seccomp_annotations(pod: &PodLike<'_>) -> Option<Violation> {
 }
 
 fn sysctls(pod: &PodLike<'_>, minor: u32) -> Option<Violation> {
-    /// Since which minor version each is allowed.
+    /// Each sysctl with the minor version that first allowed it.
     const ALLOWED: [(&str, u32); 12] = [
         ("kernel.shm_rmid_forced", 0),
         ("net.ipv4.ip_local_port_range", 0),

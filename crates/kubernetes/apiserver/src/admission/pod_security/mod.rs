@@ -1,4 +1,5 @@
-//! PodSecurity: namespaces say by their labels which Pods they take (`k8s.io/pod-security-admission/admission`).
+//! The PodSecurity plugin: enforces the levels in a namespace's labels
+//! (`k8s.io/pod-security-admission/admission`).
 
 mod checks;
 
@@ -13,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use storage::Object;
 
 const PREFIX: &str = "pod-security.kubernetes.io/";
-/// Most Pods that are looked at when a namespace gets stricter.
+/// The maximum number of existing Pods checked when a namespace's level is raised.
 const MOST_PODS: usize = 3000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,7 +24,7 @@ enum Level {
     Restricted,
 }
 
-/// A level as of a minor version; `None`: the latest.
+/// A level and its minor version, which is `None` for `latest`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Standard {
     level: Level,
@@ -53,7 +54,7 @@ impl Standard {
     }
 }
 
-/// What the labels of a namespace ask for.
+/// The policy in a namespace's labels.
 struct Policy {
     enforce: Standard,
     warn: Standard,
@@ -94,7 +95,7 @@ impl Policy {
         read("audit", Level::Privileged);
         let (mut warn, warns, warn_version) = read("warn", Level::Privileged);
         let right = faults.iter().all(|f| f.field != format!("metadata.labels[{PREFIX}enforce]"));
-        // What is enforced on Pods is warned of for what makes Pods.
+        // The warn level defaults to the enforce level.
         if !warns && enforces && right && enforce.level > warn.level {
             warn.level = enforce.level;
             if !warn_version {
@@ -105,7 +106,7 @@ impl Policy {
     }
 }
 
-/// `privileged (container "a" must not …), hostPort (…)`
+/// Formats `privileged (container "a" must not …), hostPort (…)`.
 fn detail(found: &[Violation]) -> String {
     let one = |(reason, detail): &Violation| {
         if detail.is_empty() { (*reason).to_owned() } else { format!("{reason} ({detail})") }
@@ -113,7 +114,7 @@ fn detail(found: &[Violation]) -> String {
     found.iter().map(one).collect::<Vec<_>>().join(", ")
 }
 
-/// Where an object of this type has the Pods that it makes; empty: it is one.
+/// Returns the path of the resource's Pod template, which is empty for a Pod.
 fn template(a: &Attributes) -> Option<&'static str> {
     Some(match (a.group.as_str(), a.resource.as_str()) {
         ("", "pods") => "",
@@ -134,7 +135,7 @@ fn images(pod: &Struct) -> Vec<(&str, &str)> {
         .collect()
 }
 
-/// Looks at an object that is created or changed; warnings go to `warn`.
+/// Validates a Namespace, Pod or workload. Workloads only cause warnings.
 pub(super) async fn validate(
     lister: &dyn Lister,
     ctx: Option<Ctx>,
@@ -177,7 +178,7 @@ pub(super) async fn validate(
     Ok(())
 }
 
-/// Wrong labels are refused; if a namespace gets stricter, the Pods that it would not take now are named.
+/// Rejects invalid labels, and warns about existing Pods that violate a stricter level.
 fn namespace(
     lister: &dyn Lister,
     a: &Attributes,
@@ -201,7 +202,7 @@ fn namespace(
 
 fn existing(lister: &dyn Lister, namespace: &str, standard: &Standard) -> Vec<String> {
     let pods = lister.list("", "pods", namespace);
-    // Of the Pods of one controller the first tells enough; the others come last.
+    // Check one Pod of each controller first.
     let mut seen = BTreeSet::new();
     let (first, rest): (Vec<_>, Vec<_>) = pods.iter().filter_map(|p| p.typed()).partition(|p| {
         let owner = p

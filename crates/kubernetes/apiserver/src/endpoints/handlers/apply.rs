@@ -1,4 +1,4 @@
-//! PATCH with a manifest: server-side apply. What does not exist is created.
+//! Server-side apply. A missing object is created.
 
 use super::decode;
 use super::patch::reread;
@@ -49,7 +49,7 @@ impl NewObject for Applied<'_> {
 }
 
 impl Applied<'_> {
-    /// The manifest merged into what is there, with its managers.
+    /// Merges the manifest into the current object and updates its managedFields.
     fn merged(&self, existing: Option<&Object>) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
         let version = call.info.group_version();
@@ -70,7 +70,7 @@ impl Applied<'_> {
     }
 }
 
-/// The manifest, of the request's kind.
+/// Parses the body and checks that it has the request's kind.
 fn manifest(call: &Call, scope: &Scope) -> Result<Json, ApiError> {
     decode::check_body_size(&call.req.body)?;
     let json = apimachinery::yaml::to_json(&call.req.body)

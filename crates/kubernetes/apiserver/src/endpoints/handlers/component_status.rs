@@ -1,4 +1,4 @@
-//! `componentstatuses`: nothing is stored, each request looks how etcd, the scheduler and the controller manager are.
+//! `componentstatuses`: probes etcd, the scheduler and the controller manager on each request.
 
 use crate::endpoints::Call;
 use crate::endpoints::response::{self, page_not_found};
@@ -12,7 +12,6 @@ use storage::{ListResult, Object};
 use wire::etcdserverpb::RangeRequest;
 use wire::http::Response;
 
-/// Components that answer on a port of this machine.
 const PORTS: [(&str, u16); 2] = [("controller-manager", 10257), ("scheduler", 10259)];
 
 fn status(name: &str, healthy: bool, message: &str) -> Option<Object> {
@@ -49,7 +48,7 @@ async fn all(call: &Call) -> Vec<Object> {
     out
 }
 
-/// Answers; `None` if the request is about something else.
+/// Serves `componentstatuses`. Returns `None` for any other resource.
 pub async fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
     let info = &call.info;
     if !info.group.is_empty() || info.version != "v1" || info.resource != "componentstatuses" {

@@ -32,14 +32,14 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         let why = "create not allowed while custom resource definition is terminating";
         return Err(ApiError::forbidden(&crd.group, &crd.plural, &name, why));
     }
-    // Who refuses an object before it has its name calls it by the beginning of it.
+    // Admission errors use `generateName` if the object has no name yet.
     let called = [&name, obj.str_at("metadata.generateName"), "Unknown"].into_iter().find(|n| !n.is_empty());
     let attributes = call.attributes(scope, Verb::Create, called.unwrap_or_default(), options.dry_run);
     call.track(&scope.registry, None, &mut obj, &options.field_manager);
     call.deps.admission.mutate(call.ctx, &attributes, &mut obj, None, 1).await?;
     dedup_owners(&mut obj);
     if scope.gvk.group == "batch" && scope.gvk.kind == "Job" && !decode::gives(call, "metadata.labels") {
-        // The labels that defaulting took from the template stay the template's: the strategy's are added to both.
+        // Upstream's defaulting shares the template's label map, so the strategy's labels end up in both.
         obj.remove_at("metadata.labels");
     }
     let creation = Creation {
@@ -53,7 +53,7 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     }
     let created = match scope.registry.create(&call.deps.hooks, &creation, obj.clone()).await {
         Err(e) if is_too_large(&e) => {
-            // Too large: once more without managedFields.
+            // Retry without managedFields.
             obj.remove_at("metadata.managedFields");
             scope.registry.create(&call.deps.hooks, &creation, obj).await.map_err(|_| e)?
         }

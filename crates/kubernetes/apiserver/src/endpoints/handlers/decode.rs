@@ -1,4 +1,4 @@
-//! From the bytes of a body to an object with its defaults: stages *decode* and *default*.
+//! Decodes and defaults request bodies.
 
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, negotiation};
@@ -10,7 +10,7 @@ use apimachinery::object::Struct;
 use sim::Stage;
 use storage::{MediaType, Note, Object, conversion};
 
-/// Longest body, bytes: 3 MiB, a little above etcd's limit for a request.
+/// The maximum body size: 3 MiB.
 const MAX_BODY: usize = 3_145_728;
 
 /// Rejects a body above the size limit with 413.
@@ -21,7 +21,7 @@ pub fn check_body_size(body: &[u8]) -> Result<(), ApiError> {
     Ok(())
 }
 
-/// `ConfigMap in version "v1" cannot be handled as a Secret: …`, or what is said of bytes without a kind.
+/// Builds the 400 for a body that cannot be decoded (`transformDecodeError`).
 fn unhandled(found: Option<&Gvk>, wanted: &Gvk, why: &str, body: &[u8]) -> ApiError {
     ApiError::bad_request(match found {
         Some(g) if !g.kind.is_empty() => format!(
@@ -38,7 +38,7 @@ fn unhandled(found: Option<&Gvk>, wanted: &Gvk, why: &str, body: &[u8]) -> ApiEr
     })
 }
 
-/// The first 30 bytes: as text if they look like JSON, else in hexadecimal.
+/// Formats the first 30 bytes, as text if they look like JSON and otherwise in hexadecimal.
 fn summary(body: &[u8]) -> String {
     const MOST: usize = 30;
     let cut = &body[..body.len().min(MOST)];
@@ -50,7 +50,7 @@ fn summary(body: &[u8]) -> String {
     }
 }
 
-/// The Go type of a kind inside the original's server, as its errors name it.
+/// Returns the name of upstream's internal Go type, for error messages.
 fn internal_type(g: &Gvk) -> String {
     let package = match g.group.split('.').next().unwrap_or("") {
         "" => "core",
@@ -59,7 +59,7 @@ fn internal_type(g: &Gvk) -> String {
     format!("{package}.{}", g.kind)
 }
 
-/// Reads the body of a create or update as an object of the request's kind.
+/// Decodes and defaults the body of a create or update.
 pub async fn body(
     call: &Call,
     scope: &Scope,
@@ -93,7 +93,7 @@ pub async fn body(
     defaults(call, scope, wanted, obj).await
 }
 
-/// Whether the request's body itself has something at a path.
+/// Returns whether the body has a non-empty map at `path`. Protobuf bodies are assumed to have one.
 pub fn gives(call: &Call, path: &str) -> bool {
     let body = &call.req.body;
     let json = match negotiation::input(&call.req) {
@@ -104,7 +104,7 @@ pub fn gives(call: &Call, path: &str) -> bool {
     json.is_none_or(|j| j.at(path).and_then(Json::as_obj).is_some_and(|m| !m.is_empty()))
 }
 
-/// Version defaulting, and for custom resources pruning and the schema's defaults.
+/// Applies defaults, then converts a built-in kind to the hub version. Custom resources are also pruned.
 pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) -> Result<Object, ApiError> {
     let span = call.deps.env.stage(call.ctx, Stage::Default).await;
     span.came_as(&obj);
@@ -118,7 +118,6 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
     span.went_as(&obj);
     drop(span);
     if let Object::Typed(s) = obj {
-        // The server works with one version of each kind.
         let hub = &scope.registry.info.hub;
         let same_kind = s.gvk().kind == hub.kind;
         return Ok(Object::Typed(if same_kind { conversion::to_version(s, hub) } else { s }));
@@ -126,10 +125,10 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
     Ok(obj)
 }
 
-/// The bytes of a built-in kind as an object, without defaults, and warnings.
+/// Decodes a built-in kind without defaulting it, and returns the object and warnings.
 ///
 /// # Errors
-/// 400 in the original's words.
+/// 400 if the body is malformed or has another kind.
 pub fn decode_typed(
     body: &[u8],
     media: MediaType,
@@ -170,15 +169,15 @@ pub fn decode_typed(
     Ok((s, if validation == FieldValidation::Warn { warnings } else { Vec::new() }))
 }
 
-/// Why the kind of a body cannot be told.
+/// A failure to determine a body's kind.
 enum Unfound {
-    /// The members have other types.
+    /// The body, `apiVersion` or `kind` has the wrong JSON type.
     NoJson(String),
-    /// The version has no such form.
+    /// `apiVersion` is malformed.
     Other(String),
 }
 
-/// What the body says it is; what it leaves out is what the request wants.
+/// Reads the body's group, version and kind, taking missing parts from `expected`.
 fn found_gvk<T: JsonLike>(v: &T, wanted: &Gvk) -> Result<Gvk, Unfound> {
     if !matches!(v.view(), View::Obj | View::Null) {
         return Err(Unfound::NoJson(format!(
@@ -188,9 +187,9 @@ fn found_gvk<T: JsonLike>(v: &T, wanted: &Gvk) -> Result<Gvk, Unfound> {
         )));
     }
     let (mut version, mut kind, mut wrong) = ("", "", None);
-    // Of members that repeat the last counts.
+    // The last of duplicate keys wins.
     v.members(&mut |k, m| {
-        // Here, and only here, the original does not look at upper and lower case.
+        // Upstream matches these two keys case-insensitively.
         let (k, slot) = if k.eq_ignore_ascii_case("apiVersion") {
             ("apiVersion", &mut version)
         } else if k.eq_ignore_ascii_case("kind") {

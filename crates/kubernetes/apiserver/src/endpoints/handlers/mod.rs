@@ -1,4 +1,4 @@
-//! Handlers of resource requests: decode the body, call the registry, encode the answer.
+//! Handlers for resource requests: each decodes the body, calls the registry and encodes the response.
 
 mod apply;
 mod component_status;
@@ -25,7 +25,7 @@ use apimachinery::errors::ApiError;
 use sim::Conn;
 use wire::http::Response;
 
-/// A version of a kind that will go: a warning with every answer.
+/// Adds a warning if the requested version is deprecated.
 fn deprecated(call: &Call, scope: &Scope) {
     let version = scope.registry.crd.as_ref().and_then(|crd| crd.served(&call.info.version));
     if let Some(v) = version.filter(|v| !v.warning.is_empty()) {
@@ -36,7 +36,7 @@ fn deprecated(call: &Call, scope: &Scope) {
     }
 }
 
-/// Handles a request on a resource.
+/// Routes a resource request to its handler.
 pub async fn handle(call: &Call, conn: &Conn) -> Result<Answer, ApiError> {
     if let Some(resp) = reviews::review(call).await? {
         return Ok(Answer::Whole(resp));
@@ -45,7 +45,7 @@ pub async fn handle(call: &Call, conn: &Conn) -> Result<Answer, ApiError> {
     if call.req.method == "HEAD" {
         return Err(ApiError::method_not_allowed());
     }
-    // Objects have other methods than collections.
+    // Reject object verbs on a collection, and create on an object.
     let unnamed = ["get", "update", "patch", "delete"].contains(&info.verb.as_str()) && info.name.is_empty();
     if unnamed || (info.verb == "create" && !info.name.is_empty() && info.subresource.is_empty()) {
         let unknown = scope::resolve(&call.deps.registries, info).err().filter(|e| e.code == 404);
@@ -54,7 +54,7 @@ pub async fn handle(call: &Call, conn: &Conn) -> Result<Answer, ApiError> {
     if let Some(resp) = component_status::handle(call).await? {
         return Ok(Answer::Whole(resp));
     }
-    // What no definition of custom resources serves falls through to the last handler, which knows no API.
+    // Upstream passes unknown custom resources to its final handler, which responds in plain text.
     if scope::is_unserved(&call.deps.registries, &call.info) {
         return Ok(Answer::Whole(page_not_found()));
     }

@@ -1,4 +1,4 @@
-//! PATCH: JSON patch, merge patch, strategic merge patch; applied to the present object in every attempt.
+//! PATCH with a JSON patch, merge patch or strategic merge patch. Each attempt patches the current object.
 
 use super::decode;
 use crate::admission::{Attributes, Verb};
@@ -48,7 +48,7 @@ pub(super) struct Patch<'a> {
 impl NewObject for Patch<'_> {
     async fn build(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
         let info = &self.scope.registry.info;
-        // One without a uid was not made by a server.
+        // Upstream treats an object without a UID as missing.
         let Some(old) = existing.filter(|o| !o.uid().is_empty()) else {
             return Err(ApiError::not_found(&info.group, &info.resource, &self.call.info.name));
         };
@@ -59,7 +59,7 @@ impl NewObject for Patch<'_> {
         span.came(|| self.call.req.body.clone());
         let patched = apply(self.scope, self.kind, self.body, old).and_then(|mut json| {
             if self.kind == PatchType::Strategic {
-                // The original puts the result into the request's type, whatever type it says it has.
+                // Upstream converts the result to the request's type, ignoring its apiVersion and kind.
                 json.set_at("apiVersion", self.scope.gvk.api_version());
                 json.set_at("kind", self.scope.gvk.kind.as_str());
             }
@@ -69,7 +69,7 @@ impl NewObject for Patch<'_> {
             };
             let validation = self.options.field_validation;
             reread(self.call, self.scope, &json, validation, &shown).map_err(|e| {
-                // A strategic merge patch is not read from text: wrong types have other words.
+                // Upstream uses the unstructured converter here, which has different type errors.
                 let ty = apimachinery::schema::schema().kind(
                     &self.scope.gvk.group,
                     &self.scope.gvk.version,
@@ -107,13 +107,12 @@ impl NewObject for Patch<'_> {
     }
 }
 
-/// The present object as the request's version prints it, patched.
+/// Patches the current object in the request's version.
 fn apply(scope: &Scope, kind: PatchType, body: &Json, old: &Object) -> Result<Json, ApiError> {
     let present = shown_as(scope, old);
     apimachinery::patch::apply(kind, &scope.gvk, &present.to_json(), body).map_err(patch_error)
 }
 
-/// The object in the version of the request.
 fn shown_as(scope: &Scope, old: &Object) -> Object {
     match old {
         Object::Typed(s) => Object::Typed(conversion::to_version(s.clone(), &scope.gvk)),
@@ -125,7 +124,7 @@ fn shown_as(scope: &Scope, old: &Object) -> Object {
     }
 }
 
-/// A strategic merge patch after it has been applied: the original takes ordered lists out as it merges them.
+/// Returns the patch as upstream's errors show it: merging removes directives and ordered lists from it.
 fn spent(patch: &Json) -> Json {
     let Json::Obj(map) = patch else { return patch.clone() };
     let merged = |k: &str| map.contains_key(&format!("$setElementOrder/{k}"));
@@ -134,7 +133,7 @@ fn spent(patch: &Json) -> Json {
     Json::Obj(left.map(|(k, v)| (k.clone(), spent(v))).collect())
 }
 
-/// How the original answers a patch that cannot be applied.
+/// Converts a patch failure to upstream's status.
 pub(super) fn patch_error(e: PatchError) -> ApiError {
     match e {
         PatchError::Malformed(text) => ApiError::bad_request(text),
@@ -152,7 +151,7 @@ pub(super) fn patch_error(e: PatchError) -> ApiError {
     }
 }
 
-/// The patched object as its error shows it: what the patch had to open has sorted keys, the rest stands as it was.
+/// Formats the patched object for an error. Changed maps have sorted keys; the rest keeps its field order.
 fn patched_text(present: &Object, patched: &Json) -> String {
     let (Object::Typed(s), Json::Obj(map)) = (present, patched) else { return patched.to_text() };
     let mut out = b"{".to_vec();
@@ -168,7 +167,7 @@ fn patched_text(present: &Object, patched: &Json) -> String {
     String::from_utf8_lossy(&out).into_owned()
 }
 
-/// Writes a value of the patched object; `present` is what stood there before.
+/// Writes one patched value, using the text of `current` if it is unchanged.
 fn opened(out: &mut Vec<u8>, patched: &Json, present: Option<&Value>) {
     if let Some(text) = present.map(apimachinery::codec::json::value_text)
         && Json::parse(text.as_bytes()).is_ok_and(|was| was == *patched)
@@ -197,7 +196,7 @@ fn opened(out: &mut Vec<u8>, patched: &Json, present: Option<&Value>) {
     out.push(b'}');
 }
 
-/// The JSON of a changed object as an object of the request's kind.
+/// Decodes patched JSON as the request's kind. `displayed` provides the text for errors.
 pub(super) fn reread(
     call: &Call,
     scope: &Scope,
@@ -240,13 +239,12 @@ pub(super) fn reread(
     }
 }
 
-/// 422 that shows what could not be read.
+/// Builds the 422 for a patch whose result cannot be decoded.
 fn strict_error(shown: &str, text: &str) -> ApiError {
     let fault = StatusCause::invalid("patch", &go_quote(shown), text);
     ApiError::invalid("", "", "", &[fault])
 }
 
-/// The body as JSON.
 pub(super) fn parse_body(body: &Bytes, kind: PatchType) -> Result<Json, ApiError> {
     decode::check_body_size(body)?;
     Json::parse(body).map_err(|e| {

@@ -1,4 +1,4 @@
-//! Reviews: requests that ask the server's authentication and authorization and are never stored.
+//! TokenReview, SubjectAccessReview and related resources, which are evaluated but never stored.
 
 use super::decode;
 use crate::authentication::{User, user_json};
@@ -14,7 +14,7 @@ use apimachinery::object::Struct;
 use storage::MediaType;
 use wire::http::Response;
 
-/// Answers a review; `None` if the request is none.
+/// Serves a review. Returns `None` for any other resource.
 pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
     let info = &call.info;
     if info.version != "v1"
@@ -131,7 +131,7 @@ fn read(call: &Call, gvk: &Gvk) -> Result<Struct, ApiError> {
     Ok(s)
 }
 
-/// What a question about access must say (`pkg/apis/authorization/validation`).
+/// Validates an access review (`pkg/apis/authorization/validation`).
 fn check(kind: &str, namespace: &str, s: &Struct) -> Result<(), ApiError> {
     let (resource, path) =
         (s.struct_at("spec.resourceAttributes"), s.struct_at("spec.nonResourceAttributes"));
@@ -163,7 +163,7 @@ fn check(kind: &str, namespace: &str, s: &Struct) -> Result<(), ApiError> {
             wrong("spec.nonResourceAttributes", &shown, "disallowed on this kind of request");
         }
     }
-    // The original names a kind that it has taken away before.
+    // Upstream has cleared the kind by the time that it builds this error.
     if faults.is_empty() { Ok(()) } else { Err(ApiError::invalid("authorization.k8s.io", "", "", &faults)) }
 }
 

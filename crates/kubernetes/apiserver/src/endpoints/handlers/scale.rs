@@ -1,4 +1,4 @@
-//! The `scale` subresource: a Scale made from the object, and replicas written back.
+//! The `scale` subresource: presents an object's replica count as a Scale.
 
 use super::{decode, patch};
 use crate::admission::{Attributes, Verb};
@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 use storage::Object;
 use wire::http::Response;
 
-/// Where replicas and selector are.
+/// The field paths of the replica counts and the selector.
 struct Paths {
     spec: String,
     status: String,
@@ -74,7 +74,7 @@ fn scale_of(scope: &Scope, obj: &Object) -> Object {
     Object::Typed(s)
 }
 
-/// Writes replicas into the present object.
+/// Sets the replica count of the current object.
 struct SetReplicas<'a> {
     call: &'a Call,
     scope: &'a Scope,

@@ -1,5 +1,4 @@
-//! Subresources that are not simply the object again: binding, eviction, scale, token. `status`, `finalize` and
-//! `ephemeralcontainers` go the ordinary way.
+//! Routes subresource requests, and implements `binding` and `eviction`.
 
 use super::{decode, scale};
 use crate::admission::Verb;
@@ -13,7 +12,7 @@ use apimachinery::object::Struct;
 use storage::Object;
 use wire::http::Response;
 
-/// `None`: the ordinary handlers take it.
+/// Serves a subresource. Returns `None` for those that use the parent's handlers, such as `status`.
 pub async fn handle(call: &Call, scope: &Scope) -> Result<Option<Response>, ApiError> {
     let info = &call.info;
     if !scope.verbs.contains(&info.verb) {
@@ -29,7 +28,7 @@ pub async fn handle(call: &Call, scope: &Scope) -> Result<Option<Response>, ApiE
     }
 }
 
-/// The body of a subresource that speaks another kind.
+/// Decodes the body as the subresource's kind.
 pub(super) async fn sub_body(call: &Call, scope: &Scope) -> Result<(Object, WriteQuery), ApiError> {
     let options = WriteQuery::parse(&call.query, "CreateOptions")?;
     let wanted = scope.sub_gvk.clone().unwrap_or_else(|| scope.gvk.clone());
@@ -73,12 +72,12 @@ impl NewObject for Bind<'_> {
             }
             scheduled(pod, self.call.deps.env.unix_seconds());
         }
-        // Nobody becomes the manager of what a binding sets.
+        // A binding does not update managedFields.
         Ok(obj)
     }
 }
 
-/// The condition PodScheduled.
+/// Sets the PodScheduled condition.
 fn scheduled(pod: &mut Struct, now: i64) {
     let at = pod.structs_at("status.conditions").position(|c| c.str_at("type") == "PodScheduled");
     let already = at.is_some_and(|i| pod.str_at(&format!("status.conditions[{i}].status")) == "True");

@@ -1,7 +1,7 @@
-//! `serviceaccounts/‹name›/token`: tokens of ServiceAccounts.
+//! The `token` subresource of ServiceAccounts.
 //!
-//! They read as the original's: a JWT whose claims say whose it is and how long it holds. Its signature is random, since the
-//! server remembers the tokens that it gave.
+//! A token is a JWT with upstream's claims. Its signature is random: the server recognizes the tokens it
+//! issued by keeping them in memory.
 
 use super::subresources::sub_body;
 use crate::authentication::User;
@@ -32,7 +32,7 @@ fn check(seconds: i64) -> Result<(), ApiError> {
     Err(ApiError::invalid("authentication.k8s.io", "TokenRequest", "", &[fault]))
 }
 
-/// Header, claims and signature of a token.
+/// Builds the JWT.
 fn sign(call: &Call, account: &Object, request: &Struct, id: &str, now: i64, seconds: i64) -> String {
     let env = &call.deps.env;
     let (ns, name, uid) = (account.namespace(), account.name(), account.uid());
@@ -63,7 +63,7 @@ fn sign(call: &Call, account: &Object, request: &Struct, id: &str, now: i64, sec
     [header.into_bytes(), claims.to_vec(), signature.to_vec()].map(|p| URL_SAFE_NO_PAD.encode(p)).join(".")
 }
 
-/// Makes a token.
+/// Serves a TokenRequest.
 pub(super) async fn token(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
     let (request, options) = sub_body(call, scope).await?;

@@ -10,7 +10,7 @@ use apimachinery::errors::ApiError;
 use storage::{Object, is_too_large};
 use wire::http::Response;
 
-/// The body of a PUT, made anew for each attempt.
+/// Supplies a fresh copy of the PUT body to each attempt.
 struct Replacement<'a> {
     call: &'a Call,
     scope: &'a Scope,
@@ -36,7 +36,7 @@ impl NewObject for Replacement<'_> {
     }
 }
 
-/// The name of the object must be the one of the URL.
+/// Checks that the object's name matches the URL.
 pub(super) fn check_name(obj: &Object, name: &str) -> Result<(), ApiError> {
     match obj.name() {
         n if n == name => Ok(()),

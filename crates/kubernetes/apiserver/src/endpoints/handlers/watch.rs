@@ -105,7 +105,7 @@ async fn pump(call: &Call, scope: &Scope, conn: &Conn, output: Output, mut sourc
     loop {
         let next = {
             let event = source.next().fuse();
-            // A client that goes away ends its watch; nothing else may come from it.
+            // The watch ends when the client disconnects. Further input is ignored.
             let gone = async { while conn.recv().await.is_some() {} }.fuse();
             pin_mut!(event, gone);
             select_biased! {

@@ -1,4 +1,4 @@
-//! Addresses and ports taken from the pool.
+//! Assigns cluster IPs and node ports from a pool to a Service's fields.
 
 use super::{Pool, Refusal, allocates_node_ports, list_text, needs_cluster_ip, set_strs, strs};
 use apimachinery::errors::{ApiError, StatusCause};

@@ -1,6 +1,8 @@
-//! Cluster IPs and node ports of Services: an IPAddress object per address, a bitmap in a RangeAllocation for ports.
+//! Stores Service allocations: one IPAddress object per cluster IP, and a RangeAllocation bitmap of node
+//! ports.
 //!
-//! Written in the original's order: `/registry/ipaddresses/‹ip›`, then `/registry/ranges/servicenodeports`, then the Service.
+//! As upstream, `/registry/ipaddresses/IP` is written first, then `/registry/ranges/servicenodeports`, then
+//! the Service.
 
 use super::{Pool, Refusal};
 use crate::options::Flags;
@@ -21,7 +23,7 @@ pub struct Cidr {
 }
 
 impl Cidr {
-    /// Reads `10.96.0.0/12`.
+    /// Parses a range such as `10.96.0.0/12`.
     pub fn parse(text: &str) -> Option<Cidr> {
         let (ip, bits) = text.split_once('/')?;
         let bits: u32 = bits.parse().ok().filter(|b| *b <= 32)?;
@@ -30,24 +32,24 @@ impl Cidr {
         Some(Cidr { base: base & mask, bits })
     }
 
-    /// Addresses that can be given, without the network's own and the broadcast address.
+    /// Returns the number of addresses, excluding the network and broadcast addresses.
     pub fn size(&self) -> u64 {
         (1u64 << (32 - self.bits)).saturating_sub(2)
     }
 
-    /// The address at a place, from 0.
+    /// Returns the usable address at the zero-based `index`.
     pub fn address(&self, index: u64) -> String {
         let n = self.base.wrapping_add(1).wrapping_add(u32::try_from(index).unwrap_or(u32::MAX));
         format!("{}.{}.{}.{}", n >> 24, n >> 16 & 255, n >> 8 & 255, n & 255)
     }
 
-    /// Whether an address lies in it.
+    /// Returns whether `ip` is in the range.
     pub fn contains(&self, ip: &str) -> bool {
         let mask = u32::MAX.checked_shl(32 - self.bits).unwrap_or(0);
         parse_ip(ip).is_some_and(|n| n & mask == self.base)
     }
 
-    /// Addresses at the start that are kept for those who ask for one by name.
+    /// Returns the size of the lower band, which dynamic allocation uses last.
     fn reserved(&self) -> u64 {
         let size = self.size();
         if size < 64 { 0 } else { (size / 16).clamp(16, 256) }
@@ -63,7 +65,7 @@ fn parse_ip(text: &str) -> Option<u32> {
     }
 }
 
-/// The pools in etcd, for one request.
+/// The allocations and pending releases of one request.
 pub struct EtcdPool<'a> {
     allocator: &'a Allocator,
     ctx: Option<Ctx>,
@@ -164,7 +166,7 @@ impl Pool for EtcdPool<'_> {
             self.taken_ports.push(n);
             return Ok(n);
         }
-        // Ports at the start of the range are kept for those who ask for one by number.
+        // Dynamic allocation uses the lower band last, leaving it for explicit requests.
         let size = u64::from(last - first) + 1;
         let low = if size < 32 { 0 } else { (size / 32).clamp(16, 128) };
         let upper = (size - low).max(1);
@@ -222,7 +224,7 @@ impl Allocator {
         }
     }
 
-    /// Stores the IPAddress; false if it exists.
+    /// Creates the IPAddress object. Returns false if it already exists.
     async fn store_ip(
         &self,
         ctx: Option<Ctx>,
@@ -265,14 +267,14 @@ impl Allocator {
             registry.storage.store.delete(ctx, &key, &Preconditions::default(), None, async |_| Ok(())).await; // it may be gone already
     }
 
-    /// Each port is a write of its own.
+    /// Releases ports, with one write each.
     async fn release_ports(&self, ctx: Option<Ctx>, ports: &[i64]) {
         for p in ports.iter().filter_map(|p| u16::try_from(*p).ok()) {
             let _ = self.change_ports(ctx, &[], &[p]).await; // the repair loop would find it
         }
     }
 
-    /// Gives back what a removed Service held.
+    /// Releases a deleted Service's addresses and ports, and deletes its Endpoints.
     pub async fn release_service(&self, ctx: Option<Ctx>, gone: &Object) {
         let Some(s) = gone.typed() else { return };
         if let Some(endpoints) = self.registries.get("", "endpoints")
@@ -288,7 +290,7 @@ impl Allocator {
         self.release_ports(ctx, &ports).await;
     }
 
-    /// Adds and removes ports in the bitmap; the ports in use before. Nothing is written if nothing changes.
+    /// Adds and removes ports in the bitmap, and returns the ports that were allocated before.
     pub async fn change_ports(
         &self,
         ctx: Option<Ctx>,
@@ -323,7 +325,7 @@ impl Allocator {
     }
 }
 
-/// The bitmap is a big-endian integer without leading zero bytes; bit i stands for port first + i.
+/// Decodes the bitmap, a big-endian integer without leading zeros in which bit `i` is port `first + i`.
 fn ports_of(bits: &[u8], first: u16) -> Vec<u16> {
     let mut out = Vec::new();
     for (i, byte) in bits.iter().rev().enumerate() {

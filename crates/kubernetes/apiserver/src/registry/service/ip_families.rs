@@ -1,4 +1,4 @@
-//! Families of addresses: `ipFamilyPolicy` and `ipFamilies`, and how addresses must fit them.
+//! Defaults and validates `ipFamilyPolicy` and `ipFamilies` against the cluster IPs.
 
 use super::{
     family_of, headless_without_selector, invalid, keep, kind, list_text, needs_cluster_ip, same_strs,
@@ -12,7 +12,7 @@ fn valid_ip(ip: &str) -> bool {
     ip.parse::<std::net::IpAddr>().is_ok()
 }
 
-/// Checks of the linked address fields, before anything is taken.
+/// Validates the interdependent IP fields before allocation.
 fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
     let mut faults = Vec::new();
     if !needs_cluster_ip(s) {
@@ -99,7 +99,7 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
     faults
 }
 
-/// Both prefer two stacks and nothing about addresses changed, so that nothing is added or taken.
+/// Returns whether a PreferDualStack Service keeps its IP fields, so that its allocations stay as they are.
 pub(super) fn unchanged_preference(new: &Struct, old: &Struct) -> bool {
     let prefers = |s: &Struct| s.str_at("spec.ipFamilyPolicy") == "PreferDualStack";
     new.has("spec.ipFamilyPolicy")
@@ -111,7 +111,6 @@ pub(super) fn unchanged_preference(new: &Struct, old: &Struct) -> bool {
         && same_strs(old, new, "spec.ipFamilies")
 }
 
-/// `ipFamilyPolicy` and `ipFamilies`.
 pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), ApiError> {
     if !needs_cluster_ip(s) || old.is_some_and(|o| unchanged_preference(s, o)) {
         return Ok(());

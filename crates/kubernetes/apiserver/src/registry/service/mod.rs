@@ -1,8 +1,6 @@
-//! Services: the fields that the server fills in, keeps or clears because others depend on them. This cluster has one
-//! family of addresses, IPv4.
+//! Defaulting and allocation for Services in an IPv4-only cluster (`pkg/registry/core/service/storage`).
 //!
-//! What must be drawn from a pool (addresses, node ports) is asked of a [`Pool`], so that the rules are the same for the
-//! pools in etcd and for fixed ones. The order is the original's: families, addresses, node ports, the port of health checks.
+//! The order is upstream's: IP families, cluster IPs, node ports, then the health check port.
 
 mod allocate;
 mod allocator;
@@ -18,29 +16,29 @@ use apimachinery::object::Struct;
 use ip_families::{init_families, unchanged_preference};
 use std::collections::BTreeSet;
 
-/// Why a pool has nothing to give.
+/// A failed allocation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// The named one cannot be had; the text is for the field.
+    /// The requested value is unavailable. The message becomes a field error.
     Field(String),
-    /// Anything else.
+    /// The range is full, or storage failed.
     Other(ApiError),
 }
 
-/// Where addresses and ports come from. What is taken is given back unless the Service is stored.
+/// A source of cluster IPs and node ports for one request.
 pub trait Pool {
-    /// Takes an address: the named one, or any if `wanted` is empty.
+    /// Allocates `requested`, or any address if it is empty.
     fn take_ip(
         &mut self,
         wanted: &str,
         namespace: &str,
         name: &str,
     ) -> impl Future<Output = Result<String, Refusal>>;
-    /// Takes a node port: the given one, or any for `None`.
+    /// Allocates `requested`, or any node port if it is `None`.
     fn take_port(&mut self, wanted: Option<i64>) -> impl Future<Output = Result<i64, Refusal>>;
-    /// Gives an address back once the Service is stored.
+    /// Releases an address if the request succeeds.
     fn release_ip_later(&mut self, ip: &str);
-    /// Gives a port back once the Service is stored.
+    /// Releases a node port if the request succeeds.
     fn release_port_later(&mut self, port: i64);
 }
 
@@ -68,7 +66,7 @@ fn headless_without_selector(s: &Struct) -> bool {
     s.str_at("spec.clusterIP") == "None" && s.map_at("spec.selector").is_none_or(|m| m.is_empty())
 }
 
-/// Whether node ports are given without being asked for.
+/// Returns whether node ports are allocated automatically.
 fn allocates_node_ports(s: &Struct) -> bool {
     match kind(s) {
         "NodePort" => true,
@@ -104,12 +102,11 @@ fn keep(new: &mut Struct, old: &Struct, path: &str) {
     }
 }
 
-/// `family` of an address.
 fn family_of(ip: &str) -> &'static str {
     if ip.contains(':') { "IPv6" } else { "IPv4" }
 }
 
-/// Fields that older servers did not store, filled in at every read.
+/// Defaults the fields that older servers did not store.
 pub fn default_on_read(s: &mut Struct) {
     normalize(s, None);
     if needs_cluster_ip(s) && s.list_at("spec.ipFamilies").is_empty() {
@@ -138,7 +135,7 @@ pub fn default_on_read(s: &mut Struct) {
     }
 }
 
-/// `clusterIP` and `clusterIPs` say the same, also if a client knows only the first.
+/// Keeps `clusterIP` and `clusterIPs` consistent for clients that set only the former.
 fn normalize(new: &mut Struct, old: Option<&Struct>) {
     let ip = new.str_at("spec.clusterIP").to_owned();
     let Some(old) = old else {
@@ -161,7 +158,7 @@ fn normalize(new: &mut Struct, old: Option<&Struct>) {
     }
 }
 
-/// What was allocated stays if the client left it out.
+/// Preserves allocated values that the client omitted.
 fn keep_allocated(new: &mut Struct, old: &Struct) {
     if needs_cluster_ip(old) && needs_cluster_ip(new) {
         if new.str_at("spec.clusterIP").is_empty() {
@@ -204,10 +201,10 @@ fn list_text(list: &[String]) -> String {
     format!("[{}]", quoted.join(","))
 }
 
-/// What happens to a new Service before its strategy.
+/// Allocates the addresses and ports of a new Service, before its strategy runs.
 ///
 /// # Errors
-/// 422 for address fields that do not fit each other, and for what the pool refuses.
+/// 422 for inconsistent IP fields or unavailable values.
 pub async fn begin_create(pool: &mut impl Pool, s: &mut Struct) -> Result<(), ApiError> {
     normalize(s, None);
     init_families(s, None)?;
@@ -221,10 +218,7 @@ pub async fn begin_create(pool: &mut impl Pool, s: &mut Struct) -> Result<(), Ap
     Ok(())
 }
 
-/// What happens to a changed Service before its strategy.
-///
-/// # Errors
-/// As for a new one.
+/// Adjusts the allocations of an updated Service. Fails like [`begin_create`].
 pub async fn begin_update(pool: &mut impl Pool, s: &mut Struct, old: &Struct) -> Result<(), ApiError> {
     let mut old = old.clone();
     default_on_read(&mut old);
@@ -254,7 +248,7 @@ pub async fn begin_update(pool: &mut impl Pool, s: &mut Struct, old: &Struct) ->
     Ok(())
 }
 
-/// Addresses and ports that a Service holds.
+/// Returns the Service's allocated addresses and ports.
 pub fn held(s: &Struct) -> (Vec<String>, Vec<i64>) {
     let mut s = s.clone();
     default_on_read(&mut s);
