@@ -108,4 +108,4 @@ macro_rules! recordings {
     };
 }
 
-recordings!(text, grep, sed, sort, bytes, files, jq, lang, awk, misc, programs);
+recordings!(text, grep, sed, sort, bytes, files, jq, lang, awk, misc, programs, everyday, openssl);
