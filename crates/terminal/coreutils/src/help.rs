@@ -6,6 +6,7 @@ pub(crate) async fn help(cmd: Cmd) -> CommandResult {
     let names: Vec<&str> = cmd.shell.commands().keys().copied().chain(shell::BUILTINS).collect();
     let mut names: Vec<&str> =
         names.into_iter().filter(|n| n.starts_with(|c: char| c.is_ascii_alphabetic())).collect();
+    names.retain(|name| crate::not_modelled::alternative(name).is_none());
     names.sort_unstable();
     names.dedup();
     let mut line = String::new();

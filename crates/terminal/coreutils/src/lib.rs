@@ -3,7 +3,6 @@
 mod awk;
 mod base64;
 mod basename;
-mod bc;
 mod binary;
 mod cat;
 mod checksum;
@@ -11,7 +10,7 @@ mod chmod;
 mod column;
 mod comm;
 mod cp;
-pub mod curl;
+mod curl;
 mod cut;
 mod date;
 mod dd;
@@ -21,7 +20,6 @@ mod du;
 mod env;
 mod envsubst;
 mod expand;
-mod expr;
 mod find;
 mod fold;
 mod getopt;
@@ -39,11 +37,11 @@ mod mkdir;
 mod mktemp;
 mod mv;
 mod nl;
-pub mod openssl;
+mod not_modelled;
+mod openssl;
 mod paste;
 mod pgrep;
 mod ps;
-mod python;
 mod realpath;
 mod rev;
 mod rm;
@@ -54,7 +52,6 @@ mod sh;
 mod shuf;
 mod sleep;
 mod sort;
-mod split;
 mod stat;
 mod sudo;
 mod system_info;
@@ -72,7 +69,6 @@ mod uniq;
 mod vi;
 mod watch;
 mod wc;
-mod wget;
 mod which;
 mod xargs;
 mod yes;
@@ -87,7 +83,6 @@ pub fn commands() -> Commands {
     c.insert("base64", command!(base64::base64));
     c.insert("basename", command!(basename::basename));
     c.insert("bash", command!(sh::sh));
-    c.insert("bc", command!(bc::bc));
     c.insert("cat", command!(cat::cat));
     c.insert("chmod", command!(chmod::chmod));
     c.insert("clear", command!(clear));
@@ -107,7 +102,6 @@ pub fn commands() -> Commands {
     c.insert("env", command!(env::env));
     c.insert("envsubst", command!(envsubst::envsubst));
     c.insert("expand", command!(expand::expand));
-    c.insert("expr", command!(expr::expr));
     c.insert("fgrep", command!(grep::grep));
     c.insert("find", command!(find::find));
     c.insert("fold", command!(fold::fold));
@@ -144,8 +138,6 @@ pub fn commands() -> Commands {
     c.insert("pkill", command!(pgrep::by_name));
     c.insert("printenv", command!(env::env));
     c.insert("ps", command!(ps::ps));
-    c.insert("python", command!(python::python));
-    c.insert("python3", command!(python::python));
     c.insert("readlink", command!(realpath::realpath));
     c.insert("realpath", command!(realpath::realpath));
     c.insert("rev", command!(rev::rev));
@@ -160,7 +152,6 @@ pub fn commands() -> Commands {
     c.insert("shuf", command!(shuf::shuf));
     c.insert("sleep", command!(sleep::sleep));
     c.insert("sort", command!(sort::sort));
-    c.insert("split", command!(split::split));
     c.insert("stat", command!(stat::stat));
     c.insert("strings", command!(binary::strings::strings));
     c.insert("sudo", command!(sudo::sudo));
@@ -181,13 +172,15 @@ pub fn commands() -> Commands {
     c.insert("vim", command!(vi::editor));
     c.insert("watch", command!(watch::watch));
     c.insert("wc", command!(wc::wc));
-    c.insert("wget", command!(wget::wget));
     c.insert("which", command!(which::which));
     c.insert("whoami", command!(system_info::whoami));
     c.insert("xargs", command!(xargs::xargs));
     c.insert("xxd", command!(binary::xxd::xxd));
     c.insert("yes", command!(yes::yes));
     c.insert("zcat", command!(gzip::gzip));
+    for (name, _) in not_modelled::ALTERNATIVES {
+        c.insert(name, command!(not_modelled::report));
+    }
     c
 }
 

@@ -75,12 +75,7 @@ fn links_archives_and_menus() {
 }
 
 #[test]
-fn text_in_parts() {
-    check(
-        "seq 5 | split -l 2 - p; head -99 p*",
-        "==> paa <==\n1\n2\n\n==> pab <==\n3\n4\n\n==> pac <==\n5\n",
-    );
-    check("seq 91 | split -l 1 -d; ls x8* x9*", "x80\nx81\nx82\nx83\nx84\nx85\nx86\nx87\nx88\nx89\nx9000\n");
+fn sed_insert_and_grep_context() {
     check("echo 1 | sed '1i\\  a\\n\\tb'", "  a\n\tb\n1\n");
     check("printf 'a\\nb\\na\\nb\\n' | grep -m1 -A2 a", "a\nb\na\n");
 }
@@ -255,4 +250,12 @@ fn signals_are_heard_or_end() {
     );
     check("(trap 'echo bye; exit 3' TERM; sleep 9) & sleep 1; kill $!; wait $!; echo $?", "bye\n3\n");
     check("sleep 9 & kill $!; wait $!; echo $?; timeout 1 sleep 9; echo $?", "143\n124\n");
+}
+
+#[test]
+fn missing_programs_name_an_alternative() {
+    for (name, alternative) in crate::not_modelled::ALTERNATIVES {
+        assert_eq!(run(name), (format!("not modelled here: {name} (use {alternative})\n"), 127));
+    }
+    check("help | grep -cwE 'bc|expr|python3?|split|wget'", "0\n");
 }
