@@ -7,6 +7,7 @@ mod resource;
 mod rest;
 mod signal;
 pub mod transport;
+pub mod url;
 mod workqueue;
 
 pub use discovery::Discovered;

@@ -7,6 +7,7 @@ mod config;
 
 use crate::getopt::{Opt, Opts};
 use kube_client::transport::{CERTIFICATE_SUBJECT, ClientError, HttpClient, OVER_TLS};
+use kube_client::url::{Url, UrlError};
 use shell::{Cmd, CommandResult, Exit, Output};
 use sim::{ConnectError, Duration};
 use std::collections::BTreeMap;
@@ -56,51 +57,6 @@ const OPTIONS: &[Opt] = &[
     Opt::flag('\0', "http2"),
     Opt::flag('\0', "no-progress-meter"),
 ];
-
-/// What the pieces of a URL are.
-pub struct Url {
-    pub https: bool,
-    host: String,
-    port: u16,
-    pub target: String,
-}
-
-impl Url {
-    /// Where to connect to: host and port.
-    pub fn addr(&self) -> String {
-        let ip = if self.host == "localhost" { "127.0.0.1" } else { self.host.as_str() };
-        format!("{ip}:{}", self.port)
-    }
-}
-
-/// Reads a URL; the error is curl's status and text.
-pub fn parse_url(text: &str) -> Result<Url, (i32, String)> {
-    let malformed = |why: &str| (3, format!("URL using bad/illegal format or missing URL{why}"));
-    let (scheme, rest) = match text.split_once("://") {
-        Some((scheme, rest)) => (scheme.to_ascii_lowercase(), rest),
-        None => ("http".to_owned(), text),
-    };
-    if scheme != "http" && scheme != "https" {
-        return Err((1, format!("Protocol \"{scheme}\" not supported or disabled in libcurl")));
-    }
-    let end = rest.find(['/', '?', '#']).unwrap_or(rest.len());
-    let (authority, target) = rest.split_at(end);
-    let authority = authority.rsplit_once('@').map_or(authority, |(_, host)| host);
-    let https = scheme == "https";
-    let (host, port) = match authority.rsplit_once(':') {
-        Some((host, port)) if !port.contains(']') => match port.parse() {
-            Ok(port) => (host, port),
-            Err(_) => return Err(malformed("")),
-        },
-        _ => (authority, if https { 443 } else { 80 }),
-    };
-    if host.is_empty() {
-        return Err(malformed(""));
-    }
-    let target = target.split('#').next().unwrap_or("");
-    let target = if target.starts_with('/') { target.to_owned() } else { format!("/{target}") };
-    Ok(Url { https, host: host.to_owned(), port, target })
-}
 
 /// The body given by `-d` and its relatives; `None` if there is none. The error is a message and a status.
 async fn body(cmd: &Cmd, o: &Opts) -> Result<Option<Vec<u8>>, (i32, String)> {
@@ -174,7 +130,7 @@ fn subject(data: &[u8]) -> Option<String> {
     Some(line.trim().trim_start_matches('/').to_owned())
 }
 
-pub async fn curl(cmd: Cmd) -> CommandResult {
+pub(crate) async fn curl(cmd: Cmd) -> CommandResult {
     let words = match config::words(&cmd).await {
         Ok(words) => words,
         Err(file) => {
@@ -319,9 +275,10 @@ fn told_lines(mark: char, message: &[u8]) -> String {
 
 async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
     let started = cmd.sim().now();
-    let url = match parse_url(text) {
+    let url = match Url::parse(text) {
         Ok(url) => url,
-        Err((status, text)) => return told(cmd, o, status, &text).await,
+        Err(e @ UrlError::Scheme(_)) => return told(cmd, o, 1, &e.to_string()).await,
+        Err(e @ UrlError::Malformed) => return told(cmd, o, 3, &e.to_string()).await,
     };
     if let Some(file) = o.long("cacert").filter(|_| url.https && !o.has('k')) {
         let pem = cmd.fs().read(&cmd.path(file)).unwrap_or_default();

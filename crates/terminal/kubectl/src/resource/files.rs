@@ -3,8 +3,8 @@
 use crate::Call;
 use crate::errors::KubectlError;
 use apimachinery::json::{Json, go_quote};
-use coreutils::curl::parse_url;
 use kube_client::transport::HttpClient;
+use kube_client::url::Url;
 use wire::http::Request;
 
 /// One object of a file.
@@ -105,7 +105,7 @@ impl Call {
 
     /// What is at a URL. Who does not answer is asked three times.
     async fn download(&self, url: &str) -> Result<bytes::Bytes, KubectlError> {
-        let parsed = parse_url(url).map_err(|(_, e)| {
+        let parsed = Url::parse(url).map_err(|e| {
             KubectlError::text(format!("the URL passed to filename {} is not valid: {e}", go_quote(url)))
         })?;
         let mut client = HttpClient::new(self.cmd.sim(), self.cmd.process(), &parsed.addr());
