@@ -3,6 +3,7 @@
 mod discovery;
 mod events;
 mod informer;
+pub mod keyutil;
 mod resource;
 mod rest;
 mod signal;

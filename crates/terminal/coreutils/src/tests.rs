@@ -226,23 +226,6 @@ fn openssl_reads_what_openssl_sealed() {
 }
 
 #[test]
-fn an_authority_signs_what_openssl_verifies() {
-    check(
-        "openssl ecparam -genkey -name prime256v1 -noout -out ca.key\n\
-         openssl req -x509 -new -key ca.key -subj /CN=ca -days 10 -out ca.crt\n\
-         openssl ecparam -genkey -name prime256v1 -noout -out u.key\n\
-         openssl req -new -key u.key -subj '/CN=jane/O=dev' -out u.csr\n\
-         openssl x509 -req -in u.csr -CA ca.crt -CAkey ca.key -set_serial 7 -out u.crt 2> e\n\
-         openssl x509 -in u.crt -noout -subject -issuer -serial\n\
-         openssl verify -CAfile ca.crt u.crt; openssl verify u.crt\n\
-         openssl x509 -in ca.crt -noout -ext basicConstraints",
-        "subject=CN = jane, O = dev\nissuer=CN = ca\nserial=07\nu.crt: OK\nCN = jane, O = dev\n\
-         error 20 at 0 depth lookup: unable to get local issuer certificate\nerror u.crt: verification failed\n\
-         X509v3 Basic Constraints: critical\n    CA:TRUE\n",
-    );
-}
-
-#[test]
 fn signals_are_heard_or_end() {
     check(
         "trap 'echo heard' USR1; kill -USR1 $$; echo on; trap",
@@ -258,4 +241,13 @@ fn missing_programs_name_an_alternative() {
         assert_eq!(run(name), (format!("not modelled here: {name} (use {alternative})\n"), 127));
     }
     check("help | grep -cwE 'bc|expr|python3?|split|wget'", "0\n");
+}
+
+#[test]
+fn openssl_generation_points_to_the_sample_pair() {
+    for command in ["genrsa", "genpkey", "ecparam", "req -x509", "req -new", "x509 -req"] {
+        let hint = "use the sample pair ~/tls.crt and ~/tls.key";
+        let expected = format!("openssl: not modelled here: openssl {command} ({hint})\n");
+        assert_eq!(run(&format!("openssl {command} -out x")), (expected, 1));
+    }
 }

@@ -1,6 +1,6 @@
 //! `rand`, `dgst` and the digests by their own names.
 
-use super::{Done, Line, Stop, THREAD, keys};
+use super::{Done, Line, Stop, THREAD};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use hmac::{EagerHash, Hmac, KeyInit, Mac};
@@ -67,13 +67,9 @@ pub(super) fn lines(bytes: &[u8]) -> String {
 pub(super) async fn dgst(line: Line<'_>) -> Done {
     let own = Some(line.name).filter(|n| is_digest(n));
     let flags = format!("r c hex binary {}", DIGESTS.join(" "));
-    let call = line.read(&flags, "out hmac sign verify signature")?;
+    let call = line.read(&flags, "out hmac")?;
     let given = call.given.iter().map(|g| g.0).find(|g| is_digest(g));
     let name = given.or(own).unwrap_or("sha256");
-    let (signs, verifies) = (call.get("sign"), call.get("verify"));
-    if signs.or(verifies).is_some() && name != "sha256" {
-        return Err(format!("{}: not modelled here: signatures with {name}", call.name).into());
-    }
     let mut status = 0;
     let files = if call.operands.is_empty() { vec!["-"] } else { call.operands.clone() };
     let mut out = Vec::new();
@@ -89,18 +85,6 @@ pub(super) async fn dgst(line: Line<'_>) -> Done {
             status = 1;
             continue;
         };
-        if signs.is_some() {
-            let key = call.load("sign", "private key", keys::Key::read).await?;
-            out.extend(key.sign(&data)?.1);
-            continue;
-        }
-        if verifies.is_some() {
-            let public = call.load("verify", "public key", keys::public_key).await?;
-            let good = keys::verifies(&public, &data, &call.input("signature").await?);
-            out.extend(if good { &b"Verified OK\n"[..] } else { b"Verification failure\n" });
-            status |= i32::from(!good);
-            continue;
-        }
         let key = call.get("hmac").map(str::as_bytes);
         let Some((shown, sum)) = digest(name, &data, key) else {
             return Err(Stop::Told(format!("{}: not modelled here: {name}", call.name)));

@@ -5,7 +5,6 @@
 //! stand for the search of a key.
 
 mod certificate;
-mod config;
 mod digest;
 mod enc;
 mod extension;
@@ -14,8 +13,6 @@ mod name;
 mod request;
 mod text;
 
-pub use certificate::public_key;
-pub use keys::Key;
 use shell::{Cmd, CommandResult, Exit, FsError};
 
 const VERSION: &str = "OpenSSL 3.0.19 27 Jan 2026 (Library: OpenSSL 3.0.19 27 Jan 2026)";
@@ -23,7 +20,7 @@ const VERSION: &str = "OpenSSL 3.0.19 27 Jan 2026 (Library: OpenSSL 3.0.19 27 Ja
 /// What the original has besides what is here.
 const OTHERS: &str = "asn1parse ca ciphers cmp cms crl crl2pkcs7 dhparam dsa dsaparam engine errstr fipsinstall gendsa help \
                       info kdf list mac nseq ocsp passwd pkcs12 pkcs7 pkcs8 pkeyparam pkeyutl prime rehash rsautl s_client \
-                      s_server s_time sess_id smime speed spkac srp storeutl ts";
+                      s_server s_time sess_id smime speed spkac srp storeutl ts verify";
 
 /// The original's errors begin with the address of its thread; this one has none.
 const THREAD: &str = "8000000000000000";
@@ -52,6 +49,12 @@ impl From<x509_cert::der::Error> for Stop {
     }
 }
 
+/// Reports a command that would generate a key, a signing request or a certificate.
+fn no_generation(command: &str) -> Stop {
+    format!("openssl: not modelled here: openssl {command} (use the sample pair ~/tls.crt and ~/tls.key)")
+        .into()
+}
+
 type Done = Result<i32, Stop>;
 
 pub(crate) async fn openssl(cmd: Cmd) -> CommandResult {
@@ -64,13 +67,10 @@ pub(crate) async fn openssl(cmd: Cmd) -> CommandResult {
         "rand" => digest::rand(call).await,
         "dgst" => digest::dgst(call).await,
         "enc" | "base64" => enc::enc(call).await,
-        "genrsa" => keys::genrsa(call).await,
-        "genpkey" => keys::genpkey(call).await,
-        "ecparam" => keys::ecparam(call).await,
+        "genrsa" | "genpkey" | "ecparam" => Err(no_generation(name)),
         "rsa" | "ec" | "pkey" => keys::convert(call).await,
         "req" => request::req(call).await,
         "x509" => certificate::x509(call).await,
-        "verify" => certificate::verify(call).await,
         other if digest::is_digest(other) => digest::dgst(call).await,
         other if enc::is_cipher(other) => enc::enc(call).await,
         other if OTHERS.split(' ').any(|o| o == other) => {
@@ -105,6 +105,12 @@ struct Call<'a> {
 }
 
 impl<'a> Line<'a> {
+    /// Fails if one of `options`, which select generation, is given.
+    fn reject_generation(&self, options: &[&str]) -> Result<(), Stop> {
+        let option = self.args.iter().find(|arg| options.contains(&arg.as_str()));
+        option.map_or(Ok(()), |option| Err(no_generation(&format!("{} {option}", self.name))))
+    }
+
     /// `flags` and `values` name the options that are known, without and with a value.
     fn read(self, flags: &str, values: &str) -> Result<Call<'a>, Stop> {
         let Line { cmd, name, args } = self;

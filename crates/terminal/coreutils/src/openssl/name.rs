@@ -1,4 +1,4 @@
-//! Distinguished names: from `/CN=jane/O=dev` to ASN.1 and back to how they are shown.
+//! Prints distinguished names.
 
 use super::Stop;
 use x509_cert::attr::AttributeTypeAndValue;
@@ -6,58 +6,23 @@ use x509_cert::der::asn1::{Any, ObjectIdentifier};
 use x509_cert::der::{Decode, Encode, Tag};
 use x509_cert::name::{Name, RdnSequence, RelativeDistinguishedName};
 
-/// Short name, long name, identifier, and how the value is written.
-const ATTRIBUTES: &[(&str, &str, &str, Tag)] = &[
-    ("CN", "commonName", "2.5.4.3", Tag::Utf8String),
-    ("SN", "surname", "2.5.4.4", Tag::Utf8String),
-    ("serialNumber", "serialNumber", "2.5.4.5", Tag::PrintableString),
-    ("C", "countryName", "2.5.4.6", Tag::PrintableString),
-    ("L", "localityName", "2.5.4.7", Tag::Utf8String),
-    ("ST", "stateOrProvinceName", "2.5.4.8", Tag::Utf8String),
-    ("street", "streetAddress", "2.5.4.9", Tag::Utf8String),
-    ("O", "organizationName", "2.5.4.10", Tag::Utf8String),
-    ("OU", "organizationalUnitName", "2.5.4.11", Tag::Utf8String),
-    ("title", "title", "2.5.4.12", Tag::Utf8String),
-    ("GN", "givenName", "2.5.4.42", Tag::Utf8String),
-    ("emailAddress", "emailAddress", "1.2.840.113549.1.9.1", Tag::Ia5String),
-    ("UID", "userId", "0.9.2342.19200300.100.1.1", Tag::Utf8String),
-    ("DC", "domainComponent", "0.9.2342.19200300.100.1.25", Tag::Ia5String),
+/// Short name, long name and OID.
+const ATTRIBUTES: &[(&str, &str, &str)] = &[
+    ("CN", "commonName", "2.5.4.3"),
+    ("SN", "surname", "2.5.4.4"),
+    ("serialNumber", "serialNumber", "2.5.4.5"),
+    ("C", "countryName", "2.5.4.6"),
+    ("L", "localityName", "2.5.4.7"),
+    ("ST", "stateOrProvinceName", "2.5.4.8"),
+    ("street", "streetAddress", "2.5.4.9"),
+    ("O", "organizationName", "2.5.4.10"),
+    ("OU", "organizationalUnitName", "2.5.4.11"),
+    ("title", "title", "2.5.4.12"),
+    ("GN", "givenName", "2.5.4.42"),
+    ("emailAddress", "emailAddress", "1.2.840.113549.1.9.1"),
+    ("UID", "userId", "0.9.2342.19200300.100.1.1"),
+    ("DC", "domainComponent", "0.9.2342.19200300.100.1.25"),
 ];
-
-/// A name from its attributes in order. Also those that are not known.
-pub(super) fn build<'a>(
-    parts: impl Iterator<Item = (&'a str, &'a str)>,
-) -> Result<(Name, Vec<String>), Stop> {
-    let (mut all, mut unknown) = (Vec::new(), Vec::new());
-    for (ty, value) in parts {
-        let Some(known) = ATTRIBUTES.iter().find(|a| a.0 == ty || a.1 == ty) else {
-            unknown.push(ty.to_owned());
-            continue;
-        };
-        let value = Any::new(known.3, value.as_bytes())?;
-        let attribute = AttributeTypeAndValue { oid: ObjectIdentifier::new_unwrap(known.2), value };
-        all.push(RelativeDistinguishedName::try_from(vec![attribute])?);
-    }
-    Ok((Name::from_der(&RdnSequence::from(all).to_der()?)?, unknown))
-}
-
-/// The parts of `/type=value/type=value`, where `\` takes a character's meaning away.
-pub(super) fn parts(text: &str) -> Option<Vec<(String, String)>> {
-    let mut parts = vec![String::new()];
-    let mut chars = text.strip_prefix('/')?.chars();
-    while let Some(c) = chars.next() {
-        match c {
-            '/' => parts.push(String::new()),
-            '\\' => parts.last_mut()?.extend(chars.next()),
-            c => parts.last_mut()?.push(c),
-        }
-    }
-    parts.iter().filter(|p| !p.is_empty()).map(|p| Some(own(p.split_once('=')?))).collect()
-}
-
-fn own(pair: (&str, &str)) -> (String, String) {
-    (pair.0.to_owned(), pair.1.to_owned())
-}
 
 /// Characters beyond ASCII and control characters as `\XX`.
 fn escaped(value: &[u8]) -> String {

@@ -1,10 +1,9 @@
 //! What `-text` shows of keys, certificates and requests.
 
-use super::keys::Key;
 use super::{Stop, digest, extension, name};
-use rsa::pkcs1::{EncodeRsaPrivateKey, RsaPrivateKeyRef, RsaPublicKeyRef};
+use kube_client::keyutil::{PrivateKey, elements, inner};
 use x509_cert::Certificate;
-use x509_cert::der::asn1::ObjectIdentifier;
+use x509_cert::der::asn1::{ObjectIdentifier, UintRef};
 use x509_cert::der::{Decode, Encode};
 use x509_cert::ext::Extensions;
 use x509_cert::request::{CertReq, ExtensionReq};
@@ -58,8 +57,8 @@ pub(super) fn date(time: &Time) -> String {
 }
 
 fn rsa_parts(public: &SubjectPublicKeyInfoOwned) -> Option<(Vec<u8>, Vec<u8>)> {
-    let key = RsaPublicKeyRef::from_der(public.subject_public_key.raw_bytes()).ok()?;
-    Some((key.modulus.as_bytes().to_vec(), key.public_exponent.as_bytes().to_vec()))
+    let [n, e] = <[UintRef<'_>; 2]>::from_der(public.subject_public_key.raw_bytes()).ok()?;
+    Some((n.as_bytes().to_vec(), e.as_bytes().to_vec()))
 }
 
 fn bits(number: &[u8]) -> usize {
@@ -102,33 +101,19 @@ pub(super) fn public_key(public: &SubjectPublicKeyInfoOwned, indent: usize) -> R
 }
 
 /// A private key.
-pub(super) fn private_key(key: &Key, public: &SubjectPublicKeyInfoOwned) -> Result<String, Stop> {
-    match key {
-        Key::P256(key) => {
-            let text = public_key(public, 0)?;
-            let private = format!("Private-Key: (256 bit)\npriv:\n{}pub:", dump(&key.to_bytes(), 4, 15));
-            Ok(text.replacen("Public-Key: (256 bit)\npub:", &private, 1))
-        }
-        Key::Rsa(key) => {
-            let der = key.to_pkcs1_der().map_err(|e| e.to_string())?;
-            let it = RsaPrivateKeyRef::from_der(der.as_bytes())?;
-            let n = it.modulus.as_bytes();
-            let mut text = format!("Private-Key: ({} bit, 2 primes)\n", bits(n));
-            text += &format!("modulus:\n{}", dump(&signed(n), 4, 15));
-            text += &format!("publicExponent: {}\n", exponent(it.public_exponent.as_bytes()));
-            for (name, number) in [
-                ("privateExponent", it.private_exponent),
-                ("prime1", it.prime1),
-                ("prime2", it.prime2),
-                ("exponent1", it.exponent1),
-                ("exponent2", it.exponent2),
-                ("coefficient", it.coefficient),
-            ] {
-                text += &format!("{name}:\n{}", dump(&signed(number.as_bytes()), 4, 15));
-            }
-            Ok(text)
-        }
+pub(super) fn private_key(key: &PrivateKey, public: &SubjectPublicKeyInfoOwned) -> Result<String, Stop> {
+    let fields = elements(inner(&key.der));
+    let Some((n, e)) = rsa_parts(public) else {
+        let secret = format!("priv:\n{}pub:", dump(fields.get(1).map_or(&[], |f| f.1), 4, 15));
+        return Ok(public_key(public, 0)?.replacen("Public", "Private", 1).replacen("pub:", &secret, 1));
+    };
+    let mut text = format!("Private-Key: ({} bit, 2 primes)\n", bits(&n));
+    text += &format!("modulus:\n{}publicExponent: {}\n", dump(&signed(&n), 4, 15), exponent(&e));
+    let names = ["privateExponent", "prime1", "prime2", "exponent1", "exponent2", "coefficient"];
+    for (name, (_, number)) in names.iter().zip(fields.iter().skip(3)) {
+        text += &format!("{name}:\n{}", dump(number, 4, 15));
     }
+    Ok(text)
 }
 
 fn subject_key(public: &SubjectPublicKeyInfoOwned) -> Result<String, Stop> {
@@ -167,7 +152,7 @@ pub(super) fn certificate(it: &Certificate) -> Result<String, Stop> {
 }
 
 /// The extensions that a request asks for.
-pub(super) fn requested(it: &CertReq) -> Extensions {
+fn requested(it: &CertReq) -> Extensions {
     let asked = it.info.attributes.iter().filter(|a| a.oid.to_string() == "1.2.840.113549.1.9.14");
     let read = |value: Vec<u8>| ExtensionReq::from_der(&value).ok().map(|e| e.0);
     asked.flat_map(|a| a.values.iter()).filter_map(|v| read(v.to_der().ok()?)).flatten().collect()

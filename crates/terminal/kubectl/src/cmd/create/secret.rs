@@ -6,7 +6,7 @@ use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::codec::base64_encode;
 use apimachinery::json::{Json, Map};
-use coreutils::openssl::{self, Key};
+use kube_client::keyutil::{PrivateKey, PublicKey};
 use sha2::Digest;
 
 pub(crate) const GENERIC: &[Spec] = flags!(
@@ -107,8 +107,8 @@ fn key_pair(certificate: &[u8], key: &[u8]) -> Result<(), String> {
             ),
         });
     }
-    let private = Key::read(key).and_then(|key| key.public());
-    match (openssl::public_key(certificate), private) {
+    let private = PrivateKey::from_pem(key).map(|key| key.public);
+    match (PublicKey::from_certificate(certificate), private) {
         (Some(public), Some(private)) if public.algorithm != private.algorithm => {
             Err("tls: private key type does not match public key type".to_owned())
         }

@@ -6,30 +6,7 @@ use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
 use apimachinery::codec::base64_decode;
 use apimachinery::duration::human;
-
-/// The elements of a DER sequence: tag and content. What is cut off ends it.
-fn elements(mut der: &[u8]) -> Vec<(u8, &[u8])> {
-    let mut out = Vec::new();
-    while let [tag, first, rest @ ..] = der {
-        let n = usize::from(*first & 0x7f);
-        let (len, rest) = match first {
-            0..=0x7f => (n, rest),
-            _ if n <= 4 && n <= rest.len() => {
-                (rest[..n].iter().fold(0, |l, b| (l << 8) | usize::from(*b)), &rest[n..])
-            }
-            _ => break,
-        };
-        let Some((content, after)) = rest.split_at_checked(len) else { break };
-        out.push((*tag, content));
-        der = after;
-    }
-    out
-}
-
-/// What is inside an element's only element.
-fn inner(der: &[u8]) -> &[u8] {
-    elements(der).first().map_or(&[], |e| e.1)
-}
+use kube_client::keyutil::{elements, inner};
 
 /// Names of the subject in the order they are shown, with the last byte of their identifier (2.5.4.n).
 const NAMES: [(&str, u8); 9] = [
