@@ -161,12 +161,6 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
         cmd.out("etcdctl version: 3.6.14\nAPI version: 3.6\n").await?;
         return Ok(0);
     }
-    if name == "completion" {
-        return completion(&cmd, command, &flags.operands).await;
-    }
-    if name.starts_with("check ") {
-        cmd::alarm::known_load(&flags)?;
-    }
     let (unknown, shadowed) = flags.environment(&cmd.env);
     // `watch` has taken these away by then.
     let taken = |v: &str| ["ETCDCTL_WATCH_KEY=", "ETCDCTL_WATCH_RANGE_END="].iter().any(|n| v.starts_with(n));
@@ -239,25 +233,8 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
             Some(("auth", what)) => cmd::auth::auth(&call, what).await,
             Some(("user", what)) => cmd::auth::user(&call, what).await,
             Some(("role", what)) => cmd::auth::role(&call, what).await,
-            Some(("check", _)) => Err(ExitError(GENERIC, format!("not modelled here: etcdctl {name}"))),
             _ => Err(ExitError(GENERIC, format!("not modelled here: etcdctl {name}"))),
         },
-    }
-}
-
-/// `completion`: code for the shell here, which completes etcdctl's words without any.
-async fn completion(cmd: &Cmd, command: &'static Command, shells: &[String]) -> RunResult {
-    match shells {
-        [shell] if ["bash", "zsh", "fish", "powershell"].contains(&shell.as_str()) => {
-            let head = format!("# {shell} completion for {:<36} -*- shell-script -*-\n", "etcdctl");
-            cmd.out(head + "# The terminal completes the words of etcdctl by itself: there is nothing to set up.\n").await?;
-            Ok(0)
-        }
-        [other] => {
-            misused(cmd, Some(command), &format!("invalid argument {other:?} for \"etcdctl completion\""))
-                .await
-        }
-        many => misused(cmd, Some(command), &format!("accepts 1 arg(s), received {}", many.len())).await,
     }
 }
 

@@ -68,11 +68,3 @@ pub(crate) async fn alarm(call: &Call, disarm: bool) -> RunResult {
     call.print(text).await?;
     Ok(0)
 }
-
-/// Whether `check` knows the load that is asked for, which is all that is known of it here.
-pub(crate) fn known_load(flags: &Flags) -> Result<(), ExitError> {
-    match flags.get("load") {
-        "s" | "small" | "m" | "medium" | "l" | "large" | "xl" | "xLarge" => Ok(()),
-        other => Err(ExitError(UNSUPPORTED, format!("unknown load option {other}"))),
-    }
-}

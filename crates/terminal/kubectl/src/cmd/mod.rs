@@ -12,12 +12,10 @@ mod autoscale;
 mod certificate;
 mod cluster_info;
 mod cluster_info_dump;
-mod completion;
 pub(crate) mod config;
 mod cordon;
 mod cp;
 mod create;
-mod debug;
 mod delete;
 mod describe;
 mod diff;
@@ -109,7 +107,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     row!("certificate deny", "Deny a certificate signing request", certificate::FLAGS, certificate::deny),
     row!("cluster-info", "Show where the cluster is", api_versions::VERSIONS, cluster_info::cluster_info),
     row!("cluster-info dump", "Show much information for debugging", cluster_info_dump::FLAGS, cluster_info_dump::dump),
-    row!("completion", "Print code that completes kubectl's words in a shell", completion::COMPLETION, completion::completion),
+    missing("completion", "Print code that completes kubectl's words in a shell"),
     group("config", "Change kubeconfig files"),
     row!("config current-context", "Show the current context", config::NONE, config::current_context),
     row!("config delete-cluster", "Delete a cluster", config::NONE, config::delete_cluster),
@@ -153,7 +151,7 @@ pub(crate) const COMMANDS: &[Command] = &[
     row!("create service nodeport", "Create a service of type NodePort", create::service::NODEPORT, create::service::nodeport),
     row!("create serviceaccount|sa", "Create a service account", create::generator::PLAIN, create::serviceaccount::serviceaccount),
     row!("create token", "Ask for a service account's token", create::token::TOKEN, create::token::token),
-    row!("debug", "Start debugging sessions", debug::DEBUG, debug::debug),
+    missing("debug", "Start debugging sessions"),
     row!("delete", "Delete objects by file, name or selector", delete::FLAGS, delete::delete),
     row!("describe", "Show objects in detail", describe::FLAGS, describe::describe),
     row!("diff", "Compare what is with what an apply would make", diff::FLAGS, diff::diff),
