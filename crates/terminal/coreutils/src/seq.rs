@@ -1,6 +1,6 @@
 //! `seq`.
 
-use crate::options;
+use crate::getopt::{Opt, Opts};
 use shell::printf::{escapes, printf};
 use shell::{Cmd, CommandResult};
 
@@ -16,15 +16,11 @@ pub(crate) async fn seq(cmd: Cmd) -> CommandResult {
         Some(i) => i,
         None => cmd.args.len(),
     };
-    let head = Cmd {
-        args: cmd.args[..at].to_vec(),
-        name: cmd.name.clone(),
-        env: Default::default(),
-        cwd: cmd.cwd.clone(),
-        io: cmd.io.clone(),
-        shell: cmd.shell.clone(),
+    let known = [Opt::value('s', "separator"), Opt::value('f', "format"), Opt::flag('w', "equal-width")];
+    let o = match Opts::parse(&cmd.args[..at], &known) {
+        Ok(o) => o,
+        Err(error) => return error.tell(&cmd, 1).await,
     };
-    let o = options!(head, "w", "sf", &[("separator", 's'), ("format", 'f'), ("equal-width", 'w')]);
     let words: Vec<&String> = o.operands.iter().chain(&cmd.args[at..]).collect();
     if words.is_empty() {
         return cmd.fail(1, "missing operand\nTry 'seq --help' for more information.").await;
@@ -70,7 +66,7 @@ pub(crate) async fn seq(cmd: Cmd) -> CommandResult {
     } else {
         0
     };
-    let format = o.value('f').map(|f| f.to_owned());
+    let format = o.get('f').map(|f| f.to_owned());
     let show = |v: f64| -> Vec<u8> {
         match &format {
             Some(f) => printf(&[f.replace("%d", "%.0f"), v.to_string()]).map(|p| p.0).unwrap_or_default(),
@@ -78,7 +74,7 @@ pub(crate) async fn seq(cmd: Cmd) -> CommandResult {
         }
     };
     let width = if o.has('w') { show(first).len().max(show(last).len()) } else { 0 };
-    let sep = o.value('s').map_or("\n".to_owned(), escapes);
+    let sep = o.get('s').map_or("\n".to_owned(), escapes);
     let mut out = Vec::new();
     let mut i = 0u64;
     loop {
