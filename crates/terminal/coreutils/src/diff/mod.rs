@@ -4,6 +4,8 @@ mod side_by_side;
 
 use crate::getopt::{Opt, Opts};
 use shell::{Cmd, CommandResult, Exit, Fs};
+use similar::DiffTag;
+use similar::algorithms::{Capture, Compact, Replace, myers};
 use std::collections::BTreeMap;
 
 const OPTIONS: &[Opt] = &[
@@ -31,182 +33,6 @@ const OPTIONS: &[Opt] = &[
 struct Side {
     lines: Vec<Vec<u8>>,
     ids: Vec<u32>,
-    changed: Vec<bool>,
-}
-
-/// Marks what has to be deleted from `a` and inserted from `b`.
-fn compare(a: &mut Side, b: &mut Side) {
-    let mut work = vec![(0, a.ids.len(), 0, b.ids.len())];
-    let size = a.ids.len() + b.ids.len() + 3;
-    let (mut forward, mut backward) = (vec![0isize; 2 * size + 1], vec![0isize; 2 * size + 1]);
-    while let Some((mut x0, mut x1, mut y0, mut y1)) = work.pop() {
-        while x0 < x1 && y0 < y1 && a.ids[x0] == b.ids[y0] {
-            x0 += 1;
-            y0 += 1;
-        }
-        while x0 < x1 && y0 < y1 && a.ids[x1 - 1] == b.ids[y1 - 1] {
-            x1 -= 1;
-            y1 -= 1;
-        }
-        if x0 == x1 {
-            b.changed[y0..y1].fill(true);
-        } else if y0 == y1 {
-            a.changed[x0..x1].fill(true);
-        } else {
-            let (x, y) = middle(&a.ids, &b.ids, (x0, x1, y0, y1), &mut forward, &mut backward);
-            work.push((x, x1, y, y1));
-            work.push((x0, x, y0, y));
-        }
-    }
-}
-
-/// A point that a shortest edit script goes through, found from both ends at once.
-fn middle(
-    a: &[u32],
-    b: &[u32],
-    (x0, x1, y0, y1): (usize, usize, usize, usize),
-    forward: &mut [isize],
-    backward: &mut [isize],
-) -> (usize, usize) {
-    let mid = (forward.len() / 2) as isize;
-    let (xo, xl, yo, yl) = (x0 as isize, x1 as isize, y0 as isize, y1 as isize);
-    let (dmin, dmax) = (xo - yl, xl - yo);
-    let (fmid, bmid) = (xo - yo, xl - yl);
-    let odd = (fmid - bmid) & 1 != 0;
-    // Diagonals lie around the middle of the arrays; `base` keeps them there.
-    let base = mid - (dmin + dmax) / 2;
-    let at = |d: isize| (d + base) as usize;
-    let (mut fmin, mut fmax, mut bmin, mut bmax) = (fmid, fmid, bmid, bmid);
-    forward[at(fmid)] = xo;
-    backward[at(bmid)] = xl;
-    loop {
-        if fmin > dmin {
-            fmin -= 1;
-            forward[at(fmin - 1)] = -1;
-        } else {
-            fmin += 1;
-        }
-        if fmax < dmax {
-            fmax += 1;
-            forward[at(fmax + 1)] = -1;
-        } else {
-            fmax -= 1;
-        }
-        let mut d = fmax;
-        while d >= fmin {
-            let (low, high) = (forward[at(d - 1)], forward[at(d + 1)]);
-            let mut x = if low < high { high } else { low + 1 };
-            let mut y = x - d;
-            while x < xl && y < yl && a[x as usize] == b[y as usize] {
-                x += 1;
-                y += 1;
-            }
-            forward[at(d)] = x;
-            if odd && bmin <= d && d <= bmax && backward[at(d)] <= x {
-                return (x as usize, y as usize);
-            }
-            d -= 2;
-        }
-        if bmin > dmin {
-            bmin -= 1;
-            backward[at(bmin - 1)] = isize::MAX;
-        } else {
-            bmin += 1;
-        }
-        if bmax < dmax {
-            bmax += 1;
-            backward[at(bmax + 1)] = isize::MAX;
-        } else {
-            bmax -= 1;
-        }
-        let mut d = bmax;
-        while d >= bmin {
-            let (low, high) = (backward[at(d - 1)], backward[at(d + 1)]);
-            let mut x = if low < high { low } else { high - 1 };
-            let mut y = x - d;
-            while xo < x && yo < y && a[x as usize - 1] == b[y as usize - 1] {
-                x -= 1;
-                y -= 1;
-            }
-            backward[at(d)] = x;
-            if !odd && fmin <= d && d <= fmax && x <= forward[at(d)] {
-                return (x as usize, y as usize);
-            }
-            d -= 2;
-        }
-    }
-}
-
-/// Slides runs of changed lines so that they join others or stand beside the other side's changes.
-fn slide(ids: &[u32], changed: &mut [bool], other: &[bool]) {
-    let len = ids.len() as isize;
-    let is = |c: &[bool], i: isize| i >= 0 && c.get(i as usize).copied().unwrap_or(false);
-    let (mut i, mut j) = (0isize, 0isize);
-    loop {
-        while i < len && !is(changed, i) {
-            while is(other, j) {
-                j += 1;
-            }
-            j += 1;
-            i += 1;
-        }
-        if i == len {
-            return;
-        }
-        let mut start = i;
-        i += 1;
-        while is(changed, i) {
-            i += 1;
-        }
-        while is(other, j) {
-            j += 1;
-        }
-        let mut corresponding;
-        loop {
-            let run = i - start;
-            while start > 0 && ids[start as usize - 1] == ids[i as usize - 1] {
-                start -= 1;
-                changed[start as usize] = true;
-                i -= 1;
-                changed[i as usize] = false;
-                while is(changed, start - 1) {
-                    start -= 1;
-                }
-                j -= 1;
-                while is(other, j) {
-                    j -= 1;
-                }
-            }
-            corresponding = if is(other, j - 1) { i } else { len };
-            while i != len && ids[start as usize] == ids[i as usize] {
-                changed[start as usize] = false;
-                start += 1;
-                changed[i as usize] = true;
-                i += 1;
-                while is(changed, i) {
-                    i += 1;
-                }
-                j += 1;
-                while is(other, j) {
-                    corresponding = i;
-                    j += 1;
-                }
-            }
-            if run == i - start {
-                break;
-            }
-        }
-        while corresponding < i {
-            start -= 1;
-            changed[start as usize] = true;
-            i -= 1;
-            changed[i as usize] = false;
-            j -= 1;
-            while is(other, j) {
-                j -= 1;
-            }
-        }
-    }
 }
 
 /// A run of changes: lines `a0..a1` become lines `b0..b1`.
@@ -219,24 +45,19 @@ struct Change {
 }
 
 fn changes(a: &Side, b: &Side) -> Vec<Change> {
-    let (mut i, mut j) = (0, 0);
-    let mut out = Vec::new();
-    while i < a.ids.len() || j < b.ids.len() {
-        let (a0, b0) = (i, j);
-        while a.changed.get(i).copied().unwrap_or(false) {
-            i += 1;
-        }
-        while b.changed.get(j).copied().unwrap_or(false) {
-            j += 1;
-        }
-        if i > a0 || j > b0 {
-            out.push(Change { a0, a1: i, b0, b1: j });
-        } else {
-            i += 1;
-            j += 1;
+    let (a, b) = (&a.ids, &b.ids);
+    // `capture_diff` would link every algorithm.
+    let mut hook = Compact::new(Replace::new(Capture::new()), a, b);
+    let Ok(()) = myers::diff_deadline_raw(&mut hook, a, 0..a.len(), b, 0..b.len(), None);
+    let (mut a1, mut b1, mut changes) = (0, 0, Vec::new());
+    for op in hook.into_inner().into_inner().ops() {
+        let (a0, b0) = (a1, b1);
+        (a1, b1) = (a0 + op.old_range().len(), b0 + op.new_range().len());
+        if op.tag() != DiffTag::Equal {
+            changes.push(Change { a0, a1, b0, b1 });
         }
     }
-    out
+    changes
 }
 
 fn side(data: &[u8], o: &Opts, ids: &mut BTreeMap<Vec<u8>, u32>) -> Side {
@@ -262,8 +83,7 @@ fn side(data: &[u8], o: &Opts, ids: &mut BTreeMap<Vec<u8>, u32>) -> Side {
             *ids.entry(key(l)).or_insert(n)
         })
         .collect::<Vec<u32>>();
-    let changed = vec![false; lines.len()];
-    Side { lines, ids, changed }
+    Side { lines, ids }
 }
 
 fn push_line(out: &mut Vec<u8>, prefix: &str, line: &[u8]) {
@@ -490,13 +310,8 @@ impl Run<'_> {
         }
         let binary = (left.contains(&0) || right.contains(&0)) && !self.o.has('a');
         let mut ids = BTreeMap::new();
-        let (mut sa, mut sb) = (side(&left, &self.o, &mut ids), side(&right, &self.o, &mut ids));
-        if !binary {
-            compare(&mut sa, &mut sb);
-            slide(&sa.ids, &mut sa.changed, &sb.changed);
-            slide(&sb.ids, &mut sb.changed, &sa.changed);
-        }
-        let all = changes(&sa, &sb);
+        let (sa, sb) = (side(&left, &self.o, &mut ids), side(&right, &self.o, &mut ids));
+        let all = if binary { Vec::new() } else { changes(&sa, &sb) };
         if all.is_empty() && !binary && !beside {
             return Ok(());
         }
