@@ -1,7 +1,7 @@
 //! `base64`.
 
 use crate::getopt::{Opt, opts};
-use crate::open_or_complain;
+use crate::open_or_report;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use sha2::Digest;
@@ -18,10 +18,10 @@ pub(crate) async fn base64(cmd: Cmd) -> CommandResult {
         }
     };
     if let Some(extra) = o.operands.get(1) {
-        return crate::getopt::OptError(format!("extra operand ‘{extra}’")).tell(&cmd, 1).await;
+        return crate::getopt::OptError(format!("extra operand ‘{extra}’")).report(&cmd, 1).await;
     }
     let file = o.operands.first().map_or("-", String::as_str);
-    let Some(input) = open_or_complain(&cmd, file, "").await? else { return Ok(1) };
+    let Some(input) = open_or_report(&cmd, file, "").await? else { return Ok(1) };
     let all = input.read_all().await;
     if o.has('d') {
         let mut good = Vec::new();

@@ -1,7 +1,7 @@
 //! `cat`.
 
 use crate::getopt::{Opt, opts};
-use crate::open_or_complain;
+use crate::open_or_report;
 use shell::{Cmd, CommandResult};
 
 const CAT: &[Opt] = &[
@@ -42,7 +42,7 @@ pub(crate) async fn cat(cmd: Cmd) -> CommandResult {
     let mut status = 0;
     let (mut count, mut blanks) = (0u64, 0u32);
     for file in o.files() {
-        let Some(input) = open_or_complain(&cmd, &file, "").await? else {
+        let Some(input) = open_or_report(&cmd, &file, "").await? else {
             status = 1;
             continue;
         };

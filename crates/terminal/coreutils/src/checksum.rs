@@ -1,7 +1,7 @@
-//! `base64`, `md5sum`, `sha1sum`, `sha256sum`, `sha512sum`.
+//! `md5sum`, `sha1sum`, `sha256sum` and `sha512sum`.
 
 use crate::getopt::{Opt, opts};
-use crate::{complain, open, open_or_complain};
+use crate::{open, open_or_report, report_error};
 use md5::Md5;
 use sha1::Sha1;
 use sha2::{Digest, Sha256, Sha512};
@@ -32,7 +32,7 @@ pub(crate) async fn sum(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, SUM, 1);
     let mut status = 0;
     for file in o.files() {
-        let Some(input) = open_or_complain(&cmd, &file, "").await? else {
+        let Some(input) = open_or_report(&cmd, &file, "").await? else {
             status = 1;
             continue;
         };
@@ -53,7 +53,7 @@ pub(crate) async fn sum(cmd: Cmd) -> CommandResult {
                     if digest(&cmd.name, &data) == want.to_lowercase() { "OK" } else { "FAILED" }
                 }
                 Err(error) => {
-                    complain(&cmd, &format!("{name}: {error}")).await?;
+                    report_error(&cmd, &format!("{name}: {error}")).await?;
                     "FAILED open or read"
                 }
             };
@@ -66,7 +66,8 @@ pub(crate) async fn sum(cmd: Cmd) -> CommandResult {
             status = 1;
             if !o.has_long("status") {
                 let (s, did) = if failed == 1 { ("", "did") } else { ("s", "did") };
-                complain(&cmd, &format!("WARNING: {failed} computed checksum{s} {did} NOT match")).await?;
+                report_error(&cmd, &format!("WARNING: {failed} computed checksum{s} {did} NOT match"))
+                    .await?;
             }
         }
     }

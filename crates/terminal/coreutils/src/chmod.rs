@@ -1,7 +1,7 @@
 //! `chmod`.
 
-use crate::complain;
 use crate::getopt::OptError;
+use crate::report_error;
 use shell::{Cmd, CommandResult, Fs, FsError};
 
 /// Permission bits after `u+x`, `go-w`, `=r`, `755`.
@@ -59,20 +59,20 @@ pub(crate) async fn chmod(cmd: Cmd) -> CommandResult {
     let recursive = args.iter().any(|a| a == "-R" || a == "--recursive");
     args.retain(|a| !matches!(a.as_str(), "-R" | "--recursive" | "-v" | "-f" | "--"));
     let [spec, files @ ..] = args.as_slice() else {
-        return OptError("missing operand".into()).tell(&cmd, 1).await;
+        return OptError("missing operand".into()).report(&cmd, 1).await;
     };
     if files.is_empty() {
-        return OptError(format!("missing operand after ‘{spec}’")).tell(&cmd, 1).await;
+        return OptError(format!("missing operand after ‘{spec}’")).report(&cmd, 1).await;
     }
     if new_mode(spec, 0, false).is_none() {
-        return OptError(format!("invalid mode: ‘{spec}’")).tell(&cmd, 1).await;
+        return OptError(format!("invalid mode: ‘{spec}’")).report(&cmd, 1).await;
     }
     let mut status = 0;
     for file in files {
         let mut todo = vec![cmd.path(file)];
         while let Some(path) = todo.pop() {
             if let Err(error) = change_mode(&cmd, spec, &path) {
-                complain(&cmd, &format!("cannot access '{file}': {error}")).await?;
+                report_error(&cmd, &format!("cannot access '{file}': {error}")).await?;
                 status = 1;
             }
             if recursive && cmd.fs().is_dir(&path) {

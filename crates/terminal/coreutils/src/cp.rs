@@ -1,7 +1,7 @@
-//! `cp`, `mv`, `ln`, `rm`, `mkdir`, `rmdir`, `touch`, `chmod`.
+//! `cp`.
 
-use crate::complain;
 use crate::getopt::{Opt, OptError, opts};
+use crate::report_error;
 use shell::{Cmd, CommandResult, Fs, FsError};
 
 pub(crate) fn base(path: &str) -> &str {
@@ -53,7 +53,7 @@ fn copy_tree(fs: &Fs, from: &str, to: &str) -> Result<(), (String, FsError)> {
             let data = fs.read(&from).map_err(|e| (from.clone(), e))?;
             fs.write(&to, &data).map_err(|e| (to.clone(), e))?;
             if let Ok(stat) = fs.stat(&from) {
-                let _ = fs.set_mode(&to, stat.mode); // made just now
+                let _ = fs.set_mode(&to, stat.mode); // just created
             }
         }
     }
@@ -64,7 +64,7 @@ pub(crate) async fn cp(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, CP, 1);
     let (sources, target) = match split_operands(&o.operands, o.get('t')) {
         Ok(pair) => pair,
-        Err(error) => return error.tell(&cmd, 1).await,
+        Err(error) => return error.report(&cmd, 1).await,
     };
     let recursive = o.has('r') || o.has('R') || o.has('a');
     let fs = cmd.fs().clone();
@@ -107,7 +107,7 @@ pub(crate) async fn cp(cmd: Cmd) -> CommandResult {
             },
         };
         if let Some(text) = problem {
-            complain(&cmd, &text).await?;
+            report_error(&cmd, &text).await?;
             status = 1;
         } else if o.has('v') {
             cmd.out(format!("'{source}' -> '{shown}'\n")).await?;

@@ -1,7 +1,7 @@
-//! `cut` and `tr`.
+//! `cut`.
 
 use crate::getopt::{Opt, OptError, opts};
-use crate::open_or_complain;
+use crate::open_or_report;
 use shell::{Cmd, CommandResult};
 
 const CUT: &[Opt] = &[
@@ -55,26 +55,26 @@ pub(crate) async fn cut(cmd: Cmd) -> CommandResult {
     let (kind, list) = match kinds.as_slice() {
         [] => {
             return OptError("you must specify a list of bytes, characters, or fields".into())
-                .tell(&cmd, 1)
+                .report(&cmd, 1)
                 .await;
         }
         [one] => (one.0, one.2.as_str()),
-        _ => return OptError("only one list may be specified".into()).tell(&cmd, 1).await,
+        _ => return OptError("only one list may be specified".into()).report(&cmd, 1).await,
     };
     if kind != 'f' && o.has('d') {
         return OptError("an input delimiter may be specified only when operating on fields".into())
-            .tell(&cmd, 1)
+            .report(&cmd, 1)
             .await;
     }
     let ranges = match ranges(list, kind == 'f') {
         Ok(ranges) => ranges,
-        Err(message) => return OptError(message).tell(&cmd, 1).await,
+        Err(message) => return OptError(message).report(&cmd, 1).await,
     };
     let delimiter = match o.get('d').map(str::as_bytes) {
         None => b'\t',
         Some([one]) => *one,
         Some([]) => 0,
-        Some(_) => return OptError("the delimiter must be a single character".into()).tell(&cmd, 1).await,
+        Some(_) => return OptError("the delimiter must be a single character".into()).report(&cmd, 1).await,
     };
     let complement = o.has_long("complement");
     let keep = |n: usize| ranges.iter().any(|(a, b)| (*a..=*b).contains(&n)) != complement;
@@ -86,7 +86,7 @@ pub(crate) async fn cut(cmd: Cmd) -> CommandResult {
     let end = if o.has('z') { 0 } else { b'\n' };
     let mut status = 0;
     for file in o.files() {
-        let Some(input) = open_or_complain(&cmd, &file, "").await? else {
+        let Some(input) = open_or_report(&cmd, &file, "").await? else {
             status = 1;
             continue;
         };

@@ -1,10 +1,10 @@
-//! `dd`, `truncate`: files of so many bytes.
+//! `dd`.
 
 use crate::getopt::OptError;
 use crate::open;
 use shell::{Cmd, CommandResult};
 
-/// The most that one `dd` makes.
+/// Maximum output size.
 pub(crate) const LIMIT: u64 = 256 << 20;
 
 pub(crate) async fn dd(cmd: Cmd) -> CommandResult {
@@ -13,7 +13,7 @@ pub(crate) async fn dd(cmd: Cmd) -> CommandResult {
     let (mut quiet, mut keep) = (false, false);
     for a in &cmd.args {
         let Some((k, v)) = a.split_once('=') else {
-            return OptError(format!("unrecognized operand ‘{a}’")).tell(&cmd, 1).await;
+            return OptError(format!("unrecognized operand ‘{a}’")).report(&cmd, 1).await;
         };
         let number = || -> Option<u64> {
             let digits = v.trim_end_matches(|c: char| c.is_ascii_alphabetic());
@@ -52,7 +52,7 @@ pub(crate) async fn dd(cmd: Cmd) -> CommandResult {
             }
             "iflag" | "oflag" => continue,
             "bs" | "ibs" | "obs" | "count" | "skip" | "seek" => number(),
-            _ => return OptError(format!("unrecognized operand ‘{a}’")).tell(&cmd, 1).await,
+            _ => return OptError(format!("unrecognized operand ‘{a}’")).report(&cmd, 1).await,
         };
         let Some(n) = target else { return cmd.fail(1, &format!("invalid number: ‘{v}’")).await };
         match k {
@@ -79,9 +79,9 @@ pub(crate) async fn dd(cmd: Cmd) -> CommandResult {
         let drop = left.min(chunk.len() as u64);
         left -= drop;
         let _ = chunk.split_to(drop as usize);
-        let room = wanted.map_or(usize::MAX, |w| (w - data.len() as u64) as usize);
-        if chunk.len() > room {
-            input.unread(chunk.split_off(room));
+        let remaining = wanted.map_or(usize::MAX, |w| (w - data.len() as u64) as usize);
+        if chunk.len() > remaining {
+            input.unread(chunk.split_off(remaining));
         }
         data.extend_from_slice(&chunk);
         if data.len() as u64 > LIMIT {
@@ -130,7 +130,7 @@ pub(crate) async fn dd(cmd: Cmd) -> CommandResult {
                 }
             }
         };
-        // Copying takes no time in this world; the real dd prints what it took.
+        // Copying takes no virtual time, but dd reports a duration.
         let plural = if total == 1 { "byte" } else { "bytes" };
         cmd.err(format!("{full}+{part} records in\n{full}+{part} records out\n{total} {plural}{human} copied, 0 s, Infinity B/s\n")).await?;
     }

@@ -1,7 +1,7 @@
 //! `du`.
 
-use crate::complain;
 use crate::getopt::{Opt, opts};
+use crate::report_error;
 use shell::{Cmd, CommandResult};
 
 pub(crate) async fn du(cmd: Cmd) -> CommandResult {
@@ -44,7 +44,7 @@ pub(crate) async fn du(cmd: Cmd) -> CommandResult {
     };
     for root in &roots {
         if let Err(e) = cmd.fs().stat(&cmd.path(root)) {
-            complain(&cmd, &format!("cannot access '{root}': {e}")).await?;
+            report_error(&cmd, &format!("cannot access '{root}': {e}")).await?;
             status = 1;
             continue;
         }

@@ -1,4 +1,4 @@
-//! `basename`, `dirname`, `env`, `envsubst`, `yes`, `uname`, `which`: words in, words out.
+//! `env` and `printenv`.
 
 use shell::{Cmd, CommandResult};
 

@@ -1,6 +1,6 @@
-//! `find`: files by their names, sizes and ages, and what is done with them.
+//! `find`.
 
-use crate::complain;
+use crate::report_error;
 use shell::pattern::{self, Char};
 use shell::{Cmd, CommandResult, Exit, Io};
 
@@ -145,7 +145,7 @@ pub(crate) async fn find(cmd: Cmd) -> CommandResult {
     let now = cmd.sim().unix_nanos();
     for root in &roots {
         if let Err(e) = cmd.fs().stat(&cmd.path(root)) {
-            complain(&cmd, &format!("‘{root}’: {e}")).await?;
+            report_error(&cmd, &format!("‘{root}’: {e}")).await?;
             status = 1;
             continue;
         }
@@ -168,7 +168,7 @@ pub(crate) async fn find(cmd: Cmd) -> CommandResult {
                 continue;
             }
             let full = cmd.path(&path);
-            let Ok(s) = cmd.fs().stat_itself(&full) else { continue };
+            let Ok(s) = cmd.fs().lstat(&full) else { continue };
             let (mut yes, mut negate) = (true, false);
             for (i, t) in tests.iter().enumerate() {
                 if matches!(t, Test::Or) {
@@ -213,7 +213,7 @@ pub(crate) async fn find(cmd: Cmd) -> CommandResult {
                     Test::Delete => match cmd.fs().remove(&full) {
                         Ok(()) => true,
                         Err(e) => {
-                            complain(&cmd, &format!("cannot delete ‘{path}’: {e}")).await?;
+                            report_error(&cmd, &format!("cannot delete ‘{path}’: {e}")).await?;
                             status = 1;
                             false
                         }

@@ -39,12 +39,12 @@ pub(crate) struct Opts {
     pub operands: Vec<String>,
 }
 
-/// What is wrong with the options, in GNU's words.
+/// An option error, with GNU's message.
 pub(crate) struct OptError(pub String);
 
 impl OptError {
     /// Writes the message and the hint; ends with `status`.
-    pub async fn tell(&self, cmd: &Cmd, status: i32) -> CommandResult {
+    pub async fn report(&self, cmd: &Cmd, status: i32) -> CommandResult {
         cmd.err(format!("{0}: {1}\nTry '{0} --help' for more information.\n", cmd.name, self.0)).await?;
         Ok(status)
     }
@@ -168,7 +168,7 @@ macro_rules! opts {
     ($cmd:expr, $known:expr, $status:expr) => {
         match $crate::getopt::Opts::parse(&$cmd.args, $known) {
             Ok(opts) => opts,
-            Err(error) => return error.tell(&$cmd, $status).await,
+            Err(error) => return error.report(&$cmd, $status).await,
         }
     };
 }

@@ -1,7 +1,7 @@
 //! `grep`, `egrep`, `fgrep`.
 
 use crate::getopt::{Opt, Opts};
-use crate::{complain, open};
+use crate::{open, report_error};
 use regex::bytes::Regex;
 use shell::regexp::{self, Flags, Syntax};
 use shell::{Cmd, CommandResult, Exit, Fs, Input};
@@ -51,7 +51,7 @@ const OPTIONS: &[Opt] = &[
 
 const USAGE: &str = "Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.\n";
 
-/// What one call looks for and how it shows it.
+/// The patterns and output options of one invocation.
 struct Grep {
     regexes: Vec<Regex>,
     word: bool,
@@ -299,7 +299,7 @@ fn old_context(args: &[String]) -> Vec<String> {
         .collect()
 }
 
-/// How long the bracket expression is that a pattern begins with, bytes; a backslash is itself there.
+/// Returns the byte length of a leading bracket expression, in which a backslash is literal.
 fn bracket(pattern: &str) -> usize {
     let list = pattern.strip_prefix("[^").or(pattern.strip_prefix('[')).unwrap_or_default();
     let mut rest = list.strip_prefix(']').unwrap_or(list);
@@ -340,13 +340,13 @@ pub(crate) async fn grep(mut cmd: Cmd) -> CommandResult {
     let mut o = match Opts::parse(&old_context(&cmd.args), OPTIONS) {
         Ok(o) => o,
         Err(error) => {
-            complain(&cmd, &error.0).await?;
+            report_error(&cmd, &error.0).await?;
             cmd.err(USAGE).await?;
             return Ok(2);
         }
     };
     if o.has_long("line-buffered") {
-        cmd.io.stdout = cmd.io.stdout.direct();
+        cmd.io.stdout = cmd.io.stdout.unbuffered();
     }
     let mut patterns: Vec<String> = Vec::new();
     for (letter, _, value) in &o.given {
@@ -355,7 +355,7 @@ pub(crate) async fn grep(mut cmd: Cmd) -> CommandResult {
             'f' => match cmd.read_file(value).await {
                 Ok(data) => patterns.extend(String::from_utf8_lossy(&data).lines().map(str::to_owned)),
                 Err(error) => {
-                    complain(&cmd, &error).await?;
+                    report_error(&cmd, &error).await?;
                     return Ok(2);
                 }
             },
@@ -457,7 +457,7 @@ pub(crate) async fn grep(mut cmd: Cmd) -> CommandResult {
         let path = cmd.path(file);
         if file != "-" && cmd.fs().is_dir(&path) {
             if !o.has('s') {
-                complain(&cmd, &format!("{file}: Is a directory")).await?;
+                report_error(&cmd, &format!("{file}: Is a directory")).await?;
             }
             status_bad = true;
             continue;
@@ -467,7 +467,7 @@ pub(crate) async fn grep(mut cmd: Cmd) -> CommandResult {
             Err(error) => {
                 status_bad = true;
                 if !o.has('s') {
-                    complain(&cmd, &format!("{file}: {error}")).await?;
+                    report_error(&cmd, &format!("{file}: {error}")).await?;
                 }
                 continue;
             }

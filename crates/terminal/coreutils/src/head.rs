@@ -1,7 +1,7 @@
-//! `cat`, `head`, `tail`, `wc`, `tee`, `tac`, `nl`, `rev`, `paste`.
+//! `head`.
 
 use crate::getopt::{Opt, opts};
-use crate::open_or_complain;
+use crate::open_or_report;
 use shell::{Cmd, CommandResult};
 use std::collections::VecDeque;
 
@@ -73,7 +73,7 @@ pub(crate) async fn head(mut cmd: Cmd) -> CommandResult {
     let mut status = 0;
     let mut first = true;
     for file in &files {
-        let Some(input) = open_or_complain(&cmd, file, "cannot open '{}' for reading: ").await? else {
+        let Some(input) = open_or_report(&cmd, file, "cannot open '{}' for reading: ").await? else {
             status = 1;
             continue;
         };

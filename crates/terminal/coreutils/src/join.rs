@@ -1,4 +1,4 @@
-//! `comm`, `join`, `column`, `fold`, `expand`, `shuf`: text in columns.
+//! `join`.
 
 use crate::getopt::{Opt, opts};
 use crate::lines::{lines_of, two};

@@ -1,4 +1,4 @@
-//! The tools people pipe things through, with GNU's flags and messages for what is commonly used.
+//! Unix tools for the simulated terminal, one module per program. Common flags and messages match Debian 12.
 
 mod awk;
 mod base64;
@@ -74,7 +74,7 @@ mod xargs;
 mod yes;
 
 use help::{clear, help};
-use shell::{Cmd, CommandResult, Commands, Exit, FsError, Input, command};
+use shell::{Cmd, Commands, Exit, FsError, Input, command};
 
 /// Returns all tools by name.
 pub fn commands() -> Commands {
@@ -117,7 +117,7 @@ pub fn commands() -> Commands {
     c.insert("id", command!(system_info::id));
     c.insert("join", command!(join::join));
     c.insert("jq", command!(jq::jq));
-    c.insert("killall", command!(pgrep::by_name));
+    c.insert("killall", command!(pgrep::pgrep));
     c.insert("less", command!(less::less));
     c.insert("ln", command!(ln::ln));
     c.insert("ls", command!(ls::ls));
@@ -134,8 +134,8 @@ pub fn commands() -> Commands {
     c.insert("od", command!(binary::od::od));
     c.insert("openssl", command!(openssl::openssl));
     c.insert("paste", command!(paste::paste));
-    c.insert("pgrep", command!(pgrep::by_name));
-    c.insert("pkill", command!(pgrep::by_name));
+    c.insert("pgrep", command!(pgrep::pgrep));
+    c.insert("pkill", command!(pgrep::pgrep));
     c.insert("printenv", command!(env::env));
     c.insert("ps", command!(ps::ps));
     c.insert("readlink", command!(realpath::realpath));
@@ -155,7 +155,7 @@ pub fn commands() -> Commands {
     c.insert("stat", command!(stat::stat));
     c.insert("strings", command!(binary::strings::strings));
     c.insert("sudo", command!(sudo::sudo));
-    c.insert("sync", command!(system_info::nothing));
+    c.insert("sync", command!(system_info::sync));
     c.insert("tac", command!(tac::tac));
     c.insert("tail", command!(tail::tail));
     c.insert("tar", command!(tar::tar));
@@ -197,8 +197,8 @@ pub(crate) fn open(cmd: &Cmd, file: &str) -> Result<Input, FsError> {
     }
 }
 
-/// Opens a file, or says why not: `NAME: PREFIXFILE: REASON`, where `{}` in the prefix is the file.
-pub(crate) async fn open_or_complain(cmd: &Cmd, file: &str, prefix: &str) -> Result<Option<Input>, Exit> {
+/// Opens a file, or reports `NAME: PREFIXFILE: REASON`, where `{}` in the prefix is the file.
+pub(crate) async fn open_or_report(cmd: &Cmd, file: &str, prefix: &str) -> Result<Option<Input>, Exit> {
     match open(cmd, file) {
         Ok(input) => Ok(Some(input)),
         Err(error) => {
@@ -206,13 +206,13 @@ pub(crate) async fn open_or_complain(cmd: &Cmd, file: &str, prefix: &str) -> Res
                 (Some(p), FsError::NotFound) => format!("{}: {error}", p.replace("{}", file)),
                 _ => format!("{file}: {error}"),
             };
-            complain(cmd, &text).await?;
+            report_error(cmd, &text).await?;
             Ok(None)
         }
     }
 }
 
 /// Writes `NAME: TEXT` to standard error.
-pub(crate) async fn complain(cmd: &Cmd, text: &str) -> Result<(), Exit> {
+pub(crate) async fn report_error(cmd: &Cmd, text: &str) -> Result<(), Exit> {
     cmd.err(format!("{}: {text}\n", cmd.name)).await
 }

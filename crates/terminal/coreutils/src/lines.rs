@@ -1,10 +1,10 @@
-//! `lines`.
+//! Reads whole files as lines.
 
 use crate::getopt::OptError;
 use crate::open;
 use shell::{Cmd, Exit};
 
-/// The lines of a file; `None` if it cannot be read, which was said.
+/// Reads the lines of a file. On failure, reports the error and returns `None`.
 pub(crate) async fn lines_of(cmd: &Cmd, file: &str) -> Result<Option<Vec<Vec<u8>>>, Exit> {
     match open(cmd, file) {
         Ok(input) => {
@@ -42,6 +42,6 @@ pub(crate) async fn two(cmd: &Cmd, operands: &[String]) -> Result<Option<(String
         [one] => format!("missing operand after ‘{one}’"),
         [_, _, extra, ..] => format!("extra operand ‘{extra}’"),
     };
-    OptError(text).tell(cmd, 1).await?;
+    OptError(text).report(cmd, 1).await?;
     Ok(None)
 }

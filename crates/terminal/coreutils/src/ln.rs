@@ -1,8 +1,8 @@
 //! `ln`.
 
-use crate::complain;
 use crate::cp::base;
 use crate::getopt::{Opt, OptError, opts};
+use crate::report_error;
 use shell::{Cmd, CommandResult};
 
 const LN: &[Opt] = &[
@@ -15,7 +15,7 @@ const LN: &[Opt] = &[
 pub(crate) async fn ln(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, LN, 1);
     let (targets, place) = match o.operands.as_slice() {
-        [] => return OptError("missing file operand".into()).tell(&cmd, 1).await,
+        [] => return OptError("missing file operand".into()).report(&cmd, 1).await,
         [only] => (vec![only.clone()], ".".to_owned()),
         [targets @ .., place] => (targets.to_vec(), place.clone()),
     };
@@ -32,19 +32,19 @@ pub(crate) async fn ln(cmd: Cmd) -> CommandResult {
         let made = match fs.stat(&cmd.path(target)) {
             _ if o.has('s') => fs.link(target, &path),
             Err(error) => {
-                complain(&cmd, &format!("failed to access '{target}': {error}")).await?;
+                report_error(&cmd, &format!("failed to access '{target}': {error}")).await?;
                 status = 1;
                 continue;
             }
             Ok(s) if s.dir => {
-                complain(&cmd, &format!("{target}: hard link not allowed for directory")).await?;
+                report_error(&cmd, &format!("{target}: hard link not allowed for directory")).await?;
                 status = 1;
                 continue;
             }
-            Ok(_) => fs.share(&cmd.path(target), &path),
+            Ok(_) => fs.hard_link(&cmd.path(target), &path),
         };
         if let Err(error) = made {
-            complain(&cmd, &format!("failed to create {what} link '{shown}': {error}")).await?;
+            report_error(&cmd, &format!("failed to create {what} link '{shown}': {error}")).await?;
             status = 1;
         } else if o.has('v') {
             cmd.out(format!("'{shown}' {} '{target}'\n", if o.has('s') { "->" } else { "=>" })).await?;

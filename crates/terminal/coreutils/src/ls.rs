@@ -1,7 +1,7 @@
 //! `ls`.
 
-use crate::complain;
 use crate::getopt::{Opt, opts};
+use crate::report_error;
 use shell::strftime::{self, MONTHS};
 use shell::{Cmd, CommandResult, Exit, Fs, Stat};
 
@@ -29,8 +29,7 @@ const OPTIONS: &[Opt] = &[
     Opt::flag('\0', "full-time"),
 ];
 
-/// How entries are shown.
-struct Look {
+struct ListOptions {
     long: bool,
     human: bool,
     classify: bool,
@@ -80,7 +79,7 @@ fn permissions(s: &Stat) -> String {
     out
 }
 
-impl Look {
+impl ListOptions {
     fn sort(&self, entries: &mut [(String, Stat)]) {
         entries.sort_by(|a, b| {
             let by = if self.by_time {
@@ -166,7 +165,13 @@ fn sub_directories(fs: &Fs, path: &str) -> usize {
     names.iter().filter(|n| fs.is_dir(&Fs::resolve(path, n))).count()
 }
 
-async fn show_dir(cmd: &Cmd, look: &Look, shown: &str, top: bool, recursive: bool) -> Result<(), Exit> {
+async fn show_dir(
+    cmd: &Cmd,
+    look: &ListOptions,
+    shown: &str,
+    top: bool,
+    recursive: bool,
+) -> Result<(), Exit> {
     let mut todo = vec![shown.to_owned()];
     let mut first = !top;
     while let Some(shown) = todo.pop() {
@@ -180,7 +185,7 @@ async fn show_dir(cmd: &Cmd, look: &Look, shown: &str, top: bool, recursive: boo
         }
         for name in fs.list(&path).unwrap_or_default() {
             if (look.all || look.almost || !name.starts_with('.'))
-                && let Ok(s) = fs.stat_itself(&Fs::resolve(&path, &name))
+                && let Ok(s) = fs.lstat(&Fs::resolve(&path, &name))
             {
                 entries.push((name, s));
             }
@@ -212,7 +217,7 @@ async fn show_dir(cmd: &Cmd, look: &Look, shown: &str, top: bool, recursive: boo
 
 pub(crate) async fn ls(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, OPTIONS, 2);
-    let look = Look {
+    let look = ListOptions {
         long: o.has('l') || o.has('n') || o.has('g') || o.has('o') || o.has_long("full-time"),
         human: o.has('h'),
         classify: o.has('F'),
@@ -233,16 +238,15 @@ pub(crate) async fn ls(cmd: Cmd) -> CommandResult {
     let (mut files, mut dirs) = (Vec::new(), Vec::new());
     for target in &targets {
         let path = cmd.path(target);
-        // The link itself is shown where its folder's files are not asked for.
-        let itself =
-            cmd.fs().stat_itself(&path).ok().filter(|s| s.link && (look.long || !cmd.fs().is_dir(&path)));
+        // Show the link itself unless its directory's contents are requested.
+        let itself = cmd.fs().lstat(&path).ok().filter(|s| s.link && (look.long || !cmd.fs().is_dir(&path)));
         match itself.map_or_else(|| cmd.fs().stat(&path), Ok) {
             Err(error) => {
-                complain(&cmd, &format!("cannot access '{target}': {error}")).await?;
+                report_error(&cmd, &format!("cannot access '{target}': {error}")).await?;
                 status = 2;
             }
             Ok(s) if !s.dir && target.ends_with('/') => {
-                complain(&cmd, &format!("cannot access '{target}': Not a directory")).await?;
+                report_error(&cmd, &format!("cannot access '{target}': Not a directory")).await?;
                 status = 2;
             }
             Ok(s) if s.dir && !o.has('d') => dirs.push((target.clone(), s)),

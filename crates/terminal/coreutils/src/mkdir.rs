@@ -1,7 +1,7 @@
 //! `mkdir`.
 
-use crate::complain;
 use crate::getopt::{Opt, OptError, opts};
+use crate::report_error;
 use shell::{Cmd, CommandResult};
 
 const MKDIR: &[Opt] = &[Opt::flag('p', "parents"), Opt::flag('v', "verbose"), Opt::value('m', "mode")];
@@ -9,7 +9,7 @@ const MKDIR: &[Opt] = &[Opt::flag('p', "parents"), Opt::flag('v', "verbose"), Op
 pub(crate) async fn mkdir(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, MKDIR, 1);
     if o.operands.is_empty() {
-        return OptError("missing operand".into()).tell(&cmd, 1).await;
+        return OptError("missing operand".into()).report(&cmd, 1).await;
     }
     let mut status = 0;
     for dir in &o.operands {
@@ -19,7 +19,7 @@ pub(crate) async fn mkdir(cmd: Cmd) -> CommandResult {
             Ok(()) if o.has('v') => cmd.out(format!("mkdir: created directory '{dir}'\n")).await?,
             Ok(()) => {}
             Err(error) => {
-                complain(&cmd, &format!("cannot create directory ‘{dir}’: {error}")).await?;
+                report_error(&cmd, &format!("cannot create directory ‘{dir}’: {error}")).await?;
                 status = 1;
             }
         }

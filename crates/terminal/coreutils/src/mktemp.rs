@@ -36,7 +36,7 @@ pub(crate) async fn mktemp(cmd: Cmd) -> CommandResult {
         return cmd.fail(1, &format!("failed to create file via template ‘{template}’: {e}")).await;
     }
     if !o.has('d') && !o.has('u') {
-        let _ = cmd.fs().set_mode(&full, 0o600); // just made
+        let _ = cmd.fs().set_mode(&full, 0o600); // just created
     }
     cmd.io.stdout.line(&path).await?;
     Ok(0)

@@ -1,15 +1,15 @@
 //! `mv`.
 
-use crate::complain;
 use crate::cp::{CP, base, not_a_directory, split_operands};
 use crate::getopt::opts;
+use crate::report_error;
 use shell::{Cmd, CommandResult, Fs};
 
 pub(crate) async fn mv(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, CP, 1);
     let (sources, target) = match split_operands(&o.operands, o.get('t')) {
         Ok(pair) => pair,
-        Err(error) => return error.tell(&cmd, 1).await,
+        Err(error) => return error.report(&cmd, 1).await,
     };
     let fs = cmd.fs().clone();
     let target_path = cmd.path(&target);
@@ -51,7 +51,7 @@ pub(crate) async fn mv(cmd: Cmd) -> CommandResult {
             }
         };
         if let Some(text) = problem {
-            complain(&cmd, &text).await?;
+            report_error(&cmd, &text).await?;
             status = 1;
         } else if o.has('v') {
             cmd.out(format!("renamed '{source}' -> '{shown}'\n")).await?;

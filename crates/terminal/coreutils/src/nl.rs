@@ -1,7 +1,7 @@
 //! `nl`.
 
 use crate::getopt::{Opt, opts};
-use crate::open_or_complain;
+use crate::open_or_report;
 use shell::{Cmd, CommandResult};
 
 const NL: &[Opt] = &[
@@ -22,7 +22,7 @@ pub(crate) async fn nl(cmd: Cmd) -> CommandResult {
     let style = o.get('b').unwrap_or("t");
     let mut status = 0;
     for file in o.files() {
-        let Some(input) = open_or_complain(&cmd, &file, "").await? else {
+        let Some(input) = open_or_report(&cmd, &file, "").await? else {
             status = 1;
             continue;
         };

@@ -4,7 +4,7 @@ use crate::getopt::{Opt, Opts};
 use shell::{Cmd, CommandResult};
 
 /// `pgrep`, `pkill`, `killall`: the programs of this machine's shells.
-pub(crate) async fn by_name(cmd: Cmd) -> CommandResult {
+pub(crate) async fn pgrep(cmd: Cmd) -> CommandResult {
     let (mut signal, mut rest) = (15, Vec::new());
     for a in &cmd.args {
         match a.strip_prefix('-').and_then(shell::signal::number) {
@@ -24,7 +24,7 @@ pub(crate) async fn by_name(cmd: Cmd) -> CommandResult {
     ];
     let o = match Opts::parse(&rest, FLAGS) {
         Ok(o) => o,
-        Err(e) => return e.tell(&cmd, 2).await,
+        Err(e) => return e.report(&cmd, 2).await,
     };
     if let Some(name) = o.get('s') {
         signal = shell::signal::number(name).unwrap_or(signal);

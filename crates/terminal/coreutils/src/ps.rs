@@ -3,7 +3,7 @@
 use crate::getopt::{Opt, opts};
 use shell::{Cmd, CommandResult};
 
-/// The terminal's shell and its jobs. The members and servers of the world are not processes of this machine's shell.
+/// Lists the shell and its jobs. Cluster processes are not included.
 pub(crate) async fn ps(cmd: Cmd) -> CommandResult {
     let o = opts!(
         cmd,

@@ -1,7 +1,7 @@
 //! `realpath`.
 
-use crate::complain;
 use crate::getopt::{Opt, OptError, opts};
+use crate::report_error;
 use shell::{Cmd, CommandResult};
 
 pub(crate) async fn realpath(cmd: Cmd) -> CommandResult {
@@ -16,7 +16,7 @@ pub(crate) async fn realpath(cmd: Cmd) -> CommandResult {
         1
     );
     if o.operands.is_empty() {
-        return OptError("missing operand".into()).tell(&cmd, 1).await;
+        return OptError("missing operand".into()).report(&cmd, 1).await;
     }
     let mut status = 0;
     if cmd.name == "readlink" && o.given.is_empty() {
@@ -33,7 +33,7 @@ pub(crate) async fn realpath(cmd: Cmd) -> CommandResult {
         let parent = shell::Fs::resolve(&path, "..");
         if !o.has('m') && cmd.fs().stat(&path).is_err() && (o.has('e') || !cmd.fs().is_dir(&parent)) {
             if cmd.name != "readlink" {
-                complain(&cmd, &format!("{f}: No such file or directory")).await?;
+                report_error(&cmd, &format!("{f}: No such file or directory")).await?;
             }
             status = 1;
             continue;

@@ -1,13 +1,13 @@
 //! `rev`.
 
 use crate::getopt::opts;
-use crate::open_or_complain;
+use crate::open_or_report;
 use shell::{Cmd, CommandResult};
 
 pub(crate) async fn rev(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, &[], 1);
     for file in o.files() {
-        let Some(input) = open_or_complain(&cmd, &file, "cannot open ").await? else { return Ok(1) };
+        let Some(input) = open_or_report(&cmd, &file, "cannot open ").await? else { return Ok(1) };
         while let Some(mut line) = input.record(b'\n').await {
             let ended = line.last() == Some(&b'\n');
             if ended {

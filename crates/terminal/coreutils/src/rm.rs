@@ -1,8 +1,8 @@
 //! `rm`.
 
-use crate::complain;
 use crate::cp::base;
 use crate::getopt::{Opt, OptError, opts};
+use crate::report_error;
 use shell::{Cmd, CommandResult, FsError};
 
 const RM: &[Opt] = &[
@@ -17,7 +17,7 @@ const RM: &[Opt] = &[
 pub(crate) async fn rm(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, RM, 1);
     if o.operands.is_empty() {
-        return if o.has('f') { Ok(0) } else { OptError("missing operand".into()).tell(&cmd, 1).await };
+        return if o.has('f') { Ok(0) } else { OptError("missing operand".into()).report(&cmd, 1).await };
     }
     let recursive = o.has('r') || o.has('R');
     let fs = cmd.fs().clone();
@@ -25,13 +25,14 @@ pub(crate) async fn rm(cmd: Cmd) -> CommandResult {
     for file in &o.operands {
         let path = cmd.path(file);
         if matches!(base(file), "." | "..") {
-            complain(&cmd, &format!("refusing to remove '.' or '..' directory: skipping '{file}'")).await?;
+            report_error(&cmd, &format!("refusing to remove '.' or '..' directory: skipping '{file}'"))
+                .await?;
             status = 1;
             continue;
         }
         if path == "/" && recursive {
-            complain(&cmd, "it is dangerous to operate recursively on '/'").await?;
-            complain(&cmd, "use --no-preserve-root to override this failsafe").await?;
+            report_error(&cmd, "it is dangerous to operate recursively on '/'").await?;
+            report_error(&cmd, "use --no-preserve-root to override this failsafe").await?;
             status = 1;
             continue;
         }
@@ -52,7 +53,7 @@ pub(crate) async fn rm(cmd: Cmd) -> CommandResult {
             Ok(()) if o.has('v') => cmd.out(format!("removed '{file}'\n")).await?,
             Ok(()) => {}
             Err(error) => {
-                complain(&cmd, &format!("cannot remove '{file}': {error}")).await?;
+                report_error(&cmd, &format!("cannot remove '{file}': {error}")).await?;
                 status = 1;
             }
         }

@@ -1,20 +1,20 @@
 //! `rmdir`.
 
-use crate::complain;
 use crate::getopt::{Opt, OptError, opts};
+use crate::report_error;
 use shell::{Cmd, CommandResult, Fs, FsError};
 
 pub(crate) async fn rmdir(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, &[Opt::flag('p', "parents"), Opt::flag('v', "verbose")], 1);
     if o.operands.is_empty() {
-        return OptError("missing operand".into()).tell(&cmd, 1).await;
+        return OptError("missing operand".into()).report(&cmd, 1).await;
     }
     let mut status = 0;
     for dir in &o.operands {
         let mut shown = dir.trim_end_matches('/').to_owned();
         loop {
             if let Err(error) = remove_dir(cmd.fs(), &cmd.path(&shown)) {
-                complain(&cmd, &format!("failed to remove '{shown}': {error}")).await?;
+                report_error(&cmd, &format!("failed to remove '{shown}': {error}")).await?;
                 status = 1;
                 break;
             }

@@ -19,7 +19,7 @@ pub(crate) async fn seq(cmd: Cmd) -> CommandResult {
     let known = [Opt::value('s', "separator"), Opt::value('f', "format"), Opt::flag('w', "equal-width")];
     let o = match Opts::parse(&cmd.args[..at], &known) {
         Ok(o) => o,
-        Err(error) => return error.tell(&cmd, 1).await,
+        Err(error) => return error.report(&cmd, 1).await,
     };
     let words: Vec<&String> = o.operands.iter().chain(&cmd.args[at..]).collect();
     if words.is_empty() {
@@ -79,7 +79,7 @@ pub(crate) async fn seq(cmd: Cmd) -> CommandResult {
     let mut i = 0u64;
     loop {
         let v = first + step * i as f64;
-        // Half a step in the last place makes up for sums that are not exact.
+        // Tolerate floating-point error at the last value.
         let slack = step.abs() * 1e-10;
         if (step > 0.0 && v > last + slack) || (step < 0.0 && v < last - slack) {
             break;

@@ -25,17 +25,17 @@ pub(crate) fn duration(text: &str) -> Option<Duration> {
 
 pub(crate) async fn sleep(cmd: Cmd) -> CommandResult {
     if cmd.args.is_empty() {
-        return OptError("missing operand".into()).tell(&cmd, 1).await;
+        return OptError("missing operand".into()).report(&cmd, 1).await;
     }
     let mut total = Duration::ZERO;
     for text in &cmd.args {
         if let Some(flag) = text.strip_prefix('-').filter(|f| !f.is_empty()) {
             let first = flag.chars().next().unwrap_or('-');
-            return OptError(format!("invalid option -- '{first}'")).tell(&cmd, 1).await;
+            return OptError(format!("invalid option -- '{first}'")).report(&cmd, 1).await;
         }
         match duration(text) {
             Some(d) => total = total.saturating_add(d),
-            None => return OptError(format!("invalid time interval ‘{text}’")).tell(&cmd, 1).await,
+            None => return OptError(format!("invalid time interval ‘{text}’")).report(&cmd, 1).await,
         }
     }
     cmd.sim().sleep(total).await;

@@ -1,13 +1,12 @@
-//! `sort` and `uniq`.
+//! `sort`.
 
 use crate::getopt::{Opt, opts};
-use crate::open_or_complain;
+use crate::open_or_report;
 use core::cmp::Ordering;
 use shell::{Cmd, CommandResult, Output};
 
-/// How two keys are compared.
 #[derive(Clone, Copy, Default)]
-struct How {
+struct SortOptions {
     numeric: bool,
     human: bool,
     version: bool,
@@ -19,7 +18,7 @@ struct How {
     dictionary: bool,
 }
 
-impl How {
+impl SortOptions {
     fn set(&mut self, letter: char) -> bool {
         match letter {
             'n' => self.numeric = true,
@@ -174,7 +173,7 @@ fn compare_versions(a: &[u8], b: &[u8]) -> Ordering {
 struct Key {
     from: (usize, usize),
     to: Option<(usize, usize)>,
-    how: How,
+    how: SortOptions,
     own: bool,
 }
 
@@ -184,7 +183,7 @@ fn parse_key(text: &str) -> Result<Key, String> {
         Some((f, t)) => (f, Some(t)),
         None => (text, None),
     };
-    let mut how = How::default();
+    let mut how = SortOptions::default();
     let mut own = false;
     let mut place = |s: &str| -> Result<(usize, usize), String> {
         let letters_at = s.find(|c: char| c.is_ascii_alphabetic()).unwrap_or(s.len());
@@ -294,7 +293,7 @@ const SORT: &[Opt] = &[
 
 pub(crate) async fn sort(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, SORT, 2);
-    let mut how = How::default();
+    let mut how = SortOptions::default();
     for (letter, _, _) in &o.given {
         how.set(*letter);
     }
@@ -322,7 +321,7 @@ pub(crate) async fn sort(cmd: Cmd) -> CommandResult {
     let end = if o.has('z') { 0 } else { b'\n' };
     let mut lines: Vec<Vec<u8>> = Vec::new();
     for file in o.files() {
-        let Some(input) = open_or_complain(&cmd, &file, "cannot read: {}: ").await? else { return Ok(2) };
+        let Some(input) = open_or_report(&cmd, &file, "cannot read: {}: ").await? else { return Ok(2) };
         while let Some(mut line) = input.record(end).await {
             if line.last() == Some(&end) {
                 line.pop();
@@ -333,7 +332,7 @@ pub(crate) async fn sort(cmd: Cmd) -> CommandResult {
     let by_keys = |a: &[u8], b: &[u8]| {
         if keys.is_empty() {
             return if how.any() {
-                How { reverse: how.reverse, ..how }.compare(a, b)
+                SortOptions { reverse: how.reverse, ..how }.compare(a, b)
             } else {
                 Ordering::Equal
             };
@@ -383,7 +382,7 @@ pub(crate) async fn sort(cmd: Cmd) -> CommandResult {
     Ok(0)
 }
 
-/// What `sort -h` compares first: sign and rank of the unit, then the number.
+/// Returns the `sort -h` key: sign and unit rank, then the number.
 fn human(s: &[u8]) -> (i32, &[u8]) {
     let s = trim(s);
     let end = s.iter().position(|c| !c.is_ascii_digit() && !b".-".contains(c)).unwrap_or(s.len());

@@ -1,7 +1,7 @@
-//! `stat`, `du`, `realpath`, `readlink`, `mktemp`: files looked at and made.
+//! `stat`.
 
-use crate::complain;
 use crate::getopt::{Opt, OptError, opts};
+use crate::report_error;
 use shell::{Cmd, CommandResult, Stat};
 
 fn permissions(s: &Stat) -> String {
@@ -30,14 +30,14 @@ pub(crate) async fn stat(cmd: Cmd) -> CommandResult {
         return cmd.fail(1, "not modelled here: stat -t, stat -f").await;
     }
     if o.operands.is_empty() {
-        return OptError("missing operand".into()).tell(&cmd, 1).await;
+        return OptError("missing operand".into()).report(&cmd, 1).await;
     }
     let mut status = 0;
     for f in &o.operands {
         let s = match cmd.fs().stat(&cmd.path(f)) {
             Ok(s) => s,
             Err(e) => {
-                complain(&cmd, &format!("cannot statx '{f}': {e}")).await?;
+                report_error(&cmd, &format!("cannot statx '{f}': {e}")).await?;
                 status = 1;
                 continue;
             }

@@ -1,4 +1,4 @@
-//! `ps`, `id`, `sudo`, `nohup`, `less`, `vi`, `nproc`, `uptime`, `tty`: what one types out of habit on a machine.
+//! `id`, `whoami`, `hostname`, `uname`, `nproc`, `uptime`, `tty` and `sync`.
 
 use crate::getopt::{Opt, opts};
 use shell::{Cmd, CommandResult};
@@ -37,7 +37,7 @@ pub(crate) async fn tty(cmd: Cmd) -> CommandResult {
     Ok(0)
 }
 
-pub(crate) async fn nothing(_: Cmd) -> CommandResult {
+pub(crate) async fn sync(_: Cmd) -> CommandResult {
     Ok(0)
 }
 
@@ -65,7 +65,7 @@ const SYSTEM: [(char, &str, &str); 8] = [
 
 pub(crate) async fn uname(cmd: Cmd) -> CommandResult {
     let all = |a: &String| a == "--all" || (!a.starts_with("--") && a.contains('a'));
-    let asked = |(letter, long, text): &(char, &str, &str)| {
+    let requested = |(letter, long, text): &(char, &str, &str)| {
         let named = |a: &String| match a.strip_prefix("--") {
             Some(name) => name == *long,
             None => a.contains(*letter),
@@ -75,7 +75,7 @@ pub(crate) async fn uname(cmd: Cmd) -> CommandResult {
             || (known && cmd.args.iter().any(all))
             || (cmd.args.is_empty() && *letter == 's')
     };
-    let words: Vec<&str> = SYSTEM.iter().filter(|s| asked(s)).map(|s| s.2).collect();
+    let words: Vec<&str> = SYSTEM.iter().filter(|s| requested(s)).map(|s| s.2).collect();
     cmd.io.stdout.line(&words.join(" ")).await?;
     Ok(0)
 }

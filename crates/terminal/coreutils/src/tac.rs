@@ -1,14 +1,14 @@
 //! `tac`.
 
 use crate::getopt::opts;
-use crate::open_or_complain;
+use crate::open_or_report;
 use shell::{Cmd, CommandResult};
 
 pub(crate) async fn tac(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, &[], 1);
     let mut status = 0;
     for file in o.files() {
-        let Some(input) = open_or_complain(&cmd, &file, "failed to open '{}' for reading: ").await? else {
+        let Some(input) = open_or_report(&cmd, &file, "failed to open '{}' for reading: ").await? else {
             status = 1;
             continue;
         };

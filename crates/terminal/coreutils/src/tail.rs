@@ -2,7 +2,7 @@
 
 use crate::getopt::opts;
 use crate::head::{HEAD, count, old_counts, title};
-use crate::{complain, open_or_complain};
+use crate::{open_or_report, report_error};
 use shell::{Cmd, CommandResult};
 use std::collections::VecDeque;
 
@@ -28,7 +28,7 @@ pub(crate) async fn tail(mut cmd: Cmd) -> CommandResult {
     let mut status = 0;
     let mut first = true;
     for file in &files {
-        let Some(input) = open_or_complain(&cmd, file, "cannot open '{}' for reading: ").await? else {
+        let Some(input) = open_or_report(&cmd, file, "cannot open '{}' for reading: ").await? else {
             status = 1;
             continue;
         };
@@ -73,7 +73,7 @@ pub(crate) async fn tail(mut cmd: Cmd) -> CommandResult {
             let changes = cmd.fs().changes();
             let data = cmd.fs().read(&path).unwrap_or_default();
             if data.len() < seen {
-                complain(&cmd, &format!("{file}: file truncated")).await?;
+                report_error(&cmd, &format!("{file}: file truncated")).await?;
                 seen = 0;
             }
             if data.len() > seen {

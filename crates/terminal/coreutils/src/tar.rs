@@ -1,9 +1,9 @@
-//! `gzip` and its relatives, `tar`.
+//! `tar`.
 
-use crate::complain;
 use crate::cp::base;
 use crate::getopt::{Opt, Opts, opts};
 use crate::gzip::{pack, unpack};
+use crate::report_error;
 use flate2::read::GzDecoder;
 use shell::{Cmd, CommandResult, Exit, Fs, strftime};
 use std::io::{Read, Write};
@@ -41,7 +41,7 @@ pub(crate) async fn tar(mut cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, TAR, 64);
     let folder = o.get('C').map_or(cmd.cwd.clone(), |d| cmd.path(d));
     if !cmd.fs().is_dir(&folder) {
-        complain(&cmd, &format!("{}: Cannot open: No such file or directory", o.get('C').unwrap_or(".")))
+        report_error(&cmd, &format!("{}: Cannot open: No such file or directory", o.get('C').unwrap_or(".")))
             .await?;
         return fatal(&cmd).await;
     }
@@ -64,16 +64,16 @@ pub(crate) async fn tar(mut cmd: Cmd) -> CommandResult {
 }
 
 async fn fatal(cmd: &Cmd) -> CommandResult {
-    complain(cmd, "Error is not recoverable: exiting now").await?;
+    report_error(cmd, "Error is not recoverable: exiting now").await?;
     Ok(2)
 }
 
 async fn failed(cmd: &Cmd) -> CommandResult {
-    complain(cmd, "Exiting with failure status due to previous errors").await?;
+    report_error(cmd, "Exiting with failure status due to previous errors").await?;
     Ok(2)
 }
 
-/// Whether a name is asked for: itself, or below what is.
+/// Reports whether a name or one of its parent directories is selected.
 fn within(name: &str, what: &str) -> bool {
     let (name, what) = (name.trim_end_matches('/'), what.trim_end_matches('/'));
     name.strip_prefix(what).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
@@ -81,7 +81,7 @@ fn within(name: &str, what: &str) -> bool {
 
 async fn create(cmd: &Cmd, o: &Opts, folder: &str) -> CommandResult {
     if o.operands.is_empty() {
-        complain(cmd, "Cowardly refusing to create an empty archive").await?;
+        report_error(cmd, "Cowardly refusing to create an empty archive").await?;
         cmd.err("Try 'tar --help' or 'tar --usage' for more information.\n").await?;
         return Ok(2);
     }
@@ -90,7 +90,7 @@ async fn create(cmd: &Cmd, o: &Opts, folder: &str) -> CommandResult {
     for operand in &o.operands {
         let mut todo = vec![operand.clone()];
         if operand.starts_with('/') {
-            complain(cmd, "Removing leading `/' from member names").await?;
+            report_error(cmd, "Removing leading `/' from member names").await?;
         }
         while let Some(name) = todo.pop() {
             let path = Fs::resolve(folder, &name);
@@ -104,7 +104,7 @@ async fn create(cmd: &Cmd, o: &Opts, folder: &str) -> CommandResult {
                 continue;
             }
             let Ok(stat) = fs.stat(&path) else {
-                complain(cmd, &format!("{name}: Cannot stat: No such file or directory")).await?;
+                report_error(cmd, &format!("{name}: Cannot stat: No such file or directory")).await?;
                 missing = true;
                 continue;
             };
@@ -123,7 +123,7 @@ async fn create(cmd: &Cmd, o: &Opts, folder: &str) -> CommandResult {
             }
             header.set_size(data.len() as u64);
             if let Err(error) = archive.append_data(&mut header, shown.trim_start_matches('/'), &data[..]) {
-                complain(cmd, &format!("{name}: {error}")).await?;
+                report_error(cmd, &format!("{name}: {error}")).await?;
                 missing = true;
             }
             names += &format!("{shown}\n");
@@ -139,7 +139,7 @@ async fn create(cmd: &Cmd, o: &Opts, folder: &str) -> CommandResult {
         None => cmd.out(data).await?,
         Some(file) => {
             if let Err(error) = cmd.fs().write(&cmd.path(file), &data) {
-                complain(cmd, &format!("{file}: Cannot open: {error}")).await?;
+                report_error(cmd, &format!("{file}: Cannot open: {error}")).await?;
                 return fatal(cmd).await;
             }
         }
@@ -152,7 +152,7 @@ async fn read(cmd: &Cmd, o: &Opts, folder: &str) -> CommandResult {
     let data = match cmd.read_file(file).await {
         Ok(data) => data,
         Err(_) => {
-            complain(cmd, &format!("{file}: Cannot open: No such file or directory")).await?;
+            report_error(cmd, &format!("{file}: Cannot open: No such file or directory")).await?;
             return fatal(cmd).await;
         }
     };
@@ -196,12 +196,12 @@ async fn read(cmd: &Cmd, o: &Opts, folder: &str) -> CommandResult {
         }
     }
     if broken {
-        complain(cmd, "This does not look like a tar archive").await?;
+        report_error(cmd, "This does not look like a tar archive").await?;
         return failed(cmd).await;
     }
     let absent: Vec<&String> = o.operands.iter().zip(&found).filter(|f| !f.1).map(|f| f.0).collect();
     for name in &absent {
-        complain(cmd, &format!("{name}: Not found in archive")).await?;
+        report_error(cmd, &format!("{name}: Not found in archive")).await?;
     }
     if absent.is_empty() { Ok(0) } else { failed(cmd).await }
 }
@@ -210,10 +210,10 @@ async fn extract(cmd: &Cmd, header: &tar::Header, path: &str, content: &[u8]) ->
     let fs = cmd.fs();
     let made = if header.entry_type().is_dir() { fs.mkdir_all(path) } else { fs.write_all(path, content) };
     if let Err(error) = made {
-        return complain(cmd, &format!("{path}: Cannot open: {error}")).await;
+        return report_error(cmd, &format!("{path}: Cannot open: {error}")).await;
     }
     let mode = header.mode().ok().and_then(|m| u16::try_from(m & 0o777).ok());
-    let _ = fs.set_mode(path, mode.unwrap_or(0o644)); // made just now
+    let _ = fs.set_mode(path, mode.unwrap_or(0o644)); // just created
     fs.set_mtime(path, i64::try_from(header.mtime().unwrap_or(0)).unwrap_or(0).saturating_mul(1_000_000_000));
     Ok(())
 }

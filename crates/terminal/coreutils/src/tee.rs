@@ -1,7 +1,7 @@
 //! `tee`.
 
-use crate::complain;
 use crate::getopt::{Opt, opts};
+use crate::report_error;
 use shell::{Cmd, CommandResult, Output};
 
 const TEE: &[Opt] = &[Opt::flag('a', "append"), Opt::flag('i', "ignore-interrupts"), Opt::flag('p', "")];
@@ -21,7 +21,7 @@ pub(crate) async fn tee(cmd: Cmd) -> CommandResult {
             Ok(()) if path == "/dev/null" => {}
             Ok(()) => outputs.push(Output::file(cmd.fs(), &path)),
             Err(error) => {
-                complain(&cmd, &format!("{file}: {error}")).await?;
+                report_error(&cmd, &format!("{file}: {error}")).await?;
                 status = 1;
             }
         }

@@ -3,7 +3,7 @@ use sim::Sim;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// Runs a script in a fresh world; what it printed, and its status.
+/// Runs a script in a new simulation and returns its output and exit status.
 fn run(script: &str) -> (String, i32) {
     let sim = Sim::new(1);
     let out: Rc<RefCell<Vec<u8>>> = Rc::default();
@@ -27,7 +27,7 @@ fn check(script: &str, expected: &str) {
     assert_eq!(text, expected, "{script}");
 }
 
-// What bash 5.2 prints for each; its own messages in the interactive form, without a line number.
+// Expected output is from an interactive bash 5.2, whose messages have no line number.
 #[test]
 fn words_are_expanded_as_bash_does() {
     check("x='a  b'; echo $x \"$x\" '$x'", "a b a  b $x\n");
@@ -55,7 +55,7 @@ fn compound_commands() {
     check("[[ abc == a* && 3 -gt 2 ]] && echo yes", "yes\n");
 }
 
-// As GNU's programs and bash answer.
+// Expected output is from bash and the GNU tools.
 #[test]
 fn links_archives_and_menus() {
     check(
@@ -160,9 +160,9 @@ fn random_bytes_never_panic() {
     }
 }
 
-// What GNU coreutils, grep and hexdump of Debian 12 print for each (the date is the world's).
+// Expected output is from Debian 12, except for the virtual date.
 #[test]
-fn tools_print_what_the_originals_print() {
+fn tools_match_debian() {
     check("printf 'b\\na\\nb\\n' | sort | uniq -c", "      1 a\n      2 b\n");
     check("seq 10 | head -3 | tail -n +2", "2\n3\n");
     check("printf 'x=1\\ny=2\\n' | grep -n '^y' | cut -d= -f2", "2\n");
@@ -187,7 +187,7 @@ fn tools_print_what_the_originals_print() {
 }
 
 #[test]
-fn a_terminal_tells_of_its_jobs() {
+fn terminal_reports_finished_jobs() {
     let sim = Sim::new(1);
     let out: Rc<RefCell<Vec<u8>>> = Rc::default();
     let o = out.clone();
@@ -211,7 +211,7 @@ fn a_terminal_tells_of_its_jobs() {
 
 // Made and read by OpenSSL 3.0.
 #[test]
-fn openssl_reads_what_openssl_sealed() {
+fn openssl_decrypts_upstream_ciphertext() {
     let key = "-K 568080975ac4093b6de83a087ce8538c109ba7f4dcdf672edc04d043c158bd9b -iv fb5ef465df39f1ccc529b7626f9ff3b1";
     let sealed = "MGeyweuvWiQZSoc+00sawA==";
     check(&format!("echo {sealed} | openssl enc -d -aes-256-cbc {key} -a"), "hello secret");
@@ -226,7 +226,7 @@ fn openssl_reads_what_openssl_sealed() {
 }
 
 #[test]
-fn signals_are_heard_or_end() {
+fn signals_run_traps_or_kill() {
     check(
         "trap 'echo heard' USR1; kill -USR1 $$; echo on; trap",
         "heard\non\ntrap -- 'echo heard' SIGUSR1\n",

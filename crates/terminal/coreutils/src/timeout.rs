@@ -1,4 +1,4 @@
-//! `sleep`, `timeout`, `watch`: programs about time, which is the world's.
+//! `timeout`.
 
 use crate::getopt::{Opt, OptError, Opts};
 use crate::sleep::duration;
@@ -16,20 +16,20 @@ const TIMEOUT: &[Opt] = &[
 pub(crate) async fn timeout(cmd: Cmd) -> CommandResult {
     let o = match Opts::parse_first(&cmd.args, TIMEOUT) {
         Ok(o) => o,
-        Err(error) => return error.tell(&cmd, 125).await,
+        Err(error) => return error.report(&cmd, 125).await,
     };
     let [limit, name, args @ ..] = o.operands.as_slice() else {
-        return OptError("missing operand".into()).tell(&cmd, 125).await;
+        return OptError("missing operand".into()).report(&cmd, 125).await;
     };
     let Some(limit) = duration(limit) else {
-        return OptError(format!("invalid time interval ‘{limit}’")).tell(&cmd, 125).await;
+        return OptError(format!("invalid time interval ‘{limit}’")).report(&cmd, 125).await;
     };
     if !cmd.exists(name) {
         return cmd.fail(127, &format!("failed to run command ‘{name}’: No such file or directory")).await;
     }
     let name_of = o.get('s').unwrap_or("TERM");
     let Some(signal) = signal::number(name_of) else {
-        return OptError(format!("‘{name_of}’: invalid signal")).tell(&cmd, 125).await;
+        return OptError(format!("‘{name_of}’: invalid signal")).report(&cmd, 125).await;
     };
     let group = Group::default();
     let run = group.run(cmd.run_in(&group, name, args.to_vec(), &cmd.io));

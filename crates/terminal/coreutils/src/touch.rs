@@ -1,9 +1,9 @@
 //! `touch`.
 
-use crate::complain;
 use crate::date::parse;
 use crate::date::timezone::Zone;
 use crate::getopt::{Opt, OptError, opts};
+use crate::report_error;
 use shell::{Cmd, CommandResult};
 
 const TOUCH: &[Opt] = &[
@@ -17,7 +17,7 @@ const TOUCH: &[Opt] = &[
 pub(crate) async fn touch(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, TOUCH, 1);
     if o.operands.is_empty() {
-        return OptError("missing file operand".into()).tell(&cmd, 1).await;
+        return OptError("missing file operand".into()).report(&cmd, 1).await;
     }
     let now = cmd.sim().unix_nanos();
     let when = match o.get('d') {
@@ -40,7 +40,7 @@ pub(crate) async fn touch(cmd: Cmd) -> CommandResult {
         let made =
             if cmd.fs().stat(&path).is_ok() || o.has('c') { Ok(()) } else { cmd.fs().write(&path, b"") };
         if let Err(error) = made {
-            complain(&cmd, &format!("cannot touch '{file}': {error}")).await?;
+            report_error(&cmd, &format!("cannot touch '{file}': {error}")).await?;
             status = 1;
         } else {
             cmd.fs().set_mtime(&path, when);

@@ -14,7 +14,7 @@ const TR: &[Opt] = &[
 /// The bytes of a `tr` set, in order. `[x*n]` is kept as a filler when `n` is missing.
 struct Set {
     bytes: Vec<u8>,
-    /// Where `[x*]` stands and its byte.
+    /// The position and byte of `[x*]`.
     fill: Option<(usize, u8)>,
     /// Where `[:lower:]` or `[:upper:]` begins.
     cases: Vec<(usize, bool)>,
@@ -129,19 +129,19 @@ fn parse_set(text: &str) -> Result<Set, String> {
 pub(crate) async fn tr(cmd: Cmd) -> CommandResult {
     let o = match Opts::parse_first(&cmd.args, TR) {
         Ok(o) => o,
-        Err(error) => return error.tell(&cmd, 1).await,
+        Err(error) => return error.report(&cmd, 1).await,
     };
     let (delete, squeeze, complement) = (o.has('d'), o.has('s'), o.has('c') || o.has('C'));
     let Some(first) = o.operands.first() else {
-        return OptError("missing operand".into()).tell(&cmd, 1).await;
+        return OptError("missing operand".into()).report(&cmd, 1).await;
     };
     let second = o.operands.get(1);
     if second.is_none() && !delete && !squeeze {
-        complain_two(&cmd, first, "Two strings must be given when translating.").await?;
+        report_with_hint(&cmd, first, "Two strings must be given when translating.").await?;
         return Ok(1);
     }
     if second.is_none() && delete && squeeze {
-        complain_two(&cmd, first, "Two strings must be given when both deleting and squeezing repeats.")
+        report_with_hint(&cmd, first, "Two strings must be given when both deleting and squeezing repeats.")
             .await?;
         return Ok(1);
     }
@@ -214,7 +214,7 @@ pub(crate) async fn tr(cmd: Cmd) -> CommandResult {
     Ok(0)
 }
 
-async fn complain_two(cmd: &Cmd, first: &str, hint: &str) -> Result<(), shell::Exit> {
+async fn report_with_hint(cmd: &Cmd, first: &str, hint: &str) -> Result<(), shell::Exit> {
     cmd.err(format!("tr: missing operand after ‘{first}’\n{hint}\nTry 'tr --help' for more information.\n"))
         .await
 }

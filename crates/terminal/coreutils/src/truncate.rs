@@ -7,7 +7,7 @@ use shell::{Cmd, CommandResult};
 pub(crate) async fn truncate(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, &[Opt::value('s', "size"), Opt::flag('c', "no-create")], 1);
     let Some(size) = o.get('s') else {
-        return OptError("you must specify either ‘--size’ or ‘--reference’".into()).tell(&cmd, 1).await;
+        return OptError("you must specify either ‘--size’ or ‘--reference’".into()).report(&cmd, 1).await;
     };
     let change = size.chars().next().filter(|c| "+-<>/%".contains(*c));
     let digits =

@@ -1,7 +1,7 @@
 //! `uniq`.
 
 use crate::getopt::{Opt, opts};
-use crate::open_or_complain;
+use crate::open_or_report;
 use crate::sort::trim;
 use shell::{Cmd, CommandResult, Output};
 
@@ -40,7 +40,7 @@ pub(crate) async fn uniq(cmd: Cmd) -> CommandResult {
         if o.has('i') { rest.to_ascii_lowercase() } else { rest.to_vec() }
     };
     let file = o.operands.first().map_or("-", String::as_str);
-    let Some(input) = open_or_complain(&cmd, file, "").await? else { return Ok(1) };
+    let Some(input) = open_or_report(&cmd, file, "").await? else { return Ok(1) };
     let output = match o.operands.get(1).filter(|f| *f != "-") {
         None => cmd.io.stdout.clone(),
         Some(file) => {

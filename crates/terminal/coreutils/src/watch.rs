@@ -1,7 +1,7 @@
 //! `watch`.
 
-use crate::complain;
 use crate::getopt::{Opt, OptError, Opts};
+use crate::report_error;
 use crate::sleep::duration;
 use shell::{Cmd, CommandResult, Io, pipe, strftime};
 use sim::Duration;
@@ -20,10 +20,10 @@ const WATCH: &[Opt] = &[
 pub(crate) async fn watch(cmd: Cmd) -> CommandResult {
     let o = match Opts::parse_first(&cmd.args, WATCH) {
         Ok(o) => o,
-        Err(error) => return error.tell(&cmd, 1).await,
+        Err(error) => return error.report(&cmd, 1).await,
     };
     if o.operands.is_empty() {
-        return OptError("missing operand".into()).tell(&cmd, 1).await;
+        return OptError("missing operand".into()).report(&cmd, 1).await;
     }
     let text = o.get('n').unwrap_or("2");
     let Some(interval) = duration(text) else {
@@ -58,7 +58,7 @@ pub(crate) async fn watch(cmd: Cmd) -> CommandResult {
         }
         cmd.out(shown.clone()).await?;
         if o.has('e') && status != 0 {
-            complain(&cmd, "command exit with a non-zero status, press a key to exit").await?;
+            report_error(&cmd, "command exit with a non-zero status, press a key to exit").await?;
             return Ok(8);
         }
         if o.has('g') && last.as_ref().is_some_and(|l| *l != shown) {

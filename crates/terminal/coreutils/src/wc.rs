@@ -1,7 +1,7 @@
 //! `wc`.
 
 use crate::getopt::{Opt, opts};
-use crate::open_or_complain;
+use crate::open_or_report;
 use shell::{Cmd, CommandResult, Input};
 
 const WC: &[Opt] = &[
@@ -59,7 +59,7 @@ pub(crate) async fn wc(cmd: Cmd) -> CommandResult {
     let redirected = cmd.io.stdin.is_file();
     let mut regular = !o.operands.is_empty() || redirected;
     for file in &files {
-        let Some(input) = open_or_complain(&cmd, file, "").await? else {
+        let Some(input) = open_or_report(&cmd, file, "").await? else {
             status = 1;
             if cmd.fs().is_dir(&cmd.path(file)) {
                 rows.push((Counts::default(), file.clone()));

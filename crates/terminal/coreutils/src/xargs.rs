@@ -1,7 +1,7 @@
-//! `sh`, `bash`, `xargs`: programs that run others.
+//! `xargs`.
 
 use crate::getopt::{Opt, OptError, Opts};
-use crate::{complain, open};
+use crate::{open, report_error};
 use shell::{Cmd, CommandResult, Input, Io};
 
 const XARGS: &[Opt] = &[
@@ -65,17 +65,17 @@ fn words(text: &str) -> Result<Vec<(String, bool)>, String> {
 pub(crate) async fn xargs(cmd: Cmd) -> CommandResult {
     let o = match Opts::parse_first(&cmd.args, XARGS) {
         Ok(o) => o,
-        Err(error) => return error.tell(&cmd, 1).await,
+        Err(error) => return error.report(&cmd, 1).await,
     };
     let number = |letter: char| o.get(letter).map(|t| (t, t.parse::<usize>()));
     for letter in ['n', 'L', 'P'] {
         if let Some((text, Err(_))) = number(letter) {
-            return OptError(format!("invalid number \"{text}\" for -{letter} option")).tell(&cmd, 1).await;
+            return OptError(format!("invalid number \"{text}\" for -{letter} option")).report(&cmd, 1).await;
         }
     }
     let most = number('n').and_then(|n| n.1.ok()).unwrap_or(usize::MAX);
     if most == 0 {
-        complain(&cmd, "value 0 for -n option should be >= 1").await?;
+        report_error(&cmd, "value 0 for -n option should be >= 1").await?;
         return Ok(1);
     }
     let lines = number('L').and_then(|n| n.1.ok());
@@ -95,7 +95,7 @@ pub(crate) async fn xargs(cmd: Cmd) -> CommandResult {
         if !ignored.is_empty() {
             let text =
                 format!("options {a} and {b} are mutually exclusive, ignoring previous {ignored} value");
-            complain(&cmd, &format!("warning: {text}")).await?;
+            report_error(&cmd, &format!("warning: {text}")).await?;
         }
     }
     let (input, stdin) = match o.get('a') {
@@ -129,7 +129,7 @@ pub(crate) async fn xargs(cmd: Cmd) -> CommandResult {
         (None, None) => match words(&data) {
             Ok(words) => words,
             Err(message) => {
-                complain(&cmd, &message).await?;
+                report_error(&cmd, &message).await?;
                 return Ok(1);
             }
         },
@@ -178,13 +178,13 @@ pub(crate) async fn xargs(cmd: Cmd) -> CommandResult {
             cmd.err(call.join(" ") + "\n").await?;
         }
         if !cmd.exists(name) {
-            complain(&cmd, &format!("{name}: No such file or directory")).await?;
+            report_error(&cmd, &format!("{name}: No such file or directory")).await?;
             return Ok(127);
         }
         match cmd.run(name, args.to_vec(), &io).await {
             0 => {}
             255 => {
-                complain(&cmd, &format!("{name}: exited with status 255; aborting")).await?;
+                report_error(&cmd, &format!("{name}: exited with status 255; aborting")).await?;
                 return Ok(124);
             }
             _ => status = 123,

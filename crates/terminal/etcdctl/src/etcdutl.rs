@@ -1,7 +1,7 @@
 //! `etcdutl`.
 
 use crate::log::line;
-use crate::server::{DATABASE, HERE, WAL, arguments};
+use crate::server::{DATABASE, DEFAULT_PEER_URL, WAL, arguments};
 use crate::{BAD_ARGS, GENERIC, printer};
 use etcd_server::SnapshotStatus;
 use sha2::{Digest, Sha256};
@@ -26,7 +26,7 @@ pub(crate) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
     };
     let get = |name: &str, default: &str| flags.get(name).cloned().unwrap_or_else(|| default.to_owned());
     let name = get("name", "default");
-    let cluster = get("initial-cluster", &format!("{name}={HERE}"));
+    let cluster = get("initial-cluster", &format!("{name}={DEFAULT_PEER_URL}"));
     let Some((_, url)) = cluster.split(',').filter_map(|m| m.split_once('=')).find(|m| m.0 == name) else {
         return fail(
             GENERIC,
@@ -34,7 +34,7 @@ pub(crate) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
         )
         .await;
     };
-    let advertised = get("initial-advertise-peer-urls", HERE);
+    let advertised = get("initial-advertise-peer-urls", DEFAULT_PEER_URL);
     if advertised != url {
         let text = format!(
             "--initial-cluster has {name}={url} but missing from --initial-advertise-peer-urls={advertised}"
@@ -49,8 +49,8 @@ pub(crate) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
         return fail(GENERIC, format!("data-dir \"{dir}\" not empty or could not be read")).await;
     }
     let (snap, wal) = (format!("{dir}/member/snap"), format!("{dir}/member/wal"));
-    let facts = [("path", file.as_str()), ("wal-dir", &wal), ("data-dir", &dir), ("snap-dir", &snap)];
-    cmd.err(line(cmd, "info", "snapshot/v3_snapshot.go:305", "restoring snapshot", &facts)).await?;
+    let fields = [("path", file.as_str()), ("wal-dir", &wal), ("data-dir", &dir), ("snap-dir", &snap)];
+    cmd.err(line(cmd, "info", "snapshot/v3_snapshot.go:305", "restoring snapshot", &fields)).await?;
     let Ok(saved) = cmd.fs().read(&cmd.path(file)) else {
         return fail(GENERIC, format!("open {file}: no such file or directory")).await;
     };
@@ -73,7 +73,7 @@ pub(crate) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
             return fail(GENERIC, format!("open {dir}/{path}: {e}")).await;
         }
     }
-    cmd.err(line(cmd, "info", "snapshot/v3_snapshot.go:333", "restored snapshot", &facts)).await?;
+    cmd.err(line(cmd, "info", "snapshot/v3_snapshot.go:333", "restored snapshot", &fields)).await?;
     Ok(0)
 }
 

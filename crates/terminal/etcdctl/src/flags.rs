@@ -224,7 +224,7 @@ impl Flags {
             match GLOBAL.iter().find(|s| s.name == flag) {
                 Some(s) if self.given.contains(s.name) => return (unknown, Some(name.clone())),
                 Some(s) if !value.is_empty() => {
-                    let _ = self.set(*s, value.clone(), ""); // what makes no sense is passed over
+                    let _ = self.set(*s, value.clone(), ""); // invalid values are ignored
                 }
                 _ => unknown.push(format!("{name}={value}")),
             }

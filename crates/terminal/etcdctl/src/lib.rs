@@ -42,7 +42,7 @@ pub(crate) struct Call {
     pub(crate) cmd: Cmd,
     pub(crate) flags: Flags,
     pub(crate) client: etcd_client::Client,
-    /// Name and password, if it is somebody's.
+    /// User name and password, if given.
     user: Option<(String, String)>,
     pub(crate) ctx: Option<Ctx>,
     log: Rc<Log>,
@@ -87,7 +87,7 @@ impl Call {
     }
 
     /// Prints to standard error.
-    pub(crate) async fn say(&self, text: String) -> Result<(), ExitError> {
+    pub(crate) async fn eprint(&self, text: String) -> Result<(), ExitError> {
         self.log.flush().await?;
         Ok(self.cmd.err(text).await?)
     }
@@ -97,7 +97,7 @@ impl Call {
     }
 }
 
-/// What may come after these words of an etcdctl line: the names of commands, and the names of flags (without dashes).
+/// Returns the subcommands and flag names (without dashes) that may follow `words`.
 pub fn completions(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
     let Ok(Found { command, args }) = usage::find(words) else { return (Vec::new(), Vec::new()) };
     let flags = match command {
@@ -125,8 +125,8 @@ async fn etcdctl(cmd: Cmd) -> CommandResult {
     }
 }
 
-/// Prints the usage text after a flag that makes no sense.
-async fn misused(cmd: &Cmd, command: Option<&'static Command>, text: &str) -> RunResult {
+/// Prints the usage text after an invalid flag.
+async fn usage_error(cmd: &Cmd, command: Option<&'static Command>, text: &str) -> RunResult {
     cmd.err(format!("Error: {text}\n")).await?;
     cmd.out(usage::usage(command)).await?;
     cmd.err("\n").await?;
@@ -142,7 +142,7 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
     });
     let mut flags = match Flags::parse(&args, &own) {
         Ok(f) => f,
-        Err(ExitError(_, text)) => return misused(&cmd, command, &text).await,
+        Err(ExitError(_, text)) => return usage_error(&cmd, command, &text).await,
     };
     let Some(command) = command.filter(|c| !c.is_group() && !flags.on("help")) else {
         cmd.out(usage::usage(command)).await?;
@@ -251,8 +251,8 @@ async fn connect(
     let endpoints = endpoints.into_iter().map(|e| transport.address(e)).collect();
     let client = log.of(&etcd_client::Client::new(cmd.sim(), cmd.process(), endpoints), logger);
     let Some((name, password)) = user.filter(|(_, p)| !p.is_empty()) else { return Ok(client) };
-    let patience = flags::duration(flags.get("dial-timeout")).unwrap_or(Duration::from_secs(2));
-    let login = cmd.sim().timeout(patience, client.login(name, password)).await;
+    let timeout = flags::duration(flags.get("dial-timeout")).unwrap_or(Duration::from_secs(2));
+    let login = cmd.sim().timeout(timeout, client.login(name, password)).await;
     let text = "context deadline exceeded";
     login
         .unwrap_or_else(|_| Err(Status::new(Code::DeadlineExceeded, text)))

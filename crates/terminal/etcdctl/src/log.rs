@@ -1,5 +1,4 @@
-//! What etcd's client library logs to standard error beside etcdctl's own answers: a line of JSON for every attempt of a call that
-//! failed (clientv3 `retry_interceptor.go`), and for the steps of a snapshot.
+//! JSON log lines on standard error: failed attempts (clientv3 `retry_interceptor.go`) and snapshot progress.
 
 use apimachinery::json::Json;
 use core::cell::RefCell;
@@ -10,7 +9,7 @@ use sim::{Rng, Sim};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Who logs: the library, or a client that a command made for itself.
+/// Logger names of the default client and of a client created by a command.
 pub(crate) const LIBRARY: &str = "etcd-client";
 pub(crate) const COMMAND: &str = "client";
 
@@ -75,14 +74,14 @@ impl Log {
         if lines.is_empty() { Ok(()) } else { self.io.stderr.write(lines).await }
     }
 
-    /// The same client, whose failed attempts are logged.
+    /// Returns a copy of `client` that logs failed attempts.
     pub(crate) fn of(
         self: &Rc<Log>,
         client: &etcd_client::Client,
         logger: &'static str,
     ) -> etcd_client::Client {
         let log = self.clone();
-        // Go prints where the client lies in memory.
+        // Go prints the client's memory address.
         let place = 0x1000_0000_0000 + self.rng.below(1 << 40) * 32;
         let first = client.endpoints().first().cloned().unwrap_or_default();
         let target = format!("etcd-endpoints://{place:#x}/{first}");
@@ -111,7 +110,7 @@ impl Log {
     }
 }
 
-/// A line of etcd's log.
+/// Formats a line of etcd's JSON log, with `more` as extra fields.
 pub(crate) fn line(cmd: &Cmd, level: &str, caller: &str, message: &str, more: &[(&str, &str)]) -> String {
     let more: Vec<_> = more.iter().map(|(k, v)| (*k, apimachinery::json::Json::from(*v))).collect();
     record(cmd.sim(), level, "", caller, message, &more)

@@ -25,7 +25,7 @@ impl Format {
     }
 }
 
-/// `encoding/json`'s object in the making: members in order, zero values left out where Go's tags say `omitempty`.
+/// Builds an object like `encoding/json`: fields in order, omitting zero values tagged `omitempty`.
 #[derive(Default)]
 pub(crate) struct Obj(String);
 

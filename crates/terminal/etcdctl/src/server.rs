@@ -1,6 +1,6 @@
-//! `etcd` typed into the terminal, and `etcdutl snapshot restore`, which makes the folder that it starts from.
+//! `etcd`: runs a standalone member from a data directory.
 //!
-//! The folder holds the database; the log (`wal`) and the snapshot file beside it are there by name only.
+//! Only the database is stored there; the WAL and snapshot files are placeholders.
 
 use crate::flags::duration;
 use crate::log::line;
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 
 pub(crate) const DATABASE: &str = "member/snap/db";
 pub(crate) const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
-pub(crate) const HERE: &str = "http://localhost:2380";
+pub(crate) const DEFAULT_PEER_URL: &str = "http://localhost:2380";
 
 /// `--name=value`, `--name value` and `-name value`, and what is no flag.
 pub(crate) fn arguments(args: &[String]) -> (BTreeMap<String, String>, Vec<String>) {
@@ -37,22 +37,22 @@ const SWITCHES: [&str; 6] =
     ["skip-hash-check", "mark-compacted", "version", "help", "h", "force-new-cluster"];
 
 /// Writes the database back into its folder when the program ends, however it ends.
-struct Folder {
+struct DataDir {
     fs: Fs,
     path: String,
     member: Running,
 }
 
-impl Drop for Folder {
+impl Drop for DataDir {
     fn drop(&mut self) {
         if let Some(database) = self.member.saved() {
-            let _ = self.fs.write_all(&format!("{}/{DATABASE}", self.path), &database); // a full disk: as it was
+            let _ = self.fs.write_all(&format!("{}/{DATABASE}", self.path), &database); // a full disk keeps the old file
         }
     }
 }
 
 /// The port of an address that something listens at already.
-async fn taken(cmd: &Cmd, address: &str) -> bool {
+async fn is_in_use(cmd: &Cmd, address: &str) -> bool {
     let reached =
         cmd.sim().timeout(Duration::from_millis(20), cmd.sim().net().connect(cmd.process(), address)).await;
     if let Ok(Ok(conn)) = reached {
@@ -76,12 +76,12 @@ pub(crate) async fn etcd(cmd: Cmd) -> CommandResult {
         given.replace("localhost", "127.0.0.1").replace("0.0.0.0", "127.0.0.1").replace("https://", "http://")
     };
     let client_url = url("listen-client-urls", "http://localhost:2379");
-    let peer_url = url("listen-peer-urls", HERE);
+    let peer_url = url("listen-peer-urls", DEFAULT_PEER_URL);
     let name = flags.get("name").cloned().unwrap_or_else(|| "default".to_owned());
     let dir = flags.get("data-dir").cloned().unwrap_or_else(|| format!("{name}.etcd"));
     for (what, url) in [("peer", &peer_url), ("client", &client_url)] {
         let address = url.strip_prefix("http://").unwrap_or(url);
-        if taken(&cmd, address).await {
+        if is_in_use(&cmd, address).await {
             let why = format!("listen tcp {address}: bind: address already in use");
             let text = if what == "peer" { "discovery failed" } else { "listener failed" };
             cmd.err(line(&cmd, "fatal", "etcdmain/etcd.go:183", text, &[("error", &why)])).await?;
@@ -100,15 +100,15 @@ pub(crate) async fn etcd(cmd: Cmd) -> CommandResult {
         }
     };
     let _ = cmd.fs().write_all(&format!("{path}/{WAL}"), b""); // as above
-    let folder = Folder { fs: cmd.fs().clone(), path, member };
-    let mut told = 0;
+    let data_dir = DataDir { fs: cmd.fs().clone(), path, member };
+    let mut printed = 0;
     loop {
-        let log = folder.member.log();
-        for l in log.iter().skip(told) {
+        let log = data_dir.member.log();
+        for l in log.iter().skip(printed) {
             let level = l.level.to_lowercase();
             cmd.err(line(&cmd, &level, "etcdserver/zap_raft.go:77", &l.text, &[])).await?;
         }
-        told = log.len();
+        printed = log.len();
         cmd.sim().sleep(duration("500ms").unwrap_or(Duration::from_secs(1))).await;
     }
 }

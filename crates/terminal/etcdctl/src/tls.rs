@@ -1,7 +1,7 @@
-//! `--cacert`, `--cert`, `--key` (client/v3 `config.go`, client/pkg `transport`).
+//! `--cacert`, `--cert` and `--key` (client/v3 `config.go`, client/pkg `transport`).
 //!
-//! A member here speaks plainly, and also answers clients that show the certificates of its cluster, where there are any. TLS
-//! itself is not modelled here: what is looked at is what would decide the handshake.
+//! Members accept plaintext connections and clients with the cluster's certificates. TLS is not modelled;
+//! only the conditions that decide a handshake are checked.
 
 use crate::flags::Flags;
 use crate::{BAD_ARGS, ExitError};
@@ -16,7 +16,6 @@ const CERTIFICATES: [&str; 4] = [
     "/etc/kubernetes/pki/apiserver-etcd-client",
 ];
 
-/// How a client reaches its members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Transport {
     Plain,
@@ -26,10 +25,7 @@ pub(crate) enum Transport {
 }
 
 impl Transport {
-    /// What the flags lead to.
-    ///
-    /// # Errors
-    /// Files that are missing or hold something else.
+    /// Selects the transport from the flags. Fails if a file is missing or invalid.
     pub(crate) fn of(cmd: &Cmd, flags: &Flags) -> Result<Transport, ExitError> {
         let bad = |text: String| ExitError(BAD_ARGS, text);
         for name in ["cert", "key", "cacert"] {
@@ -70,7 +66,7 @@ impl Transport {
         Ok(if trusted && shown { Transport::Secure } else { Transport::Refused })
     }
 
-    /// The address that is really called: behind a refused handshake there is nobody.
+    /// Returns the address to dial, which is unreachable if the handshake would fail.
     pub(crate) fn address(self, endpoint: String) -> String {
         let (scheme, host) = endpoint.split_once("://").map_or(("", endpoint.as_str()), |(s, h)| (s, h));
         // This machine: by name, or a port alone.

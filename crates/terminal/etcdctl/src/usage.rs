@@ -1,11 +1,10 @@
-//! Finding a command among the words of a line, and the usage texts, both as cobra and etcdctl do it
-//! (spf13/cobra `command.go`, etcd `pkg/cobrautl/help.go`).
+//! Command lookup and usage texts (spf13/cobra `command.go`, etcd `pkg/cobrautl/help.go`).
 
 use crate::cmd::{COMMANDS, Command};
 use crate::flags::{GLOBAL, HELP, Spec};
 use strsim::levenshtein;
 
-/// What the words of a line name: a command (`None`: etcdctl itself) and the arguments that are left for it.
+/// A resolved command (`None`: etcdctl itself) and its remaining arguments.
 pub(crate) struct Found {
     pub(crate) command: Option<&'static Command>,
     pub(crate) args: Vec<String>,
@@ -50,7 +49,7 @@ pub(crate) fn find(args: &[String]) -> Result<Found, String> {
     }
 }
 
-/// What is neither a flag nor a flag's value, with its place. A flag that is not known here is taken to have a value.
+/// Returns the positional arguments with their indexes. An unknown flag is assumed to take a value.
 fn words(found: &Found) -> Vec<(usize, String)> {
     let mut known = found.command.map_or_else(|| GLOBAL.to_vec(), inherited);
     known.extend(found.command.map_or(&[][..], |c| c.flags));

@@ -1,5 +1,5 @@
-//! Errors as Go values until they are printed: what kubectl's `CheckErr` prints depends on what kind an error is and
-//! on whether it comes alone or among others.
+//! Errors, formatted like kubectl's `CheckErr`: the text depends on the error's type and on whether it is
+//! aggregated.
 
 use crate::http::status_text;
 use crate::{ExitError, RunResult};
@@ -9,9 +9,9 @@ use shell::Exit;
 /// One error.
 #[derive(Clone, Debug)]
 pub(crate) enum KubectlError {
-    /// A Status the server answered, or what the client made of another answer.
+    /// A Status from the server, or one derived from another error response.
     Status(Json),
-    /// A request that got no answer: `Get "https://…": dial tcp …`.
+    /// A transport error: `Get "https://…": dial tcp …`.
     Url { verb: String, url: String, error: String },
     /// `error: text`
     Text(String),
@@ -19,7 +19,7 @@ pub(crate) enum KubectlError {
     Raw(String),
     /// `error: text`, after what was printed before it went wrong.
     Printed(String, String),
-    /// The output is closed: nothing more is said.
+    /// The output is closed; nothing is printed.
     Closed(i32),
 }
 
@@ -29,7 +29,7 @@ impl KubectlError {
         KubectlError::Text(t.into())
     }
 
-    /// What the original has and this has not.
+    /// Reports an upstream feature as not modelled.
     pub(crate) fn missing(what: impl AsRef<str>) -> KubectlError {
         KubectlError::Raw(format!("not modelled here: {}", what.as_ref()))
     }
@@ -60,12 +60,12 @@ impl KubectlError {
         }
     }
 
-    /// Whether the server said so.
+    /// Reports whether this is a Status with the given reason.
     pub(crate) fn is(&self, reason: &str) -> bool {
         matches!(self, KubectlError::Status(s) if s.str_at("reason") == reason)
     }
 
-    /// What is printed when it is the only one.
+    /// Formats the error on its own.
     pub(crate) fn alone(&self) -> String {
         match self {
             KubectlError::Status(s) if s.str_at("reason") == "Invalid" => status_text(s, ""),
@@ -76,7 +76,7 @@ impl KubectlError {
         }
     }
 
-    /// What is printed when it is one of several.
+    /// Formats the error as part of an aggregate.
     pub(crate) fn among(&self) -> String {
         match self {
             KubectlError::Status(s) if s.str_at("reason") == "Unauthorized" => {

@@ -1,4 +1,5 @@
-//! Requests to the API server: the kubeconfig file, kubectl's headers, one trace per request, errors in kubectl's words.
+//! The REST client: applies the kubeconfig, adds kubectl's headers, starts a trace per request and converts
+//! errors.
 
 use crate::ExitError;
 use crate::errors::KubectlError;
@@ -18,7 +19,7 @@ use wire::http::{Request, Response};
 
 const AGENT: &str = "kubectl/v1.36.2 (linux/amd64) kubernetes/$Format";
 
-/// The media types kubectl asks for when it prints tables.
+/// The Accept header for server-side printing.
 pub(crate) const TABLE: &str = "application/json;as=Table;v=v1;g=meta.k8s.io,\
     application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json";
 
@@ -29,7 +30,7 @@ pub(crate) struct Http {
     sim: sim::Sim,
     /// The server's address with its scheme.
     url: String,
-    /// What is wrong with the configuration.
+    /// A configuration error, reported at the first request.
     broken: Option<(i32, String)>,
     /// `-v`
     pub(crate) log: Log,
@@ -38,7 +39,7 @@ pub(crate) struct Http {
     /// Whether the server's certificate is believed, which only its own authority has signed.
     trusts: bool,
     /// `--request-timeout`
-    patience: Option<sim::Duration>,
+    timeout: Option<sim::Duration>,
     /// When the stream that is read now is given up.
     until: Cell<Option<sim::Time>>,
     warned: Rc<RefCell<BTreeSet<String>>>,
@@ -49,10 +50,10 @@ fn host(url: &str) -> &str {
     url.split_once("://").map_or(url, |s| s.1)
 }
 
-/// A target that tells the server how long its client waits.
-fn with_timeout(target: &str, patience: sim::Duration) -> String {
+/// Adds the `timeout` query parameter.
+fn with_timeout(target: &str, timeout: sim::Duration) -> String {
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
-    let text = apimachinery::time::format_duration(patience.as_nanos().try_into().unwrap_or(i64::MAX));
+    let text = apimachinery::time::format_duration(timeout.as_nanos().try_into().unwrap_or(i64::MAX));
     let own = format!("timeout={text}");
     let mut all: Vec<&str> =
         query.split('&').filter(|p| !p.is_empty() && !p.starts_with("timeout=")).collect();
@@ -62,8 +63,8 @@ fn with_timeout(target: &str, patience: sim::Duration) -> String {
 }
 
 impl Http {
-    /// A connection as kubeconfig and flags say; without any, kubectl's default server. Also gives the namespace. What
-    /// is wrong with the configuration is said at the first request.
+    /// Builds a client from kubeconfig and flags, and returns it with the context's namespace. Configuration
+    /// errors are deferred to the first request.
     pub(crate) fn open(cmd: &Cmd, flags: &Flags) -> (Http, String) {
         let (config, mut broken) = match KubeConfig::read(cmd, flags) {
             Ok(c) => (c.all, None),
@@ -72,8 +73,8 @@ impl Http {
         let named = |flag: &str, otherwise: &str| -> String {
             flags.global(flag).filter(|v| !v.is_empty()).unwrap_or(otherwise).to_owned()
         };
-        // What a context names need not be there, what a flag names must.
-        let asked = |flag: &str| flags.global(flag).is_some_and(|v| !v.is_empty());
+        // An entry named by a flag must exist; one named by the context need not.
+        let requested = |flag: &str| flags.global(flag).is_some_and(|v| !v.is_empty());
         let mut check = |section: &str, name: &str, must: bool, text: String| {
             let found = config.get(section).and_then(|s| s.get(name));
             if found.is_none() && must && !name.is_empty() && broken.is_none() {
@@ -86,10 +87,10 @@ impl Http {
         let context = check("contexts", &name, true, text);
         let name = named("cluster", context.str_at("cluster"));
         let text = format!("error: no server found for cluster \"{name}\"");
-        let cluster = check("clusters", &name, asked("cluster"), text);
+        let cluster = check("clusters", &name, requested("cluster"), text);
         let name = named("user", context.str_at("user"));
         let text = format!("error: auth info \"{name}\" does not exist");
-        let user = check("users", &name, asked("user"), text);
+        let user = check("users", &name, requested("user"), text);
         if flags.get("as").is_none()
             && user.str_at("act-as").is_empty()
             && (flags.get("as-group").is_some() || flags.get("as-uid").is_some())
@@ -143,14 +144,14 @@ impl Http {
         let known = ["client-certificate", "client-certificate-data", "username", "exec", "auth-provider"];
         let named = !token.is_empty() || known.iter().any(|k| user.get(k).is_some());
         if broken.is_none() && !named && url.starts_with("https:") {
-            // Without any credentials the original asks for a name, which a script's empty input ends.
+            // Without credentials, upstream prompts for a user name and fails on a script's empty input.
             broken = Some((1, "Please enter Username: error: EOF".into()));
         }
-        let patience = flags.get("request-timeout").and_then(|t| match t.parse::<i64>() {
+        let timeout = flags.get("request-timeout").and_then(|t| match t.parse::<i64>() {
             Ok(seconds) => Some(seconds.saturating_mul(1_000_000_000)),
             Err(_) => apimachinery::time::parse_duration(t).ok(),
         });
-        let patience = patience.and_then(|n| u64::try_from(n).ok()).filter(|n| *n > 0);
+        let timeout = timeout.and_then(|n| u64::try_from(n).ok()).filter(|n| *n > 0);
         let log = Log::new(cmd, flags.int("v").unwrap_or(0), &kubeconfig::files(cmd, flags));
         let http = Http {
             client,
@@ -159,7 +160,7 @@ impl Http {
             broken,
             log,
             token: !token.is_empty(),
-            patience: patience.map(sim::Duration::from_nanos),
+            timeout: timeout.map(sim::Duration::from_nanos),
             trusts,
             until: Cell::default(),
             warned: Rc::default(),
@@ -170,7 +171,7 @@ impl Http {
     async fn begin(&self, req: Request, manifest: &str) -> (Ctx, Request) {
         let mut req = req.with_header("User-Agent", AGENT);
         req.version = self.client.version();
-        if let Some(t) = self.patience {
+        if let Some(t) = self.timeout {
             req.target = with_timeout(&req.target, t);
         }
         let path = req.path().to_owned();
@@ -220,31 +221,31 @@ impl Http {
         }
         let process = self.client.process();
         let reached = self.sim.net().connect(process, self.client.addr()).await;
-        let Ok(conn) = reached else { return Ok(()) }; // the request itself will say so
+        let Ok(conn) = reached else { return Ok(()) }; // the request reports the error
         conn.close();
         let why = "tls: failed to verify certificate: x509: certificate signed by unknown authority";
         Err(self.lost(req, &ClientError::Untrusted(why)))
     }
 
-    /// Sends a request and reads the answer, whatever its status.
+    /// Sends a request and reads the response, whatever its status.
     pub(crate) async fn send(&self, req: Request, manifest: &str) -> Result<Response, KubectlError> {
         self.usable()?;
         let (ctx, req) = self.begin(req, manifest).await;
         self.log.request(&req, &self.url, self.token).await?;
         self.verify(&req).await?;
         let start = self.sim.unix_nanos();
-        let answer = self.client.request(Some(ctx), req.clone()).await.map_err(|e| self.lost(&req, &e))?;
-        self.log.response(&req, &self.url, &answer, self.sim.unix_nanos() - start).await?;
-        self.warn(&answer.headers).await?;
-        Ok(answer)
+        let response = self.client.request(Some(ctx), req.clone()).await.map_err(|e| self.lost(&req, &e))?;
+        self.log.response(&req, &self.url, &response, self.sim.unix_nanos() - start).await?;
+        self.warn(&response.headers).await?;
+        Ok(response)
     }
 
-    /// How many warnings were printed.
+    /// Returns the number of warnings printed.
     pub(crate) fn warnings(&self) -> usize {
         self.warned.borrow().len()
     }
 
-    /// Prints the warnings of an answer, each text once.
+    /// Prints a response's warnings, without duplicates.
     async fn warn(&self, headers: &[(String, String)]) -> Result<(), KubectlError> {
         for (name, value) in headers {
             if !name.eq_ignore_ascii_case("warning") {
@@ -268,30 +269,30 @@ impl Http {
         Ok(())
     }
 
-    /// Sends a request; an answer of 400 and above is an error. `about` is what the request asks for, which errors name
-    /// when the server does not.
+    /// Sends a request; status 400 and above is an error. `about` names the resource if the server's error
+    /// does not.
     pub(crate) async fn call(
         &self,
         req: Request,
         manifest: &str,
         about: Option<&Info>,
     ) -> Result<Json, KubectlError> {
-        let answer = self.send(req.clone(), manifest).await?;
-        if answer.status < 400 {
-            return parse_body(&answer);
+        let response = self.send(req.clone(), manifest).await?;
+        if response.status < 400 {
+            return parse_body(&response);
         }
-        let problem = refused(&req, &answer, about);
-        self.log.refusal(&answer);
+        let problem = refused(&req, &response, about);
+        self.log.refusal(&response);
         Err(problem)
     }
 
-    /// The same for a path of one's own (`--raw`): the body as it is.
+    /// Sends a `--raw` request and returns the body unchanged.
     pub(crate) async fn raw(&self, req: Request) -> Result<bytes::Bytes, KubectlError> {
-        let answer = self.send(req.clone(), "").await?;
-        if answer.status < 400 { Ok(answer.body) } else { Err(refused(&req, &answer, None)) }
+        let response = self.send(req.clone(), "").await?;
+        if response.status < 400 { Ok(response.body) } else { Err(refused(&req, &response, None)) }
     }
 
-    /// The same, given on as it arrives: a watch has no end.
+    /// Sends a `--raw` request and streams the body, which may be a watch.
     pub(crate) async fn copy(&self, req: Request, to: &shell::Output) -> Result<(), KubectlError> {
         let mut stream = self.stream(req.clone()).await?;
         if stream.head.status < 400 {
@@ -318,7 +319,7 @@ impl Http {
         about: &Info,
     ) -> Result<Json, KubectlError> {
         let mut text = if method == "POST" && body.at("metadata.resourceVersion").is_some() {
-            // What is created has no version yet, whatever the manifest says.
+            // A create must not carry a resourceVersion.
             let mut new = body.clone();
             new.remove_at("metadata.resourceVersion");
             new.to_vec()
@@ -335,14 +336,14 @@ impl Http {
         self.call(req, manifest, Some(about)).await
     }
 
-    /// Sends a request whose answer comes in parts.
+    /// Sends a request with a streamed response.
     pub(crate) async fn stream(&self, req: Request) -> Result<ResponseStream, ExitError> {
         self.usable()?;
         let (ctx, req) = self.begin(req, "").await;
         self.log.request(&req, &self.url, self.token).await?;
         self.verify(&req).await?;
         let start = self.sim.unix_nanos();
-        self.until.set(self.patience.map(|p| self.sim.now() + p));
+        self.until.set(self.timeout.map(|p| self.sim.now() + p));
         let s = self.client.stream(Some(ctx), req.clone()).await.map_err(|e| self.lost(&req, &e))?;
         let head = s.head.clone().with_body("");
         self.log.response(&req, &self.url, &head, self.sim.unix_nanos() - start).await?;
@@ -361,7 +362,7 @@ impl Http {
         next.map_err(|e| ExitError(1, format!("Unable to connect to the server: {e}")))
     }
 
-    /// Sends a request; an answer of 400 and above is the server's Status.
+    /// Sends a request; status 400 and above yields the server's Status.
     pub(crate) async fn json(&self, req: Request, manifest: &str) -> Result<Result<Json, Json>, ExitError> {
         match self.call(req, manifest, None).await {
             Ok(v) => Ok(Ok(v)),
@@ -392,31 +393,31 @@ impl Http {
     }
 }
 
-fn parse_body(answer: &Response) -> Result<Json, KubectlError> {
-    if answer.body.starts_with(b"k8s\0") {
-        let (gvk, s) = apimachinery::codec::proto::decode(&answer.body)
+fn parse_body(response: &Response) -> Result<Json, KubectlError> {
+    if response.body.starts_with(b"k8s\0") {
+        let (gvk, s) = apimachinery::codec::proto::decode(&response.body)
             .map_err(|e| KubectlError::text(e.to_string()))?;
         let mut object = apimachinery::codec::json::encode(&s);
         object.set_at("apiVersion", gvk.api_version());
         object.set_at("kind", gvk.kind);
         return Ok(object);
     }
-    Json::parse(&answer.body).map_err(|e| KubectlError::text(e.message))
+    Json::parse(&response.body).map_err(|e| KubectlError::text(e.message))
 }
 
-/// What a client makes of an answer that is a refusal.
-fn refused(req: &Request, answer: &Response, about: Option<&Info>) -> KubectlError {
-    if let Ok(s) = parse_body(answer)
+/// Converts an error response.
+fn refused(req: &Request, response: &Response, about: Option<&Info>) -> KubectlError {
+    if let Ok(s) = parse_body(response)
         && s.str_at("kind") == "Status"
     {
         return KubectlError::Status(s);
     }
-    let text = String::from_utf8_lossy(&answer.body);
+    let text = String::from_utf8_lossy(&response.body);
     let (group, resource, name) = about.map_or(("", "", ""), |i| {
         (i.resource.group.as_str(), i.resource.resource.as_str(), if i.list { "" } else { i.name.as_str() })
     });
     let s =
-        ApiError::generic_server_response(answer.status, &req.method, (group, resource), name, text.trim());
+        ApiError::generic_server_response(response.status, &req.method, (group, resource), name, text.trim());
     KubectlError::Status(s.to_value())
 }
 

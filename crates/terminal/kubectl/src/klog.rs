@@ -1,13 +1,11 @@
-//! The log of `-v`: klog's lines on standard error, of which 6 shows requests, 7 their headers, 8 their bodies.
-//!
-//! From 9 on a request is shown as a call of curl; the timings of the original are not modelled here.
+//! klog output for `-v`: 6 logs requests, 7 headers, 8 bodies and 9 curl commands. Timings are not modelled.
 
 use crate::errors::KubectlError;
 use apimachinery::json::{Json, go_quote};
 use shell::{Cmd, Output};
 use wire::http::{Request, Response};
 
-/// How much of a body is shown at `-v 8`.
+/// Maximum body length at `-v 8`.
 const SHOWN: usize = 1024;
 
 /// Where the log goes, and how much of it.
@@ -17,7 +15,7 @@ pub(crate) struct Log {
     sim: sim::Sim,
     level: i64,
     first: std::rc::Rc<std::cell::RefCell<Option<String>>>,
-    /// What the server refused last with.
+    /// The last error response.
     refused: std::rc::Rc<std::cell::RefCell<Option<String>>>,
 }
 
@@ -40,7 +38,7 @@ impl Log {
         Ok(self.out.line(text).await?)
     }
 
-    /// One of klog's lines: severity, date, time, process, place in the original's source.
+    /// Writes a klog line: severity, date, time, process and upstream source location.
     pub(crate) async fn klog(&self, severity: char, place: &str, text: &str) -> Result<(), KubectlError> {
         self.line(&apimachinery::klog::line(severity, self.sim.unix_nanos(), place, text)).await
     }
@@ -85,7 +83,7 @@ impl Log {
         &self,
         req: &Request,
         url: &str,
-        answer: &Response,
+        response: &Response,
         nanos: i64,
     ) -> Result<(), KubectlError> {
         if self.level < 6 {
@@ -96,32 +94,32 @@ impl Log {
             text +=
                 &format!(" verb={} url={}", go_quote(&req.method), go_quote(&format!("{url}{}", req.target)));
         }
-        text += &format!(" status=\"{} {}\"", answer.status, wire::http::reason(answer.status));
+        text += &format!(" status=\"{} {}\"", response.status, wire::http::reason(response.status));
         if self.level >= 8 {
             let mut headers: Vec<String> =
-                answer.headers.iter().map(|(n, v)| format!("\t{n}: {v}")).collect();
+                response.headers.iter().map(|(n, v)| format!("\t{n}: {v}")).collect();
             headers.sort();
             text += &format!(" headers=<\n{}\n >", headers.join("\n"));
         }
         text += &format!(" milliseconds={}", nanos / 1_000_000);
         self.klog('I', "round_trippers.go:632", &text).await?;
-        if self.level >= 8 && !answer.body.is_empty() {
-            let text = format!("\"Response Body\" body={}", body(&answer.body));
-            self.klog('I', place(&answer.body), &text).await?;
+        if self.level >= 8 && !response.body.is_empty() {
+            let text = format!("\"Response Body\" body={}", body(&response.body));
+            self.klog('I', place(&response.body), &text).await?;
         }
         Ok(())
     }
 
     /// Keeps the Status of a refusal, in case the command ends with it.
-    pub(crate) fn refusal(&self, answer: &Response) {
+    pub(crate) fn refusal(&self, response: &Response) {
         if self.level < 4 {
             return;
         }
-        let text = match Json::parse(&answer.body) {
-            Ok(_) => String::from_utf8_lossy(&apimachinery::json::indent_text(&answer.body, "  "))
+        let text = match Json::parse(&response.body) {
+            Ok(_) => String::from_utf8_lossy(&apimachinery::json::indent_text(&response.body, "  "))
                 .trim_end()
                 .to_owned(),
-            Err(_) => String::from_utf8_lossy(&answer.body).into_owned(),
+            Err(_) => String::from_utf8_lossy(&response.body).into_owned(),
         };
         *self.refused.borrow_mut() = Some(text);
     }
@@ -136,7 +134,7 @@ impl Log {
     }
 }
 
-/// Where the original logs a body: its typed clients, which speak protobuf, elsewhere than others.
+/// Returns the upstream source location that logs a body, which differs for protobuf clients.
 fn place(body: &[u8]) -> &'static str {
     if body.starts_with(b"k8s\0") { "type.go:165" } else { "helper.go:246" }
 }

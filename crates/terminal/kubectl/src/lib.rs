@@ -1,8 +1,8 @@
-//! `kubectl` 1.36: its commands, flags, outputs and messages, over real HTTP requests to the API server.
+//! `kubectl` 1.36 as a client of the simulated API server.
 //!
-//! As the original, it works on unstructured JSON; what the server knows (tables, defaults, validation) comes from the
-//! server. A command ends with [`ExitError`]: an exit status and the text for standard error. Which commands there are
-//! stands in `table.rs`; what is not modelled says so by name when it is called.
+//! Like upstream, it handles unstructured JSON and leaves tables, defaulting and validation to the server.
+//! `cmd` holds the command table and the commands, `resource` resolves arguments and files to objects, and
+//! `printers` implements `-o`.
 
 mod cmd;
 mod errors;
@@ -23,7 +23,7 @@ use flags::{Flags, quote};
 use http::Http;
 use shell::{Cmd, CommandResult, Commands, Exit, command};
 
-/// What may come after these words of a kubectl line: the names of commands, and the names of flags (without dashes).
+/// Returns the subcommands and flag names (without dashes) that may follow `words`.
 pub fn completions(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
     let (command, _) = cmd::find(words);
     let flags = command.flags.iter().chain(flags::GLOBAL).map(|s| s.0).chain(["help"]).collect();
@@ -35,7 +35,7 @@ pub fn register(c: &mut Commands) {
     c.insert("kubectl", command!(kubectl));
 }
 
-/// Ends a command with a status and a text (empty: nothing more to say).
+/// An exit status and a message for standard error, which may be empty.
 pub(crate) struct ExitError(pub(crate) i32, pub(crate) String);
 
 impl ExitError {
@@ -44,7 +44,7 @@ impl ExitError {
         ExitError(1, format!("error: {}", text.into()))
     }
 
-    /// What the original has and this has not.
+    /// Reports an upstream feature as not modelled.
     pub(crate) fn missing(what: impl AsRef<str>) -> ExitError {
         ExitError(1, format!("not modelled here: {}", what.as_ref()))
     }
@@ -76,7 +76,7 @@ impl Call {
         Ok(self.cmd.io.stderr.line(text.as_ref()).await?)
     }
 
-    /// The error of a call that makes no sense, with where to find help.
+    /// Builds a usage error that points to the command's help.
     pub(crate) fn usage(&self, text: impl AsRef<str>) -> ExitError {
         usage(self.command, text.as_ref())
     }
@@ -123,7 +123,7 @@ async fn run(mut cmd: Cmd) -> RunResult {
             return ExitError(1, format!("{e} ({})", command.path()));
         }
         match usage(command, &e) {
-            // Of `diff` status 1 would say that there are differences.
+            // For `diff`, status 1 means that there are differences.
             ExitError(_, text) if command.name == "diff" => ExitError(2, text),
             _ => ExitError(1, format!("error: {e}\nSee '{} --help' for usage.", command.path())),
         }

@@ -1,4 +1,4 @@
-//! What commands that write have in common: dry run, validation, who writes, what is printed of what was done.
+//! Options shared by mutating commands: dry run, validation, field manager and result output.
 
 use crate::errors::KubectlError;
 use crate::flags::{Spec, Takes};
@@ -34,7 +34,7 @@ pub(crate) const CREATE: [Spec; 8] = [
 ];
 
 impl DryRun {
-    /// What follows a line that says what was done.
+    /// Returns the suffix of the result line.
     pub(crate) fn suffix(self) -> &'static str {
         match self {
             DryRun::None => "",
@@ -101,7 +101,7 @@ impl Call {
         vec![("fieldManager", manager), ("fieldValidation", validation), ("dryRun", dry)]
     }
 
-    /// Prints what was done to an object, or the object in the form asked for.
+    /// Prints the result line, or the object in the requested format.
     pub(crate) async fn print(
         &self,
         form: Option<&ObjectPrinter>,
@@ -174,13 +174,13 @@ pub(crate) fn with_last_applied(object: &Json) -> Json {
     modified(object, true)
 }
 
-/// What an object was applied as last.
+/// Returns the last-applied configuration.
 pub(crate) fn last_applied(object: &Json) -> Option<&str> {
     object.at("metadata.annotations")?.get(LAST_APPLIED)?.as_str()
 }
 
-/// `configmap/x created`, or the object in the form asked for.
-pub(crate) async fn say(
+/// Prints `configmap/x created`, or the object in the requested format.
+pub(crate) async fn print_result(
     call: &Call,
     form: Option<&ObjectPrinter>,
     object: &Json,
@@ -190,7 +190,7 @@ pub(crate) async fn say(
     Ok(call.print(form, object, name, what, DryRun::None).await?)
 }
 
-/// What to set, and the keys of what to remove.
+/// Pairs to set, and keys to remove.
 pub(crate) type Pairs = (Vec<(String, String)>, Vec<String>);
 
 /// `key=value` arguments and, where they may be, keys to remove (`key-`).

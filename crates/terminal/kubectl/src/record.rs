@@ -1,5 +1,4 @@
-//! `--record`: the command line as an annotation of what it changes, which `rollout history` shows. Deprecated, and in many a
-//! tutorial.
+//! The deprecated `--record` flag, which stores the command line in the change-cause annotation.
 
 use crate::Call;
 use crate::errors::KubectlError;
@@ -8,12 +7,12 @@ use apimachinery::json::Json;
 
 const CAUSE: &str = "kubernetes.io/change-cause";
 
-/// What pflag says when the flag is used.
+/// pflag's deprecation warning.
 pub(crate) const DEPRECATED: &str =
     "Flag --record has been deprecated, --record will be removed in the future\n";
 
 impl Call {
-    /// Notes the command line in an object, if that was asked for. Whether it was.
+    /// Annotates the object if `--record` is set, and reports whether it did.
     pub(crate) fn record(&self, object: &mut Json) -> bool {
         if !self.flags.on("record") {
             return false;
@@ -30,8 +29,8 @@ impl Call {
         true
     }
 
-    /// The same for an object that the server has changed already: a patch of its own.
-    pub(crate) async fn record_there(
+    /// Annotates an already updated object with a separate patch.
+    pub(crate) async fn record_by_patch(
         &self,
         info: &Info,
         manager: &str,

@@ -1,4 +1,4 @@
-//! The events of a watch, one JSON document a line.
+//! Decodes a watch stream, one JSON event per line.
 
 use crate::{Call, ExitError};
 use apimachinery::json::Json;

@@ -53,7 +53,7 @@ const LEVELS: [&[&str]; 11] = [
 ];
 
 impl Eval<'_> {
-    /// What comes after the blanks.
+    /// Peeks past whitespace.
     fn next(&mut self) -> Option<u8> {
         while self.text.get(self.at).is_some_and(u8::is_ascii_whitespace) {
             self.at += 1;
@@ -347,19 +347,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn expressions_are_what_bash_makes_of_them() {
+    fn expressions_match_bash() {
         for line in include_str!("arith.tsv").lines().filter(|l| !l.starts_with('#')) {
             let (text, expected) = line.split_once('\t').expect("two columns");
-            let said = match eval(text, &mut BTreeMap::new(), &BTreeSet::new()) {
+            let message = match eval(text, &mut BTreeMap::new(), &BTreeSet::new()) {
                 Ok(n) => n.to_string(),
                 Err(e) => e,
             };
-            assert_eq!(said, expected, "{text}");
+            assert_eq!(message, expected, "{text}");
         }
     }
 
     #[test]
-    fn what_is_left_out_changes_nothing() {
+    fn short_circuits_have_no_side_effects() {
         let mut vars = BTreeMap::from([("x".to_owned(), 1)]);
         eval("0 && x++, 1 || (x = 5), 1 ? 2 : x--", &mut vars, &BTreeSet::new()).expect("it is well formed");
         assert_eq!(vars["x"], 1);

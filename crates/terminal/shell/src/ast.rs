@@ -1,4 +1,4 @@
-//! What a line means, before any of it is expanded.
+//! The syntax tree, before expansion.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -53,7 +53,7 @@ pub struct Word(pub Vec<Part>);
 pub struct Redirect {
     /// The descriptor it is about, 0 to 9; -1 for `&>`.
     pub fd: i32,
-    /// What it does.
+    /// One-line description.
     pub kind: RedirectKind,
 }
 
@@ -77,9 +77,9 @@ pub enum RedirectKind {
 /// A command with its redirections.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Command {
-    /// The line of the program it stands in, from 1; 0 in what is typed or evaluated.
+    /// The 1-based script line; 0 for interactive input and `eval`.
     pub line: u32,
-    /// What is run.
+    /// The command itself.
     pub kind: CommandKind,
     /// In the order written.
     pub redirects: Vec<Redirect>,
@@ -98,13 +98,13 @@ pub enum CommandKind {
     If { arms: Vec<(List, List)>, otherwise: Option<List> },
     /// `while`, `until`.
     While { until: bool, condition: List, body: List },
-    /// `for name in words; do … done`; without `in`, the arguments. `head` is what stands before `do`, for `set -x`.
+    /// `for name in words; do … done`; without `in`, the arguments. `head` is the source before `do`, for `set -x`.
     For { name: String, words: Option<Vec<Word>>, head: String, body: List },
     /// `select name in words; do … done`
     Select { name: String, words: Option<Vec<Word>>, body: List },
     /// `for ((first; condition; step)); do … done`
     ForArith { first: Word, condition: Word, step: Word, body: List },
-    /// `case word in pattern) … ;; esac`; `head` is what stands before the first pattern, for `set -x`.
+    /// `case word in pattern) … ;; esac`; `head` is the source before the first pattern, for `set -x`.
     Case { word: Word, head: String, arms: Vec<CaseArm> },
     /// `name() { … }`; `text` is the body as it was written.
     Function { name: String, body: Rc<Command>, text: Rc<str> },
@@ -119,9 +119,9 @@ pub enum CommandKind {
 pub struct CaseArm {
     /// Any of these.
     pub patterns: Vec<Word>,
-    /// What is run.
+    /// The command itself.
     pub body: List,
-    /// What comes after it.
+    /// The arm's terminator.
     pub end: ArmEnd,
 }
 
@@ -158,7 +158,7 @@ pub enum AssignValue {
     Array(Vec<(Option<Word>, Word)>),
 }
 
-/// How `time` prints.
+/// The output format of `time`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timed {
     /// `real`, a tab, `0m0.000s`
@@ -181,7 +181,7 @@ pub struct Pipeline {
 /// Pipelines joined by `&&` (true) and `||` (false).
 #[derive(Clone, Debug, PartialEq)]
 pub struct AndOr {
-    /// What always runs.
+    /// The first pipeline, which always runs.
     pub first: Pipeline,
     /// The rest, each with what joins it.
     pub rest: Vec<(bool, Pipeline)>,

@@ -19,11 +19,12 @@ pub struct Spec {
     pub precision: Option<usize>,
 }
 
-/// The widest field and the longest fraction that are made.
+/// Maximum width and precision.
 pub const LIMIT: usize = 100_000;
 
 impl Spec {
-    /// Reads flags, width and precision at the start of `text`; `star` gives the value of a `*`. How far it read.
+    /// Parses flags, width and precision, and returns the number of bytes consumed. `star` supplies the value
+    /// of `*`.
     pub fn read(text: &[u8], mut star: impl FnMut() -> i64) -> (Spec, usize) {
         let mut s = Spec::default();
         let mut i = 0;
@@ -112,7 +113,7 @@ impl Spec {
         self.pad(prefix, &body, self.precision.is_none())
     }
 
-    /// `%f`, `%e`, `%g` and their capitals.
+    /// Formats `%f`, `%e`, `%g` and their upper-case forms.
     pub fn float(&self, letter: u8, v: f64) -> String {
         let sign = self.sign(v.is_sign_negative() && !v.is_nan() || v.is_nan() && v.is_sign_negative());
         if !v.is_finite() {
@@ -136,7 +137,7 @@ impl Spec {
         self.pad(sign, &body, true)
     }
 
-    /// `%s` and `%c`
+    /// Formats `%s` and `%c`.
     pub fn bytes(&self, s: &[u8]) -> Vec<u8> {
         let s = &s[..self.precision.unwrap_or(s.len()).min(s.len())];
         let fill = vec![b' '; self.width.saturating_sub(s.len())];
@@ -144,7 +145,7 @@ impl Spec {
     }
 }
 
-/// Rust's `1.5e-7` as C's and Go's `1.5e-07`.
+/// Converts Rust's `1.5e-7` to C's and Go's `1.5e-07`.
 pub fn exponent(text: &str) -> String {
     let (m, e) = text.split_once('e').unwrap_or((text, "0"));
     let (sign, digits) = e.strip_prefix('-').map_or(('+', e), |d| ('-', d));

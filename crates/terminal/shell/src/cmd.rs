@@ -1,4 +1,4 @@
-//! What a command is given, and how commands are registered.
+//! The interface between the shell and the programs it runs.
 
 use crate::exec::Flow;
 use crate::signal::Group;
@@ -8,18 +8,18 @@ use sim::{Process, Sim};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A command's end: its exit status, or [`Exit`] when it had to stop (a message was printed, or a pipe broke).
+/// An exit status, or [`Exit`] if the command was cut short, for example by a broken pipe.
 pub type CommandResult = Result<i32, Exit>;
 
-/// What runs a builtin or a program: everything it can reach comes in its [`Cmd`].
+/// A program's entry point.
 pub type CommandFn = fn(Cmd) -> LocalBoxFuture<'static, CommandResult>;
 
 /// Commands by name.
 pub type Commands = BTreeMap<&'static str, CommandFn>;
 
-/// What only the page can do.
+/// Services of the user interface.
 pub trait Host {
-    /// Lets a person edit `text`; `None` if they closed the editor without saving, or if there is no editor.
+    /// Opens `text` in an editor. Returns `None` if the user does not save or there is no editor.
     fn edit(&self, name: &str, text: &str) -> LocalBoxFuture<'static, Option<String>>;
     /// Whether [`Host::edit`] can show an editor.
     fn has_editor(&self) -> bool;
@@ -27,7 +27,7 @@ pub trait Host {
     fn clear(&self);
 }
 
-/// No page: scripts.
+/// A host without a user interface, for scripts.
 pub struct NoHost;
 
 impl Host for NoHost {
@@ -57,27 +57,27 @@ pub struct Cmd {
 }
 
 impl Cmd {
-    /// The simulated machine.
+    /// Returns the simulator.
     pub fn sim(&self) -> &Sim {
-        &self.shell.world.sim
+        &self.shell.shared.sim
     }
 
-    /// The process it runs in.
+    /// Returns the simulated process.
     pub fn process(&self) -> &Process {
-        &self.shell.world.process
+        &self.shell.shared.process
     }
 
-    /// The files.
+    /// Returns the file system.
     pub fn fs(&self) -> &Fs {
-        &self.shell.world.fs
+        &self.shell.shared.fs
     }
 
-    /// What the page can do.
+    /// Returns the user interface services.
     pub fn host(&self) -> &dyn Host {
-        &*self.shell.world.host
+        &*self.shell.shared.host
     }
 
-    /// `path` as an absolute path.
+    /// Resolves `path` against the working directory.
     pub fn path(&self, path: &str) -> String {
         Fs::resolve(&self.cwd, path)
     }
@@ -87,7 +87,7 @@ impl Cmd {
         self.io.stdout.write(text).await
     }
 
-    /// Prints to standard error; most programs write first what they hold.
+    /// Prints to standard error. Most programs flush standard output first.
     pub async fn err(&self, text: impl Into<bytes::Bytes>) -> Result<(), Exit> {
         if !matches!(self.name.as_str(), "awk" | "jq" | "sed") {
             self.io.stdout.flush().await?;
@@ -101,7 +101,7 @@ impl Cmd {
         Ok(status)
     }
 
-    /// A file's bytes (`-`: standard input); the error is `file: reason`.
+    /// Reads a file, or standard input for `-`. The error is `file: reason`.
     pub async fn read_file(&self, file: &str) -> Result<bytes::Bytes, String> {
         match file {
             "-" | "/dev/stdin" => Ok(self.io.stdin.read_all().await.into()),
@@ -109,12 +109,12 @@ impl Cmd {
         }
     }
 
-    /// Whether there is a program, builtin or function of that name.
+    /// Reports whether a program, builtin or function has this name.
     pub fn exists(&self, name: &str) -> bool {
-        self.shell.knows(name)
+        self.shell.has_command(name)
     }
 
-    /// The signals that ask it to end. Who has not called this is just dropped then.
+    /// Installs a signal handler. Without one, a signal drops the command's future.
     pub fn signals(&self) -> Rc<Signals> {
         self.shell.signals()
     }
@@ -124,7 +124,7 @@ impl Cmd {
         self.run_in(&self.shell.group, name, args, io).await
     }
 
-    /// The same, where its signals come from `group`.
+    /// Like [`Cmd::run`], in the process group `group`.
     pub async fn run_in(&self, group: &Group, name: &str, args: Vec<String>, io: &Io) -> i32 {
         let sub = self.shell.fork().in_group(group);
         sub.invoke(name, args, io).await.unwrap_or_else(Flow::status)

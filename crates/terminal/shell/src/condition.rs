@@ -11,7 +11,7 @@ use futures::future::{FutureExt, LocalBoxFuture};
 impl Shell {
     /// One-argument tests (`-f x`).
     fn unary(&self, op: &str, arg: &str) -> Option<bool> {
-        let stat = || self.world.fs.stat(&Fs::resolve(&self.cwd(), arg)).ok();
+        let stat = || self.shared.fs.stat(&Fs::resolve(&self.cwd(), arg)).ok();
         Some(match op {
             "-n" => !arg.is_empty(),
             "-z" => arg.is_empty(),
@@ -21,7 +21,7 @@ impl Shell {
             "-s" => stat().is_some_and(|s| s.size > 0),
             "-r" | "-w" => stat().is_some(),
             "-x" => stat().is_some_and(|s| s.mode & 0o111 != 0),
-            "-L" | "-h" => self.world.fs.read_link(&Fs::resolve(&self.cwd(), arg)).is_some(),
+            "-L" | "-h" => self.shared.fs.read_link(&Fs::resolve(&self.cwd(), arg)).is_some(),
             "-p" | "-b" | "-c" | "-t" => false,
             "-v" => self.is_set(arg),
             _ => return None,
@@ -48,7 +48,7 @@ impl Shell {
             "-ge" => numbers(|x, y| x >= y),
             "-nt" | "-ot" => {
                 let m =
-                    |p: &str| self.world.fs.stat(&Fs::resolve(&self.cwd(), p)).map_or(i64::MIN, |s| s.mtime);
+                    |p: &str| self.shared.fs.stat(&Fs::resolve(&self.cwd(), p)).map_or(i64::MIN, |s| s.mtime);
                 Some(Ok(if op == "-nt" { m(a) > m(b) } else { m(a) < m(b) }))
             }
             _ => None,
@@ -70,7 +70,7 @@ impl Shell {
         }
     }
 
-    /// `test` on expanded words: up to three are told apart by their number, more are an expression.
+    /// Evaluates `test`. Up to three arguments are interpreted by count; more form an expression.
     pub(crate) fn test(&self, args: &[String]) -> Result<bool, String> {
         let s: Vec<&str> = args.iter().map(String::as_str).collect();
         match s.as_slice() {
@@ -146,7 +146,7 @@ impl Shell {
         let mut at = 0;
         let yes = self.alternatives(words, &mut at, true, 0, io).await?;
         if at < words.len() {
-            self.complain(io, "syntax error in conditional expression").await;
+            self.report_error(io, "syntax error in conditional expression").await;
             return Err(Flow::Fail(2));
         }
         Ok(i32::from(!yes))
@@ -200,7 +200,7 @@ impl Shell {
             *at += 1;
             let yes = self.alternatives(words, at, wanted, depth + 1, io).await?;
             if !is(words.get(*at), ")") {
-                self.complain(io, "syntax error in conditional expression: expected `)'").await;
+                self.report_error(io, "syntax error in conditional expression: expected `)'").await;
                 return Err(Flow::Fail(2));
             }
             *at += 1;
@@ -268,7 +268,7 @@ impl Shell {
             _ => match self.test(&text) {
                 Ok(v) => v,
                 Err(e) => {
-                    self.complain(io, &e).await;
+                    self.report_error(io, &e).await;
                     return Err(Flow::Fail(2));
                 }
             },

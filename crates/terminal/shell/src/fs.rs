@@ -1,7 +1,7 @@
-//! The shell's files: one tree in memory, shared by every terminal and saved with the world.
+//! An in-memory file system, shared by all terminals and saved with the cluster.
 //!
-//! Paths are absolute and clean (`/tmp/a.yaml`); [`Fs::resolve`] makes them so. A file's change counter lets others notice
-//! that it was written: saving the API server's static Pod manifest restarts the API server.
+//! Paths must be absolute and normalized; see [`Fs::resolve`]. Change counters let other components notice
+//! writes, such as an edit of the API server's static Pod manifest.
 
 use bytes::Bytes;
 use core::task::{Poll, Waker};
@@ -66,10 +66,10 @@ struct Tree {
 #[derive(Clone, Default)]
 pub struct Fs(Rc<RefCell<Tree>>);
 
-/// What `ls -l` shows of a path.
+/// File metadata.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stat {
-    /// Whether it is a symbolic link; only [`Fs::stat_itself`] says so.
+    /// Whether this is a symbolic link. Set only by [`Fs::lstat`].
     pub link: bool,
     /// Whether it is a directory.
     pub dir: bool,
@@ -81,7 +81,7 @@ pub struct Stat {
     pub mode: u16,
 }
 
-/// What a path with endless links becomes: no clean path is like it.
+/// The result of resolving a symlink loop; never a valid path.
 const LOOP: &str = "//";
 
 fn parent(path: &str) -> &str {
@@ -92,7 +92,7 @@ fn parent(path: &str) -> &str {
 }
 
 impl Fs {
-    /// A tree with `/`, `/dev`, `/etc`, `/root`, `/tmp`.
+    /// Creates a file system with `/dev`, `/etc`, `/root` and `/tmp`.
     pub fn new() -> Fs {
         let fs = Fs::default();
         for dir in ["/", "/dev", "/etc", "/root", "/tmp"] {
@@ -101,12 +101,12 @@ impl Fs {
         fs
     }
 
-    /// Tells the tree the time that files written from now on bear.
+    /// Sets the modification time of later writes, in Unix nanoseconds.
     pub fn set_clock(&self, unix_nanos: i64) {
         self.0.borrow_mut().clock = unix_nanos;
     }
 
-    /// `path` as seen from `cwd`, absolute, without `.`, `..` and double slashes.
+    /// Resolves `path` against `cwd`, removing `.`, `..` and repeated slashes.
     pub fn resolve(cwd: &str, path: &str) -> String {
         let full = if path.starts_with('/') { path.to_owned() } else { format!("{cwd}/{path}") };
         let mut parts: Vec<&str> = Vec::new();
@@ -122,7 +122,7 @@ impl Fs {
         format!("/{}", parts.join("/"))
     }
 
-    /// `path` without links in it: a file, a directory, or nothing yet. After many links it is a path that cannot be.
+    /// Resolves symbolic links. The target need not exist; a loop yields an invalid path.
     pub fn real(&self, path: &str) -> String {
         let t = self.0.borrow();
         let mut path = path.to_owned();
@@ -141,7 +141,7 @@ impl Fs {
         LOOP.to_owned()
     }
 
-    /// The same, but a link at its end stays.
+    /// Resolves symbolic links except in the last component.
     fn real_parent(&self, path: &str) -> String {
         match path.rsplit_once('/') {
             Some((_, name)) if !name.is_empty() => Fs::resolve(&self.real(parent(path)), name),
@@ -149,7 +149,7 @@ impl Fs {
         }
     }
 
-    /// Where a symbolic link points.
+    /// Returns the target of a symbolic link.
     pub fn read_link(&self, path: &str) -> Option<String> {
         match self.0.borrow().nodes.get(&self.real_parent(path)) {
             Some(Node::Link { to, .. }) => Some(to.clone()),
@@ -157,7 +157,7 @@ impl Fs {
         }
     }
 
-    /// Makes a symbolic link.
+    /// Creates a symbolic link.
     pub fn link(&self, to: &str, path: &str) -> Result<(), FsError> {
         let path = self.real_parent(path);
         if !self.is_dir(parent(&path)) {
@@ -174,8 +174,8 @@ impl Fs {
         Ok(())
     }
 
-    /// What is at `path`, where a link at its end is not followed.
-    pub fn stat_itself(&self, path: &str) -> Result<Stat, FsError> {
+    /// Returns metadata without following a final symbolic link.
+    pub fn lstat(&self, path: &str) -> Result<Stat, FsError> {
         match self.0.borrow().nodes.get(&self.real_parent(path)) {
             Some(Node::Link { to, mtime }) => {
                 Ok(Stat { link: true, dir: false, size: to.len() as u64, mtime: *mtime, mode: 0o777 })
@@ -184,8 +184,8 @@ impl Fs {
         }
     }
 
-    /// Gives a file another name.
-    pub fn share(&self, file: &str, path: &str) -> Result<(), FsError> {
+    /// Creates a hard link.
+    pub fn hard_link(&self, file: &str, path: &str) -> Result<(), FsError> {
         let (file, path) = (self.real(file), self.real_parent(path));
         if !self.is_dir(parent(&path)) {
             return Err(self.missing(&path));
@@ -200,7 +200,7 @@ impl Fs {
         Ok(())
     }
 
-    /// What is at `path`.
+    /// Returns metadata, following symbolic links.
     pub fn stat(&self, path: &str) -> Result<Stat, FsError> {
         let path = &self.real(path);
         if ["/dev/null", "/dev/zero", "/dev/random", "/dev/urandom"].contains(&path.as_str()) {
@@ -232,13 +232,13 @@ impl Fs {
         }
     }
 
-    /// Whether `path` is a directory.
+    /// Reports whether `path` is a directory.
     pub fn is_dir(&self, path: &str) -> bool {
         let path = self.real(path);
         matches!(self.0.borrow().nodes.get(&path), Some(Node::Dir { .. }))
     }
 
-    /// The bytes of a file.
+    /// Reads a whole file.
     pub fn read(&self, path: &str) -> Result<Bytes, FsError> {
         let path = &self.real(path);
         if path == "/dev/null" {
@@ -283,13 +283,13 @@ impl Fs {
         Ok(())
     }
 
-    /// Writes a file and makes the directories above it.
+    /// Writes a file, creating its parent directories.
     pub fn write_all(&self, path: &str, content: &[u8]) -> Result<(), FsError> {
         self.mkdir_all(parent(path))?;
         self.write(path, content)
     }
 
-    /// Appends to a file that was opened before; nothing if it is gone.
+    /// Appends to a file, unless it has been removed.
     pub fn append(&self, path: &str, content: &[u8]) {
         let path = &self.real(path);
         let wakers = {
@@ -305,7 +305,7 @@ impl Fs {
         wakers.into_iter().for_each(Waker::wake);
     }
 
-    /// Makes one directory.
+    /// Creates a directory.
     pub fn mkdir(&self, path: &str) -> Result<(), FsError> {
         let path = &self.real(path);
         if self.stat(path).is_ok() {
@@ -321,7 +321,7 @@ impl Fs {
         Ok(())
     }
 
-    /// Makes a directory and those above it.
+    /// Creates a directory and its parents.
     pub fn mkdir_all(&self, path: &str) -> Result<(), FsError> {
         if self.is_dir(path) {
             return Ok(());
@@ -384,7 +384,7 @@ impl Fs {
         Ok(())
     }
 
-    /// Sets the time of the last change.
+    /// Sets the modification time.
     pub fn set_mtime(&self, path: &str, unix_nanos: i64) {
         let path = &self.real(path);
         match self.0.borrow_mut().nodes.get_mut(path) {
@@ -405,7 +405,7 @@ impl Fs {
         Ok(())
     }
 
-    /// Names in a directory, in byte order.
+    /// Lists a directory in byte order.
     pub fn list(&self, path: &str) -> Result<Vec<String>, FsError> {
         let path = &self.real(path);
         if !self.is_dir(path) {
@@ -419,12 +419,12 @@ impl Fs {
         Ok(direct.map(str::to_owned).collect())
     }
 
-    /// How often anything in the tree was written.
+    /// Returns the number of changes so far.
     pub fn changes(&self) -> u64 {
         self.0.borrow().changes
     }
 
-    /// Completes when something was written after [`Fs::changes`] said `seen`.
+    /// Waits until [`Fs::changes`] exceeds `seen`.
     pub async fn changed(&self, seen: u64) {
         core::future::poll_fn(|cx| {
             let mut t = self.0.borrow_mut();
@@ -437,8 +437,8 @@ impl Fs {
         .await;
     }
 
-    /// Every file with its bytes, every directory (its name ends with `/`) and every link (its name ends with `//`, its
-    /// bytes are where it points), for saving a world.
+    /// Returns all entries for saving. Directory names end with `/`; link names end with `//` and hold their
+    /// target.
     pub fn export(&self) -> Vec<(String, Bytes)> {
         let entry = |(p, n): (&String, &Node)| match n {
             Node::Dir { .. } => (format!("{}/", p.trim_end_matches('/')), Bytes::new()),
@@ -448,7 +448,7 @@ impl Fs {
         self.0.borrow().nodes.iter().map(entry).collect()
     }
 
-    /// Replaces the tree by a saved one. Entries that make no sense are left out.
+    /// Replaces the contents with exported entries, skipping invalid ones.
     pub fn import(&self, saved: Vec<(String, Bytes)>) {
         self.0.borrow_mut().nodes.retain(|p, _| p == "/");
         for (p, data) in saved {

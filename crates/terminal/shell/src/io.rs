@@ -1,7 +1,7 @@
-//! What commands read and write: pipes, files, terminals, all as streams of byte chunks.
+//! Pipes, files and terminals as streams of byte chunks.
 //!
-//! A pipe holds at most [`PIPE_BYTES`]; a writer waits when it is full, and gets [`Exit`] 141 (as a program killed by
-//! SIGPIPE) when nobody reads any more. So `yes | head -1` ends.
+//! A pipe holds at most [`PIPE_BYTES`]. A writer waits while it is full and gets [`Exit`] 141 (SIGPIPE) once
+//! the reader closes, so `yes | head -1` terminates.
 
 use crate::fs::Fs;
 use bytes::Bytes;
@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// What the C library gathers before it writes to a file or a pipe.
+/// The stdio buffer size for files and pipes.
 pub(crate) const BLOCK: usize = 4096;
 
 /// Linux' default capacity of a pipe.
@@ -63,7 +63,7 @@ impl Drop for PipeWriter {
     }
 }
 
-/// A connected pair.
+/// Creates a pipe.
 pub fn pipe() -> (Output, Input) {
     let p = Rc::new(RefCell::new(Pipe { writers: 1, ..Pipe::default() }));
     let writer = Output(Rc::new(Target::Pipe(PipeWriter(p.clone()))));
@@ -73,7 +73,7 @@ pub fn pipe() -> (Output, Input) {
 enum Source {
     Empty,
     Data(Bytes),
-    /// Zeros, or what chance gives.
+    /// Zeros or random bytes.
     Endless(sim::Sim, Option<sim::Rng>),
     Pipe(PipeReader),
 }
@@ -82,7 +82,7 @@ struct Reading {
     source: Source,
     /// Read but given back, as the rest after a line.
     rest: Bytes,
-    /// A regular file, whose size can be asked for.
+    /// Whether this is a regular file, with a known size.
     file: bool,
 }
 
@@ -97,39 +97,39 @@ impl From<Source> for Input {
 }
 
 impl Input {
-    /// Nothing to read.
+    /// Creates an empty input.
     pub fn empty() -> Input {
         Source::Empty.into()
     }
 
-    /// A file with these bytes.
+    /// Creates an input that behaves as a regular file.
     pub fn file(data: impl Into<Bytes>) -> Input {
         let input = Input::data(data);
         input.0.borrow_mut().file = true;
         input
     }
 
-    /// Whether a file was redirected here.
+    /// Reports whether the input is a regular file.
     pub fn is_file(&self) -> bool {
         self.0.borrow().file
     }
 
-    /// These bytes.
+    /// Creates an input from bytes.
     pub fn data(data: impl Into<Bytes>) -> Input {
         Source::Data(data.into()).into()
     }
 
-    /// Zeros without end; each chunk takes [`crate::TURN`], so that what reads them for ever can be stopped.
+    /// Opens `/dev/zero`. Each chunk takes [`crate::TURN`], so readers can be interrupted.
     pub fn zero(sim: &sim::Sim) -> Input {
         Source::Endless(sim.clone(), None).into()
     }
 
-    /// Random bytes without end, as [`Input::zero`].
+    /// Opens `/dev/urandom`, paced like [`Input::zero`].
     pub fn random(sim: &sim::Sim) -> Input {
         Source::Endless(sim.clone(), Some(sim.rng("urandom"))).into()
     }
 
-    /// A device that can be read for ever.
+    /// Opens an endless device by path.
     pub fn device(sim: &sim::Sim, path: &str) -> Option<Input> {
         match path {
             "/dev/zero" => Some(Input::zero(sim)),
@@ -138,12 +138,12 @@ impl Input {
         }
     }
 
-    /// Whether both read from the same place.
+    /// Reports whether both handles share a source.
     pub fn same(&self, other: &Input) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 
-    /// The next chunk; `None` at the end.
+    /// Reads the next chunk, or `None` at end of input.
     pub async fn read(&self) -> Option<Bytes> {
         let clock = match &*self.0.borrow() {
             Reading { source: Source::Endless(sim, _), rest, .. } if rest.is_empty() => Some(sim.clone()),
@@ -185,7 +185,7 @@ impl Input {
         .await
     }
 
-    /// Waits until a block has come, or everything; what was read before comes first.
+    /// Waits until a full block is buffered or the input ends.
     pub async fn block(&self) {
         if !self.0.borrow().rest.is_empty() {
             return;
@@ -199,13 +199,13 @@ impl Input {
         self.unread(block.into());
     }
 
-    /// Gives bytes back, to be read next.
+    /// Pushes bytes back, to be read next.
     pub fn unread(&self, data: Bytes) {
         let mut r = self.0.borrow_mut();
         r.rest = if r.rest.is_empty() { data } else { [data, core::mem::take(&mut r.rest)].concat().into() };
     }
 
-    /// Everything up to the end.
+    /// Reads to the end of input.
     pub async fn read_all(&self) -> Vec<u8> {
         let mut all = Vec::new();
         while let Some(c) = self.read().await {
@@ -214,7 +214,7 @@ impl Input {
         all
     }
 
-    /// The next record with the `end` byte that closes it (the last may lack it); `None` at the end of input.
+    /// Reads up to and including the next `end` byte, which the last record may lack.
     pub async fn record(&self, end: u8) -> Option<Vec<u8>> {
         let mut record = Vec::new();
         while let Some(c) = self.read().await {
@@ -228,7 +228,7 @@ impl Input {
         (!record.is_empty()).then_some(record)
     }
 
-    /// The next line without its end; `None` at the end of input.
+    /// Reads a line without its newline, or `None` at end of input.
     pub async fn line(&self) -> Option<Vec<u8>> {
         let mut line = Vec::new();
         while let Some(c) = self.read().await {
@@ -263,17 +263,17 @@ enum Target {
 pub struct Output(Rc<Target>);
 
 impl Output {
-    /// Whether both write to the same place.
+    /// Reports whether both handles share a destination.
     pub fn same(&self, other: &Output) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 
-    /// Every chunk is given to `f`.
+    /// Creates an output that passes each chunk to `f`.
     pub fn sink(f: impl Fn(&[u8]) + 'static) -> Output {
         Output(Rc::new(Target::Sink(Box::new(f))))
     }
 
-    /// The same for somebody who watches.
+    /// Like [`Output::sink`], but programs see a terminal.
     pub fn terminal(f: impl Fn(&[u8]) + 'static) -> Output {
         Output(Rc::new(Target::Terminal(Box::new(f))))
     }
@@ -283,35 +283,35 @@ impl Output {
         Output(Rc::new(Target::File { fs: fs.clone(), path: path.to_owned() }))
     }
 
-    /// Forgets everything.
+    /// Discards all output.
     pub fn null() -> Output {
         Output(Rc::new(Target::Null))
     }
 
-    /// The same output, written to in blocks or when [`Output::flush`] asks for it; where somebody watches, at once.
-    pub fn held(&self) -> Output {
+    /// Returns a block-buffered handle. A terminal stays unbuffered.
+    pub fn buffered(&self) -> Output {
         match &*self.0 {
             Target::Terminal(_) | Target::Held(..) => self.clone(),
             _ => Output(Rc::new(Target::Held(self.clone(), RefCell::default()))),
         }
     }
 
-    /// What is behind a held output: other programs write there.
-    pub fn direct(&self) -> Output {
+    /// Returns the underlying unbuffered output.
+    pub fn unbuffered(&self) -> Output {
         match &*self.0 {
             Target::Held(to, _) => to.clone(),
             _ => self.clone(),
         }
     }
 
-    /// Writes what is held.
+    /// Writes buffered data.
     pub async fn flush(&self) -> Result<(), Exit> {
-        let Target::Held(to, held) = &*self.0 else { return Ok(()) };
-        let data = held.take();
+        let Target::Held(to, buffered) = &*self.0 else { return Ok(()) };
+        let data = buffered.take();
         if data.is_empty() { Ok(()) } else { to.send(data.into()).await }
     }
 
-    /// Whether somebody watches it.
+    /// Reports whether the output is a terminal.
     pub fn is_terminal(&self) -> bool {
         matches!(*self.0, Target::Terminal(_))
     }
@@ -319,19 +319,19 @@ impl Output {
     /// Writes `data`; waits while a pipe is full.
     pub async fn write(&self, data: impl Into<Bytes>) -> Result<(), Exit> {
         let data = data.into();
-        let Target::Held(to, held) = &*self.0 else { return self.send(data).await };
+        let Target::Held(to, buffered) = &*self.0 else { return self.send(data).await };
         let full = {
-            let mut held = held.borrow_mut();
-            held.extend_from_slice(&data);
-            let whole = held.len() / BLOCK * BLOCK;
-            held.drain(..whole).collect::<Vec<u8>>()
+            let mut buffered = buffered.borrow_mut();
+            buffered.extend_from_slice(&data);
+            let whole = buffered.len() / BLOCK * BLOCK;
+            buffered.drain(..whole).collect::<Vec<u8>>()
         };
         if full.is_empty() { Ok(()) } else { to.send(full.into()).await }
     }
 
     async fn send(&self, data: Bytes) -> Result<(), Exit> {
         match &*self.0 {
-            Target::Held(_, held) => held.borrow_mut().extend_from_slice(&data),
+            Target::Held(_, buffered) => buffered.borrow_mut().extend_from_slice(&data),
             Target::Terminal(f) | Target::Sink(f) => f(&data),
             Target::Null => {}
             Target::File { fs, path } if fs.stat(path).is_ok_and(|s| s.size >= FILE_LIMIT) => {
@@ -362,7 +362,7 @@ impl Output {
         Ok(())
     }
 
-    /// Writes a text and a line end.
+    /// Writes text followed by a newline.
     pub async fn line(&self, text: &str) -> Result<(), Exit> {
         self.write(format!("{text}\n")).await
     }

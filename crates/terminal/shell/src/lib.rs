@@ -1,13 +1,12 @@
-//! The terminal: a POSIX-like line language, its tools, `kubectl` and `etcdctl`, all inside the simulated world.
+//! A bash-compatible shell that runs on the simulator. Other crates supply its programs as [`Commands`].
 //!
 //! ```text
 //!   text ─ parse ─▶ ast ─ exec ─▶ expand words ─▶ builtin │ function │ Command(Cmd) ─▶ exit status
 //! ```
-//! A command is an async function from a [`Cmd`] (arguments, environment, streams, the shell it was started from) to an
-//! exit status. Commands of a pipeline run side by side on the world's executor, and Ctrl-C is dropping their future.
+//! A program is an async function from a [`Cmd`] (arguments, environment, streams, parent shell) to an exit
+//! status. The commands of a pipeline run concurrently, and Ctrl-C drops their futures.
 //!
-//! Not modelled here: stopped jobs (Ctrl-Z, `bg`); `coproc`; `<(…)` runs to its end before
-//! the command that reads it begins.
+//! Not modelled here: stopped jobs (Ctrl-Z, `bg`) and `coproc`. `<(…)` completes before its reader starts.
 
 #![warn(missing_docs)]
 
@@ -31,8 +30,8 @@ mod state;
 pub mod strftime;
 
 pub use builtins::NAMES as BUILTINS;
-/// Virtual time that a turn of work takes: a turn of a loop, a thousand lines of a filter, a few dozen chunks written. So
-/// deadlines and Ctrl-C reach what never waits for anything.
+/// Virtual time charged per slice of work, such as a loop iteration, so that timeouts and Ctrl-C can
+/// interrupt commands that never block.
 pub const TURN: sim::Duration = sim::Duration::from_micros(10);
 
 pub use cmd::{Cmd, CommandFn, CommandResult, Commands, Host, NoHost};

@@ -1,4 +1,4 @@
-//! Shell patterns: `*`, `?`, `[…]`, `@(a|b)`, with quoted characters standing for themselves.
+//! Glob patterns: `*`, `?`, `[…]` and `@(a|b)`. Quoted characters are literal.
 
 use std::collections::BTreeSet;
 
@@ -90,12 +90,12 @@ fn ends(pattern: &[Char], text: &[char], from: &BTreeSet<usize>, depth: u32) -> 
     now
 }
 
-/// Whether a field holds anything that makes it a pattern.
+/// Reports whether a field contains pattern characters.
 pub(crate) fn is_pattern(field: &[Char]) -> bool {
     field.iter().any(|(c, q)| !q && "*?[".contains(*c))
 }
 
-/// Whether the whole of `text` matches. Iterative with one point to go back to, so it takes at most |pattern|·|text| steps.
+/// Reports whether all of `text` matches. One backtracking point bounds the work to |pattern|·|text| steps.
 pub fn matches(pattern: &[Char], text: &[char]) -> bool {
     if (0..pattern.len()).any(|at| group(pattern, at).is_some()) {
         return ends(pattern, text, &BTreeSet::from([0]), 0).contains(&text.len());

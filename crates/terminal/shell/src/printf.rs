@@ -1,4 +1,4 @@
-//! `echo`, `printf`, `seq` and backslash escapes: what is typed, as bytes.
+//! Formatting for `echo`, `printf` and backslash escapes.
 
 use crate::cformat::Spec;
 
@@ -75,7 +75,7 @@ fn unescape(s: &str, zero: bool) -> (Vec<u8>, bool) {
     (out, false)
 }
 
-/// `$'…'` as text: bytes that are no UTF-8 become the characters of the same numbers.
+/// Expands the escapes of `$'…'`. A result that is not UTF-8 is read as Latin-1.
 pub fn escapes(s: &str) -> String {
     let (out, _) = unescape(s, false);
     String::from_utf8(out).unwrap_or_else(|e| e.into_bytes().iter().map(|b| char::from(*b)).collect())
@@ -160,7 +160,7 @@ pub(crate) fn timed(args: &[String], now: i64) -> Vec<String> {
     out
 }
 
-/// What `printf` prints, and its messages (without the program's name); an error is a usage.
+/// Returns the output and diagnostics of `printf`, or its usage message as the error.
 pub fn printf(args: &[String]) -> Result<(Vec<u8>, Vec<String>), String> {
     let args = if args.first().is_some_and(|a| a == "--") { &args[1..] } else { args };
     let (format, mut rest) = args.split_first().ok_or("printf: usage: printf [-v var] format [arguments]")?;

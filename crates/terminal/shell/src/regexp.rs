@@ -17,7 +17,7 @@ pub enum Syntax {
     Perl,
 }
 
-/// How a pattern is compiled.
+/// Matching options.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Flags {
     /// Matches case-insensitively.
@@ -44,7 +44,7 @@ pub fn translate(pattern: &str, syntax: Syntax) -> Result<String, String> {
     }
 }
 
-/// A POSIX or Perl pattern in the words of the `regex` crate; the error is what `grep` would say.
+/// Compiles a POSIX or Perl pattern. The error is grep's message.
 pub fn compile(pattern: &str, syntax: Syntax, flags: Flags) -> Result<Regex, String> {
     let source = translate(pattern, syntax)?;
     build(&source, flags)
@@ -72,7 +72,7 @@ struct Translate {
     extended: bool,
     out: String,
     open: u32,
-    /// Something stands before that `*` can repeat.
+    /// Whether the previous item can be repeated by `*`.
     can_repeat: bool,
     /// At the start of an expression or alternative.
     start: bool,

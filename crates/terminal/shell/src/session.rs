@@ -1,4 +1,4 @@
-//! A terminal: a shell that reads lines, and what the page must know of it.
+//! An interactive terminal session: line input, prompts and interrupts.
 
 use crate::io::{Input, Io, Output, pipe};
 use crate::parse::{ParseError, parse};
@@ -9,14 +9,14 @@ use sim::{Process, Task};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-/// What a terminal tells its page.
+/// An event for the user interface.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SessionEvent {
     /// Standard output and standard error, in the order written.
     Output(Bytes),
     /// It awaits a line.
     Prompt {
-        /// What stands before the line: `~ $ `, or `> `.
+        /// The prompt text: `~ $ ` or `> `.
         prompt: String,
         /// The line goes on with a construct that is not finished.
         more: bool,
@@ -25,7 +25,7 @@ pub enum SessionEvent {
     Busy(String),
     /// It ended, with this status.
     Ended(i32),
-    /// The shell was told to exit.
+    /// The shell exited.
     Exit(i32),
 }
 
@@ -36,16 +36,16 @@ pub struct Session {
     emit: Rc<dyn Fn(SessionEvent)>,
     /// Lines of an unfinished construct.
     pending: RefCell<String>,
-    /// How much of them stands before the body of a here-document; 0 outside of one.
+    /// Offset of the current here-document's body, or 0 outside one.
     before_body: Cell<usize>,
     running: RefCell<Option<(Task<()>, Output, Group)>>,
-    /// What came while nothing reads: between a command's end and the next prompt.
+    /// Input typed between the end of a command and the next prompt.
     ahead: RefCell<String>,
     busy: Rc<Cell<bool>>,
 }
 
 impl Session {
-    /// A terminal whose commands run in `process`.
+    /// Creates a session whose commands run in `process`.
     pub fn new(
         process: &Process,
         fs: &Fs,
@@ -66,25 +66,25 @@ impl Session {
         }
     }
 
-    /// The shell, to set variables and aliases.
+    /// Returns the session's shell.
     pub fn shell(&self) -> &Shell {
         &self.shell
     }
 
-    /// Whether a command runs.
+    /// Reports whether a foreground command is running.
     pub fn busy(&self) -> bool {
         self.busy.get()
     }
 
-    /// What would end with this terminal: the command that it waits for, then those in the background.
+    /// Lists the foreground command, then the background jobs.
     pub fn running(&self) -> Vec<String> {
-        let front = self.shell.world.history.borrow().last().filter(|_| self.busy()).cloned();
+        let front = self.shell.shared.history.borrow().last().filter(|_| self.busy()).cloned();
         front.into_iter().chain(self.shell.running_jobs().into_iter().map(|(_, text)| text)).collect()
     }
 
-    /// Lines entered so far.
+    /// Returns the lines entered so far.
     pub fn history(&self) -> Vec<String> {
-        self.shell.world.history.borrow().clone()
+        self.shell.shared.history.borrow().clone()
     }
 
     fn emits(&self) -> impl Fn(&[u8]) + 'static {
@@ -92,7 +92,7 @@ impl Session {
         move |d| emit(SessionEvent::Output(Bytes::copy_from_slice(d)))
     }
 
-    /// Tells the page that a line is awaited.
+    /// Emits a prompt.
     pub fn prompt(&self) {
         let ended = self.shell.ended_jobs();
         if !ended.is_empty() {
@@ -105,7 +105,7 @@ impl Session {
         (self.emit)(SessionEvent::Prompt { prompt, more });
     }
 
-    /// Takes a line: a command, or input of the command that runs.
+    /// Submits a line, as a command or as input to the running one.
     pub fn line(self: &Rc<Self>, line: &str) {
         if self.busy() {
             let text = format!("{line}\n");
@@ -150,7 +150,7 @@ impl Session {
         if text.trim().is_empty() {
             return self.prompt();
         }
-        self.shell.world.history.borrow_mut().push(text.trim_end().to_owned());
+        self.shell.shared.history.borrow_mut().push(text.trim_end().to_owned());
         (self.emit)(SessionEvent::Busy(text.trim().to_owned()));
         self.busy.set(true);
         self.shell.state().interactive = true;
@@ -165,7 +165,7 @@ impl Session {
             let (status, exited) = ended.unwrap_or((130, false));
             me.shell.state().status = status;
             me.running.borrow_mut().take();
-            // What was typed while the command ran and it did not read are the next commands.
+            // Input that the command did not read becomes the next commands.
             let unread = io.stdin.read_all().await;
             let ahead = String::from_utf8_lossy(&unread).into_owned() + &me.ahead.take();
             me.busy.set(false);
@@ -188,7 +188,8 @@ impl Session {
         *self.running.borrow_mut() = Some((task, stdin_writer, group));
     }
 
-    /// Ctrl-C: ends what runs, or drops an unfinished construct. Who listens to signals ends by itself, unless asked again.
+    /// Handles Ctrl-C: interrupts the command or discards an unfinished construct. A second Ctrl-C kills a
+    /// command that handles signals.
     pub fn interrupt(&self) {
         if self.running.borrow().as_ref().is_some_and(|r| !r.2.signalled() && r.2.send(2)) {
             return (self.emit)(SessionEvent::Output(Bytes::from_static(b"^C")));
@@ -205,14 +206,14 @@ impl Session {
         self.prompt();
     }
 
-    /// Ctrl-D: ends the input of what runs.
+    /// Handles Ctrl-D: closes the running command's input.
     pub fn end_of_input(&self) {
         if let Some(r) = self.running.borrow_mut().as_mut() {
             r.1 = Output::null();
         }
     }
 
-    /// Runs a whole script; its exit status. Output goes to the page as it comes, but its programs see no terminal.
+    /// Runs a script and returns its exit status. Output is streamed, but programs do not see a terminal.
     pub async fn script(&self, text: &str) -> i32 {
         let (stdout, stderr) = (Output::sink(self.emits()), Output::sink(self.emits()));
         let io = Io { stdin: Input::empty(), stdout, stderr };

@@ -1,8 +1,8 @@
-//! Signals: how a running command is asked to end, and can do what it must before.
+//! Signal delivery.
 //!
 //! ```text
-//!   Ctrl-C, kill, timeout ─▶ Group ─┬▶ whoever listens: hears it, and ends by itself
-//!                                   └▶ the rest: dropped when nobody who listens is left
+//!   Ctrl-C, kill, timeout ─▶ Group ─┬▶ commands with a handler: exit on their own
+//!                                   └▶ the rest: dropped once no handler is left
 //! ```
 
 use core::task::{Context, Poll, Waker};
@@ -24,14 +24,14 @@ pub(crate) const SIGNALS: [(&str, i32); 9] = [
     ("CONT", 18),
 ];
 
-/// A signal's number by its name, with or without `SIG`, or by its number.
+/// Parses a signal number, or a name with or without `SIG`.
 pub fn number(name: &str) -> Option<i32> {
     let plain = name.strip_prefix("SIG").unwrap_or(name);
     let named = SIGNALS.iter().find(|s| s.0.eq_ignore_ascii_case(plain)).map(|s| s.1);
     named.or_else(|| name.parse().ok())
 }
 
-/// What gets signals together: a line of the terminal, a job, what `timeout` runs.
+/// A process group: a foreground line, a job, or the command run by `timeout`.
 #[derive(Clone, Default)]
 pub struct Group(Rc<Inner>);
 
@@ -43,10 +43,10 @@ struct Inner {
     waker: Cell<Option<Waker>>,
 }
 
-/// The signals that come while this is kept.
+/// A signal handler, installed until dropped.
 pub struct Signals {
     group: Group,
-    come: RefCell<VecDeque<i32>>,
+    pending: RefCell<VecDeque<i32>>,
     waker: Cell<Option<Waker>>,
 }
 
@@ -59,13 +59,14 @@ fn wake(slot: &Cell<Option<Waker>>) {
 impl Group {
     /// Hears the signals from now on: until the result is dropped, the command decides itself when it ends.
     pub(crate) fn listen(&self) -> Rc<Signals> {
-        let one = Rc::new(Signals { group: self.clone(), come: RefCell::default(), waker: Cell::default() });
+        let one =
+            Rc::new(Signals { group: self.clone(), pending: RefCell::default(), waker: Cell::default() });
         self.0.listeners.borrow_mut().push(Rc::downgrade(&one));
         one
     }
 
-    /// Lets somebody who listens to another group hear this one too.
-    pub(crate) fn heard_by(&self, signals: &Rc<Signals>) {
+    /// Also delivers this group's signals to another group's handler.
+    pub(crate) fn add_handler(&self, signals: &Rc<Signals>) {
         self.0.listeners.borrow_mut().push(Rc::downgrade(signals));
     }
 
@@ -80,19 +81,19 @@ impl Group {
         self.0.sent.get()
     }
 
-    /// Sends a signal. False if nobody listens: whoever runs the group may drop it at once.
+    /// Sends a signal. Returns false if there is no handler, in which case the group may be dropped.
     pub fn send(&self, signal: i32) -> bool {
         self.0.sent.set(true);
         let listened = self.listened();
         for l in self.0.listeners.borrow().iter().filter_map(Weak::upgrade) {
-            l.come.borrow_mut().push_back(signal);
+            l.pending.borrow_mut().push_back(signal);
             wake(&l.waker);
         }
         wake(&self.0.waker);
         listened
     }
 
-    /// What `work` gives; `None` when a signal came and nobody who listens is left.
+    /// Runs `work`. Returns `None` once the group has been signalled and no handler is left.
     pub async fn run<T>(&self, work: impl Future<Output = T>) -> Option<T> {
         pin_mut!(work);
         core::future::poll_fn(|cx: &mut Context<'_>| match work.as_mut().poll(cx) {
@@ -108,15 +109,15 @@ impl Group {
 }
 
 impl Signals {
-    /// The next signal, if one has come.
+    /// Takes the next pending signal.
     pub fn take(&self) -> Option<i32> {
-        self.come.borrow_mut().pop_front()
+        self.pending.borrow_mut().pop_front()
     }
 
-    /// Ends when a signal is there to [`Signals::take`].
+    /// Waits until a signal is pending.
     pub async fn arrive(&self) {
         core::future::poll_fn(|cx| {
-            if !self.come.borrow().is_empty() {
+            if !self.pending.borrow().is_empty() {
                 return Poll::Ready(());
             }
             self.waker.set(Some(cx.waker().clone()));
@@ -125,7 +126,7 @@ impl Signals {
         .await;
     }
 
-    /// What `work` gives, unless a signal comes first.
+    /// Runs `work`, or returns `None` if a signal arrives first.
     pub async fn or<T>(&self, work: impl Future<Output = T>) -> Option<T> {
         pin_mut!(work);
         let arrive = self.arrive();

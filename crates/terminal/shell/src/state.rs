@@ -83,10 +83,10 @@ pub(crate) struct State {
     /// The status of the last `$(…)` in the command that is being expanded.
     pub(crate) substituted: Option<i32>,
     pub(crate) errexit: bool,
-    /// Somebody looks at the status of what runs now, so that `set -e` has no say in it, however deep.
+    /// The current status is being tested, which suspends `set -e` at any depth.
     pub(crate) tested: bool,
     pub(crate) xtrace: bool,
-    /// How many `$(…)` this shell stands in.
+    /// Nesting depth of `$(…)`.
     pub(crate) substitution_depth: usize,
     /// `set -a`: what is set from now on is for programs too.
     pub(crate) allexport: bool,
@@ -97,27 +97,27 @@ pub(crate) struct State {
     /// Values that `local` hides, one map per function call.
     pub(crate) locals: Vec<BTreeMap<String, Option<Var>>>,
     pub(crate) last_background: u32,
-    /// What `trap` left for EXIT, ERR and signals.
+    /// Traps for EXIT, ERR and signals.
     pub(crate) traps: BTreeMap<String, String>,
     /// The signals, once there is a trap for one.
     pub(crate) signals: Option<Rc<Signals>>,
     /// Descriptors 3 to 9.
     pub(crate) fds: BTreeMap<i32, Fd>,
-    /// What `exec > file` put in the place of an output, and of standard input.
+    /// Permanent redirections from `exec`.
     pub(crate) replaced: Vec<(Output, Output)>,
     pub(crate) stdin: Option<Input>,
     /// Files of process substitutions that are open, and what reads those that are written.
     pub(crate) substitutions: Vec<(String, Option<List>)>,
     /// Names of the functions that run, the innermost last.
     pub(crate) functions_running: Vec<String>,
-    pub(crate) folders: Vec<String>,
+    pub(crate) directories: Vec<String>,
     pub(crate) nullglob: bool,
     pub(crate) noglob: bool,
     /// Place within the word that `getopts` is at.
     pub(crate) getopts: usize,
     /// A terminal: jobs are announced.
     pub(crate) interactive: bool,
-    /// How deep functions and scripts call each other.
+    /// Call depth of functions and scripts.
     pub(crate) calls: u32,
 }
 
@@ -151,7 +151,7 @@ impl State {
             stdin: None,
             substitutions: Vec::new(),
             functions_running: Vec::new(),
-            folders: Vec::new(),
+            directories: Vec::new(),
             nullglob: false,
             noglob: false,
             getopts: 0,
@@ -166,7 +166,7 @@ impl State {
         s
     }
 
-    /// The aliases that stand for what is read now.
+    /// Returns the aliases in effect for parsing.
     pub(crate) fn aliases_read(&self) -> Rc<Aliases> {
         if self.expand_aliases { self.aliases.clone() } else { Rc::default() }
     }

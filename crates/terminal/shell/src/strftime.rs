@@ -1,4 +1,4 @@
-//! `strftime`.
+//! Calendar arithmetic and `strftime`, for `printf` and `date`.
 
 /// A moment as a calendar shows it (UTC plus an offset).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,7 +40,7 @@ pub const MONTHS: [&str; 12] = [
 ];
 const DAYS: [&str; 7] = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
 
-/// Days since 1970-01-01 of a date in the proleptic Gregorian calendar.
+/// Returns the days from 1970-01-01 to a proleptic Gregorian date.
 pub fn days_from_civil(year: i64, month: u32, day: u32) -> i64 {
     let y = if month <= 2 { year - 1 } else { year };
     let era = y.div_euclid(400);
@@ -50,7 +50,7 @@ pub fn days_from_civil(year: i64, month: u32, day: u32) -> i64 {
     era * 146_097 + yoe * 365 + yoe / 4 - yoe / 100 + doy - 719_468
 }
 
-/// The calendar's view of nanoseconds since the Unix epoch.
+/// Converts Unix nanoseconds to a calendar date and time.
 pub fn civil(nanos: i64, offset_seconds: i64) -> Civil {
     let total = nanos.div_euclid(1_000_000_000) + offset_seconds;
     let days = total.div_euclid(86_400);
@@ -77,7 +77,7 @@ pub fn civil(nanos: i64, offset_seconds: i64) -> Civil {
     }
 }
 
-/// `strftime` with GNU's additions (`%N`, `%:z`, `%-d`, `%s`).
+/// Formats Unix nanoseconds like GNU `strftime`, at `offset` seconds east of UTC.
 pub fn format(pattern: &str, nanos: i64, offset: i64) -> String {
     format_at(pattern, nanos, (offset, "UTC"), 0)
 }

@@ -1,4 +1,4 @@
-//! What awk programs are compiled to: the instructions of a stack machine, and what they work on.
+//! The stack-machine instructions that awk programs compile to.
 
 use super::value::Value;
 use regex::bytes::Regex;
@@ -11,7 +11,7 @@ pub(super) enum Var {
     Local(usize),
 }
 
-/// What can be assigned to; fields and elements find their index or key on the stack.
+/// An assignment target. Fields and elements take their index or key from the stack.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Target {
     Var(Var),

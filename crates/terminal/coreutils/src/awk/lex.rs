@@ -17,7 +17,7 @@ const KEYWORDS: [&str; 20] = [
     "exit", "return", "delete", "in", "getline", "print", "printf", "func",
 ];
 
-/// Functions that awk knows; `length` may stand without parentheses.
+/// Built-in functions. `length` needs no parentheses.
 pub(super) const BUILTINS: [&str; 24] = [
     "length", "substr", "index", "split", "sub", "gsub", "match", "sprintf", "toupper", "tolower", "sin",
     "cos", "atan2", "exp", "log", "sqrt", "int", "rand", "srand", "system", "close", "fflush", "strftime",

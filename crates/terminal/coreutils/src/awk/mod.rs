@@ -1,4 +1,4 @@
-//! `awk`: patterns and actions over records, as mawk on Debian answers.
+//! `awk`: patterns and actions over records, following Debian's mawk.
 //!
 //! ```text
 //!   text ─ lex ─ compile ─▶ instructions ─ Machine ─▶ output

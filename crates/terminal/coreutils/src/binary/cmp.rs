@@ -1,7 +1,7 @@
-//! `cmp`: where two files differ.
+//! `cmp`.
 
 use crate::getopt::{Opt, OptError, opts};
-use crate::{complain, open};
+use crate::{open, report_error};
 use shell::{Cmd, CommandResult, Exit};
 
 const CMP: &[Opt] = &[
@@ -14,7 +14,7 @@ const CMP: &[Opt] = &[
 pub(crate) async fn cmp(cmd: Cmd) -> CommandResult {
     let o = opts!(cmd, CMP, 2);
     let Some(first) = o.operands.first() else {
-        return OptError(format!("missing operand after '{}'", cmd.name)).tell(&cmd, 2).await;
+        return OptError(format!("missing operand after '{}'", cmd.name)).report(&cmd, 2).await;
     };
     let second = o.operands.get(1).map_or("-", String::as_str);
     let mut data = Vec::new();
@@ -70,7 +70,7 @@ async fn read(cmd: &Cmd, file: &str) -> Result<Option<Vec<u8>>, Exit> {
     match open(cmd, file) {
         Ok(input) => Ok(Some(input.read_all().await)),
         Err(error) => {
-            complain(cmd, &format!("{file}: {error}")).await?;
+            report_error(cmd, &format!("{file}: {error}")).await?;
             Ok(None)
         }
     }

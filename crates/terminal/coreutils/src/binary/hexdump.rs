@@ -1,8 +1,8 @@
-//! `hexdump`, `hd`: bytes in ready-made formats.
+//! `hexdump` and `hd`.
 
 use super::{Blocks, char_name, number, printable};
 use crate::getopt::{Opt, opts};
-use crate::{complain, open};
+use crate::{open, report_error};
 use shell::{Cmd, CommandResult};
 
 const HEXDUMP: &[Opt] = &[
@@ -19,7 +19,6 @@ const HEXDUMP: &[Opt] = &[
     Opt::value('f', "format-file"),
 ];
 
-/// Which of hexdump's ready-made formats.
 #[derive(Clone, Copy, PartialEq)]
 enum Format {
     Canonical,
@@ -97,13 +96,13 @@ pub(crate) async fn hexdump(cmd: Cmd) -> CommandResult {
         match open(&cmd, &file) {
             Ok(input) => inputs.push(input),
             Err(error) => {
-                complain(&cmd, &format!("{file}: {error}")).await?;
+                report_error(&cmd, &format!("{file}: {error}")).await?;
                 status = 1;
             }
         }
     }
     if inputs.is_empty() {
-        complain(&cmd, "all input file arguments failed").await?;
+        report_error(&cmd, "all input file arguments failed").await?;
         return Ok(1);
     }
     let mut blocks = Blocks { inputs, at: 0, skip: numbers[1], left: numbers[0] };

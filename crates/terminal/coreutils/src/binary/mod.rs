@@ -1,4 +1,4 @@
-//! `hexdump`, `hd`, `xxd`, `od`, `strings`, `cmp`: bytes made visible.
+//! Tools for binary data: `hexdump`, `xxd`, `od`, `strings` and `cmp`.
 
 pub(crate) mod cmp;
 pub(crate) mod hexdump;

@@ -1,8 +1,8 @@
-//! `od`: bytes as numbers and characters, in the types that are asked for.
+//! `od`.
 
 use super::{Blocks, char_name, number, printable};
 use crate::getopt::{Opt, opts};
-use crate::open_or_complain;
+use crate::open_or_report;
 use shell::{Cmd, CommandResult};
 
 const OD: &[Opt] = &[
@@ -23,7 +23,7 @@ const OD: &[Opt] = &[
     Opt::flag('l', ""),
 ];
 
-/// One output type of `od`: a letter, a size in bytes, and whether the text is shown beside it.
+/// An output type: a letter, a size in bytes, and whether a text column follows.
 #[derive(Clone, Copy)]
 struct OdType {
     kind: char,
@@ -175,7 +175,7 @@ pub(crate) async fn od(cmd: Cmd) -> CommandResult {
     let mut inputs = Vec::new();
     let mut status = 0;
     for file in o.files() {
-        match open_or_complain(&cmd, &file, "").await? {
+        match open_or_report(&cmd, &file, "").await? {
             Some(input) => inputs.push(input),
             None => status = 1,
         }

@@ -1,7 +1,7 @@
-//! `strings`: the text among bytes.
+//! `strings`.
 
 use crate::getopt::{Opt, opts};
-use crate::{complain, open};
+use crate::{open, report_error};
 use shell::{Cmd, CommandResult};
 
 const STRINGS: &[Opt] = &[Opt::value('n', "bytes"), Opt::flag('a', "all"), Opt::value('t', "radix")];
@@ -14,7 +14,7 @@ pub(crate) async fn strings(cmd: Cmd) -> CommandResult {
         let input = match open(&cmd, &file) {
             Ok(input) => input,
             Err(_) => {
-                complain(&cmd, &format!("'{file}': No such file")).await?;
+                report_error(&cmd, &format!("'{file}': No such file")).await?;
                 status = 1;
                 continue;
             }

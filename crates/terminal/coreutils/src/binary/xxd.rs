@@ -1,4 +1,4 @@
-//! `xxd`: a dump, and bytes from one.
+//! `xxd`.
 
 use super::{Blocks, number, printable};
 use crate::getopt::{Opt, opts};

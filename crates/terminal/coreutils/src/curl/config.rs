@@ -1,4 +1,4 @@
-//! curl's configuration files: options, one a line, as they could stand on its command line.
+//! Parses curl configuration files, which hold one option per line.
 
 use shell::Cmd;
 

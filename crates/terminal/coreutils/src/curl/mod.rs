@@ -1,7 +1,6 @@
-//! `curl` over the simulated network, one connection per transfer.
+//! `curl` over the simulated network, with one connection per transfer.
 //!
-//! `https://` is spoken as if TLS had succeeded; certificates are accepted and only their subject reaches the server,
-//! beside the request.
+//! There is no TLS handshake: a client certificate's subject is passed to the server along with the request.
 
 mod config;
 
@@ -180,7 +179,7 @@ pub(crate) async fn curl(cmd: Cmd) -> CommandResult {
                             "Operation timed out after {} milliseconds with 0 bytes received",
                             limit.as_millis()
                         );
-                        told(&cmd, &o, 28, &text).await?
+                        report_error(&cmd, &o, 28, &text).await?
                     }
                 }
             }
@@ -189,24 +188,24 @@ pub(crate) async fn curl(cmd: Cmd) -> CommandResult {
     Ok(status)
 }
 
-/// What curl prints after error 60.
+/// The explanation that follows error 60.
 const UNVERIFIED: &str = "More details here: https://curl.se/docs/sslcerts.html\n\n\
 curl failed to verify the legitimacy of the server and therefore could not\n\
 establish a secure connection to it. To learn more about this situation and\n\
 how to fix it, please visit the web page mentioned above.\n";
 
 /// Writes curl's error unless it is silent; gives the status back.
-async fn told(cmd: &Cmd, o: &Opts, status: i32, text: &str) -> Result<i32, Exit> {
+async fn report_error(cmd: &Cmd, o: &Opts, status: i32, text: &str) -> Result<i32, Exit> {
     if !o.has('s') || o.has('S') {
         cmd.err(format!("curl: ({status}) {text}\n")).await?;
     }
     Ok(status)
 }
 
-/// How much output the original's library keeps before it writes.
+/// Size of curl's output buffer.
 const BUFFER: usize = 4096;
 
-/// How far a transfer is: shown unless the answer itself comes to the terminal.
+/// The progress meter, shown unless the response goes to the terminal.
 struct Meter {
     shown: bool,
     started: sim::Time,
@@ -266,8 +265,8 @@ fn short(n: u64) -> String {
     }
 }
 
-/// What `-v` shows of a message: its head.
-fn told_lines(mark: char, message: &[u8]) -> String {
+/// Formats a message head for `-v`.
+fn verbose_lines(mark: char, message: &[u8]) -> String {
     let text = String::from_utf8_lossy(message);
     let head = text.split_once("\r\n\r\n").map_or(&*text, |t| t.0);
     head.split("\r\n").map(|line| format!("{mark} {line}\r\n")).collect::<String>() + &format!("{mark} \r\n")
@@ -277,13 +276,13 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
     let started = cmd.sim().now();
     let url = match Url::parse(text) {
         Ok(url) => url,
-        Err(e @ UrlError::Scheme(_)) => return told(cmd, o, 1, &e.to_string()).await,
-        Err(e @ UrlError::Malformed) => return told(cmd, o, 3, &e.to_string()).await,
+        Err(e @ UrlError::Scheme(_)) => return report_error(cmd, o, 1, &e.to_string()).await,
+        Err(e @ UrlError::Malformed) => return report_error(cmd, o, 3, &e.to_string()).await,
     };
     if let Some(file) = o.long("cacert").filter(|_| url.https && !o.has('k')) {
         let pem = cmd.fs().read(&cmd.path(file)).unwrap_or_default();
         if !pem.windows(17).any(|w| w == b"BEGIN CERTIFICATE") {
-            return told(
+            return report_error(
                 cmd,
                 o,
                 77,
@@ -296,7 +295,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
     }
     let data = match body(cmd, o).await {
         Ok(data) => data,
-        Err((status, text)) => return told(cmd, o, status, &text).await,
+        Err((status, text)) => return report_error(cmd, o, status, &text).await,
     };
     let mut target = url.target.clone();
     let mut data = data;
@@ -309,7 +308,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
     if let Some(file) = o.get('T') {
         match cmd.read_file(file).await {
             Ok(bytes) => data = Some(bytes.to_vec()),
-            Err(_) => return told(cmd, o, 26, &format!("Can't open '{file}'!")).await,
+            Err(_) => return report_error(cmd, o, 26, &format!("Can't open '{file}'!")).await,
         }
     }
     let method = match o.get('X') {
@@ -363,7 +362,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
             }
             Err(_) => {
                 let text = "could not load PEM client certificate, OpenSSL error error:80000002:system library::No such file or directory, (no key found, wrong pass phrase, or wrong file format?)";
-                return told(cmd, o, 58, text).await;
+                return report_error(cmd, o, 58, text).await;
             }
         }
     }
@@ -376,7 +375,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
     if o.has('v') {
         let (host, port) = (&url.host, url.port);
         let text = format!("*   Trying {host}:{port}...\n* Connected to {host} ({host}) port {port} (#0)\n");
-        cmd.err(text + &told_lines('>', &request.encode())).await?;
+        cmd.err(text + &verbose_lines('>', &request.encode())).await?;
     }
     let meter = Meter::begin(cmd, o).await?;
     // A certificate is checked before anything is sent: connect, then look.
@@ -386,7 +385,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
             conn.close();
             meter.end(cmd, 0, None, 0).await?;
             let text = "SSL certificate problem: self-signed certificate in certificate chain";
-            let status = told(cmd, o, 60, text).await?;
+            let status = report_error(cmd, o, 60, text).await?;
             if !o.has('s') || o.has('S') {
                 cmd.err(UNVERIFIED).await?;
             }
@@ -394,11 +393,11 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
         }
     }
     let sent = request.body.len() as u64;
-    let answer = client.stream(None, request).await;
-    if answer.is_err() {
+    let response = client.stream(None, request).await;
+    if response.is_err() {
         meter.end(cmd, 0, None, 0).await?;
     }
-    let mut stream = match answer {
+    let mut stream = match response {
         Ok(stream) => stream,
         Err(ClientError::Connect { error, .. }) => {
             let after = cmd.sim().now().since(started).as_millis();
@@ -414,19 +413,19 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
                     )
                 }
             };
-            return told(cmd, o, if error == ConnectError::Timeout { 28 } else { 7 }, &text).await;
+            return report_error(cmd, o, if error == ConnectError::Timeout { 28 } else { 7 }, &text).await;
         }
         Err(ClientError::Unknown(host)) => {
-            return told(cmd, o, 6, &format!("Could not resolve host: {host}")).await;
+            return report_error(cmd, o, 6, &format!("Could not resolve host: {host}")).await;
         }
-        Err(ClientError::Closed) => return told(cmd, o, 52, "Empty reply from server").await,
-        Err(_) => return told(cmd, o, 1, "Received HTTP/0.9 when not allowed").await,
+        Err(ClientError::Closed) => return report_error(cmd, o, 52, "Empty reply from server").await,
+        Err(_) => return report_error(cmd, o, 1, "Received HTTP/0.9 when not allowed").await,
     };
     let code = stream.head.status;
     let version = stream.head.version;
     let head = String::from_utf8_lossy(&stream.head.encode()).into_owned();
     if o.has('v') {
-        cmd.err(told_lines('<', head.as_bytes())).await?;
+        cmd.err(verbose_lines('<', head.as_bytes())).await?;
     }
     let name = match (o.get('o'), o.has('O')) {
         (Some(file), _) => Some(file.to_owned()),
@@ -442,7 +441,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
             let path = cmd.path(file);
             if let Err(error) = cmd.fs().write(&path, b"") {
                 cmd.err(format!("Warning: Failed to open the file {file}: {error}\n")).await?;
-                return told(cmd, o, 23, "Failure writing output to destination").await;
+                return report_error(cmd, o, 23, "Failure writing output to destination").await;
             }
             Output::file(cmd.fs(), &path)
         }
@@ -453,11 +452,11 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
         Some("-") => cmd.out(head.clone()).await?,
         Some(file) => {
             if let Err(error) = cmd.fs().write(&cmd.path(file), head.as_bytes()) {
-                return told(cmd, o, 23, &format!("Failed to open {file}: {error}")).await;
+                return report_error(cmd, o, 23, &format!("Failed to open {file}: {error}")).await;
             }
         }
     }
-    // Where nobody watches, output is buffered: what else there is to say comes before it.
+    // Output that is not a terminal is buffered, so diagnostics come first.
     let to_stdout = name.as_deref().is_none_or(|n| n == "-");
     let holds = to_stdout && !cmd.io.stdout.is_terminal() && (o.has('v') || meter.shown);
     let mut held = Vec::new();
@@ -483,7 +482,8 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
             }
             Ok(None) => break,
             Err(_) => {
-                status = told(cmd, o, 18, "transfer closed with outstanding read data remaining").await?;
+                status =
+                    report_error(cmd, o, 18, "transfer closed with outstanding read data remaining").await?;
                 break;
             }
         }
@@ -497,7 +497,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
         output.write(held).await?;
     }
     if failed {
-        status = told(cmd, o, 22, &format!("The requested URL returned error: {code}")).await?;
+        status = report_error(cmd, o, 22, &format!("The requested URL returned error: {code}")).await?;
     }
     if let Some(format) = o.get('w') {
         let header = |name: &str| {

@@ -1,4 +1,4 @@
-//! `date`, on the world's clock; and the calendar for everything that prints times.
+//! `date`, on the virtual clock.
 
 pub(crate) mod parse;
 pub(crate) mod timezone;
@@ -8,7 +8,7 @@ use shell::strftime::format_at;
 use shell::{Cmd, CommandResult};
 use timezone::Zone;
 
-/// The same by the clocks of a zone.
+/// Formats Unix nanoseconds in a time zone.
 pub(crate) fn format_in(pattern: &str, nanos: i64, zone: &Zone) -> String {
     let (offset, name) = zone.at(nanos);
     format_at(pattern, nanos, (offset, &name), 0)
@@ -83,7 +83,7 @@ pub(crate) async fn date(cmd: Cmd) -> CommandResult {
             }
         },
         [_, extra, ..] => {
-            return OptError(format!("extra operand ‘{extra}’")).tell(&cmd, 1).await;
+            return OptError(format!("extra operand ‘{extra}’")).report(&cmd, 1).await;
         }
     }
     cmd.out(format_in(&pattern, when, &zone) + "\n").await?;

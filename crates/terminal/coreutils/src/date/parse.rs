@@ -1,4 +1,4 @@
-//! Dates as people write them for `date -d`.
+//! Parses the free-form dates of `date -d`.
 
 use super::timezone::Zone;
 use shell::strftime::{MONTHS, civil, days_from_civil};
@@ -7,9 +7,9 @@ const NANOS: i64 = 1_000_000_000;
 const DAY: i64 = 86_400;
 const WEEKDAYS: [&str; 7] = ["sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday"];
 
-/// What the words of a date have said so far.
+/// The date components parsed so far.
 #[derive(Default)]
-struct Said {
+struct DateParts {
     /// Days since 1970.
     date: Option<i64>,
     /// Seconds since midnight, and nanoseconds.
@@ -22,7 +22,7 @@ struct Said {
     seconds: i64,
 }
 
-/// Reads `@N`, dates, times, zones, weekdays and what lies between (`+2 days`, `1 hour ago`, `next week`), in any order.
+/// Reads `@N`, dates, times, zones, weekdays and relative offsets (`+2 days`, `1 hour ago`, `next week`), in any order.
 pub(crate) fn parse(text: &str, now: i64, local: &Zone) -> Option<i64> {
     let text = text.trim().replace("+ ", "+").replace("- ", "-").replace(',', " ").to_lowercase();
     if let Some(seconds) = text.strip_prefix('@') {
@@ -30,18 +30,18 @@ pub(crate) fn parse(text: &str, now: i64, local: &Zone) -> Option<i64> {
         return whole.parse::<i64>().ok()?.checked_mul(NANOS)?.checked_add(nanos(fraction)?);
     }
     let words: Vec<&str> = text.split_whitespace().collect();
-    let mut said = Said::default();
+    let mut parsed = DateParts::default();
     if words.is_empty() {
-        said.time = Some((0, 0));
+        parsed.time = Some((0, 0));
     }
     let mut rest = words.as_slice();
     while !rest.is_empty() {
-        rest = &rest[said.take(rest)?..];
+        rest = &rest[parsed.take(rest)?..];
     }
-    said.moment(now, local)
+    parsed.moment(now, local)
 }
 
-impl Said {
+impl DateParts {
     /// Understands the first words; how many.
     fn take(&mut self, words: &[&str]) -> Option<usize> {
         let word = words[0];

@@ -1,4 +1,4 @@
-//! Time zones: what `TZ` may hold.
+//! Time zones selected by `TZ`.
 
 use jiff::Timestamp;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
@@ -12,7 +12,8 @@ pub(crate) struct Zone {
 }
 
 impl Zone {
-    /// What `TZ` means: a place, a rule as in POSIX (`CET-1CEST,M3.5.0,M10.5.0/3`), or (as everything unknown) UTC by another name.
+    /// Parses `TZ`: an IANA name or a POSIX rule (`CET-1CEST,M3.5.0,M10.5.0/3`). Anything else is UTC under
+    /// that name.
     pub fn of(tz: Option<&String>) -> Zone {
         let tz = tz.map_or("", |t| t.strip_prefix(':').unwrap_or(t));
         // A rule without its days has those of the United States.

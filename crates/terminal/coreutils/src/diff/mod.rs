@@ -1,4 +1,4 @@
-//! `diff`: Myers' shortest edit script between lines, found by halving, slid the way GNU diff slides it.
+//! `diff`, with the output formats of GNU diff.
 
 mod side_by_side;
 
@@ -301,8 +301,8 @@ impl Run<'_> {
         let (Some(left), Some(right)) = (self.read(a, b).await?, self.read(b, a).await?) else {
             return Ok(());
         };
-        let beside = self.o.has('y') && !self.o.has('q');
-        if left == right && (!beside || left.contains(&0)) {
+        let side_by_side = self.o.has('y') && !self.o.has('q');
+        if left == right && (!side_by_side || left.contains(&0)) {
             if self.o.has('s') {
                 self.cmd.out(format!("Files {a} and {b} are identical\n")).await?;
             }
@@ -312,7 +312,7 @@ impl Run<'_> {
         let mut ids = BTreeMap::new();
         let (sa, sb) = (side(&left, &self.o, &mut ids), side(&right, &self.o, &mut ids));
         let all = if binary { Vec::new() } else { changes(&sa, &sb) };
-        if all.is_empty() && !binary && !beside {
+        if all.is_empty() && !binary && !side_by_side {
             return Ok(());
         }
         self.status = self.status.max(i32::from(left != right));
@@ -324,10 +324,10 @@ impl Run<'_> {
             return self.cmd.out(format!("Binary files {a} and {b} differ\n")).await;
         }
         match self.unified {
-            _ if beside => {
+            _ if side_by_side => {
                 let width = self.o.get('W').and_then(|w| w.parse().ok()).unwrap_or(130);
                 let common = !self.o.has_long("suppress-common-lines");
-                out.extend(side_by_side::beside(&sa, &sb, &all, width, common));
+                out.extend(side_by_side::side_by_side(&sa, &sb, &all, width, common));
             }
             None => out.extend(normal(&sa, &sb, &all)),
             Some(context) => {

@@ -1,24 +1,24 @@
-//! `diff -y`: both files side by side, with tabs between them (GNU's `side.c`).
+//! The two-column output of `diff -y`.
 
 use super::{Change, Side};
 
 const TAB: usize = 8;
 const GUTTER: usize = 3;
 
-/// How wide each half is, and where the right one begins.
-struct Page {
+/// The column width and the offset of the right column.
+struct Layout {
     half: usize,
     right: usize,
     out: Vec<u8>,
 }
 
-impl Page {
-    fn new(width: usize) -> Page {
+impl Layout {
+    fn new(width: usize) -> Layout {
         let both = TAB + GUTTER;
         let off = (width >> 1) + (both >> 1) + (width & both & 1);
         let off = off - off % TAB;
         let half = if off <= GUTTER || width <= off { 0 } else { (off - GUTTER).min(width - off) };
-        Page { half, right: if half > 0 { off } else { width }, out: Vec::new() }
+        Layout { half, right: if half > 0 { off } else { width }, out: Vec::new() }
     }
 
     /// Goes on to a column.
@@ -31,7 +31,7 @@ impl Page {
         from.max(to)
     }
 
-    /// As much of a line as has room; where it ends.
+    /// Writes as much of a line as fits and returns the end position.
     fn half(&mut self, line: &[u8], indent: usize) -> usize {
         let (mut seen, mut shown) = (0, 0);
         for c in String::from_utf8_lossy(line).trim_end_matches('\n').chars() {
@@ -75,8 +75,8 @@ impl Page {
 }
 
 /// Both sides; `common`: also the lines that are in both.
-pub(super) fn beside(a: &Side, b: &Side, all: &[Change], width: usize, common: bool) -> Vec<u8> {
-    let mut page = Page::new(width);
+pub(super) fn side_by_side(a: &Side, b: &Side, all: &[Change], width: usize, common: bool) -> Vec<u8> {
+    let mut page = Layout::new(width);
     let (mut i, mut j) = (0, 0);
     let end = Change { a0: a.lines.len(), a1: a.lines.len(), b0: b.lines.len(), b1: b.lines.len() };
     for c in all.iter().chain([&end]) {

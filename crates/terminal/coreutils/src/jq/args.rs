@@ -5,7 +5,7 @@ use super::value::Val;
 use super::write::Style;
 use shell::Cmd;
 
-/// What the options ask for.
+/// Input and output options.
 #[derive(Default)]
 pub(super) struct Mode {
     pub(super) raw: bool,

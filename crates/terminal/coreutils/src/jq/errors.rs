@@ -1,4 +1,4 @@
-//! jq's messages for what jaq found wrong.
+//! Translates jaq errors to jq's messages.
 
 use super::parse::Parser;
 use jaq_core::compile::Undefined;
@@ -66,7 +66,7 @@ pub(super) fn load(program: &str, error: &load::Error<&str>) -> String {
     )
 }
 
-/// Where jq says the token begins: at the program's end, the last token.
+/// Returns the column that jq reports: at the end of the program, that of the last token.
 fn column_of(program: &str, found: &str) -> usize {
     let at = (found.as_ptr() as usize).checked_sub(program.as_ptr() as usize).filter(|n| *n < program.len());
     if let Some(at) = at {

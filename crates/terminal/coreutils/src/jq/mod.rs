@@ -3,7 +3,7 @@
 //! ```text
 //!   text ─ parse ─▶ values ─ jaq (jq's definitions in prelude.jq) ─▶ values ─ write ─▶ text
 //! ```
-//! Between two outputs the world's clock goes on, so a program that prints without end can be stopped. One that neither
+//! Between two outputs virtual time advances, so a program that prints without end can be stopped. One that neither
 //! prints nor ends, and recursion without end, are not stopped here: where that matters, run it in a worker of its own.
 //!
 //! Not modelled here: colours, modules (`import`, `include`, `-L`), `--stream`, `--seq`, `input_filename`,
@@ -27,16 +27,16 @@ use std::cell::{Cell, RefCell};
 use value::Val;
 use write::Style;
 
-/// How deep brackets may nest in a program: its parser recurses.
+/// Maximum bracket depth of a program; the parser is recursive.
 const PROGRAM_DEPTH: u32 = 200;
 
-/// What a running program can reach besides its values.
+/// The context of a running program.
 #[derive(Clone)]
 struct Data<'a> {
     lut: &'a jaq_core::Lut<Kind>,
     inputs: Inputs<'a, Val>,
-    /// What `debug` and `stderr` printed.
-    said: &'a RefCell<String>,
+    /// Output of `debug` and `stderr`.
+    diagnostics: &'a RefCell<String>,
 }
 
 struct Kind;
@@ -72,15 +72,16 @@ fn functions() -> impl Iterator<Item = Fun<Kind>> {
             })
         }),
         ("debug_empty", v(0), |cv| {
-            *cv.0.data().said.borrow_mut() += &format!("[\"DEBUG:\",{}]\n", Style::compact().text(&cv.1));
+            *cv.0.data().diagnostics.borrow_mut() +=
+                &format!("[\"DEBUG:\",{}]\n", Style::compact().text(&cv.1));
             Box::new(core::iter::empty())
         }),
         ("stderr_empty", v(0), |cv| {
-            *cv.0.data().said.borrow_mut() += &Style::compact().text(&cv.1);
+            *cv.0.data().diagnostics.borrow_mut() += &Style::compact().text(&cv.1);
             Box::new(core::iter::empty())
         }),
         ("say_last", v(0), |cv| {
-            *cv.0.data().said.borrow_mut() += &match &cv.1 {
+            *cv.0.data().diagnostics.borrow_mut() += &match &cv.1 {
                 Val::Str(s) => s.to_string(),
                 v => Style::compact().text(v) + "\n",
             };
@@ -168,7 +169,7 @@ impl Position {
     }
 }
 
-/// The inputs of all files, one after another, in the form the options ask for.
+/// Iterates over the inputs of all files, parsed according to the options.
 fn inputs<'a>(
     files: &'a [(String, bytes::Bytes)],
     mode: &'a Mode,
@@ -220,7 +221,7 @@ pub(crate) async fn jq(mut cmd: Cmd) -> CommandResult {
         }
     };
     if args.mode.unbuffered {
-        cmd.io.stdout = cmd.io.stdout.direct();
+        cmd.io.stdout = cmd.io.stdout.unbuffered();
     }
     if let Some((at, _)) = args
         .program
@@ -315,14 +316,14 @@ async fn program(
         }
     };
     let at = Position::default();
-    let said = RefCell::new(String::new());
+    let diagnostics = RefCell::new(String::new());
     let mut status = 0;
     let mut last: Option<Val> = None;
     let mut null = args.mode.null_input.then_some(Ok(Val::Null));
     loop {
         let now = core::mem::take(&mut files);
         let source = RcIter::new(inputs(&now, &args.mode, &at));
-        let data = Data { lut: &filter.lut, inputs: &source, said: &said };
+        let data = Data { lut: &filter.lut, inputs: &source, diagnostics: &diagnostics };
         loop {
             let input = if args.mode.null_input { null.take() } else { (&source).next() };
             let input = match input {
@@ -338,7 +339,7 @@ async fn program(
             let mut turns = 0u32;
             loop {
                 let output = outputs.next();
-                let text = core::mem::take(&mut *said.borrow_mut());
+                let text = core::mem::take(&mut *diagnostics.borrow_mut());
                 if !text.is_empty() {
                     cmd.err(text).await?;
                 }
@@ -387,7 +388,7 @@ async fn program(
     Ok(status)
 }
 
-/// The status of a `halt`, or what an error says after `jq: error (at …)`.
+/// Returns the status of a `halt`, or the message after `jq: error (at …)`.
 fn halted(e: Exn<'_, Val>) -> Result<i32, String> {
     match e.get_halt() {
         Ok(code) => Ok(code & 0xff),

@@ -1,12 +1,11 @@
-//! JSON texts as `jq` reads them: any number of values one after another, and jq's own messages with line and column.
+//! Parses a stream of JSON values, with jq's error messages and positions.
 //!
-//! A state machine over bytes with a stack of its own, so nesting costs no recursion; it is limited all the same because
-//! what works on the values afterwards does recurse.
+//! The parser is iterative, but depth is limited because evaluation recurses over the values.
 
 use super::value::Val;
 use jaq_core::ValT;
 
-/// How deep arrays and objects may nest (jq 1.6's limit; 1.7 allows 10,000).
+/// Maximum nesting depth (jq 1.6's limit; 1.7 allows 10,000).
 const DEPTH: usize = 256;
 
 enum Open {
@@ -176,7 +175,7 @@ impl<'a> Parser<'a> {
                 State::Normal => match c {
                     b' ' | b'\t' | b'\r' | b'\n' => self.literal(),
                     b'[' | b'{' | b':' | b',' | b']' | b'}' => self.literal().and_then(|()| {
-                        // A finished value before a bracket stands alone.
+                        // A complete value before a bracket is a separate input.
                         if self.stack.is_empty() && self.next.is_some() && matches!(c, b'[' | b'{') {
                             self.at -= 1;
                             self.column -= 1;
@@ -288,7 +287,7 @@ mod tests {
         assert_eq!(last, error, "{text:?}");
     }
 
-    // What jq answers to the same texts.
+    // Expected messages are from jq.
     #[test]
     fn errors_name_the_place() {
         check("1,2\n", "Expected value before ',' at line 1, column 2");

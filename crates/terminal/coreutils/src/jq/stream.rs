@@ -1,13 +1,13 @@
-//! Input that is still being written: behind a watch, values are worked on as they come.
+//! Incremental input, so that the values of a watch are processed as they arrive.
 
 use bytes::Bytes;
 use shell::Cmd;
 use sim::Duration;
 
-/// Who has written a whole value and then nothing for so long may wait for something.
+/// Idle time after a complete value before it is processed.
 const PAUSE: Duration = Duration::from_millis(5);
 
-/// How far a text of JSON values has been followed.
+/// Scanner state within a stream of JSON values.
 #[derive(Default)]
 struct Open {
     depth: u32,
@@ -31,7 +31,7 @@ impl Open {
     }
 }
 
-/// What has come from the standard input until its writer pauses after a whole line of whole values, and whether that is all.
+/// Reads standard input until the writer pauses after a line of complete values. Also reports end of input.
 pub(super) async fn arrived(cmd: &Cmd, raw: bool) -> (Bytes, bool) {
     let (mut data, mut open) = (Vec::new(), Open::default());
     loop {

@@ -3,7 +3,6 @@
 use super::value::Val;
 use std::fmt::Write as _;
 
-/// How values are printed.
 pub(super) struct Style {
     /// One level of indentation; empty: all on one line.
     pub(super) indent: String,

@@ -1,13 +1,13 @@
 //! `openssl x509`: prints a certificate.
 
 use super::keys::pem;
-use super::{Call, Done, Line, Stop, digest, extension, name, text};
+use super::{Call, Line, OpensslError, RunResult, digest, extension, name, text};
 use kube_client::keyutil::pem_blocks;
 use x509_cert::Certificate;
 use x509_cert::der::{Decode, Encode};
 use x509_cert::ext::Extension;
 
-pub(super) async fn x509(line: Line<'_>) -> Done {
+pub(super) async fn x509(line: Line<'_>) -> RunResult {
     line.reject_generation(&["-req", "-new", "-CA", "-signkey"])?;
     let flags = "noout text subject issuer dates startdate enddate serial fingerprint pubkey modulus md5 \
                  sha1 sha256 sha384 sha512";
@@ -22,7 +22,7 @@ pub(super) async fn x509(line: Line<'_>) -> Done {
             .find_map(|b| Certificate::from_der(&b.1).ok()),
     };
     let it = call.load("in", "certificate", read).await.map_err(|stop| match stop {
-        Stop::Told(text) => Stop::Told(text + "\nUnable to load certificate"),
+        OpensslError::Message(text) => OpensslError::Message(text + "\nUnable to load certificate"),
         closed => closed,
     })?;
     let mut out = String::new();
@@ -46,15 +46,15 @@ pub(super) async fn x509(line: Line<'_>) -> Done {
 }
 
 /// Returns the output of one option.
-fn shown(call: &Call<'_>, it: &Certificate, option: &str, value: &str) -> Result<String, Stop> {
+fn shown(call: &Call<'_>, it: &Certificate, option: &str, value: &str) -> Result<String, OpensslError> {
     let of = it.tbs_certificate();
-    let manner = call.get("nameopt").unwrap_or("");
+    let style = call.get("nameopt").unwrap_or("");
     let from = || format!("notBefore={}\n", text::date(&of.validity().not_before));
     let until = || format!("notAfter={}\n", text::date(&of.validity().not_after));
     Ok(match option {
         "text" => text::certificate(it)?,
-        "subject" => format!("subject={}\n", name::show(of.subject(), manner)),
-        "issuer" => format!("issuer={}\n", name::show(of.issuer(), manner)),
+        "subject" => format!("subject={}\n", name::show(of.subject(), style)),
+        "issuer" => format!("issuer={}\n", name::show(of.issuer(), style)),
         "dates" => from() + &until(),
         "startdate" => from(),
         "enddate" => until(),

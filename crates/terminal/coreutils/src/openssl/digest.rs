@@ -1,6 +1,6 @@
-//! `rand`, `dgst` and the digests by their own names.
+//! `openssl rand`, `dgst` and digest commands such as `sha256`.
 
-use super::{Done, Line, Stop, THREAD};
+use super::{Line, OpensslError, RunResult, THREAD};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use hmac::{EagerHash, Hmac, KeyInit, Mac};
@@ -38,7 +38,7 @@ pub(super) fn hex(bytes: &[u8], between: &str) -> String {
 }
 
 /// `openssl rand`
-pub(super) async fn rand(line: Line<'_>) -> Done {
+pub(super) async fn rand(line: Line<'_>) -> RunResult {
     let call = line.read("hex base64", "out")?;
     let count = call.operands.first().map_or(Ok(0), |n| call.parse(n))?;
     if count > 1 << 24 {
@@ -64,7 +64,7 @@ pub(super) fn lines(bytes: &[u8]) -> String {
 }
 
 /// `openssl dgst`, `openssl sha256` …
-pub(super) async fn dgst(line: Line<'_>) -> Done {
+pub(super) async fn dgst(line: Line<'_>) -> RunResult {
     let own = Some(line.name).filter(|n| is_digest(n));
     let flags = format!("r c hex binary {}", DIGESTS.join(" "));
     let call = line.read(&flags, "out hmac")?;
@@ -87,7 +87,7 @@ pub(super) async fn dgst(line: Line<'_>) -> Done {
         };
         let key = call.get("hmac").map(str::as_bytes);
         let Some((shown, sum)) = digest(name, &data, key) else {
-            return Err(Stop::Told(format!("{}: not modelled here: {name}", call.name)));
+            return Err(OpensslError::Message(format!("{}: not modelled here: {name}", call.name)));
         };
         if call.has("binary") {
             out.extend(sum);

@@ -1,6 +1,6 @@
-//! `enc`, the ciphers by their own names, and `base64`: AES in CBC and ECB.
+//! `openssl enc`, `base64` and cipher commands. Supports AES in CBC and ECB modes.
 
-use super::{Call, Done, Line, Stop, THREAD, digest};
+use super::{Call, Line, OpensslError, RunResult, THREAD, digest};
 use aes::cipher::array::Array;
 use aes::cipher::{
     BlockCipherDecrypt, BlockCipherEncrypt, BlockModeDecrypt, BlockModeEncrypt, InnerIvInit, KeyInit,
@@ -22,15 +22,15 @@ const CIPHERS: [(&str, usize); 9] = [
     ("aes192", 24),
     ("aes256", 32),
 ];
-/// How data begins that was sealed with a password.
+/// The prefix of password-encrypted data.
 const SALTED: &[u8] = b"Salted__";
 
 pub(super) fn is_cipher(name: &str) -> bool {
     CIPHERS.iter().any(|c| c.0 == name)
 }
 
-/// Bytes from hexadecimal digits, as many as wanted; says what was wrong with their number.
-fn key_of(text: &str, length: usize, what: &str) -> Result<(Vec<u8>, &'static str), Stop> {
+/// Decodes hex digits to the required length, warning if there are too many or too few.
+fn key_of(text: &str, length: usize, what: &str) -> Result<(Vec<u8>, &'static str), OpensslError> {
     let (digits, note) = match text.len().cmp(&(2 * length)) {
         core::cmp::Ordering::Less => (text, "hex string is too short, padding with zero bytes to length\n"),
         core::cmp::Ordering::Equal => (text, ""),
@@ -71,7 +71,7 @@ const LENGTH: &str = "1C80006B:Provider routines:ossl_cipher_generic_block_final
 const PADDING: &str = "1C800064:Provider routines:ossl_cipher_unpadblock:bad decrypt:../providers/implementations/ciphers/ciphercommon_block.c:124:";
 
 /// `openssl enc`, `openssl aes-256-cbc`, `openssl base64`
-pub(super) async fn enc(line: Line<'_>) -> Done {
+pub(super) async fn enc(line: Line<'_>) -> RunResult {
     let own = Some(line.name).filter(|n| is_cipher(n));
     let names = CIPHERS.map(|c| c.0).join(" ");
     let flags = format!("d e a base64 A nopad salt nosalt pbkdf2 p {names}");
@@ -113,7 +113,7 @@ fn decoded(mut text: &[u8], one_line: bool) -> Vec<u8> {
 }
 
 /// Seals or opens `data` in place.
-async fn crypt(call: &Call<'_>, cipher: (&str, usize), data: &mut Vec<u8>, open: bool) -> Done {
+async fn crypt(call: &Call<'_>, cipher: (&str, usize), data: &mut Vec<u8>, open: bool) -> RunResult {
     let (name, length) = cipher;
     let chained = !name.ends_with("ecb");
     let vector = if chained { BLOCK } else { 0 };
@@ -221,7 +221,7 @@ async fn crypt(call: &Call<'_>, cipher: (&str, usize), data: &mut Vec<u8>, open:
 }
 
 /// The older way from a password to a key: digests of digests, one round.
-fn from_password(md: &str, password: &[u8], salt: &[u8], length: usize) -> Result<Vec<u8>, Stop> {
+fn from_password(md: &str, password: &[u8], salt: &[u8], length: usize) -> Result<Vec<u8>, OpensslError> {
     let mut out: Vec<u8> = Vec::new();
     let mut last = Vec::new();
     while out.len() < length {

@@ -1,20 +1,16 @@
 //! Prints X.509 extensions for `-text` and `-ext`.
 
-use super::{Stop, digest, name};
-use core::net::IpAddr;
-use sha1::{Digest, Sha1};
-use x509_cert::der::asn1::{Ia5String, ObjectIdentifier, OctetString};
-use x509_cert::der::flagset::FlagSet;
-use x509_cert::der::{Decode, Encode};
+use super::{digest, name};
+use sha1::Digest;
+use x509_cert::der::Decode;
+use x509_cert::der::asn1::{ObjectIdentifier, OctetString};
 use x509_cert::ext::Extension;
 use x509_cert::ext::pkix::name::GeneralName;
 use x509_cert::ext::pkix::{
     AuthorityKeyIdentifier, BasicConstraints, ExtendedKeyUsage, KeyUsage, KeyUsages, SubjectAltName,
     SubjectKeyIdentifier,
 };
-use x509_cert::name::Name;
 use x509_cert::serial_number::SerialNumber;
-use x509_cert::spki::SubjectPublicKeyInfoOwned;
 
 /// Short name, OID and title.
 const KNOWN: [(&str, &str, &str); 6] = [

@@ -1,11 +1,11 @@
 //! `openssl rsa`, `ec` and `pkey`: print a key or convert it to another format.
 
-use super::{Done, Line, Stop, text};
+use super::{Line, RunResult, text};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use kube_client::keyutil::{PrivateKey, pem_blocks};
 use x509_cert::der::{Decode, Encode};
-use x509_cert::spki::{AlgorithmIdentifierOwned, SubjectPublicKeyInfoOwned};
+use x509_cert::spki::SubjectPublicKeyInfoOwned;
 
 /// A PEM block.
 pub(super) fn pem(label: &str, der: &[u8]) -> String {
@@ -15,10 +15,10 @@ pub(super) fn pem(label: &str, der: &[u8]) -> String {
 }
 
 /// `openssl rsa`, `openssl ec`, `openssl pkey`
-pub(super) async fn convert(line: Line<'_>) -> Done {
+pub(super) async fn convert(line: Line<'_>) -> RunResult {
     let call = line.read("noout pubin pubout text modulus traditional", "in out")?;
     let kind = call.name.to_uppercase();
-    let told = ["rsa", "ec"].contains(&call.name);
+    let verbose = ["rsa", "ec"].contains(&call.name);
     if call.name == "ec" {
         call.cmd.err("read EC key\n").await?;
     }
@@ -40,7 +40,7 @@ pub(super) async fn convert(line: Line<'_>) -> Done {
         out += &text::modulus(&public);
     }
     if !call.has("noout") {
-        if told {
+        if verbose {
             call.cmd.err(format!("writing {kind} key\n")).await?;
         }
         out += &match &key {

@@ -1,8 +1,7 @@
-//! `openssl`: keys, certificates, digests and ciphers, as people use them beside a cluster. It answers as OpenSSL 3.0 does.
+//! `openssl` 3.0: random bytes, digests, ciphers, and printing keys, certificates and signing requests.
 //!
-//! Keys are RSA or P-256, and signatures are made with SHA-256. Not modelled here, and said by name: other curves, keys with a
-//! pass phrase, names that are asked for on the terminal, connections (`s_client`), containers (`pkcs12`), and the dots that
-//! stand for the search of a key.
+//! Not modelled here: key and certificate generation, signatures, encrypted keys, and the commands in
+//! `OTHERS`.
 
 mod certificate;
 mod digest;
@@ -17,45 +16,45 @@ use shell::{Cmd, CommandResult, Exit, FsError};
 
 const VERSION: &str = "OpenSSL 3.0.19 27 Jan 2026 (Library: OpenSSL 3.0.19 27 Jan 2026)";
 
-/// What the original has besides what is here.
+/// OpenSSL commands that are not modelled.
 const OTHERS: &str = "asn1parse ca ciphers cmp cms crl crl2pkcs7 dhparam dsa dsaparam engine errstr fipsinstall gendsa help \
                       info kdf list mac nseq ocsp passwd pkcs12 pkcs7 pkcs8 pkeyparam pkeyutl prime rehash rsautl s_client \
                       s_server s_time sess_id smime speed spkac srp storeutl ts verify";
 
-/// The original's errors begin with the address of its thread; this one has none.
+/// Placeholder for the thread address that starts OpenSSL's error lines.
 const THREAD: &str = "8000000000000000";
 
-/// Why a command stops with status 1: what it says then, or a closed pipe.
-enum Stop {
-    Told(String),
+/// An error message (exit status 1) or a closed pipe.
+enum OpensslError {
+    Message(String),
     Closed(Exit),
 }
 
-impl From<Exit> for Stop {
-    fn from(exit: Exit) -> Stop {
-        Stop::Closed(exit)
+impl From<Exit> for OpensslError {
+    fn from(exit: Exit) -> OpensslError {
+        OpensslError::Closed(exit)
     }
 }
 
-impl From<String> for Stop {
-    fn from(text: String) -> Stop {
-        Stop::Told(text)
+impl From<String> for OpensslError {
+    fn from(text: String) -> OpensslError {
+        OpensslError::Message(text)
     }
 }
 
-impl From<x509_cert::der::Error> for Stop {
-    fn from(error: x509_cert::der::Error) -> Stop {
-        Stop::Told(error.to_string())
+impl From<x509_cert::der::Error> for OpensslError {
+    fn from(error: x509_cert::der::Error) -> OpensslError {
+        OpensslError::Message(error.to_string())
     }
 }
 
 /// Reports a command that would generate a key, a signing request or a certificate.
-fn no_generation(command: &str) -> Stop {
+fn no_generation(command: &str) -> OpensslError {
     format!("openssl: not modelled here: openssl {command} (use the sample pair ~/tls.crt and ~/tls.key)")
         .into()
 }
 
-type Done = Result<i32, Stop>;
+type RunResult = Result<i32, OpensslError>;
 
 pub(crate) async fn openssl(cmd: Cmd) -> CommandResult {
     let Some((name, args)) = cmd.args.split_first() else {
@@ -63,7 +62,7 @@ pub(crate) async fn openssl(cmd: Cmd) -> CommandResult {
     };
     let call = Line { cmd: &cmd, name, args };
     let done = match name.as_str() {
-        "version" => cmd.out(format!("{VERSION}\n")).await.map(|()| 0).map_err(Stop::from),
+        "version" => cmd.out(format!("{VERSION}\n")).await.map(|()| 0).map_err(OpensslError::from),
         "rand" => digest::rand(call).await,
         "dgst" => digest::dgst(call).await,
         "enc" | "base64" => enc::enc(call).await,
@@ -80,15 +79,15 @@ pub(crate) async fn openssl(cmd: Cmd) -> CommandResult {
     };
     match done {
         Ok(status) => Ok(status),
-        Err(Stop::Closed(exit)) => Err(exit),
-        Err(Stop::Told(text)) => {
+        Err(OpensslError::Closed(exit)) => Err(exit),
+        Err(OpensslError::Message(text)) => {
             cmd.err(format!("{text}\n")).await?;
             Ok(1)
         }
     }
 }
 
-/// What stands after `openssl`, not yet read.
+/// A subcommand and its unparsed arguments.
 struct Line<'a> {
     cmd: &'a Cmd,
     name: &'a str,
@@ -106,13 +105,13 @@ struct Call<'a> {
 
 impl<'a> Line<'a> {
     /// Fails if one of `options`, which select generation, is given.
-    fn reject_generation(&self, options: &[&str]) -> Result<(), Stop> {
+    fn reject_generation(&self, options: &[&str]) -> Result<(), OpensslError> {
         let option = self.args.iter().find(|arg| options.contains(&arg.as_str()));
         option.map_or(Ok(()), |option| Err(no_generation(&format!("{} {option}", self.name))))
     }
 
     /// `flags` and `values` name the options that are known, without and with a value.
-    fn read(self, flags: &str, values: &str) -> Result<Call<'a>, Stop> {
+    fn read(self, flags: &str, values: &str) -> Result<Call<'a>, OpensslError> {
         let Line { cmd, name, args } = self;
         let mut call = Call { cmd, name, given: Vec::new(), operands: Vec::new() };
         let mut args = args.iter();
@@ -153,17 +152,17 @@ impl<'a> Call<'a> {
     }
 
     /// The value of an option as a number.
-    fn number(&self, option: &str) -> Result<Option<u64>, Stop> {
+    fn number(&self, option: &str) -> Result<Option<u64>, OpensslError> {
         self.get(option).map(|text| self.parse(text)).transpose()
     }
 
-    fn parse(&self, text: &str) -> Result<u64, Stop> {
+    fn parse(&self, text: &str) -> Result<u64, OpensslError> {
         text.parse()
             .map_err(|_| format!("{}: Can't parse \"{text}\" as a number\n{}", self.name, self.hint()).into())
     }
 
     /// The bytes of the file that an option names, or of standard input.
-    async fn input(&self, option: &str) -> Result<Vec<u8>, Stop> {
+    async fn input(&self, option: &str) -> Result<Vec<u8>, OpensslError> {
         match self.get(option) {
             None => Ok(self.cmd.io.stdin.read_all().await),
             Some(file) => self.cmd.read_file(file).await.map(|b| b.to_vec()).map_err(|_| {
@@ -173,8 +172,13 @@ impl<'a> Call<'a> {
         }
     }
 
-    /// What `read` finds in the file that an option names, or in standard input; `what` is said of it when there is nothing.
-    async fn load<T>(&self, option: &str, what: &str, read: impl Fn(&[u8]) -> Option<T>) -> Result<T, Stop> {
+    /// Parses the file named by `option`, or standard input, with `read`. Errors call the content `what`.
+    async fn load<T>(
+        &self,
+        option: &str,
+        what: &str,
+        read: impl Fn(&[u8]) -> Option<T>,
+    ) -> Result<T, OpensslError> {
         let file = self.get(option);
         let data = match file {
             None => self.cmd.io.stdin.read_all().await,
@@ -203,7 +207,12 @@ impl<'a> Call<'a> {
     }
 
     /// Writes to the file that an option names, or to standard output. Others cannot read a secret file.
-    async fn output(&self, option: &str, data: impl Into<bytes::Bytes>, secret: bool) -> Result<(), Stop> {
+    async fn output(
+        &self,
+        option: &str,
+        data: impl Into<bytes::Bytes>,
+        secret: bool,
+    ) -> Result<(), OpensslError> {
         let data = data.into();
         let Some(file) = self.get(option) else { return Ok(self.cmd.out(data).await?) };
         let path = self.cmd.path(file);

@@ -1,10 +1,6 @@
 //! Prints distinguished names.
 
-use super::Stop;
-use x509_cert::attr::AttributeTypeAndValue;
-use x509_cert::der::asn1::{Any, ObjectIdentifier};
-use x509_cert::der::{Decode, Encode, Tag};
-use x509_cert::name::{Name, RdnSequence, RelativeDistinguishedName};
+use x509_cert::name::Name;
 
 /// Short name, long name and OID.
 const ATTRIBUTES: &[(&str, &str, &str)] = &[
@@ -34,7 +30,7 @@ fn escaped(value: &[u8]) -> String {
 }
 
 /// `CN = jane, O = dev`, or in another manner: `RFC2253`, `compat`, `multiline`.
-pub(super) fn show(name: &Name, manner: &str) -> String {
+pub(super) fn show(name: &Name, style: &str) -> String {
     let attributes: Vec<(String, &str, String)> = name
         .iter()
         .map(|a| {
@@ -46,7 +42,7 @@ pub(super) fn show(name: &Name, manner: &str) -> String {
     let special = |v: &str| {
         v.starts_with(['#', ' ']) || v.ends_with(' ') || v.contains([',', '+', '"', '\\', '<', '>', ';'])
     };
-    match manner {
+    match style {
         "compat" => attributes.iter().map(|(short, _, v)| format!("/{short}={v}")).collect(),
         "multiline" => attributes.iter().map(|(_, long, v)| format!("\n    {long:<25} = {v}")).collect(),
         "RFC2253" | "rfc2253" => {

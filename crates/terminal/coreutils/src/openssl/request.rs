@@ -1,7 +1,7 @@
 //! `openssl req`: prints a certificate signing request.
 
 use super::keys::pem;
-use super::{Done, Line, name, text};
+use super::{Line, RunResult, name, text};
 use kube_client::keyutil::pem_blocks;
 use x509_cert::der::{Decode, Encode};
 use x509_cert::request::CertReq;
@@ -13,7 +13,7 @@ fn read(data: &[u8]) -> Option<CertReq> {
     CertReq::from_der(&found.1).ok()
 }
 
-pub(super) async fn req(line: Line<'_>) -> Done {
+pub(super) async fn req(line: Line<'_>) -> RunResult {
     line.reject_generation(&["-new", "-newkey", "-x509"])?;
     let call = line.read("text noout subject pubkey modulus", "in out nameopt")?;
     let it = call.load("in", "certificate request", read).await?;

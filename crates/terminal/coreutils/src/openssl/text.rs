@@ -1,6 +1,6 @@
-//! What `-text` shows of keys, certificates and requests.
+//! The `-text` output for keys, certificates and signing requests.
 
-use super::{Stop, digest, extension, name};
+use super::{OpensslError, digest, extension, name};
 use kube_client::keyutil::{PrivateKey, elements, inner};
 use x509_cert::Certificate;
 use x509_cert::der::asn1::{ObjectIdentifier, UintRef};
@@ -41,7 +41,7 @@ fn dump(bytes: &[u8], indent: usize, width: usize) -> String {
     lines.join(":\n") + "\n"
 }
 
-/// A number's bytes: a zero comes first where the first bit would say that it is negative.
+/// Prepends a zero byte if the number would otherwise be negative.
 fn signed(number: &[u8]) -> Vec<u8> {
     let zero = number.first().is_some_and(|b| *b >= 0x80);
     [if zero { &[0][..] } else { &[] }, number].concat()
@@ -57,7 +57,9 @@ pub(super) fn date(time: &Time) -> String {
 }
 
 fn rsa_parts(public: &SubjectPublicKeyInfoOwned) -> Option<(Vec<u8>, Vec<u8>)> {
-    let [n, e] = <[UintRef<'_>; 2]>::from_der(public.subject_public_key.raw_bytes()).ok()?;
+    let [n, e] = Vec::<UintRef<'_>>::from_der(public.subject_public_key.raw_bytes()).ok()?[..] else {
+        return None;
+    };
     Some((n.as_bytes().to_vec(), e.as_bytes().to_vec()))
 }
 
@@ -79,7 +81,7 @@ pub(super) fn modulus(public: &SubjectPublicKeyInfoOwned) -> String {
 }
 
 /// A public key, so many blanks from the left.
-pub(super) fn public_key(public: &SubjectPublicKeyInfoOwned, indent: usize) -> Result<String, Stop> {
+pub(super) fn public_key(public: &SubjectPublicKeyInfoOwned, indent: usize) -> Result<String, OpensslError> {
     let tab = " ".repeat(indent);
     if let Some((n, e)) = rsa_parts(public) {
         return Ok(format!(
@@ -101,7 +103,10 @@ pub(super) fn public_key(public: &SubjectPublicKeyInfoOwned, indent: usize) -> R
 }
 
 /// A private key.
-pub(super) fn private_key(key: &PrivateKey, public: &SubjectPublicKeyInfoOwned) -> Result<String, Stop> {
+pub(super) fn private_key(
+    key: &PrivateKey,
+    public: &SubjectPublicKeyInfoOwned,
+) -> Result<String, OpensslError> {
     let fields = elements(inner(&key.der));
     let Some((n, e)) = rsa_parts(public) else {
         let secret = format!("priv:\n{}pub:", dump(fields.get(1).map_or(&[], |f| f.1), 4, 15));
@@ -116,7 +121,7 @@ pub(super) fn private_key(key: &PrivateKey, public: &SubjectPublicKeyInfoOwned) 
     Ok(text)
 }
 
-fn subject_key(public: &SubjectPublicKeyInfoOwned) -> Result<String, Stop> {
+fn subject_key(public: &SubjectPublicKeyInfoOwned) -> Result<String, OpensslError> {
     Ok(format!(
         "        Subject Public Key Info:\n            Public Key Algorithm: {}\n{}",
         algorithm(&public.algorithm),
@@ -129,7 +134,7 @@ fn signature(how: &AlgorithmIdentifierOwned, bytes: &[u8]) -> String {
 }
 
 /// A certificate.
-pub(super) fn certificate(it: &Certificate) -> Result<String, Stop> {
+pub(super) fn certificate(it: &Certificate) -> Result<String, OpensslError> {
     let of = it.tbs_certificate();
     let version = of.version() as u8;
     let mut text = format!("Certificate:\n    Data:\n        Version: {} (0x{version:x})\n", version + 1);
@@ -151,15 +156,15 @@ pub(super) fn certificate(it: &Certificate) -> Result<String, Stop> {
     Ok(text + &signature(it.signature_algorithm(), it.signature().raw_bytes()))
 }
 
-/// The extensions that a request asks for.
+/// Returns the requested extensions.
 fn requested(it: &CertReq) -> Extensions {
-    let asked = it.info.attributes.iter().filter(|a| a.oid.to_string() == "1.2.840.113549.1.9.14");
+    let requested = it.info.attributes.iter().filter(|a| a.oid.to_string() == "1.2.840.113549.1.9.14");
     let read = |value: Vec<u8>| ExtensionReq::from_der(&value).ok().map(|e| e.0);
-    asked.flat_map(|a| a.values.iter()).filter_map(|v| read(v.to_der().ok()?)).flatten().collect()
+    requested.flat_map(|a| a.values.iter()).filter_map(|v| read(v.to_der().ok()?)).flatten().collect()
 }
 
 /// A request.
-pub(super) fn request(it: &CertReq) -> Result<String, Stop> {
+pub(super) fn request(it: &CertReq) -> Result<String, OpensslError> {
     let mut text = "Certificate Request:\n    Data:\n        Version: 1 (0x0)\n".to_owned();
     text += &format!("        Subject: {}\n", name::show(&it.info.subject, ""));
     text += &subject_key(&it.info.public_key)?;

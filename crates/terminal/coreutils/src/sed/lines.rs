@@ -1,4 +1,4 @@
-//! The lines that a script goes over.
+//! Input lines, with lookahead for the last one.
 
 use shell::Input;
 use std::collections::VecDeque;

@@ -1,4 +1,4 @@
-//! `sed`: a script of addressed commands over lines.
+//! `sed`.
 
 mod lines;
 mod parse;
@@ -6,7 +6,7 @@ mod run;
 mod script;
 
 use crate::getopt::{Opt, OptError, opts};
-use crate::{complain, open};
+use crate::{open, report_error};
 use lines::Lines;
 use parse::Reader;
 use run::{End, Run};
@@ -33,7 +33,7 @@ type Group = (Vec<(String, Input)>, Option<String>);
 pub(crate) async fn sed(mut cmd: Cmd) -> CommandResult {
     let mut o = opts!(cmd, OPTIONS, 1);
     if o.has('u') {
-        cmd.io.stdout = cmd.io.stdout.direct();
+        cmd.io.stdout = cmd.io.stdout.unbuffered();
     }
     let mut sources: Vec<String> = Vec::new();
     for (letter, _, value) in &o.given {
@@ -52,7 +52,7 @@ pub(crate) async fn sed(mut cmd: Cmd) -> CommandResult {
     if sources.is_empty() {
         if o.operands.is_empty() {
             cmd.err("Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...\n").await?;
-            return OptError("no script".into()).tell(&cmd, 1).await;
+            return OptError("no script".into()).report(&cmd, 1).await;
         }
         sources.push(o.operands.remove(0));
     }
@@ -115,7 +115,7 @@ pub(crate) async fn sed(mut cmd: Cmd) -> CommandResult {
             } else {
                 format!("read error on {file}: Is a directory")
             };
-            complain(&cmd, &text).await?;
+            report_error(&cmd, &text).await?;
             status = if o.has('i') { 4 } else { 2 };
             continue;
         }
@@ -127,7 +127,7 @@ pub(crate) async fn sed(mut cmd: Cmd) -> CommandResult {
             Ok(input) if o.has('s') => groups.push((vec![(file, input)], None)),
             Ok(input) => all.push((file, input)),
             Err(error) => {
-                complain(&cmd, &format!("can't read {file}: {error}")).await?;
+                report_error(&cmd, &format!("can't read {file}: {error}")).await?;
                 status = 2;
             }
         }
@@ -197,7 +197,7 @@ pub(crate) async fn sed(mut cmd: Cmd) -> CommandResult {
                 } else {
                     format!("{path}{suffix}")
                 };
-                let _ = cmd.fs().write(&backup, &old); // beside a file that exists
+                let _ = cmd.fs().write(&backup, &old); // its directory exists
             }
             if let Err(error) = cmd.fs().write(&path, &buffer.take()) {
                 return cmd.fail(4, &format!("couldn't open file {path}: {error}")).await;

@@ -1,4 +1,4 @@
-//! From text to a script.
+//! Parses a sed script.
 
 use super::script::{Action, Address, Part, Script, Step, Substitute};
 use regex::bytes::Regex;

@@ -1,4 +1,4 @@
-//! A script at work: the pattern space, the hold space, and what each action does to them.
+//! Executes a script on the pattern and hold spaces.
 
 use super::lines::Lines;
 use super::script::{Action, Address, Part, Script, Step, Substitute};

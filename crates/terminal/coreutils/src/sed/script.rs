@@ -1,4 +1,4 @@
-//! What a script is: addresses and actions, in steps.
+//! A parsed script: addresses and actions.
 
 use regex::bytes::Regex;
 

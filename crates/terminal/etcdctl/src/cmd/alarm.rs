@@ -1,8 +1,7 @@
-//! `compaction`, `alarm`, `defrag`, `move-leader`, `downgrade`, `check`.
+//! `etcdctl alarm`.
 
-use crate::flags::Flags;
 use crate::printer::{self, Format, Obj};
-use crate::{BAD_ARGS, Call, ExitError, RunResult, UNSUPPORTED};
+use crate::{BAD_ARGS, Call, ExitError, RunResult};
 use wire::etcdserverpb::*;
 
 fn alarm_name(n: i32) -> &'static str {

@@ -13,7 +13,7 @@ fn bad(text: &str) -> ExitError {
     ExitError(BAD_ARGS, text.to_owned())
 }
 
-/// Prints an answer: `json` its members after the header, `fields` its lines after the header where the original has them.
+/// Prints a response. `json` and `fields` follow the header in those output formats.
 async fn show(
     call: &Call,
     r: &impl prost::Message,
@@ -41,7 +41,7 @@ async fn show(
     Ok(0)
 }
 
-/// [`show`] of an answer that has only a header.
+/// Calls [`show`] for a response that has only a header.
 macro_rules! shown {
     ($call:expr, $r:expr, $($text:tt)*) => {
         show($call, &$r, $r.header.as_ref(), |_| {}, Some(String::new()), format!($($text)*)).await
@@ -307,7 +307,7 @@ async fn role_get(call: &Call, role: &str) -> RunResult {
     show(call, &r, r.header.as_ref(), json, Some(fields), simple).await
 }
 
-/// Name and password of `--user` and `--password`; the password is asked for if there is none.
+/// Returns the credentials from `--user` and `--password`, prompting for a missing password.
 pub(crate) async fn credentials(
     cmd: &shell::Cmd,
     flags: &crate::flags::Flags,

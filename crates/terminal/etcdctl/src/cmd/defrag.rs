@@ -16,7 +16,7 @@ pub(crate) async fn defrag(call: &Call) -> RunResult {
             Err(e) => {
                 let text =
                     format!("Failed to defragment etcd member[{name}]. took {took}. ({})\n", error_text(&e));
-                call.say(text).await?;
+                call.eprint(text).await?;
                 status = GENERIC;
             }
         }

@@ -20,7 +20,7 @@ pub(crate) async fn del(call: &Call) -> RunResult {
             printer::quote(call.args()[0].as_bytes()),
             printer::quote(call.args()[1].as_bytes())
         );
-        call.say(text).await?;
+        call.eprint(text).await?;
         call.cmd.sim().sleep(sim::Duration::from_secs(2)).await;
     }
     let r = call.client.delete_range(call.ctx, req).await?;

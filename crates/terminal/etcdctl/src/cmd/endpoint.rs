@@ -65,7 +65,7 @@ pub(crate) async fn status(call: &Call) -> RunResult {
         match client.status(call.ctx, StatusRequest {}).await {
             Ok(s) => items.push((name, s)),
             Err(e) => {
-                call.say(format!("Failed to get the status of endpoint {name} ({})\n", error_text(&e)))
+                call.eprint(format!("Failed to get the status of endpoint {name} ({})\n", error_text(&e)))
                     .await?;
                 failed = Some(e);
             }
@@ -154,7 +154,7 @@ pub(crate) async fn status(call: &Call) -> RunResult {
     };
     report(call, &items, &head, row, json, fields).await?;
     match failed {
-        Some(_) => Ok(GENERIC), // it was told above
+        Some(_) => Ok(GENERIC), // reported above
         None => Ok(0),
     }
 }
@@ -199,7 +199,7 @@ pub(crate) async fn health(call: &Call) -> RunResult {
                 let text = format!("{name} is healthy: successfully committed proposal: took = {}\n", h.took);
                 call.print(text).await?;
             } else {
-                call.say(format!("{name} is unhealthy: failed to commit proposal: {}\n", h.error)).await?;
+                call.eprint(format!("{name} is unhealthy: failed to commit proposal: {}\n", h.error)).await?;
             }
         }
     } else {
@@ -234,7 +234,8 @@ pub(crate) async fn hashkv(call: &Call) -> RunResult {
         match client.hash_kv(call.ctx, HashKVRequest { revision: call.flags.int("rev") }).await {
             Ok(h) => items.push((name, h)),
             Err(e) => {
-                call.say(format!("Failed to get the hash of endpoint {name} ({})\n", error_text(&e))).await?;
+                call.eprint(format!("Failed to get the hash of endpoint {name} ({})\n", error_text(&e)))
+                    .await?;
                 failed = Some(e);
             }
         }

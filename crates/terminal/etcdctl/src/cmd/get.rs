@@ -1,4 +1,4 @@
-//! `put`, `get`, `del`.
+//! `etcdctl get`.
 
 use crate::printer::{self, Format, Obj};
 use crate::{BAD_ARGS, Call, ExitError, RunResult, UNSUPPORTED};
@@ -97,7 +97,7 @@ pub(super) fn get_request(call: &Call) -> Result<RangeRequest, ExitError> {
         _ => return Err(ExitError(UNSUPPORTED, format!("bad sort target {}", f.get("sort-by")))),
     };
     if target == SortTarget::Key && order == SortOrder::Ascend {
-        order = SortOrder::None; // the order the store answers in anyway
+        order = SortOrder::None; // the default order
     }
     for (what, min, max) in
         [("CreateRev", "min-create-rev", "max-create-rev"), ("ModRev", "min-mod-rev", "max-mod-rev")]

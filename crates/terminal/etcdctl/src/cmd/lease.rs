@@ -16,7 +16,7 @@ fn lease_id(call: &Call, missing: &str, what: &str) -> Result<i64, ExitError> {
     })
 }
 
-/// With `-w protobuf` the original prints the headers of these answers and nothing else of them; it has no tables of them.
+/// For lease responses, `-w protobuf` prints only the header and `-w table` is unsupported.
 fn only_header(call: &Call, h: Option<&ResponseHeader>) -> Result<Option<Bytes>, ExitError> {
     no_table(call)?;
     let bytes = h.copied().unwrap_or_default().encode_to_vec();

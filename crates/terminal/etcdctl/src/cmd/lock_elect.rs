@@ -17,14 +17,14 @@ const ELECT_TTL: i64 = 60;
 const DELETE: i32 = 1;
 
 /// A key below a name that the session's lease holds.
-struct Held<'a> {
+struct QueuedKey<'a> {
     call: &'a Call,
     key: Bytes,
-    /// Revision that made the key: who has the lowest is first in the queue.
+    /// The key's create revision. The lowest is first in the queue.
     created: i64,
 }
 
-/// The oldest or newest key with this prefix, of those made up to revision `upto` (0: any).
+/// Selects the oldest or newest key with this prefix created up to revision `upto` (0: any).
 fn by_age(prefix: &Bytes, order: SortOrder, upto: i64) -> RangeRequest {
     RangeRequest {
         key: prefix.clone(),
@@ -37,16 +37,15 @@ fn by_age(prefix: &Bytes, order: SortOrder, upto: i64) -> RangeRequest {
     }
 }
 
-impl<'a> Held<'a> {
-    /// Joins the queue below `prefix` with `value` and waits until nobody is before this key. Asked to end before that, it
-    /// leaves the queue.
+impl<'a> QueuedKey<'a> {
+    /// Joins the queue under `prefix` and waits until this key is first. Leaves the queue on a signal.
     async fn acquire(
         call: &'a Call,
         signals: &Signals,
         lease: i64,
         prefix: &Bytes,
         value: &str,
-    ) -> Result<Held<'a>, ExitError> {
+    ) -> Result<QueuedKey<'a>, ExitError> {
         let key: Bytes = [prefix, format!("{lease:x}").as_bytes()].concat().into();
         let op = |request| RequestOp { request: Some(request) };
         let get = RangeRequest { key: key.clone(), ..RangeRequest::default() };
@@ -66,7 +65,7 @@ impl<'a> Held<'a> {
         };
         let r = call.client.txn(call.ctx, txn).await?;
         let created = r.header.map_or(0, |h| h.revision);
-        let held = Held { call, key, created };
+        let held = QueuedKey { call, key, created };
         let first = async {
             while let Some((last, revision)) = held.before(prefix).await? {
                 held.wait_for_deletion(last, revision).await;
@@ -135,7 +134,7 @@ pub(crate) async fn lock(call: &Call) -> RunResult {
     let (lease, alive) = session(call, call.flags.int("ttl")).await?;
     let signals = call.cmd.signals();
     let work = async {
-        let held = Held::acquire(call, &signals, lease, &prefix(name), "").await?;
+        let held = QueuedKey::acquire(call, &signals, lease, &prefix(name), "").await?;
         let Some((program, args)) = command.split_first() else {
             held.show().await?;
             signals.arrive().await;
@@ -162,7 +161,7 @@ pub(crate) async fn lock(call: &Call) -> RunResult {
     race(work, alive, "session expired").await
 }
 
-/// What `work` gives, unless the session ends first.
+/// Runs `work` until it finishes or the session ends.
 async fn race(
     work: impl Future<Output = RunResult>,
     session: impl Future<Output = ()>,
@@ -186,7 +185,7 @@ pub(crate) async fn elect(call: &Call) -> RunResult {
             let (lease, alive) = session(call, ELECT_TTL).await?;
             let signals = call.cmd.signals();
             let work = async {
-                let held = Held::acquire(call, &signals, lease, &prefix(name), proposal).await?;
+                let held = QueuedKey::acquire(call, &signals, lease, &prefix(name), proposal).await?;
                 held.show().await?;
                 signals.arrive().await;
                 held.release().await?;

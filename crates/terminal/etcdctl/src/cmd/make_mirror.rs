@@ -1,4 +1,5 @@
-//! `make-mirror`: what is below a prefix is copied to another cluster, then every change of it (clientv3 `mirror`).
+//! `etcdctl make-mirror`: copies a prefix to another cluster, then replicates its changes (clientv3
+//! `mirror`).
 
 use super::get;
 use crate::log::LIBRARY;
@@ -10,7 +11,7 @@ use std::cell::Cell;
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};
 use wire::etcdserverpb::*;
 
-/// Keys of one answer while the base is copied.
+/// Keys per response during the initial copy.
 const BATCH: i64 = 1000;
 const DELETE: i32 = 1;
 
@@ -19,7 +20,7 @@ struct Mirror<'a> {
     to: etcd_client::Client,
     prefix: &'a str,
     dest_prefix: &'a str,
-    /// How many changes were made there.
+    /// Number of changes replicated.
     total: Cell<u64>,
 }
 
@@ -122,15 +123,15 @@ impl Mirror<'_> {
                 ..WatchOptions::default()
             },
         );
-        while let Some(answer) = watcher.recv().await {
-            let answer = answer?;
-            if answer.compact_revision != 0 {
+        while let Some(response) = watcher.recv().await {
+            let response = response?;
+            if response.compact_revision != 0 {
                 let text = "etcdserver: mvcc: required revision has been compacted";
                 return Err(ExitError(GENERIC, text.to_owned()));
             }
             let revision = |e: &wire::mvccpb::Event| e.kv.as_ref().map_or(0, |kv| kv.mod_revision);
             let most = usize::try_from(self.call.flags.int("max-txn-ops")).unwrap_or(0).max(1);
-            for same in answer.events.chunk_by(|a, b| revision(a) == revision(b)) {
+            for same in response.events.chunk_by(|a, b| revision(a) == revision(b)) {
                 for part in same.chunks(most) {
                     let op = |e: &wire::mvccpb::Event| {
                         let kv = e.kv.clone().unwrap_or_default();

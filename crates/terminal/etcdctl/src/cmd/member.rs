@@ -1,4 +1,4 @@
-//! `member` and `endpoint`.
+//! `etcdctl member`.
 
 use crate::printer::{self, Format, Obj};
 use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult, UNSUPPORTED};
@@ -17,7 +17,7 @@ fn peer_urls(call: &Call) -> Result<Vec<String>, ExitError> {
         "" => Err(ExitError(BAD_ARGS, "member peer urls not provided".to_owned())),
         urls => {
             let all: Vec<String> = urls.split(',').map(str::to_owned).collect();
-            // The client looks at them before it asks.
+            // clientv3 validates the URLs before sending the request.
             etcd_client::parse_urls(&all).map_err(|e| ExitError(GENERIC, e.to_string()))?;
             Ok(all)
         }
@@ -32,7 +32,7 @@ fn member_json(m: &Member) -> String {
     o.end()
 }
 
-/// Prints what a change of the membership answered.
+/// Prints the response to a membership change.
 async fn changed(
     call: &Call,
     r: &impl prost::Message,

@@ -1,5 +1,4 @@
-//! The commands of `etcdctl` with their usage lines and flags, as its usage texts print them. Descriptions of several lines
-//! are our own.
+//! The command table, with usage lines and flags. Long descriptions differ from upstream's.
 
 pub(crate) mod alarm;
 pub(crate) mod auth;
@@ -27,7 +26,7 @@ pub(crate) struct Command {
     pub(crate) path: &'static str,
     /// The usage line after `etcdctl`.
     pub(crate) usage: &'static str,
-    /// What it does.
+    /// One-line description.
     pub(crate) short: &'static str,
     /// More than that, in lines; may be empty.
     pub(crate) long: &'static str,
@@ -60,7 +59,7 @@ const fn command(
     Command { path, usage, short, long: "", flags }
 }
 
-/// Every command, the top ones in the order in which the original registers them (its suggestions keep it).
+/// All commands, in upstream's registration order, which determines the order of suggestions.
 pub(crate) static COMMANDS: &[Command] = &[
     command(
         "get",

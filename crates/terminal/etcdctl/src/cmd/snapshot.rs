@@ -1,4 +1,4 @@
-//! `snapshot save`, and `etcdutl snapshot status` (etcd `client/v3/snapshot`, `etcdutl/snapshot`).
+//! `etcdctl snapshot save` (upstream: `client/v3/snapshot`).
 
 use crate::log::COMMAND;
 use crate::{BAD_ARGS, Call, ExitError, INTERRUPTED, RunResult, error_text, printer};
@@ -18,28 +18,28 @@ pub(crate) async fn save(call: &Call) -> RunResult {
     }
     let failed = |s: wire::rpc::Status| ExitError(INTERRUPTED, error_text(&s));
     let start = call.cmd.sim().now();
-    let told = |logger: &str, caller: &str, message: &str, more: &[(&str, Json)]| {
+    let log_info = |logger: &str, caller: &str, message: &str, more: &[(&str, Json)]| {
         call.log.add("info", logger, caller, message, more);
     };
     let part = Json::from(format!("{file}.part"));
-    told("", "snapshot/v3_snapshot.go:83", "created temporary db file", &[("path", part)]);
+    log_info("", "snapshot/v3_snapshot.go:83", "created temporary db file", &[("path", part)]);
     let stream = call.client.snapshot(call.ctx).await.map_err(failed)?;
-    told(COMMAND, "v3@v3.6.14/maintenance.go:236", "opened snapshot stream; downloading", &[]);
+    log_info(COMMAND, "v3@v3.6.14/maintenance.go:236", "opened snapshot stream; downloading", &[]);
     let endpoint = ("endpoint", Json::from(endpoints));
-    told("", "snapshot/v3_snapshot.go:96", "fetching snapshot", core::slice::from_ref(&endpoint));
+    log_info("", "snapshot/v3_snapshot.go:96", "fetching snapshot", core::slice::from_ref(&endpoint));
     let (mut all, mut version) = (Vec::new(), String::new());
     while let Some(r) = stream.recv().await.map_err(failed)? {
         all.extend_from_slice(&r.blob);
         version = r.version;
     }
-    told(COMMAND, "v3@v3.6.14/maintenance.go:302", "completed snapshot read; closing", &[]);
+    log_info(COMMAND, "v3@v3.6.14/maintenance.go:302", "completed snapshot read; closing", &[]);
     let facts = [
         endpoint,
         ("size", Json::from(printer::human(all.len() as i64))),
         ("took", Json::from(printer::go_duration(call.cmd.sim().now() - start))),
         ("etcd-version", Json::from(&version)),
     ];
-    told("", "snapshot/v3_snapshot.go:111", "fetched snapshot", &facts);
+    log_info("", "snapshot/v3_snapshot.go:111", "fetched snapshot", &facts);
     let path = call.cmd.path(file);
     let written = call.cmd.fs().write(&path, &all);
     written.map_err(|e| {
@@ -47,7 +47,7 @@ pub(crate) async fn save(call: &Call) -> RunResult {
         ExitError(INTERRUPTED, format!("could not open {file}.part (open {file}.part: {why})"))
     })?;
     let _ = call.cmd.fs().set_mode(&path, 0o600); // it was written just now
-    told("", "snapshot/v3_snapshot.go:121", "saved", &[("path", Json::from(file))]);
+    log_info("", "snapshot/v3_snapshot.go:121", "saved", &[("path", Json::from(file))]);
     call.print(format!("Snapshot saved at {file}\nServer version {version}\n")).await?;
     Ok(0)
 }

@@ -12,7 +12,7 @@ fn invalid(text: String) -> ExitError {
     ExitError(INVALID_INPUT, text)
 }
 
-/// One operation, and the call that prints its answer.
+/// An operation and the invocation that prints its response.
 struct Op {
     request: RequestOp,
     call: Call,
@@ -39,7 +39,7 @@ pub(crate) async fn txn(call: &Call) -> RunResult {
     let req = TxnRequest { compare, success: requests(&lists[0]), failure: requests(&lists[1]) };
     let r = call.client.txn(call.ctx, req).await?;
     let ran = &lists[usize::from(!r.succeeded)];
-    call.print(answer(call, &r, ran)?).await?;
+    call.print(response(call, &r, ran)?).await?;
     Ok(0)
 }
 
@@ -68,7 +68,7 @@ async fn block(
 fn parse_compare(line: &str) -> Result<Compare, ExitError> {
     let (target, rest) =
         line.split_once('(').ok_or_else(|| invalid(format!("malformed comparison: {line}")))?;
-    // What was read before it went wrong is told.
+    // The error includes the fields parsed so far.
     let (mut key, mut op, mut value) = (Vec::new(), "", Vec::new());
     let mut read = || -> Option<()> {
         let (text, rest) = go_string(rest)?;
@@ -110,7 +110,7 @@ fn parse_compare(line: &str) -> Result<Compare, ExitError> {
     })
 }
 
-/// The original ends so; where in its source is left out.
+/// Reproduces an upstream panic, without the stack trace.
 fn panicked(why: &str) -> ExitError {
     ExitError(2, format!("panic: {why}\n\ngoroutine 1 [running]:\n"))
 }
@@ -197,7 +197,7 @@ async fn parse_op(call: &Call, line: &str) -> Result<Op, ExitError> {
     Ok(Op { request: RequestOp { request: Some(request) }, call: inner })
 }
 
-fn answer(call: &Call, r: &TxnResponse, ops: &[Op]) -> Result<Vec<u8>, ExitError> {
+fn response(call: &Call, r: &TxnResponse, ops: &[Op]) -> Result<Vec<u8>, ExitError> {
     use response_op::Response;
     let responses = r.responses.iter().filter_map(|r| r.response.as_ref());
     get::no_table(call)?;

@@ -77,18 +77,18 @@ pub(crate) async fn watch(call: &Call) -> RunResult {
     Err(ExitError(INTERRUPTED, "watch is canceled by the server".to_owned()))
 }
 
-/// Commands from standard input, a line each, while the watches that they started go on beside it.
+/// Reads one command per line from standard input while earlier watches keep running.
 async fn interactive(call: &Call) -> RunResult {
     let (start, mut started) = mpsc::unbounded::<LocalBoxFuture<'_, Result<(), ExitError>>>();
     let reading = async {
-        let mut asked: Vec<mpsc::UnboundedSender<()>> = Vec::new();
+        let mut requested: Vec<mpsc::UnboundedSender<()>> = Vec::new();
         while let Some(line) = call.cmd.io.stdin.line().await {
             let line = String::from_utf8_lossy(&line).into_owned();
             let words = txn::words(&line);
             let refuse = |why: &str| call.cmd.err(format!("Invalid command{why}\n"));
             match words.first().map(String::as_str) {
                 None => refuse(&format!(": {line} (watch and progress supported)")).await?,
-                Some("progress") => asked.retain(|w| w.unbounded_send(()).is_ok()),
+                Some("progress") => requested.retain(|w| w.unbounded_send(()).is_ok()),
                 Some("watch") if words.len() < 2 && !call.cmd.env.contains_key("ETCDCTL_WATCH_KEY") => {
                     refuse(&format!(" {line} (command type or key is not provided)")).await?;
                 }
@@ -99,7 +99,7 @@ async fn interactive(call: &Call) -> RunResult {
                     match arguments(call, &flags) {
                         Ok((options, exec)) => {
                             let (ask, progress) = mpsc::unbounded();
-                            asked.push(ask);
+                            requested.push(ask);
                             let watch = async move { follow(call, options, &exec, progress).await };
                             let _ = start.unbounded_send(watch.boxed_local()); // the other half lives as long
                         }
@@ -129,7 +129,7 @@ async fn interactive(call: &Call) -> RunResult {
     }
 }
 
-/// Prints what happens until the server ends the watch, and asks it how far it is when somebody wants to know.
+/// Prints events until the server cancels the watch, and forwards progress requests.
 async fn follow(
     call: &Call,
     options: WatchOptions,

@@ -1,4 +1,4 @@
-//! `kubectl api-resources`, `api-versions` and `cluster-info`: what the server has and where it is.
+//! `kubectl api-resources`.
 
 use crate::flags::{Spec, Takes};
 use crate::printers::in_order;
@@ -94,7 +94,6 @@ fn row(r: &Json, wide: bool) -> Vec<String> {
     row
 }
 
-/// `kubectl api-resources`
 pub(crate) async fn resources(call: &Call) -> RunResult {
     let flags = &call.flags;
     if !flags.args.is_empty() {
@@ -111,7 +110,7 @@ pub(crate) async fn resources(call: &Call) -> RunResult {
     if !matches!(sort, "" | "name" | "kind") {
         return Err(ExitError::error("--sort-by accepts only name or kind"));
     }
-    let lists = call.ask_discovery().await?;
+    let lists = call.fetch_discovery().await?;
     let (verbs, categories) = (call.comma_list("verbs"), call.comma_list("categories"));
     let mut all = preferred(&lists);
     all.retain(|r| {

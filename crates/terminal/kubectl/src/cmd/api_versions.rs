@@ -6,12 +6,11 @@ use crate::{Call, RunResult};
 
 pub(crate) const VERSIONS: &[Spec] = &[];
 
-/// `kubectl api-versions`
 pub(crate) async fn versions(call: &Call) -> RunResult {
     if !call.flags.args.is_empty() {
         return Err(call.usage(format!("unexpected arguments: [{}]", call.flags.args.join(" "))));
     }
-    let lists = call.ask_discovery().await.map_err(|p| match p {
+    let lists = call.fetch_discovery().await.map_err(|p| match p {
         KubectlError::Closed(_) | KubectlError::Raw(_) => p,
         p => KubectlError::text(format!("couldn't get available api versions from server: {}", p.message())),
     })?;

@@ -1,7 +1,7 @@
 //! `kubectl attach`.
 
 use super::pod_target::{
-    CONTAINER, QUIET, STDIN, TIMEOUT, TTY, container, named, patience, pod, silent, without_tty,
+    CONTAINER, QUIET, STDIN, TIMEOUT, TTY, connection_error, container, named, pod, timeout, without_tty,
 };
 use crate::errors::KubectlError;
 use crate::flags::{Spec, Takes};
@@ -14,13 +14,13 @@ pub(crate) const ATTACH: &[Spec] =
 const RECORDED: &str = "All commands and output from this session will be recorded in container logs, including credentials and \
 sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.";
 
-/// What `kubectl run -i` does once its Pod is there, at `path`: waits for it and attaches.
+/// Waits for the Pod at `path` and attaches to it, for `kubectl run -i`.
 pub(crate) async fn attach_new(call: &Call, path: &str) -> ExitError {
-    let patience = match patience(call, 60) {
+    let timeout = match timeout(call, 60) {
         Ok(p) => p,
         Err(f) => return f,
     };
-    let deadline = call.cmd.sim().now() + patience;
+    let deadline = call.cmd.sim().now() + timeout;
     let p = loop {
         match call.http.get(path).await {
             Ok(Ok(p)) if p.str_at("status.phase") != "Pending" => break p,
@@ -32,10 +32,10 @@ pub(crate) async fn attach_new(call: &Call, path: &str) -> ExitError {
             Ok(Ok(_)) => call.cmd.sim().sleep(Duration::from_millis(100)).await,
         }
     };
-    let refused = silent(call, &p, "kubectl run -i").await;
+    let refused = connection_error(call, &p, "kubectl run -i").await;
     let Some(why) = refused.1.strip_prefix("error: ") else { return refused };
     let log = why.strip_prefix("unable to upgrade connection: ").unwrap_or(why);
-    let told = async {
+    let warnings = async {
         call.note(format!("warning: couldn't fetch pre-attach logs: {log}")).await?;
         without_tty(call).await?;
         call.note(RECORDED).await?;
@@ -43,15 +43,14 @@ pub(crate) async fn attach_new(call: &Call, path: &str) -> ExitError {
         call.note(format!("warning: couldn't attach to pod/{name}, falling back to streaming logs: {why}"))
             .await
     };
-    match told.await {
+    match warnings.await {
         Ok(()) => ExitError(1, format!("Error from server: {log}")),
         Err(f) => f,
     }
 }
 
-/// `kubectl attach`
 pub(crate) async fn attach(call: &Call) -> RunResult {
-    let patience = patience(call, 60)?;
+    let timeout = timeout(call, 60)?;
     let of = match call.flags.args.as_slice() {
         [] => return Err(ExitError::error("at least 1 argument is required for attach")),
         [of] => of.clone(),
@@ -64,7 +63,7 @@ pub(crate) async fn attach(call: &Call) -> RunResult {
             )));
         }
     };
-    let p = pod(call, named(call, &of).await?, patience).await?;
+    let p = pod(call, named(call, &of).await?, timeout).await?;
     let phase = p.str_at("status.phase");
     if matches!(phase, "Succeeded" | "Failed") {
         return Err(ExitError::error(format!(
@@ -79,5 +78,5 @@ pub(crate) async fn attach(call: &Call) -> RunResult {
     if !call.flags.on("quiet") {
         call.note(RECORDED).await?;
     }
-    Err(silent(call, &p, "kubectl attach").await)
+    Err(connection_error(call, &p, "kubectl attach").await)
 }

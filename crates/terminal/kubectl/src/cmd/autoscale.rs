@@ -31,7 +31,6 @@ pub(crate) const FLAGS: &[Spec] = &[
     ("template", ' ', Takes::Value),
 ];
 
-/// `kubectl autoscale`
 pub(crate) async fn autoscale(call: &Call) -> RunResult {
     let flags = &call.flags;
     if flags.get("cpu-percent").is_some() {
@@ -157,14 +156,14 @@ async fn one(
     let (made, object) = match create(call, typed(&o)?, "kubectl-autoscale", dry).await {
         Ok(m) => m,
         Err(p @ KubectlError::Closed(_)) => return Err(p),
-        // Whatever the reason, the original tries the old version, if that can say the same.
+        // On any error, upstream falls back to autoscaling/v1 if that can express the target.
         Err(_) => create(call, old(call, &o)?, "kubectl-autoscale", dry).await?,
     };
     let what = if dry == DryRun::Client { "created" } else { "autoscaled" };
     call.print(form, &object, &shown(&made, &object), what, dry).await
 }
 
-/// The same autoscaler in autoscaling/v1, which only knows a share of the CPU.
+/// Converts to autoscaling/v1, which supports only CPU utilization.
 fn old(call: &Call, new: &Json) -> Result<Json, KubectlError> {
     let get = |f: &str| call.flags.get(f).unwrap_or("");
     let no = |why: &str| {

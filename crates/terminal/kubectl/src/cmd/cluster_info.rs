@@ -5,7 +5,6 @@ use crate::resource::builder::Builder;
 use crate::{Call, RunResult};
 use apimachinery::json::Json;
 
-/// `kubectl cluster-info`
 pub(crate) async fn cluster_info(call: &Call) -> RunResult {
     let end = "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.";
     let builder = Builder {

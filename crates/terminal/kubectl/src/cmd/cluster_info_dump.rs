@@ -1,4 +1,4 @@
-//! `kubectl cluster-info dump`: nodes, and what some namespaces hold, as the server lists it.
+//! `kubectl cluster-info dump`.
 
 use super::pod_target;
 use crate::flags::{Spec, Takes};
@@ -25,7 +25,7 @@ const LISTS: [(&str, &str); 7] = [
     ("pods", "/api/v1/namespaces/{}/pods"),
 ];
 
-/// Removes who wrote which field; keys stay in their order.
+/// Removes managedFields, preserving key order.
 fn without_managers(text: &[u8]) -> Vec<u8> {
     const KEY: &[u8] = b",\"managedFields\":[";
     let mut out = Vec::with_capacity(text.len());
@@ -61,7 +61,7 @@ fn without_managers(text: &[u8]) -> Vec<u8> {
 }
 
 impl Call {
-    /// To a file below the folder that was asked for, or to the terminal.
+    /// Writes to a file in the output directory, or to standard output.
     async fn dump(&self, name: &str, text: Vec<u8>) -> Result<(), ExitError> {
         match self.flags.get("output-directory").filter(|d| !d.is_empty() && *d != "-") {
             None => Ok(self.cmd.out(text).await?),
@@ -76,7 +76,6 @@ impl Call {
     }
 }
 
-/// `kubectl cluster-info dump`
 pub(crate) async fn dump(call: &Call) -> RunResult {
     if let Some(other) = call.flags.get("output").filter(|o| !matches!(*o, "" | "json")) {
         return Err(ExitError::missing(format!("kubectl cluster-info dump -o {other}")));
@@ -110,7 +109,7 @@ pub(crate) async fn dump(call: &Call) -> RunResult {
             let mut out = String::new();
             for c in pod.items_at("spec.initContainers").iter().chain(pod.items_at("spec.containers")) {
                 let of = format!("logs for container {} of pod {ns}/{name}", c.str_at("name"));
-                let ExitError(_, why) = pod_target::silent(call, pod, "kubectl logs").await;
+                let ExitError(_, why) = pod_target::connection_error(call, pod, "kubectl logs").await;
                 let why = why.trim_start_matches("Error from server: ");
                 out += &format!("==== START {of} ====\nRequest log error: {why}\n==== END {of} ====\n");
             }

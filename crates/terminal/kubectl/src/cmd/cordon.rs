@@ -1,4 +1,4 @@
-//! `kubectl cordon`.
+//! `kubectl cordon` and `uncordon`.
 
 use crate::errors::done;
 use crate::flags::{Spec, Takes};

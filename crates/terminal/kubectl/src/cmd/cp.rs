@@ -1,6 +1,6 @@
 //! `kubectl cp`.
 
-use super::pod_target::{CONTAINER, silent};
+use super::pod_target::{CONTAINER, connection_error};
 use crate::errors::KubectlError;
 use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
@@ -8,7 +8,6 @@ use crate::{Call, ExitError, RunResult};
 pub(crate) const CP: &[Spec] =
     &[CONTAINER, ("no-preserve", ' ', Takes::Switch), ("retries", ' ', Takes::Int)];
 
-/// `kubectl cp`
 pub(crate) async fn cp(call: &Call) -> RunResult {
     let [from, to] = call.flags.args.as_slice() else {
         return Err(ExitError::error("source and destination are required"));
@@ -32,7 +31,7 @@ pub(crate) async fn cp(call: &Call) -> RunResult {
             let (namespace, name) = place.split_once('/').unwrap_or((&call.namespace, place));
             let path = format!("/api/v1/namespaces/{namespace}/pods/{name}");
             let p = call.http.get(&path).await?.map_err(KubectlError::Status)?;
-            Err(silent(call, &p, "kubectl cp").await)
+            Err(connection_error(call, &p, "kubectl cp").await)
         }
     }
 }

@@ -31,7 +31,7 @@ pub(crate) const FLAGS: &[Spec] = &[
     ("wait", ' ', Takes::Switch),
 ];
 
-/// How objects are deleted.
+/// Deletion options.
 pub(crate) struct Delete {
     /// Seconds; `None`: the object's own.
     pub(crate) grace: Option<i64>,
@@ -46,7 +46,7 @@ pub(crate) struct Delete {
 }
 
 impl Delete {
-    /// What the flags say.
+    /// Reads the options from the flags.
     pub(crate) async fn of(call: &Call) -> Result<Delete, KubectlError> {
         let flags = &call.flags;
         let policy = match flags.get("cascade").unwrap_or("background") {
@@ -141,7 +141,7 @@ pub(crate) async fn delete(call: &Call) -> RunResult {
 }
 
 impl Delete {
-    /// `--interactive`: shows what would be deleted, and asks.
+    /// Lists the objects and prompts for confirmation (`--interactive`).
     async fn confirmed(&self, call: &Call, found: Found) -> RunResult {
         let mut errors = Vec::new();
         let listed = self.listed(call, found, &mut errors).await;
@@ -155,8 +155,8 @@ impl Delete {
         let mut text = format!("You are about to delete the following {} resource(s):\n", listed.len());
         listed.iter().for_each(|i| text += &format!("{}/{}\n", type_name(&i.resource), i.name));
         call.cmd.out(text + "Do you want to continue? (y/N): ").await?;
-        let answer = call.cmd.io.stdin.line().await.unwrap_or_default();
-        if !answer.trim_ascii().eq_ignore_ascii_case(b"y") {
+        let response = call.cmd.io.stdin.line().await.unwrap_or_default();
+        if !response.trim_ascii().eq_ignore_ascii_case(b"y") {
             call.line("deletion is cancelled").await?;
             return Ok(0);
         }
@@ -182,7 +182,7 @@ impl Delete {
                     warn_scope = false;
                 }
                 if self.dry == DryRun::Client {
-                    self.say(call, &info).await?;
+                    self.print_result(call, &info).await?;
                     continue;
                 }
                 match self.one(call, &info).await {
@@ -243,12 +243,12 @@ impl Delete {
             body.set_at("dryRun", vec![Json::from("All")]);
         }
         let to = info.target(&[]);
-        let answer = call.http.put("DELETE", &to, "application/json", &body, "", info).await?;
-        self.say(call, info).await?;
-        Ok([answer.str_at("details.uid"), answer.str_at("metadata.uid")].concat())
+        let response = call.http.put("DELETE", &to, "application/json", &body, "", info).await?;
+        self.print_result(call, info).await?;
+        Ok([response.str_at("details.uid"), response.str_at("metadata.uid")].concat())
     }
 
-    async fn say(&self, call: &Call, info: &Info) -> Result<(), KubectlError> {
+    async fn print_result(&self, call: &Call, info: &Info) -> Result<(), KubectlError> {
         if self.quiet {
             return Ok(());
         }
@@ -265,7 +265,7 @@ impl Delete {
         Ok(call.cmd.out(format!("{ty} {} {how}{from}{}\n", go_quote(&info.name), self.dry.suffix())).await?)
     }
 
-    /// Waits until the objects, known by their uids, are gone: each is asked for, then watched.
+    /// Gets and then watches each object, identified by UID, until it is gone.
     async fn wait(&self, call: &Call, gone: Vec<(Info, String)>) -> Result<(), ExitError> {
         let deadline = self.timeout.map(|t| call.cmd.sim().now() + t);
         for (info, uid) in gone {
@@ -295,7 +295,7 @@ impl Delete {
         Ok(())
     }
 
-    /// Watches an object until an event says that it is deleted, or the watch ends.
+    /// Watches an object until it is deleted or the watch ends.
     async fn watch_end(&self, call: &Call, info: &Info, version: &str) -> Result<(), ExitError> {
         let only = format!("metadata.name={}", info.name);
         let mut list = info.clone();

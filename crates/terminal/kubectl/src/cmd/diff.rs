@@ -1,6 +1,6 @@
-//! `kubectl diff`: what is, beside what an apply would make of it, through `diff` or `$KUBECTL_EXTERNAL_DIFF`.
+//! `kubectl diff`: compares live objects with a dry-run apply, using `diff` or `$KUBECTL_EXTERNAL_DIFF`.
 
-use super::apply::would_be;
+use super::apply::dry_run_apply;
 use crate::errors::{KubectlError, done};
 use crate::flags::{Spec, Takes};
 use crate::resource::builder::{Builder, Info};
@@ -22,7 +22,7 @@ pub(crate) const FLAGS: &[Spec] = &[
     ("show-secrets", ' ', Takes::Switch),
 ];
 
-/// Status 1 says that there are differences, so errors end with one more than elsewhere.
+/// Exits with 1 if there are differences, so error statuses are one higher than usual.
 pub(crate) async fn diff(call: &Call) -> RunResult {
     let found = compare(call).await;
     found
@@ -52,7 +52,7 @@ async fn compare(call: &Call) -> RunResult {
         Err(f) => Err(f),
     };
     for f in &folders {
-        // As in the original, what cannot be removed stays.
+        // Cleanup errors are ignored, as upstream.
         let _ = fs.remove_all(f);
     }
     ended
@@ -71,7 +71,7 @@ async fn all(call: &Call, folders: &[String; 2]) -> Result<(), ExitError> {
             Err(p) if p.is("NotFound") => None,
             Err(p) => return Err(p.into()),
         };
-        let merged = would_be(call, &info, live.clone()).await?;
+        let merged = dry_run_apply(call, &info, live.clone()).await?;
         if live.as_ref().is_some_and(|l| !l.str_at("metadata.deletionTimestamp").is_empty()) {
             let text = format!(
                 "Warning: Detected changes to resource {} which is currently being deleted.",

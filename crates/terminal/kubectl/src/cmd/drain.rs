@@ -1,4 +1,4 @@
-//! `kubectl cordon`, `uncordon` and `drain`: whether a node takes Pods, and evicting those it has.
+//! `kubectl drain`.
 
 use super::cordon::{mark, nodes};
 use crate::errors::{KubectlError, done};
@@ -27,9 +27,9 @@ pub(crate) const DRAIN: &[Spec] = &[
     ("timeout", ' ', Takes::Duration),
 ];
 
-/// How long an eviction that a budget forbids waits before it is tried again.
+/// Delay before retrying an eviction blocked by a disruption budget.
 const RETRY: Duration = Duration::from_secs(5);
-/// How often is looked whether a Pod is gone.
+/// Polling interval for Pod deletion.
 const POLL: Duration = Duration::from_secs(1);
 
 /// `kubectl drain`
@@ -65,8 +65,7 @@ fn together(errors: &[KubectlError]) -> String {
     apimachinery::errors::aggregate(errors.iter().map(KubectlError::message))
 }
 
-/// What is done with a Pod of the node.
-enum Fate {
+enum PodAction {
     Leave,
     Evict,
     /// Left or evicted, and a warning.
@@ -98,14 +97,14 @@ async fn pods(call: &Call, node: &str) -> Result<(Vec<Json>, Vec<String>), Kubec
     let list = call.http.call(req, "", None).await?;
     let (mut go, mut warnings, mut refused) = (Vec::new(), Vec::new(), Vec::new());
     for p in list.items_at("items") {
-        match fate(call, p).await? {
-            Fate::Leave => {}
-            Fate::Evict => go.push(p.clone()),
-            Fate::Warn(evict, text) => {
+        match pod_action(call, p).await? {
+            PodAction::Leave => {}
+            PodAction::Evict => go.push(p.clone()),
+            PodAction::Warn(evict, text) => {
                 warnings.push((text, p));
                 go.extend(evict.then(|| p.clone()));
             }
-            Fate::Refuse(text) => refused.push((text, p)),
+            PodAction::Refuse(text) => refused.push((text, p)),
         }
     }
     let refused: Vec<String> = about(refused).into_iter().map(|t| format!("cannot delete {t}")).collect();
@@ -116,14 +115,14 @@ async fn pods(call: &Call, node: &str) -> Result<(Vec<Json>, Vec<String>), Kubec
     }
 }
 
-async fn fate(call: &Call, p: &Json) -> Result<Fate, KubectlError> {
+async fn pod_action(call: &Call, p: &Json) -> Result<PodAction, KubectlError> {
     let flags = &call.flags;
     if stuck(call, p) {
-        return Ok(Fate::Leave);
+        return Ok(PodAction::Leave);
     }
     let done = matches!(p.str_at("status.phase"), "Succeeded" | "Failed");
     let owner = p.items_at("metadata.ownerReferences").iter().find(|r| r.bool_at("controller") == Some(true));
-    let mut fate = Fate::Evict;
+    let mut pod_action = PodAction::Evict;
     if let Some(o) =
         owner.filter(|o| !done && o.str_at("kind") == "DaemonSet" && o.str_at("apiVersion") == "apps/v1")
     {
@@ -132,30 +131,38 @@ async fn fate(call: &Call, p: &Json) -> Result<Fate, KubectlError> {
         let req = Request::new("GET", to.unwrap_or_default()).with_header("Accept", "application/json");
         match call.http.call(req, "", None).await {
             Ok(_) if flags.on("ignore-daemonsets") => {
-                return Ok(Fate::Warn(false, "ignoring DaemonSet-managed Pods".into()));
+                return Ok(PodAction::Warn(false, "ignoring DaemonSet-managed Pods".into()));
             }
             Ok(_) => {
-                return Ok(Fate::Refuse("DaemonSet-managed Pods (use --ignore-daemonsets to ignore)".into()));
+                return Ok(PodAction::Refuse(
+                    "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)".into(),
+                ));
             }
-            Err(e) if e.is("NotFound") && flags.on("force") => fate = Fate::Warn(true, e.message()),
-            Err(e) => return Ok(Fate::Refuse(e.message())),
+            Err(e) if e.is("NotFound") && flags.on("force") => {
+                pod_action = PodAction::Warn(true, e.message())
+            }
+            Err(e) => return Ok(PodAction::Refuse(e.message())),
         }
     }
     if p.at("metadata.annotations").is_some_and(|a| a.get("kubernetes.io/config.mirror").is_some()) {
-        return Ok(Fate::Leave);
+        return Ok(PodAction::Leave);
     }
     if done {
-        return Ok(fate);
+        return Ok(pod_action);
     }
     let local = p.items_at("spec.volumes").iter().any(|v| v.get("emptyDir").is_some());
     if local && !flags.on("delete-emptydir-data") {
-        return Ok(Fate::Refuse("Pods with local storage (use --delete-emptydir-data to override)".into()));
+        return Ok(PodAction::Refuse(
+            "Pods with local storage (use --delete-emptydir-data to override)".into(),
+        ));
     }
-    // As in the original, the last filter's word counts, also when it has none.
+    // As upstream, the last filter's message wins, even if empty.
     Ok(match (owner, flags.on("force")) {
-        (Some(_), _) => Fate::Evict,
-        (None, true) => Fate::Warn(true, "deleting Pods that declare no controller".into()),
-        (None, false) => Fate::Refuse("Pods that declare no controller (use --force to override)".into()),
+        (Some(_), _) => PodAction::Evict,
+        (None, true) => PodAction::Warn(true, "deleting Pods that declare no controller".into()),
+        (None, false) => {
+            PodAction::Refuse("Pods that declare no controller (use --force to override)".into())
+        }
     })
 }
 

@@ -1,6 +1,7 @@
-//! `kubectl edit`, `create --edit` and `apply edit-last-applied`: objects in an editor, again while they are not valid.
+//! `kubectl edit`, `create --edit` and `apply edit-last-applied`. The editor reopens until the objects are
+//! valid.
 //!
-//! The editor is what `$KUBE_EDITOR` or `$EDITOR` names, else `vi`, which on the page is its editor.
+//! The editor is `$KUBE_EDITOR`, `$EDITOR` or `vi`, which opens the page's editor.
 
 use crate::errors::{KubectlError, done};
 use crate::flags::{Spec, Takes};
@@ -29,14 +30,13 @@ pub(crate) const FLAGS: &[Spec] = &[
     ("windows-line-endings", ' ', Takes::MissingSwitch),
 ];
 
-/// What is edited, and what becomes of it.
 #[derive(Clone, Copy, PartialEq)]
 enum Mode {
     /// Objects of the server: patched.
     Normal,
     /// Objects of files: created.
     Create,
-    /// What objects were applied as last: their annotation is patched.
+    /// Edits the last-applied annotation.
     LastApplied,
 }
 
@@ -52,7 +52,7 @@ pub(crate) async fn edit(call: &Call) -> RunResult {
     if infos.is_empty() {
         return Err(ExitError::error("edit cancelled, no objects found"));
     }
-    Editing::new(call, Mode::Normal)?.run(infos).await
+    EditSession::new(call, Mode::Normal)?.run(infos).await
 }
 
 /// `kubectl apply edit-last-applied`
@@ -68,7 +68,7 @@ pub(crate) async fn last(call: &Call) -> RunResult {
              apply set-last-applied --create-annotation`",
         ));
     }
-    Editing::new(call, Mode::LastApplied)?.run(infos).await
+    EditSession::new(call, Mode::LastApplied)?.run(infos).await
 }
 
 /// `kubectl create --edit`: each object in an editor of its own.
@@ -78,7 +78,7 @@ pub(crate) async fn before_create(call: &Call) -> RunResult {
         Err(errors) => return done(errors),
     };
     for info in found {
-        let status = Editing::new(call, Mode::Create)?.run(vec![info?]).await?;
+        let status = EditSession::new(call, Mode::Create)?.run(vec![info?]).await?;
         if status != 0 {
             return Ok(status);
         }
@@ -116,7 +116,7 @@ fn without_comments(text: &str) -> String {
     text.split_inclusive('\n').filter(|l| !comment(l)).collect()
 }
 
-/// What counts when texts are compared: the value, or for what is none the lines.
+/// Normalizes text for comparison: its parsed value or, failing that, its lines.
 fn content(text: &str) -> Vec<u8> {
     apimachinery::yaml::to_json(text.as_bytes())
         .map_or_else(|_| without_comments(text).into_bytes(), |v| v.to_vec())
@@ -138,7 +138,7 @@ fn commented(text: &str) -> String {
 /// Why the text has to be edited again: a headline and its causes.
 type Reason = (String, Vec<String>);
 
-/// What came of one turn.
+/// The outcome of one round of editing.
 #[derive(Default)]
 struct Results {
     reasons: Vec<Reason>,
@@ -173,7 +173,7 @@ impl Results {
     }
 }
 
-struct Editing<'a> {
+struct EditSession<'a> {
     call: &'a Call,
     mode: Mode,
     form: Option<ObjectPrinter>,
@@ -181,8 +181,8 @@ struct Editing<'a> {
     validation: &'static str,
 }
 
-impl<'a> Editing<'a> {
-    fn new(call: &'a Call, mode: Mode) -> Result<Editing<'a>, ExitError> {
+impl<'a> EditSession<'a> {
+    fn new(call: &'a Call, mode: Mode) -> Result<EditSession<'a>, ExitError> {
         let output = call.flags.get("output").unwrap_or("");
         if !matches!(output, "" | "yaml" | "json") {
             return Err(ExitError::error(format!(
@@ -191,7 +191,7 @@ impl<'a> Editing<'a> {
             )));
         }
         let form = ObjectPrinter::of_objects(call)?;
-        Ok(Editing { call, mode, form, json: output == "json", validation: call.validation()? })
+        Ok(EditSession { call, mode, form, json: output == "json", validation: call.validation()? })
     }
 
     /// The text of the objects as it is first shown.
@@ -377,7 +377,7 @@ impl<'a> Editing<'a> {
         if self.mode == Mode::Create {
             let to = new.collection(&call.write_query("kubectl-create", self.validation, DryRun::None));
             new.object = call.http.put("POST", &to, "application/json", &new.object, &new.text, &new).await?;
-            return self.say(&new, "created").await;
+            return self.print_result(&new, "created").await;
         }
         let uid = new.object.str_at("metadata.uid");
         let Some(old) = infos.iter().find(|i| i.object.str_at("metadata.uid") == uid) else {
@@ -389,7 +389,7 @@ impl<'a> Editing<'a> {
         let mut before = old.object.clone();
         before.remove_at("metadata.managedFields");
         if before == new.object {
-            return self.say(&new, "skipped").await;
+            return self.print_result(&new, "skipped").await;
         }
         if self.mode == Mode::LastApplied {
             let text = format!("{}\n", new.object.to_text());
@@ -398,7 +398,7 @@ impl<'a> Editing<'a> {
             let to =
                 new.target(&call.write_query("kubectl-client-side-apply", self.validation, DryRun::None));
             call.http.put("PATCH", &to, "application/merge-patch+json", &patch, &new.text, &new).await?;
-            return self.say(&new, "edited").await;
+            return self.print_result(&new, "edited").await;
         }
         let gvk = new.resource.gvk();
         let (patch, content) = if catalog::by_gvr(&new.resource.gvr()).is_some() {
@@ -421,14 +421,14 @@ impl<'a> Editing<'a> {
         match call.http.put("PATCH", &to, content, &patch, &new.text, &new).await {
             Ok(o) => {
                 new.object = o;
-                self.say(&new, "edited").await
+                self.print_result(&new, "edited").await
             }
             Err(p @ KubectlError::Closed(_)) => Err(p),
             Err(p) => Ok(call.note(results.add(&p, &new)).await?),
         }
     }
 
-    async fn say(&self, info: &Info, what: &str) -> Result<(), KubectlError> {
+    async fn print_result(&self, info: &Info, what: &str) -> Result<(), KubectlError> {
         let name = shown(info, &info.object);
         self.call.print(self.form.as_ref(), &info.object, &name, what, DryRun::None).await
     }

@@ -1,4 +1,4 @@
-//! `kubectl events`: what happened, the last seen last, of one object if wanted.
+//! `kubectl events`.
 
 use crate::errors::KubectlError;
 use crate::flags::{Spec, Takes};
@@ -73,7 +73,6 @@ impl Printer {
     }
 }
 
-/// `kubectl events`
 pub(crate) async fn events(call: &Call) -> RunResult {
     let flags = &call.flags;
     let everywhere = flags.on("all-namespaces");
@@ -125,7 +124,7 @@ pub(crate) async fn events(call: &Call) -> RunResult {
     all.sort_by_key(when);
     let text = match &p.form {
         None => p.rows(call, &all),
-        // The original prints no names of a list.
+        // Upstream prints no names for a list.
         Some(f) if f.is_name() => String::new(),
         Some(f) => {
             for e in &mut all {

@@ -1,14 +1,13 @@
 //! `kubectl exec`.
 
 use super::pod_target::{
-    CONTAINER, QUIET, STDIN, TIMEOUT, TTY, container, named, patience, pod, silent, without_tty,
+    CONTAINER, QUIET, STDIN, TIMEOUT, TTY, connection_error, container, named, pod, timeout, without_tty,
 };
 use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
 
 pub(crate) const EXEC: &[Spec] = &[CONTAINER, STDIN, TTY, QUIET, TIMEOUT, ("filename", 'f', Takes::Value)];
 
-/// `kubectl exec`
 pub(crate) async fn exec(call: &Call) -> RunResult {
     let flags = &call.flags;
     let of = flags.args.first().filter(|_| flags.dash != Some(0));
@@ -19,7 +18,7 @@ pub(crate) async fn exec(call: &Call) -> RunResult {
             call.usage("exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead")
         );
     }
-    let patience = patience(call, 60)?;
+    let timeout = timeout(call, 60)?;
     if of.is_none() && !files {
         return Err(ExitError::error("pod, type/name or --filename must be specified"));
     }
@@ -27,7 +26,7 @@ pub(crate) async fn exec(call: &Call) -> RunResult {
         return Err(ExitError::error("you must specify at least one command for the container"));
     }
     let Some(of) = of else { return Err(ExitError::missing("kubectl exec -f")) };
-    let p = pod(call, named(call, of).await?, patience).await?;
+    let p = pod(call, named(call, of).await?, timeout).await?;
     let phase = p.str_at("status.phase");
     if matches!(phase, "Succeeded" | "Failed") {
         return Err(ExitError::error(format!(
@@ -36,5 +35,5 @@ pub(crate) async fn exec(call: &Call) -> RunResult {
     }
     container(call, &p, flags.get("container").unwrap_or("")).await?;
     without_tty(call).await?;
-    Err(silent(call, &p, "kubectl exec").await)
+    Err(connection_error(call, &p, "kubectl exec").await)
 }

@@ -1,4 +1,4 @@
-//! `kubectl explain`: the fields of a kind, as the server's OpenAPI document tells them.
+//! `kubectl explain`: prints a kind's fields from the server's OpenAPI document.
 
 use crate::errors::KubectlError;
 use crate::flags::{Spec, Takes};
@@ -44,7 +44,7 @@ pub(crate) async fn explain(call: &Call) -> RunResult {
         return Err(ExitError::error(format!("unrecognized format: {output}")));
     }
     let built_in = catalog::by_gvr(&r.gvr()).is_some();
-    let e = Explained { document: &document, recursive: call.flags.on("recursive"), built_in };
+    let e = Explainer { document: &document, recursive: call.flags.on("recursive"), built_in };
     let Some(kind) = e.kind(&r) else {
         return Err(ExitError::error(format!("GVR ({}) not found in OpenAPI schema", gvr_text(&r))));
     };
@@ -91,7 +91,7 @@ fn fields(text: &str) -> Result<Vec<String>, ExitError> {
     Ok(out)
 }
 
-/// The resource that a request begins with, and the fields after it. With `grouped` the group may stand behind the name.
+/// Splits the argument into resource and field path. With `grouped`, a group may follow the resource name.
 async fn resource(call: &Call, word: &str, grouped: bool) -> Result<(Resource, Vec<String>), ExitError> {
     let mut path = fields(word)?;
     if path.is_empty() {
@@ -137,7 +137,7 @@ async fn document(call: &Call, r: &Resource) -> Result<Json, KubectlError> {
 }
 
 /// A document and how it is shown.
-struct Explained<'a> {
+struct Explainer<'a> {
     document: &'a Json,
     recursive: bool,
     built_in: bool,
@@ -152,8 +152,8 @@ fn parts(s: &Json) -> impl Iterator<Item = &Json> {
     s.items_at("allOf").iter().chain(s.get("items")).chain(additional(s))
 }
 
-impl<'a> Explained<'a> {
-    /// Group, version and kind of a resource, as its operations tell them.
+impl<'a> Explainer<'a> {
+    /// Finds a resource's group, version and kind in its OpenAPI operations.
     fn kind(&self, r: &Resource) -> Option<&'a Json> {
         let base = if r.group.is_empty() { "/api".to_owned() } else { format!("/apis/{}", r.group) };
         let mut found = None;
@@ -170,7 +170,7 @@ impl<'a> Explained<'a> {
         found
     }
 
-    /// What a reference means, or the schema itself; and the reference.
+    /// Follows a `$ref`, if any, and returns the schema and the reference.
     fn resolve(&self, s: &'a Json) -> (&'a Json, &'a str) {
         let to = s.get("$ref").and_then(Json::as_str).unwrap_or("");
         let mut at = Some(self.document).filter(|_| !to.is_empty());
@@ -271,7 +271,7 @@ impl<'a> Explained<'a> {
             return;
         }
         let text = match field.str_at("description") {
-            // What is built in has one in the original.
+            // Built-in types have a description upstream.
             "" if self.built_in => "",
             "" => "<no description>",
             t => t,

@@ -1,4 +1,4 @@
-//! `kubectl expose`: a Service made of what it is for.
+//! `kubectl expose`.
 
 use super::create::generator::object;
 use super::overrides::{atoi, create, int32, overridden, parse_labels, typed};
@@ -40,7 +40,6 @@ pub(crate) const FLAGS: &[Spec] = &[
 /// The longest name a Service gets from what it exposes.
 const LONGEST_NAME: usize = 63;
 
-/// `kubectl expose`
 pub(crate) async fn expose(call: &Call) -> RunResult {
     let dry = call.dry_run_mode().await?;
     let mut form = ObjectPrinter::of_objects(call)?;

@@ -1,4 +1,4 @@
-//! `-h`: what a command does, how it is called, its commands and flags, in our own words and the original's order.
+//! `kubectl help`, `options` and `--help`. The layout is upstream's; the descriptions are not.
 
 use super::{Command, Run};
 use crate::flags::{GLOBAL, Spec, Takes};
@@ -6,7 +6,7 @@ use crate::{Call, ExitError, RunResult};
 
 pub(crate) const NONE: &[Spec] = &[];
 
-/// The groups of `kubectl`'s commands, and the commands in the order the original has them.
+/// Command groups, in upstream's order.
 const GROUPS: &[(&str, &[&str])] = &[
     ("Basic Commands (Beginner):", &["create", "expose", "run", "set"]),
     ("Basic Commands (Intermediate):", &["explain", "get", "edit", "delete"]),
@@ -34,7 +34,7 @@ fn usage(command: &Command) -> String {
     line.map_or_else(|| format!("{} [flags] [options]", command.path()), |l| l.1.to_owned())
 }
 
-/// Where a command stands among all.
+/// Returns a command's position in [`GROUPS`].
 pub(crate) fn place(word: &str) -> usize {
     let mut all = GROUPS.iter().flat_map(|g| g.1);
     all.position(|w| *w == word).unwrap_or(usize::MAX)

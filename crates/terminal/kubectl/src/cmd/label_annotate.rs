@@ -31,23 +31,22 @@ pub(crate) const FLAGS: &[Spec] = &[
 
 /// `kubectl label`
 pub(crate) async fn label(call: &Call) -> RunResult {
-    Mark { labels: true, ..Mark::default() }.run(call).await
+    MetadataChange { labels: true, ..MetadataChange::default() }.run(call).await
 }
 
 /// `kubectl annotate`
 pub(crate) async fn annotate(call: &Call) -> RunResult {
-    Mark::default().run(call).await
+    MetadataChange::default().run(call).await
 }
 
-/// What to change.
 #[derive(Default)]
-struct Mark {
+struct MetadataChange {
     labels: bool,
     set: Map,
     remove: Vec<String>,
 }
 
-impl Mark {
+impl MetadataChange {
     fn word(&self) -> &'static str {
         if self.labels { "label" } else { "annotation" }
     }
@@ -220,7 +219,7 @@ impl Mark {
         }
         if dry == DryRun::None && !call.flags.on("local") {
             let manager = if self.labels { "kubectl-label" } else { "kubectl-annotate" };
-            info.object = call.record_there(&info, manager, info.object.clone()).await?;
+            info.object = call.record_by_patch(&info, manager, info.object.clone()).await?;
         }
         let what = match (self.labels, added, removed) {
             (false, ..) => "annotated",
@@ -235,7 +234,7 @@ impl Mark {
 
     fn check_overwrite(&self, have: &Map) -> Result<(), KubectlError> {
         let mut found: Vec<String> = Vec::new();
-        // Why a rollout was made can always be said anew.
+        // The change cause can always be overwritten.
         let free = |k: &String| !self.labels && k == "kubernetes.io/change-cause";
         for (k, v) in self.set.iter().filter(|(k, _)| !free(k)) {
             if let Some(h) = have.get(k).filter(|h| *h != v) {

@@ -1,7 +1,7 @@
-//! Commands that speak with a running program: `logs`, `exec`, `attach`, `port-forward`, `cp`. No program runs in the
-//! containers here: what the original refuses is refused, the rest says by name what is missing.
+//! `kubectl logs`. Resolves the Pod and container; log content is not modelled, because containers do not
+//! run.
 
-use super::pod_target::{CONTAINER, TIMEOUT, container, named, patience, pod, silent};
+use super::pod_target::{CONTAINER, TIMEOUT, connection_error, container, named, pod, timeout};
 use crate::errors::done;
 use crate::flags::{Spec, Takes};
 use crate::resource::builder::Builder;
@@ -43,12 +43,12 @@ pub(crate) async fn logs(call: &Call) -> RunResult {
         [of, container] => (Some(of), container.as_str()),
         _ => return Err(call.usage(usage)),
     };
-    let patience = patience(call, 20)?;
+    let timeout = timeout(call, 20)?;
     let mut pods = Vec::new();
     match of {
         Some(of) => {
             let info = named(call, of).await.map_err(|f| not_found(call, f))?;
-            pods.push(pod(call, info, patience).await?);
+            pods.push(pod(call, info, timeout).await?);
         }
         None => {
             let builder =
@@ -71,9 +71,9 @@ pub(crate) async fn logs(call: &Call) -> RunResult {
         if !flags.on("all-containers") {
             container(call, &p, wanted).await?;
         }
-        // A Pod without a node has no log: the server answers nothing.
+        // The server returns an empty log for an unscheduled Pod.
         if !p.str_at("spec.nodeName").is_empty() {
-            return Err(silent(call, &p, "kubectl logs").await);
+            return Err(connection_error(call, &p, "kubectl logs").await);
         }
     }
     Ok(0)
@@ -89,7 +89,7 @@ fn not_found(call: &Call, ExitError(status, text): ExitError) -> ExitError {
     }
 }
 
-/// Flags of `logs` that exclude each other or have no sense.
+/// Rejects conflicting and invalid flags.
 fn checks(call: &Call, container: &str, inline: &str) -> Result<(), ExitError> {
     let flags = &call.flags;
     let set = |f: &str| flags.get(f).is_some_and(|v| !v.is_empty());

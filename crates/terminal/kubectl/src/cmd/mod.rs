@@ -1,7 +1,7 @@
-//! The commands of `kubectl`, one a line, and how words find their command as cobra does.
+//! The command table, and cobra's command lookup.
 //!
-//! A name is the whole path below `kubectl` (`create secret generic`); `|` gives aliases of its last word. What the
-//! original has and this does not is [`missing`]: calling it says so by name.
+//! A name is the full path (`create secret generic`); `|` adds aliases of its last word. Commands marked
+//! [`missing`] report that they are not modelled.
 
 mod api_resources;
 mod api_versions;
@@ -55,14 +55,13 @@ use strsim::levenshtein;
 pub(crate) struct Command {
     /// Path and aliases.
     pub(crate) name: &'static str,
-    /// What it does, for lists of commands.
+    /// One-line description.
     pub(crate) about: &'static str,
     /// Its own flags.
     pub(crate) flags: &'static [Spec],
     pub(crate) run: Run,
 }
 
-/// What a command does.
 pub(crate) enum Run {
     /// Runs.
     Do(for<'a> fn(&'a Call) -> LocalBoxFuture<'a, RunResult>),
@@ -86,7 +85,7 @@ macro_rules! row {
     };
 }
 
-/// Every command. Keep one a line and sorted; a file's flags and function stand in it.
+/// All commands, sorted, one per line.
 #[rustfmt::skip]
 pub(crate) const COMMANDS: &[Command] = &[
     row!("annotate", "Update the annotations of objects", label_annotate::FLAGS, label_annotate::annotate),
@@ -282,13 +281,13 @@ pub(crate) fn similar(word: &str) -> Vec<&'static str> {
     let near = |c: &&Command| {
         levenshtein(&lower, c.word()) <= 2
             || c.word().to_lowercase().starts_with(&lower)
-            || CALLED_OTHERWISE.contains(&(c.word(), &lower))
+            || SUGGEST_FOR.contains(&(c.word(), &lower))
     };
     let mut words: Vec<&str> = ROOT.children().filter(near).map(Command::word).collect();
     words.sort_by_key(|w| help::place(w));
     words
 }
 
-/// What other tools call these commands.
-const CALLED_OTHERWISE: [(&str, &str); 5] =
+/// Suggestions for other tools' command names (cobra's `SuggestFor`).
+const SUGGEST_FOR: [(&str, &str); 5] =
     [("get", "list"), ("get", "ls"), ("delete", "remove"), ("delete", "rm"), ("describe", "inspect")];

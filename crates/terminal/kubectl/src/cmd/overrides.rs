@@ -1,4 +1,4 @@
-//! Objects that `run` and `expose` make: typed, changed by `--overrides`, sent as JSON.
+//! Shared by `run` and `expose`: applies `--overrides` to a generated object and creates it.
 
 use crate::Call;
 use crate::errors::KubectlError;
@@ -20,7 +20,7 @@ pub(crate) fn typed(object: &Json) -> Result<Json, KubectlError> {
     Ok(out)
 }
 
-/// `--overrides`, in the way that `--override-type` says.
+/// Applies `--overrides` according to `--override-type`.
 pub(crate) fn overridden(call: &Call, object: Json) -> Result<Json, KubectlError> {
     let Some(text) = call.flags.get("overrides").filter(|o| !o.is_empty()) else { return Ok(object) };
     let kind = match call.flags.get("override-type").filter(|t| !t.is_empty()).unwrap_or("merge") {

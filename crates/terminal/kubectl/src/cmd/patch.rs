@@ -1,4 +1,4 @@
-//! `kubectl patch` and `kubectl replace`.
+//! `kubectl patch`.
 
 use super::apply::local;
 use crate::errors::{KubectlError, done};
@@ -27,7 +27,6 @@ pub(crate) const PATCH: &[Spec] = &[
     ("type", ' ', Takes::Value),
 ];
 
-/// `kubectl patch`
 pub(crate) async fn patch(call: &Call) -> RunResult {
     let flags = &call.flags;
     let dry = call.dry_run_mode().await?;
@@ -65,7 +64,7 @@ pub(crate) async fn patch(call: &Call) -> RunResult {
             read.map_err(|e| ExitError::error(format!("unable to read patch file: open {file}: {e}")))?;
         String::from_utf8_lossy(&read).into_owned()
     };
-    // A text that is JSON to its first byte is sent as it is; whether it is a patch is for the server to say.
+    // Text that starts like JSON is sent unchanged; the server validates it.
     let body = if data.trim_start().starts_with('{') {
         Json::parse(data.as_bytes()).ok()
     } else {
@@ -131,11 +130,11 @@ async fn one(
         }
     };
     let new = if dry == DryRun::None && !here {
-        call.record_there(&info, "kubectl-patch", new).await?
+        call.record_by_patch(&info, "kubectl-patch", new).await?
     } else {
         new
     };
     let what = if info.object == new { "patched (no change)" } else { "patched" };
-    // The original's printer forgets that it was a dry run.
+    // Upstream omits the dry-run suffix here.
     call.print(form, &new, &shown(&info, &new), what, DryRun::None).await
 }

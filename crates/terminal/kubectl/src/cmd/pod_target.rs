@@ -1,4 +1,4 @@
-//! `kubectl pod-target`.
+//! Finds the Pod and container for `logs`, `exec`, `attach`, `port-forward` and `cp`.
 
 use crate::errors::done;
 use crate::flags::{Spec, Takes};
@@ -16,7 +16,7 @@ pub(super) const TTY: Spec = ("tty", 't', Takes::Switch);
 pub(super) const QUIET: Spec = ("quiet", 'q', Takes::Switch);
 
 /// Seconds that a Pod is waited for.
-pub(super) fn patience(call: &Call, default: u64) -> Result<Duration, ExitError> {
+pub(super) fn timeout(call: &Call, default: u64) -> Result<Duration, ExitError> {
     let Some(t) = call.flags.get("pod-running-timeout") else { return Ok(Duration::from_secs(default)) };
     match apimachinery::time::parse_duration(t).ok().and_then(|t| u64::try_from(t).ok()).filter(|t| *t > 0) {
         Some(t) => Ok(Duration::from_nanos(t)),
@@ -24,7 +24,7 @@ pub(super) fn patience(call: &Call, default: u64) -> Result<Duration, ExitError>
     }
 }
 
-/// What a word names: a Pod, or an object by `TYPE/NAME`.
+/// Fetches the object named by `POD` or `TYPE/NAME`.
 pub(super) async fn named(call: &Call, word: &str) -> Result<Info, ExitError> {
     let args =
         if word.contains('/') { vec![word.to_owned()] } else { vec!["pods".to_owned(), word.to_owned()] };
@@ -38,8 +38,8 @@ pub(super) async fn named(call: &Call, word: &str) -> Result<Info, ExitError> {
     }
 }
 
-/// The Pod an object stands for: itself, or one that its selector finds; running ones first.
-pub(super) async fn pod(call: &Call, of: Info, patience: Duration) -> Result<Json, ExitError> {
+/// Returns the object if it is a Pod, or else a Pod that it selects, preferring running ones.
+pub(super) async fn pod(call: &Call, of: Info, timeout: Duration) -> Result<Json, ExitError> {
     if of.resource.kind == "Pod" {
         return Ok(of.object);
     }
@@ -66,7 +66,7 @@ pub(super) async fn pod(call: &Call, of: Info, patience: Duration) -> Result<Jso
             )));
         }
     };
-    let deadline = call.cmd.sim().now() + patience;
+    let deadline = call.cmd.sim().now() + timeout;
     let to = format!("/api/v1/namespaces/{}/pods", crate::resource::escape(&of.namespace));
     loop {
         let to = crate::resource::builder::with_query(to.clone(), &mut vec![("labelSelector", &selector)]);
@@ -122,8 +122,9 @@ pub(super) async fn container(call: &Call, p: &Json, wanted: &str) -> Result<Str
     )))
 }
 
-/// No program runs: a Pod without a node, or on one without an address, is refused by the server; of others this is told.
-pub(crate) async fn silent(call: &Call, p: &Json, what: &str) -> ExitError {
+/// Returns the server's error if the Pod has no node or its node has no address, and "not modelled"
+/// otherwise.
+pub(crate) async fn connection_error(call: &Call, p: &Json, what: &str) -> ExitError {
     let node = p.str_at("spec.nodeName");
     let found = match node {
         "" => None,

@@ -1,26 +1,25 @@
 //! `kubectl port-forward`.
 
-use super::pod_target::{TIMEOUT, named, patience, pod, silent};
+use super::pod_target::{TIMEOUT, connection_error, named, pod, timeout};
 use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
 
 pub(crate) const FORWARD: &[Spec] = &[TIMEOUT, ("address", ' ', Takes::Value)];
 
-/// `kubectl port-forward`
 pub(crate) async fn port_forward(call: &Call) -> RunResult {
     let [of, _, ..] = call.flags.args.as_slice() else {
         return Err(call.usage("TYPE/NAME and list of ports are required for port-forward"));
     };
-    let patience = patience(call, 60)?;
+    let timeout = timeout(call, 60)?;
     let info = named(call, of).await?;
     if info.resource.kind == "Service" {
         let has = |n: i64| info.object.items_at("spec.ports").iter().any(|p| p.int_at("port") == Some(n));
-        let asked = call.flags.args[1..].iter().filter_map(|p| p.rsplit(':').next()?.parse().ok());
-        if let Some(n) = asked.into_iter().find(|n| !has(*n)) {
+        let requested = call.flags.args[1..].iter().filter_map(|p| p.rsplit(':').next()?.parse().ok());
+        if let Some(n) = requested.into_iter().find(|n| !has(*n)) {
             return Err(ExitError::error(format!("Service {} does not have a service port {n}", info.name)));
         }
     }
-    let p = pod(call, info, patience).await?;
+    let p = pod(call, info, timeout).await?;
     let phase = p.str_at("status.phase");
     if phase != "Running" {
         return Err(ExitError::error(format!(
@@ -35,5 +34,5 @@ pub(crate) async fn port_forward(call: &Call) -> RunResult {
             return Err(ExitError::error(format!("Pod '{name}' does not have a named port '{port}'")));
         }
     }
-    Err(silent(call, &p, "kubectl port-forward").await)
+    Err(connection_error(call, &p, "kubectl port-forward").await)
 }

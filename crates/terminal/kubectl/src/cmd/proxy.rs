@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   curl ── HTTP ──▶ 127.0.0.1:8001 ─ filter(path, host, method) ─ + Authorization ──▶ 127.0.0.1:6443
-//!        ◀── head, then each part of the body as it comes (a watch goes on for as long as both sides like) ──
+//!        ◀── head, then each part of the body as it comes (a watch streams until either side closes it) ──
 //! ```
 //! It ends when its command does. Not modelled here: `--www`, `--unix-socket`, upgrades, klog lines.
 
@@ -35,7 +35,7 @@ pub(crate) const FLAGS: &[Spec] = &[
 const EPHEMERAL: u64 = 32_768;
 const EPHEMERAL_END: u64 = 60_999;
 
-/// What may pass.
+/// The allowed paths, hosts and methods.
 struct Filter {
     accept_paths: Vec<Regex>,
     reject_paths: Vec<Regex>,
@@ -155,7 +155,7 @@ async fn serve(http: &Http, filter: Option<&Filter>, prefix: &str, conn: Conn) {
     }
 }
 
-/// An answer of the proxy itself.
+/// Builds a response from the proxy itself.
 fn text(status: u16, body: &str) -> Response {
     Response::new(status)
         .with_header("Content-Type", "text/plain; charset=utf-8")
@@ -201,14 +201,18 @@ async fn pass(
         !HOP_BY_HOP.contains(&n.to_ascii_lowercase().as_str()) && !n.eq_ignore_ascii_case("host")
     });
     req.headers.push(("X-Forwarded-For".into(), "127.0.0.1".into()));
-    let mut answer = match http.client.stream(ctx, req).await {
+    let mut response = match http.client.stream(ctx, req).await {
         Ok(a) => a,
         Err(e) => return conn.send(text(500, &e.to_string()).encode(), ctx).await.ok(),
     };
-    let length =
-        answer.head.headers.iter().find(|h| h.0.eq_ignore_ascii_case("content-length")).map(|h| h.1.clone());
-    let mut out = Response::new(answer.head.status);
-    out.headers = answer.head.headers.clone();
+    let length = response
+        .head
+        .headers
+        .iter()
+        .find(|h| h.0.eq_ignore_ascii_case("content-length"))
+        .map(|h| h.1.clone());
+    let mut out = Response::new(response.head.status);
+    out.headers = response.head.headers.clone();
     out.headers.retain(|(n, _)| !HOP_BY_HOP.contains(&n.to_ascii_lowercase().as_str()));
     if let Some(l) = &length {
         out.headers.push(("Content-Length".into(), l.clone()));
@@ -218,9 +222,9 @@ async fn pass(
     let first = if whole { out.encode() } else { out.encode_chunked_head() };
     conn.send(first, ctx).await.ok()?;
     loop {
-        match answer.next().await {
+        match response.next().await {
             Ok(Some(part)) => {
-                let ctx = answer.last_ctx().or(ctx);
+                let ctx = response.last_ctx().or(ctx);
                 conn.send(if whole { part } else { chunk(&part) }, ctx).await.ok()?;
             }
             Ok(None) if whole => return Some(()),

@@ -56,7 +56,7 @@ pub(crate) async fn replace(call: &Call) -> RunResult {
     call.http.usable()?;
     let mut builder = Builder::of(call);
     builder.validate = true;
-    // The original takes arguments only with --force.
+    // Upstream accepts arguments only with --force.
     builder.args.clear();
     let found = match builder.find(call).await {
         Ok(f) => f,
@@ -80,7 +80,7 @@ pub(crate) async fn replace(call: &Call) -> RunResult {
     done(errors)
 }
 
-/// The annotation is written anew where asked for, or where it is.
+/// Updates the last-applied annotation if it is requested or already present.
 fn annotated(call: &Call, object: &Json) -> Json {
     if call.flags.on("save-config") || last_applied(object).is_some() {
         with_last_applied(object)
@@ -102,7 +102,7 @@ async fn put(
         if let Some(p) = crate::resource::builder::bad_name(&info.name) {
             return Err(p.sourced("replacing", &info.source));
         }
-        // Without a version it replaces what is there now; what is not there is the server's to say.
+        // Without a resourceVersion, use the live one. The server reports a missing object.
         if info.object.str_at("metadata.resourceVersion").is_empty()
             && let Ok(live) = call.http.get(&info.target(&[])).await?
         {
@@ -125,7 +125,7 @@ async fn again(
 ) -> RunResult {
     let mut d = Delete::of(call).await?;
     d.ignore_not_found = true;
-    // Unless told otherwise the objects end as gracefully as they would without --force.
+    // --force does not change the default grace period.
     d.grace = call.flags.int("grace-period").filter(|g| *g >= 0).map(|g| g.max(1));
     d.wait = true;
     d.quiet = form.is_some_and(|f| !f.is_name());

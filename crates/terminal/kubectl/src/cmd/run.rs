@@ -1,4 +1,4 @@
-//! `kubectl run`: one Pod made of an image and flags, and with `--expose` a Service for it.
+//! `kubectl run`.
 
 use super::attach::attach_new;
 use super::create::generator::object;
@@ -102,7 +102,7 @@ pub(crate) async fn run(call: &Call) -> RunResult {
     failed.map_or(Ok(0), |p| Err(p.into()))
 }
 
-/// What is refused before anything is made, in the original's order.
+/// Validates the arguments in upstream's order.
 fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), ExitError> {
     let flags = &call.flags;
     let get = |f: &str| flags.get(f).unwrap_or("");

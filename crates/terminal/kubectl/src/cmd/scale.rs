@@ -1,6 +1,6 @@
 //! `kubectl scale`: a merge patch (or, with a precondition, GET and PUT) of the `scale` subresource.
 
-use super::apply::say;
+use super::apply::print_result;
 use super::get::ObjectPrinter;
 use crate::flags::{Spec, Takes};
 use crate::http::status_text;
@@ -74,7 +74,7 @@ pub(crate) async fn scale(call: &Call) -> RunResult {
         if matches!(info.r.group.as_str(), "apps" | "") {
             info.object.set_at("spec.replicas", replicas);
         }
-        say(call, form.as_ref(), &info.object, &info.shown(), &dry.suffix("scaled")).await?;
+        print_result(call, form.as_ref(), &info.object, &info.shown(), &dry.suffix("scaled")).await?;
     }
     joined(errors)?;
     Ok(0)
@@ -91,7 +91,7 @@ async fn scaled(
 ) -> Result<(), ExitError> {
     let deadline = call.cmd.sim().now() + Duration::from_secs(300);
     loop {
-        let answer = if current != -1 || !version.is_empty() {
+        let response = if current != -1 || !version.is_empty() {
             let mut s = call.http.get(path).await?.map_err(|s| ExitError(1, status_text(&s, "")))?;
             let size = s.int_at("spec.replicas").unwrap_or(0);
             if current != -1 && size != current {
@@ -112,7 +112,7 @@ async fn scaled(
                 .write("PATCH", &format!("{path}{query}"), "application/merge-patch+json", &body, "")
                 .await?
         };
-        match answer {
+        match response {
             Ok(_) => return Ok(()),
             Err(s) if s.str_at("reason") == "Conflict" && call.cmd.sim().now() < deadline => {
                 call.cmd.sim().sleep(Duration::from_secs(1)).await;

@@ -1,4 +1,4 @@
-//! `kubectl taint`: taints of nodes, added, changed and removed.
+//! `kubectl taint`.
 
 use crate::errors::{KubectlError, done};
 use crate::flags::{Spec, Takes};
@@ -79,7 +79,6 @@ impl Taint {
     }
 }
 
-/// What is to change.
 struct Changes {
     add: Vec<Taint>,
     remove: Vec<Taint>,
@@ -107,7 +106,6 @@ fn parse(words: &[&String]) -> Result<Changes, String> {
     Ok(Changes { add, remove })
 }
 
-/// `kubectl taint`
 pub(crate) async fn taint(call: &Call) -> RunResult {
     let flags = &call.flags;
     let (dry, validation) = (call.dry_run_mode().await?, call.validation()?);
@@ -247,6 +245,6 @@ async fn one(
         new =
             call.http.put("PATCH", &to, "application/strategic-merge-patch+json", &patch, "", &info).await?;
     }
-    // As in the original, that it was a dry run is not told.
+    // Upstream omits the dry-run suffix here.
     call.print(form, &new, &format!("node/{}", info.name), what, DryRun::None).await
 }

@@ -1,4 +1,4 @@
-//! `kubectl top`: as on a cluster without a metrics server, there is nothing to show.
+//! `kubectl top`, which fails as on any cluster without a metrics server.
 
 use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};

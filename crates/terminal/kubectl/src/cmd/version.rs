@@ -1,4 +1,4 @@
-//! `kubectl version`: the client's, kustomize's, the server's.
+//! `kubectl version`.
 
 use crate::flags::{Spec, Takes};
 use crate::http::status_text;
@@ -10,7 +10,6 @@ pub(crate) const FLAGS: &[Spec] = &[("client", ' ', Takes::Switch), ("output", '
 const CLIENT: &str = "v1.36.2";
 const KUSTOMIZE: &str = "v5.8.1";
 
-/// `kubectl version`
 pub(crate) async fn version(call: &Call) -> RunResult {
     if !call.flags.args.is_empty() {
         return Err(ExitError::error(format!("extra arguments: [{}]", call.flags.args.join(" "))));
@@ -62,7 +61,7 @@ pub(crate) async fn version(call: &Call) -> RunResult {
     failed.map_or(Ok(0), Err)
 }
 
-/// The JSON form in the order in which the original declares the fields.
+/// Formats JSON in upstream's field order.
 fn ordered(all: &Json) -> String {
     const ORDER: &[&str] = &[
         "major",

@@ -5,7 +5,7 @@
 
 use crate::flags::{Spec, Takes};
 use crate::http::status_text;
-use crate::resource::select::{Info, Select, Wanted, joined};
+use crate::resource::select::{Info, Select, Selection, joined};
 use crate::resource::{escape, target};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, go_quote};
@@ -28,8 +28,7 @@ pub(crate) const FLAGS: &[Spec] = &[
 
 const WEEK: i64 = 168 * 3600 * 1_000_000_000;
 
-/// What is waited for.
-enum Until {
+enum WaitCondition {
     Create,
     Delete,
     Condition { name: String, status: String },
@@ -75,15 +74,15 @@ pub(crate) fn relaxed(path: &str) -> Result<String, ExitError> {
     })
 }
 
-fn parse(condition: &str) -> Result<Until, ExitError> {
+fn parse(condition: &str) -> Result<WaitCondition, ExitError> {
     match condition.to_lowercase().as_str() {
-        "create" => return Ok(Until::Create),
-        "delete" => return Ok(Until::Delete),
+        "create" => return Ok(WaitCondition::Create),
+        "delete" => return Ok(WaitCondition::Delete),
         _ => {}
     }
     if let Some(c) = condition.strip_prefix("condition=") {
         let (name, status) = c.split_once('=').unwrap_or((c, "true"));
-        return Ok(Until::Condition { name: name.to_owned(), status: status.to_owned() });
+        return Ok(WaitCondition::Condition { name: name.to_owned(), status: status.to_owned() });
     }
     let Some(path) = condition.strip_prefix("jsonpath=") else {
         return Err(ExitError::error(format!("unrecognized condition: {}", go_quote(condition))));
@@ -106,16 +105,16 @@ fn parse(condition: &str) -> Result<Until, ExitError> {
         return Err(ExitError::error("jsonpath expression cannot be empty"));
     }
     let template = Template::parse(&text).map_err(ExitError::error)?;
-    Ok(Until::Path { template, value: value.unwrap_or_default() })
+    Ok(WaitCondition::Path { template, value: value.unwrap_or_default() })
 }
 
-impl Until {
+impl WaitCondition {
     /// Whether it holds for an object that exists.
     fn holds(&self, object: &Json) -> Result<bool, ExitError> {
         match self {
-            Until::Create => Ok(true),
-            Until::Delete => Ok(false),
-            Until::Condition { name, status } => {
+            WaitCondition::Create => Ok(true),
+            WaitCondition::Delete => Ok(false),
+            WaitCondition::Condition { name, status } => {
                 let same = |a: &str, b: &str| a.to_lowercase() == b.to_lowercase();
                 let found =
                     object.items_at("status.conditions").iter().find(|c| same(c.str_at("type"), name));
@@ -129,7 +128,7 @@ impl Until {
                 }
                 Ok(same(c.str_at("status"), status))
             }
-            Until::Path { template, value } => {
+            WaitCondition::Path { template, value } => {
                 let found = template.values(object);
                 match found.as_slice() {
                     [] => Ok(false),
@@ -152,19 +151,20 @@ pub(crate) async fn wait(call: &Call) -> RunResult {
     let form = super::get::ObjectPrinter::parse(output)?;
     let timeout = super::scale::duration(call, "timeout").unwrap_or(30_000_000_000);
     let timeout = Duration::from_nanos(u64::try_from(if timeout < 0 { WEEK } else { timeout }).unwrap_or(0));
-    let conditions: Vec<Until> = call.flags.all("for").into_iter().map(parse).collect::<Result<_, _>>()?;
+    let conditions: Vec<WaitCondition> =
+        call.flags.all("for").into_iter().map(parse).collect::<Result<_, _>>()?;
     if conditions.is_empty() {
         return Err(ExitError::error("unrecognized condition: []"));
     }
     let deadline = call.cmd.sim().now() + timeout;
-    if conditions.iter().any(|c| matches!(c, Until::Create)) {
+    if conditions.iter().any(|c| matches!(c, WaitCondition::Create)) {
         created(call, deadline).await?;
     }
-    let deletes = conditions.iter().any(|c| matches!(c, Until::Delete));
+    let deletes = conditions.iter().any(|c| matches!(c, WaitCondition::Delete));
     let (mut visited, mut errors) = (false, Vec::new());
     for w in call.wanted(&call.flags.args, Select::default()).await? {
         let infos = match w {
-            Wanted::One(i) => match call.http.get(&i.path()).await? {
+            Selection::One(i) => match call.http.get(&i.path()).await? {
                 Ok(object) => vec![Info { object, ..i }],
                 Err(s) if deletes && s.str_at("reason") == "NotFound" => continue,
                 Err(s) => {
@@ -172,15 +172,21 @@ pub(crate) async fn wait(call: &Call) -> RunResult {
                     continue;
                 }
             },
-            Wanted::All(r) => call.list(&r).await?,
+            Selection::All(r) => call.list(&r).await?,
         };
         for mut info in infos {
             visited = true;
             for c in &conditions {
                 match one(call, &mut info, c, timeout, deadline).await {
                     Ok(()) => {
-                        super::apply::say(call, form.as_ref(), &info.object, &info.shown(), "condition met")
-                            .await?;
+                        super::apply::print_result(
+                            call,
+                            form.as_ref(),
+                            &info.object,
+                            &info.shown(),
+                            "condition met",
+                        )
+                        .await?;
                     }
                     Err(e) => {
                         errors.push(e);
@@ -197,19 +203,19 @@ pub(crate) async fn wait(call: &Call) -> RunResult {
     Ok(0)
 }
 
-/// Until at least one of the objects exists; asks twice a second, as the original does.
+/// Polls twice a second until at least one object exists.
 async fn created(call: &Call, deadline: Time) -> Result<(), ExitError> {
     loop {
         let mut found = false;
         let mut absent = false;
         for w in call.wanted(&call.flags.args, Select::default()).await? {
             match w {
-                Wanted::One(i) => match call.http.get(&i.path()).await? {
+                Selection::One(i) => match call.http.get(&i.path()).await? {
                     Ok(_) => found = true,
                     Err(s) if s.str_at("reason") == "NotFound" => absent = true,
                     Err(s) => return Err(ExitError(1, status_text(&s, ""))),
                 },
-                Wanted::All(r) => found |= !call.list(&r).await?.is_empty(),
+                Selection::All(r) => found |= !call.list(&r).await?.is_empty(),
             }
         }
         if found && !absent {
@@ -226,11 +232,11 @@ async fn created(call: &Call, deadline: Time) -> Result<(), ExitError> {
 async fn one(
     call: &Call,
     info: &mut Info,
-    until: &Until,
+    until: &WaitCondition,
     timeout: Duration,
     deadline: Time,
 ) -> Result<(), ExitError> {
-    if matches!(until, Until::Create) {
+    if matches!(until, WaitCondition::Create) {
         return Ok(());
     }
     let late = || {
@@ -239,7 +245,7 @@ async fn one(
     if timeout.is_zero() {
         let now = call.http.get(&info.path()).await?;
         return match (now, until) {
-            (Err(s), Until::Delete) if s.str_at("reason") == "NotFound" => Ok(()),
+            (Err(s), WaitCondition::Delete) if s.str_at("reason") == "NotFound" => Ok(()),
             (Err(s), _) => Err(ExitError(1, status_text(&s, ""))),
             (Ok(o), u) if u.holds(&o)? => Ok(()),
             _ => Err(ExitError::error(format!("condition not met for {}/{}", info.r.resource, info.name))),
@@ -259,10 +265,10 @@ async fn one(
 }
 
 /// Lists and watches one object until the condition holds; the object then (`None`: it is gone).
-async fn watch(call: &Call, info: Info, until: &Until) -> Result<Option<Json>, ExitError> {
+async fn watch(call: &Call, info: Info, until: &WaitCondition) -> Result<Option<Json>, ExitError> {
     let base = target(&info.r, Some(&info.namespace), None);
     let only = format!("fieldSelector={}", escape(&format!("metadata.name={}", info.name)));
-    let deletes = matches!(until, Until::Delete);
+    let deletes = matches!(until, WaitCondition::Delete);
     loop {
         let list = call.http.get(&format!("{base}?{only}&limit=500")).await?;
         let list = list.map_err(|s| ExitError(1, status_text(&s, "")))?;
@@ -299,7 +305,7 @@ async fn watch(call: &Call, info: Info, until: &Until) -> Result<Option<Json>, E
                 _ => {}
             }
         }
-        // The watch ended; the original's informer lists again after a moment.
+        // The watch ended; upstream's informer relists after a delay.
         call.cmd.sim().sleep(Duration::from_millis(800)).await;
     }
 }

@@ -4,7 +4,7 @@
 
 use apimachinery::json::Json;
 
-/// What a field holds.
+/// A field's type.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Shape {
     Text,
@@ -134,7 +134,7 @@ pub(crate) fn converted(v: &Json, fields: &[Field], inward: bool) -> Json {
     out
 }
 
-/// The fields of files in Go's order; it is the same wherever a name stands.
+/// Field order in files, which is the same in every section.
 pub(crate) const ORDER: &[&str] = &[
     "kind",
     "command",

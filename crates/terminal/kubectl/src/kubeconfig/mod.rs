@@ -1,7 +1,7 @@
-//! Kubeconfig files: which count, how they merge, and where a change is written.
+//! Loads, merges and saves kubeconfig files.
 //!
-//! Merged, clusters, users and contexts are maps by name, as the original holds them. Each entry remembers the file it came
-//! from; a change goes back there, and what is new to the first file that exists.
+//! Clusters, users and contexts are merged by name. A changed entry is saved to the file it came from, and a
+//! new one to the first file that exists.
 
 pub(crate) mod fields;
 
@@ -26,7 +26,7 @@ const PATHS: [(&str, &str); 4] = [
 
 /// The merged configuration.
 pub(crate) struct KubeConfig {
-    /// What there is, to be changed and saved.
+    /// The merged configuration.
     pub(crate) all: Json,
     before: Json,
     files: Vec<String>,
@@ -90,7 +90,7 @@ fn from_file(file: &Json, origin: &str) -> Json {
     out
 }
 
-/// What is written into a file, and shown.
+/// Converts to the file format.
 pub(crate) fn to_file(all: &Json) -> Json {
     let mut out = converted(all, CONFIG, false);
     out.set_at("apiVersion", "v1");
@@ -124,7 +124,7 @@ fn read(cmd: &Cmd, file: &str) -> Result<Option<Json>, ExitError> {
     Ok(Some(from_file(&json, file)))
 }
 
-/// The file that `--kubeconfig` names, its paths as they stand there.
+/// Reads only the `--kubeconfig` file, without resolving its paths.
 pub(crate) fn alone(cmd: &Cmd, flags: &Flags) -> Result<Json, ExitError> {
     let whole = KubeConfig::load(cmd, flags)?;
     Ok(read(cmd, &whole.files[0])?.unwrap_or(whole.all))
@@ -165,7 +165,7 @@ impl KubeConfig {
         Ok(KubeConfig { before: all.clone(), all, files })
     }
 
-    /// The same for commands that change it: a file that is not there yet is empty.
+    /// Loads the configuration for modification. A missing file counts as empty.
     pub(crate) fn load(cmd: &Cmd, flags: &Flags) -> Result<KubeConfig, ExitError> {
         let files = files(cmd, flags);
         if files.iter().any(|f| cmd.fs().stat(&cmd.path(f)).is_ok()) {
@@ -186,8 +186,8 @@ impl KubeConfig {
         there.or(self.files.last()).cloned().unwrap_or_default()
     }
 
-    /// Writes what has changed, each entry into the file it came from. `relative`: paths of files are written relative to
-    /// the kubeconfig where they lie below it.
+    /// Saves each changed entry to its file. With `relative`, paths under the kubeconfig's directory are
+    /// written relative to it.
     pub(crate) fn save(&self, cmd: &Cmd, relative: bool) -> Result<(), ExitError> {
         let current = self.all.str_at("current-context");
         if current != self.before.str_at("current-context") {

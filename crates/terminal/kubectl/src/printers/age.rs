@@ -1,4 +1,4 @@
-//! How long ago things happened, as kubectl writes it.
+//! Formats the ages of objects and events.
 
 use apimachinery::duration::human;
 use apimachinery::json::Json;

@@ -8,11 +8,11 @@ use std::cell::{Cell, RefCell};
 
 /// Columns of one's own.
 pub(crate) struct Columns {
-    /// Names and paths; a path that makes no sense is told after the header.
+    /// Names and paths. An invalid path is reported after the header.
     columns: Vec<(String, Result<Template, String>)>,
     /// Whether the header is still to be printed.
     header: Cell<bool>,
-    /// The widths so far, where what is printed later has to stand below it.
+    /// Column widths, kept so that later rows align.
     widths: RefCell<Option<Tabs>>,
 }
 

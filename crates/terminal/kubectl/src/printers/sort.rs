@@ -21,7 +21,7 @@ pub(crate) fn sort<T>(items: &mut [T], path: &str, of: impl Fn(&T) -> Json) -> R
             go_quote(&path)
         )));
     }
-    // By insertion, as Go's sort takes short lists: it asks only whether one is less than another.
+    // Insertion sort, which Go uses for short lists and which needs no total order.
     for i in 1..keys.len() {
         let mut j = i;
         while j > 0 && less(keys[j].1.as_ref(), keys[j - 1].1.as_ref()) {

@@ -1,4 +1,4 @@
-//! Tables as kubectl prints what the server answers with `as=Table`, aligned by Go's tabwriter (minimum 6, padding 3).
+//! Prints the server's `as=Table` responses, aligned by Go's tabwriter (minimum width 6, padding 3).
 
 use apimachinery::json::Json;
 use apimachinery::jsonpath::go_print;
@@ -35,9 +35,8 @@ impl Tabs {
     }
 }
 
-/// What of a table is shown.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Shown {
+pub(crate) struct TableOptions {
     /// `-o wide`
     pub(crate) wide: bool,
     /// `-A`
@@ -55,13 +54,13 @@ pub(crate) struct Shown {
 /// Prints the tables of one type, of a list or of watch events: the header once, and again when the columns change.
 #[derive(Default)]
 pub(crate) struct TablePrinter {
-    shown: Shown,
+    shown: TableOptions,
     columns: Vec<Json>,
     printed_headers: bool,
 }
 
 impl TablePrinter {
-    pub(crate) fn new(shown: Shown) -> TablePrinter {
+    pub(crate) fn new(shown: TableOptions) -> TablePrinter {
         TablePrinter { shown, ..TablePrinter::default() }
     }
 
@@ -114,13 +113,13 @@ fn escape(s: &str) -> String {
 }
 
 /// The shown columns' indices of `columnDefinitions`.
-fn columns(definitions: &[Json], shown: &Shown) -> Vec<usize> {
+fn columns(definitions: &[Json], shown: &TableOptions) -> Vec<usize> {
     let keep = |d: &Json| shown.wide || d.int_at("priority").unwrap_or(0) == 0;
     definitions.iter().enumerate().filter(|(_, d)| keep(d)).map(|(i, _)| i).collect()
 }
 
 /// The header line.
-pub(crate) fn header(definitions: &[Json], shown: &Shown) -> Vec<String> {
+pub(crate) fn header(definitions: &[Json], shown: &TableOptions) -> Vec<String> {
     let mut h: Vec<String> = Vec::new();
     if shown.namespace {
         h.push("NAMESPACE".into());
@@ -134,7 +133,7 @@ pub(crate) fn header(definitions: &[Json], shown: &Shown) -> Vec<String> {
 }
 
 /// The lines of a table's rows.
-pub(crate) fn body(definitions: &[Json], rows: &[Json], shown: &Shown) -> Vec<Vec<String>> {
+pub(crate) fn body(definitions: &[Json], rows: &[Json], shown: &TableOptions) -> Vec<Vec<String>> {
     let columns = columns(definitions, shown);
     let name = definitions.iter().position(|d| d.str_at("format") == "name" && d.str_at("type") == "string");
     let line = |row: &Json| {

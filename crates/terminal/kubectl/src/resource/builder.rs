@@ -1,4 +1,4 @@
-//! What a command works on: resource arguments, selectors and files become [`Info`]s, as `resource.Builder` makes them.
+//! Resolves resource arguments, selectors and files to [`Info`]s (upstream: `resource.Builder`).
 
 use super::files::{Document, decode_error, is_url};
 use super::{escape, gvr_text, target};
@@ -8,7 +8,7 @@ use apimachinery::catalog::Resource;
 use apimachinery::json::{Json, go_quote};
 use wire::http::Request;
 
-/// What to look for.
+/// The selection to resolve.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Builder {
     /// `-l`
@@ -31,13 +31,13 @@ pub(crate) struct Builder {
     pub(crate) recursive: bool,
     /// Whether objects of files are checked before they are used.
     pub(crate) validate: bool,
-    /// Objects stay as they are in the files: nobody is asked whether they have a namespace.
+    /// Use objects as they are in the files, without discovery.
     pub(crate) local: bool,
     /// Resource arguments.
     pub(crate) args: Vec<String>,
 }
 
-/// One object, or one list to ask for.
+/// An object, or a list to fetch.
 #[derive(Clone, Debug)]
 pub(crate) struct Info {
     pub(crate) resource: Resource,
@@ -48,7 +48,7 @@ pub(crate) struct Info {
     pub(crate) list: bool,
     pub(crate) query: Vec<(&'static str, String)>,
     pub(crate) subresource: String,
-    /// What a file holds, or what the server answered.
+    /// The object from the file or the server.
     pub(crate) object: Json,
     /// The file's name, empty for arguments.
     pub(crate) source: String,
@@ -56,11 +56,11 @@ pub(crate) struct Info {
     pub(crate) text: String,
 }
 
-/// What was found.
+/// The resolved selection.
 #[derive(Debug, Default)]
 pub(crate) struct Found {
     pub(crate) infos: Vec<Result<Info, KubectlError>>,
-    /// One thing was asked for by its name or its file.
+    /// A single object was requested by name or file.
     pub(crate) single: bool,
 }
 
@@ -133,7 +133,7 @@ pub(crate) fn with_query(to: String, q: &mut Vec<(&str, &str)>) -> String {
 }
 
 impl Builder {
-    /// What the flags and arguments of a call say.
+    /// Reads the selection from flags and arguments.
     pub(crate) fn of(call: &Call) -> Builder {
         let text = |f: &str| call.flags.get(f).map(str::trim).filter(|v| !v.is_empty()).map(str::to_owned);
         let files = call.flags.all("filename");
@@ -151,7 +151,7 @@ impl Builder {
         }
     }
 
-    /// Finds what is asked for. The error is one that leaves nothing to work on.
+    /// Resolves the selection. Fails only if there is nothing to work on.
     pub(crate) async fn find(mut self, call: &Call) -> Result<Found, Vec<KubectlError>> {
         let mut errors = Vec::new();
         let sources = match call.flags.get("kustomize").filter(|k| !k.is_empty()) {
@@ -209,12 +209,12 @@ impl Builder {
                 }
             }
         }
-        // What cannot be used is told after the rest is done.
+        // Errors are reported after the usable objects.
         infos.sort_by_key(Result::is_err);
         Ok(Found { infos: self.selected(infos)?, single })
     }
 
-    /// What `-l` leaves of the objects of files.
+    /// Filters objects from files by `-l`.
     fn selected(
         &self,
         mut infos: Vec<Result<Info, KubectlError>>,
@@ -255,7 +255,7 @@ impl Builder {
         }
         let mut wait = vec![d.object.clone()];
         let mut items = Vec::new();
-        // Breadth first, as the original takes lists within lists.
+        // Upstream flattens nested lists breadth-first.
         let mut i = 0;
         while i < wait.len() {
             match wait[i].get("items").and_then(Json::as_arr).cloned() {
@@ -418,7 +418,7 @@ impl Builder {
     }
 }
 
-/// How resource arguments are written.
+/// The syntax of the resource arguments.
 #[derive(Debug)]
 enum Split {
     /// `pods,svc`
@@ -502,13 +502,13 @@ impl Call {
         self.get_as(info, "application/json", &[]).await
     }
 
-    /// The same, without a look at the namespace when it is not there.
+    /// Fetches the object, without checking its namespace on NotFound.
     pub(crate) async fn get_plain(&self, info: &Info) -> Result<Json, KubectlError> {
         let req = Request::new("GET", info.target(&[])).with_header("Accept", "application/json");
         self.http.call(req, "", Some(info)).await
     }
 
-    /// The same in another form.
+    /// Fetches the object in the given media type.
     pub(crate) async fn get_as(
         &self,
         info: &Info,
@@ -520,7 +520,7 @@ impl Call {
         }
         let req = Request::new("GET", info.target(more)).with_header("Accept", accept);
         let got = self.http.call(req, "", Some(info)).await;
-        // What is not there may be missing because its namespace is.
+        // NotFound may mean that the namespace is missing.
         let asks = !matches!(info.namespace.as_str(), "" | "default");
         if asks && got.as_ref().is_err_and(|p| p.is("NotFound")) {
             let to = format!("/api/v1/namespaces/{}", escape(&info.namespace));

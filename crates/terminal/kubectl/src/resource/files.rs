@@ -1,4 +1,4 @@
-//! Files and standard input as objects: which files `-f` names, what is no object, what cannot be decoded.
+//! Reads and decodes the files, URLs and standard input named by `-f`.
 
 use crate::Call;
 use crate::errors::KubectlError;
@@ -103,7 +103,7 @@ impl Call {
         names.into_iter().map(|n| folder.map_or(n.clone(), |f| format!("{f}/{n}"))).collect()
     }
 
-    /// What is at a URL. Who does not answer is asked three times.
+    /// Downloads a URL, with three attempts.
     async fn download(&self, url: &str) -> Result<bytes::Bytes, KubectlError> {
         let parsed = Url::parse(url).map_err(|e| {
             KubectlError::text(format!("the URL passed to filename {} is not valid: {e}", go_quote(url)))
@@ -116,9 +116,9 @@ impl Call {
         loop {
             let request = Request::new("GET", &parsed.target).with_header("User-Agent", "Go-http-client/1.1");
             let error = match client.request(None, request).await {
-                Ok(answer) if answer.status == 200 => return Ok(answer.body),
-                Ok(answer) => {
-                    let status = answer.status;
+                Ok(response) if response.status == 200 => return Ok(response.body),
+                Ok(response) => {
+                    let status = response.status;
                     let error = KubectlError::text(format!(
                         "unable to read URL {}, server reported {status} {}, status code={status}",
                         go_quote(url),
@@ -139,7 +139,7 @@ impl Call {
         }
     }
 
-    /// The documents of a file; an error among them stands where reading ended, or for one that is no object.
+    /// Decodes a file's documents. An error replaces an invalid object or marks where parsing stopped.
     pub(crate) async fn documents(
         &self,
         file: &str,

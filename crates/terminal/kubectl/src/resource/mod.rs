@@ -1,8 +1,7 @@
-//! Resource types: their paths and names, which type a word or a file's kind means, what discovery says of it.
+//! Discovery and REST mapping: from resource names and kinds to API paths.
 //!
-//! As the original, discovery is asked once and remembered under `~/.kube/cache` for six hours, and asked again when a
-//! type is not known. Of the built-in types only the fact is remembered, as they are in the catalogue; of others what the
-//! server said.
+//! As upstream, discovery is cached under `~/.kube/cache` for six hours and refreshed for an unknown type.
+//! The cache omits built-in types, which are in the catalogue.
 
 pub(crate) mod builder;
 pub(crate) mod files;
@@ -17,11 +16,11 @@ use files::Document;
 use wire::http::Request;
 pub(crate) use wire::http::escape;
 
-/// What kubectl accepts of discovery.
+/// The Accept header for aggregated discovery.
 const AGGREGATED: &str = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,\
     application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json";
-/// How long it is remembered, in nanoseconds.
-const KEPT: i64 = 6 * 3600 * 1_000_000_000;
+/// Cache lifetime in nanoseconds.
+const CACHE_TTL: i64 = 6 * 3600 * 1_000_000_000;
 
 /// One object of a file.
 pub(crate) struct Item {
@@ -117,16 +116,16 @@ impl Call {
         let text = self.cmd.fs().read(&self.cache_file()).ok()?;
         let kept = Json::parse(&text).ok()?;
         let age = self.cmd.sim().unix_nanos().checked_sub(kept.int_at("time")?)?;
-        (0..KEPT).contains(&age).then(|| discovered(&kept))
+        (0..CACHE_TTL).contains(&age).then(|| discovered(&kept))
     }
 
-    /// What discovery answers: the core group, then the others.
-    pub(crate) async fn ask_discovery(&self) -> Result<Vec<Json>, KubectlError> {
+    /// Fetches discovery for the core group, then the other groups.
+    pub(crate) async fn fetch_discovery(&self) -> Result<Vec<Json>, KubectlError> {
         let mut lists = Vec::new();
         for path in ["/api?timeout=32s", "/apis?timeout=32s"] {
             let req = Request::new("GET", path).with_header("Accept", AGGREGATED);
             lists.push(self.http.call(req, "", None).await.map_err(|p| match p {
-                // Of this refusal the original reads no Status.
+                // Upstream does not decode a Status from this response.
                 KubectlError::Status(s) if s.str_at("reason") == "Unauthorized" => KubectlError::Status(
                     ApiError::generic_server_response(401, "GET", ("", ""), "", "unknown").to_value(),
                 ),
@@ -136,11 +135,11 @@ impl Call {
         Ok(lists)
     }
 
-    /// Asks discovery and remembers the answer; gives the resources that are not built in.
+    /// Fetches and caches discovery, and returns the resources that are not built in.
     async fn discover(&self) -> Result<Vec<Resource>, KubectlError> {
         let mut found = Vec::new();
         let mut items = Vec::new();
-        for list in self.ask_discovery().await? {
+        for list in self.fetch_discovery().await? {
             let others = |g: &&Json| {
                 let one = Json::from_iter([("items", Json::from(vec![(*g).clone()]))]);
                 discovered(&one).iter().any(|r| !built_in(r))
@@ -154,14 +153,14 @@ impl Call {
         kept.set_at("items", items);
         let file = self.cache_file();
         if let Some((folder, _)) = file.rsplit_once('/') {
-            // A cache that cannot be written is no error, as in the original.
+            // As upstream, failing to write the cache is not an error.
             let _ = self.cmd.fs().mkdir_all(folder);
             let _ = self.cmd.fs().write(&file, &kept.to_vec());
         }
         Ok(found)
     }
 
-    /// Makes sure that discovery has been asked. When it cannot be, says so as often as the original tries.
+    /// Ensures that discovery is cached, logging a failure once per upstream attempt.
     pub(crate) async fn discovery(&self, tries: u32) -> Result<Vec<Resource>, KubectlError> {
         if let Some(r) = self.remembered() {
             return Ok(r);
@@ -210,7 +209,7 @@ impl Call {
         })
     }
 
-    /// The words a category such as `all` stands for.
+    /// Expands a category such as `all`.
     pub(crate) fn expand_category(&self, word: &str) -> Vec<String> {
         let mut known: Vec<Resource> = catalog::enabled().cloned().collect();
         known.extend(self.remembered().unwrap_or_default());
@@ -264,8 +263,7 @@ impl Call {
         )))
     }
 
-    /// Whether the schema that objects are validated with can be had: the server's address is asked only when discovery
-    /// has not been.
+    /// Checks that the validation schema is available. Contacts the server only if discovery is not cached.
     pub(crate) async fn download_schema(&self) -> Option<String> {
         if self.remembered().is_some() {
             return None;

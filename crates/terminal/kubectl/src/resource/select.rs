@@ -1,5 +1,4 @@
-//! The objects a command works on: from files, from `TYPE NAME`, `TYPE/NAME`, a selector or `--all`, as kubectl's resource
-//! builder finds them.
+//! Selects and fetches objects by file, `TYPE NAME`, `TYPE/NAME`, selector or `--all`.
 
 use super::{escape, target};
 use crate::http::status_text;
@@ -14,7 +13,7 @@ pub(crate) struct Info {
     /// Empty for cluster-scoped objects.
     pub(crate) namespace: String,
     pub(crate) name: String,
-    /// As the server answered; for files not looked up yet, as in the file.
+    /// The server's object, or the file's until it is fetched.
     pub(crate) object: Json,
 }
 
@@ -29,15 +28,15 @@ impl Info {
     }
 }
 
-/// What was asked for, before anything was fetched.
-pub(crate) enum Wanted {
+/// A selection that has not been fetched yet.
+pub(crate) enum Selection {
     /// One object.
     One(Info),
     /// All objects of a type that match the flags.
     All(Resource),
 }
 
-/// How a command reads its arguments.
+/// Options for interpreting a command's arguments.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Select {
     /// A type alone means all its objects.
@@ -47,7 +46,7 @@ pub(crate) struct Select {
 const MISSING: &str = "You must provide one or more resources by argument or filename.\nExample resource specifications \
     include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
 
-/// The error of several: one line each, without the word that stands before a single one.
+/// Joins errors, one per line, without the prefix of a single error.
 pub(crate) fn joined(mut errors: Vec<ExitError>) -> Result<(), ExitError> {
     if errors.len() <= 1 {
         return errors.pop().map_or(Ok(()), Err);
@@ -58,8 +57,8 @@ pub(crate) fn joined(mut errors: Vec<ExitError>) -> Result<(), ExitError> {
 }
 
 impl Call {
-    /// What `args` and the flags `-f`, `-l`, `--field-selector`, `--all`, `-A` name.
-    pub(crate) async fn wanted(&self, args: &[String], how: Select) -> Result<Vec<Wanted>, ExitError> {
+    /// Resolves `args` and the flags `-f`, `-l`, `--field-selector`, `--all` and `-A`.
+    pub(crate) async fn wanted(&self, args: &[String], how: Select) -> Result<Vec<Selection>, ExitError> {
         if self.flags.get("filename").is_some() {
             if !args.is_empty() {
                 return Err(ExitError::error(
@@ -75,7 +74,7 @@ impl Call {
                 if r.namespaced {
                     object.set_at("metadata.namespace", namespace.as_str());
                 }
-                out.push(Wanted::One(Info { r, namespace, name, object }));
+                out.push(Selection::One(Info { r, namespace, name, object }));
             }
             return Ok(out);
         }
@@ -99,9 +98,9 @@ impl Call {
                 }
                 Some(name) => {
                     let namespace = if r.namespaced { self.namespace.clone() } else { String::new() };
-                    out.push(Wanted::One(Info { r, namespace, name, object: Json::Null }));
+                    out.push(Selection::One(Info { r, namespace, name, object: Json::Null }));
                 }
-                None if selects || all => out.push(Wanted::All(r)),
+                None if selects || all => out.push(Selection::All(r)),
                 None => return Err(ExitError::error("resource(s) were provided, but no name was specified")),
             }
         }
@@ -168,11 +167,11 @@ impl Call {
         let (mut found, mut errors) = (Vec::new(), Vec::new());
         for w in self.wanted(args, how).await? {
             match w {
-                Wanted::One(i) => match self.fetch(i).await {
+                Selection::One(i) => match self.fetch(i).await {
                     Ok(i) => found.push(i),
                     Err(e) => errors.push(e),
                 },
-                Wanted::All(r) => match self.list(&r).await {
+                Selection::All(r) => match self.list(&r).await {
                     Ok(l) => found.extend(l),
                     Err(e) => errors.push(e),
                 },

@@ -8,14 +8,14 @@ impl Shell {
     pub(super) async fn jobs(&self, option: Option<&str>, io: &Io) -> Result<i32, Flow> {
         let mut text = String::new();
         {
-            let mut jobs = self.world.jobs.borrow_mut();
+            let mut jobs = self.shared.jobs.borrow_mut();
             if !self.state().interactive {
-                // Who was ended by a signal is told of at once, or not at all.
+                // A job killed by a signal is reported immediately or not at all.
                 jobs.retain(|j| !j.signalled());
             }
-            let listed: Vec<&Job> = jobs.iter().filter(|j| j.number > 0).collect();
-            let count = listed.len();
-            for (i, j) in listed.into_iter().enumerate() {
+            let run_process: Vec<&Job> = jobs.iter().filter(|j| j.number > 0).collect();
+            let count = run_process.len();
+            for (i, j) in run_process.into_iter().enumerate() {
                 if option == Some("-p") {
                     text += &format!("{}\n", j.pid);
                     continue;
@@ -41,9 +41,9 @@ impl Shell {
         self.print(io, &text).await
     }
 
-    /// What a terminal says about jobs that ended, before it prompts.
+    /// Returns the notices about finished jobs that precede a prompt.
     pub(crate) fn ended_jobs(&self) -> String {
-        let mut jobs = self.world.jobs.borrow_mut();
+        let mut jobs = self.shared.jobs.borrow_mut();
         let mut text = String::new();
         for j in jobs.iter() {
             let state = match j.done.get() {
@@ -61,7 +61,7 @@ impl Shell {
     /// The job that `%3`, `%%`, `%+`, `%-` or `%text` names; `None` for other words.
     fn job_number(&self, word: &str) -> Option<u32> {
         let name = word.strip_prefix('%')?;
-        let jobs = self.world.jobs.borrow();
+        let jobs = self.shared.jobs.borrow();
         let found = match name {
             "" | "%" | "+" => jobs.last(),
             "-" => jobs.iter().rev().nth(1).or(jobs.last()),
@@ -72,7 +72,7 @@ impl Shell {
     }
 
     fn take(&self, wanted: impl Fn(&Job) -> bool) -> Vec<Job> {
-        let mut all = self.world.jobs.borrow_mut();
+        let mut all = self.shared.jobs.borrow_mut();
         let (mine, rest) = core::mem::take(&mut *all).into_iter().partition(|j| wanted(j));
         *all = rest;
         mine
@@ -104,7 +104,7 @@ impl Shell {
                         }
                         None => format!("wait: pid {a} is not a child of this shell"),
                     };
-                    self.complain(io, &text).await;
+                    self.report_error(io, &text).await;
                 }
                 status = 127;
             }
@@ -119,17 +119,17 @@ impl Shell {
 
     /// `fg`: waits for a job as if it had not been started with `&`.
     pub(super) async fn foreground(&self, args: &[String], io: &Io) -> i32 {
-        let last = self.world.jobs.borrow().last().map(|j| j.number);
+        let last = self.shared.jobs.borrow().last().map(|j| j.number);
         let wanted = match args.first() {
             Some(a) => self.job_number(a).or_else(|| a.parse().ok()),
             None => last,
         };
         let Some(j) = self.take(|j| Some(j.number) == wanted).pop() else {
             let name = args.first().map_or("current", String::as_str);
-            self.complain(io, &format!("fg: {name}: no such job")).await;
+            self.report_error(io, &format!("fg: {name}: no such job")).await;
             return 1;
         };
-        let _ = io.stdout.write(format!("{}\n", j.text)).await; // nobody may be reading
+        let _ = io.stdout.write(format!("{}\n", j.text)).await; // the reader may have closed
         let done = j.done.get();
         done.or(j.task.await).unwrap_or(143)
     }
@@ -149,7 +149,7 @@ impl Shell {
                 other => match SIGNALS.iter().find(|s| Some(s.1) == number(other)) {
                     Some(signal) => signal.0,
                     None => {
-                        self.complain(io, &format!("trap: {on}: invalid signal specification")).await;
+                        self.report_error(io, &format!("trap: {on}: invalid signal specification")).await;
                         status = 1;
                         continue;
                     }
@@ -192,14 +192,14 @@ impl Shell {
                 None => number(signal).map(|n| n.to_string()),
             };
             let Some(found) = found else {
-                self.complain(io, &format!("kill: {signal}: invalid signal specification")).await;
+                self.report_error(io, &format!("kill: {signal}: invalid signal specification")).await;
                 return Ok(1);
             };
             return self.print(io, &format!("{found}\n")).await;
         }
         if args.first().is_some_and(|a| a == "-l") {
             let names: Vec<String> = SIGNALS.iter().map(|(n, i)| format!("{i}) SIG{n}")).collect();
-            let _ = io.stdout.line(&names.join("  ")).await; // nobody may be reading
+            let _ = io.stdout.line(&names.join("  ")).await; // the reader may have closed
             return Ok(0);
         }
         let mut signal = 15;
@@ -218,14 +218,14 @@ impl Shell {
             match number(&name) {
                 Some(n) => signal = n,
                 None => {
-                    self.complain(io, &format!("kill: {name}: invalid signal specification")).await;
+                    self.report_error(io, &format!("kill: {name}: invalid signal specification")).await;
                     return Ok(1);
                 }
             }
         }
         if targets.is_empty() {
             let usage = "kill: usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]";
-            let _ = io.stderr.line(usage).await; // nobody may be reading
+            let _ = io.stderr.line(usage).await; // the reader may have closed
             return Ok(2);
         }
         let mut status = 0;
@@ -233,18 +233,18 @@ impl Shell {
             let by_number = self.job_number(a);
             let id = by_number.unwrap_or_else(|| a.parse().unwrap_or(0));
             let found = {
-                let jobs = self.world.jobs.borrow();
+                let jobs = self.shared.jobs.borrow();
                 let job = jobs.iter().find(|j| {
                     j.done.get().is_none() && if by_number.is_some() { j.number == id } else { j.pid == id }
                 });
                 job.inspect(|j| {
-                    // Signal 0 only asks; the others end what does not listen.
+                    // Signal 0 only tests for existence; others kill a job that has no handler.
                     if signal != 0 && signal != 18 && (signal == 9 || !j.group.send(signal)) {
                         j.task.abort();
                         j.done.set(Some(128 + signal));
                     }
                     if signal != 0 && signal != 18 {
-                        j.killed.set(Some(self.world.sim.now()));
+                        j.killed.set(Some(self.shared.sim.now()));
                     }
                 })
                 .is_some()
@@ -262,7 +262,7 @@ impl Shell {
                     }
                     None => format!("kill: ({a}) - No such process"),
                 };
-                self.complain(io, &text).await;
+                self.report_error(io, &text).await;
                 status = 1;
             }
         }

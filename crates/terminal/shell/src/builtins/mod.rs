@@ -1,4 +1,4 @@
-//! Commands that work on the shell itself.
+//! Builtin commands.
 
 mod jobs;
 mod vars;
@@ -84,7 +84,7 @@ impl Shell {
             Some(match name {
                 ":" | "true" => Ok(0),
                 "false" => Ok(1),
-                // completion is the terminal's own here: what scripts of programs register is taken and not asked
+                // Completion is built into the terminal, so registrations are ignored.
                 "complete" | "compgen" | "compopt" => Ok(0),
                 "break" => Err(Flow::Break(number(args))),
                 "continue" => Err(Flow::Continue(number(args))),
@@ -98,27 +98,27 @@ impl Shell {
                 "printf" if first == Some("-v") => {
                     match crate::printf::printf(&crate::printf::timed(
                         args.get(2..).unwrap_or_default(),
-                        self.world.sim.unix_nanos(),
+                        self.shared.sim.unix_nanos(),
                     )) {
                         Ok((text, errors)) => {
                             for e in &errors {
-                                self.complain(io, &format!("printf: {e}")).await;
+                                self.report_error(io, &format!("printf: {e}")).await;
                             }
                             let name = args.get(1).cloned().unwrap_or_default();
                             self.state().set(&name, String::from_utf8_lossy(&text).into_owned());
                             Ok(i32::from(!errors.is_empty()))
                         }
                         Err(e) => {
-                            let _ = io.stderr.line(&e).await; // nobody may be reading
+                            let _ = io.stderr.line(&e).await; // the reader may have closed
                             Ok(2)
                         }
                     }
                 }
                 "printf" => {
-                    match crate::printf::printf(&crate::printf::timed(args, self.world.sim.unix_nanos())) {
+                    match crate::printf::printf(&crate::printf::timed(args, self.shared.sim.unix_nanos())) {
                         Ok((text, errors)) => {
                             for e in &errors {
-                                self.complain(io, &format!("printf: {e}")).await;
+                                self.report_error(io, &format!("printf: {e}")).await;
                             }
                             match self.print_bytes(io, text).await {
                                 Ok(_) => Ok(i32::from(!errors.is_empty())),
@@ -126,7 +126,7 @@ impl Shell {
                             }
                         }
                         Err(e) => {
-                            let _ = io.stderr.line(&e).await; // nobody may be reading
+                            let _ = io.stderr.line(&e).await; // the reader may have closed
                             Ok(2)
                         }
                     }
@@ -135,7 +135,7 @@ impl Shell {
                     let args = match (name, args.split_last()) {
                         ("[", Some((last, rest))) if last == "]" => rest,
                         ("[", _) => {
-                            self.complain(io, "[: missing `]'").await;
+                            self.report_error(io, "[: missing `]'").await;
                             return Some(Ok(2));
                         }
                         _ => args,
@@ -143,7 +143,7 @@ impl Shell {
                     match self.test(args) {
                         Ok(yes) => Ok(i32::from(!yes)),
                         Err(e) => {
-                            self.complain(io, &format!("{name}: {e}")).await;
+                            self.report_error(io, &format!("{name}: {e}")).await;
                             Ok(2)
                         }
                     }
@@ -154,13 +154,13 @@ impl Shell {
                 }
                 "source" | "." => match first {
                     None => {
-                        self.complain(io, &format!("{name}: filename argument required")).await;
+                        self.report_error(io, &format!("{name}: filename argument required")).await;
                         Ok(2)
                     }
-                    Some(f) => match self.world.fs.read(&Fs::resolve(&self.cwd(), f)) {
+                    Some(f) => match self.shared.fs.read(&Fs::resolve(&self.cwd(), f)) {
                         Ok(d) => self.sourced(&String::from_utf8_lossy(&d), &args[1..], io).await,
                         Err(e) => {
-                            self.complain(io, &format!("{f}: {e}")).await;
+                            self.report_error(io, &format!("{f}: {e}")).await;
                             Ok(1)
                         }
                     },
@@ -201,7 +201,7 @@ impl Shell {
                 }
                 "getopts" => Ok(self.getopts(args, io).await),
                 "mapfile" | "readarray" => Ok(self.mapfile(args, io).await),
-                "pushd" | "popd" | "dirs" => self.folders(name, first, io).await,
+                "pushd" | "popd" | "dirs" => self.directories(name, first, io).await,
                 "umask" => match first {
                     None => self.print(io, "0022\n").await,
                     Some(_) => Ok(0),
@@ -221,7 +221,7 @@ impl Shell {
                 "bg" => Ok(0),
                 "history" => {
                     let text: String = {
-                        let lines = self.world.history.borrow();
+                        let lines = self.shared.history.borrow();
                         lines.iter().enumerate().map(|(i, l)| format!("{:>5}  {l}\n", i + 1)).collect()
                     };
                     self.print(io, &text).await
@@ -270,7 +270,7 @@ impl Shell {
             Some(t) => t.to_owned(),
         };
         let path = Fs::resolve(&self.cwd(), &target);
-        match self.world.fs.stat(&path) {
+        match self.shared.fs.stat(&path) {
             Ok(s) if s.dir => {
                 {
                     let mut st = self.state();
@@ -279,16 +279,16 @@ impl Shell {
                     st.export("PWD", &path);
                 }
                 if to == Some("-") {
-                    let _ = io.stdout.line(&path).await; // nobody may be reading
+                    let _ = io.stdout.line(&path).await; // the reader may have closed
                 }
                 0
             }
             Ok(_) => {
-                self.complain(io, &format!("cd: {target}: Not a directory")).await;
+                self.report_error(io, &format!("cd: {target}: Not a directory")).await;
                 1
             }
             Err(e) => {
-                self.complain(io, &format!("cd: {target}: {e}")).await;
+                self.report_error(io, &format!("cd: {target}: {e}")).await;
                 1
             }
         }
@@ -306,7 +306,7 @@ impl Shell {
                 (Some((k, v)), _) => self.alias(k, v),
                 (None, Some(v)) => text += &format!("alias {a}='{v}'\n"),
                 (None, None) => {
-                    self.complain(io, &format!("alias: {a}: not found")).await;
+                    self.report_error(io, &format!("alias: {a}: not found")).await;
                     status = 1;
                 }
             }
@@ -352,7 +352,7 @@ impl Shell {
                     "posix" | "emacs" | "vi" | "monitor" | "history" | "errtrace" => {}
                     _ => {
                         drop(s);
-                        self.complain(io, &format!("set: not modelled here: {a}")).await;
+                        self.report_error(io, &format!("set: not modelled here: {a}")).await;
                         return 2;
                     }
                 }
@@ -388,7 +388,7 @@ impl Shell {
                     "function"
                 } else if NAMES.contains(&a.as_str()) {
                     "builtin"
-                } else if self.world.commands.contains_key(a.as_str()) {
+                } else if self.shared.commands.contains_key(a.as_str()) {
                     "file"
                 } else {
                     status = 1;
@@ -407,15 +407,15 @@ impl Shell {
                     format!("{a} is a function\n{}", function.unwrap_or_default())
                 }
                 None if NAMES.contains(&a.as_str()) => format!("{a} is a shell builtin\n"),
-                None if self.world.commands.contains_key(a.as_str()) && short => {
+                None if self.shared.commands.contains_key(a.as_str()) && short => {
                     format!("{}\n", program_path(a))
                 }
-                None if self.world.commands.contains_key(a.as_str()) => {
+                None if self.shared.commands.contains_key(a.as_str()) => {
                     format!("{a} is {}\n", program_path(a))
                 }
                 None => {
                     if !short {
-                        self.complain(io, &format!("{name}: {a}: not found")).await;
+                        self.report_error(io, &format!("{name}: {a}: not found")).await;
                     }
                     status = 1;
                     continue;

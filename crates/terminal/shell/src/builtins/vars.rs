@@ -1,4 +1,4 @@
-//! `declare`, `export`, `local`, `readonly`, `unset`, `read`, `mapfile`, `getopts`, `shopt`, `pushd`: variables and folders.
+//! `declare`, `export`, `local`, `readonly`, `unset`, `read`, `mapfile`, `getopts`, `shopt`, `pushd`: variables and directories.
 
 use crate::exec::{Flow, Shell};
 use crate::fs::Fs;
@@ -30,7 +30,7 @@ impl Shell {
                             'f' | 'F' => function = true,
                             'g' => {}
                             c => {
-                                self.complain(io, &format!("{name}: not modelled here: -{c}")).await;
+                                self.report_error(io, &format!("{name}: not modelled here: -{c}")).await;
                                 return Ok(2);
                             }
                         }
@@ -62,13 +62,13 @@ impl Shell {
             let missing: Vec<_> = words.iter().filter(|w| !known(w)).collect();
             if name == "export" {
                 for w in &missing {
-                    self.complain(io, &format!("export: {w}: not a function")).await;
+                    self.report_error(io, &format!("export: {w}: not a function")).await;
                 }
             }
             return Ok(i32::from(!missing.is_empty()));
         }
         if name == "local" && self.state().locals.is_empty() {
-            self.complain(io, "local: can only be used in a function").await;
+            self.report_error(io, "local: can only be used in a function").await;
             return Ok(1);
         }
         if words.is_empty() || print {
@@ -84,12 +84,12 @@ impl Shell {
                 && !key.starts_with(|c: char| c.is_ascii_digit())
                 && key.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
             if !valid {
-                self.complain(io, &format!("{name}: `{a}': not a valid identifier")).await;
+                self.report_error(io, &format!("{name}: `{a}': not a valid identifier")).await;
                 status = 1;
                 continue;
             }
             if value.is_some() && self.state().readonly(key) {
-                self.complain(io, &format!("{key}: readonly variable")).await;
+                self.report_error(io, &format!("{key}: readonly variable")).await;
                 status = 1;
                 continue;
             }
@@ -176,7 +176,7 @@ impl Shell {
         let variables = args.first().is_some_and(|a| a == "-v");
         for a in args.iter().filter(|a| !a.starts_with('-')) {
             if self.state().readonly(a) {
-                self.complain(io, &format!("unset: {a}: cannot unset: readonly variable")).await;
+                self.report_error(io, &format!("unset: {a}: cannot unset: readonly variable")).await;
                 status = 1;
                 continue;
             }
@@ -234,13 +234,13 @@ impl Shell {
                         });
                         let Some(found) = found else {
                             let text = format!("read: {fd}: invalid file descriptor: Bad file descriptor");
-                            self.complain(io, &text).await;
+                            self.report_error(io, &text).await;
                             return 1;
                         };
                         from = Some(found);
                     }
                     c => {
-                        self.complain(io, &format!("read: not modelled here: -{c}")).await;
+                        self.report_error(io, &format!("read: not modelled here: -{c}")).await;
                         return 2;
                     }
                 }
@@ -250,7 +250,7 @@ impl Shell {
             }
         }
         if let Some(p) = prompt.filter(|_| self.state().interactive) {
-            let _ = io.stderr.write(p).await; // nobody may be reading
+            let _ = io.stderr.write(p).await; // the reader may have closed
         }
         let stdin = from.as_ref().unwrap_or(&io.stdin);
         let get = async {
@@ -293,7 +293,7 @@ impl Shell {
         let got = match timeout {
             None => get.await,
             Some(t) => {
-                match self.world.sim.timeout(sim::Duration::from_secs_f64(t.clamp(0.0, 1e9)), get).await {
+                match self.shared.sim.timeout(sim::Duration::from_secs_f64(t.clamp(0.0, 1e9)), get).await {
                     Ok(g) => g,
                     Err(_) => return 142,
                 }
@@ -361,7 +361,7 @@ impl Shell {
 
     pub(super) async fn getopts(&self, args: &[String], io: &Io) -> i32 {
         let [options, name, rest @ ..] = args else {
-            self.complain(io, "getopts: usage: getopts optstring name [arg ...]").await;
+            self.report_error(io, "getopts: usage: getopts optstring name [arg ...]").await;
             return 2;
         };
         let words = if rest.is_empty() { self.state().args.clone() } else { rest.to_vec() };
@@ -394,7 +394,7 @@ impl Shell {
             let (i, p) = step(index);
             finish(i, p, "?", silent.then(|| letter.to_string()));
             if !silent {
-                self.complain(io, &format!("illegal option -- {letter}")).await;
+                self.report_error(io, &format!("illegal option -- {letter}")).await;
             }
             return 0;
         }
@@ -414,7 +414,7 @@ impl Shell {
             None => {
                 finish(index, 0, if silent { ":" } else { "?" }, silent.then(|| letter.to_string()));
                 if !silent {
-                    self.complain(io, &format!("option requires an argument -- {letter}")).await;
+                    self.report_error(io, &format!("option requires an argument -- {letter}")).await;
                 }
             }
         }
@@ -429,7 +429,7 @@ impl Shell {
                 "expand_aliases" => self.state().expand_aliases = on,
                 "checkwinsize" | "cmdhist" | "histappend" | "interactive_comments" => {}
                 other => {
-                    self.complain(io, &format!("shopt: not modelled here: {other}")).await;
+                    self.report_error(io, &format!("shopt: not modelled here: {other}")).await;
                     return 1;
                 }
             }
@@ -438,16 +438,16 @@ impl Shell {
     }
 
     /// `pushd`, `popd`, `dirs`.
-    pub(super) async fn folders(&self, name: &str, to: Option<&str>, io: &Io) -> Result<i32, Flow> {
+    pub(super) async fn directories(&self, name: &str, to: Option<&str>, io: &Io) -> Result<i32, Flow> {
         let here = self.cwd();
         let takes = name == "popd" || (name == "pushd" && to.is_none());
-        let popped = if takes { self.state().folders.pop() } else { None };
+        let popped = if takes { self.state().directories.pop() } else { None };
         let target = match (name, to) {
             ("dirs", _) => None,
             ("popd", _) => match popped {
                 Some(f) => Some(f),
                 None => {
-                    self.complain(io, "popd: directory stack empty").await;
+                    self.report_error(io, "popd: directory stack empty").await;
                     return Ok(1);
                 }
             },
@@ -455,18 +455,19 @@ impl Shell {
             (_, None) => match popped {
                 Some(f) => Some(f),
                 None => {
-                    self.complain(io, "pushd: no other directory").await;
+                    self.report_error(io, "pushd: no other directory").await;
                     return Ok(1);
                 }
             },
         };
         if let Some(t) = target {
-            if !self.world.fs.is_dir(&t) {
-                self.complain(io, &format!("{name}: {}: No such file or directory", to.unwrap_or(&t))).await;
+            if !self.shared.fs.is_dir(&t) {
+                self.report_error(io, &format!("{name}: {}: No such file or directory", to.unwrap_or(&t)))
+                    .await;
                 return Ok(1);
             }
             if name == "pushd" {
-                self.state().folders.push(here);
+                self.state().directories.push(here);
             }
             let mut s = self.state();
             s.cwd = t.clone();
@@ -475,7 +476,7 @@ impl Shell {
         let home = |p: &String| p.strip_prefix("/root").map_or(p.clone(), |r| format!("~{r}"));
         let line: Vec<String> = {
             let s = self.state();
-            core::iter::once(&s.cwd).chain(s.folders.iter().rev()).map(home).collect()
+            core::iter::once(&s.cwd).chain(s.directories.iter().rev()).map(home).collect()
         };
         self.print(io, &format!("{}\n", line.join(" "))).await
     }

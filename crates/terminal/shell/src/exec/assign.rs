@@ -10,7 +10,7 @@ impl Shell {
     /// `name=value` in this shell.
     pub(super) async fn assign_one(&self, a: &Assign, io: &Io) -> Result<(), Flow> {
         if self.state().readonly(&a.name) {
-            self.complain(io, &format!("{}: readonly variable", a.name)).await;
+            self.report_error(io, &format!("{}: readonly variable", a.name)).await;
             return Err(if self.state().interactive { Flow::Fail(1) } else { Flow::Exit(1) });
         }
         match (&a.value, &a.index) {
@@ -98,7 +98,7 @@ impl Shell {
         Ok(self.arith(index, io).await?.to_string())
     }
 
-    /// Writes an element; the array is made if there is none.
+    /// Sets an element, creating the array if needed.
     pub(crate) fn set_element(&self, name: &str, key: &str, value: String, append: bool) {
         let mut s = self.state();
         let v = s.vars.entry(name.to_owned()).or_default();

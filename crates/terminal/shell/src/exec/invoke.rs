@@ -1,4 +1,4 @@
-//! Commands by their names: functions, builtins, programs, scripts.
+//! Command lookup: functions, builtins, programs and scripts.
 
 use super::{Flow, Shell};
 use crate::Cmd;
@@ -10,20 +10,20 @@ use futures::future::{FutureExt, LocalBoxFuture};
 /// Linux starts no program with an argument of so many bytes (`MAX_ARG_STRLEN`, its final zero included).
 const LONGEST_ARGUMENT: usize = 131_072;
 
-/// Programs that are large, and the milliseconds until they do anything: what controllers do meanwhile is done.
-const STARTS: [(&str, u64); 3] = [("etcdctl", 8), ("etcdutl", 8), ("kubectl", 90)];
+/// Start-up times of large programs in milliseconds, during which controllers keep working.
+const STARTUP_MS: [(&str, u64); 3] = [("etcdctl", 8), ("etcdutl", 8), ("kubectl", 90)];
 
-/// Filters: what they print waits in their memory until a block is full or they end, unless somebody watches.
-const HOLDING: [&str; 13] =
+/// Filters whose output is block-buffered unless it is a terminal.
+const BUFFERED: [&str; 13] =
     ["awk", "cut", "egrep", "fgrep", "fold", "grep", "head", "jq", "nl", "rev", "sed", "tr", "uniq"];
 
 impl Shell {
     /// Whether a name means a command.
-    pub(crate) fn knows(&self, name: &str) -> bool {
+    pub(crate) fn has_command(&self, name: &str) -> bool {
         self.state().functions.contains_key(name)
             || crate::builtins::NAMES.contains(&name)
-            || self.world.commands.contains_key(base_name(name))
-            || (name.contains('/') && self.world.fs.stat(&Fs::resolve(&self.cwd(), name)).is_ok())
+            || self.shared.commands.contains_key(base_name(name))
+            || (name.contains('/') && self.shared.fs.stat(&Fs::resolve(&self.cwd(), name)).is_ok())
     }
 
     /// Runs a command by its name: a function, a builtin, a tool, or a script.
@@ -41,32 +41,32 @@ impl Shell {
             if let Some(r) = self.builtin(name, &args, io).await {
                 return r;
             }
-            if name.contains('/') && !self.world.commands.contains_key(base_name(name)) {
+            if name.contains('/') && !self.shared.commands.contains_key(base_name(name)) {
                 return self.script(name, args, io).await;
             }
-            match self.world.commands.get(base_name(name)) {
+            match self.shared.commands.get(base_name(name)) {
                 Some(_) if args.iter().any(|a| a.len() >= LONGEST_ARGUMENT) => {
                     let text = format!("{}: Argument list too long", program_path(base_name(name)));
-                    self.complain(io, &text).await;
+                    self.report_error(io, &text).await;
                     Ok(126)
                 }
                 Some(run) => {
-                    if let Some((_, ms)) = STARTS.iter().find(|s| s.0 == base_name(name)) {
-                        self.world.sim.sleep(sim::Duration::from_millis(*ms)).await;
+                    if let Some((_, ms)) = STARTUP_MS.iter().find(|s| s.0 == base_name(name)) {
+                        self.shared.sim.sleep(sim::Duration::from_millis(*ms)).await;
                     }
-                    self.world.fs.set_clock(self.world.sim.unix_nanos());
+                    self.shared.fs.set_clock(self.shared.sim.unix_nanos());
                     let cwd = self.cwd();
                     let env = self.state().environment();
                     let name = base_name(name).to_owned();
-                    let holds = HOLDING.contains(&name.as_str());
-                    let stdout = if holds { io.stdout.held() } else { io.stdout.direct() };
+                    let holds = BUFFERED.contains(&name.as_str());
+                    let stdout = if holds { io.stdout.buffered() } else { io.stdout.unbuffered() };
                     let io = Io { stdout: stdout.clone(), ..io.clone() };
                     let cmd = Cmd { name, args, env, cwd, io, shell: self.fork() };
                     // A shell with traps goes on when its program ends.
                     let signals = self.state().signals.clone();
                     let ran = match signals {
-                        Some(signals) => signals.or(self.listed(cmd, *run)).await.unwrap_or(Ok(143)),
-                        None => self.listed(cmd, *run).await,
+                        Some(signals) => signals.or(self.run_process(cmd, *run)).await.unwrap_or(Ok(143)),
+                        None => self.run_process(cmd, *run).await,
                     };
                     let rest = stdout.flush().await;
                     Ok(match ran.and_then(|s| rest.map(|()| s)) {
@@ -77,7 +77,7 @@ impl Shell {
                     if let Some(path) = self.in_path(name) {
                         return self.script(&path, args, io).await;
                     }
-                    self.complain(io, &format!("{name}: command not found")).await;
+                    self.report_error(io, &format!("{name}: command not found")).await;
                     Ok(127)
                 }
             }
@@ -117,14 +117,14 @@ impl Shell {
     fn in_path(&self, name: &str) -> Option<String> {
         let path = self.state().get("PATH").unwrap_or_default().to_owned();
         let files = path.split(':').map(|dir| Fs::resolve(&self.cwd(), &format!("{dir}/{name}")));
-        let runs = |f: &String| self.world.fs.stat(f).is_ok_and(|s| !s.dir && s.mode & 0o111 != 0);
+        let runs = |f: &String| self.shared.fs.stat(f).is_ok_and(|s| !s.dir && s.mode & 0o111 != 0);
         files.into_iter().find(runs)
     }
 }
 
-/// Where a program lies.
+/// Returns the path at which a program appears to be installed.
 pub fn program_path(name: &str) -> String {
-    let own = STARTS.iter().any(|s| s.0 == name);
+    let own = STARTUP_MS.iter().any(|s| s.0 == name);
     format!("{}/{name}", if own { "/usr/local/bin" } else { "/usr/bin" })
 }
 

@@ -5,7 +5,7 @@ use crate::ast::{List, Word};
 use crate::io::Io;
 
 impl Shell {
-    /// What a loop runs over: its words, or the arguments.
+    /// Returns a loop's words, or the positional parameters.
     pub(crate) async fn items(&self, words: Option<&Vec<Word>>, io: &Io) -> Result<Vec<String>, Flow> {
         match words {
             Some(w) => self.fields(w, io).await,
@@ -25,7 +25,7 @@ impl Shell {
             Err(Flow::Continue(n)) => return Err(Flow::Continue(n - 1)),
             Err(f) => return Err(f),
         }
-        self.world.sim.sleep(crate::TURN).await;
+        self.shared.sim.sleep(crate::TURN).await;
         Ok(true)
     }
 
@@ -96,9 +96,9 @@ impl Shell {
         while !items.is_empty() {
             let prompt = self.state().get("PS3").unwrap_or("#? ").to_owned();
             let text = if show { format!("{menu}{prompt}") } else { prompt };
-            let _ = io.stderr.write(text).await; // nobody may be reading
+            let _ = io.stderr.write(text).await; // the reader may have closed
             let Some(line) = io.stdin.line().await else {
-                let _ = io.stdout.write("\n").await; // nobody may be reading
+                let _ = io.stdout.write("\n").await; // the reader may have closed
                 return Ok(1);
             };
             let line = String::from_utf8_lossy(&line).into_owned();

@@ -1,4 +1,4 @@
-//! Running what was parsed. Everything is a future on the world's executor; what does not listen to signals is ended by dropping it.
+//! Executes the syntax tree as futures. A command without a signal handler is killed by dropping its future.
 
 mod assign;
 mod invoke;
@@ -22,7 +22,7 @@ pub use shell::Shell;
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// How deep functions, scripts and subshells may call each other.
+/// Maximum call depth of functions, scripts and subshells.
 const CALLS: u32 = 60;
 
 /// Why a list ended early.
@@ -49,7 +49,7 @@ impl Flow {
 }
 
 impl Shell {
-    /// Runs what `trap … EXIT` left.
+    /// Runs the EXIT trap.
     pub async fn at_exit(&self, io: &Io) {
         let trap = self.state().traps.remove("EXIT");
         if let Some(t) = trap {
@@ -81,7 +81,7 @@ impl Shell {
             s.calls
         };
         if calls > CALLS {
-            self.complain(io, "maximum function nesting level exceeded").await;
+            self.report_error(io, "maximum function nesting level exceeded").await;
         }
         calls <= CALLS
     }
@@ -105,15 +105,15 @@ impl Shell {
                     status = self.and_or(item, io, condition).await?;
                 }
                 self.state().status = status;
-                self.hear(io).await?;
+                self.run_traps(io).await?;
             }
             Ok(status)
         }
         .boxed_local()
     }
 
-    /// Does what `trap` wants for the signals that came; one without a trap ends the shell.
-    async fn hear(&self, io: &Io) -> Result<(), Flow> {
+    /// Runs the traps of pending signals. A signal without a trap ends the shell.
+    async fn run_traps(&self, io: &Io) -> Result<(), Flow> {
         loop {
             let signal = self.state().signals.as_ref().and_then(|s| s.take());
             let Some(signal) = signal else { return Ok(()) };
@@ -138,24 +138,25 @@ impl Shell {
     }
 
     async fn background(&self, item: &AndOr, io: &Io) {
-        let pid = self.world.next_pid.get();
-        self.world.next_pid.set(pid + 1);
+        let pid = self.shared.next_pid.get();
+        self.shared.next_pid.set(pid + 1);
         let io_stderr = io.stderr.clone();
         let group = Group::default();
         let (sub, io) = (self.fork().in_group(&group), Io { stdin: Input::empty(), ..self.effective(io) });
         let list = vec![AndOr { background: false, ..item.clone() }];
         let done: Rc<Cell<Option<i32>>> = Rc::default();
         let (d, g) = (done.clone(), group.clone());
-        let task = self.world.process.spawn(async move {
+        let task = self.shared.process.spawn(async move {
             let status = g.run(sub.run_subshell(&list, &io)).await.unwrap_or(143);
             d.set(Some(status));
             status
         });
         let number = {
-            let mut jobs = self.world.jobs.borrow_mut();
+            let mut jobs = self.shared.jobs.borrow_mut();
             if !self.state().interactive {
-                // A script forgets what has ended when it starts something else; only its process id still tells how.
-                let now = self.world.sim.now();
+                // A script forgets finished jobs when it starts another; their status remains available by
+                // process ID.
+                let now = self.shared.sim.now();
                 jobs.iter_mut().filter(|j| j.gone(now)).for_each(|j| j.number = 0);
             }
             let number = jobs.iter().map(|j| j.number).max().unwrap_or(0) + 1;
@@ -165,7 +166,7 @@ impl Shell {
         };
         self.state().last_background = pid;
         if self.state().interactive {
-            let _ = io_stderr.write(format!("[{number}] {pid}\n")).await; // nobody may be reading
+            let _ = io_stderr.write(format!("[{number}] {pid}\n")).await; // the reader may have closed
         }
     }
 
@@ -182,7 +183,7 @@ impl Shell {
 
     async fn pipeline(&self, p: &Pipeline, io: &Io, condition: bool) -> Result<i32, Flow> {
         let tested = condition || p.negate;
-        let started = self.world.sim.now();
+        let started = self.shared.sim.now();
         let status = match p.commands.as_slice() {
             [one] => {
                 let s = match self.command(one, io, tested).await {
@@ -215,7 +216,7 @@ impl Shell {
         let status = if p.negate { i32::from(status == 0) } else { status };
         self.state().status = status;
         if let Some(form) = p.timed {
-            let ms = self.world.sim.now().since(started).as_millis();
+            let ms = self.shared.sim.now().since(started).as_millis();
             let text = match form {
                 Timed::Posix => {
                     format!("real {}.{:02}\nuser 0.00\nsys 0.00\n", ms / 1000, ms / 10 % 100)
@@ -225,7 +226,7 @@ impl Shell {
                     format!("\nreal\t{m}m{s}.{ms:03}s\nuser\t0m0.000s\nsys\t0m0.000s\n")
                 }
             };
-            let _ = self.effective(io).stderr.write(text).await; // nobody may be reading
+            let _ = self.effective(io).stderr.write(text).await; // the reader may have closed
         }
         if status != 0 && !tested {
             let trap = self.state().traps.remove("ERR");

@@ -1,4 +1,4 @@
-//! Redirections: the streams of a command, descriptors above 2, and what `exec` changes for good.
+//! Applies redirections, including descriptors above 2 and permanent ones from `exec`.
 
 use super::{Flow, Shell};
 use crate::ast::{Redirect, RedirectKind};
@@ -29,24 +29,24 @@ impl Shell {
         io
     }
 
-    /// The streams after redirections; `None` if one failed, which was said.
+    /// Returns the redirected streams. On failure, reports the error and returns `None`.
     pub(crate) async fn redirect(&self, redirects: &[Redirect], io: &Io) -> Result<Option<Streams>, Flow> {
         let mut io = self.effective(io);
         let mut fds = self.state().fds.clone();
         for r in redirects {
-            let fs = &self.world.fs;
-            fs.set_clock(self.world.sim.unix_nanos());
+            let fs = &self.shared.fs;
+            fs.set_clock(self.shared.sim.unix_nanos());
             match &r.kind {
                 RedirectKind::Read(w) => {
                     let name = self.string(w, &io).await?;
                     let path = Fs::resolve(&self.cwd(), &name);
-                    let input = match (path.as_str(), Input::device(&self.world.sim, &path)) {
+                    let input = match (path.as_str(), Input::device(&self.shared.sim, &path)) {
                         (_, Some(device)) => device,
                         ("/dev/stdin", _) => io.stdin.clone(),
                         (path, _) => match fs.read(path) {
                             Ok(d) => Input::file(d),
                             Err(e) => {
-                                self.complain(&io, &format!("{name}: {e}")).await;
+                                self.report_error(&io, &format!("{name}: {e}")).await;
                                 return Ok(None);
                             }
                         },
@@ -90,7 +90,7 @@ impl Shell {
                             set_output(&mut io, &mut fds, -1, out);
                         }
                         None => {
-                            self.complain(&io, &format!("{target}: Bad file descriptor")).await;
+                            self.report_error(&io, &format!("{target}: Bad file descriptor")).await;
                             return Ok(None);
                         }
                     }
@@ -107,7 +107,7 @@ impl Shell {
     }
 
     async fn open_output(&self, name: &str, append: bool, io: &Io) -> Option<Output> {
-        let fs = &self.world.fs;
+        let fs = &self.shared.fs;
         let path = Fs::resolve(&self.cwd(), name);
         Some(match path.as_str() {
             "/dev/null" => Output::null(),
@@ -115,12 +115,12 @@ impl Shell {
             "/dev/stderr" => io.stderr.clone(),
             _ => {
                 if name.is_empty() {
-                    self.complain(io, ": No such file or directory").await;
+                    self.report_error(io, ": No such file or directory").await;
                     return None;
                 }
                 let keep = append && fs.stat(&path).is_ok_and(|s| !s.dir);
                 if !keep && let Err(e) = fs.write(&path, b"") {
-                    self.complain(io, &format!("{name}: {e}")).await;
+                    self.report_error(io, &format!("{name}: {e}")).await;
                     return None;
                 }
                 Output::file(fs, &path)
@@ -152,8 +152,8 @@ impl Shell {
             s.substitutions.split_off(at)
         };
         for (path, reader) in ended {
-            let data = self.world.fs.read(&path).unwrap_or_default();
-            let _ = self.world.fs.remove(&path); // it may be gone already
+            let data = self.shared.fs.read(&path).unwrap_or_default();
+            let _ = self.shared.fs.remove(&path); // it may be gone already
             if let Some(list) = reader {
                 let io = Io { stdin: Input::data(data), ..io.clone() };
                 self.fork().run_subshell(&list, &io).await;

@@ -1,4 +1,4 @@
-//! Programs: texts that run as a whole, from a file, from `sh -c`, or as they are typed.
+//! Runs scripts from files, `sh -c` and interactive input.
 
 use super::{Flow, Shell};
 use crate::fs::Fs;
@@ -7,7 +7,7 @@ use crate::parse::{ParseError, Parser};
 use futures::future::FutureExt;
 use std::rc::Rc;
 
-/// What bash says of a text that ends within something.
+/// Returns bash's message for an unterminated construct.
 fn unfinished(what: &str) -> String {
     let sign = match what {
         "quote" => "'",
@@ -19,19 +19,19 @@ fn unfinished(what: &str) -> String {
 }
 
 impl Shell {
-    /// Runs a script; its exit status, and whether it asked the shell to exit.
+    /// Runs a script. Returns its exit status and whether it exited the shell.
     pub async fn run(&self, text: &str, io: &Io) -> (i32, bool) {
         let text = match self.run_read(&mut Parser::new(text), io).await {
             Ok(ended) => return ended,
             Err(ParseError::Incomplete(what)) => unfinished(what),
             Err(ParseError::Syntax(s)) => s,
         };
-        self.complain(io, &text).await;
+        self.report_error(io, &text).await;
         self.state().status = 2;
         (2, false)
     }
 
-    /// [`Shell::run`] of a program, whose errors name their lines; `origin` stands before them.
+    /// Like [`Shell::run`], but errors include `origin` and a line number.
     async fn run_lines(&self, text: &str, origin: &str, io: &Io) -> (i32, bool) {
         let mut parser = Parser::program(text);
         let error = match self.run_read(&mut parser, io).await {
@@ -39,22 +39,22 @@ impl Shell {
             Err(e) => e,
         };
         let wrong = parser.line();
-        let (line, said) = match error {
+        let (line, message) = match error {
             ParseError::Syntax(s) => (wrong, s),
             ParseError::Incomplete(what @ ("quote" | "double quote")) => (wrong, unfinished(what)),
             ParseError::Incomplete(what) => (text.lines().count() as u32 + 1, unfinished(what)),
         };
         let at = format!("{}: {origin}line {line}: ", self.state().name);
         let shown = match text.lines().nth(wrong.saturating_sub(1) as usize) {
-            Some(shown) if said.contains("unexpected token") => format!("{at}`{shown}'\n"),
+            Some(shown) if message.contains("unexpected token") => format!("{at}`{shown}'\n"),
             _ => String::new(),
         };
-        let _ = io.stderr.write(format!("{at}{said}\n{shown}")).await; // nobody may be reading
+        let _ = io.stderr.write(format!("{at}{message}\n{shown}")).await; // the reader may have closed
         self.state().status = 2;
         (2, false)
     }
 
-    /// Runs a text as bash reads it, a line at a time: what stands before a mistake has run by then.
+    /// Parses and runs one line at a time, like bash, so lines before a syntax error are executed.
     async fn run_read(&self, parser: &mut Parser, io: &Io) -> Result<(i32, bool), ParseError> {
         let tested = self.state().tested;
         let mut ended = (0, false);
@@ -63,7 +63,7 @@ impl Shell {
             let Some(list) = parser.next_line(aliases)? else { break };
             for (line, text) in core::mem::take(&mut parser.warnings) {
                 self.state().line = line;
-                self.complain(io, &text).await;
+                self.report_error(io, &text).await;
             }
             let flow = match self.list(&list, io, tested).await {
                 Ok(status) => {
@@ -90,31 +90,31 @@ impl Shell {
 
     pub(crate) async fn script(&self, name: &str, args: Vec<String>, io: &Io) -> Result<i32, Flow> {
         let path = Fs::resolve(&self.cwd(), name);
-        match self.world.fs.stat(&path) {
+        match self.shared.fs.stat(&path) {
             Err(e) => {
-                self.complain(io, &format!("{name}: {e}")).await;
+                self.report_error(io, &format!("{name}: {e}")).await;
                 return Ok(127);
             }
             Ok(s) if s.dir => {
-                self.complain(io, &format!("{name}: Is a directory")).await;
+                self.report_error(io, &format!("{name}: Is a directory")).await;
                 return Ok(126);
             }
             Ok(s) if s.mode & 0o100 == 0 => {
-                self.complain(io, &format!("{name}: Permission denied")).await;
+                self.report_error(io, &format!("{name}: Permission denied")).await;
                 return Ok(126);
             }
             Ok(_) => {}
         }
-        let text = String::from_utf8_lossy(&self.world.fs.read(&path).unwrap_or_default()).into_owned();
+        let text = String::from_utf8_lossy(&self.shared.fs.read(&path).unwrap_or_default()).into_owned();
         Ok(self.run_text(&text, name, args, io).await)
     }
 
-    /// Runs a text as a program of its own (`sh -c`, a script).
+    /// Runs a script in a new shell, like `sh -c`.
     pub async fn run_text(&self, text: &str, name: &str, args: Vec<String>, io: &Io) -> i32 {
         self.run_program("", "", text, name, args, io).await
     }
 
-    /// The same after `flags`, commands that set options. `origin` says in messages where the text is from.
+    /// Like [`Shell::run_text`], after running the `set` commands in `flags`. Errors include `origin`.
     pub async fn run_program(
         &self,
         flags: &str,

@@ -1,4 +1,4 @@
-//! A shell, and the world that all shells of a terminal share.
+//! A shell instance and the state it shares with its subshells.
 
 use super::process::ProcessInfo;
 use crate::fs::Fs;
@@ -11,8 +11,8 @@ use std::cell::{Cell, RefCell, RefMut};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// What all shells of a terminal share.
-pub(crate) struct World {
+/// State shared by all shells of a terminal.
+pub(crate) struct Shared {
     pub(crate) sim: Sim,
     pub(crate) process: Process,
     pub(crate) fs: Fs,
@@ -25,8 +25,8 @@ pub(crate) struct World {
     pub(crate) history: RefCell<Vec<String>>,
 }
 
-/// How long a program takes to end after a signal, at most.
-const DYING: core::time::Duration = core::time::Duration::from_millis(50);
+/// Maximum time that a program takes to exit after a signal.
+const EXIT_DELAY: core::time::Duration = core::time::Duration::from_millis(50);
 
 /// A command that runs in the background.
 pub(crate) struct Job {
@@ -49,15 +49,15 @@ impl Job {
 
     /// Whether a shell that looks now finds it ended: a program takes a while to die.
     pub(crate) fn gone(&self, now: sim::Time) -> bool {
-        self.done.get().is_some() && self.killed.get().is_none_or(|at| now.since(at) > DYING)
+        self.done.get().is_some() && self.killed.get().is_none_or(|at| now.since(at) > EXIT_DELAY)
     }
 }
 
-/// A shell: its state, and the world it works on.
+/// A handle to a shell. Clones share variables; [`Shell::fork`] copies them.
 #[derive(Clone)]
 pub struct Shell {
     state: Rc<RefCell<State>>,
-    pub(crate) world: Rc<World>,
+    pub(crate) shared: Rc<Shared>,
     pid: u32,
     /// Where its signals come from.
     pub(crate) group: Group,
@@ -66,9 +66,9 @@ pub struct Shell {
 }
 
 impl Shell {
-    /// A login shell in `/root`.
+    /// Creates a login shell in `/root`.
     pub fn new(process: &Process, fs: &Fs, commands: Rc<Commands>, host: Rc<dyn Host>) -> Shell {
-        let world = World {
+        let shared = Shared {
             sim: process.sim().clone(),
             process: process.clone(),
             fs: fs.clone(),
@@ -81,7 +81,7 @@ impl Shell {
         };
         Shell {
             state: Rc::new(RefCell::new(State::new())),
-            world: Rc::new(world),
+            shared: Rc::new(shared),
             pid: 1000,
             group: Group::default(),
             alone: Group::default(),
@@ -97,46 +97,46 @@ impl Shell {
         self.pid
     }
 
-    /// A shell with a copy of this one's state.
+    /// Creates a subshell with a copy of this shell's state.
     pub fn fork(&self) -> Shell {
         Shell {
             state: Rc::new(RefCell::new(self.state.borrow().clone())),
-            world: self.world.clone(),
+            shared: self.shared.clone(),
             pid: self.pid,
             group: self.group.clone(),
             alone: self.alone.clone(),
         }
     }
 
-    /// The signals that ask its program to end.
+    /// Installs a signal handler for the current program.
     pub(crate) fn signals(&self) -> Rc<crate::Signals> {
         let signals = self.group.listen();
-        self.alone.heard_by(&signals);
+        self.alone.add_handler(&signals);
         signals
     }
 
-    /// The same shell, its state too, with signals of its own.
+    /// Returns a handle to this shell in another process group.
     pub(crate) fn in_group(&self, group: &Group) -> Shell {
         Shell { group: group.clone(), ..self.clone() }
     }
 
-    /// Numbers and texts of the jobs that run.
+    /// Returns the process ID and command line of each running job.
     pub fn running_jobs(&self) -> Vec<(u32, String)> {
-        let jobs = self.world.jobs.borrow();
+        let jobs = self.shared.jobs.borrow();
         jobs.iter().filter(|j| j.done.get().is_none()).map(|j| (j.pid, j.text.clone())).collect()
     }
 
-    /// The number that the next process would get.
+    /// Returns the next process ID.
     pub fn next_pid(&self) -> u32 {
-        self.world.next_pid.get()
+        self.shared.next_pid.get()
     }
 
-    /// The files.
+    /// Returns the file system.
     pub fn fs(&self) -> &Fs {
-        &self.world.fs
+        &self.shared.fs
     }
 
-    /// Sets a variable that commands see.
+    /// Sets and exports a variable.
     pub fn export(&self, name: &str, value: &str) {
         self.state().export(name, value);
     }
@@ -158,31 +158,31 @@ impl Shell {
 
     /// Returns the registered programs.
     pub fn commands(&self) -> &Commands {
-        &self.world.commands
+        &self.shared.commands
     }
 
-    /// Gives a name to a text that stands for it at the start of a command.
+    /// Defines an alias.
     pub fn alias(&self, name: &str, value: &str) {
         Rc::make_mut(&mut self.state().aliases).insert(name.to_owned(), value.to_owned());
     }
 
-    /// The working directory.
+    /// Returns the working directory.
     pub fn cwd(&self) -> String {
         self.state.borrow().cwd.clone()
     }
 
-    /// The exit status of the last command.
+    /// Returns the exit status of the last command.
     pub fn status(&self) -> i32 {
         self.state.borrow().status
     }
 
     /// Prints a message of the shell itself.
-    pub(crate) async fn complain(&self, io: &Io, text: &str) {
+    pub(crate) async fn report_error(&self, io: &Io, text: &str) {
         let (name, line) = {
             let s = self.state.borrow();
             (s.name.clone(), s.line)
         };
         let at = if line > 0 { format!("line {line}: ") } else { String::new() };
-        let _ = io.stderr.write(format!("{name}: {at}{text}\n")).await; // nobody may be reading
+        let _ = io.stderr.write(format!("{name}: {at}{text}\n")).await; // the reader may have closed
     }
 }

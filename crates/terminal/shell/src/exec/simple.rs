@@ -1,4 +1,4 @@
-//! Simple commands: assignments before a name, and what `set -x` shows.
+//! Executes simple commands, with prefix assignments and `set -x` tracing.
 
 use super::{Flow, Shell};
 use crate::ast::{Assign, AssignValue, Word};
@@ -84,7 +84,7 @@ impl Shell {
             return;
         }
         let marks = "+".repeat(1 + self.state().substitution_depth);
-        let _ = io.stderr.write(format!("{marks} {text}\n")).await; // nobody may be reading
+        let _ = io.stderr.write(format!("{marks} {text}\n")).await; // the reader may have closed
     }
 
     /// `((…))`, and the parts of `for ((…))`.

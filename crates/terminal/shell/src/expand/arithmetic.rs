@@ -13,7 +13,7 @@ impl Shell {
         self.arith_of("", word, io).await
     }
 
-    /// The same for a command that stands before its messages, as `let: `.
+    /// Evaluates an expression, prefixing errors with a command name such as `let: `.
     pub(crate) async fn arith_of(&self, command: &str, word: &Word, io: &Io) -> Result<i64, Flow> {
         let text = self.string(word, io).await?;
         let mut vars: BTreeMap<String, i64> = BTreeMap::new();
@@ -29,7 +29,7 @@ impl Shell {
         }
         let named = |(k, v): (&String, &Var)| matches!(v.array, Some(Elements::Named(_))).then(|| k.clone());
         let named: BTreeSet<String> = self.state().vars.iter().filter_map(named).collect();
-        self.meant(&text, &mut vars, &named, 0);
+        self.eval_variables(&text, &mut vars, &named, 0);
         let before = vars.clone();
         match arith::eval(&text, &mut vars, &named) {
             Ok(v) => {
@@ -47,14 +47,20 @@ impl Shell {
                 Ok(v)
             }
             Err(e) => {
-                self.complain(io, &format!("{command}{e}")).await;
+                self.report_error(io, &format!("{command}{e}")).await;
                 Err(Flow::Fail(1))
             }
         }
     }
 
-    /// Variables of an expression whose values are expressions themselves: `a=b+1; $((a*2))`. What makes no sense is 0.
-    fn meant(&self, text: &str, vars: &mut BTreeMap<String, i64>, named: &BTreeSet<String>, depth: u32) {
+    /// Evaluates variables whose values are expressions: `a=b+1; $((a*2))`. Invalid ones are 0.
+    fn eval_variables(
+        &self,
+        text: &str,
+        vars: &mut BTreeMap<String, i64>,
+        named: &BTreeSet<String>,
+        depth: u32,
+    ) {
         let word = |c: char| c.is_ascii_alphanumeric() || c == '_';
         for name in
             text.split(|c| !word(c)).filter(|n| n.starts_with(|c: char| c == '_' || c.is_ascii_alphabetic()))
@@ -67,7 +73,7 @@ impl Shell {
             if plain || value.is_empty() || value.len() > 200 || depth > 8 {
                 continue;
             }
-            self.meant(&value, vars, named, depth + 1);
+            self.eval_variables(&value, vars, named, depth + 1);
             if let Ok(v) = arith::eval(&value, &mut vars.clone(), named) {
                 vars.insert(name.to_owned(), v);
             }

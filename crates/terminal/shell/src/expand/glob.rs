@@ -1,4 +1,4 @@
-//! File names for patterns.
+//! Pathname expansion.
 
 use crate::exec::Shell;
 use crate::fs::Fs;
@@ -11,7 +11,7 @@ impl Shell {
         if !pattern::is_pattern(&field) || self.state().noglob {
             return vec![plain];
         }
-        let (fs, cwd) = (&self.world.fs, self.state().cwd.clone());
+        let (fs, cwd) = (&self.shared.fs, self.state().cwd.clone());
         let absolute = plain.starts_with('/');
         let mut found: Vec<String> = vec![if absolute { "/".to_owned() } else { String::new() }];
         for part in field.split(|c| c.0 == '/').filter(|p| !p.is_empty()) {

@@ -1,4 +1,4 @@
-//! Expansion: what a word becomes. Braces, tilde, parameters, substitutions, splitting, patterns; in bash's order.
+//! Word expansion in bash's order: braces, tilde, parameters, substitutions, splitting and globs.
 
 mod arithmetic;
 mod glob;
@@ -57,7 +57,7 @@ impl Shell {
         Ok(out)
     }
 
-    /// What a command is given. Assignments behind `local` and its like are not split: `local a=$1`.
+    /// Expands a command's arguments. Assignments in declarations are not split: `local a=$1`.
     pub(crate) async fn arguments(&self, words: &[Word], io: &Io) -> Result<Vec<String>, Flow> {
         if !words.first().is_some_and(crate::parse::declares) {
             return self.fields(words, io).await;
@@ -90,7 +90,7 @@ impl Shell {
     /// [`Shell::string`] with the quoting kept, for patterns.
     pub(crate) async fn chars(&self, word: &Word, io: &Io) -> Result<Vec<Char>, Flow> {
         let mut f = Fields::default();
-        // Not split, but what stands unquoted stays a pattern.
+        // Not split, but unquoted characters keep their pattern meaning.
         let w = tilde(word, self);
         for p in &w {
             let quoted = matches!(p, Part::Quoted(_) | Part::Double(_));
@@ -231,7 +231,7 @@ fn tilde(w: &Word, sh: &Shell) -> Vec<Part> {
     parts
 }
 
-/// The words that a word with braces stands for; at most 10,000.
+/// Expands braces, to at most 10,000 words.
 fn braces(w: &Word) -> Vec<Word> {
     let Some(at) = w.0.iter().position(|p| matches!(p, Part::Brace(_))) else { return vec![w.clone()] };
     let Part::Brace(choices) = &w.0[at] else { return vec![w.clone()] };

@@ -1,4 +1,4 @@
-//! Parameters: what `$name` and `${…}` become.
+//! Parameter expansion: `$name` and `${…}`.
 
 use crate::ast::{Param, Part, Word};
 use crate::exec::{Flow, Shell};
@@ -69,7 +69,7 @@ impl Shell {
         let n = self.arith(index, io).await?;
         let s = self.state();
         if name == "FUNCNAME" {
-            // Who runs, who called it, and so on.
+            // The call stack, innermost first.
             return Ok(usize::try_from(n)
                 .ok()
                 .and_then(|n| s.functions_running.iter().rev().nth(n).cloned()));
@@ -110,14 +110,14 @@ impl Shell {
             "HOSTNAME" if s.get("HOSTNAME").is_none() => Some("etcdscope".to_owned()),
             "SHELL" if s.get("SHELL").is_none() => Some("/bin/bash".to_owned()),
             "BASH_VERSION" => Some("5.2.15(1)-release".to_owned()),
-            "EPOCHSECONDS" => Some((self.world.sim.unix_nanos() / 1_000_000_000).to_string()),
+            "EPOCHSECONDS" => Some((self.shared.sim.unix_nanos() / 1_000_000_000).to_string()),
             "BASH_SOURCE" => Some(s.name.clone()),
             "OSTYPE" if s.get("OSTYPE").is_none() => Some("linux-gnu".to_owned()),
             "HOSTTYPE" if s.get("HOSTTYPE").is_none() => Some("x86_64".to_owned()),
             "FUNCNAME" => s.functions_running.last().cloned(),
             "0" => Some(s.name.clone()),
-            "RANDOM" => Some((self.world.sim.rng("shell/random").next_u32() & 0x7fff).to_string()),
-            "SECONDS" => Some((self.world.sim.now().0 / 1_000_000_000).to_string()),
+            "RANDOM" => Some((self.shared.sim.rng("shell/random").next_u32() & 0x7fff).to_string()),
+            "SECONDS" => Some((self.shared.sim.now().0 / 1_000_000_000).to_string()),
             n if n.starts_with(|c: char| c.is_ascii_digit()) => {
                 n.parse::<usize>().ok().and_then(|n| s.args.get(n - 1).cloned())
             }
@@ -161,7 +161,7 @@ impl Shell {
             "" if p.op.is_empty() => match value {
                 None if self.state().nounset && !all && p.name != "@" && p.name != "*" => {
                     let dollar = if p.name.starts_with(|c: char| c.is_ascii_digit()) { "$" } else { "" };
-                    self.complain(io, &format!("{dollar}{}: unbound variable", p.name)).await;
+                    self.report_error(io, &format!("{dollar}{}: unbound variable", p.name)).await;
                     Err(Flow::Exit(1))
                 }
                 v => Ok(v.unwrap_or_default()),
@@ -215,7 +215,7 @@ impl Shell {
                 if absent {
                     let word = self.string(&p.word, io).await?;
                     let why = if word.is_empty() { "parameter null or not set".to_owned() } else { word };
-                    self.complain(io, &format!("{}: {why}", p.name)).await;
+                    self.report_error(io, &format!("{}: {why}", p.name)).await;
                     return Err(Flow::Exit(1));
                 }
                 Ok(value.unwrap_or_default())

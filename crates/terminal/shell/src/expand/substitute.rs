@@ -1,4 +1,4 @@
-//! Substitutions of commands: `$(…)`, `<(…)` and `>(…)`.
+//! Command and process substitution: `$(…)`, `<(…)` and `>(…)`.
 
 use crate::ast::{AndOr, CommandKind, Pipeline, Redirect, RedirectKind, Word};
 use crate::exec::{Flow, Shell};
@@ -8,9 +8,10 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 impl Shell {
-    /// The file that `<(…)` or `>(…)` stands for. What is read runs to its end before; what reads, after the command.
+    /// Returns the file for a process substitution. `<(…)` completes before the command; `>(…)` runs after
+    /// it.
     pub(super) async fn process_substitution(&self, list: &crate::ast::List, write: bool, io: &Io) -> String {
-        let fs = &self.world.fs;
+        let fs = &self.shared.fs;
         let used = self.state().substitutions.len() as u32;
         let path = format!("/dev/fd/{}", 63u32.saturating_sub(used).max(10));
         let mut data = Vec::new();
@@ -53,10 +54,10 @@ impl Shell {
     async fn text_of(&self, file: &Word, io: &Io) -> Result<String, Flow> {
         let name = self.string(file, io).await?;
         let path = Fs::resolve(&self.cwd(), &name);
-        let (status, text) = match self.world.fs.read(&path) {
+        let (status, text) = match self.shared.fs.read(&path) {
             Ok(data) => (0, String::from_utf8_lossy(&data).replace('\0', "")),
             Err(error) => {
-                self.complain(io, &format!("{name}: {error}")).await;
+                self.report_error(io, &format!("{name}: {error}")).await;
                 (1, String::new())
             }
         };

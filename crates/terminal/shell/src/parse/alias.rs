@@ -1,22 +1,22 @@
-//! Aliases: texts that take the place of a command's first word, as it is read.
+//! Alias expansion, which happens during parsing.
 
 use super::{Parser, is_word_char};
 use std::collections::BTreeMap;
 
-/// Names with the texts that they stand for.
+/// Replacement texts by alias name.
 pub(crate) type Aliases = BTreeMap<String, String>;
 
-/// An alias's text that stands in the place of its name.
+/// An alias expansion in progress.
 pub(super) struct Replaced {
     name: String,
-    /// How many characters stand behind it.
+    /// Number of characters that follow it.
     behind: usize,
     /// It ends with a blank: the word behind it may be an alias too.
     open: bool,
 }
 
 impl Parser {
-    /// How many characters are still to be read.
+    /// Returns the number of unread characters.
     pub(super) fn left(&self) -> usize {
         self.chars.len() - self.at
     }

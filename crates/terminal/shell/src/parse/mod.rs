@@ -1,4 +1,4 @@
-//! From text to [`crate::ast`]. Nesting is limited, so that no input can exhaust the stack.
+//! Parses source into [`crate::ast`]. Nesting is limited, so no input can exhaust the stack.
 
 mod alias;
 mod compound;
@@ -15,13 +15,13 @@ pub(crate) use alias::Aliases;
 pub(crate) use simple::declares;
 pub(crate) use unparse::definition;
 
-/// How deep compound commands, quotes and substitutions may nest.
+/// Maximum nesting depth of compound commands, quotes and substitutions.
 const DEPTH: u32 = 64;
 
 /// Why a text is no list of commands.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParseError {
-    /// It ends within something: a terminal asks for another line.
+    /// The named construct is unterminated; an interactive shell prompts for more.
     Incomplete(&'static str),
     /// bash's message, without its `bash: ` and line.
     Syntax(String),
@@ -29,7 +29,7 @@ pub enum ParseError {
 
 pub(crate) type Result<T> = core::result::Result<T, ParseError>;
 
-/// Reads a whole script.
+/// Parses a whole script.
 pub fn parse(text: &str) -> Result<List> {
     let mut p = Parser::new(text);
     let list = p.list(&[])?;
@@ -77,8 +77,8 @@ impl Parser {
         Parser { depth: self.depth, aliases: self.aliases.clone(), ..Parser::new(text) }
     }
 
-    /// The commands of the next line with all that belongs to them; `None` at the end. What they define as aliases stands for
-    /// the lines after them only.
+    /// Parses the next complete line, or returns `None` at the end. Aliases that it defines affect only later
+    /// lines.
     pub(crate) fn next_line(&mut self, aliases: Rc<Aliases>) -> Result<Option<List>> {
         self.aliases = aliases;
         self.newlines()?;
@@ -352,7 +352,7 @@ impl Parser {
     fn command(&mut self) -> Result<Command> {
         self.deeper(|p| {
             p.unalias();
-            // What only ends or continues something cannot begin a command.
+            // A closing or continuing keyword cannot start a command.
             if p.at_end(&["then", "else", "elif", "fi", "do", "done", "esac"]) {
                 return Err(p.unexpected());
             }

@@ -1,8 +1,8 @@
-//! Functions as `declare -f` and `type` show them: bash writes their commands anew.
+//! Reformats function definitions for `declare -f` and `type`.
 
 use super::{Parser, Result};
 
-/// How far what is inside something stands to the right.
+/// Indentation per level.
 const STEP: usize = 4;
 
 /// Operators of redirections, longer ones first.
@@ -32,7 +32,8 @@ impl Parser {
         self.chars[start..self.at].iter().collect::<String>().trim().to_owned()
     }
 
-    /// Commands up to one of `ends`, which is eaten (but `esac` stays); with `closed`, a semicolon stands also behind the last.
+    /// Formats commands up to one of `ends`, consuming it unless it is `esac`. `closed` adds a final
+    /// semicolon.
     fn list_shown(&mut self, ends: &[&str], pad: usize, closed: bool) -> Result<String> {
         let (mut out, mut joint) = (String::new(), String::new());
         loop {
@@ -250,7 +251,7 @@ fn redirect(text: &str) -> String {
     }
 }
 
-/// A word, in which the commands of `$(…)` are written anew too.
+/// Formats a word, including the commands in `$(…)`.
 fn word(text: &str) -> String {
     let mut out = String::new();
     let mut rest = text;

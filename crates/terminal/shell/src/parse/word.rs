@@ -123,7 +123,7 @@ impl Parser {
         Ok((!parts.is_empty()).then_some(Word(parts)))
     }
 
-    /// The text up to `end`, which is eaten. Without one the place stays, for who names its line.
+    /// Consumes text through `end`. If it is missing, the position is kept for the error's line number.
     fn until(&mut self, end: char, what: &'static str) -> Result<String> {
         let (start, mut s) = (self.at, String::new());
         loop {
@@ -191,7 +191,7 @@ impl Parser {
         }
     }
 
-    /// What a `$` begins, if it begins something; `quoted`: between double quotes or in a here-document.
+    /// Parses the expansion after `$`, if any. `quoted` applies within double quotes and here-documents.
     fn dollar(&mut self, parts: &mut Vec<Part>, quoted: bool) -> Result<()> {
         self.at += 1;
         match self.peek() {

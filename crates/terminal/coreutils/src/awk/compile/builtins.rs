@@ -1,4 +1,4 @@
-//! Calls of awk's own functions.
+//! Compiles calls of built-in functions.
 
 use super::{Compiler, R};
 use crate::awk::bytecode::{I, Target};

@@ -1,4 +1,4 @@
-//! Expressions, from assignments down to single values.
+//! Compiles expressions.
 
 use super::{Compiler, R};
 use crate::awk::bytecode::{Cmp, I, Op, Source, Target, Var};

@@ -1,4 +1,4 @@
-//! From awk's text to instructions of a stack machine: so that running it never recurses and can be interrupted anywhere.
+//! Compiles awk source to bytecode, so that execution never recurses and can be interrupted anywhere.
 
 mod builtins;
 mod expressions;
@@ -9,7 +9,7 @@ use super::lex::{Tok, lex};
 use super::value::Value;
 use std::collections::BTreeMap;
 
-/// How deep expressions and statements may nest.
+/// Maximum nesting depth of expressions and statements.
 const DEPTH: u32 = 100;
 
 struct Loop {
@@ -203,7 +203,7 @@ impl Compiler {
                 self.toks.last().map_or(1, |t| t.1)
             ));
         }
-        // An array handed to a parameter that is an array makes the giver's parameter one.
+        // A parameter passed on to an array parameter is an array too.
         for _ in 0..self.passed.len() {
             for (f, param, callee, position) in self.passed.clone() {
                 if self.p.functions[callee].arrays.get(position).copied().unwrap_or(false) {

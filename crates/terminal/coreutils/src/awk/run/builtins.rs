@@ -1,4 +1,4 @@
-//! awk's own functions.
+//! Built-in functions.
 
 use super::{Cell, Item, Machine, R, RLENGTH, RSTART};
 use crate::awk::value::{Value, sprintf};

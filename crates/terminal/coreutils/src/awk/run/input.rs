@@ -1,4 +1,4 @@
-//! Records that are read: from the files of ARGV, and by `getline`.
+//! Reads records from the ARGV files and for `getline`.
 
 use super::{ARGC, ARGV, Cell, FILENAME, FNR, Machine, NR, R, RS, Stop};
 use crate::awk::bytecode::{Source, Target};
@@ -57,7 +57,7 @@ impl<'a> Machine<'a> {
             };
             self.flush().await?;
             if !self.cmd.io.stdout.is_terminal() {
-                input.block().await; // mawk works on lines as they come only for somebody who watches
+                input.block().await; // mawk is line-buffered only on a terminal
             }
             match self.read(&input).await? {
                 Some(r) => {

@@ -1,12 +1,12 @@
-//! What each instruction does.
+//! The interpreter loop.
 
 use super::{Cell, FS, Frame, Item, Machine, NF, OFMT, OFS, ORS, R, SUBSEP, Stop};
 use crate::awk::bytecode::{Cmp, Function, I, Op, Sink, Target, Var};
 use crate::awk::value::{Value, sprintf};
 
-/// Instructions between two moments at which the world's clock goes on.
+/// Instructions executed before virtual time advances.
 const SLICE: u32 = 2_000;
-/// How deep functions may call each other.
+/// Maximum call depth.
 const CALLS: usize = 2_000;
 
 impl<'a> Machine<'a> {
@@ -154,7 +154,7 @@ impl<'a> Machine<'a> {
                         Cell::Array(a) => Item::Array(a),
                         Cell::Value(v) => Item::Value(v),
                         Cell::Unset => {
-                            // It becomes an array if the function wants one.
+                            // It becomes an array if the function expects one.
                             let wants = self.wants_array(at, &p.functions);
                             if wants { Item::Array(self.array(*v)?) } else { Item::Value(Value::Unset) }
                         }

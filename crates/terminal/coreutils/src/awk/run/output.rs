@@ -1,4 +1,4 @@
-//! What is written, and the files and commands it goes to.
+//! Output to files and commands.
 
 use super::{Machine, R, Stop, Stream};
 use crate::awk::bytecode::Sink;
@@ -31,13 +31,13 @@ impl<'a> Machine<'a> {
 
     /// Runs a command of the shell in the background.
     pub(super) fn spawn(&self, line: &[u8], mut io: Io) -> sim::Task<i32> {
-        io.stdout = io.stdout.direct();
+        io.stdout = io.stdout.unbuffered();
         let shell = self.cmd.shell.fork();
         let line = String::from_utf8_lossy(line).into_owned();
         self.cmd.process().spawn(async move { shell.run_text(&line, "sh", Vec::new(), &io).await })
     }
 
-    /// [`Machine::flush`], down to who reads it.
+    /// Like [`Machine::flush`], but also flushes the underlying stream.
     pub(super) async fn flush_all(&mut self) -> R<()> {
         self.flush().await?;
         Ok(self.cmd.io.stdout.flush().await?)

@@ -1,4 +1,4 @@
-//! The record and its fields: split when they are asked for, joined when they have changed.
+//! The current record. Fields are split on demand and joined after a change.
 
 use super::{Cell, FS, Machine, NF, OFS, RS};
 use crate::awk::value::{Bytes, Value};

@@ -1,4 +1,4 @@
-//! Variables, elements and fields: read and written.
+//! Loads and stores variables, array elements and fields.
 
 use super::{Cell, Machine, NF, R, Stop};
 use crate::awk::bytecode::{Target, Var};

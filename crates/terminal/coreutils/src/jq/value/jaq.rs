@@ -1,4 +1,4 @@
-//! What jaq asks of values.
+//! Implements jaq's value traits.
 
 use super::{LIMIT, Object, R, Val, X, fail};
 use jaq_core::box_iter::BoxIter;

@@ -1,7 +1,7 @@
-//! jq's values: what jaq computes with, with jq's rules and messages.
+//! JSON values with jq's semantics and error messages.
 //!
-//! Objects keep the order in which keys were added. Whole numbers are kept exactly; numbers too big for that keep their
-//! digits until something is computed with them, as jq 1.7 does.
+//! Objects keep insertion order. Integers are exact; larger numbers keep their digits until used in
+//! arithmetic, as in jq 1.7.
 
 mod arith;
 mod jaq;
@@ -14,7 +14,7 @@ use jaq_core::val::Range;
 use jaq_core::{Error, Exn};
 use std::rc::Rc;
 
-/// A hasher without a seed, so that nothing depends on chance.
+/// An unseeded hasher, for determinism.
 type Hash = core::hash::BuildHasherDefault<std::hash::DefaultHasher>;
 /// Keys and values.
 pub(super) type Object = IndexMap<Rc<str>, Val, Hash>;

@@ -1,4 +1,4 @@
-//! `kubectl apply`: GET, then POST with the manifest as annotation, or a three-way PATCH. `serverside` has the other way.
+//! Client-side `kubectl apply`: GET, then POST with the last-applied annotation, or a three-way PATCH.
 
 mod prune;
 mod server_side;
@@ -13,7 +13,7 @@ use apimachinery::catalog;
 use apimachinery::json::Json;
 use apimachinery::patch::{Rules, create_three_way_with};
 
-pub(crate) use crate::options::say;
+pub(crate) use crate::options::print_result;
 
 pub(crate) const FLAGS: &[Spec] = &[
     ("all", ' ', Takes::Switch),
@@ -45,11 +45,11 @@ pub(crate) const FLAGS: &[Spec] = &[
 ];
 
 const MANAGER: &str = "kubectl-client-side-apply";
-/// How often a patch is tried again after a conflict, and how often at once.
+/// Patch retries after a conflict: in total, and without back-off.
 const RETRIES: u32 = 5;
 const AT_ONCE: u32 = 1;
 
-/// What applies to every object of a call.
+/// Options shared by all objects of an invocation.
 pub(super) struct Apply<'a> {
     pub(super) call: &'a Call,
     form: Option<ObjectPrinter>,
@@ -74,7 +74,7 @@ pub(crate) async fn apply(call: &Call) -> RunResult {
     call.http.usable()?;
     check(call, a.dry)?;
     if flags.on("prune") {
-        // What makes no sense is said before anything is applied.
+        // Reject invalid flags before applying anything.
         prune::allowed(&call.comma_list("prune-allowlist"))?;
     }
     let mut builder = Builder::of(call);
@@ -183,7 +183,7 @@ fn without_nulls(v: &mut Json) {
 }
 
 /// A patch, or the text of what cannot be computed.
-type Computed = Result<(Json, &'static str), KubectlError>;
+type ComputedPatch = Result<(Json, &'static str), KubectlError>;
 
 impl Apply<'_> {
     async fn one(&self, info: &mut Info) -> Result<(), KubectlError> {
@@ -222,7 +222,7 @@ impl Apply<'_> {
             p.sourced(&format!("applying patch:\n{text}\nto:\n{}\nfor:", info.describe()), &info.source)
         })?;
         self.warn_if_deleting(info).await?;
-        self.say(info, if unchanged { "unchanged" } else { "configured" }).await
+        self.print_result(info, if unchanged { "unchanged" } else { "configured" }).await
     }
 
     pub(super) async fn warn_if_deleting(&self, info: &Info) -> Result<(), KubectlError> {
@@ -236,7 +236,7 @@ impl Apply<'_> {
         Ok(())
     }
 
-    pub(super) async fn say(&self, info: &Info, what: &str) -> Result<(), KubectlError> {
+    pub(super) async fn print_result(&self, info: &Info, what: &str) -> Result<(), KubectlError> {
         match &self.form {
             Some(f) if !f.is_name() => Ok(()),
             f => {
@@ -256,11 +256,11 @@ impl Apply<'_> {
                 self.call.http.put("POST", &to, "application/json", &info.object, &info.text, info).await;
             info.object = made.map_err(|p| p.sourced("creating", &info.source))?;
         }
-        self.say(info, "created").await
+        self.print_result(info, "created").await
     }
 
-    /// The patch from the live object, with warnings and errors as the original falls back.
-    async fn compute(&self, info: &Info, live: &Json, wanted: &Json) -> Computed {
+    /// Computes the patch against the live object, with upstream's fallbacks and warnings.
+    async fn compute(&self, info: &Info, live: &Json, wanted: &Json) -> ComputedPatch {
         let gvk = info.resource.gvk();
         let built_in = catalog::by_gvr(&info.resource.gvr()).is_some();
         let content =
@@ -332,7 +332,7 @@ impl Apply<'_> {
         }
     }
 
-    /// `--force`: deletes and creates anew.
+    /// Deletes and recreates the object for `--force`.
     async fn again(&self, info: &Info, live: &Json, wanted: &Json) -> Result<Json, KubectlError> {
         let mut options = Json::obj();
         options.set_at("propagationPolicy", "Background");
@@ -363,11 +363,15 @@ impl Apply<'_> {
     }
 }
 
-/// What an apply would make of an object that is (or is not) there: the server's answer to a dry run.
-pub(crate) async fn would_be(call: &Call, info: &Info, live: Option<Json>) -> Result<Json, KubectlError> {
+/// Returns the result of a server-side dry run of the apply.
+pub(crate) async fn dry_run_apply(
+    call: &Call,
+    info: &Info,
+    live: Option<Json>,
+) -> Result<Json, KubectlError> {
     let a = Apply { call, form: None, dry: DryRun::Server, validation: "" };
     if call.flags.on("server-side") {
-        return a.merged_there(info).await;
+        return a.send_apply_patch(info).await;
     }
     match live {
         Some(live) => {
@@ -384,7 +388,7 @@ pub(crate) async fn would_be(call: &Call, info: &Info, live: Option<Json>) -> Re
     }
 }
 
-/// What a patch makes of an object, computed here.
+/// Applies a patch locally.
 pub(crate) fn local(info: &Info, live: &Json, patch: &Json, content: &str) -> Result<Json, KubectlError> {
     let kind = match content {
         "application/json-patch+json" => apimachinery::patch::PatchType::Json,

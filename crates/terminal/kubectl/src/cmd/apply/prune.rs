@@ -1,4 +1,4 @@
-//! `kubectl apply --prune`: what an apply made once, is selected, and is no longer in the files, is deleted.
+//! `kubectl apply --prune`: deletes selected, previously applied objects that are no longer in the files.
 
 use super::Apply;
 use crate::errors::KubectlError;
@@ -122,7 +122,7 @@ impl Apply<'_> {
                     }
                     call.http.put("DELETE", &one.target(&[]), "application/json", &options, "", &one).await?;
                 }
-                self.say(&one, "pruned").await?;
+                self.print_result(&one, "pruned").await?;
             }
         }
         Ok(())

@@ -1,4 +1,4 @@
-//! `kubectl apply --server-side`: the server merges. What was applied from here before passes to the same manager.
+//! `kubectl apply --server-side`, including the migration of field ownership from client-side apply.
 
 use super::Apply;
 use crate::errors::KubectlError;
@@ -40,8 +40,8 @@ impl Apply<'_> {
         self.call.http.put("PATCH", &info.target(&q), CONTENT, manifest, &info.text, info).await
     }
 
-    /// What the server makes of a manifest.
-    pub(super) async fn merged_there(&self, info: &Info) -> Result<Json, KubectlError> {
+    /// Sends the apply patch and returns the merged object.
+    pub(super) async fn send_apply_patch(&self, info: &Info) -> Result<Json, KubectlError> {
         let force = if self.call.flags.on("force-conflicts") { "true" } else { "false" };
         self.send(info, &info.object, &[("force", force)]).await
     }
@@ -49,7 +49,7 @@ impl Apply<'_> {
     /// Applies one object.
     pub(super) async fn on_server(&self, info: &mut Info) -> Result<(), KubectlError> {
         let manifest = info.object.clone();
-        info.object = self.merged_there(info).await.map_err(|p| {
+        info.object = self.send_apply_patch(info).await.map_err(|p| {
             if p.is("Conflict") { KubectlError::text(p.message() + HOW_TO_RESOLVE) } else { p }
         })?;
         if let Err(p) = self.keep_annotation(info).await {
@@ -60,10 +60,10 @@ impl Apply<'_> {
             );
             self.call.note(text).await?;
         } else {
-            match self.take_over(info).await {
+            match self.migrate_ownership(info).await {
                 Ok(false) => {}
                 // Fields that the manifest has lost since can go only now.
-                Ok(true) => match self.merged_there(&Info { object: manifest, ..info.clone() }).await {
+                Ok(true) => match self.send_apply_patch(&Info { object: manifest, ..info.clone() }).await {
                     Ok(o) => info.object = o,
                     Err(p) => {
                         let text = format!(
@@ -85,7 +85,7 @@ impl Apply<'_> {
             }
         }
         self.warn_if_deleting(info).await?;
-        self.say(info, "serverside-applied").await
+        self.print_result(info, "serverside-applied").await
     }
 
     fn manager(&self) -> &str {
@@ -112,8 +112,8 @@ impl Apply<'_> {
         Ok(())
     }
 
-    /// What a client-side apply owns becomes this manager's. False: there is nothing of the kind.
-    async fn take_over(&self, info: &mut Info) -> Result<bool, KubectlError> {
+    /// Transfers the fields owned by client-side apply to this manager. Returns false if there are none.
+    async fn migrate_ownership(&self, info: &mut Info) -> Result<bool, KubectlError> {
         let old = owners(&info.object, "Update");
         let mut attempt = 0;
         loop {

@@ -1,10 +1,12 @@
 //! `kubectl auth can-i`.
 
-use super::{list, review};
+use super::review;
 use crate::errors::KubectlError;
 use crate::flags::{Spec, Takes};
+use crate::printers::table::Tabs;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use std::collections::BTreeMap;
 
 pub(crate) const CAN_I: &[Spec] = &[
     ("all-namespaces", 'A', Takes::Switch),
@@ -35,21 +37,23 @@ const VERBS: [&str; 16] = [
 ];
 const URL_VERBS: [&str; 8] = ["get", "put", "post", "head", "options", "delete", "patch", "*"];
 
-/// What is asked about: group, version and resource; whether it has namespaces, if that is known.
-struct Asked {
+/// The resource under review and, if known, whether it is namespaced.
+struct ReviewedResource {
     group: String,
     resource: String,
     namespaced: Option<bool>,
 }
 
-async fn asked(call: &Call, word: &str) -> Result<Asked, ExitError> {
-    let plain = |namespaced| Asked { group: String::new(), resource: word.to_owned(), namespaced };
+async fn requested(call: &Call, word: &str) -> Result<ReviewedResource, ExitError> {
+    let plain = |namespaced| ReviewedResource { group: String::new(), resource: word.to_owned(), namespaced };
     if word == "*" {
         return Ok(plain(Some(true)));
     }
     let lower = word.to_lowercase();
     match call.map_word(&lower).await {
-        Ok(r) => Ok(Asked { group: r.group, resource: r.resource, namespaced: Some(r.namespaced) }),
+        Ok(r) => {
+            Ok(ReviewedResource { group: r.group, resource: r.resource, namespaced: Some(r.namespaced) })
+        }
         Err(p @ (KubectlError::Closed(_) | KubectlError::Url { .. } | KubectlError::Status(_))) => {
             Err(p.into())
         }
@@ -65,7 +69,6 @@ async fn asked(call: &Call, word: &str) -> Result<Asked, ExitError> {
     }
 }
 
-/// `kubectl auth can-i`
 pub(crate) async fn can_i(call: &Call) -> RunResult {
     let flags = &call.flags;
     let (quiet, everywhere) = (flags.on("quiet"), flags.on("all-namespaces"));
@@ -99,19 +102,22 @@ pub(crate) async fn can_i(call: &Call) -> RunResult {
         spec.set_at("nonResourceAttributes.verb", verb.as_str());
     } else {
         let (word, name) = what.split_once('/').unwrap_or((what, ""));
-        let asked = asked(call, word).await?;
-        if asked.namespaced == Some(false) && !everywhere {
-            let place =
-                if asked.group.is_empty() { String::new() } else { format!(" in group '{}'", asked.group) };
-            let text = format!("Warning: resource '{}' is not namespace scoped{place}\n", asked.resource);
+        let requested = requested(call, word).await?;
+        if requested.namespaced == Some(false) && !everywhere {
+            let place = if requested.group.is_empty() {
+                String::new()
+            } else {
+                format!(" in group '{}'", requested.group)
+            };
+            let text = format!("Warning: resource '{}' is not namespace scoped{place}\n", requested.resource);
             call.note(text).await?;
         }
-        known = if everywhere || asked.resource.is_empty() { &[] } else { &VERBS };
+        known = if everywhere || requested.resource.is_empty() { &[] } else { &VERBS };
         for (field, value) in [
             ("namespace", namespace),
             ("verb", verb),
-            ("group", &asked.group),
-            ("resource", &asked.resource),
+            ("group", &requested.group),
+            ("resource", &requested.resource),
             ("subresource", subresource),
             ("name", name),
         ] {
@@ -124,16 +130,113 @@ pub(crate) async fn can_i(call: &Call) -> RunResult {
     if flags.on("no-headers") {
         return Err(ExitError::error("--no-headers cannot be set without --list specified"));
     }
-    let answer = review(call, "authorization.k8s.io/v1", "SelfSubjectAccessReview", Some(spec)).await?;
-    let allowed = answer.bool_at("status.allowed") == Some(true);
+    let response = review(call, "authorization.k8s.io/v1", "SelfSubjectAccessReview", Some(spec)).await?;
+    let allowed = response.bool_at("status.allowed") == Some(true);
     if !quiet {
         let mut text = if allowed { "yes".to_owned() } else { "no".to_owned() };
         for f in ["status.reason", "status.evaluationError"] {
-            if !allowed && !answer.str_at(f).is_empty() {
-                text += &format!(" - {}", answer.str_at(f));
+            if !allowed && !response.str_at(f).is_empty() {
+                text += &format!(" - {}", response.str_at(f));
             }
         }
         call.line(text).await?;
     }
     Ok(i32::from(!allowed))
+}
+
+/// One rule as it is printed: resource with its group, URLs, names, verbs.
+#[derive(Clone, Default)]
+struct Rule {
+    verbs: Vec<String>,
+    group: Option<String>,
+    resource: Option<String>,
+    names: Vec<String>,
+    urls: Vec<String>,
+}
+
+impl Rule {
+    /// Returns upstream's sort key: the rule as Go prints it.
+    fn key(&self) -> String {
+        let list = |l: &[String]| format!("[{}]", l.join(" "));
+        let one = |o: &Option<String>| format!("[{}]", o.as_deref().unwrap_or(""));
+        format!(
+            "&PolicyRule{{Verbs:{},APIGroups:{},Resources:{},ResourceNames:{},NonResourceURLs:{},}}",
+            list(&self.verbs),
+            one(&self.group),
+            one(&self.resource),
+            list(&self.names),
+            list(&self.urls)
+        )
+    }
+
+    fn row(&self) -> Vec<String> {
+        let list = |l: &[String]| format!("[{}]", l.join(" "));
+        let resource = self.resource.as_deref().unwrap_or("");
+        let (head, sub) =
+            resource.split_once('/').map_or((resource, String::new()), |(h, s)| (h, format!("/{s}")));
+        let group =
+            self.group.as_deref().filter(|g| !g.is_empty()).map(|g| format!(".{g}")).unwrap_or_default();
+        vec![format!("{head}{group}{sub}"), list(&self.urls), list(&self.names), list(&self.verbs)]
+    }
+}
+
+/// The rules broken down to one resource and name each, with their verbs together; URLs keep one verb a line.
+fn compact(status: &Json) -> Vec<Rule> {
+    let strings = |r: &Json, k: &str| -> Vec<String> {
+        r.items_at(k).iter().filter_map(Json::as_str).map(str::to_owned).collect()
+    };
+    let mut simple: BTreeMap<(String, String, Option<String>), Vec<String>> = BTreeMap::new();
+    for r in status.items_at("resourceRules") {
+        let names = strings(r, "resourceNames");
+        let names: Vec<Option<String>> =
+            if names.is_empty() { vec![None] } else { names.into_iter().map(Some).collect() };
+        for group in strings(r, "apiGroups") {
+            for resource in strings(r, "resources") {
+                for name in &names {
+                    let verbs = simple.entry((group.clone(), resource.clone(), name.clone())).or_default();
+                    for v in strings(r, "verbs") {
+                        if !verbs.contains(&v) {
+                            verbs.push(v);
+                        }
+                    }
+                }
+            }
+        }
+    }
+    let mut out: Vec<Rule> = simple
+        .into_iter()
+        .map(|((group, resource, name), verbs)| Rule {
+            verbs,
+            group: Some(group),
+            resource: Some(resource),
+            names: name.into_iter().collect(),
+            urls: Vec::new(),
+        })
+        .collect();
+    for r in status.items_at("nonResourceRules") {
+        for url in strings(r, "nonResourceURLs") {
+            for verb in strings(r, "verbs") {
+                out.push(Rule { verbs: vec![verb], urls: vec![url.clone()], ..Rule::default() });
+            }
+        }
+    }
+    out.sort_by_key(Rule::key);
+    out
+}
+
+async fn list(call: &Call, namespace: &str) -> RunResult {
+    let spec = Json::from_iter([("namespace", Json::from(namespace))]);
+    let response = review(call, "authorization.k8s.io/v1", "SelfSubjectRulesReview", Some(spec)).await?;
+    let status = response.get("status").cloned().unwrap_or_default();
+    if status.bool_at("incomplete") == Some(true) {
+        let why = status.str_at("evaluationError");
+        call.note(format!("Warning: the list may be incomplete: {why}")).await?;
+    }
+    let mut rows = Vec::new();
+    if !call.flags.on("no-headers") {
+        rows.push(["Resources", "Non-Resource URLs", "Resource Names", "Verbs"].map(str::to_owned).to_vec());
+    }
+    rows.extend(compact(&status).iter().map(Rule::row));
+    call.cmd.out(Tabs::default().text(&rows)).await?;
+    Ok(0)
 }

@@ -1,5 +1,4 @@
-//! `kubectl auth reconcile`: roles get the rules, and bindings the subjects, that a file has and they lack
-//! (`k8s.io/component-helpers/auth/rbac`).
+//! `kubectl auth reconcile`: adds missing rules and subjects (`k8s.io/component-helpers/auth/rbac`).
 
 use crate::errors::{KubectlError, done};
 use crate::flags::{Spec, Takes};
@@ -22,7 +21,7 @@ pub(crate) const FLAGS: &[Spec] = &[
     ("template", ' ', Takes::Value),
 ];
 
-/// What has to be done, and what is missing and too much in the live object.
+/// The required operation, and the live object's missing and extra entries.
 #[derive(Default)]
 struct Plan {
     object: Json,
@@ -30,7 +29,7 @@ struct Plan {
     operation: &'static str,
     missing: Vec<Json>,
     extra: Vec<Json>,
-    /// The object does not want to be changed.
+    /// The object has opted out of reconciliation.
     protected: bool,
 }
 
@@ -79,12 +78,12 @@ fn covers(rule: &Json, part: &Json) -> bool {
         let fits = |o: &&str| o == u || o.ends_with('*') && u.starts_with(o.trim_end_matches('*'));
         strings(rule, "nonResourceURLs").iter().any(fits)
     });
-    let (own, asked) = (strings(rule, "resourceNames"), strings(part, "resourceNames"));
-    let names = own.is_empty() || !asked.is_empty() && asked.iter().all(|n| own.contains(n));
+    let (own, requested) = (strings(rule, "resourceNames"), strings(part, "resourceNames"));
+    let names = own.is_empty() || !requested.is_empty() && requested.iter().all(|n| own.contains(n));
     all("verbs") && all("apiGroups") && resources && urls && names
 }
 
-/// What of `wanted` the rules `have` do not allow.
+/// Returns the rules of `wanted` that `have` does not cover.
 fn uncovered(have: &[Json], wanted: &[Json]) -> Vec<Json> {
     wanted.iter().flat_map(broken_down).filter(|part| !have.iter().any(|r| covers(r, part))).collect()
 }
@@ -213,7 +212,7 @@ pub(crate) async fn reconcile(call: &Call) -> RunResult {
 
 async fn one(call: &Call, info: Info, form: Option<&ObjectPrinter>, dry: DryRun) -> Result<(), KubectlError> {
     if info.resource.namespaced && info.namespace.is_empty() {
-        // The original wants to make sure that the namespace is there, and asks for the one without a name.
+        // Upstream checks that the namespace exists, even when its name is empty.
         return Err(KubectlError::text("resource name may not be empty"));
     }
     let live = match call.get_plain(&info).await {

@@ -14,13 +14,12 @@ pub(crate) const WHOAMI: &[Spec] = &[
     ("template", ' ', Takes::Value),
 ];
 
-/// `kubectl auth whoami`
 pub(crate) async fn whoami(call: &Call) -> RunResult {
     let mut form = ObjectPrinter::of_objects(call)?;
     if let Some(f) = &mut form {
         f.typed = true;
     }
-    let answer = match review(call, "authentication.k8s.io/v1", "SelfSubjectReview", None).await {
+    let response = match review(call, "authentication.k8s.io/v1", "SelfSubjectReview", None).await {
         Err(p) if p.is("Forbidden") => {
             return Err(ExitError::error(
                 "the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it",
@@ -29,13 +28,13 @@ pub(crate) async fn whoami(call: &Call) -> RunResult {
         Err(p) if p.is("NotFound") => {
             return Err(ExitError::error("the selfsubjectreviews API is not enabled in the cluster"));
         }
-        answer => answer?,
+        response => response?,
     };
     if let Some(f) = form {
-        call.show(f.try_text(&answer, "selfsubjectreview.authentication.k8s.io/")).await?;
+        call.show(f.try_text(&response, "selfsubjectreview.authentication.k8s.io/")).await?;
         return Ok(0);
     }
-    let user = answer.at("status.userInfo").cloned().unwrap_or_default();
+    let user = response.at("status.userInfo").cloned().unwrap_or_default();
     let mut rows = vec![vec!["ATTRIBUTE".to_owned(), "VALUE".to_owned()]];
     let list = |l: &Json| {
         let all: Vec<&str> = l.as_arr().into_iter().flatten().filter_map(Json::as_str).collect();

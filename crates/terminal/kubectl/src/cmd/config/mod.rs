@@ -37,7 +37,7 @@ impl Call {
         }
     }
 
-    /// As [`Call::with_help`] for arguments that make no sense.
+    /// Like [`Call::with_help`], for unexpected arguments.
     async fn unexpected(&self) -> ExitError {
         self.with_help(format!("Unexpected args: [{}]", self.flags.args.join(" "))).await
     }

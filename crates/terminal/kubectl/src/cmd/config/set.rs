@@ -10,7 +10,7 @@ use base64::Engine;
 
 pub(crate) const SET: &[Spec] = &[("set-raw-bytes", ' ', Takes::Switch)];
 
-/// The steps of a path, and what stands at its end.
+/// Resolves a property path to its steps and final shape.
 fn steps(path: &str) -> Result<(Vec<String>, Option<Shape>), String> {
     let (mut parts, mut out): (Vec<&str>, Vec<String>) = (path.split('.').collect(), Vec::new());
     let (mut fields, mut ty): (&[Field], &str) = (CONFIG, "api.Config");
@@ -42,7 +42,7 @@ fn steps(path: &str) -> Result<(Vec<String>, Option<Shape>), String> {
     }
 }
 
-/// What a value is in a field of this shape.
+/// Parses a value for a field of this shape.
 fn value(shape: Option<Shape>, text: &str, raw: bool) -> Result<Json, String> {
     match shape {
         Some(Shape::Text) => Ok(text.into()),

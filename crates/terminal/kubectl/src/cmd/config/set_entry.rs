@@ -1,4 +1,4 @@
-//! `kubectl config set-context`, `set-cluster` and `set-credentials`: whole entries, of which only what is given changes.
+//! `kubectl config set-context`, `set-cluster` and `set-credentials`.
 
 use crate::flags::{Spec, Takes, quote};
 use crate::kubeconfig::{KubeConfig, base64};

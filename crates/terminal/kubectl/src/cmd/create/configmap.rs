@@ -12,7 +12,6 @@ pub(crate) const CONFIGMAP: &[Spec] = flags!(
     value("from-literal"),
 );
 
-/// `kubectl create configmap`
 pub(crate) async fn configmap(call: &Call) -> RunResult {
     let name = call.name_argument()?;
     let mut d = Data { config_map: Some(name.to_owned()), ..Data::default() };

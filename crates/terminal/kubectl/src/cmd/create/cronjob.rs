@@ -10,7 +10,6 @@ use apimachinery::json::Json;
 
 pub(crate) const CRONJOB: &[Spec] = flags!(value("image"), value("restart"), value("schedule"));
 
-/// `kubectl create cronjob`
 pub(crate) async fn cronjob(call: &Call) -> RunResult {
     call.required(&["image", "schedule"])?;
     let name = call.name_argument()?;

@@ -1,4 +1,4 @@
-//! `kubectl create data-sources`.
+//! Collects ConfigMap and Secret data from `--from-file`, `--from-literal` and `--from-env-file`.
 
 use crate::Call;
 use crate::errors::KubectlError;
@@ -70,7 +70,7 @@ impl Data {
             let (key, v) = l.split_once('=').filter(|l| !l.0.is_empty()).ok_or_else(|| {
                 KubectlError::text(format!("invalid literal source {l}, expected key=value"))
             })?;
-            // Quotes around a value go, as the original takes them off.
+            // Strip quotes around the value, as upstream does.
             let quoted = |q: char| v.strip_prefix(q).and_then(|v| v.strip_suffix(q));
             let v = if v.len() >= 2 { quoted('"').or_else(|| quoted('\'')).unwrap_or(v) } else { v };
             self.add(key, v.as_bytes())?;

@@ -9,7 +9,6 @@ use apimachinery::json::Json;
 pub(crate) const DEPLOYMENT: &[Spec] =
     flags!(value("image"), ("port", ' ', Takes::Int), ("replicas", 'r', Takes::Int));
 
-/// `kubectl create deployment`
 pub(crate) async fn deployment(call: &Call) -> RunResult {
     call.required(&["image"])?;
     let name = call.name_argument()?;

@@ -1,4 +1,4 @@
-//! `kubectl create TYPE NAME`: objects made of arguments, sent as the typed clients of the original send them.
+//! Shared by the `kubectl create TYPE` commands: common flags, and sending an object like a typed client.
 
 use crate::errors::KubectlError;
 use crate::flags::{Spec, Takes};
@@ -79,7 +79,7 @@ impl Call {
     }
 }
 
-/// Creates an object made of arguments. `failed` begins the text of a refusal; empty, the refusal is told as it is.
+/// Creates a generated object. `failed`, if not empty, prefixes the server's error.
 pub(crate) async fn finish(call: &Call, mut object: Json, failed: &str) -> RunResult {
     let gvk = Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"));
     let Some(resource) = catalog::by_kind(&gvk).cloned() else {

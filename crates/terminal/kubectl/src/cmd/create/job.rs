@@ -1,4 +1,4 @@
-//! `kubectl create` of deployments, jobs and cron jobs.
+//! `kubectl create job`.
 
 use super::generator::{finish, flags, object, value};
 use crate::errors::done;

@@ -1,4 +1,4 @@
-//! `kubectl create -f`: objects of files, POSTed as they are.
+//! `kubectl create -f`.
 
 pub(crate) mod configmap;
 pub(crate) mod cronjob;

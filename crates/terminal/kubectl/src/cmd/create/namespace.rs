@@ -4,7 +4,6 @@ use super::generator::{finish, object};
 use crate::{Call, RunResult};
 use apimachinery::json::Json;
 
-/// `kubectl create namespace`
 pub(crate) async fn namespace(call: &Call) -> RunResult {
     let mut o = object("v1", "Namespace", call.name_argument()?);
     o.set_at("spec", Json::obj());

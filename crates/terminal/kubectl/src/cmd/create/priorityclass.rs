@@ -11,7 +11,6 @@ pub(crate) const PRIORITYCLASS: &[Spec] = flags!(
     ("value", ' ', Takes::Int),
 );
 
-/// `kubectl create priorityclass`
 pub(crate) async fn priorityclass(call: &Call) -> RunResult {
     let mut o = object("scheduling.k8s.io/v1", "PriorityClass", call.name_argument()?);
     o.set_at("value", call.flags.int("value").unwrap_or(0));

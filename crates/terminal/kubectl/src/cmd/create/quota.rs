@@ -1,4 +1,4 @@
-//! `kubectl create` of quotas, disruption budgets and priority classes.
+//! `kubectl create quota`.
 
 use super::generator::{finish, flags, object, value};
 use crate::errors::KubectlError;

@@ -1,4 +1,4 @@
-//! `kubectl create` of roles, their bindings, and tokens.
+//! `kubectl create role` and `clusterrole`.
 
 use super::generator::{finish, flags, object, value};
 use crate::errors::KubectlError;

@@ -1,4 +1,4 @@
-//! `kubectl create` of namespaces, service accounts, config maps and secrets.
+//! `kubectl create secret`.
 
 use super::data_sources::{Data, append_hash};
 use super::generator::{finish, flags, object, value};
@@ -68,8 +68,8 @@ pub(crate) async fn tls(call: &Call) -> RunResult {
     secret(call, name, "kubernetes.io/tls", data).await
 }
 
-/// What Go's `tls.X509KeyPair` refuses: PEM blocks of the wrong kind, and a key that is not the certificate's. Keys of kinds that
-/// [`Key`] does not know pass.
+/// Checks PEM block types and that the key matches the certificate, like Go's `tls.X509KeyPair`. Keys that
+/// [`PrivateKey`] cannot read are accepted.
 fn key_pair(certificate: &[u8], key: &[u8]) -> Result<(), String> {
     let kinds = |data: &[u8]| -> Vec<String> {
         let text = String::from_utf8_lossy(data).into_owned();
@@ -134,7 +134,7 @@ pub(crate) async fn registry(call: &Call) -> RunResult {
                  required",
             ));
         }
-        // In the order of the original's fields.
+        // Fields are in upstream's order.
         let mut text = format!("{{\"auths\":{{{}:{{", Json::from(server).to_text());
         text += &format!("\"username\":{},", Json::from(user).to_text());
         text += &format!("\"password\":{},", Json::from(password).to_text());
@@ -146,7 +146,7 @@ pub(crate) async fn registry(call: &Call) -> RunResult {
         d.add(".dockerconfigjson", text.as_bytes())?;
     }
     for f in &files {
-        // A file without a key has the one that the type wants.
+        // The key defaults to the one that the Secret type requires.
         let named = if f.contains('=') { f.clone() } else { format!(".dockerconfigjson={f}") };
         d.file(call, &named).await?;
     }

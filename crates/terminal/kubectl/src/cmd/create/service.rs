@@ -1,4 +1,4 @@
-//! `kubectl create` of services and ingresses.
+//! `kubectl create service`.
 
 use super::generator::{finish, flags, object, value};
 use crate::errors::KubectlError;

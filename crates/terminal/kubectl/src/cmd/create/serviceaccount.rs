@@ -3,7 +3,6 @@
 use super::generator::{finish, object};
 use crate::{Call, RunResult};
 
-/// `kubectl create serviceaccount`
 pub(crate) async fn serviceaccount(call: &Call) -> RunResult {
     let o = object("v1", "ServiceAccount", call.name_argument()?);
     finish(call, o, "failed to create serviceaccount: ").await

@@ -16,7 +16,6 @@ pub(crate) const TOKEN: &[Spec] = &[
     ("output", 'o', Takes::Value),
 ];
 
-/// `kubectl create token`
 pub(crate) async fn token(call: &Call) -> RunResult {
     let name = call.name_argument()?;
     let mut o = Json::obj();
@@ -78,13 +77,15 @@ pub(crate) async fn token(call: &Call) -> RunResult {
         .with_header("Content-Type", "application/json")
         .with_body(o.to_vec());
     match call.http.call(req, "", None).await {
-        Ok(answer) => {
-            let token = answer.str_at("status.token");
+        Ok(response) => {
+            let token = response.str_at("status.token");
             if token.is_empty() {
                 return Err(ExitError::error("failed to create token: no token in server response"));
             }
             match ObjectPrinter::parse(call.flags.get("output").unwrap_or(""))? {
-                Some(form) => call.cmd.out(form.try_text(&answer, &format!("tokenrequest/{name}"))?).await?,
+                Some(form) => {
+                    call.cmd.out(form.try_text(&response, &format!("tokenrequest/{name}"))?).await?
+                }
                 None => call.line(token).await?,
             }
             Ok(0)

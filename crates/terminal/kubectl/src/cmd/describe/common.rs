@@ -1,4 +1,4 @@
-//! What many descriptions share: annotations, times, conditions, the controller, tolerations.
+//! Sections shared by describers: annotations, times, conditions, controller and tolerations.
 
 use super::prefix_writer::{PrefixWriter, put};
 use crate::options::LAST_APPLIED;

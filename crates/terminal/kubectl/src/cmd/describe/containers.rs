@@ -210,7 +210,7 @@ fn pod_field(pod: &Json, f: &Json) -> String {
     }
 }
 
-/// What a container may use, in units of a divisor, rounded up.
+/// Returns a container resource in units of the divisor, rounded up.
 fn amount(c: &Json, r: &Json) -> String {
     let Some((side, name)) = r.str_at("resource").split_once('.') else { return String::new() };
     let known = matches!(name, "cpu" | "memory" | "ephemeral-storage") || name.starts_with("hugepages-");

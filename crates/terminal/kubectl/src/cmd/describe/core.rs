@@ -1,6 +1,6 @@
 //! Descriptions of ConfigMaps, Secrets, ServiceAccounts and Namespaces.
 
-use super::Asked;
+use super::Describer;
 use super::common::date;
 use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
@@ -17,7 +17,7 @@ fn entries<'a>(o: &'a Json, path: &str) -> impl Iterator<Item = (&'a String, &'a
     o.at(path).and_then(Json::as_obj).into_iter().flatten()
 }
 
-pub(crate) async fn config_map(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn config_map(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.head(o);
         w.write(0, "\nData\n====\n");
@@ -34,7 +34,7 @@ pub(crate) async fn config_map(a: &Asked<'_>) -> Result<String, KubectlError> {
     a.simple(write).await
 }
 
-pub(crate) async fn secret(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn secret(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let mut w = PrefixWriter::default();
     w.head(&o);
@@ -52,7 +52,7 @@ pub(crate) async fn secret(a: &Asked<'_>) -> Result<String, KubectlError> {
     Ok(w.finish())
 }
 
-pub(crate) async fn service_account(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn service_account(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.head(o);
         let mut title = "Image pull secrets:";
@@ -67,7 +67,7 @@ pub(crate) async fn service_account(a: &Asked<'_>) -> Result<String, KubectlErro
     a.simple(write).await
 }
 
-pub(crate) async fn namespace(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn namespace(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let name = o.str_at("metadata.name");
     let mut quotas = a.list("/v1/resourcequotas", name, &[]).await?;
@@ -168,7 +168,7 @@ fn limits(w: &mut PrefixWriter, range: &Json, prefix: &str) {
     }
 }
 
-pub(crate) async fn limit_range(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn limit_range(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let mut w = PrefixWriter::default();
     w.name(&o);
@@ -178,7 +178,7 @@ pub(crate) async fn limit_range(a: &Asked<'_>) -> Result<String, KubectlError> {
     Ok(w.finish())
 }
 
-pub(crate) async fn quota(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn quota(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let mut w = PrefixWriter::default();
     w.name(&o);

@@ -1,6 +1,6 @@
-//! Descriptions of certificate signing requests: what their PKCS #10 content asks for.
+//! Describes CertificateSigningRequests, including their PKCS #10 content.
 
-use super::Asked;
+use super::Describer;
 use super::common::{date, label_text};
 use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
@@ -63,14 +63,14 @@ fn content(w: &mut PrefixWriter, der: &[u8]) -> bool {
             _ => names(w, title, &values),
         }
     }
-    // Attribute 1.2.840.113549.1.9.14 asks for extensions; 2.5.29.17 are other names.
-    let asked =
+    // 1.2.840.113549.1.9.14 is extensionRequest; 2.5.29.17 is subjectAltName.
+    let requested =
         attributes.iter().flat_map(|a| elements(a.1)).filter_map(|a| match elements(a.1).as_slice() {
             [(6, [0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 1, 9, 14]), (0x31, set)] => Some(inner(set)),
             _ => None,
         });
     let mut others: Vec<(u8, String)> = Vec::new();
-    for extension in asked.flat_map(elements) {
+    for extension in requested.flat_map(elements) {
         if let [(6, [0x55, 0x1d, 0x11]), .., (4, value)] = elements(extension.1).as_slice() {
             others.extend(elements(inner(value)).into_iter().map(|(tag, v)| (tag, shown(tag, v))));
         }
@@ -85,7 +85,7 @@ fn content(w: &mut PrefixWriter, der: &[u8]) -> bool {
     true
 }
 
-pub(crate) async fn certificate_signing_request(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn certificate_signing_request(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let events = a.events(&o).await;
     let has = |ty: &str| o.items_at("status.conditions").iter().any(|c| c.str_at("type") == ty);

@@ -1,18 +1,18 @@
-//! The events of an object, and how a description ends with them.
+//! The Events section of a description.
 
-use super::Asked;
+use super::Describer;
 use super::common::or;
 use super::prefix_writer::{PrefixWriter, put};
 use crate::printers::age::{seen, since, time};
 use apimachinery::json::Json;
 
-impl Asked<'_> {
+impl Describer<'_> {
     /// The events about an object, unless they are not wanted.
     pub(crate) async fn events(&self, o: &Json) -> Option<Vec<Json>> {
         self.events_about(o, o.str_at("kind"), o.str_at("metadata.uid")).await
     }
 
-    /// The same for another kind (empty: any) and another uid. A list that cannot be had counts as empty.
+    /// Lists events by kind (empty: any) and UID. Errors yield an empty list.
     pub(crate) async fn events_about(&self, o: &Json, kind: &str, uid: &str) -> Option<Vec<Json>> {
         if !self.show_events {
             return None;
@@ -35,7 +35,7 @@ impl Asked<'_> {
         self.call.cmd.sim().unix_nanos()
     }
 
-    /// How long ago a time was.
+    /// Formats the age of a timestamp.
     pub(crate) fn since(&self, o: &Json, path: &str) -> String {
         since(self.now(), o, path)
     }

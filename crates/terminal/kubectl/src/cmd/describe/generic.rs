@@ -1,6 +1,6 @@
-//! Objects the original has no words for: every field with a readable title.
+//! The fallback describer, which prints every field with a readable title.
 
-use super::Asked;
+use super::Describer;
 use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
 use apimachinery::json::{Json, Map};
@@ -10,7 +10,7 @@ const SHOWN: [&str; 5] = ["managedFields", "name", "namespace", "labels", "annot
 /// Levels of nesting that are shown; the server refuses deeper objects.
 const DEEPEST: usize = 200;
 
-pub(crate) async fn generic(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn generic(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.call.get_plain(a.info).await?;
     let events = a.events(&o).await;
     let mut w = PrefixWriter::default();
@@ -84,7 +84,7 @@ fn words(name: &str) -> Vec<String> {
     out
 }
 
-/// `podIPs` → `Pod I Ps`, as the original splits it
+/// Splits a field name as upstream does: `podIPs` becomes `Pod I Ps`.
 pub(crate) fn title(field: &str) -> String {
     if field.chars().any(|c| !c.is_alphabetic() && c != '-') {
         return field.to_owned();

@@ -1,6 +1,6 @@
 //! Descriptions of Jobs and CronJobs.
 
-use super::Asked;
+use super::Describer;
 use super::common::{date, int, plain, truth};
 use super::pod::template;
 use super::prefix_writer::PrefixWriter;
@@ -26,7 +26,7 @@ fn indexes(all: &str) -> String {
     }
 }
 
-pub(crate) async fn job(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn job(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         let value = |path: &str| o.at(path).map(|v| plain(Some(v)));
         w.name(o);
@@ -62,7 +62,7 @@ pub(crate) async fn job(a: &Asked<'_>) -> Result<String, KubectlError> {
     a.simple(write).await
 }
 
-pub(crate) async fn cron_job(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn cron_job(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         let value = |path: &str| o.at(path).map_or("<unset>".into(), |v| plain(Some(v)));
         w.head(o);

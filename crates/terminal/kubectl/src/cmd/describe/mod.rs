@@ -1,6 +1,6 @@
-//! `kubectl describe`: an object, what belongs to it and its events as aligned text.
+//! `kubectl describe`.
 //!
-//! Each kind has a function from [`Asked`] to its text; those the original has none for are shown by `generic.rs`.
+//! Each kind has a function from [`Describer`] to text. Other kinds use `generic.rs`.
 
 mod common;
 mod containers;
@@ -42,7 +42,7 @@ pub(crate) const FLAGS: &[Spec] = &[
 ];
 
 /// One object to describe.
-pub(crate) struct Asked<'a> {
+pub(crate) struct Describer<'a> {
     call: &'a Call,
     info: &'a Info,
     show_events: bool,
@@ -52,7 +52,7 @@ pub(crate) struct Asked<'a> {
 
 type Text<'a> = LocalBoxFuture<'a, Result<String, KubectlError>>;
 
-impl Asked<'_> {
+impl Describer<'_> {
     async fn text(&self) -> Result<String, KubectlError> {
         let text: Text<'_> = match (self.info.resource.group.as_str(), self.info.resource.kind.as_str()) {
             ("", "ConfigMap") => Box::pin(core::config_map(self)),
@@ -145,7 +145,7 @@ impl Asked<'_> {
         }
     }
 
-    /// Most kinds: the object, its events, and what `write` makes of them.
+    /// Fetches the object and its events and describes them with `write`.
     async fn simple(&self, write: impl Fn(&mut PrefixWriter, &Json)) -> Result<String, KubectlError> {
         let o = self.object().await?;
         let events = self.events(&o).await;
@@ -156,7 +156,6 @@ impl Asked<'_> {
     }
 }
 
-/// `kubectl describe`
 pub(crate) async fn describe(call: &Call) -> RunResult {
     let flags = &call.flags;
     let files = flags.get("filename").is_some() || flags.get("kustomize").is_some();
@@ -194,7 +193,7 @@ pub(crate) async fn describe(call: &Call) -> RunResult {
     }
     let mut first = true;
     for info in &infos {
-        match (Asked { call, info, show_events, chunk }).text().await {
+        match (Describer { call, info, show_events, chunk }).text().await {
             Ok(text) => {
                 let between = if std::mem::take(&mut first) { "" } else { "\n\n" };
                 call.cmd.out(format!("{between}{text}")).await?;
@@ -232,7 +231,7 @@ async fn by_prefix(
         let info = info?;
         if info.name.starts_with(prefix) {
             any = true;
-            let text = Asked { call, info: &info, show_events, chunk }.text().await?;
+            let text = Describer { call, info: &info, show_events, chunk }.text().await?;
             call.line(text).await?;
         }
     }

@@ -1,6 +1,6 @@
-//! Descriptions of what directs traffic: Ingresses, their classes, NetworkPolicies.
+//! Describes Ingresses, IngressClasses and NetworkPolicies.
 
-use super::Asked;
+use super::Describer;
 use super::common::{joined, or, or_none, plain, selector_text};
 use super::prefix_writer::{PrefixWriter, put};
 use super::service::endpoints;
@@ -8,7 +8,7 @@ use crate::errors::KubectlError;
 use apimachinery::json::Json;
 
 /// `web:80 (10.0.0.1:8080)`: a backend and where its endpoints are.
-async fn backend(a: &Asked<'_>, namespace: &str, b: &Json) -> String {
+async fn backend(a: &Describer<'_>, namespace: &str, b: &Json) -> String {
     if let Some(r) = b.get("resource") {
         let group = r.get("apiGroup").map_or("<none>".into(), |g| plain(Some(g)));
         return format!("APIGroup: {group}, Kind: {}, Name: {}", r.str_at("kind"), r.str_at("name"));
@@ -36,7 +36,7 @@ async fn backend(a: &Asked<'_>, namespace: &str, b: &Json) -> String {
     }
 }
 
-pub(crate) async fn ingress(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn ingress(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let events = a.events(&o).await;
     let namespace = o.str_at("metadata.namespace");
@@ -87,7 +87,7 @@ pub(crate) async fn ingress(a: &Asked<'_>) -> Result<String, KubectlError> {
     Ok(w.finish())
 }
 
-pub(crate) async fn ingress_class(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn ingress_class(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.marks(o);
@@ -103,7 +103,7 @@ pub(crate) async fn ingress_class(a: &Asked<'_>) -> Result<String, KubectlError>
 }
 
 /// One direction of a NetworkPolicy.
-struct Way {
+struct Direction {
     rules: &'static str,
     peers: &'static str,
     title: &'static str,
@@ -111,14 +111,14 @@ struct Way {
     anyone: &'static str,
 }
 
-const IN: Way = Way {
+const IN: Direction = Direction {
     rules: "spec.ingress",
     peers: "from",
     title: "From",
     isolated: "<none> (Selected pods are isolated for ingress connectivity)",
     anyone: "From: <any> (traffic not restricted by source)",
 };
-const OUT: Way = Way {
+const OUT: Direction = Direction {
     rules: "spec.egress",
     peers: "to",
     title: "To",
@@ -126,7 +126,7 @@ const OUT: Way = Way {
     anyone: "To: <any> (traffic not restricted by destination)",
 };
 
-fn way(w: &mut PrefixWriter, o: &Json, way: &Way) {
+fn way(w: &mut PrefixWriter, o: &Json, way: &Direction) {
     let rules = o.items_at(way.rules);
     if rules.is_empty() {
         put!(w, 2, "{}\n", way.isolated);
@@ -166,7 +166,7 @@ fn way(w: &mut PrefixWriter, o: &Json, way: &Way) {
     }
 }
 
-pub(crate) async fn network_policy(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn network_policy(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let mut w = PrefixWriter::default();
     w.name(&o);

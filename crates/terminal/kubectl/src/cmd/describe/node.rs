@@ -1,6 +1,6 @@
-//! Descriptions of Nodes: who they are, what they have, and what their Pods take of it.
+//! Describes Nodes, their capacity and their allocated resources.
 
-use super::Asked;
+use super::Describer;
 use super::common::{date, joined, or, plain};
 use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
@@ -11,7 +11,7 @@ use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
 use std::collections::BTreeMap;
 
-pub(crate) async fn node(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn node(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let name = o.str_at("metadata.name");
     let fields = format!("spec.nodeName={name},status.phase!=Succeeded,status.phase!=Failed");
@@ -20,7 +20,7 @@ pub(crate) async fn node(a: &Asked<'_>) -> Result<String, KubectlError> {
         Err(p) if p.is("Forbidden") => None,
         Err(p) => return Err(p),
     };
-    // Controllers tell events by the node's uid, the kubelet by its name.
+    // Controllers refer to the node by UID, the kubelet by name.
     let mut events = a.events(&o).await;
     if let Some(e) = &mut events {
         e.extend(a.events_about(&o, "Node", name).await.unwrap_or_default());
@@ -166,8 +166,8 @@ fn share(list: &ResourceList, all: &ResourceList, name: &str) -> (String, i64) {
     (have.as_str().to_owned(), percent(number(have), number(whole)))
 }
 
-/// What the Pods of a node take, each and all together.
-fn taken(a: &Asked<'_>, w: &mut PrefixWriter, o: &Json, pods: &[Json]) {
+/// Writes the resources allocated to each Pod, and the totals.
+fn taken(a: &Describer<'_>, w: &mut PrefixWriter, o: &Json, pods: &[Json]) {
     let list = |path: &str| -> ResourceList {
         let all = o.at(path).and_then(Json::as_obj).into_iter().flatten();
         all.filter_map(|(k, v)| Some((k.clone(), Quantity::parse(v.as_str()?).ok()?))).collect()

@@ -1,6 +1,6 @@
 //! Descriptions of Pods and of templates for them.
 
-use super::Asked;
+use super::Describer;
 use super::common::{date, int, selector_text};
 use super::containers::{containers, resources};
 use super::prefix_writer::{PrefixWriter, put};
@@ -10,9 +10,9 @@ use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
 
-pub(crate) async fn pod(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn pod(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
-    // Of a mirror Pod the kubelet tells events by the uid of its file.
+    // Events of a mirror Pod refer to the static Pod's UID.
     let mirror = o.at("metadata.annotations").and_then(|m| m.get("kubernetes.io/config.mirror"));
     let uid = mirror.and_then(Json::as_str).unwrap_or(o.str_at("metadata.uid"));
     let events = a.events_about(&o, "", uid).await;
@@ -59,8 +59,8 @@ pub(crate) async fn pod(a: &Asked<'_>) -> Result<String, KubectlError> {
     Ok(w.finish())
 }
 
-/// What stands before the containers.
-fn head(a: &Asked<'_>, w: &mut PrefixWriter, o: &Json) {
+/// Writes the fields that precede the containers.
+fn head(a: &Describer<'_>, w: &mut PrefixWriter, o: &Json) {
     let some = |path: &str| Some(o.str_at(path)).filter(|s| !s.is_empty());
     w.name(o);
     w.some(0, "Priority", o.int_at("spec.priority"));

@@ -1,12 +1,12 @@
-//! Descriptions of what bounds workloads: autoscalers, disruption budgets, priorities.
+//! Describes HorizontalPodAutoscalers, PodDisruptionBudgets and PriorityClasses.
 
-use super::Asked;
+use super::Describer;
 use super::common::{date, int, label_text, or, plain, selector_text};
 use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
 use apimachinery::json::{Json, go_quote};
 
-pub(crate) async fn pod_disruption_budget(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn pod_disruption_budget(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.name(o);
         if let Some(m) = o.at("spec.minAvailable") {
@@ -25,7 +25,7 @@ pub(crate) async fn pod_disruption_budget(a: &Asked<'_>) -> Result<String, Kubec
     a.simple(write).await
 }
 
-pub(crate) async fn priority_class(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn priority_class(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.row(0, "Value", int(o, "value"));
@@ -128,7 +128,7 @@ fn behavior(w: &mut PrefixWriter, title: &str, rules: Option<&Json>) {
     }
 }
 
-pub(crate) async fn autoscaler(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn autoscaler(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         let kind = o.str_at("spec.scaleTargetRef.kind");
         w.head(o);

@@ -1,9 +1,8 @@
-//! Text aligned by tabs, as Go's `text/tabwriter` does it with a padding of two, and the indented writes that fill it.
+//! Indented, tab-aligned output for describers (upstream: `describe.PrefixWriter`).
 
 use apimachinery::json::Json;
 use std::fmt::Display;
 
-/// What a description is written on.
 #[derive(Debug, Default)]
 pub(crate) struct PrefixWriter {
     text: String,
@@ -18,7 +17,7 @@ macro_rules! put {
 pub(crate) use put;
 
 impl PrefixWriter {
-    /// Adds a text behind two blanks a level; characters that steer terminals are made visible.
+    /// Appends text, indented by two spaces per level, escaping terminal control characters.
     pub(crate) fn write(&mut self, level: usize, text: &str) {
         for _ in 0..level + self.indent {
             self.text.push_str("  ");
@@ -31,7 +30,7 @@ impl PrefixWriter {
         put!(self, level, "{title}:\t{value}\n");
     }
 
-    /// The same, if there is a value.
+    /// Writes a row if there is a value.
     pub(crate) fn some(&mut self, level: usize, title: &str, value: Option<impl Display>) {
         if let Some(v) = value {
             self.row(level, title, v);
@@ -63,12 +62,12 @@ impl PrefixWriter {
         self.list(title, &pairs(labels));
     }
 
-    /// What was written, with its tabs.
+    /// Returns the text with tabs unexpanded.
     pub(crate) fn plain(self) -> String {
         self.text
     }
 
-    /// What was written, aligned.
+    /// Returns the aligned text.
     pub(crate) fn finish(self) -> String {
         tabbed(&self.text)
     }

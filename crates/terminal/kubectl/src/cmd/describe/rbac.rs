@@ -1,6 +1,6 @@
 //! Descriptions of roles and their bindings.
 
-use super::Asked;
+use super::Describer;
 use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
 use apimachinery::json::Json;
@@ -16,7 +16,7 @@ struct Rule {
 }
 
 impl Rule {
-    /// The original sorts rules by the text Go gives them.
+    /// Returns upstream's sort key: the rule as Go prints it.
     fn key(&self) -> String {
         let list = |v: Option<&String>| format!("[{}]", v.map_or("", String::as_str));
         let resource = self.group.as_ref().map(|_| &self.resource);
@@ -89,7 +89,7 @@ fn rules(o: &Json) -> Vec<Rule> {
     out
 }
 
-pub(crate) async fn role(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn role(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let mut w = PrefixWriter::default();
     w.row(0, "Name", o.str_at("metadata.name"));
@@ -104,7 +104,7 @@ pub(crate) async fn role(a: &Asked<'_>) -> Result<String, KubectlError> {
     Ok(w.finish())
 }
 
-pub(crate) async fn binding(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn binding(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let mut w = PrefixWriter::default();
     w.row(0, "Name", o.str_at("metadata.name"));

@@ -1,6 +1,6 @@
 //! Descriptions of Services, their endpoints, and addresses.
 
-use super::Asked;
+use super::Describer;
 use super::common::{int, joined, label_text, or, or_none, plain};
 use super::core::conditions;
 use super::prefix_writer::{PrefixWriter, put};
@@ -10,7 +10,7 @@ use apimachinery::json::Json;
 /// Endpoints that are named; more are counted.
 const NAMED: usize = 3;
 
-impl Asked<'_> {
+impl Describer<'_> {
     /// The slices of a Service's endpoints.
     pub(crate) async fn slices(&self, namespace: &str, service: &str) -> Result<Vec<Json>, KubectlError> {
         let query = [("labelSelector", format!("kubernetes.io/service-name={service}"))];
@@ -54,7 +54,7 @@ pub(crate) fn endpoints(slices: &[Json], port: &str) -> String {
     }
 }
 
-pub(crate) async fn service(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn service(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let slices =
         a.slices(o.str_at("metadata.namespace"), o.str_at("metadata.name")).await.unwrap_or_default();
@@ -98,7 +98,7 @@ pub(crate) async fn service(a: &Asked<'_>) -> Result<String, KubectlError> {
     Ok(w.finish())
 }
 
-pub(crate) async fn endpoints_object(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn endpoints_object(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.head(o);
         w.write(0, "Subsets:\n");
@@ -128,7 +128,7 @@ pub(crate) async fn endpoints_object(a: &Asked<'_>) -> Result<String, KubectlErr
     a.simple(write).await
 }
 
-pub(crate) async fn endpoint_slice(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn endpoint_slice(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         let unset = |v: Option<&Json>| v.map_or("<unset>".to_owned(), |v| plain(Some(v)));
         w.head(o);
@@ -159,7 +159,7 @@ pub(crate) async fn endpoint_slice(a: &Asked<'_>) -> Result<String, KubectlError
     a.simple(write).await
 }
 
-pub(crate) async fn service_cidr(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn service_cidr(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.marks(o);
@@ -172,7 +172,7 @@ pub(crate) async fn service_cidr(a: &Asked<'_>) -> Result<String, KubectlError> 
     a.simple(write).await
 }
 
-pub(crate) async fn ip_address(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn ip_address(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.marks(o);

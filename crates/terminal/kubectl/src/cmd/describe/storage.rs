@@ -1,6 +1,6 @@
 //! Descriptions of claims, volumes and their classes.
 
-use super::Asked;
+use super::Describer;
 use super::common::{date, int, joined, label_text, plain, truth};
 use super::prefix_writer::{PrefixWriter, put};
 use super::volumes::source;
@@ -29,7 +29,7 @@ fn finalizers(o: &Json) -> String {
     format!("[{}]", joined(o, "metadata.finalizers", " "))
 }
 
-fn status(a: &Asked<'_>, o: &Json) -> String {
+fn status(a: &Describer<'_>, o: &Json) -> String {
     if o.at("metadata.deletionTimestamp").is_some() {
         return format!("Terminating (lasts {})", a.since(o, "metadata.deletionTimestamp"));
     }
@@ -59,7 +59,7 @@ pub(crate) fn claim(w: &mut PrefixWriter, o: &Json, status: Option<String>) {
     }
 }
 
-pub(crate) async fn persistent_volume_claim(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn persistent_volume_claim(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let name = o.str_at("metadata.name");
     let all = a.list("/v1/pods", o.str_at("metadata.namespace"), &[]).await?;
@@ -100,7 +100,7 @@ pub(crate) async fn persistent_volume_claim(a: &Asked<'_>) -> Result<String, Kub
     Ok(w.finish())
 }
 
-pub(crate) async fn persistent_volume(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn persistent_volume(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.marks(o);
@@ -151,7 +151,7 @@ fn term(w: &mut PrefixWriter, level: usize, i: usize, requirements: &[Json]) {
     }
 }
 
-pub(crate) async fn storage_class(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn storage_class(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         let on = |k: &str| {
@@ -182,7 +182,7 @@ pub(crate) async fn storage_class(a: &Asked<'_>) -> Result<String, KubectlError>
     a.simple(write).await
 }
 
-pub(crate) async fn volume_attributes_class(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn volume_attributes_class(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.row(0, "Annotations", label_text(o.at("metadata.annotations")));
@@ -192,7 +192,7 @@ pub(crate) async fn volume_attributes_class(a: &Asked<'_>) -> Result<String, Kub
     a.simple(write).await
 }
 
-pub(crate) async fn csi_node(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn csi_node(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
         w.marks(o);

@@ -1,15 +1,14 @@
-//! What a volume is made of, for Pods and for PersistentVolumes.
+//! Describes the volume sources of Pods and PersistentVolumes.
 
 use super::common::{cut, int, joined, or_none};
 use super::prefix_writer::{PrefixWriter, pairs, put};
 use super::storage::claim;
-use Show::{List, Map, Maybe, Number, Secret, Switch, Text, Texts};
+use FieldFormat::{List, Map, Maybe, Number, Secret, Switch, Text, Texts};
 use apimachinery::json::Json;
 use apimachinery::jsonpath::go_print;
 
-/// How a field is shown.
 #[derive(Clone, Copy)]
-enum Show {
+enum FieldFormat {
     Text,
     Number,
     Switch,
@@ -26,11 +25,11 @@ enum Show {
 }
 
 /// A source: its field, what it is, and its rows.
-type Source = (&'static str, &'static str, &'static [(&'static str, &'static str, Show)]);
+type Source = (&'static str, &'static str, &'static [(&'static str, &'static str, FieldFormat)]);
 
-const FS: (&str, &str, Show) = ("FSType:", "fsType", Text);
-const READ_ONLY: (&str, &str, Show) = ("ReadOnly:", "readOnly", Switch);
-const SECRET: (&str, &str, Show) = ("SecretRef:", "secretRef", Secret);
+const FS: (&str, &str, FieldFormat) = ("FSType:", "fsType", Text);
+const READ_ONLY: (&str, &str, FieldFormat) = ("ReadOnly:", "readOnly", Switch);
+const SECRET: (&str, &str, FieldFormat) = ("SecretRef:", "secretRef", Secret);
 
 #[rustfmt::skip]
 const SOURCES: &[Source] = &[
@@ -89,7 +88,7 @@ const SOURCES: &[Source] = &[
 const GLUSTERFS: &str = "Glusterfs (a Glusterfs mount on the host that shares a pod's lifetime)";
 const SCALEIO: &str = "ScaleIO (a persistent volume backed by a block device in ScaleIO)";
 const AZURE_FILE: &str = "AzureFile (an Azure File Service mount on the host and bind mount to the pod)";
-const SCALEIO_HEAD: [(&str, &str, Show); 6] = [
+const SCALEIO_HEAD: [(&str, &str, FieldFormat); 6] = [
     ("Gateway:", "gateway", Text),
     ("System:", "system", Text),
     ("Protection Domain:", "protectionDomain", Text),
@@ -107,7 +106,7 @@ const OF_PODS: &[Source] = &[
     ("azureFile", AZURE_FILE, &[("SecretName:", "secretName", Text), ("ShareName:", "shareName", Text), READ_ONLY]),
 ];
 
-/// The same of PersistentVolumes.
+/// The sources of PersistentVolumes.
 #[rustfmt::skip]
 const OF_PERSISTENT: &[Source] = &[
     ("glusterfs", GLUSTERFS, &[("EndpointsName:", "endpoints", Text),
@@ -119,7 +118,7 @@ const OF_PERSISTENT: &[Source] = &[
         ("ShareName:", "shareName", Text), READ_ONLY]),
 ];
 
-fn shown(source: &Json, path: &str, show: Show) -> String {
+fn shown(source: &Json, path: &str, show: FieldFormat) -> String {
     let v = source.at(path);
     match show {
         Text => source.str_at(path).to_owned(),

@@ -1,6 +1,6 @@
-//! Descriptions of what makes Pods: Deployments, ReplicaSets, ReplicationControllers, StatefulSets, DaemonSets.
+//! Describes Deployments, ReplicaSets, ReplicationControllers, StatefulSets and DaemonSets.
 
-use super::Asked;
+use super::Describer;
 use super::common::{controller, date, int, joined, label_text, plain, selector_text};
 use super::pod::template;
 use super::prefix_writer::{PrefixWriter, put};
@@ -9,7 +9,7 @@ use crate::errors::KubectlError;
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 
-impl Asked<'_> {
+impl Describer<'_> {
     /// `1 Running / 0 Waiting / 0 Succeeded / 0 Failed`: the Pods that a workload controls.
     async fn pods(&self, o: &Json, selector: &str) -> Result<String, KubectlError> {
         let query = [("labelSelector", selector.to_owned())];
@@ -34,7 +34,7 @@ fn selector(o: &Json) -> Result<String, KubectlError> {
 }
 
 /// The ReplicaSets of a Deployment: the old ones, and the one with its template.
-async fn replica_sets(a: &Asked<'_>, o: &Json) -> Option<(Vec<Json>, Vec<Json>)> {
+async fn replica_sets(a: &Describer<'_>, o: &Json) -> Option<(Vec<Json>, Vec<Json>)> {
     let query = [("labelSelector", selector(o).ok()?)];
     let mut all = a.list("apps/v1/replicasets", o.str_at("metadata.namespace"), &query).await.ok()?;
     let uid = o.str_at("metadata.uid");
@@ -67,7 +67,7 @@ fn names(sets: &[Json]) -> String {
     if all.is_empty() { "<none>".into() } else { all.join(", ") }
 }
 
-pub(crate) async fn deployment(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn deployment(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let events = a.events(&o).await;
     let (old, new) = replica_sets(a, &o).await.unwrap_or_default();
@@ -102,13 +102,13 @@ pub(crate) async fn deployment(a: &Asked<'_>) -> Result<String, KubectlError> {
     Ok(w.finish())
 }
 
-pub(crate) async fn replica_set(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn replica_set(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let pods = a.pods(&o, &selector(&o)?).await;
     replicas(a, &o, selector_text(o.at("spec.selector")), pods).await
 }
 
-pub(crate) async fn replication_controller(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn replication_controller(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let of = super::prefix_writer::pairs(o.at("spec.selector")).join(",");
     let pods = a.pods(&o, &of).await?;
@@ -116,7 +116,7 @@ pub(crate) async fn replication_controller(a: &Asked<'_>) -> Result<String, Kube
 }
 
 async fn replicas(
-    a: &Asked<'_>,
+    a: &Describer<'_>,
     o: &Json,
     selector: String,
     pods: Result<String, KubectlError>,
@@ -138,7 +138,7 @@ async fn replicas(
     Ok(w.finish())
 }
 
-pub(crate) async fn stateful_set(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn stateful_set(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let pods = a.pods(&o, &selector(&o)?).await?;
     let events = a.events(&o).await;
@@ -181,7 +181,7 @@ pub(crate) async fn stateful_set(a: &Asked<'_>) -> Result<String, KubectlError> 
     Ok(w.finish())
 }
 
-pub(crate) async fn daemon_set(a: &Asked<'_>) -> Result<String, KubectlError> {
+pub(crate) async fn daemon_set(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let pods = a.pods(&o, &selector(&o)?).await?;
     let events = a.events(&o).await;

@@ -1,4 +1,4 @@
-//! `kubectl get`: the server's tables, or the objects in another form.
+//! `kubectl get`.
 
 mod watch;
 
@@ -7,7 +7,7 @@ use crate::flags::{Spec, Takes};
 use crate::http::TABLE;
 use crate::printers::age::since;
 use crate::printers::sort;
-use crate::printers::table::{Shown, TablePrinter, Tabs};
+use crate::printers::table::{TableOptions, TablePrinter, Tabs};
 use crate::resource::builder::{Builder, Found, Info, bad_name};
 use crate::resource::type_name;
 use crate::{Call, ExitError, RunResult};
@@ -43,7 +43,7 @@ pub(crate) const FLAGS: &[Spec] = &[
     ("watch-only", ' ', Takes::Switch),
 ];
 
-/// What is asked for when a command is given nothing to work on.
+/// The error when no resource is specified.
 pub(crate) const NOTHING: &str = "You must specify the type of resource to get. Use \"kubectl api-resources\" for a complete \
     list of supported resources.\n";
 
@@ -127,10 +127,10 @@ pub(crate) fn check_raw(raw: &str, output: &str, filtered: bool) -> Result<(), E
     Ok(())
 }
 
-/// How tables are shown.
-pub(crate) fn shown(call: &Call, r: &Resource, with_kind: bool) -> Shown {
+/// Reads the table options from the flags.
+pub(crate) fn shown(call: &Call, r: &Resource, with_kind: bool) -> TableOptions {
     let labels = call.flags.all("label-columns");
-    Shown {
+    TableOptions {
         wide: call.flags.get("output") == Some("wide"),
         namespace: call.flags.on("all-namespaces") && r.namespaced,
         labels: call.flags.on("show-labels"),
@@ -151,18 +151,18 @@ async fn tables(call: &Call, found: Found) -> RunResult {
     let accept = if printed { TABLE } else { "application/json" };
     let mut tables: Vec<(Info, Json)> = Vec::new();
     for info in found.infos {
-        let answer = match info {
+        let response = match info {
             Err(p) => Err(p),
             Ok(i) if i.list => call.get_pages(&i, accept, chunk, more).await.map(|p| (i, p)),
             Ok(i) => call.get_as(&i, accept, more).await.map(|t| (i, vec![t])),
         };
-        let answer = answer.map(|(i, mut pages)| {
+        let response = response.map(|(i, mut pages)| {
             if !printed {
                 pages = pages.iter().map(|page| names_and_ages(call, page)).collect();
             }
             (i, pages)
         });
-        match answer {
+        match response {
             Ok((i, pages)) => tables.extend(pages.into_iter().map(|p| (i.clone(), p))),
             Err(p) if ignore && p.is("NotFound") => {}
             Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
@@ -175,7 +175,7 @@ async fn tables(call: &Call, found: Found) -> RunResult {
     if let Some(path) = sort_by
         && tables.len() > 1
     {
-        // The original looks for the path in the tables themselves.
+        // Upstream evaluates the path against the tables themselves.
         sort::sort(&mut tables, path, |t| t.1.clone())?;
     }
     let mut here = !call.flags.on("all-namespaces");
@@ -191,7 +191,7 @@ async fn tables(call: &Call, found: Found) -> RunResult {
                 && let Some(list) = t.get_mut("rows").and_then(Json::as_arr_mut)
                 && sort::sort(list, path, |r| r.get("object").cloned().unwrap_or_default()).is_err()
             {
-                // As in the original, a table that cannot be sorted is not printed.
+                // As upstream, a table that cannot be sorted is not printed.
                 continue;
             }
             rows.extend(printer.rows(t, None));
@@ -216,7 +216,7 @@ async fn tables(call: &Call, found: Found) -> RunResult {
     done(errors)
 }
 
-/// The table that kubectl makes itself of objects it knows nothing of: `--server-print=false`.
+/// Builds the client-side table for `--server-print=false`.
 fn names_and_ages(call: &Call, page: &Json) -> Json {
     let text = |s: &str| Json::Str(s.to_owned());
     let object = |fields: &[(&str, Json)]| {
@@ -254,12 +254,12 @@ async fn objects(call: &Call, found: Found) -> RunResult {
     let mut errors: Vec<KubectlError> = Vec::new();
     let mut got: Vec<(Resource, Json)> = Vec::new();
     for info in found.infos {
-        let answer = match info {
+        let response = match info {
             Err(p) => Err(p),
             Ok(i) if i.list => call.get_pages(&i, "application/json", chunk, &[]).await.map(|p| (i, p)),
             Ok(i) => call.get_object(&i).await.map(|t| (i, vec![t])),
         };
-        match answer {
+        match response {
             Ok((i, pages)) => {
                 for p in pages {
                     if !i.list {
@@ -321,7 +321,7 @@ async fn objects(call: &Call, found: Found) -> RunResult {
     done(errors)
 }
 
-/// Whether a name can be asked for at all.
+/// Validates a name for use in a request path.
 pub(crate) fn check_name(info: &Info) -> Result<(), KubectlError> {
     bad_name(&info.name).filter(|_| !info.list).map_or(Ok(()), Err)
 }

@@ -1,4 +1,4 @@
-//! `kubectl get -w`: what is there, then every event, a row each, from the list's revision on.
+//! `kubectl get --watch`: lists, then watches from the list's resourceVersion.
 
 use super::{ObjectPrinter, check_name, shown};
 use crate::errors::KubectlError;
@@ -64,7 +64,7 @@ pub(crate) async fn watch(call: &Call, mut found: Found) -> RunResult {
         output: !call.flags.on("watch-only"),
         info: info.clone(),
     };
-    // Columns of a list stand below each other: they are printed together.
+    // Print the initial list at once so that its columns align.
     let together = !p.events && p.output && p.form.as_ref().is_some_and(ObjectPrinter::align);
     let mut version = "0".to_owned();
     if info.list {

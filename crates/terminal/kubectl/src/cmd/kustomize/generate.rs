@@ -1,6 +1,6 @@
-//! `configMapGenerator` and `secretGenerator`: objects made of files and literals, named by a hash of what they hold.
+//! `configMapGenerator` and `secretGenerator`, with content hashes as name suffixes.
 
-use super::{Fault, Folder, Res};
+use super::{BuildError, Kustomization, Res};
 use crate::cmd::create::data_sources::short_hash;
 use apimachinery::json::{Json, Map, go_quote};
 use base64::Engine;
@@ -19,7 +19,7 @@ fn unquoted(v: &str) -> &str {
 }
 
 /// The pairs of env files, literals and files, in this order.
-fn pairs(folder: &Folder<'_>, spec: &Json) -> Result<Vec<(String, Vec<u8>)>, Fault> {
+fn pairs(folder: &Kustomization<'_>, spec: &Json) -> Result<Vec<(String, Vec<u8>)>, BuildError> {
     let texts =
         |f: &str| spec.items_at(f).iter().filter_map(Json::as_str).map(str::to_owned).collect::<Vec<_>>();
     let mut out = Vec::new();
@@ -63,7 +63,7 @@ fn lines(text: &str) -> String {
 }
 
 /// One generated object.
-fn one(folder: &Folder<'_>, spec: &Json, global: &Json, secret: bool) -> Result<Res, Fault> {
+fn one(folder: &Kustomization<'_>, spec: &Json, global: &Json, secret: bool) -> Result<Res, BuildError> {
     let kind = if secret { "Secret" } else { "ConfigMap" };
     let name = spec.str_at("name");
     if name.is_empty() {
@@ -116,7 +116,7 @@ fn one(folder: &Folder<'_>, spec: &Json, global: &Json, secret: bool) -> Result<
 }
 
 /// Runs the generators of a kustomization.
-pub(super) fn run(folder: &Folder<'_>, file: &Json, all: &mut Vec<Res>) -> Result<(), Fault> {
+pub(super) fn run(folder: &Kustomization<'_>, file: &Json, all: &mut Vec<Res>) -> Result<(), BuildError> {
     let global = file.get("generatorOptions").cloned().unwrap_or_default();
     for (field, secret) in [("configMapGenerator", false), ("secretGenerator", true)] {
         for spec in file.items_at(field) {

@@ -1,7 +1,7 @@
-//! `kubectl kustomize` and `-k`: objects built from a folder with a kustomization file.
+//! `kubectl kustomize` and `-k`, following `sigs.k8s.io/kustomize/api`.
 //!
-//! Follows `sigs.k8s.io/kustomize/api`: a folder's resources and generated objects go through its transformers, folders
-//! within folders first; in the end generated names get their hash, references follow, and the objects are sorted.
+//! Resources and generated objects pass through the transformers, innermost kustomization first. Then hash
+//! suffixes are added, references are updated and the objects are sorted.
 
 mod generate;
 mod name_references;
@@ -24,7 +24,7 @@ pub(crate) const FLAGS: &[Spec] = &[
 const FILES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 /// Deepest nesting of folders.
 const DEPTH: u32 = 32;
-/// Fields that are taken, and those that only the original takes.
+/// Supported fields, followed by those that are not modelled.
 const KNOWN: [&str; 24] = [
     "apiVersion",
     "bases",
@@ -100,7 +100,7 @@ const FIRST: [&str; 22] = [
 const LAST: [&str; 2] = ["MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"];
 
 /// Why a kustomization cannot be built.
-type Fault = String;
+type BuildError = String;
 
 /// One object on its way.
 struct Res {
@@ -147,7 +147,7 @@ impl Res {
         )
     }
 
-    /// Where it stands among all.
+    /// Returns the sort position.
     fn place(&self) -> (i32, String, String) {
         let at = |l: &[&str]| l.iter().position(|k| *k == self.kind()).map(|i| i as i32);
         let rank = at(&FIRST).map(|i| i - FIRST.len() as i32).or(at(&LAST).map(|i| i + 1)).unwrap_or(0);
@@ -159,18 +159,18 @@ impl Res {
 }
 
 /// A folder with a kustomization.
-struct Folder<'a> {
+struct Kustomization<'a> {
     call: &'a Call,
     /// Its absolute path.
     path: String,
 }
 
-impl Folder<'_> {
+impl Kustomization<'_> {
     fn full(&self, file: &str) -> String {
         shell::Fs::resolve(&self.path, file)
     }
 
-    fn read(&self, file: &str) -> Result<Vec<u8>, Fault> {
+    fn read(&self, file: &str) -> Result<Vec<u8>, BuildError> {
         let full = self.full(file);
         let read = self.call.cmd.fs().read(&full);
         read.map(|d| d.to_vec()).map_err(|e| match e {
@@ -183,7 +183,7 @@ impl Folder<'_> {
     }
 
     /// The kustomization file.
-    fn file(&self, notes: &mut Vec<String>) -> Result<Json, Fault> {
+    fn file(&self, notes: &mut Vec<String>) -> Result<Json, BuildError> {
         let found: Vec<&str> = FILES.into_iter().filter(|f| self.read(f).is_ok()).collect();
         let name = match found.as_slice() {
             [] => {
@@ -230,8 +230,8 @@ impl Folder<'_> {
         Ok(file)
     }
 
-    /// What the resources of the kustomization are, transformed. `all`: what a component is added to.
-    fn build(&self, mut all: Vec<Res>, depth: u32, notes: &mut Vec<String>) -> Result<Vec<Res>, Fault> {
+    /// Loads and transforms the resources. For a component, `all` holds the parent's resources.
+    fn build(&self, mut all: Vec<Res>, depth: u32, notes: &mut Vec<String>) -> Result<Vec<Res>, BuildError> {
         if depth > DEPTH {
             return Err("not modelled here: kustomizations nested so deeply".to_owned());
         }
@@ -254,7 +254,7 @@ impl Folder<'_> {
         }
         generate::run(self, &file, &mut all)?;
         for path in texts("components") {
-            let folder = Folder { call: self.call, path: self.full(&path) };
+            let folder = Kustomization { call: self.call, path: self.full(&path) };
             all = folder.build(all, depth + 1, notes).map_err(|e| format!("accumulating components: {e}"))?;
         }
         transform::run(self, &file, &mut all)?;
@@ -262,13 +262,13 @@ impl Folder<'_> {
     }
 
     /// The objects of a file, or of another folder.
-    fn resource(&self, path: &str, depth: u32, notes: &mut Vec<String>) -> Result<Vec<Res>, Fault> {
+    fn resource(&self, path: &str, depth: u32, notes: &mut Vec<String>) -> Result<Vec<Res>, BuildError> {
         if path.starts_with("http://") || path.starts_with("https://") || path.starts_with("github.com/") {
             return Err(format!("not modelled here: the remote resource {path}"));
         }
         let full = self.full(path);
         if self.call.cmd.fs().is_dir(&full) {
-            let folder = Folder { call: self.call, path: full.clone() };
+            let folder = Kustomization { call: self.call, path: full.clone() };
             return folder.build(Vec::new(), depth + 1, notes).map_err(|e| {
                 format!(
                     "accumulation err='accumulating resources from '{path}': read {full}: is a directory': recursed \
@@ -305,7 +305,7 @@ impl Folder<'_> {
     }
 }
 
-/// The text of the objects that a folder makes.
+/// Builds a kustomization directory as YAML.
 pub(crate) async fn text(call: &Call, folder: &str) -> Result<String, KubectlError> {
     if folder.contains("://") || folder.starts_with("github.com/") {
         return Err(KubectlError::missing("kustomizations from a URL"));
@@ -322,7 +322,7 @@ pub(crate) async fn text(call: &Call, folder: &str) -> Result<String, KubectlErr
         return Err(KubectlError::text(text));
     }
     let mut notes = Vec::new();
-    let built = Folder { call, path }.build(Vec::new(), 0, &mut notes);
+    let built = Kustomization { call, path }.build(Vec::new(), 0, &mut notes);
     for n in notes {
         call.note(n).await?;
     }
@@ -340,7 +340,6 @@ pub(crate) async fn text(call: &Call, folder: &str) -> Result<String, KubectlErr
     Ok(texts.join("---\n"))
 }
 
-/// `kubectl kustomize`
 pub(crate) async fn kustomize(call: &Call) -> RunResult {
     let folder = match call.flags.args.as_slice() {
         [] => ".",

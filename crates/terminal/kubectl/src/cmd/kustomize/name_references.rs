@@ -1,9 +1,9 @@
-//! What names other objects: when kustomize renames one, the others follow.
+//! Updates references to renamed objects.
 
 use super::Res;
 use apimachinery::json::Json;
 
-/// Where the specification of Pods lies in an object of a kind.
+/// The path of the Pod spec, by kind.
 const PODS: [(&str, &str); 8] = [
     ("Pod", "spec"),
     ("PodTemplate", "template/spec"),
@@ -63,7 +63,7 @@ const OTHERS: [(&str, &str, &str); 24] = [
     ("StorageClass", "parameters/secretName", "Secret"),
 ];
 
-/// Calls `f` for what lies at a path; lists on the way are taken item by item.
+/// Calls `f` for each value at a path, descending into list items.
 pub(super) fn each(v: &mut Json, path: &[&str], f: &mut dyn FnMut(&mut Json)) {
     if let Json::Arr(items) = v {
         return items.iter_mut().for_each(|i| each(i, path, f));

@@ -1,7 +1,7 @@
-//! What a kustomization does to the objects it has: patches, names, namespaces, labels, images, replicas.
+//! Transformers: patches, names, namespaces, labels, images and replicas.
 
 use super::name_references::{each, pods_of};
-use super::{Fault, Folder, Res};
+use super::{BuildError, Kustomization, Res};
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::json::{Json, Map, go_quote};
 use apimachinery::patch::PatchType;
@@ -15,8 +15,8 @@ fn gvk(o: &Json) -> Gvk {
     Gvk::from_api_version(o.str_at("apiVersion"), o.str_at("kind"))
 }
 
-/// Runs the transformers of a kustomization in the original's order.
-pub(super) fn run(folder: &Folder<'_>, file: &Json, all: &mut Vec<Res>) -> Result<(), Fault> {
+/// Runs the transformers in upstream's order.
+pub(super) fn run(folder: &Kustomization<'_>, file: &Json, all: &mut Vec<Res>) -> Result<(), BuildError> {
     for p in file.items_at("patchesStrategicMerge").iter().filter_map(Json::as_str) {
         let text = folder.read(p).map_or_else(|_| p.to_owned(), |d| String::from_utf8_lossy(&d).into_owned());
         patch(all, &text, None, &format!("[path: {}]", go_quote(p)))?;
@@ -76,7 +76,7 @@ fn set_namespace(r: &mut Res, namespace: &str) {
     }
 }
 
-/// `spec/template/metadata/labels` and what else a kind makes objects of.
+/// Returns a kind's template paths, such as `spec/template/metadata/labels`.
 fn template_fields(kind: &str, field: &str) -> Vec<String> {
     let Some(pods) = pods_of(kind).filter(|_| !["Pod", "PodTemplate"].contains(&kind)) else {
         return Vec::new();
@@ -108,7 +108,7 @@ fn extend(o: &mut Json, path: &str, pairs: &Map, create: bool) {
         }
     };
     if create {
-        // What is above the map is made too.
+        // Create missing parents.
         let mut at = &mut *o;
         for step in above {
             let Some(m) = at.as_obj_mut() else { break };
@@ -164,7 +164,7 @@ fn mark(all: &mut [Res], pairs: Option<&Json>, selectors: bool, templates: bool)
     }
 }
 
-fn replicas(all: &mut [Res], wanted: &Json) -> Result<(), Fault> {
+fn replicas(all: &mut [Res], wanted: &Json) -> Result<(), BuildError> {
     let name = wanted.str_at("name");
     let mut found = false;
     for r in all.iter_mut().filter(|r| SCALED.contains(&r.kind()) && r.names.iter().any(|n| n == name)) {
@@ -236,15 +236,15 @@ fn image(old: &str, wanted: &Json) -> Option<String> {
     Some(out)
 }
 
-/// What is wrong with an entry of `patches`.
-fn misused(patch: &Json, why: &str) -> Fault {
+/// Validates an entry of `patches`.
+fn misused(patch: &Json, why: &str) -> BuildError {
     format!(
         "trouble configuring builtin PatchTransformer with config: `\n{}`: {why}",
         apimachinery::yaml::from_json(patch)
     )
 }
 
-fn patches(folder: &Folder<'_>, list: &[Json], all: &mut Vec<Res>) -> Result<(), Fault> {
+fn patches(folder: &Kustomization<'_>, list: &[Json], all: &mut Vec<Res>) -> Result<(), BuildError> {
     for p in list {
         let (path, inline) = (p.str_at("path"), p.str_at("patch").trim());
         let (text, source) = match (path, inline) {
@@ -269,9 +269,9 @@ fn patches(folder: &Folder<'_>, list: &[Json], all: &mut Vec<Res>) -> Result<(),
 }
 
 /// Whether a target, whose fields are patterns, takes an object.
-fn targeted(r: &Res, target: &Json) -> Result<bool, Fault> {
+fn targeted(r: &Res, target: &Json) -> Result<bool, BuildError> {
     let g = gvk(&r.object);
-    let fits = |field: &str, values: &[&str]| -> Result<bool, Fault> {
+    let fits = |field: &str, values: &[&str]| -> Result<bool, BuildError> {
         let pattern = target.str_at(field);
         let re = regex::Regex::new(&format!("^(?:{pattern})$")).map_err(|e| e.to_string())?;
         Ok(pattern.is_empty() || values.iter().any(|v| re.is_match(v)))
@@ -299,7 +299,7 @@ fn targeted(r: &Res, target: &Json) -> Result<bool, Fault> {
 }
 
 /// Applies a patch text: operations of JSON patch, or parts of objects.
-fn patch(all: &mut Vec<Res>, text: &str, target: Option<&Json>, source: &str) -> Result<(), Fault> {
+fn patch(all: &mut Vec<Res>, text: &str, target: Option<&Json>, source: &str) -> Result<(), BuildError> {
     let (documents, error) = apimachinery::yaml::decode_stream(text.as_bytes());
     if error.is_some() {
         return Err(format!("unable to parse SM or JSON patch from {source}"));
@@ -341,7 +341,7 @@ fn patch(all: &mut Vec<Res>, text: &str, target: Option<&Json>, source: &str) ->
 }
 
 /// A strategic merge patch; kind and name stay. `$patch: delete` takes the whole object away.
-fn merge(r: &mut Res, patch: &Json) -> Result<(), Fault> {
+fn merge(r: &mut Res, patch: &Json) -> Result<(), BuildError> {
     if patch.str_at("$patch") == "delete" {
         r.object = Json::Null;
         return Ok(());

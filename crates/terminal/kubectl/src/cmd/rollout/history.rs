@@ -14,7 +14,7 @@ const REVISION: &str = "deployment.kubernetes.io/revision";
 const CAUSE: &str = "kubernetes.io/change-cause";
 const HASH: &str = "pod-template-hash";
 /// Annotations that a Deployment keeps when it goes back.
-const KEPT: [&str; 6] = [
+const CACHE_TTL: [&str; 6] = [
     LAST_APPLIED,
     REVISION,
     "deployment.kubernetes.io/revision-history",
@@ -23,8 +23,8 @@ const KEPT: [&str; 6] = [
     "deprecated.deployment.rollback.to",
 ];
 
-/// What a workload was: for each revision the object that keeps it.
-struct Past {
+/// A workload's revisions and the objects that store them.
+struct History {
     /// Whether ReplicaSets keep it, else ControllerRevisions.
     sets: bool,
     revisions: BTreeMap<i64, Json>,
@@ -34,9 +34,9 @@ fn annotation<'a>(o: &'a Json, name: &str) -> &'a str {
     o.at("metadata.annotations").and_then(|a| a.get(name)).and_then(Json::as_str).unwrap_or("")
 }
 
-impl Past {
+impl History {
     /// The revisions that the workload controls; `what` is what the command needs them for.
-    async fn of(call: &Call, info: &Info, what: &str) -> Result<Past, KubectlError> {
+    async fn of(call: &Call, info: &Info, what: &str) -> Result<History, KubectlError> {
         let (group, kind) = (info.resource.group.as_str(), info.resource.kind.as_str());
         let resource = match (group, kind) {
             ("apps", "Deployment") => "replicasets",
@@ -81,7 +81,7 @@ impl Past {
                 revisions.insert(n, o);
             }
         }
-        Ok(Past { sets: resource == "replicasets", revisions })
+        Ok(History { sets: resource == "replicasets", revisions })
     }
 
     /// The workload as it was: what keeps the revision, or the workload with the revision's template.
@@ -127,7 +127,7 @@ async fn show(
     form: Option<&ObjectPrinter>,
     revision: i64,
 ) -> Result<(), KubectlError> {
-    let past = Past::of(call, info, "history viewer").await?;
+    let past = History::of(call, info, "history viewer").await?;
     let one = past.revisions.get(&revision);
     if revision > 0 && one.is_none() && (form.is_some() || !past.revisions.is_empty()) {
         return Err(KubectlError::text("unable to find the specified revision"));
@@ -202,7 +202,7 @@ async fn go_back(
         );
         call.note(text).await?;
     }
-    let past = Past::of(call, info, "rollbacker").await?;
+    let past = History::of(call, info, "rollbacker").await?;
     let to = call.flags.int("to-revision").unwrap_or(0);
     let kept = match to {
         0 if past.revisions.len() < 2 => {
@@ -238,8 +238,8 @@ async fn go_back(
     let (content, patch) = if past.sets {
         let own = info.object.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
         let then = kept.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
-        let mut all: Map = own.into_iter().filter(|(k, _)| KEPT.contains(&k.as_str())).collect();
-        all.extend(then.into_iter().filter(|(k, _)| !KEPT.contains(&k.as_str())));
+        let mut all: Map = own.into_iter().filter(|(k, _)| CACHE_TTL.contains(&k.as_str())).collect();
+        all.extend(then.into_iter().filter(|(k, _)| !CACHE_TTL.contains(&k.as_str())));
         let replace = |path: &str, value: Json| {
             Json::from_iter([("op", Json::from("replace")), ("path", path.into()), ("value", value)])
         };

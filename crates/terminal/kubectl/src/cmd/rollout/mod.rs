@@ -1,4 +1,4 @@
-//! `kubectl rollout`: how a workload changes from one Pod template to the next, and making it do so.
+//! `kubectl rollout restart`, `pause` and `resume`, and helpers for the other subcommands.
 
 pub(crate) mod history;
 pub(crate) mod status;
@@ -55,7 +55,7 @@ pub(crate) const CHANGE: &[Spec] = &[
     ("template", ' ', Takes::Value),
 ];
 
-/// The objects asked for, as the server has them. Errors that leave nothing to work on end the command.
+/// Fetches the requested workloads. Fails if there is nothing to work on.
 async fn workloads(call: &Call) -> Result<Vec<Result<Info, KubectlError>>, ExitError> {
     if call.flags.args.is_empty()
         && call.flags.get("filename").is_none()
@@ -76,10 +76,10 @@ async fn nothing_found(call: &Call) -> RunResult {
     Ok(0)
 }
 
-/// Changes a Pod template or its workload; the error is why that makes no sense.
+/// Mutates a workload, or explains why the operation does not apply.
 type Change = fn(&mut Json, &Call) -> Result<(), &'static str>;
 
-/// Patches each workload with what `change` makes of it.
+/// Patches each workload with the result of `change`.
 async fn change(call: &Call, change: Change, done_word: &str, unchanged: Option<&str>) -> RunResult {
     let form = ObjectPrinter::of_objects(call)?;
     let found = workloads(call).await?;

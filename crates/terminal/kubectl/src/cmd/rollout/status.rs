@@ -1,4 +1,4 @@
-//! `kubectl rollout status`: what is still missing until a workload runs its newest template, told again at each change.
+//! `kubectl rollout status`: watches a workload and reports progress until the rollout completes.
 
 use super::{nothing_found, workloads};
 use crate::errors::{KubectlError, done};
@@ -8,7 +8,6 @@ use apimachinery::json::{Json, go_quote};
 use sim::Duration;
 use wire::http::Request;
 
-/// `kubectl rollout status`
 pub(crate) async fn status(call: &Call) -> RunResult {
     if let Some(r) = call.flags.int("revision").filter(|r| *r < 0) {
         return Err(ExitError::error(format!("revision must be a positive integer: {r}")));
@@ -76,22 +75,22 @@ async fn follow(call: &Call, info: &Info) -> Result<(), KubectlError> {
                 _ => break,
             }
         }
-        // The watch ended; the original's informer begins again after a moment.
+        // The watch ended; upstream's informer restarts after a delay.
         call.cmd.sim().sleep(Duration::from_millis(800)).await;
     }
 }
 
-type Seen = Result<(String, bool), String>;
+type Progress = Result<(String, bool), String>;
 
 fn int(o: &Json, path: &str) -> i64 {
     o.int_at(path).unwrap_or(0)
 }
 
-fn waiting(text: String) -> Seen {
+fn waiting(text: String) -> Progress {
     Ok((text, false))
 }
 
-fn deployment(o: &Json, revision: i64) -> Seen {
+fn deployment(o: &Json, revision: i64) -> Progress {
     let name = go_quote(o.str_at("metadata.name"));
     if revision > 0 {
         let annotations = o.at("metadata.annotations");
@@ -129,7 +128,7 @@ fn deployment(o: &Json, revision: i64) -> Seen {
 
 const ONLY_ROLLING: &str = "rollout status is only available for RollingUpdate strategy type";
 
-fn daemon_set(o: &Json, _: i64) -> Seen {
+fn daemon_set(o: &Json, _: i64) -> Progress {
     let name = go_quote(o.str_at("metadata.name"));
     if o.str_at("spec.updateStrategy.type") != "RollingUpdate" {
         return Err(ONLY_ROLLING.into());
@@ -149,7 +148,7 @@ fn daemon_set(o: &Json, _: i64) -> Seen {
     Ok((format!("daemon set {name} successfully rolled out\n"), true))
 }
 
-fn stateful_set(o: &Json, _: i64) -> Seen {
+fn stateful_set(o: &Json, _: i64) -> Progress {
     if o.str_at("spec.updateStrategy.type") != "RollingUpdate" {
         return Err(ONLY_ROLLING.into());
     }

@@ -156,7 +156,7 @@ fn field(object: &Json, path: &str) -> Result<String, String> {
     }
 }
 
-/// What a container asks for or may have, in parts of the divisor, rounded up.
+/// Returns a container's request or limit in units of the divisor, rounded up.
 fn amount(container: &Json, of: &Json) -> Result<String, String> {
     let resource = of.str_at("resource");
     let known = ["cpu", "memory", "ephemeral-storage"];
@@ -255,7 +255,7 @@ pub(crate) async fn env(call: &Call) -> RunResult {
     let (list, overwrite) = (flags.on("list"), flags.not_off("overwrite"));
     let (mut out, mut warnings) = (String::new(), String::new());
     let resolve = flags.on("resolve");
-    let mut asked: Vec<(String, Json, Json, Json)> = Vec::new(); // what `out` says of a variable, it, its object, its container
+    let mut requested: Vec<(String, Json, Json, Json)> = Vec::new(); // (line, variable, object, container)
     let mut change = |o: &mut Json, _: &mut Vec<KubectlError>| {
         let (kind, name) = (o.str_at("kind").to_owned(), o.str_at("metadata.name").to_owned());
         let whole = o.clone();
@@ -283,7 +283,7 @@ pub(crate) async fn env(call: &Call) -> RunResult {
                     None => format!("{}={}\n", v.str_at("name"), v.str_at("value")),
                     Some(f) => {
                         let line = format!("# {} from {}\n", v.str_at("name"), reference(f));
-                        asked.push((line.clone(), v.clone(), whole.clone(), c.clone()));
+                        requested.push((line.clone(), v.clone(), whole.clone(), c.clone()));
                         line
                     }
                 };
@@ -298,11 +298,11 @@ pub(crate) async fn env(call: &Call) -> RunResult {
     };
     if list {
         for i in &setting.infos {
-            // As in the original, --list says nothing of objects without containers.
+            // As upstream, --list ignores objects without containers.
             let _ = change(&mut i.object.clone(), &mut Vec::new());
         }
         let mut problems: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        for (line, v, object, container) in asked.into_iter().filter(|_| resolve) {
+        for (line, v, object, container) in requested.into_iter().filter(|_| resolve) {
             let (name, from) = (v.str_at("name"), v.get("valueFrom").cloned().unwrap_or_default());
             match resolved(call, &from, &object, &container).await {
                 Ok(value) => out = out.replacen(&line, &format!("{name}={value}\n"), 1),

@@ -6,7 +6,6 @@ use crate::options::pairs;
 use crate::{Call, RunResult};
 use apimachinery::json::go_quote;
 
-/// `kubectl set image`
 pub(crate) async fn image(call: &Call) -> RunResult {
     let (resources, given) = split_pairs(&call.flags.args, "image")?;
     let (images, _) = pairs(&given, "image", false)?;

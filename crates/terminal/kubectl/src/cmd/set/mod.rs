@@ -1,4 +1,4 @@
-//! `kubectl set`: one part of objects changed by a strategic merge patch.
+//! Shared by the `kubectl set` commands, which send strategic merge patches.
 
 pub(crate) mod env;
 pub(crate) mod image;
@@ -44,10 +44,10 @@ const LOCAL: &str = "error: you must specify resources by --filename when --loca
     include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'";
 const NO_RESOURCE: &str = "one or more resources must be specified as <resource> <name> or <resource>/<name>";
 
-/// What a change came to: the error, or whether anything was set.
+/// Whether anything was set, or an error message.
 type Changed = Result<bool, String>;
 
-/// What all these commands do with the objects they change.
+/// The objects and output options of a `set` command.
 struct Setting<'a> {
     call: &'a Call,
     form: Option<ObjectPrinter>,

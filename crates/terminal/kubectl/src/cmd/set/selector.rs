@@ -8,7 +8,6 @@ use apimachinery::selector::labels::{Operator, Selector};
 
 pub(crate) const SELECTOR: &[Spec] = flags!(("resource-version", ' ', Takes::Value));
 
-/// `kubectl set selector`
 pub(crate) async fn selector(call: &Call) -> RunResult {
     let Some((text, resources)) = call.flags.args.split_last() else {
         return Err(ExitError::error("one selector is required"));

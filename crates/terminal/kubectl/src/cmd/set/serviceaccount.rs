@@ -3,7 +3,6 @@
 use super::{Setting, pod_spec};
 use crate::{Call, ExitError, RunResult};
 
-/// `kubectl set serviceaccount`
 pub(crate) async fn serviceaccount(call: &Call) -> RunResult {
     let Some((name, resources)) = call.flags.args.split_last() else {
         return Err(ExitError::error("serviceaccount is required"));

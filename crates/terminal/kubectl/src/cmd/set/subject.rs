@@ -8,7 +8,6 @@ use apimachinery::json::Json;
 pub(crate) const SUBJECT: &[Spec] =
     flags!(("group", ' ', Takes::Value), ("serviceaccount", ' ', Takes::Value), ("user", ' ', Takes::Value),);
 
-/// `kubectl set subject`
 pub(crate) async fn subject(call: &Call) -> RunResult {
     let setting = Setting::of(call, &call.flags.args).await?;
     setting.check()?;

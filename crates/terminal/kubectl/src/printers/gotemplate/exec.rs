@@ -1,12 +1,13 @@
-//! Runs a template. A value remembers, as Go's do, whether it stands in an `interface{}`: error texts and nil depend on it.
+//! Executes a template. Values track whether they are held in an `interface{}`, which affects nil handling
+//! and error messages.
 
-use super::parse::{Node, Trees, What};
-use super::{Failed, funcs};
+use super::parse::{Node, NodeKind, Trees};
+use super::{ExecError, funcs};
 use apimachinery::json::{Json, go_quote};
 use apimachinery::patch::go_value;
 use std::borrow::Cow;
 
-/// How deep templates may call each other, and how many pieces may be walked.
+/// Limits on template call depth and execution steps.
 const DEPTH: u32 = 100;
 const STEPS: u32 = 2_000_000;
 
@@ -22,12 +23,12 @@ pub(super) enum Value<'a> {
 }
 
 impl<'a> Value<'a> {
-    /// A value made here.
+    /// Wraps a computed value.
     pub(super) fn of(v: impl Into<Json>) -> Value<'a> {
         Value::Plain(Cow::Owned(v.into()))
     }
 
-    /// What is in it; `None`: nil or nothing.
+    /// Returns the content, or `None` if it is nil or missing.
     pub(super) fn inner(&self) -> Option<&Json> {
         match self {
             Value::Invalid => None,
@@ -118,7 +119,7 @@ struct Run<'a> {
 }
 
 /// Applies the template `output` of `trees` to `data`.
-pub(super) fn run(trees: &Trees, text: &str, data: &Json, strict: bool) -> Result<String, Failed> {
+pub(super) fn run(trees: &Trees, text: &str, data: &Json, strict: bool) -> Result<String, ExecError> {
     let root = Value::Plain(Cow::Borrowed(data));
     let mut r = Run {
         trees,
@@ -136,7 +137,7 @@ pub(super) fn run(trees: &Trees, text: &str, data: &Json, strict: bool) -> Resul
         None => Ok(()),
     };
     match walked {
-        Err(Stop::Error(error)) => Err(Failed { printed: r.out, error }),
+        Err(Stop::Error(error)) => Err(ExecError { printed: r.out, error }),
         _ => Ok(r.out),
     }
 }
@@ -165,19 +166,19 @@ impl<'a> Run<'a> {
         }
         self.at = Some(node);
         match &node.what {
-            What::Text(t) => self.out += t,
-            What::Action(pipe) => {
+            NodeKind::Text(t) => self.out += t,
+            NodeKind::Action(pipe) => {
                 let value = self.pipeline(dot, pipe)?;
-                if !matches!(&pipe.what, What::Pipe(vars, ..) if !vars.is_empty()) {
+                if !matches!(&pipe.what, NodeKind::Pipe(vars, ..) if !vars.is_empty()) {
                     self.out += &printed(&value);
                 }
             }
-            What::Break => return Err(Stop::Break),
-            What::Continue => return Err(Stop::Continue),
-            What::Control("range", pipe, body, other) => {
+            NodeKind::Break => return Err(Stop::Break),
+            NodeKind::Continue => return Err(Stop::Continue),
+            NodeKind::Control("range", pipe, body, other) => {
                 return self.range(dot, pipe, body, other.as_deref());
             }
-            What::Control(name, pipe, body, other) => {
+            NodeKind::Control(name, pipe, body, other) => {
                 let mark = self.vars.len();
                 let value = self.pipeline(dot, pipe)?;
                 if value.truth() {
@@ -187,7 +188,7 @@ impl<'a> Run<'a> {
                 }
                 self.vars.truncate(mark);
             }
-            What::Template(name, pipe) => return self.template(dot, name, pipe.as_deref()),
+            NodeKind::Template(name, pipe) => return self.template(dot, name, pipe.as_deref()),
             _ => {}
         }
         Ok(())
@@ -222,7 +223,7 @@ impl<'a> Run<'a> {
     ) -> ExecResult<()> {
         let before = self.vars.len();
         let value = self.pipeline(dot, pipe)?;
-        let What::Pipe(names, assign, _) = &pipe.what else { return Ok(()) };
+        let NodeKind::Pipe(names, assign, _) = &pipe.what else { return Ok(()) };
         let count = match value.inner() {
             None => 0,
             Some(Json::Arr(a)) => a.len(),
@@ -278,10 +279,10 @@ impl<'a> Run<'a> {
 
     fn pipeline(&mut self, dot: &Value<'a>, pipe: &'a Node) -> ExecResult<Value<'a>> {
         self.at = Some(pipe);
-        let What::Pipe(names, assign, commands) = &pipe.what else { return Ok(Value::Invalid) };
+        let NodeKind::Pipe(names, assign, commands) = &pipe.what else { return Ok(Value::Invalid) };
         let mut last: Option<Value> = None;
         for c in commands {
-            let What::Command(args) = &c.what else { continue };
+            let NodeKind::Command(args) = &c.what else { continue };
             last = Some(self.command(dot, c, args, last)?.plain());
         }
         let value = last.unwrap_or(Value::Invalid);
@@ -306,40 +307,40 @@ impl<'a> Run<'a> {
         let first = &args[0];
         let given = args.len() > 1 || last.is_some();
         match &first.what {
-            What::Identifier(name) => return self.function(dot, first, command, name, &args[1..], last),
-            What::Field(_) | What::Chain(..) => return self.operand(dot, first, given),
-            What::Variable(names) if names.len() > 1 => return self.operand(dot, first, given),
-            What::Pipe(..) | What::Variable(_) => {}
+            NodeKind::Identifier(name) => return self.function(dot, first, command, name, &args[1..], last),
+            NodeKind::Field(_) | NodeKind::Chain(..) => return self.operand(dot, first, given),
+            NodeKind::Variable(names) if names.len() > 1 => return self.operand(dot, first, given),
+            NodeKind::Pipe(..) | NodeKind::Variable(_) => {}
             _ => self.at = Some(first),
         }
         if given {
             return self.fail(format!("can't give argument to non-function {}", first.shown()));
         }
         match &first.what {
-            What::Nil => self.fail("nil is not a command"),
+            NodeKind::Nil => self.fail("nil is not a command"),
             _ => self.operand(dot, first, false),
         }
     }
 
-    /// The value of an argument; `given`: it stands where a function could be and has arguments.
+    /// Evaluates an operand. `given` means that it is in function position and has arguments.
     fn operand(&mut self, dot: &Value<'a>, node: &'a Node, given: bool) -> ExecResult<Value<'a>> {
         self.at = Some(node);
         let (mut value, fields) = match &node.what {
-            What::Dot => return Ok(dot.clone()),
-            What::Nil => return Ok(Value::Invalid),
-            What::Bool(b) => return Ok(Value::of(*b)),
-            What::Int(i, _) => return Ok(Value::of(*i)),
-            What::Float(f, _) => return Ok(Value::of(*f)),
-            What::Str(s, _) => return Ok(Value::of(s.as_str())),
-            What::Pipe(..) => return self.pipeline(dot, node),
-            What::Identifier(name) => return self.function(dot, node, node, name, &[], None),
-            What::Field(f) => (dot.clone(), f.as_slice()),
-            What::Variable(v) => {
+            NodeKind::Dot => return Ok(dot.clone()),
+            NodeKind::Nil => return Ok(Value::Invalid),
+            NodeKind::Bool(b) => return Ok(Value::of(*b)),
+            NodeKind::Int(i, _) => return Ok(Value::of(*i)),
+            NodeKind::Float(f, _) => return Ok(Value::of(*f)),
+            NodeKind::Str(s, _) => return Ok(Value::of(s.as_str())),
+            NodeKind::Pipe(..) => return self.pipeline(dot, node),
+            NodeKind::Identifier(name) => return self.function(dot, node, node, name, &[], None),
+            NodeKind::Field(f) => (dot.clone(), f.as_slice()),
+            NodeKind::Variable(v) => {
                 let found = self.vars.iter().rev().find(|x| x.0 == v[0]).map(|x| x.1.clone());
                 (found.unwrap_or(Value::Invalid), &v[1..])
             }
-            What::Chain(inner, f) => {
-                if matches!(inner.what, What::Nil) {
+            NodeKind::Chain(inner, f) => {
+                if matches!(inner.what, NodeKind::Nil) {
                     return self.fail(format!("indirection through explicit nil in {}", node.shown()));
                 }
                 (self.operand(dot, inner, false)?, f.as_slice())
@@ -429,13 +430,13 @@ impl<'a> Run<'a> {
             return Ok(value);
         }
         if let Some(n) = node
-            && matches!(n.what, What::Int(..) | What::Float(..) | What::Bool(_))
+            && matches!(n.what, NodeKind::Int(..) | NodeKind::Float(..) | NodeKind::Bool(_))
         {
             return self.fail(format!("expected string; found {}", n.shown()));
         }
         match (&value, value.inner()) {
             (_, Some(Json::Str(_))) => Ok(value),
-            (_, None) if matches!(node, Some(n) if matches!(n.what, What::Nil)) => {
+            (_, None) if matches!(node, Some(n) if matches!(n.what, NodeKind::Nil)) => {
                 self.fail("cannot assign nil to string")
             }
             (Value::Invalid, _) => self.fail("invalid value; expected string"),

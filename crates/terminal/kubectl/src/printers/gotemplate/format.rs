@@ -1,4 +1,4 @@
-//! Go's `fmt` for decoded values: `Sprint`, `Sprintln` and `Sprintf` with its complaints (`%!d(float64=3)`).
+//! Go's `fmt` for decoded values: `Sprint`, `Sprintln` and `Sprintf` with error markers (`%!d(float64=3)`).
 
 use super::exec::{Value, type_name};
 use apimachinery::json::{Json, go_quote};
@@ -29,7 +29,7 @@ pub(super) fn sprintln(args: &[Value]) -> String {
     args.iter().map(shown).collect::<Vec<_>>().join(" ") + "\n"
 }
 
-/// What stands between `%` and the verb.
+/// The flags, width and precision of a verb.
 #[derive(Clone, Copy, Default)]
 struct Spec {
     minus: bool,

@@ -33,7 +33,7 @@ pub(super) const FUNCTIONS: [&str; 21] = [
     "urlquery",
 ];
 
-/// How many arguments a function needs at least, and the exact number if there is one.
+/// Returns the minimum argument count, and the exact count if it is fixed.
 pub(super) fn arity(name: &str) -> (usize, Option<usize>) {
     match name {
         "not" | "len" | "base64decode" => (1, Some(1)),
@@ -43,10 +43,10 @@ pub(super) fn arity(name: &str) -> (usize, Option<usize>) {
     }
 }
 
-type Called<'a> = Result<Value<'a>, String>;
+type CallResult<'a> = Result<Value<'a>, String>;
 
 /// Calls a function with as many arguments as it takes.
-pub(super) fn call<'a>(name: &str, mut args: Vec<Value<'a>>) -> Called<'a> {
+pub(super) fn call<'a>(name: &str, mut args: Vec<Value<'a>>) -> CallResult<'a> {
     match name {
         "print" => Ok(Value::of(sprint(&args))),
         "println" => Ok(Value::of(sprintln(&args))),
@@ -197,7 +197,7 @@ fn place(index: &Value, len: usize) -> Result<usize, String> {
     }
 }
 
-fn index(mut args: Vec<Value>) -> Called {
+fn index(mut args: Vec<Value>) -> CallResult {
     let mut item = args.remove(0).plain();
     if matches!(item, Value::Invalid) {
         return Err("index of untyped nil".into());
@@ -228,7 +228,7 @@ fn index(mut args: Vec<Value>) -> Called {
     Ok(item)
 }
 
-fn slice(mut args: Vec<Value>) -> Called {
+fn slice(mut args: Vec<Value>) -> CallResult {
     let item = args.remove(0).plain();
     if args.len() > 3 {
         return Err(format!("too many slice indexes: {}", args.len()));

@@ -1,10 +1,7 @@
-//! The words of a Go template: text, and what stands between `{{` and `}}`.
-//!
-//! Upstream: `text/template/parse`, whose error texts these are.
+//! The lexer, with the error messages of `text/template/parse`.
 
 use apimachinery::json::go_quote;
 
-/// What a word is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Error,

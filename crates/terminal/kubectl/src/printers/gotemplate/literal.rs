@@ -1,6 +1,6 @@
 //! Strings and numbers as Go writes them. Upstream: `strconv.Unquote` and `text/template/parse`.
 
-use super::parse::What;
+use super::parse::NodeKind;
 use apimachinery::json::go_quote;
 
 /// The number of an escape: `first` and so many more digits.
@@ -48,7 +48,7 @@ pub(super) fn unquote(text: &str) -> Option<String> {
 }
 
 /// A number's value: whole, or with a fraction or an exponent.
-pub(super) fn number(text: &str) -> Result<What, String> {
+pub(super) fn number(text: &str) -> Result<NodeKind, String> {
     let plain = text.replace('_', "").to_lowercase();
     let (sign, digits) = match plain.strip_prefix('-') {
         Some(d) => (-1, d),
@@ -71,10 +71,10 @@ pub(super) fn number(text: &str) -> Result<What, String> {
         None => digits.parse::<i64>().ok(),
     };
     if let Some(n) = whole {
-        return Ok(What::Int(sign * n, text.to_owned()));
+        return Ok(NodeKind::Int(sign * n, text.to_owned()));
     }
     match digits.parse::<f64>() {
-        Ok(f) if digits.contains(['.', 'e']) => Ok(What::Float(f * sign as f64, text.to_owned())),
+        Ok(f) if digits.contains(['.', 'e']) => Ok(NodeKind::Float(f * sign as f64, text.to_owned())),
         Ok(_) => Err(format!("integer overflow: {}", go_quote(text))),
         Err(_) => Err(format!("bad number syntax: {}", go_quote(text))),
     }

@@ -1,9 +1,9 @@
-//! `-o go-template`: Go's `text/template` with the functions that kubectl adds.
+//! `-o go-template`: Go's `text/template` with kubectl's functions.
 //!
-//! Written here because what people notice are the original's texts (`<no value>`, `can't evaluate field …`), which follow
-//! from how Go's values and types behave; `gtmpl` has neither them nor a keeper.
+//! Output such as `<no value>` and `can't evaluate field …` depends on Go's value semantics, which the
+//! unmaintained `gtmpl` crate lacks.
 //!
-//! Not modelled here: complex numbers; templates that run for millions of steps.
+//! Not modelled here: complex numbers, and templates that run for millions of steps.
 
 mod exec;
 mod format;
@@ -28,9 +28,9 @@ pub(crate) struct Template {
     strict: bool,
 }
 
-/// What a run that failed had printed, and why it failed.
+/// The partial output and the error of a failed execution.
 #[derive(Debug, PartialEq)]
-pub(crate) struct Failed {
+pub(crate) struct ExecError {
     pub(crate) printed: String,
     pub(crate) error: String,
 }
@@ -41,18 +41,18 @@ impl Template {
         Ok(Template { trees: parse::parse(text)?, text: text.to_owned(), strict: false })
     }
 
-    /// The same; whether missing keys are errors.
+    /// Sets whether missing keys are errors.
     pub(crate) fn strict(self, strict: bool) -> Template {
         Template { strict, ..self }
     }
 
     /// Applies it to an object.
-    pub(crate) fn execute(&self, object: &Json) -> Result<String, Failed> {
+    pub(crate) fn execute(&self, object: &Json) -> Result<String, ExecError> {
         exec::run(&self.trees, &self.text, object, self.strict)
     }
 
-    /// What kubectl prints of an object, whose JSON text is `raw`. A failure prints much to look for the reason in.
-    pub(crate) fn printed(&self, object: &Json, raw: &dyn Fn() -> String) -> Result<String, Failed> {
+    /// Prints an object whose JSON is `raw`, adding kubectl's debugging output on failure.
+    pub(crate) fn printed(&self, object: &Json, raw: &dyn Fn() -> String) -> Result<String, ExecError> {
         self.execute(object).map_err(|f| {
             let printed = format!(
                 "{}Error executing template: {}. Printing more information for debugging the template:\n\ttemplate \
@@ -65,7 +65,7 @@ impl Template {
             );
             let error =
                 format!("error executing template {}: {}", apimachinery::json::go_quote(&self.text), f.error);
-            Failed { printed, error }
+            ExecError { printed, error }
         })
     }
 }

@@ -6,7 +6,7 @@ use super::literal::{number, unquote};
 use apimachinery::json::go_quote;
 use std::collections::BTreeMap;
 
-/// How deep parentheses and blocks may lie in each other.
+/// Maximum nesting depth of parentheses and blocks.
 const DEPTH: usize = 200;
 
 /// One piece of a template.
@@ -14,12 +14,11 @@ const DEPTH: usize = 200;
 pub(super) struct Node {
     /// Where it begins, in bytes.
     pub(super) pos: usize,
-    pub(super) what: What,
+    pub(super) what: NodeKind,
 }
 
-/// What a piece is.
 #[derive(Clone, Debug)]
-pub(super) enum What {
+pub(super) enum NodeKind {
     Text(String),
     Action(Box<Node>),
     Break,
@@ -50,41 +49,41 @@ impl Node {
     /// As error texts show it.
     pub(super) fn shown(&self) -> String {
         match &self.what {
-            What::Text(t) => t.clone(),
-            What::Action(p) => format!("{{{{{}}}}}", p.shown()),
-            What::Break => "{{break}}".into(),
-            What::Continue => "{{continue}}".into(),
-            What::Control(name, pipe, body, other) => {
+            NodeKind::Text(t) => t.clone(),
+            NodeKind::Action(p) => format!("{{{{{}}}}}", p.shown()),
+            NodeKind::Break => "{{break}}".into(),
+            NodeKind::Continue => "{{continue}}".into(),
+            NodeKind::Control(name, pipe, body, other) => {
                 let other = other.as_ref().map(|o| format!("{{{{else}}}}{}", list(o))).unwrap_or_default();
                 format!("{{{{{name} {}}}}}{}{other}{{{{end}}}}", pipe.shown(), list(body))
             }
-            What::Template(name, pipe) => {
+            NodeKind::Template(name, pipe) => {
                 let pipe = pipe.as_ref().map(|p| format!(" {}", p.shown())).unwrap_or_default();
                 format!("{{{{template {}{pipe}}}}}", go_quote(name))
             }
-            What::Pipe(vars, assign, commands) => {
+            NodeKind::Pipe(vars, assign, commands) => {
                 let vars = match vars.as_slice() {
                     [] => String::new(),
                     v => format!("{} {} ", v.join(", "), if *assign { "=" } else { ":=" }),
                 };
                 vars + &commands.iter().map(Node::shown).collect::<Vec<_>>().join(" | ")
             }
-            What::Command(args) => args.iter().map(Node::argument).collect::<Vec<_>>().join(" "),
-            What::Field(f) => format!(".{}", f.join(".")),
-            What::Variable(v) => v.join("."),
-            What::Chain(n, f) => format!("{}.{}", n.argument(), f.join(".")),
-            What::Identifier(i) => i.clone(),
-            What::Dot => ".".into(),
-            What::Nil => "nil".into(),
-            What::Bool(b) => b.to_string(),
-            What::Int(_, t) | What::Float(_, t) | What::Str(_, t) => t.clone(),
+            NodeKind::Command(args) => args.iter().map(Node::argument).collect::<Vec<_>>().join(" "),
+            NodeKind::Field(f) => format!(".{}", f.join(".")),
+            NodeKind::Variable(v) => v.join("."),
+            NodeKind::Chain(n, f) => format!("{}.{}", n.argument(), f.join(".")),
+            NodeKind::Identifier(i) => i.clone(),
+            NodeKind::Dot => ".".into(),
+            NodeKind::Nil => "nil".into(),
+            NodeKind::Bool(b) => b.to_string(),
+            NodeKind::Int(_, t) | NodeKind::Float(_, t) | NodeKind::Str(_, t) => t.clone(),
         }
     }
 
-    /// The same; a pipeline in parentheses.
+    /// Formats the node as an argument, parenthesizing a pipeline.
     fn argument(&self) -> String {
         match self.what {
-            What::Pipe(..) => format!("({})", self.shown()),
+            NodeKind::Pipe(..) => format!("({})", self.shown()),
             _ => self.shown(),
         }
     }
@@ -93,7 +92,7 @@ impl Node {
 /// A template's parts by name; the main one's is `output`.
 pub(super) type Trees = BTreeMap<String, Vec<Node>>;
 
-/// What ended a list of pieces.
+/// The terminator of a node list.
 enum End {
     End,
     /// The word after `else` if it is `if` or `with`.
@@ -113,10 +112,10 @@ struct Parser<'a> {
     action_line: usize,
 }
 
-type Parsed<T> = Result<T, String>;
+type ParseResult<T> = Result<T, String>;
 
 /// Reads a template.
-pub(super) fn parse(text: &str) -> Parsed<Trees> {
+pub(super) fn parse(text: &str) -> ParseResult<Trees> {
     let mut p = Parser {
         lexer: Lexer::new(text),
         back: Vec::new(),
@@ -153,7 +152,7 @@ pub(super) fn parse(text: &str) -> Parsed<Trees> {
 }
 
 fn is_blank(l: &[Node]) -> bool {
-    l.iter().all(|n| matches!(&n.what, What::Text(t) if t.trim().is_empty()))
+    l.iter().all(|n| matches!(&n.what, NodeKind::Text(t) if t.trim().is_empty()))
 }
 
 impl Parser<'_> {
@@ -187,11 +186,11 @@ impl Parser<'_> {
         item
     }
 
-    fn fail<T>(&self, text: impl AsRef<str>) -> Parsed<T> {
+    fn fail<T>(&self, text: impl AsRef<str>) -> ParseResult<T> {
         Err(format!("template: output:{}: {}", self.line, text.as_ref()))
     }
 
-    fn unexpected<T>(&self, item: &Item, context: &str) -> Parsed<T> {
+    fn unexpected<T>(&self, item: &Item, context: &str) -> ParseResult<T> {
         if item.kind != Kind::Error {
             return self.fail(format!("unexpected {} in {context}", item.shown()));
         }
@@ -203,12 +202,12 @@ impl Parser<'_> {
         self.fail(format!("{}{extra}", item.text))
     }
 
-    fn expect(&mut self, kind: Kind, context: &str) -> Parsed<Item> {
+    fn expect(&mut self, kind: Kind, context: &str) -> ParseResult<Item> {
         let item = self.next_word();
         if item.kind == kind { Ok(item) } else { self.unexpected(&item, context) }
     }
 
-    fn add(&mut self, name: String, tree: Vec<Node>) -> Parsed<()> {
+    fn add(&mut self, name: String, tree: Vec<Node>) -> ParseResult<()> {
         match self.trees.get(&name) {
             Some(t) if !is_blank(t) => {
                 if is_blank(&tree) {
@@ -223,8 +222,8 @@ impl Parser<'_> {
         }
     }
 
-    /// What `define` and `block` hold: it sees no variables of what is around it.
-    fn named(&mut self, name: String, context: &str) -> Parsed<()> {
+    /// Parses the body of `define` or `block` in a new variable scope.
+    fn named(&mut self, name: String, context: &str) -> ParseResult<()> {
         let (vars, ranges) = (core::mem::replace(&mut self.vars, vec!["$".into()]), self.ranges);
         self.ranges = 0;
         let (body, end) = self.items()?;
@@ -235,7 +234,7 @@ impl Parser<'_> {
         self.add(name, body)
     }
 
-    fn template_name(&mut self, context: &str) -> Parsed<(usize, String)> {
+    fn template_name(&mut self, context: &str) -> ParseResult<(usize, String)> {
         let item = self.next_word();
         if !matches!(item.kind, Kind::Str | Kind::RawStr) {
             return self.unexpected(&item, context);
@@ -246,14 +245,14 @@ impl Parser<'_> {
         }
     }
 
-    fn definition(&mut self) -> Parsed<()> {
+    fn definition(&mut self) -> ParseResult<()> {
         let (_, name) = self.template_name("define clause")?;
         self.expect(Kind::RightDelim, "define clause")?;
         self.named(name, "define clause")
     }
 
     /// Pieces up to `end` or `else`.
-    fn items(&mut self) -> Parsed<(Vec<Node>, End)> {
+    fn items(&mut self) -> ParseResult<(Vec<Node>, End)> {
         if self.depth >= DEPTH {
             return self.fail("max expression depth exceeded");
         }
@@ -273,10 +272,10 @@ impl Parser<'_> {
         }
     }
 
-    fn piece(&mut self) -> Parsed<Result<Node, End>> {
+    fn piece(&mut self) -> ParseResult<Result<Node, End>> {
         let item = self.next_word();
         match item.kind {
-            Kind::Text => Ok(Ok(Node { pos: item.pos, what: What::Text(item.text) })),
+            Kind::Text => Ok(Ok(Node { pos: item.pos, what: NodeKind::Text(item.text) })),
             Kind::LeftDelim => {
                 self.action_line = item.line;
                 let n = self.action();
@@ -287,7 +286,7 @@ impl Parser<'_> {
         }
     }
 
-    fn action(&mut self) -> Parsed<Result<Node, End>> {
+    fn action(&mut self) -> ParseResult<Result<Node, End>> {
         let item = self.next_word();
         let word = if item.kind == Kind::Keyword { item.text.as_str() } else { "" };
         let node = match word {
@@ -295,7 +294,7 @@ impl Parser<'_> {
                 let (pos, name) = self.template_name("block clause")?;
                 let pipe = self.pipeline("block clause", Kind::RightDelim)?;
                 self.named(name.clone(), "block clause")?;
-                Node { pos, what: What::Template(name, Some(Box::new(pipe))) }
+                Node { pos, what: NodeKind::Template(name, Some(Box::new(pipe))) }
             }
             "break" | "continue" => {
                 let context = format!("{{{{{word}}}}}");
@@ -303,7 +302,10 @@ impl Parser<'_> {
                 if self.ranges == 0 {
                     return self.fail(format!("{context} outside {{{{range}}}}"));
                 }
-                Node { pos: item.pos, what: if word == "break" { What::Break } else { What::Continue } }
+                Node {
+                    pos: item.pos,
+                    what: if word == "break" { NodeKind::Break } else { NodeKind::Continue },
+                }
             }
             "else" => {
                 let after = self.peek_word();
@@ -327,18 +329,18 @@ impl Parser<'_> {
                     self.back.push(after);
                     pipe = Some(Box::new(self.pipeline("template clause", Kind::RightDelim)?));
                 }
-                Node { pos, what: What::Template(name, pipe) }
+                Node { pos, what: NodeKind::Template(name, pipe) }
             }
             _ => {
                 let pos = item.pos;
                 self.back.push(item);
-                Node { pos, what: What::Action(Box::new(self.pipeline("command", Kind::RightDelim)?)) }
+                Node { pos, what: NodeKind::Action(Box::new(self.pipeline("command", Kind::RightDelim)?)) }
             }
         };
         Ok(Ok(node))
     }
 
-    fn control(&mut self, name: &'static str) -> Parsed<Node> {
+    fn control(&mut self, name: &'static str) -> ParseResult<Node> {
         let vars = self.vars.len();
         let pipe = self.pipeline(name, Kind::RightDelim)?;
         self.ranges += usize::from(name == "range");
@@ -364,10 +366,10 @@ impl Parser<'_> {
             }
         }
         self.vars.truncate(vars);
-        Ok(Node { pos: pipe.pos, what: What::Control(name, Box::new(pipe), body, other) })
+        Ok(Node { pos: pipe.pos, what: NodeKind::Control(name, Box::new(pipe), body, other) })
     }
 
-    fn pipeline(&mut self, context: &str, end: Kind) -> Parsed<Node> {
+    fn pipeline(&mut self, context: &str, end: Kind) -> ParseResult<Node> {
         let pos = self.peek_word().pos;
         let (mut vars, mut assign) = (Vec::new(), false);
         while self.peek_word().kind == Kind::Variable {
@@ -421,19 +423,24 @@ impl Parser<'_> {
             return self.fail(format!("missing value for {context}"));
         }
         for (i, c) in commands.iter().enumerate().skip(1) {
-            let What::Command(args) = &c.what else { continue };
+            let NodeKind::Command(args) = &c.what else { continue };
             let value = matches!(
                 args[0].what,
-                What::Bool(_) | What::Dot | What::Nil | What::Int(..) | What::Float(..) | What::Str(..)
+                NodeKind::Bool(_)
+                    | NodeKind::Dot
+                    | NodeKind::Nil
+                    | NodeKind::Int(..)
+                    | NodeKind::Float(..)
+                    | NodeKind::Str(..)
             );
             if value {
                 return self.fail(format!("non executable command in pipeline stage {}", i + 1));
             }
         }
-        Ok(Node { pos, what: What::Pipe(vars, assign, commands) })
+        Ok(Node { pos, what: NodeKind::Pipe(vars, assign, commands) })
     }
 
-    fn command(&mut self) -> Parsed<Node> {
+    fn command(&mut self) -> ParseResult<Node> {
         let pos = self.peek_word().pos;
         let mut args = Vec::new();
         loop {
@@ -451,10 +458,10 @@ impl Parser<'_> {
         if args.is_empty() {
             return self.fail("empty command");
         }
-        Ok(Node { pos, what: What::Command(args) })
+        Ok(Node { pos, what: NodeKind::Command(args) })
     }
 
-    fn operand(&mut self) -> Parsed<Option<Node>> {
+    fn operand(&mut self) -> ParseResult<Option<Node>> {
         let Some(node) = self.term()? else { return Ok(None) };
         let first = self.peek();
         if first.kind != Kind::Field {
@@ -469,33 +476,38 @@ impl Parser<'_> {
             own
         };
         let what = match node.what {
-            What::Field(f) => What::Field(joined(f)),
-            What::Variable(v) => What::Variable(joined(v)),
-            What::Bool(_) | What::Str(..) | What::Int(..) | What::Float(..) | What::Nil | What::Dot => {
+            NodeKind::Field(f) => NodeKind::Field(joined(f)),
+            NodeKind::Variable(v) => NodeKind::Variable(joined(v)),
+            NodeKind::Bool(_)
+            | NodeKind::Str(..)
+            | NodeKind::Int(..)
+            | NodeKind::Float(..)
+            | NodeKind::Nil
+            | NodeKind::Dot => {
                 return self.fail(format!("unexpected . after term {}", go_quote(&node.shown())));
             }
-            _ => What::Chain(Box::new(node), fields),
+            _ => NodeKind::Chain(Box::new(node), fields),
         };
         Ok(Some(Node { pos: first.pos, what }))
     }
 
-    fn term(&mut self) -> Parsed<Option<Node>> {
+    fn term(&mut self) -> ParseResult<Option<Node>> {
         let item = self.next_word();
         let what = match item.kind {
             Kind::Identifier if !FUNCTIONS.contains(&item.text.as_str()) => {
                 return self.fail(format!("function {} not defined", go_quote(&item.text)));
             }
-            Kind::Identifier => What::Identifier(item.text),
-            Kind::Dot => What::Dot,
-            Kind::Keyword if item.text == "nil" => What::Nil,
+            Kind::Identifier => NodeKind::Identifier(item.text),
+            Kind::Dot => NodeKind::Dot,
+            Kind::Keyword if item.text == "nil" => NodeKind::Nil,
             Kind::Variable if !self.vars.contains(&item.text) => {
                 return self.fail(format!("undefined variable {}", go_quote(&item.text)));
             }
-            Kind::Variable => What::Variable(vec![item.text]),
-            Kind::Field => What::Field(vec![item.text[1..].to_owned()]),
-            Kind::Bool => What::Bool(item.text == "true"),
+            Kind::Variable => NodeKind::Variable(vec![item.text]),
+            Kind::Field => NodeKind::Field(vec![item.text[1..].to_owned()]),
+            Kind::Bool => NodeKind::Bool(item.text == "true"),
             Kind::CharConstant => match unquote(&item.text).filter(|c| c.chars().count() == 1) {
-                Some(c) => What::Int(c.chars().next().map_or(0, |c| i64::from(u32::from(c))), item.text),
+                Some(c) => NodeKind::Int(c.chars().next().map_or(0, |c| i64::from(u32::from(c))), item.text),
                 None => return self.fail(format!("malformed character constant: {}", item.text)),
             },
             Kind::Number => match number(&item.text) {
@@ -503,7 +515,7 @@ impl Parser<'_> {
                 Err(e) => return self.fail(e),
             },
             Kind::Str | Kind::RawStr => match unquote(&item.text) {
-                Some(s) => What::Str(s, item.text),
+                Some(s) => NodeKind::Str(s, item.text),
                 None => return self.fail("invalid syntax"),
             },
             Kind::LeftParen => {

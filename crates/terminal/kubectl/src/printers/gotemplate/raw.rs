@@ -1,5 +1,5 @@
-//! Bytes inside a text that are no text: a template's strings may hold any, as what `base64decode` makes of a Helm release.
-//! Each stands as a character of the last private plane until the text is printed.
+//! Non-UTF-8 bytes in template strings, such as the result of `base64decode`. They are held as private-use
+//! characters until printed.
 
 const FIRST: u32 = 0x10_ff00;
 

@@ -1,11 +1,11 @@
-//! Templates and what Go 1.26's `text/template` made of them, with `data` as their object.
+//! Templates and their output from Go 1.26's `text/template`.
 
 use super::Template;
 use apimachinery::json::Json;
 
 const DATA: &str = r#"{"apiVersion":"v1","kind":"Pod","metadata":{"name":"web","labels":{"app":"web","tier":"a&b"},"generation":1000000},"spec":{"replicas":3,"half":0.5,"containers":[{"name":"c1","image":"nginx:1","ports":[{"containerPort":80}]},{"name":"c2","image":"busybox"}],"none":null,"flag":true,"empty":[]},"data":{"p":"c2VjcmV0"},"text":"line1\nline2"}"#;
 
-/// Template and answer; a template that begins with `!` refuses missing keys.
+/// Templates and expected output. A leading `!` makes missing keys an error.
 const CASES: &[(&str, &str)] = &[
     ("{{.metadata.name}}", "web"),
     (r#"{{.metadata.name}}{{"\n"}}"#, "web\n"),
@@ -263,7 +263,7 @@ const CASES: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn answers_as_go() {
+fn output_matches_go() {
     let data = Json::parse(DATA.as_bytes()).unwrap();
     let mut wrong = Vec::new();
     for (text, expected) in CASES {
