@@ -4,7 +4,6 @@ use crate::getopt::{Opt, opts};
 use crate::open_or_report;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use sha2::Digest;
 use shell::{Cmd, CommandResult};
 
 const BASE64: &[Opt] = &[Opt::flag('d', "decode"), Opt::flag('i', "ignore-garbage"), Opt::value('w', "wrap")];

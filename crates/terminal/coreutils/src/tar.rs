@@ -6,7 +6,7 @@ use crate::gzip::{pack, unpack};
 use crate::report_error;
 use flate2::read::GzDecoder;
 use shell::{Cmd, CommandResult, Exit, Fs, strftime};
-use std::io::{Read, Write};
+use std::io::Read;
 
 const TAR: &[Opt] = &[
     Opt::flag('c', "create"),

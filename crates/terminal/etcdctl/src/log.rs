@@ -3,7 +3,6 @@
 use apimachinery::json::Json;
 use core::cell::RefCell;
 use etcd_client::FailedAttempt;
-use sha2::Digest;
 use shell::{Cmd, Exit, Io};
 use sim::{Rng, Sim};
 use std::collections::BTreeMap;

@@ -5,7 +5,6 @@
 use crate::flags::duration;
 use crate::log::line;
 use etcd_server::{Alone, Running};
-use sha2::Digest;
 use shell::{Cmd, CommandResult, Fs};
 use sim::Duration;
 use std::collections::BTreeMap;

@@ -1,7 +1,6 @@
 //! Prints X.509 extensions for `-text` and `-ext`.
 
 use super::{digest, name};
-use sha1::Digest;
 use x509_cert::der::Decode;
 use x509_cert::der::asn1::{ObjectIdentifier, OctetString};
 use x509_cert::ext::Extension;

@@ -90,7 +90,7 @@ pub(crate) async fn auth(call: &Call, what: &str) -> RunResult {
     }
 }
 
-/// Asks for a password twice, or takes the first word of standard input.
+/// Prompts for a password twice, or takes the first word of standard input.
 async fn password(call: &Call, name: &str) -> Result<String, ExitError> {
     let read = || async { call.cmd.io.stdin.line().await.map(|l| String::from_utf8_lossy(&l).into_owned()) };
     if !call.flags.on("interactive") {

@@ -154,7 +154,7 @@ async fn external(call: &Call, folders: &[String; 2]) -> RunResult {
     }
     match call.cmd.run(&program, args, &call.cmd.io).await {
         s @ (0 | 1) => Ok(s),
-        // Nobody read it to its end.
+        // The reader closed early.
         141 => Ok(1),
         s => Err(ExitError::error(format!("failed to run {}: exit status {s}", go_quote(&program)))),
     }

@@ -10,7 +10,7 @@ use crate::errors::KubectlError;
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::json::Json;
 
-/// Asks a review of the server.
+/// Creates a review and returns the response.
 async fn review(call: &Call, api: &str, kind: &str, spec: Option<Json>) -> Result<Json, KubectlError> {
     let mut o = object(api, kind, "");
     o.remove_at("metadata.name");

@@ -9,7 +9,6 @@ use crate::{Call, RunResult};
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
-use sha2::Digest;
 use wire::http::Request;
 
 pub(crate) const PLAIN: &[Spec] = flags!();

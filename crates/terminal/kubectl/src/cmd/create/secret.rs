@@ -7,7 +7,6 @@ use crate::{Call, ExitError, RunResult};
 use apimachinery::codec::base64_encode;
 use apimachinery::json::{Json, Map};
 use kube_client::keyutil::{PrivateKey, PublicKey};
-use sha2::Digest;
 
 pub(crate) const GENERIC: &[Spec] = flags!(
     ("append-hash", ' ', Takes::Switch),
