@@ -5,7 +5,7 @@ mod side_by_side;
 use crate::getopt::{Opt, Opts};
 use shell::{Cmd, CommandResult, Exit, Fs};
 use similar::DiffTag;
-use similar::algorithms::{Capture, Compact, Replace, myers};
+use similar::algorithms::{Capture, Compact, Replace, hunt};
 use std::collections::BTreeMap;
 
 const OPTIONS: &[Opt] = &[
@@ -46,9 +46,9 @@ struct Change {
 
 fn changes(a: &Side, b: &Side) -> Vec<Change> {
     let (a, b) = (&a.ids, &b.ids);
-    // `capture_diff` would link every algorithm.
+    // Hunt breaks ties like GNU diff in the recorded cases. `capture_diff` would link every algorithm.
     let mut hook = Compact::new(Replace::new(Capture::new()), a, b);
-    let Ok(()) = myers::diff_deadline_raw(&mut hook, a, 0..a.len(), b, 0..b.len(), None);
+    let Ok(()) = hunt::diff_deadline_raw(&mut hook, a, 0..a.len(), b, 0..b.len(), None);
     let (mut a1, mut b1, mut changes) = (0, 0, Vec::new());
     for op in hook.into_inner().into_inner().ops() {
         let (a0, b0) = (a1, b1);
