@@ -59,7 +59,7 @@ fn run_part(part: Part) -> Result {
             // The browser tests run concurrently and have timeouts, so they get priority.
             let nice = "target.'cfg(unix)'.runner='nice -n 5'";
             run(cargo(&["test", "--quiet", "--config", nice]).args(ALL_BUT_XTASK))?;
-            run(&mut cargo(&["test", "--quiet", "-p", "xtask"]))
+            run(&mut cargo(&["test", "--quiet", "--profile", "dev", "-p", "xtask"]))
         }
         Part::Golden => {
             let packages = ["raft", "mvcc", "apimachinery", "api", "golden"];
