@@ -2,6 +2,7 @@
 
 use crate::{ClusterConfig, Retention};
 use core::time::Duration;
+use gocompat::time::parse_std_duration;
 
 /// Names of all flags of etcd 3.6.
 const KNOWN: &str = "
@@ -90,34 +91,16 @@ fn retention(mode: &str, text: &str) -> Result<Option<Retention>, String> {
         Some(0) => return Ok(None),
         Some(n) if mode == "revision" => return Ok(Some(Retention::Revisions(n))),
         Some(hours) => Duration::from_secs(hours.unsigned_abs().saturating_mul(3600)),
-        None => duration(text)
-            .ok_or_else(|| format!("error parsing CompactionRetention: time: invalid duration {text:?}"))?,
+        None => parse_std_duration(text).map_err(|e| format!("error parsing CompactionRetention: {e}"))?,
     };
+    if time.is_zero() {
+        return Ok(None);
+    }
     // As in etcd, revision mode reads a duration as its number of nanoseconds.
     Ok(Some(match mode {
         "revision" => Retention::Revisions(i64::try_from(time.as_nanos()).unwrap_or(i64::MAX)),
         _ => Retention::Time(time),
     }))
-}
-
-/// `1h30m`, `10s`
-fn duration(text: &str) -> Option<Duration> {
-    let (mut rest, mut all) = (text, Duration::ZERO);
-    while !rest.is_empty() {
-        let digits = rest.find(|c: char| !c.is_ascii_digit())?;
-        let number: u32 = rest[..digits].parse().ok()?;
-        let end = rest[digits..].find(|c: char| c.is_ascii_digit()).map_or(rest.len(), |n| digits + n);
-        let unit = match &rest[digits..end] {
-            "ms" => Duration::from_millis(1),
-            "s" => Duration::from_secs(1),
-            "m" => Duration::from_secs(60),
-            "h" => Duration::from_secs(3600),
-            _ => return None,
-        };
-        all = all.checked_add(unit.checked_mul(number)?)?;
-        rest = &rest[end..];
-    }
-    Some(all).filter(|d| !d.is_zero())
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! Cron schedules as `github.com/robfig/cron` reads them: five fields, or a descriptor as `@hourly`, `@every 90m`.
 
-use apimachinery::time::{civil, parse_duration};
+use apimachinery::time::civil;
+use gocompat::time::parse_duration;
 
 /// Least and greatest value of minute, hour, day, month, weekday; names from the least on.
 const FIELDS: [(u64, u64, &str); 5] = [
@@ -93,13 +94,8 @@ impl Schedule {
 }
 
 fn number(text: &str) -> Result<u64, String> {
-    match text.parse::<i64>() {
-        Ok(n) => u64::try_from(n).map_err(|_| format!("negative number ({n}) not allowed: {text}")),
-        Err(_) => {
-            let q = apimachinery::json::go_quote(text);
-            Err(format!("failed to parse int from {text}: strconv.Atoi: parsing {q}: invalid syntax"))
-        }
-    }
+    let n = gocompat::strconv::atoi(text).map_err(|e| format!("failed to parse int from {text}: {e}"))?;
+    u64::try_from(n).map_err(|_| format!("negative number ({n}) not allowed: {text}"))
 }
 
 fn range(expr: &str, (min, max, names): (u64, u64, &str)) -> Result<u64, String> {

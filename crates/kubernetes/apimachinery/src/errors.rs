@@ -1,6 +1,7 @@
 //! `metav1.Status` failures: what every refused request is answered with, in the original's words.
 
-use crate::json::{Json, append_string, go_quote};
+use crate::json::{Json, append_string};
+use gocompat::strconv::quote;
 use std::fmt;
 
 /// One cause in `details.causes`.
@@ -147,7 +148,7 @@ impl ApiError {
 
     /// 404 for an object.
     pub fn not_found(group: &str, resource: &str, name: &str) -> ApiError {
-        let text = format!("{} {} not found", qualified(group, resource), go_quote(name));
+        let text = format!("{} {} not found", qualified(group, resource), quote(name));
         ApiError::new(404, "NotFound", text).with(Self::about(group, resource, name))
     }
 
@@ -159,7 +160,7 @@ impl ApiError {
 
     /// 409 at create.
     pub fn already_exists(group: &str, resource: &str, name: &str) -> ApiError {
-        let text = format!("{} {} already exists", qualified(group, resource), go_quote(name));
+        let text = format!("{} {} already exists", qualified(group, resource), quote(name));
         ApiError::new(409, "AlreadyExists", text).with(Self::about(group, resource, name))
     }
 
@@ -185,7 +186,7 @@ impl ApiError {
         let causes = faults.to_vec();
         let what = qualified(group, kind);
         let text = aggregate(faults.iter().map(StatusCause::to_string));
-        ApiError::new(422, "Invalid", format!("{what} {} is invalid: {text}", go_quote(name)))
+        ApiError::new(422, "Invalid", format!("{what} {} is invalid: {text}", quote(name)))
             .with(StatusDetails { causes, ..Self::about(group, kind, name) })
     }
 
@@ -323,7 +324,7 @@ impl ApiError {
                 "InternalError",
                 format!(
                     "an error on the server ({}) has prevented the request from succeeding",
-                    go_quote(server_message)
+                    quote(server_message)
                 ),
             ),
             c => (

@@ -1,8 +1,9 @@
 //! Field errors as `k8s.io/apimachinery/pkg/util/validation/field` has them: type, path, bad value, detail, and the
 //! texts they make: `spec.containers[0].image: Required value`.
 
-use crate::json::{Json, go_quote};
+use crate::json::Json;
 use crate::object::{Struct, Value};
+use gocompat::strconv::quote;
 use std::fmt;
 
 /// A path in an object, for messages: `spec.containers[0].image`, `metadata.annotations[key]`.
@@ -207,7 +208,7 @@ impl FieldError {
     }
     /// `field.NotSupported`: the detail lists what there is, in the order given.
     pub fn not_supported(path: &Path, value: impl Into<BadValue>, valid: &[&str]) -> FieldError {
-        let list = valid.iter().map(|v| go_quote(v)).collect::<Vec<_>>().join(", ");
+        let list = valid.iter().map(|v| quote(v)).collect::<Vec<_>>().join(", ");
         let detail = if valid.is_empty() { String::new() } else { format!("supported values: {list}") };
         FieldError::make(ErrorType::NotSupported, path, value.into(), detail)
     }
@@ -238,7 +239,7 @@ impl FieldError {
             ErrorType::Required | ErrorType::Forbidden | ErrorType::TooLong | ErrorType::Internal
         );
         match &self.bad_value {
-            BadValue::Str(v) if shown => s = format!("{s}: {}", go_quote(v)),
+            BadValue::Str(v) if shown => s = format!("{s}: {}", quote(v)),
             BadValue::Raw(v) if shown => s = format!("{s}: {v}"),
             _ => {}
         }

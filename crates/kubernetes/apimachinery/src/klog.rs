@@ -1,7 +1,7 @@
 //! Lines as klog prints them (`k8s.io/klog/v2`).
 
-use crate::json::go_quote;
 use crate::time::civil;
+use gocompat::strconv::quote;
 
 /// Severity, date, time, process 1, place in the original's source, text.
 pub fn line(severity: char, unix_nanos: i64, place: &str, text: &str) -> String {
@@ -12,7 +12,7 @@ pub fn line(severity: char, unix_nanos: i64, place: &str, text: &str) -> String 
 
 /// A value behind its key: quoted, or between marks if it has several lines.
 pub fn value(text: &str) -> String {
-    if text.contains('\n') { format!("<\n\t{}\n >", text.replace('\n', "\n\t")) } else { go_quote(text) }
+    if text.contains('\n') { format!("<\n\t{}\n >", text.replace('\n', "\n\t")) } else { quote(text) }
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
-//! Times as the API writes them: RFC 3339 seconds (`Time`), microseconds (`MicroTime`), Go durations; parse errors
-//! in the words of Go's `time` package.
+//! API timestamps: RFC 3339 with seconds (`Time`) or microseconds (`MicroTime`). Parse errors match Go's.
+
+use gocompat::time::quote;
 
 /// A moment: seconds since 1970 and nanoseconds. Go's zero time is [`Time::ZERO`] (year 1).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -87,20 +88,6 @@ fn days_in(m: u32, y: i64) -> u32 {
         4 | 6 | 9 | 11 => 30,
         _ => 31,
     }
-}
-
-/// Go's quotes in messages about times: bytes that are no printable ASCII in hexadecimal.
-fn quote(s: &str) -> String {
-    let mut out = String::from("\"");
-    for b in s.bytes() {
-        match b {
-            b'"' | b'\\' => out.extend(['\\', char::from(b)]),
-            b' '..=0x7f => out.push(char::from(b)),
-            b => out.push_str(&format!("\\x{b:02x}")),
-        }
-    }
-    out.push('"');
-    out
 }
 
 struct Parser<'a> {
@@ -229,111 +216,6 @@ fn parse(s: &str, micro: bool) -> Result<Time, String> {
     Ok(Time { secs: from_civil(y, m, d, h, mi, sec) - offset, nanos })
 }
 
-/// `time.Duration.String()`: `1h0m0s`, `1.5s`, `0s`.
-pub fn format_duration(nanos: i64) -> String {
-    let neg = nanos < 0;
-    let u = nanos.unsigned_abs();
-    let frac = |v: u64, unit: u64, name: &str| {
-        let whole = v / unit;
-        let rest = v % unit;
-        if rest == 0 {
-            return format!("{whole}{name}");
-        }
-        let width = unit.to_string().len() - 1;
-        let digits = format!("{rest:0width$}");
-        format!("{whole}.{}{name}", digits.trim_end_matches('0'))
-    };
-    let text = match u {
-        0 => return "0s".into(),
-        1..1_000 => format!("{u}ns"),
-        1_000..1_000_000 => frac(u, 1_000, "µs"),
-        1_000_000..1_000_000_000 => frac(u, 1_000_000, "ms"),
-        _ => {
-            let secs = u / 1_000_000_000;
-            let s = frac(u - secs / 60 * 60_000_000_000, 1_000_000_000, "s");
-            match (secs / 3600, secs / 60 % 60) {
-                (0, 0) => s,
-                (0, m) => format!("{m}m{s}"),
-                (h, m) => format!("{h}h{m}m{s}"),
-            }
-        }
-    };
-    if neg { format!("-{text}") } else { text }
-}
-
-/// `time.ParseDuration`: `1h30m` in nanoseconds; errors in Go's words.
-pub fn parse_duration(s: &str) -> Result<i64, String> {
-    let invalid = || format!("time: invalid duration {}", quote(s));
-    let (neg, mut r) = match s.as_bytes().first() {
-        Some(b'-') => (true, &s[1..]),
-        Some(b'+') => (false, &s[1..]),
-        _ => (false, s),
-    };
-    if r == "0" {
-        return Ok(0);
-    }
-    if r.is_empty() {
-        return Err(invalid());
-    }
-    let mut total: u64 = 0;
-    while !r.is_empty() {
-        let n = r.bytes().take_while(u8::is_ascii_digit).count();
-        if n == 0 && !r.starts_with('.') {
-            return Err(invalid());
-        }
-        let whole: u64 = if n == 0 { 0 } else { r[..n].parse().map_err(|_| invalid())? };
-        if whole > 1 << 63 {
-            return Err(invalid());
-        }
-        r = &r[n..];
-        let (mut f, mut scale, mut fraction) = (0u64, 1f64, 0);
-        if let Some(t) = r.strip_prefix('.') {
-            fraction = t.bytes().take_while(u8::is_ascii_digit).count();
-            let mut overflow = false;
-            for c in t[..fraction].bytes() {
-                if overflow || f > (i64::MAX as u64) / 10 {
-                    overflow = true;
-                    continue;
-                }
-                f = f * 10 + u64::from(c - b'0');
-                scale *= 10.0;
-            }
-            r = &t[fraction..];
-        }
-        if n == 0 && fraction == 0 {
-            return Err(invalid());
-        }
-        let u = r.find(|c: char| c == '.' || c.is_ascii_digit()).unwrap_or(r.len());
-        if u == 0 {
-            return Err(format!("time: missing unit in duration {}", quote(s)));
-        }
-        let unit: u64 = match &r[..u] {
-            "ns" => 1,
-            "us" | "µs" | "μs" => 1_000,
-            "ms" => 1_000_000,
-            "s" => 1_000_000_000,
-            "m" => 60_000_000_000,
-            "h" => 3_600_000_000_000,
-            other => {
-                return Err(format!("time: unknown unit {} in duration {}", quote(other), quote(s)));
-            }
-        };
-        r = &r[u..];
-        let mut v = whole.checked_mul(unit).filter(|v| *v <= 1 << 63).ok_or_else(invalid)?;
-        if f > 0 {
-            v += (f as f64 * (unit as f64 / scale)) as u64;
-            if v > 1 << 63 {
-                return Err(invalid());
-            }
-        }
-        total = total.checked_add(v).filter(|t| *t <= 1 << 63).ok_or_else(invalid)?;
-    }
-    if neg {
-        return Ok((total as i64).wrapping_neg());
-    }
-    i64::try_from(total).map_err(|_| invalid())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -363,25 +245,5 @@ mod tests {
             Time::parse_micro("2026-01-02T03:04:05Z").unwrap_err(),
             r#"parsing time "2026-01-02T03:04:05Z" as "2006-01-02T15:04:05.000000Z07:00": cannot parse "Z" as ".000000""#
         );
-    }
-
-    #[test]
-    fn durations() {
-        for (n, s) in [
-            (0, "0s"),
-            (1, "1ns"),
-            (1_500, "1.5µs"),
-            (2_000_000, "2ms"),
-            (1_500_000_000, "1.5s"),
-            (60_000_000_000, "1m0s"),
-            (3_661_000_000_000, "1h1m1s"),
-            (-90_000_000_000, "-1m30s"),
-        ] {
-            assert_eq!(format_duration(n), s);
-            assert_eq!(parse_duration(s), Ok(n));
-        }
-        assert_eq!(parse_duration(""), Err("time: invalid duration \"\"".into()));
-        assert_eq!(parse_duration("1"), Err("time: missing unit in duration \"1\"".into()));
-        assert_eq!(parse_duration("1x"), Err("time: unknown unit \"x\" in duration \"1x\"".into()));
     }
 }

@@ -65,16 +65,7 @@ impl CacheDelegator {
     ) -> Result<(Rc<Object>, &'static str), ApiError> {
         let name = key.rsplit('/').next().unwrap_or(key);
         let not_found = || ApiError::not_found(&self.store.group, &self.store.resource, name);
-        let rv: u64 = if resource_version.is_empty() {
-            0
-        } else {
-            resource_version.parse().map_err(|_| {
-                ApiError::bad_request(format!(
-                    "invalid resource version: resourceVersion: Invalid value: {resource_version:?}: \
-                     strconv.ParseUint: parsing {resource_version:?}: invalid syntax"
-                ))
-            })?
-        };
+        let rv = crate::etcd3::parse_resource_version(resource_version)?;
         if !resource_version.is_empty()
             && let Some(cacher) = self.cacher.as_ref().filter(|c| c.ready())
         {

@@ -2,8 +2,9 @@
 
 use crate::object::Object;
 use apimachinery::errors::ApiError;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::selector::{fields, labels};
+use gocompat::strconv::quote;
 use std::borrow::Cow;
 
 /// The selectors of a list or watch.
@@ -221,7 +222,7 @@ fn canonical_field(key: &str, group: &str, resource: &str) -> Result<String, Api
     Err(ApiError::bad_request(if !own_conversion(group, resource) {
         format!(
             "{} is not a known field selector: only \"metadata.name\", \"metadata.namespace\"",
-            go_quote(key)
+            quote(key)
         )
     } else if resource == "resourceslices" {
         format!("field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: {key}")

@@ -1,83 +1,75 @@
-//! Flags as pflag reads them, and etcdctl's environment variables.
+//! etcdctl's flag definitions, defaults and `ETCDCTL_*` environment variables.
 
 use crate::{ExitError, GENERIC};
+use gocompat::pflag::{self, Flag, FlagSet, FlagType};
+use gocompat::strconv::{parse_bool, quote_bytes};
+use gocompat::time::parse_std_duration;
 use sim::Duration;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-/// A flag's name, short form, default and kind.
+/// A flag with its default value and help text.
 #[derive(Clone, Copy)]
 pub(crate) struct Spec {
     pub(crate) name: &'static str,
     pub(crate) short: char,
     pub(crate) default: &'static str,
-    kind: Kind,
-    /// What it does, as usage texts have it.
+    kind: FlagType,
     pub(crate) usage: &'static str,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
-    Bool,
-    Int,
-    Text,
-    Duration,
 }
 
 impl Spec {
     pub(crate) const fn flag(name: &'static str, usage: &'static str) -> Spec {
-        Spec { name, short: '\0', default: "false", kind: Kind::Bool, usage }
+        Spec { name, short: ' ', default: "false", kind: FlagType::Bool, usage }
     }
     pub(crate) const fn int(name: &'static str, default: &'static str, usage: &'static str) -> Spec {
-        Spec { name, short: '\0', default, kind: Kind::Int, usage }
+        Spec { name, short: ' ', default, kind: FlagType::Int, usage }
     }
     pub(crate) const fn text(name: &'static str, default: &'static str, usage: &'static str) -> Spec {
-        Spec { name, short: '\0', default, kind: Kind::Text, usage }
+        Spec { name, short: ' ', default, kind: FlagType::String, usage }
     }
     const fn time(name: &'static str, default: &'static str, usage: &'static str) -> Spec {
-        Spec { name, short: '\0', default, kind: Kind::Duration, usage }
+        Spec { name, short: ' ', default, kind: FlagType::Duration, usage }
     }
     pub(crate) const fn short(self, short: char) -> Spec {
         Spec { short, ..self }
     }
-    /// A switch that is on unless it is turned off.
+    /// Makes a boolean flag default to true.
     pub(crate) const fn on(self) -> Spec {
         Spec { default: "true", ..self }
     }
 
-    /// Whether it can stand alone: only switches can.
-    pub(crate) fn alone(&self) -> bool {
-        self.kind == Kind::Bool
+    pub(crate) fn definition(&self) -> Flag {
+        (self.name, self.short, self.kind)
     }
 
-    /// The flag with the type of its value, and its default unless that is nothing, as pflag shows them.
+    /// Returns `--name type` and the `(default …)` suffix, for pflag's usage format.
     pub(crate) fn plain(&self) -> (String, String) {
-        let (kind, nothing) = match self.kind {
-            Kind::Bool => ("", "false"),
-            Kind::Int => (" int", "0"),
-            Kind::Text => (" string", ""),
-            Kind::Duration => (" duration", "0s"),
+        let (kind, zero) = match self.kind {
+            FlagType::Bool => ("", "false"),
+            FlagType::Int => (" int", "0"),
+            FlagType::Duration => (" duration", "0s"),
+            _ => (" string", ""),
         };
         let quoted =
-            if self.kind == Kind::Text { format!("\"{}\"", self.default) } else { self.default.into() };
-        let default = if self.default == nothing { String::new() } else { format!(" (default {quoted})") };
+            if self.kind == FlagType::String { format!("\"{}\"", self.default) } else { self.default.into() };
+        let default = if self.default == zero { String::new() } else { format!(" (default {quoted})") };
         (format!("--{}{kind}", self.name), default)
     }
 
-    /// The default as usage texts show it.
+    /// Formats the default value for etcdctl's usage format.
     pub(crate) fn shown_default(&self) -> String {
         match self.kind {
             _ if self.name == "endpoints" => format!("=[{}]", self.default),
-            Kind::Bool => format!("[={}]", self.default),
-            Kind::Text => format!("={}", crate::printer::quote(self.default.as_bytes())),
-            Kind::Int | Kind::Duration => format!("={}", self.default),
+            FlagType::Bool => format!("[={}]", self.default),
+            FlagType::String => format!("={}", quote_bytes(self.default.as_bytes())),
+            _ => format!("={}", self.default),
         }
     }
 }
 
-/// The flag that every command has of its own.
 pub(crate) const HELP: Spec = Spec::flag("help", "").short('h');
 
-/// Flags that every command has, by name.
+/// The flags of all commands, sorted by name.
 pub(crate) const GLOBAL: &[Spec] = &[
     Spec::text("cacert", "", "verify certificates of TLS-enabled secure servers using this CA bundle"),
     Spec::text("cert", "", "identify secure client using this TLS certificate file"),
@@ -118,113 +110,32 @@ pub(crate) const GLOBAL: &[Spec] = &[
         .short('w'),
 ];
 
-/// The flags and operands of one call.
+/// A parsed command line, with defaults for the flags that were not given.
 pub(crate) struct Flags {
-    values: BTreeMap<&'static str, String>,
-    given: BTreeSet<&'static str>,
-    /// What is left, without the command's own words.
-    pub(crate) operands: Vec<String>,
-    /// How many of the operands stood before `--`; `None` without one.
-    pub(crate) dash: Option<usize>,
-}
-
-fn bad(text: String) -> ExitError {
-    ExitError(GENERIC, text)
+    defaults: Vec<(&'static str, String)>,
+    pub(crate) parsed: pflag::Flags,
 }
 
 impl Flags {
-    /// Reads the arguments that follow the command's own words.
-    pub(crate) fn parse(args: &[String], own: &[Spec]) -> Result<Flags, ExitError> {
-        let specs: Vec<Spec> = own.iter().chain([&HELP]).chain(GLOBAL).copied().collect();
-        let values = specs.iter().map(|s| (s.name, s.default.to_owned())).collect();
-        let mut f = Flags { values, given: BTreeSet::new(), operands: Vec::new(), dash: None };
-        let mut it = args.iter();
-        while let Some(a) = it.next() {
-            if a == "--" {
-                f.dash = Some(f.operands.len());
-                f.operands.extend(it.cloned());
-                break;
-            }
-            if let Some(long) = a.strip_prefix("--") {
-                let (name, value) =
-                    long.split_once('=').map_or((long, None), |(n, v)| (n, Some(v.to_owned())));
-                let Some(s) = specs.iter().find(|s| s.name == name) else {
-                    return Err(bad(format!("unknown flag: --{name}")));
-                };
-                let value = match (value, s.kind) {
-                    (Some(v), _) => v,
-                    (None, Kind::Bool) => "true".to_owned(),
-                    (None, _) => {
-                        it.next().cloned().ok_or_else(|| bad(format!("flag needs an argument: --{name}")))?
-                    }
-                };
-                f.set(*s, value, a)?;
-                continue;
-            }
-            if a.len() > 1 && a.starts_with('-') {
-                let mut rest = a[1..].chars();
-                while let Some(c) = rest.next() {
-                    let Some(s) = specs.iter().find(|s| s.short == c) else {
-                        return Err(bad(format!("unknown shorthand flag: '{c}' in {a}")));
-                    };
-                    if s.kind == Kind::Bool {
-                        f.set(*s, "true".to_owned(), a)?;
-                        continue;
-                    }
-                    let tail = rest.as_str().strip_prefix('=').unwrap_or(rest.as_str()).to_owned();
-                    let value = if tail.is_empty() {
-                        it.next()
-                            .cloned()
-                            .ok_or_else(|| bad(format!("flag needs an argument: '{c}' in {a}")))?
-                    } else {
-                        tail
-                    };
-                    f.set(*s, value, a)?;
-                    break;
-                }
-                continue;
-            }
-            f.operands.push(a.clone());
-        }
-        Ok(f)
+    /// Parses the arguments that follow the command name.
+    pub(crate) fn parse(args: &[String], local: &[Spec]) -> Result<Flags, ExitError> {
+        let specs = local.iter().chain([&HELP]).chain(GLOBAL);
+        let definitions: Vec<Flag> = specs.clone().map(Spec::definition).collect();
+        let set = FlagSet { local: &definitions, ..FlagSet::default() };
+        let parsed = set.parse(args).map_err(|e| ExitError(GENERIC, e))?;
+        Ok(Flags { defaults: specs.map(|s| (s.name, s.default.to_owned())).collect(), parsed })
     }
 
-    fn set(&mut self, s: Spec, value: String, _arg: &str) -> Result<(), ExitError> {
-        let name =
-            if s.short == '\0' { format!("--{}", s.name) } else { format!("-{}, --{}", s.short, s.name) };
-        let invalid = |why: String| bad(format!("invalid argument \"{value}\" for \"{name}\" flag: {why}"));
-        let syntax = |f: &str| format!("strconv.{f}: parsing \"{value}\": invalid syntax");
-        match s.kind {
-            Kind::Bool
-                if !["true", "false", "1", "0", "t", "f", "T", "F", "TRUE", "FALSE", "True", "False"]
-                    .contains(&value.as_str()) =>
-            {
-                return Err(invalid(syntax("ParseBool")));
-            }
-            Kind::Int if value.parse::<i64>().is_err() => return Err(invalid(syntax("ParseInt"))),
-            Kind::Duration if duration(&value).is_none() => {
-                let number = value.parse::<f64>().is_ok();
-                let what = if number { "missing unit in" } else { "invalid" };
-                return Err(invalid(format!("time: {what} duration \"{value}\"")));
-            }
-            _ => {}
-        }
-        self.given.insert(s.name);
-        self.values.insert(s.name, value);
-        Ok(())
-    }
-
-    /// Takes `ETCDCTL_*` variables for flags that were not given: those that nobody knows, and the name of one whose flag was
-    /// given too, at which it ends.
+    /// Applies `ETCDCTL_*` variables. Returns the unrecognized ones, and the first one that conflicts with a flag.
     pub(crate) fn environment(&mut self, env: &BTreeMap<String, String>) -> (Vec<String>, Option<String>) {
         let mut unknown = Vec::new();
         let from = "ETCDCTL_".to_owned();
         for (name, value) in env.range(from..).take_while(|(name, _)| name.starts_with("ETCDCTL_")) {
             let flag = name["ETCDCTL_".len()..].to_lowercase().replace('_', "-");
             match GLOBAL.iter().find(|s| s.name == flag) {
-                Some(s) if self.given.contains(s.name) => return (unknown, Some(name.clone())),
+                Some(s) if self.was_given(s.name) => return (unknown, Some(name.clone())),
                 Some(s) if !value.is_empty() => {
-                    let _ = self.set(*s, value.clone(), ""); // invalid values are ignored
+                    let _ = self.parsed.set(s.definition(), value); // invalid values are ignored
                 }
                 _ => unknown.push(format!("{name}={value}")),
             }
@@ -232,7 +143,7 @@ impl Flags {
         (unknown, None)
     }
 
-    /// The global flags as variables would set them, as `--debug` shows them.
+    /// Formats the global flags as environment variables, for `--debug`.
     pub(crate) fn as_environment(&self) -> String {
         let mut names: Vec<&str> = GLOBAL.iter().map(|s| s.name).collect();
         names.sort_unstable();
@@ -241,46 +152,30 @@ impl Flags {
     }
 
     pub(crate) fn get(&self, name: &str) -> &str {
-        self.values.get(name).map_or("", String::as_str)
+        let default = || self.defaults.iter().rfind(|d| d.0 == name).map_or("", |d| &d.1);
+        self.parsed.get(name).unwrap_or_else(default)
     }
 
     pub(crate) fn on(&self, name: &str) -> bool {
-        matches!(self.get(name), "true" | "1" | "t" | "T" | "TRUE" | "True")
+        parse_bool(self.get(name)) == Ok(true)
+    }
+
+    pub(crate) fn duration(&self, name: &str) -> Duration {
+        parse_std_duration(self.get(name)).unwrap_or_default()
     }
 
     pub(crate) fn int(&self, name: &str) -> i64 {
         self.get(name).parse().unwrap_or(0)
     }
 
-    /// Takes over the output format of an enclosing command.
+    /// Inherits the output format of an enclosing command.
     pub(crate) fn inherit(&mut self, outer: &Flags) {
         for name in ["write-out", "hex"] {
-            self.values.insert(name, outer.get(name).to_owned());
+            self.defaults.push((name, outer.get(name).to_owned()));
         }
     }
 
     pub(crate) fn was_given(&self, name: &str) -> bool {
-        self.given.contains(name)
+        self.parsed.get(name).is_some()
     }
-}
-
-/// A Go duration (`1m30s`, `500ms`).
-pub(crate) fn duration(s: &str) -> Option<Duration> {
-    let mut rest = s;
-    let mut total = 0f64;
-    if s == "0" {
-        return Some(Duration::ZERO);
-    }
-    while !rest.is_empty() {
-        let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.')?;
-        let n: f64 = rest[..digits].parse().ok()?;
-        rest = &rest[digits..];
-        let (unit, scale) =
-            [("ns", 1e-9), ("us", 1e-6), ("µs", 1e-6), ("ms", 1e-3), ("s", 1.0), ("m", 60.0), ("h", 3600.0)]
-                .into_iter()
-                .find(|(u, _)| rest.starts_with(u))?;
-        total += n * scale;
-        rest = &rest[unit.len()..];
-    }
-    (!s.is_empty() && total < 1e12).then(|| Duration::from_nanos((total * 1e9) as u64))
 }

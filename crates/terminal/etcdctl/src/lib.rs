@@ -17,7 +17,7 @@ use flags::Flags;
 use log::Log;
 use printer::Format;
 use shell::{Cmd, CommandResult, Commands, command};
-use sim::{Ctx, Duration};
+use sim::Ctx;
 use std::rc::Rc;
 use tls::Transport;
 use usage::Found;
@@ -93,7 +93,7 @@ impl Call {
     }
 
     pub(crate) fn args(&self) -> &[String] {
-        &self.flags.operands
+        &self.flags.parsed.args
     }
 }
 
@@ -150,9 +150,9 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
     };
     let name = command.path;
     if name == "help" {
-        let topic = usage::find(&flags.operands).map(|f| f.command);
+        let topic = usage::find(&flags.parsed.args).map(|f| f.command);
         if topic.is_err() {
-            cmd.err(format!("Unknown help topic [`{}`]\n", flags.operands.join("` `"))).await?;
+            cmd.err(format!("Unknown help topic [`{}`]\n", flags.parsed.args.join("` `"))).await?;
         }
         cmd.out(usage::usage(topic.unwrap_or(None))).await?;
         return Ok(0);
@@ -192,10 +192,9 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
         name,
         "watch" | "lease keep-alive" | "lease timetolive" | "lease list" | "lock" | "elect" | "make-mirror"
     ) {
-        client = client
-            .with_timeout(flags::duration(flags.get("command-timeout")).unwrap_or(Duration::from_secs(5)));
+        client = client.with_timeout(flags.duration("command-timeout"));
     }
-    let title = format!("etcdctl {name} {}", flags.operands.join(" "));
+    let title = format!("etcdctl {name} {}", flags.parsed.args.join(" "));
     let ctx = Some(cmd.sim().trace().begin(title.trim_end(), "etcdctl"));
     let call = Call { cmd, flags, client, user, ctx, log };
     match name {
@@ -251,7 +250,7 @@ async fn connect(
     let endpoints = endpoints.into_iter().map(|e| transport.address(e)).collect();
     let client = log.of(&etcd_client::Client::new(cmd.sim(), cmd.process(), endpoints), logger);
     let Some((name, password)) = user.filter(|(_, p)| !p.is_empty()) else { return Ok(client) };
-    let timeout = flags::duration(flags.get("dial-timeout")).unwrap_or(Duration::from_secs(2));
+    let timeout = flags.duration("dial-timeout");
     let login = cmd.sim().timeout(timeout, client.login(name, password)).await;
     let text = "context deadline exceeded";
     login

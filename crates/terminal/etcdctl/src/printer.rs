@@ -1,5 +1,6 @@
-//! The output formats that commands share: Go's JSON of the responses, `fields`, and tables.
+//! Output formats shared by the commands: JSON, `fields` and tables.
 
+use gocompat::strconv::quote_bytes;
 use wire::etcdserverpb::ResponseHeader;
 use wire::mvccpb::KeyValue;
 
@@ -64,25 +65,11 @@ impl Obj {
     }
 }
 
-/// A string as `encoding/json` writes it.
+/// Encodes a string like `encoding/json`.
 pub(crate) fn json_string(s: &str) -> String {
-    let mut out = String::from("\"");
-    for c in s.chars() {
-        match c {
-            '"' => out += "\\\"",
-            '\\' => out += "\\\\",
-            '\n' => out += "\\n",
-            '\r' => out += "\\r",
-            '\t' => out += "\\t",
-            '\u{8}' => out += "\\b",
-            '\u{c}' => out += "\\f",
-            '<' | '>' | '&' | '\u{2028}' | '\u{2029}' => out += &format!("\\u{:04x}", c as u32),
-            c if (c as u32) < 0x20 => out += &format!("\\u{:04x}", c as u32),
-            c => out.push(c),
-        }
-    }
-    out.push('"');
-    out
+    let mut out = Vec::new();
+    apimachinery::json::append_string(s, &mut out);
+    String::from_utf8_lossy(&out).into_owned()
 }
 
 pub(crate) fn header_json(h: Option<&ResponseHeader>) -> String {
@@ -93,7 +80,7 @@ pub(crate) fn header_json(h: Option<&ResponseHeader>) -> String {
     o.end()
 }
 
-/// The header's members without their braces, for the lease commands, which flatten it.
+/// Returns the header fields, which the lease commands embed in their response.
 pub(crate) fn header_flat(h: Option<&ResponseHeader>) -> Obj {
     Obj(header_json(h).trim_start_matches('{').trim_end_matches('}').to_owned())
 }
@@ -105,7 +92,7 @@ pub(crate) fn kv_json(kv: &KeyValue) -> String {
     o.end()
 }
 
-/// A number, or its 16 hexadecimal digits with `--hex`.
+/// Formats an ID in decimal, or as 16 hexadecimal digits with `--hex`.
 pub(crate) fn id(n: u64, hex: bool) -> String {
     if hex { format!("{n:x}") } else { n.to_string() }
 }
@@ -124,15 +111,15 @@ pub(crate) fn kv_fields(prefix: &str, kv: &KeyValue, hex: bool) -> String {
     let lease = if hex { format!("{:016x}", kv.lease) } else { kv.lease.to_string() };
     format!(
         "\"{prefix}Key\" : {}\n\"{prefix}CreateRevision\" : {}\n\"{prefix}ModRevision\" : {}\n\"{prefix}Version\" : {}\n\"{prefix}Value\" : {}\n\"{prefix}Lease\" : {lease}\n",
-        quote(&kv.key),
+        quote_bytes(&kv.key),
         kv.create_revision,
         kv.mod_revision,
         kv.version,
-        quote(&kv.value)
+        quote_bytes(&kv.value)
     )
 }
 
-/// Key and value, each on a line; with `hex` as `\x66\x6f`.
+/// Formats the key and the value on separate lines, as `\x66\x6f` if `hex` is set.
 pub(crate) fn kv_simple(kv: &KeyValue, hex: bool, value_only: bool) -> Vec<u8> {
     let mut out = Vec::new();
     let fields: &[&[u8]] = if value_only { &[&kv.value] } else { &[&kv.key, &kv.value] };
@@ -147,43 +134,7 @@ pub(crate) fn kv_simple(kv: &KeyValue, hex: bool, value_only: bool) -> Vec<u8> {
     out
 }
 
-/// Go's `%q`.
-pub(crate) fn quote(bytes: &[u8]) -> String {
-    let mut out = String::from("\"");
-    let mut rest = bytes;
-    while !rest.is_empty() {
-        let (text, bad) = match std::str::from_utf8(rest) {
-            Ok(t) => (t, 0),
-            Err(e) => (std::str::from_utf8(&rest[..e.valid_up_to()]).unwrap_or_default(), 1),
-        };
-        for c in text.chars() {
-            match c {
-                '"' => out += "\\\"",
-                '\\' => out += "\\\\",
-                '\n' => out += "\\n",
-                '\r' => out += "\\r",
-                '\t' => out += "\\t",
-                '\u{7}' => out += "\\a",
-                '\u{8}' => out += "\\b",
-                '\u{b}' => out += "\\v",
-                '\u{c}' => out += "\\f",
-                c if (c as u32) < 0x20 || c == '\u{7f}' => out += &format!("\\x{:02x}", c as u32),
-                c if (0x80..0xa0).contains(&(c as u32)) || c == '\u{ad}' || c == '\u{feff}' => {
-                    out += &format!("\\u{:04x}", c as u32);
-                }
-                c => out.push(c),
-            }
-        }
-        if bad > 0 {
-            out += &format!("\\x{:02x}", rest[text.len()]);
-        }
-        rest = &rest[text.len() + bad..];
-    }
-    out.push('"');
-    out
-}
-
-/// A table as tablewriter 0.0.5 draws it.
+/// Draws a table like tablewriter 0.0.5.
 pub(crate) fn table(header: &[&str], rows: &[Vec<String>]) -> String {
     let cells: Vec<Vec<Vec<String>>> = rows.iter().map(|r| r.iter().map(|c| wrap(c)).collect()).collect();
     let chars = |s: &str| s.chars().count();
@@ -213,7 +164,7 @@ pub(crate) fn table(header: &[&str], rows: &[Vec<String>]) -> String {
     out + &rule
 }
 
-/// Cells longer than 30 characters are broken at blanks.
+/// Wraps a cell longer than 30 characters at spaces.
 fn wrap(cell: &str) -> Vec<String> {
     if cell.chars().count() <= 30 {
         return vec![cell.to_owned()];
@@ -233,7 +184,7 @@ fn wrap(cell: &str) -> Vec<String> {
     lines
 }
 
-/// A size as go-humanize prints it (SI units).
+/// Formats a size in SI units, like go-humanize.
 pub(crate) fn human(n: i64) -> String {
     const UNITS: [&str; 7] = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
     let n = n.max(0) as u64;
@@ -251,33 +202,5 @@ pub(crate) fn human(n: i64) -> String {
         format!("{tenths:.1} {}", UNITS[unit])
     } else {
         format!("{tenths:.0} {}", UNITS[unit])
-    }
-}
-
-/// A duration as Go prints it (`738.331µs`, `4.077839ms`, `1.2s`).
-pub(crate) fn go_duration(d: sim::Duration) -> String {
-    let n = d.as_nanos();
-    let part = |whole: u128, rest: u128, digits: usize, unit: &str| {
-        let frac = format!("{rest:0digits$}");
-        let frac = frac.trim_end_matches('0');
-        if frac.is_empty() { format!("{whole}{unit}") } else { format!("{whole}.{frac}{unit}") }
-    };
-    match n {
-        0 => "0s".to_owned(),
-        1..1_000 => format!("{n}ns"),
-        1_000..1_000_000 => part(n / 1_000, n % 1_000, 3, "µs"),
-        1_000_000..1_000_000_000 => part(n / 1_000_000, n % 1_000_000, 6, "ms"),
-        _ => {
-            let s = n / 1_000_000_000;
-            let (h, m) = (s / 3600, s / 60 % 60);
-            let tail = part(s % 60, n % 1_000_000_000, 9, "s");
-            if h > 0 {
-                format!("{h}h{m}m{tail}")
-            } else if m > 0 {
-                format!("{m}m{tail}")
-            } else {
-                tail
-            }
-        }
     }
 }

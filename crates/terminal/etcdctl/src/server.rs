@@ -2,7 +2,6 @@
 //!
 //! Only the database is stored there; the WAL and snapshot files are placeholders.
 
-use crate::flags::duration;
 use crate::log::line;
 use etcd_server::{Alone, Running};
 use shell::{Cmd, CommandResult, Fs};
@@ -108,6 +107,6 @@ pub(crate) async fn etcd(cmd: Cmd) -> CommandResult {
             cmd.err(line(&cmd, &level, "etcdserver/zap_raft.go:77", &l.text, &[])).await?;
         }
         printed = log.len();
-        cmd.sim().sleep(duration("500ms").unwrap_or(Duration::from_secs(1))).await;
+        cmd.sim().sleep(Duration::from_millis(500)).await;
     }
 }

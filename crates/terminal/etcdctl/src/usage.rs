@@ -2,6 +2,8 @@
 
 use crate::cmd::{COMMANDS, Command};
 use crate::flags::{GLOBAL, HELP, Spec};
+use gocompat::pflag::FlagSet;
+use gocompat::tabwriter::TabWriter;
 use strsim::levenshtein;
 
 /// A resolved command (`None`: etcdctl itself) and its remaining arguments.
@@ -34,8 +36,8 @@ pub(crate) fn inherited(command: &Command) -> Vec<Spec> {
 pub(crate) fn find(args: &[String]) -> Result<Found, String> {
     let mut found = Found { command: None, args: args.to_vec() };
     loop {
-        let words = words(&found);
-        let Some((at, word)) = words.first().cloned() else { return Ok(found) };
+        let Some(at) = first_positional(&found) else { return Ok(found) };
+        let word = found.args[at].clone();
         let all: Vec<_> = below(found.command).filter(|c| c.name().starts_with(&word)).collect();
         let next = all.iter().find(|c| c.name() == word).or(if all.len() == 1 { all.first() } else { None });
         match next {
@@ -49,38 +51,12 @@ pub(crate) fn find(args: &[String]) -> Result<Found, String> {
     }
 }
 
-/// Returns the positional arguments with their indexes. An unknown flag is assumed to take a value.
-fn words(found: &Found) -> Vec<(usize, String)> {
-    let mut known = found.command.map_or_else(|| GLOBAL.to_vec(), inherited);
-    known.extend(found.command.map_or(&[][..], |c| c.flags));
-    let mut out = Vec::new();
-    let mut i = 0;
-    while let Some(a) = found.args.get(i) {
-        i += 1;
-        if a == "--" {
-            break;
-        }
-        let alone = match (a.strip_prefix("--"), a.strip_prefix('-')) {
-            (Some(name), _) => a.contains('=') || known.iter().any(|s| s.name == name && s.alone()),
-            (None, Some(short)) if short.chars().count() == 1 => {
-                known.iter().any(|s| short.starts_with(s.short) && s.alone())
-            }
-            (None, Some(_)) => true,
-            (None, None) => {
-                if !a.is_empty() {
-                    out.push((i - 1, a.clone()));
-                }
-                continue;
-            }
-        };
-        if !alone {
-            if found.args.len() - i <= 1 {
-                break;
-            }
-            i += 1;
-        }
-    }
-    out
+/// Returns the index of the argument that could name a subcommand.
+fn first_positional(found: &Found) -> Option<usize> {
+    let mut specs = found.command.map_or_else(|| GLOBAL.to_vec(), inherited);
+    specs.extend(found.command.map_or(&[][..], |c| c.flags));
+    let definitions: Vec<_> = specs.iter().map(Spec::definition).collect();
+    FlagSet { local: &definitions, ..FlagSet::default() }.first_positional(&found.args)
 }
 
 fn unknown(word: &str) -> String {
@@ -94,19 +70,15 @@ fn unknown(word: &str) -> String {
     text + "\nRun 'etcdctl --help' for usage."
 }
 
-/// Two columns with tabs of eight between them, as Go's tabwriter sets them.
-fn columns(rows: &[(String, String)]) -> String {
-    let wide = |s: &str| s.chars().count();
-    let width = rows.iter().map(|(a, _)| wide(a) + 1).max().unwrap_or(0).next_multiple_of(8);
-    let line = |(a, b): &(String, String)| format!("{a}{}{b}\n", "\t".repeat((width - wide(a)).div_ceil(8)));
-    rows.iter().map(line).collect()
+fn columns(rows: &[Vec<String>]) -> String {
+    TabWriter::new(1, '\t').format_rows(rows)
 }
 
 fn options(specs: &[Spec], name: &str) -> String {
     let row = |s: &Spec| {
-        let short = if s.short == '\0' { "      ".to_owned() } else { format!("  -{}, ", s.short) };
+        let short = if s.short == ' ' { "      ".to_owned() } else { format!("  -{}, ", s.short) };
         let about = if s.name == HELP.name { format!("help for {name}") } else { s.usage.to_owned() };
-        (format!("{short}--{}{}", s.name, s.shown_default()), about)
+        vec![format!("{short}--{}{}", s.name, s.shown_default()), about]
     };
     columns(&specs.iter().map(row).collect::<Vec<_>>())
 }
@@ -120,7 +92,7 @@ pub(crate) fn request(command: &Command) -> String {
     let width = rows.iter().map(|r| r.1.0.len()).max().unwrap_or(0) + 3;
     let mut out = format!("Usage:\n   {} [flags]\n\nFlags:\n", command.usage);
     for (s, (flag, default)) in rows {
-        let short = if s.short == '\0' { "   ".to_owned() } else { format!("-{},", s.short) };
+        let short = if s.short == ' ' { "   ".to_owned() } else { format!("-{},", s.short) };
         let about =
             if s.name == HELP.name { format!("help for {}", command.name()) } else { s.usage.to_owned() };
         out += &format!("  {short} {flag:width$}{about}{default}\n");
@@ -148,7 +120,7 @@ pub(crate) fn usage(command: Option<&'static Command>) -> String {
         let mut all: Vec<_> =
             COMMANDS.iter().filter(|c| c.path.starts_with(&group) && !c.is_group()).collect();
         all.sort_by_key(|c| c.path);
-        let row = |c: &&Command| (format!("  {}", &c.path[group.len()..]), c.short.to_owned());
+        let row = |c: &&Command| vec![format!("  {}", &c.path[group.len()..]), c.short.to_owned()];
         out += &columns(&all.iter().map(row).collect::<Vec<_>>());
     }
     if let Some(c) = command.filter(|c| !c.long.is_empty()) {

@@ -3,7 +3,8 @@
 
 use crate::http::status_text;
 use crate::{ExitError, RunResult};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::strconv::quote;
 use shell::Exit;
 
 /// One error.
@@ -38,7 +39,7 @@ impl KubectlError {
     pub(crate) fn message(&self) -> String {
         match self {
             KubectlError::Status(s) => s.str_at("message").to_owned(),
-            KubectlError::Url { verb, url, error } => format!("{verb} {}: {error}", go_quote(url)),
+            KubectlError::Url { verb, url, error } => format!("{verb} {}: {error}", quote(url)),
             KubectlError::Text(t) | KubectlError::Raw(t) | KubectlError::Printed(_, t) => t.clone(),
             KubectlError::Closed(_) => String::new(),
         }
@@ -49,7 +50,7 @@ impl KubectlError {
         if source.is_empty() {
             return self;
         }
-        let text = format!("error when {verb} {}: {}", go_quote(source), self.message());
+        let text = format!("error when {verb} {}: {}", quote(source), self.message());
         match self {
             KubectlError::Status(mut s) => {
                 s.set_at("message", text);

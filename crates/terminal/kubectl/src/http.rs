@@ -3,12 +3,12 @@
 
 use crate::ExitError;
 use crate::errors::KubectlError;
-use crate::flags::Flags;
 use crate::klog::Log;
 use crate::kubeconfig::{self, KubeConfig};
 use crate::resource::builder::Info;
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
+use gocompat::pflag::Flags;
 use kube_client::transport::{ClientError, HttpClient, ResponseStream};
 use shell::Cmd;
 use sim::{Ctx, Stage};
@@ -53,7 +53,7 @@ fn host(url: &str) -> &str {
 /// Adds the `timeout` query parameter.
 fn with_timeout(target: &str, timeout: sim::Duration) -> String {
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
-    let text = apimachinery::time::format_duration(timeout.as_nanos().try_into().unwrap_or(i64::MAX));
+    let text = gocompat::time::format_std_duration(timeout);
     let own = format!("timeout={text}");
     let mut all: Vec<&str> =
         query.split('&').filter(|p| !p.is_empty() && !p.starts_with("timeout=")).collect();
@@ -135,7 +135,7 @@ impl Http {
         };
         if let Some(t) = flags.get("request-timeout")
             && t.parse::<i64>().is_err()
-            && apimachinery::time::parse_duration(t).is_err()
+            && gocompat::time::parse_duration(t).is_err()
         {
             let text = "error: Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed \
                         by a corresponding time unit (e.g. 1s | 2m | 3h)";
@@ -149,7 +149,7 @@ impl Http {
         }
         let timeout = flags.get("request-timeout").and_then(|t| match t.parse::<i64>() {
             Ok(seconds) => Some(seconds.saturating_mul(1_000_000_000)),
-            Err(_) => apimachinery::time::parse_duration(t).ok(),
+            Err(_) => gocompat::time::parse_duration(t).ok(),
         });
         let timeout = timeout.and_then(|n| u64::try_from(n).ok()).filter(|n| *n > 0);
         let log = Log::new(cmd, flags.int("v").unwrap_or(0), &kubeconfig::files(cmd, flags));

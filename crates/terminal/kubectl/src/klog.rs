@@ -1,7 +1,8 @@
 //! klog output for `-v`: 6 logs requests, 7 headers, 8 bodies and 9 curl commands. Timings are not modelled.
 
 use crate::errors::KubectlError;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::strconv::quote;
 use shell::{Cmd, Output};
 use wire::http::{Request, Response};
 
@@ -68,10 +69,10 @@ impl Log {
             headers.sort();
             let (method, url) = (&req.method, format!("{url}{}", req.target));
             let text = if self.level >= 9 {
-                let headers: String = headers.iter().map(|h| format!(" -H {}", go_quote(h))).collect();
+                let headers: String = headers.iter().map(|h| format!(" -H {}", quote(h))).collect();
                 format!("\"Request\" curlCommand=<\n\tcurl -v -X{method} {headers} '{url}'\n >")
             } else {
-                let (method, url) = (go_quote(method), go_quote(&url));
+                let (method, url) = (quote(method), quote(&url));
                 format!("\"Request\" verb={method} url={url} headers=<\n\t{}\n >", headers.join("\n\t"))
             };
             self.klog('I', "round_trippers.go:527", &text).await?;
@@ -91,8 +92,7 @@ impl Log {
         }
         let mut text = "\"Response\"".to_owned();
         if self.level == 6 {
-            text +=
-                &format!(" verb={} url={}", go_quote(&req.method), go_quote(&format!("{url}{}", req.target)));
+            text += &format!(" verb={} url={}", quote(&req.method), quote(&format!("{url}{}", req.target)));
         }
         text += &format!(" status=\"{} {}\"", response.status, wire::http::reason(response.status));
         if self.level >= 8 {
@@ -153,7 +153,7 @@ fn body(b: &[u8]) -> String {
         let lines: Vec<String> = text.trim_end_matches('\n').split('\n').map(|l| format!("\t{l}")).collect();
         format!("<\n{}\n >", lines.join("\n"))
     } else {
-        go_quote(&text)
+        quote(&text)
     }
 }
 

@@ -19,14 +19,15 @@ mod tests;
 mod watch;
 
 use cmd::{Command, Run};
-use flags::{Flags, quote};
+use gocompat::pflag::Flags;
+use gocompat::strconv::quote;
 use http::Http;
 use shell::{Cmd, CommandResult, Commands, Exit, command};
 
 /// Returns the subcommands and flag names (without dashes) that may follow `words`.
 pub fn completions(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
     let (command, _) = cmd::find(words);
-    let flags = command.flags.iter().chain(flags::GLOBAL).map(|s| s.0).chain(["help"]).collect();
+    let flags = command.flags.iter().chain(flags::GLOBAL).map(|s| s.0).collect();
     (command.children().map(cmd::Command::word).collect(), flags)
 }
 
@@ -118,7 +119,7 @@ async fn run(mut cmd: Cmd) -> RunResult {
         }
         return Err(ExitError(1, text));
     }
-    let flags = Flags::parse(&args, command.flags).map_err(|e| {
+    let flags = flags::flag_set(command.flags).parse(&args).map_err(|e| {
         if e.starts_with("not modelled here") {
             return ExitError(1, format!("{e} ({})", command.path()));
         }

@@ -1,12 +1,13 @@
 //! Options shared by mutating commands: dry run, validation, field manager and result output.
 
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::Info;
 use crate::resource::type_name;
 use crate::{Call, ExitError};
-use apimachinery::json::{Json, Map, go_quote};
+use apimachinery::json::{Json, Map};
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
 /// `--dry-run`
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,15 +23,15 @@ pub(crate) enum DryRun {
 pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// Flags of commands that create objects from arguments, besides their own.
-pub(crate) const CREATE: [Spec; 8] = [
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("field-manager", ' ', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("save-config", ' ', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
-    ("validate", ' ', Takes::Default("strict")),
+pub(crate) const CREATE: [Flag; 8] = [
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("field-manager", ' ', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("save-config", ' ', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
+    ("validate", ' ', FlagType::Optional("strict")),
 ];
 
 impl DryRun {
@@ -84,7 +85,7 @@ impl Call {
             "ignore" | "false" => Ok("Ignore"),
             v => Err(KubectlError::text(format!(
                 "invalid - validate option {}; must be one of: strict (or true), warn, ignore (or false)",
-                go_quote(v)
+                quote(v)
             ))),
         }
     }

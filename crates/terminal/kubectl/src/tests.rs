@@ -1,33 +1,11 @@
 use crate::errors::{KubectlError, done};
-use crate::flags::{Flags, Takes};
 use crate::http::status_text;
 use crate::options::{LAST_APPLIED, with_last_applied};
-use crate::printers::table::Tabs;
 use apimachinery::json::Json;
 use apimachinery::jsonpath::Template;
 
 fn json(s: &str) -> Json {
     Json::parse(s.as_bytes()).unwrap()
-}
-
-#[test]
-fn flags_as_pflag() {
-    let specs = &[("output", 'o', Takes::Value), ("watch", 'w', Takes::Switch)];
-    let parse = |a: &[&str]| Flags::parse(&a.iter().map(|s| (*s).to_owned()).collect::<Vec<_>>(), specs);
-    let f = parse(&["pods", "-woyaml", "-n", "a", "x"]).unwrap();
-    assert!(f.on("watch"));
-    assert_eq!((f.get("output"), f.get("namespace")), (Some("yaml"), Some("a")));
-    assert_eq!(f.args, ["pods", "x"]);
-    assert_eq!(parse(&["--foo"]).unwrap_err(), "unknown flag: --foo");
-    assert_eq!(parse(&["-zo"]).unwrap_err(), "unknown shorthand flag: 'z' in -zo");
-    assert_eq!(parse(&["-o"]).unwrap_err(), "flag needs an argument: 'o' in -o");
-}
-
-#[test]
-fn tables_as_tabwriter() {
-    let row = |a: &[&str]| a.iter().map(|s| (*s).to_owned()).collect::<Vec<_>>();
-    let text = Tabs::default().text(&[row(&["NAME", "DATA", "AGE"]), row(&["kube-root-ca.crt", "1", "5m"])]);
-    assert_eq!(text, "NAME               DATA   AGE\nkube-root-ca.crt   1      5m\n");
 }
 
 #[test]

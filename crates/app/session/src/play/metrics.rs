@@ -35,10 +35,8 @@ const SERVER: [(&str, SeriesKind, Option<Label>); 8] = [
 /// What is shown of every member: name, kind, where it stands.
 const MEMBER: [(&str, SeriesKind, Read); 4] = [
     ("etcd_server_proposals_committed_total", SeriesKind::Rate, |f| (f.committed as f64, 0.0)),
-    ("etcd_disk_wal_fsync_duration_seconds", SeriesKind::Mean, |f| (f.wal_fsync.0, f.wal_fsync.1 as f64)),
-    ("etcd_disk_backend_commit_duration_seconds", SeriesKind::Mean, |f| {
-        (f.backend_commit.0, f.backend_commit.1 as f64)
-    }),
+    ("etcd_disk_wal_fsync_duration_seconds", SeriesKind::Mean, |f| f.wal_fsync),
+    ("etcd_disk_backend_commit_duration_seconds", SeriesKind::Mean, |f| f.backend_commit),
     ("etcd_mvcc_db_total_size_in_bytes", SeriesKind::Bytes, |f| (f.db_size as f64, 0.0)),
 ];
 

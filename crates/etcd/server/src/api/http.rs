@@ -3,7 +3,7 @@
 
 use super::{cluster, gateway, lease};
 use crate::member::{CLUSTER_VERSION, Member, VERSION};
-use crate::metrics::{Figures, Sample};
+use crate::metrics::{BACKEND_COMMIT, Figures, WAL_FSYNC};
 use bytes::Bytes;
 use prost::Message;
 use sim::Conn;
@@ -289,8 +289,8 @@ impl Member {
     pub(crate) fn figures(&self) -> Figures {
         Figures {
             committed: self.raft.committed.get(),
-            wal_fsync: self.metrics.wal_fsync.total(),
-            backend_commit: self.metrics.backend_commit.total(),
+            wal_fsync: self.registry.total(WAL_FSYNC, None),
+            backend_commit: self.registry.total(BACKEND_COMMIT, None),
             db_size: self.backend.borrow().rows().size(),
         }
     }
@@ -300,21 +300,20 @@ impl Member {
         let store = self.store.borrow();
         let c = store.counters();
         let backend = self.backend.borrow();
-        let labelled = |label: &str, value: &str| format!("{{{label}=\"{value}\"}}");
-        let (id, cluster) = (format!("{:x}", self.id), self.membership.borrow().cluster_version.clone());
-        let mut samples = vec![
-            Sample("etcd_server_id", labelled("server_id", &id), 1),
-            Sample("etcd_server_version", labelled("server_version", VERSION), 1),
-        ];
-        if let Some(version) = cluster {
+        let registry = &self.registry;
+        registry.set("etcd_server_id", vec![("server_id", format!("{:x}", self.id))], 1.0);
+        registry.set("etcd_server_version", vec![("server_version", VERSION.into())], 1.0);
+        registry.reset("etcd_cluster_version");
+        if let Some(version) = &self.membership.borrow().cluster_version {
             let version = version.rsplit_once('.').map_or(version.as_str(), |v| v.0);
-            samples.push(Sample("etcd_cluster_version", labelled("cluster_version", version), 1));
+            registry.set("etcd_cluster_version", vec![("cluster_version", version.into())], 1.0);
         }
-        samples.extend(self.alarms.borrow().iter().map(|(member, kind)| {
+        registry.reset("etcd_debugging_server_alarms");
+        for (member, kind) in self.alarms.borrow().iter() {
             let name = AlarmType::try_from(*kind).map_or("UNKNOWN", AlarmType::as_str_name);
-            let labels = format!("{{alarm_type=\"{name}\",server_id=\"{member:x}\"}}");
-            Sample("etcd_debugging_server_alarms", labels, 1)
-        }));
+            let labels = vec![("alarm_type", name.into()), ("server_id", format!("{member:x}"))];
+            registry.set("etcd_debugging_server_alarms", labels, 1.0);
+        }
         let plain = [
             ("etcd_server_has_leader", i64::from(self.raft.lead.get() != raft::NONE)),
             ("etcd_server_is_leader", i64::from(self.is_leader())),
@@ -338,7 +337,10 @@ impl Member {
             ("etcd_debugging_mvcc_watcher_total", store.watchers() as i64),
             ("etcd_debugging_mvcc_slow_watcher_total", i64::from(store.unsynced_watchers())),
         ];
-        samples.extend(plain.map(|(name, value)| Sample(name, String::new(), value)));
-        self.metrics.text(samples)
+        for (name, value) in plain {
+            registry.set(name, vec![], value as f64);
+        }
+        self.metrics.collect(registry);
+        registry.render()
     }
 }

@@ -2,6 +2,7 @@
 
 use super::Member;
 use crate::backend::FILE;
+use crate::metrics::BACKEND_COMMIT;
 use core::time::Duration;
 use mvcc::backend::meta;
 use mvcc::{Bucket, CompactionStep};
@@ -31,7 +32,7 @@ pub(super) async fn commit_loop(m: Rc<Member>) {
                 let index = m.commit();
                 let spans = core::mem::take(&mut *m.db_spans.borrow_mut());
                 disk.fsync(FILE).await;
-                m.metrics.backend_commit.observe(m.sim.now() - start);
+                m.registry.observe_duration(BACKEND_COMMIT, vec![], m.sim.now() - start);
                 for s in &spans {
                     s.set("file", FILE);
                     s.set("consistent index", index.to_string());

@@ -101,6 +101,7 @@ pub(crate) struct Member {
     pub read: read_index::ReadState,
     pub conf_state: RefCell<ConfState>,
     pub metrics: Metrics,
+    pub registry: metrics::Registry,
     pub peers: RefCell<BTreeMap<u64, PeerState>>,
     /// Notifies each Watch call when its stream has queued responses.
     pub watch_streams: RefCell<BTreeMap<StreamId, Rc<Notify>>>,
@@ -215,6 +216,7 @@ impl Member {
             read: read_index::ReadState::default(),
             conf_state: RefCell::new(conf_state),
             metrics: Metrics::default(),
+            registry: crate::metrics::registry(),
             peers: RefCell::default(),
             watch_streams: RefCell::default(),
             commit_spans: RefCell::default(),

@@ -10,6 +10,7 @@
 //! 7. Advance the node.
 
 use super::{Apply, Member, Shared};
+use crate::metrics::WAL_FSYNC;
 use crate::wal::Wal;
 use bytes::Bytes;
 use core::time::Duration;
@@ -153,7 +154,7 @@ async fn handle_ready(
         if rd.must_sync {
             let start = m.sim.now();
             wal.sync().await;
-            m.metrics.wal_fsync.observe(m.sim.now() - start);
+            m.registry.observe_duration(WAL_FSYNC, vec![], m.sim.now() - start);
         }
     }
     for (i, span) in append {

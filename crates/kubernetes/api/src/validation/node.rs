@@ -7,9 +7,10 @@ use super::util::{
 use crate::internal;
 use crate::resources;
 use apimachinery::field::{BadValue, FieldError, Path};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::meta::{is_config_map_key, is_valid_label_value, name_is_dns_label, name_is_dns_subdomain};
 use apimachinery::object::Struct;
+use gocompat::strconv::quote;
 
 const TAINTS: &str = "scheduler.alpha.kubernetes.io/taints";
 const AVOID_PODS: &str = "scheduler.alpha.kubernetes.io/preferAvoidPods";
@@ -217,7 +218,7 @@ fn declared_features(out: &mut Errors, s: &Struct) {
             None
         };
         if let Some(m) = wrong {
-            let m = format!("invalid feature name {}: {m}", go_quote(f));
+            let m = format!("invalid feature name {}: {m}", quote(f));
             out.push(FieldError::invalid(&path.index(i), *f, m));
         }
         if let Some(next) = list.get(i + 1) {

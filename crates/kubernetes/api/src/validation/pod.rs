@@ -8,6 +8,7 @@ use apimachinery::diff;
 use apimachinery::field::{FieldError, Path};
 use apimachinery::meta::{inclusive_range_error, name_is_dns_subdomain};
 use apimachinery::object::{Struct, Value};
+use gocompat::strconv::quote;
 
 /// `ValidatePodCreate`
 pub(super) fn create(pod: &Struct) -> Errors {
@@ -206,7 +207,7 @@ fn ephemeral_containers(out: &mut Errors, new: &Struct, old: &Struct, opts: &Opt
     }
     let path = Path::new("spec").child("ephemeralContainers");
     for o in old.structs_at("spec.ephemeralContainers") {
-        let name = apimachinery::json::go_quote(o.str_at("name"));
+        let name = quote(o.str_at("name"));
         let n =
             new.structs_at("spec.ephemeralContainers").rev().find(|c| c.str_at("name") == o.str_at("name"));
         let m = match n {

@@ -5,8 +5,9 @@ use super::affinity::tolerations;
 use super::options::{Options, visit};
 use super::security::seccomp_annotation;
 use apimachinery::field::{FieldError, Path};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::object::{Struct, Value};
+use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
 pub(super) const MIRROR: &str = "kubernetes.io/config.mirror";
@@ -54,7 +55,7 @@ pub(super) fn annotations(out: &mut Errors, holder: &Struct, spec: &Struct, path
         let known =
             matches!(p.as_str(), "" | "runtime/default" | "unconfined") || p.starts_with("localhost/");
         if !known {
-            let m = format!("invalid AppArmor profile name: {}", go_quote(p));
+            let m = format!("invalid AppArmor profile name: {}", quote(p));
             out.push(FieldError::invalid(&path.key(k), p, m));
         }
     }

@@ -4,9 +4,9 @@ use super::options::Options;
 use super::util::{all, dns_label, named, required, required_one_of};
 use super::{Errors, claim, projected, volumes_legacy as legacy};
 use apimachinery::field::{FieldError, Path};
-use apimachinery::json::go_quote;
 use apimachinery::meta::{inclusive_range_error, is_dns1123_subdomain, name_is_dns_subdomain};
 use apimachinery::object::Struct;
+use gocompat::strconv::quote;
 use std::collections::{BTreeMap, BTreeSet};
 
 const FILE_MODE: &str = "must be a number between 0 and 0777 (octal), both inclusive";
@@ -155,7 +155,7 @@ fn ephemeral(out: &mut Errors, s: &Struct, volume: &str, pod_name: &str, path: &
             out.push(FieldError::invalid(
                 &path.child("name"),
                 volume,
-                format!("PVC name {}: {m}", go_quote(&claim)),
+                format!("PVC name {}: {m}", quote(&claim)),
             ));
         }
     }

@@ -5,11 +5,13 @@ pub use super::json_encode::{encode, to_text, to_vec, value_text};
 
 use super::base64_decode;
 use crate::catalog::Gvk;
-use crate::json::{Json, JsonLike, Node, View, go_quote, parse_node};
+use crate::json::{Json, JsonLike, Node, View, parse_node};
 use crate::object::{Struct, Value};
 use crate::quantity::Quantity;
 use crate::schema::{Field, Kind, TypeId, schema};
-use crate::time::{Time, parse_duration};
+use crate::time::Time;
+use gocompat::strconv::quote;
+use gocompat::time::parse_duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// `?fieldValidation=`: what happens to unknown and duplicate fields.
@@ -46,7 +48,7 @@ pub enum DecodeError {
     #[error("strict decoding error: {}", .0.join(", "))]
     Strict(Vec<String>),
     /// The kind is not in the schema.
-    #[error("no kind {} is registered for version {} in scheme \"pkg/runtime/scheme.go:111\"", go_quote(&.0.kind), go_quote(&.0.api_version()))]
+    #[error("no kind {} is registered for version {} in scheme \"pkg/runtime/scheme.go:111\"", quote(&.0.kind), quote(&.0.api_version()))]
     NoKind(Gvk),
 }
 
@@ -162,7 +164,7 @@ impl<'s> Decoder<'s> {
             return;
         }
         let path = if self.path.is_empty() { field.to_string() } else { format!("{}.{field}", self.path) };
-        let e = format!("{what} {}", go_quote(&path));
+        let e = format!("{what} {}", quote(&path));
         if self.seen.insert(e.clone()) {
             self.strict_errors.push(e);
         }

@@ -5,7 +5,7 @@ use crate::catalog::Gvk;
 use crate::json::{Json, JsonError, Map, append_go_float, append_string};
 use crate::object::{Struct, Value};
 use crate::schema::{Field, Kind, Type, schema};
-use crate::time::format_duration;
+use gocompat::time::format_duration;
 
 /// The object as a JSON value (what an unstructured client holds). A field with a broken raw extension in it is left out.
 pub fn encode(s: &Struct) -> Json {

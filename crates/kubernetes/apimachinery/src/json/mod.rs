@@ -18,8 +18,8 @@ pub use ast::{JsonLike, Node, NodeKind, View};
 pub use parse::{JsonError, parse_node};
 pub(crate) use parse::{MAX_TREE_DEPTH, parse_prefix};
 pub(crate) use path::{Elem, PathElem, append_path, parse_path};
-pub(crate) use print::{append_go_float, is_print};
-pub use print::{append_logged, append_string, go_quote, indent_text};
+pub(crate) use print::append_go_float;
+pub use print::{append_logged, append_string, indent_text};
 
 use std::collections::BTreeMap;
 

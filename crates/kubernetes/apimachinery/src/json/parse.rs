@@ -2,6 +2,7 @@
 
 use super::ast::{Node, NodeKind};
 use super::{Json, Map};
+use gocompat::strconv::quote;
 use std::ops::Range;
 
 /// Go's limit on open arrays and objects; beyond it: `exceeded max depth`.
@@ -441,7 +442,7 @@ fn quote_char(c: u8) -> String {
         b'\'' => "'\\''".into(),
         b'"' => "'\"'".into(),
         c => {
-            let q = super::go_quote(&(c as char).to_string());
+            let q = quote(&(c as char).to_string());
             format!("'{}'", &q[1..q.len() - 1])
         }
     }

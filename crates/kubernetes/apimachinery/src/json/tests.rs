@@ -1,6 +1,7 @@
 use super::parse::MAX_NESTING_DEPTH;
 use super::*;
 use crate::json;
+use gocompat::strconv::quote;
 
 fn err(s: &str) -> String {
     Json::parse(s.as_bytes()).expect_err(s).to_string()
@@ -78,5 +79,5 @@ fn paths() {
 
 #[test]
 fn go_quoting() {
-    assert_eq!(go_quote("a\"b\\\n\u{7f}\u{e9}\u{200b}"), "\"a\\\"b\\\\\\n\\x7fé\\u200b\"");
+    assert_eq!(quote("a\"b\\\n\u{7f}\u{e9}\u{200b}"), "\"a\\\"b\\\\\\n\\x7fé\\u200b\"");
 }

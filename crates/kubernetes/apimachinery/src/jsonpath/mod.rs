@@ -3,7 +3,8 @@
 
 mod parse;
 
-use crate::json::{Json, go_quote};
+use crate::json::Json;
+use gocompat::strconv::quote;
 use parse::Parser;
 use std::borrow::Cow;
 
@@ -70,7 +71,7 @@ impl Template {
             format!(
                 "error executing jsonpath {}: Error executing template: {e}. Printing more information for debugging the \
                  template:\n\ttemplate was:\n\t\t{}\n\tobject given to jsonpath engine was:\n\t\t{}\n\n\n",
-                go_quote(&self.text),
+                quote(&self.text),
                 self.text,
                 go_syntax(root)
             )
@@ -128,13 +129,13 @@ pub fn go_syntax(v: &Json) -> String {
         Json::Bool(b) => b.to_string(),
         Json::Int(i) => i.to_string(),
         Json::Float(_) => go_print(v),
-        Json::Str(s) => go_quote(s),
+        Json::Str(s) => quote(s),
         Json::Arr(a) => {
             format!("[]interface {{}}{{{}}}", a.iter().map(go_syntax).collect::<Vec<_>>().join(", "))
         }
         Json::Obj(m) => {
             let parts: Vec<String> =
-                m.iter().map(|(k, v)| format!("{}:{}", go_quote(k), go_syntax(v))).collect();
+                m.iter().map(|(k, v)| format!("{}:{}", quote(k), go_syntax(v))).collect();
             format!("map[string]interface {{}}{{{}}}", parts.join(", "))
         }
     }

@@ -152,7 +152,7 @@ impl<'t> Parser<'t> {
             }
         }
         let value = &self.text[start..self.pos];
-        unquote(&value[1..value.len() - 1], q)
+        gocompat::strconv::unquote(value)
             .map(Node::Text)
             .ok_or_else(|| format!("unquote string {value} error invalid syntax"))
     }
@@ -233,51 +233,4 @@ impl<'t> Parser<'t> {
         let (left, op, right) = (&text[..at], &text[at..at + length], &text[at + length..]);
         Ok(Node::Filter(self.inner(left)?, op.to_owned(), self.inner(right)?))
     }
-}
-
-/// Go's `strconv.Unquote` of what stands between quotes.
-fn unquote(s: &str, quote: char) -> Option<String> {
-    let mut out = String::new();
-    let mut chars = s.chars();
-    while let Some(c) = chars.next() {
-        if c == quote {
-            return None;
-        }
-        if c != '\\' {
-            out.push(c);
-            continue;
-        }
-        let hex = |chars: &mut core::str::Chars<'_>, n: usize| -> Option<char> {
-            let digits: String = chars.by_ref().take(n).collect();
-            (digits.len() == n)
-                .then(|| u32::from_str_radix(&digits, 16).ok())
-                .flatten()
-                .and_then(char::from_u32)
-        };
-        let c = match chars.clone().next()? {
-            'n' => '\n',
-            't' => '\t',
-            'r' => '\r',
-            'a' => '\x07',
-            'b' => '\x08',
-            'f' => '\x0c',
-            'v' => '\x0b',
-            '\\' => '\\',
-            q if q == quote => q,
-            'x' => {
-                chars.next();
-                out.push(hex(&mut chars, 2)?);
-                continue;
-            }
-            'u' => {
-                chars.next();
-                out.push(hex(&mut chars, 4)?);
-                continue;
-            }
-            _ => return None,
-        };
-        chars.next();
-        out.push(c);
-    }
-    Some(out)
 }

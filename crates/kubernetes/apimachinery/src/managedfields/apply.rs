@@ -10,7 +10,8 @@ use super::typed::{field_set, merge, with_parents, without};
 use super::{
     Entry, ManagerId, Managers, NEVER_TRACKED, Owned, Update, apply_update, compare, decode, encode,
 };
-use crate::json::{Json, go_quote};
+use crate::json::Json;
+use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 use std::mem::take;
 
@@ -58,9 +59,9 @@ impl Conflicts {
 
 /// `"kubectl-create" using apps/v1`
 fn shown(id: &ManagerId) -> String {
-    let mut text = go_quote(&id.manager);
+    let mut text = quote(&id.manager);
     if !id.subresource.is_empty() {
-        text += &format!(" with subresource {}", go_quote(&id.subresource));
+        text += &format!(" with subresource {}", quote(&id.subresource));
     }
     if id.operation == "Update" {
         text += &format!(" using {}", id.api_version);

@@ -3,9 +3,10 @@
 use super::compare::name_item;
 use super::set::PathElement;
 use super::shape::{ListRule, Shape};
-use crate::json::{Json, go_quote};
+use crate::json::Json;
 use crate::patch::go_value;
 use crate::schema::{Field, Kind, schema};
+use gocompat::strconv::quote;
 use std::collections::BTreeSet;
 
 /// Path and text of each fault.
@@ -158,7 +159,7 @@ fn items(v: &Json, rule: &ListRule<'_>, place: &Place<'_>) -> Faults {
 /// Why an item has no name in its list.
 fn unnamed(item: &Json, rule: &ListRule<'_>) -> String {
     let keys = match rule {
-        ListRule::Map(keys) => keys.iter().map(|k| go_quote(k.0)).collect::<Vec<_>>().join(" "),
+        ListRule::Map(keys) => keys.iter().map(|k| quote(k.0)).collect::<Vec<_>>().join(" "),
         _ => {
             return match item {
                 Json::Obj(_) => "associative list without keys has an element that's a map type",

@@ -10,6 +10,7 @@ pub use names::*;
 use crate::field::{BadValue, FieldError, Path};
 use crate::json::Json;
 use crate::object::{Struct, Value};
+use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
 /// Annotations together may hold this many bytes.
@@ -161,7 +162,7 @@ pub(crate) fn validate_field_manager(manager: &str, path: &Path) -> Vec<FieldErr
     }
     for (i, c) in manager.char_indices() {
         // What Go's quoting escapes, quotes and backslashes aside, is not printable.
-        if !matches!(c, '"' | '\\') && crate::json::go_quote(c.encode_utf8(&mut [0; 4])).starts_with("\"\\") {
+        if !matches!(c, '"' | '\\') && quote(c.encode_utf8(&mut [0; 4])).starts_with("\"\\") {
             let detail = format!("invalid character U+{:04X} (at position {i})", c as u32);
             out.push(FieldError::invalid(path, manager, detail));
         }
@@ -233,7 +234,7 @@ pub fn validate_object_meta_update(new: &Struct, old: &Struct, path: &Path) -> V
         extra.sort_unstable();
         extra.dedup();
         if !extra.is_empty() {
-            let list: Vec<String> = extra.iter().map(|e| crate::json::go_quote(e)).collect();
+            let list: Vec<String> = extra.iter().map(|e| quote(e)).collect();
             out.push(FieldError::forbidden(
                 &path.child("finalizers"),
                 format!(

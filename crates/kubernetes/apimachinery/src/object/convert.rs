@@ -4,7 +4,8 @@ use super::{Struct, Value};
 use crate::json::Json;
 use crate::quantity::{Format, Quantity};
 use crate::schema::Kind;
-use crate::time::{Time, parse_duration};
+use crate::time::Time;
+use gocompat::time::parse_duration;
 use std::collections::BTreeMap;
 
 macro_rules! from {

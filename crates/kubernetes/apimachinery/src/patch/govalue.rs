@@ -1,6 +1,7 @@
 //! Values as Go's `fmt` prints them in error texts.
 
-use crate::json::{Json, Map, append_go_float};
+use crate::json::{Json, Map};
+use gocompat::strconv::format_float;
 
 /// `%v`: `map[a:1 b:[x y]]`, `<nil>`.
 pub fn go_value(j: &Json) -> String {
@@ -28,7 +29,7 @@ fn write(j: &Json, out: &mut String) {
         Json::Str(s) => out.push_str(s),
         Json::Arr(l) => write_list(l, out, &write),
         Json::Obj(m) => write_map(m, out, &write),
-        Json::Float(f) => out.push_str(&float_text(*f)),
+        Json::Float(f) => out.push_str(&format_float(*f)),
         other => out.push_str(&other.to_text()),
     }
 }
@@ -55,23 +56,6 @@ fn write_list(l: &[Json], out: &mut String, item: &dyn Fn(&Json, &mut String)) {
         item(v, out);
     }
     out.push(']');
-}
-
-/// `%v` of a float64: `%g` with an exponent below 1e-4 and from 1e6 (`strconv`'s shortest form).
-fn float_text(f: f64) -> String {
-    let abs = f.abs();
-    if abs != 0.0 && !(1e-4..1e6).contains(&abs) && f.is_finite() {
-        let s = format!("{f:e}");
-        let (m, e) = s.split_once('e').unwrap_or((&s, "0"));
-        let (sign, digits) = match e.strip_prefix('-') {
-            Some(d) => ('-', d),
-            None => ('+', e),
-        };
-        return format!("{m}e{sign}{digits:0>2}");
-    }
-    let mut b = Vec::new();
-    append_go_float(f, &mut b);
-    String::from_utf8_lossy(&b).into_owned()
 }
 
 /// `%s`, which complains about what is no string.

@@ -5,7 +5,8 @@
 //! character is not the plain one); here by their values, integers and floats apart.
 
 use super::{MAX_JSON_PATCH_OPERATIONS, NIL_DEREFERENCE, PatchError};
-use crate::json::{Json, Map, go_quote};
+use crate::json::{Json, Map};
+use gocompat::strconv::atoi;
 
 /// What `copy` may add in bytes, over all operations (the API server's `JSONPatchMaxCopyBytes`).
 const MAX_COPIED: u64 = 3 * 1024 * 1024;
@@ -305,15 +306,6 @@ fn unescape(token: &str) -> String {
     }
     out.push_str(rest);
     out
-}
-
-/// `strconv.Atoi` with its errors.
-fn atoi(s: &str) -> Result<i64, String> {
-    let digits = s.strip_prefix(['+', '-']).unwrap_or(s);
-    if digits.is_empty() || !digits.bytes().all(|c| c.is_ascii_digit()) {
-        return Err(format!("strconv.Atoi: parsing {}: invalid syntax", go_quote(s)));
-    }
-    s.parse().map_err(|_| format!("strconv.Atoi: parsing {}: value out of range", go_quote(s)))
 }
 
 fn out_of_range<T>(i: i64) -> Result<T, String> {

@@ -3,8 +3,8 @@
 
 use super::PatchError;
 use crate::catalog::Gvk;
-use crate::json::go_quote;
 use crate::schema::{Field, Kind, TypeId, schema};
+use gocompat::strconv::quote;
 
 /// Where fields are looked up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -111,7 +111,7 @@ impl Meta {
             PatchError::Strategic(format!(
                 "unable to find api field in struct {} for the json field {}",
                 self.name,
-                go_quote(key)
+                quote(key)
             ))
         })
     }

@@ -1,8 +1,9 @@
 //! Label selectors: `app=web,tier in (a, b),!canary`, and the `LabelSelector` struct of the API.
 
-use crate::json::{Json, go_quote};
+use crate::json::Json;
 use crate::meta::{is_qualified_name, is_valid_label_value};
 use crate::object::Struct;
+use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
 /// How a requirement compares.
@@ -74,7 +75,7 @@ impl Requirement {
                     if v.parse::<i64>().is_err() {
                         errors.push(format!(
                             "values[{i}]: Invalid value: {}: for 'Gt', 'Lt' operators, the value must be an integer",
-                            go_quote(v)
+                            quote(v)
                         ));
                     }
                 }
@@ -84,7 +85,7 @@ impl Requirement {
         for (i, v) in values.iter().enumerate() {
             let m = is_valid_label_value(v);
             if !m.is_empty() {
-                errors.push(format!("values[{i}][{key}]: Invalid value: {}: {}", go_quote(v), m.join("; ")));
+                errors.push(format!("values[{i}][{key}]: Invalid value: {}: {}", quote(v), m.join("; ")));
             }
         }
         match errors.len() {
@@ -122,7 +123,7 @@ fn go_json(values: &[String]) -> String {
 fn label_key(key: &str, path: &str, errors: &mut Vec<String>) {
     let m = is_qualified_name(key);
     if !m.is_empty() {
-        errors.push(format!("{path}: Invalid value: {}: {}", go_quote(key), m.join("; ")));
+        errors.push(format!("{path}: Invalid value: {}: {}", quote(key), m.join("; ")));
     }
 }
 
@@ -189,7 +190,7 @@ impl Selector {
                 "NotIn" => Operator::NotIn,
                 "Exists" => Operator::Exists,
                 "DoesNotExist" => Operator::DoesNotExist,
-                o => return Err(format!("{} is not a valid label selector operator", go_quote(o))),
+                o => return Err(format!("{} is not a valid label selector operator", quote(o))),
             };
             requirements.push(Requirement::new(
                 e.str_at("key"),

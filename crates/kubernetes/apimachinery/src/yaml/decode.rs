@@ -3,7 +3,8 @@
 use super::YamlError;
 use super::resolve::{Scalar, resolve};
 use super::tree::{MAX_DEPTH, NodeId, Tree, YKind, parse};
-use crate::json::{Json, Map, go_quote};
+use crate::json::{Json, Map};
+use gocompat::strconv::{format_float, quote};
 use std::collections::BTreeMap;
 
 pub(super) fn decode(text: &[u8], strict: bool) -> Result<Json, YamlError> {
@@ -240,7 +241,7 @@ fn go_key(k: &Scalar) -> String {
         Scalar::Int(i) => i.to_string(),
         Scalar::UInt(u) => format!("{u:#x}"),
         Scalar::Float(f) => go_g(*f, false),
-        s => go_quote(text_of(s).unwrap_or("")),
+        s => quote(text_of(s).unwrap_or("")),
     }
 }
 
@@ -252,14 +253,7 @@ pub(super) fn go_g(f: f64, single: bool) -> String {
     if f.is_infinite() {
         return if f > 0.0 { ".inf" } else { "-.inf" }.into();
     }
-    let sci = if single { format!("{:e}", f as f32) } else { format!("{f:e}") };
-    let (mantissa, exp) = sci.split_once('e').unwrap_or((&sci, "0"));
-    let exp: i32 = exp.parse().unwrap_or(0);
-    if !(-4..6).contains(&exp) {
-        let sign = if exp < 0 { '-' } else { '+' };
-        return format!("{mantissa}e{sign}{:02}", exp.abs());
-    }
-    if single { format!("{}", f as f32) } else { format!("{f}") }
+    if single { format_float(f as f32) } else { format_float(f) }
 }
 
 impl Value {

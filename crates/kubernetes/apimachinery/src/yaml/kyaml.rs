@@ -1,7 +1,8 @@
 //! KYAML (`sigs.k8s.io/yaml/kyaml`): YAML with braces and brackets, quoted strings and a comma after everything.
 
 use super::resolve::is_timestamp;
-use crate::json::{Node, NodeKind, is_print, parse_node};
+use crate::json::{Node, NodeKind, parse_node};
+use gocompat::strconv::is_print;
 use std::fmt::Write;
 
 /// A JSON text as `kubectl -o kyaml` prints it, with its head and a final newline. Fields keep their order.

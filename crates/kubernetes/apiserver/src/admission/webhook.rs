@@ -7,7 +7,8 @@ use super::Attributes;
 use super::matching::Asked;
 use crate::lister::Lister;
 use apimachinery::errors::ApiError;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::strconv::quote;
 use kube_client::transport::{ClientError, HttpClient};
 use sim::Ctx;
 use std::time::Duration;
@@ -37,7 +38,7 @@ pub(super) async fn ask(
         for hook in json.items_at("webhooks").iter().filter(|h| asked.matches(h, h.items_at("rules"))) {
             let why = call(env, lister, ctx, hook).await;
             if hook.str_at("failurePolicy") != "Ignore" {
-                let name = go_quote(hook.str_at("name"));
+                let name = quote(hook.str_at("name"));
                 return Err(ApiError::internal(&format!(
                     "failed calling webhook {name}: failed to call webhook: {why}"
                 )));
@@ -57,7 +58,7 @@ async fn call(env: &Env, lister: &dyn Lister, ctx: Option<Ctx>, hook: &Json) -> 
             let path = service.str_at("path");
             let url = format!("https://{name}.{namespace}.svc:{port}{path}");
             let found = lister.find(ctx, "", "services", namespace, name).await;
-            (url, found.map(|_| None).ok_or_else(|| format!("service {} not found", go_quote(name))))
+            (url, found.map(|_| None).ok_or_else(|| format!("service {} not found", quote(name))))
         }
         None => {
             let url = hook.str_at("clientConfig.url").to_owned();

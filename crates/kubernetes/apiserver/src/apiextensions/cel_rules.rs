@@ -5,8 +5,9 @@
 //! estimated. An unknown function is reported as not modelled.
 
 use apimachinery::errors::StatusCause;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use cel::{EvalError, Program, Scope, Value};
+use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -197,7 +198,7 @@ fn ask(
     let program = match Program::new(source) {
         Ok(p) => p,
         Err(e) => {
-            return Some(StatusCause::invalid(shown, &go_quote(kind), &format!("rule compile error: {e}")));
+            return Some(StatusCause::invalid(shown, &quote(kind), &format!("rule compile error: {e}")));
         }
     };
     let before = program.names().contains("oldSelf");
@@ -210,7 +211,7 @@ fn ask(
         _ if !before && old == Some(v) => None,
         Err(e) => {
             let text = format!("{} evaluating rule: {called}", why(&e));
-            Some(StatusCause::invalid(shown, &go_quote(kind), &text))
+            Some(StatusCause::invalid(shown, &quote(kind), &text))
         }
         Ok(_) => {
             let own = Program::new(rule.str_at("messageExpression")).ok().and_then(|p| p.eval(names).ok());
@@ -224,7 +225,7 @@ fn ask(
                 below => format!("{path}{below}").trim_start_matches('.').to_owned(),
             };
             let value = match v {
-                Json::Str(s) => go_quote(s),
+                Json::Str(s) => quote(s),
                 other => other.to_text(),
             };
             Some(match rule.str_at("reason") {

@@ -43,7 +43,7 @@ pub(crate) fn fits(format: &str, s: &str) -> bool {
             lower.split_once('t').is_some_and(|(day, time)| date(day) && matches(clock, time))
         }
         "duration" => {
-            apimachinery::time::parse_duration(s).is_ok()
+            gocompat::time::parse_duration(s).is_ok()
                 || matches(
                     "^(?i)[0-9]+ *(ns|nano|us|µs|micro|ms|milli|s|sec|m|min|h|hr|hour|d|day|w|wk|week)(ond|ute)?s?$",
                     s,

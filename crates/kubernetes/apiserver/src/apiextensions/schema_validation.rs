@@ -3,7 +3,8 @@
 
 use super::formats;
 use apimachinery::errors::StatusCause;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::strconv::quote;
 
 /// Root fields that a schema need not declare.
 pub(crate) const ROOT_MEMBERS: [&str; 3] = ["apiVersion", "kind", "metadata"];
@@ -44,7 +45,7 @@ pub(crate) fn check(object: &Json, old: Option<&Json>, schema: &Json) -> Vec<Sta
 
 fn shown(v: &Json) -> String {
     match v {
-        Json::Str(s) => go_quote(s),
+        Json::Str(s) => quote(s),
         other => other.to_text(),
     }
 }
@@ -71,7 +72,7 @@ impl Place<'_> {
     }
 
     fn mistyped(&self, wanted: &str, is: &str) -> StatusCause {
-        let is = go_quote(is);
+        let is = quote(is);
         StatusCause {
             field: self.field().to_owned(),
             reason: "FieldValueTypeInvalid".into(),
@@ -145,7 +146,7 @@ impl Place<'_> {
     /// Checks `anyOf`, `oneOf`, `allOf` and `not`.
     fn combined(&self, schema: &Json) -> Found {
         let mut found = Found { right: 1, ..Found::default() };
-        let quoted = go_quote(self.path);
+        let quoted = quote(self.path);
         let all = |name: &str| schema.items_at(name).iter().map(|s| self.check(s)).collect::<Vec<_>>();
         // Choose the first valid alternative, or else the first with the most passed checks.
         let best = |results: Vec<Found>| {
@@ -202,11 +203,11 @@ impl Place<'_> {
                 message: format!("Too long: may not be more than {max} bytes"),
             });
         } else if let Some(min) = schema.int_at("minLength").filter(|m| length < *m) {
-            faults.push(self.invalid(&go_quote(s), &format!("be at least {min} chars long")));
+            faults.push(self.invalid(&quote(s), &format!("be at least {min} chars long")));
         } else if let Some(pattern) = schema.get("pattern").and_then(Json::as_str)
             && regex::Regex::new(pattern).is_ok_and(|r| !r.is_match(s))
         {
-            faults.push(self.invalid(&go_quote(s), &format!("match '{pattern}'")));
+            faults.push(self.invalid(&quote(s), &format!("match '{pattern}'")));
         }
         let format = schema.str_at("format");
         if formats::known(format).is_some_and(|f| !formats::fits(f, s)) {

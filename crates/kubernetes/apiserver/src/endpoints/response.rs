@@ -9,6 +9,7 @@ use apimachinery::errors::ApiError;
 use apimachinery::json::{Json, append_string, indent_text};
 use apimachinery::object::{Struct, Value};
 use bytes::Bytes;
+use gocompat::strconv::quote;
 use sim::Stage;
 use std::rc::Rc;
 use storage::{EventType, ListResult, MediaType, Note, Object, WatchEvent, conversion};
@@ -449,7 +450,7 @@ pub(crate) fn common_headers(call: &Call, resp: &mut Response) {
         head.push((format!("X-Kubernetes-Pf-{name}-Uid"), uid.clone()));
     }
     for w in call.warnings.borrow().iter() {
-        head.push(("Warning".to_owned(), format!("299 - {}", apimachinery::json::go_quote(w))));
+        head.push(("Warning".to_owned(), format!("299 - {}", quote(w))));
     }
     head.push(("Date".to_owned(), http_date(call.deps.env.unix_seconds())));
     resp.headers = head;

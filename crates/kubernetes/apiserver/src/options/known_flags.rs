@@ -1,11 +1,6 @@
 //! The names of kube-apiserver's flags. Those not in [`MODELLED`] are accepted and ignored.
 
-/// Whether a flag may stand without a value.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
-    Switch,
-    Value,
-}
+use gocompat::pflag::{Flag, FlagType};
 
 /// Flags that take effect, or that describe how the simulation behaves anyway.
 pub(super) const MODELLED: &[&str] = &[
@@ -186,13 +181,11 @@ const VALUES: &[&str] = &[
     "watch-cache-sizes",
 ];
 
-/// `None` for an unknown flag.
-pub(super) fn kind(name: &str) -> Option<Kind> {
-    if SWITCHES.contains(&name) {
-        Some(Kind::Switch)
-    } else if VALUES.contains(&name) {
-        Some(Kind::Value)
-    } else {
-        None
-    }
+/// Returns all flag definitions. Values are type-checked later, and only for the flags that are read.
+pub(super) fn definitions() -> Vec<Flag> {
+    let switch = FlagType::Optional("true");
+    let mut flags = vec![("v", 'v', FlagType::String), ("help", 'h', switch)];
+    flags.extend(SWITCHES.iter().map(|name| (*name, ' ', switch)));
+    flags.extend(VALUES.iter().map(|name| (*name, ' ', FlagType::String)));
+    flags
 }

@@ -9,7 +9,6 @@ mod validation;
 use crate::admission::plugins;
 pub use files::{Files, NoFiles};
 use parse::Raw;
-pub(crate) use parse::duration as parse_duration;
 use std::collections::BTreeSet;
 use std::time::Duration;
 use storage::MediaType;

@@ -1,17 +1,10 @@
 //! Validates flag values as upstream does, including those that have no effect here.
 
 use apimachinery::catalog;
+use gocompat::strconv::parse_bool;
 
 /// The feature gate names, taken from the released Go modules and checked against kube-apiserver.
 const GATES: &str = include_str!("feature_gates.txt");
-
-fn boolean(value: &str) -> Result<bool, String> {
-    match value {
-        "1" | "t" | "T" | "TRUE" | "true" | "True" => Ok(true),
-        "0" | "f" | "F" | "FALSE" | "false" | "False" => Ok(false),
-        v => Err(format!("strconv.ParseBool: parsing {v:?}: invalid syntax")),
-    }
-}
 
 /// Validates `--feature-gates` entries such as `Name=true` or `kube:Name=false`.
 pub(super) fn feature_gates(list: &[String]) -> Result<(), String> {
@@ -23,7 +16,7 @@ pub(super) fn feature_gates(list: &[String]) -> Result<(), String> {
         if component != "kube" {
             return Err(format!("component not registered: {component}"));
         }
-        boolean(value).map_err(|e| format!("invalid value of {name}={value}, err: {e}"))?;
+        parse_bool(value).map_err(|e| format!("invalid value of {name}={value}, err: {e}"))?;
         if !GATES.lines().any(|gate| gate == name) {
             return Err(format!("unrecognized feature gate: {name}"));
         }
@@ -40,7 +33,7 @@ pub(super) fn runtime_config(list: &[String]) -> Result<(), String> {
         let (group, version) = (parts.next().unwrap_or_default(), parts.next());
         let Some(version) = version else { return Err(format!("runtime-config invalid key {key}")) };
         if group == "api" && ["all", "ga", "beta", "alpha"].contains(&version) {
-            boolean(value).map_err(|_| format!("invalid value {key}={value}"))?;
+            parse_bool(value).map_err(|_| format!("invalid value {key}={value}"))?;
             continue;
         }
         let mut served = catalog::all().iter().filter(|r| !r.group.is_empty() && r.group == group).peekable();
@@ -50,7 +43,7 @@ pub(super) fn runtime_config(list: &[String]) -> Result<(), String> {
         if !served.any(|r| r.version == version) {
             return Err(format!("group version {group}/{version} that has not been registered"));
         }
-        boolean(value).map_err(|e| format!("invalid value of {key}: {value}, err: {e}"))?;
+        parse_bool(value).map_err(|e| format!("invalid value of {key}: {value}, err: {e}"))?;
     }
     Ok(())
 }

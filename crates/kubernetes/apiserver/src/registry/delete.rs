@@ -7,6 +7,7 @@ use crate::request::dry_run_fault;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
+use gocompat::strconv::quote;
 use sim::{Ctx, Stage};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -44,7 +45,7 @@ impl DeleteOptions {
             Some("Background") => Some(Propagation::Background),
             Some("Foreground") => Some(Propagation::Foreground),
             Some(other) => {
-                let value = apimachinery::json::go_quote(other);
+                let value = quote(other);
                 let supported = ["Foreground", "Background", "Orphan", "nil"];
                 faults.push(StatusCause::not_supported("propagationPolicy", &value, &supported));
                 None

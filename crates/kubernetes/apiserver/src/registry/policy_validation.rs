@@ -5,9 +5,9 @@
 //! fields are detected only on evaluation.
 
 use apimachinery::errors::StatusCause;
-use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
 use cel::Program;
+use gocompat::strconv::quote;
 
 /// The variables and type names available to every expression.
 const NAMES: [&str; 16] = [
@@ -53,7 +53,7 @@ pub(super) fn compile(s: &Struct) -> Vec<StatusCause> {
             }
             if let Some(why) = wrong(source, wanted, parameters) {
                 let path = format!("spec.{list}[{i}].{field}");
-                faults.push(StatusCause::invalid(&path, &go_quote(source), &why));
+                faults.push(StatusCause::invalid(&path, &quote(source), &why));
             }
         }
     }

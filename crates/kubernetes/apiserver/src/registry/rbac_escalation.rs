@@ -5,8 +5,8 @@ use crate::admission::{Attributes, Verb};
 use crate::authorization::rbac::{self, GROUP};
 use crate::authorization::{Ask, Authorizer};
 use apimachinery::errors::ApiError;
-use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
+use gocompat::strconv::quote;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use storage::Object;
@@ -62,7 +62,7 @@ fn covers(rule: &Struct, (target, verb): &(Target, String)) -> bool {
 
 /// Formats a list like Go's `%q`.
 fn quoted(list: &[String]) -> String {
-    format!("[{}]", list.iter().map(|s| go_quote(s)).collect::<Vec<_>>().join(" "))
+    format!("[{}]", list.iter().map(|s| quote(s)).collect::<Vec<_>>().join(" "))
 }
 
 /// Formats permissions as rules, combining the verbs of each resource.
@@ -129,7 +129,7 @@ pub(crate) async fn check(
         let lines: Vec<String> = lines(missing).into_iter().collect();
         return refuse(&format!(
             "user {} (groups={}) is attempting to grant RBAC permissions not currently held:\n{}",
-            go_quote(&a.user.name),
+            quote(&a.user.name),
             quoted(&a.user.groups),
             lines.join("\n")
         ));

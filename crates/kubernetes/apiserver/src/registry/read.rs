@@ -12,11 +12,8 @@ pub fn parse_watch_version(text: &str) -> Result<u64, ApiError> {
     if text.is_empty() {
         return Ok(0);
     }
-    text.parse().map_err(|_| {
-        ApiError::raw(format!(
-            "resourceVersion: Invalid value: {text:?}: strconv.ParseUint: parsing {text:?}: invalid syntax"
-        ))
-    })
+    gocompat::strconv::parse_uint(text, 10)
+        .map_err(|e| ApiError::raw(format!("resourceVersion: Invalid value: {text:?}: {e}")))
 }
 
 impl Registry {

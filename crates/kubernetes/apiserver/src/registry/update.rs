@@ -174,12 +174,7 @@ impl Registry {
         span.came_as(&obj);
         let given = match obj.str_at("metadata.resourceVersion") {
             "" => 0,
-            text => text.parse::<u64>().map_err(|_| {
-                ApiError::raw(format!(
-                    "strconv.ParseUint: parsing {}: invalid syntax",
-                    apimachinery::json::go_quote(text)
-                ))
-            })?,
+            text => gocompat::strconv::parse_uint(text, 10).map_err(ApiError::raw)?,
         };
         let present = old.resource_version();
         if given == 0 {

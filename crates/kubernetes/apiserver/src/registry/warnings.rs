@@ -1,9 +1,9 @@
 //! Warnings about valid but probably unintended values, sent in `Warning` headers.
 
 use super::Info;
-use apimachinery::json::go_quote;
 use apimachinery::meta::is_dns1123_label;
 use apimachinery::object::{Struct, Value};
+use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
 /// Returns the warnings for a new object.
@@ -246,7 +246,7 @@ fn node_labels(out: &mut Vec<String>, at: &str, p: &Struct) {
 /// Warns about overlapping file paths within a volume.
 fn overlaps(out: &mut Vec<String>, p: &Struct) {
     for v in p.structs_at("spec.volumes") {
-        let volume = go_quote(v.str_at("name"));
+        let volume = quote(v.str_at("name"));
         let mut seen: Vec<(String, String)> = Vec::new();
         let mut add = |s: &Struct, list: &str, what: &str, source: &str| {
             for path in s.structs_at(list).map(|i| i.str_at("path")) {
@@ -254,10 +254,10 @@ fn overlaps(out: &mut Vec<String>, p: &Struct) {
             }
         };
         if let Some(s) = v.struct_at("configMap") {
-            add(s, "items", &format!("ConfigMap {}", go_quote(s.str_at("name"))), "");
+            add(s, "items", &format!("ConfigMap {}", quote(s.str_at("name"))), "");
         }
         if let Some(s) = v.struct_at("secret") {
-            add(s, "items", &format!("Secret {}", go_quote(s.str_at("secretName"))), "");
+            add(s, "items", &format!("Secret {}", quote(s.str_at("secretName"))), "");
         }
         if let Some(s) = v.struct_at("downwardAPI") {
             add(s, "items", "DownwardAPI", "");
@@ -272,7 +272,7 @@ fn overlaps(out: &mut Vec<String>, p: &Struct) {
                 let Some(m) = s.struct_at(member) else { continue };
                 let source = match member {
                     "downwardAPI" => name.to_owned(),
-                    _ => format!("{name} {}", go_quote(m.str_at("name"))),
+                    _ => format!("{name} {}", quote(m.str_at("name"))),
                 };
                 for path in m.structs_at("items").map(|i| i.str_at("path")) {
                     lies_over(out, &volume, "Projected", &mut seen, path, &source);
@@ -295,8 +295,8 @@ fn lies_over(
 ) {
     let path = path.trim_end_matches('/');
     let shown = |path: &str, source: &str| match source {
-        "" => go_quote(path),
-        s => format!("{} ({s})", go_quote(path)),
+        "" => quote(path),
+        s => format!("{} ({s})", quote(path)),
     };
     let within = |a: &str, b: &str| format!("{a}/").starts_with(&format!("{b}/"));
     for (other, from) in seen.iter().filter(|(o, _)| !o.is_empty() && !path.is_empty()) {
@@ -385,7 +385,7 @@ fn repeated(out: &mut Vec<String>, at: &str, p: &Struct, list: &str, key: &str) 
     for (i, item) in p.structs_at(&format!("spec.{list}")).enumerate() {
         let value = item.str_at(key);
         if seen.contains(&value) {
-            out.push(format!("{at}spec.{list}[{i}].{key}: duplicate {key} {}", go_quote(value)));
+            out.push(format!("{at}spec.{list}[{i}].{key}: duplicate {key} {}", quote(value)));
         } else {
             seen.push(value);
         }
@@ -405,7 +405,7 @@ fn hidden_env(out: &mut Vec<String>, path: &str, c: &Struct) {
         if e.get("valueFrom").is_some() || value == reference || !value.contains(&reference) {
             out.push(format!(
                 "{path}.env[{i}]: hides previous definition of {}, which may be dropped when using apply",
-                go_quote(name)
+                quote(name)
             ));
         }
     }
@@ -444,7 +444,7 @@ fn ports(out: &mut Vec<String>, all: &[(String, &Struct)]) {
                 Some((_, other)) => out.push(format!(
                     "{here}: duplicate port name {} with {other}, services and probes that select ports by name will use \
                      {other}",
-                    go_quote(name)
+                    quote(name)
                 )),
                 None => names.push((name, here)),
             }

@@ -3,6 +3,7 @@
 use super::Query;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
+use gocompat::strconv::quote;
 use storage::ResourceVersionMatch;
 
 /// Options of list, watch and deletecollection.
@@ -73,7 +74,7 @@ impl ListQuery {
                 forbid(&mut faults, rule, "resourceVersionMatch is forbidden when continue is provided");
             }
             if self.resource_version_match == ResourceVersionMatch::Unset {
-                faults.push(StatusCause::not_supported(rule, &quoted(given), &["Exact", "NotOlderThan", ""]));
+                faults.push(StatusCause::not_supported(rule, &quote(given), &["Exact", "NotOlderThan", ""]));
             }
             if self.resource_version_match == ResourceVersionMatch::Exact && self.resource_version == "0" {
                 forbid(
@@ -106,27 +107,16 @@ impl ListQuery {
             forbid("resourceVersionMatch is forbidden when continue is provided");
         }
         if self.resource_version_match != ResourceVersionMatch::NotOlderThan {
-            faults.push(StatusCause::not_supported(rule, &quoted(given), &["NotOlderThan"]));
+            faults.push(StatusCause::not_supported(rule, &quote(given), &["NotOlderThan"]));
         }
         faults
     }
 }
 
-fn quoted(text: &str) -> String {
-    apimachinery::json::go_quote(text)
-}
-
 fn number(q: &Query, name: &str) -> Result<Option<i64>, ApiError> {
     match q.get(name) {
         None | Some("") => Ok(None),
-        Some(v) => v.parse().map(Some).map_err(|_| {
-            let why = if v.trim_start_matches(['-', '+']).bytes().all(|b| b.is_ascii_digit()) && v.len() > 1 {
-                "value out of range"
-            } else {
-                "invalid syntax"
-            };
-            ApiError::bad_request(format!("strconv.ParseInt: parsing {}: {why}", quoted(v)))
-        }),
+        Some(v) => gocompat::strconv::parse_int(v, 10).map(Some).map_err(ApiError::bad_request),
     }
 }
 
@@ -159,7 +149,7 @@ impl WriteQuery {
         }
         if manager.chars().any(char::is_control) {
             let text = "should only contain printable characters".to_owned();
-            faults.push(StatusCause::invalid("fieldManager", &quoted(manager), &text));
+            faults.push(StatusCause::invalid("fieldManager", &quote(manager), &text));
         }
         let field_validation = match q.text("fieldValidation") {
             "" | "Warn" => FieldValidation::Warn,
@@ -167,7 +157,7 @@ impl WriteQuery {
             "Strict" => FieldValidation::Strict,
             other => {
                 let supported = ["", "Ignore", "Strict", "Warn"];
-                faults.push(StatusCause::not_supported("fieldValidation", &quoted(other), &supported));
+                faults.push(StatusCause::not_supported("fieldValidation", &quote(other), &supported));
                 FieldValidation::Warn
             }
         };
@@ -188,7 +178,7 @@ pub fn dry_run_fault(given: &[&str]) -> Option<StatusCause> {
     if given.iter().all(|v| *v == "All") {
         return None;
     }
-    let list: Vec<String> = given.iter().map(|v| quoted(v)).collect();
+    let list: Vec<String> = given.iter().map(|v| quote(v)).collect();
     Some(StatusCause::not_supported("dryRun", &format!("[{}]", list.join(",")), &["All"]))
 }
 

@@ -134,7 +134,7 @@ fn deadline(call: &Call) -> Result<Duration, ApiError> {
     if let Some(text) = call.query.get("timeout").filter(|t| !t.is_empty())
         && !call.info.long_running()
     {
-        let asked = crate::options::parse_duration(text).map_err(|_| {
+        let asked = gocompat::time::parse_std_duration(text).map_err(|_| {
             ApiError::bad_request(format!(
                 "invalid timeout specified in the request URL - time: invalid duration {text:?}"
             ))

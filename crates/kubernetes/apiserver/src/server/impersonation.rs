@@ -4,6 +4,7 @@ use crate::authentication::User;
 use crate::authorization::{self, Ask};
 use crate::endpoints::Call;
 use apimachinery::errors::ApiError;
+use gocompat::strconv::quote;
 
 /// Replaces the request's user with the one in the `Impersonate-*` headers, if that is authorized.
 pub(super) async fn impersonate(call: &mut Call) -> Result<(), ApiError> {
@@ -20,7 +21,7 @@ pub(super) async fn impersonate(call: &mut Call) -> Result<(), ApiError> {
             return Ok(());
         }
         // Upstream prints its Go struct.
-        let quoted: Vec<String> = groups.iter().map(|g| apimachinery::json::go_quote(g)).collect();
+        let quoted: Vec<String> = groups.iter().map(|g| quote(g)).collect();
         let groups = if groups.is_empty() {
             "[]string(nil)".into()
         } else {
@@ -29,7 +30,7 @@ pub(super) async fn impersonate(call: &mut Call) -> Result<(), ApiError> {
         return Err(ApiError::bad_request(format!(
             "requested &user.DefaultInfo{{Name:\"\", UID:{}, Groups:{groups}, Extra:map[string][]string(nil)}} without \
              impersonating a user name",
-            apimachinery::json::go_quote(uid)
+            quote(uid)
         )));
     };
     let account = name.strip_prefix("system:serviceaccount:").and_then(|n| n.split_once(':'));

@@ -232,7 +232,7 @@ impl Kubelet {
             // Of an image that is there only the manifest is asked for.
             let d = if there { self.settings.image_pull / 10 } else { self.settings.image_pull };
             self.step(w, d).await?;
-            let took = apimachinery::time::format_duration(i64::try_from(d.as_nanos()).unwrap_or(0));
+            let took = gocompat::time::format_std_duration(d);
             let text = format!(
                 "Successfully pulled image {image:?} in {took} ({took} including waiting). Image size: 0 bytes."
             );

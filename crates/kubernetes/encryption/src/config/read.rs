@@ -233,8 +233,7 @@ impl Reader {
                 "timeout" => match value {
                     Json::Null => {}
                     Json::Str(s) => {
-                        out.timeout_nanos =
-                            duration(s).ok_or_else(|| format!("time: invalid duration {s:?}"))?;
+                        out.timeout_nanos = gocompat::time::parse_duration(s)?;
                         out.timeout = s.clone();
                     }
                     other => {
@@ -255,48 +254,4 @@ impl Reader {
         }
         Ok(out)
     }
-}
-
-/// Go's `time.ParseDuration`, in nanoseconds.
-fn duration(text: &str) -> Option<i64> {
-    let (sign, mut rest) = match text.as_bytes().first()? {
-        b'-' => (-1, &text[1..]),
-        b'+' => (1, &text[1..]),
-        _ => (1, text),
-    };
-    if rest == "0" {
-        return Some(0);
-    }
-    let mut total: i64 = 0;
-    if rest.is_empty() {
-        return None;
-    }
-    while !rest.is_empty() {
-        let number = rest.find(|c: char| !c.is_ascii_digit() && c != '.')?;
-        let (digits, after) = rest.split_at(number);
-        let unit_len = after.find(|c: char| c.is_ascii_digit() || c == '.').unwrap_or(after.len());
-        let (unit, next) = after.split_at(unit_len);
-        let scale: i64 = match unit {
-            "ns" => 1,
-            "us" | "µs" | "μs" => 1_000,
-            "ms" => 1_000_000,
-            "s" => 1_000_000_000,
-            "m" => 60_000_000_000,
-            "h" => 3_600_000_000_000,
-            _ => return None,
-        };
-        let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-        if whole.is_empty() && fraction.is_empty() || fraction.contains('.') {
-            return None;
-        }
-        let whole: i64 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
-        total = total.checked_add(whole.checked_mul(scale)?)?;
-        let mut place = scale;
-        for d in fraction.bytes() {
-            place /= 10;
-            total = total.checked_add(place * i64::from(d - b'0'))?;
-        }
-        rest = next;
-    }
-    Some(sign * total)
 }

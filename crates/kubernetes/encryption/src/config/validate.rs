@@ -4,6 +4,7 @@ use super::{ConfigError, EncryptionConfiguration, Key, KmsConfiguration, Provide
 use crate::GroupResource;
 use apimachinery::json::{Json, Map};
 use base64::Engine;
+use gocompat::strconv::quote;
 use std::collections::BTreeSet;
 
 /// Collects `field: text` errors.
@@ -18,7 +19,7 @@ impl Errors {
     /// `value` as the original prints it: strings quoted, other values as JSON.
     fn invalid(&mut self, field: &str, value: Json, detail: &str) {
         let shown = match &value {
-            Json::Str(s) => apimachinery::json::go_quote(s),
+            Json::Str(s) => quote(s),
             other => other.to_text(),
         };
         self.0.push(format!("{field}: Invalid value: {shown}: {detail}"));

@@ -48,15 +48,13 @@ const INCONSISTENT: &str = "The provided continue parameter is too old to displa
     created, modified, or deleted between the time the first chunk was returned and now may show up in the list.";
 
 /// Parses a list's resourceVersion; an empty one is 0.
-fn parse_resource_version(text: &str) -> Result<u64, ApiError> {
+pub(crate) fn parse_resource_version(text: &str) -> Result<u64, ApiError> {
     if text.is_empty() {
         return Ok(0);
     }
-    text.parse().map_err(|_| {
-        let digits = text.bytes().all(|b| b.is_ascii_digit());
-        let why = if digits { "value out of range" } else { "invalid syntax" };
+    gocompat::strconv::parse_uint(text, 10).map_err(|e| {
         ApiError::bad_request(format!(
-            "invalid resource version: resourceVersion: Invalid value: {text:?}: strconv.ParseUint: parsing {text:?}: {why}"
+            "invalid resource version: resourceVersion: Invalid value: {text:?}: {e}"
         ))
     })
 }

@@ -17,6 +17,7 @@ mod watch;
 pub use compact::run_compactor;
 pub use filtered_watch::FilteredWatch;
 pub use lease_manager::LeaseManager;
+pub(crate) use list::parse_resource_version;
 pub use list::{RangeOptions, ReadAt};
 pub use watch::{RawEvent, RawWatch};
 

@@ -4,6 +4,7 @@ use super::get;
 use crate::printer::{self, Format, Obj};
 use crate::{BAD_ARGS, Call, ExitError, RunResult, UNSUPPORTED};
 use bytes::Bytes;
+use gocompat::strconv::quote_bytes;
 use wire::authpb::permission::Type;
 use wire::authpb::{Permission, UserAddOptions};
 use wire::etcdserverpb::*;
@@ -207,8 +208,7 @@ pub(crate) async fn role(call: &Call, what: &str) -> RunResult {
             let json = |o: &mut Obj| {
                 o.list("roles", &texts(&r.roles));
             };
-            let quoted: String =
-                r.roles.iter().map(|r| format!(" {}", printer::quote(r.as_bytes()))).collect();
+            let quoted: String = r.roles.iter().map(|r| format!(" {}", quote_bytes(r.as_bytes()))).collect();
             let simple = r.roles.iter().map(|r| format!("{r}\n")).collect();
             show(call, &r, r.header.as_ref(), json, Some(format!("\"Roles\" :{quoted}\n")), simple).await
         }
@@ -281,7 +281,7 @@ async fn role_get(call: &Call, role: &str) -> RunResult {
     };
     let name = |p: &Permission| Type::try_from(p.perm_type).map_or("", Type::as_str_name);
     let field = |p: &Permission| {
-        let (key, end) = (printer::quote(&p.key), printer::quote(&p.range_end));
+        let (key, end) = (quote_bytes(&p.key), quote_bytes(&p.range_end));
         format!("\"PermType\" :  {}\n\"Key\" : {key}\n\"RangeEnd\" : {end}\n", name(p))
     };
     let fields = r.perm.iter().map(field).collect();

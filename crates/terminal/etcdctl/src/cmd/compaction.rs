@@ -7,9 +7,7 @@ pub(crate) async fn compaction(call: &Call) -> RunResult {
     let [a] = call.args() else {
         return Err(ExitError(BAD_ARGS, "compaction command needs 1 argument".to_owned()));
     };
-    let revision: i64 = a
-        .parse()
-        .map_err(|_| ExitError(GENERIC, format!("strconv.ParseInt: parsing \"{a}\": invalid syntax")))?;
+    let revision = gocompat::strconv::parse_int(a, 10).map_err(|e| ExitError(GENERIC, e))?;
     let physical = call.flags.on("physical");
     call.client.compact(call.ctx, CompactionRequest { revision, physical }).await?;
     call.print(format!("compacted revision {revision}\n")).await?;

@@ -2,7 +2,7 @@
 
 use super::endpoint::endpoints;
 use crate::log::LIBRARY;
-use crate::{Call, GENERIC, RunResult, error_text, printer};
+use crate::{Call, GENERIC, RunResult, error_text};
 use wire::etcdserverpb::*;
 
 pub(crate) async fn defrag(call: &Call) -> RunResult {
@@ -10,7 +10,7 @@ pub(crate) async fn defrag(call: &Call) -> RunResult {
     for (name, client) in endpoints(call, LIBRARY).await? {
         let start = call.cmd.sim().now();
         let r = client.defragment(call.ctx, DefragmentRequest {}).await;
-        let took = printer::go_duration(call.cmd.sim().now() - start);
+        let took = gocompat::time::format_std_duration(call.cmd.sim().now() - start);
         match r {
             Ok(_) => call.print(format!("Finished defragmenting etcd member[{name}]. took {took}\n")).await?,
             Err(e) => {

@@ -3,6 +3,7 @@
 use super::get::{no_table, range};
 use crate::printer::{self, Format, Obj};
 use crate::{Call, ExitError, RunResult};
+use gocompat::strconv::quote_bytes;
 use prost::Message as _;
 use wire::etcdserverpb::*;
 
@@ -17,8 +18,8 @@ pub(crate) async fn del(call: &Call) -> RunResult {
     if call.args().len() == 2 && !call.flags.on("range") {
         let text = format!(
             "Warning: Keys between {} and {} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide `--range` flag to avoid the delay.\n",
-            printer::quote(call.args()[0].as_bytes()),
-            printer::quote(call.args()[1].as_bytes())
+            quote_bytes(call.args()[0].as_bytes()),
+            quote_bytes(call.args()[1].as_bytes())
         );
         call.eprint(text).await?;
         call.cmd.sim().sleep(sim::Duration::from_secs(2)).await;

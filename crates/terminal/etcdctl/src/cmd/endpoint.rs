@@ -2,8 +2,8 @@
 
 use crate::log::{COMMAND, LIBRARY};
 use crate::printer::{self, Format, Obj};
-use crate::{Call, ExitError, GENERIC, RunResult, UNSUPPORTED, connect, error_text, flags};
-use sim::Duration;
+use crate::{Call, ExitError, GENERIC, RunResult, UNSUPPORTED, connect, error_text};
+use gocompat::strconv::quote_bytes;
 use wire::etcdserverpb::*;
 
 /// The endpoints a command addresses one by one: those given, or with `--cluster` those of all members.
@@ -23,7 +23,7 @@ pub(super) async fn endpoints(
     } else {
         call.flags.get("endpoints").split(',').map(str::to_owned).collect()
     };
-    let timeout = flags::duration(call.flags.get("command-timeout")).unwrap_or(Duration::from_secs(5));
+    let timeout = call.flags.duration("command-timeout");
     let mut out = Vec::new();
     for name in names {
         let client =
@@ -136,8 +136,8 @@ pub(crate) async fn status(call: &Call) -> RunResult {
         format!(
             "{}\"Version\" : {}\n\"StorageVersion\" : {}\n\"DBSize\" : {}\n\"DBSizeInUse\" : {}\n\"DBSizeQuota\" : {}\n\"Leader\" : {}\n\"IsLearner\" : {}\n\"RaftIndex\" : {}\n\"RaftTerm\" : {}\n\"RaftAppliedIndex\" : {}\n\"Errors\" : [{}]\n\"Endpoint\" : {}\n\"DowngradeTargetVersion\" : {}\n\"DowngradeEnabled\" : {}\n",
             printer::header_fields(s.header.as_ref(), hex),
-            printer::quote(s.version.as_bytes()),
-            printer::quote(s.storage_version.as_bytes()),
+            quote_bytes(s.version.as_bytes()),
+            quote_bytes(s.storage_version.as_bytes()),
             s.db_size,
             s.db_size_in_use,
             s.db_size_quota,
@@ -147,8 +147,8 @@ pub(crate) async fn status(call: &Call) -> RunResult {
             s.raft_term,
             s.raft_applied_index,
             s.errors.join(" "),
-            printer::quote(name.as_bytes()),
-            printer::quote(d.target_version.as_bytes()),
+            quote_bytes(name.as_bytes()),
+            quote_bytes(d.target_version.as_bytes()),
             d.enabled
         )
     };
@@ -187,7 +187,7 @@ pub(crate) async fn health(call: &Call) -> RunResult {
                 }
             }
         }
-        let took = printer::go_duration(call.cmd.sim().now() - start);
+        let took = gocompat::time::format_std_duration(call.cmd.sim().now() - start);
         (call.cmd.sim().event(), name, Health { ok: error.is_empty(), took, error })
     });
     let mut all = futures::future::join_all(probes).await;
@@ -213,10 +213,10 @@ pub(crate) async fn health(call: &Call) -> RunResult {
         let fields = |n: &str, h: &Health| {
             format!(
                 "\"Endpoint\" : {}\n\"Health\" : {}\n\"Took\" : {}\n\"Error\" : {}\n",
-                printer::quote(n.as_bytes()),
+                quote_bytes(n.as_bytes()),
                 h.ok,
-                printer::quote(h.took.as_bytes()),
-                printer::quote(h.error.as_bytes())
+                quote_bytes(h.took.as_bytes()),
+                quote_bytes(h.error.as_bytes())
             )
         };
         report(call, &items, &["ENDPOINT", "HEALTH", "TOOK", "ERROR"], row, json, fields).await?;
@@ -252,7 +252,7 @@ pub(crate) async fn hashkv(call: &Call) -> RunResult {
         let head = printer::header_fields(h.header.as_ref(), call.hex());
         format!(
             "{head}\"Endpoint\" : {}\n\"Hash\" : {}\n\"HashRevision\" : {}\n",
-            printer::quote(n.as_bytes()),
+            quote_bytes(n.as_bytes()),
             h.hash,
             h.hash_revision
         )

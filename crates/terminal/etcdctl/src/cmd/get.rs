@@ -3,6 +3,7 @@
 use crate::printer::{self, Format, Obj};
 use crate::{BAD_ARGS, Call, ExitError, RunResult, UNSUPPORTED};
 use bytes::Bytes;
+use gocompat::strconv::quote_bytes;
 use prost::Message as _;
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};
 use wire::etcdserverpb::*;
@@ -78,7 +79,7 @@ pub(super) fn get_request(call: &Call) -> Result<RangeRequest, ExitError> {
         other => {
             return Err(ExitError(
                 UNSUPPORTED,
-                format!("unknown consistency flag {}", printer::quote(other.as_bytes())),
+                format!("unknown consistency flag {}", quote_bytes(other.as_bytes())),
             ));
         }
     };

@@ -4,16 +4,13 @@ use super::get::no_table;
 use crate::printer::{self, Format};
 use crate::{BAD_ARGS, CONNECTION, Call, ExitError, GENERIC, RunResult, UNSUPPORTED, error_text};
 use bytes::Bytes;
+use gocompat::strconv::{parse_int, quote_bytes};
 use prost::Message as _;
 use wire::etcdserverpb::*;
 
 fn lease_id(call: &Call, missing: &str, what: &str) -> Result<i64, ExitError> {
     let Some(a) = call.args().first() else { return Err(ExitError(BAD_ARGS, missing.to_owned())) };
-    i64::from_str_radix(a, 16).map_err(|_| {
-        let text =
-            format!("bad {what} (strconv.ParseInt: parsing \"{a}\": invalid syntax), expecting ID in Hex");
-        ExitError(BAD_ARGS, text)
-    })
+    parse_int(a, 16).map_err(|e| ExitError(BAD_ARGS, format!("bad {what} ({e}), expecting ID in Hex")))
 }
 
 /// For lease responses, `-w protobuf` prints only the header and `-w table` is unsupported.
@@ -27,9 +24,7 @@ pub(crate) async fn grant(call: &Call) -> RunResult {
     let [a] = call.args() else {
         return Err(ExitError(BAD_ARGS, "lease grant command needs TTL argument".to_owned()));
     };
-    let ttl: i64 = a.parse().map_err(|_| {
-        ExitError(BAD_ARGS, format!("bad TTL (strconv.ParseInt: parsing \"{a}\": invalid syntax)"))
-    })?;
+    let ttl = parse_int(a, 10).map_err(|e| ExitError(BAD_ARGS, format!("bad TTL ({e})")))?;
     let req = LeaseGrantRequest { ttl, id: 0 };
     let r = call.client.lease_grant(call.ctx, req).await;
     let r = r.map_err(|e| ExitError(GENERIC, format!("failed to grant lease ({})", error_text(&e))))?;
@@ -101,7 +96,7 @@ pub(crate) async fn time_to_live(call: &Call) -> RunResult {
             let id = if call.hex() { format!("{:016x}", r.id) } else { r.id.to_string() };
             let mut s = printer::header_fields(h, call.hex());
             s += &format!("\"ID\" : {id}\n\"TTL\" : {}\n\"GrantedTTL\" : {}\n", r.ttl, r.granted_ttl);
-            r.keys.iter().for_each(|k| s += &format!("\"Key\" : {}\n", printer::quote(k)));
+            r.keys.iter().for_each(|k| s += &format!("\"Key\" : {}\n", quote_bytes(k)));
             s
         }
         _ if r.granted_ttl == 0 && r.ttl == -1 => format!("lease {:016x} already expired\n", r.id),

@@ -2,9 +2,10 @@
 //! (clientv3 `concurrency`, etcdctl `lock_command.go`, `elect_command.go`).
 
 use super::get;
-use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult, error_text, printer};
+use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult, error_text};
 use bytes::Bytes;
 use etcd_client::WatchOptions;
+use gocompat::strconv::quote_bytes;
 use shell::Signals;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
 use wire::etcdserverpb::range_request::{SortOrder, SortTarget};
@@ -143,7 +144,7 @@ pub(crate) async fn lock(call: &Call) -> RunResult {
         };
         if !call.cmd.exists(program) {
             held.release().await?;
-            let program = printer::quote(program.as_bytes());
+            let program = quote_bytes(program.as_bytes());
             return Err(ExitError(GENERIC, format!("exec: {program}: executable file not found in $PATH")));
         }
         let shell = &call.cmd.shell;

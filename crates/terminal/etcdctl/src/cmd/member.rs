@@ -2,14 +2,13 @@
 
 use crate::printer::{self, Format, Obj};
 use crate::{BAD_ARGS, Call, ExitError, GENERIC, RunResult, UNSUPPORTED};
+use gocompat::strconv::quote_bytes;
 use wire::etcdserverpb::*;
 
 fn member_id(call: &Call) -> Result<u64, ExitError> {
     let [id] = call.args() else { return Err(ExitError(BAD_ARGS, "member ID is not provided".to_owned())) };
-    u64::from_str_radix(id, 16).map_err(|_| {
-        let why = format!("strconv.ParseUint: parsing \"{id}\": invalid syntax");
-        ExitError(BAD_ARGS, format!("bad member ID arg ({why}), expecting ID in Hex"))
-    })
+    gocompat::strconv::parse_uint(id, 16)
+        .map_err(|e| ExitError(BAD_ARGS, format!("bad member ID arg ({e}), expecting ID in Hex")))
 }
 
 fn peer_urls(call: &Call) -> Result<Vec<String>, ExitError> {
@@ -87,9 +86,9 @@ pub(crate) async fn add(call: &Call) -> RunResult {
         "Member {:16x} added{role}to cluster {:16x}\n\nETCD_NAME={}\nETCD_INITIAL_CLUSTER={}\nETCD_INITIAL_ADVERTISE_PEER_URLS={}\nETCD_INITIAL_CLUSTER_STATE=\"existing\"\n",
         new.id,
         cluster(r.header.as_ref()),
-        printer::quote(name.as_bytes()),
-        printer::quote(all.join(",").as_bytes()),
-        printer::quote(call.flags.get("peer-urls").as_bytes())
+        quote_bytes(name.as_bytes()),
+        quote_bytes(all.join(",").as_bytes()),
+        quote_bytes(call.flags.get("peer-urls").as_bytes())
     );
     changed(call, &r, (r.header.as_ref(), r.member.as_ref(), &r.members), text).await
 }
@@ -123,7 +122,7 @@ pub(crate) async fn list(call: &Call) -> RunResult {
         other => {
             return Err(ExitError(
                 UNSUPPORTED,
-                format!("unknown consistency flag {}", printer::quote(other.as_bytes())),
+                format!("unknown consistency flag {}", quote_bytes(other.as_bytes())),
             ));
         }
     };
@@ -168,14 +167,14 @@ pub(crate) async fn list(call: &Call) -> RunResult {
                 s += &format!(
                     "\"ID\" : {}\n\"Name\" : {}\n",
                     printer::id(m.id, hex),
-                    printer::quote(m.name.as_bytes())
+                    quote_bytes(m.name.as_bytes())
                 );
                 m.peer_urls
                     .iter()
-                    .for_each(|u| s += &format!("\"PeerURL\" : {}\n", printer::quote(u.as_bytes())));
+                    .for_each(|u| s += &format!("\"PeerURL\" : {}\n", quote_bytes(u.as_bytes())));
                 m.client_urls
                     .iter()
-                    .for_each(|u| s += &format!("\"ClientURL\" : {}\n", printer::quote(u.as_bytes())));
+                    .for_each(|u| s += &format!("\"ClientURL\" : {}\n", quote_bytes(u.as_bytes())));
                 s += &format!("\"IsLearner\" : {}\n\n", m.is_learner);
             }
             s

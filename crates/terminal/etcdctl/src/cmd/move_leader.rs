@@ -10,8 +10,7 @@ pub(crate) async fn move_leader(call: &Call) -> RunResult {
     let [a] = call.args() else {
         return Err(ExitError(BAD_ARGS, "move-leader command needs 1 argument".to_owned()));
     };
-    let target = u64::from_str_radix(a, 16)
-        .map_err(|_| ExitError(BAD_ARGS, format!("strconv.ParseUint: parsing \"{a}\": invalid syntax")))?;
+    let target = gocompat::strconv::parse_uint(a, 16).map_err(|e| ExitError(BAD_ARGS, e))?;
     let all = endpoints(call, LIBRARY).await?;
     let names: Vec<String> = all.iter().map(|e| e.0.clone()).collect();
     for (_, client) in all {

@@ -31,12 +31,8 @@ pub(super) async fn put_request(call: &Call) -> Result<PutRequest, ExitError> {
         }
         all.into()
     };
-    let id = i64::from_str_radix(lease, 16).map_err(|_| {
-        let why = format!(
-            "bad lease ID (strconv.ParseInt: parsing \"{lease}\": invalid syntax), expecting ID in Hex"
-        );
-        ExitError(BAD_ARGS, why)
-    })?;
+    let id = gocompat::strconv::parse_int(lease, 16)
+        .map_err(|e| ExitError(BAD_ARGS, format!("bad lease ID ({e}), expecting ID in Hex")))?;
     Ok(PutRequest {
         key: bytes(&args[0]),
         value,

@@ -36,7 +36,7 @@ pub(crate) async fn save(call: &Call) -> RunResult {
     let facts = [
         endpoint,
         ("size", Json::from(printer::human(all.len() as i64))),
-        ("took", Json::from(printer::go_duration(call.cmd.sim().now() - start))),
+        ("took", Json::from(gocompat::time::format_std_duration(call.cmd.sim().now() - start))),
         ("etcd-version", Json::from(&version)),
     ];
     log_info("", "snapshot/v3_snapshot.go:111", "fetched snapshot", &facts);

@@ -4,6 +4,7 @@ use super::{COMMANDS, del, get, put};
 use crate::flags::{Flags, GLOBAL};
 use crate::printer::{self, Format, Obj};
 use crate::{Call, ExitError, INVALID_INPUT, RunResult, usage};
+use gocompat::strconv::quote_bytes;
 use shell::Cmd;
 use wire::etcdserverpb::compare::{CompareResult, CompareTarget, TargetUnion};
 use wire::etcdserverpb::*;
@@ -79,7 +80,7 @@ fn parse_compare(line: &str) -> Result<Compare, ExitError> {
         Some(())
     };
     if read().is_none() {
-        let (key, value) = (printer::quote(&key), printer::quote(&value));
+        let (key, value) = (quote_bytes(&key), quote_bytes(&value));
         return Err(invalid(format!("malformed comparison: {line}; got {target}({key}) {op} {value}")));
     }
     let number = || {

@@ -10,6 +10,7 @@ use futures::channel::mpsc;
 use futures::future::{Either, LocalBoxFuture};
 use futures::stream::FuturesUnordered;
 use futures::{FutureExt, StreamExt};
+use gocompat::strconv::quote_bytes;
 use prost::Message;
 use wire::etcdserverpb::WatchResponse;
 use wire::mvccpb::Event;
@@ -19,15 +20,15 @@ const EXCLUSIVE: &str = "`range_end` and `--prefix` are mutually exclusive";
 
 /// Key and range end, and the command to run for each event.
 fn arguments(call: &Call, flags: &Flags) -> Result<(WatchOptions, Vec<String>), ExitError> {
-    let args = &flags.operands;
+    let args = &flags.parsed.args;
     let env = |n: &str| call.cmd.env.get(n).cloned().unwrap_or_default();
     let (env_key, env_end) = (env("ETCDCTL_WATCH_KEY"), env("ETCDCTL_WATCH_RANGE_END"));
     let bad = |text: &str| ExitError(BAD_ARGS, text.to_owned());
-    let (watched, exec) = match flags.dash {
+    let (watched, exec) = match flags.parsed.dash {
         Some(n) => (&args[..n.min(args.len())], args[n.min(args.len())..].to_vec()),
         None => (&args[..], Vec::new()),
     };
-    if flags.dash.is_some() && exec.is_empty() {
+    if flags.parsed.dash.is_some() && exec.is_empty() {
         return Err(bad("bad number of arguments (found separator --, but no commands)"));
     }
     let (key, end) = match (watched, env_key.as_str()) {
@@ -65,7 +66,7 @@ fn arguments(call: &Call, flags: &Flags) -> Result<(WatchOptions, Vec<String>), 
 pub(crate) async fn watch(call: &Call) -> RunResult {
     let env = |n: &str| call.cmd.env.get(n).filter(|v| !v.is_empty());
     if let (None, Some(end)) = (env("ETCDCTL_WATCH_KEY"), env("ETCDCTL_WATCH_RANGE_END")) {
-        let end = printer::quote(end.as_bytes());
+        let end = quote_bytes(end.as_bytes());
         let text = format!("ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END={end}");
         return Err(ExitError(BAD_ARGS, text));
     }
@@ -188,16 +189,16 @@ async fn run(call: &Call, exec: &[String], revision: i64, e: &Event) -> Result<(
     let shell = &call.cmd.shell;
     shell.export("ETCD_WATCH_REVISION", &revision.to_string());
     shell.export("ETCD_WATCH_EVENT_TYPE", if e.r#type == DELETE { "\"DELETE\"" } else { "\"PUT\"" });
-    shell.export("ETCD_WATCH_KEY", &printer::quote(&kv.key));
-    shell.export("ETCD_WATCH_VALUE", &printer::quote(&kv.value));
+    shell.export("ETCD_WATCH_KEY", &quote_bytes(&kv.key));
+    shell.export("ETCD_WATCH_VALUE", &quote_bytes(&kv.value));
     let why = match call.cmd.exists(name) {
         true => match call.cmd.run(name, args.to_vec(), &call.cmd.io).await {
             0 => return Ok(()),
             status => format!("exit status {status}"),
         },
-        false => format!("exec: {}: executable file not found in $PATH", printer::quote(name.as_bytes())),
+        false => format!("exec: {}: executable file not found in $PATH", quote_bytes(name.as_bytes())),
     };
-    let words: Vec<String> = exec.iter().map(|w| printer::quote(w.as_bytes())).collect();
+    let words: Vec<String> = exec.iter().map(|w| quote_bytes(w.as_bytes())).collect();
     call.cmd.err(format!("command [{}] error ({why})\n", words.join(" "))).await?;
     Err(ExitError(GENERIC, String::new()))
 }

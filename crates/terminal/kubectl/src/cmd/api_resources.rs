@@ -1,22 +1,23 @@
 //! `kubectl api-resources`.
 
-use crate::flags::{Spec, Takes};
 use crate::printers::in_order;
-use crate::printers::table::Tabs;
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, go_quote, indent_text};
+use apimachinery::json::{Json, indent_text};
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
+use gocompat::tabwriter::TabWriter;
 
-pub(crate) const RESOURCES: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("api-group", ' ', Takes::Value),
-    ("cached", ' ', Takes::Switch),
-    ("categories", ' ', Takes::Value),
-    ("namespaced", ' ', Takes::Switch),
-    ("no-headers", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("sort-by", ' ', Takes::Value),
-    ("verbs", ' ', Takes::Value),
+pub(crate) const RESOURCES: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("api-group", ' ', FlagType::String),
+    ("cached", ' ', FlagType::Bool),
+    ("categories", ' ', FlagType::String),
+    ("namespaced", ' ', FlagType::Bool),
+    ("no-headers", ' ', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("sort-by", ' ', FlagType::String),
+    ("verbs", ' ', FlagType::String),
 ];
 
 /// The fields of an `APIResourceList` in Go's order.
@@ -103,7 +104,7 @@ pub(crate) async fn resources(call: &Call) -> RunResult {
     if !matches!(output, "" | "wide" | "name" | "json" | "yaml" | "kyaml") {
         return Err(ExitError::error(format!(
             "unable to match a printer suitable for the output format {}, allowed formats are: json,kyaml,name,wide,yaml",
-            go_quote(output)
+            quote(output)
         )));
     }
     let sort = flags.get("sort-by").unwrap_or("");
@@ -153,7 +154,7 @@ pub(crate) async fn resources(call: &Call) -> RunResult {
                 rows.push(names[..shown].iter().map(|n| (*n).to_owned()).collect());
             }
             rows.extend(all.iter().map(|r| row(r, output == "wide")));
-            Tabs::default().text(&rows)
+            TabWriter::table().format_rows(&rows)
         }
     };
     call.cmd.out(text).await?;

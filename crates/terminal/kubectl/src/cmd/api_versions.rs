@@ -1,10 +1,10 @@
 //! `kubectl api-versions`.
 
 use crate::errors::KubectlError;
-use crate::flags::Spec;
 use crate::{Call, RunResult};
+use gocompat::pflag::Flag;
 
-pub(crate) const VERSIONS: &[Spec] = &[];
+pub(crate) const VERSIONS: &[Flag] = &[];
 
 pub(crate) async fn versions(call: &Call) -> RunResult {
     if !call.flags.args.is_empty() {

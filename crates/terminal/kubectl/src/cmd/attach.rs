@@ -4,12 +4,12 @@ use super::pod_target::{
     CONTAINER, QUIET, STDIN, TIMEOUT, TTY, connection_error, container, named, pod, timeout, without_tty,
 };
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
+use gocompat::pflag::{Flag, FlagType};
 use sim::Duration;
 
-pub(crate) const ATTACH: &[Spec] =
-    &[CONTAINER, STDIN, TTY, QUIET, TIMEOUT, ("detach-keys", ' ', Takes::Value)];
+pub(crate) const ATTACH: &[Flag] =
+    &[CONTAINER, STDIN, TTY, QUIET, TIMEOUT, ("detach-keys", ' ', FlagType::String)];
 
 const RECORDED: &str = "All commands and output from this session will be recorded in container logs, including credentials and \
 sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.";

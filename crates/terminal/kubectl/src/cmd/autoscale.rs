@@ -3,32 +3,32 @@
 use super::create::generator::object;
 use super::overrides::{create, typed};
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("cpu", ' ', Takes::Value),
-    ("cpu-percent", ' ', Takes::Int),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("field-manager", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("max", ' ', Takes::Int),
-    ("memory", ' ', Takes::Value),
-    ("min", ' ', Takes::Int),
-    ("name", ' ', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("record", ' ', Takes::Switch),
-    ("recursive", 'R', Takes::Switch),
-    ("save-config", ' ', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("cpu", ' ', FlagType::String),
+    ("cpu-percent", ' ', FlagType::Int),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("field-manager", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("max", ' ', FlagType::Int),
+    ("memory", ' ', FlagType::String),
+    ("min", ' ', FlagType::Int),
+    ("name", ' ', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("record", ' ', FlagType::Bool),
+    ("recursive", 'R', FlagType::Bool),
+    ("save-config", ' ', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
 ];
 
 pub(crate) async fn autoscale(call: &Call) -> RunResult {

@@ -1,23 +1,24 @@
 //! `kubectl certificate approve` and `deny`: a condition of a certificate signing request.
 
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::time::Time;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("filename", 'f', Takes::Value),
-    ("force", ' ', Takes::Switch),
-    ("kustomize", 'k', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("filename", 'f', FlagType::String),
+    ("force", ' ', FlagType::Bool),
+    ("kustomize", 'k', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
 ];
 
 const RETRIES: u32 = 10;
@@ -81,7 +82,7 @@ async fn one(
         let mut conditions = csr.items_at("status.conditions").to_vec();
         let is = |c: &Json, ty: &str| c.str_at("type") == ty;
         if conditions.iter().any(|c| is(c, other)) {
-            let text = format!("certificate signing request {} is already {other}", go_quote(&info.name));
+            let text = format!("certificate signing request {} is already {other}", quote(&info.name));
             return Err(KubectlError::text(text));
         }
         let there = conditions.iter().any(|c| is(c, verdict));

@@ -1,17 +1,17 @@
 //! `kubectl cluster-info dump`.
 
 use super::pod_target;
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, indent_text};
+use gocompat::pflag::{Flag, FlagType};
 use wire::http::Request;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("all-namespaces", 'A', Takes::Switch),
-    ("namespaces", ' ', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("output-directory", ' ', Takes::Value),
-    ("pod-running-timeout", ' ', Takes::Duration),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("all-namespaces", 'A', FlagType::Bool),
+    ("namespaces", ' ', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("output-directory", ' ', FlagType::String),
+    ("pod-running-timeout", ' ', FlagType::Duration),
 ];
 
 /// File and path of each list of a namespace.

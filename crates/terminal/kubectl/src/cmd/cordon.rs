@@ -1,14 +1,15 @@
 //! `kubectl cordon` and `uncordon`.
 
 use crate::errors::done;
-use crate::flags::{Spec, Takes};
 use crate::options::DryRun;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const FLAGS: &[Spec] =
-    &[("dry-run", ' ', Takes::Default("unchanged")), ("selector", 'l', Takes::Value)];
+pub(crate) const FLAGS: &[Flag] =
+    &[("dry-run", ' ', FlagType::Optional("unchanged")), ("selector", 'l', FlagType::String)];
 
 /// `kubectl cordon`
 pub(crate) async fn cordon(call: &Call) -> RunResult {
@@ -53,7 +54,7 @@ pub(super) async fn nodes(call: &Call) -> Result<(Vec<Info>, DryRun), ExitError>
     for i in call.objects(found, true).await {
         let i = i?;
         if i.resource.kind != "Node" {
-            let what = go_quote(&crate::resource::gvr_text(&i.resource));
+            let what = quote(&crate::resource::gvr_text(&i.resource));
             return Err(ExitError::error(format!("expected resource of type node, got {what}")));
         }
         out.push(i);
@@ -74,7 +75,7 @@ pub(super) async fn mark(call: &Call, nodes: &[Info], dry: DryRun, on: bool) -> 
                 let to = n.target(&[("dryRun", q)]);
                 let kind = "application/strategic-merge-patch+json";
                 if let Err(p) = call.http.put("PATCH", &to, kind, &body, "", n).await {
-                    let name = go_quote(&n.name);
+                    let name = quote(&n.name);
                     call.note(format!("error: unable to {un}cordon node {name}: {}", p.message())).await?;
                     continue;
                 }

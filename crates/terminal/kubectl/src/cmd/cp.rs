@@ -2,11 +2,11 @@
 
 use super::pod_target::{CONTAINER, connection_error};
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const CP: &[Spec] =
-    &[CONTAINER, ("no-preserve", ' ', Takes::Switch), ("retries", ' ', Takes::Int)];
+pub(crate) const CP: &[Flag] =
+    &[CONTAINER, ("no-preserve", ' ', FlagType::Bool), ("retries", ' ', FlagType::Int)];
 
 pub(crate) async fn cp(call: &Call) -> RunResult {
     let [from, to] = call.flags.args.as_slice() else {

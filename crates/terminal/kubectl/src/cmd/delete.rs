@@ -1,34 +1,35 @@
 //! `kubectl delete`: DELETE with background propagation, then waiting until the objects are gone.
 
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::DryRun;
 use crate::resource::builder::{Builder, Found, Info, bad_name};
 use crate::resource::type_name;
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 use sim::Duration;
 use wire::http::Request;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("all", ' ', Takes::Switch),
-    ("all-namespaces", 'A', Takes::Switch),
-    ("cascade", ' ', Takes::Default("background")),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("field-selector", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("force", ' ', Takes::Switch),
-    ("grace-period", ' ', Takes::Int),
-    ("ignore-not-found", ' ', Takes::Switch),
-    ("interactive", 'i', Takes::Switch),
-    ("kustomize", 'k', Takes::Value),
-    ("now", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("raw", ' ', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("timeout", ' ', Takes::Duration),
-    ("wait", ' ', Takes::Switch),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("all", ' ', FlagType::Bool),
+    ("all-namespaces", 'A', FlagType::Bool),
+    ("cascade", ' ', FlagType::Optional("background")),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("field-selector", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("force", ' ', FlagType::Bool),
+    ("grace-period", ' ', FlagType::Int),
+    ("ignore-not-found", ' ', FlagType::Bool),
+    ("interactive", 'i', FlagType::Bool),
+    ("kustomize", 'k', FlagType::String),
+    ("now", ' ', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("raw", ' ', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("timeout", ' ', FlagType::Duration),
+    ("wait", ' ', FlagType::Bool),
 ];
 
 /// Deletion options.
@@ -88,14 +89,13 @@ impl Delete {
         if force && grace < 0 {
             grace = 0;
         }
-        let timeout =
-            flags.get("timeout").and_then(|t| apimachinery::time::parse_duration(t).ok()).filter(|t| *t > 0);
+        let timeout = flags.duration("timeout").filter(|t| *t > 0);
         Ok(Delete {
             grace: (grace >= 0).then_some(grace),
             policy,
             force,
             ignore_not_found: ignore,
-            wait: flags.not_off("wait"),
+            wait: flags.bool_or("wait", true),
             timeout: timeout.and_then(|t| u64::try_from(t).ok()).map(Duration::from_nanos),
             dry: call.dry_run_mode().await?,
             name_only: flags.get("output") == Some("name"),
@@ -262,7 +262,7 @@ impl Delete {
         } else {
             format!(" from {} namespace", info.namespace)
         };
-        Ok(call.cmd.out(format!("{ty} {} {how}{from}{}\n", go_quote(&info.name), self.dry.suffix())).await?)
+        Ok(call.cmd.out(format!("{ty} {} {how}{from}{}\n", quote(&info.name), self.dry.suffix())).await?)
     }
 
     /// Gets and then watches each object, identified by UID, until it is gone.

@@ -2,24 +2,25 @@
 
 use super::apply::dry_run_apply;
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("concurrency", ' ', Takes::Int),
-    ("field-manager", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("force-conflicts", ' ', Takes::Switch),
-    ("kustomize", 'k', Takes::Value),
-    ("prune", ' ', Takes::MissingSwitch),
-    ("prune-allowlist", ' ', Takes::Missing),
-    ("recursive", 'R', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("server-side", ' ', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("show-secrets", ' ', Takes::Switch),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("concurrency", ' ', FlagType::Int),
+    ("field-manager", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("force-conflicts", ' ', FlagType::Bool),
+    ("kustomize", 'k', FlagType::String),
+    ("prune", ' ', FlagType::NotModelledBool),
+    ("prune-allowlist", ' ', FlagType::NotModelled),
+    ("recursive", 'R', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("server-side", ' ', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("show-secrets", ' ', FlagType::Bool),
 ];
 
 /// Exits with 1 if there are differences, so error statuses are one higher than usual.
@@ -148,7 +149,7 @@ async fn external(call: &Call, folders: &[String; 2]) -> RunResult {
     if !call.cmd.exists(&program) {
         return Err(KubectlError::text(format!(
             "failed to run {0}: exec: {0}: executable file not found in $PATH",
-            go_quote(&program)
+            quote(&program)
         ))
         .into());
     }
@@ -156,6 +157,6 @@ async fn external(call: &Call, folders: &[String; 2]) -> RunResult {
         s @ (0 | 1) => Ok(s),
         // The reader closed early.
         141 => Ok(1),
-        s => Err(ExitError::error(format!("failed to run {}: exit status {s}", go_quote(&program)))),
+        s => Err(ExitError::error(format!("failed to run {}: exit status {s}", quote(&program)))),
     }
 }

@@ -2,29 +2,30 @@
 
 use super::cordon::{mark, nodes};
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::DryRun;
 use crate::resource::builder::with_query;
 use crate::resource::{escape, target};
 use crate::{Call, RunResult};
 use apimachinery::catalog::{self, Gvr};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use futures::future::join_all;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 use sim::Duration;
 use wire::http::Request;
 
-pub(crate) const DRAIN: &[Spec] = &[
-    ("chunk-size", ' ', Takes::Int),
-    ("delete-emptydir-data", ' ', Takes::Switch),
-    ("disable-eviction", ' ', Takes::Switch),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("force", ' ', Takes::Switch),
-    ("grace-period", ' ', Takes::Int),
-    ("ignore-daemonsets", ' ', Takes::Switch),
-    ("pod-selector", ' ', Takes::Value),
-    ("selector", 'l', Takes::Value),
-    ("skip-wait-for-delete-timeout", ' ', Takes::Int),
-    ("timeout", ' ', Takes::Duration),
+pub(crate) const DRAIN: &[Flag] = &[
+    ("chunk-size", ' ', FlagType::Int),
+    ("delete-emptydir-data", ' ', FlagType::Bool),
+    ("disable-eviction", ' ', FlagType::Bool),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("force", ' ', FlagType::Bool),
+    ("grace-period", ' ', FlagType::Int),
+    ("ignore-daemonsets", ' ', FlagType::Bool),
+    ("pod-selector", ' ', FlagType::String),
+    ("selector", 'l', FlagType::String),
+    ("skip-wait-for-delete-timeout", ' ', FlagType::Int),
+    ("timeout", ' ', FlagType::Duration),
 ];
 
 /// Delay before retrying an eviction blocked by a disruption budget.
@@ -44,7 +45,7 @@ pub(crate) async fn drain(call: &Call) -> RunResult {
                 return Err(why.remove(0).into());
             }
             Err(all) => {
-                let (name, why) = (go_quote(&n.name), together(&all));
+                let (name, why) = (quote(&n.name), together(&all));
                 call.note(format!(
                     "error: unable to drain node {name} due to error: {why}, continuing command..."
                 ))
@@ -187,8 +188,7 @@ async fn empty(call: &Call, node: &str, dry: DryRun) -> Result<(), Vec<KubectlEr
         }
         return Ok(());
     }
-    let timeout =
-        call.flags.get("timeout").and_then(|t| apimachinery::time::parse_duration(t).ok()).filter(|t| *t > 0);
+    let timeout = call.flags.duration("timeout").filter(|t| *t > 0);
     let deadline = timeout.map(|t| call.cmd.sim().unix_nanos() + t);
     let ends = join_all(pods.iter().map(|p| evict(call, p, dry, deadline))).await;
     let errors: Vec<KubectlError> = ends.into_iter().filter_map(Result::err).collect();
@@ -198,7 +198,7 @@ async fn empty(call: &Call, node: &str, dry: DryRun) -> Result<(), Vec<KubectlEr
     let left = self::pods(call, node).await.map(|p| p.0).unwrap_or_default();
     if !left.is_empty() {
         let names: Vec<String> = left.iter().map(|p| format!("pod/{}", p.str_at("metadata.name"))).collect();
-        let (node, why) = (go_quote(node), together(&errors));
+        let (node, why) = (quote(node), together(&errors));
         let text = format!(
             "There are pending pods in node {node} when an error occurred: {why}\n{}",
             names.join("\n")
@@ -213,9 +213,8 @@ async fn evict(call: &Call, p: &Json, dry: DryRun, deadline: Option<i64>) -> Res
     let (namespace, name) = (p.str_at("metadata.namespace"), p.str_at("metadata.name"));
     let path = format!("/api/v1/namespaces/{}/pods/{}", escape(namespace), escape(name));
     let late = || deadline.is_some_and(|d| call.cmd.sim().unix_nanos() >= d);
-    let limit =
-        call.flags.get("timeout").and_then(|t| apimachinery::time::parse_duration(t).ok()).unwrap_or(0);
-    let limit = apimachinery::time::format_duration(limit);
+    let limit = call.flags.duration("timeout").unwrap_or(0);
+    let limit = gocompat::time::format_duration(limit);
     let mut options = Json::obj();
     if let Some(g) = call.flags.int("grace-period").filter(|g| *g >= 0) {
         options.set_at("gracePeriodSeconds", g);
@@ -235,7 +234,7 @@ async fn evict(call: &Call, p: &Json, dry: DryRun, deadline: Option<i64>) -> Res
         e.set_at("deleteOptions", options);
         ("POST", format!("{path}/eviction"), e)
     };
-    let (quoted, space) = (go_quote(name), go_quote(namespace));
+    let (quoted, space) = (quote(name), quote(namespace));
     loop {
         if !delete {
             call.line(format!("evicting pod {namespace}/{name}{}", dry.suffix())).await?;

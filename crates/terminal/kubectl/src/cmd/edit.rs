@@ -4,30 +4,31 @@
 //! The editor is `$KUBE_EDITOR`, `$EDITOR` or `vi`, which opens the page's editor.
 
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, LAST_APPLIED, last_applied, shown, with_last_applied};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::resource::files::type_error;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("field-manager", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("output-patch", ' ', Takes::Switch),
-    ("record", ' ', Takes::Switch),
-    ("recursive", 'R', Takes::Switch),
-    ("save-config", ' ', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("subresource", ' ', Takes::Value),
-    ("template", ' ', Takes::Value),
-    ("validate", ' ', Takes::Default("strict")),
-    ("windows-line-endings", ' ', Takes::MissingSwitch),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("field-manager", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("output-patch", ' ', FlagType::Bool),
+    ("record", ' ', FlagType::Bool),
+    ("recursive", 'R', FlagType::Bool),
+    ("save-config", ' ', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("subresource", ' ', FlagType::String),
+    ("template", ' ', FlagType::String),
+    ("validate", ' ', FlagType::Optional("strict")),
+    ("windows-line-endings", ' ', FlagType::NotModelledBool),
 ];
 
 #[derive(Clone, Copy, PartialEq)]
@@ -153,7 +154,7 @@ impl Results {
     fn add(&mut self, p: &KubectlError, info: &Info) -> String {
         let r = &info.resource;
         let group = if r.group.is_empty() { String::new() } else { format!(".{}", r.group) };
-        let what = format!("{}{group} {}", r.resource, go_quote(&info.name));
+        let what = format!("{}{group} {}", r.resource, quote(&info.name));
         if p.is("Invalid") {
             let causes = match p {
                 KubectlError::Status(s) => s.items_at("details.causes"),
@@ -187,7 +188,7 @@ impl<'a> EditSession<'a> {
         if !matches!(output, "" | "yaml" | "json") {
             return Err(ExitError::error(format!(
                 "unable to match a printer suitable for the output format {}, allowed formats are: json,kyaml,yaml",
-                go_quote(output)
+                quote(output)
             )));
         }
         let form = ObjectPrinter::of_objects(call)?;
@@ -245,19 +246,16 @@ impl<'a> EditSession<'a> {
         let editor = named("KUBE_EDITOR").or_else(|| named("EDITOR")).map_or("vi", String::as_str);
         let mut words: Vec<String> = if editor.contains(' ') && editor.contains(['"', '\'', '\\']) {
             let shell = named("SHELL").map_or("/bin/bash", String::as_str);
-            vec![shell.to_owned(), "-c".into(), format!("{editor} {}", go_quote(&file))]
+            vec![shell.to_owned(), "-c".into(), format!("{editor} {}", quote(&file))]
         } else {
             editor.split(' ').map(str::to_owned).chain([file.clone()]).collect()
         };
         let name = words.remove(0);
         if !cmd.exists(&name) {
-            return Err(ExitError::error(format!("unable to launch the editor {}", go_quote(editor))));
+            return Err(ExitError::error(format!("unable to launch the editor {}", quote(editor))));
         }
         if cmd.run(&name, words, &cmd.io).await != 0 {
-            return Err(ExitError::error(format!(
-                "there was a problem with the editor {}",
-                go_quote(editor)
-            )));
+            return Err(ExitError::error(format!("there was a problem with the editor {}", quote(editor))));
         }
         let edited = cmd.fs().read(&file).map_err(failed)?;
         Ok((String::from_utf8_lossy(&edited).into_owned(), file))
@@ -266,7 +264,7 @@ impl<'a> EditSession<'a> {
     /// An error, after saying where the changes are.
     async fn preserved(&self, e: impl Into<ExitError>, file: &str) -> ExitError {
         if !file.is_empty() && self.call.cmd.fs().stat(file).is_ok() {
-            let text = format!("A copy of your changes has been stored to {}", go_quote(file));
+            let text = format!("A copy of your changes has been stored to {}", quote(file));
             if let Err(closed) = self.call.note(text).await {
                 return closed;
             }
@@ -331,7 +329,7 @@ impl<'a> EditSession<'a> {
             }
             if results.not_found {
                 let text =
-                    format!("The edits you made on deleted resources have been saved to {}", go_quote(&file));
+                    format!("The edits you made on deleted resources have been saved to {}", quote(&file));
                 self.call.note(text).await?;
                 return Ok(1);
             }
@@ -366,8 +364,8 @@ impl<'a> EditSession<'a> {
             return Err(KubectlError::text(format!(
                 "the namespace from the provided object {} does not match the namespace {}. You must pass \
                  '--namespace={}' to perform this operation.",
-                go_quote(&new.namespace),
-                go_quote(&call.namespace),
+                quote(&new.namespace),
+                quote(&call.namespace),
                 new.namespace
             )));
         }

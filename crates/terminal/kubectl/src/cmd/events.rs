@@ -1,26 +1,26 @@
 //! `kubectl events`.
 
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::printers::ObjectPrinter;
 use crate::printers::age::{seen, time};
-use crate::printers::table::Tabs;
 use crate::resource::builder::with_query;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::tabwriter::TabWriter;
 use wire::http::Request;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("all-namespaces", 'A', Takes::Switch),
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("chunk-size", ' ', Takes::Int),
-    ("for", ' ', Takes::Value),
-    ("no-headers", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
-    ("types", ' ', Takes::Value),
-    ("watch", 'w', Takes::Switch),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("all-namespaces", 'A', FlagType::Bool),
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("chunk-size", ' ', FlagType::Int),
+    ("for", ' ', FlagType::String),
+    ("no-headers", ' ', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
+    ("types", ' ', FlagType::String),
+    ("watch", 'w', FlagType::Bool),
 ];
 
 /// The field selector of `--for`.
@@ -45,7 +45,7 @@ async fn about(call: &Call, of: &str) -> Result<String, KubectlError> {
 /// Prints rows as they come, under one header.
 struct Printer {
     form: Option<ObjectPrinter>,
-    tabs: Tabs,
+    tabs: TabWriter,
     header: bool,
     everywhere: bool,
 }
@@ -69,7 +69,7 @@ impl Printer {
                 r.insert(0, namespace.unwrap_or("NAMESPACE").to_owned());
             }
         }
-        self.tabs.text(&rows)
+        self.tabs.format_rows(&rows)
     }
 }
 
@@ -95,7 +95,7 @@ pub(crate) async fn events(call: &Call) -> RunResult {
     } else {
         format!("/api/v1/namespaces/{}/events", crate::resource::escape(&call.namespace))
     };
-    let mut p = Printer { form, tabs: Tabs::default(), header: !flags.on("no-headers"), everywhere };
+    let mut p = Printer { form, tabs: TabWriter::table(), header: !flags.on("no-headers"), everywhere };
     if flags.on("watch") {
         let to = with_query(base, &mut vec![("fieldSelector", &fields), ("limit", "500"), ("watch", "true")]);
         return watch(call, to, &mut p, wanted).await;

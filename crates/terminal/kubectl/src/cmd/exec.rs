@@ -3,10 +3,11 @@
 use super::pod_target::{
     CONTAINER, QUIET, STDIN, TIMEOUT, TTY, connection_error, container, named, pod, timeout, without_tty,
 };
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const EXEC: &[Spec] = &[CONTAINER, STDIN, TTY, QUIET, TIMEOUT, ("filename", 'f', Takes::Value)];
+pub(crate) const EXEC: &[Flag] =
+    &[CONTAINER, STDIN, TTY, QUIET, TIMEOUT, ("filename", 'f', FlagType::String)];
 
 pub(crate) async fn exec(call: &Call) -> RunResult {
     let flags = &call.flags;

@@ -1,15 +1,19 @@
 //! `kubectl explain`: prints a kind's fields from the server's OpenAPI document.
 
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::resource::gvr_text;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::{self, Resource};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 use wire::http::Request;
 
-pub(crate) const FLAGS: &[Spec] =
-    &[("api-version", ' ', Takes::Value), ("output", 'o', Takes::Value), ("recursive", 'R', Takes::Switch)];
+pub(crate) const FLAGS: &[Flag] = &[
+    ("api-version", ' ', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+];
 
 /// Levels of fields that are followed.
 const DEEPEST: usize = 100;
@@ -66,7 +70,7 @@ pub(crate) async fn explain(call: &Call) -> RunResult {
     let text = e.output(schema, &path, &[]);
     if text.is_empty() {
         let last = path.last().copied().unwrap_or_default();
-        return Err(ExitError::error(format!("field {} does not exist", go_quote(last))));
+        return Err(ExitError::error(format!("field {} does not exist", quote(last))));
     }
     call.line(text).await?;
     Ok(0)
@@ -132,7 +136,7 @@ async fn document(call: &Call, r: &Resource) -> Result<Json, KubectlError> {
     };
     match index.get("paths").and_then(|p| p.get(&path)) {
         Some(p) => get(p.str_at("serverRelativeURL").to_owned()).await,
-        None => Err(KubectlError::text(format!("couldn't find resource for {}", go_quote(&gvr_text(r))))),
+        None => Err(KubectlError::text(format!("couldn't find resource for {}", quote(&gvr_text(r))))),
     }
 }
 

@@ -1,40 +1,41 @@
 //! `kubectl expose`.
 
 use super::create::generator::object;
-use super::overrides::{atoi, create, int32, overridden, parse_labels, typed};
+use super::overrides::{create, int32, overridden, parse_labels, typed};
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, RunResult};
 use apimachinery::json::{Json, Map};
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::atoi;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("cluster-ip", ' ', Takes::Value),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("external-ip", ' ', Takes::Value),
-    ("field-manager", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("labels", 'l', Takes::Value),
-    ("load-balancer-ip", ' ', Takes::Value),
-    ("name", ' ', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("override-type", ' ', Takes::Value),
-    ("overrides", ' ', Takes::Value),
-    ("port", ' ', Takes::Value),
-    ("protocol", ' ', Takes::Value),
-    ("record", ' ', Takes::Switch),
-    ("recursive", 'R', Takes::Switch),
-    ("save-config", ' ', Takes::Switch),
-    ("selector", ' ', Takes::Value),
-    ("session-affinity", ' ', Takes::Value),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("target-port", ' ', Takes::Value),
-    ("template", ' ', Takes::Value),
-    ("type", ' ', Takes::Value),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("cluster-ip", ' ', FlagType::String),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("external-ip", ' ', FlagType::String),
+    ("field-manager", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("labels", 'l', FlagType::String),
+    ("load-balancer-ip", ' ', FlagType::String),
+    ("name", ' ', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("override-type", ' ', FlagType::String),
+    ("overrides", ' ', FlagType::String),
+    ("port", ' ', FlagType::String),
+    ("protocol", ' ', FlagType::String),
+    ("record", ' ', FlagType::Bool),
+    ("recursive", 'R', FlagType::Bool),
+    ("save-config", ' ', FlagType::Bool),
+    ("selector", ' ', FlagType::String),
+    ("session-affinity", ' ', FlagType::String),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("target-port", ' ', FlagType::String),
+    ("template", ' ', FlagType::String),
+    ("type", ' ', FlagType::String),
 ];
 
 /// The longest name a Service gets from what it exposes.
@@ -196,7 +197,7 @@ fn service_ports(
     let get = |f: &str| call.flags.get(f).unwrap_or("");
     let mut out = Vec::new();
     for (i, text) in wanted.iter().enumerate() {
-        let port = int32(atoi(text)?);
+        let port = int32(atoi(text).map_err(KubectlError::text)?);
         let known = have.iter().find(|h| h.0.to_string() == *text).map(|h| h.1.as_slice());
         let protocols = match (get("protocol"), known) {
             ("", Some(known)) => known.to_vec(),

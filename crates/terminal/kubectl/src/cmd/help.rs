@@ -1,10 +1,12 @@
 //! `kubectl help`, `options` and `--help`. The layout is upstream's; the descriptions are not.
 
 use super::{Command, Run};
-use crate::flags::{GLOBAL, Spec, Takes};
+use crate::flags::GLOBAL;
 use crate::{Call, ExitError, RunResult};
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const NONE: &[Spec] = &[];
+pub(crate) const NONE: &[Flag] = &[];
 
 /// Command groups, in upstream's order.
 const GROUPS: &[(&str, &[&str])] = &[
@@ -49,17 +51,18 @@ fn list(head: &str, commands: &[&Command], width: usize) -> String {
     out
 }
 
-fn flags(specs: &[Spec]) -> String {
+fn flags(specs: &[Flag]) -> String {
     let mut out = String::new();
     for (name, letter, takes) in specs.iter().filter(|s| s.0 != "record") {
         let letter = if *letter == ' ' { String::new() } else { format!("-{letter}, ") };
         let value = match takes {
-            Takes::Value => " VALUE".to_owned(),
-            Takes::Int => " NUMBER".to_owned(),
-            Takes::Duration => " DURATION".to_owned(),
-            Takes::Default(d) => format!("[={d}]"),
-            Takes::Missing | Takes::MissingSwitch => continue,
-            Takes::Switch => String::new(),
+            FlagType::String => " VALUE".to_owned(),
+            FlagType::Int => " NUMBER".to_owned(),
+            FlagType::Duration => " DURATION".to_owned(),
+            FlagType::Optional(d) => format!("[={d}]"),
+            FlagType::NotModelled | FlagType::NotModelledBool => continue,
+            FlagType::Bool if *name == "help" => continue,
+            FlagType::Bool => String::new(),
         };
         out += &format!("    {letter}--{name}{value}\n");
     }
@@ -100,10 +103,7 @@ pub(crate) fn text(command: &Command) -> String {
 /// `kubectl options`
 pub(crate) async fn options(call: &Call) -> RunResult {
     if !call.flags.args.is_empty() {
-        return Err(ExitError::error(format!(
-            "unknown command {}",
-            crate::flags::quote(&call.flags.args.join(" "))
-        )));
+        return Err(ExitError::error(format!("unknown command {}", quote(&call.flags.args.join(" ")))));
     }
     let text = format!("The following options can be passed to any command:\n\n{}", flags(GLOBAL));
     call.cmd.out(text).await?;

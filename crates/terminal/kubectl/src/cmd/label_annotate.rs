@@ -1,32 +1,33 @@
 //! `kubectl label` and `kubectl annotate`: keys set and removed by a merge patch.
 
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, Map, go_quote};
+use apimachinery::json::{Json, Map};
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("all", ' ', Takes::Switch),
-    ("all-namespaces", 'A', Takes::Switch),
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("field-manager", ' ', Takes::Value),
-    ("field-selector", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("list", ' ', Takes::Switch),
-    ("local", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("overwrite", ' ', Takes::Switch),
-    ("record", ' ', Takes::Switch),
-    ("recursive", 'R', Takes::Switch),
-    ("resource-version", ' ', Takes::Value),
-    ("selector", 'l', Takes::Value),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("all", ' ', FlagType::Bool),
+    ("all-namespaces", 'A', FlagType::Bool),
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("field-manager", ' ', FlagType::String),
+    ("field-selector", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("list", ' ', FlagType::Bool),
+    ("local", ' ', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("overwrite", ' ', FlagType::Bool),
+    ("record", ' ', FlagType::Bool),
+    ("recursive", 'R', FlagType::Bool),
+    ("resource-version", ' ', FlagType::String),
+    ("selector", 'l', FlagType::String),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
 ];
 
 /// `kubectl label`
@@ -85,7 +86,7 @@ impl MetadataChange {
                     if !errors.is_empty() {
                         return Err(KubectlError::text(format!(
                             "invalid label value: {}: {}",
-                            go_quote(c),
+                            quote(c),
                             errors.join(";")
                         )));
                     }
@@ -96,7 +97,7 @@ impl MetadataChange {
             }
         }
         let both: Vec<String> =
-            self.remove.iter().filter(|r| self.set.contains_key(*r)).map(|r| go_quote(r)).collect();
+            self.remove.iter().filter(|r| self.set.contains_key(*r)).map(|r| quote(r)).collect();
         match (self.labels, both.as_slice()) {
             (_, []) => Ok(()),
             (true, _) => {
@@ -197,7 +198,7 @@ impl MetadataChange {
         let have = have.cloned().unwrap_or_default();
         if self.labels && dry != DryRun::Client {
             for r in self.remove.iter().filter(|r| !have.contains_key(*r)) {
-                call.cmd.out(format!("label {} not found.\n", go_quote(r))).await?;
+                call.cmd.out(format!("label {} not found.\n", quote(r))).await?;
             }
         }
         if !call.flags.on("overwrite") {

@@ -3,28 +3,28 @@
 
 use super::pod_target::{CONTAINER, TIMEOUT, connection_error, container, named, pod, timeout};
 use crate::errors::done;
-use crate::flags::{Spec, Takes};
 use crate::resource::builder::Builder;
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::go_quote;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const LOGS: &[Spec] = &[
+pub(crate) const LOGS: &[Flag] = &[
     CONTAINER,
     TIMEOUT,
-    ("all-containers", ' ', Takes::Switch),
-    ("all-pods", ' ', Takes::Switch),
-    ("follow", 'f', Takes::Switch),
-    ("ignore-errors", ' ', Takes::Switch),
-    ("insecure-skip-tls-verify-backend", ' ', Takes::Switch),
-    ("limit-bytes", ' ', Takes::Int),
-    ("max-log-requests", ' ', Takes::Int),
-    ("prefix", ' ', Takes::Switch),
-    ("previous", 'p', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("since", ' ', Takes::Duration),
-    ("since-time", ' ', Takes::Value),
-    ("tail", ' ', Takes::Int),
-    ("timestamps", ' ', Takes::Switch),
+    ("all-containers", ' ', FlagType::Bool),
+    ("all-pods", ' ', FlagType::Bool),
+    ("follow", 'f', FlagType::Bool),
+    ("ignore-errors", ' ', FlagType::Bool),
+    ("insecure-skip-tls-verify-backend", ' ', FlagType::Bool),
+    ("limit-bytes", ' ', FlagType::Int),
+    ("max-log-requests", ' ', FlagType::Int),
+    ("prefix", ' ', FlagType::Bool),
+    ("previous", 'p', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("since", ' ', FlagType::Duration),
+    ("since-time", ' ', FlagType::String),
+    ("tail", ' ', FlagType::Int),
+    ("timestamps", ' ', FlagType::Bool),
 ];
 
 /// `kubectl logs`
@@ -82,7 +82,7 @@ pub(crate) async fn logs(call: &Call) -> RunResult {
 fn not_found(call: &Call, ExitError(status, text): ExitError) -> ExitError {
     match text.strip_prefix("Error from server (NotFound): ") {
         Some(t) => {
-            let namespace = go_quote(&call.namespace);
+            let namespace = quote(&call.namespace);
             ExitError(status, format!("error: error from server (NotFound): {t} in namespace {namespace}"))
         }
         None => ExitError(status, text),
@@ -94,7 +94,7 @@ fn checks(call: &Call, container: &str, inline: &str) -> Result<(), ExitError> {
     let flags = &call.flags;
     let set = |f: &str| flags.get(f).is_some_and(|v| !v.is_empty());
     let less = |f: &str, n: i64| flags.int(f).is_some_and(|v| v < n);
-    let since = flags.get("since").and_then(|s| apimachinery::time::parse_duration(s).ok()).unwrap_or(0);
+    let since = flags.duration("since").unwrap_or(0);
     Err(ExitError::error(if set("since-time") && since != 0 {
         "at most one of `sinceTime` or `sinceSeconds` may be specified".to_owned()
     } else if flags.on("all-containers") && !container.is_empty() {

@@ -46,9 +46,10 @@ mod top;
 mod version;
 mod wait;
 
-use crate::flags::{GLOBAL, Spec, Takes};
+use crate::flags::flag_set;
 use crate::{Call, RunResult};
 use futures::future::LocalBoxFuture;
+use gocompat::pflag::Flag;
 use strsim::levenshtein;
 
 /// One command.
@@ -58,7 +59,7 @@ pub(crate) struct Command {
     /// One-line description.
     pub(crate) about: &'static str,
     /// Its own flags.
-    pub(crate) flags: &'static [Spec],
+    pub(crate) flags: &'static [Flag],
     pub(crate) run: Run,
 }
 
@@ -226,43 +227,12 @@ impl Command {
     fn child(&self, word: &str) -> Option<&'static Command> {
         self.children().find(|c| c.word() == word || c.name.split('|').skip(1).any(|a| a == word))
     }
-
-    /// Whether a flag word takes the next word as its value; an unknown flag does.
-    fn takes_next(&self, word: &str) -> bool {
-        let mut all = self.flags.iter().chain(GLOBAL);
-        let spec = match word.strip_prefix("--") {
-            Some(long) => all.find(|s| s.0 == long),
-            None => all.find(|s| word.strip_prefix('-').is_some_and(|w| w.chars().eq([s.1]))),
-        };
-        let help = word == "-h" || word == "--help";
-        !help && !matches!(spec.map(|s| s.2), Some(Takes::Switch | Takes::Default(_)))
-    }
-
-    /// The index of the first word that is no flag and no flag's value.
-    fn first_word(&self, args: &[String]) -> Option<usize> {
-        let mut i = 0;
-        while let Some(a) = args.get(i) {
-            if a == "--" {
-                return None;
-            }
-            let long = a.starts_with("--") && !a.contains('=');
-            let short = a.starts_with('-') && !a.contains('=') && a.chars().count() == 2;
-            if (long || short) && self.takes_next(a) {
-                i += 2;
-            } else if !a.is_empty() && !a.starts_with('-') {
-                return Some(i);
-            } else {
-                i += 1;
-            }
-        }
-        None
-    }
 }
 
 /// The command that `args` name, and the rest of them.
 pub(crate) fn find(args: &[String]) -> (&'static Command, Vec<String>) {
     let (mut at, mut args) = (&ROOT, args.to_vec());
-    while let Some(i) = at.first_word(&args) {
+    while let Some(i) = flag_set(at.flags).first_positional(&args) {
         let Some(next) = at.child(&args[i]) else { break };
         args.remove(i);
         at = next;
@@ -272,7 +242,7 @@ pub(crate) fn find(args: &[String]) -> (&'static Command, Vec<String>) {
 
 /// The first word after `kubectl`, which is no command.
 pub(crate) fn unknown(args: &[String]) -> Option<&str> {
-    ROOT.first_word(args).map(|i| args[i].as_str())
+    flag_set(ROOT.flags).first_positional(args).map(|i| args[i].as_str())
 }
 
 /// The suggestions after `unknown command`: names at most two edits away, or that the word begins.

@@ -8,6 +8,7 @@ use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::{Json, Map};
 use apimachinery::patch::{PatchError, PatchType};
+use gocompat::strconv::quote;
 
 /// An object with all that its Go type prints, and nothing else.
 pub(crate) fn typed(object: &Json) -> Result<Json, KubectlError> {
@@ -55,16 +56,6 @@ pub(crate) fn parse_labels(text: &str) -> Result<Map, KubectlError> {
     Ok(out)
 }
 
-/// Go's `strconv.Atoi`
-pub(crate) fn atoi(text: &str) -> Result<i64, KubectlError> {
-    text.parse::<i64>().map_err(|e| {
-        let out =
-            matches!(e.kind(), core::num::IntErrorKind::PosOverflow | core::num::IntErrorKind::NegOverflow);
-        let why = if out { "value out of range" } else { "invalid syntax" };
-        KubectlError::text(format!("strconv.Atoi: parsing {}: {why}", apimachinery::json::go_quote(text)))
-    })
-}
-
 /// Go's conversion to `int32`, which keeps the lower bits.
 pub(crate) fn int32(n: i64) -> i64 {
     (n << 32) >> 32
@@ -81,8 +72,8 @@ pub(crate) async fn create(
     let Some(resource) = catalog::by_kind(&gvk).cloned() else {
         return Err(KubectlError::text(format!(
             "no matches for kind {} in version {}",
-            apimachinery::json::go_quote(&gvk.kind),
-            apimachinery::json::go_quote(&gvk.api_version())
+            quote(&gvk.kind),
+            quote(&gvk.api_version())
         )));
     };
     let info = Info {

@@ -2,29 +2,30 @@
 
 use super::apply::local;
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const PATCH: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("field-manager", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("local", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("patch", 'p', Takes::Value),
-    ("patch-file", ' ', Takes::Value),
-    ("record", ' ', Takes::Switch),
-    ("recursive", 'R', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("subresource", ' ', Takes::Value),
-    ("template", ' ', Takes::Value),
-    ("type", ' ', Takes::Value),
+pub(crate) const PATCH: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("field-manager", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("local", ' ', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("patch", 'p', FlagType::String),
+    ("patch-file", ' ', FlagType::String),
+    ("record", ' ', FlagType::Bool),
+    ("recursive", 'R', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("subresource", ' ', FlagType::String),
+    ("template", ' ', FlagType::String),
+    ("type", ' ', FlagType::String),
 ];
 
 pub(crate) async fn patch(call: &Call) -> RunResult {
@@ -52,7 +53,7 @@ pub(crate) async fn patch(call: &Call) -> RunResult {
             let t = flags.get("type").unwrap_or("");
             return Err(ExitError::error(format!(
                 "--type must be one of [json merge strategic], not {}",
-                go_quote(t)
+                quote(t)
             )));
         }
     };
@@ -69,7 +70,7 @@ pub(crate) async fn patch(call: &Call) -> RunResult {
         Json::parse(data.as_bytes()).ok()
     } else {
         let json = apimachinery::yaml::to_json(data.as_bytes())
-            .map_err(|e| ExitError::error(format!("unable to parse {}: {}", go_quote(text), e.message)))?;
+            .map_err(|e| ExitError::error(format!("unable to parse {}: {}", quote(text), e.message)))?;
         Some(json)
     };
     let form = ObjectPrinter::of_objects(call)?;

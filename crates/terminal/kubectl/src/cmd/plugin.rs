@@ -1,9 +1,9 @@
 //! `kubectl plugin`.
 
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const PLUGINS: &[Spec] = &[("name-only", ' ', Takes::Switch)];
+pub(crate) const PLUGINS: &[Flag] = &[("name-only", ' ', FlagType::Bool)];
 
 /// `kubectl plugin list`
 pub(crate) async fn plugins(_: &Call) -> RunResult {

@@ -1,24 +1,25 @@
 //! Finds the Pod and container for `logs`, `exec`, `attach`, `port-forward` and `cp`.
 
 use crate::errors::done;
-use crate::flags::{Spec, Takes};
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 use sim::Duration;
 use wire::http::Request;
 
-pub(super) const TIMEOUT: Spec = ("pod-running-timeout", ' ', Takes::Duration);
-pub(super) const CONTAINER: Spec = ("container", 'c', Takes::Value);
-pub(super) const STDIN: Spec = ("stdin", 'i', Takes::Switch);
-pub(super) const TTY: Spec = ("tty", 't', Takes::Switch);
-pub(super) const QUIET: Spec = ("quiet", 'q', Takes::Switch);
+pub(super) const TIMEOUT: Flag = ("pod-running-timeout", ' ', FlagType::Duration);
+pub(super) const CONTAINER: Flag = ("container", 'c', FlagType::String);
+pub(super) const STDIN: Flag = ("stdin", 'i', FlagType::Bool);
+pub(super) const TTY: Flag = ("tty", 't', FlagType::Bool);
+pub(super) const QUIET: Flag = ("quiet", 'q', FlagType::Bool);
 
 /// Seconds that a Pod is waited for.
 pub(super) fn timeout(call: &Call, default: u64) -> Result<Duration, ExitError> {
     let Some(t) = call.flags.get("pod-running-timeout") else { return Ok(Duration::from_secs(default)) };
-    match apimachinery::time::parse_duration(t).ok().and_then(|t| u64::try_from(t).ok()).filter(|t| *t > 0) {
+    match gocompat::time::parse_duration(t).ok().and_then(|t| u64::try_from(t).ok()).filter(|t| *t > 0) {
         Some(t) => Ok(Duration::from_nanos(t)),
         None => Err(ExitError::error("--pod-running-timeout must be higher than zero")),
     }
@@ -108,7 +109,7 @@ pub(super) async fn container(call: &Call, p: &Json, wanted: &str) -> Result<Str
     if wanted.is_empty() {
         let first = each().next().map(|c| c.0).unwrap_or_default();
         if all.len() > 1 && !call.flags.on("quiet") {
-            call.note(format!("Defaulted container {} out of: {}", go_quote(&first), all.join(", "))).await?;
+            call.note(format!("Defaulted container {} out of: {}", quote(&first), all.join(", "))).await?;
         }
         return Ok(first);
     }

@@ -1,10 +1,10 @@
 //! `kubectl port-forward`.
 
 use super::pod_target::{TIMEOUT, connection_error, named, pod, timeout};
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const FORWARD: &[Spec] = &[TIMEOUT, ("address", ' ', Takes::Value)];
+pub(crate) const FORWARD: &[Flag] = &[TIMEOUT, ("address", ' ', FlagType::String)];
 
 pub(crate) async fn port_forward(call: &Call) -> RunResult {
     let [of, _, ..] = call.flags.args.as_slice() else {

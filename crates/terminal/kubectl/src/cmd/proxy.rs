@@ -6,29 +6,29 @@
 //! ```
 //! It ends when its command does. Not modelled here: `--www`, `--unix-socket`, upgrades, klog lines.
 
-use crate::flags::{Spec, Takes};
 use crate::http::Http;
 use crate::{Call, ExitError, RunResult};
 use futures::stream::{FuturesUnordered, StreamExt};
 use futures::{FutureExt, select_biased};
+use gocompat::pflag::{Flag, FlagType};
 use regex::Regex;
 use sim::{Conn, Ctx};
 use wire::http::{LAST_CHUNK, Limits, Parser, Request, Response, chunk};
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("port", 'p', Takes::Int),
-    ("address", ' ', Takes::Value),
-    ("accept-hosts", ' ', Takes::Value),
-    ("accept-paths", ' ', Takes::Value),
-    ("reject-paths", ' ', Takes::Value),
-    ("reject-methods", ' ', Takes::Value),
-    ("disable-filter", ' ', Takes::Switch),
-    ("api-prefix", ' ', Takes::Value),
-    ("append-server-path", ' ', Takes::MissingSwitch),
-    ("keepalive", ' ', Takes::Duration),
-    ("www", 'w', Takes::Missing),
-    ("www-prefix", 'P', Takes::Missing),
-    ("unix-socket", 'u', Takes::Missing),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("port", 'p', FlagType::Int),
+    ("address", ' ', FlagType::String),
+    ("accept-hosts", ' ', FlagType::String),
+    ("accept-paths", ' ', FlagType::String),
+    ("reject-paths", ' ', FlagType::String),
+    ("reject-methods", ' ', FlagType::String),
+    ("disable-filter", ' ', FlagType::Bool),
+    ("api-prefix", ' ', FlagType::String),
+    ("append-server-path", ' ', FlagType::NotModelledBool),
+    ("keepalive", ' ', FlagType::Duration),
+    ("www", 'w', FlagType::NotModelled),
+    ("www-prefix", 'P', FlagType::NotModelled),
+    ("unix-socket", 'u', FlagType::NotModelled),
 ];
 
 /// First of the ports that the system gives away.

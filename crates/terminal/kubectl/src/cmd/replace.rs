@@ -3,33 +3,33 @@
 use super::create::send_raw;
 use super::delete::Delete;
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, last_applied, shown, with_last_applied};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const REPLACE: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("cascade", ' ', Takes::Default("background")),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("field-manager", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("force", ' ', Takes::Switch),
-    ("grace-period", ' ', Takes::Int),
-    ("kustomize", 'k', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("raw", ' ', Takes::Value),
-    ("record", ' ', Takes::Switch),
-    ("recursive", 'R', Takes::Switch),
-    ("save-config", ' ', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("subresource", ' ', Takes::Value),
-    ("template", ' ', Takes::Value),
-    ("timeout", ' ', Takes::Duration),
-    ("validate", ' ', Takes::Default("strict")),
-    ("wait", ' ', Takes::Switch),
+pub(crate) const REPLACE: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("cascade", ' ', FlagType::Optional("background")),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("field-manager", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("force", ' ', FlagType::Bool),
+    ("grace-period", ' ', FlagType::Int),
+    ("kustomize", 'k', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("raw", ' ', FlagType::String),
+    ("record", ' ', FlagType::Bool),
+    ("recursive", 'R', FlagType::Bool),
+    ("save-config", ' ', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("subresource", ' ', FlagType::String),
+    ("template", ' ', FlagType::String),
+    ("timeout", ' ', FlagType::Duration),
+    ("validate", ' ', FlagType::Optional("strict")),
+    ("wait", ' ', FlagType::Bool),
 ];
 
 /// `kubectl replace`

@@ -2,51 +2,52 @@
 
 use super::attach::attach_new;
 use super::create::generator::object;
-use super::overrides::{atoi, create, int32, overridden, parse_labels, typed};
+use super::overrides::{create, int32, overridden, parse_labels, typed};
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, Map, go_quote};
+use apimachinery::json::{Json, Map};
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::{atoi, quote};
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("annotations", ' ', Takes::Value),
-    ("attach", ' ', Takes::Switch),
-    ("cascade", ' ', Takes::Default("background")),
-    ("command", ' ', Takes::Switch),
-    ("detach-keys", ' ', Takes::Value),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("env", ' ', Takes::Value),
-    ("expose", ' ', Takes::Switch),
-    ("field-manager", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("force", ' ', Takes::Switch),
-    ("grace-period", ' ', Takes::Int),
-    ("image", ' ', Takes::Value),
-    ("image-pull-policy", ' ', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("labels", 'l', Takes::Value),
-    ("leave-stdin-open", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("override-type", ' ', Takes::Value),
-    ("overrides", ' ', Takes::Value),
-    ("pod-running-timeout", ' ', Takes::Duration),
-    ("port", ' ', Takes::Value),
-    ("privileged", ' ', Takes::Switch),
-    ("quiet", 'q', Takes::Switch),
-    ("record", ' ', Takes::Switch),
-    ("recursive", 'R', Takes::Switch),
-    ("restart", ' ', Takes::Value),
-    ("rm", ' ', Takes::Switch),
-    ("save-config", ' ', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("stdin", 'i', Takes::Switch),
-    ("template", ' ', Takes::Value),
-    ("timeout", ' ', Takes::Duration),
-    ("tty", 't', Takes::Switch),
-    ("wait", ' ', Takes::Switch),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("annotations", ' ', FlagType::String),
+    ("attach", ' ', FlagType::Bool),
+    ("cascade", ' ', FlagType::Optional("background")),
+    ("command", ' ', FlagType::Bool),
+    ("detach-keys", ' ', FlagType::String),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("env", ' ', FlagType::String),
+    ("expose", ' ', FlagType::Bool),
+    ("field-manager", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("force", ' ', FlagType::Bool),
+    ("grace-period", ' ', FlagType::Int),
+    ("image", ' ', FlagType::String),
+    ("image-pull-policy", ' ', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("labels", 'l', FlagType::String),
+    ("leave-stdin-open", ' ', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("override-type", ' ', FlagType::String),
+    ("overrides", ' ', FlagType::String),
+    ("pod-running-timeout", ' ', FlagType::Duration),
+    ("port", ' ', FlagType::String),
+    ("privileged", ' ', FlagType::Bool),
+    ("quiet", 'q', FlagType::Bool),
+    ("record", ' ', FlagType::Bool),
+    ("recursive", 'R', FlagType::Bool),
+    ("restart", ' ', FlagType::String),
+    ("rm", ' ', FlagType::Bool),
+    ("save-config", ' ', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("stdin", 'i', FlagType::Bool),
+    ("template", ' ', FlagType::String),
+    ("timeout", ' ', FlagType::Duration),
+    ("tty", 't', FlagType::Bool),
+    ("wait", ' ', FlagType::Bool),
 ];
 
 /// `kubectl run`
@@ -78,8 +79,7 @@ pub(crate) async fn run(call: &Call) -> RunResult {
         let ended = attach_new(call, &path).await;
         if flags.on("rm") {
             call.http.put("DELETE", &path, "application/json", &Json::obj(), "", &info).await?;
-            call.line(format!("pod {} deleted from {} namespace", go_quote(&info.name), info.namespace))
-                .await?;
+            call.line(format!("pod {} deleted from {} namespace", quote(&info.name), info.namespace)).await?;
         }
         return Err(ended);
     }
@@ -109,7 +109,7 @@ fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), ExitError> {
     if flags.args.is_empty() || flags.dash == Some(0) {
         return Err(call.usage("NAME is required for run"));
     }
-    let timeout = flags.get("pod-running-timeout").and_then(|t| apimachinery::time::parse_duration(t).ok());
+    let timeout = flags.duration("pod-running-timeout");
     if timeout.is_some_and(|t| t <= 0) {
         return Err(call.usage("--pod-running-timeout must be higher than zero"));
     }
@@ -120,7 +120,7 @@ fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), ExitError> {
     if !api::image::is_reference(image) {
         return Err(ExitError::error(format!(
             "Invalid image name {}: invalid reference format",
-            go_quote(image)
+            quote(image)
         )));
     }
     if flags.on("tty") && !stdin {
@@ -211,7 +211,7 @@ fn pod(call: &Call) -> Result<Json, KubectlError> {
         o.set_at("metadata.annotations", annotations);
     }
     if !get("port").is_empty() {
-        let port = int32(atoi(get("port"))?);
+        let port = int32(atoi(get("port")).map_err(KubectlError::text)?);
         c.set_at("ports", vec![Json::from_iter([("containerPort", Json::from(port))])]);
     }
     o.set_at("spec.containers", vec![c]);
@@ -223,7 +223,7 @@ fn pod(call: &Call) -> Result<Json, KubectlError> {
 /// The Service of `--expose`.
 fn expose(call: &Call) -> Result<Json, KubectlError> {
     let flags = &call.flags;
-    let port = int32(atoi(flags.get("port").unwrap_or(""))?);
+    let port = int32(atoi(flags.get("port").unwrap_or("")).map_err(KubectlError::text)?);
     let mut p = Json::obj();
     p.set_at("port", port);
     p.set_at("protocol", "TCP");

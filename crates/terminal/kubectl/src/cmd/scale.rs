@@ -2,31 +2,26 @@
 
 use super::apply::print_result;
 use super::get::ObjectPrinter;
-use crate::flags::{Spec, Takes};
 use crate::http::status_text;
 use crate::resource::select::{Select, joined};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
 use sim::Duration;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("filename", 'f', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("selector", 'l', Takes::Value),
-    ("all", ' ', Takes::Switch),
-    ("replicas", ' ', Takes::Int),
-    ("current-replicas", ' ', Takes::Int),
-    ("resource-version", ' ', Takes::Value),
-    ("timeout", ' ', Takes::Duration),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("record", ' ', Takes::Switch),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("filename", 'f', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("selector", 'l', FlagType::String),
+    ("all", ' ', FlagType::Bool),
+    ("replicas", ' ', FlagType::Int),
+    ("current-replicas", ' ', FlagType::Int),
+    ("resource-version", ' ', FlagType::String),
+    ("timeout", ' ', FlagType::Duration),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("record", ' ', FlagType::Bool),
 ];
-
-/// A duration flag, nanoseconds.
-pub(crate) fn duration(call: &Call, flag: &str) -> Option<i64> {
-    apimachinery::time::parse_duration(call.flags.get(flag)?).ok()
-}
 
 pub(crate) async fn scale(call: &Call) -> RunResult {
     let replicas = call.flags.int("replicas");
@@ -34,7 +29,7 @@ pub(crate) async fn scale(call: &Call) -> RunResult {
         return Err(ExitError::error("required flag(s) \"replicas\" not set"));
     };
     let current = call.flags.int("current-replicas").unwrap_or(-1);
-    let timeout = duration(call, "timeout").unwrap_or(0);
+    let timeout = call.flags.duration("timeout").unwrap_or(0);
     if replicas < 0 {
         return Err(ExitError::error(
             "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0",

@@ -1,26 +1,27 @@
 //! `kubectl taint`.
 
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::DryRun;
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::Gvk;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::meta::{is_qualified_name, is_valid_label_value};
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("all", ' ', Takes::Switch),
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("field-manager", ' ', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("overwrite", ' ', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
-    ("validate", ' ', Takes::Default("strict")),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("all", ' ', FlagType::Bool),
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("field-manager", ' ', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("overwrite", ' ', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
+    ("validate", ' ', FlagType::Optional("strict")),
 ];
 
 /// A taint as it is written; an empty effect means any.
@@ -205,7 +206,7 @@ fn change(
         });
         removed = new.len() != before;
         if !removed {
-            missing.push(format!("taint {} not found", go_quote(&r.text())));
+            missing.push(format!("taint {} not found", quote(&r.text())));
         }
     }
     match missing.as_slice() {

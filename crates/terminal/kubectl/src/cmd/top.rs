@@ -1,26 +1,26 @@
 //! `kubectl top`, which fails as on any cluster without a metrics server.
 
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const NODE: &[Spec] = &[
-    ("no-headers", ' ', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("show-capacity", ' ', Takes::Switch),
-    ("show-swap", ' ', Takes::Switch),
-    ("sort-by", ' ', Takes::Value),
-    ("use-protocol-buffers", ' ', Takes::Switch),
+pub(crate) const NODE: &[Flag] = &[
+    ("no-headers", ' ', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("show-capacity", ' ', FlagType::Bool),
+    ("show-swap", ' ', FlagType::Bool),
+    ("sort-by", ' ', FlagType::String),
+    ("use-protocol-buffers", ' ', FlagType::Bool),
 ];
-pub(crate) const POD: &[Spec] = &[
-    ("all-namespaces", 'A', Takes::Switch),
-    ("containers", ' ', Takes::Switch),
-    ("field-selector", ' ', Takes::Value),
-    ("no-headers", ' ', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("show-swap", ' ', Takes::Switch),
-    ("sort-by", ' ', Takes::Value),
-    ("sum", ' ', Takes::Switch),
-    ("use-protocol-buffers", ' ', Takes::Switch),
+pub(crate) const POD: &[Flag] = &[
+    ("all-namespaces", 'A', FlagType::Bool),
+    ("containers", ' ', FlagType::Bool),
+    ("field-selector", ' ', FlagType::String),
+    ("no-headers", ' ', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("show-swap", ' ', FlagType::Bool),
+    ("sort-by", ' ', FlagType::String),
+    ("sum", ' ', FlagType::Bool),
+    ("use-protocol-buffers", ' ', FlagType::Bool),
 ];
 
 /// `kubectl top node`, `kubectl top pod`

@@ -1,11 +1,11 @@
 //! `kubectl version`.
 
-use crate::flags::{Spec, Takes};
 use crate::http::status_text;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const FLAGS: &[Spec] = &[("client", ' ', Takes::Switch), ("output", 'o', Takes::Value)];
+pub(crate) const FLAGS: &[Flag] = &[("client", ' ', FlagType::Bool), ("output", 'o', FlagType::String)];
 
 const CLIENT: &str = "v1.36.2";
 const KUSTOMIZE: &str = "v5.8.1";

@@ -3,27 +3,28 @@
 //! Each object in turn: GET, then for each `--for` a list and a watch of this one object until it holds. One deadline is for
 //! all of it.
 
-use crate::flags::{Spec, Takes};
 use crate::http::status_text;
 use crate::resource::select::{Info, Select, Selection, joined};
 use crate::resource::{escape, target};
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::jsonpath::Template;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 use sim::{Duration, Time};
 use wire::http::Request;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("filename", 'f', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("field-selector", ' ', Takes::Value),
-    ("all", ' ', Takes::Switch),
-    ("all-namespaces", 'A', Takes::Switch),
-    ("local", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("timeout", ' ', Takes::Duration),
-    ("for", ' ', Takes::Value),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("filename", 'f', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("field-selector", ' ', FlagType::String),
+    ("all", ' ', FlagType::Bool),
+    ("all-namespaces", 'A', FlagType::Bool),
+    ("local", ' ', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("timeout", ' ', FlagType::Duration),
+    ("for", ' ', FlagType::String),
 ];
 
 const WEEK: i64 = 168 * 3600 * 1_000_000_000;
@@ -85,7 +86,7 @@ fn parse(condition: &str) -> Result<WaitCondition, ExitError> {
         return Ok(WaitCondition::Condition { name: name.to_owned(), status: status.to_owned() });
     }
     let Some(path) = condition.strip_prefix("jsonpath=") else {
-        return Err(ExitError::error(format!("unrecognized condition: {}", go_quote(condition))));
+        return Err(ExitError::error(format!("unrecognized condition: {}", quote(condition))));
     };
     let parts = split(path);
     if parts.len() > 2 {
@@ -149,7 +150,7 @@ impl WaitCondition {
 pub(crate) async fn wait(call: &Call) -> RunResult {
     let output = call.flags.get("output").unwrap_or("");
     let form = super::get::ObjectPrinter::parse(output)?;
-    let timeout = super::scale::duration(call, "timeout").unwrap_or(30_000_000_000);
+    let timeout = call.flags.duration("timeout").unwrap_or(30_000_000_000);
     let timeout = Duration::from_nanos(u64::try_from(if timeout < 0 { WEEK } else { timeout }).unwrap_or(0));
     let conditions: Vec<WaitCondition> =
         call.flags.all("for").into_iter().map(parse).collect::<Result<_, _>>()?;

@@ -7,10 +7,10 @@ pub(crate) mod fields;
 
 use crate::ExitError;
 use crate::cmd::config::bare;
-use crate::flags::Flags;
 use apimachinery::json::{Json, Map};
 use base64::Engine;
 use fields::{CONFIG, Shape, converted, mismatch};
+use gocompat::pflag::Flags;
 use shell::Cmd;
 
 /// The key under which an entry keeps the name of its file.

@@ -1,9 +1,9 @@
 //! `-o custom-columns`, and the relaxed paths it shares with `--sort-by`.
 
-use super::table::Tabs;
 use crate::errors::KubectlError;
 use apimachinery::json::Json;
 use apimachinery::jsonpath::{Template, go_print};
+use gocompat::tabwriter::TabWriter;
 use std::cell::{Cell, RefCell};
 
 /// Columns of one's own.
@@ -13,7 +13,7 @@ pub(crate) struct Columns {
     /// Whether the header is still to be printed.
     header: Cell<bool>,
     /// Column widths, kept so that later rows align.
-    widths: RefCell<Option<Tabs>>,
+    widths: RefCell<Option<TabWriter>>,
 }
 
 /// `metadata.name`, `.metadata.name`, `{metadata.name}` or `{.metadata.name}` as `{.metadata.name}`.
@@ -84,7 +84,7 @@ impl Columns {
 
     /// From here on, columns keep their widths.
     pub(crate) fn align(&self) {
-        self.widths.borrow_mut().get_or_insert_default();
+        self.widths.borrow_mut().get_or_insert_with(TabWriter::table);
     }
 
     /// The rows of an object, or of a list's items.
@@ -97,8 +97,9 @@ impl Columns {
         }
         for o in objects {
             let cell = |t: &Result<Template, String>| {
-                let t =
-                    t.as_ref().map_err(|e| KubectlError::Printed(Tabs::default().text(&rows), e.clone()))?;
+                let t = t
+                    .as_ref()
+                    .map_err(|e| KubectlError::Printed(TabWriter::table().format_rows(&rows), e.clone()))?;
                 let found = t.find(o).map_err(KubectlError::Text)?;
                 if found.first().is_none_or(Vec::is_empty) {
                     return Ok("<none>".to_owned());
@@ -109,8 +110,8 @@ impl Columns {
             rows.push(self.columns.iter().map(|c| cell(&c.1)).collect::<Result<_, KubectlError>>()?);
         }
         Ok(match self.widths.borrow_mut().as_mut() {
-            Some(tabs) => tabs.text(&rows),
-            None => Tabs::default().text(&rows),
+            Some(tabs) => tabs.format_rows(&rows),
+            None => TabWriter::table().format_rows(&rows),
         })
     }
 }

@@ -13,6 +13,7 @@ use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
 use apimachinery::jsonpath::Template;
 use custom_columns::Columns;
+use gocompat::strconv::quote;
 use std::cell::Cell;
 
 /// Prints objects in a format other than a table.
@@ -89,10 +90,12 @@ impl ObjectPrinter {
         };
         let kind = ObjectPrinter::kind(output, allowed, call.flags.on("no-headers"), &read)?;
         let kind = match kind {
-            Some(Kind::Path(t)) if !call.flags.not_off("allow-missing-template-keys") => {
+            Some(Kind::Path(t)) if !call.flags.bool_or("allow-missing-template-keys", true) => {
                 Some(Kind::Path(t.strict()))
             }
-            Some(Kind::Go(t)) => Some(Kind::Go(t.strict(!call.flags.not_off("allow-missing-template-keys")))),
+            Some(Kind::Go(t)) => {
+                Some(Kind::Go(t.strict(!call.flags.bool_or("allow-missing-template-keys", true))))
+            }
             k => k,
         };
         let managed = call.flags.on("show-managed-fields");
@@ -116,7 +119,7 @@ impl ObjectPrinter {
         if !allowed.split(',').any(|a| a == form) || form == "wide" || bare.contains(&form) && form != lower {
             return Err(KubectlError::text(format!(
                 "unable to match a printer suitable for the output format {}, allowed formats are: {allowed}",
-                apimachinery::json::go_quote(output)
+                quote(output)
             )));
         }
         let template = |t: &str| {

@@ -2,9 +2,10 @@
 
 use super::custom_columns::relaxed;
 use crate::errors::KubectlError;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::jsonpath::Template;
 use apimachinery::quantity::Quantity;
+use gocompat::strconv::quote;
 
 /// Sorts `items` by what `path` finds in the object `of` gives for each.
 pub(crate) fn sort<T>(items: &mut [T], path: &str, of: impl Fn(&T) -> Json) -> Result<(), KubectlError> {
@@ -18,7 +19,7 @@ pub(crate) fn sort<T>(items: &mut [T], path: &str, of: impl Fn(&T) -> Json) -> R
     if !keys.is_empty() && keys.iter().all(|k| k.1.is_none()) {
         return Err(KubectlError::text(format!(
             "couldn't find any field with path {} in the list of objects",
-            go_quote(&path)
+            quote(&path)
         )));
     }
     // Insertion sort, which Go uses for short lists and which needs no total order.

@@ -1,39 +1,7 @@
-//! Prints the server's `as=Table` responses, aligned by Go's tabwriter (minimum width 6, padding 3).
+//! Converts the server's `Table` responses to rows of cells.
 
 use apimachinery::json::Json;
 use apimachinery::jsonpath::go_print;
-
-/// A tabwriter that remembers the widths it has used.
-#[derive(Default)]
-pub(crate) struct Tabs {
-    widths: Vec<usize>,
-}
-
-impl Tabs {
-    /// Aligns rows; the last cell of a row is not padded.
-    pub(crate) fn text(&mut self, rows: &[Vec<String>]) -> String {
-        for row in rows {
-            for (i, cell) in row.iter().enumerate().take(row.len().saturating_sub(1)) {
-                if self.widths.len() <= i {
-                    self.widths.push(6);
-                }
-                self.widths[i] = self.widths[i].max(cell.chars().count() + 3);
-            }
-        }
-        let mut out = String::new();
-        for row in rows {
-            for (i, cell) in row.iter().enumerate() {
-                out += cell;
-                if i + 1 < row.len() {
-                    let pad = self.widths[i] - cell.chars().count();
-                    out.extend(core::iter::repeat_n(' ', pad));
-                }
-            }
-            out.push('\n');
-        }
-        out
-    }
-}
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TableOptions {
@@ -47,11 +15,11 @@ pub(crate) struct TableOptions {
     pub(crate) label_columns: Vec<String>,
     /// `--no-headers`
     pub(crate) no_headers: bool,
-    /// `pod` of `pod/web`, when several types are shown
+    /// The name prefix (`pod` in `pod/web`) when several kinds are listed.
     pub(crate) kind: Option<String>,
 }
 
-/// Prints the tables of one type, of a list or of watch events: the header once, and again when the columns change.
+/// Prints successive tables of one kind, repeating the header only when the columns change.
 #[derive(Default)]
 pub(crate) struct TablePrinter {
     shown: TableOptions,
@@ -64,7 +32,7 @@ impl TablePrinter {
         TablePrinter { shown, ..TablePrinter::default() }
     }
 
-    /// The lines of a table; with an event, that comes first.
+    /// Returns the rows to print. A watch event type becomes the first column.
     pub(crate) fn rows(&mut self, table: &Json, event: Option<&str>) -> Vec<Vec<String>> {
         let columns = table.items_at("columnDefinitions");
         let rows = table.items_at("rows");
@@ -95,7 +63,7 @@ impl TablePrinter {
     }
 }
 
-/// A value as Go's `fmt.Sprint` shows it in a cell, on one line.
+/// Formats a value like `fmt.Sprint`, on one line.
 pub(crate) fn cell(v: &Json) -> String {
     match v {
         Json::Null => String::new(),
@@ -107,18 +75,17 @@ pub(crate) fn cell(v: &Json) -> String {
     }
 }
 
-/// Without the character that begins terminal sequences.
+/// Escapes terminal control characters.
 fn escape(s: &str) -> String {
     s.replace('\x1b', "^[")
 }
 
-/// The shown columns' indices of `columnDefinitions`.
+/// Returns the indexes of the visible `columnDefinitions`.
 fn columns(definitions: &[Json], shown: &TableOptions) -> Vec<usize> {
     let keep = |d: &Json| shown.wide || d.int_at("priority").unwrap_or(0) == 0;
     definitions.iter().enumerate().filter(|(_, d)| keep(d)).map(|(i, _)| i).collect()
 }
 
-/// The header line.
 pub(crate) fn header(definitions: &[Json], shown: &TableOptions) -> Vec<String> {
     let mut h: Vec<String> = Vec::new();
     if shown.namespace {
@@ -132,7 +99,6 @@ pub(crate) fn header(definitions: &[Json], shown: &TableOptions) -> Vec<String> 
     h
 }
 
-/// The lines of a table's rows.
 pub(crate) fn body(definitions: &[Json], rows: &[Json], shown: &TableOptions) -> Vec<Vec<String>> {
     let columns = columns(definitions, shown);
     let name = definitions.iter().position(|d| d.str_at("format") == "name" && d.str_at("type") == "string");
@@ -161,7 +127,7 @@ pub(crate) fn body(definitions: &[Json], rows: &[Json], shown: &TableOptions) ->
     rows.iter().map(line).collect()
 }
 
-/// `a=1,b=2`, or `<none>`.
+/// Formats labels as `a=1,b=2` or `<none>`.
 fn all_labels(l: Option<&Json>) -> String {
     match l.and_then(Json::as_obj) {
         Some(m) if !m.is_empty() => {

@@ -5,7 +5,8 @@ use super::{escape, gvr_text, target};
 use crate::Call;
 use crate::errors::KubectlError;
 use apimachinery::catalog::Resource;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::strconv::quote;
 use wire::http::Request;
 
 /// The selection to resolve.
@@ -95,8 +96,8 @@ impl Info {
             "Resource: \"{}\", GroupVersionKind: \"{}\"\nName: {}, Namespace: {}",
             gvr_text(r),
             r.gvk(),
-            go_quote(&self.name),
-            go_quote(&self.namespace)
+            quote(&self.name),
+            quote(&self.namespace)
         )
     }
 
@@ -110,13 +111,13 @@ impl Info {
         let (l, f) = (get("labelSelector"), get("fieldSelector"));
         let (what, message) = (gvr_text(&self.resource), s.str_at("message").to_owned());
         let text = if l.is_empty() && f.is_empty() {
-            format!("Unable to list {}: {message}", go_quote(&what))
+            format!("Unable to list {}: {message}", quote(&what))
         } else {
             format!(
                 "Unable to find {} that match label selector {}, field selector {}: {message}",
-                go_quote(&what),
-                go_quote(l),
-                go_quote(f)
+                quote(&what),
+                quote(l),
+                quote(f)
             )
         };
         s.set_at("message", text);
@@ -221,7 +222,7 @@ impl Builder {
     ) -> Result<Vec<Result<Info, KubectlError>>, KubectlError> {
         let Some(selector) = &self.selector else { return Ok(infos) };
         let parsed = apimachinery::selector::labels::Selector::parse(selector).map_err(|e| {
-            KubectlError::text(format!("the provided selector {} is not valid: {e}", go_quote(selector)))
+            KubectlError::text(format!("the provided selector {} is not valid: {e}", quote(selector)))
         })?;
         infos.retain(|i| {
             let labels = i.as_ref().ok().map(|i| i.object.at("metadata.labels"));
@@ -272,7 +273,7 @@ impl Builder {
 
     async fn info(&self, call: &Call, d: Document, top: bool) -> Result<Info, KubectlError> {
         if let Some(e) = decode_error(&d.object) {
-            return Err(KubectlError::text(format!("unable to decode {}: {e}", go_quote(&d.source))));
+            return Err(KubectlError::text(format!("unable to decode {}: {e}", quote(&d.source))));
         }
         let resource = call.map_kind(&d, top).await?;
         let mut object = d.object;
@@ -286,8 +287,8 @@ impl Builder {
                 return Err(KubectlError::text(format!(
                     "the namespace from the provided object {} does not match the namespace {}. You must pass \
                      '--namespace={namespace}' to perform this operation.",
-                    go_quote(&namespace),
-                    go_quote(n)
+                    quote(&namespace),
+                    quote(n)
                 )));
             }
             object.set_at("metadata.namespace", namespace.as_str());
@@ -491,9 +492,8 @@ pub(crate) fn bad_name(name: &str) -> Option<KubectlError> {
         return Some(KubectlError::text("resource name may not be empty"));
     }
     let errors = apimachinery::meta::is_path_segment_name(name);
-    (!errors.is_empty()).then(|| {
-        KubectlError::text(format!("invalid resource name {}: [{}]", go_quote(name), errors.join(" ")))
-    })
+    (!errors.is_empty())
+        .then(|| KubectlError::text(format!("invalid resource name {}: [{}]", quote(name), errors.join(" "))))
 }
 
 impl Call {

@@ -2,7 +2,8 @@
 
 use crate::Call;
 use crate::errors::KubectlError;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::strconv::quote;
 use kube_client::transport::HttpClient;
 use kube_client::url::Url;
 use wire::http::Request;
@@ -48,7 +49,7 @@ impl Call {
             } else {
                 let m = self.glob(f);
                 if m.is_empty() {
-                    errors.push(KubectlError::text(format!("the path {} does not exist", go_quote(f))));
+                    errors.push(KubectlError::text(format!("the path {} does not exist", quote(f))));
                     continue;
                 }
                 m
@@ -106,7 +107,7 @@ impl Call {
     /// Downloads a URL, with three attempts.
     async fn download(&self, url: &str) -> Result<bytes::Bytes, KubectlError> {
         let parsed = Url::parse(url).map_err(|e| {
-            KubectlError::text(format!("the URL passed to filename {} is not valid: {e}", go_quote(url)))
+            KubectlError::text(format!("the URL passed to filename {} is not valid: {e}", quote(url)))
         })?;
         let mut client = HttpClient::new(self.cmd.sim(), self.cmd.process(), &parsed.addr());
         if parsed.https {
@@ -121,7 +122,7 @@ impl Call {
                     let status = response.status;
                     let error = KubectlError::text(format!(
                         "unable to read URL {}, server reported {status} {}, status code={status}",
-                        go_quote(url),
+                        quote(url),
                         wire::http::reason(status)
                     ));
                     if status < 500 {
@@ -167,7 +168,7 @@ impl Call {
                     out.push(Err(KubectlError::text(format!(
                         "error validating {}: error validating data: {e}; if you choose to ignore these errors, turn \
                          validation off with --validate=false",
-                        go_quote(source)
+                        quote(source)
                     ))));
                     return Ok(out);
                 }
@@ -175,7 +176,7 @@ impl Call {
                     out.push(Err(KubectlError::text(format!(
                         "error validating {}: error validating data: {e}; if you choose to ignore these errors, turn \
                          validation off with --validate=false",
-                        go_quote(source)
+                        quote(source)
                     ))));
                     return Ok(out);
                 }

@@ -11,8 +11,9 @@ use crate::errors::KubectlError;
 use crate::{Call, ExitError};
 use apimachinery::catalog::{self, Gvk, Resource, StorageForm};
 use apimachinery::errors::ApiError;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use files::Document;
+use gocompat::strconv::quote;
 use wire::http::Request;
 pub(crate) use wire::http::escape;
 
@@ -172,7 +173,7 @@ impl Call {
                 Err(p @ KubectlError::Closed(_)) => return Err(p),
                 Err(p) => {
                     let text = format!("couldn't get current server API group list: {}", p.message());
-                    let text = format!("\"Unhandled Error\" err={}", go_quote(&text));
+                    let text = format!("\"Unhandled Error\" err={}", quote(&text));
                     self.http.log.klog('E', "memcache.go:265", &text).await?;
                     if last == 0 {
                         return Err(p);
@@ -191,7 +192,7 @@ impl Call {
             for other in catalog::enabled().filter(same).filter(|o| o.group != r.group) {
                 self.note(format!(
                     "Warning: short name {} could also match lower priority resource {}.{}",
-                    go_quote(word),
+                    quote(word),
                     other.resource,
                     other.group
                 ))
@@ -205,7 +206,7 @@ impl Call {
         let fresh = self.discover().await?;
         catalog::lookup_in(fresh.iter(), word).cloned().ok_or_else(|| {
             let plain = word.split('.').next().unwrap_or_default();
-            KubectlError::text(format!("the server doesn't have a resource type {}", go_quote(plain)))
+            KubectlError::text(format!("the server doesn't have a resource type {}", quote(plain)))
         })
     }
 
@@ -230,7 +231,7 @@ impl Call {
         let gvk = Gvk::from_api_version(version, kind);
         let known = self.discovery(1).await.map_err(|p| match p {
             KubectlError::Url { .. } => {
-                KubectlError::text(format!("unable to recognize {}: {}", go_quote(&d.source), p.message()))
+                KubectlError::text(format!("unable to recognize {}: {}", quote(&d.source), p.message()))
             }
             p => p,
         })?;
@@ -251,15 +252,15 @@ impl Call {
         if let Some(r) = self.discover().await?.into_iter().find(|r| r.gvk() == gvk || small(r)) {
             return Ok(r);
         }
-        let none = format!("no matches for kind {} in version {}", go_quote(kind), go_quote(version));
+        let none = format!("no matches for kind {} in version {}", quote(kind), quote(version));
         if !top {
             return Err(KubectlError::Raw(format!("unable to recognize {none}")));
         }
         Err(KubectlError::text(format!(
             "resource mapping not found for name: {} namespace: {} from {}: {none}\nensure CRDs are installed first",
-            go_quote(d.object.str_at("metadata.name")),
-            go_quote(d.object.str_at("metadata.namespace")),
-            go_quote(&d.source)
+            quote(d.object.str_at("metadata.name")),
+            quote(d.object.str_at("metadata.namespace")),
+            quote(&d.source)
         )))
     }
 
@@ -272,7 +273,7 @@ impl Call {
             Err(KubectlError::Url { url, error, .. }) => {
                 let host = url.split("/api").next().unwrap_or_default().to_owned();
                 let url = format!("{host}/openapi/v2?timeout=32s");
-                Some(format!("failed to download openapi: Get {}: {error}", go_quote(&url)))
+                Some(format!("failed to download openapi: Get {}: {error}", quote(&url)))
             }
             _ => None,
         }

@@ -3,14 +3,14 @@
 use super::super::Errors;
 use super::super::util::{named, qualified_name};
 use apimachinery::field::{BadValue, FieldError, Path};
-use apimachinery::json::go_quote;
 use apimachinery::object::{Struct, Value};
+use gocompat::strconv::quote;
 
 /// A text that must be one of a few.
 fn one_of(out: &mut Errors, s: &Struct, field: &str, path: &Path, valid: &[&str]) {
     match s.str_at(field) {
         "" => {
-            let list = valid.iter().map(|v| go_quote(v)).collect::<Vec<_>>().join(" ");
+            let list = valid.iter().map(|v| quote(v)).collect::<Vec<_>>().join(" ");
             out.push(FieldError::required(&path.child(field), format!("valid values: [{list}]")));
         }
         v if !valid.contains(&v) => out.push(FieldError::not_supported(&path.child(field), named(v), valid)),

@@ -6,9 +6,9 @@ mod checks;
 use super::{Attributes, Verb};
 use crate::lister::Lister;
 use apimachinery::errors::{ApiError, StatusCause};
-use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
 use checks::{PodLike, Violation, violations};
+use gocompat::strconv::quote;
 use sim::Ctx;
 use std::collections::{BTreeMap, BTreeSet};
 use storage::Object;
@@ -67,7 +67,7 @@ impl Policy {
         let mut read = |mode: &str, wrong: Level| {
             let mut standard = Standard { level: Level::Privileged, minor: None };
             let mut refuse = |key: &str, value: &str, why: &str| {
-                faults.push(StatusCause::invalid(&format!("metadata.labels[{key}]"), &go_quote(value), why));
+                faults.push(StatusCause::invalid(&format!("metadata.labels[{key}]"), &quote(value), why));
             };
             let key = format!("{PREFIX}{mode}");
             let level = labels.get(&key);
@@ -230,7 +230,7 @@ fn existing(lister: &dyn Lister, namespace: &str, standard: &Standard) -> Vec<St
     if !found.is_empty() {
         out.push(format!(
             "existing pods in namespace {} violate the new PodSecurity enforce level \"{standard}\"",
-            go_quote(namespace)
+            quote(namespace)
         ));
     }
     let mut lines: Vec<String> = found

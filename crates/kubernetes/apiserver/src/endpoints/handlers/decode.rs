@@ -5,8 +5,9 @@ use crate::endpoints::{Call, negotiation};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{DecodeError, FieldValidation};
 use apimachinery::errors::ApiError;
-use apimachinery::json::{Json, JsonLike, View, go_quote, parse_node};
+use apimachinery::json::{Json, JsonLike, View, parse_node};
 use apimachinery::object::Struct;
+use gocompat::strconv::quote;
 use sim::Stage;
 use storage::{MediaType, Note, Object, conversion};
 
@@ -27,7 +28,7 @@ fn unhandled(found: Option<&Gvk>, wanted: &Gvk, why: &str, body: &[u8]) -> ApiEr
         Some(g) if !g.kind.is_empty() => format!(
             "{} in version {} cannot be handled as a {}: {why}",
             g.kind,
-            go_quote(&g.version),
+            quote(&g.version),
             wanted.kind
         ),
         _ => format!(
@@ -290,7 +291,7 @@ fn custom(
         return Err(ApiError::bad_request(format!(
             "{} in version {} cannot be handled as a {}: unknown conversion",
             found.kind,
-            go_quote(&found.version),
+            quote(&found.version),
             wanted.kind
         )));
     }
@@ -301,7 +302,7 @@ fn custom(
     }
     if let Some(crd) = &scope.registry.crd {
         let dropped = crd.prune_and_default(&wanted.version, &mut json);
-        let texts: Vec<String> = dropped.iter().map(|p| format!("unknown field {}", go_quote(p))).collect();
+        let texts: Vec<String> = dropped.iter().map(|p| format!("unknown field {}", quote(p))).collect();
         match validation {
             FieldValidation::Strict if !texts.is_empty() => {
                 let why = format!("strict decoding error: {}", texts.join(", "));

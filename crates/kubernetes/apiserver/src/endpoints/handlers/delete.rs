@@ -28,9 +28,7 @@ fn options(call: &Call) -> Result<DeleteOptions, ApiError> {
     };
     let q = &call.query;
     if let Some(v) = q.get("gracePeriodSeconds").filter(|v| !v.is_empty()) {
-        let n: i64 = v
-            .parse()
-            .map_err(|_| ApiError::bad_request(format!("strconv.ParseInt: parsing {v:?}: invalid syntax")))?;
+        let n = gocompat::strconv::parse_int(v, 10).map_err(ApiError::bad_request)?;
         json.set_at("gracePeriodSeconds", Json::Int(n));
     }
     if let Some(v) = q.get("propagationPolicy").filter(|v| !v.is_empty()) {

@@ -9,10 +9,11 @@ use crate::request::WriteQuery;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
-use apimachinery::json::{Json, append_string, go_quote};
+use apimachinery::json::{Json, append_string};
 use apimachinery::object::Value;
 use apimachinery::patch::{PatchError, PatchType, go_value};
 use bytes::Bytes;
+use gocompat::strconv::quote;
 use sim::Stage;
 use storage::{Note, Object, conversion, is_too_large};
 use wire::http::Response;
@@ -208,7 +209,7 @@ pub(super) fn reread(
     if let Some(crd) = &scope.registry.crd {
         let mut j = json.clone();
         let dropped = crd.prune_and_default(&gvk.version, &mut j);
-        let texts: Vec<String> = dropped.iter().map(|p| format!("unknown field {}", go_quote(p))).collect();
+        let texts: Vec<String> = dropped.iter().map(|p| format!("unknown field {}", quote(p))).collect();
         match validation {
             FieldValidation::Strict if !texts.is_empty() => {
                 return Err(strict_error(&shown(), &format!("strict decoding error: {}", texts.join(", "))));
@@ -241,7 +242,7 @@ pub(super) fn reread(
 
 /// Builds the 422 for a patch whose result cannot be decoded.
 fn strict_error(shown: &str, text: &str) -> ApiError {
-    let fault = StatusCause::invalid("patch", &go_quote(shown), text);
+    let fault = StatusCause::invalid("patch", &quote(shown), text);
     ApiError::invalid("", "", "", &[fault])
 }
 

@@ -9,8 +9,9 @@ use crate::registry::track_unstored;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::object::Struct;
+use gocompat::strconv::quote;
 use storage::MediaType;
 use wire::http::Response;
 
@@ -157,7 +158,7 @@ fn check(kind: &str, namespace: &str, s: &Struct) -> Result<(), ApiError> {
     }
     if local {
         if let Some(n) = resource.map(|r| r.str_at("namespace")).filter(|n| *n != namespace) {
-            wrong("spec.resourceAttributes.namespace", &go_quote(n), "must match metadata.namespace");
+            wrong("spec.resourceAttributes.namespace", &quote(n), "must match metadata.namespace");
         }
         if path.is_some() {
             wrong("spec.nonResourceAttributes", &shown, "disallowed on this kind of request");

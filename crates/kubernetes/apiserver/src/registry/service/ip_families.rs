@@ -5,8 +5,8 @@ use super::{
     set_strs, strs,
 };
 use apimachinery::errors::{ApiError, StatusCause};
-use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
+use gocompat::strconv::quote;
 
 fn valid_ip(ip: &str) -> bool {
     ip.parse::<std::net::IpAddr>().is_ok()
@@ -42,20 +42,20 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
     for (i, f) in families.iter().enumerate() {
         let path = format!("spec.ipFamilies[{i}]");
         if f != "IPv4" && f != "IPv6" {
-            faults.push(StatusCause::not_supported(&path, &go_quote(f), &["IPv4", "IPv6"]));
+            faults.push(StatusCause::not_supported(&path, &quote(f), &["IPv4", "IPv6"]));
         }
         if families[..i].contains(f) {
             faults.push(StatusCause {
                 field: path,
                 reason: "FieldValueDuplicate".into(),
-                message: format!("Duplicate value: {}", go_quote(f)),
+                message: format!("Duplicate value: {}", quote(f)),
             });
         }
     }
     let policy = s.str_at("spec.ipFamilyPolicy");
     let policies = ["PreferDualStack", "RequireDualStack", "SingleStack"];
     if s.has("spec.ipFamilyPolicy") && !policies.contains(&policy) {
-        faults.push(StatusCause::not_supported("spec.ipFamilyPolicy", &go_quote(policy), &policies));
+        faults.push(StatusCause::not_supported("spec.ipFamilyPolicy", &quote(policy), &policies));
     }
     let mut bad = false;
     for (i, ip) in ips.iter().enumerate() {
@@ -69,7 +69,7 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
             bad = true;
             faults.push(StatusCause::invalid(
                 &format!("spec.clusterIPs[{i}]"),
-                &go_quote(ip),
+                &quote(ip),
                 "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)",
             ));
         }
@@ -90,7 +90,7 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
             if family_of(ip) != family && ["IPv4", "IPv6"].contains(&family.as_str()) {
                 faults.push(StatusCause::invalid(
                     &format!("spec.clusterIPs[{i}]"),
-                    &go_quote(ip),
+                    &quote(ip),
                     &format!("expected an {family} value as indicated by `ipFamilies[{i}]`"),
                 ));
             }
@@ -128,7 +128,7 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
     invalid(&name, check_ip_fields(s))?;
     let policy = s.str_at("spec.ipFamilyPolicy").to_owned();
     let single = policy == "SingleStack";
-    let policy_fault = |why: &str| StatusCause::invalid("spec.ipFamilyPolicy", &go_quote(&policy), why);
+    let policy_fault = |why: &str| StatusCause::invalid("spec.ipFamilyPolicy", &quote(&policy), why);
     let mut faults = Vec::new();
     if let Some(old) = old {
         for (path, what) in
@@ -189,7 +189,7 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
     for (i, f) in families.iter().enumerate().filter(|(_, f)| *f != "IPv4") {
         faults.push(StatusCause::invalid(
             &format!("spec.ipFamilies[{i}]"),
-            &go_quote(f),
+            &quote(f),
             "not configured on this cluster",
         ));
     }

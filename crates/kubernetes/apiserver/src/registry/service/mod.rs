@@ -11,8 +11,8 @@ pub use allocator::Cidr;
 
 use allocate::{take_health_check_port, take_ips, take_node_ports, update_node_ports};
 use apimachinery::errors::{ApiError, StatusCause};
-use apimachinery::json::go_quote;
 use apimachinery::object::Struct;
+use gocompat::strconv::quote;
 use ip_families::{init_families, unchanged_preference};
 use std::collections::BTreeSet;
 
@@ -197,7 +197,7 @@ fn invalid(name: &str, faults: Vec<StatusCause>) -> Result<(), ApiError> {
 }
 
 fn list_text(list: &[String]) -> String {
-    let quoted: Vec<String> = list.iter().map(|s| go_quote(s)).collect();
+    let quoted: Vec<String> = list.iter().map(|s| quote(s)).collect();
     format!("[{}]", quoted.join(","))
 }
 

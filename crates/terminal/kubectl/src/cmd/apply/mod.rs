@@ -4,7 +4,6 @@ mod prune;
 mod server_side;
 
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, LAST_APPLIED, last_applied, modified, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
@@ -12,36 +11,37 @@ use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog;
 use apimachinery::json::Json;
 use apimachinery::patch::{Rules, create_three_way_with};
+use gocompat::pflag::{Flag, FlagType};
 
 pub(crate) use crate::options::print_result;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("all", ' ', Takes::Switch),
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("applyset", ' ', Takes::Missing),
-    ("cascade", ' ', Takes::Default("background")),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("field-manager", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("force", ' ', Takes::Switch),
-    ("force-conflicts", ' ', Takes::Switch),
-    ("grace-period", ' ', Takes::Int),
-    ("kustomize", 'k', Takes::Value),
-    ("openapi-patch", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("overwrite", ' ', Takes::Switch),
-    ("prune", ' ', Takes::Switch),
-    ("prune-allowlist", ' ', Takes::Value),
-    ("record", ' ', Takes::Switch),
-    ("recursive", 'R', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("server-side", ' ', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("subresource", ' ', Takes::Value),
-    ("template", ' ', Takes::Value),
-    ("timeout", ' ', Takes::Duration),
-    ("validate", ' ', Takes::Default("strict")),
-    ("wait", ' ', Takes::Switch),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("all", ' ', FlagType::Bool),
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("applyset", ' ', FlagType::NotModelled),
+    ("cascade", ' ', FlagType::Optional("background")),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("field-manager", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("force", ' ', FlagType::Bool),
+    ("force-conflicts", ' ', FlagType::Bool),
+    ("grace-period", ' ', FlagType::Int),
+    ("kustomize", 'k', FlagType::String),
+    ("openapi-patch", ' ', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("overwrite", ' ', FlagType::Bool),
+    ("prune", ' ', FlagType::Bool),
+    ("prune-allowlist", ' ', FlagType::String),
+    ("record", ' ', FlagType::Bool),
+    ("recursive", 'R', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("server-side", ' ', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("subresource", ' ', FlagType::String),
+    ("template", ' ', FlagType::String),
+    ("timeout", ' ', FlagType::Duration),
+    ("validate", ' ', FlagType::Optional("strict")),
+    ("wait", ' ', FlagType::Bool),
 ];
 
 const MANAGER: &str = "kubectl-client-side-apply";
@@ -270,7 +270,7 @@ impl Apply<'_> {
             "" => Ok(Json::Null),
             t => Json::parse(t.as_bytes()).map_err(|_| "invalid JSON document".to_owned()),
         };
-        let overwrite = self.call.flags.not_off("overwrite");
+        let overwrite = self.call.flags.bool_or("overwrite", true);
         let rules = |r: Rules| match &original {
             Ok(o) => create_three_way_with(&gvk, o, wanted, live, r, overwrite).map_err(|e| e.to_string()),
             Err(e) => Err(e.clone()),
@@ -399,13 +399,13 @@ pub(crate) fn local(info: &Info, live: &Json, patch: &Json, content: &str) -> Re
         .map_err(|e| KubectlError::text(format!("applying patch locally: {e}")))
 }
 
-pub(crate) const VIEW_FLAGS: &[Spec] = &[
-    ("all", ' ', Takes::Switch),
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("selector", 'l', Takes::Value),
+pub(crate) const VIEW_FLAGS: &[Flag] = &[
+    ("all", ' ', FlagType::Bool),
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
 ];
 
 /// `kubectl apply view-last-applied`
@@ -434,13 +434,13 @@ pub(crate) async fn view(call: &Call) -> RunResult {
     Ok(0)
 }
 
-pub(crate) const SET_FLAGS: &[Spec] = &[
-    ("create-annotation", ' ', Takes::Switch),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("filename", 'f', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
+pub(crate) const SET_FLAGS: &[Flag] = &[
+    ("create-annotation", ' ', FlagType::Bool),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("filename", 'f', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
 ];
 
 /// `kubectl apply set-last-applied`

@@ -2,18 +2,18 @@
 
 use super::review;
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
-use crate::printers::table::Tabs;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::tabwriter::TabWriter;
 use std::collections::BTreeMap;
 
-pub(crate) const CAN_I: &[Spec] = &[
-    ("all-namespaces", 'A', Takes::Switch),
-    ("list", ' ', Takes::Switch),
-    ("no-headers", ' ', Takes::Switch),
-    ("quiet", 'q', Takes::Switch),
-    ("subresource", ' ', Takes::Value),
+pub(crate) const CAN_I: &[Flag] = &[
+    ("all-namespaces", 'A', FlagType::Bool),
+    ("list", ' ', FlagType::Bool),
+    ("no-headers", ' ', FlagType::Bool),
+    ("quiet", 'q', FlagType::Bool),
+    ("subresource", ' ', FlagType::String),
 ];
 
 /// Verbs of resources, and of URLs, that are no surprise.
@@ -237,6 +237,6 @@ async fn list(call: &Call, namespace: &str) -> RunResult {
         rows.push(["Resources", "Non-Resource URLs", "Resource Names", "Verbs"].map(str::to_owned).to_vec());
     }
     rows.extend(compact(&status).iter().map(Rule::row));
-    call.cmd.out(Tabs::default().text(&rows)).await?;
+    call.cmd.out(TabWriter::table().format_rows(&rows)).await?;
     Ok(0)
 }

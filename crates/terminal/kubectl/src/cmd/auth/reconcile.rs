@@ -1,24 +1,24 @@
 //! `kubectl auth reconcile`: adds missing rules and subjects (`k8s.io/component-helpers/auth/rbac`).
 
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("remove-extra-permissions", ' ', Takes::Switch),
-    ("remove-extra-subjects", ' ', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("remove-extra-permissions", ' ', FlagType::Bool),
+    ("remove-extra-subjects", ' ', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
 ];
 
 /// The required operation, and the live object's missing and extra entries.

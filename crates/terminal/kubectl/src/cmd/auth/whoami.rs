@@ -1,17 +1,17 @@
 //! `kubectl auth whoami`.
 
 use super::review;
-use crate::flags::{Spec, Takes};
 use crate::printers::ObjectPrinter;
-use crate::printers::table::Tabs;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::tabwriter::TabWriter;
 
-pub(crate) const WHOAMI: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
+pub(crate) const WHOAMI: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
 ];
 
 pub(crate) async fn whoami(call: &Call) -> RunResult {
@@ -51,6 +51,6 @@ pub(crate) async fn whoami(call: &Call) -> RunResult {
     for (k, v) in user.get("extra").and_then(Json::as_obj).into_iter().flatten() {
         rows.push(vec![format!("Extra: {k}"), list(v)]);
     }
-    call.cmd.out(Tabs::default().text(&rows)).await?;
+    call.cmd.out(TabWriter::table().format_rows(&rows)).await?;
     Ok(0)
 }

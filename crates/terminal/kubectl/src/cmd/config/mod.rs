@@ -3,25 +3,27 @@
 pub(crate) mod set;
 pub(crate) mod set_entry;
 
-use crate::flags::{Spec, Takes};
 use crate::kubeconfig::{self, KubeConfig, ORIGIN, fields, names};
-use crate::printers::table::Tabs;
 use crate::printers::{ObjectPrinter, in_order};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
+use gocompat::tabwriter::TabWriter;
 
-pub(crate) const VIEW: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("flatten", ' ', Takes::Switch),
-    ("merge", ' ', Takes::Switch),
-    ("minify", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("raw", ' ', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
+pub(crate) const VIEW: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("flatten", ' ', FlagType::Bool),
+    ("merge", ' ', FlagType::Bool),
+    ("minify", ' ', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("raw", ' ', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
 ];
-pub(crate) const GET_CONTEXTS: &[Spec] = &[("no-headers", ' ', Takes::Switch), ("output", 'o', Takes::Value)];
-pub(crate) const NONE: &[Spec] = &[];
+pub(crate) const GET_CONTEXTS: &[Flag] =
+    &[("no-headers", ' ', FlagType::Bool), ("output", 'o', FlagType::String)];
+pub(crate) const NONE: &[Flag] = &[];
 
 impl Call {
     /// The kubeconfig as commands that change it read it.
@@ -52,7 +54,7 @@ pub(crate) async fn view(call: &Call) -> RunResult {
     let output = flags.get("output").filter(|o| !o.is_empty());
     let form = ObjectPrinter::of_objects(call)?;
     let explicit = flags.get("kubeconfig").is_some_and(|f| !f.is_empty());
-    if !flags.not_off("merge") && !explicit {
+    if !flags.bool_or("merge", true) && !explicit {
         return Err(ExitError::error("if merge==false a precise file must be specified"));
     }
     // One file alone is shown as it is written, paths and all.
@@ -199,7 +201,7 @@ pub(crate) async fn get_contexts(call: &Call) -> RunResult {
         let at = |f: &str| context.str_at(f).to_owned();
         rows.push(vec![mark.into(), name, at("cluster"), at("user"), at("namespace")]);
     }
-    call.cmd.out(Tabs::default().text(&rows)).await?;
+    call.cmd.out(TabWriter::table().format_rows(&rows)).await?;
     crate::errors::done(
         missing
             .into_iter()
@@ -277,14 +279,11 @@ pub(crate) async fn use_context(call: &Call) -> RunResult {
         return Err(ExitError::error("empty context names are not allowed"));
     }
     if config.entry("contexts", name).is_none() {
-        return Err(ExitError::error(format!(
-            "no context exists with the name: {}",
-            crate::flags::quote(name)
-        )));
+        return Err(ExitError::error(format!("no context exists with the name: {}", quote(name))));
     }
     config.all.set_at("current-context", name.as_str());
     config.save(&call.cmd, true)?;
-    call.line(format!("Switched to context {}.", crate::flags::quote(name))).await?;
+    call.line(format!("Switched to context {}.", quote(name))).await?;
     Ok(0)
 }
 
@@ -296,7 +295,7 @@ pub(crate) async fn rename_context(call: &Call) -> RunResult {
     }
     let mut config = call.kubeconfig()?;
     let file = config.default_file(&call.cmd);
-    let (o, n) = (crate::flags::quote(old), crate::flags::quote(new));
+    let (o, n) = (quote(old), quote(new));
     if config.entry("contexts", old).is_none() {
         return Err(ExitError::error(format!("cannot rename the context {o}, it's not in {file}")));
     }

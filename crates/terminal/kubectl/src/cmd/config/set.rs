@@ -1,14 +1,15 @@
 //! `kubectl config set` and `unset`: one property by its path. A name within a path may hold dots: it ends where a field of
 //! its entry begins.
 
-use crate::flags::{Spec, Takes, quote};
 use crate::kubeconfig::base64;
 use crate::kubeconfig::fields::{CONFIG, Field, Shape};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
 use base64::Engine;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const SET: &[Spec] = &[("set-raw-bytes", ' ', Takes::Switch)];
+pub(crate) const SET: &[Flag] = &[("set-raw-bytes", ' ', FlagType::Bool)];
 
 /// Resolves a property path to its steps and final shape.
 fn steps(path: &str) -> Result<(Vec<String>, Option<Shape>), String> {
@@ -46,11 +47,7 @@ fn steps(path: &str) -> Result<(Vec<String>, Option<Shape>), String> {
 fn value(shape: Option<Shape>, text: &str, raw: bool) -> Result<Json, String> {
     match shape {
         Some(Shape::Text) => Ok(text.into()),
-        Some(Shape::Bool) => match text {
-            "1" | "t" | "T" | "true" | "TRUE" | "True" => Ok(true.into()),
-            "0" | "f" | "F" | "false" | "FALSE" | "False" => Ok(false.into()),
-            _ => Err(format!("strconv.ParseBool: parsing {}: invalid syntax", quote(text))),
-        },
+        Some(Shape::Bool) => gocompat::strconv::parse_bool(text).map(Json::from),
         Some(Shape::Bytes) if raw => Ok(base64(text.as_bytes()).into()),
         Some(Shape::Bytes) => {
             let engine = &base64::engine::general_purpose::STANDARD;

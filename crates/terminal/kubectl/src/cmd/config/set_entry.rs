@@ -1,40 +1,41 @@
 //! `kubectl config set-context`, `set-cluster` and `set-credentials`.
 
-use crate::flags::{Spec, Takes, quote};
 use crate::kubeconfig::{KubeConfig, base64};
 use crate::options::{Pairs, pairs};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const CONTEXT: &[Spec] = &[
-    ("cluster", ' ', Takes::Value),
-    ("current", ' ', Takes::Switch),
-    ("namespace", 'n', Takes::Value),
-    ("user", ' ', Takes::Value),
+pub(crate) const CONTEXT: &[Flag] = &[
+    ("cluster", ' ', FlagType::String),
+    ("current", ' ', FlagType::Bool),
+    ("namespace", 'n', FlagType::String),
+    ("user", ' ', FlagType::String),
 ];
-pub(crate) const CLUSTER: &[Spec] = &[
-    ("certificate-authority", ' ', Takes::Value),
-    ("embed-certs", ' ', Takes::Switch),
-    ("insecure-skip-tls-verify", ' ', Takes::Switch),
-    ("proxy-url", ' ', Takes::Value),
-    ("server", ' ', Takes::Value),
-    ("tls-server-name", ' ', Takes::Value),
+pub(crate) const CLUSTER: &[Flag] = &[
+    ("certificate-authority", ' ', FlagType::String),
+    ("embed-certs", ' ', FlagType::Bool),
+    ("insecure-skip-tls-verify", ' ', FlagType::Bool),
+    ("proxy-url", ' ', FlagType::String),
+    ("server", ' ', FlagType::String),
+    ("tls-server-name", ' ', FlagType::String),
 ];
-pub(crate) const CREDENTIALS: &[Spec] = &[
-    ("auth-provider", ' ', Takes::Value),
-    ("auth-provider-arg", ' ', Takes::Value),
-    ("client-certificate", ' ', Takes::Value),
-    ("client-key", ' ', Takes::Value),
-    ("embed-certs", ' ', Takes::Switch),
-    ("exec-api-version", ' ', Takes::Value),
-    ("exec-arg", ' ', Takes::Value),
-    ("exec-command", ' ', Takes::Value),
-    ("exec-env", ' ', Takes::Value),
-    ("exec-interactive-mode", ' ', Takes::Value),
-    ("exec-provide-cluster-info", ' ', Takes::Switch),
-    ("password", ' ', Takes::Value),
-    ("token", ' ', Takes::Value),
-    ("username", ' ', Takes::Value),
+pub(crate) const CREDENTIALS: &[Flag] = &[
+    ("auth-provider", ' ', FlagType::String),
+    ("auth-provider-arg", ' ', FlagType::String),
+    ("client-certificate", ' ', FlagType::String),
+    ("client-key", ' ', FlagType::String),
+    ("embed-certs", ' ', FlagType::Bool),
+    ("exec-api-version", ' ', FlagType::String),
+    ("exec-arg", ' ', FlagType::String),
+    ("exec-command", ' ', FlagType::String),
+    ("exec-env", ' ', FlagType::String),
+    ("exec-interactive-mode", ' ', FlagType::String),
+    ("exec-provide-cluster-info", ' ', FlagType::Bool),
+    ("password", ' ', FlagType::String),
+    ("token", ' ', FlagType::String),
+    ("username", ' ', FlagType::String),
 ];
 
 /// An entry that is being changed.

@@ -2,11 +2,11 @@
 
 use super::data_sources::{Data, append_hash};
 use super::generator::{finish, flags, object, value};
-use crate::flags::{Spec, Takes};
 use crate::{Call, RunResult};
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const CONFIGMAP: &[Spec] = flags!(
-    ("append-hash", ' ', Takes::Switch),
+pub(crate) const CONFIGMAP: &[Flag] = flags!(
+    ("append-hash", ' ', FlagType::Bool),
     value("from-env-file"),
     value("from-file"),
     value("from-literal"),

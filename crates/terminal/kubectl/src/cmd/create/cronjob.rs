@@ -3,12 +3,11 @@
 use super::generator::{finish, flags, object, value};
 use super::job::{command, container};
 use crate::errors::KubectlError;
-use crate::flags::Spec;
-use crate::flags::Takes;
 use crate::{Call, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::Flag;
 
-pub(crate) const CRONJOB: &[Spec] = flags!(value("image"), value("restart"), value("schedule"));
+pub(crate) const CRONJOB: &[Flag] = flags!(value("image"), value("restart"), value("schedule"));
 
 pub(crate) async fn cronjob(call: &Call) -> RunResult {
     call.required(&["image", "schedule"])?;

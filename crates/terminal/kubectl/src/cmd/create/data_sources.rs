@@ -3,7 +3,8 @@
 use crate::Call;
 use crate::errors::KubectlError;
 use apimachinery::codec::base64_encode;
-use apimachinery::json::{Json, Map, go_quote};
+use apimachinery::json::{Json, Map};
+use gocompat::strconv::quote;
 use sha2::Digest;
 
 /// The entries of a config map or a secret.
@@ -22,7 +23,7 @@ impl Data {
             if !errors.is_empty() {
                 return Err(KubectlError::text(format!(
                     "{} is not valid key name for a Secret {}",
-                    go_quote(key),
+                    quote(key),
                     errors.join(";")
                 )));
             }
@@ -37,7 +38,7 @@ impl Data {
         if !errors.is_empty() {
             return Err(KubectlError::text(format!(
                 "{} is not a valid key name for a ConfigMap: {}",
-                go_quote(key),
+                quote(key),
                 errors.join(",")
             )));
         }
@@ -45,8 +46,8 @@ impl Data {
             if map.contains_key(key) {
                 return Err(KubectlError::text(format!(
                     "cannot add key {}, another key by that name already exists in {what} for ConfigMap {}",
-                    go_quote(key),
-                    go_quote(name)
+                    quote(key),
+                    quote(name)
                 )));
             }
         }
@@ -95,7 +96,7 @@ impl Data {
                 if !errors.is_empty() {
                     return Err(KubectlError::text(format!(
                         "{} is not a valid key name: {}",
-                        go_quote(key),
+                        quote(key),
                         errors.join(";")
                     )));
                 }

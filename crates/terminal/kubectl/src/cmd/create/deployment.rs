@@ -2,12 +2,12 @@
 
 use super::generator::{finish, flags, object, value};
 use super::job::{command, container};
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const DEPLOYMENT: &[Spec] =
-    flags!(value("image"), ("port", ' ', Takes::Int), ("replicas", 'r', Takes::Int));
+pub(crate) const DEPLOYMENT: &[Flag] =
+    flags!(value("image"), ("port", ' ', FlagType::Int), ("replicas", 'r', FlagType::Int));
 
 pub(crate) async fn deployment(call: &Call) -> RunResult {
     call.required(&["image"])?;

@@ -1,7 +1,6 @@
 //! Shared by the `kubectl create TYPE` commands: common flags, and sending an object like a typed client.
 
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, LAST_APPLIED, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::Info;
@@ -9,16 +8,17 @@ use crate::{Call, RunResult};
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
 use wire::http::Request;
 
-pub(crate) const PLAIN: &[Spec] = flags!();
+pub(crate) const PLAIN: &[Flag] = flags!();
 
 /// The flags of a generator: those of all and its own.
 macro_rules! flags {
     ($($own:expr),* $(,)?) => {{
-        const OWN: &[Spec] = &[$($own),*];
-        const ALL: [Spec; OWN.len() + $crate::options::CREATE.len()] = {
-            let mut all = [("", ' ', Takes::Switch); OWN.len() + $crate::options::CREATE.len()];
+        const OWN: &[Flag] = &[$($own),*];
+        const ALL: [Flag; OWN.len() + $crate::options::CREATE.len()] = {
+            let mut all = [("", ' ', gocompat::pflag::FlagType::Bool); OWN.len() + $crate::options::CREATE.len()];
             let mut i = 0;
             while i < all.len() {
                 all[i] = if i < OWN.len() { OWN[i] } else { $crate::options::CREATE[i - OWN.len()] };
@@ -32,8 +32,8 @@ macro_rules! flags {
 pub(crate) use flags;
 
 /// A value of its own.
-pub(crate) const fn value(name: &'static str) -> Spec {
-    (name, ' ', Takes::Value)
+pub(crate) const fn value(name: &'static str) -> Flag {
+    (name, ' ', FlagType::String)
 }
 
 /// An object of a type with a name.

@@ -1,12 +1,11 @@
 //! `kubectl create ingress`.
 
 use super::generator::{finish, flags, object, value};
-use crate::flags::Spec;
-use crate::flags::Takes;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::Flag;
 
-pub(crate) const INGRESS: &[Spec] =
+pub(crate) const INGRESS: &[Flag] =
     flags!(value("annotation"), value("class"), value("default-backend"), value("rule"));
 
 /// `kubectl create ingress`

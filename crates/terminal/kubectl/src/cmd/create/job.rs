@@ -2,13 +2,12 @@
 
 use super::generator::{finish, flags, object, value};
 use crate::errors::done;
-use crate::flags::Spec;
-use crate::flags::Takes;
 use crate::resource::builder::Builder;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::Flag;
 
-pub(crate) const JOB: &[Spec] = flags!(value("from"), value("image"));
+pub(crate) const JOB: &[Flag] = flags!(value("from"), value("image"));
 
 /// The words after `--`, or all after the name.
 pub(super) fn command(call: &Call) -> Vec<Json> {

@@ -2,12 +2,11 @@
 
 use super::generator::{finish, flags, object, value};
 use crate::errors::KubectlError;
-use crate::flags::Spec;
-use crate::flags::Takes;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
+use gocompat::pflag::Flag;
 
-pub(crate) const PDB: &[Spec] = flags!(value("max-unavailable"), value("min-available"), value("selector"));
+pub(crate) const PDB: &[Flag] = flags!(value("max-unavailable"), value("min-available"), value("selector"));
 
 fn int_or_percent(text: &str) -> Json {
     text.parse::<i32>().map_or_else(|_| text.into(), Json::from)

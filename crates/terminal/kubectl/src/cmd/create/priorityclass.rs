@@ -1,14 +1,14 @@
 //! `kubectl create priorityclass`.
 
 use super::generator::{finish, flags, object, value};
-use crate::flags::{Spec, Takes};
 use crate::{Call, RunResult};
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const PRIORITYCLASS: &[Spec] = flags!(
+pub(crate) const PRIORITYCLASS: &[Flag] = flags!(
     value("description"),
-    ("global-default", ' ', Takes::Switch),
+    ("global-default", ' ', FlagType::Bool),
     value("preemption-policy"),
-    ("value", ' ', Takes::Int),
+    ("value", ' ', FlagType::Int),
 );
 
 pub(crate) async fn priorityclass(call: &Call) -> RunResult {

@@ -2,13 +2,12 @@
 
 use super::generator::{finish, flags, object, value};
 use crate::errors::KubectlError;
-use crate::flags::Spec;
-use crate::flags::Takes;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::{Json, Map};
 use apimachinery::quantity::Quantity;
+use gocompat::pflag::Flag;
 
-pub(crate) const QUOTA: &[Spec] = flags!(value("hard"), value("scopes"));
+pub(crate) const QUOTA: &[Flag] = flags!(value("hard"), value("scopes"));
 
 /// `kubectl create quota`
 pub(crate) async fn quota(call: &Call) -> RunResult {

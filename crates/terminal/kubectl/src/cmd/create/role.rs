@@ -2,14 +2,14 @@
 
 use super::generator::{finish, flags, object, value};
 use crate::errors::KubectlError;
-use crate::flags::Spec;
-use crate::flags::Takes;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::pflag::Flag;
+use gocompat::strconv::quote;
 
-pub(crate) const ROLE: &[Spec] = flags!(value("resource"), value("resource-name"), value("verb"));
-pub(crate) const CLUSTERROLE: &[Spec] = flags!(
+pub(crate) const ROLE: &[Flag] = flags!(value("resource"), value("resource-name"), value("verb"));
+pub(crate) const CLUSTERROLE: &[Flag] = flags!(
     value("aggregation-rule"),
     value("non-resource-url"),
     value("resource"),
@@ -62,14 +62,11 @@ async fn rules(call: &Call, verbs: &[String]) -> Result<Vec<Json>, KubectlError>
                 Ok(r) => (group, resource) = (r.group, r.resource),
                 Err(p @ (KubectlError::Closed(_) | KubectlError::Url { .. })) => return Err(p),
                 Err(_) if catalog::lookup(head).is_none() => {
-                    let tail = if group.is_empty() {
-                        String::new()
-                    } else {
-                        format!(" in group {}", go_quote(&group))
-                    };
+                    let tail =
+                        if group.is_empty() { String::new() } else { format!(" in group {}", quote(&group)) };
                     return Err(KubectlError::Raw(format!(
                         "the server doesn't have a resource type {}{tail}",
-                        go_quote(&resource)
+                        quote(&resource)
                     )));
                 }
                 Err(p) => return Err(p),

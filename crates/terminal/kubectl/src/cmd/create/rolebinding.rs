@@ -1,14 +1,13 @@
 //! `kubectl create rolebinding`.
 
 use super::generator::{finish, flags, object, value};
-use crate::flags::Spec;
-use crate::flags::Takes;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::Flag;
 
-pub(crate) const ROLEBINDING: &[Spec] =
+pub(crate) const ROLEBINDING: &[Flag] =
     flags!(value("clusterrole"), value("group"), value("role"), value("serviceaccount"), value("user"));
-pub(crate) const CLUSTERROLEBINDING: &[Spec] =
+pub(crate) const CLUSTERROLEBINDING: &[Flag] =
     flags!(value("clusterrole"), value("group"), value("serviceaccount"), value("user"));
 
 async fn binding(call: &Call, kind: &str, failed: &str) -> RunResult {

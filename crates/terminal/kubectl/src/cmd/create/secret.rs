@@ -2,22 +2,22 @@
 
 use super::data_sources::{Data, append_hash};
 use super::generator::{finish, flags, object, value};
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::codec::base64_encode;
 use apimachinery::json::{Json, Map};
+use gocompat::pflag::{Flag, FlagType};
 use kube_client::keyutil::{PrivateKey, PublicKey};
 
-pub(crate) const GENERIC: &[Spec] = flags!(
-    ("append-hash", ' ', Takes::Switch),
+pub(crate) const GENERIC: &[Flag] = flags!(
+    ("append-hash", ' ', FlagType::Bool),
     value("from-env-file"),
     value("from-file"),
     value("from-literal"),
     value("type"),
 );
-pub(crate) const TLS: &[Spec] = flags!(("append-hash", ' ', Takes::Switch), value("cert"), value("key"));
-pub(crate) const REGISTRY: &[Spec] = flags!(
-    ("append-hash", ' ', Takes::Switch),
+pub(crate) const TLS: &[Flag] = flags!(("append-hash", ' ', FlagType::Bool), value("cert"), value("key"));
+pub(crate) const REGISTRY: &[Flag] = flags!(
+    ("append-hash", ' ', FlagType::Bool),
     value("docker-email"),
     value("docker-password"),
     value("docker-server"),

@@ -2,14 +2,15 @@
 
 use super::generator::{finish, flags, object, value};
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const CLUSTERIP: &[Spec] = flags!(value("clusterip"), value("tcp"));
-pub(crate) const NODEPORT: &[Spec] = flags!(("node-port", ' ', Takes::Int), value("tcp"));
-pub(crate) const LOADBALANCER: &[Spec] = flags!(value("tcp"));
-pub(crate) const EXTERNALNAME: &[Spec] = flags!(value("external-name"), value("tcp"));
+pub(crate) const CLUSTERIP: &[Flag] = flags!(value("clusterip"), value("tcp"));
+pub(crate) const NODEPORT: &[Flag] = flags!(("node-port", ' ', FlagType::Int), value("tcp"));
+pub(crate) const LOADBALANCER: &[Flag] = flags!(value("tcp"));
+pub(crate) const EXTERNALNAME: &[Flag] = flags!(value("external-name"), value("tcp"));
 
 /// `kubectl create service clusterip`
 pub(crate) async fn clusterip(call: &Call) -> RunResult {
@@ -78,12 +79,9 @@ pub(super) async fn service(call: &Call, ty: &str) -> RunResult {
 fn parse_ports(text: &str) -> Result<(i64, Json), KubectlError> {
     let mut parts = text.split(':');
     let number = |t: &str| {
-        let n: Result<u64, _> = t.parse();
-        let n = n.ok().filter(|n| *n <= u64::from(u32::MAX) || *n > 0).ok_or_else(|| {
-            KubectlError::text(format!("strconv.ParseUint: parsing {}: invalid syntax", go_quote(t)))
-        })?;
+        let n = gocompat::strconv::parse_uint(t, 10).map_err(KubectlError::text)?;
         i64::try_from(n).ok().filter(|n| i32::try_from(*n).is_ok()).ok_or_else(|| {
-            KubectlError::text(format!("strconv.ParseUint: parsing {}: value out of range", go_quote(t)))
+            KubectlError::text(format!("strconv.ParseUint: parsing {}: value out of range", quote(t)))
         })
     };
     let port = number(parts.next().unwrap_or_default())?;

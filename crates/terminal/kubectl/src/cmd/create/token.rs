@@ -1,19 +1,19 @@
 //! `kubectl create token`.
 
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::printers::ObjectPrinter;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
 use wire::http::Request;
 
-pub(crate) const TOKEN: &[Spec] = &[
-    ("audience", ' ', Takes::Value),
-    ("bound-object-kind", ' ', Takes::Value),
-    ("bound-object-name", ' ', Takes::Value),
-    ("bound-object-uid", ' ', Takes::Value),
-    ("duration", ' ', Takes::Duration),
-    ("output", 'o', Takes::Value),
+pub(crate) const TOKEN: &[Flag] = &[
+    ("audience", ' ', FlagType::String),
+    ("bound-object-kind", ' ', FlagType::String),
+    ("bound-object-name", ' ', FlagType::String),
+    ("bound-object-uid", ' ', FlagType::String),
+    ("duration", ' ', FlagType::Duration),
+    ("output", 'o', FlagType::String),
 ];
 
 pub(crate) async fn token(call: &Call) -> RunResult {
@@ -27,7 +27,7 @@ pub(crate) async fn token(call: &Call) -> RunResult {
         return Err(ExitError::error("--audience must not be an empty string"));
     }
     o.set_at("spec.audiences", if audiences.is_empty() { Json::Null } else { audiences.into() });
-    if let Some(d) = call.flags.get("duration").and_then(|d| apimachinery::time::parse_duration(d).ok()) {
+    if let Some(d) = call.flags.duration("duration") {
         if d < 0 {
             return Err(ExitError::error("--duration must be greater than or equal to 0"));
         }

@@ -4,9 +4,10 @@ use super::common::{date, int, or_none, plain, truth};
 use super::prefix_writer::{PrefixWriter, put};
 use crate::resource::escape;
 use apimachinery::catalog::Gvk;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::jsonpath::go_print;
 use apimachinery::quantity::Quantity;
+use gocompat::strconv::quote;
 
 /// Describes containers; `pod`: whose status and fields are known.
 pub(crate) fn containers(
@@ -240,7 +241,7 @@ fn mounts(w: &mut PrefixWriter, c: &Json) {
     for m in mounts {
         let mut how = if m.bool_at("readOnly") == Some(true) { "ro" } else { "rw" }.to_owned();
         if !m.str_at("subPath").is_empty() {
-            how += &format!(",path={}", go_quote(m.str_at("subPath")));
+            how += &format!(",path={}", quote(m.str_at("subPath")));
         }
         put!(w, 3, "{} from {} ({how})\n", m.str_at("mountPath"), m.str_at("name"));
     }

@@ -21,24 +21,24 @@ mod volumes;
 mod workloads;
 
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::resource::builder::{Builder, Info, with_query};
 use crate::resource::target;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::{self, Gvr};
 use apimachinery::json::Json;
 use futures::future::LocalBoxFuture;
+use gocompat::pflag::{Flag, FlagType};
 use prefix_writer::PrefixWriter;
 use wire::http::Request;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("all-namespaces", 'A', Takes::Switch),
-    ("chunk-size", ' ', Takes::Int),
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("show-events", ' ', Takes::Switch),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("all-namespaces", 'A', FlagType::Bool),
+    ("chunk-size", ' ', FlagType::Int),
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("show-events", ' ', FlagType::Bool),
 ];
 
 /// One object to describe.

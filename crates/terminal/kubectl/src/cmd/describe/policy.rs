@@ -4,7 +4,8 @@ use super::Describer;
 use super::common::{date, int, label_text, or, plain, selector_text};
 use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::strconv::quote;
 
 pub(crate) async fn pod_disruption_budget(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
@@ -64,7 +65,7 @@ fn metric(w: &mut PrefixWriter, m: &Json, current: Option<&Json>) {
         "Object" => "object",
         "Resource" => "resource",
         "ContainerResource" => "containerResource",
-        _ => return put!(w, 1, "<unknown metric type {}>\n", go_quote(ty)),
+        _ => return put!(w, 1, "<unknown metric type {}>\n", quote(ty)),
     };
     let none = Json::Null;
     let target = m.get(field).unwrap_or(&none);
@@ -79,17 +80,17 @@ fn metric(w: &mut PrefixWriter, m: &Json, current: Option<&Json>) {
                 w,
                 1,
                 "{} (target average value):\t{used} / {}\n",
-                go_quote(name),
+                quote(name),
                 value("target.averageValue")
             );
         }
         "External" => {
             let used = now(current, "current.value");
-            put!(w, 1, "{} (target value):\t{used} / {}\n", go_quote(name), value("target.value"));
+            put!(w, 1, "{} (target value):\t{used} / {}\n", quote(name), value("target.value"));
         }
         "Pods" => {
             let used = now(current, "current.averageValue");
-            put!(w, 1, "{} on pods:\t{used} / {}\n", go_quote(name), value("target.averageValue"));
+            put!(w, 1, "{} on pods:\t{used} / {}\n", quote(name), value("target.averageValue"));
         }
         "Object" => {
             let of = (target.str_at("describedObject.kind"), target.str_at("describedObject.name"));

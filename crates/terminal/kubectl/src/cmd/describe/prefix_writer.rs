@@ -1,16 +1,17 @@
 //! Indented, tab-aligned output for describers (upstream: `describe.PrefixWriter`).
 
 use apimachinery::json::Json;
+use gocompat::tabwriter::TabWriter;
 use std::fmt::Display;
 
 #[derive(Debug, Default)]
 pub(crate) struct PrefixWriter {
     text: String,
-    /// Levels that every write is indented by.
+    /// Indentation levels added to every write.
     pub(crate) indent: usize,
 }
 
-/// Writes a formatted text at a level.
+/// Writes formatted text at an indentation level.
 macro_rules! put {
     ($sheet:expr, $level:expr, $($text:tt)*) => { $sheet.write($level, &format!($($text)*)) };
 }
@@ -25,7 +26,7 @@ impl PrefixWriter {
         self.text.push_str(&text.replace('\x1b', "^[").replace('\r', "\\r"));
     }
 
-    /// `Title:  value`
+    /// Writes `Title:  value`.
     pub(crate) fn row(&mut self, level: usize, title: &str, value: impl Display) {
         put!(self, level, "{title}:\t{value}\n");
     }
@@ -42,7 +43,7 @@ impl PrefixWriter {
         put!(self, 0, "{text}\n");
     }
 
-    /// A title, then one line for each text, aligned below the first.
+    /// Writes a title and one aligned line per item.
     pub(crate) fn list(&mut self, title: &str, lines: &[String]) {
         put!(self, 0, "{title}:\t");
         if lines.is_empty() {
@@ -57,7 +58,7 @@ impl PrefixWriter {
         }
     }
 
-    /// `a=b` for each label, one a line.
+    /// Writes one `key=value` line per label.
     pub(crate) fn labels(&mut self, title: &str, labels: Option<&Json>) {
         self.list(title, &pairs(labels));
     }
@@ -69,50 +70,12 @@ impl PrefixWriter {
 
     /// Returns the aligned text.
     pub(crate) fn finish(self) -> String {
-        tabbed(&self.text)
+        TabWriter::new(2, ' ').format_text(&self.text)
     }
 }
 
-/// `a=b` of every entry of a map.
+/// Formats each map entry as `key=value`.
 pub(crate) fn pairs(map: Option<&Json>) -> Vec<String> {
     let all = map.and_then(Json::as_obj).into_iter().flatten();
     all.map(|(k, v)| format!("{k}={}", v.as_str().unwrap_or_default())).collect()
-}
-
-/// Aligns cells ended by tabs: a column is as wide as its widest cell in consecutive lines that have it.
-pub(crate) fn tabbed(text: &str) -> String {
-    let breaks = |c: char| c == '\n' || c == '\x0c';
-    let mut lines: Vec<(Vec<&str>, Vec<usize>)> = Vec::new();
-    // The width of each block of cells, and the block that each column is in.
-    let (mut widths, mut open): (Vec<usize>, Vec<usize>) = (Vec::new(), Vec::new());
-    for line in text.split_inclusive(breaks) {
-        let cells: Vec<&str> = line.trim_end_matches(breaks).split(['\t', '\x0b']).collect();
-        let n = cells.len() - 1;
-        open.truncate(n);
-        while open.len() < n {
-            open.push(widths.len());
-            widths.push(0);
-        }
-        for (cell, block) in cells.iter().zip(&open) {
-            widths[*block] = widths[*block].max(cell.chars().count() + 2);
-        }
-        lines.push((cells, open.clone()));
-        if line.ends_with('\x0c') {
-            open.clear();
-        }
-    }
-    let mut out = String::new();
-    for (cells, blocks) in lines {
-        for (i, cell) in cells.iter().enumerate() {
-            out.push_str(cell);
-            if let Some(b) = blocks.get(i) {
-                out.extend(core::iter::repeat_n(' ', widths[*b] - cell.chars().count()));
-            }
-        }
-        out.push('\n');
-    }
-    if !text.ends_with(breaks) {
-        out.pop();
-    }
-    out
 }

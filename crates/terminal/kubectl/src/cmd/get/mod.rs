@@ -3,44 +3,46 @@
 mod watch;
 
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::http::TABLE;
 use crate::printers::age::since;
 use crate::printers::sort;
-use crate::printers::table::{TableOptions, TablePrinter, Tabs};
+use crate::printers::table::{TableOptions, TablePrinter};
 use crate::resource::builder::{Builder, Found, Info, bad_name};
 use crate::resource::type_name;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::Resource;
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
+use gocompat::tabwriter::TabWriter;
 use wire::http::Request;
 
 pub(crate) use crate::printers::ObjectPrinter;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("all-namespaces", 'A', Takes::Switch),
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("chunk-size", ' ', Takes::Int),
-    ("field-selector", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("ignore-not-found", ' ', Takes::Switch),
-    ("kustomize", 'k', Takes::Value),
-    ("label-columns", 'L', Takes::Value),
-    ("no-headers", ' ', Takes::Switch),
-    ("output", 'o', Takes::Value),
-    ("output-watch-events", ' ', Takes::Switch),
-    ("raw", ' ', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("server-print", ' ', Takes::Switch),
-    ("show-kind", ' ', Takes::Switch),
-    ("show-labels", ' ', Takes::Switch),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("sort-by", ' ', Takes::Value),
-    ("subresource", ' ', Takes::Value),
-    ("template", ' ', Takes::Value),
-    ("watch", 'w', Takes::Switch),
-    ("watch-only", ' ', Takes::Switch),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("all-namespaces", 'A', FlagType::Bool),
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("chunk-size", ' ', FlagType::Int),
+    ("field-selector", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("ignore-not-found", ' ', FlagType::Bool),
+    ("kustomize", 'k', FlagType::String),
+    ("label-columns", 'L', FlagType::String),
+    ("no-headers", ' ', FlagType::Bool),
+    ("output", 'o', FlagType::String),
+    ("output-watch-events", ' ', FlagType::Bool),
+    ("raw", ' ', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("server-print", ' ', FlagType::Bool),
+    ("show-kind", ' ', FlagType::Bool),
+    ("show-labels", ' ', FlagType::Bool),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("sort-by", ' ', FlagType::String),
+    ("subresource", ' ', FlagType::String),
+    ("template", ' ', FlagType::String),
+    ("watch", 'w', FlagType::Bool),
+    ("watch-only", ' ', FlagType::Bool),
 ];
 
 /// The error when no resource is specified.
@@ -121,7 +123,7 @@ pub(crate) fn check_raw(raw: &str, output: &str, filtered: bool) -> Result<(), E
     if !raw.starts_with('/') {
         return Err(ExitError::error(format!(
             "--raw must be a valid URL path: parse {}: invalid URI for request",
-            apimachinery::json::go_quote(raw)
+            quote(raw)
         )));
     }
     Ok(())
@@ -147,7 +149,7 @@ async fn tables(call: &Call, found: Found) -> RunResult {
     let chunk = if sort_by.is_some() { 0 } else { call.flags.int("chunk-size").unwrap_or(500) };
     let mut errors: Vec<KubectlError> = Vec::new();
     let files = call.flags.get("filename").is_some();
-    let printed = call.flags.not_off("server-print");
+    let printed = call.flags.bool_or("server-print", true);
     let accept = if printed { TABLE } else { "application/json" };
     let mut tables: Vec<(Info, Json)> = Vec::new();
     for info in found.infos {
@@ -196,7 +198,7 @@ async fn tables(call: &Call, found: Found) -> RunResult {
             }
             rows.extend(printer.rows(t, None));
         }
-        let text = Tabs::default().text(&rows);
+        let text = TabWriter::table().format_rows(&rows);
         if !text.is_empty() && !out.is_empty() && !call.flags.on("no-headers") {
             out.push('\n');
         }

@@ -3,17 +3,18 @@
 use super::{ObjectPrinter, check_name, shown};
 use crate::errors::KubectlError;
 use crate::http::TABLE;
-use crate::printers::table::{TablePrinter, Tabs};
+use crate::printers::table::TablePrinter;
 use crate::resource::builder::{Found, Info};
 use crate::resource::type_name;
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::tabwriter::TabWriter;
 use wire::http::Request;
 
 struct Printer {
     form: Option<ObjectPrinter>,
     table: TablePrinter,
-    tabs: Tabs,
+    tabs: TabWriter,
     events: bool,
     /// Whether rows are printed, or only columns remembered.
     output: bool,
@@ -28,7 +29,7 @@ impl Printer {
                 table.set_at("rows", Vec::new());
             }
             let rows = self.table.rows(&table, self.events.then_some(event));
-            return Ok(self.tabs.text(&rows));
+            return Ok(self.tabs.format_rows(&rows));
         };
         if !self.output {
             return Ok(String::new());
@@ -59,7 +60,7 @@ pub(crate) async fn watch(call: &Call, mut found: Found) -> RunResult {
     let mut p = Printer {
         form,
         table: TablePrinter::new(shown(call, &info.resource, false)),
-        tabs: Tabs::default(),
+        tabs: TabWriter::table(),
         events: call.flags.on("output-watch-events"),
         output: !call.flags.on("watch-only"),
         info: info.clone(),

@@ -2,8 +2,9 @@
 
 use super::{BuildError, Kustomization, Res};
 use crate::cmd::create::data_sources::short_hash;
-use apimachinery::json::{Json, Map, go_quote};
+use apimachinery::json::{Json, Map};
 use base64::Engine;
+use gocompat::strconv::quote;
 
 /// Longest line of the base64 in a generated Secret.
 const LINE: usize = 70;
@@ -151,7 +152,7 @@ pub(super) fn run(folder: &Kustomization<'_>, file: &Json, all: &mut Vec<Res>) -
                         new.id()
                     ));
                 }
-                (how, _) => return Err(format!("unknown behavior {}", go_quote(how))),
+                (how, _) => return Err(format!("unknown behavior {}", quote(how))),
             }
         }
     }

@@ -8,17 +8,18 @@ mod name_references;
 mod transform;
 
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::catalog::Gvk;
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const FLAGS: &[Spec] = &[
-    ("enable-alpha-plugins", ' ', Takes::MissingSwitch),
-    ("enable-helm", ' ', Takes::MissingSwitch),
-    ("load-restrictor", ' ', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("reorder", ' ', Takes::Value),
+pub(crate) const FLAGS: &[Flag] = &[
+    ("enable-alpha-plugins", ' ', FlagType::NotModelledBool),
+    ("enable-helm", ' ', FlagType::NotModelledBool),
+    ("load-restrictor", ' ', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("reorder", ' ', FlagType::String),
 ];
 
 const FILES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
@@ -203,7 +204,7 @@ impl Kustomization<'_> {
                 return Err(format!("not modelled here: {field} of a kustomization"));
             }
             if !KNOWN.contains(&field.as_str()) {
-                return Err(format!("invalid Kustomization: json: unknown field {}", go_quote(field)));
+                return Err(format!("invalid Kustomization: json: unknown field {}", quote(field)));
             }
         }
         // A tag like 1.20 without quotes is a number.

@@ -3,9 +3,10 @@
 use super::name_references::{each, pods_of};
 use super::{BuildError, Kustomization, Res};
 use apimachinery::catalog::{self, Gvk};
-use apimachinery::json::{Json, Map, go_quote};
+use apimachinery::json::{Json, Map};
 use apimachinery::patch::PatchType;
 use apimachinery::selector::labels::Selector;
+use gocompat::strconv::quote;
 
 /// Kinds that keep their names.
 const UNNAMED: [&str; 3] = ["CustomResourceDefinition", "APIService", "Namespace"];
@@ -19,7 +20,7 @@ fn gvk(o: &Json) -> Gvk {
 pub(super) fn run(folder: &Kustomization<'_>, file: &Json, all: &mut Vec<Res>) -> Result<(), BuildError> {
     for p in file.items_at("patchesStrategicMerge").iter().filter_map(Json::as_str) {
         let text = folder.read(p).map_or_else(|_| p.to_owned(), |d| String::from_utf8_lossy(&d).into_owned());
-        patch(all, &text, None, &format!("[path: {}]", go_quote(p)))?;
+        patch(all, &text, None, &format!("[path: {}]", quote(p)))?;
     }
     patches(folder, file.items_at("patches"), all)?;
     let namespace = file.str_at("namespace");
@@ -254,13 +255,13 @@ fn patches(folder: &Kustomization<'_>, list: &[Json], all: &mut Vec<Res>) -> Res
                     &format!("must specify one of patch and path in\n{}", apimachinery::yaml::from_json(p)),
                 ));
             }
-            ("", text) => (text.to_owned(), format!("[patch: {}]", go_quote(text))),
+            ("", text) => (text.to_owned(), format!("[patch: {}]", quote(text))),
             (path, _) => {
                 let data = folder.read(path);
                 let data = data.map_err(|e| {
                     misused(p, &format!("failed to get the patch file from path({path}): {e}"))
                 })?;
-                (String::from_utf8_lossy(&data).into_owned(), format!("[path: {}]", go_quote(path)))
+                (String::from_utf8_lossy(&data).into_owned(), format!("[path: {}]", quote(path)))
             }
         };
         patch(all, &text, p.get("target").filter(|t| !t.is_null()), &source)?;
@@ -317,7 +318,7 @@ fn patch(all: &mut Vec<Res>, text: &str, target: Option<&Json>, source: &str) ->
                 return Err(format!(
                     "no resource matches strategic merge patch {}: no matches for Id {id}; failed to find unique target for \
                      patch {id}",
-                    go_quote(&id)
+                    quote(&id)
                 ));
             };
             merge(r, &patch.object)?;

@@ -4,55 +4,56 @@ pub(crate) mod history;
 pub(crate) mod status;
 
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 
-pub(crate) const STATUS: &[Spec] = &[
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("revision", ' ', Takes::Int),
-    ("selector", 'l', Takes::Value),
-    ("timeout", ' ', Takes::Duration),
-    ("watch", 'w', Takes::Switch),
+pub(crate) const STATUS: &[Flag] = &[
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("revision", ' ', FlagType::Int),
+    ("selector", 'l', FlagType::String),
+    ("timeout", ' ', FlagType::Duration),
+    ("watch", 'w', FlagType::Bool),
 ];
-pub(crate) const HISTORY: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("revision", ' ', Takes::Int),
-    ("selector", 'l', Takes::Value),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
+pub(crate) const HISTORY: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("revision", ' ', FlagType::Int),
+    ("selector", 'l', FlagType::String),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
 ];
-pub(crate) const UNDO: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("dry-run", ' ', Takes::Default("unchanged")),
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
-    ("to-revision", ' ', Takes::Int),
+pub(crate) const UNDO: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("dry-run", ' ', FlagType::Optional("unchanged")),
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
+    ("to-revision", ' ', FlagType::Int),
 ];
-pub(crate) const CHANGE: &[Spec] = &[
-    ("allow-missing-template-keys", ' ', Takes::Switch),
-    ("field-manager", ' ', Takes::Value),
-    ("filename", 'f', Takes::Value),
-    ("kustomize", 'k', Takes::Value),
-    ("output", 'o', Takes::Value),
-    ("recursive", 'R', Takes::Switch),
-    ("selector", 'l', Takes::Value),
-    ("show-managed-fields", ' ', Takes::Switch),
-    ("template", ' ', Takes::Value),
+pub(crate) const CHANGE: &[Flag] = &[
+    ("allow-missing-template-keys", ' ', FlagType::Bool),
+    ("field-manager", ' ', FlagType::String),
+    ("filename", 'f', FlagType::String),
+    ("kustomize", 'k', FlagType::String),
+    ("output", 'o', FlagType::String),
+    ("recursive", 'R', FlagType::Bool),
+    ("selector", 'l', FlagType::String),
+    ("show-managed-fields", ' ', FlagType::Bool),
+    ("template", ' ', FlagType::String),
 ];
 
 /// Fetches the requested workloads. Fails if there is nothing to work on.
@@ -112,11 +113,7 @@ async fn one(
     if let Err(why) = change(&mut new, call) {
         let r = &info.resource;
         let group = if r.group.is_empty() { String::new() } else { format!(".{}", r.group) };
-        return Err(KubectlError::text(format!(
-            "error: {}{group} {} {why}",
-            r.resource,
-            go_quote(&info.name)
-        )));
+        return Err(KubectlError::text(format!("error: {}{group} {} {why}", r.resource, quote(&info.name))));
     }
     let patch = apimachinery::patch::create_two_way(&info.resource.gvk(), &info.object, &new)
         .map_err(|e| KubectlError::text(e.to_string()))?;

@@ -4,7 +4,8 @@ use super::{nothing_found, workloads};
 use crate::errors::{KubectlError, done};
 use crate::resource::builder::Info;
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
+use gocompat::strconv::quote;
 use sim::Duration;
 use wire::http::Request;
 
@@ -16,7 +17,7 @@ pub(crate) async fn status(call: &Call) -> RunResult {
     if found.is_empty() {
         return nothing_found(call).await;
     }
-    let timeout = crate::cmd::scale::duration(call, "timeout").and_then(|t| u64::try_from(t).ok());
+    let timeout = call.flags.duration("timeout").and_then(|t| u64::try_from(t).ok());
     let mut errors = Vec::new();
     for info in found {
         let ended = match info {
@@ -66,7 +67,7 @@ async fn follow(call: &Call, info: &Info) -> Result<(), KubectlError> {
                 "ADDED" | "MODIFIED" => {
                     let (text, ready) = view(&object, revision).map_err(KubectlError::Text)?;
                     call.cmd.out(text).await?;
-                    if ready || !call.flags.not_off("watch") {
+                    if ready || !call.flags.bool_or("watch", true) {
                         return Ok(());
                     }
                 }
@@ -91,7 +92,7 @@ fn waiting(text: String) -> Progress {
 }
 
 fn deployment(o: &Json, revision: i64) -> Progress {
-    let name = go_quote(o.str_at("metadata.name"));
+    let name = quote(o.str_at("metadata.name"));
     if revision > 0 {
         let annotations = o.at("metadata.annotations");
         let text =
@@ -129,7 +130,7 @@ fn deployment(o: &Json, revision: i64) -> Progress {
 const ONLY_ROLLING: &str = "rollout status is only available for RollingUpdate strategy type";
 
 fn daemon_set(o: &Json, _: i64) -> Progress {
-    let name = go_quote(o.str_at("metadata.name"));
+    let name = quote(o.str_at("metadata.name"));
     if o.str_at("spec.updateStrategy.type") != "RollingUpdate" {
         return Err(ONLY_ROLLING.into());
     }

@@ -2,22 +2,23 @@
 
 use super::{NO_RESOURCE, Setting, containers, flags, pod_spec};
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::options::DryRun;
 use crate::{Call, ExitError, RunResult};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
+use gocompat::pflag::{Flag, FlagType};
+use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
-pub(crate) const ENV: &[Spec] = flags!(
-    ("containers", 'c', Takes::Value),
-    ("env", 'e', Takes::Value),
-    ("from", ' ', Takes::Value),
-    ("keys", ' ', Takes::Value),
-    ("list", ' ', Takes::Switch),
-    ("overwrite", ' ', Takes::Switch),
-    ("prefix", ' ', Takes::Value),
-    ("resolve", ' ', Takes::Switch),
+pub(crate) const ENV: &[Flag] = flags!(
+    ("containers", 'c', FlagType::String),
+    ("env", 'e', FlagType::String),
+    ("from", ' ', FlagType::String),
+    ("keys", ' ', FlagType::String),
+    ("list", ' ', FlagType::Bool),
+    ("overwrite", ' ', FlagType::Bool),
+    ("prefix", ' ', FlagType::String),
+    ("resolve", ' ', FlagType::Bool),
 );
 
 fn variable(name: &str, value: &str) -> Json {
@@ -42,7 +43,7 @@ async fn given(call: &Call, specs: &[String]) -> Result<(Vec<Json>, Vec<String>)
         } else if let Some((k, v)) = s.split_once('=') {
             let errors = apimachinery::meta::is_env_var_name(k);
             if !errors.is_empty() {
-                let text = format!("{} is not a valid key name: {}", go_quote(k), errors.join(";"));
+                let text = format!("{} is not a valid key name: {}", quote(k), errors.join(";"));
                 return Err(ExitError::error(text));
             }
             set.push(variable(k, v));
@@ -142,13 +143,13 @@ fn field(object: &Json, path: &str) -> Result<String, String> {
     if let Some((at, key)) = path.strip_suffix("']").and_then(|p| p.split_once("['")) {
         return match at {
             "metadata.annotations" | "metadata.labels" => Ok(map(at).get(key).map(text).unwrap_or_default()),
-            _ => Err(format!("fieldPath {} does not support subscript", go_quote(path))),
+            _ => Err(format!("fieldPath {} does not support subscript", quote(path))),
         };
     }
     match path {
         "metadata.annotations" | "metadata.labels" => {
             let lines: Vec<String> =
-                map(path).iter().map(|(k, v)| format!("{k}={}", go_quote(&text(v)))).collect();
+                map(path).iter().map(|(k, v)| format!("{k}={}", quote(&text(v)))).collect();
             Ok(lines.join("\n"))
         }
         "metadata.name" | "metadata.namespace" | "metadata.uid" => Ok(object.str_at(path).to_owned()),
@@ -193,7 +194,7 @@ async fn resolved(call: &Call, from: &Json, object: &Json, container: &Json) -> 
     let (name, key) = (at.str_at("name"), at.str_at("key"));
     let found = Setting::of(call, &[format!("{kind}/{name}")]).await;
     let Some(info) = found.ok().and_then(|s| s.infos.into_iter().next()) else {
-        return Err(format!("{kind} {} not found", go_quote(name)));
+        return Err(format!("{kind} {} not found", quote(name)));
     };
     let value = info.object.get("data").and_then(|d| d.get(key)).and_then(Json::as_str);
     let Some(value) = value else { return Err(format!("key {key} not found in {words} {name}")) };
@@ -252,7 +253,7 @@ pub(crate) async fn env(call: &Call) -> RunResult {
     }
     let setting = Setting::of(call, resources).await?;
     let pattern = flags.get("containers").unwrap_or("*");
-    let (list, overwrite) = (flags.on("list"), flags.not_off("overwrite"));
+    let (list, overwrite) = (flags.on("list"), flags.bool_or("overwrite", true));
     let (mut out, mut warnings) = (String::new(), String::new());
     let resolve = flags.on("resolve");
     let mut requested: Vec<(String, Json, Json, Json)> = Vec::new(); // (line, variable, object, container)
@@ -261,10 +262,8 @@ pub(crate) async fn env(call: &Call) -> RunResult {
         let whole = o.clone();
         let found = containers(pod_spec(o)?, pattern);
         if found.is_empty() {
-            warnings += &format!(
-                "Warning: {kind}/{name} does not have any containers matching {}\n",
-                go_quote(pattern)
-            );
+            warnings +=
+                &format!("Warning: {kind}/{name} does not have any containers matching {}\n", quote(pattern));
         }
         for c in found {
             let old = c.items_at("env").to_vec();

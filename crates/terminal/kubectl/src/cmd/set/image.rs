@@ -4,7 +4,7 @@ use super::{NO_RESOURCE, Setting, containers, pod_spec, split_pairs};
 use crate::errors::{KubectlError, done};
 use crate::options::pairs;
 use crate::{Call, RunResult};
-use apimachinery::json::go_quote;
+use gocompat::strconv::quote;
 
 pub(crate) async fn image(call: &Call) -> RunResult {
     let (resources, given) = split_pairs(&call.flags.args, "image")?;
@@ -42,7 +42,7 @@ pub(crate) async fn image(call: &Call) -> RunResult {
                     }
                 }
                 if !found {
-                    let text = format!("error: unable to find container named {}", go_quote(name));
+                    let text = format!("error: unable to find container named {}", quote(name));
                     errors.push(KubectlError::text(text));
                 }
             }

@@ -8,37 +8,37 @@ pub(crate) mod serviceaccount;
 pub(crate) mod subject;
 
 use crate::errors::{KubectlError, done};
-use crate::flags::{Spec, Takes};
 use crate::options::{DryRun, shown};
 use crate::printers::ObjectPrinter;
 use crate::resource::builder::{Builder, Info};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
 
 /// The flags of one of these commands: those of all and its own.
 macro_rules! flags {
     ($($own:expr),* $(,)?) => {
         &[
-            ("all", ' ', Takes::Switch),
-            ("allow-missing-template-keys", ' ', Takes::Switch),
-            ("dry-run", ' ', Takes::Default("unchanged")),
-            ("field-manager", ' ', Takes::Value),
-            ("filename", 'f', Takes::Value),
-            ("kustomize", 'k', Takes::Value),
-            ("local", ' ', Takes::Switch),
-            ("output", 'o', Takes::Value),
-            ("record", ' ', Takes::Switch),
-            ("recursive", 'R', Takes::Switch),
-            ("selector", 'l', Takes::Value),
-            ("show-managed-fields", ' ', Takes::Switch),
-            ("template", ' ', Takes::Value),
+            ("all", ' ', FlagType::Bool),
+            ("allow-missing-template-keys", ' ', FlagType::Bool),
+            ("dry-run", ' ', FlagType::Optional("unchanged")),
+            ("field-manager", ' ', FlagType::String),
+            ("filename", 'f', FlagType::String),
+            ("kustomize", 'k', FlagType::String),
+            ("local", ' ', FlagType::Bool),
+            ("output", 'o', FlagType::String),
+            ("record", ' ', FlagType::Bool),
+            ("recursive", 'R', FlagType::Bool),
+            ("selector", 'l', FlagType::String),
+            ("show-managed-fields", ' ', FlagType::Bool),
+            ("template", ' ', FlagType::String),
             $($own),*
         ]
     };
 }
 use flags;
 
-pub(crate) const PLAIN: &[Spec] = flags!();
+pub(crate) const PLAIN: &[Flag] = flags!();
 
 const LOCAL: &str = "error: you must specify resources by --filename when --local is set.\nExample resource specifications \
     include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'";

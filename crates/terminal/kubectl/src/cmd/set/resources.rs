@@ -2,15 +2,15 @@
 
 use super::{Setting, containers, flags, pod_spec};
 use crate::errors::KubectlError;
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const RESOURCES: &[Spec] = flags!(
-    ("containers", 'c', Takes::Value),
-    ("limits", ' ', Takes::Value),
-    ("requests", ' ', Takes::Value),
+pub(crate) const RESOURCES: &[Flag] = flags!(
+    ("containers", 'c', FlagType::String),
+    ("limits", ' ', FlagType::String),
+    ("requests", ' ', FlagType::String),
 );
 
 /// `cpu=100m,memory=1Gi`

@@ -1,12 +1,12 @@
 //! `kubectl set selector`.
 
 use super::{Setting, flags};
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::{Operator, Selector};
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const SELECTOR: &[Spec] = flags!(("resource-version", ' ', Takes::Value));
+pub(crate) const SELECTOR: &[Flag] = flags!(("resource-version", ' ', FlagType::String));
 
 pub(crate) async fn selector(call: &Call) -> RunResult {
     let Some((text, resources)) = call.flags.args.split_last() else {

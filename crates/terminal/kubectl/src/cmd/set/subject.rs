@@ -1,12 +1,15 @@
 //! `kubectl set subject`.
 
 use super::{Setting, flags};
-use crate::flags::{Spec, Takes};
 use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
+use gocompat::pflag::{Flag, FlagType};
 
-pub(crate) const SUBJECT: &[Spec] =
-    flags!(("group", ' ', Takes::Value), ("serviceaccount", ' ', Takes::Value), ("user", ' ', Takes::Value),);
+pub(crate) const SUBJECT: &[Flag] = flags!(
+    ("group", ' ', FlagType::String),
+    ("serviceaccount", ' ', FlagType::String),
+    ("user", ' ', FlagType::String),
+);
 
 pub(crate) async fn subject(call: &Call) -> RunResult {
     let setting = Setting::of(call, &call.flags.args).await?;

@@ -3,8 +3,9 @@
 
 use super::parse::{Node, NodeKind, Trees};
 use super::{ExecError, funcs};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::patch::go_value;
+use gocompat::strconv::quote;
 use std::borrow::Cow;
 
 /// Limits on template call depth and execution steps.
@@ -150,7 +151,7 @@ impl<'a> Run<'a> {
             (before.matches('\n').count() + 1, pos - before.rfind('\n').map_or(0, |n| n + 1));
         Err(Stop::Error(format!(
             "template: output:{line}:{column}: executing {} at <{shown}>: {}",
-            go_quote(self.name),
+            quote(self.name),
             why.as_ref()
         )))
     }
@@ -196,7 +197,7 @@ impl<'a> Run<'a> {
 
     fn template(&mut self, dot: &Value<'a>, name: &'a str, pipe: Option<&'a Node>) -> ExecResult<()> {
         let Some(nodes) = self.trees.get(name) else {
-            return self.fail(format!("template {} not defined", go_quote(name)));
+            return self.fail(format!("template {} not defined", quote(name)));
         };
         if self.depth == DEPTH {
             return self.fail("exceeded maximum template depth (100000)");
@@ -356,7 +357,7 @@ impl<'a> Run<'a> {
     fn field(&self, of: &Value<'a>, name: &str, given: bool) -> ExecResult<Value<'a>> {
         if matches!(of, Value::Invalid) {
             if self.strict {
-                return self.fail(format!("nil data; no entry for key {}", go_quote(name)));
+                return self.fail(format!("nil data; no entry for key {}", quote(name)));
             }
             return Ok(Value::Invalid);
         }
@@ -365,7 +366,7 @@ impl<'a> Run<'a> {
             Some(Json::Obj(_)) if given => self.fail(format!("{name} is not a method but has arguments")),
             Some(Json::Obj(_)) => match of.element(|j| j.get(name)) {
                 Some(v) => Ok(v),
-                None if self.strict => self.fail(format!("map has no entry for key {}", go_quote(name))),
+                None if self.strict => self.fail(format!("map has no entry for key {}", quote(name))),
                 None => Ok(Value::Invalid),
             },
             Some(_) => self.fail(format!("can't evaluate field {name} in type {}", of.type_name())),

@@ -1,9 +1,10 @@
 //! Go's `fmt` for decoded values: `Sprint`, `Sprintln` and `Sprintf` with error markers (`%!d(float64=3)`).
 
 use super::exec::{Value, type_name};
-use apimachinery::json::{Json, go_quote};
+use apimachinery::json::Json;
 use apimachinery::jsonpath::go_syntax;
 use apimachinery::patch::go_value;
+use gocompat::strconv::quote;
 use shell::cformat::exponent;
 
 fn shown(v: &Value) -> String {
@@ -138,7 +139,7 @@ fn verb(v: &Json, verb: char, s: &Spec) -> String {
             };
             s.pad(match verb {
                 'q' if s.sharp && !cut.contains('`') => format!("`{cut}`"),
-                'q' => go_quote(&cut),
+                'q' => quote(&cut),
                 'x' | 'X' => hex(cut.as_bytes(), verb == 'X', s.space),
                 _ => cut,
             })

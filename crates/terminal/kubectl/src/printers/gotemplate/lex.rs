@@ -1,6 +1,6 @@
 //! The lexer, with the error messages of `text/template/parse`.
 
-use apimachinery::json::go_quote;
+use gocompat::strconv::quote;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
@@ -48,9 +48,9 @@ impl Item {
             Kind::Error => self.text.clone(),
             Kind::Keyword | Kind::Dot => format!("<{}>", self.text),
             _ if self.text.len() > 10 => {
-                format!("{}...", go_quote(&self.text.chars().take(10).collect::<String>()))
+                format!("{}...", quote(&self.text.chars().take(10).collect::<String>()))
             }
-            _ => go_quote(&self.text),
+            _ => quote(&self.text),
         }
     }
 
@@ -345,7 +345,7 @@ impl<'a> Lexer<'a> {
         self.accept("i");
         if self.peek().is_some_and(alphanumeric) {
             self.next();
-            let text = format!("bad number syntax: {}", go_quote(&self.input[self.start..self.pos]));
+            let text = format!("bad number syntax: {}", quote(&self.input[self.start..self.pos]));
             return self.error(text);
         }
         self.emit(Kind::Number)

@@ -17,6 +17,7 @@ mod tests;
 
 use apimachinery::json::Json;
 use apimachinery::patch::go_value;
+use gocompat::strconv::quote;
 pub(crate) use raw::bytes;
 
 /// A template, read.
@@ -64,7 +65,7 @@ impl Template {
                 go_value(object)
             );
             let error =
-                format!("error executing template {}: {}", apimachinery::json::go_quote(&self.text), f.error);
+                format!("error executing template {}: {}", quote(&self.text), f.error);
             ExecError { printed, error }
         })
     }

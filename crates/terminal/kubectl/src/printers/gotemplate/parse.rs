@@ -2,8 +2,8 @@
 
 use super::funcs::FUNCTIONS;
 use super::lex::{Item, Kind, Lexer};
-use super::literal::{number, unquote};
-use apimachinery::json::go_quote;
+use super::literal::number;
+use gocompat::strconv::{quote, unquote};
 use std::collections::BTreeMap;
 
 /// Maximum nesting depth of parentheses and blocks.
@@ -59,7 +59,7 @@ impl Node {
             }
             NodeKind::Template(name, pipe) => {
                 let pipe = pipe.as_ref().map(|p| format!(" {}", p.shown())).unwrap_or_default();
-                format!("{{{{template {}{pipe}}}}}", go_quote(name))
+                format!("{{{{template {}{pipe}}}}}", quote(name))
             }
             NodeKind::Pipe(vars, assign, commands) => {
                 let vars = match vars.as_slice() {
@@ -213,7 +213,7 @@ impl Parser<'_> {
                 if is_blank(&tree) {
                     return Ok(());
                 }
-                self.fail(format!("template: multiple definition of template {}", go_quote(&name)))
+                self.fail(format!("template: multiple definition of template {}", quote(&name)))
             }
             _ => {
                 self.trees.insert(name, tree);
@@ -484,7 +484,7 @@ impl Parser<'_> {
             | NodeKind::Float(..)
             | NodeKind::Nil
             | NodeKind::Dot => {
-                return self.fail(format!("unexpected . after term {}", go_quote(&node.shown())));
+                return self.fail(format!("unexpected . after term {}", quote(&node.shown())));
             }
             _ => NodeKind::Chain(Box::new(node), fields),
         };
@@ -495,13 +495,13 @@ impl Parser<'_> {
         let item = self.next_word();
         let what = match item.kind {
             Kind::Identifier if !FUNCTIONS.contains(&item.text.as_str()) => {
-                return self.fail(format!("function {} not defined", go_quote(&item.text)));
+                return self.fail(format!("function {} not defined", quote(&item.text)));
             }
             Kind::Identifier => NodeKind::Identifier(item.text),
             Kind::Dot => NodeKind::Dot,
             Kind::Keyword if item.text == "nil" => NodeKind::Nil,
             Kind::Variable if !self.vars.contains(&item.text) => {
-                return self.fail(format!("undefined variable {}", go_quote(&item.text)));
+                return self.fail(format!("undefined variable {}", quote(&item.text)));
             }
             Kind::Variable => NodeKind::Variable(vec![item.text]),
             Kind::Field => NodeKind::Field(vec![item.text[1..].to_owned()]),
