@@ -3,9 +3,9 @@
 use std::cell::RefCell;
 
 use gloo::events::{EventListener, EventListenerOptions};
+use protocol::query::{Cluster, RaftRole, Source};
 use protocol::samples::SAMPLES;
 use protocol::view::Follow;
-use protocol::window::{Cluster, RaftRole, Source};
 use protocol::{Event, Run};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
@@ -256,7 +256,7 @@ fn frame(props: &Props) -> Html {
         let own = view.own.clone();
         move |(_, number)| {
             if *number > 0 {
-                host::view(protocol::View::Bring { data: own.data.to_vec() });
+                host::view(protocol::View::SetDecoderInput { data: own.data.to_vec() });
             }
         }
     });
@@ -387,7 +387,7 @@ fn frame(props: &Props) -> Html {
     {
         let view = view.clone();
         let mine = session.followed == Some(session.path.request.trace);
-        let passed = |s: &&protocol::window::Stop| s.passed && Some(&s.stage) == view.told.as_ref();
+        let passed = |s: &&protocol::query::Stop| s.passed && Some(&s.stage) == view.told.as_ref();
         let span = session.path.stops.iter().rev().find(passed).filter(|_| mine).map(|s| s.span);
         use_effect_with(span, move |span| {
             if span.is_some() {

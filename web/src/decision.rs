@@ -3,7 +3,7 @@
 //! Which sentence is true is read off what the trace noted; its words stand in the locale files under
 //! `say.STAGE.VARIANT` (or `say.STAGE`). Names and values of the originals are put in as they are.
 
-use protocol::window::Stop;
+use protocol::query::Stop;
 
 use crate::i18n::{T, num};
 

@@ -1,7 +1,7 @@
 //! What has just happened to the cluster itself, whether or not a request is followed: who was killed, who leads now. It is seen by
 //! comparing what the cluster's window says with what it said before.
 
-use protocol::window::{Cluster, Happening, Member, RaftRole, What};
+use protocol::query::{Cluster, Happening, Member, RaftRole, What};
 
 use crate::i18n::T;
 
@@ -63,7 +63,7 @@ mod tests {
     use super::*;
     use crate::components::story::sentence;
     use crate::i18n::Lang;
-    use protocol::window::Process;
+    use protocol::query::Process;
 
     fn cluster(roles: [RaftRole; 3], term: u64) -> Cluster {
         let names = ["m1", "m2", "m3"].map(String::from);

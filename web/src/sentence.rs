@@ -1,7 +1,7 @@
 //! The sentences around a stage: what just happened, what is next, which number it has. What it decided says
 //! [`crate::decision`].
 
-use protocol::window::Stop;
+use protocol::query::Stop;
 
 use crate::i18n::{T, num};
 use crate::path;

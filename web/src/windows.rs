@@ -1,9 +1,9 @@
 //! Which windows the page wants open, from what is shown; and the subscribing that follows.
 
 use protocol::lesson::Lang;
+use protocol::query::{ClientFilter, Query, Source, Stop};
 use protocol::view::View as Ask;
-use protocol::window::{Asker, Query, Source, Stop};
-use protocol::{TraceId, WindowId};
+use protocol::{SubscriptionId, TraceId};
 
 use crate::components::keyspace::COUNT;
 use crate::host;
@@ -31,7 +31,11 @@ pub fn source(s: &Session, v: &View) -> Option<Source> {
         Some(key) if stored => Some(Source::Stored { key: key.to_vec(), revision: v.revision }),
         _ if v.view_kind == ViewKind::Bytes && v.subject == Subject::Own => {
             let own = &v.own;
-            Some(Source::Own { number: own.number, key: own.key.clone(), config: own.config.clone() })
+            Some(Source::DecoderInput {
+                number: own.number,
+                key: own.key.clone(),
+                config: own.config.clone(),
+            })
         }
         None if v.view_kind == ViewKind::Bytes && stored => None,
         _ if v.view_kind == ViewKind::Bytes => {
@@ -47,7 +51,7 @@ fn past(s: &Session) -> Option<TraceId> {
 }
 
 /// The windows that what is shown needs.
-pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(WindowId, Query)> {
+pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)> {
     let bytes = v.view_kind == ViewKind::Bytes;
     let request = request(s, v);
     let trace = if bytes { request } else { past(s) };
@@ -62,7 +66,7 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(WindowId, Query)> {
         list.push((id::REQUESTS, Query::Requests { count: 12, writes: !v.reads, by: v.asker }));
     }
     if bytes && v.subject == Subject::Request {
-        list.push((id::REQUESTS, Query::Requests { count: 12, writes: true, by: Asker::Anyone }));
+        list.push((id::REQUESTS, Query::Requests { count: 12, writes: true, by: ClientFilter::All }));
     }
     if let Some(prefix) = v.typing.clone().filter(|_| bytes) {
         list.push((
@@ -71,7 +75,7 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(WindowId, Query)> {
         ));
     }
     if v.view_kind == ViewKind::System {
-        list.push((id::TYPED, Query::Requests { count: 1, writes: false, by: Asker::People }));
+        list.push((id::TYPED, Query::Requests { count: 1, writes: false, by: ClientFilter::Users }));
     }
     if request.is_some() {
         list.push((id::PATH, Query::Path { trace }));
@@ -132,7 +136,7 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(WindowId, Query)> {
 }
 
 /// Tells the engine what has changed between two lists.
-pub fn subscribe(old: &[(WindowId, Query)], new: &[(WindowId, Query)]) {
+pub fn subscribe(old: &[(SubscriptionId, Query)], new: &[(SubscriptionId, Query)]) {
     for (id, _) in old {
         if !new.iter().any(|(other, _)| other == id) {
             host::view(Ask::Unsubscribe { id: *id });
@@ -140,7 +144,7 @@ pub fn subscribe(old: &[(WindowId, Query)], new: &[(WindowId, Query)]) {
     }
     for (id, spec) in new {
         if !old.iter().any(|(other, had)| other == id && had == spec) {
-            host::view(Ask::Subscribe { id: *id, spec: spec.clone() });
+            host::view(Ask::Subscribe { id: *id, query: spec.clone() });
         }
     }
 }

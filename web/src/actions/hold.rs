@@ -1,6 +1,6 @@
 //! Holding a request at a stage while the world goes on, and letting it go: how a conflict is made by hand.
 
-use protocol::window::{Held, Now};
+use protocol::query::{Held, Now};
 use protocol::{Input, Run};
 
 use crate::host;

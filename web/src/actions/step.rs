@@ -107,7 +107,7 @@ pub fn follow(ui: &Ui, trace: u64) {
 mod tests {
     use super::*;
     use crate::state::Ptr;
-    use protocol::window::{Path, Stop};
+    use protocol::query::{Path, Stop};
 
     #[test]
     fn a_second_step_back_counts_before_the_first_is_done() {

@@ -1,8 +1,8 @@
 //! One axis of revisions for every key: what was written when, the generations of the chosen key, what compaction took, and
 //! a slider that reads the past.
 
-use protocol::window::axis::{Axis, AxisRow};
-use protocol::window::{Key, KeyRow};
+use protocol::query::axis::{Axis, AxisRow};
+use protocol::query::{Key, KeyRow};
 use yew::prelude::*;
 
 use crate::actions::step;

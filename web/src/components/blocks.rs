@@ -1,7 +1,7 @@
 //! Ciphertext beside the plaintext it hides, sixteen bytes a row: in AES-CBC one row is one block. Arrows move a cursor over
 //! the plaintext, Enter pins the field under it.
 
-use protocol::window::{Layer, Value};
+use protocol::query::{Layer, Value};
 use yew::prelude::*;
 
 use super::cells::{Cells, Look, field_at, first_byte, letters, looks, pointed};

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use protocol::window::{Form, Key, Keys, Path, Request, Step, Stop, Value};
+use protocol::query::{Form, Key, Keys, Path, Request, Step, Stop, Value};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The watch cache of a resource: its ring with the watchers' tracks, its store, and beside it how reads were answered.
 
 use protocol::Input;
-use protocol::window::Now;
-use protocol::window::cache::{Cache, CacheWatcher, Closed};
+use protocol::query::Now;
+use protocol::query::cache::{Cache, CacheWatcher, Closed};
 use yew::prelude::*;
 
 use super::glossary::Prose;

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use protocol::window::{Field, Layer, Mark, Role};
+use protocol::query::{Field, Layer, Mark, Role};
 use yew::prelude::*;
 
 use super::tree::origin_class;
@@ -176,7 +176,7 @@ pub fn pointed(e: &MouseEvent) -> Option<(usize, bool)> {
 mod tests {
     use super::*;
     use crate::state::Ptr;
-    use protocol::window::Origin;
+    use protocol::query::Origin;
 
     fn layer() -> (Vec<Field>, Layer) {
         let field = |path: &str, depth, leaf| Field {

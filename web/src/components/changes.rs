@@ -1,6 +1,6 @@
 //! What a stage did to the object, field by field.
 
-use protocol::window::Change;
+use protocol::query::Change;
 use yew::prelude::*;
 
 use super::tree::{origin_class, origin_key};

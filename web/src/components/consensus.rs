@@ -1,8 +1,8 @@
 //! Members as rows, their logs aligned by index, their timers; what each has committed and applied; processes that can be
 //! stopped, with what follows.
 
-use protocol::window::net::{Messages, Timer};
-use protocol::window::{Cluster, Member, RaftRole};
+use protocol::query::net::{Messages, Timer};
+use protocol::query::{Cluster, Member, RaftRole};
 use protocol::{Fault, Input};
 use yew::prelude::*;
 

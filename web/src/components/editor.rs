@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use js_sys::Array;
-use protocol::window::{Form, Value};
+use protocol::query::{Form, Value};
 use protocol::{Diagnostic, Event, View as Ask};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
@@ -179,7 +179,7 @@ fn marks(value: &Value, hot: &Hot) -> Array {
         return Array::new();
     };
     let rows = Array::new();
-    for mark in layer.marks.iter().filter(|m| m.role == protocol::window::Role::Value) {
+    for mark in layer.marks.iter().filter(|m| m.role == protocol::query::Role::Value) {
         let Some(field) = value.fields.get(mark.field as usize).filter(|f| f.leaf) else { continue };
         let (hue, pattern) = hot.look(&field.path);
         let level = match (hot.is(&field.path), hot.link.pinned.is_some()) {

@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use protocol::window::seal::{
-    Encryption, Rotation, RotationStep, SECRET, SealRule, StoredState, StoredValues,
+use protocol::query::encryption::{
+    Encryption, EncryptionRule, Rotation, RotationStep, SECRET, StoredState, StoredValues,
 };
 use yew::prelude::*;
 
@@ -145,7 +145,7 @@ fn begins(t: crate::i18n::T, prefix: &str) -> Html {
 }
 
 /// What each resource is written with, and what can be read.
-fn rules(props: &Props, list: &[SealRule]) -> Html {
+fn rules(props: &Props, list: &[EncryptionRule]) -> Html {
     let t = props.ui.t;
     let rest = t.s(if list.is_empty() { "encryption.everything" } else { "encryption.rest" });
     html! {
@@ -157,7 +157,7 @@ fn rules(props: &Props, list: &[SealRule]) -> Html {
     }
 }
 
-fn rule(props: &Props, r: &SealRule) -> Html {
+fn rule(props: &Props, r: &EncryptionRule) -> Html {
     let t = props.ui.t;
     html! {
         <tr><td lang="en"><b>{ &r.resource }</b></td><td>{ begins(t, r.prefixes.first().map_or("", String::as_str)) }</td>

@@ -1,6 +1,6 @@
 //! What follows from each choice in Consensus, said before it is made: for the members' majority, for a link, for a process.
 
-use protocol::window::{Cluster, Link, Member, RaftRole};
+use protocol::query::{Cluster, Link, Member, RaftRole};
 
 use crate::i18n::T;
 use crate::news::newest_leader;

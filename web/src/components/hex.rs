@@ -1,7 +1,7 @@
 //! Bytes as rows of sixteen, linked to their fields. One tab stop: arrows move a byte cursor, Enter pins the field under
 //! it. Only the rows in sight are drawn, whatever the length.
 
-use protocol::window::{Field, Layer};
+use protocol::query::{Field, Layer};
 use yew::prelude::*;
 
 use super::cells::{Cells, field_at, first_byte, letters, looks, pointed};

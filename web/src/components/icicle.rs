@@ -1,6 +1,6 @@
 //! Layers of a value on one scale of bytes: what lies in what, from the row on disk to the single field.
 
-use protocol::window::{Form, Layer, Role, Value};
+use protocol::query::{Form, Layer, Role, Value};
 use yew::prelude::*;
 
 use super::tree::origin_class;
@@ -31,7 +31,7 @@ pub fn inner(layer: &Layer) -> u32 {
     if layer.block > 0 {
         return layer.block_start;
     }
-    let holds = |p: &&protocol::window::Part| matches!(p.name.as_str(), "ciphertext" | "value");
+    let holds = |p: &&protocol::query::Part| matches!(p.name.as_str(), "ciphertext" | "value");
     layer.parts.iter().find(holds).map_or(0, |p| p.start)
 }
 
@@ -58,7 +58,7 @@ pub fn rows(value: &Value) -> (u32, Vec<Row>) {
     };
     if let Some(m) = message {
         // The value's own parts have a row of their own.
-        let inside = |p: &&protocol::window::Part| !matches!(p.name.as_str(), "head" | "tail");
+        let inside = |p: &&protocol::query::Part| !matches!(p.name.as_str(), "head" | "tail");
         let (a, b) = (
             m.parts.iter().filter(inside).map(|p| p.start).min().unwrap_or(0),
             m.parts.iter().filter(inside).map(|p| p.end).max().unwrap_or(m.total),
@@ -183,7 +183,7 @@ fn block_view(BlockProps { ui, hot, value, block: b, scale }: &BlockProps) -> Ht
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::window::{Field, Mark, Part};
+    use protocol::query::{Field, Mark, Part};
 
     #[test]
     fn a_field_lies_where_its_bytes_are_in_the_outermost_layer() {

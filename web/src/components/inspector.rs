@@ -1,7 +1,7 @@
 //! The inspector: the manifest or the value as text above, the tree or the bytes below, and the field that is looked at.
 
 use protocol::Diagnostic;
-use protocol::window::{Field, Form, Layer, Role, Value};
+use protocol::query::{Field, Form, Layer, Role, Value};
 use yew::prelude::*;
 
 use super::editor::{EditorBar, ManifestEditor};
@@ -277,7 +277,7 @@ pub fn footer(props: &FooterProps) -> Html {
 /// The leaf after (or before) a path among those a person wrote, or among all leaves when there are none.
 pub fn neighbour(value: &Value, path: Option<&str>, by: i32) -> Option<String> {
     let yours: Vec<&Field> =
-        value.fields.iter().filter(|f| f.leaf && f.origin == protocol::window::Origin::You).collect();
+        value.fields.iter().filter(|f| f.leaf && f.origin == protocol::query::Origin::You).collect();
     let list: Vec<&Field> =
         if yours.is_empty() { value.fields.iter().filter(|f| f.leaf).collect() } else { yours };
     let count = i32::try_from(list.len()).ok().filter(|n| *n > 0)?;
@@ -330,7 +330,7 @@ fn describe(props: &FooterProps, value: &Value, index: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::window::Origin;
+    use protocol::query::Origin;
 
     #[test]
     fn the_neighbours_are_the_persons_own_leaves() {

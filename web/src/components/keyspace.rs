@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use protocol::window::axis::Axis;
-use protocol::window::{Change, Key, KeyRow, Keys, Origin, Value};
+use protocol::query::axis::Axis;
+use protocol::query::{Change, Key, KeyRow, Keys, Origin, Value};
 use yew::prelude::*;
 
 use super::axis::AxisView;

@@ -1,7 +1,7 @@
 //! Links between members, each one way: slower, lossy, cut, or with messages of a type held back; and what follows.
 
-use protocol::window::net::{HoldRule, Messages};
-use protocol::window::{Cluster, Link};
+use protocol::query::net::{HoldRule, Messages};
+use protocol::query::{Cluster, Link};
 use protocol::{Fault, Input};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Which member has the followed request's log entry: when it reached each WAL, and when each applied it.
 
-use protocol::window::{Cluster, Path, Stop};
+use protocol::query::{Cluster, Path, Stop};
 use yew::prelude::*;
 
 use super::start::role_key;
@@ -47,7 +47,7 @@ pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::window::Request;
+    use protocol::query::Request;
 
     #[test]
     fn times_count_from_the_request() {

@@ -1,6 +1,6 @@
 //! Metrics as small multiples: each on its own scale over the same virtual time; no gauges.
 
-use protocol::window::metrics::{Line, Metrics, Series, SeriesKind};
+use protocol::query::metrics::{Line, Metrics, Series, SeriesKind};
 use yew::prelude::*;
 
 use crate::i18n::{T, duration, num};

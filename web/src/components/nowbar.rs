@@ -1,7 +1,7 @@
 //! Transport, clock, just happened, now, next, and the one button that does Next. The same place on every view.
 
 use protocol::Mode;
-use protocol::window::Happening;
+use protocol::query::Happening;
 use yew::prelude::*;
 
 use super::pipeline::named;
@@ -378,11 +378,16 @@ pub fn step_row(props: &Props) -> Html {
 mod tests {
     use super::*;
     use crate::state::Ptr;
-    use protocol::Ran;
-    use protocol::window::{Held, Now, Outcome, Stop};
+    use protocol::RunProgress;
+    use protocol::query::{Held, Now, Outcome, Stop};
 
     fn session(now: Now, mode: Mode) -> Session {
-        Session { ready: true, now: Ptr::new(now), ran: Ran { mode, ..Ran::default() }, ..Session::default() }
+        Session {
+            ready: true,
+            now: Ptr::new(now),
+            ran: RunProgress { mode, ..RunProgress::default() },
+            ..Session::default()
+        }
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The command palette (Ctrl K): every action by its name, with its key. What is chosen is done, and the palette is gone.
 
-use protocol::window::RaftRole;
+use protocol::query::RaftRole;
 use protocol::{Fault, Input};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! The rail at the left and the panel it opens: files, configuration, the world, help.
 
-use protocol::window::{Cluster, FileEntry};
+use protocol::query::{Cluster, FileEntry};
 use protocol::{Config, Mode};
 use yew::prelude::*;
 

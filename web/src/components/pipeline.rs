@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
+use protocol::query::{ClientFilter, Cluster, Held, Now, Path, RaftRole, Request, Stage, Stop};
 use protocol::view::Breakpoint;
-use protocol::window::{Asker, Cluster, Held, Now, Path, RaftRole, Request, Stage, Stop};
 use protocol::{Fault, Input};
 use yew::prelude::*;
 
@@ -48,7 +48,7 @@ pub struct Props {
     pub speed: u32,
     pub breakpoints: Vec<Breakpoint>,
     /// Whose requests are listed, and whether reads are among them.
-    pub asker: Asker,
+    pub asker: ClientFilter,
     pub reads: bool,
     /// Where a saved world was taken up again.
     pub loaded: Option<u64>,
@@ -312,16 +312,16 @@ struct RequestsProps {
     requests: Ptr<Vec<Request>>,
     /// The one that is followed.
     trace: Option<u64>,
-    asker: Asker,
+    asker: ClientFilter,
     reads: bool,
     loaded: Option<u64>,
 }
 
 /// Whose requests can be chosen.
-const ASKERS: [(Asker, &str); 3] = [
-    (Asker::Anyone, "requests.anyone"),
-    (Asker::People, "requests.people"),
-    (Asker::Components, "requests.components"),
+const ASKERS: [(ClientFilter, &str); 3] = [
+    (ClientFilter::All, "requests.anyone"),
+    (ClientFilter::Users, "requests.people"),
+    (ClientFilter::Components, "requests.components"),
 ];
 
 /// The newest requests, folded to one line: each can be followed.
@@ -333,7 +333,7 @@ fn requests(props: &RequestsProps) -> Html {
         return Html::default();
     }
     let (view, asked) = (props.ui.view.clone(), props.ui.view.clone());
-    let whose = Callback::from(move |i: usize| view.dispatch(ViewAction::Asker(ASKERS[i].0)));
+    let whose = Callback::from(move |i: usize| view.dispatch(ViewAction::ClientFilter(ASKERS[i].0)));
     let reads = !props.reads;
     let reading = Callback::from(move |_: MouseEvent| asked.dispatch(ViewAction::Reads(reads)));
     let chosen = ASKERS.iter().position(|(asker, _)| *asker == props.asker).unwrap_or(0);

@@ -1,6 +1,6 @@
 //! How a list, get or watch was answered: by whom, from what, how fresh, why; and the same list, asked differently.
 
-use protocol::window::cache::{Cache, Read, Rule};
+use protocol::query::cache::{Cache, Read, Rule};
 use yew::prelude::*;
 
 use crate::actions::ask;

@@ -1,7 +1,7 @@
 //! The ring of a watch cache, drawn as one: the oldest event stands at nine o'clock and time runs clockwise. Each watcher
 //! is a track outside it that ends where the watcher has read to.
 
-use protocol::window::cache::{Cache, CacheEvent, Change};
+use protocol::query::cache::{Cache, CacheEvent, Change};
 use yew::prelude::*;
 
 use crate::i18n::T;

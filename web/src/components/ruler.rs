@@ -1,6 +1,6 @@
 //! Before and after on one scale of bytes: what the parts are, and where the hot field lies in both.
 
-use protocol::window::{Field, Layer, Part, Role};
+use protocol::query::{Field, Layer, Part, Role};
 use yew::prelude::*;
 
 use crate::i18n::T;

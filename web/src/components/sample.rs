@@ -1,7 +1,7 @@
 //! Core samples: how many bytes a stage gave, and who put them there. In a row a thin bar on one scale for the whole
 //! path; in the panel the same as words and numbers.
 
-use protocol::window::{Origin, Path, Stop};
+use protocol::query::{Origin, Path, Stop};
 use yew::prelude::*;
 
 use super::tree::{origin_class, origin_key};

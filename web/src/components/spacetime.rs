@@ -2,8 +2,8 @@
 //! read. Held messages wait on their link and can be delivered, dropped or sent twice.
 
 use protocol::Fault;
-use protocol::window::Cluster;
-use protocol::window::net::{Fate, Message, Messages};
+use protocol::query::Cluster;
+use protocol::query::net::{Delivery, Message, Messages};
 use yew::prelude::*;
 
 use super::consensus::fault;
@@ -44,7 +44,7 @@ pub struct Props {
 /// The moments at which something was sent or arrived, each once, in order.
 pub fn moments(m: &Messages) -> Vec<u64> {
     let arrived = |x: &Message| match x.fate {
-        Fate::Arrives(at) => Some(at),
+        Delivery::Arrives(at) => Some(at),
         _ => None,
     };
     let mut all: Vec<u64> = m.list.iter().flat_map(|x| [Some(x.sent), arrived(x)]).flatten().collect();
@@ -71,11 +71,11 @@ fn says(t: T, m: &Message) -> String {
 
 fn fate(t: T, m: &Message, now: u64) -> String {
     match m.fate {
-        Fate::Arrives(at) if at > now => t.s("net.flying").to_string(),
-        Fate::Arrives(at) => t.f("net.arrived", &[("time", duration(at - m.sent))]),
-        Fate::Lost => t.s("net.lost").to_string(),
-        Fate::Held => t.s("net.held").to_string(),
-        Fate::Dropped => t.s("net.dropped").to_string(),
+        Delivery::Arrives(at) if at > now => t.s("net.flying").to_string(),
+        Delivery::Arrives(at) => t.f("net.arrived", &[("time", duration(at - m.sent))]),
+        Delivery::Lost => t.s("net.lost").to_string(),
+        Delivery::Held => t.s("net.held").to_string(),
+        Delivery::Dropped => t.s("net.dropped").to_string(),
     }
 }
 
@@ -191,10 +191,10 @@ fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>)
         let mut waits = short(from, lane(&msg.to), step);
         waits.to.0 = waits.to.0.min(props.width - 8.0);
         let (class, mark, line) = match msg.fate {
-            Fate::Arrives(at) if at <= m.now => ("msg", "", Line { from, to: (x(at), lane(&msg.to)) }),
-            Fate::Arrives(_) => ("msg fly", "›", waits),
-            Fate::Held => ("msg held", "‖", waits),
-            Fate::Lost | Fate::Dropped => ("msg lost", "✕", waits),
+            Delivery::Arrives(at) if at <= m.now => ("msg", "", Line { from, to: (x(at), lane(&msg.to)) }),
+            Delivery::Arrives(_) => ("msg fly", "›", waits),
+            Delivery::Held => ("msg held", "‖", waits),
+            Delivery::Lost | Delivery::Dropped => ("msg lost", "✕", waits),
         };
         let plain = msg.kind.starts_with("MsgHeartbeat") || msg.kind == "MsgAppResp";
         let class = classes!(class, plain.then_some("dim"), (on == Some(msg.id)).then_some("on"));
@@ -265,7 +265,11 @@ mod tests {
     #[test]
     fn each_moment_has_one_column() {
         let message = |sent, fate| Message { sent, fate, ..Message::default() };
-        let list = vec![message(5, Fate::Arrives(9)), message(5, Fate::Arrives(8)), message(7, Fate::Lost)];
+        let list = vec![
+            message(5, Delivery::Arrives(9)),
+            message(5, Delivery::Arrives(8)),
+            message(7, Delivery::Lost),
+        ];
         assert_eq!(moments(&Messages { list, ..Messages::default() }), [5, 7, 8, 9]);
     }
 

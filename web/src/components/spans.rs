@@ -1,6 +1,6 @@
 //! The trace strip as a table: the same spans, newest first. Choosing one goes to its stage.
 
-use protocol::window::{Strip, StripSpan};
+use protocol::query::{Strip, StripSpan};
 use yew::prelude::*;
 
 use crate::actions::step;

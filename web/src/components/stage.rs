@@ -2,7 +2,7 @@
 //! members, the fields it changed); what it was given and what it gave. Where a stage was passed several times (attempts,
 //! members), each passing can be chosen.
 
-use protocol::window::{Cluster, Field, Form, Layer, Path, Stage, Stop};
+use protocol::query::{Cluster, Field, Form, Layer, Path, Stage, Stop};
 use yew::prelude::*;
 
 use super::changes::changes;

@@ -1,6 +1,6 @@
 //! What the stage says before a request is followed: a whole cluster is running, and what it is made of.
 
-use protocol::window::{Cluster, RaftRole};
+use protocol::query::{Cluster, RaftRole};
 use yew::prelude::*;
 
 use super::glossary::Prose;

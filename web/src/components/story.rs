@@ -1,7 +1,7 @@
 //! What happened to the cluster while a request was under way, and that no answered write was lost. It stands beside the
 //! request's own path, since it says why a command ended as it did.
 
-use protocol::window::{Happening, Path, What};
+use protocol::query::{Happening, Path, What};
 use yew::prelude::*;
 
 use crate::i18n::{T, duration, num};

@@ -6,7 +6,7 @@
 
 use core::fmt::Write as _;
 
-use protocol::window::{Strip, StripSpan};
+use protocol::query::{Strip, StripSpan};
 use yew::prelude::*;
 
 use crate::actions::step;

@@ -2,8 +2,8 @@
 //! events come back left. Under each stage that a request has passed stands a core sample: its height is bytes, its
 //! layers are who put them there. A chosen stage opens below, in the room of the watch cache.
 
-use protocol::window::cache::Cache;
-use protocol::window::{Cluster, Member, Now, Origin, Path, RaftRole, Request, Stage, Stop};
+use protocol::query::cache::Cache;
+use protocol::query::{Cluster, Member, Now, Origin, Path, RaftRole, Request, Stage, Stop};
 use yew::prelude::*;
 
 use super::glossary::Prose;

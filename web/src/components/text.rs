@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use protocol::window::{Field, Layer, Origin, Role};
+use protocol::query::{Field, Layer, Origin, Role};
 use yew::prelude::*;
 
 use super::hex::LayerRef;
@@ -175,7 +175,7 @@ fn piece(props: &LineProps, hot: &Hot, piece: &Piece) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::window::Mark;
+    use protocol::query::Mark;
 
     #[test]
     fn a_text_is_cut_at_its_fields_and_lines() {

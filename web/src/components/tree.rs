@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use protocol::window::{Field, Form, Origin, Role, Value};
+use protocol::query::{Field, Form, Origin, Role, Value};
 use yew::prelude::*;
 
 use super::icicle::label;
@@ -83,7 +83,7 @@ fn range(value: &Value, index: usize) -> Option<(u32, u32)> {
 }
 
 /// The layer whose bytes the tree is about.
-pub fn encoded(value: &Value) -> Option<&protocol::window::Layer> {
+pub fn encoded(value: &Value) -> Option<&protocol::query::Layer> {
     [Form::Protobuf, Form::Json, Form::Yaml]
         .into_iter()
         .find_map(|form| value.layers.iter().find(|l| l.form == form))
@@ -283,7 +283,7 @@ mod tests {
 
     #[test]
     fn ranges_are_those_of_the_stored_json_not_of_the_yaml_beside_it() {
-        use protocol::window::{Layer, Mark};
+        use protocol::query::{Layer, Mark};
         let layer = |form, start, end| Layer {
             form,
             marks: vec![Mark { field: 0, start, end, role: Role::Value }],

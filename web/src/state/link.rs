@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use protocol::window::{Field, Origin};
+use protocol::query::{Field, Origin};
 use yew::prelude::*;
 
 use super::Ptr;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use protocol::lesson;
-use protocol::window::{self, Window};
-use protocol::{Diagnostic, Event, Mode, Ran, TermId, TraceId, WindowId};
+use protocol::query::{self, QueryResult};
+use protocol::{Diagnostic, Event, Mode, RunProgress, SubscriptionId, TermId, TraceId};
 use yew::Reducible;
 
 use super::Ptr;
@@ -14,27 +14,27 @@ use crate::news;
 
 /// The windows of the page. One number each: a view that shows another thing subscribes its window anew.
 pub mod id {
-    use protocol::WindowId;
-    pub const NOW: WindowId = WindowId(1);
-    pub const STRIP: WindowId = WindowId(2);
-    pub const REQUESTS: WindowId = WindowId(3);
-    pub const PATH: WindowId = WindowId(4);
-    pub const STAGE: WindowId = WindowId(5);
-    pub const KEYS: WindowId = WindowId(6);
-    pub const KEY: WindowId = WindowId(7);
-    pub const VALUE: WindowId = WindowId(8);
-    pub const CLUSTER: WindowId = WindowId(9);
-    pub const FILES: WindowId = WindowId(10);
-    pub const FILE: WindowId = WindowId(11);
-    pub const TEXT: WindowId = WindowId(12);
-    pub const CACHE: WindowId = WindowId(13);
-    pub const ENCRYPTION: WindowId = WindowId(14);
-    pub const MESSAGES: WindowId = WindowId(15);
-    pub const AXIS: WindowId = WindowId(16);
-    pub const METRICS: WindowId = WindowId(17);
-    pub const LESSON: WindowId = WindowId(18);
-    pub const OFFERED: WindowId = WindowId(19);
-    pub const TYPED: WindowId = WindowId(20);
+    use protocol::SubscriptionId;
+    pub const NOW: SubscriptionId = SubscriptionId(1);
+    pub const STRIP: SubscriptionId = SubscriptionId(2);
+    pub const REQUESTS: SubscriptionId = SubscriptionId(3);
+    pub const PATH: SubscriptionId = SubscriptionId(4);
+    pub const STAGE: SubscriptionId = SubscriptionId(5);
+    pub const KEYS: SubscriptionId = SubscriptionId(6);
+    pub const KEY: SubscriptionId = SubscriptionId(7);
+    pub const VALUE: SubscriptionId = SubscriptionId(8);
+    pub const CLUSTER: SubscriptionId = SubscriptionId(9);
+    pub const FILES: SubscriptionId = SubscriptionId(10);
+    pub const FILE: SubscriptionId = SubscriptionId(11);
+    pub const TEXT: SubscriptionId = SubscriptionId(12);
+    pub const CACHE: SubscriptionId = SubscriptionId(13);
+    pub const ENCRYPTION: SubscriptionId = SubscriptionId(14);
+    pub const MESSAGES: SubscriptionId = SubscriptionId(15);
+    pub const AXIS: SubscriptionId = SubscriptionId(16);
+    pub const METRICS: SubscriptionId = SubscriptionId(17);
+    pub const LESSON: SubscriptionId = SubscriptionId(18);
+    pub const OFFERED: SubscriptionId = SubscriptionId(19);
+    pub const TYPED: SubscriptionId = SubscriptionId(20);
 }
 
 /// A terminal as the engine left it.
@@ -82,7 +82,7 @@ pub struct Session {
     pub moving: bool,
     /// The event that was asked for last, until the world is there: steps back count from it.
     pub towards: Option<u64>,
-    pub ran: Ran,
+    pub ran: RunProgress,
     /// The event at which this world began: nothing before it can be gone back to.
     pub first: u64,
     /// The furthest event that has happened; beyond `ran.event` when looking back.
@@ -95,39 +95,39 @@ pub struct Session {
     pub restored: u32,
     /// How many worlds have begun.
     pub began: u32,
-    pub now: Ptr<window::Now>,
+    pub now: Ptr<query::Now>,
     /// The request that is looked at, also when it ended long ago. The engine must be told again when its memory was put back.
     pub followed: Option<TraceId>,
     /// It was chosen by hand: what the engine still says of another one is from before.
     pub chosen: bool,
     /// The terminal whose write time stands still for; it goes on if there is none.
     pub awaits: Option<TermId>,
-    pub strip: Ptr<window::Strip>,
-    pub requests: Ptr<Vec<window::Request>>,
-    pub path: Ptr<window::Path>,
-    pub stage: Option<Ptr<window::Stage>>,
-    pub keys: Ptr<window::Keys>,
+    pub strip: Ptr<query::Strip>,
+    pub requests: Ptr<Vec<query::Request>>,
+    pub path: Ptr<query::Path>,
+    pub stage: Option<Ptr<query::Stage>>,
+    pub keys: Ptr<query::Keys>,
     /// Keys that begin as the one that is being typed.
-    pub offered: Ptr<window::Keys>,
+    pub offered: Ptr<query::Keys>,
     /// The last request of a command in a terminal.
-    pub typed: Option<Ptr<window::Request>>,
-    pub key: Option<Ptr<window::Key>>,
-    pub value: Option<Ptr<window::Value>>,
+    pub typed: Option<Ptr<query::Request>>,
+    pub key: Option<Ptr<query::Key>>,
+    pub value: Option<Ptr<query::Value>>,
     pub value_gone: Option<String>,
     /// The manifest in the editor.
-    pub text: Option<Ptr<window::Value>>,
-    pub cluster: Ptr<window::Cluster>,
+    pub text: Option<Ptr<query::Value>>,
+    pub cluster: Ptr<query::Cluster>,
     /// The newest thing that happened to the cluster itself.
-    pub news: Option<window::Happening>,
+    pub news: Option<query::Happening>,
     /// Another time is shown: what the cluster's window says next is no news.
     pub rewound: bool,
-    pub cache: Option<Ptr<window::cache::Cache>>,
-    pub seals: Option<Ptr<window::seal::Encryption>>,
-    pub messages: Ptr<window::net::Messages>,
-    pub axis: Ptr<window::axis::Axis>,
-    pub metrics: Option<Ptr<window::metrics::Metrics>>,
-    pub files: Ptr<Vec<window::FileEntry>>,
-    pub file: Option<Ptr<window::File>>,
+    pub cache: Option<Ptr<query::cache::Cache>>,
+    pub seals: Option<Ptr<query::encryption::Encryption>>,
+    pub messages: Ptr<query::net::Messages>,
+    pub axis: Ptr<query::axis::Axis>,
+    pub metrics: Option<Ptr<query::metrics::Metrics>>,
+    pub files: Ptr<Vec<query::FileEntry>>,
+    pub file: Option<Ptr<query::File>>,
     /// The path that was asked for and has no file.
     pub no_file: Option<String>,
     /// Another tab keeps the world; this one keeps nothing.
@@ -193,7 +193,7 @@ impl Session {
     }
 
     /// How the followed request ended, if it has.
-    pub fn outcome(&self) -> Option<&window::Outcome> {
+    pub fn outcome(&self) -> Option<&query::Outcome> {
         let over = self.now.trace.is_none() && self.followed == Some(self.path.request.trace);
         self.now.ended.as_ref().or(self.path.request.outcome.as_ref().filter(|_| over))
     }
@@ -226,46 +226,46 @@ impl Session {
         &mut self.terms[at]
     }
 
-    fn window(&mut self, id: WindowId, window: Window) {
-        match window {
-            Window::Now(now) => {
+    fn set_result(&mut self, id: SubscriptionId, result: QueryResult) {
+        match result {
+            QueryResult::Now(now) => {
                 self.followed = now.trace.filter(|_| !self.chosen).or(self.followed);
                 self.now = Ptr::new(*now);
             }
-            Window::Strip(strip) => self.strip = Ptr::new(strip),
-            Window::Requests(mut list) if id == id::TYPED => self.typed = list.pop().map(Ptr::new),
-            Window::Requests(list) => self.requests = Ptr::new(list),
-            Window::Path(path) => self.path = Ptr::new(path),
-            Window::Stage(stage) => self.stage = Some(Ptr::new(*stage)),
-            Window::Keys(keys) if id == id::OFFERED => self.offered = Ptr::new(keys),
-            Window::Keys(keys) => self.keys = Ptr::new(keys),
-            Window::Key(key) => self.key = Some(Ptr::new(key)),
-            Window::Value(value) if id == id::TEXT => {
+            QueryResult::Strip(strip) => self.strip = Ptr::new(strip),
+            QueryResult::Requests(mut list) if id == id::TYPED => self.typed = list.pop().map(Ptr::new),
+            QueryResult::Requests(list) => self.requests = Ptr::new(list),
+            QueryResult::Path(path) => self.path = Ptr::new(path),
+            QueryResult::Stage(stage) => self.stage = Some(Ptr::new(*stage)),
+            QueryResult::Keys(keys) if id == id::OFFERED => self.offered = Ptr::new(keys),
+            QueryResult::Keys(keys) => self.keys = Ptr::new(keys),
+            QueryResult::Key(key) => self.key = Some(Ptr::new(key)),
+            QueryResult::Value(value) if id == id::TEXT => {
                 // A manifest that cannot be read keeps the looks it had.
                 if !value.fields.is_empty() {
                     self.slots = Ptr::new(deal(&value.fields));
                 }
                 self.text = Some(Ptr::new(*value));
             }
-            Window::Value(value) => {
+            QueryResult::Value(value) => {
                 self.value_gone = None;
                 self.value = Some(Ptr::new(*value));
             }
-            Window::Cluster(cluster) => {
+            QueryResult::Cluster(cluster) => {
                 if !core::mem::take(&mut self.rewound) {
                     self.news = news::since(&self.cluster, &cluster, self.ran.now).or(self.news.take());
                 }
                 self.cluster = Ptr::new(cluster);
             }
-            Window::Cache(cache) => self.cache = Some(Ptr::new(*cache)),
-            Window::Encryption(seals) => self.seals = Some(Ptr::new(*seals)),
-            Window::Messages(messages) => self.messages = Ptr::new(messages),
-            Window::Axis(axis) => self.axis = Ptr::new(axis),
-            Window::Metrics(metrics) => self.metrics = Some(Ptr::new(metrics)),
-            Window::Files(files) => self.files = Ptr::new(files),
-            Window::File(file) => (self.file, self.no_file) = (Some(Ptr::new(file)), None),
-            Window::Lesson(lesson) => self.lesson = Some(Ptr::new(*lesson)),
-            Window::Gone { why } => match id {
+            QueryResult::Cache(cache) => self.cache = Some(Ptr::new(*cache)),
+            QueryResult::Encryption(seals) => self.seals = Some(Ptr::new(*seals)),
+            QueryResult::Messages(messages) => self.messages = Ptr::new(messages),
+            QueryResult::Axis(axis) => self.axis = Ptr::new(axis),
+            QueryResult::Metrics(metrics) => self.metrics = Some(Ptr::new(metrics)),
+            QueryResult::Files(files) => self.files = Ptr::new(files),
+            QueryResult::File(file) => (self.file, self.no_file) = (Some(Ptr::new(file)), None),
+            QueryResult::Lesson(lesson) => self.lesson = Some(Ptr::new(*lesson)),
+            QueryResult::NotFound { reason: why } => match id {
                 id::PATH => self.path = Ptr::default(),
                 id::STAGE => self.stage = None,
                 id::LESSON => self.lesson = None,
@@ -288,7 +288,7 @@ impl Session {
 pub enum SessionAction {
     /// An answer of the engine.
     Answer {
-        ran: Ran,
+        ran: RunProgress,
         /// The event at which it was said; on the way to `ran.event` when that is told again.
         at: u64,
         newest: u64,
@@ -369,7 +369,7 @@ impl Reducible for Session {
                             let term = s.term(term);
                             (term.busy, term.since) = (Some(command), at);
                         }
-                        Event::Window { id, window } => s.window(id, *window),
+                        Event::QueryResult { id, result } => s.set_result(id, *result),
                         Event::Lesson { ask, about } => {
                             let mut all = (*s.lessons).clone();
                             all.retain(|(n, _)| *n != ask);
@@ -381,10 +381,10 @@ impl Reducible for Session {
                         Event::Edit { effect, term, name, text } => {
                             s.edit = Some(EditRequest { effect, term, name, text })
                         }
-                        Event::Refused { what, why } => {
+                        Event::Rejected { subject: what, reason: why } => {
                             s.tell(Notice { key: "notice.refused", text: format!("{what}: {why}") });
                         }
-                        Event::Stayed { process } => {
+                        Event::LeaderTransferFailed { process } => {
                             s.tell(Notice { key: "notice.stayed", text: process });
                         }
                         // Terminals and editors get theirs directly.
@@ -439,7 +439,7 @@ impl Reducible for Session {
 mod tests {
     use super::*;
 
-    fn answer(s: Session, newest: u64, ran: Ran, events: Vec<Event>) -> Session {
+    fn answer(s: Session, newest: u64, ran: RunProgress, events: Vec<Event>) -> Session {
         let next = Rc::new(s).reduce(SessionAction::Answer {
             ran,
             at: ran.event,
@@ -454,21 +454,21 @@ mod tests {
 
     #[test]
     fn looking_back_is_before_the_newest_event() {
-        let s = answer(Session::default(), 9, Ran { event: 5, ..Ran::default() }, vec![]);
+        let s = answer(Session::default(), 9, RunProgress { event: 5, ..RunProgress::default() }, vec![]);
         assert!(s.looking_back());
-        let s = answer(s, 9, Ran { event: 9, ..Ran::default() }, vec![]);
+        let s = answer(s, 9, RunProgress { event: 9, ..RunProgress::default() }, vec![]);
         assert!(!s.looking_back());
     }
 
     #[test]
     fn what_the_cluster_does_is_no_news_only_after_going_back() {
         let cluster = |alive| {
-            let process = window::Process { name: "m1".into(), alive, ..window::Process::default() };
-            let cluster = window::Cluster { processes: vec![process], ..window::Cluster::default() };
-            vec![Event::Window { id: id::CLUSTER, window: Box::new(Window::Cluster(cluster)) }]
+            let process = query::Process { name: "m1".into(), alive, ..query::Process::default() };
+            let cluster = query::Cluster { processes: vec![process], ..query::Cluster::default() };
+            vec![Event::QueryResult { id: id::CLUSTER, result: Box::new(QueryResult::Cluster(cluster)) }]
         };
         let restored = |s: Session, event| {
-            let ran = Ran { event, ..Ran::default() };
+            let ran = RunProgress { event, ..RunProgress::default() };
             let (newest, events) = (9, vec![]);
             let action = SessionAction::Answer {
                 ran,
@@ -481,7 +481,7 @@ mod tests {
             };
             (*Rc::new(s).reduce(action)).clone()
         };
-        let ran = Ran { event: 9, ..Ran::default() };
+        let ran = RunProgress { event: 9, ..RunProgress::default() };
         let running = answer(Session::default(), 9, ran, cluster(true));
         // The same moment in another engine: the next window says that m1 was killed.
         assert!(answer(restored(running.clone(), 9), 9, ran, cluster(false)).news.is_some());
@@ -491,11 +491,15 @@ mod tests {
     #[test]
     fn a_terminal_is_busy_until_its_prompt_comes() {
         let busy = Event::Busy { term: 2, command: "kubectl get pods -w".into() };
-        let s = answer(Session::default(), 0, Ran::default(), vec![busy]);
+        let s = answer(Session::default(), 0, RunProgress::default(), vec![busy]);
         assert_eq!(s.terms, [TermState { id: 2, busy: Some("kubectl get pods -w".into()), since: 0 }]);
         assert_eq!(s.entered(), Some((2, "kubectl get pods -w")));
-        let s =
-            answer(s, 0, Ran::default(), vec![Event::Prompt { term: 2, prompt: "~ $ ".into(), more: false }]);
+        let s = answer(
+            s,
+            0,
+            RunProgress::default(),
+            vec![Event::Prompt { term: 2, prompt: "~ $ ".into(), more: false }],
+        );
         assert_eq!(s.terms, [TermState { id: 2, busy: None, since: 0 }]);
         assert_eq!(s.entered(), None);
     }
@@ -516,9 +520,11 @@ mod tests {
 
     #[test]
     fn what_is_gone_is_forgotten_with_its_reason() {
-        let gone =
-            Event::Window { id: id::VALUE, window: Box::new(Window::Gone { why: "compacted".into() }) };
-        let s = answer(Session::default(), 0, Ran::default(), vec![gone]);
+        let gone = Event::QueryResult {
+            id: id::VALUE,
+            result: Box::new(QueryResult::NotFound { reason: "compacted".into() }),
+        };
+        let s = answer(Session::default(), 0, RunProgress::default(), vec![gone]);
         assert_eq!(s.value_gone.as_deref(), Some("compacted"));
     }
 }

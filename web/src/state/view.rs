@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::SpanId;
+use protocol::query::ClientFilter;
 use protocol::view::Breakpoint;
-use protocol::window::Asker;
 use yew::Reducible;
 
 pub use super::subject::{Carried, Own, Subject};
@@ -160,7 +160,7 @@ pub struct View {
     /// Keys are grouped by their paths, and these groups are open.
     pub groups: Option<Vec<Vec<u8>>>,
     /// Whose requests are listed, and whether reads are among them.
-    pub asker: Asker,
+    pub asker: ClientFilter,
     pub reads: bool,
     pub terms: Vec<u32>,
     /// Height of the terminals, px, and the first one's share of the width, per cent.
@@ -223,7 +223,7 @@ impl View {
             first_key: 0,
             typing: None,
             groups: None,
-            asker: Asker::default(),
+            asker: ClientFilter::default(),
             reads: false,
             terms: vec![1, 2],
             terminals: 0,
@@ -276,7 +276,7 @@ pub enum ViewAction {
     Grouped(bool),
     /// Opens or closes a group of keys.
     Group(Vec<u8>),
-    Asker(Asker),
+    ClientFilter(ClientFilter),
     Reads(bool),
     NewTerm,
     CloseTerm(u32),
@@ -436,7 +436,7 @@ impl Reducible for View {
                     None => open.push(group),
                 }
             }
-            ViewAction::Asker(asker) => v.asker = asker,
+            ViewAction::ClientFilter(asker) => v.asker = asker,
             ViewAction::Reads(reads) => v.reads = reads,
             ViewAction::NewTerm => {
                 let next = v.terms.iter().max().copied().unwrap_or(0) + 1;

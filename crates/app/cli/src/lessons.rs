@@ -2,7 +2,7 @@
 
 use lesson::Lesson;
 use lesson::Player;
-use lesson::result::Logged;
+use session::input_log::LoggedInput;
 
 #[derive(clap::Subcommand)]
 pub enum Command {
@@ -39,7 +39,7 @@ fn solve(file: &str) -> Result<(), String> {
     let solution = Lesson::parse(&text).map_err(|problems| format!("{file}: {}", problems[0]))?.solution;
     let mut player = Player::new(&text)?;
     player.solve(&solution)?;
-    let log = player.log.into_iter().map(|(event, input)| Logged { event, input }).collect();
+    let log = player.log.into_iter().map(|(event, input)| LoggedInput { event, input }).collect();
     print!("{}", String::from_utf8_lossy(&player.desk.outcome("", log)?.to_bytes()));
     Ok(())
 }

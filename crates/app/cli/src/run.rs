@@ -1,7 +1,7 @@
 //! `etcdscope run`: runs a shell script in a new cluster.
 
+use cluster::ScriptStatus;
 use protocol::Config;
-use session::Ended;
 use std::io::{Read, Write};
 
 #[derive(clap::Args)]
@@ -85,8 +85,8 @@ pub fn run(options: Options) -> Result<i32, String> {
         std::fs::write(&f, traces).map_err(|e| format!("{f}: {e}"))?;
     }
     match outcome {
-        Ended::Status(s) => Ok(s),
-        Ended::StillRunning => {
+        ScriptStatus::Exited(s) => Ok(s),
+        ScriptStatus::StillRunning => {
             Err("the script was still running after three days of virtual time".to_owned())
         }
     }

@@ -3,7 +3,7 @@
 //! A kubelet runs what lies in `/etc/kubernetes/manifests`. Here that is one file, [`MANIFEST`], in the terminals' file
 //! system: saving it ends the API server and starts it again with the flags in it, removing it ends the API server. A
 //! manifest that cannot be read, or flags that the server refuses, leave no server running, as in life; the reason is
-//! appended to [`LOG`].
+//! appended to [`APISERVER_LOG`].
 
 use apimachinery::json::Json;
 use apimachinery::klog;
@@ -17,9 +17,9 @@ use std::rc::Rc;
 /// The API server's static Pod.
 pub const MANIFEST: &str = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 /// The configuration of encryption at rest, if there is one.
-pub const ENCRYPTION: &str = "/etc/kubernetes/enc/encryption.yaml";
+pub const ENCRYPTION_CONFIG: &str = "/etc/kubernetes/enc/encryption.yaml";
 /// What the API server says at its start: why it ends at once, and flags that change nothing here.
-pub const LOG: &str = "/var/log/kube-apiserver.log";
+pub const APISERVER_LOG: &str = "/var/log/kube-apiserver.log";
 /// Tokens and their users.
 const TOKENS: &str = "/etc/kubernetes/pki/tokens.csv";
 /// The administrator's folder, which holds the kubeconfig.
@@ -40,7 +40,7 @@ impl Files for Disk {
 
 /// The API server and what keeps it running. Clones are handles to the same one.
 #[derive(Clone)]
-pub struct Plane {
+pub struct ApiServerSupervisor {
     sim: Sim,
     fs: Fs,
     process: Process,
@@ -83,7 +83,7 @@ fn manifest(config: &Config, etcd: &[String]) -> String {
         "--service-cluster-ip-range=10.96.0.0/12".to_owned(),
     ];
     if config.encryption.is_some() {
-        flags.push(format!("--encryption-provider-config={ENCRYPTION}"));
+        flags.push(format!("--encryption-provider-config={ENCRYPTION_CONFIG}"));
     }
     flags.extend(config.apiserver_flags.split_whitespace().map(str::to_owned));
     let mut text = String::from(
@@ -121,9 +121,14 @@ fn flags_of(text: &[u8]) -> Result<Vec<String>, String> {
     Ok(words("command").into_iter().skip(1).chain(words("args")).collect())
 }
 
-impl Plane {
+impl ApiServerSupervisor {
     /// Writes the files of a fresh machine, unless they are there, and starts the server from its manifest.
-    pub fn start(sim: &Sim, fs: &Fs, config: &Config, etcd: &[String]) -> Result<Plane, String> {
+    pub fn install(
+        sim: &Sim,
+        fs: &Fs,
+        config: &Config,
+        etcd: &[String],
+    ) -> Result<ApiServerSupervisor, String> {
         let lay = |path: &str, text: &str| -> Result<(), String> {
             if fs.stat(path).is_ok() {
                 return Ok(());
@@ -135,21 +140,24 @@ impl Plane {
         crate::pki::lay(fs)?;
         lay(TOKENS, &format!("{TOKEN},admin,admin,system:masters\n"))?;
         if let Some(text) = &config.encryption {
-            lay(ENCRYPTION, text)?;
+            lay(ENCRYPTION_CONFIG, text)?;
         }
         let fresh = fs.stat(MANIFEST).is_err();
         lay(MANIFEST, &manifest(config, etcd))?;
         let process = sim.process("kube-apiserver");
-        let plane = Plane { sim: sim.clone(), fs: fs.clone(), process, server: Rc::default() };
+        let supervisor =
+            ApiServerSupervisor { sim: sim.clone(), fs: fs.clone(), process, server: Rc::default() };
         // Nobody could have changed a fresh machine's manifest: what is wrong was asked for.
-        plane.begin().or_else(|why| if fresh { Err(format!("kube-apiserver: {why}")) } else { Ok(()) })?;
-        let p = plane.clone();
-        sim.process("kubelet").spawn(async move { p.follow().await });
-        Ok(plane)
+        supervisor
+            .start()
+            .or_else(|why| if fresh { Err(format!("kube-apiserver: {why}")) } else { Ok(()) })?;
+        let p = supervisor.clone();
+        sim.process("kubelet").spawn(async move { p.watch_manifest().await });
+        Ok(supervisor)
     }
 
     /// Ends the server and starts it again whenever its manifest is saved.
-    async fn follow(&self) {
+    async fn watch_manifest(&self) {
         let stamp = || self.fs.stat(MANIFEST).ok().map(|s| (s.mtime, s.size));
         let (mut last, mut seen) = (stamp(), self.fs.changes());
         loop {
@@ -160,9 +168,9 @@ impl Plane {
             }
             self.sim.sleep(SETTLE).await;
             (last, seen) = (stamp(), self.fs.changes());
-            self.end();
+            self.stop();
             if last.is_some() {
-                let _ = self.begin(); // the log says why not
+                let _ = self.start(); // the log says why not
             }
         }
     }
@@ -170,12 +178,12 @@ impl Plane {
     /// Starts the server as its manifest says; a server that runs already goes on.
     ///
     /// # Errors
-    /// Why it ended at once; [`LOG`] has it too.
-    pub fn begin(&self) -> Result<(), String> {
+    /// Why it ended at once; [`APISERVER_LOG`] has it too.
+    pub fn start(&self) -> Result<(), String> {
         if self.server.borrow().is_some() && self.process.alive() {
             return Ok(());
         }
-        match self.try_begin() {
+        match self.try_start() {
             Ok(s) => {
                 *self.server.borrow_mut() = Some(s);
                 Ok(())
@@ -195,15 +203,15 @@ impl Plane {
     }
 
     fn log(&self, line: &str) {
-        let mut log = self.fs.read(LOG).map(|b| b.to_vec()).unwrap_or_default();
+        let mut log = self.fs.read(APISERVER_LOG).map(|b| b.to_vec()).unwrap_or_default();
         log.extend_from_slice(line.as_bytes());
         log.push(b'\n');
         self.fs.set_clock(self.sim.unix_nanos());
         // A full or read-only place for the log changes nothing for the server.
-        let _ = self.fs.write_all(LOG, &log);
+        let _ = self.fs.write_all(APISERVER_LOG, &log);
     }
 
-    fn try_begin(&self) -> Result<Rc<ApiServer>, StartError> {
+    fn try_start(&self) -> Result<Rc<ApiServer>, StartError> {
         let text = self.fs.read(MANIFEST).map_err(|e| StartError::Usage(format!("{MANIFEST}: {e}")))?;
         let flags = Flags::parse(&flags_of(&text).map_err(StartError::Usage)?)?;
         flags.not_modelled.iter().for_each(|name| self.log(&format!("not modelled here: --{name}")));
@@ -213,7 +221,7 @@ impl Plane {
     }
 
     /// Ends the server in order.
-    pub fn end(&self) {
+    pub fn stop(&self) {
         self.server.borrow_mut().take();
         self.process.stop();
     }
@@ -234,11 +242,11 @@ impl Plane {
         self.server.borrow().as_deref().map(f)
     }
 
-    /// Turns encryption at rest on with this configuration, or off, by saving [`ENCRYPTION`] and [`MANIFEST`].
+    /// Turns encryption at rest on with this configuration, or off, by saving [`ENCRYPTION_CONFIG`] and [`MANIFEST`].
     ///
     /// # Errors
     /// A manifest that is not there.
-    pub fn encrypt(&self, config: Option<&str>) -> Result<(), String> {
+    pub fn set_encryption(&self, config: Option<&str>) -> Result<(), String> {
         let flag = "--encryption-provider-config=";
         let text = self.fs.read(MANIFEST).map_err(|e| format!("{MANIFEST}: {e}"))?;
         let text = String::from_utf8_lossy(&text).into_owned();
@@ -249,11 +257,13 @@ impl Plane {
             .collect();
         self.fs.set_clock(self.sim.unix_nanos());
         if let Some(config) = config {
-            self.fs.write_all(ENCRYPTION, config.as_bytes()).map_err(|e| format!("{ENCRYPTION}: {e}"))?;
+            self.fs
+                .write_all(ENCRYPTION_CONFIG, config.as_bytes())
+                .map_err(|e| format!("{ENCRYPTION_CONFIG}: {e}"))?;
             let is_flag = |l: &String| l.trim_start().starts_with("- --");
             let at = lines.iter().rposition(is_flag).ok_or_else(|| format!("{MANIFEST}: no flags"))?;
             let indent: String = lines[at].chars().take_while(|c| *c == ' ').collect();
-            lines.insert(at + 1, format!("{indent}- {flag}{ENCRYPTION}"));
+            lines.insert(at + 1, format!("{indent}- {flag}{ENCRYPTION_CONFIG}"));
         }
         let text = lines.join("\n") + "\n";
         self.fs.write_all(MANIFEST, text.as_bytes()).map_err(|e| format!("{MANIFEST}: {e}"))

@@ -7,7 +7,6 @@
 //! Numbers are little endian. A file's name is `disk/PROCESS/FILE` or `files/PATH`. Old versions stay readable; a newer or
 //! damaged file is refused with the reason.
 
-use crate::world::{FileBytes, FileParts, Moment};
 use bytes::Bytes;
 use protocol::Config;
 use serde::{Deserialize, Serialize};
@@ -16,22 +15,25 @@ const MAGIC: &[u8] = b"etcdscope world\n";
 /// The version written.
 const VERSION: u32 = 1;
 
+/// A file name and the slices that make up its content.
+type FileParts = (String, Vec<Bytes>);
+
 /// What a world leaves behind.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Saved {
+pub struct SavedCluster {
     /// What the world was started with: it starts again so.
     pub config: Config,
     /// The clock, from which the world goes on.
-    pub now: Moment,
+    pub now: sim::Time,
     /// Disks by process, with their files.
     pub disks: Vec<(String, Vec<FileParts>)>,
     /// The terminals' files, by absolute path.
-    pub files: Vec<FileBytes>,
+    pub files: Vec<(String, Bytes)>,
 }
 
 /// Why a saved world cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum SavedError {
+pub enum LoadError {
     /// It does not begin as one.
     #[error("this is not a saved world")]
     NotOne,
@@ -50,7 +52,7 @@ struct Head {
     files: u32,
 }
 
-impl Saved {
+impl SavedCluster {
     /// The file, as the module's text describes it.
     pub fn to_bytes(&self) -> Vec<u8> {
         self.clone().into_parts().concat()
@@ -81,22 +83,22 @@ impl Saved {
         out
     }
 
-    /// The inverse of [`Saved::to_bytes`].
-    pub fn from_bytes(bytes: &[u8]) -> Result<Saved, SavedError> {
-        let rest = bytes.strip_prefix(MAGIC).ok_or(SavedError::NotOne)?;
-        let (body, sum) = bytes.split_last_chunk::<4>().ok_or(SavedError::Damaged("it is cut short"))?;
+    /// The inverse of [`SavedCluster::to_bytes`].
+    pub fn from_bytes(bytes: &[u8]) -> Result<SavedCluster, LoadError> {
+        let rest = bytes.strip_prefix(MAGIC).ok_or(LoadError::NotOne)?;
+        let (body, sum) = bytes.split_last_chunk::<4>().ok_or(LoadError::Damaged("it is cut short"))?;
         let mut r = Reader(rest);
         let version = r.u32()?;
         if version > VERSION {
-            return Err(SavedError::Later(version));
+            return Err(LoadError::Later(version));
         }
         if crc32c::crc32c(body) != u32::from_le_bytes(*sum) {
-            return Err(SavedError::Damaged("its checksum is wrong"));
+            return Err(LoadError::Damaged("its checksum is wrong"));
         }
         let n = r.u32()? as usize;
         let head: Head =
-            serde_json::from_slice(r.take(n)?).map_err(|_| SavedError::Damaged("its head is unreadable"))?;
-        let mut saved = Saved {
+            serde_json::from_slice(r.take(n)?).map_err(|_| LoadError::Damaged("its head is unreadable"))?;
+        let mut saved = SavedCluster {
             config: head.config,
             now: sim::Time(head.now_nanos),
             disks: Vec::new(),
@@ -105,9 +107,9 @@ impl Saved {
         for _ in 0..head.files {
             let n = r.u32()? as usize;
             let name = std::str::from_utf8(r.take(n)?)
-                .map_err(|_| SavedError::Damaged("a name is not text"))?
+                .map_err(|_| LoadError::Damaged("a name is not text"))?
                 .to_owned();
-            let n = usize::try_from(r.u64()?).map_err(|_| SavedError::Damaged("a file is too long"))?;
+            let n = usize::try_from(r.u64()?).map_err(|_| LoadError::Damaged("a file is too long"))?;
             let data = Bytes::copy_from_slice(r.take(n)?);
             if let Some((process, file)) = name.strip_prefix("disk/").and_then(|n| n.split_once('/')) {
                 match saved.disks.last_mut().filter(|d| d.0 == process) {
@@ -117,7 +119,7 @@ impl Saved {
             } else if let Some(path) = name.strip_prefix("files") {
                 saved.files.push((path.to_owned(), data));
             } else {
-                return Err(SavedError::Damaged("a file belongs nowhere"));
+                return Err(LoadError::Damaged("a file belongs nowhere"));
             }
         }
         Ok(saved)
@@ -127,15 +129,15 @@ impl Saved {
 struct Reader<'a>(&'a [u8]);
 
 impl<'a> Reader<'a> {
-    fn take(&mut self, n: usize) -> Result<&'a [u8], SavedError> {
-        let (head, rest) = self.0.split_at_checked(n).ok_or(SavedError::Damaged("it is cut short"))?;
+    fn take(&mut self, n: usize) -> Result<&'a [u8], LoadError> {
+        let (head, rest) = self.0.split_at_checked(n).ok_or(LoadError::Damaged("it is cut short"))?;
         self.0 = rest;
         Ok(head)
     }
-    fn u32(&mut self) -> Result<u32, SavedError> {
+    fn u32(&mut self) -> Result<u32, LoadError> {
         Ok(u32::from_le_bytes(self.take(4)?.try_into().expect("four bytes")))
     }
-    fn u64(&mut self) -> Result<u64, SavedError> {
+    fn u64(&mut self) -> Result<u64, LoadError> {
         Ok(u64::from_le_bytes(self.take(8)?.try_into().expect("eight bytes")))
     }
 }

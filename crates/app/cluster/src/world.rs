@@ -1,14 +1,14 @@
 //! One world: what runs in it, and how a script is run to its end.
 
-use crate::plane::Plane;
-use crate::save::Saved;
-use bytes::Bytes;
+use crate::ApiServerSupervisor;
+use crate::save::SavedCluster;
+use apiserver::ApiServer;
 use controllers::{Controllers, kubelet::Profile};
 use etcd_server::{Cluster, ClusterConfig};
 use protocol::Config;
 use protocol::samples::SAMPLES;
 use shell::{Commands, Fs, Host, NoHost, Session, SessionEvent};
-use sim::{Duration, Process, Sim, Time};
+use sim::{Duration, Process, Sim};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -25,9 +25,9 @@ const LAST_OF_THE_SERVER: &str = "/registry/services/specs/default/kubernetes";
 
 /// How a script ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ended {
+pub enum ScriptStatus {
     /// With this exit status.
-    Status(i32),
+    Exited(i32),
     /// It was still running after three virtual days.
     StillRunning,
 }
@@ -37,8 +37,8 @@ pub enum Ended {
 pub struct World {
     sim: Sim,
     config: Config,
-    cluster: Cluster,
-    plane: Option<Plane>,
+    etcd: Cluster,
+    apiserver: Option<ApiServerSupervisor>,
     controllers: Option<Controllers>,
     fs: Fs,
     commands: Rc<Commands>,
@@ -54,23 +54,9 @@ fn components(config: &Config) -> controllers::Config {
     }
 }
 
-/// A script in a fresh world. With `traced` every request is remembered, and given as [`crate::traces_data`].
-///
-/// # Errors
-/// As [`World::start`].
-pub fn run_script(
-    config: Config,
-    script: &str,
-    traced: bool,
-    print: impl Fn(&[u8]) + 'static,
-) -> Result<(Ended, String), String> {
-    let world = World::boot(config, None)?;
-    if traced {
-        world.sim.trace().keep_all();
-    }
-    world.run_until_ready();
-    let ended = world.run_script(script, print);
-    Ok((ended, if traced { crate::traces_data(&world.sim) } else { String::new() }))
+/// Resolves a path against the home directory; a leading `~` stands for it.
+pub fn home_path(path: &str) -> String {
+    Fs::resolve("/root", path.strip_prefix('~').map_or(path, |rest| rest.trim_start_matches('/')))
 }
 
 /// Every command of a terminal.
@@ -91,14 +77,14 @@ impl World {
     ///
     /// # Errors
     /// A configuration that makes no sense, in words for the reader.
-    pub fn start(config: Config, saved: Option<Saved>) -> Result<World, String> {
+    pub fn start(config: Config, saved: Option<SavedCluster>) -> Result<World, String> {
         let world = World::boot(config, saved)?;
         world.run_until_ready();
         Ok(world)
     }
 
     /// Runs until the world is ready for commands, or a minute of its time has passed.
-    fn run_until_ready(&self) {
+    pub fn run_until_ready(&self) {
         let deadline = self.sim.now() + START;
         let mut look = self.sim.now();
         while let Some(next) = self.sim.next_event_at().filter(|t| *t <= deadline) {
@@ -113,12 +99,13 @@ impl World {
     }
 
     /// [`World::start`] without running anything yet.
-    pub fn boot(config: Config, saved: Option<Saved>) -> Result<World, String> {
+    pub fn boot(config: Config, saved: Option<SavedCluster>) -> Result<World, String> {
         if ![1, 3, 5].contains(&config.members) {
             return Err(format!("{} members: a cluster here has 1, 3 or 5", config.members));
         }
         let members = u32::from(config.members);
-        let etcd = ClusterConfig { members, ..ClusterConfig::default() }.with_flags(&config.etcd_flags)?;
+        let etcd_config =
+            ClusterConfig { members, ..ClusterConfig::default() }.with_flags(&config.etcd_flags)?;
         let sim = Sim::new(config.seed);
         let fs = Fs::new();
         if let Some(saved) = saved {
@@ -129,14 +116,18 @@ impl World {
             fs.import(saved.files);
         } else if config.samples {
             for (name, text) in SAMPLES {
-                fs.write(&Fs::resolve("/root", name), text.as_bytes()).expect("there is a home folder");
+                fs.write(&home_path(name), text.as_bytes()).expect("there is a home folder");
             }
         }
-        let cluster = Cluster::start(&sim, etcd);
-        let plane =
-            if config.kube { Some(Plane::start(&sim, &fs, &config, &cluster.client_urls())?) } else { None };
-        let controllers = plane.as_ref().map(|_| Controllers::start(&sim, components(&config), API_SERVER));
-        Ok(World { sim, config, cluster, plane, controllers, fs, commands: Rc::new(commands()) })
+        let etcd = Cluster::start(&sim, etcd_config);
+        let apiserver = if config.kube {
+            Some(ApiServerSupervisor::install(&sim, &fs, &config, &etcd.client_urls())?)
+        } else {
+            None
+        };
+        let controllers =
+            apiserver.as_ref().map(|_| Controllers::start(&sim, components(&config), API_SERVER));
+        Ok(World { sim, config, etcd, apiserver, controllers, fs, commands: Rc::new(commands()) })
     }
 
     /// Whether commands can be answered: there is a leader, every running member has told the cluster its client URLs, and
@@ -144,17 +135,17 @@ impl World {
     pub fn ready(&self) -> bool {
         // Asked again and again while a start goes on: what comes last is looked at first.
         let made = |member| self.has(member, LAST_OF_THE_SERVER);
-        if self.plane.is_some() && !(0..self.cluster.len()).any(made) {
+        if self.apiserver.is_some() && !(0..self.etcd.len()).any(made) {
             return false;
         }
-        let Some(leader) = self.cluster.leader() else { return false };
+        let Some(leader) = self.etcd.leader() else { return false };
         // A change per member, one entry of the leader, a name per member, the cluster's version.
         let told = 2 * u64::from(self.config.members) + 2;
-        let applied = (0..self.cluster.len()).filter_map(|i| self.cluster.applied(i)).all(|n| n >= told);
+        let applied = (0..self.etcd.len()).filter_map(|i| self.etcd.applied(i)).all(|n| n >= told);
         let live = |c: &Controllers| c.ready();
         applied
             && self.controllers.as_ref().is_none_or(live)
-            && self.plane.as_ref().is_none_or(|p| {
+            && self.apiserver.as_ref().is_none_or(|p| {
                 p.with_server(|s| s.ready()) == Some(true) && self.has(leader, LAST_OF_THE_SERVER)
             })
     }
@@ -165,7 +156,7 @@ impl World {
             let modified = s.key_index(key.as_bytes())?.modified();
             s.row(modified).filter(|r| !r.tombstone).map(drop)
         };
-        self.cluster.with_store(member, row).flatten().is_some()
+        self.etcd.with_store(member, row).flatten().is_some()
     }
 
     /// Scheduler, controllers and kubelets; `None` in an etcd world.
@@ -174,8 +165,31 @@ impl World {
     }
 
     /// The API server and its kubelet; `None` in an etcd world.
-    pub fn plane(&self) -> Option<&Plane> {
-        self.plane.as_ref()
+    pub fn apiserver(&self) -> Option<&ApiServerSupervisor> {
+        self.apiserver.as_ref()
+    }
+
+    /// Calls `f` with the API server, or returns `None` if it is not running.
+    pub fn with_apiserver<T>(&self, f: impl FnOnce(&ApiServer) -> T) -> Option<T> {
+        self.apiserver.as_ref()?.with_server(f)
+    }
+
+    /// Calls `f` with the store of the running member with the highest applied index, if any is running.
+    pub fn with_store<T>(&self, f: impl FnOnce(&mvcc::Store) -> T) -> Option<T> {
+        let newest = (0..self.etcd.len()).filter_map(|i| Some((self.etcd.applied(i)?, i))).max()?.1;
+        self.etcd.with_store(newest, f)
+    }
+
+    /// Returns the highest store revision among the running members, or 0.
+    pub fn revision(&self) -> u64 {
+        let all = (0..self.etcd.len()).filter_map(|i| self.etcd.with_store(i, mvcc::Store::revision));
+        all.max().map_or(0, i64::unsigned_abs)
+    }
+
+    /// Writes the file at [`home_path`]`(path)`, creating its directories. The error is the `errno` text.
+    pub fn write_file(&self, path: &str, data: &[u8]) -> Result<(), String> {
+        self.fs.set_clock(self.sim.unix_nanos());
+        self.fs.write_all(&home_path(path), data).map_err(|e| e.to_string())
     }
 
     /// The machine it runs on.
@@ -184,8 +198,8 @@ impl World {
     }
 
     /// Its etcd cluster.
-    pub fn cluster(&self) -> &Cluster {
-        &self.cluster
+    pub fn etcd(&self) -> &Cluster {
+        &self.etcd
     }
 
     /// The files of its terminals.
@@ -215,7 +229,7 @@ impl World {
     }
 
     /// Runs a script in a terminal of its own; `print` gets standard output and standard error in the order written.
-    pub fn run_script(&self, text: &str, print: impl Fn(&[u8]) + 'static) -> Ended {
+    pub fn run_script(&self, text: &str, print: impl Fn(&[u8]) + 'static) -> ScriptStatus {
         let emit = move |e: SessionEvent| {
             if let SessionEvent::Output(d) = e {
                 print(&d);
@@ -232,11 +246,11 @@ impl World {
         while done.get().is_none() && self.sim.next_event_at().is_some_and(|t| t <= deadline) {
             self.sim.step();
         }
-        done.get().map_or(Ended::StillRunning, Ended::Status)
+        done.get().map_or(ScriptStatus::StillRunning, ScriptStatus::Exited)
     }
 
     /// [`World::run_script`] with everything printed as one text.
-    pub fn script_output(&self, text: &str) -> (String, Ended) {
+    pub fn script_output(&self, text: &str) -> (String, ScriptStatus) {
         let out: Rc<RefCell<Vec<u8>>> = Rc::default();
         let o = out.clone();
         let ended = self.run_script(text, move |d| o.borrow_mut().extend_from_slice(d));
@@ -250,18 +264,9 @@ impl World {
     }
 
     /// Everything that survives a restart of every process.
-    pub fn save(&self) -> Saved {
-        let names = (0..self.cluster.len()).map(|i| self.cluster.process(i).name().to_owned());
+    pub fn save(&self) -> SavedCluster {
+        let names = (0..self.etcd.len()).map(|i| self.etcd.process(i).name().to_owned());
         let disks = names.map(|n| (n.clone(), self.sim.disk(&n).export())).collect();
-        Saved { config: self.config.clone(), now: self.sim.now(), disks, files: self.fs.export() }
+        SavedCluster { config: self.config.clone(), now: self.sim.now(), disks, files: self.fs.export() }
     }
 }
-
-/// A file with its bytes.
-pub(crate) type FileBytes = (String, Bytes);
-
-/// A file with the slices that it is made of.
-pub(crate) type FileParts = (String, Vec<Bytes>);
-
-/// A moment of virtual time, for the saved form.
-pub(crate) type Moment = Time;

@@ -1,7 +1,7 @@
 //! One request, one answer: the bytes of `protocol::host` around a world. Safe code; `export.rs` holds the rest.
 
 use protocol::host::{self, Boot, Op};
-use protocol::{Command, Config, Event, Ran};
+use protocol::{Command, Config, Event, RunProgress};
 
 /// A world as the host sees it: commands in, events out, time in slices.
 pub trait World: Sized {
@@ -11,9 +11,9 @@ pub trait World: Sized {
     fn handle(&mut self, command: Command) -> Vec<Event>;
     /// Runs at most `max` events and not beyond virtual time `until` (ns), or until a stop that was asked for. With
     /// `pass_stops` only `max` and `until` end it: a rerun up to an event index.
-    fn run(&mut self, max: u64, until: u64, pass_stops: bool) -> Ran;
+    fn run(&mut self, max: u64, until: u64, pass_stops: bool) -> RunProgress;
     /// How far the world has got.
-    fn ran(&self) -> Ran;
+    fn progress(&self) -> RunProgress;
     /// What has happened since this was last asked.
     fn take_events(&mut self) -> Vec<Event>;
     /// The next piece of everything that survives a reload, see [`Op::Save`]; `dirty` is false afterwards.
@@ -49,19 +49,19 @@ fn try_answer<W: World>(state: &mut Option<W>, request: &[u8]) -> Result<Vec<u8>
     }
     if op == Op::Open {
         // Whoever asks goes on with the world that runs, if one does.
-        let ran = state.as_ref().map_or_else(Ran::default, W::ran);
+        let ran = state.as_ref().map_or_else(RunProgress::default, W::progress);
         return Ok([&host::head(&ran)[..], &W::open(body)?].concat());
     }
     if op == Op::Script {
         let (config, script) = protocol::decode::<(Config, String)>(body)?;
         let (printed, traces) = W::script(config, &script)?;
         let len = (printed.len() as u32).to_le_bytes();
-        return Ok([&host::head(&Ran::default())[..], &len, &printed, traces.as_bytes()].concat());
+        return Ok([&host::head(&RunProgress::default())[..], &len, &printed, traces.as_bytes()].concat());
     }
     let world = state.as_mut().ok_or("the world has not been made")?;
     match op {
         Op::Boot | Op::Open | Op::Script => unreachable!("handled above"),
-        Op::Link => Ok([&host::head(&world.ran())[..], &world.link(body)?].concat()),
+        Op::Link => Ok([&host::head(&world.progress())[..], &world.link(body)?].concat()),
         Op::Command => {
             let events = world.handle(protocol::decode(body)?);
             Ok(with_events(world, events))
@@ -77,7 +77,7 @@ fn try_answer<W: World>(state: &mut Option<W>, request: &[u8]) -> Result<Vec<u8>
         }
         Op::Save => {
             let blob = world.save();
-            let mut bytes = host::head(&world.ran()).to_vec();
+            let mut bytes = host::head(&world.progress()).to_vec();
             bytes.extend_from_slice(&blob);
             Ok(bytes)
         }
@@ -86,14 +86,14 @@ fn try_answer<W: World>(state: &mut Option<W>, request: &[u8]) -> Result<Vec<u8>
             let (len, body) = body.split_first_chunk::<4>().ok_or(cut)?;
             let (learner, log) = body.split_at_checked(u32::from_le_bytes(*len) as usize).ok_or(cut)?;
             let file = world.result(&String::from_utf8_lossy(learner), log)?;
-            Ok([&host::head(&world.ran())[..], &file].concat())
+            Ok([&host::head(&world.progress())[..], &file].concat())
         }
     }
 }
 
 fn with_events<W: World>(world: &mut W, mut events: Vec<Event>) -> Vec<u8> {
     events.extend(world.take_events());
-    let mut bytes = host::head(&world.ran()).to_vec();
+    let mut bytes = host::head(&world.progress()).to_vec();
     bytes.extend(protocol::encode(&events));
     bytes
 }
@@ -101,12 +101,12 @@ fn with_events<W: World>(world: &mut W, mut events: Vec<Event>) -> Vec<u8> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::{Mode, Run, View, WindowId};
+    use protocol::{Mode, Run, SubscriptionId, View};
 
     /// A world that counts.
     #[derive(Default)]
     struct Counter {
-        ran: Ran,
+        ran: RunProgress,
         events: Vec<Event>,
     }
 
@@ -123,13 +123,13 @@ mod tests {
             }
             vec![Event::Clear { term: 1 }]
         }
-        fn run(&mut self, max: u64, until: u64, _pass_stops: bool) -> Ran {
+        fn run(&mut self, max: u64, until: u64, _pass_stops: bool) -> RunProgress {
             self.ran.event += max;
             self.ran.now = until;
             self.events.push(Event::Clear { term: 2 });
             self.ran
         }
-        fn ran(&self) -> Ran {
+        fn progress(&self) -> RunProgress {
             self.ran
         }
         fn take_events(&mut self) -> Vec<Event> {
@@ -190,7 +190,7 @@ mod tests {
         let why = |world: &mut Option<Counter>, bytes: &[u8]| host::split(&answer(world, bytes)).unwrap_err();
         assert_eq!(why(&mut world, &[]), "an empty request");
         assert_eq!(why(&mut world, &[77]), "no operation 77");
-        let view = protocol::encode(&Command::View(View::Unsubscribe { id: WindowId(1) }));
+        let view = protocol::encode(&Command::View(View::Unsubscribe { id: SubscriptionId(1) }));
         assert_eq!(why(&mut world, &request(Op::Command, &view)), "the world has not been made");
         let boot = protocol::encode(&Boot { saved: Some(vec![1]), ..Boot::default() });
         assert_eq!(why(&mut world, &request(Op::Boot, &boot)), "the file is cut short");

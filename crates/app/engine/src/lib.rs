@@ -15,7 +15,7 @@ mod memory;
 pub use host::{World, answer};
 
 use protocol::host::Boot;
-use protocol::{Command, Config, Event, Ran};
+use protocol::{Command, Config, Event, RunProgress};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -27,11 +27,11 @@ impl World for lesson::Desk {
         lesson::Desk::handle(self, command);
         self.take_events()
     }
-    fn run(&mut self, max: u64, until: u64, pass_stops: bool) -> Ran {
+    fn run(&mut self, max: u64, until: u64, pass_stops: bool) -> RunProgress {
         lesson::Desk::run(self, max, until, pass_stops)
     }
-    fn ran(&self) -> Ran {
-        lesson::Desk::ran(self)
+    fn progress(&self) -> RunProgress {
+        lesson::Desk::progress(self)
     }
     fn take_events(&mut self) -> Vec<Event> {
         lesson::Desk::take_events(self)
@@ -46,7 +46,7 @@ impl World for lesson::Desk {
         lesson::Desk::link(self, log)
     }
     fn open(text: &[u8]) -> Result<Vec<u8>, String> {
-        lesson::link::open(text)
+        lesson::Desk::open(text)
     }
     fn script(config: Config, script: &str) -> Result<(Vec<u8>, String), String> {
         let printed = Rc::new(RefCell::new(Vec::new()));

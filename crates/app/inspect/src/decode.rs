@@ -1,13 +1,14 @@
 //! A stored value decoded stage by stage: what each stage found, or which one failed and why. For any key of the world and
 //! for bytes that someone brings along.
 
-use super::anatomy::Known;
-use super::paste::{self, Pasted};
-use super::provenance::Provenance;
-use super::{Playground, value};
+use crate::input_format::{self, Pasted};
+use crate::layers::{self, Fields, ValueBytes};
+use crate::provenance::Provenance;
+use apimachinery::codec;
+use apimachinery::json::Json;
 use bytes::Bytes;
 use encryption::{EncryptionConfiguration, Transformer, TransformerMap};
-use protocol::window::{Form, Step, Value, Window};
+use protocol::query::{Form, Layer, Step, Value};
 
 fn step(stage: &str, found: impl Into<String>, after: usize) -> Step {
     Step { stage: stage.to_owned(), found: found.into(), after: after as u32, ..Step::default() }
@@ -19,11 +20,11 @@ fn failed(stage: &str, found: impl Into<String>, why: impl Into<String>) -> Step
 
 /// Provider and key that a value's prefix names; `identity` for plaintext.
 fn sealed_by(stored: &[u8]) -> String {
-    if stored.starts_with(b"k8s:enc:") { super::keys::value_prefix(stored) } else { "identity".to_owned() }
+    if stored.starts_with(b"k8s:enc:") { value_prefix(stored) } else { "identity".to_owned() }
 }
 
 /// The stages from the stored value up to the object. `opened` is what the transformer made of it.
-pub(super) fn steps(stored: &[u8], opened: &Result<Bytes, String>) -> Vec<Step> {
+pub fn steps(stored: &[u8], opened: &Result<Bytes, String>) -> Vec<Step> {
     let mut out = Vec::new();
     let plain = match opened {
         Ok(plain) => plain,
@@ -34,17 +35,17 @@ pub(super) fn steps(stored: &[u8], opened: &Result<Bytes, String>) -> Vec<Step> 
     };
     out.push(step("transformer", sealed_by(stored), plain.len()));
     if plain.starts_with(b"k8s\0") {
-        match apimachinery::codec::proto::decode(plain) {
+        match codec::proto::decode(plain) {
             Ok((gvk, object)) => {
                 out.push(step("codec", "k8s\\0 runtime.Unknown", plain.len()));
-                let text = apimachinery::codec::json::encode(&object).to_text();
+                let text = codec::json::encode(&object).to_text();
                 out.push(step("decode", format!("{} {}", gvk.api_version(), gvk.kind), text.len()));
             }
             Err(e) => out.push(failed("codec", "k8s\\0 runtime.Unknown", e.to_string())),
         }
         return out;
     }
-    match apimachinery::json::Json::parse(plain) {
+    match Json::parse(plain) {
         Ok(json) if json.as_obj().is_some() => {
             out.push(step("codec", "JSON", plain.len()));
             let kind = format!("{} {}", json.str_at("apiVersion"), json.str_at("kind"));
@@ -75,81 +76,156 @@ fn transformer(map: &TransformerMap, key: &[u8], stored: &[u8]) -> Transformer {
     any.cloned().unwrap_or_else(Transformer::identity)
 }
 
-impl Playground {
-    /// Bytes that someone brings along. `config` is an EncryptionConfiguration; empty: that of this world.
-    pub(super) fn own_value(&self, data: &[u8], key: &str, config: &str, window: (u32, u32)) -> Window {
-        let mut out = Value::default();
-        let pasted = match paste::read(data, key) {
-            Ok(p) => p,
-            Err(why) if why.is_empty() => return Window::Gone { why },
-            Err(why) => {
-                out.steps.push(failed("input", "", why));
-                return Window::Value(Box::new(out));
-            }
-        };
-        let Pasted { form, of, key: found, mod_revision, value } = pasted;
-        let form = of.map_or(form.to_owned(), |(at, all)| format!("{form}: kvs {at}/{all}"));
-        out.steps.push(step("input", form, value.len()));
-        let key = if key.is_empty() { found.unwrap_or_default() } else { key.as_bytes().to_vec() };
-        out.title = String::from_utf8_lossy(&key).into_owned();
-        out.revision = mod_revision;
-        let map = if config.trim().is_empty() {
-            self.world.plane().and_then(|p| p.with_server(|s| s.transformers().clone()))
-        } else {
-            let read = EncryptionConfiguration::load("encryption.yaml", Some(config.as_bytes()), false);
-            match read.and_then(|c| TransformerMap::build(&c)) {
-                Ok(map) => Some(map),
-                Err(e) => {
-                    out.steps.push(failed("transformer", "EncryptionConfiguration", e.to_string()));
-                    return Window::Value(Box::new(out));
-                }
-            }
-        };
-        let map = map.unwrap_or_else(TransformerMap::none);
-        let mut stored = Bytes::from(value);
-        let open = |b: &Bytes| -> Result<Bytes, String> {
-            if !b.starts_with(b"k8s:enc:") {
-                return Ok(b.clone());
-            }
-            transformer(&map, &key, b).open(b, &key).result.map(|(p, _)| p.into()).map_err(|e| e.to_string())
-        };
-        let mut opened = open(&stored);
-        // etcdctl ends what it prints with a newline, which is no part of the value.
-        let readable = |o: &Result<Bytes, String>| o.as_ref().is_ok_and(|b| value::object_json(b).is_ok());
-        if !readable(&opened) && stored.last() == Some(&b'\n') {
-            let shorter = stored.slice(..stored.len() - 1);
-            let again = open(&shorter);
-            if readable(&again) {
-                (stored, opened) = (shorter, again);
-                if let Some(input) = out.steps.first_mut() {
-                    input.after -= 1;
-                }
-            }
-        }
-        // The first lines of a dump: the object as far as it goes.
-        let short = opened.as_ref().ok().and_then(|b| apimachinery::codec::cut::shortened(b));
-        let missing = short.as_ref().map_or(0, |(short, whole)| whole - short.len());
-        let pasted = opened.clone().unwrap_or_default();
-        if let Some((short, _)) = short {
-            opened = Ok(short.into());
-        }
-        out.steps.extend(steps(&stored, &opened));
-        if let Some(last) = out.steps.last_mut().filter(|_| missing > 0) {
-            last.missing = u32::try_from(missing).unwrap_or(u32::MAX);
-            last.error
-                .get_or_insert_with(|| apimachinery::codec::proto::ProtoError::UnexpectedEof.to_string());
-        }
-        out.error = out.steps.iter().find_map(|s| s.error.clone());
-        // What nobody sealed is one form.
-        let sealed = Some(stored).filter(|b| b.starts_with(b"k8s:enc:"));
-        let known = Known { stored: sealed.or_else(|| opened.clone().ok()), plain: opened.ok() };
-        let from: Option<Provenance> = None;
-        self.layers(&mut out, &known, from, None, window);
-        // Its lengths were shortened to read it; what is shown is what was given.
-        for layer in out.layers.iter_mut().filter(|l| missing > 0 && l.form == Form::Protobuf) {
-            let shown = pasted.get(layer.at as usize..).unwrap_or_default();
-            layer.data.iter_mut().zip(shown).for_each(|(to, from)| *to = *from);
-        }
-        Window::Value(Box::new(out))
+/// Decodes user-supplied `data` in any supported input format. Returns `None` if it is empty.
+///
+/// `key` is the etcd key, which may be empty. `config` is the text of an EncryptionConfiguration; if it is blank,
+/// `fallback` is used. `window` is the offset and length of the bytes to include in each layer.
+pub fn decode_input(
+    data: &[u8],
+    key: &str,
+    config: &str,
+    fallback: Option<TransformerMap>,
+    window: (u32, u32),
+) -> Option<Value> {
+    if data.is_empty() {
+        return None;
     }
+    let mut out = Value::default();
+    let pasted = match input_format::read(data, key) {
+        Ok(p) => p,
+        Err(why) => {
+            out.steps.push(failed("input", "", why));
+            return Some(out);
+        }
+    };
+    let Pasted { form, of, key: found, mod_revision, value } = pasted;
+    let form = of.map_or(form.to_owned(), |(at, all)| format!("{form}: kvs {at}/{all}"));
+    out.steps.push(step("input", form, value.len()));
+    let key = if key.is_empty() { found.unwrap_or_default() } else { key.as_bytes().to_vec() };
+    out.title = String::from_utf8_lossy(&key).into_owned();
+    out.revision = mod_revision;
+    let map = if config.trim().is_empty() {
+        fallback
+    } else {
+        let read = EncryptionConfiguration::load("encryption.yaml", Some(config.as_bytes()), false);
+        match read.and_then(|c| TransformerMap::build(&c)) {
+            Ok(map) => Some(map),
+            Err(e) => {
+                out.steps.push(failed("transformer", "EncryptionConfiguration", e.to_string()));
+                return Some(out);
+            }
+        }
+    };
+    let map = map.unwrap_or_else(TransformerMap::none);
+    let mut stored = Bytes::from(value);
+    let open = |b: &Bytes| -> Result<Bytes, String> {
+        if !b.starts_with(b"k8s:enc:") {
+            return Ok(b.clone());
+        }
+        transformer(&map, &key, b).open(b, &key).result.map(|(p, _)| p.into()).map_err(|e| e.to_string())
+    };
+    let mut opened = open(&stored);
+    // etcdctl ends what it prints with a newline, which is no part of the value.
+    let readable = |o: &Result<Bytes, String>| o.as_ref().is_ok_and(|b| object_json(b).is_ok());
+    if !readable(&opened) && stored.last() == Some(&b'\n') {
+        let shorter = stored.slice(..stored.len() - 1);
+        let again = open(&shorter);
+        if readable(&again) {
+            (stored, opened) = (shorter, again);
+            if let Some(input) = out.steps.first_mut() {
+                input.after -= 1;
+            }
+        }
+    }
+    // The first lines of a dump: the object as far as it goes.
+    let short = opened.as_ref().ok().and_then(|b| codec::cut::shortened(b));
+    let missing = short.as_ref().map_or(0, |(short, whole)| whole - short.len());
+    let pasted = opened.clone().unwrap_or_default();
+    if let Some((short, _)) = short {
+        opened = Ok(short.into());
+    }
+    out.steps.extend(steps(&stored, &opened));
+    if let Some(last) = out.steps.last_mut().filter(|_| missing > 0) {
+        last.missing = u32::try_from(missing).unwrap_or(u32::MAX);
+        last.error.get_or_insert_with(|| codec::proto::ProtoError::UnexpectedEof.to_string());
+    }
+    out.error = out.steps.iter().find_map(|s| s.error.clone());
+    // What nobody sealed is one form.
+    let sealed = Some(stored).filter(|b| b.starts_with(b"k8s:enc:"));
+    let known = ValueBytes { stored: sealed.or_else(|| opened.clone().ok()), plain: opened.ok() };
+    add_layers(&mut out, &known, None, None, window);
+    // Its lengths were shortened to read it; what is shown is what was given.
+    for layer in out.layers.iter_mut().filter(|l| missing > 0 && l.form == Form::Protobuf) {
+        let shown = pasted.get(layer.at as usize..).unwrap_or_default();
+        layer.data.iter_mut().zip(shown).for_each(|(to, from)| *to = *from);
+    }
+    Some(out)
+}
+
+/// Lays out a value's forms from what a person reads down to the message that carries it.
+pub fn add_layers(
+    value: &mut Value,
+    known: &ValueBytes,
+    from: Option<Provenance>,
+    message: Option<(&Bytes, &str)>,
+    window: (u32, u32),
+) {
+    let json =
+        known.plain.as_ref().and_then(|b| object_json(b).map_err(|e| value.error = Some(e)).ok().flatten());
+    let from = from.unwrap_or_else(|| json.as_ref().map(Provenance::of_object).unwrap_or_default());
+    let mut fields = Fields::default();
+    let mut lower = Vec::new();
+    if let Some(plain) = &known.plain {
+        lower.push(layers::layer(plain, "", known, &mut fields, &from, window));
+    }
+    if let Some(stored) = known.stored.as_ref().filter(|s| known.plain.as_ref() != Some(s)) {
+        lower.push(layers::layer(stored, "", known, &mut fields, &from, window));
+    }
+    if let Some((message, name)) = message {
+        lower.push(layers::layer(message, name, known, &mut fields, &from, window));
+    }
+    if let Some(json) = json {
+        value.layers.push(layers::yaml(&apimachinery::yaml::from_json(&json), &fields));
+    }
+    value.layers.extend(lower);
+    value.fields = fields.into_list();
+}
+
+/// The object in serialized bytes; `None` if they are plain data of another kind.
+pub fn object_json(b: &[u8]) -> Result<Option<Json>, String> {
+    if b.starts_with(b"k8s\0") {
+        let (_, object) = codec::proto::decode(b).map_err(|e| e.to_string())?;
+        return Ok(Some(codec::json::encode(&object)));
+    }
+    Ok(if b.starts_with(b"{") { Json::parse(b).ok() } else { None })
+}
+
+/// What a value's first bytes say.
+pub fn value_prefix(v: &[u8]) -> String {
+    if v.starts_with(b"k8s:enc:") {
+        let end = v.iter().enumerate().filter(|(_, b)| **b == b':').nth(4).map_or(v.len(), |(i, _)| i + 1);
+        return String::from_utf8_lossy(&v[..end.min(64)]).into_owned();
+    }
+    if v.starts_with(b"k8s\0") {
+        return "k8s\\0".to_owned();
+    }
+    String::from_utf8_lossy(v).chars().take_while(|c| !c.is_control()).take(24).collect()
+}
+
+/// Maps the fields of a manifest to its text. A script, which starts with `#!`, has no fields.
+pub fn decode_manifest(text: &str) -> Value {
+    let bytes = Bytes::copy_from_slice(text.as_bytes());
+    let (mut fields, mut from) = (Fields::default(), Provenance::default());
+    let layer = if text.starts_with("#!") {
+        let layer =
+            layers::layer(&bytes, "", &ValueBytes::default(), &mut Fields::default(), &from, (0, u32::MAX));
+        Layer { form: Form::Text, ..layer }
+    } else {
+        match apimachinery::yaml::to_json(&bytes) {
+            Ok(json) => from.mark_sent(&json, true),
+            Err(e) => return Value { error: Some(e.converting()), ..Value::default() },
+        }
+        layers::text_layer(&bytes, &mut fields, &from)
+    };
+    Value { layers: vec![layer], fields: fields.into_list(), ..Value::default() }
 }

@@ -30,9 +30,6 @@ pub(super) fn read(data: &[u8], key: &str) -> Result<Pasted, String> {
             None => Pasted { form, value, ..Pasted::default() },
         })
     };
-    if data.is_empty() {
-        return Err(String::new());
-    }
     if is_value(data) {
         return value("raw", data.to_vec());
     }

@@ -5,10 +5,10 @@
 //! entry, a WAL record, a row) holds the stored value byte for byte, so it is searched for it and the marks are shifted. In
 //! ciphertext, [`encryption::layout()`] says which bytes depend on a plaintext byte.
 
-use super::provenance::Provenance;
+use crate::provenance::Provenance;
 use apimachinery::codec::{self, spans::FieldSpan};
 use bytes::Bytes;
-use protocol::window::{Field, Form, Layer, Mark, Origin, Part, Role};
+use protocol::query::{Field, Form, Layer, Mark, Origin, Part, Role};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use wire::http::Version;
@@ -18,7 +18,7 @@ const LARGE: usize = 512 * 1024;
 
 /// What is known of the value that a message may carry.
 #[derive(Clone, Default)]
-pub(super) struct Known {
+pub struct ValueBytes {
     /// What the codec wrote, before the transformer.
     pub plain: Option<Bytes>,
     /// What the transformer wrote.
@@ -27,7 +27,7 @@ pub(super) struct Known {
 
 /// Fields of a window, shared by its layers; marks are indexes into it.
 #[derive(Default)]
-pub(super) struct Fields {
+pub struct Fields {
     list: Vec<Field>,
     at: BTreeMap<(String, String), u32>,
 }
@@ -44,11 +44,11 @@ fn texts(data: &[u8]) -> BTreeMap<String, String> {
         Err(_) => data.to_vec(),
     };
     let spans = codec::spans::json_spans(&json).unwrap_or_default();
-    spans.iter().map(|s| (s.path.clone(), text(&json[s.value.clone()]))).collect()
+    spans.iter().map(|s| (s.path.clone(), display_text(&json[s.value.clone()]))).collect()
 }
 
 /// A leaf as a person reads it: a string without its quotes, at most 200 characters.
-pub(super) fn text(json: &[u8]) -> String {
+pub fn display_text(json: &[u8]) -> String {
     let s = String::from_utf8_lossy(json);
     let plain = match apimachinery::json::Json::parse(json) {
         Ok(apimachinery::json::Json::Str(s)) => s,
@@ -58,12 +58,13 @@ pub(super) fn text(json: &[u8]) -> String {
 }
 
 impl Fields {
-    pub(super) fn into_list(self) -> Vec<Field> {
+    /// Returns the fields in the order that marks refer to.
+    pub fn into_list(self) -> Vec<Field> {
         self.list
     }
 
     /// The index of a path, if it is known.
-    pub(super) fn find(&self, path: &str) -> Option<u32> {
+    fn find(&self, path: &str) -> Option<u32> {
         self.at.get(&key(path, "")).copied()
     }
 
@@ -155,10 +156,10 @@ fn find(haystack: &[u8], needle: &[u8]) -> Option<usize> {
 }
 
 /// Takes a payload apart. `name` is what the stage calls its message; `at` and `len` choose the bytes that are sent.
-pub(super) fn layer(
+pub fn layer(
     b: &Bytes,
     name: &str,
-    known: &Known,
+    known: &ValueBytes,
     fields: &mut Fields,
     from: &Provenance,
     (at, len): (u32, u32),
@@ -196,7 +197,7 @@ pub(super) fn layer(
         }
     } else {
         out.form = Form::Message;
-        out.rows = super::message::rows(name, b);
+        out.rows = crate::etcd_message::rows(name, b);
         let carried = known.stored.as_ref().or(known.plain.as_ref());
         if let Some((value, offset)) = carried.and_then(|v| Some((v, find(b, v)?))) {
             let end = offset + value.len();
@@ -247,7 +248,14 @@ fn plain(l: &mut Layer, data: &[u8], offset: usize, fields: &mut Fields, from: &
 }
 
 /// A sealed value at `offset`: its parts, and for each field the bytes that depend on it.
-fn sealed(l: &mut Layer, b: &[u8], offset: usize, known: &Known, fields: &mut Fields, from: &Provenance) {
+fn sealed(
+    l: &mut Layer,
+    b: &[u8],
+    offset: usize,
+    known: &ValueBytes,
+    fields: &mut Fields,
+    from: &Provenance,
+) {
     use encryption::{Dependence, PartKind};
     let layout = encryption::layout(b);
     if l.name.is_empty() || l.form == Form::Stored {
@@ -293,7 +301,7 @@ fn sealed(l: &mut Layer, b: &[u8], offset: usize, known: &Known, fields: &mut Fi
 }
 
 /// The text that a person reads, with its fields marked where their paths stand in it.
-pub(super) fn yaml(text: &str, fields: &Fields) -> Layer {
+pub fn yaml(text: &str, fields: &Fields) -> Layer {
     let mut l = Layer {
         form: Form::Yaml,
         name: "YAML".to_owned(),
@@ -314,7 +322,7 @@ pub(super) fn yaml(text: &str, fields: &Fields) -> Layer {
 }
 
 /// A manifest's text as a stage's payload.
-pub(super) fn text_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> Layer {
+pub fn text_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> Layer {
     let text = String::from_utf8_lossy(b);
     if let Ok(json) = apimachinery::yaml::to_json(b) {
         pieces(json.to_text().as_bytes(), fields, from);
@@ -323,7 +331,7 @@ pub(super) fn text_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> L
 }
 
 /// An object in memory, as the YAML that a person reads; its length is that of its JSON.
-pub(super) fn object_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> Layer {
+pub fn object_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> Layer {
     pieces(b, fields, from);
     let text = apimachinery::json::Json::parse(b)
         .map(|json| apimachinery::yaml::from_json(&json))
@@ -332,7 +340,7 @@ pub(super) fn object_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) ->
 }
 
 /// Bytes of a payload by who put them there: leaves with their tags; what holds them together counts as envelope.
-pub(super) fn sample(b: &Bytes, from: &Provenance) -> Vec<(Origin, u32)> {
+pub fn size_breakdown(b: &Bytes, from: &Provenance) -> Vec<(Origin, u32)> {
     if !is_object(b) || b.len() > LARGE || b.starts_with(b"{\"kind\":\"Status\"") {
         return Vec::new();
     }

@@ -12,7 +12,6 @@ use cel::Program;
 use cel::Value;
 use protocol::Input;
 use protocol::lesson::{self as page, Act, Lang};
-use session::Playground;
 use std::collections::BTreeMap;
 
 const SECOND: u64 = 1_000_000_000;
@@ -69,8 +68,8 @@ pub struct Session {
 
 impl Session {
     /// Begins the lesson in this world.
-    pub fn new(lesson: Lesson, world: &Playground) -> Session {
-        world.record_typed();
+    pub fn new(lesson: Lesson, world: &session::Session) -> Session {
+        world.command_log().enable();
         let mut s = Session {
             known: Known::new(&lesson.names(), world),
             lesson,
@@ -91,7 +90,7 @@ impl Session {
         Some((&self.lesson.steps[self.steps.len() - 1], begun))
     }
 
-    fn begin(&mut self, world: &Playground) {
+    fn begin(&mut self, world: &session::Session) {
         let Some(step) = self.lesson.steps.get(self.steps.len()) else {
             self.done = true;
             return;
@@ -108,7 +107,7 @@ impl Session {
             .flat_map(|t| t.fills())
             .chain(step.view.iter().flat_map(|s| &s.revision));
         self.steps.push(Begun {
-            event: world.ran().event,
+            event: world.progress().event,
             inputs: self.inputs,
             goals: vec![GoalState::default(); step.goals.len()],
             first: first.map(|p| fill(&now, p)).collect(),
@@ -117,12 +116,12 @@ impl Session {
     }
 
     /// Whether something may have changed that goals depend on, after an event.
-    pub fn wants_to_look(&self, world: &Playground) -> bool {
-        !self.done && (world.world().sim().now().0 >= self.due || world.has_ended())
+    pub fn wants_to_look(&self, world: &session::Session) -> bool {
+        !self.done && (world.world().sim().now().0 >= self.due || world.command_log().has_finished())
     }
 
     /// Looks at the current step's goals, and goes on to the next one where they are met.
-    pub fn look(&mut self, world: &Playground) {
+    pub fn look(&mut self, world: &session::Session) {
         self.known.note(world);
         self.due = (world.world().sim().now().0 / SECOND + 1) * SECOND;
         while !self.done {
@@ -150,13 +149,13 @@ impl Session {
     }
 
     /// An input has entered the world.
-    pub fn input(&mut self, input: &Input, world: &Playground) {
+    pub fn input(&mut self, input: &Input, world: &session::Session) {
         self.inputs += 1;
         match input {
             // Who goes back to the beginning finds the page's terminals open.
             Input::TermOpen { .. } | Input::TermResize { .. } if self.fresh => {
                 if let Some(first) = self.steps.first_mut() {
-                    (first.event, first.inputs) = (world.ran().event, self.inputs);
+                    (first.event, first.inputs) = (world.progress().event, self.inputs);
                 }
             }
             _ => self.fresh = false,
@@ -190,7 +189,7 @@ impl Session {
     }
 
     /// What the page shows.
-    pub fn window(&self, world: &Playground, lang: Lang) -> page::Lesson {
+    pub fn window(&self, world: &session::Session, lang: Lang) -> page::Lesson {
         let now = Now { world, known: &self.known };
         let live = |p: &Program| now.shown(p).unwrap_or_else(|| UNKNOWN.to_owned());
         let step = |at: usize| {

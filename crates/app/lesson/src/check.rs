@@ -50,13 +50,13 @@ fn pointers(lesson: &Lesson, player: &Player) -> Vec<String> {
     let world = player.desk.world();
     let mut faults = Vec::new();
     for (i, view) in lesson.steps.iter().enumerate().filter_map(|(i, s)| Some((i, s.view.as_ref()?))) {
-        if !view.key.is_empty() && !world.had_key(&view.key) {
+        if !view.key.is_empty() && !world.probe().had_key(&view.key) {
             faults.push(format!("steps[{i}].stage.key: there was no {}", view.key));
         }
-        if !view.field.is_empty() && !world.has_field(&view.key, &view.field) {
+        if !view.field.is_empty() && !world.probe().has_field(&view.key, &view.field) {
             faults.push(format!("steps[{i}].stage.field: no object has {}", view.field));
         }
-        if !view.open.is_empty() && !world.has_file(&view.open) {
+        if !view.open.is_empty() && !world.probe().has_file(&view.open) {
             faults.push(format!("steps[{i}].stage.open: there is no {}", view.open));
         }
     }

@@ -2,19 +2,20 @@
 
 use crate::attempt::{Session, about};
 use crate::format::Lesson;
+use crate::result::{ENGINE, Outcome};
 use protocol::host::Boot;
 use protocol::lesson::Lang;
-use protocol::window::{Query, Window, WindowId};
-use protocol::{Command, Event, Ran, View};
-use session::Playground;
+use protocol::query::{Query, QueryResult, SubscriptionId};
+use protocol::{Command, Event, RunProgress, View};
+use session::share_link;
 use std::collections::BTreeMap;
 
 /// See the module's text.
 pub struct Desk {
-    world: Playground,
+    world: session::Session,
     session: Option<Box<Session>>,
     /// Windows on the lesson, and what was sent last.
-    windows: BTreeMap<WindowId, (Lang, Vec<u8>)>,
+    windows: BTreeMap<SubscriptionId, (Lang, Vec<u8>)>,
     events: Vec<Event>,
     /// The lesson's window may show something else now.
     changed: bool,
@@ -38,9 +39,11 @@ impl Desk {
         if let Some(l) = &lesson {
             boot.config = l.world.clone();
         }
-        let world = Playground::boot(boot)?;
+        let world = session::Session::boot(boot)?;
         let begin = |lesson: Lesson| -> Result<Box<Session>, String> {
-            world.lay(&lesson.files)?;
+            for (path, text) in &lesson.files {
+                world.world().write_file(path, text.as_bytes()).map_err(|e| format!("{path}: {e}"))?;
+            }
             Ok(Box::new(Session::new(lesson, &world)))
         };
         let session = lesson.map(begin).transpose()?;
@@ -53,12 +56,12 @@ impl Desk {
     /// As [`Desk::boot`].
     pub fn unseen(lesson: String) -> Result<Desk, String> {
         let mut desk = Desk::boot(Boot { lesson: Some(lesson), ..Boot::default() })?;
-        desk.world.without_metrics();
+        desk.world.disable_metrics();
         Ok(desk)
     }
 
     /// The playground that the lesson, if there is one, is played in.
-    pub fn world(&self) -> &Playground {
+    pub fn world(&self) -> &session::Session {
         &self.world
     }
 
@@ -70,7 +73,9 @@ impl Desk {
     /// Takes a command; what it caused comes with [`Desk::take_events`].
     pub fn handle(&mut self, command: Command) {
         match command {
-            Command::View(View::Subscribe { id, spec: Query::Lesson { lang } }) if self.session.is_some() => {
+            Command::View(View::Subscribe { id, query: Query::Lesson { lang } })
+                if self.session.is_some() =>
+            {
                 self.windows.insert(id, (lang, Vec::new()));
                 self.changed = true;
             }
@@ -97,10 +102,10 @@ impl Desk {
     }
 
     /// Runs a slice; see `engine::World::run`.
-    pub fn run(&mut self, max: u64, until: u64, pass_stops: bool) -> Ran {
+    pub fn run(&mut self, max: u64, until: u64, pass_stops: bool) -> RunProgress {
         let Some(session) = &mut self.session else { return self.world.run(max, until, pass_stops) };
         let changed = &mut self.changed;
-        self.world.run_watched(max, until, pass_stops, &mut |world| {
+        self.world.run_observed(max, until, pass_stops, &mut |world| {
             if session.wants_to_look(world) {
                 session.look(world);
                 *changed = true;
@@ -115,18 +120,18 @@ impl Desk {
         }
         let Some(session) = &self.session else { return };
         for (id, (lang, sent)) in &mut self.windows {
-            let window = Window::Lesson(Box::new(session.window(&self.world, *lang)));
+            let window = QueryResult::Lesson(Box::new(session.window(&self.world, *lang)));
             let bytes = protocol::encode(&window);
             if *sent != bytes {
                 *sent = bytes;
-                self.events.push(Event::Window { id: *id, window: Box::new(window) });
+                self.events.push(Event::QueryResult { id: *id, result: Box::new(window) });
             }
         }
     }
 
     /// How far the world has got.
-    pub fn ran(&self) -> Ran {
-        self.world.ran()
+    pub fn progress(&self) -> RunProgress {
+        self.world.progress()
     }
 
     /// What the page has not been told yet.
@@ -137,7 +142,25 @@ impl Desk {
         events
     }
 
-    /// See [`Playground::save`].
+    /// Creates the text of a share link from the worker's input log. Fails during a lesson.
+    pub fn link(&self, log: &[u8]) -> Result<Vec<u8>, String> {
+        if self.session.is_some() {
+            return Err("a lesson is passed on as its file".to_owned());
+        }
+        share_link::encode(&self.world, log, ENGINE)
+    }
+
+    /// Converts a share link or a result file to a replay message. That of a result has no boot message.
+    pub fn open(text: &[u8]) -> Result<Vec<u8>, String> {
+        if let Some(message) = share_link::decode(text, ENGINE)? {
+            return Ok(message);
+        }
+        let result = Outcome::parse(text)?;
+        share_link::check_engine(&result.engine, ENGINE)?;
+        share_link::replay_message(&[], vec![share_link::Run { end: result.end, inputs: result.inputs }])
+    }
+
+    /// See [`session::Session::save`].
     pub fn save(&mut self) -> Vec<u8> {
         self.world.save()
     }

@@ -1,9 +1,10 @@
 //! Grading: a result's inputs are given to a fresh world, and only what that world then says counts.
 
 use crate::desk::Desk;
-use crate::result::{Claim, ENGINE, Logged, Outcome, claims};
+use crate::result::{Claim, ENGINE, Outcome, claims};
 use protocol::Command;
 use serde::{Deserialize, Serialize};
+use session::input_log::LoggedInput;
 
 /// Most events that a replay runs; some days of a quiet cluster.
 const EVENTS: u64 = 200_000_000;
@@ -69,7 +70,7 @@ fn replay(outcome: &Outcome, lesson: &dyn Fn(&str) -> Option<String>) -> Result<
     if outcome.config != *desk.world().world().config() {
         return Err("edited: the world is not the one in which the lesson begins".to_owned());
     }
-    for Logged { event, input } in &outcome.inputs {
+    for LoggedInput { event, input } in &outcome.inputs {
         run_to(&mut desk, *event)?;
         desk.handle(Command::Input(input.clone()));
         desk.take_events();
@@ -86,15 +87,15 @@ fn replay(outcome: &Outcome, lesson: &dyn Fn(&str) -> Option<String>) -> Result<
 
 /// Runs up to an event.
 fn run_to(desk: &mut Desk, event: u64) -> Result<(), String> {
-    let now = desk.ran().event;
+    let now = desk.progress().event;
     if event < now || event > EVENTS {
         return Err(format!("damaged: event {event} after event {now}"));
     }
-    while desk.ran().event < event {
-        let at = desk.ran().event;
+    while desk.progress().event < event {
+        let at = desk.progress().event;
         desk.run((event - at).min(10_000), u64::MAX, true);
         desk.take_events();
-        if desk.ran().event == at {
+        if desk.progress().event == at {
             return Err(format!("damaged: there is no event {event}, the world ends with {at}"));
         }
     }

@@ -1,7 +1,7 @@
 //! What a lesson's expressions know of the world: the names they may use, and what stands behind each.
 
 use cel::{Program, Scope, Value};
-use session::{Asked, Playground, Typed};
+use session::{Asked, CommandRecord};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -64,8 +64,9 @@ impl Requests {
         Requests { wanted, people, newest, open, all, list: Value::list([]) }
     }
 
-    fn note(&mut self, world: &Playground) {
-        let news = if self.wanted { world.asked(self.newest, &self.open, self.people) } else { Vec::new() };
+    fn note(&mut self, world: &session::Session) {
+        let news =
+            if self.wanted { world.probe().asked(self.newest, &self.open, self.people) } else { Vec::new() };
         if news.is_empty() {
             return;
         }
@@ -99,7 +100,7 @@ fn request(a: &Asked) -> Value {
     ])
 }
 
-fn command(t: &Typed, output: &str) -> Value {
+fn command(t: &CommandRecord, output: &str) -> Value {
     Value::map([
         ("terminal", Value::Int(i64::from(t.terminal))),
         ("line", t.line.as_str().into()),
@@ -112,7 +113,7 @@ fn command(t: &Typed, output: &str) -> Value {
 pub struct Known {
     requests: Requests,
     all_requests: Requests,
-    commands: Vec<(Typed, Value)>,
+    commands: Vec<(CommandRecord, Value)>,
     /// Bytes of their output, and how many of the oldest have lost theirs.
     output: usize,
     cut: usize,
@@ -125,8 +126,8 @@ pub struct Known {
 
 impl Known {
     /// Begins now, for a lesson whose expressions name these.
-    pub fn new(names: &BTreeSet<String>, world: &Playground) -> Known {
-        let newest = world.newest_trace();
+    pub fn new(names: &BTreeSet<String>, world: &session::Session) -> Known {
+        let newest = world.probe().newest_trace();
         Known {
             requests: Requests::new(names.contains("requests"), true, newest),
             all_requests: Requests::new(names.contains("all_requests"), false, newest),
@@ -141,10 +142,10 @@ impl Known {
 
     /// Takes what is new: commands that have ended, and requests. Only this changes what expressions see of them, so that
     /// it does not matter how often somebody looks.
-    pub fn note(&mut self, world: &Playground) {
+    pub fn note(&mut self, world: &session::Session) {
         self.requests.note(world);
         self.all_requests.note(world);
-        let ended = world.take_ended();
+        let ended = world.command_log().take_finished();
         if ended.is_empty() {
             return;
         }
@@ -171,7 +172,7 @@ impl Known {
 /// The world and what is remembered of it.
 pub struct Now<'a> {
     /// What is the case.
-    pub world: &'a Playground,
+    pub world: &'a session::Session,
     /// What has happened since the lesson began.
     pub known: &'a Known,
 }
@@ -186,9 +187,9 @@ impl Now<'_> {
 impl Scope for Now<'_> {
     fn variable(&self, name: &str) -> Option<Result<Value, String>> {
         Some(Ok(match name {
-            "revision" => Value::Int(self.world.revisions().0),
-            "compacted" => Value::Int(self.world.revisions().1),
-            "members" => Value::list(self.world.members().into_iter().map(|m| {
+            "revision" => Value::Int(self.world.probe().revisions().0),
+            "compacted" => Value::Int(self.world.probe().revisions().1),
+            "members" => Value::list(self.world.probe().members().into_iter().map(|m| {
                 Value::map([
                     ("name", m.name.as_str().into()),
                     ("role", m.role.into()),
@@ -197,7 +198,7 @@ impl Scope for Now<'_> {
                 ])
             })),
             "leader" => {
-                let leads = self.world.members().into_iter().find(|m| m.role == "leader");
+                let leads = self.world.probe().members().into_iter().find(|m| m.role == "leader");
                 leads.map(|m| m.name).unwrap_or_default().as_str().into()
             }
             "requests" => self.known.requests.list.clone(),
@@ -212,16 +213,19 @@ impl Scope for Now<'_> {
     fn call(&self, name: &str, arguments: &[Value]) -> Option<Result<Value, String>> {
         let world = self.world;
         Some(match (name, arguments) {
-            ("key", [Value::Text(k)]) => world.key_at(k, None).map(|s| stored(s.as_ref())),
-            ("key", [Value::Text(k), Value::Int(r)]) => world.key_at(k, Some(*r)).map(|s| stored(s.as_ref())),
+            ("key", [Value::Text(k)]) => world.probe().key_at(k, None).map(|s| stored(s.as_ref())),
+            ("key", [Value::Text(k), Value::Int(r)]) => {
+                world.probe().key_at(k, Some(*r)).map(|s| stored(s.as_ref()))
+            }
             ("keys", [Value::Text(prefix)]) => {
-                Ok(Value::list(world.key_names(prefix).iter().map(|k| k.as_str().into())))
+                Ok(Value::list(world.probe().key_names(prefix).iter().map(|k| k.as_str().into())))
             }
-            ("object", [Value::Text(resource), Value::Text(namespace), Value::Text(name)]) => {
-                world.object(resource, namespace, name).map(|o| o.as_ref().map_or(Value::Null, Value::from))
-            }
+            ("object", [Value::Text(resource), Value::Text(namespace), Value::Text(name)]) => world
+                .probe()
+                .object(resource, namespace, name)
+                .map(|o| o.as_ref().map_or(Value::Null, Value::from)),
             ("objects", [Value::Text(resource), Value::Text(namespace)]) => {
-                world.objects(resource, namespace).map(|l| Value::list(l.iter().map(Value::from)))
+                world.probe().objects(resource, namespace).map(|l| Value::list(l.iter().map(Value::from)))
             }
             _ => return None,
         })

@@ -1,7 +1,7 @@
 //! Lessons: their files, goals over the running world, and grading by replay.
 //!
 //! ```text
-//!   file ─▶ Lesson ─▶ Desk { Playground, Session } ─▶ window of the page
+//!   file ─▶ Lesson ─▶ Desk { session::Session, Session } ─▶ window of the page
 //!                        ▲                        └─▶ result ─▶ replay ─▶ verdict
 //!                     inputs (a page, a Player's moves, a result's log)
 //! ```
@@ -14,7 +14,6 @@ mod desk;
 mod format;
 pub mod grade;
 mod known;
-pub mod link;
 mod moves;
 mod player;
 mod prose;

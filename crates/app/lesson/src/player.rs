@@ -36,7 +36,7 @@ impl Player {
     }
 
     fn input(&mut self, input: Input) {
-        self.log.push((self.desk.ran().event, input.clone()));
+        self.log.push((self.desk.progress().event, input.clone()));
         self.desk.handle(Command::Input(input));
     }
 
@@ -48,8 +48,8 @@ impl Player {
 
     /// Runs until `over`, or for so much virtual time; whether it is over.
     fn wait(&mut self, limit: u64, over: impl Fn(&Desk) -> bool) -> bool {
-        let until = self.desk.ran().now.saturating_add(limit);
-        let mut next = self.desk.ran().next;
+        let until = self.desk.progress().now.saturating_add(limit);
+        let mut next = self.desk.progress().next;
         while !over(&self.desk) && next.is_some_and(|t| t <= until) {
             next = self.desk.run(SLICE, until, true).next;
             self.hear();
@@ -60,7 +60,7 @@ impl Player {
     /// Takes what the world says; only refusals matter.
     fn hear(&mut self) {
         for e in self.desk.take_events() {
-            if let Event::Refused { what, why } = e {
+            if let Event::Rejected { subject: what, reason: why } = e {
                 self.refused.push(format!("{what}: {why}"));
             }
         }
@@ -102,7 +102,7 @@ impl Player {
                     self.input(Input::TermLine { term: *terminal, line: line.to_owned() });
                 }
                 let term = *terminal;
-                if *wait && !self.wait(PATIENCE, |d| !d.world().busy(term)) {
+                if *wait && !self.wait(PATIENCE, |d| !d.world().command_log().is_running(term)) {
                     return Err("the command had not ended after 10 virtual minutes".to_owned());
                 }
             }
@@ -167,7 +167,7 @@ impl Player {
             _ => Vec::new(),
         };
         for name in names.into_iter().filter(|n| *n == "leader") {
-            let leads = self.desk.world().members().into_iter().find(|m| m.role == "leader");
+            let leads = self.desk.world().probe().members().into_iter().find(|m| m.role == "leader");
             *name = leads.ok_or("nobody leads")?.name;
         }
         Ok(fault)

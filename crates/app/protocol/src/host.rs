@@ -14,7 +14,7 @@
 //! | 32 | 8 | revision |
 //! | 40 | … | body |
 
-use crate::{Config, Mode, Ran};
+use crate::{Config, Mode, RunProgress};
 use serde::{Deserialize, Serialize};
 
 /// Length of an answer's head.
@@ -79,7 +79,7 @@ pub struct Boot {
 }
 
 /// Writes an answer's head.
-pub fn head(ran: &Ran) -> [u8; HEAD] {
+pub fn head(ran: &RunProgress) -> [u8; HEAD] {
     let mut head = [0; HEAD];
     let (mode, speed) = match ran.mode {
         Mode::Paused => (0, 0),
@@ -87,7 +87,7 @@ pub fn head(ran: &Ran) -> [u8; HEAD] {
         Mode::Fast => (2, 0),
     };
     head[0] = mode;
-    head[1] = u8::from(ran.dirty) | u8::from(ran.untold) << 1;
+    head[1] = u8::from(ran.dirty) | u8::from(ran.pending_events) << 1;
     head[4..8].copy_from_slice(&speed.to_le_bytes());
     head[8..16].copy_from_slice(&ran.event.to_le_bytes());
     head[16..24].copy_from_slice(&ran.now.to_le_bytes());
@@ -97,7 +97,7 @@ pub fn head(ran: &Ran) -> [u8; HEAD] {
 }
 
 /// Reads an answer's head; the rest is the body. `Err` is the engine's reason.
-pub fn split(answer: &[u8]) -> Result<(Ran, &[u8]), String> {
+pub fn split(answer: &[u8]) -> Result<(RunProgress, &[u8]), String> {
     if answer.first() == Some(&255) {
         return Err(String::from_utf8_lossy(&answer[1..]).into_owned());
     }
@@ -109,14 +109,14 @@ pub fn split(answer: &[u8]) -> Result<(Ran, &[u8]), String> {
         _ => Mode::Fast,
     };
     let next = Some(u64_at(24)).filter(|&n| n != u64::MAX);
-    let ran = Ran {
+    let ran = RunProgress {
         event: u64_at(8),
         now: u64_at(16),
         next,
         revision: u64_at(32),
         mode,
         dirty: head[1] & 1 != 0,
-        untold: head[1] & 2 != 0,
+        pending_events: head[1] & 2 != 0,
     };
     Ok((ran, body))
 }
@@ -127,14 +127,14 @@ mod tests {
 
     #[test]
     fn a_head_is_read_as_written() {
-        let ran = Ran {
+        let ran = RunProgress {
             event: 7,
             now: 13_080_414_000,
             next: None,
             revision: 224,
             mode: Mode::Going { speed: 500 },
             dirty: false,
-            untold: true,
+            pending_events: true,
         };
         let mut answer = head(&ran).to_vec();
         answer.push(9);

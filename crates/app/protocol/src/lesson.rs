@@ -122,7 +122,7 @@ pub struct ViewSelection {
     pub key: String,
     /// The store's revision at which the key is looked at; `None`: the newest.
     pub revision: Option<i64>,
-    /// As in [`crate::window::Stop::stage`].
+    /// As in [`crate::query::Stop::stage`].
     pub stage: String,
     /// `spec.containers[0].image`
     pub field: String,
@@ -135,7 +135,7 @@ pub struct ViewSelection {
 /// Requests that match stop at a stage. Empty texts match everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stop {
-    /// As in [`crate::window::Stop::stage`].
+    /// As in [`crate::query::Stop::stage`].
     pub stage: String,
     /// `PUT`, `GET`, …
     pub verb: String,

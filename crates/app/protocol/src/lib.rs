@@ -1,7 +1,7 @@
 //! What the page and the engine say to each other: types only, carried as postcard between a page and its own worker.
 //!
-//! The page sends [`Command`]s; the engine answers with [`Event`]s. A view subscribes to a *window* ([`Query`]) and is
-//! sent a [`Window`] whenever what is in it has changed, so that nothing in the page grows with the size of the world.
+//! The page sends [`Command`]s; the engine answers with [`Event`]s. A view subscribes to a *result* ([`Query`]) and is
+//! sent a [`QueryResult`] whenever what is in it has changed, so that nothing in the page grows with the size of the world.
 //!
 //! Three kinds of command, told apart by their first byte ([`Command`] has them in this order), because the worker treats
 //! them differently:
@@ -18,12 +18,12 @@
 
 pub mod host;
 pub mod lesson;
+pub mod query;
 pub mod samples;
 pub mod view;
-pub mod window;
 
+pub use query::{Query, QueryResult, SubscriptionId};
 pub use view::{Diagnostic, Suggestion, View};
-pub use window::{Query, Window, WindowId};
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
@@ -171,7 +171,7 @@ pub enum Input {
     Hold {
         /// Only this request; `None`: any.
         trace: Option<TraceId>,
-        /// As in [`window::Stop::stage`].
+        /// As in [`query::Stop::stage`].
         stage: String,
     },
     /// Ends a hold; what waited goes on.
@@ -240,7 +240,7 @@ pub enum Fault {
     },
     /// Asks the leader to hand its leadership to this member (`etcdctl move-leader`).
     Lead {
-        /// The member that is to lead; [`Event::Stayed`] says that it does not.
+        /// The member that is to lead; [`Event::LeaderTransferFailed`] says that it does not.
         process: String,
     },
     /// Holds back every message of a type (`MsgApp`; empty: all) on a link, from now on.
@@ -261,19 +261,19 @@ pub enum Fault {
         /// As in the [`Fault::HoldMessages`] that it ends.
         kind: String,
     },
-    /// Sends a held message on, by its number in [`window::net::Message::id`].
+    /// Sends a held message on, by its number in [`query::net::Message::id`].
     Deliver {
-        /// See [`window::net::Message::id`]; nothing happens if it is not held.
+        /// See [`query::net::Message::id`]; nothing happens if it is not held.
         message: u64,
     },
     /// Throws a held message away.
     Drop {
-        /// See [`window::net::Message::id`]; nothing happens if it is not held.
+        /// See [`query::net::Message::id`]; nothing happens if it is not held.
         message: u64,
     },
     /// Sends a copy of a held message on and goes on holding it.
     Duplicate {
-        /// See [`window::net::Message::id`]; nothing happens if it is not held.
+        /// See [`query::net::Message::id`]; nothing happens if it is not held.
         message: u64,
     },
 }
@@ -295,7 +295,7 @@ pub enum Run {
     /// Until the followed request (or, without one, any request) enters its next stage, or ends, or nothing more
     /// happens for 60 virtual seconds; then pause.
     StepStage,
-    /// Until the followed request enters this stage (kebab-case, as in [`window::Stop::stage`]); then pause.
+    /// Until the followed request enters this stage (kebab-case, as in [`query::Stop::stage`]); then pause.
     UntilStage {
         /// The one to stop at.
         stage: String,
@@ -346,11 +346,11 @@ pub enum Event {
         commands: Vec<String>,
     },
     /// A subscribed window has new content.
-    Window {
+    QueryResult {
         /// As in [`View::Subscribe`].
-        id: WindowId,
+        id: SubscriptionId,
         /// All of it: a window is never sent in parts.
-        window: Box<Window>,
+        result: Box<QueryResult>,
     },
     /// The answer to [`View::Check`].
     Diagnostics {
@@ -389,14 +389,14 @@ pub enum Event {
         text: String,
     },
     /// What was asked cannot be done; a text of the originals where they have one.
-    Refused {
+    Rejected {
         /// What it was about: a process, a path, a stage.
-        what: String,
+        subject: String,
         /// The reason, to be shown as it is.
-        why: String,
+        reason: String,
     },
     /// Leadership was asked for this member ([`Fault::Lead`]), and another one still leads.
-    Stayed {
+    LeaderTransferFailed {
         /// The member that does not lead.
         process: String,
     },
@@ -411,7 +411,7 @@ pub enum Event {
 
 /// How far one call of `run` got: what the worker needs to pace the next one, and the page to draw the clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Ran {
+pub struct RunProgress {
     /// Index of the last event that has happened.
     pub event: u64,
     /// Virtual time, nanoseconds since the world's start.
@@ -425,7 +425,7 @@ pub struct Ran {
     /// Something on the disks changed since the last save.
     pub dirty: bool,
     /// Something waits to be told that a person waits for, such as what a terminal has printed.
-    pub untold: bool,
+    pub pending_events: bool,
 }
 
 /// Whether time passes.
@@ -461,7 +461,7 @@ mod tests {
     #[test]
     fn the_first_byte_tells_the_kind() {
         let input = Command::Input(Input::TermInterrupt { term: 1 });
-        let view = Command::View(View::Unsubscribe { id: WindowId(1) });
+        let view = Command::View(View::Unsubscribe { id: SubscriptionId(1) });
         assert_eq!(encode(&input)[0], 0);
         assert_eq!(encode(&view)[0], 1);
         assert_eq!(encode(&Command::Run(Run::Pause))[0], 2);
@@ -471,7 +471,10 @@ mod tests {
     fn there_and_back() {
         let events = vec![
             Event::Term { term: 1, data: b"ok\n".to_vec() },
-            Event::Window { id: WindowId(3), window: Box::new(Window::Keys(Default::default())) },
+            Event::QueryResult {
+                id: SubscriptionId(3),
+                result: Box::new(QueryResult::Keys(Default::default())),
+            },
         ];
         assert_eq!(decode::<Vec<Event>>(&encode(&events)), Ok(events));
     }

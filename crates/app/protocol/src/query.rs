@@ -4,11 +4,11 @@
 pub mod axis;
 pub mod cache;
 mod cluster;
+pub mod encryption;
 mod keys;
 pub mod metrics;
 pub mod net;
 mod path;
-pub mod seal;
 mod value;
 
 pub use cluster::{Cluster, Entry, Link, Member, Process, RaftRole};
@@ -23,33 +23,33 @@ use crate::{SpanId, TraceId};
 
 /// The page numbers its windows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub struct WindowId(pub u32);
+pub struct SubscriptionId(pub u32);
 
 /// What a window shows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Query {
-    /// The now bar: [`Window::Now`].
+    /// The now bar: [`QueryResult::Now`].
     Now,
-    /// Spans of the followed request (or, without one, of the last `span` nanoseconds): [`Window::Strip`].
+    /// Spans of the followed request (or, without one, of the last `span` nanoseconds): [`QueryResult::Strip`].
     Strip {
         /// How far back, in virtual nanoseconds.
         span: u64,
     },
-    /// The newest requests, without leases that are renewed: [`Window::Requests`].
+    /// The newest requests, without leases that are renewed: [`QueryResult::Requests`].
     Requests {
         /// How many at most.
         count: u16,
         /// Only those that changed something, or tried to.
         writes: bool,
         /// Whose requests are listed.
-        by: Asker,
+        by: ClientFilter,
     },
-    /// The stages of one request, or of the followed one: [`Window::Path`].
+    /// The stages of one request, or of the followed one: [`QueryResult::Path`].
     Path {
         /// `None`: the followed one.
         trace: Option<TraceId>,
     },
-    /// What one stage was given, decided and gave: [`Window::Stage`].
+    /// What one stage was given, decided and gave: [`QueryResult::Stage`].
     Stage {
         /// `None`: the followed one.
         trace: Option<TraceId>,
@@ -60,7 +60,7 @@ pub enum Query {
         /// Bytes of each payload.
         len: u32,
     },
-    /// Keys in byte order, now or as they were at a revision: [`Window::Keys`].
+    /// Keys in byte order, now or as they were at a revision: [`QueryResult::Keys`].
     Keys {
         /// What the keys begin with; empty: all keys.
         prefix: String,
@@ -76,12 +76,12 @@ pub enum Query {
         /// them; `None`: a flat list.
         open: Option<Vec<Vec<u8>>>,
     },
-    /// One key's revisions: [`Window::Key`].
+    /// One key's revisions: [`QueryResult::Key`].
     Key {
         /// The whole key: `/registry/pods/default/web`.
         key: Vec<u8>,
     },
-    /// A value through all its forms: [`Window::Value`].
+    /// A value through all its forms: [`QueryResult::Value`].
     Value {
         /// Which value, and in which state.
         source: Source,
@@ -90,43 +90,43 @@ pub enum Query {
         /// How many bytes of each layer at most.
         len: u32,
     },
-    /// Members, links and processes: [`Window::Cluster`].
+    /// Members, links and processes: [`QueryResult::Cluster`].
     Cluster,
-    /// The watch cache of a resource, as `pods` or `deployments.apps`: [`Window::Cache`].
+    /// The watch cache of a resource, as `pods` or `deployments.apps`: [`QueryResult::Cache`].
     Cache {
         /// Plural, with the group after a dot unless it is the core's.
         name: String,
     },
-    /// Encryption at rest and the stored values: [`Window::Encryption`].
+    /// Encryption at rest and the stored values: [`QueryResult::Encryption`].
     Encryption {
         /// A configuration that somebody writes: what it would do is told too.
         draft: Option<String>,
     },
-    /// The newest messages between members: [`Window::Messages`].
+    /// The newest messages between members: [`QueryResult::Messages`].
     Messages {
         /// How many at most, the newest ones.
         count: u16,
         /// Whether `MsgHeartbeat` and its answer are listed too.
         beats: bool,
     },
-    /// When the keys below a prefix were written: [`Window::Axis`].
+    /// When the keys below a prefix were written: [`QueryResult::Axis`].
     Axis {
         /// Keys are grouped by the word of their path that follows it.
         prefix: String,
     },
-    /// Metrics over virtual time: [`Window::Metrics`].
+    /// Metrics over virtual time: [`QueryResult::Metrics`].
     Metrics,
-    /// Files below a folder of the shell's file system: [`Window::Files`].
+    /// Files below a folder of the shell's file system: [`QueryResult::Files`].
     Files {
         /// Absolute, or below the home folder: `~`.
         dir: String,
     },
-    /// One file: [`Window::File`].
+    /// One file: [`QueryResult::File`].
     File {
         /// Absolute, or below the home folder: `~/web.yaml`.
         path: String,
     },
-    /// The running lesson: [`Window::Lesson`].
+    /// The running lesson: [`QueryResult::Lesson`].
     Lesson {
         /// The language of its texts.
         lang: Lang,
@@ -135,12 +135,12 @@ pub enum Query {
 
 /// Who sent the requests that are listed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Asker {
+pub enum ClientFilter {
     /// Every request.
     #[default]
-    Anyone,
+    All,
     /// Whoever types in the terminals: kubectl, etcdctl, curl.
-    People,
+    Users,
     /// Controllers, kubelets, the scheduler.
     Components,
 }
@@ -152,7 +152,7 @@ pub enum Source {
     Stored {
         /// The whole key in etcd.
         key: Vec<u8>,
-        /// `None`: the newest value; a compacted revision answers [`Window::Gone`].
+        /// `None`: the newest value; a compacted revision answers [`QueryResult::NotFound`].
         revision: Option<i64>,
     },
     /// What the followed (or named) request carries, as far as it has got.
@@ -167,9 +167,9 @@ pub enum Source {
         /// YAML or JSON; one that begins with `#!` is a script and has no fields.
         text: String,
     },
-    /// The bytes that [`crate::View::Bring`] brought, in any form in which people have them; with the key they were stored
+    /// The bytes that [`crate::View::SetDecoderInput`] brought, in any form in which people have them; with the key they were stored
     /// under and an EncryptionConfiguration, which may be empty. Other bytes have another number.
-    Own {
+    DecoderInput {
         /// Chosen by the page, so that the specification differs when the bytes do; not looked at.
         number: u32,
         /// Some transformers authenticate it, and it chooses the configuration's rule; may be empty.
@@ -181,7 +181,7 @@ pub enum Source {
 
 /// A window's content.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Window {
+pub enum QueryResult {
     /// To [`Query::Now`].
     Now(Box<Now>),
     /// To [`Query::Strip`].
@@ -203,7 +203,7 @@ pub enum Window {
     /// To [`Query::Cache`].
     Cache(Box<cache::Cache>),
     /// To [`Query::Encryption`].
-    Encryption(Box<seal::Encryption>),
+    Encryption(Box<encryption::Encryption>),
     /// To [`Query::Messages`].
     Messages(net::Messages),
     /// To [`Query::Axis`].
@@ -217,9 +217,9 @@ pub enum Window {
     /// To [`Query::Lesson`].
     Lesson(Box<Lesson>),
     /// What was asked for is not there, with the original's text where it has one.
-    Gone {
+    NotFound {
         /// Empty where the originals have no text for it.
-        why: String,
+        reason: String,
     },
 }
 

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::lesson::Lang;
-use crate::window::{Query, WindowId};
+use crate::query::{Query, SubscriptionId};
 use crate::{TermId, TraceId};
 
 /// Commands that only look.
@@ -12,17 +12,17 @@ pub enum View {
     /// Opens a window, or changes what an open one shows; its content is sent at once.
     Subscribe {
         /// A new one opens a window; that of an open window changes it.
-        id: WindowId,
+        id: SubscriptionId,
         /// What it is to show.
-        spec: Query,
+        query: Query,
     },
     /// Closes a window: nothing more is sent for it.
     Unsubscribe {
         /// As in [`View::Subscribe`].
-        id: WindowId,
+        id: SubscriptionId,
     },
-    /// Bytes that someone brings along, for [`crate::window::Source::Own`]; they replace those before.
-    Bring {
+    /// Bytes that someone brings along, for [`crate::query::Source::DecoderInput`]; they replace those before.
+    SetDecoderInput {
         /// A file, or what was pasted; found out from the bytes: `hexdump -C`, base64, `etcdctl -w json`, ….
         data: Vec<u8>,
     },
@@ -82,7 +82,7 @@ pub enum Follow {
 /// A stop for every request that matches.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Breakpoint {
-    /// As in [`crate::window::Stop::stage`].
+    /// As in [`crate::query::Stop::stage`].
     pub stage: String,
     /// Only this request.
     pub trace: Option<TraceId>,

@@ -1,17 +1,15 @@
 //! What was typed into the terminals and what came of it: recorded only when somebody asked for it.
 
-use super::Playground;
 use protocol::TermId;
 use shell::SessionEvent;
 use std::cell::{Cell, RefCell};
-use std::rc::Rc;
 
 /// Output that is kept of one command, bytes.
-const OUTPUT: usize = 64 << 10;
+const MAX_OUTPUT: usize = 64 << 10;
 
 /// A command that was typed, and what came of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Typed {
+pub struct CommandRecord {
     /// Where it was typed.
     pub terminal: TermId,
     /// As it was typed; a here-document has several lines.
@@ -23,56 +21,54 @@ pub struct Typed {
 }
 
 /// Commands that run, and those that have ended since they were last taken.
-#[derive(Clone, Default)]
-pub(super) struct Log {
-    on: Rc<Cell<bool>>,
-    list: Rc<RefCell<Vec<Typed>>>,
+#[derive(Default)]
+pub struct CommandLog {
+    enabled: Cell<bool>,
+    records: RefCell<Vec<CommandRecord>>,
 }
 
-impl Log {
-    pub(super) fn note(&self, terminal: TermId, event: &SessionEvent) {
-        if !self.on.get() {
+impl CommandLog {
+    pub(crate) fn record(&self, terminal: TermId, event: &SessionEvent) {
+        if !self.enabled.get() {
             return;
         }
-        let mut list = self.list.borrow_mut();
+        let mut records = self.records.borrow_mut();
         if let SessionEvent::Busy(line) = event {
-            list.push(Typed { terminal, line: line.clone(), ..Typed::default() });
+            records.push(CommandRecord { terminal, line: line.clone(), ..CommandRecord::default() });
             return;
         }
-        let running = list.iter_mut().rev().find(|t| t.terminal == terminal && t.status.is_none());
-        let Some(typed) = running else { return };
+        let running = records.iter_mut().rev().find(|t| t.terminal == terminal && t.status.is_none());
+        let Some(record) = running else { return };
         match event {
             SessionEvent::Output(d) => {
-                let take = d.len().min(OUTPUT.saturating_sub(typed.output.len()));
-                typed.output.extend_from_slice(&d[..take]);
+                let take = d.len().min(MAX_OUTPUT.saturating_sub(record.output.len()));
+                record.output.extend_from_slice(&d[..take]);
             }
-            SessionEvent::Ended(status) => typed.status = Some(*status),
+            SessionEvent::Ended(status) => record.status = Some(*status),
             _ => {}
         }
     }
-}
 
-impl Playground {
     /// Records from now on what is typed.
-    pub fn record_typed(&self) {
-        self.typed.on.set(true);
+    pub fn enable(&self) {
+        self.enabled.set(true);
     }
 
-    /// Whether a recorded command has ended since the last [`Playground::take_ended`].
-    pub fn has_ended(&self) -> bool {
-        self.typed.list.borrow().iter().any(|t| t.status.is_some())
+    /// Whether a recorded command has ended since the last [`CommandLog::take_finished`].
+    pub fn has_finished(&self) -> bool {
+        self.records.borrow().iter().any(|t| t.status.is_some())
     }
 
     /// The recorded commands that have ended, in the order in which they began. They are forgotten here.
-    pub fn take_ended(&self) -> Vec<Typed> {
-        let list = &mut *self.typed.list.borrow_mut();
-        let (ended, running) = core::mem::take(list).into_iter().partition(|t| t.status.is_some());
-        *list = running;
-        ended
+    pub fn take_finished(&self) -> Vec<CommandRecord> {
+        let records = &mut *self.records.borrow_mut();
+        let (finished, running) = core::mem::take(records).into_iter().partition(|t| t.status.is_some());
+        *records = running;
+        finished
     }
 
     /// Whether a recorded command runs in this terminal.
-    pub fn busy(&self, terminal: TermId) -> bool {
-        self.typed.list.borrow().iter().any(|t| t.terminal == terminal && t.status.is_none())
+    pub fn is_running(&self, terminal: TermId) -> bool {
+        self.records.borrow().iter().any(|t| t.terminal == terminal && t.status.is_none())
     }
 }

@@ -1,11 +1,12 @@
 //! What is the case in the world, for somebody who checks it: keys, objects, requests. Looking changes nothing, not even a
 //! metric.
 
-use super::requests::{attribute, outcome, words};
-use super::{Playground, kebab};
+use crate::queries::requests::{attribute, outcome, words};
+use crate::{kebab, store};
 use apimachinery::json::Json;
 use bytes::Bytes;
-use mvcc::{KeyRange, Store, prefix_end};
+use cluster::World;
+use mvcc::Store;
 use raft::StateRole;
 use sim::{Stage, TraceRecord};
 use std::collections::BTreeSet;
@@ -90,7 +91,7 @@ fn asked(t: &TraceRecord) -> Asked {
         client: if t.client.starts_with("terminal") { "curl".to_owned() } else { t.client.to_string() },
         verb: verb.to_owned(),
         target,
-        resource: super::cache::qualified(note("group"), note("resource")),
+        resource: crate::queries::watch_cache::qualified(note("group"), note("resource")),
         name: note("name").to_owned(),
         code: end.code,
         reason: end.reason,
@@ -117,10 +118,15 @@ pub struct Role {
     pub applied: u64,
 }
 
-impl Playground {
+/// Read-only access to the state of a cluster.
+pub struct Probe<'a> {
+    pub(crate) world: &'a World,
+}
+
+impl Probe<'_> {
     /// The members of the cluster.
     pub fn members(&self) -> Vec<Role> {
-        let cluster = self.world.cluster();
+        let cluster = self.world.etcd();
         let member = |i| {
             let process = cluster.process(i);
             let status = cluster.status(i, 0).filter(|_| process.alive());
@@ -138,7 +144,7 @@ impl Playground {
 
     /// The store's revision, and the last compacted one (0: none), as the newest member has them.
     pub fn revisions(&self) -> (i64, i64) {
-        self.with_store(|s| (s.revision(), s.compact_revision().max(0))).unwrap_or_default()
+        self.world.with_store(|s| (s.revision(), s.compact_revision().max(0))).unwrap_or_default()
     }
 
     /// A key now, or as it was at a revision.
@@ -147,51 +153,40 @@ impl Playground {
     /// etcd's own for a revision that is compacted or still to come.
     pub fn key_at(&self, key: &str, revision: Option<i64>) -> Fact<Stored> {
         let look = |s: &Store| {
-            if revision.is_some_and(|r| r < s.compact_revision()) {
-                return Err("etcdserver: mvcc: required revision has been compacted".to_owned());
-            }
             if revision.is_some_and(|r| r > s.revision()) {
                 return Err("etcdserver: mvcc: required revision is a future revision".to_owned());
             }
-            let Some(index) = s.key_index(key.as_bytes()) else { return Ok(None) };
-            let newest = match revision {
-                None => Some(index.modified()),
-                Some(at) => {
-                    let revs = index.generations().iter().flat_map(|g| &g.revs);
-                    revs.filter(|r| r.main <= at).max().copied()
-                }
-            };
-            let row = newest.and_then(|r| s.row(r)).filter(|r| !r.tombstone);
-            Ok(row.map(|r| Stored::new(r.kv.clone())))
+            Ok(store::get(s, key.as_bytes(), revision)?.map(Stored::new))
         };
-        self.with_store(look).unwrap_or_else(|| Err("no etcd member runs".to_owned()))
-    }
-
-    /// Nobody will look at metrics over time: they are no longer sampled.
-    pub fn without_metrics(&mut self) {
-        self.history.end();
+        self.world.with_store(look).unwrap_or_else(|| Err("no etcd member runs".to_owned()))
     }
 
     /// Whether a key is there or was, as far as the history goes back.
     pub fn had_key(&self, key: &str) -> bool {
-        self.with_store(|s| s.key_index(key.as_bytes()).is_some()).unwrap_or_default()
+        self.world.with_store(|s| s.key_index(key.as_bytes()).is_some()).unwrap_or_default()
     }
 
     /// Whether an object that is stored has this field: the one at `key`, or with an empty `key` any.
     pub fn has_field(&self, key: &str, field: &str) -> bool {
         let read = |kv: &Rc<KeyValue>| {
-            let Some(plane) = self.world.plane() else { return false };
-            let opened = plane.with_server(|s| super::value::unseal(s, &kv.key, &kv.value));
-            let json = opened.and_then(Result::ok).and_then(|b| super::value::object_json(&b).ok().flatten());
+            let Some(plane) = self.world.apiserver() else { return false };
+            let opened = plane.with_server(|s| store::decrypt_with(s, &kv.key, &kv.value));
+            let json =
+                opened.and_then(Result::ok).and_then(|b| inspect::decode::object_json(&b).ok().flatten());
             json.is_some_and(|j| j.at(field).is_some())
         };
-        let found = self.with_store(|s| rows(s, key)).unwrap_or_default();
+        let found = self.world.with_store(|s| store::list(s, key)).unwrap_or_default();
         found.iter().filter(|kv| key.is_empty() || kv.key == key.as_bytes()).any(read)
     }
 
     /// Names of the keys that begin with `prefix`, in order.
     pub fn key_names(&self, prefix: &str) -> Vec<String> {
-        self.with_store(|s| rows(s, prefix)).unwrap_or_default().iter().map(|kv| text(&kv.key)).collect()
+        self.world
+            .with_store(|s| store::list(s, prefix))
+            .unwrap_or_default()
+            .iter()
+            .map(|kv| text(&kv.key))
+            .collect()
     }
 
     /// An object in the version that the server works with; `resource` as in `deployments.apps`. `managedFields` are left
@@ -210,11 +205,12 @@ impl Playground {
     /// All objects of a resource in a namespace, or in all (`""`), in the order of their keys.
     ///
     /// # Errors
-    /// As [`Playground::object`].
+    /// As [`Probe::object`].
     pub fn objects(&self, resource: &str, namespace: &str) -> Result<Vec<Json>, String> {
         self.with_registry(resource, |r| {
             let found = self
-                .with_store(|s| rows(s, &r.storage.store.etcd_key(&r.root(namespace))))
+                .world
+                .with_store(|s| store::list(s, &r.storage.store.etcd_key(&r.root(namespace))))
                 .unwrap_or_default();
             found.iter().map(|kv| object(r, kv)).collect()
         })
@@ -226,27 +222,15 @@ impl Playground {
         f: impl FnOnce(&apiserver::registry::Registry) -> Result<T, String>,
     ) -> Result<T, String> {
         let (name, group) = resource.split_once('.').unwrap_or((resource, ""));
-        let plane = self.world.plane().ok_or("this world has no API server")?;
+        let plane = self.world.apiserver().ok_or("this world has no API server")?;
         let found = plane.with_server(|s| s.registry(group, name));
         let registry = found.ok_or("kube-apiserver is not running")?;
         f(&*registry.ok_or_else(|| format!("the server doesn't have a resource type {resource:?}"))?)
     }
 
-    /// Writes files into the terminals' file system; `~/x` is in the home folder.
-    ///
-    /// # Errors
-    /// The file that could not be written, and why.
-    pub fn lay(&self, files: &[(String, String)]) -> Result<(), String> {
-        let fs = self.world.files();
-        fs.set_clock(self.world.sim().unix_nanos());
-        files.iter().try_for_each(|(path, text)| {
-            fs.write_all(&super::home(path), text.as_bytes()).map_err(|e| format!("{path}: {e}"))
-        })
-    }
-
     /// Whether the terminals have this file; `~/x` is in the home folder.
     pub fn has_file(&self, path: &str) -> bool {
-        self.world.files().read(&super::home(path)).is_ok()
+        self.world.files().read(&cluster::home_path(path)).is_ok()
     }
 
     /// Looks at requests, oldest first: those after the trace `after`, and those in `open`. With `people`, only kubectl's
@@ -270,16 +254,6 @@ impl Playground {
 
 fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
-}
-
-fn rows(s: &Store, prefix: &str) -> Vec<Rc<KeyValue>> {
-    let start = Bytes::copy_from_slice(prefix.as_bytes());
-    let range = match prefix {
-        "" => KeyRange::From(Bytes::from_static(&[0])),
-        _ => KeyRange::new(&start, &prefix_end(&start)),
-    };
-    let live = |(_, index): (_, &mvcc::KeyIndex)| s.row(index.modified()).filter(|r| !r.tombstone);
-    s.key_indexes(&range).filter_map(live).map(|r| r.kv.clone()).collect()
 }
 
 /// A stored value as the API server reads it.

@@ -1,24 +1,32 @@
-//! A world as a text for a link: how it began and what was given to it since. Whoever opens it runs the same inputs again.
+//! Share links: a cluster's configuration and input log as JSON. Opening a link replays the inputs.
 //!
-//! A reload of the page restarts every process from its disks, and events count from 0 again: such a world has several runs.
+//! The page compresses this text into the URL. A replay is exact only on the same engine build, so the link names
+//! it. Reloading the page restarts every process from its disk and resets the event index, so a link holds one run
+//! per page load.
 
-use crate::desk::Desk;
-use crate::result::{ENGINE, Logged, Outcome, entry, logged, write};
+use crate::Session;
+use crate::input_log::{self, LoggedInput};
 use protocol::Config;
 use protocol::host::Boot;
 use serde::{Deserialize, Serialize};
 
-/// What the text begins with saying.
 const FORMAT: &str = "etcdscope link";
-/// The version written, and the only one read.
+/// The only version that is written or read.
 const VERSION: u32 = 2;
-/// Longest text that is read, bytes.
-const LONGEST: usize = 4 << 20;
-/// Most events that a page runs again: two days of a quiet cluster, minutes of whoever waits for it.
-const EVENTS: u64 = 50_000_000;
+const MAX_BYTES: usize = 4 << 20;
+/// The longest replay: two virtual days of an idle cluster, or minutes of real time.
+const MAX_EVENTS: u64 = 50_000_000;
 
-#[derive(Debug, PartialEq, Serialize, Deserialize)]
-struct Linked {
+/// The fields common to all versions.
+#[derive(Deserialize)]
+struct Header {
+    format: String,
+    version: u32,
+    engine: String,
+}
+
+#[derive(Serialize, Deserialize)]
+struct ShareLink {
     format: String,
     version: u32,
     engine: String,
@@ -26,90 +34,77 @@ struct Linked {
     runs: Vec<Run>,
 }
 
-/// What was given to a world between two loads of the page.
-#[derive(Debug, Default, PartialEq, Serialize, Deserialize)]
-struct Run {
-    /// The event at which its disks were saved for the next run, or the link was made.
-    end: u64,
-    inputs: Vec<Logged>,
+/// The inputs of one page load.
+#[derive(Serialize, Deserialize)]
+pub struct Run {
+    /// The event index at which the cluster was saved for the next run, or the link was created.
+    pub end: u64,
+    /// The inputs, in order.
+    pub inputs: Vec<LoggedInput>,
 }
 
-impl Desk {
-    /// The running world as a text, from the log that the worker keeps; an entry without bytes ends a run.
-    ///
-    /// # Errors
-    /// A lesson's world, which has its own file, or a log that cannot be read.
-    pub fn link(&self, mut log: &[u8]) -> Result<Vec<u8>, String> {
-        if self.session().is_some() {
-            return Err("a lesson is passed on as its file".to_owned());
-        }
-        let mut runs = Vec::new();
-        let mut run = Run::default();
-        while !log.is_empty() {
-            match entry(&mut log)? {
-                (end, []) => runs.push(Run { end, ..core::mem::take(&mut run) }),
-                (event, command) => run.inputs.push(logged(event, command)?),
-            }
-        }
-        runs.push(Run { end: self.ran().event, ..run });
-        let linked = Linked {
-            format: FORMAT.to_owned(),
-            version: VERSION,
-            engine: ENGINE.to_owned(),
-            config: self.world().world().config().clone(),
-            runs,
-        };
-        serde_json::to_vec(&linked).map_err(|e| e.to_string())
-    }
-}
-
-/// What the worker needs to run a world again: the length of its boot message u32, the boot message, and the log in the form in
-/// which it was handed over, with an entry without bytes at the end of every run. The text is a link's, or the result of a lesson:
-/// that has no boot message, since the lesson itself is not in it.
+/// Creates the text of a link from the worker's `log`, in which an empty entry ends a run.
 ///
 /// # Errors
-/// Why the text is none that this engine can run.
-pub fn open(text: &[u8]) -> Result<Vec<u8>, String> {
-    if text.len() > LONGEST {
-        return Err(format!("longer than {} MB", LONGEST >> 20));
+/// Fails if the log is malformed.
+pub fn encode(session: &Session, mut log: &[u8], engine: &str) -> Result<Vec<u8>, String> {
+    let (mut runs, mut inputs) = (Vec::new(), Vec::new());
+    while !log.is_empty() {
+        match input_log::read_entry(&mut log)? {
+            (end, []) => runs.push(Run { end, inputs: core::mem::take(&mut inputs) }),
+            (event, command) => inputs.push(input_log::decode_entry(event, command)?),
+        }
     }
-    let head: Head = serde_json::from_slice(text).map_err(|e| format!("not a world: {e}"))?;
-    if head.format != FORMAT {
-        let result = Outcome::parse(text)?;
-        same(&result.engine)?;
-        return opened(&[], vec![Run { end: result.end, inputs: result.inputs }]);
-    }
-    if head.version != VERSION {
-        return Err(format!("version {}: this page reads version {VERSION}", head.version));
-    }
-    same(&head.engine)?;
-    let linked: Linked = serde_json::from_slice(text).map_err(|e| format!("not a world: {e}"))?;
-    opened(&protocol::encode(&Boot { config: linked.config, ..Boot::default() }), linked.runs)
+    runs.push(Run { end: session.progress().event, inputs });
+    let config = session.world().config().clone();
+    let link =
+        ShareLink { format: FORMAT.to_owned(), version: VERSION, engine: engine.to_owned(), config, runs };
+    serde_json::to_vec(&link).map_err(|e| e.to_string())
 }
 
-/// What every version has.
-#[derive(Deserialize)]
-struct Head {
-    format: String,
-    version: u32,
-    engine: String,
+/// Converts the text of a link to a [`replay_message`]. Returns `None` if it declares another format.
+///
+/// # Errors
+/// Fails if the text is malformed or too long, or was not created by `engine`.
+pub fn decode(text: &[u8], engine: &str) -> Result<Option<Vec<u8>>, String> {
+    if text.len() > MAX_BYTES {
+        return Err(format!("longer than {} MB", MAX_BYTES >> 20));
+    }
+    let header: Header = serde_json::from_slice(text).map_err(|e| format!("not a world: {e}"))?;
+    if header.format != FORMAT {
+        return Ok(None);
+    }
+    if header.version != VERSION {
+        return Err(format!("version {}: this page reads version {VERSION}", header.version));
+    }
+    check_engine(&header.engine, engine)?;
+    let link: ShareLink = serde_json::from_slice(text).map_err(|e| format!("not a world: {e}"))?;
+    replay_message(&protocol::encode(&Boot { config: link.config, ..Boot::default() }), link.runs).map(Some)
 }
 
-/// Inputs mean the same only to the engine that they were given to.
-fn same(engine: &str) -> Result<(), String> {
-    if engine == ENGINE { Ok(()) } else { Err(format!("it was made by {engine}, this page has {ENGINE}")) }
+/// Fails unless the inputs were recorded by the `current` engine build.
+pub fn check_engine(recorded: &str, current: &str) -> Result<(), String> {
+    if recorded == current {
+        Ok(())
+    } else {
+        Err(format!("it was made by {recorded}, this page has {current}"))
+    }
 }
 
-fn opened(boot: &[u8], runs: Vec<Run>) -> Result<Vec<u8>, String> {
+/// Builds the response to [`protocol::host::Op::Open`], from which the worker replays `runs`.
+///
+/// # Errors
+/// Fails if the replay would take too long.
+pub fn replay_message(boot: &[u8], runs: Vec<Run>) -> Result<Vec<u8>, String> {
     let mut out = (boot.len() as u32).to_le_bytes().to_vec();
     out.extend(boot);
-    let mut all = 0u64;
+    let mut total = 0u64;
     for Run { end, inputs } in runs {
-        all = all.saturating_add(end);
-        if all > EVENTS {
-            return Err(format!("it runs for {all} events, a page runs {EVENTS} again at most"));
+        total = total.saturating_add(end);
+        if total > MAX_EVENTS {
+            return Err(format!("it runs for {total} events, a page runs {MAX_EVENTS} again at most"));
         }
-        write(inputs, &mut out);
+        input_log::write(inputs, &mut out);
         out.extend(end.to_le_bytes());
         out.extend(0u32.to_le_bytes());
     }
@@ -121,20 +116,24 @@ mod tests {
     use super::*;
     use protocol::{Command, Input};
 
+    fn open(text: &[u8]) -> Result<Option<Vec<u8>>, String> {
+        decode(text, "test")
+    }
+
     #[test]
     fn a_world_is_the_same_on_the_other_side() {
         let config = Config { seed: 7, members: 1, kube: false, ..Config::default() };
-        let desk = Desk::boot(Boot { config: config.clone(), ..Boot::default() }).unwrap();
+        let session = Session::boot(Boot { config: config.clone(), ..Boot::default() }).unwrap();
         let command = protocol::encode(&Command::Input(Input::TermEof { term: 1 }));
         // Given at event 3 of a run that ended with event 9, and the same at event 0 of the next one.
-        let given =
+        let input_at =
             |event: u64| [&event.to_le_bytes()[..], &(command.len() as u32).to_le_bytes(), &command].concat();
         let end = |event: u64| [&event.to_le_bytes()[..], &[0; 4]].concat();
-        let log = [given(3), end(9), given(0)].concat();
+        let log = [input_at(3), end(9), input_at(0)].concat();
         let boot = protocol::encode(&Boot { config, ..Boot::default() });
-        let opened = open(&desk.link(&log).unwrap()).unwrap();
+        let opened = open(&encode(&session, &log, "test").unwrap()).unwrap().unwrap();
         assert_eq!(opened[4..4 + boot.len()], boot);
-        assert_eq!(opened[4 + boot.len()..], [log, end(desk.ran().event)].concat());
+        assert_eq!(opened[4 + boot.len()..], [log, end(session.progress().event)].concat());
     }
 
     #[test]
@@ -145,7 +144,11 @@ mod tests {
         assert_eq!(open(text.as_bytes()).unwrap_err(), "version 9: this page reads version 2");
         assert!(open(text.replace(":9", ":2").as_bytes()).unwrap_err().starts_with("it was made by x, "));
         let endless =
-            vec![Run { end: EVENTS, inputs: Vec::new() }, Run { end: u64::MAX, inputs: Vec::new() }];
-        assert!(opened(&[], endless).unwrap_err().starts_with("it runs for 18446744073709551615 events, "));
+            vec![Run { end: MAX_EVENTS, inputs: Vec::new() }, Run { end: u64::MAX, inputs: Vec::new() }];
+        assert!(
+            replay_message(&[], endless)
+                .unwrap_err()
+                .starts_with("it runs for 18446744073709551615 events, ")
+        );
     }
 }

@@ -1,9 +1,11 @@
 //! Stepping: where a run ends, and which request it is about.
 
-use super::{Playground, requests, stage_named};
+use crate::queries::requests;
+use crate::stage_named;
+use crate::terminals::Terminals;
 use protocol::view::Follow;
 use protocol::{Mode, Run, TermId};
-use sim::{Duration, Stage, Time, TraceId, TraceRecord};
+use sim::{Duration, Sim, Stage, Time, TraceId, TraceRecord};
 
 /// Stepping to a stage gives up after this much virtual time without one.
 const STEP_PATIENCE: Duration = Duration::from_secs(60);
@@ -11,8 +13,7 @@ const STEP_PATIENCE: Duration = Duration::from_secs(60);
 const LAST_PATIENCE: Duration = Duration::from_millis(200);
 
 /// Where a step ends.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Goal {
+enum Goal {
     Event,
     /// The next stage of the followed request, or this one.
     Stage {
@@ -27,50 +28,87 @@ pub(super) enum Goal {
     },
 }
 
-impl Playground {
-    pub(super) fn set_run(&mut self, run: Run) {
-        let sim = self.world.sim();
+pub struct Stepper {
+    mode: Mode,
+    goal: Option<Goal>,
+    follow: Follow,
+    /// The request that `follow` resolves to, once it has started.
+    followed: Option<TraceId>,
+    /// The newest trace at the time `follow` was set.
+    follow_after: TraceId,
+    /// The newest trace that has been checked for [`Follow::NextWrite`].
+    scanned: TraceId,
+}
+
+impl Stepper {
+    pub fn new() -> Stepper {
+        Stepper {
+            mode: Mode::Paused,
+            goal: None,
+            follow: Follow::Nothing,
+            followed: None,
+            follow_after: TraceId(0),
+            scanned: TraceId(0),
+        }
+    }
+
+    pub fn mode(&self) -> Mode {
+        self.mode
+    }
+
+    pub fn followed(&self) -> Option<TraceId> {
+        self.followed
+    }
+
+    pub fn follow(&mut self, follow: Follow, sim: &Sim) {
+        self.follow = follow;
+        self.follow_after = sim.trace().newest();
+        self.scanned = self.follow_after;
+        self.followed = match follow {
+            Follow::Trace(trace) => Some(TraceId(trace)),
+            Follow::Nothing | Follow::NextWrite(_) => None,
+        };
+    }
+
+    pub fn start(&mut self, run: Run, sim: &Sim) {
         sim.clear_stop();
         let (passings, now) = (sim.trace().passings(), sim.now());
-        self.goal = None;
-        self.mode = match run {
-            Run::Pause => Mode::Paused,
-            Run::Go { speed } => Mode::Going { speed },
-            Run::Fast => Mode::Fast,
-            Run::StepEvent => {
-                self.goal = Some(Goal::Event);
-                Mode::Fast
-            }
-            Run::StepStage => {
-                self.goal =
-                    Some(Goal::Stage { name: None, passings, until: now + self.patience(), busy: false });
-                Mode::Fast
-            }
-            Run::UntilStage { stage } => {
-                self.goal = Some(Goal::Stage {
-                    name: Some(stage),
-                    passings,
-                    until: now + self.patience(),
-                    busy: false,
-                });
-                Mode::Fast
-            }
+        let to_stage = |name| Goal::Stage { name, passings, until: now + self.timeout(sim), busy: false };
+        (self.mode, self.goal) = match run {
+            Run::Pause => (Mode::Paused, None),
+            Run::Go { speed } => (Mode::Going { speed }, None),
+            Run::Fast => (Mode::Fast, None),
+            Run::StepEvent => (Mode::Fast, Some(Goal::Event)),
+            Run::StepStage => (Mode::Fast, Some(to_stage(None))),
+            Run::UntilStage { stage } => (Mode::Fast, Some(to_stage(Some(stage)))),
             Run::UntilIdle { limit } => {
-                self.goal = Some(Goal::Idle { until: now + Duration::from_nanos(limit) });
-                Mode::Fast
+                (Mode::Fast, Some(Goal::Idle { until: now + Duration::from_nanos(limit) }))
             }
         };
     }
 
-    pub(super) fn reached(&mut self, sim: &sim::Sim) -> bool {
+    /// Pauses if the last event hit a breakpoint or completed the step.
+    pub fn pause_if_done(&mut self, sim: &Sim, terminals: &Terminals) {
+        let in_flight = |t| sim.trace().get(t).is_some_and(|t| t.is_open());
+        if sim.stop_requested() && !self.followed.is_some_and(in_flight) {
+            // Follow the request that hit the breakpoint.
+            self.followed = sim.trace().last_passing().map(|s| s.trace);
+        }
+        if sim.stop_requested() || self.goal_reached(sim, terminals) {
+            sim.clear_stop();
+            (self.mode, self.goal) = (Mode::Paused, None);
+        }
+    }
+
+    fn goal_reached(&mut self, sim: &Sim, terminals: &Terminals) -> bool {
         match &mut self.goal {
             None => false,
             Some(Goal::Event) => true,
-            Some(Goal::Idle { until }) => sim.now() >= *until || self.terminals.values().all(|t| !t.busy()),
+            Some(Goal::Idle { until }) => sim.now() >= *until || terminals.all_idle(),
             Some(Goal::Stage { name, passings, until, busy }) => {
                 // A command may end without a write: then its last request is the one to look at.
                 if let (Follow::NextWrite(term), None) = (self.follow, self.followed) {
-                    let runs = self.terminals.get(&term).is_some_and(|t| t.busy());
+                    let runs = terminals.is_busy(term);
                     if *busy && !runs {
                         let of = asked_in(term);
                         self.followed =
@@ -112,29 +150,29 @@ impl Playground {
     }
 
     /// How long a step waits for the next stage: a request of which nothing is under way any more will hardly have one.
-    fn patience(&self) -> Duration {
+    fn timeout(&self, sim: &Sim) -> Duration {
         let answered =
             |r: &TraceRecord| r.spans.iter().any(|s| s.stage == Some(Stage::Answer) && s.end.is_some());
-        let open = |t| self.world.sim().trace().get(t).is_none_or(|r| r.is_open() && !answered(&r));
+        let open = |t| sim.trace().get(t).is_none_or(|r| r.is_open() && !answered(&r));
         if self.followed.is_none_or(open) { STEP_PATIENCE } else { LAST_PATIENCE }
     }
 
     /// With [`Follow::NextWrite`]: the first write of that terminal after it was asked.
-    pub(super) fn find_followed(&mut self) {
+    pub fn find_next_write(&mut self, sim: &Sim) {
         let Follow::NextWrite(term) = self.follow else { return };
-        let trace = self.world.sim().trace();
-        if self.followed.is_some() || trace.newest() == self.looked {
+        let trace = sim.trace();
+        if self.followed.is_some() || trace.newest() == self.scanned {
             return;
         }
         let of = asked_in(term);
         let write = |t: &&TraceRecord| of(t) && requests::is_write(t);
-        self.followed = trace.look(self.looked, |new| new.filter(write).map(|t| t.id).next());
-        self.looked = trace.newest();
+        self.followed = trace.look(self.scanned, |new| new.filter(write).map(|t| t.id).next());
+        self.scanned = trace.newest();
     }
 }
 
 /// The stages that a request passed in one event.
-fn passed_at(sim: &sim::Sim, trace: TraceId, event: u64) -> Vec<Stage> {
+fn passed_at(sim: &Sim, trace: TraceId, event: u64) -> Vec<Stage> {
     sim.trace().look(TraceId(trace.0.saturating_sub(1)), |traces| {
         let spans = traces.next().filter(|t| t.id == trace).map_or(&[][..], |t| &t.spans);
         spans.iter().filter(|s| s.passed && s.end_event == event).filter_map(|s| s.stage).collect()
@@ -142,7 +180,7 @@ fn passed_at(sim: &sim::Sim, trace: TraceId, event: u64) -> Vec<Stage> {
 }
 
 /// The watch that a terminal's command has just begun.
-fn begun_watch(sim: &sim::Sim, term: TermId) -> Option<TraceId> {
+fn begun_watch(sim: &Sim, term: TermId) -> Option<TraceId> {
     let last = sim.trace().last_passing().filter(|s| s.stage == Stage::Http)?;
     let watches = |t: &TraceRecord| {
         let http = t.spans.iter().find(|s| s.id == last.span);

@@ -4,9 +4,9 @@
 
 #![warn(missing_docs)]
 
+use cluster::World;
 use kube_client::transport::HttpClient;
 use protocol::Config;
-use session::World;
 use sim::Detail;
 use wire::http::Request;
 

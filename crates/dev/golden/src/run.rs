@@ -3,9 +3,9 @@
 use crate::diff::unified;
 use crate::mask::Rules;
 use crate::script::Script;
+use cluster::World;
 use protocol::Config;
 use serde::{Deserialize, Serialize};
-use session::World;
 use shell::{Input, Io, NoHost, Output, Session};
 use sim::Duration;
 use std::cell::{Cell, RefCell};

@@ -1,11 +1,12 @@
 //! A lesson played, its result written, read and graded: honest ones by their replay, the others refused with the reason.
 
 use lesson::grade::{Grade, grade};
-use lesson::result::{Logged, Outcome};
+use lesson::result::Outcome;
 use lesson::{Move, Player};
 use protocol::lesson::{Act, Lang, Run};
-use protocol::window::{Query, Window, WindowId};
+use protocol::query::{Query, QueryResult, SubscriptionId};
 use protocol::{Command, Event, Input, View};
+use session::input_log::LoggedInput;
 
 const LESSON: &str = r#"
 format: 1
@@ -53,7 +54,7 @@ fn played(moves: &[Move]) -> Player {
 }
 
 fn outcome(p: &Player) -> Outcome {
-    let log = p.log.iter().map(|(event, input)| Logged { event: *event, input: input.clone() });
+    let log = p.log.iter().map(|(event, input)| LoggedInput { event: *event, input: input.clone() });
     p.desk.outcome("piyo", log.collect()).expect("a lesson runs")
 }
 
@@ -141,14 +142,14 @@ fn the_window_tells_only_what_may_be_known() {
         if let Some(act) = act {
             p.desk.handle(Command::Input(Input::Lesson(act)));
         }
-        let spec = Query::Lesson { lang: Lang::En };
-        p.desk.handle(Command::View(View::Subscribe { id: WindowId(1), spec }));
+        let query = Query::Lesson { lang: Lang::En };
+        p.desk.handle(Command::View(View::Subscribe { id: SubscriptionId(1), query }));
         let found = p.desk.take_events().into_iter().rev().find_map(|e| match e {
-            Event::Window { window, .. } => Some(*window),
+            Event::QueryResult { result, .. } => Some(*result),
             _ => None,
         });
         match found {
-            Some(Window::Lesson(l)) => *l,
+            Some(QueryResult::Lesson(l)) => *l,
             other => panic!("{other:?}"),
         }
     };

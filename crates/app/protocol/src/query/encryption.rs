@@ -12,9 +12,9 @@ pub struct Encryption {
     /// What the server said when it could not start with its flags; empty while it runs.
     pub error: String,
     /// In the configuration's order: the first one that matches a resource counts.
-    pub rules: Vec<SealRule>,
+    pub rules: Vec<EncryptionRule>,
     /// The same for the draft that was asked about, or why the server would not start with it.
-    pub draft: Option<Result<Vec<SealRule>, String>>,
+    pub draft: Option<Result<Vec<EncryptionRule>, String>>,
     /// Stored values that can be read now and could not be with the draft.
     pub lost: u32,
     /// Stored values of each resource, by how they begin.
@@ -25,7 +25,7 @@ pub struct Encryption {
 
 /// The providers of one name in the configuration, in their order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SealRule {
+pub struct EncryptionRule {
     /// `secrets`, `*.apps`, `*.*`
     pub resource: String,
     /// How a value begins that each of them wrote; empty for identity. The first one writes, all read.
@@ -35,7 +35,7 @@ pub struct SealRule {
 /// Stored values that begin alike.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StoredValues {
-    /// As [`crate::window::cache::Cache::name`]; empty: all that no rule names and nobody encrypts.
+    /// As [`crate::query::cache::Cache::name`]; empty: all that no rule names and nobody encrypts.
     pub resource: String,
     /// `k8s:enc:aescbc:v1:key1:`, `k8s\0`, `{`
     pub prefix: String,

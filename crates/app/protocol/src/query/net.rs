@@ -54,7 +54,7 @@ pub struct Message {
     /// Virtual nanoseconds.
     pub sent: u64,
     /// What became of it, or will.
-    pub fate: Fate,
+    pub fate: Delivery,
     /// The sender's term.
     pub term: u64,
     /// Of the entry before the first one that it carries.
@@ -71,7 +71,7 @@ pub struct Message {
 
 /// What becomes of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Fate {
+pub enum Delivery {
     /// At this virtual time.
     Arrives(u64),
     /// On a cut link, or nobody was there.

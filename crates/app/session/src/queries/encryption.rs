@@ -1,14 +1,14 @@
 //! Encryption at rest: the running configuration, what each provider reads and writes, how the stored values begin, and the
 //! steps of a key rotation with what each would do to them.
 
-use super::{Playground, keys};
-use crate::plane;
 use apimachinery::json::Json;
 use bytes::Bytes;
+use cluster::{APISERVER_LOG, ENCRYPTION_CONFIG, World};
 use encryption::{EncryptionConfiguration, Transformer, TransformerMap};
+use inspect::decode::value_prefix;
 use mvcc::{KeyRange, Store, prefix_end};
-use protocol::window::seal::{
-    Encryption, Rotation, RotationStep, SECRET, SealRule, StoredState, StoredValues,
+use protocol::query::encryption::{
+    Encryption, EncryptionRule, Rotation, RotationStep, SECRET, StoredState, StoredValues,
 };
 use std::collections::BTreeMap;
 
@@ -29,7 +29,7 @@ fn groups(store: &Store, below: &Bytes) -> Groups {
     for (key, index) in store.key_indexes(&KeyRange::new(below, &prefix_end(below))) {
         let Some(row) = store.row(index.modified()).filter(|r| !r.tombstone) else { continue };
         let value = &row.kv.value;
-        let begins = if value.starts_with(b"{") { "{".to_owned() } else { keys::value_prefix(value) };
+        let begins = if value.starts_with(b"{") { "{".to_owned() } else { value_prefix(value) };
         let of = || (0, Bytes::copy_from_slice(key), value.clone());
         out.entry(begins).or_insert_with(of).0 += 1;
     }
@@ -48,88 +48,83 @@ fn state(t: &Transformer, begins: &str, key: &[u8], value: &[u8]) -> (StoredStat
     }
 }
 
-fn rules(map: &TransformerMap) -> Vec<SealRule> {
-    map.entries().map(|(name, t)| SealRule { resource: name.to_string(), prefixes: t.prefixes() }).collect()
+fn rules(map: &TransformerMap) -> Vec<EncryptionRule> {
+    map.entries()
+        .map(|(name, t)| EncryptionRule { resource: name.to_string(), prefixes: t.prefixes() })
+        .collect()
 }
 
 /// What a server would encrypt with that had this configuration, or why none starts with it.
 fn draft(text: &str) -> Result<TransformerMap, String> {
-    let config = EncryptionConfiguration::load(plane::ENCRYPTION, Some(text.as_bytes()), false);
+    let config = EncryptionConfiguration::load(ENCRYPTION_CONFIG, Some(text.as_bytes()), false);
     config.and_then(|c| TransformerMap::build(&c)).map_err(|e| e.to_string())
 }
 
-impl Playground {
-    pub(super) fn encryption(&self, text: Option<&str>) -> Encryption {
-        let draft = text.map(draft);
-        let said = draft.as_ref().map(|d| d.as_ref().map(rules).map_err(String::clone));
-        let mut out = Encryption { draft: said, ..Encryption::default() };
-        let Some(plane) = self.world.plane() else { return out };
-        let read = |path: &str| {
-            self.world
-                .files()
-                .read(path)
-                .map(|b| String::from_utf8_lossy(&b).into_owned())
-                .unwrap_or_default()
-        };
-        let next = draft.as_ref().and_then(|d| d.as_ref().ok());
-        let looked = plane.with_server(|server| {
-            let seals = server.transformers();
-            let resources: Vec<Resource> = server
-                .registries()
-                .iter()
-                .map(|r| Resource {
-                    name: super::cache::qualified(&r.info.group, &r.info.resource),
-                    prefix: r.storage.store.etcd_prefix().into(),
-                    transformer: seals.lookup(&r.info.group, &r.info.resource),
-                    next: next.map(|d| d.lookup(&r.info.group, &r.info.resource)),
-                })
-                .collect();
-            (resources, rules(&seals), server.flags().encryption_provider_config.clone(), server.ready())
-        });
-        let Some((resources, rules, path, ready)) = looked else {
-            out.error = read(plane::LOG).lines().last().unwrap_or_default().to_owned();
-            out.path = plane::ENCRYPTION.to_owned();
-            out.text = read(plane::ENCRYPTION);
-            return out;
-        };
-        out.rules = rules;
-        if !path.is_empty() {
-            out.text = read(&path);
-            out.path = path;
-        }
-        // What no rule names and nobody encrypted is one line.
-        let mut rest = StoredValues { prefix: "k8s\\0".to_owned(), ..StoredValues::default() };
-        for r in &resources {
-            for (begins, (count, key, value)) in self.with_store(|s| groups(s, &r.prefix)).unwrap_or_default()
-            {
-                let reads = |t: &Transformer| state(t, &begins, &key, &value).0 != StoredState::Unreadable;
-                if r.next.as_ref().is_some_and(|next| reads(&r.transformer) && !reads(next)) {
-                    out.lost += count;
-                }
-                if !r.transformer.is_chain() && !begins.starts_with("k8s:enc:") {
-                    rest.count += count;
-                    continue;
-                }
-                let (state, error) = state(&r.transformer, &begins, &key, &value);
-                let key = key.to_vec();
-                out.stored.push(StoredValues {
-                    resource: r.name.clone(),
-                    prefix: begins,
-                    count,
-                    key,
-                    state,
-                    error,
-                });
-            }
-        }
-        if rest.count > 0 {
-            out.stored.push(rest);
-        }
-        out.rotation = rotation(&out.text, &out.stored).unwrap_or_default();
-        // A server that is still starting can neither read everything nor write it again.
-        out.rotation.iter_mut().for_each(|step| step.possible &= ready);
-        out
+pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
+    let draft = text.map(draft);
+    let said = draft.as_ref().map(|d| d.as_ref().map(rules).map_err(String::clone));
+    let mut out = Encryption { draft: said, ..Encryption::default() };
+    let Some(plane) = world.apiserver() else { return out };
+    let read = |path: &str| {
+        world.files().read(path).map(|b| String::from_utf8_lossy(&b).into_owned()).unwrap_or_default()
+    };
+    let next = draft.as_ref().and_then(|d| d.as_ref().ok());
+    let looked = plane.with_server(|server| {
+        let seals = server.transformers();
+        let resources: Vec<Resource> = server
+            .registries()
+            .iter()
+            .map(|r| Resource {
+                name: super::watch_cache::qualified(&r.info.group, &r.info.resource),
+                prefix: r.storage.store.etcd_prefix().into(),
+                transformer: seals.lookup(&r.info.group, &r.info.resource),
+                next: next.map(|d| d.lookup(&r.info.group, &r.info.resource)),
+            })
+            .collect();
+        (resources, rules(&seals), server.flags().encryption_provider_config.clone(), server.ready())
+    });
+    let Some((resources, rules, path, ready)) = looked else {
+        out.error = read(APISERVER_LOG).lines().last().unwrap_or_default().to_owned();
+        out.path = ENCRYPTION_CONFIG.to_owned();
+        out.text = read(ENCRYPTION_CONFIG);
+        return out;
+    };
+    out.rules = rules;
+    if !path.is_empty() {
+        out.text = read(&path);
+        out.path = path;
     }
+    // What no rule names and nobody encrypted is one line.
+    let mut rest = StoredValues { prefix: "k8s\\0".to_owned(), ..StoredValues::default() };
+    for r in &resources {
+        for (begins, (count, key, value)) in world.with_store(|s| groups(s, &r.prefix)).unwrap_or_default() {
+            let reads = |t: &Transformer| state(t, &begins, &key, &value).0 != StoredState::Unreadable;
+            if r.next.as_ref().is_some_and(|next| reads(&r.transformer) && !reads(next)) {
+                out.lost += count;
+            }
+            if !r.transformer.is_chain() && !begins.starts_with("k8s:enc:") {
+                rest.count += count;
+                continue;
+            }
+            let (state, error) = state(&r.transformer, &begins, &key, &value);
+            let key = key.to_vec();
+            out.stored.push(StoredValues {
+                resource: r.name.clone(),
+                prefix: begins,
+                count,
+                key,
+                state,
+                error,
+            });
+        }
+    }
+    if rest.count > 0 {
+        out.stored.push(rest);
+    }
+    out.rotation = rotation(&out.text, &out.stored).unwrap_or_default();
+    // A server that is still starting can neither read everything nor write it again.
+    out.rotation.iter_mut().for_each(|step| step.possible &= ready);
+    out
 }
 
 /// The number at the end of a key's name: new keys count up.

@@ -1,9 +1,11 @@
 //! Keys, their rows and histories, as the member that has applied most holds them.
 
-use super::Playground;
-use bytes::Bytes;
-use mvcc::{KeyRange, Row, Store, prefix_end};
-use protocol::window::{Key, KeyRow, Keys, Write};
+use super::value;
+use crate::store;
+use cluster::World;
+use inspect::decode::value_prefix;
+use mvcc::{Row, Store};
+use protocol::query::{Key, KeyRow, Keys, Write};
 
 /// How many revisions of a key are compared with the one before, and up to how many bytes each.
 const COMPARED: (usize, u32) = (16, 16 * 1024);
@@ -82,122 +84,77 @@ impl Add for Keys {
     }
 }
 
-/// What a value's first bytes say.
-pub(super) fn value_prefix(v: &[u8]) -> String {
-    if v.starts_with(b"k8s:enc:") {
-        let end = v.iter().enumerate().filter(|(_, b)| **b == b':').nth(4).map_or(v.len(), |(i, _)| i + 1);
-        return String::from_utf8_lossy(&v[..end.min(64)]).into_owned();
+pub(super) fn keys(
+    s: &Store,
+    prefix: &str,
+    (first, count): (u32, u16),
+    at: Option<i64>,
+    find: Option<&[u8]>,
+    open: Option<&[Vec<u8>]>,
+) -> Keys {
+    let mut keys = Keys {
+        revision: at.unwrap_or(s.revision()).max(0) as u64,
+        compacted: s.compact_revision().max(0) as u64,
+        first,
+        ..Keys::default()
+    };
+    if at.is_some_and(|at| at < s.compact_revision()) {
+        return keys; // etcd refuses this
     }
-    if v.starts_with(b"k8s\0") {
-        return "k8s\\0".to_owned();
+    let mut groups = open.map(|open| Groups { from: prefix.len(), open, path: Vec::new() });
+    // All keys are counted, by the index alone; rows are looked up for those in sight.
+    for (key, ki) in s.key_indexes(&store::prefix_range(prefix)) {
+        let Some(newest) = ki.put_at(at.unwrap_or(i64::MAX)) else { continue };
+        keys.keys += 1;
+        let depth = match &mut groups {
+            Some(groups) => groups.enter(key, &mut keys, count),
+            None => Some(0),
+        };
+        let Some(depth) = depth else { continue };
+        if find == Some(key) {
+            keys.found = Some((key.to_vec(), keys.total));
+        }
+        keys.add(count, || KeyRow { depth, ..s.row(newest).map(row).unwrap_or_default() });
     }
-    String::from_utf8_lossy(v).chars().take_while(|c| !c.is_control()).take(24).collect()
+    keys
 }
 
-impl Playground {
-    /// The store of the running member that has applied most.
-    pub(super) fn with_store<T>(&self, f: impl FnOnce(&Store) -> T) -> Option<T> {
-        let cluster = self.world.cluster();
-        let newest = (0..cluster.len()).filter_map(|i| Some((cluster.applied(i)?, i))).max()?.1;
-        cluster.with_store(newest, f)
-    }
-
-    pub(super) fn keys(
-        &self,
-        prefix: &str,
-        (first, count): (u32, u16),
-        at: Option<i64>,
-        find: Option<&[u8]>,
-        open: Option<&[Vec<u8>]>,
-    ) -> Keys {
-        let start = Bytes::copy_from_slice(prefix.as_bytes());
-        let range = if prefix.is_empty() {
-            KeyRange::From(Bytes::from_static(&[0]))
-        } else {
-            KeyRange::new(&start, &prefix_end(&start))
-        };
-        let look = |s: &Store| {
-            let mut keys = Keys {
-                revision: at.unwrap_or(s.revision()).max(0) as u64,
-                compacted: s.compact_revision().max(0) as u64,
-                first,
-                ..Keys::default()
-            };
-            if at.is_some_and(|at| at < s.compact_revision()) {
-                return keys; // etcd refuses this
+pub(super) fn key(world: &World, key: &[u8]) -> Key {
+    let look = |s: &Store| {
+        let revs =
+            s.key_index(key).into_iter().flat_map(|ki| ki.generations().iter().flat_map(|g| g.revs.clone()));
+        let history = revs.filter_map(|r| {
+            let found = s.row(r)?;
+            let mut line = row(found);
+            if found.tombstone {
+                line = KeyRow { key: key.to_vec(), mod_revision: r.main, ..KeyRow::default() };
             }
-            let mut groups = open.map(|open| Groups { from: prefix.len(), open, path: Vec::new() });
-            // All keys are counted, by the index alone; rows are looked up for those in sight.
-            for (key, ki) in s.key_indexes(&range) {
-                let Some(newest) = ki.put_at(at.unwrap_or(i64::MAX)) else { continue };
-                keys.keys += 1;
-                let depth = match &mut groups {
-                    Some(groups) => groups.enter(key, &mut keys, count),
-                    None => Some(0),
-                };
-                let Some(depth) = depth else { continue };
-                if find == Some(key) {
-                    keys.found = Some((key.to_vec(), keys.total));
-                }
-                keys.add(count, || KeyRow { depth, ..s.row(newest).map(row).unwrap_or_default() });
-            }
-            keys
-        };
-        self.with_store(look).unwrap_or_default()
-    }
+            Some(line)
+        });
+        Key {
+            key: key.to_vec(),
+            compacted: s.compact_revision(),
+            revision: s.revision(),
+            history: history.collect(),
+            writes: Vec::new(),
+        }
+    };
+    let mut life = world.with_store(look).unwrap_or_default();
+    life.writes = life.history.iter().rev().take(COMPARED.0).map(|row| write_of(world, row)).collect();
+    life
+}
 
-    pub(super) fn key(&self, key: &[u8]) -> Key {
-        let look = |s: &Store| {
-            let revs = s
-                .key_index(key)
-                .into_iter()
-                .flat_map(|ki| ki.generations().iter().flat_map(|g| g.revs.clone()));
-            let history = revs.filter_map(|r| {
-                let found = s.row(r)?;
-                let mut line = row(found);
-                if found.tombstone {
-                    line = KeyRow { key: key.to_vec(), mod_revision: r.main, ..KeyRow::default() };
-                }
-                Some(line)
-            });
-            Key {
-                key: key.to_vec(),
-                compacted: s.compact_revision(),
-                revision: s.revision(),
-                history: history.collect(),
-                writes: Vec::new(),
-            }
-        };
-        let mut life = self.with_store(look).unwrap_or_default();
-        life.writes = life.history.iter().rev().take(COMPARED.0).map(|row| self.write_of(row)).collect();
-        life
-    }
-
-    fn write_of(&self, row: &KeyRow) -> Write {
-        let (key, revision) = (&row.key, row.mod_revision);
-        let request = self.world.cluster().request_of_revision(revision);
-        let trace = request.and_then(|ctx| self.world.sim().trace().get(ctx.trace));
-        let stored = self.stored(key, Some(revision)).ok().filter(|_| row.size <= COMPARED.1);
-        let plain = stored.and_then(|(stored, _)| self.open(key, &stored).ok());
-        let changes = plain.map(|plain| self.changed(key, revision, &plain, None)).unwrap_or_default();
-        let mut fields: Vec<&str> = changes.iter().map(|change| two_levels(&change.path)).collect();
-        fields.retain(|field| *field != "metadata.managedFields");
-        fields.dedup();
-        Write { client: trace.map(|t| t.client.to_string()).unwrap_or_default(), fields: fields.join(", ") }
-    }
-
-    /// A key's value, now or at a revision, with its mod revision.
-    pub(super) fn stored(&self, key: &[u8], revision: Option<i64>) -> Result<(Bytes, i64), String> {
-        let look = |s: &Store| -> Result<(Bytes, i64), String> {
-            let at = revision.unwrap_or(i64::MAX);
-            if revision.is_some_and(|r| r < s.compact_revision()) {
-                return Err("etcdserver: mvcc: required revision has been compacted".to_owned());
-            }
-            let row = s.key_index(key).and_then(|ki| s.row(ki.put_at(at)?));
-            row.map(|r| (r.kv.value.clone(), r.kv.mod_revision)).ok_or_else(String::new)
-        };
-        self.with_store(look).unwrap_or_else(|| Err(String::new()))
-    }
+fn write_of(world: &World, row: &KeyRow) -> Write {
+    let (key, revision) = (&row.key, row.mod_revision);
+    let trace = store::trace_of_revision(world, revision);
+    let kv = world.with_store(|s| store::get(s, key, Some(revision)).ok()?).flatten();
+    let plain =
+        kv.filter(|_| row.size <= COMPARED.1).and_then(|kv| store::decrypt(world, key, &kv.value).ok());
+    let changes = plain.map(|plain| value::changes(world, key, revision, &plain, None)).unwrap_or_default();
+    let mut fields: Vec<&str> = changes.iter().map(|change| two_levels(&change.path)).collect();
+    fields.retain(|field| *field != "metadata.managedFields");
+    fields.dedup();
+    Write { client: trace.map(|t| t.client.to_string()).unwrap_or_default(), fields: fields.join(", ") }
 }
 
 #[cfg(test)]

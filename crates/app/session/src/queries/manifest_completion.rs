@@ -88,7 +88,7 @@ fn detail(f: &Field) -> String {
 }
 
 /// What may stand at byte `at` of `text`, and from which byte on it would stand.
-pub(super) fn suggest(text: &str, at: usize) -> (usize, Vec<Suggestion>) {
+pub fn suggest(text: &str, at: usize) -> (usize, Vec<Suggestion>) {
     let mut at = at.min(text.len());
     while !text.is_char_boundary(at) {
         at -= 1;

@@ -1,10 +1,10 @@
 //! Samples of what every process counts (`/metrics`), taken as virtual time passes. When there are too many, every other one goes and
 //! the next ones are taken half as often, so that a world's whole life always fits.
 
-use crate::World;
 use apiserver::ApiServer;
+use cluster::World;
 use etcd_server::metrics::Figures;
-use protocol::window::metrics::{Line, Metrics, Series, SeriesKind};
+use protocol::query::metrics::{Line, Metrics, Series, SeriesKind};
 use sim::{Duration, Time};
 
 /// Samples that are kept.
@@ -50,7 +50,7 @@ struct Sample {
 }
 
 /// See the module's text.
-pub(super) struct History {
+pub struct History {
     every: Duration,
     next: Time,
     samples: Vec<Sample>,
@@ -66,33 +66,33 @@ impl Default for History {
 
 impl History {
     /// Takes no samples from now on.
-    pub(super) fn end(&mut self) {
+    pub fn disable(&mut self) {
         self.next = Time(u64::MAX);
     }
 
     /// When the next sample is due; until then the lines stay as they are.
-    pub(super) fn next(&self) -> Time {
+    pub fn next(&self) -> Time {
         self.next
     }
 
     /// Takes a sample if one is due.
-    pub(super) fn look(&mut self, world: &World) {
+    pub fn sample_if_due(&mut self, world: &World) {
         let now = world.sim().now();
         if now < self.next {
             return;
         }
-        let server = world.plane().and_then(|plane| {
+        let server = world.apiserver().and_then(|plane| {
             let metrics = plane.with_server(ApiServer::metrics)?;
             let at = (plane.process().starts(), metrics.changes());
             self.summed.take_if(|(then, _)| *then != at);
             let sum = || (at, SERVER.map(|(name, _, without)| metrics.total(name, without)));
             Some(self.summed.get_or_insert_with(sum).1)
         });
-        let of_member = |i| world.cluster().figures(i).map(|f| MEMBER.map(|(_, _, total)| total(&f)));
+        let of_member = |i| world.etcd().figures(i).map(|f| MEMBER.map(|(_, _, total)| total(&f)));
         self.samples.push(Sample {
             time: now,
             server,
-            members: (0..world.cluster().len()).map(of_member).collect(),
+            members: (0..world.etcd().len()).map(of_member).collect(),
         });
         if self.samples.len() >= MOST {
             let mut n = 0;
@@ -106,7 +106,7 @@ impl History {
     }
 
     /// The lines, for members called `names`.
-    pub(super) fn window(&self, names: &[String]) -> Metrics {
+    pub fn series(&self, names: &[String]) -> Metrics {
         let line = |label: &str, kind: SeriesKind, at: &dyn Fn(&Sample) -> Option<Total>| {
             let mut before: Option<(Time, Total)> = None;
             let value = |s: &Sample| {
@@ -163,7 +163,7 @@ mod tests {
             samples: vec![sample(0, 0.0), sample(2, 10.0), sample(4, 10.0), sample(6, 3.0)],
             ..History::default()
         };
-        let m = h.window(&[]);
+        let m = h.series(&[]);
         let values = |i: usize| m.series[i].lines[0].values.iter().map(|v| v.to_string()).collect::<Vec<_>>();
         assert_eq!(values(0), ["NaN", "5", "0", "NaN"]);
         assert_eq!(values(1), ["NaN", "0.5", "NaN", "NaN"]);

@@ -1,8 +1,8 @@
 //! Messages between members as the network logged them.
 
-use super::Playground;
 use bytes::Bytes;
-use protocol::window::net::{Fate, HoldRule, Message, Messages, Timer};
+use cluster::World;
+use protocol::query::net::{Delivery, HoldRule, Message, Messages, Timer};
 use sim::{MessageFate, Time};
 use wire::Message as _;
 
@@ -24,10 +24,10 @@ fn message(
         kind: kind.to_owned(),
         sent: sent.0,
         fate: match fate {
-            MessageFate::Arrives(at) => Fate::Arrives(at.0),
-            MessageFate::Lost => Fate::Lost,
-            MessageFate::Held => Fate::Held,
-            MessageFate::Dropped => Fate::Dropped,
+            MessageFate::Arrives(at) => Delivery::Arrives(at.0),
+            MessageFate::Lost => Delivery::Lost,
+            MessageFate::Held => Delivery::Held,
+            MessageFate::Dropped => Delivery::Dropped,
         },
         term: m.term,
         index: m.index,
@@ -38,41 +38,36 @@ fn message(
     }
 }
 
-impl Playground {
-    /// The newest messages between members; `beats` with heartbeats and their answers.
-    pub(super) fn messages(&self, count: u16, beats: bool) -> Messages {
-        let net = self.world.sim().net();
-        let log = net.message_log(usize::from(count), |m| beats || !m.kind.starts_with("MsgHeartbeat"));
-        let rule = |r: sim::HoldRule| HoldRule { from: r.from, to: r.to, kind: r.kind };
-        Messages {
-            now: self.world.sim().now().0,
-            list: log
-                .iter()
-                .map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.fate, &m.body))
-                .collect(),
-            held: net
-                .held()
-                .iter()
-                .map(|h| {
-                    let p = &h.packet;
-                    message(h.id, &p.from, &p.to, p.kind, h.sent, MessageFate::Held, &p.body)
-                })
-                .collect(),
-            rules: net.hold_rules().into_iter().map(rule).collect(),
-            timers: self.timers(),
-        }
+/// The newest messages between members; `beats` with heartbeats and their answers.
+pub(super) fn messages(world: &World, count: u16, beats: bool) -> Messages {
+    let net = world.sim().net();
+    let log = net.message_log(usize::from(count), |m| beats || !m.kind.starts_with("MsgHeartbeat"));
+    let rule = |r: sim::HoldRule| HoldRule { from: r.from, to: r.to, kind: r.kind };
+    Messages {
+        now: world.sim().now().0,
+        list: log.iter().map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.fate, &m.body)).collect(),
+        held: net
+            .held()
+            .iter()
+            .map(|h| {
+                let p = &h.packet;
+                message(h.id, &p.from, &p.to, p.kind, h.sent, MessageFate::Held, &p.body)
+            })
+            .collect(),
+        rules: net.hold_rules().into_iter().map(rule).collect(),
+        timers: timers(world),
     }
+}
 
-    fn timers(&self) -> Vec<Timer> {
-        let cluster = self.world.cluster();
-        let tick = self.world.cluster().tuning().heartbeat;
-        let time = |ticks: u32| (tick * ticks).as_nanos() as u64;
-        let timer = |s: etcd_server::MemberStatus| {
-            // A leader sends a heartbeat with every tick.
-            let leads = s.role == raft::StateRole::Leader;
-            let (silent, timeout) = if leads { (0, 1) } else { s.election_timer };
-            Timer { member: s.name, silent: time(silent), timeout: time(timeout) }
-        };
-        (0..cluster.len()).filter_map(|i| cluster.status(i, 0).filter(|s| s.alive)).map(timer).collect()
-    }
+fn timers(world: &World) -> Vec<Timer> {
+    let cluster = world.etcd();
+    let tick = world.etcd().tuning().heartbeat;
+    let time = |ticks: u32| (tick * ticks).as_nanos() as u64;
+    let timer = |s: etcd_server::MemberStatus| {
+        // A leader sends a heartbeat with every tick.
+        let leads = s.role == raft::StateRole::Leader;
+        let (silent, timeout) = if leads { (0, 1) } else { s.election_timer };
+        Timer { member: s.name, silent: time(silent), timeout: time(timeout) }
+    };
+    (0..cluster.len()).filter_map(|i| cluster.status(i, 0).filter(|s| s.alive)).map(timer).collect()
 }

@@ -1,13 +1,16 @@
 //! Requests and their stages: what the trace knows, as the page's windows.
 
-use super::anatomy::{self, Fields, Known};
-use super::provenance::{self, Provenance};
-use super::{Playground, kebab};
-use protocol::window::{
-    Asker, Held, Now, Origin, Outcome, Path, Request, Stage, Stop, Strip, StripSpan, Window,
+use super::{cluster_events, provenance};
+use crate::kebab;
+use cluster::World;
+use inspect::layers::{self, Fields, ValueBytes};
+use inspect::provenance::Provenance;
+use protocol::query::{
+    ClientFilter, Held, Now, Origin, Outcome, Path, QueryResult, Request, Stage, Stop, Strip, StripSpan,
 };
-use sim::{Duration, SpanId, SpanRecord, TraceId, TraceRecord};
-use std::cell::LazyCell;
+use sim::{SpanId, SpanRecord, TraceId, TraceRecord};
+use std::cell::{LazyCell, RefCell};
+use std::collections::BTreeMap;
 
 /// Spans of which is kept what was counted.
 const WEIGHED: usize = 2000;
@@ -15,43 +18,40 @@ const WEIGHED: usize = 2000;
 /// How long a request is spoken of after its end while the world goes on, ns.
 const STALE: u64 = 30_000_000_000;
 
-/// How long the components' routine is remembered at least: leases that they renew, how their nodes are, watches that have ended.
-const ROUTINE: Duration = Duration::from_secs(300);
-
 /// Spans of the strip that are sent.
 const SPANS: usize = 400;
 
 /// What is counted of a span's payloads: once when it has ended.
 #[derive(Clone, Default)]
-pub(super) struct Weighed {
+pub struct Weighed {
     sample: Vec<(Origin, u32)>,
     /// Leaves that it changed; `None` unless both sides are objects.
     fields: Option<usize>,
 }
 
 /// Whether a request changes something.
-pub(super) fn is_write(t: &TraceRecord) -> bool {
+pub fn is_write(t: &TraceRecord) -> bool {
     matches!(words(t).0, "POST" | "PUT" | "PATCH" | "DELETE" | "put" | "del" | "txn" | "compaction")
 }
 
 /// Whether it was typed into a terminal, where a connection of its own is curl's.
-pub(super) fn by_person(t: &TraceRecord) -> bool {
+pub fn by_person(t: &TraceRecord) -> bool {
     matches!(&*t.client, "kubectl" | "etcdctl") || t.client.starts_with("terminal")
 }
 
 /// The heartbeats of nodes and components would soon be all that a list of requests shows.
-fn renews_lease(t: &TraceRecord) -> bool {
+pub fn renews_lease(t: &TraceRecord) -> bool {
     let (verb, target) = words(t);
     matches!(verb, "GET" | "PUT") && target.contains("/leases/") && !by_person(t)
 }
 
 /// Verb and target of a request's title: `POST /api/…`, or `etcdctl put /a b`.
-pub(super) fn words(t: &TraceRecord) -> (&str, &str) {
+pub fn words(t: &TraceRecord) -> (&str, &str) {
     let title = t.title.strip_prefix("etcdctl ").unwrap_or(&t.title);
     title.split_once(' ').unwrap_or((title, ""))
 }
 
-pub(super) fn attribute<'a>(s: &'a SpanRecord, name: &str) -> Option<&'a str> {
+pub fn attribute<'a>(s: &'a SpanRecord, name: &str) -> Option<&'a str> {
     s.attributes.iter().rev().find(|a| a.0 == name).map(|a| &*a.1)
 }
 
@@ -114,7 +114,7 @@ fn next(stops: &[&SpanRecord]) -> Option<sim::Stage> {
 }
 
 /// How it ended: what the answer's stage noted. A refusal has a Status, whose reason and message are noted too.
-pub(super) fn outcome(t: &TraceRecord) -> Option<Outcome> {
+pub fn outcome(t: &TraceRecord) -> Option<Outcome> {
     let answer = t.spans.iter().rev().find(|s| s.stage == Some(sim::Stage::Answer))?;
     let code: u16 = attribute(answer, "status")?.parse().ok()?;
     let standard = match code {
@@ -194,7 +194,19 @@ fn request(t: &TraceRecord, waiting: &[(TraceId, sim::Stage)]) -> Request {
     }
 }
 
-impl Playground {
+/// The state that queries about requests read.
+pub struct RequestQueries<'a> {
+    pub world: &'a World,
+    pub followed: Option<TraceId>,
+    pub mode: protocol::Mode,
+    pub faults: &'a [protocol::query::Happening],
+    pub span_cache: &'a SpanCache,
+}
+
+/// Caches the payload statistics of finished spans.
+pub type SpanCache = RefCell<BTreeMap<SpanId, Weighed>>;
+
+impl RequestQueries<'_> {
     /// One passing of a stage, with what was counted of it.
     fn stop(
         &self,
@@ -202,13 +214,13 @@ impl Playground {
         s: &SpanRecord,
         from: &LazyCell<Provenance, impl FnOnce() -> Provenance>,
     ) -> Stop {
-        let mut known = self.weighed.borrow_mut();
+        let mut known = self.span_cache.borrow_mut();
         if let Some(weighed) = known.get(&s.id) {
             return stop(t, s, weighed.clone());
         }
         let object = |b: Option<&bytes::Bytes>| b.is_some_and(|b| b.starts_with(b"{"));
         let weighed = Weighed {
-            sample: s.after().map(|b| anatomy::sample(b, from)).unwrap_or_default(),
+            sample: s.after().map(|b| layers::size_breakdown(b, from)).unwrap_or_default(),
             fields: (object(s.before()) && object(s.after())).then(|| provenance::changes(s, from).len()),
         };
         if s.end.is_some() {
@@ -220,13 +232,13 @@ impl Playground {
         stop(t, s, weighed)
     }
 
-    pub(super) fn requests(&self, count: u16, writes: bool, by: Asker) -> Vec<Request> {
+    pub fn requests(&self, count: u16, writes: bool, by: ClientFilter) -> Vec<Request> {
         let trace = self.world.sim().trace();
         let waiting = trace.waiting();
         let asked = |t: &TraceRecord| match by {
-            Asker::Anyone => true,
-            Asker::People => by_person(t),
-            Asker::Components => !by_person(t),
+            ClientFilter::All => true,
+            ClientFilter::Users => by_person(t),
+            ClientFilter::Components => !by_person(t),
         };
         trace.look(TraceId(0), |all| {
             let wanted = all.rev().filter(|t| asked(t) && (!writes || is_write(t)) && !renews_lease(t));
@@ -234,38 +246,23 @@ impl Playground {
         })
     }
 
-    /// Now and then forgets old routine, which is all that a cluster left alone would fill the trace with.
-    pub(super) fn forget_routine(&mut self) {
-        let sim = self.world.sim();
-        if sim.now() < self.swept + ROUTINE {
-            return;
-        }
-        let before = core::mem::replace(&mut self.swept, sim.now());
-        sim.trace().forget(&|t| {
-            let routine = || {
-                renews_lease(t)
-                    || !by_person(t) && (t.title.contains("watch=") || t.title.contains("/nodes/"))
-            };
-            t.end().is_some_and(|end| end < before) && Some(t.id) != self.followed && routine()
-        });
-    }
-
     fn wanted(&self, trace: Option<u64>) -> Option<TraceRecord> {
         let id = trace.map(TraceId).or(self.followed)?;
         self.world.sim().trace().get(id)
     }
 
-    pub(super) fn path(&self, trace: Option<u64>) -> Window {
+    pub fn path(&self, trace: Option<u64>) -> QueryResult {
         match self.wanted(trace) {
             Some(t) => {
-                let from = LazyCell::new(|| Provenance::of_trace(&t));
+                let from = LazyCell::new(|| provenance::of_trace(&t));
                 let stops = stops(&t).into_iter().map(|s| self.stop(&t, s, &from)).collect();
-                let story = self.story(&t);
-                let (answered, kept) = if story.is_empty() { (0, 0) } else { self.kept() };
+                let story = cluster_events::story(self.world, self.faults, &t);
+                let (answered, kept) =
+                    if story.is_empty() { (0, 0) } else { cluster_events::kept(self.world) };
                 let request = request(&t, &self.world.sim().trace().waiting());
-                Window::Path(Path { request, stops, story, answered, kept })
+                QueryResult::Path(Path { request, stops, story, answered, kept })
             }
-            None => Window::Gone { why: String::new() },
+            None => QueryResult::NotFound { reason: String::new() },
         }
     }
 
@@ -277,8 +274,8 @@ impl Playground {
         (!gone).then_some(t)
     }
 
-    pub(super) fn now(&self) -> Now {
-        let mut now = Now { revision: self.revision(), ..Now::default() };
+    pub fn now(&self) -> Now {
+        let mut now = Now { revision: self.world.revision(), ..Now::default() };
         self.world.sim().trace().for_each(|t| now.open += u32::from(t.is_open()));
         now.holds = self.holds();
         let Some(t) = self.still_followed() else { return now };
@@ -289,7 +286,7 @@ impl Playground {
         in_order.sort_by_key(|s| s.end_event);
         let mut ended = in_order.into_iter().rev();
         let current = ended.next();
-        let from = LazyCell::new(|| Provenance::of_trace(&t));
+        let from = LazyCell::new(|| provenance::of_trace(&t));
         now.now = current.map(|s| self.stop(&t, s, &from));
         let last = ended.next();
         now.last = last.map(|s| self.stop(&t, s, &from));
@@ -317,7 +314,7 @@ impl Playground {
         trace.holds().into_iter().filter_map(held).collect()
     }
 
-    pub(super) fn strip(&self, span: u64) -> Strip {
+    pub fn strip(&self, span: u64) -> Strip {
         let end = self.world.sim().now().0;
         let mut strip = Strip { start: end.saturating_sub(span), now: end, spans: Vec::new() };
         match self.still_followed() {
@@ -337,40 +334,40 @@ impl Playground {
     }
 
     /// What is known of the value that a span's message may carry: what codec and transformer last wrote before it.
-    fn known(t: &TraceRecord, span: SpanId) -> Known {
+    fn known(t: &TraceRecord, span: SpanId) -> ValueBytes {
         let at = t.spans.iter().position(|s| s.id == span).unwrap_or(t.spans.len());
         let wrote = |stage: sim::Stage| {
             let is = |s: &&SpanRecord| s.stage == Some(stage) && s.after().is_some();
             let before = t.spans.iter().take(at + 1).rev().find(is);
             before.or_else(|| t.spans.iter().find(is)).and_then(|s| s.after().cloned())
         };
-        Known { plain: wrote(sim::Stage::Codec), stored: wrote(sim::Stage::Transformer) }
+        ValueBytes { plain: wrote(sim::Stage::Codec), stored: wrote(sim::Stage::Transformer) }
     }
 
-    pub(super) fn stage(&self, trace: Option<u64>, span: u64, at: u32, len: u32) -> Window {
+    pub fn stage(&self, trace: Option<u64>, span: u64, at: u32, len: u32) -> QueryResult {
         let found = self.wanted(trace).and_then(|t| {
             let s = t.spans.iter().find(|s| s.id == SpanId(span)).cloned()?;
             Some((t, s))
         });
-        let Some((t, s)) = found else { return Window::Gone { why: String::new() } };
-        let from = LazyCell::new(|| Provenance::of_trace(&t));
-        let known = Playground::known(&t, s.id);
+        let Some((t, s)) = found else { return QueryResult::NotFound { reason: String::new() } };
+        let from = LazyCell::new(|| provenance::of_trace(&t));
+        let known = Self::known(&t, s.id);
         let mut fields = Fields::default();
         let mut layer = |p: Option<&bytes::Bytes>, after: bool| {
             p.filter(|b| !b.is_empty()).map(|b| {
                 let manifest = s.stage == Some(sim::Stage::Kubectl) && !after;
                 if manifest && !b.starts_with(b"{") {
-                    return anatomy::text_layer(b, &mut fields, &from);
+                    return layers::text_layer(b, &mut fields, &from);
                 }
                 if in_memory(s.stage, after) {
-                    return anatomy::object_layer(b, &mut fields, &from);
+                    return layers::object_layer(b, &mut fields, &from);
                 }
-                anatomy::layer(b, message(s.stage, after), &known, &mut fields, &from, (at, len))
+                layers::layer(b, message(s.stage, after), &known, &mut fields, &from, (at, len))
             })
         };
         let after = layer(s.after(), true);
         let before = layer(s.before(), false);
-        Window::Stage(Box::new(Stage {
+        QueryResult::Stage(Box::new(Stage {
             stop: self.stop(&t, &s, &from),
             changes: provenance::changes(&s, &from),
             fields: fields.into_list(),
@@ -382,7 +379,7 @@ impl Playground {
 
 /// What a span gave, with the name of its message, and whether it is all there is: an object in memory, or the answer's body. Of a
 /// transaction it is what was asked: its response has a stage of its own.
-pub(super) fn payload(s: &SpanRecord) -> Option<(bytes::Bytes, &'static str, bool)> {
+pub fn payload(s: &SpanRecord) -> Option<(bytes::Bytes, &'static str, bool)> {
     let gave = s.after().filter(|b| !b.is_empty() && s.stage != Some(sim::Stage::ClientTxn));
     let after = gave.is_some();
     let bytes = gave.or(s.before()).filter(|b| !b.is_empty())?;
@@ -402,7 +399,7 @@ fn in_memory(stage: Option<sim::Stage>, after: bool) -> bool {
 }
 
 /// What a stage's message is, by its Go name; empty where the bytes tell.
-pub(super) fn message(stage: Option<sim::Stage>, after: bool) -> &'static str {
+pub fn message(stage: Option<sim::Stage>, after: bool) -> &'static str {
     use sim::Stage as S;
     match (stage, after) {
         (Some(S::ClientTxn), false) => "etcdserverpb.TxnRequest",

@@ -1,9 +1,7 @@
 //! The revision axis: when the keys below a prefix were written, by the next word of their path.
 
-use super::Playground;
-use bytes::Bytes;
-use mvcc::{KeyRange, Store, prefix_end};
-use protocol::window::axis::{Axis, AxisRow, COLUMNS, ROWS};
+use mvcc::Store;
+use protocol::query::axis::{Axis, AxisRow, COLUMNS, ROWS};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]
@@ -22,12 +20,8 @@ fn group_of(key: &[u8], prefix: usize) -> &[u8] {
     &key[..prefix.min(key.len()) + end]
 }
 
-fn look(s: &Store, prefix: &str) -> Axis {
-    let start = Bytes::copy_from_slice(prefix.as_bytes());
-    let range = match prefix {
-        "" => KeyRange::From(Bytes::from_static(&[0])),
-        _ => KeyRange::new(&start, &prefix_end(&start)),
-    };
+pub(super) fn axis(s: &Store, prefix: &str) -> Axis {
+    let range = crate::store::prefix_range(prefix);
     let last = s.revision();
     let wide = (last / COLUMNS + 1).max(1);
     let mut groups: BTreeMap<Vec<u8>, Group> = BTreeMap::new();
@@ -55,12 +49,6 @@ fn look(s: &Store, prefix: &str) -> Axis {
     };
     let rows = groups.into_iter().filter(|(_, g)| shown.contains(&g.newest)).take(ROWS).map(row).collect();
     Axis { first: 1, last, compacted: s.compact_revision().max(0), rows, more }
-}
-
-impl Playground {
-    pub(super) fn axis(&self, prefix: &str) -> Axis {
-        self.with_store(|s| look(s, prefix)).unwrap_or_default()
-    }
 }
 
 #[cfg(test)]

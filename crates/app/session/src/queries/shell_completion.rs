@@ -3,11 +3,8 @@
 //! Completing only looks: names of objects and keys are read off the store that is already there, so no request is sent and
 //! nothing in the world changes.
 
-use super::Playground;
 use apimachinery::catalog;
-use bytes::Bytes;
-use mvcc::{KeyRange, Store, prefix_end};
-use protocol::TermId;
+use cluster::World;
 use protocol::view::Suggestion;
 use shell::Fs;
 
@@ -53,151 +50,138 @@ fn words(line: &str) -> (Vec<String>, usize) {
     (out, start)
 }
 
-impl Playground {
-    pub(super) fn complete(&self, term: TermId, line: &str, at: usize) -> (usize, Vec<Suggestion>) {
-        let mut at = at.min(line.len());
-        while !line.is_char_boundary(at) {
-            at -= 1;
-        }
-        let (words, from) = words(&line[..at]);
-        let (typed, before) = words.split_last().map(|(l, b)| (l.as_str(), b)).unwrap_or_default();
-        let mut list: Vec<(String, String)> = match before.first().map(String::as_str) {
-            None => self.commands(),
-            Some("kubectl" | "k") => self.kubectl(&before[1..], typed),
-            Some("etcdctl") => self.etcdctl(&before[1..], typed),
-            Some(_) => Vec::new(),
-        };
-        list.retain(|(word, _)| word.starts_with(typed));
-        let paths = !before.is_empty() && !typed.starts_with('-') && list.is_empty();
-        if paths || typed.contains('/') && before.is_empty() {
-            list = self.paths(term, typed);
-        }
-        list.sort();
-        list.dedup_by(|a, b| a.0 == b.0);
-        list.truncate(MOST);
-        (from, list.into_iter().map(|(text, detail)| Suggestion { text, detail }).collect())
+pub fn complete(world: &World, cwd: String, line: &str, at: usize) -> (usize, Vec<Suggestion>) {
+    let mut at = at.min(line.len());
+    while !line.is_char_boundary(at) {
+        at -= 1;
     }
-
-    fn commands(&self) -> Vec<(String, String)> {
-        let tools = self.world.command_names();
-        tools.chain(shell::BUILTINS).map(|c| (c.to_owned(), String::new())).collect()
+    let (words, from) = words(&line[..at]);
+    let (typed, before) = words.split_last().map(|(l, b)| (l.as_str(), b)).unwrap_or_default();
+    let mut list: Vec<(String, String)> = match before.first().map(String::as_str) {
+        None => commands(world),
+        Some("kubectl" | "k") => kubectl(world, &before[1..], typed),
+        Some("etcdctl") => etcdctl(world, &before[1..], typed),
+        Some(_) => Vec::new(),
+    };
+    list.retain(|(word, _)| word.starts_with(typed));
+    let paths = !before.is_empty() && !typed.starts_with('-') && list.is_empty();
+    if paths || typed.contains('/') && before.is_empty() {
+        list = paths(world, cwd, typed);
     }
+    list.sort();
+    list.dedup_by(|a, b| a.0 == b.0);
+    list.truncate(MOST);
+    (from, list.into_iter().map(|(text, detail)| Suggestion { text, detail }).collect())
+}
 
-    /// Files and folders that a word may name.
-    fn paths(&self, term: TermId, typed: &str) -> Vec<(String, String)> {
-        let cwd = self.terminals.get(&term).map_or_else(|| super::home("~"), |t| t.shell().cwd());
-        let (folder, name) = typed.rsplit_once('/').map_or(("", typed), |(f, n)| (f, n));
-        let dir = match folder {
-            "" if typed.starts_with('/') => "/".to_owned(),
-            "" => cwd,
-            f if f.starts_with('~') => super::home(f),
-            f => Fs::resolve(&cwd, f),
-        };
-        let head = &typed[..typed.len() - name.len()];
-        let fs = self.world.files();
-        let inside = fs.list(&dir).unwrap_or_default().into_iter().filter(|n| n.starts_with(name));
-        let visible = inside.filter(|n| !n.starts_with('.') || name.starts_with('.'));
-        let full = |n: &String| if dir == "/" { format!("/{n}") } else { format!("{dir}/{n}") };
-        visible
-            .map(|n| (format!("{head}{n}{}", if fs.is_dir(&full(&n)) { "/" } else { "" }), String::new()))
-            .collect()
+fn commands(world: &World) -> Vec<(String, String)> {
+    let tools = world.command_names();
+    tools.chain(shell::BUILTINS).map(|c| (c.to_owned(), String::new())).collect()
+}
+
+/// Files and folders that a word may name.
+fn paths(world: &World, cwd: String, typed: &str) -> Vec<(String, String)> {
+    let (folder, name) = typed.rsplit_once('/').map_or(("", typed), |(f, n)| (f, n));
+    let dir = match folder {
+        "" if typed.starts_with('/') => "/".to_owned(),
+        "" => cwd,
+        f if f.starts_with('~') => cluster::home_path(f),
+        f => Fs::resolve(&cwd, f),
+    };
+    let head = &typed[..typed.len() - name.len()];
+    let fs = world.files();
+    let inside = fs.list(&dir).unwrap_or_default().into_iter().filter(|n| n.starts_with(name));
+    let visible = inside.filter(|n| !n.starts_with('.') || name.starts_with('.'));
+    let full = |n: &String| if dir == "/" { format!("/{n}") } else { format!("{dir}/{n}") };
+    visible
+        .map(|n| (format!("{head}{n}{}", if fs.is_dir(&full(&n)) { "/" } else { "" }), String::new()))
+        .collect()
+}
+
+fn kubectl(world: &World, before: &[String], typed: &str) -> Vec<(String, String)> {
+    let (children, flags) = kubectl::completions(before);
+    if typed.starts_with('-') {
+        return flags.into_iter().map(|f| (format!("--{f}"), String::new())).collect();
     }
-
-    fn kubectl(&self, before: &[String], typed: &str) -> Vec<(String, String)> {
-        let (children, flags) = kubectl::completions(before);
-        if typed.starts_with('-') {
-            return flags.into_iter().map(|f| (format!("--{f}"), String::new())).collect();
+    if !children.is_empty() {
+        return children.into_iter().map(|c| (c.to_owned(), String::new())).collect();
+    }
+    match before.last().map(String::as_str) {
+        Some("-n" | "--namespace") => return names(world, "namespaces", ""),
+        Some("-o" | "--output") => {
+            let forms = ["json", "yaml", "name", "wide", "jsonpath=", "custom-columns="];
+            return forms.iter().map(|f| ((*f).to_owned(), String::new())).collect();
         }
-        if !children.is_empty() {
-            return children.into_iter().map(|c| (c.to_owned(), String::new())).collect();
-        }
-        match before.last().map(String::as_str) {
-            Some("-n" | "--namespace") => return self.names("namespaces", ""),
-            Some("-o" | "--output") => {
-                let forms = ["json", "yaml", "name", "wide", "jsonpath=", "custom-columns="];
-                return forms.iter().map(|f| ((*f).to_owned(), String::new())).collect();
-            }
-            Some("-f" | "--filename") => return Vec::new(),
-            _ => {}
-        }
-        let namespace = before
-            .iter()
-            .position(|w| w == "-n" || w == "--namespace")
-            .and_then(|i| before.get(i + 1))
-            .map_or("default", String::as_str);
-        let plain: Vec<&str> = before.iter().map(String::as_str).filter(|w| !w.starts_with('-')).collect();
-        let command = plain.first().copied().unwrap_or_default();
-        let takes_objects = [
-            "get", "describe", "delete", "edit", "label", "annotate", "patch", "scale", "wait", "rollout",
-            "explain", "expose",
-        ];
-        if !takes_objects.contains(&command) {
-            return Vec::new();
-        }
-        if let Some((kind, _)) = typed.split_once('/') {
-            let names = self.names(kind, namespace).into_iter();
-            return names.map(|(n, d)| (format!("{kind}/{n}"), d)).collect();
-        }
-        match plain.iter().skip(1).find(|w| catalog::lookup(w).is_some()) {
-            Some(resource) => self.names(resource, namespace),
-            None => {
-                let all = catalog::all().iter();
-                all.map(|r| (r.resource.clone(), r.api_version())).collect()
-            }
+        Some("-f" | "--filename") => return Vec::new(),
+        _ => {}
+    }
+    let namespace = before
+        .iter()
+        .position(|w| w == "-n" || w == "--namespace")
+        .and_then(|i| before.get(i + 1))
+        .map_or("default", String::as_str);
+    let plain: Vec<&str> = before.iter().map(String::as_str).filter(|w| !w.starts_with('-')).collect();
+    let command = plain.first().copied().unwrap_or_default();
+    let takes_objects = [
+        "get", "describe", "delete", "edit", "label", "annotate", "patch", "scale", "wait", "rollout",
+        "explain", "expose",
+    ];
+    if !takes_objects.contains(&command) {
+        return Vec::new();
+    }
+    if let Some((kind, _)) = typed.split_once('/') {
+        let names = names(world, kind, namespace).into_iter();
+        return names.map(|(n, d)| (format!("{kind}/{n}"), d)).collect();
+    }
+    match plain.iter().skip(1).find(|w| catalog::lookup(w).is_some()) {
+        Some(resource) => names(world, resource, namespace),
+        None => {
+            let all = catalog::all().iter();
+            all.map(|r| (r.resource.clone(), r.api_version())).collect()
         }
     }
+}
 
-    /// Names of the stored objects of a resource.
-    fn names(&self, resource: &str, namespace: &str) -> Vec<(String, String)> {
-        let Some(r) = catalog::lookup(resource) else { return Vec::new() };
-        let find = |server: &apiserver::ApiServer| {
-            let registry = server.registry(&r.group, &r.resource)?;
-            Some(registry.storage.store.etcd_key(&registry.storage.store.resource_prefix))
-        };
-        let Some(Some(mut prefix)) = self.world.plane().and_then(|p| p.with_server(find)) else {
-            return Vec::new();
-        };
+/// Names of the stored objects of a resource.
+fn names(world: &World, resource: &str, namespace: &str) -> Vec<(String, String)> {
+    let Some(r) = catalog::lookup(resource) else { return Vec::new() };
+    let find = |server: &apiserver::ApiServer| {
+        let registry = server.registry(&r.group, &r.resource)?;
+        Some(registry.storage.store.etcd_key(&registry.storage.store.resource_prefix))
+    };
+    let Some(Some(mut prefix)) = world.with_apiserver(find) else {
+        return Vec::new();
+    };
+    prefix.push('/');
+    if r.namespaced {
+        prefix.push_str(namespace);
         prefix.push('/');
-        if r.namespaced {
-            prefix.push_str(namespace);
-            prefix.push('/');
-        }
-        let keys = self.keys_below(&prefix).into_iter();
-        keys.filter_map(|k| Some((k.strip_prefix(&prefix)?.to_owned(), String::new())))
-            .filter(|(n, _)| !n.contains('/'))
-            .collect()
     }
+    let keys = keys_below(world, &prefix).into_iter();
+    keys.filter_map(|k| Some((k.strip_prefix(&prefix)?.to_owned(), String::new())))
+        .filter(|(n, _)| !n.contains('/'))
+        .collect()
+}
 
-    fn keys_below(&self, prefix: &str) -> Vec<String> {
-        let start = Bytes::copy_from_slice(prefix.as_bytes());
-        let range = if prefix.is_empty() {
-            KeyRange::From(Bytes::from_static(&[0]))
-        } else {
-            KeyRange::new(&start, &prefix_end(&start))
-        };
-        let look = |s: &Store| {
-            let live =
-                s.key_indexes(&range).filter(|(_, ki)| s.row(ki.modified()).is_some_and(|r| !r.tombstone));
-            live.take(MOST * 10).map(|(k, _)| String::from_utf8_lossy(k).into_owned()).collect()
-        };
-        self.with_store(look).unwrap_or_default()
+fn keys_below(world: &World, prefix: &str) -> Vec<String> {
+    let found = world.with_store(|s| crate::store::list(s, prefix)).unwrap_or_default();
+    found.iter().take(MOST * 10).map(|kv| String::from_utf8_lossy(&kv.key).into_owned()).collect()
+}
+
+fn etcdctl(world: &World, before: &[String], typed: &str) -> Vec<(String, String)> {
+    let plain: Vec<String> = before.iter().filter(|w| !w.starts_with('-')).cloned().collect();
+    let (children, flags) = etcdctl::completions(&plain);
+    if typed.starts_with('-') {
+        return flags.into_iter().map(|f| (format!("--{f}"), String::new())).collect();
     }
-
-    fn etcdctl(&self, before: &[String], typed: &str) -> Vec<(String, String)> {
-        let plain: Vec<String> = before.iter().filter(|w| !w.starts_with('-')).cloned().collect();
-        let (children, flags) = etcdctl::completions(&plain);
-        if typed.starts_with('-') {
-            return flags.into_iter().map(|f| (format!("--{f}"), String::new())).collect();
+    if !children.is_empty() {
+        return children.into_iter().map(|c| (c.to_owned(), String::new())).collect();
+    }
+    match plain.first().map(String::as_str) {
+        Some("get" | "put" | "del" | "watch") if plain.len() <= 2 => {
+            keys_below(world, typed).into_iter().map(|k| (k, String::new())).collect()
         }
-        if !children.is_empty() {
-            return children.into_iter().map(|c| (c.to_owned(), String::new())).collect();
-        }
-        match plain.first().map(String::as_str) {
-            Some("get" | "put" | "del" | "watch") if plain.len() <= 2 => {
-                self.keys_below(typed).into_iter().map(|k| (k, String::new())).collect()
-            }
-            _ => Vec::new(),
-        }
+        _ => Vec::new(),
     }
 }
 

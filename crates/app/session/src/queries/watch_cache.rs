@@ -1,11 +1,11 @@
 //! A watch cache and how reads of its resource were answered, from the cache itself and from the trace.
 
-use super::Playground;
-use protocol::window::cache::{
-    Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Rule,
-};
+use cluster::World;
+use protocol::query::cache::{Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Rule};
 use sim::{SpanRecord, Stage, TraceId, TraceRecord};
 use storage::EventType;
+use storage::EventType;
+use storage::cacher::CacheView;
 use storage::cacher::CacheView;
 
 /// Objects of the store that are sent.
@@ -14,7 +14,7 @@ const STORE: usize = 12;
 const READS: usize = 12;
 
 /// `pods`, `deployments.apps`.
-pub(super) fn qualified(group: &str, resource: &str) -> String {
+pub fn qualified(group: &str, resource: &str) -> String {
     if group.is_empty() { resource.to_owned() } else { format!("{resource}.{group}") }
 }
 
@@ -99,83 +99,77 @@ fn row(c: &CacheView) -> CacheRow {
     }
 }
 
-impl Playground {
-    /// The cache called `name` (`pods`, `deployments.apps`); `None` without an API server or such a cache.
-    pub(super) fn cache(&self, name: &str) -> Option<Cache> {
-        let (resource, group) = name.split_once('.').unwrap_or((name, ""));
-        let looked = self.world.plane()?.with_server(|s| {
-            let version = s.registry(group, resource).map(|r| r.info.hub.version.clone());
-            let all: Vec<CacheRow> = s.watch_caches().iter().map(row).collect();
-            (all, s.watch_cache(group, resource, EVENTS, STORE), version.unwrap_or_default())
-        });
-        let (all, found, version) = looked?;
-        let c = found?;
-        let event = |e: &storage::cacher::RingEventView| CacheEvent {
-            change: match e.kind {
-                EventType::Deleted => Change::Deleted,
-                EventType::Added => Change::Added,
-                _ => Change::Modified,
-            },
-            key: e.key.clone(),
-            revision: e.revision,
-            time: e.time.0,
+/// The cache called `name` (`pods`, `deployments.apps`); `None` without an API server or such a cache.
+pub(super) fn cache(world: &World, name: &str) -> Option<Cache> {
+    let (resource, group) = name.split_once('.').unwrap_or((name, ""));
+    let looked = world.with_apiserver(|s| {
+        let version = s.registry(group, resource).map(|r| r.info.hub.version.clone());
+        let all: Vec<CacheRow> = s.watch_caches().iter().map(row).collect();
+        (all, s.watch_cache(group, resource, EVENTS, STORE), version.unwrap_or_default())
+    });
+    let (all, found, version) = looked?;
+    let c = found?;
+    let event = |e: &storage::cacher::RingEventView| CacheEvent {
+        change: match e.kind {
+            EventType::Deleted => Change::Deleted,
+            EventType::Added => Change::Added,
+            _ => Change::Modified,
+        },
+        key: e.key.clone(),
+        revision: e.revision,
+        time: e.time.0,
+    };
+    use storage::cacher::Closed as Why;
+    let closed = |(why, at): (Why, sim::Time)| {
+        let why = match why {
+            Why::Client => Closed::Client,
+            Why::Deadline => Closed::Deadline,
+            Why::Slow => Closed::Slow,
+            Why::Reloaded => Closed::Reloaded,
         };
-        use storage::cacher::Closed as Why;
-        let closed = |(why, at): (Why, sim::Time)| {
-            let why = match why {
-                Why::Client => Closed::Client,
-                Why::Deadline => Closed::Deadline,
-                Why::Slow => Closed::Slow,
-                Why::Reloaded => Closed::Reloaded,
-            };
-            (why, at.0)
-        };
-        let watcher = |w: &storage::cacher::WatcherView| CacheWatcher {
-            id: w.id,
-            client: w.client.clone(),
-            agent: w.agent.clone(),
-            key: w.key.clone(),
-            selectors: [w.fields.as_str(), w.labels.as_str()]
-                .into_iter()
-                .filter(|s| !s.is_empty())
-                .collect::<Vec<_>>()
-                .join(","),
-            read: if w.queue.is_empty() && w.closed.is_none() {
-                c.resource_version.max(w.read)
-            } else {
-                w.read
-            },
-            queue: w.queue.clone(),
-            capacity: w.capacity as u32,
-            sent: w.sent,
-            closed: w.closed.map(closed),
-        };
-        let reads =
-            self.world.sim().trace().look(TraceId(0), |all| {
-                all.rev().filter_map(|t| read(t, group, resource)).take(READS).collect()
-            });
-        Some(Cache {
-            all,
-            name: name.to_owned(),
-            path: match group {
-                "" => format!("/api/{version}/{resource}"),
-                _ => format!("/apis/{group}/{version}/{resource}"),
-            },
-            ready: c.ready,
-            error: c.last_error.clone(),
-            objects: c.objects as u32,
-            store: c.store.clone(),
-            revision: c.resource_version,
-            loaded: c.list_resource_version,
-            oldest: c.oldest.saturating_sub(1),
-            etcd: self.revision(),
-            capacity: c.capacity as u32,
-            start: c.start_index,
-            count: c.count as u32,
-            events: c.events.iter().map(event).collect(),
-            watchers: c.watchers.iter().map(watcher).collect(),
-            gone: c.gone.iter().map(watcher).collect(),
-            reads,
-        })
-    }
+        (why, at.0)
+    };
+    let watcher = |w: &storage::cacher::WatcherView| CacheWatcher {
+        id: w.id,
+        client: w.client.clone(),
+        agent: w.agent.clone(),
+        key: w.key.clone(),
+        selectors: [w.fields.as_str(), w.labels.as_str()]
+            .into_iter()
+            .filter(|s| !s.is_empty())
+            .collect::<Vec<_>>()
+            .join(","),
+        read: if w.queue.is_empty() && w.closed.is_none() { c.resource_version.max(w.read) } else { w.read },
+        queue: w.queue.clone(),
+        capacity: w.capacity as u32,
+        sent: w.sent,
+        closed: w.closed.map(closed),
+    };
+    let reads = world
+        .sim()
+        .trace()
+        .look(TraceId(0), |all| all.rev().filter_map(|t| read(t, group, resource)).take(READS).collect());
+    Some(Cache {
+        all,
+        name: name.to_owned(),
+        path: match group {
+            "" => format!("/api/{version}/{resource}"),
+            _ => format!("/apis/{group}/{version}/{resource}"),
+        },
+        ready: c.ready,
+        error: c.last_error.clone(),
+        objects: c.objects as u32,
+        store: c.store.clone(),
+        revision: c.resource_version,
+        loaded: c.list_resource_version,
+        oldest: c.oldest.saturating_sub(1),
+        etcd: world.revision(),
+        capacity: c.capacity as u32,
+        start: c.start_index,
+        count: c.count as u32,
+        events: c.events.iter().map(event).collect(),
+        watchers: c.watchers.iter().map(watcher).collect(),
+        gone: c.gone.iter().map(watcher).collect(),
+        reads,
+    })
 }

@@ -1,31 +1,34 @@
 //! A page without a browser: terminals, steps, windows.
 
 use protocol::host::Boot;
+use protocol::query::{ClientFilter, Path, Query, QueryResult, Request, SubscriptionId};
 use protocol::view::Follow;
-use protocol::window::{Asker, Path, Query, Request, Window, WindowId};
 use protocol::{Command, Config, Event, Fault, Input, Mode, Run, TermId, View};
-use session::Playground;
+use session::Session;
 use std::collections::BTreeMap;
 
-pub struct Desk {
-    pub p: Playground,
+pub struct Page {
+    pub session: Session,
     out: BTreeMap<TermId, String>,
 }
 
-impl Desk {
+impl Page {
     /// A kube world without nodes and controllers, with `terminals` open.
-    pub fn bare(seed: u64, terminals: u32) -> Desk {
-        let config = Config { seed, nodes: 0, controllers: false, ..Config::default() };
-        let p = Playground::boot(Boot { config, ..Boot::default() }).expect("a plain configuration");
-        let mut desk = Desk { p, out: BTreeMap::new() };
+    pub fn bare(seed: u64, terminals: u32) -> Page {
+        Page::new(Config { seed, nodes: 0, controllers: false, ..Config::default() }, terminals)
+    }
+
+    pub fn new(config: Config, terminals: u32) -> Page {
+        let session = Session::boot(Boot { config, ..Boot::default() }).expect("a plain configuration");
+        let mut page = Page { session, out: BTreeMap::new() };
         for term in 1..=terminals {
-            desk.input(Input::TermOpen { term, cols: 80, rows: 24 });
+            page.input(Input::TermOpen { term, cols: 80, rows: 24 });
         }
-        desk
+        page
     }
 
     pub fn input(&mut self, input: Input) {
-        self.p.handle(Command::Input(input));
+        self.session.handle(Command::Input(input));
     }
 
     /// Types a line; nothing runs yet.
@@ -34,10 +37,10 @@ impl Desk {
     }
 
     pub fn run(&mut self, run: Run) {
-        self.p.handle(Command::Run(run));
-        while self.p.ran().mode != Mode::Paused {
-            assert!(self.p.ran().next.is_some(), "nothing is left to happen");
-            self.p.run(10_000, u64::MAX, false);
+        self.session.handle(Command::Run(run));
+        while self.session.progress().mode != Mode::Paused {
+            assert!(self.session.progress().next.is_some(), "nothing is left to happen");
+            self.session.run(10_000, u64::MAX, false);
         }
     }
 
@@ -56,27 +59,27 @@ impl Desk {
 
     /// Lets so many virtual seconds pass.
     pub fn pass(&mut self, seconds: u64) {
-        let until = self.p.ran().now + seconds * 1_000_000_000;
-        self.p.handle(Command::Run(Run::Fast));
-        while self.p.ran().next.is_some_and(|t| t <= until) {
-            self.p.run(10_000, until, false);
+        let until = self.session.progress().now + seconds * 1_000_000_000;
+        self.session.handle(Command::Run(Run::Fast));
+        while self.session.progress().next.is_some_and(|t| t <= until) {
+            self.session.run(10_000, until, false);
         }
-        self.p.handle(Command::Run(Run::Pause));
+        self.session.handle(Command::Run(Run::Pause));
     }
 
-    fn events(&mut self) -> Vec<Window> {
-        let mut windows = Vec::new();
-        for e in self.p.take_events() {
+    fn events(&mut self) -> Vec<QueryResult> {
+        let mut results = Vec::new();
+        for e in self.session.take_events() {
             match e {
                 Event::Term { term, data } => {
                     self.out.entry(term).or_default().push_str(&String::from_utf8_lossy(&data));
                 }
-                Event::Window { window, .. } => windows.push(*window),
-                Event::Refused { what, why } => panic!("refused: {what}: {why}"),
+                Event::QueryResult { result, .. } => results.push(*result),
+                Event::Rejected { subject: what, reason: why } => panic!("refused: {what}: {why}"),
                 _ => {}
             }
         }
-        windows
+        results
     }
 
     /// What a terminal printed since it was last asked.
@@ -85,30 +88,30 @@ impl Desk {
         self.out.remove(&term).unwrap_or_default().replace('\r', "")
     }
 
-    pub fn window(&mut self, spec: Query) -> Window {
+    pub fn query(&mut self, query: Query) -> QueryResult {
         self.events();
-        self.p.handle(Command::View(View::Subscribe { id: WindowId(9), spec }));
+        self.session.handle(Command::View(View::Subscribe { id: SubscriptionId(9), query }));
         self.events().pop().expect("a window's content is sent at once")
     }
 
     /// The newest writes, newest first.
     pub fn writes(&mut self) -> Vec<Request> {
-        match self.window(Query::Requests { count: 20, writes: true, by: Asker::Anyone }) {
-            Window::Requests(r) => r,
+        match self.query(Query::Requests { count: 20, writes: true, by: ClientFilter::All }) {
+            QueryResult::Requests(r) => r,
             other => panic!("{other:?}"),
         }
     }
 
     pub fn path(&mut self, trace: Option<u64>) -> Path {
-        match self.window(Query::Path { trace }) {
-            Window::Path(p) => p,
+        match self.query(Query::Path { trace }) {
+            QueryResult::Path(p) => p,
             other => panic!("{other:?}"),
         }
     }
 
     /// The next write of a terminal is followed.
     pub fn follow(&mut self, term: TermId) {
-        self.p.handle(Command::View(View::Follow(Follow::NextWrite(term))));
+        self.session.handle(Command::View(View::Follow(Follow::NextWrite(term))));
     }
 
     pub fn fault(&mut self, fault: Fault) {
@@ -117,7 +120,7 @@ impl Desk {
 
     /// The name of the member that leads.
     pub fn leader(&self) -> Option<String> {
-        let cluster = self.p.world().cluster();
+        let cluster = self.session.world().etcd();
         cluster.leader().map(|i| cluster.process(i).name().to_owned())
     }
 }

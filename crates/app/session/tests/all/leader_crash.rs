@@ -1,6 +1,6 @@
 //! The leader is killed in the middle of an apply, at each stage from the transaction to its application.
 
-use crate::common::Desk;
+use crate::common::Page;
 use protocol::{Fault, Run};
 
 const COLOR: &str = "printf 'apiVersion: v1\\nkind: ConfigMap\\nmetadata: {name: color}\\ndata: {color: teal}\\n' > color.yaml";
@@ -16,48 +16,48 @@ const ENDS: [&str; 5] = [
 ];
 
 fn kill_at(stage: &str, seed: u64) -> String {
-    let mut desk = Desk::bare(seed, 2);
-    desk.enter(1, COLOR);
-    desk.follow(1);
-    desk.type_line(1, "kubectl apply -f color.yaml");
-    desk.run(Run::UntilStage { stage: stage.to_owned() });
-    let at = desk.path(None).stops.last().map(|s| s.stage.clone()).unwrap_or_default();
-    let leader = desk.leader().expect("a leader");
-    desk.fault(Fault::Crash { process: leader.clone() });
-    desk.idle(120);
-    let said = desk.take(1);
+    let mut page = Page::bare(seed, 2);
+    page.enter(1, COLOR);
+    page.follow(1);
+    page.type_line(1, "kubectl apply -f color.yaml");
+    page.run(Run::UntilStage { stage: stage.to_owned() });
+    let at = page.path(None).stops.last().map(|s| s.stage.clone()).unwrap_or_default();
+    let leader = page.leader().expect("a leader");
+    page.fault(Fault::Crash { process: leader.clone() });
+    page.idle(120);
+    let said = page.take(1);
     let said = said.lines().last().unwrap_or_default().to_owned();
     assert!(
         ENDS.iter().any(|e| said.contains(e)),
         "killed {leader} at {stage} ({at}), seed {seed}: {said:?}"
     );
 
-    desk.pass(5);
+    page.pass(5);
     // Another leader, and nothing that was acknowledged is lost.
-    let next = desk.leader().expect("a new leader");
+    let next = page.leader().expect("a new leader");
     assert_ne!(next, leader);
-    let stored = desk.enter(2, "etcdctl get /registry/configmaps/default/color --print-value-only | wc -c");
+    let stored = page.enter(2, "etcdctl get /registry/configmaps/default/color --print-value-only | wc -c");
     let stored = stored.trim() != "0";
     if said.contains("created") {
         assert!(stored, "killed {leader} at {stage}, seed {seed}: acknowledged, and lost");
     }
     // The trace says how it ended: with the answer, or with the error that the command printed.
-    let post = desk.writes().into_iter().find(|r| r.target.contains("configmaps")).expect("the POST");
+    let post = page.writes().into_iter().find(|r| r.target.contains("configmaps")).expect("the POST");
     let outcome = post.outcome.expect("it has ended");
     assert_eq!(outcome.code == 201, said.contains("created"), "{outcome:?} {said}");
     if outcome.code != 201 {
-        let path = desk.path(Some(post.trace));
+        let path = page.path(Some(post.trace));
         let why = path.stops.iter().filter_map(|s| s.error.clone()).next();
         assert!(why.as_ref().is_some_and(|w| said.contains(w.as_str())), "{why:?} against {said:?}");
     }
 
     // The member comes back with the same data.
-    desk.fault(Fault::Restart { process: leader });
-    desk.pass(5);
-    let revisions: Vec<u64> = desk
-        .p
+    page.fault(Fault::Restart { process: leader });
+    page.pass(5);
+    let revisions: Vec<u64> = page
+        .session
         .world()
-        .cluster()
+        .etcd()
         .statuses(0)
         .into_iter()
         .flatten()

@@ -1,5 +1,7 @@
-//! The page's world without a browser.
+//! Drives sessions through the protocol, as the page does.
 
 mod common;
-mod leader;
-mod race;
+mod leader_crash;
+mod queries;
+mod script;
+mod write_conflict;

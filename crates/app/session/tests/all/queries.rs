@@ -1,6 +1,8 @@
-use super::*;
-use protocol::window::{Form, Now, Origin, Query, Role, Source, Stage as StageWindow, Value, Window};
-use protocol::{Config, Run};
+//! Query results after commands, steps and faults.
+
+use crate::common::Page;
+use protocol::query::{Form, Now, Origin, Query, QueryResult, Role, Source, Stage as StageWindow, Value};
+use protocol::{Command, Config, Event, Fault, Input, Mode, Run, View};
 
 const COLOR: &str = "apiVersion: v1
 kind: ConfigMap
@@ -22,83 +24,38 @@ resources:
   - identity: {}
 ";
 
-struct Desk {
-    p: Playground,
-    out: String,
-}
-
-impl Desk {
-    fn new(encryption: Option<&str>) -> Desk {
-        let config = Config {
-            nodes: 0,
-            controllers: false,
-            encryption: encryption.map(str::to_owned),
-            ..Config::default()
-        };
-        Desk::of(config)
-    }
-
-    fn of(config: Config) -> Desk {
-        let mut p = Playground::boot(Boot { config, ..Boot::default() }).expect("a plain configuration");
-        p.handle(Command::Input(Input::TermOpen { term: 1, cols: 80, rows: 24 }));
-        p.handle(Command::View(View::Follow(Follow::NextWrite(1))));
-        Desk { p, out: String::new() }
-    }
-
-    fn windows(&mut self) -> Vec<Window> {
-        let mut out = Vec::new();
-        for e in self.p.take_events() {
-            match e {
-                Event::Term { data, .. } => self.out.push_str(&String::from_utf8_lossy(&data)),
-                Event::Window { window, .. } => out.push(*window),
-                _ => {}
-            }
-        }
-        out
-    }
-
-    fn enter(&mut self, line: &str) {
-        self.p.handle(Command::Input(Input::TermLine { term: 1, line: line.to_owned() }));
-        self.p.handle(Command::Run(Run::UntilIdle { limit: 60_000_000_000 }));
-        while self.p.ran().mode != Mode::Paused {
-            self.p.run(10_000, u64::MAX, false);
-        }
-        self.windows();
-    }
-
-    fn window(&mut self, spec: Query) -> Window {
-        self.windows();
-        self.p.handle(Command::View(View::Subscribe { id: WindowId(9), spec }));
-        self.windows().pop().expect("a window's content is sent at once")
+impl Page {
+    fn now(&mut self) -> Now {
+        let QueryResult::Now(now) = self.query(Query::Now) else { panic!("unexpected result") };
+        *now
     }
 
     fn stored(&mut self, key: &str) -> Value {
         let source = Source::Stored { key: key.as_bytes().to_vec(), revision: None };
-        match self.window(Query::Value { source, at: 0, len: 65_536 }) {
-            Window::Value(v) => *v,
+        match self.query(Query::Value { source, at: 0, len: 65_536 }) {
+            QueryResult::Value(v) => *v,
             other => panic!("{other:?}"),
         }
     }
 
     fn stage(&mut self, stage: &str) -> StageWindow {
-        let Window::Path(path) = self.window(Query::Path { trace: None }) else { panic!("no path") };
+        let path = self.path(None);
         let stop = path.stops.iter().find(|s| s.stage == stage).unwrap_or_else(|| panic!("no {stage}"));
-        match self.window(Query::Stage { trace: None, span: stop.span, at: 0, len: 65_536 }) {
-            Window::Stage(s) => *s,
+        match self.query(Query::Stage { trace: None, span: stop.span, at: 0, len: 65_536 }) {
+            QueryResult::Stage(s) => *s,
             other => panic!("{other:?}"),
         }
     }
 }
 
-fn desk_with_color(encryption: Option<&str>) -> Desk {
-    let mut d = Desk::new(encryption);
-    d.p.handle(Command::Input(Input::WriteFile {
-        path: "~/color.yaml".into(),
-        data: COLOR.as_bytes().to_vec(),
-    }));
-    d.enter("kubectl apply -f color.yaml");
-    assert!(d.out.contains("configmap/color created"), "{}", d.out);
-    d
+fn page_with_configmap(encryption: Option<&str>) -> Page {
+    let encryption = encryption.map(str::to_owned);
+    let mut page = Page::new(Config { nodes: 0, controllers: false, encryption, ..Config::default() }, 1);
+    page.follow(1);
+    page.input(Input::WriteFile { path: "~/color.yaml".into(), data: COLOR.as_bytes().to_vec() });
+    let out = page.enter(1, "kubectl apply -f color.yaml");
+    assert!(out.contains("configmap/color created"), "{out}");
+    page
 }
 
 /// The bytes of a layer that belong to a field.
@@ -110,39 +67,16 @@ fn bytes(v: &Value, layer: usize, path: &str, role: Role) -> Vec<u8> {
 }
 
 #[test]
-fn diagnostics_stand_at_the_field_they_are_about() {
-    let found = |text: &str| value::check(text).into_iter().map(|d| (d.line, d.message)).collect::<Vec<_>>();
-    assert_eq!(found(COLOR), []);
-    assert_eq!(found("apiVersion: v1\nkind: Pod\n"), []);
-    let unknown = "apiVersion: v1\nkind: Pod\nspec:\n  nodeNmae: a\n---\napiVersion: v1\nkind: Service\nspec:\n  ports:\n  - prot: 1\n";
-    let is = |line, text: &str| (line, format!("strict decoding error: {text}"));
-    assert_eq!(
-        found(unknown),
-        [is(4, "unknown field \"spec.nodeNmae\""), is(10, "unknown field \"spec.ports[0].prot\"")]
-    );
-    let wrong = found("apiVersion: v1\nkind: Pod\nspec:\n  hostNetwork: maybe\n");
-    assert_eq!(
-        wrong,
-        [(
-            4,
-            "json: cannot unmarshal string into Go struct field PodSpec.spec.hostNetwork of type bool"
-                .to_owned()
-        )]
-    );
-    assert_eq!(found("a: b: c")[0].0, 1);
-}
-
-#[test]
 fn words_complete_from_commands_resources_and_what_is_stored() {
-    let mut d = desk_with_color(None);
+    let mut page = page_with_configmap(None);
     let mut complete = |line: &str| {
-        d.p.handle(Command::View(View::Complete {
+        page.session.handle(Command::View(View::Complete {
             ask: 1,
             term: 1,
             line: line.to_owned(),
             at: line.len() as u32,
         }));
-        let found = d.p.take_events().into_iter().find_map(|e| match e {
+        let found = page.session.take_events().into_iter().find_map(|e| match e {
             Event::Completions { from, list, .. } => Some((from, list)),
             _ => None,
         });
@@ -162,13 +96,13 @@ fn words_complete_from_commands_resources_and_what_is_stored() {
 
 #[test]
 fn a_request_is_shown_as_it_was_at_each_stage() {
-    let mut d = desk_with_color(Some(AESCBC));
+    let mut page = page_with_configmap(Some(AESCBC));
     let mut layers = |stage: &str| {
-        let Window::Path(path) = d.window(Query::Path { trace: None }) else { panic!("no path") };
+        let path = page.path(None);
         let span = path.stops.iter().find(|s| s.stage == stage).map(|s| s.span);
         let source = Source::Request { trace: None, span };
-        match d.window(Query::Value { source, at: 0, len: 65_536 }) {
-            Window::Value(v) => v.layers.into_iter().map(|l| l.name).collect::<Vec<_>>(),
+        match page.query(Query::Value { source, at: 0, len: 65_536 }) {
+            QueryResult::Value(v) => v.layers.into_iter().map(|l| l.name).collect::<Vec<_>>(),
             other => panic!("{other:?}"),
         }
     };
@@ -184,8 +118,8 @@ fn a_request_is_shown_as_it_was_at_each_stage() {
 
 #[test]
 fn a_field_is_found_in_every_form_of_a_stored_value() {
-    let mut d = desk_with_color(None);
-    let v = d.stored("/registry/configmaps/default/color");
+    let mut page = page_with_configmap(None);
+    let v = page.stored("/registry/configmaps/default/color");
     let forms: Vec<Form> = v.layers.iter().map(|l| l.form).collect();
     assert_eq!(forms, [Form::Yaml, Form::Protobuf, Form::Message]);
     assert_eq!(v.layers[1].name, "v1.ConfigMap");
@@ -200,8 +134,8 @@ fn a_field_is_found_in_every_form_of_a_stored_value() {
 
 #[test]
 fn in_ciphertext_a_field_is_the_blocks_that_hold_it() {
-    let mut d = desk_with_color(Some(AESCBC));
-    let v = d.stored("/registry/configmaps/default/color");
+    let mut page = page_with_configmap(Some(AESCBC));
+    let v = page.stored("/registry/configmaps/default/color");
     assert_eq!(v.error, None);
     let forms: Vec<Form> = v.layers.iter().map(|l| l.form).collect();
     assert_eq!(forms, [Form::Yaml, Form::Protobuf, Form::Stored, Form::Message]);
@@ -213,7 +147,7 @@ fn in_ciphertext_a_field_is_the_blocks_that_hold_it() {
     assert_eq!(names, ["prefix", "key", "iv", "ciphertext"]);
     // The field's whole bytes in the protobuf, tag included, lie in these blocks.
     let field = v.fields.iter().position(|f| f.path == "data.color").expect("the field") as u32;
-    let mine = |l: &protocol::window::Layer, role| {
+    let mine = |l: &protocol::query::Layer, role| {
         l.marks
             .iter()
             .filter(|m| m.field == field && m.role == role)
@@ -229,13 +163,13 @@ fn in_ciphertext_a_field_is_the_blocks_that_hold_it() {
 
 #[test]
 fn stages_show_what_they_changed_and_who_put_the_bytes_there() {
-    let mut d = desk_with_color(None);
-    let s = d.stage("strategy");
+    let mut page = page_with_configmap(None);
+    let s = page.stage("strategy");
     let uid = s.changes.iter().find(|c| c.path == "metadata.uid").expect("the uid is new");
     assert_eq!((uid.before.as_deref(), uid.origin), (None, Origin::System));
     assert_eq!(uid.after.as_ref().map(String::len), Some(36));
 
-    let s = d.stage("codec");
+    let s = page.stage("codec");
     let after = s.after.expect("bytes");
     assert_eq!((after.form, &after.data[..4]), (Form::Protobuf, b"k8s\0".as_slice()));
     let total: u32 = s.stop.sample.iter().map(|(_, n)| n).sum();
@@ -243,14 +177,14 @@ fn stages_show_what_they_changed_and_who_put_the_bytes_there() {
     assert!(s.stop.sample.iter().any(|(o, n)| *o == Origin::Annotation && *n > 100));
 
     for (stage, side) in [("client-txn", 0), ("propose", 1), ("append", 1), ("mvcc", 1)] {
-        let s = d.stage(stage);
+        let s = page.stage(stage);
         let l = if side == 0 { s.before } else { s.after }.expect("a message");
         assert_eq!(l.form, Form::Message);
         let field = s.fields.iter().position(|f| f.path == "data.color").expect("the field") as u32;
         let m = l.marks.iter().find(|m| m.field == field && m.role == Role::Value).expect("a mark");
         assert_eq!(&l.data[m.start as usize..m.end as usize], b"teal", "{stage} {}", l.name);
     }
-    let s = d.stage("kubectl");
+    let s = page.stage("kubectl");
     let manifest = s.before.expect("the manifest");
     assert!(String::from_utf8_lossy(&manifest.data).contains("teal"));
     assert_eq!(s.after.map(|l| l.form), Some(Form::Http));
@@ -258,36 +192,36 @@ fn stages_show_what_they_changed_and_who_put_the_bytes_there() {
 
 #[test]
 fn turning_encryption_on_seals_what_is_written_from_then_on() {
-    let mut d = desk_with_color(None);
-    d.p.handle(Command::Input(Input::Encryption { config: Some(AESCBC.to_owned()) }));
-    d.enter("sleep 20; kubectl get cm color -o yaml | kubectl replace -f -");
-    assert!(d.out.contains("configmap/color replaced"), "{}", d.out);
-    let v = d.stored("/registry/configmaps/default/color");
+    let mut page = page_with_configmap(None);
+    page.input(Input::Encryption { config: Some(AESCBC.to_owned()) });
+    let out = page.enter(1, "sleep 20; kubectl get cm color -o yaml | kubectl replace -f -");
+    assert!(out.contains("configmap/color replaced"), "{out}");
+    let v = page.stored("/registry/configmaps/default/color");
     assert_eq!(v.layers.len(), 4, "{:?}", v.error);
     assert_eq!(v.layers[2].name, "k8s:enc:aescbc:v1:key1:");
 }
 
 #[test]
 fn a_read_says_who_answered_it_and_how_fresh_it_was() {
-    use protocol::window::cache::{Closed, Rule};
-    let mut d = desk_with_color(None);
-    let cache = |d: &mut Desk| match d.window(Query::Cache { name: "configmaps".to_owned() }) {
-        Window::Cache(c) => *c,
+    use protocol::query::cache::{Closed, Rule};
+    let mut page = page_with_configmap(None);
+    let cache = |page: &mut Page| match page.query(Query::Cache { name: "configmaps".to_owned() }) {
+        QueryResult::Cache(c) => *c,
         other => panic!("{other:?}"),
     };
-    d.enter("kubectl get configmaps");
-    let c = cache(&mut d);
+    page.enter(1, "kubectl get configmaps");
+    let c = cache(&mut page);
     let r = &c.reads[0];
     assert_eq!((r.verb.as_str(), r.by.as_str(), r.rule), ("list", "watch cache", Rule::Latest));
     assert!(r.revision >= r.etcd && r.etcd.is_some(), "{r:?}");
     assert!(c.store.iter().any(|(key, _)| key == "/configmaps/default/color"), "{:?}", c.store);
 
-    d.enter("kubectl get configmap color");
-    let r = cache(&mut d).reads.remove(0);
+    page.enter(1, "kubectl get configmap color");
+    let r = cache(&mut page).reads.remove(0);
     assert_eq!((r.verb.as_str(), r.by.as_str(), r.rule), ("get", "etcd", Rule::Quorum));
 
-    d.enter("timeout 1 kubectl get configmaps -w; sleep 1");
-    let gone = cache(&mut d).gone.remove(0);
+    page.enter(1, "timeout 1 kubectl get configmaps -w; sleep 1");
+    let gone = cache(&mut page).gone.remove(0);
     assert_eq!((gone.client.as_str(), gone.closed.map(|c| c.0)), ("terminal 1", Some(Closed::Client)));
 
     // A server that begins anew loads its caches at the newest revision: what was before is too old.
@@ -295,11 +229,11 @@ fn a_read_says_who_answered_it_and_how_fresh_it_was() {
         Fault::Crash { process: "kube-apiserver".to_owned() },
         Fault::Restart { process: "kube-apiserver".to_owned() },
     ] {
-        d.p.handle(Command::Input(Input::Fault(fault)));
+        page.input(Input::Fault(fault));
     }
-    d.enter("sleep 20");
-    d.enter("kubectl get --raw '/api/v1/configmaps?watch=1&resourceVersion=1&timeoutSeconds=1'");
-    let c = cache(&mut d);
+    page.enter(1, "sleep 20");
+    page.enter(1, "kubectl get --raw '/api/v1/configmaps?watch=1&resourceVersion=1&timeoutSeconds=1'");
+    let c = cache(&mut page);
     let r = &c.reads[0];
     assert_eq!((r.code, r.rule), (410, Rule::Events));
     assert_eq!(r.error, format!("too old resource version: 1 ({})", c.oldest));
@@ -307,14 +241,14 @@ fn a_read_says_who_answered_it_and_how_fresh_it_was() {
 
 #[test]
 fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
-    let mut d = desk_with_color(Some(AESCBC));
-    d.enter("etcdctl get /registry/configmaps/default/color -w json > color.json");
-    let json = d.p.world().files().read(&home("~/color.json")).expect("written").to_vec();
-    d.p.handle(Command::View(View::Bring { data: json }));
+    let mut page = page_with_configmap(Some(AESCBC));
+    page.enter(1, "etcdctl get /registry/configmaps/default/color -w json > color.json");
+    let json = page.session.world().files().read("/root/color.json").expect("written").to_vec();
+    page.session.handle(Command::View(View::SetDecoderInput { data: json }));
     let mut own = |config: &str| {
-        let source = Source::Own { number: 1, key: String::new(), config: config.to_owned() };
-        match d.window(Query::Value { source, at: 0, len: 65_536 }) {
-            Window::Value(v) => *v,
+        let source = Source::DecoderInput { number: 1, key: String::new(), config: config.to_owned() };
+        match page.query(Query::Value { source, at: 0, len: 65_536 }) {
+            QueryResult::Value(v) => *v,
             other => panic!("{other:?}"),
         }
     };
@@ -331,9 +265,11 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     assert_eq!(v.steps.last().map(|s| s.stage.as_str()), Some("transformer"));
     // The first lines of a dump: the object as far as they go.
     let head = own("").layers[1].data[..100].to_vec();
-    d.p.handle(Command::View(View::Bring { data: head.clone() }));
-    let source = Source::Own { number: 2, key: String::new(), config: String::new() };
-    let Window::Value(v) = d.window(Query::Value { source, at: 0, len: 65_536 }) else { panic!("a value") };
+    page.session.handle(Command::View(View::SetDecoderInput { data: head.clone() }));
+    let source = Source::DecoderInput { number: 2, key: String::new(), config: String::new() };
+    let QueryResult::Value(v) = page.query(Query::Value { source, at: 0, len: 65_536 }) else {
+        panic!("a value")
+    };
     assert_eq!(v.error.as_deref(), Some("unexpected EOF"));
     assert_eq!(bytes(&v, 1, "metadata.name", Role::Value), b"color");
     assert!(head.starts_with(&v.layers[1].data), "what was given is shown");
@@ -341,20 +277,20 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
 
 #[test]
 fn stored_values_are_told_by_what_the_next_write_would_do() {
-    use protocol::window::seal::{Rotation, StoredState};
-    let mut d = desk_with_color(None);
-    d.p.handle(Command::Input(Input::Encryption { config: Some(AESCBC.to_owned()) }));
-    d.enter("sleep 20");
+    use protocol::query::encryption::{Rotation, StoredState};
+    let mut page = page_with_configmap(None);
+    page.input(Input::Encryption { config: Some(AESCBC.to_owned()) });
+    page.enter(1, "sleep 20");
     let asked = Query::Encryption { draft: Some(AESCBC.replace("key1", "key2")) };
-    let encryption = |d: &mut Desk| match d.window(asked.clone()) {
-        Window::Encryption(e) => *e,
+    let encryption = |page: &mut Page| match page.query(asked.clone()) {
+        QueryResult::Encryption(e) => *e,
         other => panic!("{other:?}"),
     };
-    let e = encryption(&mut d);
+    let e = encryption(&mut page);
     assert_eq!(e.rules[0].prefixes, ["k8s:enc:aescbc:v1:key1:", ""]);
     let draft = e.draft.clone().expect("a draft was asked about").expect("it is valid");
     assert_eq!(draft[0].prefixes, ["k8s:enc:aescbc:v1:key2:", ""]);
-    let of = |e: &protocol::window::seal::Encryption| {
+    let of = |e: &protocol::query::encryption::Encryption| {
         e.stored
             .iter()
             .filter(|s| s.resource == "configmaps")
@@ -363,31 +299,23 @@ fn stored_values_are_told_by_what_the_next_write_would_do() {
     };
     assert_eq!(of(&e), [("k8s\\0".to_owned(), StoredState::Stale)]);
     assert_eq!(e.rotation.iter().find(|s| s.next).map(|s| s.kind), Some(Rotation::Rewrite));
-    d.enter("kubectl get configmaps --all-namespaces -o json | kubectl replace -f -");
-    let e = encryption(&mut d);
+    page.enter(1, "kubectl get configmaps --all-namespaces -o json | kubectl replace -f -");
+    let e = encryption(&mut page);
     assert_eq!(of(&e), [("k8s:enc:aescbc:v1:key1:".to_owned(), StoredState::Current)]);
 }
 
 #[test]
 fn a_request_is_stepped_through_to_its_end() {
-    let config = Config { nodes: 1, controllers: true, ..Config::default() };
-    let mut p = Playground::boot(Boot { config, ..Boot::default() }).expect("a plain configuration");
-    p.handle(Command::Input(Input::TermOpen { term: 1, cols: 80, rows: 24 }));
-    p.handle(Command::Run(Run::UntilIdle { limit: 5_000_000_000 }));
-    while p.ran().mode != Mode::Paused {
-        p.run(10_000, u64::MAX, false);
-    }
-    p.handle(Command::View(View::Follow(Follow::NextWrite(1))));
-    p.handle(Command::Input(Input::TermLine { term: 1, line: "kubectl create ns a".to_owned() }));
+    let mut page = Page::new(Config::default(), 1);
+    page.idle(5);
+    page.follow(1);
+    page.input(Input::TermLine { term: 1, line: "kubectl create ns a".to_owned() });
     let mut passed = Vec::new();
     let mut now = Now::default();
     while now.ended.is_none() && passed.len() < 60 {
-        p.handle(Command::Run(Run::StepStage));
-        while p.ran().mode != Mode::Paused {
-            p.run(10_000, u64::MAX, false);
-        }
+        page.run(Run::StepStage);
         let next = now.next.take();
-        now = p.now();
+        now = page.now();
         let stage = now.now.clone().map(|s| s.stage);
         assert!(next.is_none() || next == stage, "{next:?} was told, {stage:?} came");
         passed.extend(stage);
@@ -398,37 +326,37 @@ fn a_request_is_stepped_through_to_its_end() {
     assert_eq!(passed[passed.len() - 4..], ["answer", "db-page", "db-page", "db-page"]);
     assert_eq!((now.ended.map(|e| e.code), now.next), (Some(201), None));
     // What others do is no reason to wait long for a stage that will not come.
-    let ended = p.ran().now;
-    p.handle(Command::Input(Input::TermLine { term: 1, line: "kubectl get ns".to_owned() }));
-    p.handle(Command::Run(Run::StepStage));
-    p.run(100_000, u64::MAX, false);
-    assert_eq!(p.ran().mode, Mode::Paused);
-    assert!(p.ran().now - ended < 500_000_000, "{} ns", p.ran().now - ended);
+    let ended = page.session.progress().now;
+    page.input(Input::TermLine { term: 1, line: "kubectl get ns".to_owned() });
+    page.session.handle(Command::Run(Run::StepStage));
+    page.session.run(100_000, u64::MAX, false);
+    assert_eq!(page.session.progress().mode, Mode::Paused);
+    assert!(page.session.progress().now - ended < 500_000_000, "{} ns", page.session.progress().now - ended);
     // A command that watches may never end, nor write: it is followed from its watch on.
-    p.handle(Command::View(View::Follow(Follow::NextWrite(1))));
-    p.handle(Command::Input(Input::TermLine { term: 1, line: "kubectl get ns -w".to_owned() }));
-    p.handle(Command::Run(Run::StepStage));
-    while p.ran().mode != Mode::Paused {
-        p.run(10_000, u64::MAX, false);
-    }
-    assert_eq!(p.now().now.map(|s| s.stage).as_deref(), Some("http"));
+    page.follow(1);
+    page.input(Input::TermLine { term: 1, line: "kubectl get ns -w".to_owned() });
+    page.run(Run::StepStage);
+    assert_eq!(page.now().now.map(|s| s.stage).as_deref(), Some("http"));
 }
 
 #[test]
 fn a_revision_says_what_it_changed() {
-    let mut d = desk_with_color(None);
+    let mut page = page_with_configmap(None);
     let color = "/registry/configmaps/default/color";
-    assert_eq!(d.stored(color).changes, []);
-    d.enter("kubectl patch cm color -p 'data: {color: navy}'; etcdctl put /a x; etcdctl put /a y");
+    assert_eq!(page.stored(color).changes, []);
+    page.enter(1, "kubectl patch cm color -p 'data: {color: navy}'; etcdctl put /a x; etcdctl put /a y");
     let changed = |v: Value, path: &str| {
         let change = v.changes.into_iter().find(|c| c.path == path).expect("it changed");
         (change.before.unwrap_or_default(), change.after.unwrap_or_default())
     };
-    assert_eq!(changed(d.stored(color), "data.color"), ("teal".to_owned(), "navy".to_owned()));
-    assert_eq!(changed(d.stored("/a"), ""), ("x".to_owned(), "y".to_owned()));
-    d.enter("kubectl label cm color example.com/tier=a b=c; etcdctl del /registry/configmaps/default/color");
-    let writes = d.p.key(color.as_bytes()).writes;
-    let told: Vec<_> = writes.iter().map(|w| (w.client.as_str(), w.fields.as_str())).collect();
+    assert_eq!(changed(page.stored(color), "data.color"), ("teal".to_owned(), "navy".to_owned()));
+    assert_eq!(changed(page.stored("/a"), ""), ("x".to_owned(), "y".to_owned()));
+    page.enter(
+        1,
+        "kubectl label cm color example.com/tier=a b=c; etcdctl del /registry/configmaps/default/color",
+    );
+    let QueryResult::Key(key) = page.query(Query::Key { key: color.into() }) else { panic!("no key") };
+    let told: Vec<_> = key.writes.iter().map(|w| (w.client.as_str(), w.fields.as_str())).collect();
     assert_eq!(
         told,
         [("etcdctl", ""), ("kubectl", "metadata.labels"), ("kubectl", "data.color"), ("kubectl", "")]
@@ -437,9 +365,11 @@ fn a_revision_says_what_it_changed() {
 
 #[test]
 fn a_member_that_cannot_be_reached_does_not_lead() {
-    let mut d = Desk::new(None);
-    d.enter("sleep 3");
-    let named = |role| d.p.members().into_iter().find(|m| m.role == role).expect("three members").name;
+    let mut page = Page::bare(1, 1);
+    page.enter(1, "sleep 3");
+    let named = |role| {
+        page.session.probe().members().into_iter().find(|m| m.role == role).expect("three members").name
+    };
     let (from, process) = (named("leader"), named("follower"));
     let cut = Fault::Cut { from, to: process.clone(), both: true };
     for input in [
@@ -447,38 +377,43 @@ fn a_member_that_cannot_be_reached_does_not_lead() {
         Input::Fault(Fault::Lead { process: process.clone() }),
         Input::TermLine { term: 1, line: "sleep 3".to_owned() },
     ] {
-        d.p.handle(Command::Input(input));
+        page.input(input);
     }
-    d.p.handle(Command::Run(Run::UntilIdle { limit: 60_000_000_000 }));
+    page.session.handle(Command::Run(Run::UntilIdle { limit: 60_000_000_000 }));
     let mut told = Vec::new();
-    while d.p.ran().mode != Mode::Paused {
-        d.p.run(1000, u64::MAX, false);
-        told.extend(d.p.take_events().into_iter().filter(|e| matches!(e, Event::Stayed { .. })));
+    while page.session.progress().mode != Mode::Paused {
+        page.session.run(1000, u64::MAX, false);
+        told.extend(
+            page.session
+                .take_events()
+                .into_iter()
+                .filter(|e| matches!(e, Event::LeaderTransferFailed { .. })),
+        );
     }
-    assert_eq!(told, [Event::Stayed { process }]);
+    assert_eq!(told, [Event::LeaderTransferFailed { process }]);
 }
 
 #[test]
 fn only_what_changes_a_disk_or_a_file_needs_saving() {
     let config = Config { kube: false, ..Config::default() };
-    let mut d = Desk::of(config);
-    d.enter("sleep 5");
+    let mut page = Page::new(config, 1);
+    page.enter(1, "sleep 5");
     for (line, dirty) in [("sleep 5; etcdctl get a", false), ("mkdir a", true), ("etcdctl put a 1", true)] {
-        while !d.p.save().is_empty() {}
-        d.enter(line);
-        assert_eq!(d.p.ran().dirty, dirty, "{line}");
+        while !page.session.save().is_empty() {}
+        page.enter(1, line);
+        assert_eq!(page.session.progress().dirty, dirty, "{line}");
     }
 }
 
 #[test]
 fn routine_is_forgotten_and_a_persons_request_is_not() {
-    let mut d = Desk::of(Config::default());
-    d.enter("kubectl get lease -n kube-node-lease node-1");
-    d.p.run(u64::MAX, 610_000_000_000, true);
+    let mut page = Page::new(Config::default(), 1);
+    page.enter(1, "kubectl get lease -n kube-node-lease node-1");
+    page.session.run(u64::MAX, 610_000_000_000, true);
     let mut early = Vec::new();
-    d.p.world.sim().trace().for_each(|t| {
+    page.session.world().sim().trace().for_each(|t| {
         if t.title.contains("/leases/") && t.start.0 < 290_000_000_000 {
-            early.push(requests::by_person(t));
+            early.push(&*t.client == "kubectl");
         }
     });
     assert_eq!(early, [true]);
@@ -486,10 +421,11 @@ fn routine_is_forgotten_and_a_persons_request_is_not() {
 
 #[test]
 fn keys_are_listed_as_they_were_at_a_revision() {
-    let mut d = Desk::of(Config { kube: false, ..Config::default() });
-    d.enter("etcdctl put a 1; etcdctl put b 1; etcdctl del a; etcdctl put a 2; etcdctl del b");
+    let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
+    page.enter(1, "etcdctl put a 1; etcdctl put b 1; etcdctl del a; etcdctl put a 2; etcdctl del b");
     let listed = [Some(1), Some(3), Some(4), Some(5), None].map(|at| {
-        let keys = d.p.keys("", (0, 10), at, None, None);
+        let query = Query::Keys { prefix: String::new(), first: 0, count: 10, at, find: None, open: None };
+        let QueryResult::Keys(keys) = page.query(query) else { panic!("no keys") };
         keys.rows
             .iter()
             .map(|row| format!("{}{}", char::from(row.key[0]), row.mod_revision))

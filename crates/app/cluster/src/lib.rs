@@ -1,0 +1,23 @@
+//! Composes the processes of a simulated cluster, supervises the API server, and saves what survives a restart.
+//!
+//! ```text
+//!   Config ───────┐            ┌─ etcd members, each with a disk
+//!                 ├─▶ World ───┼─ kube-apiserver, run from its static Pod manifest
+//!   SavedCluster ─┘     │      ├─ scheduler, controllers, kubelets
+//!        ▲              │      └─ terminals, which share one file system
+//!        └──── save ────┘
+//! ```
+
+#![warn(missing_docs)]
+
+mod apiserver_supervisor;
+mod pki;
+mod save;
+mod world;
+
+pub use apiserver_supervisor::{APISERVER_LOG, ApiServerSupervisor, ENCRYPTION_CONFIG};
+pub use save::{LoadError, SavedCluster};
+pub use world::{ScriptStatus, World, home_path};
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,20 @@
+//! Decodes the values that Kubernetes stores in etcd and maps their bytes to fields. Needs no running cluster.
+//!
+//! ```text
+//!   hexdump, base64, … ─▶ stored value ─▶ plaintext ─▶ object
+//!                 input_format      └──── decode ────┘
+//!   layers: the byte ranges of each field in each form      provenance: who set each field
+//! ```
+
+#![warn(missing_docs)]
+
+pub mod decode;
+mod etcd_message;
+mod input_format;
+pub mod layers;
+pub mod provenance;
+
+/// The prefix of a value that is encrypted at rest.
+pub const ENCRYPTED_PREFIX: &[u8] = b"k8s:enc:";
+/// The magic number of Kubernetes' protobuf encoding.
+pub const PROTOBUF_PREFIX: &[u8] = b"k8s\0";

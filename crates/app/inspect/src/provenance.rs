@@ -1,0 +1,112 @@
+//! Tracks who set each field of an object: the user, defaulting, admission or the server.
+//!
+//! Origins are marked from a request's trace, or recovered from the last-applied annotation. Unmarked fields are
+//! classified by their path, or reported as [`Origin::Unknown`].
+
+use apimachinery::codec::spans::{FieldSpan, json_spans};
+use apimachinery::json::Json;
+use protocol::query::{Change, Origin};
+use std::collections::BTreeMap;
+
+const LAST_APPLIED: &str = "metadata.annotations[\"kubectl.kubernetes.io/last-applied-configuration\"]";
+
+/// Origins of leaves by path.
+#[derive(Clone, Debug, Default)]
+pub struct Provenance(BTreeMap<String, Origin>);
+
+/// Leaves of a JSON text: path and text.
+fn leaves(json: &[u8]) -> BTreeMap<String, String> {
+    let spans = json_spans(json).unwrap_or_default();
+    let leaf = |(i, s): (usize, &FieldSpan)| {
+        let leaf = spans.get(i + 1).is_none_or(|n| n.depth <= s.depth);
+        (leaf && !s.path.is_empty())
+            .then(|| (s.path.clone(), crate::layers::display_text(&json[s.value.clone()])))
+    };
+    spans.iter().enumerate().filter_map(leaf).collect()
+}
+
+/// Field by field, what is different in two objects in JSON.
+pub fn differences(before: &[u8], after: &[u8], from: &Provenance) -> Vec<Change> {
+    let (old, new) = (leaves(before), leaves(after));
+    let mut paths: Vec<&String> = old.keys().chain(new.keys()).collect();
+    paths.sort_unstable();
+    paths.dedup();
+    let change = |p: &String| {
+        let (a, b) = (old.get(p), new.get(p));
+        (a != b).then(|| Change {
+            path: p.clone(),
+            before: a.cloned(),
+            after: b.cloned(),
+            origin: from.of(p, ""),
+        })
+    };
+    paths.into_iter().filter_map(change).collect()
+}
+
+impl Provenance {
+    /// What an object tells by itself.
+    pub fn of_object(json: &Json) -> Provenance {
+        let mut out = Provenance::default();
+        out.mark_last_applied(json);
+        out
+    }
+
+    /// The annotation that kubectl apply leaves holds the manifest.
+    pub fn mark_last_applied(&mut self, json: &Json) {
+        let text = json.str_at(LAST_APPLIED);
+        if let Ok(manifest) = Json::parse(text.as_bytes()) {
+            self.mark_sent(&manifest, true);
+        }
+    }
+
+    /// What was sent is the person's; a controller reports a status, and hands on what the person wrote.
+    pub fn mark_sent(&mut self, json: &Json, by_person: bool) {
+        let text = json.to_text();
+        for path in leaves(text.as_bytes()).into_keys() {
+            if by_person || self.of(&path, "") == Origin::Unknown {
+                self.0.entry(path).or_insert(Origin::You);
+            }
+        }
+    }
+
+    /// Attributes to `origin` the unmarked leaves that were added or changed between two JSON objects.
+    pub fn mark_changed(&mut self, before: &[u8], after: &[u8], origin: Origin) {
+        let old = leaves(before);
+        for (path, value) in leaves(after) {
+            if old.get(&path) != Some(&value) {
+                self.0.entry(path).or_insert(origin);
+            }
+        }
+    }
+
+    /// The origin of a field; `label` names the envelope's parts, which have no path.
+    pub fn of(&self, path: &str, label: &str) -> Origin {
+        if path.is_empty() {
+            return if label.is_empty() { Origin::Unknown } else { Origin::Envelope };
+        }
+        if path.starts_with("metadata.managedFields") {
+            return Origin::ManagedFields;
+        }
+        if path.starts_with(LAST_APPLIED) {
+            return Origin::Annotation;
+        }
+        // A protobuf message may lie below what is one leaf in JSON (a time, a quantity).
+        let mut p = path;
+        loop {
+            if let Some(o) = self.0.get(p) {
+                return *o;
+            }
+            match p.rfind(['.', '[']) {
+                Some(i) => p = &p[..i],
+                None => break,
+            }
+        }
+        let system = ["uid", "creationTimestamp", "generation", "resourceVersion", "deletionTimestamp"];
+        match path.strip_prefix("metadata.") {
+            Some(m) if system.iter().any(|s| m.starts_with(s)) => Origin::System,
+            _ if path == "apiVersion" || path == "kind" => Origin::Envelope,
+            _ if path.starts_with("status") => Origin::Status,
+            _ => Origin::Unknown,
+        }
+    }
+}

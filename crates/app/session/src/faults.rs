@@ -1,0 +1,122 @@
+//! Fault injection: crashes and pauses processes, degrades links, and holds Raft messages.
+
+use crate::outbox::Outbox;
+use crate::queries::{cluster_events, members};
+use cluster::World;
+use protocol::query::{Happening, Member};
+use protocol::{Event, Fault};
+use std::collections::BTreeMap;
+
+/// The longest delay that can be added to a link, in nanoseconds.
+const MAX_DELAY: u64 = 60_000_000_000;
+
+#[derive(Default)]
+pub struct FaultInjector {
+    /// The faults injected so far, oldest first.
+    pub history: Vec<Happening>,
+    /// The persisted Raft state of each member at its last crash, by member index.
+    pub crashed_members: BTreeMap<usize, Member>,
+    /// The target of the leadership transfer in progress.
+    transferee: Option<usize>,
+}
+
+enum ProcessAction {
+    Crash,
+    Restart,
+    Pause,
+    Resume,
+}
+
+fn member_index(world: &World, name: &str) -> Option<usize> {
+    (0..world.etcd().len()).find(|i| world.etcd().process(*i).name() == name)
+}
+
+impl FaultInjector {
+    pub fn inject(&mut self, fault: Fault, world: &World, outbox: &Outbox) {
+        self.history.extend(cluster_events::fault_event(&fault, world.sim().now().0));
+        let (etcd, net) = (world.etcd(), world.sim().net());
+        let set_cut = |from: &str, to: &str, both, cut| {
+            net.set_link(from, to, sim::LinkState { cut, ..net.link(from, to) });
+            if both {
+                net.set_link(to, from, sim::LinkState { cut, ..net.link(to, from) });
+            }
+        };
+        match fault {
+            Fault::Crash { process } => self.control(&process, ProcessAction::Crash, world, outbox),
+            Fault::Restart { process } => self.control(&process, ProcessAction::Restart, world, outbox),
+            Fault::Pause { process } => self.control(&process, ProcessAction::Pause, world, outbox),
+            Fault::Resume { process } => self.control(&process, ProcessAction::Resume, world, outbox),
+            Fault::Cut { from, to, both } => set_cut(&from, &to, both, true),
+            Fault::Heal { from, to, both } => set_cut(&from, &to, both, false),
+            Fault::Link { from, to, delay, loss } => {
+                let state = sim::LinkState {
+                    delay: sim::Duration::from_nanos(delay.min(MAX_DELAY)),
+                    loss: u32::from(loss.min(1000)) * 1000,
+                    ..net.link(&from, &to)
+                };
+                net.set_link(&from, &to, state);
+            }
+            Fault::Lead { process } => match member_index(world, &process) {
+                Some(to) if etcd.leader() == Some(to) => {}
+                Some(to) if etcd.transfer_leader(to) => self.transferee = Some(to),
+                Some(_) => outbox.reject(&process, "etcdserver: no leader"),
+                None => outbox.reject(&process, "no such process"),
+            },
+            Fault::HoldMessages { from, to, kind } => {
+                let rule = sim::HoldRule { from, to, kind };
+                if !net.hold_rules().contains(&rule) {
+                    net.hold(rule);
+                }
+            }
+            Fault::ReleaseMessages { from, to, kind } => net.release(&sim::HoldRule { from, to, kind }),
+            Fault::Deliver { message } => drop(net.deliver(message)),
+            Fault::Drop { message } => drop(net.drop_held(message)),
+            Fault::Duplicate { message } => drop(net.duplicate_held(message)),
+        }
+    }
+
+    fn control(&mut self, name: &str, action: ProcessAction, world: &World, outbox: &Outbox) {
+        use ProcessAction::{Crash, Pause, Restart, Resume};
+        if let Some(i) = member_index(world, name) {
+            match action {
+                Crash => {
+                    world.etcd().crash(i);
+                    self.crashed_members.extend(members::member_on_disk(world, i).map(|m| (i, m)));
+                }
+                Restart => world.etcd().restart(i),
+                Pause => world.etcd().pause(i),
+                Resume => world.etcd().resume(i),
+            }
+        } else if let Some(apiserver) = world.apiserver().filter(|s| s.process().name() == name) {
+            match action {
+                Crash => apiserver.crash(),
+                Restart => drop(apiserver.start()), // A failure is written to its log.
+                Pause => apiserver.process().pause(),
+                Resume => apiserver.process().resume(),
+            }
+        } else if let Some(controllers) = world.controllers()
+            && let Some(process) = controllers.process(name)
+        {
+            match action {
+                Crash => drop(controllers.crash(name)),
+                Restart => drop(controllers.restart(name)),
+                Pause => process.pause(),
+                Resume => process.resume(),
+            }
+        } else {
+            outbox.reject(name, "no such process");
+        }
+    }
+
+    /// Reports a leadership transfer that Raft has aborted, which it does silently after an election timeout.
+    pub fn check_leader_transfer(&mut self, world: &World, outbox: &Outbox) {
+        let etcd = world.etcd();
+        let (Some(target), Some(leader)) = (self.transferee, etcd.leader()) else { return };
+        if leader == target {
+            self.transferee = None;
+        } else if etcd.status(leader, 0).is_none_or(|s| s.lead_transferee != etcd.member_id(target)) {
+            self.transferee = None;
+            outbox.push(Event::LeaderTransferFailed { process: etcd.process(target).name().to_owned() });
+        }
+    }
+}

@@ -1,0 +1,163 @@
+//! Evaluates the page's queries. A query only reads: it sends no request and draws no randomness.
+
+pub mod cluster_events;
+pub mod diagnostics;
+mod encryption;
+mod files;
+mod keys;
+pub mod manifest_completion;
+pub mod members;
+pub mod metrics;
+mod provenance;
+mod raft_messages;
+pub mod requests;
+mod revision_axis;
+pub mod shell_completion;
+mod value;
+pub mod watch_cache;
+
+use crate::store;
+use cluster::{World, home_path};
+use inspect::decode::{decode_input, decode_manifest};
+use protocol::query::{File, Member, Query, QueryResult, Source};
+use requests::RequestQueries;
+use sim::{Time, TraceId};
+use std::collections::BTreeMap;
+
+/// Everything that queries can read. Each query is given only the part it needs.
+pub struct QueryContext<'a> {
+    pub world: &'a World,
+    pub requests: RequestQueries<'a>,
+    pub crashed_members: &'a BTreeMap<usize, Member>,
+    pub metrics: &'a metrics::History,
+    pub decoder_input: &'a [u8],
+}
+
+/// A cheap summary of the inputs of an expensive query. The result is recomputed only when it changes.
+#[derive(PartialEq)]
+pub enum Fingerprint {
+    /// The result depends only on the query itself.
+    Constant,
+    Store {
+        revision: i64,
+        compacted: i64,
+        compacting: bool,
+    },
+    StoredValue {
+        revision: i64,
+        compacted: i64,
+        error: Option<String>,
+    },
+    FinishedRequest {
+        trace: TraceId,
+        spans: usize,
+        revision: u64,
+    },
+    Metrics {
+        next_sample: Time,
+    },
+}
+
+fn not_found() -> QueryResult {
+    QueryResult::NotFound { reason: String::new() }
+}
+
+impl QueryContext<'_> {
+    /// Returns `None` if any event may change the result of the query.
+    pub fn fingerprint(&self, query: &Query) -> Option<Fingerprint> {
+        let world = self.world;
+        match query {
+            Query::Value { source: Source::Text { .. } | Source::DecoderInput { .. }, .. } => {
+                Some(Fingerprint::Constant)
+            }
+            Query::Keys { .. } | Query::Key { .. } | Query::Axis { .. } => {
+                world.with_store(|s| Fingerprint::Store {
+                    revision: s.revision(),
+                    compacted: s.compact_revision(),
+                    compacting: s.compaction_pending(),
+                })
+            }
+            Query::Value { source: Source::Request { trace, .. }, .. } | Query::Stage { trace, .. } => {
+                let id = trace.map(TraceId).or(self.requests.followed)?;
+                let spans = world.sim().trace().look(TraceId(id.0.saturating_sub(1)), |from| {
+                    from.next().filter(|t| t.id == id && !t.is_open()).map(|t| t.spans.len())
+                })?;
+                Some(Fingerprint::FinishedRequest { trace: id, spans, revision: world.revision() })
+            }
+            Query::Value { source: Source::Stored { key, revision }, .. } => {
+                let (kv, compacted) =
+                    world.with_store(|s| (store::get(s, key, *revision), s.compact_revision()))?;
+                let kv = kv.ok()??;
+                let error = store::decrypt(world, key, &kv.value).err();
+                Some(Fingerprint::StoredValue { revision: kv.mod_revision, compacted, error })
+            }
+            Query::Metrics => Some(Fingerprint::Metrics { next_sample: self.metrics.next() }),
+            _ => None,
+        }
+    }
+
+    pub fn evaluate(&self, query: &Query) -> QueryResult {
+        let (world, requests) = (self.world, &self.requests);
+        match query {
+            Query::Now => QueryResult::Now(Box::new(requests.now())),
+            Query::Strip { span } => QueryResult::Strip(requests.strip(*span)),
+            Query::Requests { count, writes, by } => {
+                QueryResult::Requests(requests.requests(*count, *writes, *by))
+            }
+            Query::Path { trace } => requests.path(*trace),
+            Query::Stage { trace, span, at, len } => requests.stage(*trace, *span, *at, *len),
+            Query::Keys { prefix, first, count, at, find, open } => {
+                let keys = world.with_store(|s| {
+                    keys::keys(s, prefix, (*first, *count), *at, find.as_deref(), open.as_deref())
+                });
+                QueryResult::Keys(keys.unwrap_or_default())
+            }
+            Query::Key { key } => QueryResult::Key(keys::key(world, key)),
+            Query::Value { source, at, len } => self.value(source, (*at, *len)),
+            Query::Cluster => QueryResult::Cluster(members::cluster(world, self.crashed_members)),
+            Query::Cache { name } => {
+                watch_cache::cache(world, name).map(Box::new).map_or_else(not_found, QueryResult::Cache)
+            }
+            Query::Encryption { draft } => {
+                QueryResult::Encryption(Box::new(encryption::encryption(world, draft.as_deref())))
+            }
+            Query::Messages { count, beats } => {
+                QueryResult::Messages(raft_messages::messages(world, *count, *beats))
+            }
+            Query::Axis { prefix } => {
+                QueryResult::Axis(world.with_store(|s| revision_axis::axis(s, prefix)).unwrap_or_default())
+            }
+            Query::Metrics => {
+                let names = (0..world.etcd().len()).map(|i| world.etcd().process(i).name().to_owned());
+                QueryResult::Metrics(self.metrics.series(&names.collect::<Vec<_>>()))
+            }
+            Query::Files { dir } => QueryResult::Files(files::list(world.files(), &home_path(dir))),
+            Query::File { path } => match world.files().read(&home_path(path)) {
+                Ok(data) => QueryResult::File(File { path: path.clone(), data: data.to_vec() }),
+                Err(e) => QueryResult::NotFound { reason: format!("{path}: {e}") },
+            },
+            Query::Lesson { .. } => not_found(),
+        }
+    }
+
+    fn value(&self, source: &Source, slice: (u32, u32)) -> QueryResult {
+        let world = self.world;
+        let value = match source {
+            Source::Stored { key, revision } => match world.with_store(|s| store::get(s, key, *revision)) {
+                Some(Ok(kv)) => kv.map(|kv| value::stored_value(world, &kv, slice)),
+                Some(Err(reason)) => return QueryResult::NotFound { reason },
+                None => None,
+            },
+            Source::Text { text } => Some(decode_manifest(text)),
+            Source::DecoderInput { key, config, .. } => {
+                let transformers = world.with_apiserver(|s| s.transformers().clone());
+                decode_input(self.decoder_input, key, config, transformers, slice)
+            }
+            Source::Request { trace, span } => {
+                let trace = trace.map(TraceId).or(self.requests.followed);
+                trace.and_then(|trace| value::request_value(world, trace, *span, slice))
+            }
+        };
+        value.map(Box::new).map_or_else(not_found, QueryResult::Value)
+    }
+}

@@ -1,0 +1,61 @@
+//! Reads etcd's store directly. No request is sent, so the simulation and its metrics are unaffected.
+
+use bytes::Bytes;
+use cluster::World;
+use mvcc::{KeyRange, Store, prefix_end};
+use sim::TraceRecord;
+use std::rc::Rc;
+use wire::mvccpb::KeyValue;
+
+/// Returns the range of the keys that start with `prefix`.
+pub fn prefix_range(prefix: &str) -> KeyRange {
+    let start = Bytes::copy_from_slice(prefix.as_bytes());
+    match prefix {
+        "" => KeyRange::From(Bytes::from_static(&[0])),
+        _ => KeyRange::new(&start, &prefix_end(&start)),
+    }
+}
+
+/// Returns the current values of the keys that start with `prefix`, in key order.
+pub fn list(store: &Store, prefix: &str) -> Vec<Rc<KeyValue>> {
+    let live = |(_, index): (_, &mvcc::KeyIndex)| store.row(index.modified()).filter(|r| !r.tombstone);
+    store.key_indexes(&prefix_range(prefix)).filter_map(live).map(|r| r.kv.clone()).collect()
+}
+
+/// Returns the value of `key` at `revision` (the latest if `None`), or etcd's message if that is compacted.
+pub fn get(store: &Store, key: &[u8], revision: Option<i64>) -> Result<Option<Rc<KeyValue>>, String> {
+    if revision.is_some_and(|r| r < store.compact_revision()) {
+        return Err("etcdserver: mvcc: required revision has been compacted".to_owned());
+    }
+    let row = store.key_index(key).and_then(|index| store.row(index.put_at(revision.unwrap_or(i64::MAX))?));
+    Ok(row.map(|r| r.kv.clone()))
+}
+
+/// Returns the trace of the request that wrote `revision`, unless it has been evicted.
+pub fn trace_of_revision(world: &World, revision: i64) -> Option<TraceRecord> {
+    world.sim().trace().get(world.etcd().request_of_revision(revision)?.trace)
+}
+
+/// Decrypts a stored value as the API server would. While the server is down, only plaintext is readable.
+pub fn decrypt(world: &World, key: &[u8], stored: &Bytes) -> Result<Bytes, String> {
+    match world.with_apiserver(|server| decrypt_with(server, key, stored)) {
+        Some(result) => result,
+        None if stored.starts_with(b"k8s:enc:") => Err("kube-apiserver is not running".to_owned()),
+        None => Ok(stored.clone()),
+    }
+}
+
+/// Decrypts a stored value with the transformer of the resource that `key` belongs to.
+pub fn decrypt_with(server: &apiserver::ApiServer, key: &[u8], stored: &Bytes) -> Result<Bytes, String> {
+    let text = String::from_utf8_lossy(key);
+    let below = |r: &apiserver::registry::Registry| r.storage.store.etcd_prefix();
+    let owner = server.registries().into_iter().find(|r| text.starts_with(&below(r)));
+    let transformer = match owner {
+        Some(r) => r.storage.store.transformer(),
+        None => encryption::Transformer::identity(),
+    };
+    if !transformer.is_chain() && !stored.starts_with(b"k8s:enc:") {
+        return Ok(stored.clone());
+    }
+    transformer.open(stored, key).result.map(|(plain, _)| plain.into()).map_err(|e| e.to_string())
+}

@@ -1,0 +1,121 @@
+//! Connects the page's terminals to shells, and `kubectl edit` to the page's editor.
+
+use crate::command_log::CommandLog;
+use crate::outbox::Outbox;
+use cluster::World;
+use futures::channel::oneshot;
+use futures::future::LocalBoxFuture;
+use protocol::{Event, TermId};
+use shell::{Host, SessionEvent};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+#[derive(Default)]
+pub struct Terminals {
+    shells: BTreeMap<TermId, Rc<shell::Session>>,
+    /// The running commands as last reported to the page.
+    reported: BTreeMap<TermId, Vec<String>>,
+    edits: Rc<RefCell<PendingEdits>>,
+    pub log: Rc<CommandLog>,
+}
+
+/// The commands that are waiting for the editor to close.
+#[derive(Default)]
+struct PendingEdits {
+    last_id: u64,
+    waiting: BTreeMap<u64, oneshot::Sender<Option<String>>>,
+}
+
+impl Terminals {
+    pub fn open(&mut self, term: TermId, world: &World, outbox: Rc<Outbox>) {
+        let host = PageHost { term, outbox: outbox.clone(), edits: self.edits.clone() };
+        let log = self.log.clone();
+        let emit = move |event: SessionEvent| {
+            log.record(term, &event);
+            outbox.push(match event {
+                SessionEvent::Ended(_) => return,
+                SessionEvent::Output(data) => Event::Term { term, data: data.to_vec() },
+                SessionEvent::Prompt { prompt, more } => Event::Prompt { term, prompt, more },
+                SessionEvent::Busy(command) => Event::Busy { term, command },
+                SessionEvent::Exit(_) => Event::Prompt { term, prompt: "~ $ ".to_owned(), more: false },
+            });
+        };
+        let shell = world.terminal(&format!("terminal {term}"), Rc::new(host), emit);
+        shell.prompt();
+        self.shells.insert(term, shell);
+    }
+
+    pub fn close(&mut self, term: TermId) {
+        if let Some(shell) = self.shells.remove(&term) {
+            shell.interrupt();
+        }
+    }
+
+    /// Calls `f` with the shell of a terminal, if it is open.
+    pub fn with_shell(&self, term: TermId, f: impl FnOnce(&Rc<shell::Session>)) {
+        if let Some(shell) = self.shells.get(&term) {
+            f(shell);
+        }
+    }
+
+    pub fn cwd(&self, term: TermId) -> String {
+        self.shells.get(&term).map_or_else(|| cluster::home_path("~"), |s| s.shell().cwd())
+    }
+
+    pub fn is_busy(&self, term: TermId) -> bool {
+        self.shells.get(&term).is_some_and(|s| s.busy())
+    }
+
+    pub fn all_idle(&self) -> bool {
+        self.shells.values().all(|s| !s.busy())
+    }
+
+    /// Passes the edited text to the command that opened the editor.
+    pub fn finish_edit(&self, id: u64, text: Option<String>) {
+        if let Some(sender) = self.edits.borrow_mut().waiting.remove(&id) {
+            let _ = sender.send(text); // The command may have been interrupted.
+        }
+    }
+
+    /// Reports the running commands of each terminal in which they have changed.
+    pub fn report_running(&mut self, outbox: &Outbox) {
+        for (term, shell) in &self.shells {
+            let commands = shell.running();
+            let reported = self.reported.entry(*term).or_default();
+            if *reported != commands {
+                reported.clone_from(&commands);
+                outbox.push(Event::Running { term: *term, commands });
+            }
+        }
+    }
+}
+
+struct PageHost {
+    term: TermId,
+    outbox: Rc<Outbox>,
+    edits: Rc<RefCell<PendingEdits>>,
+}
+
+impl Host for PageHost {
+    fn edit(&self, name: &str, text: &str) -> LocalBoxFuture<'static, Option<String>> {
+        let (sender, receiver) = oneshot::channel();
+        let mut edits = self.edits.borrow_mut();
+        edits.last_id += 1;
+        let effect = edits.last_id;
+        edits.waiting.insert(effect, sender);
+        self.outbox.push(Event::Edit {
+            effect,
+            term: self.term,
+            name: name.to_owned(),
+            text: text.to_owned(),
+        });
+        Box::pin(async move { receiver.await.ok().flatten() })
+    }
+    fn has_editor(&self) -> bool {
+        true
+    }
+    fn clear(&self) {
+        self.outbox.push(Event::Clear { term: self.term });
+    }
+}
