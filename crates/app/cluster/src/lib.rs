@@ -11,6 +11,7 @@
 #![warn(missing_docs)]
 
 mod apiserver_supervisor;
+mod commands;
 mod pki;
 mod save;
 mod world;

@@ -1,6 +1,7 @@
 //! One world: what runs in it, and how a script is run to its end.
 
 use crate::ApiServerSupervisor;
+use crate::commands::commands;
 use crate::save::SavedCluster;
 use apiserver::ApiServer;
 use controllers::{Controllers, kubelet::Profile};
@@ -57,18 +58,6 @@ fn components(config: &Config) -> controllers::Config {
 /// Resolves a path against the home directory; a leading `~` stands for it.
 pub fn home_path(path: &str) -> String {
     Fs::resolve("/root", path.strip_prefix('~').map_or(path, |rest| rest.trim_start_matches('/')))
-}
-
-/// Every command of a terminal.
-fn commands() -> Commands {
-    let mut c = coreutils::commands();
-    etcdctl::register(&mut c);
-    kubectl::register(&mut c);
-    // The alias that every Kubernetes tutorial begins with.
-    if let Some(f) = c.get("kubectl").copied() {
-        c.insert("k", f);
-    }
-    c
 }
 
 impl World {

@@ -4,11 +4,9 @@
 //! format or option value, 5 interrupted, 128 bad arguments.
 
 mod cmd;
-mod etcdutl;
 mod flags;
-mod log;
-mod printer;
-mod server;
+pub mod log;
+pub mod printer;
 mod tls;
 mod usage;
 
@@ -23,19 +21,19 @@ use tls::Transport;
 use usage::Found;
 use wire::rpc::{Code, Status};
 
-/// Registers `etcdctl` and `etcdutl`.
+/// Registers `etcdctl`.
 pub fn register(c: &mut Commands) {
     c.insert("etcdctl", command!(etcdctl));
-    c.insert("etcdutl", command!(etcdutl::etcdutl));
-    c.insert("etcd", command!(server::etcd));
 }
 
-pub(crate) const GENERIC: i32 = 1;
+/// Exit status of a server error or an unknown command.
+pub const GENERIC: i32 = 1;
 pub(crate) const CONNECTION: i32 = 2;
 pub(crate) const INVALID_INPUT: i32 = 3;
 pub(crate) const UNSUPPORTED: i32 = 4;
 pub(crate) const INTERRUPTED: i32 = 5;
-pub(crate) const BAD_ARGS: i32 = 128;
+/// Exit status of invalid arguments.
+pub const BAD_ARGS: i32 = 128;
 
 /// One call of etcdctl: what its commands need.
 pub(crate) struct Call {

@@ -110,7 +110,7 @@ impl Log {
 }
 
 /// Formats a line of etcd's JSON log, with `more` as extra fields.
-pub(crate) fn line(cmd: &Cmd, level: &str, caller: &str, message: &str, more: &[(&str, &str)]) -> String {
+pub fn line(cmd: &Cmd, level: &str, caller: &str, message: &str, more: &[(&str, &str)]) -> String {
     let more: Vec<_> = more.iter().map(|(k, v)| (*k, apimachinery::json::Json::from(*v))).collect();
     record(cmd.sim(), level, "", caller, message, &more)
 }

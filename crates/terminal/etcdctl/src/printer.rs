@@ -135,7 +135,7 @@ pub(crate) fn kv_simple(kv: &KeyValue, hex: bool, value_only: bool) -> Vec<u8> {
 }
 
 /// Draws a table like tablewriter 0.0.5.
-pub(crate) fn table(header: &[&str], rows: &[Vec<String>]) -> String {
+pub fn table(header: &[&str], rows: &[Vec<String>]) -> String {
     let cells: Vec<Vec<Vec<String>>> = rows.iter().map(|r| r.iter().map(|c| wrap(c)).collect()).collect();
     let chars = |s: &str| s.chars().count();
     let width = |i: usize| {
@@ -185,7 +185,7 @@ fn wrap(cell: &str) -> Vec<String> {
 }
 
 /// Formats a size in SI units, like go-humanize.
-pub(crate) fn human(n: i64) -> String {
+pub fn human(n: i64) -> String {
     const UNITS: [&str; 7] = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
     let n = n.max(0) as u64;
     if n < 10 {

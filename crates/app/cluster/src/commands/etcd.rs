@@ -2,18 +2,18 @@
 //!
 //! Only the database is stored there; the WAL and snapshot files are placeholders.
 
-use crate::log::line;
 use etcd_server::{Alone, Running};
+use etcdctl::log::line;
 use shell::{Cmd, CommandResult, Fs};
 use sim::Duration;
 use std::collections::BTreeMap;
 
-pub(crate) const DATABASE: &str = "member/snap/db";
-pub(crate) const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
-pub(crate) const DEFAULT_PEER_URL: &str = "http://localhost:2380";
+pub(super) const DATABASE: &str = "member/snap/db";
+pub(super) const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
+pub(super) const DEFAULT_PEER_URL: &str = "http://localhost:2380";
 
 /// `--name=value`, `--name value` and `-name value`, and what is no flag.
-pub(crate) fn arguments(args: &[String]) -> (BTreeMap<String, String>, Vec<String>) {
+pub(super) fn arguments(args: &[String]) -> (BTreeMap<String, String>, Vec<String>) {
     let (mut flags, mut rest) = (BTreeMap::new(), Vec::new());
     let mut it = args.iter().peekable();
     while let Some(a) = it.next() {
@@ -61,7 +61,7 @@ async fn is_in_use(cmd: &Cmd, address: &str) -> bool {
 }
 
 /// `etcd`
-pub(crate) async fn etcd(cmd: Cmd) -> CommandResult {
+pub(super) async fn etcd(cmd: Cmd) -> CommandResult {
     let (flags, _) = arguments(&cmd.args);
     if flags.contains_key("version") {
         let text = "etcd Version: 3.6.14\nGit SHA: Not provided (use ./build instead of go build)\nGo Version: go1.25\n\

@@ -1,9 +1,9 @@
 //! `etcdutl`.
 
-use crate::log::line;
-use crate::server::{DATABASE, DEFAULT_PEER_URL, WAL, arguments};
-use crate::{BAD_ARGS, GENERIC, printer};
+use super::etcd::{DATABASE, DEFAULT_PEER_URL, WAL, arguments};
 use etcd_server::SnapshotStatus;
+use etcdctl::log::line;
+use etcdctl::{BAD_ARGS, GENERIC, printer};
 use sha2::{Digest, Sha256};
 use shell::{Cmd, CommandResult};
 
@@ -15,7 +15,7 @@ fn bytes(b: &[u8]) -> String {
 }
 
 /// `etcdutl snapshot restore`
-pub(crate) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
+pub(super) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
     let (flags, rest) = arguments(args);
     let fail = async |status: i32, text: String| -> CommandResult {
         cmd.err(format!("Error: {text}\n")).await?;
@@ -78,7 +78,7 @@ pub(crate) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
 }
 
 /// `etcdutl`: snapshots that were saved.
-pub(crate) async fn etcdutl(cmd: Cmd) -> CommandResult {
+pub(super) async fn etcdutl(cmd: Cmd) -> CommandResult {
     let mut words = cmd
         .args
         .iter()

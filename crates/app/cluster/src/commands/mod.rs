@@ -1,0 +1,17 @@
+//! The programs installed in a terminal. `etcd` and `etcdutl` are defined here because they need server code.
+
+mod etcd;
+mod etcdutl;
+
+use shell::{Commands, command};
+
+/// Returns every program by name.
+pub(crate) fn commands() -> Commands {
+    let mut c = coreutils::commands();
+    etcdctl::register(&mut c);
+    kubectl::register(&mut c);
+    c.insert("k", c["kubectl"]);
+    c.insert("etcd", command!(etcd::etcd));
+    c.insert("etcdutl", command!(etcdutl::etcdutl));
+    c
+}
