@@ -11,6 +11,9 @@ macro_rules! files {
     ($($name:literal),*) => { [$(($name, include_str!(concat!("../data/pki/", $name)))),*] };
 }
 
+/// A self-signed certificate for example.com and its key, placed in the home directory for `kubectl create secret tls`.
+pub(crate) const SAMPLE_TLS_PAIR: [(&str, &str); 2] = files!["tls.crt", "tls.key"];
+
 const OF_ETCD: [(&str, &str); 7] = files![
     "ca.crt",
     "server.crt",

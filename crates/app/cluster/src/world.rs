@@ -104,7 +104,7 @@ impl World {
             }
             fs.import(saved.files);
         } else if config.samples {
-            for (name, text) in SAMPLES {
+            for (name, text) in SAMPLES.into_iter().chain(crate::pki::SAMPLE_TLS_PAIR) {
                 fs.write(&home_path(name), text.as_bytes()).expect("there is a home folder");
             }
         }
