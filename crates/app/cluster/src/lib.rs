@@ -17,6 +17,7 @@ mod save;
 mod world;
 
 pub use apiserver_supervisor::{APISERVER_LOG, ApiServerSupervisor, ENCRYPTION_CONFIG};
+pub use commands::commands;
 pub use save::{LoadError, SavedCluster};
 pub use world::{ScriptStatus, World, home_path};
 

@@ -1,5 +1,4 @@
-//! `tests/golden/expected-differences.txt`: the scripts that are known to differ, each with the reason. It is the truth of
-//! the day: a script that it names and that agrees is as wrong as one that differs and is not named.
+//! Reads and writes `tests/golden/expected-differences.txt`: the scripts known to differ from upstream.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;

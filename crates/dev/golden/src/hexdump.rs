@@ -1,5 +1,4 @@
-//! Hex dumps (`hexdump -C`) are read back into bytes; what two runs need not share is hidden in the bytes; then they are
-//! written again, so that every length stays visible.
+//! Masks `hexdump -C` output at the byte level, so that lengths are still compared.
 
 use regex::bytes::Regex;
 use std::fmt::Write;
@@ -25,7 +24,7 @@ fn read(line: &str) -> Option<(usize, Vec<u8>)> {
     Some((offset, hex.map(|h| u8::from_str_radix(h, 16)).collect::<Result<_, _>>().ok()?))
 }
 
-/// Hides, in every dump of a text (also one that a tab indents), uids with the versions after them, seconds of protobuf Timestamps, digits of RFC 3339 times and what is sealed.
+/// Masks UIDs, resource versions, timestamps and ciphertext in every hex dump of a text.
 pub(crate) fn dumps(text: &str) -> String {
     let lines: Vec<&str> = text.split_inclusive('\n').collect();
     let mut out = String::with_capacity(text.len());
@@ -76,16 +75,16 @@ fn write_row(out: &mut String, offset: usize, row: &[u8]) {
     out.push_str("|\n");
 }
 
-/// The bytes' own treatment; also used for stored values that were never dumped.
+/// Masks the bytes of one dump in place.
 pub(crate) fn hide(data: &mut [u8]) {
-    let sealed = SEALED.find(data).map(|m| m.end());
-    let (d, rest) = data.split_at_mut(sealed.unwrap_or(data.len()));
+    let encrypted = SEALED.find(data).map(|m| m.end());
+    let (d, rest) = data.split_at_mut(encrypted.unwrap_or(data.len()));
     rest.fill(0xff);
     for i in 0..d.len().saturating_sub(2) {
         if matches!(d[i], 0x2a | 0x22) && d[i + 1] == 0x24 && uid_like(&d[i + 2..]) {
             let end = (i + 38).min(d.len());
             d[i + 2..end].iter_mut().filter(|c| **c != b'-').for_each(|c| *c = b'u');
-            // The resourceVersion follows, in an object that was answered.
+            // In a response, the resourceVersion follows the UID.
             if let [0x32, n @ 1..20, rest @ ..] = &mut d[end..] {
                 rest.iter_mut().take(usize::from(*n)).filter(|c| c.is_ascii_digit()).for_each(|c| *c = b'0');
             }

@@ -1,5 +1,5 @@
-//! What is recorded of each built-in kind, for the scorecard. The numbers are those of the recordings; that our side agrees with
-//! every one of them is what the tests of `kube` and `apiserver` assert (`corpus`, `generated`, `stored`).
+//! The scorecard's table of kinds. It counts recordings; the `corpus`, `generated` and `stored` tests of the
+//! Kubernetes crates assert that all of them agree.
 
 use crate::folder;
 use api::validation::{Checked, checked};
@@ -11,7 +11,7 @@ use std::io::Read;
 /// Recorded objects of one kind, in any version.
 #[derive(Clone, Copy, Default)]
 struct Recorded {
-    /// Mutated objects that the original decoded, defaulted, prepared and validated.
+    /// Mutated objects that upstream decoded, defaulted, prepared and validated.
     generated: usize,
     /// Manifests whose stored bytes were recorded, each with a later change.
     stored: usize,
@@ -67,16 +67,15 @@ pub fn table() -> Result<String, String> {
     let mut out = "\n## Kinds
 
 Every built-in kind that a default API server stores. All are encoded and decoded byte for byte (every field of every kind, in each
-version). *Rules* says how far defaults, preparation and validation of a kind's own fields go: all of the original's, the most usual
-mistakes, or only the structure and the metadata. The last columns count recordings that our side answers alike, to the byte: mutated
-objects, and applied manifests with a later change.
+version). *Rules* is the coverage of upstream's defaulting and validation: all rules, common errors, or structure and metadata
+only. The last two columns count recordings that agree byte for byte: mutated objects, and manifests that are applied and then updated.
 
 | kind | version | stored as | rules | objects | manifests |\n|---|---|---|---|---|---|\n"
         .to_owned();
     for (name, r) in rows {
         let rules = match checked(&r.gvk()) {
             Checked::Whole => "all",
-            Checked::Usual => "usual mistakes",
+            Checked::Usual => "common errors",
             Checked::Structure => "structure",
         };
         let form = match r.storage_form {

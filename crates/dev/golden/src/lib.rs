@@ -1,35 +1,24 @@
-//! Recorded truth replayed on our side: what the original programs answered (`tests/golden`, see its README.md) against
-//! what this project answers.
+//! Replays the scripts recorded from upstream (`tests/golden`) and compares the output.
 //!
 //! ```text
-//!   *.golden ─ script ─▶ run (each in a World of its own) ─▶ mask both sides ─▶ compare per command ─▶ diff, verdict
+//!   *.golden ─▶ run in a new cluster ─▶ mask both outputs ─▶ compare each step ─▶ diffs, scorecard
 //! ```
 //!
-//! Working with it:
-//!
-//! ```text
-//!   cargo run --profile test -p etcdscope-golden -- [GLOB…] [-v] [-q]
-//!   … -- 'etcd/watch_*'            chosen scripts, with the diffs of those that differ
-//!   … -- kube/get_lists -v         every command with its output
-//!   … -- -q                        one line a script and the totals
-//!   … -- --bless                   rewrites expected-differences.txt and docs/SCORECARD.md to what is so now
-//! ```
-//!
-//! `cargo test -p etcdscope-golden` runs everything and fails when a script differs that `expected-differences.txt` does
-//! not name, and when one that it names agrees.
+//! `cargo run --profile test -p etcdscope-golden -- --help` describes the command line. `cargo test` replays
+//! everything, and fails unless exactly the scripts in `expected-differences.txt` differ.
 
 #![warn(missing_docs)]
 
-pub mod diff;
-mod dump;
+mod commands;
 pub mod expected;
+mod fork;
+mod hexdump;
 mod kinds;
-pub mod mask;
-pub mod run;
-pub mod score;
-pub mod script;
+mod mask;
+pub mod replay;
+pub mod scorecard;
+mod script;
 mod semantics;
-mod worlds;
 
 use std::path::PathBuf;
 
@@ -38,7 +27,7 @@ pub fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../../tests/golden")
 }
 
-/// The names of all scripts (`world/name`), in order, that a glob matches; a pattern without `/` is one over the name alone.
+/// Returns the sorted names (`world/name`) of the scripts that match a pattern, or all if there is none.
 ///
 /// # Errors
 /// The folder cannot be read.
@@ -93,26 +82,26 @@ pub fn glob(pattern: &[u8], text: &[u8]) -> bool {
 ///
 /// # Errors
 /// The file cannot be read or is not a script.
-pub fn load(name: &str) -> Result<script::Script, String> {
+fn load(name: &str) -> Result<script::Script, String> {
     let path = folder().join(format!("{name}.golden"));
     let text = std::fs::read_to_string(&path).map_err(|e| format!("{}: {e}", path.display()))?;
     script::parse(&text).map_err(|e| format!("{}: {e}", path.display()))
 }
 
-/// Runs scripts, several at a time, each in a world of its own; `each` gets the results in the order of the names.
+/// Replays scripts in parallel, each in its own cluster, and calls `each` in the order of `names`.
 ///
 /// # Errors
 /// A script or the masks cannot be read.
-pub fn run_all(names: &[String], mut each: impl FnMut(&str, &run::Replay)) -> Result<(), String> {
+pub fn run_all(names: &[String], mut each: impl FnMut(&str, &replay::Replay)) -> Result<(), String> {
     let rules = mask::load()?;
     let scripts: Vec<script::Script> = names.iter().map(|n| load(n)).collect::<Result<_, _>>()?;
-    let mut results: Vec<Option<run::Replay>> = vec![None; scripts.len()];
-    let mut told = 0;
-    worlds::replay_all(&scripts, &rules, |at, replay| {
+    let mut results: Vec<Option<replay::Replay>> = vec![None; scripts.len()];
+    let mut reported = 0;
+    fork::replay_all(&scripts, &rules, |at, replay| {
         results[at] = Some(replay);
-        while let Some(Some(replay)) = results.get(told) {
-            each(&names[told], replay);
-            told += 1;
+        while let Some(Some(replay)) = results.get(reported) {
+            each(&names[reported], replay);
+            reported += 1;
         }
     });
     Ok(())

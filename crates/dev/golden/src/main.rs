@@ -1,23 +1,24 @@
-//! `golden`: runs chosen scripts and shows where our side differs. The library's text says how to call it.
+//! Command line for replaying recorded scripts.
 
-use golden::score::{self, Score};
-use golden::{expected, names, run::Replay, run_all};
+use clap::Parser;
+use golden::scorecard::Scorecard;
+use golden::{expected, names, replay::Replay, run_all};
 use std::collections::BTreeMap;
 use std::process::ExitCode;
 
-const USAGE: &str = "usage: golden [GLOB…] [-v|-q] [--bless]
-
-  GLOB                   scripts by world/name or name: 'etcd/watch_*', get_lists (default: all)
-  -v                     every command with its output, not only the diffs
-  -q                     one line a script
-  --bless                rewrite tests/golden/expected-differences.txt for the chosen scripts, and docs/SCORECARD.md for all
-";
-
-#[derive(Default)]
+/// Replays recorded scripts and shows the differences from upstream
+#[derive(Parser)]
 struct Options {
+    /// Scripts by world/name or name, such as 'etcd/watch_*' (default: all)
     patterns: Vec<String>,
+    /// Show every step with its output
+    #[arg(short)]
     verbose: bool,
+    /// Show one line per script
+    #[arg(short)]
     quiet: bool,
+    /// Update expected-differences.txt and, if all scripts run, the scorecard
+    #[arg(long)]
     bless: bool,
 }
 
@@ -60,7 +61,7 @@ fn run(o: &Options) -> Result<bool, String> {
     let mut known = expected::load()?;
     let mut totals: BTreeMap<&str, [usize; 4]> = BTreeMap::new();
     let mut good = true;
-    let mut score = Score::default();
+    let mut score = Scorecard::default();
     run_all(&chosen, |name, replay| {
         show(name, replay, o);
         score.add(name, replay);
@@ -88,32 +89,18 @@ fn run(o: &Options) -> Result<bool, String> {
         known.retain(|name, _| everything.contains(name));
         expected::store(&known)?;
         if everything == chosen {
-            let path = score::path();
-            std::fs::write(&path, score.text()?).map_err(|e| format!("{}: {e}", path.display()))?;
+            for (path, text) in score.documents()? {
+                std::fs::write(&path, text).map_err(|e| format!("{}: {e}", path.display()))?;
+            }
         }
     }
     Ok(good || o.bless)
 }
 
 fn main() -> ExitCode {
-    let mut o = Options::default();
-    for arg in std::env::args().skip(1) {
-        match arg.as_str() {
-            "-v" => o.verbose = true,
-            "-q" => o.quiet = true,
-            "--bless" => o.bless = true,
-            "-h" | "--help" => {
-                print!("{USAGE}");
-                return ExitCode::SUCCESS;
-            }
-            a if a.starts_with('-') => {
-                eprint!("golden: unknown flag {a}\n\n{USAGE}");
-                return ExitCode::from(2);
-            }
-            _ => o
-                .patterns
-                .push(arg.trim_end_matches(".golden").trim_start_matches("tests/golden/").to_owned()),
-        }
+    let mut o = Options::parse();
+    for pattern in &mut o.patterns {
+        *pattern = pattern.trim_end_matches(".golden").trim_start_matches("tests/golden/").to_owned();
     }
     match run(&o) {
         Ok(true) => ExitCode::SUCCESS,

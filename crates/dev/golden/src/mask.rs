@@ -1,6 +1,6 @@
-//! Hides what two runs of one script need not share, keeping which values are the same: `tests/golden/masks.json`.
+//! Masks values that vary between runs, preserving which of them are equal (`tests/golden/masks.json`).
 
-use crate::dump::dumps;
+use crate::hexdump::dumps;
 use regex::bytes::{Regex, RegexBuilder};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ pub struct Rule {
     pub why: String,
     /// etcd, kube or both.
     pub world: String,
-    /// Values are not told apart: whether two of them are equal is chance too.
+    /// Whether values are left unnumbered, because even their equality varies.
     #[serde(default)]
     pub alike: bool,
     /// What is masked: a regular expression, `^` and `$` at lines.

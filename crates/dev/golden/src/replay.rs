@@ -1,6 +1,6 @@
-//! Runs a script in a fresh world and compares it with what was recorded, command by command.
+//! Runs a script in a new cluster and compares each step with the recording.
 
-use crate::diff::unified;
+use crate::commands::{self, Invocation};
 use crate::mask::Rules;
 use crate::script::Script;
 use cluster::World;
@@ -19,21 +19,23 @@ const EVENTS: u64 = 20_000_000;
 /// Virtual time for a world with controllers to settle before the first command.
 const SETTLE: Duration = Duration::from_secs(1);
 
-/// What came of one command. Texts are masked.
+/// The result of one step (a `$` line). Outputs are masked.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StepResult {
     /// The script's line, from 1.
     pub line: usize,
     /// The script's lines, joined by newlines.
     pub command: String,
-    /// What the originals printed.
+    /// Upstream's output.
     pub recorded: String,
-    /// Their exit status.
+    /// Upstream's exit status.
     pub recorded_status: i32,
-    /// What our programs printed.
+    /// Our output.
     pub ours: String,
     /// Our exit status.
     pub our_status: i32,
+    /// The client commands that the step ran.
+    pub(crate) invocations: Vec<Invocation>,
 }
 
 impl StepResult {
@@ -42,14 +44,9 @@ impl StepResult {
         self.recorded == self.ours && self.recorded_status == self.our_status
     }
 
-    /// Whether our side says that it does not model this.
-    pub fn not_modelled(&self) -> bool {
-        self.ours.contains("not modelled here")
-    }
-
-    /// The difference for a reader; empty when there is none.
+    /// Returns a unified diff, which is empty if the step agrees.
     pub fn diff(&self) -> String {
-        let mut out = unified(&self.recorded, &self.ours);
+        let mut out = similar::TextDiff::from_lines(&self.recorded, &self.ours).unified_diff().to_string();
         if self.recorded_status != self.our_status {
             out.push_str(&format!(
                 "-exit status {}\n+exit status {}\n",
@@ -60,12 +57,12 @@ impl StepResult {
     }
 }
 
-/// What came of a script.
+/// The result of replaying a script.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replay {
     /// The commands that ran.
     pub steps: Vec<StepResult>,
-    /// Why it ended before its last command: the world was refused, a command did not end, a panic.
+    /// Why the replay ended early: a startup failure, a timeout or a panic.
     pub stopped: Option<String>,
     /// How many commands the script has.
     pub commands: usize,
@@ -97,7 +94,7 @@ impl Replay {
                 (_, Some(is)) if is.contains("not modelled here") => format!("{command}: {is}"),
                 (Some(was), Some(is)) => format!("{command}: {was:?} is {is:?} here"),
                 (Some(was), None) => format!("{command}: {was:?} is missing"),
-                (None, Some(is)) => format!("{command}: {is:?} is too much"),
+                (None, Some(is)) => format!("{command}: {is:?} is unexpected"),
                 (None, None) => command,
             };
         }
@@ -105,7 +102,7 @@ impl Replay {
     }
 }
 
-/// The world that a script asks for.
+/// Returns the cluster configuration from a script's directives.
 pub(crate) fn config(script: &Script) -> Result<Config, String> {
     let number =
         |key: &str| script.get(key).parse::<u8>().map_err(|_| format!("{key}: {:?}", script.get(key)));
@@ -128,14 +125,14 @@ pub(crate) fn config(script: &Script) -> Result<Config, String> {
 enum Stuck {
     Time,
     Events,
-    Asleep,
+    Deadlock,
 }
 
 /// One shell session in a world, run a command at a time.
-pub struct Runner {
+pub(crate) struct Runner {
     world: World,
     session: Rc<Session>,
-    /// What was printed since the last command ended, also by older ones in the background.
+    /// Output since the last step ended, including that of background jobs.
     printed: Rc<RefCell<Vec<u8>>>,
 }
 
@@ -143,7 +140,7 @@ impl Runner {
     /// Starts a world and opens a terminal in it.
     ///
     /// # Errors
-    /// The world's own refusal.
+    /// The configuration is invalid.
     pub fn start(config: Config) -> Result<Runner, String> {
         let (members, waits) = (config.members, config.kube && config.controllers);
         let world = World::start(config, None)?;
@@ -154,7 +151,8 @@ impl Runner {
                 world.sim().step();
             }
         }
-        let session = world.terminal("terminal", Rc::new(NoHost), |_| {});
+        let (process, programs) = (world.sim().process("terminal"), Rc::new(commands::instrumented()));
+        let session = Rc::new(Session::new(&process, world.files(), programs, Rc::new(NoHost), |_| {}));
         let shell = session.shell();
         for (key, value) in [("TERM", "dumb"), ("LANG", "C.UTF-8"), ("TZ", "UTC")] {
             shell.export(key, value);
@@ -166,18 +164,13 @@ impl Runner {
         Ok(Runner { world, session, printed: Rc::default() })
     }
 
-    /// The world it runs in.
-    pub fn world(&self) -> &World {
-        &self.world
-    }
-
-    fn command(&self, text: &str, input: Input) -> (String, Result<i32, Stuck>) {
+    fn command(&self, text: &str) -> (String, Result<i32, Stuck>) {
         let done: Rc<Cell<Option<i32>>> = Rc::default();
         let p = self.printed.clone();
         let out = Output::sink(move |d| p.borrow_mut().extend_from_slice(d));
         let (d, session, text) = (done.clone(), self.session.clone(), text.to_owned());
         let _task = self.world.sim().process("terminal").spawn(async move {
-            let io = Io { stdin: input, stdout: out.clone(), stderr: out };
+            let io = Io { stdin: Input::empty(), stdout: out.clone(), stderr: out };
             let (status, _) = session.shell().run(&text, &io).await;
             d.set(Some(status));
         });
@@ -188,7 +181,7 @@ impl Runner {
                 break Ok(status);
             }
             match sim.next_event_at() {
-                None => break Err(Stuck::Asleep),
+                None => break Err(Stuck::Deadlock),
                 Some(t) if t > deadline => break Err(Stuck::Time),
                 Some(_) if events == EVENTS => break Err(Stuck::Events),
                 Some(_) => sim.step(),
@@ -198,56 +191,44 @@ impl Runner {
         let text = String::from_utf8_lossy(&self.printed.take()).into_owned();
         (text, status)
     }
-
-    /// Runs one command with this standard input; what it printed and its exit status.
-    ///
-    /// # Errors
-    /// It did not end; what it printed until then is in the text.
-    pub fn run(&self, command: &str, input: Input) -> Result<(String, i32), String> {
-        let (text, status) = self.command(command, input);
-        match status {
-            Ok(status) => Ok((text, status)),
-            Err(stuck) => Err(format!("{}\n{text}", stuck.why())),
-        }
-    }
 }
 
 impl Stuck {
-    fn why(&self) -> String {
+    fn reason(&self) -> String {
         match self {
             Stuck::Time => format!("it did not end within {} virtual seconds", LIMIT.as_secs()),
             Stuck::Events => format!("it did not end within {EVENTS} events"),
-            Stuck::Asleep => "it waits for what never comes".to_owned(),
+            Stuck::Deadlock => "it is blocked and no event is pending".to_owned(),
         }
     }
 }
 
 fn panic_text(cause: &(dyn std::any::Any + Send)) -> String {
     let text = cause.downcast_ref::<String>().map(String::as_str).or(cause.downcast_ref::<&str>().copied());
-    format!("panicked: {}", text.unwrap_or("without a text"))
+    format!("panicked: {}", text.unwrap_or("no message"))
 }
 
 impl Replay {
-    /// One that ended before its first command.
-    pub(crate) fn stopped(script: &Script, why: String) -> Replay {
-        Replay { commands: script.steps.len(), stopped: Some(why), ..Replay::default() }
+    /// Returns a replay that failed before its first step.
+    pub(crate) fn stopped(script: &Script, reason: String) -> Replay {
+        Replay { commands: script.steps.len(), stopped: Some(reason), ..Replay::default() }
     }
 }
 
-/// A world as a script finds it; the error says why there is none.
+/// Starts a cluster, converting a panic to an error.
 pub(crate) fn start(config: Config) -> Result<Runner, String> {
     catch_unwind(AssertUnwindSafe(|| Runner::start(config)))
         .unwrap_or_else(|p| Err(panic_text(&*p)))
-        .map_err(|why| format!("the world does not start: {why}"))
+        .map_err(|reason| format!("the cluster failed to start: {reason}"))
 }
 
-/// Runs a script in a world that has just started, and leaves it as it is then.
+/// Replays a script in a newly started cluster.
 pub(crate) fn replay(runner: &Runner, script: &Script, rules: &Rules) -> Replay {
     let mut replay = Replay { commands: script.steps.len(), ..Replay::default() };
     let world = script.get("world");
     let (mut was, mut is) = (rules.begin(world), rules.begin(world));
     for step in &script.steps {
-        let ran = catch_unwind(AssertUnwindSafe(|| runner.command(&step.command, Input::empty())));
+        let ran = catch_unwind(AssertUnwindSafe(|| runner.command(&step.command)));
         let (ours, status) = match ran {
             Ok(ran) => ran,
             Err(p) => {
@@ -255,7 +236,7 @@ pub(crate) fn replay(runner: &Runner, script: &Script, rules: &Rules) -> Replay 
                 return replay;
             }
         };
-        let stuck = status.as_ref().err().map(Stuck::why);
+        let stuck = status.as_ref().err().map(Stuck::reason);
         replay.steps.push(StepResult {
             line: step.line,
             command: step.command.clone(),
@@ -263,9 +244,10 @@ pub(crate) fn replay(runner: &Runner, script: &Script, rules: &Rules) -> Replay 
             recorded_status: step.status,
             ours: is.apply(&ours),
             our_status: status.unwrap_or(-1),
+            invocations: commands::take_invocations(),
         });
-        if let Some(why) = stuck {
-            replay.stopped = Some(format!("line {}: {why}", step.line));
+        if let Some(reason) = stuck {
+            replay.stopped = Some(format!("line {}: {reason}", step.line));
             return replay;
         }
     }

@@ -1,11 +1,11 @@
-//! Golden scripts: a shell session and what the original programs printed. `tests/golden/README.md` describes the format.
+//! Parses recorded scripts. `tests/golden/README.md` describes the format.
 
 use std::collections::BTreeMap;
 
-/// One command with its recorded answer.
+/// A command line and its recorded output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Step {
-    /// The line of the file on which it stands, from 1.
+    /// Line number in the file, from 1.
     pub line: usize,
     /// Its lines, joined by newlines.
     pub command: String,
@@ -15,7 +15,7 @@ pub struct Step {
     pub status: i32,
 }
 
-/// One situation.
+/// A recorded shell session.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Script {
     /// The lines `#! key: value` at its head: the world it runs in.

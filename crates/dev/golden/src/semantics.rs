@@ -1,9 +1,8 @@
-//! `tests/golden/semantics.txt`: which scripts are about what, so that the scorecard can say how each semantic of the originals
-//! fares.
+//! Reads `tests/golden/semantics.txt`, which groups the scripts by topic for the scorecard.
 
 use crate::{folder, glob};
 
-/// One semantic and the patterns of its scripts.
+/// A topic and the glob patterns of its scripts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Semantic {
     /// As the scorecard prints it.

@@ -1,6 +1,6 @@
-use crate::diff::unified;
-use crate::dump::dumps;
-use crate::{glob, load, mask, names, script, semantics};
+use crate::hexdump::dumps;
+use crate::scorecard::Scorecard;
+use crate::{glob, load, mask, names, replay, script, semantics};
 use std::collections::BTreeMap;
 
 #[test]
@@ -26,7 +26,7 @@ fn every_rule_hides_its_examples_and_nothing_more() {
 }
 
 #[test]
-fn what_was_the_same_stays_the_same() {
+fn equal_values_get_equal_masks() {
     let rules = mask::load().expect("the masks");
     let mut kube = rules.begin("kube");
     let two = "uid: 6f1b0a3c-0a64-4c4e-8a4f-7a3f5d0c1b2a\nuid: 00000000-0a64-4c4e-8a4f-7a3f5d0c1b2a\n";
@@ -35,7 +35,7 @@ fn what_was_the_same_stays_the_same() {
     assert_eq!(
         rules.begin("etcd").apply("\"revision\":7"),
         "\"revision\":7",
-        "revisions in the etcd world are true"
+        "revisions in the etcd world are not masked"
     );
 }
 
@@ -54,10 +54,10 @@ fn dumps_are_hidden_in_their_bytes() {
     assert_eq!(dumps(text), hidden);
     let first = |t: &str| t.split_inclusive('\n').take(3).collect::<String>();
     assert_eq!(dumps(&first(text)), first(hidden), "cut off");
-    let sealed = "00000000  6b 38 73 3a 65 6e 63 3a  61 65 73 63 62 63 3a 76  |k8s:enc:aescbc:v|\n\
+    let encrypted = "00000000  6b 38 73 3a 65 6e 63 3a  61 65 73 63 62 63 3a 76  |k8s:enc:aescbc:v|\n\
         00000010  31 3a 6b 65 79 31 3a 41  42 43 44 45 46 47 48 49  |1:key1:ABCDEFGHI|\n";
     let end = "31 3a 6b 65 79 31 3a ff  ff ff ff ff ff ff ff ff  |1:key1:.........|\n";
-    assert!(dumps(sealed).ends_with(end), "{}", dumps(sealed));
+    assert!(dumps(encrypted).ends_with(end), "{}", dumps(encrypted));
     for plain in
         ["", "00000000\n", "00000000  61 0a                                             |a.|\n00000002\n"]
     {
@@ -106,24 +106,30 @@ fn globs() {
 }
 
 #[test]
-fn diffs_show_what_changed() {
-    assert_eq!(unified("a\n", "a\n"), "");
-    assert_eq!(unified("a\nb\nc\n", "a\nx\nc\n"), "@@ -1,3 +1,3 @@\n a\n-b\n+x\n c\n");
-    assert_eq!(unified("", "a"), "@@ -1,0 +1,1 @@\n+a\n\\ no newline at the end\n");
-    let long: String = (0..20).map(|i| format!("{i}\n")).collect();
-    let changed = long.replace("2\n", "two\n").replace("17\n", "");
-    let diff = unified(&long, &changed);
-    assert_eq!(diff.matches("@@ -").count(), 2, "{diff}");
-}
-
-#[test]
-fn every_script_is_about_something() {
+fn every_script_has_a_topic() {
     let all = names(&[]).expect("the scripts");
     let semantics = semantics::load().expect("the list");
     for name in &all {
-        assert!(semantics.iter().any(|s| s.has(name)), "{name} stands under no semantic in semantics.txt");
+        assert!(semantics.iter().any(|s| s.has(name)), "{name} has no topic in semantics.txt");
     }
     for s in &semantics {
         assert!(all.iter().any(|name| s.has(name)), "no script is about: {}", s.name);
     }
+}
+
+#[test]
+fn success_and_error_paths_are_counted_separately() {
+    let text = "#! world: etcd\n\
+        $ e() { etcdctl \"$@\"; }; e put a 1\nOK\n\
+        $ e put a 2\nother output\n\
+        $ e check perf >/dev/null 2>&1 || true\n\
+        $ e check perf --help >/dev/null\n";
+    let script = script::parse(text).unwrap();
+    let runner = replay::start(replay::config(&script).unwrap()).unwrap();
+    let mut scorecard = Scorecard::default();
+    scorecard.add("etcd/test", &replay::replay(&runner, &script, &mask::load().unwrap()));
+    let counts = |command| [false, true].map(|failed| scorecard.count(command, failed));
+    assert_eq!(counts("etcdctl put"), [(1, 2), (0, 0)]);
+    assert_eq!(counts("etcdctl check perf"), [(0, 0), (1, 1)]);
+    assert!(scorecard.documents().unwrap_err().contains("etcdctl get"));
 }

@@ -1,6 +1,6 @@
-//! Every recorded script against our side, and `expected-differences.txt` against the truth.
+//! Replays every recorded script and checks that the generated documents are up to date.
 
-use golden::{expected, names, run_all, score};
+use golden::{expected, names, run_all, scorecard::Scorecard};
 
 #[test]
 fn every_script_agrees_or_is_known_to_differ() {
@@ -11,7 +11,7 @@ fn every_script_agrees_or_is_known_to_differ() {
     for name in known.keys().filter(|n| !all.contains(n)) {
         wrong.push(format!("{name} is named in expected-differences.txt but there is no such script"));
     }
-    let mut score = score::Score::default();
+    let mut score = Scorecard::default();
     run_all(&all, |name, replay| {
         score.add(name, replay);
         match (replay.agrees(), known.get(name)) {
@@ -29,9 +29,11 @@ fn every_script_agrees_or_is_known_to_differ() {
         }
     })
     .expect("the scripts can be read");
-    let card = std::fs::read_to_string(score::path()).expect("the scorecard");
-    if card != score.text().expect("the recordings") {
-        wrong.push("docs/SCORECARD.md is not what is so; `--bless` writes it anew".to_owned());
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    for (path, text) in score.documents().unwrap() {
+        if std::fs::read_to_string(&path).ok() != Some(text) {
+            wrong.push(format!("{} is out of date; run golden --bless", path.display()));
+        }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

@@ -95,6 +95,12 @@ impl Call {
     }
 }
 
+/// Returns the full name of the command that `args` select, such as `etcdctl member list`.
+pub fn command_path(args: &[String]) -> String {
+    let command = usage::find(args).ok().and_then(|found| found.command);
+    command.map_or("etcdctl".to_owned(), |command| format!("etcdctl {}", command.path))
+}
+
 /// Returns the subcommands and flag names (without dashes) that may follow `words`.
 pub fn completions(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
     let Ok(Found { command, args }) = usage::find(words) else { return (Vec::new(), Vec::new()) };

@@ -31,6 +31,11 @@ pub fn completions(words: &[String]) -> (Vec<&'static str>, Vec<&'static str>) {
     (command.children().map(cmd::Command::word).collect(), flags)
 }
 
+/// Returns the full name of the command that `args` select, such as `kubectl create configmap`.
+pub fn command_path(args: &[String]) -> String {
+    cmd::find(args).0.path()
+}
+
 /// Registers `kubectl`.
 pub fn register(c: &mut Commands) {
     c.insert("kubectl", command!(kubectl));

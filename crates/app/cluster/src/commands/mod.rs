@@ -6,7 +6,7 @@ mod etcdutl;
 use shell::{Commands, command};
 
 /// Returns every program by name.
-pub(crate) fn commands() -> Commands {
+pub fn commands() -> Commands {
     let mut c = coreutils::commands();
     etcdctl::register(&mut c);
     kubectl::register(&mut c);
