@@ -32,3 +32,10 @@ fn a_damaged_saved_world_is_refused_with_the_reason() {
     flipped[bytes.len() / 2] ^= 1;
     assert_eq!(SavedCluster::from_bytes(&flipped), Err(LoadError::Damaged("its checksum is wrong")));
 }
+
+#[test]
+fn the_sample_tls_pair_makes_a_secret() {
+    let w = World::start(Config { samples: true, ..Config::default() }, None).expect("a valid configuration");
+    let (out, _) = w.script_output("kubectl create secret tls web --cert ~/tls.crt --key ~/tls.key");
+    assert_eq!(out, "secret/web created\n");
+}
