@@ -17,7 +17,7 @@ for (const dark of [false, true]) {
     await page.click("#primary");
     await page.waitForSelector(".st.cur");
     // Step through an etcd write up to its revision.
-    for (let i = 0; i < 40 && (await page.locator('.st.cur[data-station="mvcc"]').count()) === 0; i++) {
+    for (let i = 0; i < 40 && (await page.locator('.st.cur[data-stage="mvcc"]').count()) === 0; i++) {
       const before = await page.getAttribute(".app", "data-event");
       await page.click("#primary");
       await page.waitForFunction((e) => document.querySelector(".app").dataset.event !== e, before);

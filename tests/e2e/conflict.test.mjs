@@ -55,7 +55,7 @@ test("a replace conflicts and a patch is retried", async () => {
   await page.selectOption("select.speed", "1000");
   assert.equal(await page.textContent(".cell.just p"), "PUT configmaps/cm ended with 409 Conflict");
   for (const station of ["decode", "strategy"]) {
-    await page.click(`.rows .st[data-station=${station}]`);
+    await page.click(`.rows .st[data-stage=${station}]`);
     await page.waitForSelector(`.station h2:text-is("${station}")`);
   }
 
@@ -63,10 +63,10 @@ test("a replace conflicts and a patch is retried", async () => {
   await hold(page, "kubectl annotate cm cm note=mine");
   await enter(page, 2, "kubectl label cm cm tier=two --overwrite");
   await terminal(page, 2, /labeled[^]*labeled/);
-  await stepTo(page, "answer", next(page));
-  await page.locator(".rows .st[data-station=storage]").click();
+  await stepTo(page, "response", next(page));
+  await page.locator(".rows .st[data-stage=storage]").click();
   await page.waitForFunction(() => /attempt 1attempt 2/.test(document.querySelector(".station .head .seg")?.textContent ?? ""));
-  await soon(async () => assert.equal(await page.textContent(".rows .st[data-station=storage] .o"), "attempt 2"));
+  await soon(async () => assert.equal(await page.textContent(".rows .st[data-stage=storage] .o"), "attempt 2"));
   await page.locator(".station .head .seg button").first().click();
   await page.waitForFunction(() => /another write came first/.test(document.querySelector(".decided").textContent));
   await page.locator('.transport [data-do="run"]').click();

@@ -37,7 +37,7 @@ test("by mouse", async () => {
   await at(page, "transformer");
 
   // Hovering over a field highlights exactly its bytes.
-  await page.locator(".rows .st[data-station=codec]").click();
+  await page.locator(".rows .st[data-stage=codec]").click();
   await page.waitForSelector(".hexbox");
   const image = page.locator(".cm-content [data-h]", { hasText: "agnhost" }).first();
   await image.hover();

@@ -371,8 +371,9 @@ fn frame(props: &Props) -> Html {
     // A lesson's step about a stage shows it on the request that was made for it.
     {
         let about = session.lesson.as_ref().and_then(|l| l.steps.last()?.view.clone());
-        let wants = about.is_some_and(|s| s.view == "pipeline" && !s.stage.is_empty());
-        let newest = session.requests.iter().find(|r| r.client == "kubectl" && r.write).map(|r| r.trace);
+        let wants = about.is_some_and(|s| s.view == "pipeline" && s.stage.is_some());
+        let newest =
+            session.requests.iter().find(|r| r.client == trace::Client::Kubectl && r.write).map(|r| r.trace);
         let idle = session.now.trace.is_none() || session.now.ended.is_some();
         let free = idle && view.view_kind == ViewKind::Pipeline;
         let ui = ui.clone();
@@ -387,8 +388,8 @@ fn frame(props: &Props) -> Html {
     {
         let view = view.clone();
         let mine = session.followed == Some(session.path.request.trace);
-        let passed = |s: &&protocol::query::Stop| s.passed && Some(&s.stage) == view.told.as_ref();
-        let span = session.path.stops.iter().rev().find(passed).filter(|_| mine).map(|s| s.span);
+        let passed = |s: &&protocol::query::StageSpan| s.passed && Some(s.stage) == view.lesson_stage;
+        let span = session.path.spans.iter().rev().find(passed).filter(|_| mine).map(|s| s.span);
         use_effect_with(span, move |span| {
             if span.is_some() {
                 view.dispatch(ViewAction::Span(*span));

@@ -1,38 +1,24 @@
-//! What a stage decided, in one true sentence, and in the few characters that its row has.
+//! Summaries of a stage's result: one sentence, and a short label for its row.
 //!
-//! Which sentence is true is read off what the trace noted; its words stand in the locale files under
-//! `say.STAGE.VARIANT` (or `say.STAGE`). Names and values of the originals are put in as they are.
+//! The span's attributes select a locale key, `say.STAGE` or `say.STAGE.VARIANT`. Upstream names are not translated.
 
-use protocol::query::Stop;
+use protocol::query::StageSpan;
+use trace::{
+    AdmissionResult, Attribute as A, AuthMethod, FieldValidation, MvccResult, Stage, StorageOp,
+    StorageResult, StrategyStep, TxnKind, find,
+};
 
 use crate::i18n::{T, num};
 
-/// The newest value of a fact.
-pub fn fact<'a>(stop: &'a Stop, name: &str) -> Option<&'a str> {
-    stop.facts.iter().rev().find(|(n, _)| n == name).map(|(_, v)| v.as_str())
-}
-
-/// All values of a fact, in the order noted.
-fn all<'a>(stop: &'a Stop, name: &'a str) -> impl Iterator<Item = &'a str> {
-    stop.facts.iter().filter(move |(n, _)| n == name).map(|(_, v)| v.as_str())
-}
-
-/// `GET /api/v1/…?x=y` without what follows the question mark.
-pub fn request(title: &str) -> (&str, &str) {
-    let (verb, target) = title.split_once(' ').unwrap_or((title, ""));
-    (verb, target.split('?').next().unwrap_or(target))
-}
-
-/// `aescbc` and `key1` of `k8s:enc:aescbc:v1:key1:`; `None` when nothing is encrypted.
-pub fn provider(prefix: &str) -> Option<(&str, &str)> {
+/// Splits a stored value's prefix, such as `k8s:enc:aescbc:v1:key1:`, into provider and key name.
+fn provider(prefix: &str) -> Option<(&str, &str)> {
     let mut parts = prefix.strip_prefix("k8s:enc:")?.split(':');
     let provider = parts.next()?;
     Some((provider, parts.nth(1).unwrap_or("")))
 }
 
-/// The media type by the name people use.
-fn media(name: &str) -> &str {
-    match name {
+fn media_name(media_type: &str) -> &str {
+    match media_type {
         "application/json" => "JSON",
         "application/yaml" => "YAML",
         "application/vnd.kubernetes.protobuf" => "protobuf",
@@ -40,293 +26,293 @@ fn media(name: &str) -> &str {
     }
 }
 
-/// `/v1, Kind=Pod` as `v1 Pod`.
-fn kind(gvk: &str) -> String {
-    match gvk.split_once(", Kind=") {
-        Some((version, kind)) => format!("{} {kind}", version.trim_start_matches('/')),
-        None => gvk.to_string(),
-    }
+/// Formats a locale string with `values` and the values that every span has.
+pub fn format(t: T, span: &StageSpan, key: &str, values: &[(&str, &dyn ToString)]) -> String {
+    let mut all = vec![
+        ("process", span.process.clone()),
+        ("attempt", span.attributes.attempt().to_string()),
+        ("before", num(span.before.unwrap_or(0))),
+        ("after", num(span.after.unwrap_or(0))),
+    ];
+    all.extend(values.iter().map(|(name, value)| (*name, value.to_string())));
+    t.f(key, &all)
 }
 
-/// The variant of a stage's sentence, and its values.
-fn choose(stop: &Stop) -> (&'static str, Vec<(&'static str, String)>) {
-    let get = |name| fact(stop, name).unwrap_or_default().to_string();
-    let has = |name| fact(stop, name).is_some();
-    let fields = || fact(stop, "fields").and_then(|n| n.parse::<u64>().ok()).unwrap_or(0);
-    let after = || ("after", num(stop.after.unwrap_or(0)));
-    let attempt = || ("attempt", stop.attempt.to_string());
-    let process = || ("process", stop.process.clone());
-    let nothing = get("changed") == "nothing";
-    match stop.stage.as_str() {
-        "kubectl" => {
-            let title = get("request");
-            let (verb, target) = request(&title);
-            ("", vec![("verb", verb.to_string()), ("target", target.to_string())])
+/// Returns the sentence for an attribute, or `None` if the attribute is only a detail.
+fn attribute_sentence(t: T, span: &StageSpan, attribute: &A) -> Option<String> {
+    let say = |key: &str, values: &[(&str, &dyn ToString)]| Some(format(t, span, key, values));
+    let retry = span.attributes.attempt() > 1;
+    match attribute {
+        A::Http(info) if info.resource.is_empty() => say("say.http.path", &[]),
+        A::Http(info) => {
+            let key = if info.namespace.is_empty() { "say.http" } else { "say.http.namespaced" };
+            let object = format!("{} {}", info.resource, info.name);
+            say(key, &[("verb", &info.verb), ("object", &object.trim_end()), ("namespace", &info.namespace)])
         }
-        "http" if !has("resource") => ("path", vec![]),
-        "http" => {
-            let object = match get("name").as_str() {
-                "" => get("resource"),
-                name => format!("{} {name}", get("resource")),
-            };
-            let values = vec![("verb", get("verb")), ("object", object), ("namespace", get("namespace"))];
-            (if has("namespace") { "namespaced" } else { "" }, values)
+        A::Authn { method: AuthMethod::Anonymous, .. } => say("say.authn.anonymous", &[]),
+        A::Authn { method, user, .. } => say("say.authn", &[("user", user), ("by", method)]),
+        A::Authz { allowed: true, reason } => say("say.authz", &[("reason", reason)]),
+        A::Authz { allowed: false, .. } => say("say.authz.no", &[]),
+        A::Decode { content_type, field_validation } => {
+            let kind = find!(span.attributes, A::Decoded { group, version, kind } => format!("{group}/{version} {kind}"))?;
+            let strict = *field_validation == FieldValidation::Strict;
+            let key = if strict { "say.decode.strict" } else { "say.decode" };
+            say(key, &[("media", &media_name(content_type)), ("kind", &kind.trim_start_matches('/'))])
         }
-        "authn" if get("by") == "anonymous" => ("anonymous", vec![]),
-        "authn" => ("", vec![("user", get("user")), ("by", get("by"))]),
-        "authz" if get("allowed") == "false" => ("no", vec![]),
-        "authz" => ("", vec![("reason", get("reason"))]),
-        "decode" if has("patch") => {
-            (if stop.attempt > 1 { "again" } else { "patch" }, vec![("patch", get("patch")), attempt()])
-        }
-        "decode" => (
-            if get("fieldValidation") == "Strict" { "strict" } else { "" },
-            vec![("media", media(&get("content type")).to_string()), ("kind", kind(&get("kind")))],
-        ),
-        "strategy" if get("resourceVersion").ends_with("conflict") => ("conflict", vec![attempt()]),
-        "default" | "strategy" if fields() == 0 => ("none", vec![]),
-        "default" | "strategy" => ("", vec![("n", num(fields()))]),
-        "mutate" => {
-            let changed: Vec<&str> = all(stop, "changed by").collect();
-            let looked = all(stop, "passed").count() + changed.len();
-            match changed.len() {
-                0 => ("none", vec![("n", looked.to_string())]),
-                n => ("", vec![("n", n.to_string()), ("plugins", changed.join(", "))]),
+        A::Patch(_) if span.attributes.error().is_some() => None,
+        A::Patch(patch) if retry => say("say.decode.again", &[("patch", patch)]),
+        A::Patch(patch) => say("say.decode.patch", &[("patch", patch)]),
+        A::Strategy(StrategyStep::Conflict { .. }) => say("say.strategy.conflict", &[]),
+        A::Validate { errors: 0 } => say("say.validate", &[]),
+        A::Storage(op) => match op {
+            StorageOp::Create { key } => say("say.storage.create", &[("key", key)]),
+            StorageOp::GuaranteedUpdate { expected_revision, .. } => {
+                let key = if retry { "say.storage.again" } else { "say.storage.update" };
+                say(key, &[("expected", expected_revision)])
             }
-        }
-        "admit" => ("", vec![("n", all(stop, "passed").count().to_string())]),
-        "storage" => {
-            let expected = vec![("expected", get("expected mod_revision")), attempt()];
-            match (get("operation").as_str(), get("result").as_str()) {
-                (_, "another write came first") => ("conflict", vec![attempt()]),
-                (_, "nothing to write") => ("same", vec![]),
-                (_, "the key exists") => ("exists", vec![]),
-                ("Create", _) => ("create", vec![("key", get("key"))]),
-                ("GuaranteedUpdate", _) if stop.attempt > 1 => ("again", expected),
-                ("GuaranteedUpdate", _) => ("update", expected),
-                ("Delete", _) => ("delete", expected),
-                (_, _) if has("served by") => ("read", vec![("by", get("served by"))]),
-                (operation, _) => ("", vec![("operation", operation.to_string())]),
+            StorageOp::Delete { expected_revision, .. } => {
+                say("say.storage.delete", &[("expected", expected_revision)])
             }
-        }
-        "convert" => (
-            if get("conversion") == "same version" { "same" } else { "" },
-            vec![("version", get("storageVersion"))],
-        ),
-        "codec" => ("", vec![after(), ("media", media(&get("mediaType")).to_string())]),
-        "transformer" => match provider(&get("transformer")) {
-            Some((provider, key)) => {
-                let before = ("before", num(stop.before.unwrap_or(0)));
-                ("sealed", vec![("provider", provider.into()), ("key", key.into()), before, after()])
+            StorageOp::Get | StorageOp::GetList | StorageOp::Watch { .. } => {
+                say("say.storage", &[("operation", op)])
             }
-            None => ("", vec![]),
         },
-        "client-txn" => match (get("succeeded").as_str(), get("operation").as_str()) {
-            ("false", "create") => ("exists", vec![]),
-            ("false", _) => ("conflict", vec![]),
-            (_, "create") => ("create", vec![]),
-            (_, "delete") => ("delete", vec![]),
-            _ => ("", vec![]),
+        A::StorageResult(result) => match result {
+            StorageResult::Conflict => say("say.storage.conflict", &[]),
+            StorageResult::Unchanged => say("say.storage.same", &[]),
+            StorageResult::KeyExists => say("say.storage.exists", &[]),
+            StorageResult::Written { .. } | StorageResult::StaleCache => None,
         },
-        "propose" => (if get("role") == "leader" { "leader" } else { "" }, vec![process()]),
-        "append" => {
-            (if get("role") == "leader" { "leader" } else { "" }, vec![process(), ("index", get("index"))])
+        A::Served { source, .. } => say("say.storage.read", &[("by", source)]),
+        A::Convert { storage_version, converted } => {
+            say(if *converted { "say.convert" } else { "say.convert.same" }, &[("version", storage_version)])
         }
-        "quorum" => ("", vec![("index", get("index")), ("n", get("needs"))]),
-        "commit" => ("", vec![("index", get("commit"))]),
-        "apply" if nothing => ("none", vec![process()]),
-        "mvcc" if nothing => ("none", vec![]),
-        "mvcc" if !has("revision") => ("read", vec![process()]),
-        "mvcc" if has("count") => ("read", vec![process()]),
-        "mvcc" => ("", vec![process(), ("revision", get("revision"))]),
-        "answer" => ("", vec![("status", get("status"))]),
-        "etcd-watch" => ("", vec![process(), ("revision", get("revision"))]),
-        "reflector" => {
-            let name = get("reflector");
-            ("", vec![("resource", name.rsplit('/').next().unwrap_or_default().to_string())])
+        A::Codec { media_type, .. } => say("say.codec", &[("media", &media_name(media_type))]),
+        A::Transformer { prefix, .. } => match provider(prefix) {
+            Some((provider, key)) => say("say.transformer.sealed", &[("provider", &provider), ("key", &key)]),
+            None => say("say.transformer", &[]),
+        },
+        A::ClientTxn(kind) => {
+            match (kind, find!(span.attributes, A::TxnResult { succeeded, .. } => *succeeded)) {
+                (TxnKind::Create, Some(false)) => say("say.client-txn.exists", &[]),
+                (TxnKind::Update | TxnKind::Delete, Some(false)) => say("say.client-txn.conflict", &[]),
+                (TxnKind::Create, _) => say("say.client-txn.create", &[]),
+                (TxnKind::Update, _) => say("say.client-txn", &[]),
+                (TxnKind::Delete, _) => say("say.client-txn.delete", &[]),
+            }
         }
-        "watch-cache" => ("", vec![("revision", get("resourceVersion"))]),
-        "watcher" => ("", vec![("client", get("client")), ("type", get("type"))]),
-        _ => ("", vec![process()]),
+        A::Propose { leader, .. } => say(if *leader { "say.propose.leader" } else { "say.propose" }, &[]),
+        A::Append { leader: true, index, .. } => say("say.append.leader", &[("index", index)]),
+        A::Append { leader: false, index, .. } => say("say.append", &[("index", index)]),
+        A::Quorum { size } => say("say.quorum", &[("index", &entry_index(span)?), ("n", size)]),
+        A::Commit { index } => say("say.commit", &[("index", index)]),
+        A::Apply { .. } => say("say.apply", &[]),
+        A::Mvcc { revision, result } => match result {
+            MvccResult::Read { .. } => say("say.mvcc.read", &[]),
+            MvccResult::Unchanged => say("say.mvcc.none", &[]),
+            MvccResult::Txn { .. } | MvccResult::Written => say("say.mvcc", &[("revision", revision)]),
+            MvccResult::Failed(_) => None,
+        },
+        A::DbPage { .. } => say("say.db-page", &[]),
+        A::TxnResponse { .. } => say("say.txn-response", &[]),
+        A::Response { code, .. } | A::ErrorResponse { code, .. } => say("say.response", &[("status", code)]),
+        A::EtcdWatchSent { revision, .. } | A::EtcdWatchReceived { revision, .. } => {
+            say("say.etcd-watch", &[("revision", revision)])
+        }
+        A::Reflector { resource_prefix } => {
+            say("say.reflector", &[("resource", &resource_prefix.rsplit('/').next()?)])
+        }
+        A::WatchCache { resource_version, .. } => say("say.watch-cache", &[("revision", resource_version)]),
+        A::Watcher { event_type, client } => say("say.watcher", &[("client", client), ("type", event_type)]),
+        A::Attempt(_) | A::Rejected(_) | A::Failed(_) | A::Warning(_) | A::WatchFailed { .. } => None,
+        A::Decoded { .. } | A::Admission { .. } | A::Strategy(_) | A::Validate { .. } => None,
+        A::EtcdRevision(_) | A::CacheRevision(_) | A::CacheWait(_) | A::TxnResult { .. } => None,
+        A::WalWritten { .. } | A::QuorumReached { .. } | A::ResponseSize(_) => None,
     }
 }
 
-/// What the stage decided.
-pub fn sentence(t: T, stop: &Stop) -> String {
-    // These only let pass or refuse; of the others the sentence tells why they refused.
-    if stop.error.is_some()
-        && ["decode", "default", "mutate", "validate", "admit"].contains(&stop.stage.as_str())
-    {
-        return t.s("say.refused").into();
+/// Describes the stage's result. A stage that has recorded none yet is described by what it will do.
+pub fn sentence(t: T, span: &StageSpan) -> String {
+    let attributes = &span.attributes.0;
+    if let Some(sentence) = attributes.iter().rev().find_map(|a| attribute_sentence(t, span, a)) {
+        return sentence;
     }
-    let (variant, values) = choose(stop);
-    let base = format!("say.{}", stop.stage);
-    let key = if variant.is_empty() { base } else { format!("{base}.{variant}") };
-    t.f(&key, &values)
+    let say = |key: &str, values: &[(&str, &dyn ToString)]| format(t, span, key, values);
+    if let Some(request) = &span.request {
+        return say("say.kubectl", &[("verb", &request.verb()), ("target", &request.path())]);
+    }
+    let plugins = |wanted: AdmissionResult| -> Vec<&str> {
+        let names = attributes.iter().filter_map(|attribute| match attribute {
+            A::Admission { plugin, result } if *result == wanted => Some(&**plugin),
+            _ => None,
+        });
+        names.collect()
+    };
+    let (passed, mutated) = (plugins(AdmissionResult::Passed), plugins(AdmissionResult::Mutated));
+    match (span.stage, span.changed_fields) {
+        _ if span.attributes.error().is_some() => say("say.refused", &[]),
+        (Stage::Default, 0) => say("say.default.none", &[]),
+        (Stage::Default, n) => say("say.default", &[("n", &num(n))]),
+        (Stage::Strategy, 0) => say("say.strategy.none", &[]),
+        (Stage::Strategy, n) => say("say.strategy", &[("n", &num(n))]),
+        (Stage::Mutate, _) if mutated.is_empty() => say("say.mutate.none", &[("n", &passed.len())]),
+        (Stage::Mutate, _) => say("say.mutate", &[("n", &mutated.len()), ("plugins", &mutated.join(", "))]),
+        (Stage::Admit, _) => say("say.admit", &[("n", &passed.len())]),
+        (stage, _) => crate::sentence::next(t, stage),
+    }
 }
 
-/// The few characters that stand in a stage's row: names and numbers, which need no translation, or a short word.
-pub fn outcome(t: T, stops: &[&Stop]) -> String {
-    let Some(stop) = stops.last() else { return String::new() };
-    if let Some(error) = &stop.error {
+/// Returns the index of the request's Raft entry, if the span recorded it.
+pub fn entry_index(span: &StageSpan) -> Option<u64> {
+    find!(span.attributes, A::Append { index, .. } | A::QuorumReached { index } | A::Apply { index } => *index)
+}
+
+/// Returns the short label for the row of a stage, given all of its spans.
+pub fn outcome(t: T, spans: &[&StageSpan]) -> String {
+    let Some(span) = spans.last() else { return String::new() };
+    let attributes = &span.attributes;
+    if let Some(error) = attributes.error() {
         let short: String = error.chars().take(24).collect();
         return if short.len() < error.len() { format!("✕ {short}…") } else { format!("✕ {short}") };
     }
-    if stop.attempt > 1 {
-        return t.f("path.attempt", &[("n", stop.attempt.to_string())]);
+    let count = |key: &str, n: &dyn ToString| t.f(key, &[("n", n.to_string())]);
+    if attributes.attempt() > 1 {
+        return count("path.attempt", &attributes.attempt());
     }
-    let get = |name| fact(stop, name).unwrap_or_default();
-    let size = |n: Option<u32>| n.map(|n| format!("{}\u{a0}B", num(n))).unwrap_or_default();
+    let size = |n: Option<u32>| n.map(|n| format!("{}\u{a0}B", num(n)));
     let members: std::collections::BTreeSet<&str> =
-        stops.iter().filter(|s| s.passed).map(|s| s.process.as_str()).collect();
-    match stop.stage.as_str() {
-        "kubectl" => {
-            let (verb, target) = request(get("request"));
-            let last = target.rsplit('/').next().unwrap_or_default();
-            if last.is_empty() { verb.to_string() } else { format!("{verb} …/{last}") }
-        }
-        "http" => format!("{} {}", get("verb"), get("resource")),
-        "authn" => get("user").to_string(),
-        "authz" if get("allowed") == "true" => t.s("out.allowed").to_string(),
-        "decode" if fact(stop, "patch").is_some() => format!("{} patch", get("patch")),
-        "decode" => media(get("content type")).to_string(),
-        "default" | "mutate" | "strategy" => match get("fields") {
-            "" | "0" => t.s("out.same").to_string(),
-            n => t.f("out.fields", &[("n", n.to_string())]),
+        spans.iter().filter(|s| s.passed).map(|s| s.process.as_str()).collect();
+    let label = match span.stage {
+        Stage::Kubectl => span.request.as_ref().map(|request| match request.path().rsplit('/').next() {
+            None | Some("") => request.verb().to_owned(),
+            Some(last) => format!("{} …/{last}", request.verb()),
+        }),
+        Stage::Http => find!(attributes, A::Http(info) => format!("{} {}", info.verb, info.resource)),
+        Stage::Authn => find!(attributes, A::Authn { user, .. } => user.clone()),
+        Stage::Authz => find!(attributes, A::Authz { allowed: true, .. } => t.s("out.allowed").into()),
+        Stage::Decode => find!(attributes,
+            A::Patch(patch) => format!("{patch} patch"),
+            A::Decode { content_type, .. } => media_name(content_type).into(),
+        ),
+        Stage::Default | Stage::Mutate | Stage::Strategy => match span.changed_fields {
+            0 => Some(t.s("out.same").into()),
+            n => Some(count("out.fields", &n)),
         },
-        "validate" => t.s("out.valid").to_string(),
-        "admit" => t.s("out.passed").to_string(),
-        "storage" => get("operation").to_string(),
-        "convert" => format!("→ {}", get("storageVersion")),
-        "transformer" if provider(get("transformer")).is_none() => t.s("out.plain").to_string(),
-        "append" | "apply" if members.len() > 1 => t.f("path.members", &[("n", members.len().to_string())]),
-        "append" | "quorum" if get("index").is_empty() => stop.process.clone(),
-        "append" | "quorum" => t.f("out.entry", &[("n", get("index").to_string())]),
-        "commit" => t.f("out.entry", &[("n", get("commit").to_string())]),
-        "mvcc" if get("changed") == "nothing" => t.s("out.same").to_string(),
-        "mvcc" => t.f("out.revision", &[("n", get("revision").to_string())]),
-        "answer" => get("status").to_string(),
-        "client-txn" => size(stop.before),
-        "apply" => stop.process.clone(),
-        _ => size(stop.after),
-    }
+        Stage::Validate => Some(t.s("out.valid").into()),
+        Stage::Admit => Some(t.s("out.passed").into()),
+        Stage::Storage => find!(attributes, A::Storage(op) => op.to_string()),
+        Stage::Convert => {
+            find!(attributes, A::Convert { storage_version, .. } => format!("→ {storage_version}"))
+        }
+        Stage::Transformer => match find!(attributes, A::Transformer { prefix, .. } => prefix.is_empty()) {
+            Some(false) => size(span.after),
+            Some(true) | None => Some(t.s("out.plain").into()),
+        },
+        Stage::ClientTxn => size(span.before),
+        Stage::Append | Stage::Apply if members.len() > 1 => Some(count("path.members", &members.len())),
+        Stage::Append | Stage::Quorum => {
+            Some(entry_index(span).map_or_else(|| span.process.clone(), |index| count("out.entry", &index)))
+        }
+        Stage::Commit => find!(attributes, A::Commit { index } => count("out.entry", index)),
+        Stage::Apply => Some(span.process.clone()),
+        Stage::Mvcc => find!(attributes,
+            A::Mvcc { result: MvccResult::Unchanged, .. } => t.s("out.same").into(),
+            A::Mvcc { revision, .. } => count("out.revision", revision),
+        ),
+        Stage::Response => {
+            find!(attributes, A::Response { code, .. } | A::ErrorResponse { code, .. } => code.to_string())
+        }
+        Stage::Codec | Stage::Propose | Stage::DbPage | Stage::TxnResponse => size(span.after),
+        Stage::EtcdWatch | Stage::Reflector | Stage::WatchCache | Stage::Watcher => size(span.after),
+    };
+    label.unwrap_or_default()
 }
 
-/// Facts that are not said by the sentence or by the payloads, as rows of name and value. Several values of one name
-/// share a row.
-pub fn rest(stop: &Stop) -> Vec<(&str, String)> {
-    // Counted by the page's own engine, or said elsewhere in the panel.
-    const SAID: [&str; 9] =
-        ["fields", "attempt", "error", "refused", "bytes", "request", "allowed", "errors", "message"];
-    let mut rows: Vec<(&str, String)> = Vec::new();
-    for (name, value) in stop.facts.iter().filter(|(n, v)| !SAID.contains(&n.as_str()) && !v.is_empty()) {
-        match rows.iter_mut().find(|(n, _)| n == name) {
-            Some((_, values)) if !values.split(", ").any(|v| v == value) => {
-                values.push_str(", ");
-                values.push_str(value);
-            }
-            Some(_) => {}
-            None => rows.push((name, value.clone())),
+/// Returns the attribute table of the stage panel. The distinct values of a key share a row.
+pub fn details(span: &StageSpan) -> Vec<(&'static str, String)> {
+    let mut out = Vec::new();
+    for mut row in span.attributes.rows() {
+        let mut seen = std::collections::BTreeSet::new();
+        row.values.retain(|value| !value.is_empty() && seen.insert(value.clone()));
+        if !row.export_only && !row.values.is_empty() {
+            out.push((row.key, row.values.join(", ")));
         }
     }
-    rows
+    out
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::i18n::Lang;
+    use AdmissionResult::{Mutated, Passed};
 
-    fn stop(stage: &str, facts: &[(&str, &str)]) -> Stop {
-        let facts = facts.iter().map(|(n, v)| (n.to_string(), v.to_string())).collect();
-        Stop {
-            stage: stage.into(),
-            process: "m1".into(),
+    const EN: T = T(Lang::En);
+
+    fn span(stage: Stage, attributes: &[A]) -> StageSpan {
+        let (process, attributes) = ("m1".into(), trace::Attributes(attributes.to_vec()));
+        StageSpan {
+            stage,
+            process,
             before: Some(1773),
             after: Some(1815),
-            attempt: 1,
-            passed: true,
-            facts,
-            ..Stop::default()
+            attributes,
+            ..StageSpan::default()
         }
     }
 
-    #[test]
-    fn each_stage_says_what_it_decided() {
-        let say = |stage: &str, facts: &[(&str, &str)]| sentence(T(Lang::En), &stop(stage, facts));
-        assert_eq!(
-            say("transformer", &[("transformer", "k8s:enc:aescbc:v1:key1:")]),
-            "aescbc with key1 turns 1,773 bytes into 1,815"
-        );
-        assert_eq!(
-            say("transformer", &[("transformer", "identity")]),
-            "No provider encrypts this resource: the bytes stay as they are"
-        );
-        assert_eq!(say("default", &[("fields", "10")]), "Defaults fill 10 fields that were left out");
-        assert_eq!(say("mutate", &[("passed", "A"), ("changed by", "B")]), "B changes the object");
-        assert_eq!(
-            say("decode", &[("content type", "application/json"), ("kind", "/v1, Kind=Pod")]),
-            "The JSON becomes a v1 Pod object"
-        );
-        assert_eq!(say("mvcc", &[("revision", "220")]), "m1 gives the key revision 220");
+    fn plugin(name: &'static str, result: AdmissionResult) -> A {
+        A::Admission { plugin: name.into(), result }
     }
 
     #[test]
-    fn every_variant_has_its_words_in_every_language() {
-        let variants: &[(&str, &[(&str, &str)])] = &[
-            ("http", &[("resource", "pods")]),
-            ("http", &[("resource", "pods"), ("namespace", "a")]),
-            ("authn", &[("by", "anonymous")]),
-            ("authz", &[("allowed", "false")]),
-            ("decode", &[("patch", "Merge")]),
-            ("propose", &[("role", "leader")]),
-            ("decode", &[("fieldValidation", "Strict")]),
-            ("default", &[("fields", "1")]),
-            ("strategy", &[("fields", "1")]),
-            ("strategy", &[("resourceVersion", "1 given, 2 present: conflict")]),
-            ("mutate", &[("changed by", "A")]),
-            ("storage", &[("result", "another write came first")]),
-            ("storage", &[("result", "nothing to write")]),
-            ("storage", &[("result", "the key exists")]),
-            ("storage", &[("operation", "Create")]),
-            ("storage", &[("operation", "GuaranteedUpdate")]),
-            ("storage", &[("operation", "Delete")]),
-            ("storage", &[("operation", "Get"), ("served by", "etcd")]),
-            ("convert", &[("conversion", "same version")]),
-            ("transformer", &[("transformer", "k8s:enc:aescbc:v1:key1:")]),
-            ("client-txn", &[("succeeded", "false"), ("operation", "create")]),
-            ("client-txn", &[("succeeded", "false")]),
-            ("client-txn", &[("operation", "create")]),
-            ("client-txn", &[("operation", "delete")]),
-            ("append", &[("role", "leader")]),
-            ("apply", &[("changed", "nothing")]),
-            ("mvcc", &[("changed", "nothing")]),
-            ("mvcc", &[("revision", "2")]),
+    fn attributes_select_the_sentence() {
+        let say = |stage, attributes: &[A]| sentence(EN, &span(stage, attributes));
+        let encrypt = |prefix: &str| {
+            say(Stage::Transformer, &[A::Transformer { prefix: prefix.into(), key: "k".into() }])
+        };
+        assert_eq!(encrypt("k8s:enc:aescbc:v1:key1:"), "aescbc with key1 turns 1,773 bytes into 1,815");
+        assert_eq!(encrypt(""), "No provider encrypts this resource: the bytes stay as they are");
+        let defaulted = StageSpan { changed_fields: 10, ..span(Stage::Default, &[]) };
+        assert_eq!(sentence(EN, &defaulted), "Defaults fill 10 fields that were left out");
+        assert_eq!(say(Stage::Mutate, &[plugin("A", Passed), plugin("B", Mutated)]), "B changes the object");
+        let decode = [
+            A::Decode { content_type: "application/json".into(), field_validation: FieldValidation::Warn },
+            A::Decoded { group: String::new(), version: "v1".into(), kind: "Pod".into() },
         ];
-        let plain =
-            crate::path::WRITE.iter().map(|(s, _)| *s).chain(crate::path::READ.iter().map(|(s, _)| *s));
-        let all = variants.iter().copied().chain(plain.map(|s| (s, [].as_slice())));
-        for (stage, facts) in all {
-            for (lang, attempt) in Lang::ALL.into_iter().flat_map(|l| [(l, 1), (l, 2)]) {
-                let said = sentence(T(lang), &Stop { attempt, ..stop(stage, facts) });
-                assert!(!said.starts_with("say."), "{said}");
-            }
+        assert_eq!(say(Stage::Decode, &decode), "The JSON becomes a v1 Pod object");
+        let written = A::Mvcc { revision: 220, result: MvccResult::Written };
+        assert_eq!(say(Stage::Mvcc, &[written]), "m1 gives the key revision 220");
+        let conflict = [
+            A::Storage(StorageOp::GuaranteedUpdate { key: "k".into(), attempt: 2, expected_revision: 7 }),
+            A::StorageResult(StorageResult::Conflict),
+        ];
+        assert_eq!(say(Stage::Storage, &conflict), "Attempt 2 failed: another write came first");
+    }
+
+    #[test]
+    fn every_sentence_exists_in_every_language() {
+        let literals = include_str!("decision.rs").split('"');
+        for key in literals.filter(|s| s.strip_prefix("say.").is_some_and(|rest| !rest.is_empty())) {
+            assert!(Lang::ALL.into_iter().all(|lang| T(lang).get(key).is_some()), "{key}");
         }
     }
 
     #[test]
-    fn a_row_has_names_and_numbers() {
-        let out = |stage: &str, facts: &[(&str, &str)]| outcome(T(Lang::En), &[&stop(stage, facts)]);
-        assert_eq!(out("codec", &[]), "1,815\u{a0}B");
-        assert_eq!(out("authn", &[("user", "admin")]), "admin");
-        assert_eq!(out("kubectl", &[("request", "POST /api/v1/namespaces/default/pods?x=y")]), "POST …/pods");
-        let refused = Stop { error: Some("422 Invalid".into()), ..stop("validate", &[]) };
-        assert_eq!(outcome(T(Lang::En), &[&refused]), "✕ 422 Invalid");
+    fn row_labels() {
+        let label = |stage, attributes: &[A]| outcome(EN, &[&span(stage, attributes)]);
+        assert_eq!(label(Stage::Codec, &[]), "1,815\u{a0}B");
+        assert_eq!(label(Stage::Validate, &[A::Rejected("422 Invalid".into())]), "✕ 422 Invalid");
+        let (method, user) = (AuthMethod::BearerToken, "admin".into());
+        let authn = A::Authn { method, user, groups: vec![], subject_header: "".into() };
+        assert_eq!(label(Stage::Authn, &[authn]), "admin");
+        let request = Some(trace::Request::http("POST", "/api/v1/namespaces/default/pods?x=y"));
+        assert_eq!(outcome(EN, &[&StageSpan { request, ..span(Stage::Kubectl, &[]) }]), "POST …/pods");
     }
 
     #[test]
-    fn values_of_one_name_share_a_row() {
-        let s = stop("admit", &[("passed", "A"), ("passed", "B"), ("passed", "A"), ("attempt", "1")]);
-        assert_eq!(rest(&s), [("passed", "A, B".to_string())]);
+    fn values_of_one_key_share_a_row() {
+        let attributes = [plugin("A", Passed), plugin("B", Passed), plugin("A", Passed), A::Attempt(1)];
+        assert_eq!(details(&span(Stage::Admit, &attributes)), [("passed", "A, B".to_string())]);
     }
 }

@@ -147,10 +147,9 @@ mod tests {
     #[test]
     fn every_language_has_the_stages() {
         for lang in Lang::ALL {
-            let down = crate::path::WRITE.iter().map(|(stage, _)| *stage);
-            for stage in down.chain(crate::path::READ.iter().map(|(stage, _)| *stage)) {
+            for stage in trace::Stage::ALL {
                 for kind in ["did", "say", "next", "gloss"] {
-                    let key = format!("{kind}.{stage}");
+                    let key = format!("{kind}.{}", stage.id());
                     assert!(T(lang).get(&key).is_some(), "{lang:?} {key}");
                 }
             }

@@ -1,33 +1,42 @@
 //! What has just happened to the cluster itself, whether or not a request is followed: who was killed, who leads now. It is seen by
 //! comparing what the cluster's window says with what it said before.
 
-use protocol::query::{Cluster, Happening, Member, RaftRole, What};
+use protocol::query::{Cluster, Member, RaftRole};
+use trace::{ClusterEvent, ClusterEventKind};
 
 use crate::i18n::T;
 
 /// The latest of what changed between two windows; an election's end is told rather than what led to it.
-pub fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<Happening> {
-    let told = |process: &str, what| Happening { time, process: process.into(), what, text: String::new() };
+pub fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<ClusterEvent> {
+    let event =
+        |process: &str, kind| ClusterEvent { time, process: process.into(), kind, log_line: String::new() };
     let mut changed = now.processes.iter().filter_map(|p| {
         let was = before.processes.iter().find(|old| old.name == p.name)?;
-        let what = match (was.alive, p.alive, was.paused, p.paused) {
-            (true, false, ..) => What::Crashed,
-            (false, true, ..) => What::Restarted,
-            (_, _, false, true) => What::Paused,
-            (_, _, true, false) => What::Resumed,
+        let kind = match (was.alive, p.alive, was.paused, p.paused) {
+            (true, false, ..) => ClusterEventKind::Crashed,
+            (false, true, ..) => ClusterEventKind::Restarted,
+            (_, _, false, true) => ClusterEventKind::Paused,
+            (_, _, true, false) => ClusterEventKind::Resumed,
             _ => return None,
         };
-        Some(told(&p.name, what))
+        Some(event(&p.name, kind))
     });
     let leads = |c: &Cluster| newest_leader(c).map(|m| (m.name.clone(), m.term));
     let elected = leads(now).filter(|new| !before.members.is_empty() && leads(before).as_ref() != Some(new));
-    elected.map(|(name, term)| told(&name, What::Leads(term))).or_else(|| changed.next_back())
+    elected
+        .map(|(name, term)| event(&name, ClusterEventKind::BecameLeader(term)))
+        .or_else(|| changed.next_back())
 }
 
 /// Who leads, and since which term.
-pub fn led(c: &Cluster, time: u64) -> Option<Happening> {
-    let of = |m: &Member| (m.name.clone(), What::Leads(m.term));
-    newest_leader(c).map(of).map(|(process, what)| Happening { time, process, what, text: String::new() })
+pub fn led(c: &Cluster, time: u64) -> Option<ClusterEvent> {
+    let of = |m: &Member| (m.name.clone(), ClusterEventKind::BecameLeader(m.term));
+    newest_leader(c).map(of).map(|(process, kind)| ClusterEvent {
+        time,
+        process,
+        kind,
+        log_line: String::new(),
+    })
 }
 
 /// A member that is cut off may still take itself for the leader of an earlier term.
@@ -85,12 +94,12 @@ mod tests {
         let killed = cluster([Stopped, Follower, Follower], 2);
         let asks = cluster([Stopped, Candidate, Follower], 3);
         let led = cluster([Stopped, Leader, Follower], 3);
-        let told = |a, b| since(a, b, 7).map(|h| sentence(t, &h));
-        assert_eq!(told(&unknown, &calm), None);
-        assert_eq!(told(&calm, &calm), None);
-        assert_eq!(told(&calm, &killed).as_deref(), Some("m1 has crashed"));
-        assert_eq!(told(&killed, &asks), None);
-        assert_eq!(told(&asks, &led).as_deref(), Some("m2 leads from term 3 on"));
+        let event = |a, b| since(a, b, 7).map(|h| sentence(t, &h));
+        assert_eq!(event(&unknown, &calm), None);
+        assert_eq!(event(&calm, &calm), None);
+        assert_eq!(event(&calm, &killed).as_deref(), Some("m1 has crashed"));
+        assert_eq!(event(&killed, &asks), None);
+        assert_eq!(event(&asks, &led).as_deref(), Some("m2 leads from term 3 on"));
         assert_eq!(election(t, &calm), None);
         assert_eq!(election(t, &asks).unwrap().0, "m2 asks for votes in term 3");
         assert_eq!(

@@ -1,56 +1,40 @@
-//! The sentences around a stage: what just happened, what is next, which number it has. What it decided says
-//! [`crate::decision`].
+//! Sentences about the previous and the next stage. [`crate::decision`] describes the current one.
 
-use protocol::query::Stop;
+use protocol::query::StageSpan;
 
 use crate::i18n::{T, num};
 use crate::path;
+use trace::{Attribute, MvccResult, Stage};
 
-/// What a stage did, after the fact. For stage `codec` the first of these keys that exists and whose values are known is
-/// used: `did.codec.FACT` (for each fact in order, value `{v}`), `did.codec.ba` (`{before}`, `{after}`), `did.codec.a`
-/// (`{after}`), `did.codec`.
-pub fn did(t: T, stop: &Stop) -> String {
-    if stop.error.is_some() {
-        return t.f("did.refused", &[("station", path::name(&stop.stage))]);
+/// Describes a stage in the past tense.
+pub fn did(t: T, span: &StageSpan) -> String {
+    let say = |key: &str, values: &[(&str, &dyn ToString)]| crate::decision::format(t, span, key, values);
+    if span.attributes.error().is_some() {
+        return say("did.refused", &[("station", &span.stage.name())]);
     }
-    let base = format!("did.{}", stop.stage);
-    for (name, value) in &stop.facts {
-        let key = format!("{base}.{name}");
-        if t.get(&key).is_some() {
-            return t.f(&key, &[("v", pretty(value))]);
-        }
+    if let Some(key) = span.attributes.key() {
+        return say("did.storage.key", &[("v", &key)]);
     }
-    let (before, after) = (stop.before.map(num), stop.after.map(num));
-    if let (Some(before), Some(after)) = (&before, &after) {
-        let key = format!("{base}.ba");
-        if before != after && t.get(&key).is_some() {
-            return t.f(&key, &[("before", before.clone()), ("after", after.clone())]);
-        }
-    }
-    if let Some(after) = after {
-        let key = format!("{base}.a");
-        if t.get(&key).is_some() {
-            return t.f(&key, &[("after", after), ("process", stop.process.clone())]);
-        }
-    }
-    t.f(&base, &[("process", stop.process.clone())])
+    let specific = trace::find!(span.attributes,
+        Attribute::Authn { user, .. } => say("did.authn.user", &[("v", user)]),
+        Attribute::Mvcc { result: MvccResult::Read { .. }, .. } => say("did.mvcc.count", &[]),
+        Attribute::Mvcc { revision, .. } => say("did.mvcc.revision", &[("v", &num(revision.unsigned_abs()))]),
+    );
+    specific.unwrap_or_else(|| match (span.stage, span.before, span.after) {
+        (Stage::Transformer, Some(before), Some(after)) if before != after => say("did.transformer.ba", &[]),
+        (Stage::Codec, _, Some(_)) => say("did.codec.a", &[]),
+        (Stage::Append, _, Some(_)) => say("did.append.a", &[]),
+        (stage, ..) => say(&format!("did.{}", stage.id()), &[]),
+    })
 }
 
-/// What the next stage will do; nothing is known of it yet.
-pub fn next(t: T, stage: &str) -> String {
-    t.f(&format!("next.{stage}"), &[])
+/// Describes what a stage will do.
+pub fn next(t: T, stage: Stage) -> String {
+    t.f(&format!("next.{}", stage.id()), &[])
 }
 
-/// Numbers get their commas; everything else stays as it is.
-fn pretty(value: &str) -> String {
-    match value.parse::<u64>() {
-        Ok(n) if value.len() > 3 => num(n),
-        _ => value.to_string(),
-    }
-}
-
-/// `stage 14 of 22`, or nothing on the way back.
-pub fn place(t: T, stage: &str) -> Option<String> {
+/// Returns the stage's position, such as "14 of 22", if it is part of the write pipeline.
+pub fn place(t: T, stage: Stage) -> Option<String> {
     path::number(stage)
         .map(|n| t.f("station.place", &[("n", n.to_string()), ("of", path::WRITE.len().to_string())]))
 }
@@ -62,7 +46,8 @@ mod tests {
 
     #[test]
     fn sizes_are_said_where_they_are_known() {
-        let stop = Stop { stage: "codec".into(), before: Some(1773), after: Some(1815), ..Stop::default() };
+        let stop =
+            StageSpan { stage: Stage::Codec, before: Some(1773), after: Some(1815), ..StageSpan::default() };
         assert_eq!(did(T(Lang::En), &stop), "codec wrote 1,815 bytes");
     }
 }

@@ -1,9 +1,10 @@
 //! Which windows the page wants open, from what is shown; and the subscribing that follows.
 
 use protocol::lesson::Lang;
-use protocol::query::{ClientFilter, Query, Source, Stop};
+use protocol::query::{ClientFilter, Query, Source, StageSpan};
 use protocol::view::View as Ask;
 use protocol::{SubscriptionId, TraceId};
+use trace::Stage;
 
 use crate::components::keyspace::COUNT;
 use crate::host;
@@ -81,9 +82,11 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         list.push((id::PATH, Query::Path { trace }));
         // A request that was refused is explained by the stage that refused it, whatever still went on behind it.
         let refused = s.outcome().is_some_and(|end| end.code >= 400);
-        let ends = |wanted: fn(&Stop) -> bool| s.path.stops.iter().rev().find(|stop| refused && wanted(stop));
-        let why = ends(|stop| stop.error.is_some()).or_else(|| ends(|stop| stop.stage == "answer"));
-        let current = why.or(s.now.now.as_ref()).or(s.path.stops.last());
+        let ends =
+            |wanted: fn(&StageSpan) -> bool| s.path.spans.iter().rev().find(|stop| refused && wanted(stop));
+        let why = ends(|stop| stop.attributes.error().is_some())
+            .or_else(|| ends(|stop| stop.stage == Stage::Response));
+        let current = why.or(s.now.now.as_ref()).or(s.path.spans.last());
         let span = v.span.or(current.map(|stop| stop.span));
         let open = v.view_kind == ViewKind::Pipeline || v.view_kind == ViewKind::System && v.span.is_some();
         if let (Some(span), true) = (span, open) {

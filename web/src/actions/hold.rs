@@ -2,6 +2,7 @@
 
 use protocol::query::{Held, Now};
 use protocol::{Input, Run};
+use trace::Stage;
 
 use crate::host;
 use crate::path;
@@ -10,11 +11,11 @@ use crate::ui::Ui;
 use super::step;
 
 /// The last stage at which holding one request holds nobody else: behind it a member works for everyone.
-const LAST: &str = "propose";
+const LAST: Stage = Stage::Propose;
 
 /// Where the followed request can be held: before its next stage, unless it is held already or has ended.
-pub fn place(now: &Now) -> Option<(u64, &str)> {
-    let next = now.next.as_deref().filter(|_| now.ended.is_none() && held(now).is_none())?;
+pub fn place(now: &Now) -> Option<(u64, Stage)> {
+    let next = now.next.filter(|_| now.ended.is_none() && held(now).is_none())?;
     let behind = path::number(next)? > path::number(LAST)?;
     now.trace.filter(|_| !behind).map(|trace| (trace, next))
 }
@@ -25,14 +26,14 @@ pub fn held(now: &Now) -> Option<&Held> {
 }
 
 /// The request waits before a stage, and the world goes on.
-pub fn begin(trace: u64, stage: &str, speed: u32) {
-    host::input(Input::Hold { trace: Some(trace), stage: stage.to_string() });
+pub fn begin(trace: u64, stage: Stage, speed: u32) {
+    host::input(Input::Hold { trace: Some(trace), stage });
     host::run(Run::Go { speed });
 }
 
 /// Ends a hold.
 pub fn release(held: &Held) {
-    host::input(Input::Release { trace: held.trace, stage: held.stage.clone() });
+    host::input(Input::Release { trace: held.trace, stage: held.stage });
 }
 
 /// Ends the hold of the followed request and stops at its next stage.
@@ -49,12 +50,12 @@ mod tests {
 
     #[test]
     fn a_request_is_held_where_it_holds_nobody_else() {
-        let at = |next: &str| Now { trace: Some(7), next: Some(next.into()), ..Now::default() };
-        assert_eq!(place(&at("client-txn")), Some((7, "client-txn")));
-        assert_eq!(place(&at("propose")), Some((7, "propose")));
-        assert_eq!(place(&at("apply")), None);
-        let hold = Held { trace: Some(7), stage: "codec".into(), waiting: vec![] };
-        let now = Now { holds: vec![hold], ..at("codec") };
+        let at = |next| Now { trace: Some(7), next: Some(next), ..Now::default() };
+        assert_eq!(place(&at(Stage::ClientTxn)), Some((7, Stage::ClientTxn)));
+        assert_eq!(place(&at(Stage::Propose)), Some((7, Stage::Propose)));
+        assert_eq!(place(&at(Stage::Apply)), None);
+        let hold = Held { trace: Some(7), stage: Stage::Codec, waiting: vec![] };
+        let now = Now { holds: vec![hold], ..at(Stage::Codec) };
         assert!(held(&now).is_some() && place(&now).is_none());
     }
 }

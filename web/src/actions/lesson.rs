@@ -157,7 +157,7 @@ pub fn view_kind(name: &str) -> Option<ViewKind> {
 pub fn show(ui: &Ui, step: &Step) {
     let stop = step.stop.iter().map(|s| Breakpoint {
         trace: None,
-        stage: s.stage.clone(),
+        stage: s.stage,
         verb: s.verb.clone(),
         resource: s.resource.clone(),
     });
@@ -165,8 +165,7 @@ pub fn show(ui: &Ui, step: &Step) {
     // Where no command is offered, the file that is opened is one to edit.
     let edits = step.command.is_empty() && step.view.as_ref().is_some_and(|s| !s.open.is_empty());
     ui.view.dispatch(ViewAction::Lend(edits));
-    let told = step.view.as_ref().map(|s| s.stage.clone()).filter(|s| !s.is_empty());
-    ui.view.dispatch(ViewAction::Told(told));
+    ui.view.dispatch(ViewAction::LessonStage(step.view.as_ref().and_then(|s| s.stage)));
     let Some(place) = &step.view else { return };
     if !place.key.is_empty() {
         ui.view.dispatch(ViewAction::Key(Some(place.key.as_bytes().into())));

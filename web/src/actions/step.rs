@@ -2,6 +2,7 @@
 
 use protocol::view::Follow;
 use protocol::{Run, View as Ask};
+use trace::Stage;
 
 use crate::host;
 use crate::state::session::{Session, SessionAction};
@@ -25,9 +26,9 @@ pub fn speed(ui: &Ui, session: &Session, speed: u32) {
 }
 
 /// Until the followed request enters a stage that lies ahead.
-pub fn until(ui: &Ui, stage: &str) {
+pub fn until(ui: &Ui, stage: Stage) {
     ui.view.dispatch(ViewAction::Span(None));
-    host::run(Run::UntilStage { stage: stage.to_string() });
+    host::run(Run::UntilStage { stage });
 }
 
 pub fn next_stage(ui: &Ui) {
@@ -49,7 +50,7 @@ pub fn before(session: &Session) -> Option<u64> {
     let here = session.towards.unwrap_or(session.ran.event);
     // Several stages may have been passed in one event.
     let earlier = |event: &u64| (1..here).contains(event);
-    let before = session.path.stops.iter().map(|stop| stop.event).filter(earlier).max();
+    let before = session.path.spans.iter().map(|stop| stop.event).filter(earlier).max();
     session.now.back.filter(earlier).or(before)
 }
 
@@ -62,7 +63,7 @@ pub fn previous_stage(ui: &Ui, session: &Session) {
 
 /// Where the followed request began.
 pub fn first(ui: &Ui, session: &Session) {
-    if let Some(stop) = session.path.stops.first() {
+    if let Some(stop) = session.path.spans.first() {
         to(ui, stop.event);
     }
 }
@@ -107,12 +108,12 @@ pub fn follow(ui: &Ui, trace: u64) {
 mod tests {
     use super::*;
     use crate::state::Ptr;
-    use protocol::query::{Path, Stop};
+    use protocol::query::{Path, StageSpan};
 
     #[test]
     fn a_second_step_back_counts_before_the_first_is_done() {
-        let stops = [10, 20, 30].map(|event| Stop { event, ..Stop::default() }).into();
-        let mut session = Session { path: Ptr::new(Path { stops, ..Path::default() }), ..Session::default() };
+        let spans = [10, 20, 30].map(|event| StageSpan { event, ..StageSpan::default() }).into();
+        let mut session = Session { path: Ptr::new(Path { spans, ..Path::default() }), ..Session::default() };
         session.ran.event = 30;
         session.towards = before(&session);
         assert_eq!((session.towards, before(&session)), (Some(20), Some(10)));

@@ -8,7 +8,7 @@ use super::cells::{Cells, Look, field_at, first_byte, letters, looks, pointed};
 use super::icicle::inner;
 use super::sight::use_sight;
 use crate::state::Ptr;
-use crate::state::link::{LinkAction, use_hot};
+use crate::state::link::{LinkAction, use_highlight};
 use crate::ui::Ui;
 
 const ROW: i32 = 20;
@@ -32,7 +32,7 @@ pub fn blocks(props: &Props) -> Html {
     let node = use_node_ref();
     let top = use_state_eq(|| 0usize);
     let cursor = use_state(|| None::<usize>);
-    let hot = use_hot();
+    let hot = use_highlight();
     let v = &props.value;
     let show = {
         let node = node.clone();

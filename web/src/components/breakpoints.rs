@@ -1,9 +1,10 @@
 //! Breakpoints: time stops when a request that matches has passed a stage, and that request is followed.
 
 use protocol::view::Breakpoint;
+use trace::Stage;
 use yew::prelude::*;
 
-use crate::path::{self, READ, WRITE};
+use crate::path::{READ, WRITE};
 use crate::state::view::ViewAction;
 use crate::ui::{Ui, icon, typed};
 
@@ -28,7 +29,7 @@ pub fn breakpoints(props: &Props) -> Html {
     let t = props.ui.t;
     let open = use_state(|| false);
     let next = use_state(|| Breakpoint {
-        stage: "storage".into(),
+        stage: Stage::Storage,
         trace: None,
         verb: String::new(),
         resource: String::new(),
@@ -47,7 +48,8 @@ pub fn breakpoints(props: &Props) -> Html {
     };
     let select =
         |e: &Event| e.target_dyn_into::<web_sys::HtmlSelectElement>().map(|s| s.value()).unwrap_or_default();
-    let (stage, verb) = (change(|b, v| b.stage = v), change(|b, v| b.verb = v));
+    let (stage, verb) =
+        (change(|b, v| b.stage = Stage::from_id(&v).unwrap_or(b.stage)), change(|b, v| b.verb = v));
     let resource = change(|b, v| b.resource = v.trim().to_string());
     let set = |list: Vec<Breakpoint>| {
         let view = props.ui.view.clone();
@@ -68,12 +70,12 @@ pub fn breakpoints(props: &Props) -> Html {
                 <ul class="plain">{ for props.list.iter().enumerate().map(|(i, b)| {
                     let mut rest = props.list.clone();
                     rest.remove(i);
-                    html! { <li class="row padx"><b lang="en">{ path::name(&b.stage) }</b><span class="mono" lang="en">{ requests(b, t.s("break.any")) }</span><span class="sp" />
+                    html! { <li class="row padx"><b lang="en">{ b.stage.name() }</b><span class="mono" lang="en">{ requests(b, t.s("break.any")) }</span><span class="sp" />
                         <button class="tool sm" aria-label={t.s("break.remove")} onclick={set(rest)}>{ icon("cross") }</button></li> }
                 }) }</ul>
                 <div class="row padx">
                     <select class="sm" aria-label={t.s("break.station")} onchange={Callback::from(move |e: Event| stage(select(&e)))}>
-                        { for stages.map(|s| html! { <option value={*s} selected={next.stage == *s}>{ path::name(s) }</option> }) }</select>
+                        { for stages.map(|s| html! { <option value={s.id()} selected={next.stage == *s}>{ s.name() }</option> }) }</select>
                     <select class="sm" aria-label={t.s("break.verb")} onchange={Callback::from(move |e: Event| verb(select(&e)))}>
                         { for VERBS.iter().map(|v| html! { <option value={*v} selected={next.verb == *v}>{ if v.is_empty() { t.s("break.any") } else { *v } }</option> }) }</select>
                     <input class="find sm mono" lang="en" spellcheck="false" aria-label={t.s("break.resource")} placeholder={"configmaps"} value={next.resource.clone()}
@@ -91,7 +93,7 @@ mod tests {
     #[test]
     fn a_breakpoint_says_which_requests() {
         let b = |verb: &str, resource: &str| Breakpoint {
-            stage: "codec".into(),
+            stage: Stage::Codec,
             trace: None,
             verb: verb.into(),
             resource: resource.into(),

@@ -3,7 +3,8 @@
 
 use std::rc::Rc;
 
-use protocol::query::{Form, Key, Keys, Path, Request, Step, Stop, Value};
+use protocol::query::{Form, Key, Keys, Path, Request, StageSpan, Step, Value};
+use trace::Stage;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -13,10 +14,9 @@ use super::icicle::Icicle;
 use super::inspector::{Footer, absent, fields, layer, readable};
 use super::text::Text;
 use super::tree::{Tree, count};
-use crate::decision::fact;
+
 use crate::host;
 use crate::i18n::num;
-use crate::path;
 use crate::state::Ptr;
 use crate::state::view::{Carried, Own, Subject, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui, key_text, typed};
@@ -57,7 +57,7 @@ pub fn bytes_view(props: &Props) -> Html {
     let shown = props.path.request.trace;
     let nothing =
         props.subject == Subject::Request && props.value.is_none() && (shown == 0 || props.gone.is_some());
-    let person = |r: &&Request| r.client.starts_with("kubectl");
+    let person = |r: &&Request| r.client == trace::Client::Kubectl;
     let last = props.requests.iter().find(person).or(props.requests.first()).map(|r| r.trace);
     let view = props.ui.view.clone();
     use_effect_with(last.filter(|trace| nothing && *trace != shown), move |trace| {
@@ -97,7 +97,7 @@ fn choose_one(props: &Props) -> Html {
     if props.subject == Subject::Request {
         return html! { <p class="pad ink2">{ t.s("bytes.follow") }</p> };
     }
-    let written = props.path.stops.iter().find_map(|s| fact(s, "key")).filter(|key| key.starts_with('/'));
+    let written = props.path.spans.iter().find_map(|s| s.attributes.key()).filter(|key| key.starts_with('/'));
     let view = props.ui.view.clone();
     let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Keyspace)));
     html! {
@@ -114,22 +114,23 @@ fn choose_one(props: &Props) -> Html {
 }
 
 /// A stage of a request with what it gave. Where several have passed it: whose it was, or who was told there.
-fn stage(path: &Path, stop: &Stop) -> String {
-    let others = || path.stops.iter().filter(|s| s.stage == stop.stage);
-    let name = path::name(&stop.stage);
-    match (others().any(|s| s.process != stop.process), fact(stop, "client"), stop.attempt) {
+fn stage(path: &Path, stop: &StageSpan) -> String {
+    let others = || path.spans.iter().filter(|s| s.stage == stop.stage);
+    let name = stop.stage.name();
+    match (others().any(|s| s.process != stop.process), stop.attributes.watcher(), stop.attributes.attempt())
+    {
         (true, ..) => format!("{name}, {}", stop.process),
         (_, Some(client), _) if others().count() > 1 => format!("{name}, {client}"),
-        (.., 2..) => format!("{name}, {}", stop.attempt),
-        _ => name,
+        (.., 2..) => format!("{name}, {}", stop.attributes.attempt()),
+        _ => name.into(),
     }
 }
 
 /// The stages at which the request carried something, each once.
-fn stages(path: &Path) -> Vec<(String, &Stop)> {
-    let carried = |s: &&Stop| s.passed && s.before.or(s.after).is_some_and(|n| n > 0);
-    let mut out: Vec<(String, &Stop)> = Vec::new();
-    for stop in path.stops.iter().filter(carried) {
+fn stages(path: &Path) -> Vec<(String, &StageSpan)> {
+    let carried = |s: &&StageSpan| s.passed && s.before.or(s.after).is_some_and(|n| n > 0);
+    let mut out: Vec<(String, &StageSpan)> = Vec::new();
+    for stop in path.spans.iter().filter(carried) {
         let name = stage(path, stop);
         if out.iter().all(|(known, _)| *known != name) {
             out.push((name, stop));
@@ -165,7 +166,7 @@ fn request(props: &Props) -> Html {
         <>
             <select class="pick wide mono" lang="en" aria-label={t.s("source.request")} data-do="request" onchange={other}>
                 { for older.into_iter().chain(props.requests.iter()).map(|r| html! {
-                    <option value={r.trace.to_string()} selected={r.trace == shown.trace}>{ format!("{} {} · {}", r.verb, r.target, r.client) }</option>
+                    <option value={r.trace.to_string()} selected={r.trace == shown.trace}>{ format!("{} {} · {}", r.verb, r.target, r.client.name()) }</option>
                 }) }
             </select>
             <label class="lab">{ t.s("bytes.station") }{ " " }<select class="pick mono" data-do="station" onchange={at}>
@@ -349,12 +350,12 @@ fn steps(props: &Props, value: &Value) -> Html {
 
 /// What the bytes are: those of a request lie on a disk only when it has been carried out.
 fn heads(props: &Props) -> [&'static str; 2] {
-    let passed = |stage| props.path.stops.iter().any(|s| s.passed && s.stage == stage);
-    let kept = passed("apply") && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
+    let passed = |stage| props.path.spans.iter().any(|s| s.passed && s.stage == stage);
+    let kept = passed(Stage::Apply) && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
     match props.subject {
         Subject::Request if props.carried.span.is_some() => ["bytes.sealed.then", "inspector.bytes"],
         Subject::Request if kept => ["bytes.sealed", "bytes.stored"],
-        Subject::Request if passed("transformer") => ["bytes.sealed.then", "bytes.stored.then"],
+        Subject::Request if passed(Stage::Transformer) => ["bytes.sealed.then", "bytes.stored.then"],
         Subject::Request => ["bytes.sealed.then", "inspector.bytes"],
         Subject::Stored | Subject::Own => ["bytes.sealed", "bytes.stored"],
     }

@@ -3,6 +3,7 @@
 use protocol::Input;
 use protocol::query::Now;
 use protocol::query::cache::{Cache, CacheWatcher, Closed};
+use trace::Stage;
 use yew::prelude::*;
 
 use super::glossary::Prose;
@@ -31,7 +32,7 @@ pub struct Props {
 }
 
 /// The stage at which every cache takes in what etcd's watch says.
-const REFLECTOR: &str = "reflector";
+const REFLECTOR: Stage = Stage::Reflector;
 
 /// Whether no cache takes in anything new.
 pub fn held(now: &Now) -> bool {
@@ -60,7 +61,7 @@ pub fn cache_view(props: &Props) -> Html {
     };
     let held = props.held;
     let hold = Callback::from(move |_: MouseEvent| {
-        let (trace, stage) = (None, REFLECTOR.to_string());
+        let (trace, stage) = (None, REFLECTOR);
         host::input(if held { Input::Release { trace, stage } } else { Input::Hold { trace, stage } });
     });
     html! {

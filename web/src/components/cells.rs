@@ -9,7 +9,7 @@ use protocol::query::{Field, Layer, Mark, Role};
 use yew::prelude::*;
 
 use super::tree::origin_class;
-use crate::state::link::Hot;
+use crate::state::link::FieldHighlight;
 
 /// What one byte belongs to.
 #[derive(Clone, Copy, Default)]
@@ -23,7 +23,13 @@ struct Cell<'a> {
 }
 
 /// Looks every byte of a stretch up once.
-fn cells<'a>(layer: &Layer, fields: &'a [Field], hot: &Hot, from: usize, to: usize) -> Vec<Cell<'a>> {
+fn cells<'a>(
+    layer: &Layer,
+    fields: &'a [Field],
+    hot: &FieldHighlight,
+    from: usize,
+    to: usize,
+) -> Vec<Cell<'a>> {
     let mut cells = vec![Cell::default(); to.saturating_sub(from)];
     for mark in &layer.marks {
         let (start, end) = (mark.start as usize, mark.end as usize);
@@ -87,7 +93,7 @@ pub struct Look {
 }
 
 /// The looks of the bytes `from..to` of a layer's data, as far as it goes.
-pub fn looks(layer: &Layer, fields: &[Field], hot: &Hot, from: usize, to: usize) -> Vec<Look> {
+pub fn looks(layer: &Layer, fields: &[Field], hot: &FieldHighlight, from: usize, to: usize) -> Vec<Look> {
     let cells = cells(layer, fields, hot, layer.at as usize + from, layer.at as usize + to);
     let mut bytes = layer.data.iter().skip(from);
     let mut looks = Vec::with_capacity(cells.len());
@@ -209,7 +215,7 @@ mod tests {
     #[test]
     fn tag_bytes_are_told_from_the_value() {
         let (fields, layer) = layer();
-        let hot = Hot { link: Default::default(), slots: Ptr::default() };
+        let hot = FieldHighlight { link: Default::default(), slots: Ptr::default() };
         let cells = cells(&layer, &fields, &hot, 0, 10);
         let tags: Vec<bool> = cells.iter().map(|c| c.tag).collect();
         assert_eq!(tags, [true, true, true, true, false, false, false, false, false, false]);

@@ -5,11 +5,11 @@ use yew::prelude::*;
 
 use super::tree::{origin_class, origin_key};
 use crate::i18n::num;
-use crate::state::link::{Hot, LinkAction};
+use crate::state::link::{FieldHighlight, LinkAction};
 use crate::ui::Ui;
 
 /// A table of the changes; a click on one follows its field.
-pub fn changes(ui: &Ui, hot: &Hot, changes: &[Change]) -> Html {
+pub fn changes(ui: &Ui, hot: &FieldHighlight, changes: &[Change]) -> Html {
     let t = ui.t;
     // Most stages only add; a column of dashes would say nothing.
     let before = changes.iter().any(|c| c.before.is_some());

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use crate::actions::{apply, edit};
 use crate::host::{self, Editor, Hooks};
 use crate::state::Ptr;
-use crate::state::link::{Hot, LinkAction, use_hot};
+use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
 use crate::state::view::{Doc, ViewAction};
 use crate::ui::Ui;
 
@@ -148,7 +148,7 @@ pub fn manifest_editor(props: &Props) -> Html {
             }
         }
     });
-    let hot = use_hot();
+    let hot = use_highlight();
     let hot = props.seen.then_some(hot);
     use_effect_with((props.text.clone(), hot.clone(), (*editor).is_some()), {
         let (editor, text) = (editor.clone(), props.text.clone());
@@ -174,7 +174,7 @@ fn diagnostics(list: &[Diagnostic]) -> Array {
         .collect()
 }
 
-fn marks(value: &Value, hot: &Hot) -> Array {
+fn marks(value: &Value, hot: &FieldHighlight) -> Array {
     let Some(layer) = value.layers.iter().find(|l| matches!(l.form, Form::Yaml | Form::Json)) else {
         return Array::new();
     };

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::cells::{Cells, field_at, first_byte, letters, looks, pointed};
 use super::sight::use_sight;
 use crate::state::Ptr;
-use crate::state::link::{LinkAction, use_hot};
+use crate::state::link::{LinkAction, use_highlight};
 use crate::ui::Ui;
 
 /// Height of a row, px: larger where fingers are and eight bytes make a row.
@@ -75,7 +75,7 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let node = use_node_ref();
     let top = use_state_eq(|| 0usize);
     let cursor = use_state(|| None::<usize>);
-    let hot = use_hot();
+    let hot = use_highlight();
     let window = &props.at.window;
     let fields = (props.at.fields)(window);
     let layer = (props.at.layer)(window, props.at.index);

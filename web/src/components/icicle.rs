@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::tree::origin_class;
 use crate::i18n::num;
 use crate::state::Ptr;
-use crate::state::link::{Hot, LinkAction, use_hot};
+use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
 use crate::ui::Ui;
 
 /// A stretch of the scale.
@@ -126,7 +126,7 @@ pub struct Props {
 pub fn icicle(props: &Props) -> Html {
     let Props { ui, value, width } = props;
     let laid = use_memo(value.clone(), |value| rows(value));
-    let hot = use_hot();
+    let hot = use_highlight();
     let (total @ 1.., rows) = &*laid else { return Html::default() };
     let scale = f64::from(*width) / f64::from(*total);
     // Below a pixel and a half nothing can be told apart, nor pointed at.
@@ -147,7 +147,7 @@ pub fn icicle(props: &Props) -> Html {
 #[derive(Properties, PartialEq)]
 struct BlockProps {
     ui: Ui,
-    hot: Hot,
+    hot: FieldHighlight,
     value: Ptr<Value>,
     block: Block,
     /// Pixels of a byte.

@@ -10,7 +10,7 @@ use super::text::Text;
 use super::tree::{Tree, count, encoded, origin_key};
 use crate::i18n::{T, num};
 use crate::state::Ptr;
-use crate::state::link::{LinkAction, use_hot};
+use crate::state::link::{LinkAction, use_highlight};
 use crate::state::view::{Lower, Upper, View, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui, icon};
 
@@ -244,7 +244,7 @@ pub struct FooterProps {
 #[component(Footer)]
 pub fn footer(props: &FooterProps) -> Html {
     let t = props.ui.t;
-    let hot = use_hot();
+    let hot = use_highlight();
     let path = hot.link.hot().cloned();
     let field = path.as_ref().and_then(|p| props.subject.as_ref()?.fields.iter().position(|f| f.path == **p));
     let step = |by: i32| {

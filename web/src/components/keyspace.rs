@@ -10,7 +10,7 @@ use super::axis::AxisView;
 use super::changes::changes;
 use crate::i18n::num;
 use crate::state::Ptr;
-use crate::state::link::{Hot, use_hot};
+use crate::state::link::{FieldHighlight, use_highlight};
 use crate::state::view::ViewAction;
 use crate::ui::{Ui, key_text};
 
@@ -60,7 +60,7 @@ pub fn keyspace(props: &Props) -> Html {
     let grouped = props.groups.is_some();
     let view = props.ui.view.clone();
     let group = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Grouped(!grouped)));
-    let hot = use_hot();
+    let hot = use_highlight();
     html! {
         <div class="ks">
             <section class="kcol" aria-label={t.s("keys.label")}>
@@ -260,7 +260,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
     }
 }
 
-fn history(props: &Props, hot: &Hot) -> Html {
+fn history(props: &Props, hot: &FieldHighlight) -> Html {
     let t = props.ui.t;
     let (Some(key), Some(chosen)) = (&props.life, &props.chosen) else {
         return html! { <section class="kcol empty"><p class="ink2">{ t.s("keys.choose") }</p></section> };

@@ -11,7 +11,6 @@ use crate::actions::lesson::{self, Reached};
 use crate::host;
 use crate::i18n::T;
 use crate::keys::reveal;
-use crate::path;
 use crate::state::Ptr;
 use crate::state::view::{View, ViewAction, ViewKind};
 use crate::ui::{Ui, icon, typed};
@@ -257,8 +256,8 @@ fn entered(t: T, input: &Input) -> Html {
             };
             (place, Html::default())
         }
-        Input::Hold { stage, .. } => (t.f("hold.hold", &[("station", path::name(stage))]), Html::default()),
-        Input::Release { stage, .. } => (format!("{stage}: {}", t.s("hold.release")), Html::default()),
+        Input::Hold { stage, .. } => (t.f("hold.hold", &[("station", stage.name().into())]), Html::default()),
+        Input::Release { stage, .. } => (format!("{}: {}", stage.id(), t.s("hold.release")), Html::default()),
         _ => return Html::default(),
     };
     html! { <li>if !place.is_empty() { <span>{ place }</span> }{ text }</li> }

@@ -1,20 +1,21 @@
 //! Which member has the followed request's log entry: when it reached each WAL, and when each applied it.
 
-use protocol::query::{Cluster, Path, Stop};
+use protocol::query::{Cluster, Path, StageSpan};
+use trace::Stage;
 use yew::prelude::*;
 
 use super::start::role_key;
 use crate::i18n::{T, duration};
 
 /// When a member had passed one of some stages, ns after the request began.
-fn passed(path: &Path, member: &str, stages: &[&str]) -> Option<u64> {
-    let mine = |s: &&Stop| s.process == member && s.passed && stages.contains(&s.stage.as_str());
-    path.stops.iter().rev().find(mine).map(|s| s.end.unwrap_or(s.start).saturating_sub(path.request.start))
+fn passed(path: &Path, member: &str, stages: &[Stage]) -> Option<u64> {
+    let mine = |s: &&StageSpan| s.process == member && s.passed && stages.contains(&s.stage);
+    path.spans.iter().rev().find(mine).map(|s| s.end.unwrap_or(s.start).saturating_sub(path.request.start))
 }
 
 /// The log entry's index, once a member has given it one.
 fn index(path: &Path) -> Option<u64> {
-    path.stops.iter().find_map(|s| crate::decision::fact(s, "index")?.parse().ok())
+    path.spans.iter().find_map(crate::decision::entry_index)
 }
 
 /// A row a member; members that have not got it yet say so.
@@ -36,7 +37,7 @@ pub fn members(t: T, path: &Path, cluster: &Cluster) -> Html {
                 <tbody>
                     { for cluster.members.iter().map(|m| html! {
                         <tr><td lang="en"><b>{ &m.name }</b></td><td>{ t.s(role_key(m.role)) }</td>
-                            { time(passed(path, &m.name, &["append"]), m.last_index) }{ time(passed(path, &m.name, &["apply", "mvcc"]), m.applied) }</tr>
+                            { time(passed(path, &m.name, &[Stage::Append]), m.last_index) }{ time(passed(path, &m.name, &[Stage::Apply, Stage::Mvcc]), m.applied) }</tr>
                     }) }
                 </tbody>
             </table>
@@ -51,20 +52,20 @@ mod tests {
 
     #[test]
     fn times_count_from_the_request() {
-        let stop = |stage: &str, process: &str, end, passed| Stop {
-            stage: stage.into(),
+        let stop = |stage: Stage, process: &str, end, passed| StageSpan {
+            stage,
             process: process.into(),
             end,
             passed,
-            ..Stop::default()
+            ..StageSpan::default()
         };
         let path = Path {
             request: Request { start: 100, ..Request::default() },
-            stops: vec![stop("append", "m1", Some(350), true), stop("append", "m2", None, false)],
+            spans: vec![stop(Stage::Append, "m1", Some(350), true), stop(Stage::Append, "m2", None, false)],
             ..Path::default()
         };
-        assert_eq!(passed(&path, "m1", &["append"]), Some(250));
-        assert_eq!(passed(&path, "m2", &["append"]), None);
-        assert_eq!(passed(&path, "m1", &["apply", "mvcc"]), None);
+        assert_eq!(passed(&path, "m1", &[Stage::Append]), Some(250));
+        assert_eq!(passed(&path, "m2", &[Stage::Append]), None);
+        assert_eq!(passed(&path, "m1", &[Stage::Apply, Stage::Mvcc]), None);
     }
 }

@@ -1,7 +1,7 @@
 //! Transport, clock, just happened, now, next, and the one button that does Next. The same place on every view.
 
 use protocol::Mode;
-use protocol::query::Happening;
+use trace::{ClusterEvent, Stage};
 use yew::prelude::*;
 
 use super::pipeline::named;
@@ -10,7 +10,6 @@ use crate::actions::{apply, hold, step};
 use crate::decision;
 use crate::i18n::{T, num};
 use crate::news;
-use crate::path;
 use crate::sentence;
 use crate::state::session::Session;
 use crate::state::view::View;
@@ -112,7 +111,7 @@ fn over(s: &Session) -> bool {
 /// What came of the request that is looked at, until another command is entered.
 fn ended(t: T, s: &Session) -> Option<String> {
     let (end, request) = (s.outcome()?, &s.path.request);
-    let last = s.path.stops.iter().map(|stop| stop.event).max()?;
+    let last = s.path.spans.iter().map(|stop| stop.event).max()?;
     if s.terms.iter().any(|term| term.since > last) {
         return None;
     }
@@ -124,7 +123,7 @@ fn ended(t: T, s: &Session) -> Option<String> {
 }
 
 /// What happened last, if the cluster did it rather than the followed request.
-fn news(s: &Session) -> Option<&Happening> {
+fn news(s: &Session) -> Option<&ClusterEvent> {
     let passed = s.now.last.as_ref().map_or(0, |stop| stop.end.unwrap_or(stop.start));
     s.news.as_ref().filter(|h| h.time >= passed && s.ran.now.saturating_sub(h.time) < RECENT)
 }
@@ -132,7 +131,7 @@ fn news(s: &Session) -> Option<&Happening> {
 /// The answer was an error of the server's, but the members have carried the write out.
 fn written(s: &Session) -> bool {
     let failed = s.now.ended.as_ref().is_some_and(|end| end.code >= 500);
-    failed && s.path.stops.iter().any(|stop| stop.passed && stop.stage == "mvcc")
+    failed && s.path.spans.iter().any(|stop| stop.passed && stop.stage == Stage::Mvcc)
 }
 
 /// Label and sentence of the current cell, and its class.
@@ -162,7 +161,7 @@ fn now_cell(t: T, s: &Session) -> (String, String, &'static str) {
             t.f(key, &[("revision", num(s.now.revision.max(s.ran.revision)))])
         }
     };
-    let at = s.now.now.as_ref().map(|stop| path::name(&stop.stage));
+    let at = s.now.now.as_ref().map(|stop| stop.stage.name().to_owned());
     if s.looking_back() {
         let label = t.f("now.past", &[("event", num(s.ran.event)), ("newest", num(s.newest))]);
         // Whoever went back to an election did not ask about a request.
@@ -171,7 +170,7 @@ fn now_cell(t: T, s: &Session) -> (String, String, &'static str) {
         return (label, led.map_or_else(|| sentence(s), |led| story::sentence(t, &led)), "cur past");
     }
     if let Some(held) = hold::held(&s.now) {
-        let stage = path::name(&held.stage);
+        let stage = held.stage.name().to_owned();
         return (t.f("now.held", &[("station", stage)]), t.s("now.held.text").into(), "cur");
     }
     if let Some((now, _)) = election(t, s) {
@@ -182,7 +181,7 @@ fn now_cell(t: T, s: &Session) -> (String, String, &'static str) {
         return (t.s("now.label").into(), t.f("now.running", &[("revision", revision)]), "cur");
     }
     let refused = s.now.ended.as_ref().is_some_and(|end| end.code >= 400);
-    let error = s.now.now.as_ref().and_then(|stop| stop.error.clone());
+    let error = s.now.now.as_ref().and_then(|stop| stop.attributes.error().map(str::to_owned));
     match (at, error) {
         (Some(at), Some(error)) if s.now.ended.is_none() => {
             (t.f("now.stopped", &[("station", at)]), error, "cur bad")
@@ -210,8 +209,10 @@ fn next_sentence(t: T, s: &Session, script: bool) -> String {
         (Primary::LetGo, _) => t.s("then.letgo").into(),
         (Primary::Release, _) => t.s("then.release").into(),
         (Primary::Follow(term), _) => t.f("then.follow", &[("n", term.to_string())]),
-        (_, Some(stage)) => sentence::next(t, stage),
-        _ if s.path.stops.iter().any(|stop| stop.passed && stop.stage == "mvcc") => t.s("then.beside").into(),
+        (_, Some(stage)) => sentence::next(t, *stage),
+        _ if s.path.spans.iter().any(|stop| stop.passed && stop.stage == Stage::Mvcc) => {
+            t.s("then.beside").into()
+        }
         _ => t.s("then.unknown").into(),
     }
 }
@@ -221,7 +222,7 @@ pub fn button(t: T, s: &Session, script: bool) -> (String, &'static str) {
     match primary(s, script) {
         Primary::ReturnToNow => (t.s("do.return").into(), "Esc"),
         Primary::Step => match &s.now.next {
-            Some(next) => (t.f("do.step", &[("station", path::name(next))]), "→"),
+            Some(next) => (t.f("do.step", &[("station", next.name().into())]), "→"),
             None => (t.s("do.next").into(), "→"),
         },
         Primary::LetGo => (t.s("do.letgo").into(), "Ctrl ⏎"),
@@ -379,7 +380,7 @@ mod tests {
     use super::*;
     use crate::state::Ptr;
     use protocol::RunProgress;
-    use protocol::query::{Held, Now, Outcome, Stop};
+    use protocol::query::{Held, Now, Outcome, StageSpan};
 
     fn session(now: Now, mode: Mode) -> Session {
         Session {
@@ -395,12 +396,12 @@ mod tests {
         let going = Mode::Going { speed: 1000 };
         assert_eq!(primary(&Session::default(), true), Primary::Loading);
         assert_eq!(primary(&session(Now::default(), going), true), Primary::Apply);
-        let at = Now { now: Some(Stop::default()), next: Some("codec".into()), ..Now::default() };
+        let at = Now { now: Some(StageSpan::default()), next: Some(Stage::Codec), ..Now::default() };
         assert_eq!(primary(&session(at.clone(), Mode::Paused), true), Primary::Step);
         assert_eq!(primary(&session(at.clone(), Mode::Fast), true), Primary::Busy);
         let ended = Now { ended: Some(Outcome::default()), ..at.clone() };
         assert_eq!(primary(&session(ended, Mode::Paused), true), Primary::LetGo);
-        let held = Held { trace: Some(7), stage: "codec".into(), waiting: vec![] };
+        let held = Held { trace: Some(7), stage: Stage::Codec, waiting: vec![] };
         let waits = Now { trace: Some(7), holds: vec![held], ..at.clone() };
         assert_eq!(primary(&session(waits, going), true), Primary::Release);
         let past = Session { newest: 5, ..session(at, Mode::Paused) };

@@ -10,7 +10,7 @@ use crate::components::nowbar;
 use crate::host;
 use crate::i18n::{Lang, T, num};
 use crate::keys::{self, Keys, reveal};
-use crate::state::link::use_hot;
+use crate::state::link::use_highlight;
 use crate::state::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::session::Session;
 use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
@@ -268,7 +268,7 @@ fn fits(name: &str, typed: &str) -> bool {
 #[component(Palette)]
 pub fn palette(props: &Props) -> Html {
     let t = props.ui.t;
-    let hot = use_hot();
+    let hot = use_highlight();
     let text = use_state(String::new);
     let chosen = use_state(|| 0usize);
     let field = use_node_ref();

@@ -3,9 +3,10 @@
 
 use std::rc::Rc;
 
-use protocol::query::{ClientFilter, Cluster, Held, Now, Path, RaftRole, Request, Stage, Stop};
+use protocol::query::{ClientFilter, Cluster, Held, Now, Path, RaftRole, Request, StageDetail, StageSpan};
 use protocol::view::Breakpoint;
 use protocol::{Fault, Input};
+use trace::Stage;
 use yew::prelude::*;
 
 use super::breakpoints::Breakpoints;
@@ -31,7 +32,7 @@ pub struct Props {
     pub ui: Ui,
     pub path: Ptr<Path>,
     pub now: Ptr<Now>,
-    pub stage: Option<Ptr<Stage>>,
+    pub stage: Option<Ptr<StageDetail>>,
     pub requests: Ptr<Vec<Request>>,
     pub cluster: Ptr<Cluster>,
     /// A stage chosen by hand.
@@ -43,7 +44,7 @@ pub struct Props {
     /// Width and height that the stage panel has, px.
     pub room: (i32, i32),
     /// A stage that has not run, chosen by hand.
-    pub ahead: Option<&'static str>,
+    pub ahead: Option<Stage>,
     /// How fast time runs when it goes on, times 1000.
     pub speed: u32,
     pub breakpoints: Vec<Breakpoint>,
@@ -64,11 +65,11 @@ enum State {
     Refused,
 }
 
-fn stops_of<'a>(path: &'a Path, stage: &str) -> Vec<&'a Stop> {
-    path.stops.iter().filter(|s| s.stage == stage).collect()
+fn stops_of<'a>(path: &'a Path, stage: Stage) -> Vec<&'a StageSpan> {
+    path.spans.iter().filter(|s| s.stage == stage).collect()
 }
 
-fn state(props: &Props, stage: &str, stops: &[&Stop]) -> State {
+fn state(props: &Props, stage: Stage, stops: &[&StageSpan]) -> State {
     let current = props.now.now.as_ref().filter(|_| props.now.ended.is_none());
     if let Some(now) = current
         && now.stage == stage
@@ -76,10 +77,10 @@ fn state(props: &Props, stage: &str, stops: &[&Stop]) -> State {
         return State::Current;
     }
     match stops.last() {
-        Some(stop) if stop.error.is_some() => State::Refused,
+        Some(stop) if stop.attributes.error().is_some() => State::Refused,
         Some(_) if stops.iter().any(|s| s.passed) => State::Done,
         // It may have begun; what it decides is not there yet.
-        _ if current.is_some() && props.now.next.as_deref() == Some(stage) => State::Next,
+        _ if current.is_some() && props.now.next == Some(stage) => State::Next,
         _ => State::Todo,
     }
 }
@@ -87,7 +88,7 @@ fn state(props: &Props, stage: &str, stops: &[&Stop]) -> State {
 #[component(Pipeline)]
 pub fn pipeline(props: &Props) -> Html {
     let t = props.ui.t;
-    let following = !props.path.stops.is_empty();
+    let following = !props.path.spans.is_empty();
     let unfolded = use_state(|| false);
     // The current row is kept in sight.
     use_effect_with((props.now.now.as_ref().map(|stop| stop.span), props.requests.len()), |_| {
@@ -108,7 +109,7 @@ pub fn pipeline(props: &Props) -> Html {
                 <StagePanel ui={props.ui.clone()} stage={stage.clone()} path={props.path.clone()} cluster={props.cluster.clone()}
                     wide={props.wide} room={props.room}>{ acts(props, stage) }</StagePanel>
             } else if following {
-                <div class="station"><div class="head"><h2 lang="en">{ props.path.stops.last().map(|s| path::name(&s.stage)).unwrap_or_default() }</h2></div></div>
+                <div class="station"><div class="head"><h2 lang="en">{ props.path.spans.last().map(|s| s.stage.name()).unwrap_or_default() }</h2></div></div>
             } else {
                 <Start ui={props.ui.clone()} cluster={props.cluster.clone()} />
             }
@@ -121,11 +122,11 @@ const NEAR: usize = 3;
 
 /// On a narrow screen the stages that are long done take one line: how many they are.
 fn folded(props: &Props) -> usize {
-    let done = |stage: &str| {
+    let done = |stage: Stage| {
         let stops = stops_of(&props.path, stage);
         state(props, stage, &stops) == State::Done
     };
-    let run = WRITE.iter().take_while(|(stage, _)| done(stage)).count();
+    let run = WRITE.iter().take_while(|(stage, _)| done(*stage)).count();
     if !props.narrow || run <= NEAR + 1 { 0 } else { run - NEAR }
 }
 
@@ -152,13 +153,13 @@ fn rows(props: &Props, unfolded: &UseStateHandle<bool>) -> Html {
         <div class="rows" role="group" aria-label={t.s("path.label")} {onkeydown}>
             if hidden > 0 {
                 <button type="button" class="fold" onclick={open}><span aria-hidden="true">{ "✓" }</span>
-                    <span>{ t.f("path.folded", &[("n", hidden.to_string()), ("last", path::name(WRITE[hidden - 1].0))]) }</span>
+                    <span>{ t.f("path.folded", &[("n", hidden.to_string()), ("last", WRITE[hidden - 1].0.name().into())]) }</span>
                     <span class="sp" /><span class="lab">{ t.s("path.unfold") }</span></button>
             }
             { for groups.into_iter().map(|group| html! {
                 <ol class="grp" aria-label={group.name()}>
                     { for WRITE.iter().enumerate().filter(|(n, (_, g))| *g == group && *n >= hidden).enumerate().map(|(i, (n, (stage, _)))| {
-                        row(props, stage, n, (i == 0).then(|| group.name()))
+                        row(props, *stage, n, (i == 0).then(|| group.name()))
                     }) }
                 </ol>
             }) }
@@ -166,7 +167,7 @@ fn rows(props: &Props, unfolded: &UseStateHandle<bool>) -> Html {
     }
 }
 
-fn row(props: &Props, stage: &'static str, n: usize, group: Option<&'static str>) -> Html {
+fn row(props: &Props, stage: Stage, n: usize, group: Option<&'static str>) -> Html {
     let t = props.ui.t;
     let stops = stops_of(&props.path, stage);
     let state = state(props, stage, &stops);
@@ -179,9 +180,9 @@ fn row(props: &Props, stage: &'static str, n: usize, group: Option<&'static str>
         State::Todo => "todo",
         State::Refused => "done refused",
     };
-    let outcome = match (state, props.path.stops.is_empty()) {
+    let outcome = match (state, props.path.spans.is_empty()) {
         (State::Todo | State::Next, false) => String::new(),
-        (_, true) => t.f(&format!("row.{stage}"), &[]),
+        (_, true) => t.f(&format!("row.{}", stage.id()), &[]),
         _ => decision::outcome(t, &stops),
     };
     let read = READ.iter().find(|(_, row)| *row == stage).map(|(s, _)| *s);
@@ -206,13 +207,13 @@ fn row(props: &Props, stage: &'static str, n: usize, group: Option<&'static str>
         <li class="line">
             <button type="button" class={classes!("st", class, (n == 0).then_some("first"), (n + 1 == WRITE.len()).then_some("last"), (chosen || props.ahead == Some(stage)).then_some("sel"), held.then_some("held"))}
                 aria-current={(state == State::Current).then_some("step")}
-                data-stage={stage} onclick={click}>
+                data-stage={stage.id()} onclick={click}>
                 <span class="p">{ group.unwrap_or("") }</span>
                 <span class="d w" />
-                <span class="n" lang="en">{ path::name(stage) }</span>
+                <span class="n" lang="en">{ stage.name() }</span>
                 <span class="vh">{ said }</span>
                 if held { <span class="vh">{ t.s("requests.held") }</span> }
-                <span class="o" title={stops.last().and_then(|s| s.error.clone())}>{ outcome }</span>
+                <span class="o" title={stops.last().and_then(|s| s.attributes.error().map(str::to_owned))}>{ outcome }</span>
                 { for stops.last().map(|stop| sample::bar(stop, longest)) }
             </button>
             { read_cell(props, read, &read_stops) }
@@ -221,17 +222,17 @@ fn row(props: &Props, stage: &'static str, n: usize, group: Option<&'static str>
 }
 
 /// The panel of a stage that has not run: what it will do, and how to get there.
-fn ahead(props: &Props, stage: &'static str) -> Html {
+fn ahead(props: &Props, stage: Stage) -> Html {
     let t = props.ui.t;
     let ui = props.ui.clone();
     html! {
         <div class="station">
-            <div class="head"><h2 lang="en">{ path::name(stage) }</h2><span class="ink2 cut">{ t.f(&format!("gloss.{stage}"), &[]) }</span>
+            <div class="head"><h2 lang="en">{ stage.name() }</h2><span class="ink2 cut">{ t.f(&format!("gloss.{}", stage.id()), &[]) }</span>
                 <span class="sp" /><span class="lab">{ sentence::place(t, stage).unwrap_or_default() }</span></div>
             <div class="pad">
                 <p class="ink2"><Prose ui={props.ui.clone()} text={sentence::next(t, stage)} /></p>
                 if props.now.trace.is_some() && props.now.ended.is_none() {
-                    <div class="row gap"><button class="btn" onclick={Callback::from(move |_| step::until(&ui, stage))}>{ t.f("do.step", &[("station", path::name(stage))]) }</button></div>
+                    <div class="row gap"><button class="btn" onclick={Callback::from(move |_| step::until(&ui, stage))}>{ t.f("do.step", &[("station", stage.name().into())]) }</button></div>
                 }
             </div>
         </div>
@@ -239,9 +240,9 @@ fn ahead(props: &Props, stage: &'static str) -> Html {
 }
 
 /// What can be done where the followed request stands: hold it while the world goes on, or stop the leader.
-fn acts(props: &Props, stage: &Stage) -> Html {
+fn acts(props: &Props, stage: &StageDetail) -> Html {
     let t = props.ui.t;
-    let here = props.now.now.as_ref().is_some_and(|stop| stop.span == stage.stop.span);
+    let here = props.now.now.as_ref().is_some_and(|stop| stop.span == stage.span.span);
     if !here || props.past || props.now.ended.is_some() {
         return Html::default();
     }
@@ -250,8 +251,7 @@ fn acts(props: &Props, stage: &Stage) -> Html {
     html! {
         <div class="bar acts">
             if let Some((trace, next)) = hold::place(&props.now) {
-                <button class="btn sm" data-do="hold" title={t.s("hold.text")} onclick={{ let next = next.to_string();
-                    Callback::from(move |_: MouseEvent| hold::begin(trace, &next, speed)) }}>{ t.f("hold.hold", &[("station", path::name(next))]) }</button>
+                <button class="btn sm" data-do="hold" title={t.s("hold.text")} onclick={Callback::from(move |_: MouseEvent| hold::begin(trace, next, speed))}>{ t.f("hold.hold", &[("station", next.name().into())]) }</button>
             }
             <span class="sp" />
             if let Some(leader) = leader {
@@ -265,10 +265,11 @@ fn acts(props: &Props, stage: &Stage) -> Html {
 /// A hold in force: what waits at it, and the way to let it go.
 fn held(props: &Props, h: &Held) -> Html {
     let t = props.ui.t;
-    let title = h.waiting.first().map(|(_, title)| title.clone());
-    // The object's name says which request it is; the whole stands in the title.
-    let short = title.as_deref().map(|title| {
-        let (verb, target) = decision::request(title);
+    let request = h.waiting.first();
+    let title = request.map(ToString::to_string);
+    // The label has the resource and name; the tooltip has the full request.
+    let short = request.map(|request| {
+        let (verb, target) = (request.verb(), request.path());
         let last = target.rmatch_indices('/').nth(1).map_or(target, |(at, _)| &target[at..]);
         format!("{verb} …{last}")
     });
@@ -282,13 +283,13 @@ fn held(props: &Props, h: &Held) -> Html {
         <div class="bar waits" data-cell="held">
             <span aria-hidden="true">{ "❙❙" }</span>
             <button class="l mono cut" lang="en" title={title} onclick={follow}>{ short.unwrap_or_default() }</button>
-            <span class="lab">{ t.f("hold.at", &[("station", path::name(&h.stage))]) }</span><span class="sp" />
+            <span class="lab">{ t.f("hold.at", &[("station", h.stage.name().into())]) }</span><span class="sp" />
             <button class="btn sm" data-do="release" onclick={Callback::from(move |_: MouseEvent| hold::release(&hold))}>{ t.s("hold.release") }</button>
         </div>
     }
 }
 
-fn read_cell(props: &Props, stage: Option<&'static str>, stops: &[&Stop]) -> Html {
+fn read_cell(props: &Props, stage: Option<Stage>, stops: &[&StageSpan]) -> Html {
     let Some(stage) = stage else { return html! { <span class="rd"><span class="d r gap" /></span> } };
     let done = stops.iter().any(|s| s.passed);
     let current = props.now.now.as_ref().is_some_and(|now| now.stage == stage) && props.now.ended.is_none();
@@ -300,8 +301,8 @@ fn read_cell(props: &Props, stage: Option<&'static str>, stops: &[&Stop]) -> Htm
     });
     let class = classes!("rd", done.then_some("done"), current.then_some("cur"));
     html! {
-        <button type="button" {class} aria-disabled={(!done).to_string()} aria-current={current.then_some("step")} data-stage={stage} onclick={click}>
-            <span class="d r" /><span class="rn" lang="en">{ path::name(stage) }</span>
+        <button type="button" {class} aria-disabled={(!done).to_string()} aria-current={current.then_some("step")} data-stage={stage.id()} onclick={click}>
+            <span class="d r" /><span class="rn" lang="en">{ stage.name() }</span>
         </button>
     }
 }
@@ -402,11 +403,11 @@ fn request_row(props: &RequestsProps, r: &Request) -> Html {
     let on = props.trace == Some(r.trace);
     let (ui, trace) = (props.ui.clone(), r.trace);
     let click = Callback::from(move |_: MouseEvent| step::follow(&ui, trace));
-    let (class, end): (_, Rc<str>) = match (&r.outcome, &r.stage) {
+    let (class, end): (_, Rc<str>) = match (&r.outcome, &r.open_span) {
         (Some(outcome), _) => {
             (if outcome.code >= 400 { "bad" } else { "ok" }, outcome.code.to_string().into())
         }
-        (None, Some(stage)) => ("at", path::name(stage).into()),
+        (None, Some(name)) => ("at", name.as_str().into()),
         (None, None) => ("", "".into()),
     };
     let mark = match class {
@@ -419,7 +420,7 @@ fn request_row(props: &RequestsProps, r: &Request) -> Html {
             title={format!("{} {}", r.verb, r.target)}>
             <span class="mono verb" lang="en">{ &r.verb }</span>
             <span class="mono cut" lang="en" title={r.target.clone()}>{ named(&r.target) }</span>
-            <span class="lab cut" lang="en">{ &r.client }</span>
+            <span class="lab cut" lang="en">{ r.client.name() }</span>
             <span class={classes!("lab", class)} lang="en">{ mark }{ end }{ if r.held { format!(" {}", t.s("requests.held")) } else { String::new() } }</span>
         </button>
     }

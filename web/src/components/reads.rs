@@ -1,6 +1,7 @@
 //! How a list, get or watch was answered: by whom, from what, how fresh, why; and the same list, asked differently.
 
 use protocol::query::cache::{Cache, Read, Rule};
+use trace::ReadSource;
 use yew::prelude::*;
 
 use crate::actions::ask;
@@ -31,8 +32,8 @@ fn why(rule: Rule) -> &'static str {
 
 /// From what the answer was made.
 fn source(r: &Read) -> &'static str {
-    match (r.by.as_str(), r.rule) {
-        ("etcd", _) => "from.etcd",
+    match (r.source, r.rule) {
+        (Some(ReadSource::Etcd), _) => "from.etcd",
         (_, Rule::Exact | Rule::Continue) => "from.past",
         (_, Rule::State) => "from.state",
         (_, Rule::Events) => "from.ring",
@@ -60,7 +61,7 @@ pub fn reads(props: &Props) -> Html {
                         html! {
                             <li><button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} onclick={Callback::from(move |_| chosen.set(Some(id)))}>
                                 <span lang="en">{ &r.client }</span><code class="cut" lang="en">{ format!("{} {}", r.verb, r.target) }</code>
-                                <span class="lab" lang="en">{ if r.code >= 400 { r.code.to_string() } else { r.by.clone() } }</span></button></li>
+                                <span class="lab" lang="en">{ if r.code >= 400 { r.code.to_string() } else { r.source.map(|source| source.to_string()).unwrap_or_default() } }</span></button></li>
                         }
                     }) }</ul></div>
             }
@@ -71,10 +72,11 @@ pub fn reads(props: &Props) -> Html {
 fn fresh(props: &Props, r: &Read) -> String {
     let t = props.ui.t;
     let n = |n: Option<u64>| n.map(num).unwrap_or_default();
-    match (r.rule, r.etcd, r.stood) {
-        (Rule::Latest, Some(_), Some(_)) if !r.waited.is_empty() => {
-            t.f("fresh.waited", &[("etcd", n(r.etcd)), ("stood", n(r.stood)), ("waited", r.waited.clone())])
-        }
+    match (r.rule, r.etcd, r.cache_revision) {
+        (Rule::Latest, Some(_), Some(_)) if !r.waited.is_empty() => t.f(
+            "fresh.waited",
+            &[("etcd", n(r.etcd)), ("stood", n(r.cache_revision)), ("waited", r.waited.clone())],
+        ),
         (Rule::Latest, Some(_), _) => t.f("fresh.there", &[("etcd", n(r.etcd))]),
         (Rule::Any, ..) => t.f("fresh.any", &[("revision", n(r.revision))]),
         (Rule::AtLeast, ..) => t.f("fresh.at-least", &[("revision", n(r.revision))]),
@@ -87,11 +89,13 @@ fn fresh(props: &Props, r: &Read) -> String {
 fn answer(props: &Props, r: &Read) -> Html {
     let t = props.ui.t;
     let refused = r.code >= 400;
-    let by = match r.by.as_str() {
-        "etcd" => t.s("by.etcd").to_string(),
-        "" => t.s("by.nobody").to_string(),
-        _ if r.etcd.is_some() => t.f("by.asked", &[("name", props.cache.name.clone())]),
-        _ => t.f("by.cache", &[("name", props.cache.name.clone())]),
+    let by = match r.source {
+        Some(ReadSource::Etcd) => t.s("by.etcd").to_string(),
+        None => t.s("by.nobody").to_string(),
+        Some(ReadSource::WatchCache) if r.etcd.is_some() => {
+            t.f("by.asked", &[("name", props.cache.name.clone())])
+        }
+        Some(ReadSource::WatchCache) => t.f("by.cache", &[("name", props.cache.name.clone())]),
     };
     let verb = if r.verb == "watch" { "WATCH" } else { "GET" };
     html! {
@@ -106,8 +110,8 @@ fn answer(props: &Props, r: &Read) -> Html {
                 if matches!(r.code, 410 | 504) { <p>{ if r.code == 410 { t.f("refused.410", &[("oldest", num(props.cache.oldest))]) } else { t.s("refused.504").to_string() } }</p> }
             }
             <dl class="facts">
-                if !refused || !r.by.is_empty() { <div><dt>{ t.s("reads.by") }</dt><dd>{ by }</dd></div> }
-                if !refused && !r.by.is_empty() {
+                if !refused || r.source.is_some() { <div><dt>{ t.s("reads.by") }</dt><dd>{ by }</dd></div> }
+                if !refused && r.source.is_some() {
                     <div><dt>{ t.s("reads.from") }</dt><dd>{ t.f(source(r), &[]) }</dd></div>
                     <div><dt>{ t.s("reads.fresh") }</dt><dd>{ fresh(props, r) }</dd></div>
                 }

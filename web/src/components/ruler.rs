@@ -4,7 +4,7 @@ use protocol::query::{Field, Layer, Part, Role};
 use yew::prelude::*;
 
 use crate::i18n::T;
-use crate::state::link::Hot;
+use crate::state::link::FieldHighlight;
 
 /// Left and right edge of a stretch, px.
 fn span(layer: &Layer, start: u32, end: u32, longest: u32, width: f64) -> (f64, f64) {
@@ -14,7 +14,7 @@ fn span(layer: &Layer, start: u32, end: u32, longest: u32, width: f64) -> (f64, 
 }
 
 /// The smallest stretch that holds the hot field, of some roles.
-fn stretch(layer: &Layer, fields: &[Field], hot: &Hot, roles: &[Role]) -> Option<(u32, u32)> {
+fn stretch(layer: &Layer, fields: &[Field], hot: &FieldHighlight, roles: &[Role]) -> Option<(u32, u32)> {
     let mine = || {
         layer
             .marks
@@ -30,7 +30,7 @@ const OWN: [Role; 3] = [Role::Value, Role::Tag, Role::Covers];
 /// Draws nothing when a side is missing.
 pub fn ruler(
     t: T,
-    hot: &Hot,
+    hot: &FieldHighlight,
     fields: &[Field],
     before: Option<&Layer>,
     after: Option<&Layer>,

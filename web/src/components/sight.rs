@@ -4,7 +4,7 @@ use gloo::timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::state::link::use_hot;
+use crate::state::link::use_highlight;
 
 /// How long the pointer rests on a field before other panes move, ms: on its way it passes many.
 const REST: u32 = 150;
@@ -17,7 +17,7 @@ where
     T: PartialEq + 'static,
     F: FnOnce(&Element, &str) + 'static,
 {
-    let link = use_hot().link;
+    let link = use_highlight().link;
     let pane = pane.clone();
     use_effect_with((link.hot().cloned(), link.pinned.is_some(), content), move |(path, pinned, _)| {
         let rest = path.clone().zip(pane.cast::<Element>()).and_then(|(path, pane)| {

@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use crate::actions::step;
 use crate::i18n::{duration, num};
-use crate::path;
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
@@ -41,7 +40,7 @@ pub fn span_table(props: &Props) -> Html {
             <table class="tbl spans"><thead><tr><th>{ t.s("start.process") }</th><th>{ t.s(if props.following { "strip.station" } else { "strip.request" }) }</th><th class="r">{ t.s("strip.begins") }</th><th class="r">{ t.s("strip.took") }</th><th class="r"><button class="l" onclick={drawing}>{ t.s("twin.drawing") }</button></th></tr></thead>
                 <tbody>{ for spans.iter().take(ROWS).map(|s| {
                     let (event, ui) = (s.event, props.ui.clone());
-                    let name = if props.following { path::name(&s.stage) } else { s.stage.clone() };
+                    let name = s.label.clone();
                     let now = props.current == Some(s.span);
                     html! {
                         <tr key={s.span.to_string()} aria-current={now.then_some("step")}><td lang="en">{ &s.process }</td>

@@ -2,7 +2,7 @@
 //! members, the fields it changed); what it was given and what it gave. Where a stage was passed several times (attempts,
 //! members), each passing can be chosen.
 
-use protocol::query::{Cluster, Field, Form, Layer, Path, Stage, Stop};
+use protocol::query::{Cluster, Field, Form, Layer, Path, StageDetail, StageSpan};
 use yew::prelude::*;
 
 use super::changes::changes;
@@ -17,14 +17,14 @@ use crate::i18n::{duration, num};
 use crate::path;
 use crate::sentence;
 use crate::state::Ptr;
-use crate::state::link::{Hot, use_hot};
+use crate::state::link::{FieldHighlight, use_highlight};
 use crate::state::view::ViewAction;
 use crate::ui::{Seg, Ui};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub stage: Ptr<Stage>,
+    pub stage: Ptr<StageDetail>,
     pub path: Ptr<Path>,
     pub cluster: Ptr<Cluster>,
     pub wide: usize,
@@ -34,11 +34,11 @@ pub struct Props {
     pub children: Html,
 }
 
-fn fields(s: &Stage) -> &[Field] {
+fn fields(s: &StageDetail) -> &[Field] {
     &s.fields
 }
 
-fn side(s: &Stage, index: usize) -> Option<&Layer> {
+fn side(s: &StageDetail, index: usize) -> Option<&Layer> {
     if index == 0 { s.before.as_ref() } else { s.after.as_ref() }
 }
 
@@ -47,7 +47,7 @@ fn is_text(layer: &Layer) -> bool {
 }
 
 /// Whether both sides are the same bytes.
-fn unchanged(s: &Stage) -> bool {
+fn unchanged(s: &StageDetail) -> bool {
     match (&s.before, &s.after) {
         (Some(a), Some(b)) => a.data == b.data && a.total == b.total && a.at == b.at,
         _ => false,
@@ -55,13 +55,13 @@ fn unchanged(s: &Stage) -> bool {
 }
 
 /// Rows of bytes that each side may take so that the panel is filled and not scrolled.
-fn rows(s: &Stage, height: i32) -> usize {
+fn rows(s: &StageDetail, height: i32) -> usize {
     let bytes = |l: &Option<Layer>| l.as_ref().is_some_and(|l| !is_text(l));
     let sides = match (bytes(&s.before), bytes(&s.after), unchanged(s)) {
         (true, true, false) => 2,
         _ => 1,
     };
-    let said = decision::rest(&s.stop).len() as i32 * 20;
+    let said = decision::details(&s.span).len() as i32 * 20;
     let lines: usize = [&s.before, &s.after].into_iter().flatten().map(|l| l.rows.len()).sum();
     let ruler = if sides == 2 { 96 } else { 0 };
     let taken = 44 + 48 + said + 44 + ruler + sides * 40 + lines as i32 * 20;
@@ -71,36 +71,37 @@ fn rows(s: &Stage, height: i32) -> usize {
 #[component(StagePanel)]
 pub fn stage_panel(props: &Props) -> Html {
     let t = props.ui.t;
-    let hot = use_hot();
+    let hot = use_highlight();
     let s = &props.stage;
-    let stop = &s.stop;
+    let stop = &s.span;
     let took = match stop.end {
         Some(end) => t.f("station.took", &[("time", duration(end.saturating_sub(stop.start)))]),
         None => t.s("station.running").to_string(),
     };
-    let place = sentence::place(t, &stop.stage);
-    let in_etcd = ["propose", "append", "quorum", "commit", "apply", "mvcc", "db-page"];
+    let place = sentence::place(t, stop.stage);
+    let in_etcd = path::WRITE.contains(&(stop.stage, path::Group::Etcd));
+    let status = trace::find!(stop.attributes, trace::Attribute::ErrorResponse { message, .. } => &**message);
     html! {
         <div class="station">
             <div class="head">
-                <h2 lang="en">{ path::name(&stop.stage) }</h2>
-                <span class="ink2 cut">{ t.f(&format!("gloss.{}", stop.stage), &[]) }</span>
+                <h2 lang="en">{ stop.stage.name() }</h2>
+                <span class="ink2 cut">{ t.f(&format!("gloss.{}", stop.stage.id()), &[]) }</span>
                 <span class="sp" />
                 { passings(props, stop) }
                 <span class="lab">{ place.map(|p| format!("{p} · ")).unwrap_or_default() }{ took }</span>
             </div>
             <div class="scroll fill" tabindex="0" role="group" aria-label={t.s("station.label")}>
                 <p class="decided"><Prose ui={props.ui.clone()} text={decision::sentence(t, stop)} /></p>
-                if let Some(error) = stop.error.as_deref().or(decision::fact(stop, "message")) {
+                if let Some(error) = stop.attributes.error().or(status) {
                     <div class="err" role="alert"><code lang="en">{ error }</code></div>
                 }
                 { story(t, &props.path) }
                 <dl class="facts">
-                    { for decision::rest(stop).into_iter().map(|(name, value)| html! {
+                    { for decision::details(stop).into_iter().map(|(name, value)| html! {
                         <div><dt lang="en">{ name }</dt><dd lang="en">{ value }</dd></div>
                     }) }
                 </dl>
-                if in_etcd.contains(&stop.stage.as_str()) { { members(t, &props.path, &props.cluster) } }
+                if in_etcd { { members(t, &props.path, &props.cluster) } }
                 if !s.changes.is_empty() { { changes(&props.ui, &hot, &s.changes) } }
                 { super::sample::list(t, stop) }
                 if unchanged(s) {
@@ -117,19 +118,19 @@ pub fn stage_panel(props: &Props) -> Html {
 }
 
 /// Which passing of this stage is shown: each attempt, each member, or each client that was told.
-fn passings(props: &Props, shown: &Stop) -> Html {
+fn passings(props: &Props, shown: &StageSpan) -> Html {
     let t = props.ui.t;
-    let all: Vec<&Stop> = props.path.stops.iter().filter(|s| s.stage == shown.stage).collect();
+    let all: Vec<&StageSpan> = props.path.spans.iter().filter(|s| s.stage == shown.stage).collect();
     if all.len() < 2 || all.len() > 6 {
         return Html::default();
     }
-    let attempts = all.iter().any(|s| s.attempt > 1);
+    let attempts = all.iter().any(|s| s.attributes.attempt() > 1);
     let members = all.iter().any(|s| s.process != shown.process);
-    let name = |s: &&Stop| -> AttrValue {
+    let name = |s: &&StageSpan| -> AttrValue {
         if attempts {
-            t.f("path.attempt", &[("n", s.attempt.to_string())]).into()
+            t.f("path.attempt", &[("n", s.attributes.attempt().to_string())]).into()
         } else {
-            decision::fact(s, "client").filter(|_| !members).unwrap_or(&s.process).to_owned().into()
+            s.attributes.watcher().filter(|_| !members).unwrap_or(&s.process).to_owned().into()
         }
     };
     let options: Vec<AttrValue> = all.iter().map(name).collect();
@@ -140,7 +141,7 @@ fn passings(props: &Props, shown: &Stop) -> Html {
     html! { <Seg label={t.s("station.passings")} {options} {chosen} {choose} /> }
 }
 
-fn ruler_section(props: &Props, hot: &Hot) -> Html {
+fn ruler_section(props: &Props, hot: &FieldHighlight) -> Html {
     let s = &props.stage;
     let bytes = |l: &Option<Layer>| {
         l.as_ref().is_some_and(|l| matches!(l.form, Form::Protobuf | Form::Stored | Form::Message))
@@ -169,9 +170,9 @@ fn layer(props: &Props, index: usize, title: &str) -> Html {
                 </dl>
             }
             if is_text(layer) {
-                <Text<Stage> ui={props.ui.clone()} {at} {label} numbers={false} />
+                <Text<StageDetail> ui={props.ui.clone()} {at} {label} numbers={false} />
             } else {
-                <Hex<Stage> ui={props.ui.clone()} {at} {label} rows={rows(&props.stage, props.room.1)} wide={props.wide}
+                <Hex<StageDetail> ui={props.ui.clone()} {at} {label} rows={rows(&props.stage, props.room.1)} wide={props.wide}
                     text={props.room.0 >= 480 || props.wide == 8} />
             }
         </div>
@@ -185,8 +186,8 @@ mod tests {
     #[test]
     fn bytes_take_the_height_that_is_there() {
         let layer = |n: u8| Some(Layer { form: Form::Protobuf, data: vec![n], total: 1, ..Layer::default() });
-        let two = Stage { before: layer(1), after: layer(2), ..Stage::default() };
-        let same = Stage { before: layer(1), after: layer(1), ..Stage::default() };
+        let two = StageDetail { before: layer(1), after: layer(2), ..StageDetail::default() };
+        let same = StageDetail { before: layer(1), after: layer(1), ..StageDetail::default() };
         assert!(unchanged(&same) && !unchanged(&two));
         assert_eq!(rows(&two, 100), 4);
         assert!(rows(&same, 616) > 2 * rows(&two, 616));

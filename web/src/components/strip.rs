@@ -11,7 +11,6 @@ use yew::prelude::*;
 
 use crate::actions::step;
 use crate::i18n::duration;
-use crate::path;
 use crate::state::Ptr;
 use crate::ui::Ui;
 use crate::windows::STRIP;
@@ -176,8 +175,8 @@ fn passing(strip: &Strip, members: &[&str], starts: &[(u32, u64)], x: &impl Fn(u
         let wide = (right - left - 1.0).max(2.0);
         let colour = if s.waiting { 0 } else { 2 - usize::from(s.process == "kube-apiserver") };
         let _ = write!(paths[colour].1, "M{left} {top}h{wide}v{high}h-{wide}z");
-        if fits(s, (top, high), (left, wide), &s.stage, starts, x) {
-            names.push(html! { <text key={s.span.to_string()} x={(left + 5.0).to_string()} y={(top + 10.0).to_string()} lang="en" class="inbar" style="fill:var(--s0)">{ &s.stage }</text> });
+        if fits(s, (top, high), (left, wide), &s.label, starts, x) {
+            names.push(html! { <text key={s.span.to_string()} x={(left + 5.0).to_string()} y={(top + 10.0).to_string()} lang="en" class="inbar" style="fill:var(--s0)">{ &s.label }</text> });
         }
     }
     html! { <>{ for paths.into_iter().map(|(fill, d)| html! { <path class="span" {fill} {d} /> }) }<g>{ for names }</g></> }
@@ -209,7 +208,7 @@ fn span(
     let (left, right) = (x(s.start), x(s.end.unwrap_or(now)));
     let wide = (right - left - 1.0).max(1.5);
     // A stage of the followed request, or a request as a whole.
-    let name = if props.following { path::name(&s.stage) } else { s.stage.clone() };
+    let name = s.label.clone();
     let room = fits(s, (top, high), (left, wide), &name, starts, x);
     let current = props.current == Some(s.span) && !props.past;
     let fill = match (current && !s.waiting, s.waiting, s.process == "kube-apiserver") {

@@ -3,7 +3,8 @@
 //! layers are who put them there. A chosen stage opens below, in the room of the watch cache.
 
 use protocol::query::cache::Cache;
-use protocol::query::{Cluster, Member, Now, Origin, Path, RaftRole, Request, Stage, Stop};
+use protocol::query::{Cluster, Member, Now, Origin, Path, RaftRole, Request, StageDetail, StageSpan};
+use trace::Stage;
 use yew::prelude::*;
 
 use super::glossary::Prose;
@@ -14,7 +15,7 @@ use super::start::role_key;
 use super::tree::{origin_class, origin_key};
 use crate::actions::step;
 use crate::i18n::num;
-use crate::path::{self, Group, WRITE};
+use crate::path::{Group, WRITE};
 use crate::state::Ptr;
 use crate::state::view::{Pane, Panel, ViewAction, ViewKind};
 use crate::ui::{Twin, Ui, icon};
@@ -27,9 +28,9 @@ const PARTS: [(&str, usize); 4] =
     [("sys.handlers", 3), ("sys.body", 2), ("sys.registry", 4), ("sys.storage", 5)];
 
 /// The ways back, from right to left.
-const BACK: [(&str, &[&str]); 2] = [
-    ("sys.answer", &["answer", "txn-response"]),
-    ("sys.events", &["watcher", "watch-cache", "reflector", "etcd-watch"]),
+const BACK: [(&str, &[Stage]); 2] = [
+    ("sys.answer", &[Stage::Response, Stage::TxnResponse]),
+    ("sys.events", &[Stage::Watcher, Stage::WatchCache, Stage::Reflector, Stage::EtcdWatch]),
 ];
 
 #[derive(Properties, PartialEq)]
@@ -43,7 +44,7 @@ pub struct Props {
     pub cache: Option<Ptr<Cache>>,
     /// The stage that was chosen, and its panel.
     pub chosen: Option<u64>,
-    pub stage: Option<Ptr<Stage>>,
+    pub stage: Option<Ptr<StageDetail>>,
     pub table: bool,
     pub past: bool,
     /// Width and height that an opened stage has, px.
@@ -60,15 +61,15 @@ fn reach(ui: &Ui) -> Callback<MouseEvent> {
 }
 
 /// What a stage has come to; of one that every member has, what it has come to in this process.
-fn class(props: &Props, stage: &str, process: Option<&str>, stops: &[&Stop]) -> &'static str {
+fn class(props: &Props, stage: Stage, process: Option<&str>, stops: &[&StageSpan]) -> &'static str {
     let current = props.now.now.as_ref().filter(|_| props.now.ended.is_none());
-    let here = |now: &Stop| now.stage == stage && process.is_none_or(|p| now.process == p);
-    let next = current.is_some() && props.now.next.as_deref() == Some(stage);
+    let here = |now: &StageSpan| now.stage == stage && process.is_none_or(|p| now.process == p);
+    let next = current.is_some() && props.now.next == Some(stage);
     // An entry comes to the leader first.
     let leads = |p| props.cluster.members.iter().any(|m| m.name == p && m.role == RaftRole::Leader);
     match stops.last() {
         _ if current.is_some_and(here) => "cur",
-        Some(stop) if stop.error.is_some() => "refused",
+        Some(stop) if stop.attributes.error().is_some() => "refused",
         Some(_) if stops.iter().any(|stop| stop.passed) => "done",
         // It has begun, but nothing can be seen of it yet.
         Some(_) if next => "next",
@@ -79,7 +80,7 @@ fn class(props: &Props, stage: &str, process: Option<&str>, stops: &[&Stop]) -> 
 
 /// The request that is shown has ended.
 fn over(props: &Props) -> bool {
-    props.now.ended.is_some() || props.now.trace.is_none() && !props.path.stops.is_empty()
+    props.now.ended.is_some() || props.now.trace.is_none() && !props.path.spans.is_empty()
 }
 
 /// Of a stage without a stop: it may still come, unless the request is over.
@@ -88,18 +89,18 @@ fn unvisited(props: &Props) -> &'static str {
 }
 
 /// What a stage gave on, bytes; of the transaction that is what was sent, not its answer.
-fn gave(stop: &Stop) -> Option<u32> {
-    if stop.stage == "client-txn" { stop.before } else { stop.after }
+fn gave(stop: &StageSpan) -> Option<u32> {
+    if stop.stage == Stage::ClientTxn { stop.before } else { stop.after }
 }
 
-fn stops<'a>(props: &'a Props, stage: &str, process: Option<&str>) -> Vec<&'a Stop> {
-    props.path.stops.iter().filter(|s| s.stage == stage && process.is_none_or(|p| s.process == p)).collect()
+fn stops<'a>(props: &'a Props, stage: Stage, process: Option<&str>) -> Vec<&'a StageSpan> {
+    props.path.spans.iter().filter(|s| s.stage == stage && process.is_none_or(|p| s.process == p)).collect()
 }
 
 #[component(System)]
 pub fn system(props: &Props) -> Html {
     let t = props.ui.t;
-    let following = !props.path.stops.is_empty();
+    let following = !props.path.spans.is_empty();
     let head = match (following, over(props)) {
         (false, _) => "sys.rest",
         (true, false) => "sys.following",
@@ -127,8 +128,8 @@ pub fn system(props: &Props) -> Html {
 fn clients(props: &Props, following: bool) -> Html {
     let t = props.ui.t;
     let request = &props.path.request;
-    let kubectl = stops(props, "kubectl", None);
-    let origins = props.path.stops.iter().flat_map(|s| &s.sample).map(|(o, _)| *o);
+    let kubectl = stops(props, Stage::Kubectl, None);
+    let origins = props.path.spans.iter().flat_map(|s| &s.size_breakdown).map(|(o, _)| *o);
     let mut origins: Vec<Origin> = origins.collect();
     origins.sort_unstable();
     origins.dedup();
@@ -137,7 +138,7 @@ fn clients(props: &Props, following: bool) -> Html {
             <h3>{ t.s("sys.clients") }</h3>
             <div class="sclient"><b lang="en">{ "kubectl" }</b>
                 if following { <span class="lab mono" lang="en">{ format!("{} {}", request.verb, request.target) }</span> } else { <span class="lab">{ t.s("sys.waits") }</span><button class="l lab reach" data-do="manifest" onclick={reach(&props.ui)}>{ t.s("sys.manifest") }</button> }
-                { dot(props, "kubectl", None, &kubectl, true) }</div>
+                { dot(props, Stage::Kubectl, None, &kubectl, true) }</div>
             { for props.typed.iter().filter(|typed| typed.trace > request.trace).map(|r| typed(&props.ui, r)) }
             if following {
                 <ul class="plain lgd"><li class="lab">{ t.s("sys.height") }</li>
@@ -172,7 +173,7 @@ fn names(c: &Cache) -> Vec<String> {
 }
 
 /// A stage as a point on its line; it can be opened once it has been passed.
-fn dot(props: &Props, stage: &'static str, process: Option<&str>, stops: &[&Stop], named: bool) -> Html {
+fn dot(props: &Props, stage: Stage, process: Option<&str>, stops: &[&StageSpan], named: bool) -> Html {
     let t = props.ui.t;
     let class = class(props, stage, process, stops);
     let said = match class {
@@ -191,21 +192,23 @@ fn dot(props: &Props, stage: &'static str, process: Option<&str>, stops: &[&Stop
     });
     html! {
         <button type="button" class={classes!("sst", class, on.then_some("sel"), (props.past && class == "cur").then_some("past"))} aria-pressed={on.to_string()}
-            aria-disabled={span.is_none().to_string()} aria-current={(class == "cur").then_some("step")} data-at={stage} onclick={click}>
-            <span class={if named { "vh" } else { "sn" }} lang="en">{ path::name(stage) }</span><span class="sd" /><span class="vh">{ said }</span>
+            aria-disabled={span.is_none().to_string()} aria-current={(class == "cur").then_some("step")} data-at={stage.id()} onclick={click}>
+            <span class={if named { "vh" } else { "sn" }} lang="en">{ stage.name() }</span><span class="sd" /><span class="vh">{ said }</span>
         </button>
     }
 }
 
 /// The layers of a core sample; what this stage added is solid, what came in is a tint.
-fn core(before: Option<&Stop>, stop: &Stop, longest: u32) -> Html {
+fn core(before: Option<&StageSpan>, stop: &StageSpan, longest: u32) -> Html {
     let Some(after) = gave(stop).filter(|_| longest > 0) else { return Html::default() };
     let px = |n: u32| format!("height:{:.1}px", f64::from(n) * HIGH / f64::from(longest));
-    let had = |o: Origin| before.and_then(|b| b.sample.iter().find(|(x, _)| *x == o)).map_or(0, |(_, n)| *n);
+    let had = |o: Origin| {
+        before.and_then(|b| b.size_breakdown.iter().find(|(x, _)| *x == o)).map_or(0, |(_, n)| *n)
+    };
     html! {
         <span class="col" aria-hidden="true">
-            if stop.sample.is_empty() { <i class="sealed" style={px(after)} /> }
-            { for stop.sample.iter().map(|(o, n)| {
+            if stop.size_breakdown.is_empty() { <i class="sealed" style={px(after)} /> }
+            { for stop.size_breakdown.iter().map(|(o, n)| {
                 let old = had(*o).min(*n);
                 html! {
                     <>
@@ -222,17 +225,17 @@ fn core(before: Option<&Stop>, stop: &Stop, longest: u32) -> Html {
 fn server(props: &Props) -> Html {
     let t = props.ui.t;
     let longest = sample::scale(&props.path);
-    let mut before: Option<&Stop> = None;
+    let mut before: Option<&StageSpan> = None;
     let columns: Vec<Html> = WRITE
         .iter()
         .filter(|(_, group)| *group == Group::ApiServer)
-        .map(|(stage, _)| {
+        .map(|&(stage, _)| {
             let passed = stops(props, stage, None);
             // What a stage only looks at goes on as it came.
             let seen =
                 passed.last().map(|stop| if stop.after.is_some() { *stop } else { before.unwrap_or(stop) });
             let core = seen.map(|stop| core(before, stop, longest)).unwrap_or_default();
-            before = passed.last().copied().filter(|s| !s.sample.is_empty()).or(before);
+            before = passed.last().copied().filter(|s| !s.size_breakdown.is_empty()).or(before);
             html! { <li>{ dot(props, stage, None, &passed, false) }{ core }</li> }
         })
         .collect();
@@ -242,11 +245,11 @@ fn server(props: &Props) -> Html {
             <h3 lang="en">{ "kube-apiserver" }<span class="lab">{ state.map(|p| p.state.clone()) }</span></h3>
             <div class="sparts" aria-hidden="true">{ for PARTS.iter().map(|(key, n)| html! { <span class="lab" style={format!("grid-column:span {n}")}>{ t.f(key, &[]) }</span> }) }</div>
             <ol class="plain sline fourteen" aria-label={t.s("path.label")}>{ for columns }</ol>
-            if props.path.stops.is_empty() {
+            if props.path.spans.is_empty() {
                 <div class="srest">{ for PARTS.iter().map(|(key, _)| html! { <span>{ t.f(&format!("{key}.text"), &[]) }</span> }) }</div>
             }
             { for BACK.iter().map(|(key, stages)| html! {
-                <div class="sback"><span class="lab">{ "← " }{ t.f(key, &[]) }</span><ol class="plain">{ for stages.iter().map(|s| html! { <li>{ dot(props, s, None, &stops(props, s, None), false) }</li> }) }</ol></div>
+                <div class="sback"><span class="lab">{ "← " }{ t.f(key, &[]) }</span><ol class="plain">{ for stages.iter().map(|&s| html! { <li>{ dot(props, s, None, &stops(props, s, None), false) }</li> }) }</ol></div>
             }) }
             if let (Some(stage), true) = (&props.stage, props.chosen.is_some()) {
                 <div class="lens"><button class="tool sm" aria-label={t.s("panel.close")} onclick={{
@@ -306,13 +309,13 @@ fn member(props: &Props, m: &Member) -> Html {
     let leads = m.role == RaftRole::Leader;
     let view = props.ui.view.clone();
     let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Consensus)));
-    let passed = ["append", "apply", "mvcc", "db-page"];
+    let passed = [Stage::Append, Stage::Apply, Stage::Mvcc, Stage::DbPage];
     html! {
         <div class={classes!("sbox", leads.then_some("leads"))}>
             <h3><button class="l" lang="en" onclick={open}>{ format!("etcd {}", m.name) }</button><span class="lab">{ t.s(role_key(m.role)) }</span></h3>
             <ol class="plain sline" aria-label={t.f("cluster.log", &[("name", m.name.clone())])}>
-                { for WRITE.iter().filter(|(s, g)| *g == Group::Etcd && (leads || passed.contains(s))).map(|(stage, _)| {
-                    let here = (!leads || passed.contains(stage)).then_some(m.name.as_str());
+                { for WRITE.iter().filter(|(s, g)| *g == Group::Etcd && (leads || passed.contains(s))).map(|&(stage, _)| {
+                    let here = (!leads || passed.contains(&stage)).then_some(m.name.as_str());
                     html! { <li>{ dot(props, stage, here, &stops(props, stage, here), false) }</li> }
                 }) }
             </ol>
@@ -339,8 +342,8 @@ fn table(props: &Props) -> Html {
                         "refused" => t.s("path.refused"),
                         _ => unvisited(props),
                     };
-                    let whose: Vec<String> = stop.iter().flat_map(|s| &s.sample).map(|(o, n)| format!("{} {}", t.s(origin_key(*o)), num(*n))).collect();
-                    html! { <tr><td lang="en"><b>{ path::name(stage) }</b></td><td lang="en">{ stop.map(|s| s.process.clone()) }</td><td>{ state }</td>
+                    let whose: Vec<String> = stop.iter().flat_map(|s| &s.size_breakdown).map(|(o, n)| format!("{} {}", t.s(origin_key(*o)), num(*n))).collect();
+                    html! { <tr><td lang="en"><b>{ stage.name() }</b></td><td lang="en">{ stop.map(|s| s.process.clone()) }</td><td>{ state }</td>
                         <td class="r">{ stop.and_then(|s| gave(s)).map(num) }</td><td class="wrap">{ whose.join(", ") }</td></tr> }
                 }) }</tbody></table>
         </div>

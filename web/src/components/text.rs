@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::hex::LayerRef;
 use super::sight::use_sight;
 use crate::state::Ptr;
-use crate::state::link::{Hot, LinkAction, use_hot};
+use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
 use crate::ui::Ui;
 
 /// Longer texts are shown up to here and say so.
@@ -96,7 +96,7 @@ fn reveal(pane: &web_sys::Element) {
 
 #[component(Text)]
 pub fn text<W: 'static>(props: &Props<W>) -> Html {
-    let hot = use_hot();
+    let hot = use_highlight();
     // The text with the field may come later.
     let node = use_node_ref();
     let has = (props.at.fields)(&props.at.window).iter().any(|f| hot.is(&f.path));
@@ -130,7 +130,7 @@ pub fn text<W: 'static>(props: &Props<W>) -> Html {
 struct LineProps {
     ui: Ui,
     pieces: Ptr<Vec<Piece>>,
-    hot: Hot,
+    hot: FieldHighlight,
     number: Option<usize>,
     alone: bool,
 }
@@ -150,7 +150,7 @@ fn line(props: &LineProps) -> Html {
     }
 }
 
-fn piece(props: &LineProps, hot: &Hot, piece: &Piece) -> Html {
+fn piece(props: &LineProps, hot: &FieldHighlight, piece: &Piece) -> Html {
     let Some((field, origin)) = piece.field.as_ref().filter(|_| !piece.tag) else {
         return html! { <span class="k">{ &piece.text }</span> };
     };

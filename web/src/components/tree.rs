@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::icicle::label;
 use super::sight::use_sight;
 use crate::state::Ptr;
-use crate::state::link::{Hot, LinkAction, use_hot};
+use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
 use crate::ui::Ui;
 
 /// The class that carries an origin's muted tint and texture.
@@ -136,7 +136,7 @@ pub fn tree(props: &Props) -> Html {
     let closed = use_state(|| None::<BTreeSet<Id>>);
     let cursor = use_state(|| None::<usize>);
     let node = use_node_ref();
-    let hot = use_hot();
+    let hot = use_highlight();
     let t = props.ui.t;
     let fields = &props.value.fields;
     let at_first = use_memo(props.value.clone(), |value| closed_at_first(&value.fields));
@@ -226,7 +226,7 @@ fn path(field: &Field) -> Option<Rc<str>> {
 struct RowProps {
     ui: Ui,
     value: Ptr<Value>,
-    hot: Hot,
+    hot: FieldHighlight,
     i: usize,
     shut: bool,
     at_cursor: bool,

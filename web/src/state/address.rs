@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use trace::Stage;
 use yew::Reducible;
 
 use crate::actions::lesson::view_kind;
@@ -53,8 +54,11 @@ pub fn read(view: View) -> View {
         Panel::NAMES.into_iter().find(|(name, _)| panel.as_deref() == Some(name)).map(|(_, panel)| panel);
     v.word = host::param("word");
     // What the stage is, and what it did as soon as a request has passed it.
-    v.told = host::param("station").filter(|s| path::WRITE.iter().any(|(name, _)| name == s));
-    v.ahead = path::WRITE.iter().map(|(name, _)| *name).find(|name| v.told.as_deref() == Some(name));
+    v.lesson_stage = host::param("stage")
+        .or_else(|| host::param("station"))
+        .and_then(|id| Stage::from_id(&id))
+        .filter(|stage| path::number(*stage).is_some());
+    v.ahead = v.lesson_stage;
     v
 }
 
@@ -82,11 +86,11 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     if v.view_kind == ViewKind::Bytes && v.subject != Subject::default() {
         out.push(("source", v.subject.name().to_string()));
     }
-    let chosen = s.path.stops.iter().find(|stop| Some(stop.span) == v.span).map(|stop| stop.stage.as_str());
+    let chosen = s.path.spans.iter().find(|stop| Some(stop.span) == v.span).map(|stop| stop.stage);
     if let Some(stage) =
         v.ahead.or(chosen).filter(|_| matches!(v.view_kind, ViewKind::System | ViewKind::Pipeline))
     {
-        out.push(("station", stage.to_string()));
+        out.push(("stage", stage.id().to_owned()));
     }
     if let Some((name, panel)) = Panel::NAMES.into_iter().find(|(_, panel)| v.panel == Some(*panel)) {
         out.push(("panel", name.to_string()));

@@ -126,8 +126,8 @@ impl Reducible for Link {
 
 /// The hot field and the looks of all; who asks is drawn again when either changes.
 #[hook]
-pub fn use_hot() -> Hot {
-    Hot {
+pub fn use_highlight() -> FieldHighlight {
+    FieldHighlight {
         link: use_context::<Link>().unwrap_or_default(),
         slots: use_context::<Ptr<Slots>>().unwrap_or_default(),
     }
@@ -135,20 +135,20 @@ pub fn use_hot() -> Hot {
 
 /// What the parts that draw fields know of them.
 #[derive(Clone, PartialEq)]
-pub struct Hot {
+pub struct FieldHighlight {
     pub link: Link,
     pub slots: Ptr<Slots>,
 }
 
-impl Hot {
+impl FieldHighlight {
     pub fn is(&self, path: &str) -> bool {
         self.link.hot().is_some_and(|hot| related(hot, path))
     }
 
     /// The same for a part that has only these fields: it stays equal, and is not drawn again, while others are hot.
-    pub fn among<'a>(&self, mut paths: impl Iterator<Item = &'a str>) -> Hot {
+    pub fn among<'a>(&self, mut paths: impl Iterator<Item = &'a str>) -> FieldHighlight {
         let link = if paths.any(|path| self.is(path)) { self.link.clone() } else { Link::default() };
-        Hot { link, slots: self.slots.clone() }
+        FieldHighlight { link, slots: self.slots.clone() }
     }
 
     /// The slot's attributes: hue and pattern, 0 for a field that has none.

@@ -105,7 +105,7 @@ pub struct Session {
     pub strip: Ptr<query::Strip>,
     pub requests: Ptr<Vec<query::Request>>,
     pub path: Ptr<query::Path>,
-    pub stage: Option<Ptr<query::Stage>>,
+    pub stage: Option<Ptr<query::StageDetail>>,
     pub keys: Ptr<query::Keys>,
     /// Keys that begin as the one that is being typed.
     pub offered: Ptr<query::Keys>,
@@ -118,7 +118,7 @@ pub struct Session {
     pub text: Option<Ptr<query::Value>>,
     pub cluster: Ptr<query::Cluster>,
     /// The newest thing that happened to the cluster itself.
-    pub news: Option<query::Happening>,
+    pub news: Option<trace::ClusterEvent>,
     /// Another time is shown: what the cluster's window says next is no news.
     pub rewound: bool,
     pub cache: Option<Ptr<query::cache::Cache>>,

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use protocol::SpanId;
 use protocol::query::ClientFilter;
 use protocol::view::Breakpoint;
+use trace::Stage;
 use yew::Reducible;
 
 pub use super::subject::{Carried, Own, Subject};
@@ -146,9 +147,9 @@ pub struct View {
     /// A stage chosen by hand; else the current one.
     pub span: Option<SpanId>,
     /// A stage that has not run, chosen by hand.
-    pub ahead: Option<&'static str>,
+    pub ahead: Option<Stage>,
     /// A stage that a lesson speaks of: opened as soon as the followed request has passed it.
-    pub told: Option<String>,
+    pub lesson_stage: Option<Stage>,
     /// How fast time runs, times 1000.
     pub speed: u32,
     pub prefix: String,
@@ -215,7 +216,7 @@ impl View {
             layer: 0,
             span: None,
             ahead: None,
-            told: None,
+            lesson_stage: None,
             speed: 1000,
             prefix: "/registry/".into(),
             key: None,
@@ -264,8 +265,8 @@ pub enum ViewAction {
     Lower(Lower),
     Layer(usize),
     Span(Option<SpanId>),
-    Ahead(&'static str),
-    Told(Option<String>),
+    Ahead(Stage),
+    LessonStage(Option<Stage>),
     Speed(u32),
     Prefix(String),
     Typing(String),
@@ -405,10 +406,10 @@ impl Reducible for View {
                 v.span = span;
                 v.carried.span = None;
                 v.ahead = None;
-                v.told = None;
+                v.lesson_stage = None;
             }
             ViewAction::Ahead(stage) => v.ahead = Some(stage),
-            ViewAction::Told(stage) => v.told = stage,
+            ViewAction::LessonStage(stage) => v.lesson_stage = stage,
             ViewAction::Speed(speed) => v.speed = speed,
             ViewAction::Prefix(prefix) => {
                 v.prefix = prefix;

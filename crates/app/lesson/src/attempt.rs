@@ -259,7 +259,7 @@ fn render(
         view: s.view.clone(),
         key: s.key.clone(),
         revision: s.revision.as_ref().and_then(|p| first(p).parse().ok()),
-        stage: s.stage.clone(),
+        stage: s.stage,
         field: s.field.clone(),
         cache: s.cache.clone(),
         open: s.open.clone(),

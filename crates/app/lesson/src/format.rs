@@ -10,6 +10,7 @@ use protocol::Config;
 use protocol::lesson::Stop;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
+use trace::Stage;
 
 /// Longest file that is read, bytes.
 pub const LONGEST: usize = 1 << 20;
@@ -77,7 +78,7 @@ pub struct ViewSelection {
     /// A number, or an expression that gives one.
     pub revision: Option<Program>,
     /// The stage to open.
-    pub stage: String,
+    pub stage: Option<Stage>,
     /// The field to mark: `spec.containers[0].image`.
     pub field: String,
     /// The watch cache to show: `pods`.
@@ -284,16 +285,17 @@ fn step(at: &At) -> Step {
     step
 }
 
-fn stages() -> Vec<String> {
-    session::stage_names().collect()
+/// Reads the `stage` field, which older lessons call `station`.
+fn stage_field(at: &At) -> Option<Stage> {
+    at.get("stage").stage().or(at.get("station").stage())
 }
 
 fn view(at: &At) -> Option<ViewSelection> {
     if at.missing() {
         return None;
     }
-    at.only(&["view", "key", "revision", "station", "field", "cache", "open"]);
-    let stages = stages();
+    at.only(&["view", "key", "revision", "stage", "station", "field", "cache", "open"]);
+
     let revision = at.get("revision");
     Some(ViewSelection {
         view: at.get("view").word(&VIEWS),
@@ -303,7 +305,7 @@ fn view(at: &At) -> Option<ViewSelection> {
             None if revision.missing() => None,
             None => revision.program(),
         },
-        stage: at.get("station").word(&stages.iter().map(String::as_str).collect::<Vec<_>>()),
+        stage: stage_field(at),
         field: at.get("field").string(),
         cache: at.get("cache").string(),
         open: at.get("open").string(),
@@ -314,12 +316,12 @@ fn stop(at: &At) -> Option<Stop> {
     if at.missing() {
         return None;
     }
-    at.only(&["station", "verb", "resource"]);
-    let stages = stages();
+    at.only(&["stage", "station", "verb", "resource"]);
+
     Some(Stop {
-        stage: at.get("station").word(&stages.iter().map(String::as_str).collect::<Vec<_>>()),
         verb: at.get("verb").word(&["GET", "POST", "PUT", "PATCH", "DELETE"]),
         resource: at.get("resource").string(),
+        stage: stage_field(at)?,
     })
 }
 

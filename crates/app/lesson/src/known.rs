@@ -1,9 +1,10 @@
 //! What a lesson's expressions know of the world: the names they may use, and what stands behind each.
 
 use cel::{Program, Scope, Value};
-use session::{Asked, CommandRecord};
+use session::{CommandRecord, RequestSummary};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use trace::{Client, ReadSource};
 
 /// Everything an expression may name; functions with `()`.
 const NAMES: [&str; 27] = [
@@ -65,8 +66,11 @@ impl Requests {
     }
 
     fn note(&mut self, world: &session::Session) {
-        let news =
-            if self.wanted { world.probe().asked(self.newest, &self.open, self.people) } else { Vec::new() };
+        let news = if self.wanted {
+            world.probe().requests(self.newest, &self.open, self.people)
+        } else {
+            Vec::new()
+        };
         if news.is_empty() {
             return;
         }
@@ -86,17 +90,32 @@ impl Requests {
     }
 }
 
-fn request(a: &Asked) -> Value {
+fn request(a: &RequestSummary) -> Value {
+    // Lessons compare these strings, so they must not change.
+    let client = match &a.client {
+        Client::Kubectl => "kubectl",
+        Client::Etcdctl => "etcdctl",
+        Client::Terminal(_) => "curl",
+        Client::Component(name) => name,
+    };
+    let served_by = match a.source {
+        Some(ReadSource::WatchCache) => "cache",
+        Some(ReadSource::Etcd) => "etcd",
+        None => "",
+    };
     Value::map([
-        ("client", a.client.as_str().into()),
+        ("client", client.into()),
         ("verb", a.verb.as_str().into()),
         ("target", a.target.as_str().into()),
         ("resource", a.resource.as_str().into()),
         ("name", a.name.as_str().into()),
         ("code", Value::Int(i64::from(a.code))),
         ("reason", a.reason.as_str().into()),
-        ("stations", Value::list(a.stages.iter().map(|s| s.as_str().into()))),
-        ("answered_by", a.answered_by.into()),
+        ("stages", Value::list(a.stages.iter().map(|stage| stage.id().into()))),
+        ("served_by", served_by.into()),
+        // Aliases for older lessons.
+        ("stations", Value::list(a.stages.iter().map(|stage| stage.legacy_id().into()))),
+        ("answered_by", served_by.into()),
     ])
 }
 

@@ -2,6 +2,7 @@
 
 use crate::read::At;
 use protocol::{Fault, Input};
+use trace::Stage;
 
 /// What a worked solution does in place of the learner.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,9 +34,9 @@ pub enum Move {
         text: String,
     },
     /// Requests wait at a stage from now on.
-    Hold(String),
+    Hold(Stage),
     /// They go on.
-    Release(String),
+    Release(Stage),
     /// Virtual time passes, nanoseconds.
     Sleep(u64),
 }
@@ -129,10 +130,9 @@ impl Move {
             }
             "hold" | "release" => {
                 at.only(&[kind]);
-                let stages: Vec<String> = session::stage_names().collect();
-                let stages: Vec<&str> = stages.iter().map(String::as_str).collect();
+
                 it.needed();
-                let stage = it.word(&stages);
+                let stage = it.stage()?;
                 if kind == "hold" { Move::Hold(stage) } else { Move::Release(stage) }
             }
             _ => {
@@ -182,8 +182,8 @@ impl Move {
             Move::Encryption(None) => "encryption: off".to_owned(),
             Move::Encryption(Some(text)) => format!("encryption:\n{text}"),
             Move::File { path, text } => format!("{path}:\n{text}"),
-            Move::Hold(stage) => format!("hold: {stage}"),
-            Move::Release(stage) => format!("release: {stage}"),
+            Move::Hold(stage) => format!("hold: {}", stage.id()),
+            Move::Release(stage) => format!("release: {}", stage.id()),
             Move::Sleep(nanos) => format!("sleep {}", *nanos as f64 / 1e9),
         }
     }

@@ -4,6 +4,7 @@ use crate::prose::{Prose, Text};
 use apimachinery::json::Json;
 use cel::Program;
 use std::cell::RefCell;
+use trace::Stage;
 
 /// Something wrong with a lesson's file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -175,6 +176,15 @@ impl<'a> At<'a> {
             self.fault(format!("{word:?} is none of {}", words.join(", ")));
         }
         word
+    }
+
+    /// Reads an optional stage identifier.
+    pub fn stage(&self) -> Option<Stage> {
+        self.json.as_str().and_then(Stage::from_id).or_else(|| {
+            // Reports anything but a missing value.
+            self.word(&Stage::ALL.iter().map(|stage| stage.id()).collect::<Vec<_>>());
+            None
+        })
     }
 
     /// An expression.

@@ -5,6 +5,7 @@
 
 use crate::Input;
 use serde::{Deserialize, Serialize};
+use trace::Stage;
 
 /// The languages in which every lesson is written.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -122,8 +123,8 @@ pub struct ViewSelection {
     pub key: String,
     /// The store's revision at which the key is looked at; `None`: the newest.
     pub revision: Option<i64>,
-    /// As in [`crate::query::Stop::stage`].
-    pub stage: String,
+    /// The stage.
+    pub stage: Option<Stage>,
     /// `spec.containers[0].image`
     pub field: String,
     /// A watch cache: `pods`, `deployments.apps`.
@@ -135,8 +136,8 @@ pub struct ViewSelection {
 /// Requests that match stop at a stage. Empty texts match everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stop {
-    /// As in [`crate::query::Stop::stage`].
-    pub stage: String,
+    /// The stage.
+    pub stage: Stage,
     /// `PUT`, `GET`, …
     pub verb: String,
     /// `configmaps`

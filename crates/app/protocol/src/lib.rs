@@ -26,6 +26,7 @@ pub use query::{Query, QueryResult, SubscriptionId};
 pub use view::{Diagnostic, Suggestion, View};
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use trace::Stage;
 
 /// Raised when a type here changes; both sides assert that they agree.
 pub const VERSION: u32 = 1;
@@ -171,15 +172,17 @@ pub enum Input {
     Hold {
         /// Only this request; `None`: any.
         trace: Option<TraceId>,
-        /// As in [`query::Stop::stage`].
-        stage: String,
+        /// The stage.
+        #[serde(alias = "station")]
+        stage: Stage,
     },
     /// Ends a hold; what waited goes on.
     Release {
         /// As in the [`Input::Hold`] that it ends.
         trace: Option<TraceId>,
         /// As in the [`Input::Hold`] that it ends.
-        stage: String,
+        #[serde(alias = "station")]
+        stage: Stage,
     },
     /// What a learner does in the running lesson.
     Lesson(lesson::Act),
@@ -295,10 +298,10 @@ pub enum Run {
     /// Until the followed request (or, without one, any request) enters its next stage, or ends, or nothing more
     /// happens for 60 virtual seconds; then pause.
     StepStage,
-    /// Until the followed request enters this stage (kebab-case, as in [`query::Stop::stage`]); then pause.
+    /// Until the followed request enters this stage; then pause.
     UntilStage {
         /// The one to stop at.
-        stage: String,
+        stage: Stage,
     },
     /// Until every terminal's command has ended, or `limit` nanoseconds of virtual time have passed; then pause.
     UntilIdle {

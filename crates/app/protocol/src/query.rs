@@ -13,7 +13,7 @@ mod value;
 
 pub use cluster::{Cluster, Entry, Link, Member, Process, RaftRole};
 pub use keys::{Key, KeyRow, Keys, Write};
-pub use path::{Happening, Held, Now, Outcome, Path, Request, Stage, Stop, Strip, StripSpan, What};
+pub use path::{Held, Now, Outcome, Path, Request, StageDetail, StageSpan, Strip, StripSpan};
 pub use value::{Change, Field, Form, Layer, Mark, Origin, Part, Role, Step, Value};
 
 use serde::{Deserialize, Serialize};
@@ -53,7 +53,7 @@ pub enum Query {
     Stage {
         /// `None`: the followed one.
         trace: Option<TraceId>,
-        /// The passing that is looked at, as [`Stop::span`] names it.
+        /// The passing that is looked at, as [`StageSpan::span`] names it.
         span: SpanId,
         /// Offset into the payload, bytes.
         at: u32,
@@ -191,7 +191,7 @@ pub enum QueryResult {
     /// To [`Query::Path`].
     Path(Path),
     /// To [`Query::Stage`].
-    Stage(Box<Stage>),
+    Stage(Box<StageDetail>),
     /// To [`Query::Keys`].
     Keys(Keys),
     /// To [`Query::Key`].

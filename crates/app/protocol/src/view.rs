@@ -1,6 +1,7 @@
 //! What the page looks at, and what it asks while someone types. None of this changes the world.
 
 use serde::{Deserialize, Serialize};
+use trace::Stage;
 
 use crate::lesson::Lang;
 use crate::query::{Query, SubscriptionId};
@@ -82,8 +83,8 @@ pub enum Follow {
 /// A stop for every request that matches.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Breakpoint {
-    /// As in [`crate::query::Stop::stage`].
-    pub stage: String,
+    /// The stage.
+    pub stage: Stage,
     /// Only this request.
     pub trace: Option<TraceId>,
     /// Only requests with this verb (`PUT`) or for this resource (`configmaps`); empty: any.

@@ -1,19 +1,18 @@
 //! Fault injection: crashes and pauses processes, degrades links, and holds Raft messages.
 
 use crate::outbox::Outbox;
-use crate::queries::{cluster_events, members};
+use crate::queries::members;
 use cluster::World;
-use protocol::query::{Happening, Member};
+use protocol::query::Member;
 use protocol::{Event, Fault};
 use std::collections::BTreeMap;
+use trace::ClusterEventKind;
 
 /// The longest delay that can be added to a link, in nanoseconds.
 const MAX_DELAY: u64 = 60_000_000_000;
 
 #[derive(Default)]
 pub struct FaultInjector {
-    /// The faults injected so far, oldest first.
-    pub history: Vec<Happening>,
     /// The persisted Raft state of each member at its last crash, by member index.
     pub crashed_members: BTreeMap<usize, Member>,
     /// The target of the leadership transfer in progress.
@@ -31,9 +30,27 @@ fn member_index(world: &World, name: &str) -> Option<usize> {
     (0..world.etcd().len()).find(|i| world.etcd().process(*i).name() == name)
 }
 
+/// Returns the affected process and the cluster event that a fault is recorded as, if any.
+fn cluster_event(fault: &Fault) -> Option<(&str, ClusterEventKind)> {
+    match fault {
+        Fault::Crash { process } => Some((process, ClusterEventKind::Crashed)),
+        Fault::Restart { process } => Some((process, ClusterEventKind::Restarted)),
+        Fault::Pause { process } => Some((process, ClusterEventKind::Paused)),
+        Fault::Resume { process } => Some((process, ClusterEventKind::Resumed)),
+        Fault::Cut { from, to, .. } => Some((from, ClusterEventKind::LinkCut(to.clone()))),
+        Fault::Heal { from, to, .. } => Some((from, ClusterEventKind::LinkHealed(to.clone()))),
+        Fault::Link { .. } | Fault::Lead { .. } => None,
+        // The sequence diagram shows faults of single messages.
+        Fault::HoldMessages { .. } | Fault::ReleaseMessages { .. } => None,
+        Fault::Deliver { .. } | Fault::Drop { .. } | Fault::Duplicate { .. } => None,
+    }
+}
+
 impl FaultInjector {
     pub fn inject(&mut self, fault: Fault, world: &World, outbox: &Outbox) {
-        self.history.extend(cluster_events::fault_event(&fault, world.sim().now().0));
+        if let Some((process, kind)) = cluster_event(&fault) {
+            world.sim().trace().record_cluster_event(process, kind, "");
+        }
         let (etcd, net) = (world.etcd(), world.sim().net());
         let set_cut = |from: &str, to: &str, both, cut| {
             net.set_link(from, to, sim::LinkState { cut, ..net.link(from, to) });

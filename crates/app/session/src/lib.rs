@@ -18,6 +18,7 @@ mod otlp;
 mod outbox;
 mod probe;
 mod queries;
+mod request_trace;
 mod saver;
 mod script;
 mod session;
@@ -30,26 +31,6 @@ mod trace_eviction;
 
 pub use command_log::{CommandLog, CommandRecord};
 pub use otlp::traces_data;
-pub use probe::{Asked, Fact, Probe, Role, Stored};
+pub use probe::{Fact, Probe, RequestSummary, Role, Stored};
 pub use script::run_script;
 pub use session::Session;
-
-use sim::Stage;
-
-/// Names of all stages as the page and lessons write them.
-pub fn stage_names() -> impl Iterator<Item = String> {
-    Stage::ALL.into_iter().map(kebab)
-}
-
-/// A stage by its name in kebab-case, as the page writes it.
-fn stage_named(name: &str) -> Option<Stage> {
-    Stage::ALL.into_iter().find(|s| kebab(*s) == name)
-}
-
-/// A stage's name as the page writes it.
-fn kebab(s: Stage) -> String {
-    match s {
-        Stage::Watcher => "watcher".to_owned(),
-        s => s.name().to_lowercase().replace(' ', "-"),
-    }
-}

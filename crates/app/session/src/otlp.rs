@@ -1,6 +1,8 @@
-//! Traces in OTLP's file format: one `TracesData` object in JSON a line (opentelemetry.io/docs/specs/otel/protocol/file-exporter).
+//! Exports traces in the [OTLP file format]: one JSON `TracesData` object per line.
 //!
-//! Ids are the world's own numbers, zero-padded; times are virtual, as nanoseconds since the Unix epoch.
+//! IDs are the recorder's, padded with zeros. Times are virtual, in nanoseconds since the Unix epoch.
+//!
+//! [OTLP file format]: https://opentelemetry.io/docs/specs/otel/protocol/file-exporter/
 
 use apimachinery::json::append_string;
 use sim::{Sim, SpanRecord, Time, TraceRecord};
@@ -12,7 +14,7 @@ fn string_value(out: &mut Vec<u8>, value: &str) {
     out.push(b'}');
 }
 
-/// What was noted several times under one name is a list.
+/// Writes an attribute: a string for one value, an array for several.
 fn attribute(out: &mut Vec<u8>, key: &str, values: &[&str]) {
     separate(out);
     out.extend_from_slice(br#"{"key":"#);
@@ -31,15 +33,15 @@ fn attribute(out: &mut Vec<u8>, key: &str, values: &[&str]) {
     out.push(b'}');
 }
 
-/// A comma, unless a list has just begun.
+/// Writes a comma, except at the start of an array.
 fn separate(out: &mut Vec<u8>) {
     if out.last() != Some(&b'[') {
         out.push(b',');
     }
 }
 
-/// One span. Payloads are given by their lengths and, up to 4 KiB, as base64. A span that has not ended ends `now`, as the format
-/// wants it.
+/// Writes a span with the lengths of its payloads and, up to 4 KiB, their base64 content. OTLP requires an end
+/// time, so an open span ends at `now`.
 fn span(out: &mut Vec<u8>, t: &TraceRecord, s: &SpanRecord, now: Time) -> Result<()> {
     separate(out);
     write!(out, r#"{{"traceId":"{:032x}","spanId":"{:016x}","#, t.id.0, s.id.0)?;
@@ -51,14 +53,10 @@ fn span(out: &mut Vec<u8>, t: &TraceRecord, s: &SpanRecord, now: Time) -> Result
     append_string(s.name, out);
     write!(out, r#","attributes":["#)?;
     attribute(out, "process", &[&s.process]);
-    for (i, (key, _)) in s.attributes.iter().enumerate() {
-        let (earlier, rest) = s.attributes.split_at(i);
-        if earlier.iter().all(|(k, _)| k != key) {
-            let values: Vec<&str> = rest.iter().filter(|(k, _)| k == key).map(|(_, v)| &**v).collect();
-            attribute(out, key, &values);
-        }
+    for row in s.attributes.rows() {
+        attribute(out, row.key, &row.values.iter().map(String::as_str).collect::<Vec<_>>());
     }
-    for (name, payload) in [("before", s.before()), ("after", s.after())] {
+    for (name, payload) in [("before", s.input()), ("after", s.output())] {
         let Some(payload) = payload else { continue };
         write!(out, r#",{{"key":"{name}.bytes","value":{{"intValue":"{}"}}}}"#, payload.len())?;
         if payload.len() <= 4096 {
@@ -71,17 +69,16 @@ fn span(out: &mut Vec<u8>, t: &TraceRecord, s: &SpanRecord, now: Time) -> Result
 
 fn line(out: &mut Vec<u8>, t: &TraceRecord, now: Time) -> Result<()> {
     write!(out, r#"{{"resourceSpans":[{{"resource":{{"attributes":["#)?;
-    attribute(out, "service.name", &[&t.client]);
-    attribute(out, "request", &[&t.title]);
+    attribute(out, "service.name", &[t.client.name()]);
+    attribute(out, "request", &[&t.request.to_string()]);
     write!(out, r#"]}},"scopeSpans":[{{"scope":{{"name":"etcdscope"}},"spans":["#)?;
     t.spans.iter().try_for_each(|s| span(out, t, s, now))?;
     writeln!(out, "]}}]}}]}}")
 }
 
-/// Every trace that the machine still holds, a line each, oldest first. A cluster's start alone is megabytes, so the text is
-/// written as it goes.
+/// Exports all retained traces, oldest first.
 pub fn traces_data(sim: &Sim) -> String {
     let mut out = Vec::new();
-    sim.trace().for_each(|t| line(&mut out, t, sim.now()).expect("a vector grows"));
+    sim.trace().for_each(|t| line(&mut out, t, sim.now()).expect("writing to a Vec cannot fail"));
     String::from_utf8(out).expect("JSON is UTF-8")
 }

@@ -1,16 +1,18 @@
 //! What is the case in the world, for somebody who checks it: keys, objects, requests. Looking changes nothing, not even a
 //! metric.
 
-use crate::queries::requests::{attribute, outcome, words};
-use crate::{kebab, store};
+use crate::queries::watch_cache::qualified;
+use crate::request_trace::{full_target, info, outcome};
+use crate::store;
 use apimachinery::json::Json;
 use bytes::Bytes;
 use cluster::World;
 use mvcc::Store;
 use raft::StateRole;
-use sim::{Stage, TraceRecord};
+use sim::TraceRecord;
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use trace::{Attribute, Client, ReadSource, Stage, find};
 use wire::mvccpb::KeyValue;
 
 /// Something that may not be there, or that cannot be told, with the reason.
@@ -47,60 +49,47 @@ impl Stored {
     }
 }
 
-/// A request, as far as it has got.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Asked {
-    /// Its number in the trace; later requests have higher ones.
+/// A request and its progress.
+#[derive(Clone, Debug)]
+pub struct RequestSummary {
+    /// The trace ID; later requests have higher ones.
     pub trace: u64,
-    /// `kubectl`, `curl`, `etcdctl`, or the name of a component.
-    pub client: String,
-    /// `GET`, `POST`, …; of etcdctl its command.
+    /// The sender.
+    pub client: Client,
+    /// The HTTP method or the etcdctl command.
     pub verb: String,
-    /// Path with query.
+    /// The path and query, or the etcdctl operands.
     pub target: String,
-    /// `pods`, `deployments.apps`; empty for a path without one.
+    /// The qualified resource, such as `deployments.apps`; empty for a non-resource URL.
     pub resource: String,
-    /// The object's name; empty for a list and for a path without a resource.
+    /// The object name in the URL, if there is one.
     pub name: String,
-    /// Status of the answer; 0 while there is none.
+    /// The HTTP status code; 0 until there is a response.
     pub code: u16,
-    /// A Status' reason, or HTTP's word for the code.
+    /// The reason of a failure `Status`, or the HTTP reason phrase on success.
     pub reason: String,
-    /// Stages passed, in order, as the page names them.
-    pub stages: Vec<String>,
-    /// Who answered a read: `cache`, `etcd`, or empty.
-    pub answered_by: &'static str,
-    /// Nothing of it is under way any more.
+    /// The stages passed so far, in start order.
+    pub stages: Vec<Stage>,
+    /// The component that served a read.
+    pub source: Option<ReadSource>,
+    /// Whether all spans have ended.
     pub ended: bool,
 }
 
-fn asked(t: &TraceRecord) -> Asked {
-    let (verb, path) = words(t);
-    let http = t.spans.iter().find(|s| s.stage == Some(Stage::Http));
-    let note = |name| http.and_then(|s| attribute(s, name)).unwrap_or_default();
-    let target = match note("query") {
-        query if !query.is_empty() && !path.contains('?') => format!("{path}?{query}"),
-        _ => path.to_owned(),
-    };
-    let by = t.spans.iter().filter(|s| s.stage == Some(Stage::Storage));
-    let by = by.filter_map(|s| attribute(s, "served by")).next_back();
-    let end = outcome(t).unwrap_or_default();
-    Asked {
+fn summarize(t: &TraceRecord) -> RequestSummary {
+    let (info, outcome) = (info(t), outcome(t).unwrap_or_default());
+    let mut storage = t.spans_of(Stage::Storage).rev();
+    RequestSummary {
         trace: t.id.0,
-        // A terminal's own connections are curl's.
-        client: if t.client.starts_with("terminal") { "curl".to_owned() } else { t.client.to_string() },
-        verb: verb.to_owned(),
-        target,
-        resource: crate::queries::watch_cache::qualified(note("group"), note("resource")),
-        name: note("name").to_owned(),
-        code: end.code,
-        reason: end.reason,
-        stages: t.spans.iter().filter(|s| s.passed).filter_map(|s| s.stage.map(kebab)).collect(),
-        answered_by: match by {
-            Some("watch cache") => "cache",
-            Some(_) => "etcd",
-            None => "",
-        },
+        client: t.client.clone(),
+        verb: t.request.verb().to_owned(),
+        target: full_target(t),
+        resource: info.map(|info| qualified(&info.group, &info.resource)).unwrap_or_default(),
+        name: info.map(|info| info.name.clone()).unwrap_or_default(),
+        code: outcome.code,
+        reason: outcome.reason,
+        stages: t.spans.iter().filter(|span| span.passed).filter_map(|span| span.stage).collect(),
+        source: storage.find_map(|span| find!(span.attributes, Attribute::Served { source, .. } => *source)),
         ended: !t.is_open(),
     }
 }
@@ -235,12 +224,12 @@ impl Probe<'_> {
 
     /// Looks at requests, oldest first: those after the trace `after`, and those in `open`. With `people`, only kubectl's
     /// and curl's.
-    pub fn asked(&self, after: u64, open: &BTreeSet<u64>, people: bool) -> Vec<Asked> {
+    pub fn requests(&self, after: u64, open: &BTreeSet<u64>, people: bool) -> Vec<RequestSummary> {
         let mut out = Vec::new();
         self.world.sim().trace().for_each(|t| {
-            let person = || &*t.client == "kubectl" || t.client.starts_with("terminal");
-            if (t.id.0 > after || open.contains(&t.id.0)) && (!people || person()) {
-                out.push(asked(t));
+            let from_user = matches!(t.client, Client::Kubectl | Client::Terminal(_));
+            if (t.id.0 > after || open.contains(&t.id.0)) && (!people || from_user) {
+                out.push(summarize(t));
             }
         });
         out

@@ -9,7 +9,7 @@ use crate::stepper::Stepper;
 use crate::subscriptions::Subscriptions;
 use crate::terminals::Terminals;
 use crate::trace_eviction::TraceEvictor;
-use crate::{CommandLog, Probe, stage_named};
+use crate::{CommandLog, Probe};
 use cluster::{ENCRYPTION_CONFIG, SavedCluster, World};
 use encryption::EncryptionConfiguration;
 use protocol::host::Boot;
@@ -108,12 +108,11 @@ impl Session {
                 }
             }
             Input::Fault(fault) => self.faults.inject(fault, &self.world, &self.outbox),
-            Input::Hold { trace, stage } => match stage_named(&stage) {
-                Some(s) => self.world.sim().trace().hold(Hold { trace: trace.map(TraceId), stage: Some(s) }),
-                None => self.outbox.reject(&stage, "no such station"),
-            },
+            Input::Hold { trace, stage } => {
+                self.world.sim().trace().hold(Hold { trace: trace.map(TraceId), stage: Some(stage) });
+            }
             Input::Release { trace, stage } => {
-                let hold = Hold { trace: trace.map(TraceId), stage: stage_named(&stage) };
+                let hold = Hold { trace: trace.map(TraceId), stage: Some(stage) };
                 self.world.sim().trace().release(&hold);
             }
             Input::Lesson(_) => self.outbox.reject("lesson", "this world has none"),
@@ -138,12 +137,10 @@ impl Session {
             View::Follow(follow) => self.stepper.follow(follow, self.world.sim()),
             View::Breakpoints(list) => {
                 let point = |b: &Breakpoint| {
-                    let at = Hold { trace: b.trace.map(TraceId), stage: Some(stage_named(&b.stage)?) };
-                    let words =
-                        [&b.verb, &b.resource].into_iter().filter(|w| !w.is_empty()).cloned().collect();
-                    Some(sim::Breakpoint { at, words })
+                    let at = Hold { trace: b.trace.map(TraceId), stage: Some(b.stage) };
+                    sim::Breakpoint { at, verb: b.verb.clone(), resource: b.resource.clone() }
                 };
-                self.world.sim().trace().break_at(list.iter().filter_map(point).collect());
+                self.world.sim().trace().set_breakpoints(list.iter().map(point).collect());
             }
             View::Check { ask, text } => {
                 let list = diagnostics::check(&text);
@@ -221,7 +218,7 @@ impl Session {
                 world: &self.world,
                 followed: self.stepper.followed(),
                 mode: self.stepper.mode(),
-                faults: &self.faults.history,
+
                 span_cache: &self.span_cache,
             },
             crashed_members: &self.faults.crashed_members,

@@ -1,11 +1,11 @@
 //! Stepping: where a run ends, and which request it is about.
 
-use crate::queries::requests;
-use crate::stage_named;
+use crate::request_trace;
 use crate::terminals::Terminals;
 use protocol::view::Follow;
 use protocol::{Mode, Run, TermId};
-use sim::{Duration, Sim, Stage, Time, TraceId, TraceRecord};
+use sim::{Duration, Sim, Time, TraceId, TraceRecord};
+use trace::{Client, Stage};
 
 /// Stepping to a stage gives up after this much virtual time without one.
 const STEP_PATIENCE: Duration = Duration::from_secs(60);
@@ -17,8 +17,8 @@ enum Goal {
     Event,
     /// The next stage of the followed request, or this one.
     Stage {
-        name: Option<String>,
-        passings: u64,
+        name: Option<Stage>,
+        completions: u64,
         until: Time,
         /// The command whose write is waited for has begun.
         busy: bool,
@@ -72,8 +72,8 @@ impl Stepper {
 
     pub fn start(&mut self, run: Run, sim: &Sim) {
         sim.clear_stop();
-        let (passings, now) = (sim.trace().passings(), sim.now());
-        let to_stage = |name| Goal::Stage { name, passings, until: now + self.timeout(sim), busy: false };
+        let (completions, now) = (sim.trace().completions(), sim.now());
+        let to_stage = |name| Goal::Stage { name, completions, until: now + self.timeout(sim), busy: false };
         (self.mode, self.goal) = match run {
             Run::Pause => (Mode::Paused, None),
             Run::Go { speed } => (Mode::Going { speed }, None),
@@ -92,7 +92,7 @@ impl Stepper {
         let in_flight = |t| sim.trace().get(t).is_some_and(|t| t.is_open());
         if sim.stop_requested() && !self.followed.is_some_and(in_flight) {
             // Follow the request that hit the breakpoint.
-            self.followed = sim.trace().last_passing().map(|s| s.trace);
+            self.followed = sim.trace().last_completion().map(|s| s.trace);
         }
         if sim.stop_requested() || self.goal_reached(sim, terminals) {
             sim.clear_stop();
@@ -105,23 +105,23 @@ impl Stepper {
             None => false,
             Some(Goal::Event) => true,
             Some(Goal::Idle { until }) => sim.now() >= *until || terminals.all_idle(),
-            Some(Goal::Stage { name, passings, until, busy }) => {
+            Some(Goal::Stage { name, completions, until, busy }) => {
                 // A command may end without a write: then its last request is the one to look at.
                 if let (Follow::NextWrite(term), None) = (self.follow, self.followed) {
                     let runs = terminals.is_busy(term);
                     if *busy && !runs {
                         let of = asked_in(term);
                         self.followed =
-                            sim.trace().look(self.follow_after, |t| t.rev().find(of).map(|t| t.id));
+                            sim.trace().scan(self.follow_after, |t| t.rev().find(of).map(|t| t.id));
                         return true;
                     }
                     *busy |= runs;
                 }
-                let passed = sim.trace().passings();
-                if passed == *passings {
+                let passed = sim.trace().completions();
+                if passed == *completions {
                     return sim.now() >= *until;
                 }
-                *passings = passed;
+                *completions = passed;
                 // A write that is waited for has no stages yet. A command that watches may never end, nor write.
                 let waits = matches!(self.follow, Follow::NextWrite(_)) && self.followed.is_none();
                 if let (Follow::NextWrite(term), None) = (self.follow, self.followed)
@@ -134,14 +134,14 @@ impl Stepper {
                 let mine: Vec<Stage> = match self.followed {
                     Some(t) => passed_at(sim, t, sim.event()),
                     None if waits => Vec::new(),
-                    None => sim.trace().last_passing().map(|s| s.stage).into_iter().collect(),
+                    None => sim.trace().last_completion().map(|s| s.stage).into_iter().collect(),
                 };
                 // What others do is no sign that this one will go on.
                 if waits || !mine.is_empty() {
                     *until = sim.now() + STEP_PATIENCE;
                 }
                 let there = match name {
-                    Some(name) => mine.iter().any(|s| stage_named(name) == Some(*s)),
+                    Some(name) => mine.contains(name),
                     None => !mine.is_empty(),
                 };
                 there || sim.now() >= *until
@@ -152,7 +152,7 @@ impl Stepper {
     /// How long a step waits for the next stage: a request of which nothing is under way any more will hardly have one.
     fn timeout(&self, sim: &Sim) -> Duration {
         let answered =
-            |r: &TraceRecord| r.spans.iter().any(|s| s.stage == Some(Stage::Answer) && s.end.is_some());
+            |r: &TraceRecord| r.spans.iter().any(|s| s.stage == Some(Stage::Response) && s.end.is_some());
         let open = |t| sim.trace().get(t).is_none_or(|r| r.is_open() && !answered(&r));
         if self.followed.is_none_or(open) { STEP_PATIENCE } else { LAST_PATIENCE }
     }
@@ -165,15 +165,15 @@ impl Stepper {
             return;
         }
         let of = asked_in(term);
-        let write = |t: &&TraceRecord| of(t) && requests::is_write(t);
-        self.followed = trace.look(self.scanned, |new| new.filter(write).map(|t| t.id).next());
+        let write = |t: &&TraceRecord| of(t) && t.request.is_write();
+        self.followed = trace.scan(self.scanned, |new| new.filter(write).map(|t| t.id).next());
         self.scanned = trace.newest();
     }
 }
 
 /// The stages that a request passed in one event.
 fn passed_at(sim: &Sim, trace: TraceId, event: u64) -> Vec<Stage> {
-    sim.trace().look(TraceId(trace.0.saturating_sub(1)), |traces| {
+    sim.trace().scan(TraceId(trace.0.saturating_sub(1)), |traces| {
         let spans = traces.next().filter(|t| t.id == trace).map_or(&[][..], |t| &t.spans);
         spans.iter().filter(|s| s.passed && s.end_event == event).filter_map(|s| s.stage).collect()
     })
@@ -181,13 +181,10 @@ fn passed_at(sim: &Sim, trace: TraceId, event: u64) -> Vec<Stage> {
 
 /// The watch that a terminal's command has just begun.
 fn begun_watch(sim: &Sim, term: TermId) -> Option<TraceId> {
-    let last = sim.trace().last_passing().filter(|s| s.stage == Stage::Http)?;
-    let watches = |t: &TraceRecord| {
-        let http = t.spans.iter().find(|s| s.id == last.span);
-        http.is_some_and(|s| requests::attribute(s, "verb") == Some("watch"))
-    };
+    let last = sim.trace().last_completion().filter(|s| s.stage == Stage::Http)?;
+    let watches = |t: &TraceRecord| request_trace::info(t).is_some_and(|info| info.verb == "watch");
     let of = asked_in(term);
-    sim.trace().look(TraceId(last.trace.0.saturating_sub(1)), |new| {
+    sim.trace().scan(TraceId(last.trace.0.saturating_sub(1)), |new| {
         new.next().filter(|t| t.id == last.trace && of(t) && watches(t)).map(|t| t.id)
     })
 }
@@ -195,5 +192,5 @@ fn begun_watch(sim: &Sim, term: TermId) -> Option<TraceId> {
 /// Whether a terminal's commands ask this.
 fn asked_in(term: TermId) -> impl Fn(&&TraceRecord) -> bool {
     let name = format!("terminal {term}");
-    move |t| *t.client == *name || matches!(&*t.client, "kubectl" | "etcdctl")
+    move |t| t.client.name() == name || matches!(t.client, Client::Kubectl | Client::Etcdctl)
 }

@@ -1,6 +1,6 @@
 //! Evicts the traces of background requests, which would otherwise fill the recorder of an idle cluster.
 
-use crate::queries::requests::{by_person, renews_lease};
+use crate::request_trace::renews_lease;
 use sim::{Duration, Sim, Time, TraceId, TraceRecord};
 
 /// A background trace is kept for one to two of these intervals after it ends.
@@ -19,11 +19,12 @@ impl TraceEvictor {
         }
         let cutoff = core::mem::replace(&mut self.last_eviction, sim.now());
         sim.trace()
-            .forget(&|t| t.end().is_some_and(|end| end < cutoff) && Some(t.id) != keep && is_background(t));
+            .evict(&|t| t.end().is_some_and(|end| end < cutoff) && Some(t.id) != keep && is_background(t));
     }
 }
 
 /// Returns whether a request is a component's lease renewal, node status update or watch.
 fn is_background(t: &TraceRecord) -> bool {
-    renews_lease(t) || !by_person(t) && (t.title.contains("watch=") || t.title.contains("/nodes/"))
+    let target = t.request.target();
+    renews_lease(t) || !t.client.is_user() && (target.contains("watch=") || target.contains("/nodes/"))
 }

@@ -5,8 +5,8 @@
 //! table decides in which order things happen and what a drawing's axis shows. A world may put another one in force (zero everywhere
 //! when real clients are served).
 
-use crate::Stage;
 use core::time::Duration;
+use trace::Stage;
 
 /// What takes time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,7 +97,7 @@ fn stage_nanos(s: Stage) -> u64 {
         Stage::Mvcc => 18_000,
         Stage::DbPage => 0,
         Stage::TxnResponse => 10_000,
-        Stage::Answer => 45_000,
+        Stage::Response => 45_000,
         Stage::EtcdWatch => 15_000,
         Stage::Reflector => 30_000,
         Stage::WatchCache => 12_000,

@@ -35,7 +35,7 @@ pub use net::{
 };
 pub use process::{Process, Task};
 pub use recorder::{
-    Breakpoint, Ctx, Detail, Hold, Passing, Span, SpanId, SpanRecord, Stage, Trace, TraceId, TraceRecord,
+    Breakpoint, Completion, Ctx, Detail, Hold, Payload, Span, SpanId, SpanRecord, Trace, TraceId, TraceRecord,
 };
 pub use rng::Rng;
 pub use time::{EPOCH_UNIX_NANOS, Time};

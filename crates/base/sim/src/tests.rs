@@ -2,6 +2,7 @@ use crate::*;
 use bytes::Bytes;
 use std::cell::RefCell;
 use std::rc::Rc;
+use trace::Stage;
 
 fn event_log() -> Rc<RefCell<Vec<String>>> {
     Rc::default()
@@ -178,20 +179,22 @@ fn paused_process_is_not_polled_until_resumed() {
 fn a_breakpoint_stops_the_world_and_a_hold_stops_one_request() {
     let sim = Sim::new(1);
     let log = event_log();
-    let ids: Vec<Ctx> = ["one", "two"].iter().map(|t| sim.trace().begin(t, "kubectl")).collect();
+    let ids: Vec<Ctx> = ["one", "two"]
+        .iter()
+        .map(|t| sim.trace().begin(trace::Request::http("GET", t), trace::Client::Kubectl))
+        .collect();
     for (ctx, name) in ids.iter().copied().zip(["one", "two"]) {
         let (s, log) = (sim.clone(), log.clone());
         sim.process("kube-apiserver").spawn(async move {
             for st in [Stage::Codec, Stage::Transformer] {
-                let span = s.stage(&ctx, st, "kube-apiserver").await;
-                span.set("request", name);
-                log.borrow_mut().push(format!("{name} {st}"));
+                let _span = s.stage(&ctx, st, "kube-apiserver").await;
+                log.borrow_mut().push(format!("{name} {}", st.id()));
             }
         });
     }
     let hold = Hold { trace: Some(ids[0].trace), stage: Some(Stage::Transformer) };
     sim.trace().hold(hold.clone());
-    sim.trace().set_breakpoints(vec![Hold { trace: None, stage: Some(Stage::Transformer) }]);
+    sim.trace().set_breakpoints(vec![Hold { trace: None, stage: Some(Stage::Transformer) }.into()]);
     sim.run(u64::MAX);
     assert!(sim.stop_requested());
     assert_eq!(*log.borrow(), ["one codec", "two codec", "two transformer"]);

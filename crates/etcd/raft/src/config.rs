@@ -16,6 +16,9 @@ pub enum ReadOnlyOption {
 /// Receives a log level (`DEBUG`, `INFO`, `WARN` or `ERROR`) and a message.
 pub type Logger = Rc<dyn Fn(&'static str, String)>;
 
+/// Receives a node's new role, its term, and the line that it logs for the transition.
+pub type RoleObserver = Box<dyn Fn(crate::StateRole, u64, &str)>;
+
 /// Parameters for starting a node.
 pub struct Config {
     /// The ID of this node. Must not be 0.
@@ -49,6 +52,8 @@ pub struct Config {
     pub random: Box<dyn FnMut(u64) -> u64>,
     /// Destination of log messages.
     pub logger: Logger,
+    /// Observes role transitions. Upstream only logs them.
+    pub on_role_change: RoleObserver,
 }
 
 impl Config {
@@ -70,6 +75,7 @@ impl Config {
             read_only_option: ReadOnlyOption::Safe,
             disable_proposal_forwarding: false,
             random: Box::new(|_| 0),
+            on_role_change: Box::new(|_, _, _| {}),
             logger: Rc::new(|_, _| {}),
         }
     }

@@ -77,7 +77,7 @@ mod storage;
 mod tracker;
 mod unstable;
 
-pub use config::{Config, Logger, ReadOnlyOption};
+pub use config::{Config, Logger, ReadOnlyOption, RoleObserver};
 pub use node::{RawNode, Ready, Status};
 pub use progress::{Inflights, Progress, ProgressState};
 pub use quorum::{VoteResult, committed_index, vote_result};

@@ -208,6 +208,7 @@ impl InteractionEnv {
             read_only_option: if s.lease_based { ReadOnlyOption::LeaseBased } else { ReadOnlyOption::Safe },
             disable_proposal_forwarding: false,
             random: Box::new(|_| 0),
+            on_role_change: Box::new(|_, _, _| {}),
             logger: Rc::new(move |level, text| {
                 let mut out = out.borrow_mut();
                 if LEVELS.iter().position(|l| *l == level).expect("a level") >= out.level {

@@ -178,7 +178,8 @@ impl Api {
             if let Some(accept) = accept {
                 req = req.with_header("Accept", accept);
             }
-            let ctx = self.0.sim.trace().begin(&format!("{method} {target}"), self.0.process.name());
+            let client = trace::Client::Component(self.0.process.name().to_owned());
+            let ctx = self.0.sim.trace().begin(trace::Request::http(method, target), client);
             let resp = self.0.http.request(Some(ctx), req).await.map_err(|e| Fault::lost(&e))?;
             if resp.status == 401 && !renewed && matches!(self.0.identity, Identity::ServiceAccount(..)) {
                 renewed = true;
@@ -199,7 +200,8 @@ impl Api {
         if let Some(accept) = accept {
             req = req.with_header("Accept", accept);
         }
-        let ctx = self.0.sim.trace().begin(&format!("GET {target}"), self.0.process.name());
+        let client = trace::Client::Component(self.0.process.name().to_owned());
+        let ctx = self.0.sim.trace().begin(trace::Request::http("GET", target), client);
         let mut stream = self.0.http.stream(Some(ctx), req).await.map_err(|e| Fault::lost(&e))?;
         if stream.head.status < 400 {
             return Ok(stream);

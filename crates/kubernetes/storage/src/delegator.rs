@@ -15,6 +15,7 @@ use crate::object::Object;
 use apimachinery::errors::ApiError;
 use sim::Ctx;
 use std::rc::Rc;
+use trace::ReadSource;
 
 /// The storage of one resource: an etcd3 store, optionally with a watch cache in front of it.
 pub struct CacheDelegator {
@@ -62,7 +63,7 @@ impl CacheDelegator {
         ctx: Option<Ctx>,
         key: &str,
         resource_version: &str,
-    ) -> Result<(Rc<Object>, &'static str), ApiError> {
+    ) -> Result<(Rc<Object>, ReadSource), ApiError> {
         let name = key.rsplit('/').next().unwrap_or(key);
         let not_found = || ApiError::not_found(&self.store.group, &self.store.resource, name);
         let rv = crate::etcd3::parse_resource_version(resource_version)?;
@@ -71,7 +72,7 @@ impl CacheDelegator {
         {
             cacher.wait_until_fresh(ctx, rv).await?;
             let found = cacher.peek(key);
-            return found.map(|o| (o, "watch cache")).ok_or_else(not_found);
+            return found.map(|o| (o, ReadSource::WatchCache)).ok_or_else(not_found);
         }
         let found =
             self.store.get(ctx, key).await.map_err(|e| self.store.api_error(e, Operation::Get, name))?;
@@ -82,7 +83,7 @@ impl CacheDelegator {
                 return Err(ApiError::too_large_resource_version(rv, current, 0));
             }
         }
-        Ok((object, "etcd"))
+        Ok((object, ReadSource::Etcd))
     }
 
     /// Reads one page of a list, and reports where it was read from.
@@ -94,14 +95,14 @@ impl CacheDelegator {
         &self,
         ctx: Option<Ctx>,
         options: &ListOptions<'_>,
-    ) -> Result<(ListResult, &'static str), ApiError> {
+    ) -> Result<(ListResult, ReadSource), ApiError> {
         let range = RangeOptions::resolve(options, &self.store.etcd_key(&options.key))?;
         if let Some(result) = self.list_cached(ctx, options, &range).await? {
-            return Ok((result, "watch cache"));
+            return Ok((result, ReadSource::WatchCache));
         }
 
         let result = self.store.get_list(ctx, &range).await;
-        result.map(|r| (r, "etcd")).map_err(|e| self.store.api_error(e, Operation::List, ""))
+        result.map(|r| (r, ReadSource::Etcd)).map_err(|e| self.store.api_error(e, Operation::List, ""))
     }
 
     /// Lists from the cache. Returns `None` if the list has to be read from etcd.

@@ -3,7 +3,8 @@
 use crate::object::Object;
 use api::hash::SAFE_LETTERS;
 use bytes::Bytes;
-use sim::{Ctx, Process, Rng, Sim, Span, Stage};
+use sim::{Ctx, Process, Rng, Sim, Span};
+use trace::{Attribute, Stage};
 
 /// Handles shared by all components of one API server. Cloning is cheap.
 #[derive(Clone)]
@@ -57,72 +58,66 @@ impl Env {
     }
 }
 
-/// Notes on an open span, if there is one.
-pub trait Note {
-    /// Notes what was decided.
-    fn note(&self, name: &'static str, value: impl Into<String>);
-    /// [`Note::note`] for one of a few known words.
-    fn word(&self, name: &'static str, value: &'static str);
-    /// Notes the payload that came in.
-    fn came(&self, payload: impl FnOnce() -> Bytes);
-    /// Notes the payload that went out.
-    fn went(&self, payload: impl FnOnce() -> Bytes);
-    /// Notes the object that came in: its text is made when somebody looks.
-    fn came_as(&self, obj: &Object);
-    /// Notes the object that went out.
-    fn went_as(&self, obj: &Object);
-    /// The stage has decided, though its span goes on.
+/// The methods of [`Span`] for a request that may not be traced. Without a span they do nothing.
+pub trait OptionalSpan {
+    /// See [`Span::record`].
+    fn record(&self, attribute: impl FnOnce() -> Attribute);
+    /// See [`Span::record_input`].
+    fn record_input(&self, payload: impl FnOnce() -> Bytes);
+    /// See [`Span::record_output`].
+    fn record_output(&self, payload: impl FnOnce() -> Bytes);
+    /// Records an object as the input. It is encoded only if the payload is read.
+    fn record_input_object(&self, object: &Object);
+    /// Records an object as the output. It is encoded only if the payload is read.
+    fn record_output_object(&self, object: &Object);
+    /// See [`Span::pass`].
     fn pass(&self);
-    /// The context for what the span causes; `outer` without a span.
+    /// Returns the context for child spans, or `outer` if there is no span.
     fn inside(&self, outer: Option<Ctx>) -> Option<Ctx>;
 }
 
-impl Note for Option<Span> {
-    fn note(&self, name: &'static str, value: impl Into<String>) {
-        if let Some(s) = self {
-            s.set(name, value);
+impl OptionalSpan for Option<Span> {
+    fn record(&self, attribute: impl FnOnce() -> Attribute) {
+        if let Some(span) = self {
+            span.record(attribute);
         }
     }
 
-    fn word(&self, name: &'static str, value: &'static str) {
-        if let Some(s) = self {
-            s.set_word(name, value);
+    fn record_input(&self, payload: impl FnOnce() -> Bytes) {
+        if let Some(span) = self {
+            span.record_input(payload);
         }
     }
 
-    fn came(&self, payload: impl FnOnce() -> Bytes) {
-        if let Some(s) = self {
-            s.before_with(payload);
+    fn record_output(&self, payload: impl FnOnce() -> Bytes) {
+        if let Some(span) = self {
+            span.record_output(payload);
         }
     }
 
-    fn went(&self, payload: impl FnOnce() -> Bytes) {
-        if let Some(s) = self {
-            s.after_with(payload);
+    fn record_input_object(&self, object: &Object) {
+        if let Some(span) = self {
+            span.record_input(|| lazy_json(object.clone()));
         }
     }
 
-    fn came_as(&self, obj: &Object) {
-        if let Some(s) = self.as_ref().filter(|s| s.keeps_payloads()) {
-            let obj = obj.clone();
-            s.before_later(move || obj.to_text().into());
-        }
-    }
-
-    fn went_as(&self, obj: &Object) {
-        if let Some(s) = self.as_ref().filter(|s| s.keeps_payloads()) {
-            let obj = obj.clone();
-            s.after_later(move || obj.to_text().into());
+    fn record_output_object(&self, object: &Object) {
+        if let Some(span) = self {
+            span.record_output(|| lazy_json(object.clone()));
         }
     }
 
     fn pass(&self) {
-        if let Some(s) = self {
-            s.pass();
+        if let Some(span) = self {
+            span.pass();
         }
     }
 
     fn inside(&self, outer: Option<Ctx>) -> Option<Ctx> {
         self.as_ref().map(Span::ctx).or(outer)
     }
+}
+
+fn lazy_json(object: Object) -> sim::Payload {
+    sim::Payload::lazy(move || object.to_text().into())
 }

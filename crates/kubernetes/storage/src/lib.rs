@@ -102,7 +102,7 @@ mod selection_predicate;
 
 pub use codec::{Codec, MediaType};
 pub use delegator::{CacheDelegator, Watch};
-pub use env::{Env, Note};
+pub use env::{Env, OptionalSpan};
 pub use error::{Operation, StorageError, etcd_error_message, is_too_large};
 pub use interface::{
     EventType, ListOptions, ListResult, Preconditions, ResourceVersionMatch, UpdateOptions, UpdatedObject,

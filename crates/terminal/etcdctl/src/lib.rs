@@ -198,8 +198,10 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
     ) {
         client = client.with_timeout(flags.duration("command-timeout"));
     }
-    let title = format!("etcdctl {name} {}", flags.parsed.args.join(" "));
-    let ctx = Some(cmd.sim().trace().begin(title.trim_end(), "etcdctl"));
+    let line = format!("{name} {}", flags.parsed.args.join(" "));
+    let (command, operands) = line.split_once(' ').unwrap_or_default();
+    let request = trace::Request::etcdctl(command, operands.trim_end());
+    let ctx = Some(cmd.sim().trace().begin(request, trace::Client::Etcdctl));
     let call = Call { cmd, flags, client, user, ctx, log };
     match name {
         "put" => cmd::put::put(&call).await,

@@ -11,10 +11,11 @@ use apimachinery::json::Json;
 use gocompat::pflag::Flags;
 use kube_client::transport::{ClientError, HttpClient, ResponseStream};
 use shell::Cmd;
-use sim::{Ctx, Stage};
+use sim::Ctx;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use trace::Stage;
 use wire::http::{Request, Response};
 
 const AGENT: &str = "kubectl/v1.36.2 (linux/amd64) kubernetes/$Format";
@@ -174,11 +175,11 @@ impl Http {
         if let Some(t) = self.timeout {
             req.target = with_timeout(&req.target, t);
         }
-        let path = req.path().to_owned();
-        let ctx = self.sim.trace().begin(&format!("{} {path}", req.method), "kubectl");
+        let ctx =
+            self.sim.trace().begin(trace::Request::http(&req.method, req.path()), trace::Client::Kubectl);
         let span = self.sim.stage(&ctx, Stage::Kubectl, "kubectl").await;
-        span.before(manifest.to_owned().into());
-        span.after(req.encode());
+        span.record_input(|| Vec::from(manifest));
+        span.record_output(|| req.encode());
         (span.ctx(), req)
     }
 

@@ -1,4 +1,5 @@
 //! Lessons played, and their results graded.
 
+mod aliases;
 mod lessons;
 mod results;

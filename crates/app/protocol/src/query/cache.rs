@@ -139,8 +139,8 @@ pub struct Read {
     pub start: u64,
     /// What its resourceVersion asked for.
     pub rule: Rule,
-    /// `watch cache` or `etcd`; empty: nobody has answered.
-    pub by: String,
+    /// The component that served the read, if any has.
+    pub source: Option<trace::ReadSource>,
     /// Objects in the answer, where the storage layer counted them.
     pub items: Option<u32>,
     /// resourceVersion of the answer.
@@ -148,7 +148,7 @@ pub struct Read {
     /// The revision that etcd named when the cache asked for it.
     pub etcd: Option<u64>,
     /// The cache's revision when it began to wait for a newer one.
-    pub stood: Option<u64>,
+    pub cache_revision: Option<u64>,
     /// How long it waited, as Go writes durations; empty: it did not.
     pub waited: String,
     /// The refusal, in the original's words; empty: it was answered.

@@ -82,7 +82,7 @@ pub struct Layer {
     pub at: u32,
     /// At most as many as the window asked for.
     pub data: Vec<u8>,
-    /// Ranges in the whole, sorted by start; paths index [`super::Stage::fields`] or [`Value::fields`].
+    /// Ranges in the whole, sorted by start; paths index [`super::StageDetail::fields`] or [`Value::fields`].
     pub marks: Vec<Mark>,
     /// Named stretches: `prefix`, `iv`, `nonce`, `ciphertext`, `tag`, `padding`, `key`, `value`, …
     pub parts: Vec<Part>,

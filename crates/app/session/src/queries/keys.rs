@@ -154,7 +154,7 @@ fn write_of(world: &World, row: &KeyRow) -> Write {
     let mut fields: Vec<&str> = changes.iter().map(|change| two_levels(&change.path)).collect();
     fields.retain(|field| *field != "metadata.managedFields");
     fields.dedup();
-    Write { client: trace.map(|t| t.client.to_string()).unwrap_or_default(), fields: fields.join(", ") }
+    Write { client: trace.map(|t| t.client.name().to_owned()).unwrap_or_default(), fields: fields.join(", ") }
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Evaluates the page's queries. A query only reads: it sends no request and draws no randomness.
 
-pub mod cluster_events;
+mod cluster_events;
 pub mod diagnostics;
 mod encryption;
 mod files;
@@ -8,11 +8,13 @@ mod keys;
 pub mod manifest_completion;
 pub mod members;
 pub mod metrics;
+mod payload;
 mod provenance;
 mod raft_messages;
 pub mod requests;
 mod revision_axis;
 pub mod shell_completion;
+mod trace_strip;
 mod value;
 pub mod watch_cache;
 
@@ -79,7 +81,7 @@ impl QueryContext<'_> {
             }
             Query::Value { source: Source::Request { trace, .. }, .. } | Query::Stage { trace, .. } => {
                 let id = trace.map(TraceId).or(self.requests.followed)?;
-                let spans = world.sim().trace().look(TraceId(id.0.saturating_sub(1)), |from| {
+                let spans = world.sim().trace().scan(TraceId(id.0.saturating_sub(1)), |from| {
                     from.next().filter(|t| t.id == id && !t.is_open()).map(|t| t.spans.len())
                 })?;
                 Some(Fingerprint::FinishedRequest { trace: id, spans, revision: world.revision() })
@@ -104,8 +106,11 @@ impl QueryContext<'_> {
             Query::Requests { count, writes, by } => {
                 QueryResult::Requests(requests.requests(*count, *writes, *by))
             }
-            Query::Path { trace } => requests.path(*trace),
-            Query::Stage { trace, span, at, len } => requests.stage(*trace, *span, *at, *len),
+            Query::Path { trace } => requests.path(*trace).map_or_else(not_found, QueryResult::Path),
+            Query::Stage { trace, span, at, len } => requests
+                .stage(*trace, *span, *at, *len)
+                .map(Box::new)
+                .map_or_else(not_found, QueryResult::Stage),
             Query::Keys { prefix, first, count, at, find, open } => {
                 let keys = world.with_store(|s| {
                     keys::keys(s, prefix, (*first, *count), *at, find.as_deref(), open.as_deref())

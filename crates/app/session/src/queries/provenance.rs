@@ -1,12 +1,12 @@
 //! Derives the origin of each field from the trace of the request that wrote the object.
 
-use super::requests;
 use apimachinery::json::Json;
 use inspect::provenance::{Provenance, differences};
 use protocol::query::{Change, Origin};
-use sim::{SpanRecord, Stage, TraceRecord};
+use sim::{SpanRecord, TraceRecord};
+use trace::Stage;
 
-/// What a stage's additions are.
+/// Returns the origin of the fields that a stage sets.
 fn origin_of(stage: Stage) -> Option<Origin> {
     match stage {
         Stage::Default => Some(Origin::Defaults),
@@ -16,29 +16,29 @@ fn origin_of(stage: Stage) -> Option<Origin> {
     }
 }
 
-/// Field by field, what a stage changed; empty unless both sides are objects in JSON.
+/// Returns the fields that a stage changed; none unless its input and output are JSON objects.
 pub(super) fn changes(s: &SpanRecord, from: &Provenance) -> Vec<Change> {
-    let (Some(before), Some(after)) = (s.before(), s.after()) else { return Vec::new() };
+    let (Some(before), Some(after)) = (s.input(), s.output()) else { return Vec::new() };
     if before == after || before.first() != Some(&b'{') || after.first() != Some(&b'{') {
         return Vec::new();
     }
     differences(before, after, from)
 }
 
-/// What a trace tells.
+/// Attributes each field to the manifest or to the first stage that set it.
 pub(super) fn of_trace(t: &TraceRecord) -> Provenance {
     let mut out = Provenance::default();
     let mut last = None;
     for s in &t.spans {
         let Some(stage) = s.stage else { continue };
         if stage == Stage::Kubectl
-            && let Some(text) = s.before().filter(|b| !b.is_empty())
+            && let Some(text) = s.input().filter(|b| !b.is_empty())
             && let Ok(json) = apimachinery::yaml::to_json(text)
         {
-            out.mark_sent(&json, requests::by_person(t));
+            out.mark_sent(&json, t.client.is_user());
         }
-        let (Some(before), Some(after)) = (s.before(), s.after()) else { continue };
-        if after.first() == Some(&b'{') && stage != Stage::Answer && stage != Stage::ClientTxn {
+        let (Some(before), Some(after)) = (s.input(), s.output()) else { continue };
+        if after.first() == Some(&b'{') && stage != Stage::Response && stage != Stage::ClientTxn {
             last = Some(after.clone());
         }
         let Some(origin) = origin_of(stage).filter(|_| before != after) else { continue };

@@ -1,6 +1,6 @@
 //! Shows a stored value, or the payload of a request, in all its forms.
 
-use super::{provenance, requests};
+use super::{payload, provenance};
 use crate::store;
 use bytes::Bytes;
 use cluster::World;
@@ -9,7 +9,8 @@ use inspect::layers::{self, ValueBytes};
 use inspect::provenance::{Provenance, differences};
 use mvcc::Store;
 use protocol::query::{Change, Value};
-use sim::{Stage, TraceId, TraceRecord};
+use sim::{TraceId, TraceRecord};
+use trace::Stage;
 use wire::Message;
 use wire::mvccpb::KeyValue;
 
@@ -73,9 +74,9 @@ pub(super) fn request_value(
     let at = span.and_then(|span| t.spans.iter().position(|s| s.id == sim::SpanId(span)));
     let spans = &t.spans[..at.map_or(t.spans.len(), |at| at + 1)];
     let newer = newer(world, &t);
-    let mut value = Value { title: t.title.clone(), newer, ..Value::default() };
+    let mut value = Value { title: t.request.to_string(), newer, ..Value::default() };
     let (mut known, mut entry) = carried(spans);
-    if let Some((bytes, name, all)) = at.and_then(|at| requests::payload(&t.spans[at])) {
+    if let Some((bytes, name, all)) = at.and_then(|at| payload::primary(&t.spans[at])) {
         let bytes = Some(bytes);
         if all {
             (known, entry) = (ValueBytes { plain: bytes, stored: None }, None);
@@ -88,8 +89,8 @@ pub(super) fn request_value(
         // Nothing but the message itself yet.
         let payload = spans.iter().rev().find_map(|s| {
             Some((
-                s.after().or_else(|| s.before()).cloned()?,
-                requests::message(s.stage, s.after().is_some()),
+                s.output().or_else(|| s.input()).cloned()?,
+                payload::Format::of(s, s.output().is_some()).message_type(),
             ))
         });
         let (payload, name) = payload?;
@@ -102,9 +103,8 @@ pub(super) fn request_value(
 
 /// The key that a request wrote, if another one has written it since.
 fn newer(world: &World, t: &TraceRecord) -> Option<(Vec<u8>, i64)> {
-    let storage = t.spans.iter().rev().find(|s| s.stage == Some(Stage::Storage))?;
-    let revision: i64 = requests::attribute(storage, "resourceVersion")?.parse().ok()?;
-    let key = requests::attribute(storage, "key")?.as_bytes();
+    let (key, revision) = crate::request_trace::written(t)?;
+    let key = key.as_bytes();
     let newest = world.with_store(|s| Some(s.key_index(key)?.modified().main)).flatten()?;
     (newest > revision).then(|| (key.to_vec(), newest))
 }
@@ -113,7 +113,7 @@ fn newer(world: &World, t: &TraceRecord) -> Option<(Vec<u8>, i64)> {
 fn carried(spans: &[sim::SpanRecord]) -> (ValueBytes, Option<(Bytes, &'static str)>) {
     let wrote = |stage: Stage| {
         let is = |s: &&sim::SpanRecord| s.stage == Some(stage);
-        spans.iter().rev().filter(is).find_map(|s| s.after().cloned())
+        spans.iter().rev().filter(is).find_map(|s| s.output().cloned())
     };
     let object = [Stage::Strategy, Stage::Mutate, Stage::Default, Stage::Decode]
         .into_iter()

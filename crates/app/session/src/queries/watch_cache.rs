@@ -1,12 +1,12 @@
 //! A watch cache and how reads of its resource were answered, from the cache itself and from the trace.
 
+use crate::request_trace::{full_target, info, outcome};
 use cluster::World;
 use protocol::query::cache::{Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Rule};
-use sim::{SpanRecord, Stage, TraceId, TraceRecord};
-use storage::EventType;
+use sim::{TraceId, TraceRecord};
 use storage::EventType;
 use storage::cacher::CacheView;
-use storage::cacher::CacheView;
+use trace::{Attribute, ReadSource, Stage, find};
 
 /// Objects of the store that are sent.
 const STORE: usize = 12;
@@ -16,10 +16,6 @@ const READS: usize = 12;
 /// `pods`, `deployments.apps`.
 pub fn qualified(group: &str, resource: &str) -> String {
     if group.is_empty() { resource.to_owned() } else { format!("{resource}.{group}") }
-}
-
-fn note<'a>(s: &'a SpanRecord, name: &str) -> &'a str {
-    s.attributes.iter().rev().find(|a| a.0 == name).map_or("", |a| &a.1)
 }
 
 /// The value of a query's parameter; `None` if it is not there.
@@ -47,44 +43,40 @@ pub(super) fn rule(verb: &str, target: &str) -> Rule {
 
 /// How a read of `resource` was answered; `None` if the request is another.
 fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
-    let http = t.spans.iter().find(|s| s.stage == Some(Stage::Http))?;
-    let verb = note(http, "verb");
-    let mine = note(http, "resource") == resource && note(http, "group") == group;
-    if !mine || !["get", "list", "watch"].contains(&verb) || !note(http, "subresource").is_empty() {
+    let info = info(t).filter(|i| i.resource == resource && i.group == group && i.subresource.is_empty())?;
+    let verb = info.verb.as_str();
+    if !matches!(verb, "get" | "list" | "watch") {
         return None;
     }
-    let path = t.title.split_once(' ').map_or(t.title.as_str(), |(_, target)| target);
-    let target = match note(http, "query") {
-        query if query.is_empty() || path.contains('?') => path.to_owned(),
-        query => format!("{path}?{query}"),
-    };
+    let target = full_target(t);
     let mut out = Read {
         trace: t.id.0,
-        client: t.client.to_string(),
+        client: t.client.name().to_owned(),
         verb: verb.to_owned(),
         start: t.start.0,
         rule: rule(verb, &target),
         target,
         ..Read::default()
     };
-    if let Some(s) = t.spans.iter().find(|s| s.stage == Some(Stage::Storage)) {
-        out.by = note(s, "served by").to_owned();
-        out.items = note(s, "items").parse().ok();
-        out.revision = note(s, "resourceVersion").parse().ok();
-        out.etcd = note(s, "etcd revision").parse().ok();
-        out.stood = note(s, "cache revision").parse().ok();
-        out.waited = note(s, "waited").to_owned();
-        out.error = note(s, "error").to_owned();
-        out.code = note(s, "status").parse().unwrap_or(0);
+    if let Some(span) = t.spans_of(Stage::Storage).next() {
+        let attributes = &span.attributes;
+        out.source = find!(attributes, Attribute::Served { source, .. } => *source);
+        out.items = find!(attributes, Attribute::Served { items: Some(items), .. } => *items as u32);
+        out.revision = find!(attributes, Attribute::Served { resource_version: Some(rv), .. } => *rv);
+        out.etcd = find!(attributes, Attribute::EtcdRevision(revision) => *revision);
+        out.cache_revision = find!(attributes, Attribute::CacheRevision(revision) => *revision);
+        out.waited = find!(attributes, Attribute::CacheWait(wait) => format!("{wait:?}")).unwrap_or_default();
+        out.error = attributes.error().unwrap_or_default().to_owned();
+        out.code = find!(attributes, Attribute::WatchFailed { code, .. } => *code).unwrap_or(0);
     }
-    if let Some(answer) = t.spans.iter().rev().find(|s| s.stage == Some(Stage::Answer)) {
-        out.code = note(answer, "status").parse().unwrap_or(out.code);
+    if let Some(outcome) = outcome(t) {
+        out.code = outcome.code;
         if out.code >= 400 {
-            out.error = note(answer, "message").to_owned();
+            out.error = outcome.message;
         }
         // That an object is not there is an answer too, and no cache gives it to a get of the latest.
         if out.code == 404 && out.rule == Rule::Quorum {
-            "etcd".clone_into(&mut out.by);
+            out.source = Some(ReadSource::Etcd);
         }
     }
     Some(out)
@@ -148,7 +140,7 @@ pub(super) fn cache(world: &World, name: &str) -> Option<Cache> {
     let reads = world
         .sim()
         .trace()
-        .look(TraceId(0), |all| all.rev().filter_map(|t| read(t, group, resource)).take(READS).collect());
+        .scan(TraceId(0), |all| all.rev().filter_map(|t| read(t, group, resource)).take(READS).collect());
     Some(Cache {
         all,
         name: name.to_owned(),

@@ -2,6 +2,8 @@
 
 use crate::common::Page;
 use protocol::{Fault, Run};
+use trace::ClusterEventKind::{BecameCandidate, BecameLeader, Crashed};
+use trace::Stage;
 
 const COLOR: &str = "printf 'apiVersion: v1\\nkind: ConfigMap\\nmetadata: {name: color}\\ndata: {color: teal}\\n' > color.yaml";
 
@@ -15,13 +17,13 @@ const ENDS: [&str; 5] = [
     "rpc error: code = Unavailable desc = error reading from server: EOF",
 ];
 
-fn kill_at(stage: &str, seed: u64) -> String {
+fn kill_at(stage: Stage, seed: u64) -> String {
     let mut page = Page::bare(seed, 2);
     page.enter(1, COLOR);
     page.follow(1);
     page.type_line(1, "kubectl apply -f color.yaml");
-    page.run(Run::UntilStage { stage: stage.to_owned() });
-    let at = page.path(None).stops.last().map(|s| s.stage.clone()).unwrap_or_default();
+    page.run(Run::UntilStage { stage });
+    let at = page.path(None).spans.last().map(|s| s.stage);
     let leader = page.leader().expect("a leader");
     page.fault(Fault::Crash { process: leader.clone() });
     page.idle(120);
@@ -29,7 +31,7 @@ fn kill_at(stage: &str, seed: u64) -> String {
     let said = said.lines().last().unwrap_or_default().to_owned();
     assert!(
         ENDS.iter().any(|e| said.contains(e)),
-        "killed {leader} at {stage} ({at}), seed {seed}: {said:?}"
+        "killed {leader} at {stage:?} ({at:?}), seed {seed}: {said:?}"
     );
 
     page.pass(5);
@@ -39,15 +41,20 @@ fn kill_at(stage: &str, seed: u64) -> String {
     let stored = page.enter(2, "etcdctl get /registry/configmaps/default/color --print-value-only | wc -c");
     let stored = stored.trim() != "0";
     if said.contains("created") {
-        assert!(stored, "killed {leader} at {stage}, seed {seed}: acknowledged, and lost");
+        assert!(stored, "killed {leader} at {stage:?}, seed {seed}: acknowledged, and lost");
     }
     // The trace says how it ended: with the answer, or with the error that the command printed.
     let post = page.writes().into_iter().find(|r| r.target.contains("configmaps")).expect("the POST");
+    let path = page.path(Some(post.trace));
+    let events: Vec<_> = path.cluster_events.iter().map(|e| (&e.process, e.kind.clone())).collect();
+    assert_eq!(events[0], (&leader, Crashed));
+    let Some(&(winner, BecameLeader(term))) = events.last() else { panic!("no election in {events:?}") };
+    assert!(*winner == next && events.contains(&(winner, BecameCandidate(term))), "{events:?}");
+    assert_eq!(path.retained_writes, path.acknowledged_writes);
     let outcome = post.outcome.expect("it has ended");
     assert_eq!(outcome.code == 201, said.contains("created"), "{outcome:?} {said}");
     if outcome.code != 201 {
-        let path = page.path(Some(post.trace));
-        let why = path.stops.iter().filter_map(|s| s.error.clone()).next();
+        let why = path.spans.iter().find_map(|s| s.attributes.error().map(str::to_owned));
         assert!(why.as_ref().is_some_and(|w| said.contains(w.as_str())), "{why:?} against {said:?}");
     }
 
@@ -70,7 +77,15 @@ fn kill_at(stage: &str, seed: u64) -> String {
 
 #[test]
 fn at_every_stage_the_command_ends_as_in_life() {
-    for stage in ["client-txn", "propose", "append", "quorum", "commit", "apply", "mvcc"] {
+    for stage in [
+        Stage::ClientTxn,
+        Stage::Propose,
+        Stage::Append,
+        Stage::Quorum,
+        Stage::Commit,
+        Stage::Apply,
+        Stage::Mvcc,
+    ] {
         for seed in 1..=2 {
             kill_at(stage, seed);
         }

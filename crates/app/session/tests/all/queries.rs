@@ -1,8 +1,9 @@
 //! Query results after commands, steps and faults.
 
 use crate::common::Page;
-use protocol::query::{Form, Now, Origin, Query, QueryResult, Role, Source, Stage as StageWindow, Value};
+use protocol::query::{Form, Now, Origin, Query, QueryResult, Role, Source, StageDetail, Value};
 use protocol::{Command, Config, Event, Fault, Input, Mode, Run, View};
+use trace::Stage;
 
 const COLOR: &str = "apiVersion: v1
 kind: ConfigMap
@@ -38,9 +39,9 @@ impl Page {
         }
     }
 
-    fn stage(&mut self, stage: &str) -> StageWindow {
+    fn stage(&mut self, stage: Stage) -> StageDetail {
         let path = self.path(None);
-        let stop = path.stops.iter().find(|s| s.stage == stage).unwrap_or_else(|| panic!("no {stage}"));
+        let stop = path.spans.iter().find(|s| s.stage == stage).unwrap_or_else(|| panic!("no {stage:?}"));
         match self.query(Query::Stage { trace: None, span: stop.span, at: 0, len: 65_536 }) {
             QueryResult::Stage(s) => *s,
             other => panic!("{other:?}"),
@@ -97,9 +98,9 @@ fn words_complete_from_commands_resources_and_what_is_stored() {
 #[test]
 fn a_request_is_shown_as_it_was_at_each_stage() {
     let mut page = page_with_configmap(Some(AESCBC));
-    let mut layers = |stage: &str| {
+    let mut layers = |stage: Stage| {
         let path = page.path(None);
-        let span = path.stops.iter().find(|s| s.stage == stage).map(|s| s.span);
+        let span = path.spans.iter().find(|s| s.stage == stage).map(|s| s.span);
         let source = Source::Request { trace: None, span };
         match page.query(Query::Value { source, at: 0, len: 65_536 }) {
             QueryResult::Value(v) => v.layers.into_iter().map(|l| l.name).collect::<Vec<_>>(),
@@ -107,13 +108,13 @@ fn a_request_is_shown_as_it_was_at_each_stage() {
         }
     };
     let sealed = "k8s:enc:aescbc:v1:key1:";
-    assert_eq!(layers("http"), ["HTTP/2"]);
-    assert_eq!(layers("mutate"), ["YAML", "JSON"]);
-    assert_eq!(layers("codec"), ["YAML", "v1.ConfigMap"]);
-    assert_eq!(layers("transformer"), ["YAML", "v1.ConfigMap", sealed]);
-    assert_eq!(layers("client-txn"), ["YAML", "v1.ConfigMap", sealed, "etcdserverpb.TxnRequest"]);
-    assert_eq!(layers("mvcc"), ["YAML", "v1.ConfigMap", sealed, "mvccpb.KeyValue"]);
-    assert_eq!(layers("answer"), ["YAML", "JSON"]);
+    assert_eq!(layers(Stage::Http), ["HTTP/2"]);
+    assert_eq!(layers(Stage::Mutate), ["YAML", "JSON"]);
+    assert_eq!(layers(Stage::Codec), ["YAML", "v1.ConfigMap"]);
+    assert_eq!(layers(Stage::Transformer), ["YAML", "v1.ConfigMap", sealed]);
+    assert_eq!(layers(Stage::ClientTxn), ["YAML", "v1.ConfigMap", sealed, "etcdserverpb.TxnRequest"]);
+    assert_eq!(layers(Stage::Mvcc), ["YAML", "v1.ConfigMap", sealed, "mvccpb.KeyValue"]);
+    assert_eq!(layers(Stage::Response), ["YAML", "JSON"]);
 }
 
 #[test]
@@ -164,27 +165,27 @@ fn in_ciphertext_a_field_is_the_blocks_that_hold_it() {
 #[test]
 fn stages_show_what_they_changed_and_who_put_the_bytes_there() {
     let mut page = page_with_configmap(None);
-    let s = page.stage("strategy");
+    let s = page.stage(Stage::Strategy);
     let uid = s.changes.iter().find(|c| c.path == "metadata.uid").expect("the uid is new");
     assert_eq!((uid.before.as_deref(), uid.origin), (None, Origin::System));
     assert_eq!(uid.after.as_ref().map(String::len), Some(36));
 
-    let s = page.stage("codec");
+    let s = page.stage(Stage::Codec);
     let after = s.after.expect("bytes");
     assert_eq!((after.form, &after.data[..4]), (Form::Protobuf, b"k8s\0".as_slice()));
     let total: u32 = s.stop.sample.iter().map(|(_, n)| n).sum();
     assert_eq!(total, after.total);
     assert!(s.stop.sample.iter().any(|(o, n)| *o == Origin::Annotation && *n > 100));
 
-    for (stage, side) in [("client-txn", 0), ("propose", 1), ("append", 1), ("mvcc", 1)] {
+    for (stage, side) in [(Stage::ClientTxn, 0), (Stage::Propose, 1), (Stage::Append, 1), (Stage::Mvcc, 1)] {
         let s = page.stage(stage);
         let l = if side == 0 { s.before } else { s.after }.expect("a message");
         assert_eq!(l.form, Form::Message);
         let field = s.fields.iter().position(|f| f.path == "data.color").expect("the field") as u32;
         let m = l.marks.iter().find(|m| m.field == field && m.role == Role::Value).expect("a mark");
-        assert_eq!(&l.data[m.start as usize..m.end as usize], b"teal", "{stage} {}", l.name);
+        assert_eq!(&l.data[m.start as usize..m.end as usize], b"teal", "{stage:?} {}", l.name);
     }
-    let s = page.stage("kubectl");
+    let s = page.stage(Stage::Kubectl);
     let manifest = s.before.expect("the manifest");
     assert!(String::from_utf8_lossy(&manifest.data).contains("teal"));
     assert_eq!(s.after.map(|l| l.form), Some(Form::Http));
@@ -320,10 +321,10 @@ fn a_request_is_stepped_through_to_its_end() {
         assert!(next.is_none() || next == stage, "{next:?} was told, {stage:?} came");
         passed.extend(stage);
     }
-    let quorum = passed.iter().position(|s| s == "quorum").expect("a majority");
-    assert_eq!(passed[quorum + 1..quorum + 4], ["commit", "apply", "mvcc"]);
+    let quorum = passed.iter().position(|s| *s == Stage::Quorum).expect("a majority");
+    assert_eq!(passed[quorum + 1..quorum + 4], [Stage::Commit, Stage::Apply, Stage::Mvcc]);
     // One backend commit writes what several requests changed; each request stops there for itself.
-    assert_eq!(passed[passed.len() - 4..], ["answer", "db-page", "db-page", "db-page"]);
+    assert_eq!(passed[passed.len() - 4..], [Stage::Response, Stage::DbPage, Stage::DbPage, Stage::DbPage]);
     assert_eq!((now.ended.map(|e| e.code), now.next), (Some(201), None));
     // What others do is no reason to wait long for a stage that will not come.
     let ended = page.session.progress().now;
@@ -336,7 +337,7 @@ fn a_request_is_stepped_through_to_its_end() {
     page.follow(1);
     page.input(Input::TermLine { term: 1, line: "kubectl get ns -w".to_owned() });
     page.run(Run::StepStage);
-    assert_eq!(page.now().now.map(|s| s.stage).as_deref(), Some("http"));
+    assert_eq!(page.now().now.map(|s| s.stage), Some(Stage::Http));
 }
 
 #[test]
@@ -412,8 +413,8 @@ fn routine_is_forgotten_and_a_persons_request_is_not() {
     page.session.run(u64::MAX, 610_000_000_000, true);
     let mut early = Vec::new();
     page.session.world().sim().trace().for_each(|t| {
-        if t.title.contains("/leases/") && t.start.0 < 290_000_000_000 {
-            early.push(&*t.client == "kubectl");
+        if t.request.target().contains("/leases/") && t.start.0 < 290_000_000_000 {
+            early.push(t.client == trace::Client::Kubectl);
         }
     });
     assert_eq!(early, [true]);

@@ -3,6 +3,7 @@
 use cluster::{ScriptStatus, World};
 use protocol::Config;
 use session::traces_data;
+use trace::{Attribute, Client, Request, Stage};
 
 fn world(seed: u64) -> World {
     let config = Config { seed, kube: false, ..Config::default() };
@@ -44,15 +45,20 @@ fn the_same_seed_gives_the_same_bytes() {
 #[test]
 fn a_trace_is_a_line_of_otlp() {
     let sim = sim::Sim::new(1);
-    let request = sim.trace().begin("put \"a\"", "etcdctl");
-    let outer = sim.trace().span(&request, "outer", None, "m1");
-    outer.set("key", "a");
-    outer.set("key", "b");
-    sim.trace().span(&outer.ctx(), "inner", None, "m2").after("k8s".into());
+    let request = sim.trace().begin(Request::etcdctl("put", "\"a\""), Client::Etcdctl);
+    let outer = sim.trace().stage_span(&request, Stage::Response, "m1");
+    outer.record(|| Attribute::Warning("a".into()));
+    outer.record(|| Attribute::Response { code: 201, content_type: None });
+    outer.record(|| Attribute::Warning("b".into()));
+    sim.trace().span(&outer.ctx(), "inner", "m2").record_output(|| b"k8s".to_vec());
     let line: serde_json::Value = serde_json::from_str(&traces_data(&sim)).expect("JSON");
     let at = |path: &str| line.pointer(&format!("/resourceSpans/0/{path}")).and_then(|v| v.as_str());
     let span = |path: &str| at(&format!("scopeSpans/0/spans/{path}"));
-    assert_eq!(at("resource/attributes/1/value/stringValue"), Some("put \"a\""));
+    assert_eq!(at("resource/attributes/1/value/stringValue"), Some("etcdctl put \"a\""));
+    assert_eq!(span("0/name"), Some("response"));
+    assert_eq!(span("0/attributes/1/key"), Some("warning"));
+    assert_eq!(span("0/attributes/2/key"), Some("status"));
+    assert_eq!(span("0/attributes/2/value/stringValue"), Some("201"));
     assert_eq!(span("0/startTimeUnixNano"), Some("1767225600000000000"));
     assert_eq!(span("0/attributes/1/value/arrayValue/values/1/stringValue"), Some("b"));
     assert_eq!(span("1/parentSpanId"), Some("0000000000000001"));

@@ -2,13 +2,15 @@
 
 use crate::common::Page;
 use protocol::{Input, Run};
+use trace::StrategyStep::Conflict;
+use trace::{Attribute, Stage, StorageResult, find};
 
 const CONFLICT: &str = "Operation cannot be fulfilled on configmaps \"c\": the object has been modified; please apply your \
     changes to the latest version and try again";
 
 /// Both requests stand before their transaction, in this order.
 fn both_before_their_transaction(page: &mut Page, first: &str, second: &str) {
-    let hold = || Input::Hold { trace: None, stage: "client-txn".into() };
+    let hold = || Input::Hold { trace: None, stage: Stage::ClientTxn };
     page.take(1);
     page.take(2);
     page.input(hold());
@@ -21,7 +23,7 @@ fn both_before_their_transaction(page: &mut Page, first: &str, second: &str) {
 }
 
 fn go_on(page: &mut Page) {
-    page.input(Input::Release { trace: None, stage: "client-txn".into() });
+    page.input(Input::Release { trace: None, stage: Stage::ClientTxn });
     page.idle(60);
 }
 
@@ -60,14 +62,18 @@ fn of_two_replaces_one_gets_the_conflict() {
     let put = put.expect("the refused PUT");
     assert_eq!(put.outcome.map(|o| o.reason), Some("Conflict".to_owned()));
     let path = page.path(Some(put.trace));
-    let txns: Vec<_> = path.stops.iter().filter(|s| s.stage == "client-txn").collect();
-    let fact = |s: &protocol::query::Stop, name: &str| {
-        s.facts.iter().find(|(k, _)| k == name).map(|(_, v)| v.clone()).unwrap_or_default()
-    };
-    assert_eq!(txns.len(), 1, "{:#?}", path.stops);
-    assert_eq!(fact(txns[0], "succeeded"), "false");
-    let storage = path.stops.iter().find(|s| s.stage == "storage").expect("the storage station");
-    assert_eq!(fact(storage, "result"), "another write came first");
+    assert_eq!(txn_results(&path), [false]);
+    let storage = path.spans.iter().find(|s| s.stage == Stage::Storage).expect("a storage span");
+    assert!(storage.attributes.0.contains(&Attribute::StorageResult(StorageResult::Conflict)));
+    let strategy = path.spans.iter().rfind(|s| s.stage == Stage::Strategy).expect("a strategy span");
+    let outdated =
+        find!(strategy.attributes, Attribute::Strategy(Conflict { given, current }) => given < current);
+    assert_eq!((strategy.attributes.attempt(), outdated), (2, Some(true)));
+}
+
+fn txn_results(path: &protocol::query::Path) -> Vec<bool> {
+    let spans = path.spans.iter();
+    spans.filter_map(|s| find!(s.attributes, Attribute::TxnResult { succeeded, .. } => *succeeded)).collect()
 }
 
 #[test]
@@ -83,12 +89,6 @@ fn a_patch_in_the_same_place_tries_again_by_itself() {
     let patched = page.writes().into_iter().find(|r| r.verb == "PATCH").expect("the PATCH");
     assert_eq!(patched.outcome.map(|o| o.code), Some(200));
     let path = page.path(Some(patched.trace));
-    let succeeded: Vec<&str> = path
-        .stops
-        .iter()
-        .filter(|s| s.stage == "client-txn")
-        .filter_map(|s| s.facts.iter().find(|(k, _)| k == "succeeded").map(|(_, v)| v.as_str()))
-        .collect();
-    assert_eq!(succeeded, ["false", "true"]);
+    assert_eq!(txn_results(&path), [false, true]);
     page.run(Run::Pause);
 }

@@ -1,203 +1,82 @@
-//! The trace: what every request did at every stage, with the payloads before and after.
+//! The trace recorder: the spans, attributes and payloads of each request, and cluster events.
 //!
-//! Payloads are shared slices, never copies. The budget is bounded: when it is used up, the payloads of the oldest traces
-//! go first, then the traces themselves, so a bulk load keeps summaries and the last requests keep everything.
+//! Memory is bounded. Over budget, the recorder evicts the payloads of the oldest traces and then the traces
+//! themselves, so the most recent requests stay complete during a bulk load.
 //!
-//! A stage's event (what stepping stops at, what a breakpoint waits for) is the *end* of its span: by then its decision
-//! and its payload after it can be seen, and the next stage has not begun.
+//! Stepping and breakpoints stop when a stage is *passed*, normally at the end of its span. At that point its attributes
+//! and output are recorded and the next stage has not run.
 
+mod breakpoint;
 mod payload;
+mod record;
 mod span;
-mod stage;
 
-use payload::Payload;
+pub use breakpoint::{Breakpoint, Hold};
+pub use payload::Payload;
+pub use record::{Ctx, SpanId, SpanRecord, TraceId, TraceRecord};
 pub use span::Span;
-pub use stage::Stage;
 
-use crate::{Latency, Sim, Time};
-use bytes::Bytes;
-use core::task::{Poll, Waker};
-use std::borrow::Cow;
+use crate::Sim;
+use core::task::Waker;
 use std::collections::{BTreeMap, VecDeque};
-use std::rc::Rc;
+use trace::{Attribute, Attributes, Client, ClusterEvent, ClusterEventKind, Request, Stage};
 
-/// Number of a trace: one request from its client to its answer, and what it caused.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
-pub struct TraceId(pub u64);
+/// The memory budget for records and payloads, in bytes.
+const BUDGET: usize = 48 << 20;
+/// The number of recent traces that are never evicted.
+const MIN_TRACES: usize = 8;
+/// The estimated size of a trace or span record without its attributes and payloads.
+const RECORD_COST: usize = 256;
+/// The estimated size of an attribute and its strings.
+const ATTRIBUTE_COST: usize = 96;
+const MAX_LINKS: usize = 4096;
+const MAX_CLUSTER_EVENTS: usize = 1024;
 
-/// Number of a span, unique in a world.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
-pub struct SpanId(pub u64);
-
-/// Where in a trace something happens; handed down every call and beside every frame.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ctx {
-    /// The request that all of it belongs to.
-    pub trace: TraceId,
-    /// The span that caused what comes next.
-    pub span: SpanId,
-}
-
-/// How much is recorded.
+/// The level of detail that is recorded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Detail {
     /// Spans with attributes and payloads.
     #[default]
     Full,
-    /// Spans without payloads.
+    /// Spans with attributes only.
     Summary,
-    /// Nothing.
+    /// No spans.
     Off,
 }
 
-/// One stay of a request at a stage, or another named piece of work.
-#[derive(Clone, Debug)]
-pub struct SpanRecord {
-    /// Its number.
-    pub id: SpanId,
-    /// The span that caused it.
-    pub parent: Option<SpanId>,
-    /// The stage's name, or the name of the work.
-    pub name: &'static str,
-    /// The stage, if it is one.
-    pub stage: Option<Stage>,
-    /// Name of the process that did it.
-    pub process: Rc<str>,
-    /// When it began.
-    pub start: Time,
-    /// When it ended; `None` while it runs.
-    pub end: Option<Time>,
-    /// Index of the event in which the stage was passed: in which the span ended, or [`Span::pass`] was called.
-    pub end_event: u64,
-    /// Whether the stage was passed. A span may go on after that, while it waits for what comes back.
-    pub passed: bool,
-    /// What it decided, as name and value, in the order noted.
-    pub attributes: Vec<(&'static str, Cow<'static, str>)>,
-    before: Option<Payload>,
-    after: Option<Payload>,
-}
-
-impl SpanRecord {
-    /// What came in.
-    pub fn before(&self) -> Option<&Bytes> {
-        self.before.as_deref()
-    }
-
-    /// What went out.
-    pub fn after(&self) -> Option<&Bytes> {
-        self.after.as_deref()
-    }
-}
-
-/// A request with all its spans, in the order in which they began.
-#[derive(Clone, Debug)]
-pub struct TraceRecord {
-    /// Its number.
-    pub id: TraceId,
-    /// What it is (`POST /api/v1/namespaces/default/pods`).
-    pub title: String,
-    /// Name of the process that sent it.
-    pub client: Rc<str>,
-    /// When it began.
-    pub start: Time,
-    /// In the order in which they began, those without a stage included.
-    pub spans: Vec<SpanRecord>,
-    /// How many of them have not ended.
-    open: u32,
-    /// When the last one of the others ended.
-    ended: Time,
-    cost: usize,
-}
-
-impl TraceRecord {
-    /// Whether something of it is still under way.
-    pub fn is_open(&self) -> bool {
-        self.open > 0
-    }
-
-    /// When its last span ended; `None` while one runs.
-    pub fn end(&self) -> Option<Time> {
-        (self.open == 0).then_some(self.ended)
-    }
-
-    fn span(&mut self, id: SpanId) -> Option<&mut SpanRecord> {
-        let i = self.spans.binary_search_by_key(&id, |s| s.id).ok()?;
-        self.spans.get_mut(i)
-    }
-}
-
-/// A stage that was just passed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Passing {
-    /// Index of the event in which that was.
-    pub event: u64,
+/// A stage that a request has passed.
+#[derive(Clone, Copy, Debug)]
+pub struct Completion {
     /// The request.
     pub trace: TraceId,
-    /// The span that passed it.
+    /// The stage's span.
     pub span: SpanId,
-    /// Where that was.
+    /// The stage.
     pub stage: Stage,
 }
-
-/// Where requests stop or wait. Fields that are `None` match everything.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Hold {
-    /// Only this request.
-    pub trace: Option<TraceId>,
-    /// Only before this stage.
-    pub stage: Option<Stage>,
-}
-
-impl Hold {
-    fn matches(&self, trace: TraceId, stage: Stage) -> bool {
-        self.trace.is_none_or(|t| t == trace) && self.stage.is_none_or(|s| s == stage)
-    }
-}
-
-/// Where the run stops: like [`Hold`], and only for requests whose title has every one of these words.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Breakpoint {
-    /// Which request, and the stage at whose end it stops.
-    pub at: Hold,
-    /// Parts between blanks, slashes and question marks: `PUT`, `configmaps`.
-    pub words: Vec<String>,
-}
-
-impl Breakpoint {
-    fn matches(&self, trace: TraceId, title: &str, stage: Stage) -> bool {
-        let named = |word: &String| title.split([' ', '/', '?']).any(|part| part == word);
-        self.at.matches(trace, stage) && self.words.iter().all(named)
-    }
-}
-
-/// Bytes of payload and records that a world's trace may hold.
-const BUDGET: usize = 48 << 20;
-/// Traces that are kept even when the budget is used up.
-const KEPT: usize = 8;
-/// What a record costs beside its payload, about.
-const RECORD_COST: usize = 256;
 
 #[derive(Default)]
 pub(crate) struct TraceState {
     detail: Detail,
-    /// Whether [`BUDGET`] does not count.
+    /// Disables [`BUDGET`].
     unbounded: bool,
-    next_trace: u64,
-    next_span: u64,
-    /// By their numbers.
+    last_trace_id: u64,
+    last_span_id: u64,
+    /// Sorted by ID.
     traces: VecDeque<TraceRecord>,
     cost: usize,
-    last: Option<Passing>,
-    /// The process that is crashing at this moment.
-    dying: Option<Box<str>>,
-    passings: u64,
+    last_completion: Option<Completion>,
+    completions: u64,
+    /// The process whose tasks a crash is dropping.
+    crashing: Option<Box<str>>,
     breakpoints: Vec<Breakpoint>,
     holds: Vec<Hold>,
     waiting: Vec<(TraceId, Stage, Waker)>,
     links: BTreeMap<u64, Ctx>,
+    cluster_events: VecDeque<ClusterEvent>,
 }
 
-/// A handle to the trace. Clones refer to the same trace.
+/// A handle to the simulation's recorder.
 #[derive(Clone)]
 pub struct Trace(pub(crate) Sim);
 
@@ -206,128 +85,142 @@ impl Trace {
         f(&mut self.0.0.trace.borrow_mut())
     }
 
-    /// How much is recorded.
+    /// Returns the level of detail.
     pub fn detail(&self) -> Detail {
         self.with(|t| t.detail)
     }
 
-    /// Records more or less from now on.
+    /// Sets the level of detail for future records.
     pub fn set_detail(&self, detail: Detail) {
         self.with(|t| t.detail = detail);
     }
 
-    /// Keeps every trace whole, however much memory that takes.
+    /// Disables the memory budget.
     pub fn keep_all(&self) {
         self.with(|t| t.unbounded = true);
     }
 
-    /// Begins a trace: a request called `title`, sent by `client`. Its context has no span yet.
-    pub fn begin(&self, title: &str, client: &str) -> Ctx {
-        let now = self.0.now();
+    /// Starts a trace and returns its root context.
+    pub fn begin(&self, request: Request, client: Client) -> Ctx {
+        let start = self.0.now();
         self.with(|t| {
-            t.next_trace += 1;
-            let id = TraceId(t.next_trace);
+            t.last_trace_id += 1;
+            let id = TraceId(t.last_trace_id);
             if t.detail != Detail::Off {
-                let cost = RECORD_COST + title.len();
-                let record = TraceRecord {
-                    id,
-                    title: title.to_owned(),
-                    client: client.into(),
-                    start: now,
-                    spans: Vec::new(),
-                    open: 0,
-                    ended: now,
-                    cost,
-                };
+                let (cost, spans) = (RECORD_COST + request.target().len(), Vec::new());
+                let record =
+                    TraceRecord { id, request, client, start, spans, open_spans: 0, last_end: start, cost };
                 t.traces.push_back(record);
                 t.cost += cost;
-                t.trim();
+                t.enforce_budget();
             }
             Ctx { trace: id, span: SpanId(0) }
         })
     }
 
-    /// Opens a span that is not a stage (or one whose waiting and latency the caller does itself).
-    pub fn span(&self, ctx: &Ctx, name: &'static str, stage: Option<Stage>, process: &str) -> Span {
-        let now = self.0.now();
+    /// Opens a span for an operation that is not a stage.
+    pub fn span(&self, ctx: &Ctx, name: &'static str, process: &str) -> Span {
+        self.open(ctx, name, None, process)
+    }
+
+    /// Opens a stage's span. Unlike [`Sim::stage`], this adds no latency and ignores holds.
+    pub fn stage_span(&self, ctx: &Ctx, stage: Stage, process: &str) -> Span {
+        self.open(ctx, stage.name(), Some(stage), process)
+    }
+
+    fn open(&self, ctx: &Ctx, name: &'static str, stage: Option<Stage>, process: &str) -> Span {
+        let start = self.0.now();
         let id = self.with(|t| {
-            t.next_span += 1;
-            let id = SpanId(t.next_span);
+            t.last_span_id += 1;
+            let id = SpanId(t.last_span_id);
             if let Some(record) = t.get_mut(ctx.trace) {
-                // The same few processes come again and again.
-                let known = record.spans.iter().rev().find(|s| &*s.process == process);
-                let process = known.map_or_else(|| process.into(), |s| s.process.clone());
+                // Share the process name with an earlier span to save an allocation.
+                let earlier = record.spans.iter().rev().find(|s| &*s.process == process);
+                let process = earlier.map_or_else(|| process.into(), |s| s.process.clone());
                 record.spans.push(SpanRecord {
                     id,
                     parent: (ctx.span.0 != 0).then_some(ctx.span),
                     name,
                     stage,
                     process,
-                    start: now,
+                    start,
                     end: None,
                     end_event: 0,
                     passed: false,
-                    attributes: Vec::new(),
-                    before: None,
-                    after: None,
+                    attributes: Attributes::default(),
+                    input: None,
+                    output: None,
                 });
-                record.open += 1;
+                record.open_spans += 1;
                 record.cost += RECORD_COST;
                 t.cost += RECORD_COST;
             }
             id
         });
-        Span::new(self.clone(), Ctx { trace: ctx.trace, span: id }, stage)
+        Span { trace: self.clone(), ctx: Ctx { trace: ctx.trace, span: id }, stage }
     }
 
-    /// Remembers which request an identifier of a protocol belongs to (etcd: the id in a request's Raft entry).
+    /// Records an attribute on the span of `ctx`, if that span is retained.
+    pub fn record(&self, ctx: Ctx, attribute: Attribute) {
+        self.with(|t| {
+            let Some(span) = t.charge(ctx, ATTRIBUTE_COST) else { return };
+            // Most spans have one or two attributes; `push` alone would allocate four.
+            if span.attributes.0.is_empty() {
+                span.attributes.0.reserve_exact(2);
+            }
+            span.attributes.0.push(attribute);
+        });
+    }
+
+    /// Records a cluster event at the current time.
+    pub fn record_cluster_event(&self, process: &str, kind: ClusterEventKind, log_line: &str) {
+        let event =
+            ClusterEvent { time: self.0.now().0, process: process.into(), kind, log_line: log_line.into() };
+        self.with(|t| {
+            if t.cluster_events.len() == MAX_CLUSTER_EVENTS {
+                t.cluster_events.pop_front();
+            }
+            t.cluster_events.push_back(event);
+        });
+    }
+
+    /// Returns the retained cluster events that match `filter`, oldest first.
+    pub fn cluster_events(&self, filter: impl Fn(&ClusterEvent) -> bool) -> Vec<ClusterEvent> {
+        self.with(|t| t.cluster_events.iter().filter(|event| filter(event)).cloned().collect())
+    }
+
+    /// Associates a protocol-level ID, such as the request ID in a Raft entry, with a trace context.
     pub fn link(&self, id: u64, ctx: Ctx) {
         self.with(|t| {
             t.links.insert(id, ctx);
-            while t.links.len() > 4096 {
+            if t.links.len() > MAX_LINKS {
                 t.links.pop_first();
             }
         });
     }
 
-    /// The request that [`Trace::link`] remembered for `id`.
+    /// Returns the context that [`Trace::link`] associated with `id`.
     pub fn linked(&self, id: u64) -> Option<Ctx> {
         self.with(|t| t.links.get(&id).copied())
     }
 
-    /// Notes something on the span that `ctx` names; see [`Span::set`].
-    pub fn note(&self, ctx: Ctx, name: &'static str, value: impl Into<String>) {
-        self.attribute(ctx, name, value.into().into());
-    }
-
-    fn attribute(&self, ctx: Ctx, name: &'static str, value: Cow<'static, str>) {
-        self.with(|t| {
-            let cost = value.len() + 32;
-            let Some(trace) = t.get_mut(ctx.trace) else { return };
-            let Some(r) = trace.span(ctx.span) else { return };
-            r.attributes.push((name, value));
-            trace.cost += cost;
-            t.cost += cost;
-        });
-    }
-
-    /// Number of the trace that began last; 0 if none has.
+    /// Returns the ID of the most recent trace; 0 if there is none.
     pub fn newest(&self) -> TraceId {
-        self.with(|t| TraceId(t.next_trace))
+        self.with(|t| TraceId(t.last_trace_id))
     }
 
-    /// A trace, if it is still held.
+    /// Returns a copy of a trace, unless it has been evicted.
     pub fn get(&self, id: TraceId) -> Option<TraceRecord> {
         self.with(|t| t.get(id).cloned())
     }
 
-    /// Looks at every trace held, oldest first, without copying.
+    /// Calls `f` with each retained trace, oldest first. `f` must not use the recorder.
     pub fn for_each(&self, f: impl FnMut(&TraceRecord)) {
-        self.look(TraceId(0), |all| all.for_each(f));
+        self.scan(TraceId(0), |all| all.for_each(f));
     }
 
-    /// Looks at the traces held that began after one, oldest first, without copying.
-    pub fn look<T>(
+    /// Calls `f` with the retained traces newer than `after`, oldest first. `f` must not use the recorder.
+    pub fn scan<T>(
         &self,
         after: TraceId,
         f: impl FnOnce(&mut dyn DoubleEndedIterator<Item = &TraceRecord>) -> T,
@@ -335,85 +228,41 @@ impl Trace {
         self.with(|t| f(&mut t.traces.range(t.traces.partition_point(|r| r.id <= after)..)))
     }
 
-    /// Lets go of the traces that are not worth keeping any longer.
-    pub fn forget(&self, spent: &dyn Fn(&TraceRecord) -> bool) {
+    /// Evicts the traces that match `filter`.
+    pub fn evict(&self, filter: &dyn Fn(&TraceRecord) -> bool) {
         self.with(|t| {
-            t.traces.retain(|record| !spent(record));
+            t.traces.retain(|record| !filter(record));
             t.cost = t.traces.iter().map(|record| record.cost).sum();
         });
     }
 
-    /// While a process crashes, its spans end without having passed their stages.
+    /// Sets the process that is crashing. Its spans end without passing their stages.
     pub(crate) fn crashing(&self, process: Option<&str>) {
-        self.with(|t| t.dying = process.map(Into::into));
+        self.with(|t| t.crashing = process.map(Into::into));
     }
 
-    /// The stage passed last.
-    pub fn last_passing(&self) -> Option<Passing> {
-        self.with(|t| t.last.clone())
+    /// Returns the stage that was passed most recently, by any request.
+    pub fn last_completion(&self) -> Option<Completion> {
+        self.with(|t| t.last_completion)
     }
 
-    /// How many stages were passed so far, by all requests.
-    pub fn passings(&self) -> u64 {
-        self.with(|t| t.passings)
-    }
-
-    /// Stops the run after a stage that matches was passed.
-    pub fn set_breakpoints(&self, points: Vec<Hold>) {
-        self.break_at(points.into_iter().map(|at| Breakpoint { at, words: Vec::new() }).collect());
-    }
-
-    /// [`Trace::set_breakpoints`] for chosen requests.
-    pub fn break_at(&self, points: Vec<Breakpoint>) {
-        self.with(|t| t.breakpoints = points);
-    }
-
-    /// The breakpoints in force.
-    pub fn breakpoints(&self) -> Vec<Breakpoint> {
-        self.with(|t| t.breakpoints.clone())
-    }
-
-    /// Requests that match wait before the stage while the world goes on.
-    pub fn hold(&self, hold: Hold) {
-        self.with(|t| t.holds.push(hold));
-    }
-
-    /// Ends a hold; what waited goes on.
-    pub fn release(&self, hold: &Hold) {
-        let wakers: Vec<Waker> = self.with(|t| {
-            t.holds.retain(|h| h != hold);
-            let holds = t.holds.clone();
-            let (stay, go): (Vec<_>, Vec<_>) = core::mem::take(&mut t.waiting)
-                .into_iter()
-                .partition(|(trace, stage, _)| holds.iter().any(|h| h.matches(*trace, *stage)));
-            t.waiting = stay;
-            go.into_iter().map(|(_, _, w)| w).collect()
-        });
-        wakers.into_iter().for_each(Waker::wake);
-    }
-
-    /// The holds in force.
-    pub fn holds(&self) -> Vec<Hold> {
-        self.with(|t| t.holds.clone())
-    }
-
-    /// Requests that wait at a hold, with the stage before which they wait.
-    pub fn waiting(&self) -> Vec<(TraceId, Stage)> {
-        self.with(|t| t.waiting.iter().map(|(t, s, _)| (*t, *s)).collect())
+    /// Returns the number of stages that all requests have passed.
+    pub fn completions(&self) -> u64 {
+        self.with(|t| t.completions)
     }
 }
 
 impl TraceState {
-    /// Keeps within the budget: payloads of old traces first, then the traces.
-    fn trim(&mut self) {
+    /// If over budget, evicts old payloads and then old traces until a quarter of the budget is free.
+    fn enforce_budget(&mut self) {
         if self.unbounded || self.cost <= BUDGET {
             return;
         }
-        let last = self.traces.len().saturating_sub(KEPT);
-        for record in self.traces.iter_mut().take(last) {
+        let evictable = self.traces.len().saturating_sub(MIN_TRACES);
+        for record in self.traces.iter_mut().take(evictable) {
             let mut freed = 0;
             for s in &mut record.spans {
-                freed += s.before.take().map_or(0, |b| b.cost()) + s.after.take().map_or(0, |b| b.cost());
+                freed += s.input.take().map_or(0, |p| p.cost()) + s.output.take().map_or(0, |p| p.cost());
             }
             record.cost -= freed.min(record.cost);
             self.cost -= freed.min(self.cost);
@@ -421,49 +270,33 @@ impl TraceState {
                 return;
             }
         }
-        while self.cost > BUDGET / 4 * 3 && self.traces.len() > KEPT {
-            let Some(gone) = self.traces.pop_front() else { break };
-            self.cost -= gone.cost.min(self.cost);
+        while self.cost > BUDGET / 4 * 3 && self.traces.len() > MIN_TRACES {
+            let Some(evicted) = self.traces.pop_front() else { break };
+            self.cost -= evicted.cost.min(self.cost);
         }
     }
 
-    fn place(&self, id: TraceId) -> Option<usize> {
-        // One number follows the other, at least among the newest.
-        let later = self.traces.back()?.id.0.checked_sub(id.0)?;
-        let i = (self.traces.len() as u64 - 1).saturating_sub(later) as usize;
-        let there = self.traces.get(i).is_some_and(|r| r.id == id);
-        if there { Some(i) } else { self.traces.binary_search_by_key(&id, |r| r.id).ok() }
+    /// Adds `cost` to the budget of the trace of `ctx` and returns its span.
+    fn charge(&mut self, ctx: Ctx, cost: usize) -> Option<&mut SpanRecord> {
+        let i = self.position(ctx.trace)?;
+        self.cost += cost;
+        self.traces[i].cost += cost;
+        self.traces[i].span_mut(ctx.span)
+    }
+
+    fn position(&self, id: TraceId) -> Option<usize> {
+        // Recent IDs are consecutive, so try the offset from the end before searching.
+        let offset = self.traces.back()?.id.0.checked_sub(id.0)?;
+        let i = (self.traces.len() as u64 - 1).saturating_sub(offset) as usize;
+        if self.traces[i].id == id { Some(i) } else { self.traces.binary_search_by_key(&id, |r| r.id).ok() }
     }
 
     fn get(&self, id: TraceId) -> Option<&TraceRecord> {
-        self.traces.get(self.place(id)?)
+        self.traces.get(self.position(id)?)
     }
 
     fn get_mut(&mut self, id: TraceId) -> Option<&mut TraceRecord> {
-        let i = self.place(id)?;
+        let i = self.position(id)?;
         self.traces.get_mut(i)
-    }
-}
-
-impl Sim {
-    /// Arrives at a stage: opens its span, takes the stage's virtual time, and waits if the request is held there,
-    /// before any of the stage's work is done. The span's end is the stage's event.
-    pub async fn stage(&self, ctx: &Ctx, stage: Stage, process: &str) -> Span {
-        let trace = self.trace();
-        let span = trace.span(ctx, stage.name(), Some(stage), process);
-        let took = self.with_latencies(|l| l.of(Latency::Stage(stage)));
-        self.sleep(took).await;
-        core::future::poll_fn(|cx| {
-            trace.with(|t| {
-                if !t.holds.iter().any(|h| h.matches(ctx.trace, stage)) {
-                    return Poll::Ready(());
-                }
-                t.waiting.retain(|(id, s, _)| (*id, *s) != (ctx.trace, stage));
-                t.waiting.push((ctx.trace, stage, cx.waker().clone()));
-                Poll::Pending
-            })
-        })
-        .await;
-        span
     }
 }

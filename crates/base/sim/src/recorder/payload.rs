@@ -1,4 +1,4 @@
-//! What came to a stage or left it.
+//! The input or output of a stage.
 
 use bytes::Bytes;
 use std::cell::LazyCell;
@@ -6,34 +6,40 @@ use std::fmt;
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// Bytes, or what makes them when somebody looks: hundreds of requests pass between two that are looked at.
+/// Shared bytes, or a closure that produces them on first access. Most payloads are never read.
 #[derive(Clone)]
-pub struct Payload(Form);
+pub struct Payload(Repr);
 
 #[derive(Clone)]
-enum Form {
-    Made(Bytes),
-    Later(Rc<LazyCell<Bytes, Box<dyn FnOnce() -> Bytes>>>),
+enum Repr {
+    Ready(Bytes),
+    Lazy(Rc<LazyCell<Bytes, Box<dyn FnOnce() -> Bytes>>>),
 }
 
 impl Payload {
-    /// Bytes that are made when somebody looks. What `make` holds is shared with the request, so it costs little.
-    pub(super) fn later(make: impl FnOnce() -> Bytes + 'static) -> Payload {
-        Payload(Form::Later(Rc::new(LazyCell::new(Box::new(make)))))
+    /// Defers `encode` until the payload is read. It should capture only shared data, since it is charged a flat cost.
+    pub fn lazy(encode: impl FnOnce() -> Bytes + 'static) -> Payload {
+        Payload(Repr::Lazy(Rc::new(LazyCell::new(Box::new(encode)))))
     }
 
-    /// How much of the trace's budget it takes, bytes.
+    /// Returns the bytes charged to the recorder's budget.
     pub(super) fn cost(&self) -> usize {
         match &self.0 {
-            Form::Made(bytes) => bytes.len(),
-            Form::Later(_) => 512,
+            Repr::Ready(bytes) => bytes.len(),
+            Repr::Lazy(_) => 512,
         }
     }
 }
 
 impl From<Bytes> for Payload {
     fn from(bytes: Bytes) -> Payload {
-        Payload(Form::Made(bytes))
+        Payload(Repr::Ready(bytes))
+    }
+}
+
+impl From<Vec<u8>> for Payload {
+    fn from(bytes: Vec<u8>) -> Payload {
+        Bytes::from(bytes).into()
     }
 }
 
@@ -41,8 +47,8 @@ impl Deref for Payload {
     type Target = Bytes;
     fn deref(&self) -> &Bytes {
         match &self.0 {
-            Form::Made(bytes) => bytes,
-            Form::Later(bytes) => bytes,
+            Repr::Ready(bytes) => bytes,
+            Repr::Lazy(bytes) => bytes,
         }
     }
 }

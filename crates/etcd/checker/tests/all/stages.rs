@@ -3,9 +3,10 @@
 
 use checker::raft::Observer;
 use etcd_server::{Cluster, ClusterConfig};
-use sim::{Duration, Hold, HoldRule, LinkState, Sim, Stage, Time};
+use sim::{Duration, Hold, HoldRule, LinkState, Sim, Time};
 use std::cell::RefCell;
 use std::rc::Rc;
+use trace::Stage;
 use wire::etcdserverpb::{PutRequest, RangeRequest};
 use wire::rpc::{Code, Status};
 
@@ -152,7 +153,7 @@ fn put(value: &'static str) -> PutRequest {
 fn inject_fault_at(seed: u64, members: u32, stage: Stage, fault: Fault) -> Result<(), Status> {
     let sim = Sim::new(seed);
     let cluster = Cluster::start(&sim, ClusterConfig { members, ..ClusterConfig::default() });
-    let scenario = format!("seed {seed}, {members} members, {fault:?} at {stage}");
+    let scenario = format!("seed {seed}, {members} members, {fault:?} at {stage:?}");
     let mut w = World {
         sim: sim.clone(),
         cluster: cluster.clone(),
@@ -168,14 +169,14 @@ fn inject_fault_at(seed: u64, members: u32, stage: Stage, fault: Fault) -> Resul
         .expect("the call completes")
         .expect("put succeeds");
 
-    let ctx = sim.trace().begin("put k", "client");
+    let ctx = sim.trace().begin(trace::Request::etcdctl("put", "k"), trace::Client::Etcdctl);
     let result = Rc::new(RefCell::new(None));
     let slot = result.clone();
     process.spawn(async move {
         let r = at_leader.with_timeout(Duration::from_secs(5)).put(Some(ctx), put("new")).await;
         *slot.borrow_mut() = Some(r.map(drop));
     });
-    sim.trace().set_breakpoints(vec![Hold { trace: Some(ctx.trace), stage: Some(stage) }]);
+    sim.trace().set_breakpoints(vec![Hold { trace: Some(ctx.trace), stage: Some(stage) }.into()]);
     let end: Time = sim.now() + Duration::from_secs(1);
     while !sim.stop_requested() {
         assert!(sim.step() && sim.now() < end, "{scenario}: not reached");

@@ -101,6 +101,7 @@ pub(crate) struct Raft {
     disable_proposal_forwarding: bool,
     random: Box<dyn FnMut(u64) -> u64>,
     pub(crate) logger: Logger,
+    on_role_change: crate::RoleObserver,
 }
 
 impl Raft {
@@ -151,6 +152,7 @@ impl Raft {
             disable_proposal_forwarding: c.disable_proposal_forwarding,
             random: c.random,
             logger: c.logger,
+            on_role_change: c.on_role_change,
         };
         r.info(format!("{:x} switched to configuration {}", r.id, r.tracker.config_text()));
         if hs != HardState::default() {
@@ -253,7 +255,13 @@ impl Raft {
         self.reset(term);
         self.lead = lead;
         self.role = StateRole::Follower;
-        self.info(format!("{:x} became follower at term {}", self.id, self.term));
+        self.report_role("follower");
+    }
+
+    fn report_role(&self, role: &str) {
+        let line = format!("{:x} became {role} at term {}", self.id, self.term);
+        (self.on_role_change)(self.role, self.term, &line);
+        self.info(line);
     }
 
     fn become_candidate(&mut self) {
@@ -261,7 +269,7 @@ impl Raft {
         self.reset(self.term + 1);
         self.vote = self.id;
         self.role = StateRole::Candidate;
-        self.info(format!("{:x} became candidate at term {}", self.id, self.term));
+        self.report_role("candidate");
     }
 
     fn become_pre_candidate(&mut self) {
@@ -270,7 +278,7 @@ impl Raft {
         self.tracker.votes.clear();
         self.lead = NONE;
         self.role = StateRole::PreCandidate;
-        self.info(format!("{:x} became pre-candidate at term {}", self.id, self.term));
+        self.report_role("pre-candidate");
     }
 
     fn become_leader(&mut self) {
@@ -284,7 +292,7 @@ impl Raft {
         self.pending_conf_index = self.log.last_index();
         let ok = self.append_entries(vec![Entry::default()]);
         assert!(ok, "empty entry was dropped");
-        self.info(format!("{:x} became leader at term {}", self.id, self.term));
+        self.report_role("leader");
     }
 
     pub(crate) fn tick(&mut self) {

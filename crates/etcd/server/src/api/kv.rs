@@ -2,8 +2,9 @@
 
 use crate::auth::AuthInfo;
 use crate::member::{ApplyResponse, Member, put_cost, txn_cost};
-use sim::{Ctx, Stage};
+use sim::Ctx;
 use std::rc::Rc;
+use trace::{Attribute, MvccResult, Stage};
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status};
 
@@ -25,7 +26,7 @@ pub(super) async fn range(
 ) -> Result<RangeResponse, Status> {
     mvcc::validate::range_request(&r)?;
     if !r.serializable {
-        let span = ctx.map(|c| m.sim.trace().span(&c, "read index", None, m.name()));
+        let span = ctx.map(|c| m.sim.trace().span(&c, "read index", m.name()));
         m.linearizable_read().await?;
         drop(span);
     }
@@ -37,8 +38,8 @@ pub(super) async fn range(
     };
     let mut resp = m.store.borrow_mut().range(&r)?;
     if let Some(s) = span {
-        s.set("count", resp.count.to_string());
-        s.set("revision", resp.header.map_or(0, |h| h.revision).to_string());
+        let revision = resp.header.map_or(0, |h| h.revision);
+        s.record(|| Attribute::Mvcc { revision, result: MvccResult::Read { count: resp.count } });
     }
     fill_header(m, &mut resp.header);
     Ok(resp)

@@ -22,6 +22,7 @@ use prost::Message;
 use sim::{Conn, Ctx, Listener, Task};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use trace::Attribute;
 use wire::grpc::{
     self, Frame, Headers, Messages, PREFIX_LEN, decode_timeout, encode_message, header, response_headers,
     trailers,
@@ -325,9 +326,9 @@ impl Call {
     /// Records the response stage of a traced request.
     async fn answer_stage(&self, ctx: Option<Ctx>, message: &Bytes) -> Option<Ctx> {
         let ctx = ctx?;
-        let span = self.m.sim.stage(&ctx, sim::Stage::TxnResponse, self.m.name()).await;
-        span.after(message.slice(PREFIX_LEN..));
-        span.set("method", self.path.clone());
+        let span = self.m.sim.stage(&ctx, trace::Stage::TxnResponse, self.m.name()).await;
+        span.record_output(|| message.slice(PREFIX_LEN..));
+        span.record(|| Attribute::TxnResponse { method: self.path.clone() });
         Some(ctx)
     }
 

@@ -5,8 +5,9 @@ use super::Call;
 use crate::notify::Notify;
 use core::time::Duration;
 use futures::FutureExt;
-use sim::{Ctx, Stage};
+use sim::Ctx;
 use std::rc::Rc;
+use trace::{Attribute, Stage};
 use wire::etcdserverpb::watch_request::RequestUnion;
 use wire::etcdserverpb::{WatchRequest, WatchResponse};
 use wire::rpc::Status;
@@ -118,9 +119,8 @@ async fn stage(call: &Call, r: &WatchResponse) -> Option<Ctx> {
         revision = kv.mod_revision;
         let Some(ctx) = m.shared.revision_ctx(revision) else { continue };
         let span = m.sim.stage(&ctx, Stage::EtcdWatch, m.name()).await;
-        span.set("watch id", r.watch_id.to_string());
-        span.set("revision", revision.to_string());
-        span.after_with(|| prost::Message::encode_to_vec(e).into());
+        span.record(|| Attribute::EtcdWatchSent { watch_id: r.watch_id, revision });
+        span.record_output(|| prost::Message::encode_to_vec(e));
         last = Some(span.ctx());
     }
     last

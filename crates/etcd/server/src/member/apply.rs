@@ -13,8 +13,8 @@ use futures::StreamExt;
 use futures::channel::mpsc;
 use mvcc::Bucket;
 use prost::Message as _;
-use sim::Stage;
 use std::rc::Rc;
+use trace::{Attribute, MvccResult, Stage};
 use wire::etcdserverpb::alarm_request::AlarmAction;
 use wire::etcdserverpb::*;
 use wire::raftpb::{ConfChange, ENTRY_CONF_CHANGE, Entry, Snapshot};
@@ -94,8 +94,8 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     match followed {
         Some(ctx) => {
             let span = enter(m, &ctx, Stage::Apply, mine).await;
-            span.before(e.data.clone().unwrap_or_default());
-            span.set("index", e.index.to_string());
+            span.record_input(|| e.data.clone().unwrap_or_default());
+            span.record(|| Attribute::Apply { index: e.index });
             let ctx = span.ctx();
             span.end();
             let span = enter(m, &ctx, Stage::Mvcc, mine).await;
@@ -105,12 +105,7 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
             let ctx = span.ctx();
             m.shared.note_revision(m.store.borrow().revision(), before, ctx);
             span.end();
-            m.db_spans.borrow_mut().push(m.sim.trace().span(
-                &ctx,
-                Stage::DbPage.name(),
-                Some(Stage::DbPage),
-                m.name(),
-            ));
+            m.db_spans.borrow_mut().push(m.sim.trace().stage_span(&ctx, Stage::DbPage, m.name()));
             done(m, &e);
             answer(m, id, outcome);
         }
@@ -129,29 +124,29 @@ async fn enter(m: &Rc<Member>, ctx: &sim::Ctx, stage: Stage, mine: bool) -> sim:
     if mine {
         return m.sim.stage(ctx, stage, m.name()).await;
     }
-    let span = m.sim.trace().span(ctx, stage.name(), Some(stage), m.name());
+    let span = m.sim.trace().stage_span(ctx, stage, m.name());
     m.sim.yield_now().await;
     span
 }
 
 fn note_outcome(m: &Member, span: &sim::Span, before: i64, outcome: &super::ApplyResult) {
     let after = m.store.borrow().revision();
-    span.set("revision", after.to_string());
-    match outcome {
-        Ok(_) if after == before => span.set("changed", "nothing"),
-        Ok(ApplyResponse::Txn(t)) => span.set("succeeded", t.succeeded.to_string()),
-        Ok(_) => {}
-        Err(s) => span.set("error", s.message.clone()),
-    }
+    let result = match outcome {
+        Ok(_) if after == before => MvccResult::Unchanged,
+        Ok(ApplyResponse::Txn(txn)) => MvccResult::Txn { succeeded: txn.succeeded },
+        Ok(_) => MvccResult::Written,
+        Err(status) => MvccResult::Failed(status.message.clone()),
+    };
+    span.record(|| Attribute::Mvcc { revision: after, result });
     if after > before {
-        span.after_with(|| {
+        span.record_output(|| {
             let store = m.store.borrow();
             let rows = store.rows_from(mvcc::Revision::new(after, 0));
             let mut out = Vec::new();
             for (_, row) in rows.take(1) {
                 row.kv.encode(&mut out).expect("vectors grow");
             }
-            out.into()
+            out
         });
     }
 }

@@ -7,6 +7,7 @@ use core::time::Duration;
 use mvcc::backend::meta;
 use mvcc::{Bucket, CompactionStep};
 use std::rc::Rc;
+use trace::Attribute;
 
 /// Maximum delay before an applied change is committed (`--backend-batch-interval`).
 const COMMIT_INTERVAL: Duration = Duration::from_millis(100);
@@ -34,8 +35,7 @@ pub(super) async fn commit_loop(m: Rc<Member>) {
                 disk.fsync(FILE).await;
                 m.registry.observe_duration(BACKEND_COMMIT, vec![], m.sim.now() - start);
                 for s in &spans {
-                    s.set("file", FILE);
-                    s.set("consistent index", index.to_string());
+                    s.record(|| Attribute::DbPage { file: FILE.into(), consistent_index: index });
                 }
                 drop(spans);
                 let durable = &m.shared.peer(m.index).durable;

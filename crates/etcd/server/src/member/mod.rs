@@ -175,6 +175,7 @@ impl Member {
             read_only_option: raft::ReadOnlyOption::Safe,
             disable_proposal_forwarding: false,
             random: Box::new(move |n| rng.below(n)),
+            on_role_change: raft_loop::record_elections(peer.process.clone()),
             logger: Rc::new(move |level, text| logs.log(index, level, text)),
         });
         if bootstrap && !peer.joined {

@@ -6,8 +6,9 @@ use bytes::Bytes;
 use core::time::Duration;
 use futures::channel::oneshot;
 use prost::Message as _;
-use sim::{Ctx, Stage, Time};
+use sim::{Ctx, Time};
 use std::rc::Rc;
+use trace::{Attribute, Stage};
 use wire::etcdserverpb::*;
 use wire::membershippb::{Attributes, ClusterMemberAttrSetRequest, ClusterVersionSetRequest};
 use wire::rpc::{Code, Status, errors};
@@ -103,11 +104,8 @@ impl Member {
         let start = self.sim.now();
         if let Some(ctx) = &ctx {
             let span = self.sim.stage(ctx, Stage::Propose, self.name()).await;
-            span.after(data.clone());
-            span.set("request id", format!("{id:x}"));
-            if self.is_leader() {
-                span.set("role", "leader");
-            }
+            span.record_output(|| data.clone());
+            span.record(|| Attribute::Propose { request_id: id, leader: self.is_leader() });
             let next = span.ctx();
             span.end();
             self.sim.trace().link(id, next);

@@ -17,9 +17,10 @@ use core::time::Duration;
 use futures::channel::{mpsc, oneshot};
 use prost::Message as _;
 use raft::{Ready, StateRole};
-use sim::{Ctx, Inbox, Span, Stage};
+use sim::{Ctx, Inbox, Span};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use trace::{Attribute, ClusterEventKind, Stage};
 use wire::raftpb::{Entry, Message, MessageType, Snapshot, SnapshotMetadata};
 
 /// Interval at which a starting member checks for active peers.
@@ -128,11 +129,11 @@ async fn handle_ready(
         m.raft.committed.set(m.raft.committed.get().max(last.index));
         let waiting = quorum.split_off(&(last.index + 1));
         for (index, span) in core::mem::replace(quorum, waiting) {
-            span.set("index", index.to_string());
+            span.record(|| Attribute::QuorumReached { index });
             let ctx = span.ctx();
             span.end();
-            let commit = m.sim.trace().span(&ctx, Stage::Commit.name(), Some(Stage::Commit), m.name());
-            commit.set("commit", last.index.to_string());
+            let commit = m.sim.trace().stage_span(&ctx, Stage::Commit, m.name());
+            commit.record(|| Attribute::Commit { index: last.index });
             // The span ends when the apply loop reaches the entry.
             m.commit_spans.borrow_mut().insert(index, commit);
         }
@@ -158,8 +159,8 @@ async fn handle_ready(
         }
     }
     for (i, span) in append {
-        span.after_with(|| wal.entry_frame(&rd.entries[i]));
-        span.set("file", wal.file());
+        span.record_output(|| wal.entry_frame(&rd.entries[i]));
+        span.record(|| Attribute::WalWritten { file: wal.file().to_owned() });
         span.end();
     }
     if let Some(hs) = rd.hard_state {
@@ -191,12 +192,9 @@ fn begin_append(m: &Member, entries: &[Entry], leads: bool) -> Vec<(usize, Span)
     for (i, e) in entries.iter().enumerate() {
         let Some((id, ctx)) = m.shared.followed(e) else { continue };
         let waiting = if leads { m.shared.append_spans.borrow_mut().remove(&id) } else { None };
-        let span = waiting
-            .unwrap_or_else(|| m.sim.trace().span(&ctx, Stage::Append.name(), Some(Stage::Append), m.name()));
-        span.before(e.data.clone().unwrap_or_default());
-        span.set("role", if leads { "leader" } else { "follower" });
-        span.set("term", e.term.to_string());
-        span.set("index", e.index.to_string());
+        let span = waiting.unwrap_or_else(|| m.sim.trace().stage_span(&ctx, Stage::Append, m.name()));
+        span.record_input(|| e.data.clone().unwrap_or_default());
+        span.record(|| Attribute::Append { leader: leads, term: e.term, index: e.index });
         out.push((i, span));
     }
     out
@@ -206,8 +204,8 @@ fn begin_append(m: &Member, entries: &[Entry], leads: bool) -> Vec<(usize, Span)
 fn begin_quorum(m: &Member, entries: &[Entry], quorum: &mut BTreeMap<u64, Span>) {
     for e in entries {
         if let Some((_, ctx)) = m.shared.followed(e) {
-            let span = m.sim.trace().span(&ctx, Stage::Quorum.name(), Some(Stage::Quorum), m.name());
-            span.set("needs", (m.conf_state.borrow().voters.len() / 2 + 1).to_string());
+            let span = m.sim.trace().stage_span(&ctx, Stage::Quorum, m.name());
+            span.record(|| Attribute::Quorum { size: m.conf_state.borrow().voters.len() / 2 + 1 });
             quorum.insert(e.index, span);
         }
     }
@@ -327,4 +325,16 @@ pub(crate) fn request_id(mut b: &[u8]) -> Option<u64> {
         }
     }
     None
+}
+
+/// Returns an observer that records a member's elections as cluster events.
+pub(super) fn record_elections(process: sim::Process) -> raft::RoleObserver {
+    Box::new(move |role, term, log_line| {
+        let kind = match role {
+            StateRole::Candidate => ClusterEventKind::BecameCandidate(term),
+            StateRole::Leader => ClusterEventKind::BecameLeader(term),
+            StateRole::Follower | StateRole::PreCandidate => return,
+        };
+        process.sim().trace().record_cluster_event(process.name(), kind, log_line);
+    })
 }

@@ -1,10 +1,11 @@
 //! Durability and client-visible errors under crashes, pauses and partitions.
 
 use crate::common::*;
-use sim::{Duration, Sim, Stage};
+use sim::{Duration, Sim};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use trace::Stage;
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, errors};
 
@@ -25,7 +26,7 @@ fn the_leader_crashes_at_each_stage_and_nothing_acknowledged_is_lost() {
             let w = World::new(seed, 3);
             w.put("k", "0");
             let leader = w.cluster.leader().unwrap();
-            let ctx = w.sim.trace().begin("put k", "client");
+            let ctx = w.sim.trace().begin(trace::Request::etcdctl("put", "k"), trace::Client::Etcdctl);
             let c = member_client(&w, leader);
             let result = Rc::new(RefCell::new(None));
             let slot = result.clone();
@@ -34,9 +35,11 @@ fn the_leader_crashes_at_each_stage_and_nothing_acknowledged_is_lost() {
                 *slot.borrow_mut() = Some(r);
             });
             let end = w.sim.now() + Duration::from_secs(1);
-            w.sim.trace().set_breakpoints(vec![sim::Hold { trace: Some(ctx.trace), stage: Some(stage) }]);
+            w.sim
+                .trace()
+                .set_breakpoints(vec![sim::Hold { trace: Some(ctx.trace), stage: Some(stage) }.into()]);
             while !w.sim.stop_requested() {
-                assert!(w.sim.step() && w.sim.now() < end, "seed {seed}: {stage} was not reached");
+                assert!(w.sim.step() && w.sim.now() < end, "seed {seed}: {stage:?} was not reached");
             }
             w.sim.clear_stop();
             w.sim.trace().set_breakpoints(vec![]);
@@ -46,14 +49,14 @@ fn the_leader_crashes_at_each_stage_and_nothing_acknowledged_is_lost() {
             let result = result.borrow_mut().take().expect("the call ended");
             let value = w.get("k").kvs[0].value.clone();
             match &result {
-                Ok(_) => assert_eq!(&value[..], b"1", "seed {seed}, {stage}: acknowledged and lost"),
+                Ok(_) => assert_eq!(&value[..], b"1", "seed {seed}, {stage:?}: acknowledged and lost"),
                 Err(s) => assert!(
                     matches!(s.code, Code::Unavailable | Code::DeadlineExceeded),
-                    "seed {seed}, {stage}: {s}"
+                    "seed {seed}, {stage:?}: {s}"
                 ),
             }
             if matches!(stage, Stage::Commit | Stage::Apply | Stage::Mvcc) {
-                assert_eq!(&value[..], b"1", "seed {seed}, {stage}: committed and lost");
+                assert_eq!(&value[..], b"1", "seed {seed}, {stage:?}: committed and lost");
             }
             w.cluster.restart(leader);
             w.settle();
@@ -296,7 +299,7 @@ fn watcher_resumes_after_a_member_crash() {
 /// Hashes the events, messages, disks and traces of a run.
 fn fingerprint(seed: u64) -> (u64, u64, u32) {
     let w = World::new(seed, 3);
-    let ctx = w.sim.trace().begin("put", "client");
+    let ctx = w.sim.trace().begin(trace::Request::etcdctl("put", "k"), trace::Client::Etcdctl);
     let c = w.client.clone();
     w.block(async move { c.put(Some(ctx), put("t", "1")).await }).unwrap();
     let rng = w.sim.rng("test");
@@ -342,7 +345,7 @@ fn traced_write_records_every_stage() {
     let mut watcher = w.client.watcher(None, options);
     w.sim.process("watcher").spawn(async move { watcher.recv().await });
     w.run(Duration::from_millis(50));
-    let ctx = w.sim.trace().begin("put k", "client");
+    let ctx = w.sim.trace().begin(trace::Request::etcdctl("put", "k"), trace::Client::Etcdctl);
     let c = member_client(&w, w.cluster.leader().unwrap());
     w.block(async move { c.put(Some(ctx), put("k", "v")).await }).unwrap();
     w.run(Duration::from_millis(300));
@@ -367,10 +370,10 @@ fn traced_write_records_every_stage() {
     ];
     assert_eq!(count, BTreeMap::from(want));
     let propose = trace.spans.iter().find(|s| s.stage == Some(Stage::Propose)).unwrap();
-    let entry = propose.after().cloned().unwrap();
+    let entry = propose.output().cloned().unwrap();
     for a in trace.spans.iter().filter(|s| s.stage == Some(Stage::Append)) {
-        assert_eq!(a.before().unwrap(), &entry);
-        let frame = a.after().cloned().unwrap();
+        assert_eq!(a.input().unwrap(), &entry);
+        let frame = a.output().cloned().unwrap();
         assert!(frame.windows(entry.len()).any(|w| w == entry), "the WAL record holds the entry");
     }
     let quorum = trace.spans.iter().find(|s| s.stage == Some(Stage::Quorum)).unwrap();

@@ -6,10 +6,11 @@ use super::{
 };
 use crate::lister::Lister;
 use apimachinery::errors::ApiError;
-use sim::{Ctx, Stage};
+use sim::Ctx;
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use storage::{Env, Note, Object};
+use storage::{Env, Object, OptionalSpan};
+use trace::{AdmissionResult, Attribute, Stage};
 
 /// The admission chain of one API server.
 pub struct Chain {
@@ -32,8 +33,8 @@ impl Chain {
     ) -> Result<(), ApiError> {
         let (env, lister) = (&self.env, &*self.lister);
         let span = env.stage(ctx, Stage::Mutate).await;
-        span.note("attempt", attempt.to_string());
-        span.came_as(obj);
+        span.record(|| Attribute::Attempt(attempt));
+        span.record_input_object(obj);
         let mut before = span.is_some().then(|| obj.clone());
         for name in plugins::MUTATING.iter().filter(|name| !self.disabled.contains(**name)) {
             let result = match *name {
@@ -53,17 +54,17 @@ impl Chain {
                 _ => Ok(()),
             };
             if let Err(e) = result {
-                span.note("refused by", format!("{name}: {}", e.message));
+                record_plugin(&span, name, AdmissionResult::Denied(e.message.clone()));
                 return Err(e);
             }
             if before.as_ref().is_some_and(|b| b != obj) {
                 before = Some(obj.clone());
-                span.word("changed by", name);
+                record_plugin(&span, name, AdmissionResult::Mutated);
             } else {
-                span.word("passed", name);
+                record_plugin(&span, name, AdmissionResult::Passed);
             }
         }
-        span.went_as(obj);
+        span.record_output_object(obj);
         Ok(())
     }
 
@@ -79,7 +80,7 @@ impl Chain {
         let (env, lister) = (&self.env, &*self.lister);
         let span = env.stage(ctx, Stage::Admit).await;
         if let Some(obj) = obj.or(old) {
-            span.came_as(obj);
+            span.record_input_object(obj);
         }
         for name in plugins::VALIDATING.iter().filter(|name| !self.disabled.contains(**name)) {
             let result = match (*name, obj) {
@@ -101,11 +102,15 @@ impl Chain {
                 _ => Ok(()),
             };
             if let Err(e) = result {
-                span.note("refused by", format!("{name}: {}", e.message));
+                record_plugin(&span, name, AdmissionResult::Denied(e.message.clone()));
                 return Err(e);
             }
-            span.word("passed", name);
+            record_plugin(&span, name, AdmissionResult::Passed);
         }
         Ok(())
     }
+}
+
+fn record_plugin(span: &Option<sim::Span>, name: &'static str, result: AdmissionResult) {
+    span.record(|| Attribute::Admission { plugin: name.into(), result });
 }

@@ -11,6 +11,7 @@ use apimachinery::json::Json;
 use kube_client::transport::CERTIFICATE_SUBJECT;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use trace::AuthMethod;
 use wire::http::Request;
 
 /// The identity of a client (`user.Info`).
@@ -78,7 +79,7 @@ pub struct Authenticator {
 pub struct Authenticated {
     pub user: User,
     /// `client certificate`, `bearer token` or `anonymous`.
-    pub by: &'static str,
+    pub by: AuthMethod,
 }
 
 /// A malformed `--token-auth-file`.
@@ -152,13 +153,13 @@ impl Authenticator {
             if !name.is_empty() {
                 return Ok(Authenticated {
                     user: User::authenticated(name, "", groups),
-                    by: "client certificate",
+                    by: AuthMethod::ClientCertificate,
                 });
             }
         }
         if let Some(token) = bearer(req) {
             return match self.token(token) {
-                Some(user) => Ok(Authenticated { user, by: "bearer token" }),
+                Some(user) => Ok(Authenticated { user, by: AuthMethod::BearerToken }),
                 None => Err(ApiError::unauthorized()),
             };
         }
@@ -171,7 +172,7 @@ impl Authenticator {
             groups: vec!["system:unauthenticated".into()],
             ..User::default()
         };
-        Ok(Authenticated { user, by: "anonymous" })
+        Ok(Authenticated { user, by: AuthMethod::Anonymous })
     }
 }
 
@@ -219,7 +220,7 @@ mod tests {
         let who = a.authenticate(&with("Authorization", "Bearer t1")).unwrap();
         assert_eq!(who.user.groups, ["system:masters", "dev", "system:authenticated"]);
         let who = a.authenticate(&with(CERTIFICATE_SUBJECT, "CN=kubelet,O=system:nodes")).unwrap();
-        assert_eq!((who.user.name.as_str(), who.by), ("kubelet", "client certificate"));
+        assert_eq!((who.user.name.as_str(), who.by), ("kubelet", AuthMethod::ClientCertificate));
         assert_eq!(a.authenticate(&with("Authorization", "Bearer no")).unwrap_err().code, 401);
         let who = a.authenticate(&Request::new("GET", "/")).unwrap();
         assert_eq!(who.user.name, "system:anonymous");

@@ -10,9 +10,9 @@ use apimachinery::json::{Json, append_string, indent_text};
 use apimachinery::object::{Struct, Value};
 use bytes::Bytes;
 use gocompat::strconv::quote;
-use sim::Stage;
 use std::rc::Rc;
-use storage::{EventType, ListResult, MediaType, Note, Object, WatchEvent, conversion};
+use storage::{EventType, ListResult, MediaType, Object, OptionalSpan, WatchEvent, conversion};
+use trace::{Attribute, Stage};
 use wire::http::Response;
 
 /// Converts an object to the request's version.
@@ -84,10 +84,10 @@ pub async fn status_body(
     status: u16,
     json: Vec<u8>,
 ) -> Result<Response, ApiError> {
-    let span = call.deps.env.stage(call.ctx, Stage::Answer).await;
-    span.note("status", status.to_string());
+    let span = call.deps.env.stage(call.ctx, Stage::Response).await;
+    span.record(|| Attribute::Response { code: status, content_type: None });
     let body: Bytes = finish(output, json).into();
-    span.went(|| body.clone());
+    span.record_output(|| body.clone());
     Ok(raw_response(status, output.media.name(), body))
 }
 
@@ -99,10 +99,9 @@ pub async fn object(
     status: u16,
     obj: &Object,
 ) -> Result<Response, ApiError> {
-    let span = call.deps.env.stage(call.ctx, Stage::Answer).await;
-    span.note("status", status.to_string());
-    span.note("content type", output.media.name());
-    span.came_as(obj);
+    let span = call.deps.env.stage(call.ctx, Stage::Response).await;
+    span.record(|| Attribute::Response { code: status, content_type: Some(output.media.name().into()) });
+    span.record_input_object(obj);
     let shown = versioned(scope, obj);
     let body: Bytes = match output.convert {
         As::Object if output.media == MediaType::Protobuf => match &shown {
@@ -119,7 +118,7 @@ pub async fn object(
         As::PartialMetadata => finish(output, partial(&shown)),
     }
     .into();
-    span.went(|| body.clone());
+    span.record_output(|| body.clone());
     Ok(raw_response(status, output.media.name(), body))
 }
 
@@ -165,9 +164,8 @@ pub async fn list(
     output: Output,
     list: &ListResult,
 ) -> Result<Response, ApiError> {
-    let span = call.deps.env.stage(call.ctx, Stage::Answer).await;
-    span.note("status", "200");
-    span.note("content type", output.media.name());
+    let span = call.deps.env.stage(call.ctx, Stage::Response).await;
+    span.record(|| Attribute::Response { code: 200, content_type: Some(output.media.name().into()) });
     let meta = ListMeta {
         revision: list.revision.to_string(),
         continue_token: list.continue_token.clone(),
@@ -222,8 +220,8 @@ pub async fn list(
         }
     };
     let body: Bytes = body.into();
-    span.note("bytes", body.len().to_string());
-    span.went(|| body.clone());
+    span.record(|| Attribute::ResponseSize(body.len()));
+    span.record_output(|| body.clone());
     Ok(raw_response(200, output.media.name(), body))
 }
 

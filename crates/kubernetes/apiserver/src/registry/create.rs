@@ -3,8 +3,9 @@
 use super::{Registry, WriteHooks, csr, meta, rbac_escalation, service, strategy, warnings};
 use crate::admission::Attributes;
 use apimachinery::errors::ApiError;
-use sim::{Ctx, Stage};
-use storage::{Note, Object, Operation, StorageError};
+use sim::Ctx;
+use storage::{Object, Operation, OptionalSpan, StorageError};
+use trace::{Attribute, Stage, StrategyStep};
 
 /// The parameters of a create.
 pub struct Creation<'a> {
@@ -57,7 +58,7 @@ impl Registry {
     ) -> Result<Object, ApiError> {
         let info = &self.info;
         let span = self.env.stage(c.ctx, Stage::Strategy).await;
-        span.came_as(&obj);
+        span.record_input_object(&obj);
         meta::wipe_system_fields(&mut obj);
         meta::fill_system_fields(&self.env, &mut obj);
         if obj.name().is_empty() {
@@ -65,7 +66,7 @@ impl Registry {
             if !base.is_empty() {
                 let cut: String = base.chars().take(NAME_BASE).collect();
                 let name = format!("{cut}{}", self.env.name_suffix());
-                span.note("generated name", name.as_str());
+                span.record(|| Attribute::Strategy(StrategyStep::GeneratedName(name.clone())));
                 obj.set_str("metadata.name", &name);
             }
         }
@@ -75,11 +76,11 @@ impl Registry {
         {
             let mut p = hooks.allocator.begin(span.inside(c.ctx), c.dry_run);
             if let Err(e) = service::begin_create(&mut p, s).await {
-                span.note("refused", e.message.as_str());
+                span.record(|| Attribute::Rejected(e.message.clone()));
                 p.finish(false).await;
                 return Err(e);
             }
-            span.note("cluster IP", s.str_at("spec.clusterIP"));
+            span.record(|| Attribute::Strategy(StrategyStep::ClusterIp(s.str_at("spec.clusterIP").into())));
             pool = Some(p);
         }
         let result = match self.prepare_and_validate(c, span, obj).await {
@@ -105,25 +106,26 @@ impl Registry {
             None => strategy::prepare_for_create(info, &mut obj, self.env.unix_seconds()),
         }
         csr::created(info, &mut obj, &c.attributes.user);
-        span.note("uid", obj.uid());
-        span.note("generation", obj.generation().to_string());
-        span.went_as(&obj);
+        span.record(|| {
+            Attribute::Strategy(StrategyStep::Create { uid: obj.uid().into(), generation: obj.generation() })
+        });
+        span.record_output_object(&obj);
         drop(span);
 
         let span = self.env.stage(c.ctx, Stage::Validate).await;
-        span.came_as(&obj);
+        span.record_input_object(&obj);
         let faults = match &self.crd {
             Some(crd) => crd.validate(&obj),
             None => strategy::validate_create(info, &c.attributes.group, &obj),
         };
-        span.note("errors", faults.len().to_string());
+        span.record(|| Attribute::Validate { errors: faults.len() });
         if let Err(e) = strategy::refuse(info, obj.name(), &faults) {
-            span.note("refused", e.message.as_str());
+            span.record(|| Attribute::Rejected(e.message.clone()));
             return Err(e);
         }
         if let Object::Typed(s) = &obj {
             for w in warnings::on_create(info, s) {
-                span.note("warning", w.as_str());
+                span.record(|| Attribute::Warning(w.clone()));
                 (c.warn)(w);
             }
         }

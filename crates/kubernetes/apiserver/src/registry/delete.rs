@@ -8,10 +8,11 @@ use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use gocompat::strconv::quote;
-use sim::{Ctx, Stage};
+use sim::Ctx;
 use std::cell::Cell;
 use std::rc::Rc;
-use storage::{Note, Object, Operation, Preconditions, StorageError, UpdateOptions, UpdatedObject};
+use storage::{Object, Operation, OptionalSpan, Preconditions, StorageError, UpdateOptions, UpdatedObject};
+use trace::{Attribute, Stage, StrategyStep};
 
 /// The `propagationPolicy` of a deletion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -301,8 +302,8 @@ impl Registry {
                 .await
                 .map_err(StorageError::from)?;
             let span = self.env.stage(ctx, Stage::Strategy).await;
-            span.note("attempt", attempt.to_string());
-            span.came_as(&old);
+            span.record(|| Attribute::Attempt(attempt));
+            span.record_input_object(&old);
             let mut obj = (*old).clone();
             let now = self.env.unix_seconds();
             let finalizers = self.wanted_finalizers(&old, options);
@@ -347,9 +348,8 @@ impl Registry {
                 terminating(&mut obj, now);
             }
             at_once.set(finalizers.is_empty() && grace.unwrap_or(0) == 0 && !namespace);
-            span.note("finalizers", finalizers.join(","));
-            span.note("grace", grace.map_or("none".to_owned(), |g| g.to_string()));
-            span.went_as(&obj);
+            span.record(|| Attribute::Strategy(StrategyStep::Delete { finalizers, grace_seconds: grace }));
+            span.record_output_object(&obj);
             drop(span);
             if options.dry_run {
                 dry.set(Some(obj));

@@ -6,6 +6,7 @@ use apimachinery::errors::ApiError;
 use sim::Ctx;
 use std::rc::Rc;
 use storage::{ListOptions, ListResult, Object, SelectionPredicate};
+use trace::ReadSource;
 
 /// Parses the resourceVersion of a watch. As upstream, a malformed one is a 500.
 pub fn parse_watch_version(text: &str) -> Result<u64, ApiError> {
@@ -24,7 +25,7 @@ impl Registry {
         namespace: &str,
         name: &str,
         resource_version: &str,
-    ) -> Result<(Rc<Object>, &'static str), ApiError> {
+    ) -> Result<(Rc<Object>, ReadSource), ApiError> {
         self.storage.get(ctx, &self.key(namespace, name)?, resource_version).await
     }
 
@@ -35,7 +36,7 @@ impl Registry {
         namespace: &str,
         query: &ListQuery,
         predicate: SelectionPredicate,
-    ) -> Result<(ListResult, &'static str), ApiError> {
+    ) -> Result<(ListResult, ReadSource), ApiError> {
         let (key, recursive) = self.scope(namespace, &predicate);
         let options = ListOptions {
             key,

@@ -4,10 +4,11 @@
 use super::{DeleteOptions, Registry, WriteHooks, csr, meta, rbac_escalation, service, strategy, warnings};
 use crate::admission::{Attributes, Verb};
 use apimachinery::errors::{ApiError, StatusCause};
-use sim::{Ctx, Stage};
+use sim::Ctx;
 use std::cell::Cell;
 use std::rc::Rc;
-use storage::{Note, Object, Operation, Preconditions, StorageError, UpdateOptions, UpdatedObject};
+use storage::{Object, Operation, OptionalSpan, Preconditions, StorageError, UpdateOptions, UpdatedObject};
+use trace::{Attribute, Stage, StrategyStep};
 
 /// The source of the new object in an update (`rest.UpdatedObjectInfo`).
 pub trait NewObject {
@@ -170,8 +171,8 @@ impl Registry {
     ) -> Result<Object, ApiError> {
         let info = &self.info;
         let span = self.env.stage(u.ctx, Stage::Strategy).await;
-        span.note("attempt", attempt.to_string());
-        span.came_as(&obj);
+        span.record(|| Attribute::Attempt(attempt));
+        span.record_input_object(&obj);
         let given = match obj.str_at("metadata.resourceVersion") {
             "" => 0,
             text => gocompat::strconv::parse_uint(text, 10).map_err(ApiError::raw)?,
@@ -184,17 +185,17 @@ impl Registry {
                 return Err(ApiError::invalid(&info.group, &info.resource, old.name(), &[fault]));
             }
             obj.copy_from(old, "metadata.resourceVersion");
-            span.note("resourceVersion", "none given: the latest is overwritten");
+            span.record(|| Attribute::Strategy(StrategyStep::UnconditionalUpdate));
         } else if given != present {
-            span.note("resourceVersion", format!("{given} given, {present} present: conflict"));
+            span.record(|| Attribute::Strategy(StrategyStep::Conflict { given, current: present }));
             let why =
                 "the object has been modified; please apply your changes to the latest version and try again";
-            span.note("refused", why);
+            span.record(|| Attribute::Rejected(why.into()));
             return Err(ApiError::conflict(&info.group, &info.resource, old.name(), why));
         }
         if u.subresource == "binding" {
             // A binding bypasses the Pod's strategy and validation.
-            span.note("passed", "a binding skips strategy and validation");
+            span.record(|| Attribute::Strategy(StrategyStep::Binding));
             return Ok(obj);
         }
         let mut pool = None;
@@ -204,7 +205,7 @@ impl Registry {
         {
             let mut p = hooks.allocator.begin(span.inside(u.ctx), u.dry_run);
             if let Err(e) = service::begin_update(&mut p, new, before).await {
-                span.note("refused", e.message.as_str());
+                span.record(|| Attribute::Rejected(e.message.clone()));
                 p.finish(false).await;
                 return Err(e);
             }
@@ -220,8 +221,8 @@ impl Registry {
         }
         let now = apimachinery::time::Time::from_unix(self.env.unix_seconds());
         csr::updated(info, &mut obj, old, u.subresource, now);
-        span.note("generation", obj.generation().to_string());
-        span.went_as(&obj);
+        span.record(|| Attribute::Strategy(StrategyStep::Update { generation: obj.generation() }));
+        span.record_output_object(&obj);
         drop(span);
         let result = self.check_existing(hooks, u, obj, old, attempt).await;
         if let Some(pool) = pool {
@@ -240,22 +241,22 @@ impl Registry {
     ) -> Result<Object, ApiError> {
         let info = &self.info;
         let span = self.env.stage(u.ctx, Stage::Validate).await;
-        span.note("attempt", attempt.to_string());
-        span.came_as(&obj);
+        span.record(|| Attribute::Attempt(attempt));
+        span.record_input_object(&obj);
         let faults = match &self.crd {
             Some(crd) => crd.validate_update(&obj, old),
             // A binding bypasses the Pod's strategy and validation.
             None if u.subresource == "binding" => Vec::new(),
             None => strategy::validate_update(info, &u.attributes.group, u.subresource, &obj, old),
         };
-        span.note("errors", faults.len().to_string());
+        span.record(|| Attribute::Validate { errors: faults.len() });
         if let Err(e) = strategy::refuse(info, obj.name(), &faults) {
-            span.note("refused", e.message.as_str());
+            span.record(|| Attribute::Rejected(e.message.clone()));
             return Err(e);
         }
         if let (Object::Typed(new), Object::Typed(before)) = (&obj, old) {
             for w in warnings::on_update(info, new, before, u.subresource) {
-                span.note("warning", w.as_str());
+                span.record(|| Attribute::Warning(w.clone()));
                 (u.warn)(w);
             }
         }

@@ -31,9 +31,10 @@ async fn serve(server: Rc<ApiServer>, conn: Conn) {
                 return;
             }
             Ok(Some(req)) => {
-                let title = format!("{} {}", req.method, req.target);
-                let ctx =
-                    ctx.take().unwrap_or_else(|| server.deps.env.sim.trace().begin(&title, conn.peer()));
+                let ctx = ctx.take().unwrap_or_else(|| {
+                    let request = trace::Request::http(&req.method, &req.target);
+                    server.deps.env.sim.trace().begin(request, trace::Client::from_process(conn.peer()))
+                });
                 let close = req.header("connection").is_some_and(|c| c.eq_ignore_ascii_case("close"));
                 let (head, version) = (req.method == "HEAD", req.version);
                 match handler_chain::handle(&server, ctx, req, &conn).await {

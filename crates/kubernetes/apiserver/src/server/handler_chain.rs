@@ -10,11 +10,12 @@ use crate::request::{Query, RequestInfo};
 use apimachinery::errors::ApiError;
 
 use kube_client::transport::CERTIFICATE_SUBJECT;
-use sim::{Conn, Ctx, Stage};
+use sim::{Conn, Ctx};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use std::time::Duration;
-use storage::Note;
+use storage::OptionalSpan;
+use trace::{Attribute, AuthMethod, Stage};
 use wire::http::Request;
 
 /// Upstream's filters in order, and whether each is modelled.
@@ -40,6 +41,11 @@ pub const FILTERS: &[(&str, bool)] = &[
     ("WithAuthorization", true),
 ];
 
+/// The filters that have no effect here, as the trace lists them.
+static SKIPPED_FILTERS: std::sync::LazyLock<String> = std::sync::LazyLock::new(|| {
+    FILTERS.iter().filter(|(_, modelled)| !modelled).map(|(name, _)| *name).collect::<Vec<_>>().join(", ")
+});
+
 /// Upstream's `requestTimeoutUpperBound`.
 const WRITE_DEADLINE: Duration = Duration::from_secs(34);
 
@@ -48,27 +54,22 @@ pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn:
     let env = &server.deps.env;
     let started = env.sim.now();
     let span = env.stage(Some(ctx), Stage::Http).await;
-    span.came(|| req.encode());
+    span.record_input(|| req.encode());
     let query = Query::parse(req.query());
     let info = RequestInfo::parse(&req.method, req.path(), &query);
-    span.note("verb", info.verb.as_str());
-    if !req.query().is_empty() {
-        span.note("query", req.query());
-    }
-    for (name, value) in [
-        ("group", &info.group),
-        ("version", &info.version),
-        ("namespace", &info.namespace),
-        ("resource", &info.resource),
-        ("subresource", &info.subresource),
-        ("name", &info.name),
-    ] {
-        if !value.is_empty() {
-            span.note(name, value.as_str());
-        }
-    }
-    let passed: Vec<&str> = FILTERS.iter().filter(|(_, does)| !does).map(|(n, _)| *n).collect();
-    span.note("passed through", passed.join(", "));
+    span.record(|| {
+        Attribute::Http(Box::new(trace::RequestInfo {
+            verb: info.verb.clone(),
+            query: req.query().to_owned(),
+            group: info.group.clone(),
+            version: info.version.clone(),
+            namespace: info.namespace.clone(),
+            resource: info.resource.clone(),
+            subresource: info.subresource.clone(),
+            name: info.name.clone(),
+            skipped_filters: SKIPPED_FILTERS.as_str().into(),
+        }))
+    });
     drop(span);
 
     let mut call = Call {
@@ -104,15 +105,17 @@ pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn:
         Ok(answer) => answer,
         Err(e) => {
             let output = negotiation::output(&call.req, &call.query, false, "get").ok();
-            let span = env.stage(Some(ctx), Stage::Answer).await;
-            span.note("status", e.code.to_string());
-            span.note("reason", e.reason);
-            span.note("message", e.message.as_str());
+            let span = env.stage(Some(ctx), Stage::Response).await;
+            span.record(|| Attribute::ErrorResponse {
+                code: e.code,
+                reason: e.reason.into(),
+                message: e.message.clone(),
+            });
             let mut resp = response::error_response(output, &e);
             if call.refused.get() {
                 resp.headers.push(("X-Content-Type-Options".into(), "nosniff".into()));
             }
-            span.went(|| resp.body.clone());
+            span.record_output(|| resp.body.clone());
             Answer::Whole(resp)
         }
     };
@@ -155,25 +158,29 @@ async fn inner(server: &ApiServer, call: &mut Call, conn: &Conn) -> Result<Answe
     let who = match server.deps.authenticator.authenticate(&call.req) {
         Ok(w) => w,
         Err(e) => match held_token(&*server.deps.registries, &call.req).await {
-            Some(user) => Authenticated { user, by: "bearer token" },
+            Some(user) => Authenticated { user, by: AuthMethod::BearerToken },
             None => {
-                span.note("refused", e.message.as_str());
+                span.record(|| Attribute::Rejected(e.message.clone()));
                 return Err(e);
             }
         },
     };
-    if who.by == "bearer token" && !server.deps.authenticator.remembered(&call.req, env.unix_seconds()) {
+    if who.by == AuthMethod::BearerToken
+        && !server.deps.authenticator.remembered(&call.req, env.unix_seconds())
+    {
         if expired(&call.req, env.unix_seconds()) || !account_lives(&*server.deps.registries, &who.user).await
         {
-            span.note("refused", "the token has expired, or its account is gone");
+            span.record(|| Attribute::Rejected("the token has expired, or its account is gone".into()));
             return Err(ApiError::unauthorized());
         }
         server.deps.authenticator.remember(&call.req, env.unix_seconds());
     }
-    span.word("by", who.by);
-    span.note("user", who.user.name.as_str());
-    span.note("groups", who.user.groups.join(","));
-    span.word("certificate subject header", CERTIFICATE_SUBJECT);
+    span.record(|| Attribute::Authn {
+        method: who.by,
+        user: who.user.name.clone(),
+        groups: who.user.groups.clone(),
+        subject_header: CERTIFICATE_SUBJECT.into(),
+    });
     drop(span);
     call.user = who.user;
     impersonate(call).await?;
@@ -182,10 +189,7 @@ async fn inner(server: &ApiServer, call: &mut Call, conn: &Conn) -> Result<Answe
     let span = env.stage(call.ctx, Stage::Authz).await;
     let ask = Ask::of(&call.info);
     let decision = server.deps.authorizer.authorize(&call.user, &ask).await;
-    span.note("allowed", decision.allowed.to_string());
-    if !decision.reason.is_empty() {
-        span.note("reason", decision.reason.as_str());
-    }
+    span.record(|| Attribute::Authz { allowed: decision.allowed, reason: decision.reason.clone() });
     drop(span);
     if !decision.allowed {
         call.refused.set(true);

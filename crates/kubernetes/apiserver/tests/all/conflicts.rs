@@ -11,7 +11,7 @@ const PATH: &str = "/api/v1/namespaces/default/configmaps/c";
 /// Sends two requests concurrently, and returns their statuses, bodies and traces, ordered by status.
 fn race(w: &World, method: &str, kind: &str, bodies: [String; 2]) -> Vec<(u16, Json, Ctx)> {
     let send = |body: &String| {
-        let ctx = w.sim.trace().begin(&format!("{method} {PATH}"), "kubectl");
+        let ctx = w.sim.trace().begin(trace::Request::http(method, PATH), trace::Client::Kubectl);
         let req = Request::new(method, PATH)
             .with_header("Content-Type", kind)
             .with_header("Accept", "application/json")
@@ -32,8 +32,7 @@ fn race(w: &World, method: &str, kind: &str, bodies: [String; 2]) -> Vec<(u16, J
 /// Returns the highest attempt number in a trace.
 fn attempts(w: &World, ctx: Ctx) -> u32 {
     let trace = w.sim.trace().get(ctx.trace).expect("a trace");
-    let noted = trace.spans.iter().flat_map(|s| &s.attributes).filter(|(name, _)| *name == "attempt");
-    noted.filter_map(|(_, n)| n.parse().ok()).max().unwrap_or(0)
+    trace.spans.iter().map(|span| span.attributes.attempt()).max().unwrap_or(0)
 }
 
 #[test]

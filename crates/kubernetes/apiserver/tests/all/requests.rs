@@ -2,7 +2,7 @@
 
 use crate::common::World;
 use apimachinery::json::Json;
-use sim::Stage;
+use trace::Stage;
 use wire::http::Request;
 
 const CM: &str =
@@ -58,7 +58,7 @@ fn watch_sees_create_update_delete() {
 fn every_stage_is_in_the_trace() {
     let w = World::new();
     w.namespace("demo");
-    let ctx = w.sim.trace().begin("POST cm", "kubectl");
+    let ctx = w.sim.trace().begin(trace::Request::http("POST", "cm"), trace::Client::Kubectl);
     let client = w.client.clone();
     let req = Request::new("POST", "/api/v1/namespaces/demo/configmaps")
         .with_header("Content-Type", "application/json")
@@ -83,7 +83,7 @@ fn every_stage_is_in_the_trace() {
         Stage::Transformer,
         Stage::ClientTxn,
         Stage::TxnResponse,
-        Stage::Answer,
+        Stage::Response,
     ];
     let order: Vec<Stage> = seen.iter().copied().filter(|s| wanted.contains(s)).collect();
     assert_eq!(order, wanted);

@@ -106,8 +106,8 @@ impl World {
     pub fn requests_of(&self, process: &str) -> Vec<String> {
         let mut out = Vec::new();
         self.sim.trace().for_each(|t| {
-            if t.client.as_ref() as &str == process {
-                out.push(t.title.to_string());
+            if t.client.name() == process {
+                out.push(t.request.to_string());
             }
         });
         out

@@ -8,6 +8,7 @@ use crate::selection_predicate::SelectionPredicate;
 use apimachinery::errors::ApiError;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use trace::Attribute;
 
 /// Options of a list from the cache.
 #[derive(Clone, Debug)]
@@ -100,7 +101,7 @@ impl Cacher {
             .current_revision(ctx)
             .await
             .map_err(|e| self.store.api_error(e, Operation::List, ""))?;
-        self.told(ctx, "etcd revision", current.to_string());
+        self.record(ctx, Attribute::EtcdRevision(current.unsigned_abs()));
         let fresh = self.wait_until_fresh(ctx, current.unsigned_abs()).await;
         let mut labels = self.labels();
         labels.push(("success", fresh.is_ok().to_string()));

@@ -38,6 +38,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::ops::Bound;
 use std::rc::Rc;
 use std::time::Duration;
+use trace::Attribute;
 use watcher::WatcherState;
 
 /// How long a read waits for the cache to reach a resourceVersion.
@@ -285,9 +286,9 @@ impl Cacher {
     }
 
     /// Notes on a read's span how fresh the cache was for it.
-    fn told(&self, ctx: Option<sim::Ctx>, name: &'static str, value: String) {
+    fn record(&self, ctx: Option<sim::Ctx>, attribute: Attribute) {
         if let Some(ctx) = ctx {
-            self.env.sim.trace().note(ctx, name, value);
+            self.env.sim.trace().record(ctx, attribute);
         }
     }
 
@@ -297,7 +298,7 @@ impl Cacher {
     /// 504 "Too large resource version" after three seconds.
     pub async fn wait_until_fresh(&self, ctx: Option<sim::Ctx>, wanted: u64) -> Result<(), ApiError> {
         let start = self.env.sim.now();
-        self.told(ctx, "cache revision", self.resource_version().to_string());
+        self.record(ctx, Attribute::CacheRevision(self.resource_version()));
         let deadline = start + FRESH_WAIT;
         let result = loop {
             let current = self.resource_version();
@@ -321,7 +322,7 @@ impl Cacher {
         };
         let took = self.env.sim.now().since(start);
         if !took.is_zero() {
-            self.told(ctx, "waited", format!("{took:?}"));
+            self.record(ctx, Attribute::CacheWait(took));
         }
         if wanted > 0 {
             self.env.metrics.observe_duration("apiserver_watch_cache_read_wait_seconds", self.labels(), took);

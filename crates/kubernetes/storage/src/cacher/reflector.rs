@@ -3,17 +3,17 @@
 
 use super::{Cached, Cacher, PROGRESS_PERIOD, RingEvent};
 use crate::continue_token;
-use crate::env::Note;
+use crate::env::OptionalSpan;
 use crate::error::{Operation, StorageError};
 use crate::etcd3::{RangeOptions, RawEvent, RawWatch, ReadAt};
 use crate::interface::EventType;
 use apimachinery::errors::ApiError;
 use futures::channel::mpsc;
 use futures::{FutureExt, SinkExt, StreamExt, select_biased};
-use sim::Stage;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
+use trace::{Attribute, Stage};
 
 pub(super) type Incoming = Rc<RingEvent>;
 
@@ -144,19 +144,22 @@ async fn follow(
                 }
                 Ok(e) => {
                     let span = cacher.env.stage(e.ctx, Stage::EtcdWatch).await;
-                    span.note("revision", e.revision.to_string());
-                    span.note("key", e.key.as_str());
+                    span.record(|| Attribute::EtcdWatchReceived { revision: e.revision, key: e.key.clone() });
                     drop(span);
                     let span = cacher.env.stage(e.ctx, Stage::Reflector).await;
-                    span.note("reflector", format!("storage/cacher.go:{}", cacher.store.resource_prefix));
+                    span.record(|| Attribute::Reflector {
+                        resource_prefix: cacher.store.resource_prefix.clone(),
+                    });
                     if let Some(object) = &e.object {
-                        span.went_as(object);
+                        span.record_output_object(object);
                     }
                     drop(span);
                     let span = cacher.env.stage(e.ctx, Stage::WatchCache).await;
                     let event = cacher.apply(&e);
-                    span.note("resourceVersion", event.revision.to_string());
-                    span.note("watchers", cacher.watchers.borrow().len().to_string());
+                    span.record(|| Attribute::WatchCache {
+                        resource_version: event.revision,
+                        watchers: cacher.watchers.borrow().len(),
+                    });
                     drop(span);
                     if incoming.send(event).await.is_err() {
                         return;

@@ -1,10 +1,11 @@
 //! Create: put if the key does not exist.
 
 use super::{Store, txn};
-use crate::env::Note;
+use crate::env::OptionalSpan;
 use crate::error::StorageError;
 use crate::object::Object;
-use sim::{Ctx, Stage};
+use sim::Ctx;
+use trace::{Attribute, Stage, StorageOp, StorageResult, TxnKind};
 
 impl Store {
     /// Stores a new object and returns it with its resourceVersion. `ttl` is in seconds; 0 means none.
@@ -23,21 +24,20 @@ impl Store {
         }
         let full = self.prepare(key)?;
         let span = self.env.stage(ctx, Stage::Storage).await;
-        span.note("operation", "Create");
-        span.note("key", full.as_str());
+        span.record(|| Attribute::Storage(StorageOp::Create { key: full.clone() }));
         span.pass();
         let inner = span.inside(ctx);
         let data = self.serialize(inner, obj).await;
         let lease = self.leases.get(&self.env, &self.client, inner, ttl).await?;
         let value = self.seal(inner, &full, &data).await;
         let req = txn::create(&full.clone().into_bytes().into(), value, lease);
-        let resp = self.transact(inner, "create", req).await?;
+        let resp = self.transact(inner, TxnKind::Create, req).await?;
         if !resp.succeeded {
-            span.note("result", "the key exists");
+            span.record(|| Attribute::StorageResult(StorageResult::KeyExists));
             return Err(StorageError::KeyExists { key: full });
         }
         let revision = txn::revision(&resp);
-        span.note("resourceVersion", revision.to_string());
+        span.record(|| Attribute::StorageResult(StorageResult::Written { revision }));
         self.decode(&data, revision)
     }
 }

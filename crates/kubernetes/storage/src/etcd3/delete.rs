@@ -1,12 +1,13 @@
 //! Delete: remove the key if it has not changed since it was checked (`conditionalDelete`).
 
 use super::{State, Store, txn};
-use crate::env::Note;
+use crate::env::OptionalSpan;
 use crate::error::StorageError;
 use crate::interface::Preconditions;
 use crate::object::Object;
-use sim::{Ctx, Stage};
+use sim::Ctx;
 use std::rc::Rc;
+use trace::{Attribute, Stage, StorageOp, StorageResult, TxnKind};
 
 impl Store {
     /// Deletes the object at `key` and returns its last state, with the revision of the deletion. It starts
@@ -52,20 +53,20 @@ impl Store {
                 continue;
             }
             let span = self.env.stage(ctx, Stage::Storage).await;
-            span.note("operation", "Delete");
-            span.note("key", full.as_str());
-            span.note("expected mod_revision", state.revision.to_string());
+            span.record(|| {
+                Attribute::Storage(StorageOp::Delete { key: full.clone(), expected_revision: state.revision })
+            });
             span.pass();
             let req = txn::delete(&full.clone().into_bytes().into(), state.revision);
-            let resp = self.transact(span.inside(ctx), "delete", req).await?;
+            let resp = self.transact(span.inside(ctx), TxnKind::Delete, req).await?;
             if resp.succeeded {
                 let revision = txn::revision(&resp);
-                span.note("resourceVersion", revision.to_string());
+                span.record(|| Attribute::StorageResult(StorageResult::Written { revision }));
                 let mut last = (*obj).clone();
                 last.set_resource_version(revision);
                 return Ok(last);
             }
-            span.note("result", "another write came first");
+            span.record(|| Attribute::StorageResult(StorageResult::Conflict));
             state = match txn::read_back(&resp) {
                 Some(kv) => self.open(&kv)?,
                 None => return Err(StorageError::KeyNotFound { key: full }),

@@ -13,12 +13,13 @@
 //! resourceVersion other than the current one.
 
 use super::{State, Store, txn};
-use crate::env::Note;
+use crate::env::OptionalSpan;
 use crate::error::StorageError;
 use crate::interface::{UpdateOptions, UpdatedObject};
 use crate::object::Object;
-use sim::{Ctx, Stage};
+use sim::Ctx;
 use std::rc::Rc;
+use trace::{Attribute, Stage, StorageOp, StorageResult, TxnKind};
 
 impl Store {
     async fn start_state(
@@ -82,10 +83,13 @@ impl Store {
                 }
             };
             let span = self.env.stage(ctx, Stage::Storage).await;
-            span.note("operation", "GuaranteedUpdate");
-            span.note("key", full.as_str());
-            span.note("attempt", attempt.to_string());
-            span.note("expected mod_revision", state.revision.to_string());
+            span.record(|| {
+                Attribute::Storage(StorageOp::GuaranteedUpdate {
+                    key: full.clone(),
+                    attempt,
+                    expected_revision: state.revision,
+                })
+            });
             span.pass();
             let inner = span.inside(ctx);
             let data = self.serialize(inner, &changed.object).await;
@@ -94,25 +98,25 @@ impl Store {
                     state = self.read_existing(inner, &full, must_exist).await?;
                     current = true;
                     if data != state.data {
-                        span.note("result", "the cached object was behind");
+                        span.record(|| Attribute::StorageResult(StorageResult::StaleCache));
                         continue;
                     }
                 }
                 if !state.stale {
-                    span.note("result", "nothing to write");
+                    span.record(|| Attribute::StorageResult(StorageResult::Unchanged));
                     return self.decode(&state.data, state.revision);
                 }
             }
             let lease = self.leases.get(&self.env, &self.client, inner, changed.ttl).await?;
             let value = self.seal(inner, &full, &data).await;
             let req = txn::update(&full.clone().into_bytes().into(), state.revision, value, lease);
-            let resp = self.transact(inner, "update", req).await?;
+            let resp = self.transact(inner, TxnKind::Update, req).await?;
             if resp.succeeded {
                 let revision = txn::revision(&resp);
-                span.note("resourceVersion", revision.to_string());
+                span.record(|| Attribute::StorageResult(StorageResult::Written { revision }));
                 return self.decode(&data, revision);
             }
-            span.note("result", "another write came first");
+            span.record(|| Attribute::StorageResult(StorageResult::Conflict));
             state = match txn::read_back(&resp) {
                 Some(kv) => self.open(&kv)?,
                 None if must_exist => return Err(StorageError::KeyNotFound { key: full }),

@@ -22,7 +22,7 @@ pub use list::{RangeOptions, ReadAt};
 pub use watch::{RawEvent, RawWatch};
 
 use crate::codec::Codec;
-use crate::env::{Env, Note};
+use crate::env::{Env, OptionalSpan};
 use crate::error::{Operation, StorageError, etcd_error_message};
 use crate::object::Object;
 use crate::selection_predicate::{Attributes, SelectionPredicate};
@@ -31,9 +31,10 @@ use bytes::Bytes;
 use encryption::TransformerMap;
 use etcd_client::Client;
 use metrics::Labels;
-use sim::{Ctx, Stage, Time};
+use sim::{Ctx, Time};
 use std::cell::RefCell;
 use std::rc::Rc;
+use trace::{Attribute, Stage, TxnKind};
 use wire::etcdserverpb::{TxnRequest, TxnResponse};
 use wire::rpc::Status;
 
@@ -150,24 +151,26 @@ impl Store {
     async fn transact(
         &self,
         ctx: Option<Ctx>,
-        operation: &str,
+        operation: TxnKind,
         req: TxnRequest,
     ) -> Result<TxnResponse, Status> {
         use prost::Message;
         let span = self.env.stage(ctx, Stage::ClientTxn).await;
-        span.note("operation", operation);
-        span.came(|| req.encode_to_vec().into());
+        span.record(|| Attribute::ClientTxn(operation));
+        span.record_input(|| req.encode_to_vec().into());
         span.pass();
         let start = self.env.sim.now();
         let result = self.client.txn(span.inside(ctx), req).await;
-        self.measured(operation, start, &result);
+        self.measured(operation.label(), start, &result);
         match &result {
             Ok(resp) => {
-                span.note("succeeded", resp.succeeded.to_string());
-                span.note("revision", txn::revision(resp).to_string());
-                span.went(|| resp.encode_to_vec().into());
+                span.record(|| Attribute::TxnResult {
+                    succeeded: resp.succeeded,
+                    revision: txn::revision(resp),
+                });
+                span.record_output(|| resp.encode_to_vec().into());
             }
-            Err(status) => span.note("error", etcd_error_message(status)),
+            Err(status) => span.record(|| Attribute::Failed(etcd_error_message(status))),
         }
         result
     }

@@ -1,48 +1,47 @@
 //! Turns an object into a stored value and back: conversion, serialization and encryption.
 
 use super::{State, Store};
-use crate::env::Note;
+use crate::env::OptionalSpan;
 use crate::error::StorageError;
 use crate::object::Object;
 use bytes::Bytes;
 use encryption::{Direction, Operation as SealStep};
-use sim::{Ctx, Stage};
+use sim::Ctx;
 use std::rc::Rc;
+use trace::{Attribute, Stage};
 use wire::mvccpb::KeyValue;
 
 impl Store {
     /// Converts `obj` to the storage version and encodes it.
     pub(super) async fn serialize(&self, ctx: Option<Ctx>, obj: &Object) -> Bytes {
         let span = self.env.stage(ctx, Stage::Convert).await;
-        span.came_as(obj);
+        span.record_input_object(obj);
         let stored = self.codec.to_storage_version(obj);
-        span.note("storageVersion", self.codec.stored().api_version());
-        let changed = obj.gvk() != *self.codec.stored();
-        span.note("conversion", if changed { "other version" } else { "same version" });
-        span.went_as(&stored);
+        span.record(|| Attribute::Convert {
+            storage_version: self.codec.stored().api_version(),
+            converted: obj.gvk() != *self.codec.stored(),
+        });
+        span.record_output_object(&stored);
         drop(span);
         let span = self.env.stage(ctx, Stage::Codec).await;
-        span.came_as(&stored);
+        span.record_input_object(&stored);
         let data: Bytes = self.codec.encode(&stored).into();
-        span.note("mediaType", media_type(&data));
-        span.note("bytes", data.len().to_string());
-        span.went(|| data.clone());
+        span.record(|| Attribute::Codec { media_type: media_type(&data).into(), bytes: data.len() });
+        span.record_output(|| data.clone());
         data
     }
 
     /// Encrypts `data` with the resource's first provider. `key` is the additional authenticated data.
     pub(super) async fn seal(&self, ctx: Option<Ctx>, key: &str, data: &Bytes) -> Bytes {
         let span = self.env.stage(ctx, Stage::Transformer).await;
-        span.came(|| data.clone());
+        span.record_input(|| data.clone());
         let transformer = self.transformer();
         let rng = self.env.rng("iv");
         let sealed = transformer.seal(data, key.as_bytes(), &mut |out| rng.fill(out));
         self.count_seals(&sealed.operations);
-        let prefix = transformer.write_prefix();
-        span.note("transformer", if prefix.is_empty() { "identity".to_owned() } else { prefix });
-        span.note("key", key);
+        span.record(|| Attribute::Transformer { prefix: transformer.write_prefix(), key: key.to_owned() });
         let out: Bytes = if sealed.data == *data { data.clone() } else { sealed.data.into() };
-        span.went(|| out.clone());
+        span.record_output(|| out.clone());
         out
     }
 

@@ -11,8 +11,8 @@ use crate::request::WriteQuery;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
-use sim::Stage;
-use storage::{Note, Object};
+use storage::{Object, OptionalSpan};
+use trace::{Attribute, Stage};
 use wire::http::Response;
 
 struct Applied<'a> {
@@ -27,13 +27,13 @@ impl NewObject for Applied<'_> {
     async fn build(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
         let span = call.deps.env.stage(call.ctx, Stage::Decode).await;
-        span.note("attempt", attempt.to_string());
-        span.note("patch", "Apply");
-        span.came(|| call.req.body.clone());
+        span.record(|| Attribute::Attempt(attempt));
+        span.record(|| Attribute::Patch(trace::PatchType::Apply));
+        span.record_input(|| call.req.body.clone());
         let obj = self.merged(existing);
         match &obj {
-            Ok(o) => span.went_as(o),
-            Err(e) => span.note("refused", e.message.as_str()),
+            Ok(o) => span.record_output_object(o),
+            Err(e) => span.record(|| Attribute::Rejected(e.message.clone())),
         }
         drop(span);
         let mut obj = decode::defaults(call, scope, &scope.gvk, obj?).await?;

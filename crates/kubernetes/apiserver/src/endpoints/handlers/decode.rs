@@ -8,8 +8,8 @@ use apimachinery::errors::ApiError;
 use apimachinery::json::{Json, JsonLike, View, parse_node};
 use apimachinery::object::Struct;
 use gocompat::strconv::quote;
-use sim::Stage;
-use storage::{MediaType, Note, Object, conversion};
+use storage::{MediaType, Object, OptionalSpan, conversion};
+use trace::{Attribute, Stage};
 
 /// The maximum body size: 3 MiB.
 const MAX_BODY: usize = 3_145_728;
@@ -70,9 +70,15 @@ pub async fn body(
     let media = negotiation::input(&call.req)?;
     check_body_size(&call.req.body)?;
     let span = call.deps.env.stage(call.ctx, Stage::Decode).await;
-    span.note("content type", media.name());
-    span.note("fieldValidation", format!("{validation:?}"));
-    span.came(|| call.req.body.clone());
+    span.record(|| Attribute::Decode {
+        content_type: media.name().into(),
+        field_validation: match validation {
+            FieldValidation::Ignore => trace::FieldValidation::Ignore,
+            FieldValidation::Warn => trace::FieldValidation::Warn,
+            FieldValidation::Strict => trace::FieldValidation::Strict,
+        },
+    });
+    span.record_input(|| call.req.body.clone());
     let obj = if scope.registry.crd.is_some() && scope.sub_gvk.is_none() {
         custom(call, scope, media, wanted, validation)
     } else {
@@ -84,12 +90,15 @@ pub async fn body(
     let obj = match obj {
         Ok(o) => o,
         Err(e) => {
-            span.note("refused", e.message.as_str());
+            span.record(|| Attribute::Rejected(e.message.clone()));
             return Err(e);
         }
     };
-    span.note("kind", obj.gvk().to_string());
-    span.went_as(&obj);
+    span.record(|| {
+        let Gvk { group, version, kind } = obj.gvk();
+        Attribute::Decoded { group, version, kind }
+    });
+    span.record_output_object(&obj);
     drop(span);
     defaults(call, scope, wanted, obj).await
 }
@@ -108,7 +117,7 @@ pub fn gives(call: &Call, path: &str) -> bool {
 /// Applies defaults, then converts a built-in kind to the hub version. Custom resources are also pruned.
 pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) -> Result<Object, ApiError> {
     let span = call.deps.env.stage(call.ctx, Stage::Default).await;
-    span.came_as(&obj);
+    span.record_input_object(&obj);
     match (&mut obj, &scope.registry.crd) {
         (Object::Typed(s), _) => api::defaults::apply(s),
         (Object::Custom(j), Some(crd)) => {
@@ -116,7 +125,7 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
         }
         _ => {}
     }
-    span.went_as(&obj);
+    span.record_output_object(&obj);
     drop(span);
     if let Object::Typed(s) = obj {
         let hub = &scope.registry.info.hub;

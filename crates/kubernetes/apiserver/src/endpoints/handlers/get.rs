@@ -3,27 +3,30 @@
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
 use apimachinery::errors::ApiError;
-use sim::Stage;
-use storage::Note;
+use storage::OptionalSpan;
+use trace::{Attribute, Stage, StorageOp};
 use wire::http::Response;
 
 pub async fn get(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
     let span = call.deps.env.stage(call.ctx, Stage::Storage).await;
-    span.note("operation", "Get");
+    span.record(|| Attribute::Storage(StorageOp::Get));
     let version = call.query.text("resourceVersion");
     let found =
         scope.registry.get(span.inside(call.ctx), &call.info.namespace, &call.info.name, version).await;
     let (object, by) = match found {
         Ok(f) => f,
         Err(e) => {
-            span.note("error", e.message.as_str());
+            span.record(|| Attribute::Failed(e.message.clone()));
             return Err(e);
         }
     };
-    span.note("served by", by);
-    span.note("resourceVersion", object.str_at("metadata.resourceVersion"));
-    span.went_as(&object);
+    span.record(|| Attribute::Served {
+        source: by,
+        items: None,
+        resource_version: Some(object.resource_version()),
+    });
+    span.record_output_object(&object);
     drop(span);
     response::object(call, scope, output, 200, &object).await
 }

@@ -14,8 +14,8 @@ use apimachinery::object::Value;
 use apimachinery::patch::{PatchError, PatchType, go_value};
 use bytes::Bytes;
 use gocompat::strconv::quote;
-use sim::Stage;
-use storage::{Note, Object, conversion, is_too_large};
+use storage::{Object, OptionalSpan, conversion, is_too_large};
+use trace::{Attribute, Stage};
 use wire::http::Response;
 
 const JSON_PATCH: &str = "application/json-patch+json";
@@ -55,9 +55,15 @@ impl NewObject for Patch<'_> {
         };
         let env = &self.call.deps.env;
         let span = env.stage(self.call.ctx, Stage::Decode).await;
-        span.note("attempt", attempt.to_string());
-        span.note("patch", format!("{:?}", self.kind));
-        span.came(|| self.call.req.body.clone());
+        span.record(|| Attribute::Attempt(attempt));
+        span.record(|| {
+            Attribute::Patch(match self.kind {
+                PatchType::Json => trace::PatchType::Json,
+                PatchType::Merge => trace::PatchType::Merge,
+                PatchType::Strategic => trace::PatchType::Strategic,
+            })
+        });
+        span.record_input(|| self.call.req.body.clone());
         let patched = apply(self.scope, self.kind, self.body, old).and_then(|mut json| {
             if self.kind == PatchType::Strategic {
                 // Upstream converts the result to the request's type, ignoring its apiVersion and kind.
@@ -86,11 +92,11 @@ impl NewObject for Patch<'_> {
         let obj = match patched {
             Ok(o) => o,
             Err(e) => {
-                span.note("refused", e.message.as_str());
+                span.record(|| Attribute::Rejected(e.message.clone()));
                 return Err(e);
             }
         };
-        span.went_as(&obj);
+        span.record_output_object(&obj);
         drop(span);
         super::update::check_name(&obj, &self.call.info.name)?;
         let mut obj = decode::defaults(self.call, self.scope, &self.scope.gvk, obj).await?;

@@ -8,9 +8,10 @@ use crate::request::ListQuery;
 use apimachinery::errors::ApiError;
 use futures::{FutureExt, pin_mut, select_biased};
 use metrics::Labels;
-use sim::{Conn, Stage};
+use sim::Conn;
 use std::time::Duration;
-use storage::{EventType, MediaType, Note, Watch, WatchOptions};
+use storage::{EventType, MediaType, OptionalSpan, Watch, WatchOptions};
+use trace::{Attribute, ReadSource, Stage, StorageOp};
 use wire::http::{LAST_CHUNK, Response, chunk};
 
 pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Answer, ApiError> {
@@ -84,19 +85,21 @@ fn long_labels(call: &Call) -> Labels {
 async fn start(call: &Call, scope: &Scope, options: WatchOptions) -> Result<Watch, ApiError> {
     let registry = &scope.registry;
     let span = call.deps.env.stage(call.ctx, Stage::Storage).await;
-    span.note("operation", "Watch");
-    span.note("key", options.key.as_str());
+    span.record(|| Attribute::Storage(StorageOp::Watch { key: options.key.clone() }));
     if registry.storage.cacher.is_some() {
-        span.note("served by", "watch cache");
+        span.record(|| Attribute::Served {
+            source: ReadSource::WatchCache,
+            items: None,
+            resource_version: None,
+        });
 
         let begun = registry.storage.watch(WatchOptions { ctx: span.inside(call.ctx), ..options }).await;
         if let Err(e) = &begun {
-            span.note("status", e.code.to_string());
-            span.note("error", e.message.as_str());
+            span.record(|| Attribute::WatchFailed { code: e.code, message: e.message.clone() });
         }
         return begun;
     }
-    span.note("served by", "etcd");
+    span.record(|| Attribute::Served { source: ReadSource::Etcd, items: None, resource_version: None });
     registry.storage.watch(WatchOptions { ctx: call.ctx, ..options }).await
 }
 
@@ -121,9 +124,11 @@ async fn pump(call: &Call, scope: &Scope, conn: &Conn, output: Output, mut sourc
         let span = call.deps.env.stage(event.ctx, Stage::Watcher).await;
         let body = response::watch_event(call, scope, output, &event, first);
         first = first && event.kind == EventType::Bookmark;
-        span.note("type", response::event_name(event.kind));
-        span.note("client", conn.peer());
-        span.went(|| body.clone());
+        span.record(|| Attribute::Watcher {
+            event_type: response::event_name(event.kind).into(),
+            client: conn.peer().to_owned(),
+        });
+        span.record_output(|| body.clone());
         let ctx = span.inside(event.ctx);
         drop(span);
         let mut labels = vec![

@@ -1,0 +1,101 @@
+//! Breakpoints, which stop the simulation after a stage, and holds, which block requests before one.
+
+use super::{Ctx, Span, Trace, TraceId};
+use crate::{Latency, Sim};
+use core::task::Poll;
+use trace::{Request, Stage};
+
+/// Selects a stage of a request. A field that is `None` matches everything.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Hold {
+    /// The request.
+    pub trace: Option<TraceId>,
+    /// The stage.
+    pub stage: Option<Stage>,
+}
+
+impl Hold {
+    fn matches(&self, trace: TraceId, stage: Stage) -> bool {
+        self.trace.is_none_or(|t| t == trace) && self.stage.is_none_or(|s| s == stage)
+    }
+}
+
+/// Stops the simulation when a matching request passes a stage. An empty string matches everything.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Breakpoint {
+    /// The request and stage.
+    pub at: Hold,
+    /// The request's [verb](Request::verb), such as `PUT`.
+    pub verb: String,
+    /// A segment of the request's [target](Request::target), such as `configmaps`.
+    pub resource: String,
+}
+
+impl Breakpoint {
+    pub(super) fn matches(&self, trace: TraceId, request: Option<&Request>, stage: Stage) -> bool {
+        let (verb, target) = request.map_or(("", ""), |r| (r.verb(), r.target()));
+        self.at.matches(trace, stage)
+            && (self.verb.is_empty() || self.verb == verb)
+            && (self.resource.is_empty() || target.split([' ', '/', '?']).any(|s| s == self.resource))
+    }
+}
+
+impl From<Hold> for Breakpoint {
+    fn from(at: Hold) -> Breakpoint {
+        Breakpoint { at, ..Breakpoint::default() }
+    }
+}
+
+impl Trace {
+    /// Replaces all breakpoints.
+    pub fn set_breakpoints(&self, breakpoints: Vec<Breakpoint>) {
+        self.with(|t| t.breakpoints = breakpoints);
+    }
+
+    /// Blocks matching requests before the stage while the rest of the simulation continues.
+    pub fn hold(&self, hold: Hold) {
+        self.with(|t| t.holds.push(hold));
+    }
+
+    /// Removes a hold and wakes the requests that no other hold blocks.
+    pub fn release(&self, hold: &Hold) {
+        let released: Vec<_> = self.with(|t| {
+            t.holds.retain(|h| h != hold);
+            t.waiting
+                .extract_if(.., |(trace, stage, _)| !t.holds.iter().any(|h| h.matches(*trace, *stage)))
+                .collect()
+        });
+        released.into_iter().for_each(|(_, _, waker)| waker.wake());
+    }
+
+    /// Returns the active holds.
+    pub fn holds(&self) -> Vec<Hold> {
+        self.with(|t| t.holds.clone())
+    }
+
+    /// Returns the blocked requests and the stage before which each one waits.
+    pub fn waiting(&self) -> Vec<(TraceId, Stage)> {
+        self.with(|t| t.waiting.iter().map(|(trace, stage, _)| (*trace, *stage)).collect())
+    }
+}
+
+impl Sim {
+    /// Enters a stage: opens its span, sleeps for its latency, then waits while a hold matches.
+    pub async fn stage(&self, ctx: &Ctx, stage: Stage, process: &str) -> Span {
+        let trace = self.trace();
+        let span = trace.stage_span(ctx, stage, process);
+        self.sleep(self.with_latencies(|l| l.of(Latency::Stage(stage)))).await;
+        core::future::poll_fn(|cx| {
+            trace.with(|t| {
+                if !t.holds.iter().any(|h| h.matches(ctx.trace, stage)) {
+                    return Poll::Ready(());
+                }
+                t.waiting.retain(|(id, s, _)| (*id, *s) != (ctx.trace, stage));
+                t.waiting.push((ctx.trace, stage, cx.waker().clone()));
+                Poll::Pending
+            })
+        })
+        .await;
+        span
+    }
+}

@@ -1,0 +1,37 @@
+//! Injected faults and elections.
+
+use serde::{Deserialize, Serialize};
+
+/// An event that affects the cluster rather than one request.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClusterEvent {
+    /// Virtual time in nanoseconds.
+    pub time: u64,
+    /// The affected process, such as `m1` or `kube-apiserver`.
+    pub process: String,
+    /// The type of event.
+    pub kind: ClusterEventKind,
+    /// The line that the process logged, for display; empty for an injected fault.
+    pub log_line: String,
+}
+
+/// The type of a [`ClusterEvent`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ClusterEventKind {
+    /// The process crashed and lost its unsynced writes.
+    Crashed,
+    /// The process restarted from its disk.
+    Restarted,
+    /// The process was suspended, as by SIGSTOP.
+    Paused,
+    /// The process continued, as by SIGCONT.
+    Resumed,
+    /// The link to the named member was cut.
+    LinkCut(String),
+    /// The link to the named member was restored.
+    LinkHealed(String),
+    /// The member started an election for this term.
+    BecameCandidate(u64),
+    /// The member won the election for this term.
+    BecameLeader(u64),
+}

@@ -1,0 +1,27 @@
+//! Types of the request trace, shared by the components that record it and by the page, lesson goals and OTLP export.
+//!
+//! A trace describes one [`Request`]. It has a span for each [`Stage`] that the request reaches, and each span records
+//! what the stage did as [`Attribute`]s. Faults and elections belong to no request; they are [`ClusterEvent`]s. The
+//! recorder is `sim::Trace`.
+//!
+//! Consumers match on these types. Text is produced on demand by [`Attributes::rows`] and is never parsed back.
+//!
+//! To add a stage, add a line to the table in `stage.rs` and a variant of [`Attribute`]. The compiler then points to the
+//! matches that need its latency, its text and its sentence on the page.
+
+#![warn(missing_docs)]
+
+mod attribute;
+mod cluster_event;
+mod request;
+mod stage;
+mod text;
+
+pub use attribute::{
+    AdmissionResult, Attribute, Attributes, AuthMethod, FieldValidation, MvccResult, PatchType, ReadSource,
+    RequestInfo, StorageOp, StorageResult, StrategyStep, TxnKind,
+};
+pub use cluster_event::{ClusterEvent, ClusterEventKind};
+pub use request::{Client, Request};
+pub use stage::Stage;
+pub use text::Row;

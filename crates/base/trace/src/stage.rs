@@ -1,0 +1,118 @@
+//! The stages of a request.
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
+
+macro_rules! stages {
+    ($($(#[$meta:meta])* $stage:ident = $id:literal, $name:literal;)*) => {
+        /// A step of the request pipeline at which a request can be stepped, held or stopped by a breakpoint.
+        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum Stage {
+            $($(#[$meta])* $stage,)*
+        }
+
+        impl Stage {
+            /// All stages in pipeline order: the write, the response, then the watch event.
+            pub const ALL: &[Stage] = &[$(Stage::$stage),*];
+
+            /// Returns the stable identifier used in lessons, saved files, URLs and locale keys.
+            pub fn id(self) -> &'static str {
+                match self {
+                    $(Stage::$stage => $id,)*
+                }
+            }
+
+            /// Returns the display name, which is also the exported span name. It is not translated.
+            pub fn name(self) -> &'static str {
+                match self {
+                    $(Stage::$stage => $name,)*
+                }
+            }
+        }
+    };
+}
+
+stages! {
+    /// kubectl builds the request.
+    #[default]
+    Kubectl = "kubectl", "kubectl";
+    /// The API server parses the method and URL.
+    Http = "http", "HTTP";
+    /// Authenticates the request; a failure returns 401.
+    Authn = "authn", "authn";
+    /// Authorizes the request; a denial returns 403.
+    Authz = "authz", "authz";
+    /// Decodes the body, or applies the patch, to produce an object of the requested version.
+    Decode = "decode", "decode";
+    /// Sets omitted fields to their defaults.
+    Default = "default", "default";
+    /// Runs the mutating admission plugins.
+    Mutate = "mutate", "mutate";
+    /// Sets the server-owned fields: uid, generation, status.
+    Strategy = "strategy", "strategy";
+    /// Validates the object; a failure returns 422.
+    Validate = "validate", "validate";
+    /// Runs the validating admission plugins.
+    Admit = "admit", "admit";
+    /// Calls `storage.Interface` with the object's key.
+    Storage = "storage", "storage";
+    /// Converts the object to its storage version.
+    Convert = "convert", "convert";
+    /// Serializes the object.
+    Codec = "codec", "codec";
+    /// Encrypts the bytes, if encryption is configured for the resource.
+    Transformer = "transformer", "transformer";
+    /// The API server sends a transaction to etcd.
+    ClientTxn = "client-txn", "client txn";
+    /// The member proposes the request as a Raft entry.
+    Propose = "propose", "propose";
+    /// A member appends the entry to its WAL.
+    Append = "append", "append";
+    /// The leader waits until a quorum has appended the entry.
+    Quorum = "quorum", "quorum";
+    /// The member's commit index reaches the entry.
+    Commit = "commit", "commit";
+    /// A member applies the entry.
+    Apply = "apply", "apply";
+    /// The MVCC store executes the request.
+    Mvcc = "mvcc", "mvcc";
+    /// A backend commit writes the revision to the database file.
+    DbPage = "db-page", "db page";
+    /// etcd responds to its client.
+    TxnResponse = "txn-response", "txn response";
+    /// The API server responds to its client.
+    Response = "response", "response";
+    /// etcd sends the watch event and the API server receives it.
+    EtcdWatch = "etcd-watch", "etcd watch";
+    /// The reflector receives the decoded event.
+    Reflector = "reflector", "reflector";
+    /// The watch cache adds the event to its ring buffer and its store.
+    WatchCache = "watch-cache", "watch cache";
+    /// The API server sends the event to a watching client.
+    Watcher = "watcher", "watcher";
+}
+
+impl Stage {
+    /// Returns the identifier that older lessons and saved files use.
+    pub fn legacy_id(self) -> &'static str {
+        if self == Stage::Response { "answer" } else { self.id() }
+    }
+
+    /// Looks a stage up by its current or legacy identifier.
+    pub fn from_id(id: &str) -> Option<Stage> {
+        Stage::ALL.iter().copied().find(|stage| stage.id() == id || stage.legacy_id() == id)
+    }
+}
+
+/// Serializes the identifier, so that adding a stage does not invalidate saved inputs.
+impl Serialize for Stage {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.id())
+    }
+}
+
+impl<'de> Deserialize<'de> for Stage {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Stage, D::Error> {
+        let id = String::deserialize(deserializer)?;
+        Stage::from_id(&id).ok_or_else(|| D::Error::custom(format_args!("unknown stage {id:?}")))
+    }
+}
