@@ -64,8 +64,8 @@ pub fn complete(world: &World, cwd: String, line: &str, at: usize) -> (usize, Ve
         Some(_) => Vec::new(),
     };
     list.retain(|(word, _)| word.starts_with(typed));
-    let paths = !before.is_empty() && !typed.starts_with('-') && list.is_empty();
-    if paths || typed.contains('/') && before.is_empty() {
+    let wants_path = !before.is_empty() && !typed.starts_with('-') && list.is_empty();
+    if wants_path || typed.contains('/') && before.is_empty() {
         list = paths(world, cwd, typed);
     }
     list.sort();
