@@ -1,9 +1,7 @@
-//! What stands on top of etcd in a kube world: the API server, run from its static Pod manifest.
+//! Runs kube-apiserver from its static Pod manifest, as a kubelet does.
 //!
-//! A kubelet runs what lies in `/etc/kubernetes/manifests`. Here that is one file, [`MANIFEST`], in the terminals' file
-//! system: saving it ends the API server and starts it again with the flags in it, removing it ends the API server. A
-//! manifest that cannot be read, or flags that the server refuses, leave no server running, as in life; the reason is
-//! appended to [`APISERVER_LOG`].
+//! Saving [`MANIFEST`] restarts the server with the flags in it, and removing the file stops the server. An
+//! invalid manifest or flag leaves the server down, with the reason in [`APISERVER_LOG`].
 
 use apimachinery::json::Json;
 use apimachinery::klog;
@@ -14,22 +12,19 @@ use sim::{Duration, Process, Sim};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The API server's static Pod.
+/// Path of the static Pod manifest.
 pub const MANIFEST: &str = "/etc/kubernetes/manifests/kube-apiserver.yaml";
-/// The configuration of encryption at rest, if there is one.
+/// Path of the EncryptionConfiguration, if encryption at rest is enabled.
 pub const ENCRYPTION_CONFIG: &str = "/etc/kubernetes/enc/encryption.yaml";
-/// What the API server says at its start: why it ends at once, and flags that change nothing here.
+/// Path of the log of startup errors and of flags that are not modelled.
 pub const APISERVER_LOG: &str = "/var/log/kube-apiserver.log";
-/// Tokens and their users.
-const TOKENS: &str = "/etc/kubernetes/pki/tokens.csv";
-/// The administrator's folder, which holds the kubeconfig.
+const TOKEN_FILE: &str = "/etc/kubernetes/pki/tokens.csv";
 const HOME: &str = "/root";
-/// The administrator's token.
-const TOKEN: &str = "etcdscope-admin";
-/// The time a kubelet gives an editor to finish writing.
-const SETTLE: Duration = Duration::from_millis(100);
+const ADMIN_TOKEN: &str = "etcdscope-admin";
+/// Delay between a change to the manifest and the restart, so that the writer can finish.
+const RESTART_DELAY: Duration = Duration::from_millis(100);
 
-/// The terminals' files, as the API server reads them.
+/// Gives the API server read access to the terminals' file system.
 struct Disk(Fs);
 
 impl Files for Disk {
@@ -38,7 +33,7 @@ impl Files for Disk {
     }
 }
 
-/// The API server and what keeps it running. Clones are handles to the same one.
+/// Starts, stops and restarts the API server. Clones share the same server.
 #[derive(Clone)]
 pub struct ApiServerSupervisor {
     sim: Sim,
@@ -65,7 +60,7 @@ current-context: etcdscope
 users:
 - name: admin
   user:
-    token: {TOKEN}
+    token: {ADMIN_TOKEN}
 "
     )
 }
@@ -79,7 +74,7 @@ fn manifest(config: &Config, etcd: &[String]) -> String {
         "--authorization-mode=Node,RBAC".to_owned(),
         "--allow-privileged=true".to_owned(),
         "--service-account-issuer=https://kubernetes.default.svc".to_owned(),
-        format!("--token-auth-file={TOKENS}"),
+        format!("--token-auth-file={TOKEN_FILE}"),
         "--service-cluster-ip-range=10.96.0.0/12".to_owned(),
     ];
     if config.encryption.is_some() {
@@ -109,7 +104,7 @@ spec:
     text
 }
 
-/// The flags in a static Pod: its first container's command without the program, then its arguments.
+/// Returns the command-line arguments of a static Pod's first container.
 fn flags_of(text: &[u8]) -> Result<Vec<String>, String> {
     let pod = apimachinery::yaml::to_json(text).map_err(|e| format!("{MANIFEST}: {}", e.converting()))?;
     let container = pod
@@ -122,41 +117,42 @@ fn flags_of(text: &[u8]) -> Result<Vec<String>, String> {
 }
 
 impl ApiServerSupervisor {
-    /// Writes the files of a fresh machine, unless they are there, and starts the server from its manifest.
+    /// Writes the configuration files that do not exist yet and starts the server. `etcd` lists the client
+    /// URLs.
     pub fn install(
         sim: &Sim,
         fs: &Fs,
         config: &Config,
         etcd: &[String],
     ) -> Result<ApiServerSupervisor, String> {
-        let lay = |path: &str, text: &str| -> Result<(), String> {
+        let install = |path: &str, text: &str| -> Result<(), String> {
             if fs.stat(path).is_ok() {
                 return Ok(());
             }
             fs.set_clock(sim.unix_nanos());
             fs.write_all(path, text.as_bytes()).map_err(|e| format!("{path}: {e}"))
         };
-        lay(&format!("{HOME}/.kube/config"), &kubeconfig())?;
-        crate::pki::lay(fs)?;
-        lay(TOKENS, &format!("{TOKEN},admin,admin,system:masters\n"))?;
+        install(&format!("{HOME}/.kube/config"), &kubeconfig())?;
+        crate::pki::install(fs)?;
+        install(TOKEN_FILE, &format!("{ADMIN_TOKEN},admin,admin,system:masters\n"))?;
         if let Some(text) = &config.encryption {
-            lay(ENCRYPTION_CONFIG, text)?;
+            install(ENCRYPTION_CONFIG, text)?;
         }
         let fresh = fs.stat(MANIFEST).is_err();
-        lay(MANIFEST, &manifest(config, etcd))?;
+        install(MANIFEST, &manifest(config, etcd))?;
         let process = sim.process("kube-apiserver");
         let supervisor =
             ApiServerSupervisor { sim: sim.clone(), fs: fs.clone(), process, server: Rc::default() };
-        // Nobody could have changed a fresh machine's manifest: what is wrong was asked for.
+        // A saved cluster must open even if its manifest is invalid, so that the user can repair it.
         supervisor
             .start()
-            .or_else(|why| if fresh { Err(format!("kube-apiserver: {why}")) } else { Ok(()) })?;
+            .or_else(|error| if fresh { Err(format!("kube-apiserver: {error}")) } else { Ok(()) })?;
         let p = supervisor.clone();
         sim.process("kubelet").spawn(async move { p.watch_manifest().await });
         Ok(supervisor)
     }
 
-    /// Ends the server and starts it again whenever its manifest is saved.
+    /// Restarts the server whenever its manifest changes.
     async fn watch_manifest(&self) {
         let stamp = || self.fs.stat(MANIFEST).ok().map(|s| (s.mtime, s.size));
         let (mut last, mut seen) = (stamp(), self.fs.changes());
@@ -166,19 +162,16 @@ impl ApiServerSupervisor {
             if stamp() == last {
                 continue;
             }
-            self.sim.sleep(SETTLE).await;
+            self.sim.sleep(RESTART_DELAY).await;
             (last, seen) = (stamp(), self.fs.changes());
             self.stop();
             if last.is_some() {
-                let _ = self.start(); // the log says why not
+                let _ = self.start(); // the error is logged
             }
         }
     }
 
-    /// Starts the server as its manifest says; a server that runs already goes on.
-    ///
-    /// # Errors
-    /// Why it ended at once; [`APISERVER_LOG`] has it too.
+    /// Starts the server unless it is running. A startup error is also appended to [`APISERVER_LOG`].
     pub fn start(&self) -> Result<(), String> {
         if self.server.borrow().is_some() && self.process.alive() {
             return Ok(());
@@ -188,16 +181,16 @@ impl ApiServerSupervisor {
                 *self.server.borrow_mut() = Some(s);
                 Ok(())
             }
-            Err(why) => {
+            Err(error) => {
                 self.process.crash();
-                self.log(&match &why {
+                self.log(&match &error {
                     StartError::Usage(text) => format!("Error: {text}"),
                     StartError::Failed(text) => {
                         let text = format!("\"command failed\" err={}", klog::value(text));
                         klog::line('E', self.sim.unix_nanos(), "run.go:72", &text)
                     }
                 });
-                Err(why.to_string())
+                Err(error.to_string())
             }
         }
     }
@@ -207,7 +200,7 @@ impl ApiServerSupervisor {
         log.extend_from_slice(line.as_bytes());
         log.push(b'\n');
         self.fs.set_clock(self.sim.unix_nanos());
-        // A full or read-only place for the log changes nothing for the server.
+        // A failure to log does not affect the server.
         let _ = self.fs.write_all(APISERVER_LOG, &log);
     }
 
@@ -220,13 +213,13 @@ impl ApiServerSupervisor {
         ApiServer::start(&self.sim, self.process.clone(), flags, &files)
     }
 
-    /// Ends the server in order.
+    /// Shuts the server down gracefully.
     pub fn stop(&self) {
         self.server.borrow_mut().take();
         self.process.stop();
     }
 
-    /// Kills the server. Its kubelet would start it again after a while; here that is up to the person.
+    /// Kills the server. Unlike a real kubelet, the supervisor does not restart it.
     pub fn crash(&self) {
         self.server.borrow_mut().take();
         self.process.crash();
@@ -237,15 +230,13 @@ impl ApiServerSupervisor {
         &self.process
     }
 
-    /// Looks at the running server; `None` while there is none.
+    /// Calls `f` with the server, or returns `None` if it is not running.
     pub fn with_server<T>(&self, f: impl FnOnce(&ApiServer) -> T) -> Option<T> {
         self.server.borrow().as_deref().map(f)
     }
 
-    /// Turns encryption at rest on with this configuration, or off, by saving [`ENCRYPTION_CONFIG`] and [`MANIFEST`].
-    ///
-    /// # Errors
-    /// A manifest that is not there.
+    /// Enables encryption at rest with `config`, or disables it, by editing the manifest. Fails if the
+    /// manifest is missing or has no flags.
     pub fn set_encryption(&self, config: Option<&str>) -> Result<(), String> {
         let flag = "--encryption-provider-config=";
         let text = self.fs.read(MANIFEST).map_err(|e| format!("{MANIFEST}: {e}"))?;

@@ -1,29 +1,28 @@
-//! A saved world: what survives a restart of every process, as one file.
+//! The file format of a saved cluster: the state that survives a restart of every process.
 //!
 //! ```text
-//!   "etcdscope world\n"  u32 version   u32 length, JSON head   files …   u32 CRC-32C of everything before
+//!   "etcdscope world" LF   u32 version   u32 length, JSON header   files …   u32 CRC-32C of all preceding bytes
 //!   file: u32 length, name   u64 length, bytes
 //! ```
-//! Numbers are little endian. A file's name is `disk/PROCESS/FILE` or `files/PATH`. Old versions stay readable; a newer or
-//! damaged file is refused with the reason.
+//! Integers are little-endian. A file's name is `disk/PROCESS/FILE` or `files/PATH`. Older versions must
+//! remain readable.
 
 use bytes::Bytes;
 use protocol::Config;
 use serde::{Deserialize, Serialize};
 
 const MAGIC: &[u8] = b"etcdscope world\n";
-/// The version written.
 const VERSION: u32 = 1;
 
 /// A file name and the slices that make up its content.
 type FileParts = (String, Vec<Bytes>);
 
-/// What a world leaves behind.
+/// The durable state of a cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SavedCluster {
-    /// What the world was started with: it starts again so.
+    /// The configuration that the cluster was started with.
     pub config: Config,
-    /// The clock, from which the world goes on.
+    /// Virtual time of the save.
     pub now: sim::Time,
     /// Disks by process, with their files.
     pub disks: Vec<(String, Vec<FileParts>)>,
@@ -31,34 +30,34 @@ pub struct SavedCluster {
     pub files: Vec<(String, Bytes)>,
 }
 
-/// Why a saved world cannot be read.
+/// An error reading a saved cluster.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LoadError {
-    /// It does not begin as one.
-    #[error("this is not a saved world")]
-    NotOne,
-    /// It was written by a later version.
-    #[error("this world was saved by a later version (format {0}, known up to {VERSION})")]
-    Later(u32),
-    /// It is cut short or changed.
-    #[error("the saved world is damaged: {0}")]
-    Damaged(&'static str),
+    /// The magic number is missing.
+    #[error("this is not a saved cluster")]
+    BadMagic,
+    /// The format version is newer than this program supports.
+    #[error("this cluster was saved by a later version (format {0}, known up to {VERSION})")]
+    UnsupportedVersion(u32),
+    /// The file is truncated or corrupt.
+    #[error("the saved cluster is damaged: {0}")]
+    Corrupt(&'static str),
 }
 
 #[derive(Serialize, Deserialize)]
-struct Head {
+struct Header {
     config: Config,
     now_nanos: u64,
     files: u32,
 }
 
 impl SavedCluster {
-    /// The file, as the module's text describes it.
+    /// Encodes the cluster as one file.
     pub fn to_bytes(&self) -> Vec<u8> {
         self.clone().into_parts().concat()
     }
 
-    /// The same in parts, most of which are the disks' own slices.
+    /// Encodes the cluster as consecutive slices, without copying file contents.
     pub fn into_parts(self) -> Vec<Bytes> {
         let disks = self
             .disks
@@ -66,7 +65,7 @@ impl SavedCluster {
             .flat_map(|(p, files)| files.into_iter().map(move |(f, d)| (format!("disk/{p}/{f}"), d)));
         let files: Vec<FileParts> =
             disks.chain(self.files.into_iter().map(|(f, d)| (format!("files{f}"), vec![d]))).collect();
-        let head = Head { config: self.config, now_nanos: self.now.0, files: files.len() as u32 };
+        let head = Header { config: self.config, now_nanos: self.now.0, files: files.len() as u32 };
         let head = serde_json::to_vec(&head).expect("plain data is always JSON");
         let mut out: Vec<Bytes> =
             Vec::with_capacity(2 + files.iter().map(|(_, parts)| 1 + parts.len()).sum::<usize>());
@@ -83,21 +82,21 @@ impl SavedCluster {
         out
     }
 
-    /// The inverse of [`SavedCluster::to_bytes`].
+    /// Decodes a file and verifies its checksum.
     pub fn from_bytes(bytes: &[u8]) -> Result<SavedCluster, LoadError> {
-        let rest = bytes.strip_prefix(MAGIC).ok_or(LoadError::NotOne)?;
-        let (body, sum) = bytes.split_last_chunk::<4>().ok_or(LoadError::Damaged("it is cut short"))?;
+        let rest = bytes.strip_prefix(MAGIC).ok_or(LoadError::BadMagic)?;
+        let (body, sum) = bytes.split_last_chunk::<4>().ok_or(LoadError::Corrupt("it is truncated"))?;
         let mut r = Reader(rest);
         let version = r.u32()?;
         if version > VERSION {
-            return Err(LoadError::Later(version));
+            return Err(LoadError::UnsupportedVersion(version));
         }
         if crc32c::crc32c(body) != u32::from_le_bytes(*sum) {
-            return Err(LoadError::Damaged("its checksum is wrong"));
+            return Err(LoadError::Corrupt("its checksum is wrong"));
         }
         let n = r.u32()? as usize;
-        let head: Head =
-            serde_json::from_slice(r.take(n)?).map_err(|_| LoadError::Damaged("its head is unreadable"))?;
+        let head: Header =
+            serde_json::from_slice(r.take(n)?).map_err(|_| LoadError::Corrupt("its header is unreadable"))?;
         let mut saved = SavedCluster {
             config: head.config,
             now: sim::Time(head.now_nanos),
@@ -107,9 +106,9 @@ impl SavedCluster {
         for _ in 0..head.files {
             let n = r.u32()? as usize;
             let name = std::str::from_utf8(r.take(n)?)
-                .map_err(|_| LoadError::Damaged("a name is not text"))?
+                .map_err(|_| LoadError::Corrupt("a name is not text"))?
                 .to_owned();
-            let n = usize::try_from(r.u64()?).map_err(|_| LoadError::Damaged("a file is too long"))?;
+            let n = usize::try_from(r.u64()?).map_err(|_| LoadError::Corrupt("a file is too long"))?;
             let data = Bytes::copy_from_slice(r.take(n)?);
             if let Some((process, file)) = name.strip_prefix("disk/").and_then(|n| n.split_once('/')) {
                 match saved.disks.last_mut().filter(|d| d.0 == process) {
@@ -119,7 +118,7 @@ impl SavedCluster {
             } else if let Some(path) = name.strip_prefix("files") {
                 saved.files.push((path.to_owned(), data));
             } else {
-                return Err(LoadError::Damaged("a file belongs nowhere"));
+                return Err(LoadError::Corrupt("a file name is invalid"));
             }
         }
         Ok(saved)
@@ -130,7 +129,7 @@ struct Reader<'a>(&'a [u8]);
 
 impl<'a> Reader<'a> {
     fn take(&mut self, n: usize) -> Result<&'a [u8], LoadError> {
-        let (head, rest) = self.0.split_at_checked(n).ok_or(LoadError::Damaged("it is cut short"))?;
+        let (head, rest) = self.0.split_at_checked(n).ok_or(LoadError::Corrupt("it is truncated"))?;
         self.0 = rest;
         Ok(head)
     }

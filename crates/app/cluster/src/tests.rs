@@ -7,30 +7,30 @@ fn world(seed: u64) -> World {
 }
 
 #[test]
-fn a_saved_world_goes_on() {
+fn saved_cluster_resumes() {
     let w = world(3);
     w.script_output("etcdctl put a 1; echo x > ~/f");
     let bytes = w.save().to_bytes();
     let saved = SavedCluster::from_bytes(&bytes).expect("just written");
     assert_eq!(saved.to_bytes(), bytes);
-    let w = World::start(saved.config.clone(), Some(saved)).expect("a saved world starts");
+    let w = World::start(saved.config.clone(), Some(saved)).expect("a saved cluster starts");
     let (out, _) = w.script_output("etcdctl get a; while read l; do echo $l; done < ~/f; etcdctl put b 2");
     assert_eq!(out, "a\n1\nx\nOK\n");
 }
 
 #[test]
-fn a_damaged_saved_world_is_refused_with_the_reason() {
+fn corrupt_save_is_rejected() {
     let bytes = world(3).save().to_bytes();
-    assert_eq!(SavedCluster::from_bytes(b"PK\x03\x04"), Err(LoadError::NotOne));
+    assert_eq!(SavedCluster::from_bytes(b"PK\x03\x04"), Err(LoadError::BadMagic));
     for cut in [17, 25, bytes.len() / 2, bytes.len() - 1] {
         assert!(
-            matches!(SavedCluster::from_bytes(&bytes[..cut]), Err(LoadError::Damaged(_))),
+            matches!(SavedCluster::from_bytes(&bytes[..cut]), Err(LoadError::Corrupt(_))),
             "cut at {cut}"
         );
     }
     let mut flipped = bytes.clone();
     flipped[bytes.len() / 2] ^= 1;
-    assert_eq!(SavedCluster::from_bytes(&flipped), Err(LoadError::Damaged("its checksum is wrong")));
+    assert_eq!(SavedCluster::from_bytes(&flipped), Err(LoadError::Corrupt("its checksum is wrong")));
 }
 
 #[test]

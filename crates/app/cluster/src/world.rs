@@ -1,4 +1,4 @@
-//! One world: what runs in it, and how a script is run to its end.
+//! Starts the processes of a cluster and runs scripts against them.
 
 use crate::ApiServerSupervisor;
 use crate::commands::commands;
@@ -13,28 +13,24 @@ use sim::{Duration, Process, Sim};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-/// Virtual time after which a world that has no leader, or a script that does not end, is given up.
-const PATIENCE: Duration = Duration::from_secs(3 * 24 * 3600);
-/// Where the API server listens.
+/// Virtual time after which a script is abandoned.
+const SCRIPT_TIMEOUT: Duration = Duration::from_secs(3 * 24 * 3600);
 const API_SERVER: &str = "127.0.0.1:6443";
-/// How long a start may take: an election, and the API server's own start.
-const START: Duration = Duration::from_secs(60);
-/// How often a start is asked whether it is over.
-const LOOK: Duration = Duration::from_millis(1);
-/// What a fresh API server stores last of its own objects.
-const LAST_OF_THE_SERVER: &str = "/registry/services/specs/default/kubernetes";
+const STARTUP_TIMEOUT: Duration = Duration::from_secs(60);
+const READINESS_INTERVAL: Duration = Duration::from_millis(1);
+/// The last key that the API server writes during bootstrap.
+const LAST_BOOTSTRAP_KEY: &str = "/registry/services/specs/default/kubernetes";
 
 /// How a script ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScriptStatus {
-    /// With this exit status.
+    /// The script exited with this status.
     Exited(i32),
     /// It was still running after three virtual days.
     StillRunning,
 }
 
-/// An etcd cluster and, in a kube world, the API server and the components on top of it, in one simulated
-/// machine.
+/// One simulated machine that runs etcd and, if configured, the API server, controllers and kubelets.
 pub struct World {
     sim: Sim,
     config: Config,
@@ -45,8 +41,7 @@ pub struct World {
     commands: Rc<Commands>,
 }
 
-/// What runs beside the API server.
-fn components(config: &Config) -> controllers::Config {
+fn controllers_config(config: &Config) -> controllers::Config {
     controllers::Config {
         nodes: u32::from(config.nodes),
         controllers: config.controllers,
@@ -55,39 +50,38 @@ fn components(config: &Config) -> controllers::Config {
     }
 }
 
-/// Resolves a path against the home directory; a leading `~` stands for it.
+/// Resolves a relative path, or one that starts with `~`, against the home directory.
 pub fn home_path(path: &str) -> String {
     Fs::resolve("/root", path.strip_prefix('~').map_or(path, |rest| rest.trim_start_matches('/')))
 }
 
 impl World {
-    /// Starts a world and runs it until it is ready for commands. With `saved`, its disks and files are those of an earlier
-    /// world, as after a restart of every process.
+    /// Starts a cluster, restoring its disks and files from `saved` if given, and runs it until it is ready.
     ///
     /// # Errors
-    /// A configuration that makes no sense, in words for the reader.
+    /// A message for the user if the configuration is invalid.
     pub fn start(config: Config, saved: Option<SavedCluster>) -> Result<World, String> {
         let world = World::boot(config, saved)?;
         world.run_until_ready();
         Ok(world)
     }
 
-    /// Runs until the world is ready for commands, or a minute of its time has passed.
+    /// Runs until the cluster is ready, for at most one minute of virtual time.
     pub fn run_until_ready(&self) {
-        let deadline = self.sim.now() + START;
-        let mut look = self.sim.now();
+        let deadline = self.sim.now() + STARTUP_TIMEOUT;
+        let mut next_check = self.sim.now();
         while let Some(next) = self.sim.next_event_at().filter(|t| *t <= deadline) {
-            if next > look {
+            if next > next_check {
                 if self.ready() {
                     break;
                 }
-                look = next + LOOK;
+                next_check = next + READINESS_INTERVAL;
             }
             self.sim.step();
         }
     }
 
-    /// [`World::start`] without running anything yet.
+    /// Like [`World::start`], but does not advance the simulation.
     pub fn boot(config: Config, saved: Option<SavedCluster>) -> Result<World, String> {
         if ![1, 3, 5].contains(&config.members) {
             return Err(format!("{} members: a cluster here has 1, 3 or 5", config.members));
@@ -115,32 +109,33 @@ impl World {
             None
         };
         let controllers =
-            apiserver.as_ref().map(|_| Controllers::start(&sim, components(&config), API_SERVER));
+            apiserver.as_ref().map(|_| Controllers::start(&sim, controllers_config(&config), API_SERVER));
         Ok(World { sim, config, etcd, apiserver, controllers, fs, commands: Rc::new(commands()) })
     }
 
-    /// Whether commands can be answered: there is a leader, every running member has told the cluster its client URLs, and
-    /// the API server of a kube world is ready and has made its own objects.
+    /// Reports whether etcd has a leader, all members have published their client URLs, and the API server
+    /// and controllers have finished starting.
     pub fn ready(&self) -> bool {
-        // Asked again and again while a start goes on: what comes last is looked at first.
-        let made = |member| self.has(member, LAST_OF_THE_SERVER);
-        if self.apiserver.is_some() && !(0..self.etcd.len()).any(made) {
+        // This is polled during startup, so check first the condition that is met last.
+        let bootstrapped = |member| self.has_key(member, LAST_BOOTSTRAP_KEY);
+        if self.apiserver.is_some() && !(0..self.etcd.len()).any(bootstrapped) {
             return false;
         }
         let Some(leader) = self.etcd.leader() else { return false };
-        // A change per member, one entry of the leader, a name per member, the cluster's version.
-        let told = 2 * u64::from(self.config.members) + 2;
-        let applied = (0..self.etcd.len()).filter_map(|i| self.etcd.applied(i)).all(|n| n >= told);
+        // Bootstrap entries: a conf change and a publish per member, the leader's empty entry, the cluster
+        // version.
+        let bootstrap_entries = 2 * u64::from(self.config.members) + 2;
+        let applied =
+            (0..self.etcd.len()).filter_map(|i| self.etcd.applied(i)).all(|n| n >= bootstrap_entries);
         let live = |c: &Controllers| c.ready();
         applied
             && self.controllers.as_ref().is_none_or(live)
             && self.apiserver.as_ref().is_none_or(|p| {
-                p.with_server(|s| s.ready()) == Some(true) && self.has(leader, LAST_OF_THE_SERVER)
+                p.with_server(|s| s.ready()) == Some(true) && self.has_key(leader, LAST_BOOTSTRAP_KEY)
             })
     }
 
-    /// Whether a member holds this key.
-    fn has(&self, member: usize, key: &str) -> bool {
+    fn has_key(&self, member: usize, key: &str) -> bool {
         let row = |s: &mvcc::Store| {
             let modified = s.key_index(key.as_bytes())?.modified();
             s.row(modified).filter(|r| !r.tombstone).map(drop)
@@ -148,12 +143,12 @@ impl World {
         self.etcd.with_store(member, row).flatten().is_some()
     }
 
-    /// Scheduler, controllers and kubelets; `None` in an etcd world.
+    /// Returns the scheduler, controllers and kubelets, or `None` if only etcd runs.
     pub fn controllers(&self) -> Option<&Controllers> {
         self.controllers.as_ref()
     }
 
-    /// The API server and its kubelet; `None` in an etcd world.
+    /// Returns the API server's supervisor, or `None` if only etcd runs.
     pub fn apiserver(&self) -> Option<&ApiServerSupervisor> {
         self.apiserver.as_ref()
     }
@@ -181,27 +176,27 @@ impl World {
         self.fs.write_all(&home_path(path), data).map_err(|e| e.to_string())
     }
 
-    /// The machine it runs on.
+    /// Returns the simulator.
     pub fn sim(&self) -> &Sim {
         &self.sim
     }
 
-    /// Its etcd cluster.
+    /// Returns the etcd cluster.
     pub fn etcd(&self) -> &Cluster {
         &self.etcd
     }
 
-    /// The files of its terminals.
+    /// Returns the file system that the terminals share.
     pub fn files(&self) -> &Fs {
         &self.fs
     }
 
-    /// What it was started with.
+    /// Returns the startup configuration.
     pub fn config(&self) -> &Config {
         &self.config
     }
 
-    /// Names of the commands that are no builtins.
+    /// Returns the names of the terminal's programs, excluding shell builtins.
     pub fn command_names(&self) -> impl Iterator<Item = &'static str> + '_ {
         self.commands.keys().copied()
     }
@@ -217,7 +212,8 @@ impl World {
         Rc::new(Session::new(&process, &self.fs, self.commands.clone(), host, emit))
     }
 
-    /// Runs a script in a terminal of its own; `print` gets standard output and standard error in the order written.
+    /// Runs a script in a new terminal. `print` receives standard output and standard error in the order
+    /// written.
     pub fn run_script(&self, text: &str, print: impl Fn(&[u8]) + 'static) -> ScriptStatus {
         let emit = move |e: SessionEvent| {
             if let SessionEvent::Output(d) = e {
@@ -231,28 +227,28 @@ impl World {
             let status = session.script(&text).await;
             d.set(Some(status));
         });
-        let deadline = self.sim.now() + PATIENCE;
+        let deadline = self.sim.now() + SCRIPT_TIMEOUT;
         while done.get().is_none() && self.sim.next_event_at().is_some_and(|t| t <= deadline) {
             self.sim.step();
         }
         done.get().map_or(ScriptStatus::StillRunning, ScriptStatus::Exited)
     }
 
-    /// [`World::run_script`] with everything printed as one text.
+    /// Like [`World::run_script`], but collects the output.
     pub fn script_output(&self, text: &str) -> (String, ScriptStatus) {
         let out: Rc<RefCell<Vec<u8>>> = Rc::default();
         let o = out.clone();
-        let ended = self.run_script(text, move |d| o.borrow_mut().extend_from_slice(d));
+        let status = self.run_script(text, move |d| o.borrow_mut().extend_from_slice(d));
         let text = String::from_utf8_lossy(&out.borrow()).into_owned();
-        (text, ended)
+        (text, status)
     }
 
-    /// How often a disk or a file has changed: while this stays, so does what [`World::save`] holds of them.
+    /// Returns a counter that increases whenever a disk or file changes.
     pub fn changes(&self) -> u64 {
         self.sim.disk_changes() + self.fs.changes()
     }
 
-    /// Everything that survives a restart of every process.
+    /// Returns the state that survives a restart of every process.
     pub fn save(&self) -> SavedCluster {
         let names = (0..self.etcd.len()).map(|i| self.etcd.process(i).name().to_owned());
         let disks = names.map(|n| (n.clone(), self.sim.disk(&n).export())).collect();

@@ -1,9 +1,9 @@
-//! A stored value decoded stage by stage: what each stage found, or which one failed and why. For any key of the world and
-//! for bytes that someone brings along.
+//! Decodes a stored value step by step, reporting the result of each step or the one that failed.
 
-use crate::input_format::{self, Pasted};
+use crate::input_format::{self, ParsedInput};
 use crate::layers::{self, Fields, ValueBytes};
 use crate::provenance::Provenance;
+use crate::{ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
 use apimachinery::codec;
 use apimachinery::json::Json;
 use bytes::Bytes;
@@ -14,27 +14,27 @@ fn step(stage: &str, found: impl Into<String>, after: usize) -> Step {
     Step { stage: stage.to_owned(), found: found.into(), after: after as u32, ..Step::default() }
 }
 
-fn failed(stage: &str, found: impl Into<String>, why: impl Into<String>) -> Step {
-    Step { error: Some(why.into()), ..step(stage, found, 0) }
+fn failed(stage: &str, found: impl Into<String>, error: impl Into<String>) -> Step {
+    Step { error: Some(error.into()), ..step(stage, found, 0) }
 }
 
-/// Provider and key that a value's prefix names; `identity` for plaintext.
-fn sealed_by(stored: &[u8]) -> String {
-    if stored.starts_with(b"k8s:enc:") { value_prefix(stored) } else { "identity".to_owned() }
+/// Returns the encryption prefix of a value, or `identity` for plaintext.
+fn encryption_prefix(stored: &[u8]) -> String {
+    if stored.starts_with(ENCRYPTED_PREFIX) { value_prefix(stored) } else { "identity".to_owned() }
 }
 
-/// The stages from the stored value up to the object. `opened` is what the transformer made of it.
-pub fn steps(stored: &[u8], opened: &Result<Bytes, String>) -> Vec<Step> {
+/// Returns the decoding steps for a stored value, given the result of decrypting it.
+pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<Step> {
     let mut out = Vec::new();
-    let plain = match opened {
+    let plain = match decrypted {
         Ok(plain) => plain,
-        Err(why) => {
-            out.push(failed("transformer", sealed_by(stored), why));
+        Err(error) => {
+            out.push(failed("transformer", encryption_prefix(stored), error));
             return out;
         }
     };
-    out.push(step("transformer", sealed_by(stored), plain.len()));
-    if plain.starts_with(b"k8s\0") {
+    out.push(step("transformer", encryption_prefix(stored), plain.len()));
+    if plain.starts_with(PROTOBUF_PREFIX) {
         match codec::proto::decode(plain) {
             Ok((gvk, object)) => {
                 out.push(step("codec", "k8s\\0 runtime.Unknown", plain.len()));
@@ -51,7 +51,7 @@ pub fn steps(stored: &[u8], opened: &Result<Bytes, String>) -> Vec<Step> {
             let kind = format!("{} {}", json.str_at("apiVersion"), json.str_at("kind"));
             out.push(step("decode", kind, plain.len()));
         }
-        // What somebody else put into etcd.
+        // Not written by Kubernetes.
         _ if core::str::from_utf8(plain).is_ok_and(|t| !t.contains('\0')) => {
             out.push(step("codec", "text", plain.len()));
         }
@@ -60,19 +60,20 @@ pub fn steps(stored: &[u8], opened: &Result<Bytes, String>) -> Vec<Step> {
     out
 }
 
-/// The transformer for a key: that of its resource, or without a key any that knows the value's prefix.
+/// Returns the transformer for the key's resource, or else any that matches the value's prefix.
 fn transformer(map: &TransformerMap, key: &[u8], stored: &[u8]) -> Transformer {
-    let knows =
+    let matches_prefix =
         |t: &Transformer| t.prefixes().iter().any(|p| !p.is_empty() && stored.starts_with(p.as_bytes()));
     let text = String::from_utf8_lossy(key);
-    // `/registry/secrets/…`, or with the group in it.
+    // The key is `/registry/RESOURCE/…` or `/registry/GROUP/RESOURCE/…`.
     let mut words = text.split('/').skip(2);
     let (first, second) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
     let named = if first.contains('.') { map.lookup(first, second) } else { map.lookup("", first) };
     if named.is_chain() && !first.is_empty() {
         return named;
     }
-    let any = map.entries().map(|(_, t)| t).find(|t| knows(t)).or(map.entries().map(|(_, t)| t).next());
+    let any =
+        map.entries().map(|(_, t)| t).find(|t| matches_prefix(t)).or(map.entries().map(|(_, t)| t).next());
     any.cloned().unwrap_or_else(Transformer::identity)
 }
 
@@ -93,13 +94,13 @@ pub fn decode_input(
     let mut out = Value::default();
     let pasted = match input_format::read(data, key) {
         Ok(p) => p,
-        Err(why) => {
-            out.steps.push(failed("input", "", why));
+        Err(error) => {
+            out.steps.push(failed("input", "", error));
             return Some(out);
         }
     };
-    let Pasted { form, of, key: found, mod_revision, value } = pasted;
-    let form = of.map_or(form.to_owned(), |(at, all)| format!("{form}: kvs {at}/{all}"));
+    let ParsedInput { form, position, key: found, mod_revision, value } = pasted;
+    let form = position.map_or(form.to_owned(), |(at, all)| format!("{form}: kvs {at}/{all}"));
     out.steps.push(step("input", form, value.len()));
     let key = if key.is_empty() { found.unwrap_or_default() } else { key.as_bytes().to_vec() };
     out.title = String::from_utf8_lossy(&key).into_owned();
@@ -119,42 +120,41 @@ pub fn decode_input(
     let map = map.unwrap_or_else(TransformerMap::none);
     let mut stored = Bytes::from(value);
     let open = |b: &Bytes| -> Result<Bytes, String> {
-        if !b.starts_with(b"k8s:enc:") {
+        if !b.starts_with(ENCRYPTED_PREFIX) {
             return Ok(b.clone());
         }
         transformer(&map, &key, b).open(b, &key).result.map(|(p, _)| p.into()).map_err(|e| e.to_string())
     };
-    let mut opened = open(&stored);
-    // etcdctl ends what it prints with a newline, which is no part of the value.
+    let mut decrypted = open(&stored);
+    // etcdctl appends a newline to the value.
     let readable = |o: &Result<Bytes, String>| o.as_ref().is_ok_and(|b| object_json(b).is_ok());
-    if !readable(&opened) && stored.last() == Some(&b'\n') {
+    if !readable(&decrypted) && stored.last() == Some(&b'\n') {
         let shorter = stored.slice(..stored.len() - 1);
         let again = open(&shorter);
         if readable(&again) {
-            (stored, opened) = (shorter, again);
+            (stored, decrypted) = (shorter, again);
             if let Some(input) = out.steps.first_mut() {
                 input.after -= 1;
             }
         }
     }
-    // The first lines of a dump: the object as far as it goes.
-    let short = opened.as_ref().ok().and_then(|b| codec::cut::shortened(b));
+    // The input may be only the first lines of a dump: decode as much as is there.
+    let short = decrypted.as_ref().ok().and_then(|b| codec::cut::shortened(b));
     let missing = short.as_ref().map_or(0, |(short, whole)| whole - short.len());
-    let pasted = opened.clone().unwrap_or_default();
+    let pasted = decrypted.clone().unwrap_or_default();
     if let Some((short, _)) = short {
-        opened = Ok(short.into());
+        decrypted = Ok(short.into());
     }
-    out.steps.extend(steps(&stored, &opened));
+    out.steps.extend(steps(&stored, &decrypted));
     if let Some(last) = out.steps.last_mut().filter(|_| missing > 0) {
         last.missing = u32::try_from(missing).unwrap_or(u32::MAX);
         last.error.get_or_insert_with(|| codec::proto::ProtoError::UnexpectedEof.to_string());
     }
     out.error = out.steps.iter().find_map(|s| s.error.clone());
-    // What nobody sealed is one form.
-    let sealed = Some(stored).filter(|b| b.starts_with(b"k8s:enc:"));
-    let known = ValueBytes { stored: sealed.or_else(|| opened.clone().ok()), plain: opened.ok() };
+    let encrypted = Some(stored).filter(|b| b.starts_with(ENCRYPTED_PREFIX));
+    let known = ValueBytes { stored: encrypted.or_else(|| decrypted.clone().ok()), plain: decrypted.ok() };
     add_layers(&mut out, &known, None, None, window);
-    // Its lengths were shortened to read it; what is shown is what was given.
+    // Length prefixes were adjusted for decoding. Show the bytes as supplied.
     for layer in out.layers.iter_mut().filter(|l| missing > 0 && l.form == Form::Protobuf) {
         let shown = pasted.get(layer.at as usize..).unwrap_or_default();
         layer.data.iter_mut().zip(shown).for_each(|(to, from)| *to = *from);
@@ -162,7 +162,7 @@ pub fn decode_input(
     Some(out)
 }
 
-/// Lays out a value's forms from what a person reads down to the message that carries it.
+/// Appends a layer for each representation of a value: YAML, serialized, encrypted and the enclosing message.
 pub fn add_layers(
     value: &mut Value,
     known: &ValueBytes,
@@ -191,22 +191,22 @@ pub fn add_layers(
     value.fields = fields.into_list();
 }
 
-/// The object in serialized bytes; `None` if they are plain data of another kind.
+/// Decodes a protobuf or JSON object. Returns `None` for other data, and an error for invalid protobuf.
 pub fn object_json(b: &[u8]) -> Result<Option<Json>, String> {
-    if b.starts_with(b"k8s\0") {
+    if b.starts_with(PROTOBUF_PREFIX) {
         let (_, object) = codec::proto::decode(b).map_err(|e| e.to_string())?;
         return Ok(Some(codec::json::encode(&object)));
     }
     Ok(if b.starts_with(b"{") { Json::parse(b).ok() } else { None })
 }
 
-/// What a value's first bytes say.
+/// Returns a printable prefix that identifies the format of a value.
 pub fn value_prefix(v: &[u8]) -> String {
-    if v.starts_with(b"k8s:enc:") {
+    if v.starts_with(ENCRYPTED_PREFIX) {
         let end = v.iter().enumerate().filter(|(_, b)| **b == b':').nth(4).map_or(v.len(), |(i, _)| i + 1);
         return String::from_utf8_lossy(&v[..end.min(64)]).into_owned();
     }
-    if v.starts_with(b"k8s\0") {
+    if v.starts_with(PROTOBUF_PREFIX) {
         return "k8s\\0".to_owned();
     }
     String::from_utf8_lossy(v).chars().take_while(|c| !c.is_control()).take(24).collect()

@@ -1,18 +1,17 @@
-//! A message of etcd as a person reads it: a transaction in the words of `etcdctl txn`, any other message field by field.
+//! Formats etcd messages for display: a transaction in `etcdctl txn` syntax, anything else field by field.
 
 use std::ops::Range;
 use wire::Message;
 use wire::etcdserverpb::{Compare, InternalRaftRequest, RequestOp, TxnRequest, compare, request_op};
 use wire::spans::{self, SpanValue};
 
-/// Rows that are sent of one message.
-const ROWS: usize = 24;
-/// Values up to this length are shown, longer ones are counted.
-const SHOWN: usize = 96;
-/// A record of the WAL stands behind its length.
+const MAX_ROWS: usize = 24;
+/// Longer values are shown as a byte count.
+const MAX_VALUE_BYTES: usize = 96;
+/// Size of the length field that precedes a WAL record.
 const FRAME: usize = 8;
 
-/// The rows of a message with this full name: field and value. Bytes that are no such message give none.
+/// Returns the fields and values of the protobuf message type `name`, or nothing if `b` is invalid.
 pub(super) fn rows(name: &str, b: &[u8]) -> Vec<(String, String)> {
     match name {
         "etcdserverpb.TxnRequest" => TxnRequest::decode(b).map(|t| txn(&t)).unwrap_or_default(),
@@ -26,7 +25,7 @@ pub(super) fn rows(name: &str, b: &[u8]) -> Vec<(String, String)> {
     }
 }
 
-/// The leaves of a message at a place in `b`.
+/// Returns the scalar fields of the message in `b[at]`.
 fn fields(name: &str, b: &[u8], at: Range<usize>) -> Vec<(String, String)> {
     let (Some(message), Some(b)) = (spans::message(name), b.get(at)) else { return Vec::new() };
     let leaf = |s: spans::FieldSpan| {
@@ -42,10 +41,10 @@ fn fields(name: &str, b: &[u8], at: Range<usize>) -> Vec<(String, String)> {
         };
         Some((s.path, value))
     };
-    spans::walk(message, b).spans.into_iter().filter_map(leaf).take(ROWS).collect()
+    spans::walk(message, b).spans.into_iter().filter_map(leaf).take(MAX_ROWS).collect()
 }
 
-/// A record and the log entry in it.
+/// Returns the fields of a WAL record and of its Raft entry.
 fn record(b: &[u8]) -> Vec<(String, String)> {
     let Some(message) = spans::message("walpb.Record") else { return Vec::new() };
     let Some(body) = b.get(FRAME..) else { return Vec::new() };
@@ -56,15 +55,13 @@ fn record(b: &[u8]) -> Vec<(String, String)> {
     rows
 }
 
-/// Short text as it is, anything else by its length.
 fn text(b: &[u8]) -> String {
     match std::str::from_utf8(b) {
-        Ok(s) if s.len() <= SHOWN && !s.chars().any(char::is_control) => s.to_owned(),
+        Ok(s) if s.len() <= MAX_VALUE_BYTES && !s.chars().any(char::is_control) => s.to_owned(),
         _ => format!("{} B", b.len()),
     }
 }
 
-/// Conditions and requests, written as `etcdctl txn` takes them.
 fn txn(t: &TxnRequest) -> Vec<(String, String)> {
     let rows = |name: &str, list: Vec<String>| {
         list.into_iter().map(|v| (name.to_owned(), v)).collect::<Vec<(String, String)>>()
@@ -72,11 +69,11 @@ fn txn(t: &TxnRequest) -> Vec<(String, String)> {
     let mut out = rows("compares", t.compare.iter().map(condition).collect());
     out.extend(rows("success requests", t.success.iter().map(operation).collect()));
     out.extend(rows("failure requests", t.failure.iter().map(operation).collect()));
-    out.truncate(ROWS);
+    out.truncate(MAX_ROWS);
     out
 }
 
-/// `mod("/registry/pods/default/a") = "0"`.
+/// Formats a comparison, such as `mod("/registry/pods/default/a") = "0"`.
 fn condition(c: &Compare) -> String {
     use compare::{CompareResult as R, CompareTarget as T, TargetUnion as U};
     let target = match T::try_from(c.target) {
@@ -102,7 +99,6 @@ fn condition(c: &Compare) -> String {
     format!("{target}(\"{}\") {is} \"{value}\"", text(&c.key))
 }
 
-/// `put KEY VALUE`, `del KEY`, `get KEY`; a long value by its length.
 fn operation(op: &RequestOp) -> String {
     use request_op::Request as R;
     match &op.request {
@@ -120,7 +116,7 @@ mod tests {
     use wire::etcdserverpb::PutRequest;
 
     #[test]
-    fn a_transaction_is_written_as_etcdctl_takes_it() {
+    fn transaction_uses_etcdctl_syntax() {
         let put = PutRequest { key: "/a".into(), value: vec![7u8; 200].into(), ..PutRequest::default() };
         let t = TxnRequest {
             compare: vec![Compare { target: 2, key: "/a".into(), ..Compare::default() }],
@@ -133,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn bytes_that_are_no_message_give_what_can_be_read() {
+    fn invalid_message_has_no_rows() {
         assert!(rows("etcdserverpb.TxnRequest", b"\xff\xff").is_empty());
         assert!(rows("walpb.Record", b"abc").is_empty());
         assert!(rows("no.Such", b"abc").is_empty());

@@ -1,16 +1,17 @@
-//! Bytes as people have them: a raw value, hex, `hexdump -C`, `xxd`, base64, or what `etcdctl get` printed.
+//! Detects the format of user-supplied input: raw bytes, hex, `hexdump -C`, `xxd`, base64 or `etcdctl get`
+//! output.
 
+use crate::{ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
 use apimachinery::codec::base64_decode;
 use apimachinery::json::Json;
 
-/// What was recognized.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Pasted {
-    /// How it was written: `hexdump -C`, `base64`, `etcdctl get -w json`, …
+pub(super) struct ParsedInput {
+    /// The detected format, such as `hexdump -C`.
     pub form: &'static str,
-    /// Of several keys in one answer: which of them it is, from 1, and how many there are.
-    pub of: Option<(usize, usize)>,
-    /// The key, where it stood beside the value.
+    /// If the input has several keys: the position of this one, from 1, and their number.
+    pub position: Option<(usize, usize)>,
+    /// The etcd key, if the input includes it.
     pub key: Option<Vec<u8>>,
     pub mod_revision: Option<i64>,
     /// The stored value.
@@ -18,25 +19,25 @@ pub(super) struct Pasted {
 }
 
 fn is_value(b: &[u8]) -> bool {
-    b.starts_with(b"k8s\0") || b.starts_with(b"k8s:enc:")
+    b.starts_with(PROTOBUF_PREFIX) || b.starts_with(ENCRYPTED_PREFIX)
 }
 
-/// Reads a paste or a file; `key` chooses among several. `Err` says what is wrong with it, or that it is nothing known.
-pub(super) fn read(data: &[u8], key: &str) -> Result<Pasted, String> {
-    // A dump may be of all that `etcdctl get` printed.
+/// Extracts the stored value. `key` selects one of several. The error is a message for the user.
+pub(super) fn read(data: &[u8], key: &str) -> Result<ParsedInput, String> {
+    // A dump may include the key line that `etcdctl get` prints.
     let value = |form, value: Vec<u8>| {
-        Ok(match printed(&value) {
-            Some(found) => Pasted { form, ..found },
-            None => Pasted { form, value, ..Pasted::default() },
+        Ok(match etcdctl_output(&value) {
+            Some(found) => ParsedInput { form, ..found },
+            None => ParsedInput { form, value, ..ParsedInput::default() },
         })
     };
     if is_value(data) {
         return value("raw", data.to_vec());
     }
-    if let Some(found) = printed(data) {
+    if let Some(found) = etcdctl_output(data) {
         return Ok(found);
     }
-    // Page 0 of a bbolt file has its magic number behind the page's header.
+    // A bbolt file has its magic number after the header of page 0.
     if data.get(16..20) == Some(&0xED0C_DAED_u32.to_le_bytes()) {
         return Err("not modelled here: bbolt files; take one value with etcdctl get".to_owned());
     }
@@ -60,11 +61,11 @@ pub(super) fn read(data: &[u8], key: &str) -> Result<Pasted, String> {
         }
         return value("hex", digits.as_bytes().chunks(2).filter_map(pair).collect());
     }
-    // Many a word of a plain text could be base64 too.
+    // Short words are often valid base64 by accident.
     let long = dense.len() > 16 && !text.contains(' ');
     match base64_decode(dense.as_bytes()) {
         Ok(bytes) if long || is_value(&bytes) || bytes.starts_with(b"{") => value("base64", bytes),
-        Err(why) if long => Err(why),
+        Err(error) if long => Err(error),
         _ => value("raw", data.to_vec()),
     }
 }
@@ -73,36 +74,45 @@ fn pair(two: &[u8]) -> Option<u8> {
     u8::from_str_radix(core::str::from_utf8(two).ok()?, 16).ok()
 }
 
-/// `etcdctl get KEY`: the key, a newline, the value, a newline.
-fn printed(data: &[u8]) -> Option<Pasted> {
+/// Parses the output of `etcdctl get KEY`: the key and the value, each followed by a newline.
+fn etcdctl_output(data: &[u8]) -> Option<ParsedInput> {
     let end = data.iter().position(|b| *b == b'\n').filter(|_| data[0] == b'/')?; // there is a first byte where there is a newline
     let rest = &data[end + 1..];
     if !is_value(rest) && rest.first() != Some(&b'{') {
         return None;
     }
     let value = rest.strip_suffix(b"\n").unwrap_or(rest).to_vec();
-    Some(Pasted { form: "etcdctl get", key: Some(data[..end].to_vec()), value, ..Pasted::default() })
+    Some(ParsedInput {
+        form: "etcdctl get",
+        key: Some(data[..end].to_vec()),
+        value,
+        ..ParsedInput::default()
+    })
 }
 
-/// A row of the backend.
-fn key_value(data: &[u8]) -> Option<Pasted> {
+/// Parses a backend row.
+fn key_value(data: &[u8]) -> Option<ParsedInput> {
     let kv: wire::mvccpb::KeyValue = wire::Message::decode(data).ok()?;
-    (kv.key.starts_with(b"/") && !kv.value.is_empty()).then(|| Pasted {
+    (kv.key.starts_with(b"/") && !kv.value.is_empty()).then(|| ParsedInput {
         form: "mvccpb.KeyValue",
         key: Some(kv.key.to_vec()),
         mod_revision: Some(kv.mod_revision),
         value: kv.value.to_vec(),
-        of: None,
+        position: None,
     })
 }
 
-/// `etcdctl get -w json`, or an object as a custom resource is stored.
-fn json(text: &str, key: &str) -> Result<Pasted, String> {
-    let raw = |value: &str| Pasted { form: "JSON", value: value.as_bytes().to_vec(), ..Pasted::default() };
+/// Parses the output of `etcdctl get -w json`, or a stored custom resource.
+fn json(text: &str, key: &str) -> Result<ParsedInput, String> {
+    let raw = |value: &str| ParsedInput {
+        form: "JSON",
+        value: value.as_bytes().to_vec(),
+        ..ParsedInput::default()
+    };
     let parsed = Json::parse(text.as_bytes()).map_err(|e| e.to_string())?;
     let Some(kvs) = parsed.at("kvs").and_then(Json::as_arr) else {
         if parsed.at("header.revision").is_some() {
-            return Err("the answer holds no key".to_owned());
+            return Err("the response contains no keys".to_owned());
         }
         return Ok(raw(text));
     };
@@ -114,28 +124,28 @@ fn json(text: &str, key: &str) -> Result<Pasted, String> {
         }
         at => at.unwrap_or(0),
     };
-    let kv = kvs.get(at).ok_or("the answer holds no key")?;
-    Ok(Pasted {
+    let kv = kvs.get(at).ok_or("the response contains no keys")?;
+    Ok(ParsedInput {
         form: "etcdctl get -w json",
-        of: (kvs.len() > 1).then_some((at + 1, kvs.len())),
+        position: (kvs.len() > 1).then_some((at + 1, kvs.len())),
         key: Some(named(kv)?),
         mod_revision: kv.int_at("mod_revision"),
         value: base64_decode(kv.str_at("value").as_bytes())?,
     })
 }
 
-/// A row's offset and what stands behind it.
+/// Splits a line of a dump into its offset and the rest.
 fn offset(line: &str) -> Option<(usize, &str)> {
     let word = line.split([' ', ':', '\t']).next()?;
     let digits = word.len() >= 7 && word.bytes().all(|b| b.is_ascii_hexdigit());
     digits.then(|| Some((usize::from_str_radix(word, 16).ok()?, &line[word.len()..])))?
 }
 
-/// Lines that may stand above a dump: the prompt with its command, and what it said before.
-const ABOVE: usize = 8;
+/// Number of lines, such as a shell prompt, that may precede a dump.
+const MAX_LEADING_LINES: usize = 8;
 
-/// `hexdump -C` and `xxd`: an offset, bytes, and the same as text. A `*` repeats the row before it up to the next offset.
-/// Lines around it that are no dump are passed over.
+/// Parses `hexdump -C` or `xxd` output, ignoring the lines around it. A `*` repeats the previous row up to
+/// the next offset.
 fn dump(text: &str) -> Result<Option<(&'static str, Vec<u8>)>, String> {
     let lines: Vec<(usize, &str)> =
         text.lines().enumerate().map(|(n, l)| (n + 1, l.trim())).filter(|(_, l)| !l.is_empty()).collect();
@@ -143,7 +153,7 @@ fn dump(text: &str) -> Result<Option<(&'static str, Vec<u8>)>, String> {
     let row = |l: &str| {
         offset(l).is_some_and(|(_, r)| r.split([' ', ':']).find(|w| !w.is_empty()).is_some_and(byte))
     };
-    let begin = lines.iter().take(ABOVE).position(|(_, l)| row(l));
+    let begin = lines.iter().take(MAX_LEADING_LINES).position(|(_, l)| row(l));
     let end = lines.iter().rposition(|(_, l)| offset(l).is_some());
     let Some(lines) = begin.zip(end).and_then(|(begin, end)| lines.get(begin..=end)) else { return Ok(None) };
     let Some((first, rest)) = offset(lines[0].1) else { return Ok(None) };
@@ -156,7 +166,7 @@ fn dump(text: &str) -> Result<Option<(&'static str, Vec<u8>)>, String> {
             continue;
         }
         let Some((at, rest)) = offset(line) else { return Err(format!("line {n}: no offset")) };
-        let at = at.checked_sub(first).ok_or_else(|| format!("line {n}: the offset goes back"))?;
+        let at = at.checked_sub(first).ok_or_else(|| format!("line {n}: the offset decreases"))?;
         while repeat && !row.is_empty() && out.len() < at && out.len() < 16 << 20 {
             out.extend_from_slice(&row);
         }
@@ -165,11 +175,11 @@ fn dump(text: &str) -> Result<Option<(&'static str, Vec<u8>)>, String> {
             return Err(format!("line {n}: offset {at:x}, but {:x} bytes so far", out.len()));
         }
         let rest = rest.trim_start_matches(':').trim_start();
-        // The text begins behind a bar, or in xxd behind two spaces.
+        // The text column follows a bar, or two spaces in xxd.
         let hex = if xxd { rest.split("  ").next() } else { rest.split('|').next() }.unwrap_or_default();
         row.clear();
         for word in hex.split_whitespace().flat_map(|w| w.as_bytes().chunks(2)).take(16) {
-            let wrong = || format!("line {n}: {:?} is no byte", String::from_utf8_lossy(word));
+            let wrong = || format!("line {n}: {:?} is not a hex byte", String::from_utf8_lossy(word));
             row.push(pair(word).filter(|_| word.len() == 2).ok_or_else(wrong)?);
         }
         out.extend_from_slice(&row);
@@ -210,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn a_dump_may_stand_below_its_command() {
+    fn prompt_lines_are_ignored() {
         let dump = "00000000  6b 38 73 00 0a 0b 0a 02  76 31 12 05 45 76 65 6e  |k8s.....v1..Even|\n\
              00000010  74                                                |t|\n00000011\n";
         is(&format!("~ $ etcdctl get /a --print-value-only | hexdump -C\n{dump}~ $ "), "hexdump -C");
@@ -218,16 +228,16 @@ mod tests {
     }
 
     #[test]
-    fn a_plain_text_is_no_base64() {
+    fn plain_text_is_not_base64() {
         for text in ["test", "piyopiyo", "a few words of text"] {
             assert_eq!(read(text.as_bytes(), "").map(|p| p.form), Ok("raw"), "{text}");
         }
     }
 
     #[test]
-    fn of_several_keys_one_is_chosen() {
+    fn key_selects_one_of_several() {
         let two = "{\"kvs\":[{\"key\":\"L2E=\",\"value\":\"QQ==\"},{\"key\":\"L2I=\",\"value\":\"Qg==\"}]}";
-        let shown = |key| read(two.as_bytes(), key).map(|p| (p.of, p.value));
+        let shown = |key| read(two.as_bytes(), key).map(|p| (p.position, p.value));
         assert_eq!(shown(""), Ok((Some((1, 2)), b"A".to_vec())));
         assert_eq!(shown("/b"), Ok((Some((2, 2)), b"B".to_vec())));
     }
@@ -240,15 +250,15 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_said() {
+    fn invalid_input_is_reported() {
         assert_eq!(read(b"6b387300f", ""), Err("encoding/hex: odd length hex string".into()));
         let gap = "00000000  6b 38  |k8|\n00000010  00  |.|\n";
         assert_eq!(read(gap.as_bytes(), ""), Err("line 2: offset 10, but 2 bytes so far".into()));
         let letter = "00000000  6b 3z 73  |k8s|\n";
-        assert_eq!(read(letter.as_bytes(), ""), Err("line 1: \"3z\" is no byte".into()));
+        assert_eq!(read(letter.as_bytes(), ""), Err("line 1: \"3z\" is not a hex byte".into()));
         assert_eq!(
             read(b"{\"header\":{\"revision\":9},\"count\":0}", ""),
-            Err("the answer holds no key".into())
+            Err("the response contains no keys".into())
         );
     }
 }

@@ -1,11 +1,12 @@
-//! Payloads taken apart: which bytes of a JSON text, a protobuf object, a sealed value or a message that carries one belong
-//! to which field.
+//! Maps the bytes of a payload to the fields of the object that it holds.
 //!
-//! An object is walked by its schema ([`apimachinery::codec::spans`]). A larger message (an HTTP request, a transaction, a log
-//! entry, a WAL record, a row) holds the stored value byte for byte, so it is searched for it and the marks are shifted. In
-//! ciphertext, [`encryption::layout()`] says which bytes depend on a plaintext byte.
+//! An object is walked by its schema ([`apimachinery::codec::spans`]). An enclosing message (a transaction,
+//! Raft entry, WAL record or backend row) contains the stored value verbatim, so the value is located and its
+//! ranges are shifted. For ciphertext, [`encryption::layout()`] gives the bytes that depend on each plaintext
+//! byte.
 
 use crate::provenance::Provenance;
+use crate::{ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
 use apimachinery::codec::{self, spans::FieldSpan};
 use bytes::Bytes;
 use protocol::query::{Field, Form, Layer, Mark, Origin, Part, Role};
@@ -13,19 +14,19 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use wire::http::Version;
 
-/// Payloads above this size are shown without marks: nobody hovers a megabyte.
-const LARGE: usize = 512 * 1024;
+/// Larger payloads are shown without field ranges.
+const MAX_MARKED_BYTES: usize = 512 * 1024;
 
-/// What is known of the value that a message may carry.
+/// The stored value to look for in a message, in the forms that are available.
 #[derive(Clone, Default)]
 pub struct ValueBytes {
-    /// What the codec wrote, before the transformer.
+    /// The codec's output.
     pub plain: Option<Bytes>,
-    /// What the transformer wrote.
+    /// The transformer's output.
     pub stored: Option<Bytes>,
 }
 
-/// Fields of a window, shared by its layers; marks are indexes into it.
+/// The fields of an object, shared by all its layers. Marks refer to them by index.
 #[derive(Default)]
 pub struct Fields {
     list: Vec<Field>,
@@ -37,7 +38,7 @@ fn key(path: &str, label: &str) -> (String, String) {
     (path.to_owned(), if path.is_empty() { label.to_owned() } else { String::new() })
 }
 
-/// Values of an object's leaves as JSON shows them, by path.
+/// Returns the display text of each value in an object, by path.
 fn texts(data: &[u8]) -> BTreeMap<String, String> {
     let json = match codec::proto::decode(data) {
         Ok((_, object)) => codec::json::encode(&object).to_text().into_bytes(),
@@ -47,7 +48,7 @@ fn texts(data: &[u8]) -> BTreeMap<String, String> {
     spans.iter().map(|s| (s.path.clone(), display_text(&json[s.value.clone()]))).collect()
 }
 
-/// A leaf as a person reads it: a string without its quotes, at most 200 characters.
+/// Formats a JSON value for display: strings are unquoted, and the result is cut to 200 characters.
 pub fn display_text(json: &[u8]) -> String {
     let s = String::from_utf8_lossy(json);
     let plain = match apimachinery::json::Json::parse(json) {
@@ -63,12 +64,11 @@ impl Fields {
         self.list
     }
 
-    /// The index of a path, if it is known.
     fn find(&self, path: &str) -> Option<u32> {
         self.at.get(&key(path, "")).copied()
     }
 
-    /// Takes in the fields of an object; returns the index of each span.
+    /// Adds the fields of an object and returns the field index of each span.
     fn add(&mut self, spans: &[FieldSpan], data: &[u8], from: &Provenance) -> Vec<u32> {
         let texts = texts(data);
         let mut out = Vec::with_capacity(spans.len());
@@ -76,8 +76,8 @@ impl Fields {
             let k = key(&s.path, s.label);
             let leaf = spans.get(i + 1).is_none_or(|n| n.depth <= s.depth);
             if let Some(known) = self.at.get(&k) {
-                // A map's entry and its value have one path: the value decides whether there is more below.
-                if s.label == "value" && leaf && data.starts_with(b"k8s\0") {
+                // A map entry and its value share a path. The value determines whether the field is a leaf.
+                if s.label == "value" && leaf && data.starts_with(PROTOBUF_PREFIX) {
                     let field = &mut self.list[*known as usize];
                     field.leaf = true;
                     field.value = texts.get(&s.path).cloned().unwrap_or_default();
@@ -111,32 +111,32 @@ impl Fields {
 }
 
 /// A range of plaintext that belongs to a field.
-struct Piece {
+struct FieldRange {
     field: u32,
     range: Range<usize>,
     role: Role,
 }
 
-/// The pieces of an object's bytes; empty if they are no object.
-fn pieces(data: &[u8], fields: &mut Fields, from: &Provenance) -> Vec<Piece> {
-    // A Status is an answer of its own: its `kind` is nobody's field.
-    if data.len() > LARGE || data.starts_with(b"{\"kind\":\"Status\"") {
+/// Returns the field ranges of an encoded object, or nothing for other data.
+fn field_ranges(data: &[u8], fields: &mut Fields, from: &Provenance) -> Vec<FieldRange> {
+    // The fields of a Status response must not be linked to the object's fields of the same name.
+    if data.len() > MAX_MARKED_BYTES || data.starts_with(b"{\"kind\":\"Status\"") {
         return Vec::new();
     }
     let Ok(mut spans) = codec::spans::spans(data) else { return Vec::new() };
-    // A JSON text as a whole is no field.
+    // The root of a JSON document is not a field.
     spans.retain(|s| !(s.path.is_empty() && s.label.is_empty()));
     let index = fields.add(&spans, data, from);
     let mut out = Vec::with_capacity(spans.len() * 2);
     for (i, (s, field)) in spans.iter().zip(index).enumerate() {
-        // In protobuf a map's entry holds its key and its value; the key is the field's name, not its value.
+        // In a protobuf map entry, the key counts as the field's name.
         let entry =
             spans.get(i + 1).is_some_and(|n| n.label == "key" && n.path == s.path && !s.path.is_empty());
         let name = s.label == "key" && i > 0 && spans[i - 1].path == s.path;
         let value = if name { Role::Tag } else { Role::Value };
         for (range, role) in [(s.tag.start..s.value.start, Role::Tag), (s.value.clone(), value)] {
             if !(range.is_empty() || entry && role == Role::Value) {
-                out.push(Piece { field, range, role });
+                out.push(FieldRange { field, range, role });
             }
         }
     }
@@ -144,18 +144,19 @@ fn pieces(data: &[u8], fields: &mut Fields, from: &Provenance) -> Vec<Piece> {
 }
 
 fn is_object(b: &[u8]) -> bool {
-    b.starts_with(b"k8s\0") || b.first() == Some(&b'{')
+    b.starts_with(PROTOBUF_PREFIX) || b.first() == Some(&b'{')
 }
 
 fn find(haystack: &[u8], needle: &[u8]) -> Option<usize> {
     if needle.len() < 4 || needle.len() > haystack.len() {
         return None;
     }
-    // The last place: a transaction names the key first, an answer may repeat what was asked.
+    // Take the last match: earlier ones may be in a key or a comparison.
     (0..=haystack.len() - needle.len()).rev().find(|i| haystack[*i..].starts_with(needle))
 }
 
-/// Takes a payload apart. `name` is what the stage calls its message; `at` and `len` choose the bytes that are sent.
+/// Builds the layer for a payload of message type `name`, including only `len` bytes of data from offset
+/// `at`.
 pub fn layer(
     b: &Bytes,
     name: &str,
@@ -174,11 +175,11 @@ pub fn layer(
         ..Layer::default()
     };
     let http = find_head(b);
-    if b.starts_with(b"k8s:enc:") {
+    if b.starts_with(ENCRYPTED_PREFIX) {
         out.form = Form::Stored;
-        sealed(&mut out, b, 0, known, fields, from);
+        encrypted(&mut out, b, 0, known, fields, from);
     } else if is_object(b) {
-        out.form = if b.starts_with(b"k8s\0") { Form::Protobuf } else { Form::Json };
+        out.form = if b.starts_with(PROTOBUF_PREFIX) { Form::Protobuf } else { Form::Json };
         if out.form == Form::Protobuf
             && let Ok((gvk, _)) = codec::proto::decode(b)
         {
@@ -202,8 +203,8 @@ pub fn layer(
         if let Some((value, offset)) = carried.and_then(|v| Some((v, find(b, v)?))) {
             let end = offset + value.len();
             part(&mut out, "head", 0..offset);
-            if value.starts_with(b"k8s:enc:") {
-                sealed(&mut out, value, offset, known, fields, from);
+            if value.starts_with(ENCRYPTED_PREFIX) {
+                encrypted(&mut out, value, offset, known, fields, from);
             } else {
                 part(&mut out, "value", offset..end);
                 plain(&mut out, value, offset, fields, from);
@@ -219,7 +220,7 @@ pub fn layer(
     out
 }
 
-/// An HTTP message's version, and where its body begins.
+/// Returns the version and body offset of an HTTP message.
 fn find_head(b: &[u8]) -> Option<(Version, usize)> {
     let first = &b[..b.len().min(2048)];
     let line = &first[..first.iter().position(|c| *c == b'\r')?];
@@ -242,13 +243,13 @@ fn mark(l: &mut Layer, field: u32, range: Range<usize>, role: Role) {
 }
 
 fn plain(l: &mut Layer, data: &[u8], offset: usize, fields: &mut Fields, from: &Provenance) {
-    for p in pieces(data, fields, from) {
+    for p in field_ranges(data, fields, from) {
         mark(l, p.field, p.range.start + offset..p.range.end + offset, p.role);
     }
 }
 
-/// A sealed value at `offset`: its parts, and for each field the bytes that depend on it.
-fn sealed(
+/// Marks the parts of an encrypted value at `offset`, and the bytes that depend on each field.
+fn encrypted(
     l: &mut Layer,
     b: &[u8],
     offset: usize,
@@ -284,7 +285,7 @@ fn sealed(
     }
     let Some(data) = &known.plain else { return };
     let mut whole: BTreeMap<u32, Range<usize>> = BTreeMap::new();
-    for p in pieces(data, fields, from) {
+    for p in field_ranges(data, fields, from) {
         let r = whole.entry(p.field).or_insert(p.range.clone());
         *r = r.start.min(p.range.start)..r.end.max(p.range.end);
     }
@@ -300,7 +301,7 @@ fn sealed(
     }
 }
 
-/// The text that a person reads, with its fields marked where their paths stand in it.
+/// Builds a YAML layer and marks the known fields in it.
 pub fn yaml(text: &str, fields: &Fields) -> Layer {
     let mut l = Layer {
         form: Form::Yaml,
@@ -321,33 +322,33 @@ pub fn yaml(text: &str, fields: &Fields) -> Layer {
     l
 }
 
-/// A manifest's text as a stage's payload.
+/// Builds the layer for a manifest's source text.
 pub fn text_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> Layer {
     let text = String::from_utf8_lossy(b);
     if let Ok(json) = apimachinery::yaml::to_json(b) {
-        pieces(json.to_text().as_bytes(), fields, from);
+        field_ranges(json.to_text().as_bytes(), fields, from);
     }
     yaml(&text, fields)
 }
 
-/// An object in memory, as the YAML that a person reads; its length is that of its JSON.
+/// Builds a YAML layer for an in-memory object, given as JSON. Its size is that of the JSON.
 pub fn object_layer(b: &Bytes, fields: &mut Fields, from: &Provenance) -> Layer {
-    pieces(b, fields, from);
+    field_ranges(b, fields, from);
     let text = apimachinery::json::Json::parse(b)
         .map(|json| apimachinery::yaml::from_json(&json))
         .unwrap_or_default();
     Layer { total: b.len() as u32, ..yaml(&text, fields) }
 }
 
-/// Bytes of a payload by who put them there: leaves with their tags; what holds them together counts as envelope.
+/// Sums a payload's bytes by origin. A leaf includes its tag; all other framing counts as envelope.
 pub fn size_breakdown(b: &Bytes, from: &Provenance) -> Vec<(Origin, u32)> {
-    if !is_object(b) || b.len() > LARGE || b.starts_with(b"{\"kind\":\"Status\"") {
+    if !is_object(b) || b.len() > MAX_MARKED_BYTES || b.starts_with(b"{\"kind\":\"Status\"") {
         return Vec::new();
     }
     let mut fields = Fields::default();
     let mut sums: BTreeMap<Origin, u32> = BTreeMap::new();
     let mut rest = b.len() as u32;
-    for p in pieces(b, &mut fields, from) {
+    for p in field_ranges(b, &mut fields, from) {
         let field = &fields.list[p.field as usize];
         if field.leaf {
             let n = (p.range.len() as u32).min(rest);

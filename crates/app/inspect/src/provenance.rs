@@ -14,7 +14,7 @@ const LAST_APPLIED: &str = "metadata.annotations[\"kubectl.kubernetes.io/last-ap
 #[derive(Clone, Debug, Default)]
 pub struct Provenance(BTreeMap<String, Origin>);
 
-/// Leaves of a JSON text: path and text.
+/// Returns the display text of each leaf in a JSON document, by path.
 fn leaves(json: &[u8]) -> BTreeMap<String, String> {
     let spans = json_spans(json).unwrap_or_default();
     let leaf = |(i, s): (usize, &FieldSpan)| {
@@ -25,7 +25,7 @@ fn leaves(json: &[u8]) -> BTreeMap<String, String> {
     spans.iter().enumerate().filter_map(leaf).collect()
 }
 
-/// Field by field, what is different in two objects in JSON.
+/// Returns the leaves that differ between two JSON objects.
 pub fn differences(before: &[u8], after: &[u8], from: &Provenance) -> Vec<Change> {
     let (old, new) = (leaves(before), leaves(after));
     let mut paths: Vec<&String> = old.keys().chain(new.keys()).collect();
@@ -44,14 +44,14 @@ pub fn differences(before: &[u8], after: &[u8], from: &Provenance) -> Vec<Change
 }
 
 impl Provenance {
-    /// What an object tells by itself.
+    /// Derives origins from the object alone, without a trace.
     pub fn of_object(json: &Json) -> Provenance {
         let mut out = Provenance::default();
         out.mark_last_applied(json);
         out
     }
 
-    /// The annotation that kubectl apply leaves holds the manifest.
+    /// Attributes the fields in kubectl's last-applied annotation to the user.
     pub fn mark_last_applied(&mut self, json: &Json) {
         let text = json.str_at(LAST_APPLIED);
         if let Ok(manifest) = Json::parse(text.as_bytes()) {
@@ -59,11 +59,12 @@ impl Provenance {
         }
     }
 
-    /// What was sent is the person's; a controller reports a status, and hands on what the person wrote.
-    pub fn mark_sent(&mut self, json: &Json, by_person: bool) {
+    /// Attributes the fields of a request body to the user. In a controller's request, status and system
+    /// fields keep their own origin.
+    pub fn mark_sent(&mut self, json: &Json, by_user: bool) {
         let text = json.to_text();
         for path in leaves(text.as_bytes()).into_keys() {
-            if by_person || self.of(&path, "") == Origin::Unknown {
+            if by_user || self.of(&path, "") == Origin::Unknown {
                 self.0.entry(path).or_insert(Origin::You);
             }
         }
@@ -79,7 +80,7 @@ impl Provenance {
         }
     }
 
-    /// The origin of a field; `label` names the envelope's parts, which have no path.
+    /// Returns the origin of a field. `label` names a part of the envelope, which has no path.
     pub fn of(&self, path: &str, label: &str) -> Origin {
         if path.is_empty() {
             return if label.is_empty() { Origin::Unknown } else { Origin::Envelope };
@@ -90,7 +91,7 @@ impl Provenance {
         if path.starts_with(LAST_APPLIED) {
             return Origin::Annotation;
         }
-        // A protobuf message may lie below what is one leaf in JSON (a time, a quantity).
+        // A JSON leaf, such as a time or quantity, can be a nested message in protobuf.
         let mut p = path;
         loop {
             if let Some(o) = self.0.get(p) {
