@@ -39,3 +39,18 @@ fn the_sample_tls_pair_makes_a_secret() {
     let (out, _) = w.script_output("kubectl create secret tls web --cert ~/tls.crt --key ~/tls.key");
     assert_eq!(out, "secret/web created\n");
 }
+
+/// The fixture was written by the first version of the page. Do not regenerate it.
+#[test]
+fn cluster_saved_in_format_1_opens() {
+    let mut file = flate2::read::GzDecoder::new(&include_bytes!("../testdata/saved-v1.gz")[..]);
+    let mut bytes = Vec::new();
+    std::io::copy(&mut file, &mut bytes).unwrap();
+    let saved = SavedCluster::from_bytes(&bytes).unwrap();
+    let (out, _) = World::start(saved.config.clone(), Some(saved)).unwrap().script_output(
+        "cat f; kubectl scale deploy web --replicas=2
+        etcdctl get /registry/secrets/default/db --print-value-only | head -c 23
+        kubectl get secret db -o jsonpath='{.data.password}' | base64 -d",
+    );
+    assert_eq!(out, "note\ndeployment.apps/web scaled\nk8s:enc:aescbc:v1:key1:hunter2");
+}
