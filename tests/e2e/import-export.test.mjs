@@ -42,11 +42,11 @@ test("a cluster can be exported and imported", async () => {
   const damaged = Buffer.from(file);
   damaged[file.length >> 1] ^= 1;
   await openFile(page, damaged);
-  await page.waitForFunction(() => /the saved world is damaged: its checksum is wrong/.test(document.querySelector(".notices").textContent));
+  await page.waitForFunction(() => /the saved cluster is damaged: its checksum is wrong/.test(document.querySelector(".notices").textContent));
   await openFile(page, Buffer.from("a picture of a cat"));
-  await page.waitForFunction(() => /this is not a saved world/.test(document.querySelector(".notices").textContent));
+  await page.waitForFunction(() => /this is not a saved cluster/.test(document.querySelector(".notices").textContent));
   await openFile(page, file.subarray(0, 1000));
-  await page.waitForFunction(() => /the saved world is damaged/.test(document.querySelector(".notices").textContent));
+  await page.waitForFunction(() => /the saved cluster is damaged/.test(document.querySelector(".notices").textContent));
   await enter(page, 1, "cat note.txt; echo on");
   await terminal(page, 1, /text\non/);
 

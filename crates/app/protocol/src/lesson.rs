@@ -1,98 +1,83 @@
-//! A lesson as the page shows it, and what a learner does in one beside the terminals and the cluster.
+//! The state of a lesson as the page displays it, and the learner's actions.
 //!
-//! The engine reads the lesson's file, checks its goals and fills in its texts; the page only draws. Sentences come in the
-//! language of the window as [`Run`]s, so that the page never parses marks.
+//! The engine parses the lesson, evaluates its goals and renders its text, so the page parses no markup.
 
 use crate::Input;
 use serde::{Deserialize, Serialize};
 use trace::Stage;
 
-/// The languages in which every lesson is written.
+/// The language of a lesson's text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Lang {
-    /// English: what the others are translated from.
     #[default]
     En,
-    /// Korean.
     Ko,
-    /// Japanese.
     Ja,
 }
 
-/// What a learner does in a lesson. Logged like every other input, since a result replays them. Steps, options and goals
-/// count from 1 everywhere.
+/// A learner's action, logged for grading by replay. Steps and options are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Act {
-    /// Answers the prediction of a step. Only the first answer counts, and only to the current step.
-    Answer {
-        /// The step that asks, from 1; an answer to any other than the current one is ignored.
-        step: u16,
-        /// The chosen one of [`Predict::options`], from 1.
-        option: u16,
-    },
-    /// Leaves a step without goals.
-    Continue {
-        /// The step to leave, from 1; ignored while its prediction is unanswered.
-        step: u16,
-    },
-    /// Asks for the next hint of the current step.
+    /// Answers a prediction. Only the first answer to the current step counts.
+    Answer { step: u16, option: u16 },
+    /// Completes a step that has no goals. Ignored until its prediction is answered.
+    Continue { step: u16 },
+    /// Reveals the next hint of the current step.
     Hint,
-    /// Asks for the worked solution of the current step.
+    /// Reveals the solution of the current step.
     Solution,
 }
 
-/// A stretch of a text.
+/// A span of formatted text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Run {
-    /// Prose without marks.
     Text(String),
-    /// Something to type or to read in the terminal, as it stands there.
+    /// A command or its output.
     Code(String),
     /// A term of the glossary at its first use.
     Term(String),
-    /// Filled in from the running world.
+    /// A value computed from the running cluster.
     Value(String),
 }
 
 /// One sentence or short text.
 pub type Line = Vec<Run>;
 
-/// The answer to [`crate::View::Lesson`]: what a list of lessons shows.
+/// The summary shown in the list of lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct About {
     /// Kebab-case; names the lesson in links and results.
     pub id: String,
-    /// The lesson's name in a list; the world has not begun, so what it would fill in is a placeholder.
+    /// Computed values are placeholders until the lesson starts.
     pub title: Line,
     /// The question that the lesson answers.
     pub question: Line,
-    /// How long a reader takes, as the author estimates.
+    /// The author's estimate of the duration.
     pub minutes: u16,
-    /// How many steps it has.
+    /// Number of steps.
     pub steps: u16,
 }
 
-/// The running lesson: [`crate::Query::Lesson`]. A world without one answers `Gone`.
+/// The running lesson.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Lesson {
-    /// What a list of lessons shows of it, in the window's language.
     pub about: About,
-    /// Steps that have begun, oldest first. The last one is the current one, unless the lesson is done.
+    /// The steps started so far. The last is the current one, unless the lesson is done.
     pub steps: Vec<Step>,
     /// The last step has ended.
     pub done: bool,
 }
 
-/// One step. What is shown only later is empty until then.
+/// A step. Content that has not been revealed yet is empty.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Step {
-    /// Where it began: going back there, with this many inputs since the world was made, undoes the step.
+    /// Event index at the start of the step. Rewinding to it, with `inputs`, restarts the step.
     pub event: u64,
-    /// Inputs that the world had been given when the step began.
+    /// Number of inputs before the start of the step.
     pub inputs: u32,
     /// Paragraphs.
     pub text: Vec<Line>,
-    /// Where the page shows what the text is about.
+    /// The view that the text refers to.
     pub view: Option<ViewSelection>,
     /// A breakpoint to set while the step is current.
     pub stop: Option<Stop>,
@@ -100,30 +85,29 @@ pub struct Step {
     pub predict: Option<Predict>,
     /// A command that the page offers to type into the terminal; may be empty.
     pub command: String,
-    /// What has to be true for the step to end; without any it ends with [`Act::Continue`].
+    /// Conditions for completing the step. Without any, [`Act::Continue`] completes it.
     pub goals: Vec<Goal>,
-    /// Hints asked for so far, and how many there are.
+    /// The hints revealed so far.
     pub hints: Vec<Line>,
-    /// Hints that the author wrote, shown ones included.
+    /// Number of hints, including the revealed ones.
     pub hints_in_all: u16,
-    /// What to enter, once the worked solution was asked for in this step.
+    /// The inputs of the solution, once revealed.
     pub solution: Vec<Input>,
     /// The step waits for [`Act::Continue`].
     pub may_continue: bool,
-    /// The rule learned, once the step has ended.
+    /// The takeaway, shown when the step is complete.
     pub after: Line,
 }
 
-/// A place on the page. Empty texts name nothing.
+/// A view and the item to select in it. An empty string selects nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ViewSelection {
     /// `system`, `pipeline`, `bytes`, `keyspace`, `consensus`, `cache`, `encryption` or `metrics`.
     pub view: String,
     /// A key in etcd: `/registry/pods/default/web`.
     pub key: String,
-    /// The store's revision at which the key is looked at; `None`: the newest.
+    /// The revision to show; `None` for the latest.
     pub revision: Option<i64>,
-    /// The stage.
     pub stage: Option<Stage>,
     /// `spec.containers[0].image`
     pub field: String,
@@ -133,10 +117,9 @@ pub struct ViewSelection {
     pub open: String,
 }
 
-/// Requests that match stop at a stage. Empty texts match everything.
+/// A breakpoint. An empty string matches anything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stop {
-    /// The stage.
     pub stage: Stage,
     /// `PUT`, `GET`, …
     pub verb: String,
@@ -144,30 +127,27 @@ pub struct Stop {
     pub resource: String,
 }
 
-/// A question to answer before trying.
+/// A multiple-choice prediction.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Predict {
-    /// What is asked, with values from when the step began.
     pub question: Line,
-    /// What may be answered, in the author's order.
     pub options: Vec<Line>,
     /// The option chosen, from 1.
     pub answer: Option<u16>,
-    /// The right one, from 1; `None` before the answer.
+    /// The correct option, from 1; `None` until answered.
     pub right: Option<u16>,
-    /// Empty before the answer.
+    /// The explanation; empty until answered.
     pub why: Line,
 }
 
-/// One thing to achieve.
+/// A condition for completing a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Goal {
-    /// The goal in a sentence.
     pub text: Line,
     /// Whether the goal's expression was true when it was last evaluated.
     pub met: bool,
-    /// What would have to be true, while it is not; may be empty.
+    /// Optional guidance while the goal is not met.
     pub unmet: Line,
-    /// Why the check could not be made (a key that is not there, …), in English; mostly empty.
+    /// The evaluation error in English, or empty.
     pub error: String,
 }

@@ -1,6 +1,6 @@
-//! Manifests and scripts that come with the page, and lie in the home folder of the worlds that it begins.
+//! Sample manifests and scripts, which the page puts in the home directory of a new cluster.
 
-/// File name and text of each.
+/// File names and contents.
 pub const SAMPLES: [(&str, &str); 7] = [
     ("dnsutils.yaml", include_str!("../../../../static/manifests/dnsutils.yaml")),
     ("web.yaml", include_str!("../../../../static/manifests/web.yaml")),

@@ -1,4 +1,4 @@
-//! The watch cache of one resource: its ring, its store, its watchers, and how reads of the resource were answered.
+//! The watch cache of one resource: its ring buffer, store, watchers and recent reads.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,23 +9,23 @@ use crate::TraceId;
 pub struct Cache {
     /// Every resource that has a cache.
     pub all: Vec<CacheRow>,
-    /// The one that is shown, as `pods` or `deployments.apps`.
+    /// The selected resource, such as `pods` or `deployments.apps`.
     pub name: String,
-    /// Where the API serves it: `/api/v1/pods`.
+    /// The API path, such as `/api/v1/pods`.
     pub path: String,
-    /// Whether it is filled; until then reads wait or go to etcd.
+    /// Whether the initial list is complete. Until then, reads wait or go to etcd.
     pub ready: bool,
-    /// Why the last attempt to fill it failed.
+    /// The last initialization error, or empty.
     pub error: String,
-    /// Objects in its store.
+    /// Number of cached objects.
     pub objects: u32,
-    /// The first of them in key order, each with its resourceVersion.
+    /// The first keys in the store, each with its resourceVersion.
     pub store: Vec<(String, u64)>,
     /// The highest resourceVersion the cache has seen.
     pub revision: u64,
-    /// That of its last load.
+    /// The resourceVersion of the last list from etcd.
     pub loaded: u64,
-    /// A watch that starts below this is refused with 410.
+    /// A watch from an earlier resourceVersion fails with 410 Gone.
     pub oldest: u64,
     /// The revision of etcd itself.
     pub etcd: u64,
@@ -35,54 +35,47 @@ pub struct Cache {
     pub start: u64,
     /// Events in the ring.
     pub count: u32,
-    /// The newest of them, at most [`EVENTS`], oldest first.
+    /// The latest events, at most [`EVENTS`], oldest first.
     pub events: Vec<CacheEvent>,
-    /// Clients that watch the resource, in the order in which they came.
+    /// Active watchers, oldest first.
     pub watchers: Vec<CacheWatcher>,
-    /// Those that have ended, the last one first.
+    /// Terminated watchers, most recent first.
     pub gone: Vec<CacheWatcher>,
     /// Lists, gets and watches of the resource, newest first.
     pub reads: Vec<Read>,
 }
 
-/// Events of a ring that are sent.
+/// Maximum number of ring buffer events in a result.
 pub const EVENTS: usize = 400;
 
-/// One cache in the list of all.
+/// The object, event and watcher counts of one cache.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CacheRow {
     /// As [`Cache::name`].
     pub name: String,
-    /// How many its store holds.
     pub objects: u32,
-    /// How many its ring holds.
     pub events: u32,
-    /// How many clients watch it.
     pub watchers: u32,
 }
 
-/// What an event says of its object; in a watch's answer `ADDED`, `MODIFIED`, `DELETED`.
+/// The type of a watch event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Change {
-    /// It was not there before.
     #[default]
     Added,
-    /// It was there already.
     Modified,
-    /// It is gone; the event has its last state.
     Deleted,
 }
 
 /// One event of the ring.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CacheEvent {
-    /// What happened to the object.
     pub change: Change,
     /// Without the path prefix: `/pods/default/dnsutils`.
     pub key: String,
     /// The object's resourceVersion; of a deleted one, that of its deletion.
     pub revision: u64,
-    /// When the cache took it in, virtual ns.
+    /// Virtual time in nanoseconds at which the cache received the event.
     pub time: u64,
 }
 
@@ -97,15 +90,15 @@ pub struct CacheWatcher {
     pub agent: String,
     /// The key or prefix that it watches.
     pub key: String,
-    /// Its field and label selectors, joined by a comma; empty: it is told everything below its key.
+    /// Field and label selectors, separated by commas.
     pub selectors: String,
-    /// It has been told everything up to this revision.
+    /// The watcher has received all events up to this revision.
     pub read: u64,
     /// Revisions of the events that wait in its channel.
     pub queue: Vec<u64>,
     /// Events that fit into the channel.
     pub capacity: u32,
-    /// Events that it was sent so far.
+    /// Number of events sent.
     pub sent: u64,
     /// Why it ended, and when in virtual ns.
     pub closed: Option<(Closed, u64)>,
@@ -114,22 +107,22 @@ pub struct CacheWatcher {
 /// Why a watch has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Closed {
-    /// The client went away.
+    /// The client disconnected.
     Client,
-    /// Its time was over: `timeoutSeconds`, or what the server allows.
+    /// `timeoutSeconds` or the server's timeout expired.
     Deadline,
     /// It did not read its events in time.
     Slow,
-    /// The cache was loaded anew.
+    /// The cache was reinitialized.
     Reloaded,
 }
 
-/// How a list, get or watch was answered.
+/// How a list, get or watch was served.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Read {
     /// The request, for [`crate::Query::Path`].
     pub trace: TraceId,
-    /// Name of the process that asked.
+    /// Name of the client process.
     pub client: String,
     /// `get`, `list` or `watch`.
     pub verb: String,
@@ -137,44 +130,43 @@ pub struct Read {
     pub target: String,
     /// Virtual nanoseconds.
     pub start: u64,
-    /// What its resourceVersion asked for.
     pub rule: Rule,
     /// The component that served the read, if any has.
     pub source: Option<trace::ReadSource>,
-    /// Objects in the answer, where the storage layer counted them.
+    /// Number of objects returned, if the storage layer counted them.
     pub items: Option<u32>,
-    /// resourceVersion of the answer.
+    /// The resourceVersion of the response.
     pub revision: Option<u64>,
-    /// The revision that etcd named when the cache asked for it.
+    /// etcd's current revision, if the cache requested it.
     pub etcd: Option<u64>,
     /// The cache's revision when it began to wait for a newer one.
     pub cache_revision: Option<u64>,
-    /// How long it waited, as Go writes durations; empty: it did not.
+    /// The time spent waiting, as a Go duration, or empty.
     pub waited: String,
-    /// The refusal, in the original's words; empty: it was answered.
+    /// Upstream's error message, or empty.
     pub error: String,
-    /// HTTP status, or the code in a watch's ERROR event; 0 until there is an answer.
+    /// The HTTP status or the code of a watch's ERROR event; 0 while pending.
     pub code: u16,
 }
 
-/// Which rule of resourceVersion a read falls under.
+/// The resourceVersion semantics of a read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Rule {
-    /// A list without resourceVersion: as new as etcd.
+    /// A list without resourceVersion: the most recent data.
     #[default]
     Latest,
-    /// `resourceVersion=0`: any age.
+    /// `resourceVersion=0`: data of any age.
     Any,
-    /// A resourceVersion: not older than it.
+    /// Not older than the given resourceVersion.
     AtLeast,
     /// `resourceVersionMatch=Exact`, or a resourceVersion with a limit.
     Exact,
-    /// A continue token: as the page before it.
+    /// A continue token: the same revision as the previous page.
     Continue,
     /// A get without resourceVersion: from etcd.
     Quorum,
-    /// A watch without resourceVersion: first what there is, then events.
+    /// A watch without resourceVersion: the current state, then changes.
     State,
-    /// A watch from a resourceVersion on: events of the ring, then new ones.
+    /// A watch from a resourceVersion: buffered events, then new ones.
     Events,
 }

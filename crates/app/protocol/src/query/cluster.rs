@@ -2,64 +2,58 @@
 
 use serde::{Deserialize, Serialize};
 
-/// Everything that runs in the world, and what connects the members.
+/// The processes of the cluster and the links between etcd members.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Cluster {
-    /// In the order of their names.
+    /// Sorted by name.
     pub members: Vec<Member>,
-    /// The event in which the last leader was elected; 0: none was yet.
+    /// Event index of the last leader election, or 0.
     pub elected: u64,
     /// The members, the API server and the controllers.
     pub processes: Vec<Process>,
     /// Both directions between any two members.
     pub links: Vec<Link>,
-    /// Names of the providers that write, by resource, first match first; empty: not encrypted.
+    /// Each configured resource with the provider that encrypts its writes, in matching order.
     pub encryption: Vec<(String, String)>,
 }
 
-/// An etcd member: Raft's state and log, and how far its store has got. Of one that is down, what its disk
-/// holds.
+/// The Raft and store state of an etcd member. For a stopped member, the state on its disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Member {
     /// `m1`, `m2`, ….
     pub name: String,
-    /// As etcd derives it from the member's URLs; printed in hexadecimal.
+    /// The member ID, conventionally shown in hexadecimal.
     pub id: u64,
-    /// What it is for Raft.
     pub role: RaftRole,
-    /// Raft's term, as it knows it.
     pub term: u64,
     /// The member it voted for in this term; 0: none.
     pub vote: u64,
-    /// Of the oldest entry still in the log: older ones are in a snapshot.
+    /// Index of the oldest entry that has not been compacted.
     pub first_index: u64,
-    /// Of the newest entry in the log.
+    /// Index of the last log entry.
     pub last_index: u64,
-    /// Index up to which it knows that a majority has the entries.
+    /// The commit index.
     pub commit: u64,
-    /// Index up to which entries have changed its store.
+    /// The applied index.
     pub applied: u64,
-    /// Its store's revision: equal in all members that have applied the same entries.
+    /// The store's revision.
     pub revision: u64,
-    /// Bytes of the backend.
+    /// Size of the backend in bytes.
     pub db_size: u64,
     /// The newest entries, oldest first.
     pub log: Vec<Entry>,
 }
 
-/// What a member is in its term; `StateType` of `go.etcd.io/raft/v3`.
+/// A member's Raft state (`StateType` in `go.etcd.io/raft/v3`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RaftRole {
-    /// Takes entries from a leader, or waits for one.
     #[default]
     Follower,
-    /// Gives entries to the others.
     Leader,
-    /// Asks for votes in a new term.
     Candidate,
-    /// Asks whether it would get votes, without a new term.
+    /// Runs a pre-vote, without incrementing its term.
     PreCandidate,
-    /// Takes entries and has no vote.
+    /// Replicates the log but does not vote.
     Learner,
     /// The process is down.
     Stopped,
@@ -68,7 +62,6 @@ pub enum RaftRole {
 /// An entry of a member's Raft log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
-    /// Its place: 1 for the first ever.
     pub index: u64,
     /// The term of the leader that appended it.
     pub term: u64,
@@ -78,14 +71,14 @@ pub struct Entry {
     pub size: u32,
 }
 
-/// Something that can be crashed, paused and cut off.
+/// A simulated process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Process {
-    /// As [`crate::Fault`] names it.
+    /// The name used in a [`crate::Fault`].
     pub name: String,
     /// False from a crash to the restart.
     pub alive: bool,
-    /// Whether a person stopped it where it stands.
+    /// Whether the user has suspended it.
     pub paused: bool,
     /// `ready`, or why not.
     pub state: String,
@@ -98,12 +91,12 @@ pub struct Link {
     pub from: String,
     /// The receiving member.
     pub to: String,
-    /// Whether everything on it is lost.
+    /// Whether all messages are dropped.
     pub cut: bool,
-    /// One-way latency, ns, with what was added to it.
+    /// One-way latency in nanoseconds, including `delay`.
     pub latency: u64,
-    /// What a person added to the latency, ns.
+    /// Injected delay in nanoseconds.
     pub delay: u64,
-    /// Messages of a thousand that are lost.
+    /// Lost messages per thousand.
     pub loss: u16,
 }

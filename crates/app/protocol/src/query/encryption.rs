@@ -1,96 +1,94 @@
-//! Encryption at rest: what the running API server writes and reads with, and what lies in etcd.
+//! The state of encryption at rest.
 
 use serde::{Deserialize, Serialize};
 
-/// The configuration that is in force, what lies in etcd under it, and how its key is changed.
+/// The active configuration, the stored values and the steps of a key rotation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Encryption {
     /// Path of the configuration that the API server was started with; empty: none.
     pub path: String,
     /// The text of that file.
     pub text: String,
-    /// What the server said when it could not start with its flags; empty while it runs.
+    /// The API server's startup error, or empty.
     pub error: String,
-    /// In the configuration's order: the first one that matches a resource counts.
+    /// The rules in order. The first that matches a resource applies.
     pub rules: Vec<EncryptionRule>,
-    /// The same for the draft that was asked about, or why the server would not start with it.
+    /// The rules of the draft configuration, or its validation error.
     pub draft: Option<Result<Vec<EncryptionRule>, String>>,
-    /// Stored values that can be read now and could not be with the draft.
+    /// Number of readable values that the draft would make unreadable.
     pub lost: u32,
-    /// Stored values of each resource, by how they begin.
+    /// Stored values, grouped by resource and prefix.
     pub stored: Vec<StoredValues>,
     /// The next steps of a key rotation, in the order in which they are done.
     pub rotation: Vec<RotationStep>,
 }
 
-/// The providers of one name in the configuration, in their order.
+/// The providers configured for a resource pattern.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EncryptionRule {
     /// `secrets`, `*.apps`, `*.*`
     pub resource: String,
-    /// How a value begins that each of them wrote; empty for identity. The first one writes, all read.
+    /// The prefix of each provider and key; empty for identity. The first encrypts, and all decrypt.
     pub prefixes: Vec<String>,
 }
 
-/// Stored values that begin alike.
+/// A group of stored values with the same resource and prefix.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StoredValues {
-    /// As [`crate::query::cache::Cache::name`]; empty: all that no rule names and nobody encrypts.
+    /// The resource, or empty for the unencrypted resources that no rule matches.
     pub resource: String,
     /// `k8s:enc:aescbc:v1:key1:`, `k8s\0`, `{`
     pub prefix: String,
-    /// How many there are.
     pub count: u32,
-    /// One of them.
+    /// An example key.
     pub key: Vec<u8>,
-    /// What the running server makes of them.
     pub state: StoredState,
-    /// Why it cannot be read, in the original's words.
+    /// Upstream's decryption error, or empty.
     pub error: String,
 }
 
-/// How a stored value stands to the configuration in force.
+/// The state of a stored value under the active configuration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StoredState {
-    /// As the next write would store it.
+    /// Written with the primary provider and key.
     #[default]
     Current,
-    /// It can be read; the next write stores it anew, even if nothing else changes.
+    /// Readable. The next update rewrites it even if the object is unchanged.
     Stale,
-    /// No provider reads it.
+    /// No provider can decrypt it.
     Unreadable,
 }
 
-/// What to do with a key, and what that does to the stored values.
+/// A step of a key rotation and its effect.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RotationStep {
-    /// What is done with the key.
     pub kind: Rotation,
-    /// Name of the key it is about.
+    /// Name of the affected key.
     pub key: String,
-    /// The configuration after it, with [`SECRET`] where a new secret belongs; empty for [`Rotation::Rewrite`].
+    /// The resulting configuration, with [`SECRET`] in place of a new secret. Empty for
+    /// [`Rotation::Rewrite`].
     pub config: String,
-    /// Whether there is something to do.
+    /// Whether the step applies in the current state.
     pub possible: bool,
-    /// Whether it is the one that comes next: exactly one step is.
+    /// Whether this is the recommended next step. True for exactly one.
     pub next: bool,
-    /// Stored values that nobody could read any more after it, or that it would write again.
+    /// Number of values that the step would rewrite or make unreadable.
     pub values: u32,
 }
 
-/// Stands for 32 random bytes in base64, which the person's side makes.
+/// A placeholder that the page replaces with 32 random bytes in base64.
 pub const SECRET: &str = "<SECRET>";
 
 /// The four steps in which a key is replaced without losing a value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Rotation {
-    /// A new key, after the others: it reads.
+    /// Append a new key, for decryption only.
     #[default]
     Add,
-    /// It moves to the front: it writes.
+    /// Move it to the front, so that it encrypts.
     Promote,
-    /// Everything is written again.
+    /// Rewrite all values.
     Rewrite,
-    /// The old key goes.
+    /// Remove the old key.
     Remove,
 }

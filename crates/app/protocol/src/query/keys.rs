@@ -2,67 +2,66 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A stretch of the keys below a prefix.
+/// A page of the keys under a prefix.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Keys {
     /// The store's revision that is shown.
     pub revision: u64,
-    /// Below this revision nothing can be read; 0: nothing was compacted.
+    /// The compaction revision, or 0.
     pub compacted: u64,
-    /// Keys below the prefix.
+    /// Number of keys under the prefix.
     pub keys: u32,
-    /// Rows there are: the keys, or groups and the keys in those that are open.
+    /// Number of rows: keys in a flat list; groups and visible keys in a tree.
     pub total: u32,
-    /// As asked for.
+    /// Index of the first row of this page.
     pub first: u32,
-    /// The key that was to be found, and how many stand before it.
+    /// The requested key and its row index.
     pub found: Option<(Vec<u8>, u32)>,
-    /// In the order of their keys' bytes.
+    /// Sorted by key.
     pub rows: Vec<KeyRow>,
 }
 
 /// One revision of a key, or a group of keys. Revisions and versions are those of `mvccpb.KeyValue`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeyRow {
-    /// Whole, for a group up to its slash.
+    /// The key, or a group's prefix including the slash.
     pub key: Vec<u8>,
-    /// The store's revision that made the key; a key that was deleted and made again has a new one.
+    /// The revision of the key's most recent creation.
     pub create_revision: i64,
     /// The store's revision that wrote this value.
     pub mod_revision: i64,
-    /// Writes since the key was made: 1 for the first.
+    /// Number of writes since the key was created.
     pub version: i64,
-    /// The lease that takes the key with it when it ends; 0: none.
+    /// The ID of the attached lease, or 0.
     pub lease: i64,
     /// Value's length, bytes.
     pub size: u32,
-    /// What the value's first bytes say: `k8s\0`, `k8s:enc:aescbc:v1:key1:`, `{`, …; at most 64 characters.
+    /// A printable prefix of the value, such as `k8s:enc:aescbc:v1:key1:`; at most 64 characters.
     pub prefix: String,
-    /// Groups that it lies in.
+    /// Nesting depth in the tree.
     pub depth: u16,
-    /// Of a group how many keys it has; its `key` is what they begin with.
+    /// Number of keys in a group.
     pub below: u32,
 }
 
-/// A key's life.
+/// The history of a key.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Key {
-    /// The whole key.
     pub key: Vec<u8>,
-    /// The store's compacted revision: what is older is not in `history`.
+    /// The compaction revision.
     pub compacted: i64,
     /// The store's newest revision.
     pub revision: i64,
     /// Oldest first; a tombstone has version 0 and no value.
     pub history: Vec<KeyRow>,
-    /// What is known of the last few of `history`, newest first.
+    /// Details of the latest entries of `history`, newest first.
     pub writes: Vec<Write>,
 }
 
-/// Who made a revision of a key, and what it changed.
+/// The client that wrote a revision, and the fields it changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Write {
-    /// The request's client; empty when its trace is forgotten.
+    /// Empty if the request's trace has been evicted.
     pub client: String,
     /// The changed fields down to the second level, without managedFields: `spec.nodeName, status.conditions`.
     pub fields: String,

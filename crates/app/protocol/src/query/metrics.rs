@@ -1,4 +1,4 @@
-//! The storage path's metrics over virtual time, as someone who scrapes `/metrics` would draw them.
+//! Time series of the storage path's `/metrics`.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 pub struct Metrics {
     /// Virtual ns of each sample, oldest first.
     pub times: Vec<u64>,
-    /// First those of the API server, then those of the members.
+    /// The API server's metrics, then etcd's.
     pub series: Vec<Series>,
 }
 
@@ -16,31 +16,30 @@ pub struct Metrics {
 pub struct Series {
     /// Its name in `/metrics`.
     pub name: String,
-    /// What the values of all its lines mean.
     pub kind: SeriesKind,
     /// One for each process that has the metric.
     pub lines: Vec<Line>,
 }
 
-/// What a line's numbers are.
+/// The unit and aggregation of a series.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SeriesKind {
-    /// Per second, since the sample before.
+    /// Increase per second since the previous sample.
     #[default]
     Rate,
-    /// As it stands.
+    /// A gauge.
     Level,
-    /// Bytes, as they stand.
+    /// A gauge in bytes.
     Bytes,
-    /// Mean of the durations since the sample before, seconds.
+    /// Mean duration in seconds since the previous sample.
     Mean,
 }
 
-/// One process' line.
+/// The samples of one process.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Line {
     /// Empty when there is only one.
     pub label: String,
-    /// One for each time; not a number where there was nothing to tell.
+    /// One value per sample time; NaN if there is no data.
     pub values: Vec<f32>,
 }

@@ -1,8 +1,8 @@
-//! Messages between members, as they were sent; and the rules that hold some back.
+//! Raft messages between members, and the rules that hold them.
 
 use serde::{Deserialize, Serialize};
 
-/// The log of the network between members, and what it holds back.
+/// Recent and held Raft messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Messages {
     /// Virtual time, ns.
@@ -11,25 +11,24 @@ pub struct Messages {
     pub list: Vec<Message>,
     /// Messages that a rule holds back now, oldest first.
     pub held: Vec<Message>,
-    /// In the order in which they were made.
+    /// Oldest first.
     pub rules: Vec<HoldRule>,
-    /// Of every member that runs.
+    /// One per running member.
     pub timers: Vec<Timer>,
 }
 
-/// A member's timer, ns: of a leader until its next heartbeat, of others until they ask for votes. etcd counts in ticks, so both are
-/// multiples of one.
+/// A leader's heartbeat timer or another member's election timer. Times are whole ticks, in nanoseconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Timer {
     /// The member's name.
     pub member: String,
-    /// How long it has heard of no leader.
+    /// Time since the timer was reset.
     pub silent: u64,
-    /// After how long it acts; of an election drawn anew in every term.
+    /// The election timeout is randomized for each term.
     pub timeout: u64,
 }
 
-/// Every message of a type on a link is held; an empty type is all.
+/// Holds the messages of a type on a link. An empty type matches all.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HoldRule {
     /// The sending member.
@@ -40,10 +39,10 @@ pub struct HoldRule {
     pub kind: String,
 }
 
-/// A `raftpb.Message` on its way. Its Raft fields are 0 where its type has no use for them.
+/// A `raftpb.Message`. Fields that its type does not use are 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message {
-    /// Running number of the network's log.
+    /// Sequence number in the network log.
     pub id: u64,
     /// The sending member.
     pub from: String,
@@ -53,32 +52,31 @@ pub struct Message {
     pub kind: String,
     /// Virtual nanoseconds.
     pub sent: u64,
-    /// What became of it, or will.
     pub fate: Delivery,
     /// The sender's term.
     pub term: u64,
-    /// Of the entry before the first one that it carries.
+    /// For `MsgApp`, the index that precedes the entries.
     pub index: u64,
-    /// How many it carries.
+    /// Number of entries.
     pub entries: u32,
-    /// Index up to which the sender knows the log to be committed.
+    /// The sender's commit index.
     pub commit: u64,
-    /// An answer that says no: to a vote, or to entries that do not fit the log.
+    /// Whether a response rejects a vote or an append.
     pub reject: bool,
     /// Bytes on the wire.
     pub size: u32,
 }
 
-/// What becomes of a message.
+/// The delivery status of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Delivery {
     /// At this virtual time.
     Arrives(u64),
-    /// On a cut link, or nobody was there.
+    /// Lost on the link, or the receiver was down.
     #[default]
     Lost,
-    /// A [`HoldRule`] keeps it back; a person decides.
+    /// Held by a [`HoldRule`].
     Held,
-    /// By hand.
+    /// Discarded by the user.
     Dropped,
 }

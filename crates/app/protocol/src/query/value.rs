@@ -1,11 +1,11 @@
-//! A value taken apart: its forms from YAML down to the bytes on disk, and which of them belong to which field.
+//! The representations of a value, from YAML to stored bytes, with the byte ranges of each field.
 
 use serde::{Deserialize, Serialize};
 
-/// Who put a field there.
+/// The source of a field's value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Origin {
-    /// The person who wrote the manifest.
+    /// The user's manifest.
     You,
     /// Default values of the version.
     Defaults,
@@ -15,11 +15,11 @@ pub enum Origin {
     ManagedFields,
     /// An admission plugin.
     Admission,
-    /// uid, creationTimestamp, generation, resourceVersion: the strategy.
+    /// Server-assigned metadata: uid, creationTimestamp, generation, resourceVersion.
     System,
-    /// `status`: what controllers and kubelets report.
+    /// `status`, reported by controllers and kubelets.
     Status,
-    /// apiVersion and kind, and whatever holds the fields together: braces, the `k8s\0` wrapper.
+    /// apiVersion, kind and framing, such as braces and the `k8s\0` wrapper.
     Envelope,
     /// Not tracked.
     #[default]
@@ -31,11 +31,11 @@ pub enum Origin {
 pub struct Field {
     /// `spec.containers[0].image`.
     pub path: String,
-    /// Last word of the path; of a part of the envelope, which has no path, what it is: `contentType`.
+    /// The last segment of the path, or the name of an envelope field such as `contentType`.
     pub name: String,
-    /// How many fields it lies in.
+    /// Nesting depth.
     pub depth: u16,
-    /// Whether it has a value of its own instead of fields.
+    /// Whether the field has no children.
     pub leaf: bool,
     /// Protobuf field number; 0 when it has no bytes of its own.
     pub number: u32,
@@ -45,14 +45,12 @@ pub struct Field {
     pub kind: String,
     /// A leaf's value, shortened to 200 characters.
     pub value: String,
-    /// Who put it there, as far as the trace or the object tells.
     pub origin: Origin,
 }
 
-/// What the bytes of a layer are.
+/// The format of a layer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Form {
-    /// The text a person reads and writes.
     #[default]
     Yaml,
     /// Compact JSON, as Go's encoder writes it.
@@ -61,7 +59,7 @@ pub enum Form {
     Http,
     /// The `k8s\0` envelope and the object in it.
     Protobuf,
-    /// What a transformer wrote.
+    /// The output of an encrypting transformer.
     Stored,
     /// `etcdserverpb.TxnRequest`, `raftpb.Message`, `raftpb.Entry`, `mvccpb.KeyValue`, …: named by [`Layer::name`].
     Message,
@@ -69,41 +67,37 @@ pub enum Form {
     Text,
 }
 
-/// One form of a value: its bytes, and which of them belong to which field.
+/// One representation of a value. Offsets are relative to the whole layer, not to `data`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Layer {
-    /// How the page draws the bytes.
     pub form: Form,
     /// `v1.Pod`, `etcdserverpb.TxnRequest`, `k8s:enc:aescbc:v1:key1:` …
     pub name: String,
-    /// Length of the whole, bytes.
+    /// Length of the layer in bytes.
     pub total: u32,
     /// Offset of the first byte of `data`.
     pub at: u32,
-    /// At most as many as the window asked for.
+    /// The requested range of bytes.
     pub data: Vec<u8>,
-    /// Ranges in the whole, sorted by start; paths index [`super::StageDetail::fields`] or [`Value::fields`].
+    /// The ranges of the fields, sorted by start.
     pub marks: Vec<Mark>,
-    /// Named stretches: `prefix`, `iv`, `nonce`, `ciphertext`, `tag`, `padding`, `key`, `value`, …
+    /// Named ranges: `prefix`, `iv`, `nonce`, `ciphertext`, `tag`, `key`, `value`, …
     pub parts: Vec<Part>,
-    /// Size of a cipher block, bytes; 0 unless the bytes are ciphertext of blocks.
+    /// Cipher block size in bytes, or 0 if no block cipher mode is used.
     pub block: u8,
-    /// Where block 0 begins in the whole.
+    /// Offset of the first cipher block.
     pub block_start: u32,
-    /// What a message says, as field and value; a transaction in the words of `etcdctl txn`.
+    /// The fields and values of an etcd message. A transaction uses `etcdctl txn` syntax.
     pub rows: Vec<(String, String)>,
 }
 
-/// A stretch of a layer that belongs to a field.
+/// The byte range `start..end` of a field in a layer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mark {
-    /// Index into the window's fields.
+    /// Index into [`Value::fields`] or [`super::StageDetail::fields`].
     pub field: u32,
-    /// First byte, counted from the layer's beginning.
     pub start: u32,
-    /// One after the last byte.
     pub end: u32,
-    /// How the bytes depend on the field.
     pub role: Role,
 }
 
@@ -119,22 +113,19 @@ pub enum Role {
     Covers,
     /// Blocks (or an authentication tag) that change because of the bytes.
     Chain,
-    /// The same text found again: not the field.
+    /// Another occurrence of the same text.
     Copy,
 }
 
-/// A named stretch of a layer; see [`Layer::parts`].
+/// The named byte range `start..end` of a layer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Part {
-    /// In the words of the format that wrote it.
     pub name: String,
-    /// First byte, counted from the layer's beginning.
     pub start: u32,
-    /// One after the last byte.
     pub end: u32,
 }
 
-/// What a stage did to one field.
+/// A change to one field.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Change {
     /// As [`Field::path`]; empty: the value as a whole.
@@ -143,28 +134,27 @@ pub struct Change {
     pub before: Option<String>,
     /// `None`: the field was removed.
     pub after: Option<String>,
-    /// Who decided on the field.
     pub origin: Origin,
 }
 
-/// A value through its forms, from what a person reads down to what lies on disk.
+/// A decoded value.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Value {
     /// `/registry/pods/default/dnsutils`, or the manifest's name.
     pub title: String,
     /// The store's revision that wrote it, where that is known.
     pub revision: Option<i64>,
-    /// Of all layers; marks index into them.
+    /// The fields of all layers.
     pub fields: Vec<Field>,
-    /// In the order Yaml, Protobuf (or Json), Stored, Message (the Raft entry), as far as they are there.
+    /// Those that exist of: YAML, protobuf or JSON, ciphertext, enclosing message.
     pub layers: Vec<Layer>,
-    /// Why there is no further layer, in the original's words: what a transformer or decoder refused.
+    /// The decryption or decoding error.
     pub error: Option<String>,
     /// For a stored value: the stages that decode it, up to the one that failed.
     pub steps: Vec<Step>,
-    /// What is different from the key's revision before. A value without fields is one change with an empty path.
+    /// Changes since the key's previous revision. A value without fields has one change with an empty path.
     pub changes: Vec<Change>,
-    /// For a request that was carried out: the key it wrote and the revision at which another one has written it since.
+    /// For a completed write that has since been overwritten: the key and the newer revision.
     pub newer: Option<(Vec<u8>, i64)>,
 }
 
