@@ -1,18 +1,17 @@
-//! What was typed into the terminals and what came of it: recorded only when somebody asked for it.
+//! Records the commands entered in the terminals, for lesson goals. Disabled by default.
 
 use protocol::TermId;
 use shell::SessionEvent;
 use std::cell::{Cell, RefCell};
 
-/// Output that is kept of one command, bytes.
 const MAX_OUTPUT: usize = 64 << 10;
 
-/// A command that was typed, and what came of it.
+/// A command and its result.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CommandRecord {
-    /// Where it was typed.
+    /// The terminal it was entered in.
     pub terminal: TermId,
-    /// As it was typed; a here-document has several lines.
+    /// The command text, which can span several lines.
     pub line: String,
     /// Standard output and standard error, up to 64 KB.
     pub output: Vec<u8>,
@@ -20,7 +19,7 @@ pub struct CommandRecord {
     pub status: Option<i32>,
 }
 
-/// Commands that run, and those that have ended since they were last taken.
+/// The running commands, and the finished ones that have not been taken yet.
 #[derive(Default)]
 pub struct CommandLog {
     enabled: Cell<bool>,
@@ -49,7 +48,7 @@ impl CommandLog {
         }
     }
 
-    /// Records from now on what is typed.
+    /// Starts recording.
     pub fn enable(&self) {
         self.enabled.set(true);
     }
@@ -59,7 +58,7 @@ impl CommandLog {
         self.records.borrow().iter().any(|t| t.status.is_some())
     }
 
-    /// The recorded commands that have ended, in the order in which they began. They are forgotten here.
+    /// Removes and returns the finished commands, in the order they started.
     pub fn take_finished(&self) -> Vec<CommandRecord> {
         let records = &mut *self.records.borrow_mut();
         let (finished, running) = core::mem::take(records).into_iter().partition(|t| t.status.is_some());

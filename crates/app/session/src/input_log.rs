@@ -6,17 +6,17 @@
 use protocol::{Command, Input};
 use serde::{Deserialize, Serialize};
 
-/// An input and the event at which it entered.
+/// An input and its position in the simulation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct LoggedInput {
     /// Index of the last event before it.
     pub event: u64,
-    /// What was entered.
+    /// The input.
     #[serde(with = "readable")]
     pub input: Input,
 }
 
-/// Inputs as JSON, with the bytes of a saved file as text where they are text.
+/// Serializes the content of a written file as a string if it is valid UTF-8.
 mod readable {
     use protocol::Input;
     use serde::de::Error;
@@ -55,7 +55,7 @@ mod readable {
     }
 }
 
-/// One entry of the log as the worker hands it over: event u64, length u32 (little endian), bytes.
+/// Consumes one binary entry and returns its event index and encoded command.
 pub(crate) fn read_entry<'a>(bytes: &mut &'a [u8]) -> Result<(u64, &'a [u8]), String> {
     let cut = || "the log of inputs is cut short".to_owned();
     let (event, rest) = bytes.split_first_chunk::<8>().ok_or_else(cut)?;
@@ -65,7 +65,6 @@ pub(crate) fn read_entry<'a>(bytes: &mut &'a [u8]) -> Result<(u64, &'a [u8]), St
     Ok((u64::from_le_bytes(*event), command))
 }
 
-/// The input that an entry's bytes are the command of.
 pub(crate) fn decode_entry(event: u64, command: &[u8]) -> Result<LoggedInput, String> {
     match protocol::decode(command)? {
         Command::Input(input) => Ok(LoggedInput { event, input }),
@@ -73,7 +72,7 @@ pub(crate) fn decode_entry(event: u64, command: &[u8]) -> Result<LoggedInput, St
     }
 }
 
-/// The log of one run.
+/// Decodes the binary log of one run. Fails if it is malformed.
 pub fn parse(mut bytes: &[u8]) -> Result<Vec<LoggedInput>, String> {
     let mut inputs = Vec::new();
     while !bytes.is_empty() {
@@ -83,7 +82,7 @@ pub fn parse(mut bytes: &[u8]) -> Result<Vec<LoggedInput>, String> {
     Ok(inputs)
 }
 
-/// The log as the worker keeps it.
+/// Appends the inputs as binary entries.
 pub(crate) fn write(inputs: Vec<LoggedInput>, out: &mut Vec<u8>) {
     for LoggedInput { event, input } in inputs {
         let bytes = protocol::encode(&Command::Input(input));

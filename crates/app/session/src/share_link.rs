@@ -125,7 +125,7 @@ mod tests {
         let config = Config { seed: 7, members: 1, kube: false, ..Config::default() };
         let session = Session::boot(Boot { config: config.clone(), ..Boot::default() }).unwrap();
         let command = protocol::encode(&Command::Input(Input::TermEof { term: 1 }));
-        // Given at event 3 of a run that ended with event 9, and the same at event 0 of the next one.
+        // Two runs: an input at event 3 of 9, then one at event 0.
         let input_at =
             |event: u64| [&event.to_le_bytes()[..], &(command.len() as u32).to_le_bytes(), &command].concat();
         let end = |event: u64| [&event.to_le_bytes()[..], &[0; 4]].concat();

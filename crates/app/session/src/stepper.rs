@@ -1,4 +1,4 @@
-//! Stepping: where a run ends, and which request it is about.
+//! Decides where a step ends and which request it follows.
 
 use crate::request_trace;
 use crate::terminals::Terminals;
@@ -7,20 +7,20 @@ use protocol::{Mode, Run, TermId};
 use sim::{Duration, Sim, Time, TraceId, TraceRecord};
 use trace::{Client, Stage};
 
-/// Stepping to a stage gives up after this much virtual time without one.
+/// A step ends after this much virtual time without a stage.
 const STEP_PATIENCE: Duration = Duration::from_secs(60);
-/// The same when nothing of the followed request is under way: a backend commit and a watch event may still come.
+/// The timeout once the request has finished, when only a backend commit or watch event can follow.
 const LAST_PATIENCE: Duration = Duration::from_millis(200);
 
 /// Where a step ends.
 enum Goal {
     Event,
-    /// The next stage of the followed request, or this one.
+    /// The named stage of the followed request, or its next one.
     Stage {
         name: Option<Stage>,
         completions: u64,
         until: Time,
-        /// The command whose write is waited for has begun.
+        /// Whether the command whose write is awaited has started.
         busy: bool,
     },
     Idle {
@@ -106,7 +106,7 @@ impl Stepper {
             Some(Goal::Event) => true,
             Some(Goal::Idle { until }) => sim.now() >= *until || terminals.all_idle(),
             Some(Goal::Stage { name, completions, until, busy }) => {
-                // A command may end without a write: then its last request is the one to look at.
+                // If the command ends without a write, follow its last request.
                 if let (Follow::NextWrite(term), None) = (self.follow, self.followed) {
                     let runs = terminals.is_busy(term);
                     if *busy && !runs {
@@ -122,7 +122,7 @@ impl Stepper {
                     return sim.now() >= *until;
                 }
                 *completions = passed;
-                // A write that is waited for has no stages yet. A command that watches may never end, nor write.
+                // A watch command may never write or end, so follow the watch.
                 let waits = matches!(self.follow, Follow::NextWrite(_)) && self.followed.is_none();
                 if let (Follow::NextWrite(term), None) = (self.follow, self.followed)
                     && let Some(watch) = begun_watch(sim, term)
@@ -130,13 +130,13 @@ impl Stepper {
                     self.followed = Some(watch);
                     return true;
                 }
-                // Several requests may pass stages in one event: a backend commit writes all that wait for it.
+                // One event, such as a backend commit, can complete stages of several requests.
                 let mine: Vec<Stage> = match self.followed {
                     Some(t) => passed_at(sim, t, sim.event()),
                     None if waits => Vec::new(),
                     None => sim.trace().last_completion().map(|s| s.stage).into_iter().collect(),
                 };
-                // What others do is no sign that this one will go on.
+                // Stages of other requests do not extend the timeout.
                 if waits || !mine.is_empty() {
                     *until = sim.now() + STEP_PATIENCE;
                 }
@@ -149,7 +149,6 @@ impl Stepper {
         }
     }
 
-    /// How long a step waits for the next stage: a request of which nothing is under way any more will hardly have one.
     fn timeout(&self, sim: &Sim) -> Duration {
         let answered =
             |r: &TraceRecord| r.spans.iter().any(|s| s.stage == Some(Stage::Response) && s.end.is_some());
@@ -157,7 +156,7 @@ impl Stepper {
         if self.followed.is_none_or(open) { STEP_PATIENCE } else { LAST_PATIENCE }
     }
 
-    /// With [`Follow::NextWrite`]: the first write of that terminal after it was asked.
+    /// Resolves [`Follow::NextWrite`] once the terminal has started a write.
     pub fn find_next_write(&mut self, sim: &Sim) {
         let Follow::NextWrite(term) = self.follow else { return };
         let trace = sim.trace();
@@ -171,7 +170,7 @@ impl Stepper {
     }
 }
 
-/// The stages that a request passed in one event.
+/// Returns the stages that a request completed in one event.
 fn passed_at(sim: &Sim, trace: TraceId, event: u64) -> Vec<Stage> {
     sim.trace().scan(TraceId(trace.0.saturating_sub(1)), |traces| {
         let spans = traces.next().filter(|t| t.id == trace).map_or(&[][..], |t| &t.spans);
@@ -179,7 +178,7 @@ fn passed_at(sim: &Sim, trace: TraceId, event: u64) -> Vec<Stage> {
     })
 }
 
-/// The watch that a terminal's command has just begun.
+/// Returns the watch that a terminal's command has just started.
 fn begun_watch(sim: &Sim, term: TermId) -> Option<TraceId> {
     let last = sim.trace().last_completion().filter(|s| s.stage == Stage::Http)?;
     let watches = |t: &TraceRecord| request_trace::info(t).is_some_and(|info| info.verb == "watch");
@@ -189,7 +188,7 @@ fn begun_watch(sim: &Sim, term: TermId) -> Option<TraceId> {
     })
 }
 
-/// Whether a terminal's commands ask this.
+/// Returns a predicate for requests that may come from the terminal.
 fn asked_in(term: TermId) -> impl Fn(&&TraceRecord) -> bool {
     let name = format!("terminal {term}");
     move |t| t.client.name() == name || matches!(t.client, Client::Kubectl | Client::Etcdctl)

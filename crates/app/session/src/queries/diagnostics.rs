@@ -3,7 +3,7 @@
 use apimachinery::codec;
 use protocol::view::Diagnostic;
 
-/// What is wrong with a text: a script if it begins with `#!`, else a manifest.
+/// Returns the errors in a manifest, or in a script if the text starts with `#!`.
 pub fn check(text: &str) -> Vec<Diagnostic> {
     if text.starts_with("#!") {
         let Err(e) = shell::parse(text) else { return Vec::new() };
@@ -17,7 +17,7 @@ pub fn check(text: &str) -> Vec<Diagnostic> {
     let mut out = Vec::new();
     let mut first_line = 0;
     for document in text.split("\n---") {
-        // The rest of a separator's line belongs to no document.
+        // Skip the rest of the separator line.
         let (skip, document) = match document.split_once('\n') {
             Some((_, rest)) if first_line > 0 => (1, rest),
             _ => (0, document),
@@ -38,7 +38,7 @@ fn diagnostic(text: &str, line: u32, message: String) -> Diagnostic {
     Diagnostic { line, column: 1, end_line: line, end_column: last + 1, message }
 }
 
-/// One document as the API server reads it: YAML, then its kind, then every field strictly.
+/// Decodes one YAML document with strict field validation.
 fn check_document(text: &str) -> Vec<Diagnostic> {
     let json = match apimachinery::yaml::to_json(text.as_bytes()) {
         Ok(json) => json,
@@ -51,12 +51,12 @@ fn check_document(text: &str) -> Vec<Diagnostic> {
     };
     let gvk = apimachinery::catalog::Gvk::from_api_version(json.str_at("apiVersion"), json.str_at("kind"));
     if apimachinery::schema::schema().kind(&gvk.group, &gvk.version, &gvk.kind).is_none() {
-        // Nothing yet, or a kind that a definition may add.
+        // The manifest is incomplete or is a custom resource.
         return Vec::new();
     }
     let positions = apimachinery::yaml::positions(text.as_bytes()).unwrap_or_default();
     let line_of = |message: &str| {
-        // Strict errors name the field in quotes; other errors name it by its Go path's last words.
+        // Upstream's strict decoding errors quote the field path.
         let path = message.split('"').nth(1).unwrap_or_default();
         positions.iter().find(|p| p.path == path).map_or(1, |p| p.line)
     };

@@ -1,5 +1,4 @@
-//! Encryption at rest: the running configuration, what each provider reads and writes, how the stored values begin, and the
-//! steps of a key rotation with what each would do to them.
+//! Summarizes encryption at rest and plans the steps of a key rotation.
 
 use apimachinery::json::Json;
 use bytes::Bytes;
@@ -12,16 +11,15 @@ use protocol::query::encryption::{
 };
 use std::collections::BTreeMap;
 
-/// What lies below one resource's prefix.
 struct Resource {
     name: String,
     prefix: Bytes,
     transformer: Transformer,
-    /// That of the draft.
+    /// The transformer under the draft configuration.
     next: Option<Transformer>,
 }
 
-/// Values that begin alike: how many, and one of them.
+/// For each value prefix: the number of values, and an example key and value.
 type Groups = BTreeMap<String, (u32, Bytes, Bytes)>;
 
 fn groups(store: &Store, below: &Bytes) -> Groups {
@@ -36,7 +34,7 @@ fn groups(store: &Store, below: &Bytes) -> Groups {
     out
 }
 
-/// Whether a value is as the next write would store it, judged by opening one of its group.
+/// Classifies a group of values by decrypting one of them.
 fn state(t: &Transformer, begins: &str, key: &[u8], value: &[u8]) -> (StoredState, String) {
     if !t.is_chain() && !begins.starts_with("k8s:enc:") {
         return (StoredState::Current, String::new());
@@ -54,7 +52,7 @@ fn rules(map: &TransformerMap) -> Vec<EncryptionRule> {
         .collect()
 }
 
-/// What a server would encrypt with that had this configuration, or why none starts with it.
+/// Builds the transformers of a draft configuration, or returns the server's startup error.
 fn draft(text: &str) -> Result<TransformerMap, String> {
     let config = EncryptionConfiguration::load(ENCRYPTION_CONFIG, Some(text.as_bytes()), false);
     config.and_then(|c| TransformerMap::build(&c)).map_err(|e| e.to_string())
@@ -94,7 +92,7 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
         out.text = read(&path);
         out.path = path;
     }
-    // What no rule names and nobody encrypted is one line.
+    // Unencrypted resources that no rule matches share one row.
     let mut rest = StoredValues { prefix: "k8s\\0".to_owned(), ..StoredValues::default() };
     for r in &resources {
         for (begins, (count, key, value)) in world.with_store(|s| groups(s, &r.prefix)).unwrap_or_default() {
@@ -122,18 +120,18 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
         out.stored.push(rest);
     }
     out.rotation = rotation(&out.text, &out.stored).unwrap_or_default();
-    // A server that is still starting can neither read everything nor write it again.
+    // No step is possible until the server is ready.
     out.rotation.iter_mut().for_each(|step| step.possible &= ready);
     out
 }
 
-/// The number at the end of a key's name: new keys count up.
+/// Returns the numeric suffix of a key name, or 0.
 fn number(name: &str) -> u32 {
     let digits = name.len() - name.trim_end_matches(|c: char| c.is_ascii_digit()).len();
     name[name.len() - digits..].parse().unwrap_or(0)
 }
 
-/// The four steps for the first keyed provider of the configuration; `None` without one.
+/// Returns the rotation steps for the first provider, or `None` if it has no keys.
 fn rotation(text: &str, stored: &[StoredValues]) -> Option<Vec<RotationStep>> {
     let config = apimachinery::yaml::to_json(text.as_bytes()).ok()?;
     let provider = ["aescbc", "aesgcm", "secretbox"]
@@ -174,7 +172,7 @@ fn rotation(text: &str, stored: &[StoredValues]) -> Option<Vec<RotationStep>> {
         (true, 0, 1) => Rotation::Add,
         _ => Rotation::Remove,
     };
-    // Before there is a second key, the later steps name the one to come.
+    // With only one key, the later steps refer to the key that will be added.
     let one = keys.len() == 1;
     let new = if one { added.clone() } else { name(&keys[newest]) };
     let gone = if one { name(&keys[0]) } else { gone };
@@ -189,7 +187,7 @@ fn rotation(text: &str, stored: &[StoredValues]) -> Option<Vec<RotationStep>> {
     let wanted = format!("k8s:enc:{provider}:v1:{new}:");
     let behind = stored.iter().filter(|s| !s.resource.is_empty() && s.prefix != wanted).map(|s| s.count);
     let behind = if writes && !one { stale } else { behind.sum() };
-    // Right after encryption was turned on there is nothing to rotate yet: first everything is written with the one key.
+    // If encryption was just enabled, the existing values must be encrypted before any rotation.
     if one && stale > 0 {
         return Some(vec![step(Rotation::Rewrite, name(&keys[0]), String::new(), true, stale)]);
     }

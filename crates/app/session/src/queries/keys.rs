@@ -1,4 +1,4 @@
-//! Keys, their rows and histories, as the member that has applied most holds them.
+//! Lists keys and their histories from the most up-to-date member.
 
 use super::value;
 use crate::store;
@@ -7,7 +7,7 @@ use inspect::decode::value_prefix;
 use mvcc::{Row, Store};
 use protocol::query::{Key, KeyRow, Keys, Write};
 
-/// How many revisions of a key are compared with the one before, and up to how many bytes each.
+/// Limits for computing changed fields: the number of revisions and the value size in bytes.
 const COMPARED: (usize, u32) = (16, 16 * 1024);
 
 fn row(r: &Row) -> KeyRow {
@@ -24,27 +24,27 @@ fn row(r: &Row) -> KeyRow {
     }
 }
 
-/// `spec.containers` of `spec.containers[0].image`.
+/// Shortens a path such as `spec.containers[0].image` to `spec.containers`.
 fn two_levels(path: &str) -> &str {
     let names = path.split('[').next().unwrap_or(path);
     names.match_indices('.').nth(1).map_or(names, |(at, _)| &names[..at])
 }
 
-/// Keys by their paths: a group is what stands up to a slash, and shows its keys and groups when it is open.
+/// Builds a tree from sorted keys, with a group for each slash-separated prefix.
 struct Groups<'a> {
-    /// Length of what all keys begin with.
+    /// Length of the common prefix.
     from: usize,
     open: &'a [Vec<u8>],
-    /// The groups that the last key lay in, each with its row if that is sent.
+    /// The groups that contain the previous key, each with its row index if it is on the requested page.
     path: Vec<(Vec<u8>, Option<usize>)>,
 }
 
 impl Groups<'_> {
-    /// Counts a key in its groups, with a row for each that is new. The key's own depth if it can be seen.
+    /// Counts a key in its groups, adding rows for new ones. Returns its depth unless a group is collapsed.
     fn enter(&mut self, key: &[u8], keys: &mut Keys, count: u16) -> Option<u16> {
         let mut from = self.from;
         for depth in 0.. {
-            // A slash at the beginning ends no name.
+            // A leading slash does not end a group name.
             let rest = key.get(from + 1..).unwrap_or_default();
             let Some(end) = rest.iter().position(|b| *b == b'/').map(|i| from + i + 2) else {
                 self.path.truncate(depth);
@@ -68,7 +68,7 @@ impl Groups<'_> {
     }
 }
 
-/// Rows are counted, and sent where they are in sight.
+/// Counts a row, and builds it only if it is on the requested page.
 trait Add {
     fn add(&mut self, count: u16, row: impl FnOnce() -> KeyRow) -> Option<usize>;
 }
@@ -102,7 +102,7 @@ pub(super) fn keys(
         return keys; // etcd refuses this
     }
     let mut groups = open.map(|open| Groups { from: prefix.len(), open, path: Vec::new() });
-    // All keys are counted, by the index alone; rows are looked up for those in sight.
+    // Counting needs only the index. The backend is read for the requested page.
     for (key, ki) in s.key_indexes(&store::prefix_range(prefix)) {
         let Some(newest) = ki.put_at(at.unwrap_or(i64::MAX)) else { continue };
         keys.keys += 1;

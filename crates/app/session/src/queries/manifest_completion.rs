@@ -1,17 +1,15 @@
-//! Fields that may stand at the cursor of a manifest: the schema walked along the indentation above it.
+//! Completes field names and values in a manifest from the schema.
 //!
-//! A manifest that is being typed is rarely whole YAML, so it is not parsed: each line above the cursor that is indented
-//! less than the one below it is a parent, and a `- ` opens a list's element.
+//! A manifest being edited is rarely valid YAML, so the cursor's path is inferred from indentation.
 
 use apimachinery::catalog::{self, Gvk};
 use apimachinery::schema::{Field, Kind, Type, schema};
 use protocol::view::Suggestion;
 
-/// A line as far as it matters: where its key begins, its key, and whether a `- ` opens an element before it.
 struct Line<'a> {
     indent: usize,
     key: &'a str,
-    /// Columns of the dashes that open elements on this line.
+    /// Columns of the list item dashes on this line.
     dashes: Vec<usize>,
 }
 
@@ -32,8 +30,7 @@ fn line(text: &str) -> Option<Line<'_>> {
     Some(Line { indent, key, dashes })
 }
 
-/// The keys from the document's root down to where a line at `indent` (with elements opened at `dashes`) stands;
-/// `None` stands for a list's element.
+/// Returns the path from the document root to a line. `None` represents a list item.
 fn parents<'a>(above: &[&'a str], indent: usize, dashes: &[usize]) -> Vec<Option<&'a str>> {
     let mut out: Vec<Option<&str>> = Vec::new();
     let mut limit = indent;
@@ -44,7 +41,7 @@ fn parents<'a>(above: &[&'a str], indent: usize, dashes: &[usize]) -> Vec<Option
             limit = d;
         }
         let Some(l) = line(text) else { continue };
-        // A list's dash may stand in the column of its key.
+        // A dash can be in the same column as the list's key.
         let mine =
             l.indent < limit || (l.indent == limit && out.last() == Some(&None) && l.dashes.is_empty());
         if mine {
@@ -52,7 +49,7 @@ fn parents<'a>(above: &[&'a str], indent: usize, dashes: &[usize]) -> Vec<Option
             limit = l.indent;
             open.clone_from(&l.dashes);
         } else if let Some(d) = l.dashes.iter().find(|d| **d < limit) {
-            // The element was opened on a sibling's line.
+            // The list item started on a sibling's line.
             out.push(None);
             limit = *d;
         }
@@ -87,7 +84,7 @@ fn detail(f: &Field) -> String {
     f.go_type.to_owned()
 }
 
-/// What may stand at byte `at` of `text`, and from which byte on it would stand.
+/// Returns the start offset of the word at byte `at`, and its completions.
 pub fn suggest(text: &str, at: usize) -> (usize, Vec<Suggestion>) {
     let mut at = at.min(text.len());
     while !text.is_char_boundary(at) {
@@ -109,7 +106,7 @@ pub fn suggest(text: &str, at: usize) -> (usize, Vec<Suggestion>) {
     let from = start + word;
     let entry = |text: String, detail: String| Suggestion { text, detail };
 
-    // A value of one of the two lines that name the kind.
+    // The cursor is in a value.
     if let Some((key, typed)) = before.split_once(": ") {
         let prefix = typed.trim_start();
         let from = at - prefix.len();

@@ -5,7 +5,6 @@ use protocol::query::{Cluster, Entry, Link, Member, Process, RaftRole};
 use raft::StateRole;
 use std::collections::BTreeMap;
 
-/// Entries of a member's log that are sent.
 const LOG: u64 = 40;
 
 fn row(process: &sim::Process, ready: bool) -> Process {
@@ -23,7 +22,7 @@ fn row(process: &sim::Process, ready: bool) -> Process {
     }
 }
 
-/// What each resource named in the encryption configuration is written with: `k8s:enc:aescbc:v1:key1:`.
+/// Returns the prefix that each configured resource is written with, such as `k8s:enc:aescbc:v1:key1:`.
 fn writing_providers(server: &apiserver::ApiServer) -> Vec<(String, String)> {
     let seals = server.transformers();
     seals.entries().map(|(resource, t)| (resource.to_string(), t.write_prefix())).collect()
@@ -33,7 +32,7 @@ fn entry(e: &etcd_server::EntryView) -> Entry {
     Entry { index: e.index, term: e.term, what: e.summary.clone(), size: e.bytes as u32 }
 }
 
-/// What a member that was stopped will know when it starts again, read from its disk once.
+/// Reads the persisted Raft state of a stopped member.
 pub fn member_on_disk(world: &World, index: usize) -> Option<Member> {
     let (state, log) = world.etcd().on_disk(index, LOG as usize)?;
     Some(Member {

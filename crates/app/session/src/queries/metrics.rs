@@ -1,5 +1,5 @@
-//! Samples of what every process counts (`/metrics`), taken as virtual time passes. When there are too many, every other one goes and
-//! the next ones are taken half as often, so that a world's whole life always fits.
+//! Samples the processes' metrics over virtual time. When the history is full, every other sample is dropped
+//! and the interval doubles.
 
 use apiserver::ApiServer;
 use cluster::World;
@@ -7,9 +7,7 @@ use etcd_server::metrics::Figures;
 use protocol::query::metrics::{Line, Metrics, Series, SeriesKind};
 use sim::{Duration, Time};
 
-/// Samples that are kept.
 const MOST: usize = 600;
-/// Time between samples at first.
 const FIRST: Duration = Duration::from_millis(100);
 
 /// Sum, or sum and count, of a metric.
@@ -17,10 +15,9 @@ type Total = (f64, f64);
 
 /// A label's name and value.
 type Label = (&'static str, &'static str);
-/// How a member's figure is read.
 type Read = fn(&Figures) -> Total;
 
-/// What is shown of the API server: name, kind, a label that does not count.
+/// The API server's metrics: name, kind and a label to exclude.
 const SERVER: [(&str, SeriesKind, Option<Label>); 8] = [
     ("apiserver_request_total", SeriesKind::Rate, None),
     ("apiserver_request_duration_seconds", SeriesKind::Mean, Some(("verb", "WATCH"))),
@@ -32,7 +29,7 @@ const SERVER: [(&str, SeriesKind, Option<Label>); 8] = [
     ("apiserver_storage_transformation_operations_total", SeriesKind::Rate, None),
 ];
 
-/// What is shown of every member: name, kind, where it stands.
+/// The metrics of each etcd member: name, kind and accessor.
 const MEMBER: [(&str, SeriesKind, Read); 4] = [
     ("etcd_server_proposals_committed_total", SeriesKind::Rate, |f| (f.committed as f64, 0.0)),
     ("etcd_disk_wal_fsync_duration_seconds", SeriesKind::Mean, |f| f.wal_fsync),
@@ -40,7 +37,7 @@ const MEMBER: [(&str, SeriesKind, Read); 4] = [
     ("etcd_mvcc_db_total_size_in_bytes", SeriesKind::Bytes, |f| (f.db_size as f64, 0.0)),
 ];
 
-/// What the processes counted up to a moment; `None` while one does not run.
+/// The totals at one time; `None` for a process that is down.
 struct Sample {
     time: Time,
     /// As [`SERVER`].
@@ -49,12 +46,11 @@ struct Sample {
     members: Vec<Option<[Total; MEMBER.len()]>>,
 }
 
-/// See the module's text.
 pub struct History {
     every: Duration,
     next: Time,
     samples: Vec<Sample>,
-    /// The last totals of the server, with its start and its count of changes: mostly nothing is asked of it between two samples.
+    /// The API server's latest totals, cached by restart count and change count.
     summed: Option<((u32, u64), [Total; SERVER.len()])>,
 }
 
@@ -65,17 +61,15 @@ impl Default for History {
 }
 
 impl History {
-    /// Takes no samples from now on.
     pub fn disable(&mut self) {
         self.next = Time(u64::MAX);
     }
 
-    /// When the next sample is due; until then the lines stay as they are.
+    /// Returns the time of the next sample.
     pub fn next(&self) -> Time {
         self.next
     }
 
-    /// Takes a sample if one is due.
     pub fn sample_if_due(&mut self, world: &World) {
         let now = world.sim().now();
         if now < self.next {
@@ -105,7 +99,7 @@ impl History {
         self.next = now + self.every;
     }
 
-    /// The lines, for members called `names`.
+    /// Returns all series. `names` labels the etcd members.
     pub fn series(&self, names: &[String]) -> Metrics {
         let line = |label: &str, kind: SeriesKind, at: &dyn Fn(&Sample) -> Option<Total>| {
             let mut before: Option<(Time, Total)> = None;
@@ -116,7 +110,7 @@ impl History {
                 let Some((sum, count)) = now else { return f32::NAN };
                 match (kind, last) {
                     (SeriesKind::Level | SeriesKind::Bytes, _) => sum as f32,
-                    // A counter that went back began anew with its process.
+                    // The counter was reset by a restart.
                     (_, Some((_, (old, _)))) if sum < old => f32::NAN,
                     (SeriesKind::Rate, Some((then, (old, _)))) => {
                         ((sum - old) / (s.time.since(then).as_nanos() as f64 / 1e9)) as f32

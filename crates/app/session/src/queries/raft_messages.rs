@@ -1,4 +1,4 @@
-//! Messages between members as the network logged them.
+//! Lists Raft messages from the network log.
 
 use bytes::Bytes;
 use cluster::World;
@@ -6,7 +6,6 @@ use protocol::query::net::{Delivery, HoldRule, Message, Messages, Timer};
 use sim::{MessageFate, Time};
 use wire::Message as _;
 
-/// One line of the log, with what the message says of itself.
 fn message(
     id: u64,
     from: &str,
@@ -38,7 +37,7 @@ fn message(
     }
 }
 
-/// The newest messages between members; `beats` with heartbeats and their answers.
+/// Returns the latest `count` messages.
 pub(super) fn messages(world: &World, count: u16, beats: bool) -> Messages {
     let net = world.sim().net();
     let log = net.message_log(usize::from(count), |m| beats || !m.kind.starts_with("MsgHeartbeat"));

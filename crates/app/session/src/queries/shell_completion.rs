@@ -1,18 +1,15 @@
-//! Words that may stand at the cursor of a terminal's line: commands, files, flags, resources, names and keys.
-//!
-//! Completing only looks: names of objects and keys are read off the store that is already there, so no request is sent and
-//! nothing in the world changes.
+//! Completes commands, files, flags, resources, object names and keys in a terminal. It reads the store
+//! directly, so it sends no requests.
 
 use apimachinery::catalog;
 use cluster::World;
 use protocol::view::Suggestion;
 use shell::Fs;
 
-/// Suggestions that are sent.
 const MOST: usize = 100;
 
-/// The command that the cursor stands in, as words: after the last `|`, `;`, `&` or `(` outside quotes. The last word is
-/// the one at the cursor (it may be empty); with where it begins.
+/// Splits the last command of a line into words. Also returns the offset of the last word, which may be
+/// empty.
 fn words(line: &str) -> (Vec<String>, usize) {
     let (mut out, mut word, mut start) = (Vec::new(), String::new(), 0);
     let (mut quote, mut inside) = (None, false);
@@ -79,7 +76,6 @@ fn commands(world: &World) -> Vec<(String, String)> {
     tools.chain(shell::BUILTINS).map(|c| (c.to_owned(), String::new())).collect()
 }
 
-/// Files and folders that a word may name.
 fn paths(world: &World, cwd: String, typed: &str) -> Vec<(String, String)> {
     let (folder, name) = typed.rsplit_once('/').map_or(("", typed), |(f, n)| (f, n));
     let dir = match folder {

@@ -31,8 +31,7 @@ pub(super) fn stored_value(world: &World, kv: &KeyValue, window: (u32, u32)) -> 
     value
 }
 
-/// What is different from the key's value before this revision; nothing if it was created then, or if what was there
-/// before is compacted or cannot be read.
+/// Returns the changes since the key's previous value, or none if that is absent, compacted or unreadable.
 pub(super) fn changes(
     world: &World,
     key: &[u8],
@@ -63,7 +62,7 @@ pub(super) fn changes(
     }
 }
 
-/// What a request carries, as far as it has got, or carried at one of its spans.
+/// Decodes the payload of a request at `span`, by default its latest.
 pub(super) fn request_value(
     world: &World,
     trace: TraceId,
@@ -86,7 +85,7 @@ pub(super) fn request_value(
     }
     let from = Some(provenance::of_trace(&t));
     if known.plain.is_none() && entry.is_none() {
-        // Nothing but the message itself yet.
+        // No object has been decoded yet.
         let payload = spans.iter().rev().find_map(|s| {
             Some((
                 s.output().or_else(|| s.input()).cloned()?,
@@ -101,7 +100,7 @@ pub(super) fn request_value(
     Some(value)
 }
 
-/// The key that a request wrote, if another one has written it since.
+/// Returns the key that a request wrote and its latest revision, if it has been overwritten.
 fn newer(world: &World, t: &TraceRecord) -> Option<(Vec<u8>, i64)> {
     let (key, revision) = crate::request_trace::written(t)?;
     let key = key.as_bytes();
@@ -109,7 +108,7 @@ fn newer(world: &World, t: &TraceRecord) -> Option<(Vec<u8>, i64)> {
     (newest > revision).then(|| (key.to_vec(), newest))
 }
 
-/// What a request carries after these spans: the value as far as it is made, and the newest message that holds it.
+/// Returns the value produced by these spans and the latest message that contains it.
 fn carried(spans: &[sim::SpanRecord]) -> (ValueBytes, Option<(Bytes, &'static str)>) {
     let wrote = |stage: Stage| {
         let is = |s: &&sim::SpanRecord| s.stage == Some(stage);

@@ -1,4 +1,4 @@
-//! A watch cache and how reads of its resource were answered, from the cache itself and from the trace.
+//! Describes a watch cache, and how recent reads of its resource were served.
 
 use crate::request_trace::{full_target, info, outcome};
 use cluster::World;
@@ -8,23 +8,20 @@ use storage::EventType;
 use storage::cacher::CacheView;
 use trace::{Attribute, ReadSource, Stage, find};
 
-/// Objects of the store that are sent.
 const STORE: usize = 12;
-/// Reads that are sent.
 const READS: usize = 12;
 
-/// `pods`, `deployments.apps`.
+/// Returns a group-qualified resource name, such as `deployments.apps`.
 pub fn qualified(group: &str, resource: &str) -> String {
     if group.is_empty() { resource.to_owned() } else { format!("{resource}.{group}") }
 }
 
-/// The value of a query's parameter; `None` if it is not there.
 fn parameter<'a>(target: &'a str, name: &str) -> Option<&'a str> {
     let (_, query) = target.split_once('?')?;
     query.split('&').find_map(|p| p.split_once('=').filter(|(n, _)| *n == name).map(|(_, v)| v))
 }
 
-/// The rule of resourceVersion that a read falls under.
+/// Returns the resourceVersion semantics of a read.
 pub(super) fn rule(verb: &str, target: &str) -> Rule {
     let version = parameter(target, "resourceVersion").unwrap_or_default();
     let has = |name: &str| parameter(target, name).is_some_and(|v| !v.is_empty() && v != "0");
@@ -41,7 +38,7 @@ pub(super) fn rule(verb: &str, target: &str) -> Rule {
     }
 }
 
-/// How a read of `resource` was answered; `None` if the request is another.
+/// Describes a request if it is a read of `resource`.
 fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
     let info = info(t).filter(|i| i.resource == resource && i.group == group && i.subresource.is_empty())?;
     let verb = info.verb.as_str();
@@ -74,7 +71,7 @@ fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
         if out.code >= 400 {
             out.error = outcome.message;
         }
-        // That an object is not there is an answer too, and no cache gives it to a get of the latest.
+        // A get without resourceVersion always reads from etcd, also when the object is missing.
         if out.code == 404 && out.rule == Rule::Quorum {
             out.source = Some(ReadSource::Etcd);
         }

@@ -1,4 +1,4 @@
-//! A page without a browser: terminals, steps, windows.
+//! A test driver that plays the role of the page.
 
 use protocol::host::Boot;
 use protocol::query::{ClientFilter, Path, Query, QueryResult, Request, SubscriptionId};
@@ -13,7 +13,7 @@ pub struct Page {
 }
 
 impl Page {
-    /// A kube world without nodes and controllers, with `terminals` open.
+    /// Starts Kubernetes without nodes or controllers, and opens `terminals`.
     pub fn bare(seed: u64, terminals: u32) -> Page {
         Page::new(Config { seed, nodes: 0, controllers: false, ..Config::default() }, terminals)
     }
@@ -44,12 +44,12 @@ impl Page {
         }
     }
 
-    /// Runs until every command has ended, or for so many virtual seconds.
+    /// Runs until all commands finish, for at most `seconds` of virtual time.
     pub fn idle(&mut self, seconds: u64) {
         self.run(Run::UntilIdle { limit: seconds * 1_000_000_000 });
     }
 
-    /// Runs a line to its end and gives what it printed.
+    /// Runs a command and returns its output.
     pub fn enter(&mut self, term: TermId, line: &str) -> String {
         self.take(term);
         self.type_line(term, line);
@@ -57,7 +57,7 @@ impl Page {
         self.take(term)
     }
 
-    /// Lets so many virtual seconds pass.
+    /// Advances virtual time.
     pub fn pass(&mut self, seconds: u64) {
         let until = self.session.progress().now + seconds * 1_000_000_000;
         self.session.handle(Command::Run(Run::Fast));
@@ -82,7 +82,7 @@ impl Page {
         results
     }
 
-    /// What a terminal printed since it was last asked.
+    /// Takes a terminal's pending output.
     pub fn take(&mut self, term: TermId) -> String {
         self.events();
         self.out.remove(&term).unwrap_or_default().replace('\r', "")
@@ -109,7 +109,7 @@ impl Page {
         }
     }
 
-    /// The next write of a terminal is followed.
+    /// Follows the terminal's next write.
     pub fn follow(&mut self, term: TermId) {
         self.session.handle(Command::View(View::Follow(Follow::NextWrite(term))));
     }
@@ -118,7 +118,6 @@ impl Page {
         self.input(Input::Fault(fault));
     }
 
-    /// The name of the member that leads.
     pub fn leader(&self) -> Option<String> {
         let cluster = self.session.world().etcd();
         cluster.leader().map(|i| cluster.process(i).name().to_owned())

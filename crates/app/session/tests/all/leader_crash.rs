@@ -7,13 +7,13 @@ use trace::Stage;
 
 const COLOR: &str = "printf 'apiVersion: v1\\nkind: ConfigMap\\nmetadata: {name: color}\\ndata: {color: teal}\\n' > color.yaml";
 
-/// What the command may print in life when etcd's leader dies under it.
+/// The possible upstream outputs when the leader crashes during a write.
 const ENDS: [&str; 5] = [
     "configmap/color created",
     "etcdserver: request timed out",
     "etcdserver: leader changed",
     "etcdserver: no leader",
-    // The client's own word when the connection breaks under a write, which it may not send again.
+    // The etcd client does not retry a write after a broken connection.
     "rpc error: code = Unavailable desc = error reading from server: EOF",
 ];
 
@@ -43,7 +43,7 @@ fn kill_at(stage: Stage, seed: u64) -> String {
     if said.contains("created") {
         assert!(stored, "killed {leader} at {stage:?}, seed {seed}: acknowledged, and lost");
     }
-    // The trace says how it ended: with the answer, or with the error that the command printed.
+    // The trace ends with the response, or with the error that the command printed.
     let post = page.writes().into_iter().find(|r| r.target.contains("configmaps")).expect("the POST");
     let path = page.path(Some(post.trace));
     let events: Vec<_> = path.cluster_events.iter().map(|e| (&e.process, e.kind.clone())).collect();

@@ -146,7 +146,7 @@ fn in_ciphertext_a_field_is_the_blocks_that_hold_it() {
     assert_eq!((sealed.block, sealed.block_start), (16, 23 + 16));
     let names: Vec<&str> = sealed.parts.iter().map(|p| p.name.as_str()).collect();
     assert_eq!(names, ["prefix", "key", "iv", "ciphertext"]);
-    // The field's whole bytes in the protobuf, tag included, lie in these blocks.
+    // These blocks cover the field's protobuf bytes, including the tag.
     let field = v.fields.iter().position(|f| f.path == "data.color").expect("the field") as u32;
     let mine = |l: &protocol::query::Layer, role| {
         l.marks
@@ -225,7 +225,7 @@ fn a_read_says_who_answered_it_and_how_fresh_it_was() {
     let gone = cache(&mut page).gone.remove(0);
     assert_eq!((gone.client.as_str(), gone.closed.map(|c| c.0)), ("terminal 1", Some(Closed::Client)));
 
-    // A server that begins anew loads its caches at the newest revision: what was before is too old.
+    // A restarted server lists at the latest revision, so earlier ones have expired.
     for fault in [
         Fault::Crash { process: "kube-apiserver".to_owned() },
         Fault::Restart { process: "kube-apiserver".to_owned() },
@@ -259,12 +259,12 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     assert_eq!(found(&v), all);
     assert_eq!(v.title, "/registry/configmaps/default/color");
     assert_eq!(bytes(&v, 1, "data.color", Role::Value), b"teal");
-    // Without a configuration of one's own, that of the world opens it.
+    // By default, the cluster's configuration is used.
     assert_eq!(found(&own("")), all);
     let v = own(&AESCBC.replace("key1", "key2"));
     assert_eq!(v.error.as_deref(), Some("no matching key was found for the provided AES transformer"));
     assert_eq!(v.steps.last().map(|s| s.stage.as_str()), Some("transformer"));
-    // The first lines of a dump: the object as far as they go.
+    // A truncated dump is decoded partially.
     let head = own("").layers[1].data[..100].to_vec();
     page.session.handle(Command::View(View::SetDecoderInput { data: head.clone() }));
     let source = Source::DecoderInput { number: 2, key: String::new(), config: String::new() };
@@ -323,17 +323,17 @@ fn a_request_is_stepped_through_to_its_end() {
     }
     let quorum = passed.iter().position(|s| *s == Stage::Quorum).expect("a majority");
     assert_eq!(passed[quorum + 1..quorum + 4], [Stage::Commit, Stage::Apply, Stage::Mvcc]);
-    // One backend commit writes what several requests changed; each request stops there for itself.
+    // A backend commit is a stage of every request that it includes.
     assert_eq!(passed[passed.len() - 4..], [Stage::Response, Stage::DbPage, Stage::DbPage, Stage::DbPage]);
     assert_eq!((now.ended.map(|e| e.code), now.next), (Some(201), None));
-    // What others do is no reason to wait long for a stage that will not come.
+    // Other requests do not extend the step's timeout.
     let ended = page.session.progress().now;
     page.input(Input::TermLine { term: 1, line: "kubectl get ns".to_owned() });
     page.session.handle(Command::Run(Run::StepStage));
     page.session.run(100_000, u64::MAX, false);
     assert_eq!(page.session.progress().mode, Mode::Paused);
     assert!(page.session.progress().now - ended < 500_000_000, "{} ns", page.session.progress().now - ended);
-    // A command that watches may never end, nor write: it is followed from its watch on.
+    // A watch command is followed although it never writes.
     page.follow(1);
     page.input(Input::TermLine { term: 1, line: "kubectl get ns -w".to_owned() });
     page.run(Run::StepStage);

@@ -8,7 +8,7 @@ use trace::{Attribute, Stage, StorageResult, find};
 const CONFLICT: &str = "Operation cannot be fulfilled on configmaps \"c\": the object has been modified; please apply your \
     changes to the latest version and try again";
 
-/// Both requests stand before their transaction, in this order.
+/// Holds both requests before their transactions.
 fn both_before_their_transaction(page: &mut Page, first: &str, second: &str) {
     let hold = || Input::Hold { trace: None, stage: Stage::ClientTxn };
     page.take(1);
@@ -45,7 +45,7 @@ fn of_two_replaces_one_gets_the_conflict() {
     let mut page = world();
     both_before_their_transaction(&mut page, "kubectl replace -f 1.yaml", "kubectl replace -f 2.yaml");
     go_on(&mut page);
-    // Which transaction comes first is the network's doing.
+    // Network timing decides which transaction is first.
     let said = [page.take(1), page.take(2)];
     let won = said.iter().position(|t| t.contains("configmap/c replaced")).expect("one is answered");
     let refused = &said[1 - won];
@@ -54,7 +54,7 @@ fn of_two_replaces_one_gets_the_conflict() {
     assert!(refused.contains(&whose), "{refused}");
     assert_eq!(page.enter(1, "kubectl get cm c -o jsonpath={.data.a}"), ["mine", "yours"][won]);
 
-    // The trace of the loser: a transaction that failed, since another write came first.
+    // The losing request has a failed transaction.
     let put = page
         .writes()
         .into_iter()
