@@ -228,7 +228,7 @@ fn find_head(b: &[u8]) -> Option<(Version, usize)> {
         let name = v.name().as_bytes();
         [line.strip_prefix(name), line.strip_suffix(name)].iter().flatten().any(|rest| !rest.is_empty())
     };
-    let version = [Version::One, Version::Two].into_iter().find(is)?;
+    let version = [Version::Http1, Version::Http2].into_iter().find(is)?;
     Some((version, b.windows(4).position(|w| w == b"\r\n\r\n")? + 4))
 }
 

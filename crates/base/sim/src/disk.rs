@@ -7,7 +7,7 @@
 //!   crash  ──▶ │ synced │ unsy           a random prefix of the unsynced bytes survives
 //! ```
 
-use crate::{Latency, Sim};
+use crate::{Sim, latency};
 use bytes::{Bytes, BytesMut};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -94,7 +94,7 @@ impl Disk {
     /// Makes the data appended so far durable, after the fsync latency.
     pub async fn fsync(&self, file: &str) {
         let upto = self.len(file);
-        self.sim.sleep(self.sim.with_latencies(|l| l.of(Latency::Fsync))).await;
+        self.sim.sleep(latency::FSYNC).await;
         self.with(|d| {
             if let Some(f) = d.files.get_mut(file) {
                 f.synced = f.synced.max(upto.min(f.len));

@@ -1,9 +1,7 @@
 //! The deterministic executor for tasks and timers.
 
 use crate::process::{ProcId, ProcState};
-use crate::{
-    Disk, Latencies, Net, Process, Rng, Time, Trace, disk::DiskState, net::NetState, recorder::TraceState,
-};
+use crate::{Disk, Net, Process, Rng, Time, Trace, disk::DiskState, net::NetState, recorder::TraceState};
 use core::future::Future;
 use core::pin::Pin;
 use core::task::{Context, Poll, Waker};
@@ -75,7 +73,6 @@ pub(crate) struct Inner {
     pub(crate) net: RefCell<NetState>,
     pub(crate) disks: RefCell<BTreeMap<String, Rc<RefCell<DiskState>>>>,
     pub(crate) trace: RefCell<TraceState>,
-    latencies: RefCell<Latencies>,
     stop: Cell<bool>,
 }
 
@@ -101,7 +98,6 @@ impl Sim {
             net: RefCell::default(),
             disks: RefCell::default(),
             trace: RefCell::default(),
-            latencies: RefCell::new(Latencies::usual()),
             stop: Cell::new(false),
         }))
     }
@@ -155,15 +151,6 @@ impl Sim {
     /// Returns the trace recorder, which also manages breakpoints and holds.
     pub fn trace(&self) -> Trace {
         Trace(self.clone())
-    }
-
-    /// The table of virtual latencies in force.
-    pub fn latencies(&self) -> Latencies {
-        self.0.latencies.borrow().clone()
-    }
-
-    pub(crate) fn with_latencies<T>(&self, f: impl FnOnce(&Latencies) -> T) -> T {
-        f(&self.0.latencies.borrow())
     }
 
     /// Waits for `d` of virtual time. Even a zero duration lets all ready tasks run first.

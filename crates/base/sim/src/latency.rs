@@ -1,81 +1,23 @@
-//! The one table of virtual latencies: links, fsync, and the time each stage takes.
+//! Virtual latencies, which determine the order of events and the durations in traces.
 //!
-//! Links and fsync are medians of etcd 3.6 and kube-apiserver 1.36 on one small Linux machine, rounded. The stages' figures are
-//! estimates whose sums come to what whole requests took there. Real disks and networks differ by a factor of ten either way: the
-//! table decides in which order things happen and what a drawing's axis shows. A world may put another one in force (zero everywhere
-//! when real clients are served).
+//! Link and fsync latencies are rounded medians of etcd 3.6 and kube-apiserver 1.36 on one small Linux machine.
+//! Stage latencies are estimates that add up to the request durations measured there. Real disks and networks
+//! can be ten times faster or slower.
 
 use core::time::Duration;
 use trace::Stage;
 
-/// What takes time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Latency {
-    /// One way between a client and the API server.
-    ClientLink,
-    /// One way between the API server (or etcdctl) and an etcd member.
-    EtcdLink,
-    /// One way between two etcd members.
-    PeerLink,
-    /// One fsync of a WAL.
-    Fsync,
-    /// The work of one stage.
-    Stage(Stage),
-}
+/// One-way latency between a client and the API server.
+pub(crate) const CLIENT_LINK: Duration = Duration::from_micros(200);
+/// One-way latency between an etcd client and a member.
+pub(crate) const ETCD_LINK: Duration = Duration::from_micros(250);
+/// One-way latency between two etcd members.
+pub const PEER_LINK: Duration = Duration::from_micros(150);
+pub(crate) const FSYNC: Duration = Duration::from_millis(1);
 
-/// A table of latencies. See the module's text for where the figures come from.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Latencies {
-    /// One way between a client and the API server.
-    pub client_link: Duration,
-    /// One way between the API server (or etcdctl) and an etcd member.
-    pub etcd_link: Duration,
-    /// One way between two etcd members.
-    pub peer_link: Duration,
-    /// One fsync of a WAL.
-    pub fsync: Duration,
-    /// Multiplies the stages' own figures, in thousandths: 1000 as estimated, 0 none.
-    pub stages: u32,
-}
-
-impl Latencies {
-    /// The table a world starts with. See the module's text for its source.
-    pub fn usual() -> Latencies {
-        Latencies {
-            client_link: Duration::from_micros(200),
-            etcd_link: Duration::from_micros(250),
-            peer_link: Duration::from_micros(150),
-            fsync: Duration::from_micros(1000),
-            stages: 1000,
-        }
-    }
-
-    /// No virtual latency anywhere; what takes no time still happens in order.
-    pub fn zero() -> Latencies {
-        Latencies {
-            client_link: Duration::ZERO,
-            etcd_link: Duration::ZERO,
-            peer_link: Duration::ZERO,
-            fsync: Duration::ZERO,
-            stages: 0,
-        }
-    }
-
-    /// The latency of `what`.
-    pub fn of(&self, what: Latency) -> Duration {
-        match what {
-            Latency::ClientLink => self.client_link,
-            Latency::EtcdLink => self.etcd_link,
-            Latency::PeerLink => self.peer_link,
-            Latency::Fsync => self.fsync,
-            Latency::Stage(s) => Duration::from_nanos(stage_nanos(s) * u64::from(self.stages) / 1000),
-        }
-    }
-}
-
-/// Nanoseconds of work a stage takes, as estimated. Stages whose time is a link's or a disk's have none of their own.
-fn stage_nanos(s: Stage) -> u64 {
-    match s {
+/// Returns the processing time of a stage. It is zero for stages that only wait for the network or the disk.
+pub(crate) fn of_stage(stage: Stage) -> Duration {
+    Duration::from_nanos(match stage {
         Stage::Kubectl => 90_000,
         Stage::Http => 40_000,
         Stage::Authn => 12_000,
@@ -102,5 +44,5 @@ fn stage_nanos(s: Stage) -> u64 {
         Stage::Reflector => 30_000,
         Stage::WatchCache => 12_000,
         Stage::Watcher => 20_000,
-    }
+    })
 }

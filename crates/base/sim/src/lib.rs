@@ -18,7 +18,7 @@
 
 mod disk;
 mod executor;
-mod latency;
+pub mod latency;
 mod net;
 mod process;
 mod recorder;
@@ -28,9 +28,8 @@ mod time;
 pub use core::time::Duration;
 pub use disk::Disk;
 pub use executor::{Elapsed, Sim, Sleep, Yield};
-pub use latency::{Latencies, Latency};
 pub use net::{
-    Closed, Conn, ConnectError, Frame, Held, HoldRule, Inbox, LinkState, Listener, MessageFate,
+    Closed, Conn, ConnectError, DeliveryStatus, Frame, HeldPacket, HoldRule, Inbox, LinkState, Listener,
     MessageRecord, Net, Packet,
 };
 pub use process::{Process, Task};

@@ -176,7 +176,7 @@ fn paused_process_is_not_polled_until_resumed() {
 }
 
 #[test]
-fn a_breakpoint_stops_the_world_and_a_hold_stops_one_request() {
+fn breakpoint_stops_the_simulation_and_hold_blocks_one_request() {
     let sim = Sim::new(1);
     let log = event_log();
     let ids: Vec<Ctx> = ["one", "two"]

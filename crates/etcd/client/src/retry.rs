@@ -10,7 +10,7 @@ use core::cell::{Cell, RefCell};
 use core::time::Duration;
 use futures::StreamExt;
 use sim::{Ctx, Time};
-use wire::grpc::{Messages, PREFIX_LEN, encode_message, request_headers};
+use wire::grpc::{MessageReader, PREFIX_LEN, encode_message, request_headers};
 use wire::rpc::{Code, Status, errors};
 
 /// Maximum attempts per call (clientv3 `defaultUnaryMaxRetries`).
@@ -132,7 +132,7 @@ async fn call_once<Resp: prost::Message + Default>(
             break call;
         }
     };
-    let mut messages = Messages::new(MAX_CALL_RECV);
+    let mut messages = MessageReader::new(MAX_CALL_RECV);
     let mut response = None;
     loop {
         match call.incoming.next().await {

@@ -6,13 +6,13 @@ use core::cell::RefCell;
 use core::marker::PhantomData;
 use futures::StreamExt;
 use sim::Ctx;
-use wire::grpc::{Messages, encode_message, request_headers};
+use wire::grpc::{MessageReader, encode_message, request_headers};
 use wire::rpc::Status;
 
 /// An open streaming call. Dropping it cancels it at the server.
 pub struct Stream<Req, Resp> {
     call: RefCell<Call>,
-    messages: RefCell<Messages>,
+    messages: RefCell<MessageReader>,
     ctx: Option<Ctx>,
     last_ctx: core::cell::Cell<Option<Ctx>>,
     /// Keeps the connections up while the stream is in use.
@@ -33,7 +33,7 @@ impl<Req: prost::Message, Resp: prost::Message + Default> Stream<Req, Resp> {
             let Some(call) = channel.open(headers, None, ctx) else { continue };
             return Ok(Stream {
                 call: RefCell::new(call),
-                messages: RefCell::new(Messages::new(MAX_CALL_RECV)),
+                messages: RefCell::new(MessageReader::new(MAX_CALL_RECV)),
                 ctx,
                 last_ctx: core::cell::Cell::new(None),
                 _client: client.clone(),

@@ -60,13 +60,13 @@ impl HttpClient {
     /// A client for `addr` (`127.0.0.1:6443`) that does without TLS.
     pub fn new(sim: &Sim, process: &Process, addr: &str) -> HttpClient {
         let (sim, process, addr) = (sim.clone(), process.clone(), addr.to_owned());
-        HttpClient { sim, process, addr, version: Version::One, headers: Vec::new() }
+        HttpClient { sim, process, addr, version: Version::Http1, headers: Vec::new() }
     }
 
     /// The same client over TLS, where it offers HTTP/2; every server here takes that.
     #[must_use]
     pub fn with_tls(self) -> HttpClient {
-        HttpClient { version: Version::Two, ..self }
+        HttpClient { version: Version::Http2, ..self }
     }
 
     /// What its connections speak.

@@ -67,7 +67,7 @@ impl From<Status> for StorageError {
 
 /// Formats an etcd error like the Go client, which omits the `rpc error:` prefix for known errors.
 pub fn etcd_error_message(s: &Status) -> String {
-    if s.known().is_some() { s.message.clone() } else { s.to_string() }
+    if s.etcd_error().is_some() { s.message.clone() } else { s.to_string() }
 }
 
 /// Returns whether a write exceeded the size limit of etcd or its client (upstream's `isTooLargeError`).

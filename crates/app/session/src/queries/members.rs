@@ -96,7 +96,7 @@ pub(super) fn cluster(world: &World, crashed: &BTreeMap<usize, Member>) -> Clust
         out.processes.extend(all.map(|p| row(&p, true)));
     }
     let names: Vec<String> = out.members.iter().map(|m| m.name.clone()).collect();
-    let latency = sim.latencies().peer_link.as_nanos() as u64;
+    let latency = sim::latency::PEER_LINK.as_nanos() as u64;
     for from in &names {
         for to in names.iter().filter(|t| *t != from) {
             let link = sim.net().link(from, to);

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use cluster::World;
 use protocol::query::net::{Delivery, HoldRule, Message, Messages, Timer};
-use sim::{MessageFate, Time};
+use sim::{DeliveryStatus, Time};
 use wire::Message as _;
 
 fn message(
@@ -12,7 +12,7 @@ fn message(
     to: &str,
     kind: &str,
     sent: Time,
-    fate: MessageFate,
+    fate: DeliveryStatus,
     body: &Bytes,
 ) -> Message {
     let m = wire::raftpb::Message::decode(body.clone()).unwrap_or_default();
@@ -23,10 +23,10 @@ fn message(
         kind: kind.to_owned(),
         sent: sent.0,
         fate: match fate {
-            MessageFate::Arrives(at) => Delivery::Arrives(at.0),
-            MessageFate::Lost => Delivery::Lost,
-            MessageFate::Held => Delivery::Held,
-            MessageFate::Dropped => Delivery::Dropped,
+            DeliveryStatus::Arrives(at) => Delivery::Arrives(at.0),
+            DeliveryStatus::Lost => Delivery::Lost,
+            DeliveryStatus::Held => Delivery::Held,
+            DeliveryStatus::Dropped => Delivery::Dropped,
         },
         term: m.term,
         index: m.index,
@@ -44,13 +44,13 @@ pub(super) fn messages(world: &World, count: u16, beats: bool) -> Messages {
     let rule = |r: sim::HoldRule| HoldRule { from: r.from, to: r.to, kind: r.kind };
     Messages {
         now: world.sim().now().0,
-        list: log.iter().map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.fate, &m.body)).collect(),
+        list: log.iter().map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.status, &m.body)).collect(),
         held: net
             .held()
             .iter()
             .map(|h| {
                 let p = &h.packet;
-                message(h.id, &p.from, &p.to, p.kind, h.sent, MessageFate::Held, &p.body)
+                message(h.id, &p.from, &p.to, p.kind, h.sent, DeliveryStatus::Held, &p.body)
             })
             .collect(),
         rules: net.hold_rules().into_iter().map(rule).collect(),

@@ -9,10 +9,10 @@
 mod packet;
 mod stream;
 
-pub use packet::{Held, HoldRule, Inbox, MessageFate, MessageRecord, Packet};
+pub use packet::{DeliveryStatus, HeldPacket, HoldRule, Inbox, MessageRecord, Packet};
 pub use stream::{Closed, Conn, ConnectError, Frame, Listener};
 
-use crate::{Latency, Process, Sim};
+use crate::{Process, Sim, latency};
 use core::time::Duration;
 use std::collections::BTreeMap;
 
@@ -92,12 +92,12 @@ impl Net {
         let is_member = |n: &str| {
             n.strip_prefix('m').is_some_and(|d| !d.is_empty() && d.bytes().all(|b| b.is_ascii_digit()))
         };
-        let what = match (is_member(from), is_member(to)) {
-            (true, true) => Latency::PeerLink,
-            (false, false) => Latency::ClientLink,
-            _ => Latency::EtcdLink,
+        let base = match (is_member(from), is_member(to)) {
+            (true, true) => latency::PEER_LINK,
+            (false, false) => latency::CLIENT_LINK,
+            _ => latency::ETCD_LINK,
         };
-        self.0.with_latencies(|l| l.of(what)) + self.link(from, to).delay
+        base + self.link(from, to).delay
     }
 
     /// Closes the connections, listeners and inboxes of `process`.

@@ -50,7 +50,7 @@ impl HoldRule {
 
 /// A packet intercepted by a [`HoldRule`].
 #[derive(Clone, Debug)]
-pub struct Held {
+pub struct HeldPacket {
     /// The ID in the message log.
     pub id: u64,
     /// The message.
@@ -61,7 +61,7 @@ pub struct Held {
 
 /// The delivery outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MessageFate {
+pub enum DeliveryStatus {
     /// Scheduled for delivery at this time.
     Arrives(Time),
     /// Lost to a partition, packet loss or a missing receiver.
@@ -88,14 +88,14 @@ pub struct MessageRecord {
     /// The send time.
     pub sent: Time,
     /// The delivery outcome.
-    pub fate: MessageFate,
+    pub status: DeliveryStatus,
 }
 
 #[derive(Default)]
 pub(super) struct Packets {
     inboxes: BTreeMap<String, InboxState>,
     rules: Vec<HoldRule>,
-    held: BTreeMap<u64, Held>,
+    held: BTreeMap<u64, HeldPacket>,
     log: VecDeque<MessageRecord>,
     count: u64,
     /// The latest scheduled arrival per link, which keeps packets in order.
@@ -135,7 +135,7 @@ impl Net {
             p.count += 1;
             let id = p.count;
             let held = !link.cut && p.rules.iter().any(|r| r.matches(&packet));
-            let fate = if held { MessageFate::Held } else { MessageFate::Lost };
+            let status = if held { DeliveryStatus::Held } else { DeliveryStatus::Lost };
             let record = MessageRecord {
                 id,
                 from: packet.from.clone(),
@@ -143,14 +143,14 @@ impl Net {
                 kind,
                 body: packet.body.clone(),
                 sent: self.0.now(),
-                fate,
+                status,
             };
             p.log.push_back(record);
             if p.log.len() > LOG_LIMIT {
                 p.log.pop_front();
             }
             if held {
-                p.held.insert(id, Held { id, packet: packet.clone(), sent: self.0.now() });
+                p.held.insert(id, HeldPacket { id, packet: packet.clone(), sent: self.0.now() });
             }
             (held, id)
         };
@@ -180,7 +180,7 @@ impl Net {
                 at = at.max(*last_arrival);
                 *last_arrival = at;
             }
-            set_fate(p, id, MessageFate::Arrives(at));
+            set_status(p, id, DeliveryStatus::Arrives(at));
         }
         self.0.call_at(at, move |sim| {
             let waker = {
@@ -192,7 +192,7 @@ impl Net {
                         inbox.waker.take()
                     }
                     None => {
-                        set_fate(p, id, MessageFate::Lost);
+                        set_status(p, id, DeliveryStatus::Lost);
                         None
                     }
                 }
@@ -226,7 +226,7 @@ impl Net {
     }
 
     /// Returns the held packets, oldest first.
-    pub fn held(&self) -> Vec<Held> {
+    pub fn held(&self) -> Vec<HeldPacket> {
         self.0.0.net.borrow().packets.held.values().cloned().collect()
     }
 
@@ -243,7 +243,7 @@ impl Net {
         let mut net = self.0.0.net.borrow_mut();
         let removed = net.packets.held.remove(&id);
         if removed.is_some() {
-            set_fate(&mut net.packets, id, MessageFate::Dropped);
+            set_status(&mut net.packets, id, DeliveryStatus::Dropped);
         }
         removed.is_some()
     }
@@ -281,10 +281,10 @@ impl Net {
     }
 }
 
-fn set_fate(p: &mut Packets, id: u64, fate: MessageFate) {
+fn set_status(p: &mut Packets, id: u64, status: DeliveryStatus) {
     let first = p.log.front().map_or(0, |m| m.id);
     if let Some(m) = id.checked_sub(first).and_then(|i| p.log.get_mut(i as usize)) {
-        m.fate = fate;
+        m.status = status;
     }
 }
 

@@ -1,7 +1,7 @@
 //! Breakpoints, which stop the simulation after a stage, and holds, which block requests before one.
 
 use super::{Ctx, Span, Trace, TraceId};
-use crate::{Latency, Sim};
+use crate::{Sim, latency};
 use core::task::Poll;
 use trace::{Request, Stage};
 
@@ -84,7 +84,7 @@ impl Sim {
     pub async fn stage(&self, ctx: &Ctx, stage: Stage, process: &str) -> Span {
         let trace = self.trace();
         let span = trace.stage_span(ctx, stage, process);
-        self.sleep(self.with_latencies(|l| l.of(Latency::Stage(stage)))).await;
+        self.sleep(latency::of_stage(stage)).await;
         core::future::poll_fn(|cx| {
             trace.with(|t| {
                 if !t.holds.iter().any(|h| h.matches(ctx.trace, stage)) {

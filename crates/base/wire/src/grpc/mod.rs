@@ -178,16 +178,16 @@ pub fn encode_message<M: prost::Message>(m: &M) -> Bytes {
 
 /// Reassembles messages from DATA payloads. A message contained in one frame is not copied.
 #[derive(Debug)]
-pub struct Messages {
+pub struct MessageReader {
     buf: BytesMut,
     single_frame: Bytes,
     max: u32,
 }
 
-impl Messages {
+impl MessageReader {
     /// Creates a reader that accepts messages of at most `max` bytes.
-    pub fn new(max: u32) -> Messages {
-        Messages { buf: BytesMut::new(), single_frame: Bytes::new(), max }
+    pub fn new(max: u32) -> MessageReader {
+        MessageReader { buf: BytesMut::new(), single_frame: Bytes::new(), max }
     }
 
     /// Appends the payload of a DATA frame.

@@ -11,7 +11,7 @@ fn put_round_trips() {
     assert_eq!(&f[..9], b"\0\0\x0f\0\x01\0\0\0\x01");
     let Frame::Data { data, end_stream, stream } = Frame::decode(&f).unwrap() else { panic!("not DATA") };
     assert!(end_stream && stream == 1);
-    let mut ms = Messages::new(100);
+    let mut ms = MessageReader::new(100);
     ms.push(data);
     let body = ms.next_message().unwrap().unwrap();
     assert_eq!(decode::<PutRequest>(body).unwrap(), put);
@@ -28,7 +28,7 @@ fn reassembles_fragmented_messages() {
     }
     let all = all.freeze();
     for step in [1, 2, 5, 7, 311, all.len()] {
-        let mut ms = Messages::new(1000);
+        let mut ms = MessageReader::new(1000);
         let mut n = 0;
         for piece in all.chunks(step) {
             ms.push(Bytes::copy_from_slice(piece));
@@ -39,7 +39,7 @@ fn reassembles_fragmented_messages() {
         }
         assert_eq!((n, ms.is_mid_message()), (3, false), "step {step}");
     }
-    let mut ms = Messages::new(10);
+    let mut ms = MessageReader::new(10);
     ms.push(all);
     assert_eq!(
         ms.next_message().unwrap_err().to_string(),

@@ -30,17 +30,17 @@ pub type Headers = Vec<(String, String)>;
 pub enum Version {
     /// HTTP/1.1
     #[default]
-    One,
+    Http1,
     /// HTTP/2
-    Two,
+    Http2,
 }
 
 impl Version {
     /// Returns the version token of the start line.
     pub fn name(self) -> &'static str {
         match self {
-            Version::One => "HTTP/1.1",
-            Version::Two => "HTTP/2",
+            Version::Http1 => "HTTP/1.1",
+            Version::Http2 => "HTTP/2",
         }
     }
 
@@ -48,7 +48,7 @@ impl Version {
     /// unchanged.
     pub fn field(self, name: &str) -> String {
         match self {
-            Version::Two if name != "Host" => name.to_ascii_lowercase(),
+            Version::Http2 if name != "Host" => name.to_ascii_lowercase(),
             _ => name.to_owned(),
         }
     }
@@ -140,7 +140,7 @@ pub struct Response {
 impl Response {
     /// Creates a response without headers or a body.
     pub fn new(status: u16) -> Response {
-        Response { status, version: Version::One, headers: Vec::new(), body: Bytes::new() }
+        Response { status, version: Version::Http1, headers: Vec::new(), body: Bytes::new() }
     }
 
     /// Adds a header field.
@@ -167,7 +167,7 @@ impl Response {
         let mut out = BytesMut::new();
         let length = !forbids_body(self.status) && self.header("content-length").is_none();
         // Go's server writes the date last in HTTP/2, and before the length in HTTP/1.1.
-        let date = self.headers.last().filter(|h| h.0 == "Date" && length && self.version != Version::One);
+        let date = self.headers.last().filter(|h| h.0 == "Date" && length && self.version != Version::Http1);
         self.put_head(&mut out, self.headers.len() - usize::from(date.is_some()));
         if length {
             put_length(&mut out, self.body.len(), self.version);
@@ -184,7 +184,7 @@ impl Response {
     pub fn encode_chunked_head(&self) -> Bytes {
         let mut out = BytesMut::new();
         self.put_head(&mut out, self.headers.len());
-        if self.version == Version::One {
+        if self.version == Version::Http1 {
             out.extend_from_slice(b"Transfer-Encoding: chunked\r\n");
         }
         out.extend_from_slice(b"\r\n");
@@ -193,7 +193,7 @@ impl Response {
 
     /// Writes the status line and the first `fields` headers.
     fn put_head(&self, out: &mut BytesMut, fields: usize) {
-        let reason = if self.version == Version::One { reason(self.status) } else { "" };
+        let reason = if self.version == Version::Http1 { reason(self.status) } else { "" };
         put(out, &[self.version.name(), " ", &self.status.to_string(), " ", reason, "\r\n"]);
         put_headers(out, &self.headers[..fields], self.version);
     }

@@ -329,8 +329,8 @@ impl Parser {
         let Some((first, mut headers)) = self.take_head()? else { return Ok(None) };
         let parts: Vec<&str> = first.splitn(3, ' ').collect();
         let version = |name: &str| match name {
-            "HTTP/2" => Ok(Version::Two),
-            "HTTP/1.1" | "HTTP/1.0" => Ok(Version::One),
+            "HTTP/2" => Ok(Version::Http2),
+            "HTTP/1.1" | "HTTP/1.0" => Ok(Version::Http1),
             _ => Err(ParseError::Head),
         };
         let event = match parts.as_slice() {
@@ -362,7 +362,7 @@ impl Parser {
                 }
                 State::Body(n)
             }
-            (None, Some(_)) if version == Version::Two => {
+            (None, Some(_)) if version == Version::Http2 => {
                 self.chunked = true;
                 State::ChunkSize
             }
@@ -390,7 +390,7 @@ impl Parser {
 
 /// Canonicalizes HTTP/2 header names as Go does: `content-type` becomes `Content-Type`.
 fn canonicalize_names(headers: &mut Headers, version: Version) {
-    for (name, _) in headers.iter_mut().filter(|_| version == Version::Two) {
+    for (name, _) in headers.iter_mut().filter(|_| version == Version::Http2) {
         let words = name
             .split('-')
             .map(|w| w.get(..1).unwrap_or_default().to_uppercase() + w.get(1..).unwrap_or_default());

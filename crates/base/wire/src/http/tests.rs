@@ -113,7 +113,7 @@ fn rejects_malformed_requests() {
 #[test]
 fn http2_lowercases_names_and_omits_reason() {
     let mut r = Response::new(200).with_header("Audit-Id", "7");
-    r.version = Version::Two;
+    r.version = Version::Http2;
     let mut text = r.encode_chunked_head().to_vec();
     assert_eq!(text, b"HTTP/2 200 \r\naudit-id: 7\r\n\r\n");
     text.extend_from_slice(&[&chunk(b"hello")[..], LAST_CHUNK].concat());
@@ -122,7 +122,7 @@ fn http2_lowercases_names_and_omits_reason() {
     let whole = p.next_response(&mut None).unwrap().unwrap();
     assert_eq!(
         (whole.version, whole.header("Audit-Id"), &whole.body[..]),
-        (Version::Two, Some("7"), &b"hello"[..])
+        (Version::Http2, Some("7"), &b"hello"[..])
     );
     assert_eq!(whole.headers[0].0, "Audit-Id");
 }

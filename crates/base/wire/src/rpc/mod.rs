@@ -116,7 +116,7 @@ impl Status {
     }
 
     /// Returns the etcd error with this message, if any. etcd's client also identifies errors by message.
-    pub fn known(&self) -> Option<Error> {
+    pub fn etcd_error(&self) -> Option<Error> {
         errors::ALL.iter().copied().find(|error| self.is(*error))
     }
 
@@ -180,8 +180,8 @@ mod tests {
     fn prints_as_grpc_go() {
         let s: Status = errors::PERMISSION_DENIED.into();
         assert_eq!(s.to_string(), "rpc error: code = PermissionDenied desc = etcdserver: permission denied");
-        assert_eq!(s.known(), Some(errors::PERMISSION_DENIED));
-        assert_eq!(Status::new(Code::Unknown, "raft proposal dropped").known(), None);
+        assert_eq!(s.etcd_error(), Some(errors::PERMISSION_DENIED));
+        assert_eq!(Status::new(Code::Unknown, "raft proposal dropped").etcd_error(), None);
     }
 
     #[test]

@@ -13,7 +13,7 @@ use prost::encoding::{decode_varint, encode_varint};
 use serde_json::Value;
 use sim::Conn;
 use std::rc::Rc;
-use wire::grpc::{self, Frame, Messages, PREFIX_LEN, request_headers, trailers_status};
+use wire::grpc::{self, Frame, MessageReader, PREFIX_LEN, request_headers, trailers_status};
 use wire::http::{LAST_CHUNK, Request, Response, chunk};
 use wire::rpc::{Code, Status};
 use wire::spans::{Field, Kind, Message, message};
@@ -310,7 +310,7 @@ fn json_syntax_error(text: &str, e: &serde_json::Error) -> Status {
 /// A call to this member, open until it is dropped.
 struct Call {
     conn: Conn,
-    messages: Messages,
+    messages: MessageReader,
 }
 
 impl Call {
@@ -330,7 +330,7 @@ impl Call {
         let mut frames = vec![Frame::Headers { stream: 1, headers, end_stream: false }];
         frames.extend(Frame::data(1, message.freeze(), ends));
         conn.send(http2::join(&frames), None).await.map_err(|_| lost(()))?;
-        Ok(Call { conn, messages: Messages::new(u32::MAX) })
+        Ok(Call { conn, messages: MessageReader::new(u32::MAX) })
     }
 
     /// Receives the next message, or `None` at the end of the response.

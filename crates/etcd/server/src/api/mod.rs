@@ -24,8 +24,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use trace::Attribute;
 use wire::grpc::{
-    self, Frame, Headers, Messages, PREFIX_LEN, decode_timeout, encode_message, header, response_headers,
-    trailers,
+    self, Frame, Headers, MessageReader, PREFIX_LEN, decode_timeout, encode_message, header,
+    response_headers, trailers,
 };
 use wire::rpc::{Code, Status, errors};
 
@@ -84,7 +84,7 @@ pub(crate) struct Call {
 
 struct ActiveCall {
     tx: mpsc::UnboundedSender<Result<Incoming, Status>>,
-    messages: Messages,
+    messages: MessageReader,
     task: Task<()>,
 }
 
@@ -152,7 +152,7 @@ fn open(m: &Rc<Member>, conn: &Conn, stream: u32, headers: &Headers) -> ActiveCa
     let largest = u32::try_from(m.shared.config.max_message_bytes()).unwrap_or(u32::MAX);
     let call = Call { m, conn, stream, path, requires_leader, token, incoming, started: false };
     let task = process.spawn(run(call, timeout));
-    ActiveCall { tx, messages: Messages::new(largest), task }
+    ActiveCall { tx, messages: MessageReader::new(largest), task }
 }
 
 /// Runs a call under its deadline and sends the final status.

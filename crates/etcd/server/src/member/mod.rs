@@ -161,22 +161,11 @@ impl Member {
         let rng = sim.rng(&format!("raft/{}", process.name()));
         let logs = shared.clone();
         let mut node = RawNode::new(raft::Config {
-            id,
             election_tick: shared.config.election_ticks(),
-            heartbeat_tick: 1,
-            storage: storage.clone(),
-            applied: 0,
-            max_size_per_msg: 1 << 20,
-            max_committed_size_per_ready: 0,
-            max_uncommitted_entries_size: 0,
-            max_inflight_msgs: 512,
-            check_quorum: true,
-            pre_vote: true,
-            read_only_option: raft::ReadOnlyOption::Safe,
-            disable_proposal_forwarding: false,
             random: Box::new(move |n| rng.below(n)),
             on_role_change: raft_loop::record_elections(peer.process.clone()),
             logger: Rc::new(move |level, text| logs.log(index, level, text)),
+            ..raft::Config::new(id, storage.clone())
         });
         if bootstrap && !peer.joined {
             let first = shared.peers().into_iter().filter(|p| !p.joined);

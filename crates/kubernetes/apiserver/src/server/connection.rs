@@ -25,7 +25,7 @@ async fn serve(server: Rc<ApiServer>, conn: Conn) {
     let mut ctx: Option<Ctx> = None;
     loop {
         match parser.next_request(&mut partial) {
-            Ok(Some(req)) if req.version == Version::One && req.header(OVER_TLS).is_none() => {
+            Ok(Some(req)) if req.version == Version::Http1 && req.header(OVER_TLS).is_none() => {
                 let _ = conn.send(Bytes::from_static(PLAIN), ctx).await; // it is closed next
                 conn.close();
                 return;
