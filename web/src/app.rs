@@ -506,7 +506,7 @@ fn view_kind(ui: &Ui, session: &Session, view: &View, (width, height): (i32, i32
                 latest={session.latest as i64} now={session.looking_back().then_some(session.newest)} table={view.table} rows={((height - 280) / 24).clamp(8, 100) as u32} />
         },
         ViewKind::Consensus => {
-            html! { <Consensus ui={ui.clone()} cluster={session.cluster.clone()} {cells} messages={session.messages.clone()} election={session.election()} beats={view.beats} table={view.table}
+            html! { <Consensus ui={ui.clone()} cluster={session.cluster.clone()} {cells} messages={session.messages.clone()} election={session.election()} heartbeats={view.heartbeats} table={view.table}
             width={width - if width < 720 { 0 } else { 44 } - beside} /> }
         }
         ViewKind::Metrics => {

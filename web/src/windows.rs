@@ -110,7 +110,7 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         ViewKind::Metrics => list.push((id::METRICS, Query::Metrics)),
         ViewKind::System => list.push((id::CACHE, Query::Cache { name: "pods".into() })),
         ViewKind::Consensus => {
-            list.push((id::MESSAGES, Query::Messages { count: MESSAGES, beats: v.beats }));
+            list.push((id::MESSAGES, Query::Messages { count: MESSAGES, heartbeats: v.heartbeats }));
         }
         _ => {}
     }

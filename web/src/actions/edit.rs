@@ -14,8 +14,8 @@ use crate::state::view::{Doc, View, ViewAction};
 use crate::ui::Ui;
 
 /// Asks for diagnostics.
-pub fn check(ask: u32, text: &str) {
-    host::view(Ask::Check { ask, text: text.to_string() });
+pub fn check(request_id: u32, text: &str) {
+    host::view(Ask::Check { request_id, text: text.to_string() });
 }
 
 /// Ctrl-S: writes the file, or answers `kubectl edit`.

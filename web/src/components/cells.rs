@@ -189,7 +189,7 @@ mod tests {
             path: path.into(),
             depth,
             leaf,
-            origin: Origin::You,
+            origin: Origin::User,
             ..Field::default()
         };
         let fields = vec![field("spec", 0, false), field("spec.image", 1, true)];

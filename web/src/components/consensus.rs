@@ -24,7 +24,7 @@ pub struct Props {
     pub messages: Ptr<Messages>,
     /// The event at which the last leader was elected.
     pub election: Option<u64>,
-    pub beats: bool,
+    pub heartbeats: bool,
     pub table: bool,
     /// Room for the drawing, px.
     pub width: i32,
@@ -53,7 +53,7 @@ pub fn consensus(props: &Props) -> Html {
                 <span class="lab">{ t.f("cluster.quorum", &[("n", (c.members.len() / 2 + 1).to_string())]) }</span>
                 <span class="sp" /><Twin ui={props.ui.clone()} table={props.table} /></div>
             if props.table { { tables(props, oldest, newest) } } else { { for c.members.iter().map(|m| member(props, m, oldest, newest)) } }
-            <SpaceTime ui={props.ui.clone()} cluster={c.clone()} messages={props.messages.clone()} election={props.election} beats={props.beats} table={props.table} width={f64::from((props.width - 56).max(300))} />
+            <SpaceTime ui={props.ui.clone()} cluster={c.clone()} messages={props.messages.clone()} election={props.election} heartbeats={props.heartbeats} table={props.table} width={f64::from((props.width - 56).max(300))} />
             { links(&props.ui, c, &props.messages) }
             { processes(props) }
         </div>
@@ -114,11 +114,11 @@ const SILENT: u64 = 300_000_000;
 /// A member's timer in words; with it, whether it misses its leader.
 fn timer(t: T, role: RaftRole, timer: &Timer) -> (String, bool) {
     let seconds = |ns: u64| format!("{:.1}\u{a0}s", ns as f64 / 1e9);
-    let left = ("left", seconds(timer.timeout.saturating_sub(timer.silent)));
+    let left = ("left", seconds(timer.timeout.saturating_sub(timer.elapsed)));
     match role {
         RaftRole::Leader => (t.f("timer.beat", &[left]), false),
-        _ if timer.silent < SILENT => (t.f("timer.left", &[left]), false),
-        _ => (t.f("timer.silent", &[left, ("silent", seconds(timer.silent))]), true),
+        _ if timer.elapsed < SILENT => (t.f("timer.left", &[left]), false),
+        _ => (t.f("timer.silent", &[left, ("silent", seconds(timer.elapsed))]), true),
     }
 }
 
@@ -256,12 +256,12 @@ mod tests {
 
     #[test]
     fn a_timer_says_when_it_misses_its_leader() {
-        let says = |role, silent: u64, timeout: u64| {
+        let says = |role, elapsed: u64, timeout: u64| {
             let member = "m1".to_string();
             timer(
                 T(Lang::En),
                 role,
-                &Timer { member, silent: silent * 100_000_000, timeout: timeout * 100_000_000 },
+                &Timer { member, elapsed: elapsed * 100_000_000, timeout: timeout * 100_000_000 },
             )
         };
         assert_eq!(says(RaftRole::Leader, 0, 1), ("heartbeat every 0.1\u{a0}s".into(), false));

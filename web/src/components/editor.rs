@@ -92,7 +92,7 @@ pub fn manifest_editor(props: &Props) -> Html {
             });
             let leave = Closure::<dyn FnMut(bool)>::new(crate::keys::next_region);
             let suggest = Closure::<dyn FnMut(String, u32)>::new(move |text: String, at: u32| {
-                host::view(Ask::Suggest { ask: 0, text, at });
+                host::view(Ask::Suggest { request_id: 0, text, at });
             });
             if let Some(element) = node.cast::<web_sys::HtmlElement>() {
                 let hooks = Hooks::new()

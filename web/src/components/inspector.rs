@@ -277,7 +277,7 @@ pub fn footer(props: &FooterProps) -> Html {
 /// The leaf after (or before) a path among those a person wrote, or among all leaves when there are none.
 pub fn neighbour(value: &Value, path: Option<&str>, by: i32) -> Option<String> {
     let yours: Vec<&Field> =
-        value.fields.iter().filter(|f| f.leaf && f.origin == protocol::query::Origin::You).collect();
+        value.fields.iter().filter(|f| f.leaf && f.origin == protocol::query::Origin::User).collect();
     let list: Vec<&Field> =
         if yours.is_empty() { value.fields.iter().filter(|f| f.leaf).collect() } else { yours };
     let count = i32::try_from(list.len()).ok().filter(|n| *n > 0)?;
@@ -337,10 +337,10 @@ mod tests {
         let field = |path: &str, leaf, origin| Field { path: path.into(), leaf, origin, ..Field::default() };
         let value = Value {
             fields: vec![
-                field("kind", true, Origin::You),
-                field("spec", false, Origin::You),
+                field("kind", true, Origin::User),
+                field("spec", false, Origin::User),
                 field("spec.dnsPolicy", true, Origin::Defaults),
-                field("spec.image", true, Origin::You),
+                field("spec.image", true, Origin::User),
             ],
             ..Value::default()
         };

@@ -1,7 +1,7 @@
 //! The lesson panel: the list of lessons, or the running one: a step's text, its prediction, its goals with their reasons,
 //! hints. The engine checks and fills in; here it is drawn, and the stage is brought to what a step is about.
 
-use protocol::lesson::{About, Act, Goal, Lesson, Line, Predict, Run, Step};
+use protocol::lesson::{Goal, Lesson, LessonAction, LessonSummary, Line, Predict, Run, Step};
 use protocol::{Fault, Input};
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ pub struct Props {
     pub world: u32,
     pub lesson: Option<Ptr<Lesson>>,
     /// What the lessons say of themselves, in their order.
-    pub list: Ptr<Vec<(u32, Result<About, String>)>>,
+    pub list: Ptr<Vec<(u32, Result<LessonSummary, String>)>>,
     /// How far each was played, and how many a file of progress had that was just read.
     pub reached: Ptr<Vec<Reached>>,
     pub taken: Option<u32>,
@@ -50,7 +50,7 @@ pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
     html! { <>{ for line.iter().map(run) }</> }
 }
 
-fn act(act: Act) -> Callback<MouseEvent> {
+fn act(act: LessonAction) -> Callback<MouseEvent> {
     Callback::from(move |_: MouseEvent| host::input(Input::Lesson(act.clone())))
 }
 
@@ -117,7 +117,7 @@ fn running(
     let leave = {
         let read = read.clone();
         Callback::from(move |_: MouseEvent| {
-            host::input(Input::Lesson(Act::Continue { step: number }));
+            host::input(Input::Lesson(LessonAction::Continue { step: number }));
             read.set(at + 1);
         })
     };
@@ -157,11 +157,11 @@ fn running(
             }
             <div class="row gap wrap acts">
                 if at > 0 { <button class="btn sm" onclick={go(at - 1)} data-do="before">{ t.s("lesson.before") }</button> }
-                if current && step.hints.len() < usize::from(step.hints_in_all) {
-                    <button class="btn sm" onclick={act(Act::Hint)} data-do="hint">{ t.f("lesson.hint", &[("n", (step.hints.len() + 1).to_string())]) }</button>
+                if current && step.hints.len() < usize::from(step.hint_count) {
+                    <button class="btn sm" onclick={act(LessonAction::Hint)} data-do="hint">{ t.f("lesson.hint", &[("n", (step.hints.len() + 1).to_string())]) }</button>
                 }
                 if current && step.solution.is_empty() && !step.goals.is_empty() {
-                    <button class="btn sm" onclick={act(Act::Solution)} data-do="solution">{ t.s("lesson.solution.show") }</button>
+                    <button class="btn sm" onclick={act(LessonAction::Solution)} data-do="solution">{ t.s("lesson.solution.show") }</button>
                 }
                 <span class="sp" />
                 if at + 1 < lesson.steps.len() {
@@ -291,7 +291,7 @@ fn predict(t: T, said: &dyn Fn(&Line) -> Html, p: &Predict, step: u16, ran: bool
                 };
                 html! {
                     <button type="button" class={classes!("opt", chosen.then_some("on"), verdict.map(|v| v.1))} aria-pressed={chosen.to_string()}
-                        disabled={p.answer.is_some()} data-option={n.to_string()} onclick={act(Act::Answer { step, option: n })}>
+                        disabled={p.answer.is_some()} data-option={n.to_string()} onclick={act(LessonAction::Answer { step, option: n })}>
                         <span>{ said(option) }</span>
                         if let Some((word, class)) = verdict { <span class={classes!("lab", class)}>{ icon(if class == "ok" { "check" } else { "cross" }) }{ word }</span> }
                     </button>
@@ -317,7 +317,7 @@ fn goal(t: T, said: &dyn Fn(&Line) -> Html, g: &Goal) -> Html {
 struct ListProps {
     ui: Ui,
     world: u32,
-    list: Ptr<Vec<(u32, Result<About, String>)>>,
+    list: Ptr<Vec<(u32, Result<LessonSummary, String>)>>,
     reached: Ptr<Vec<Reached>>,
     taken: Option<u32>,
 }

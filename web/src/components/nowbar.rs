@@ -244,8 +244,8 @@ pub fn now_bar(props: &Props) -> Html {
     let mode = match (s.ran.mode, s.looking_back()) {
         (_, true) => t.s("clock.past"),
         (Mode::Paused, _) => t.s("clock.paused"),
-        (Mode::Going { speed: 1000 }, _) => t.s("clock.running"),
-        (Mode::Going { .. }, _) => t.s("clock.running"),
+        (Mode::RealTime { speed: 1000 }, _) => t.s("clock.running"),
+        (Mode::RealTime { .. }, _) => t.s("clock.running"),
         (Mode::Fast, _) => t.s("clock.stepping"),
     };
     let just = match (news(s), &s.now.last) {
@@ -393,7 +393,7 @@ mod tests {
 
     #[test]
     fn the_button_does_what_next_says() {
-        let going = Mode::Going { speed: 1000 };
+        let going = Mode::RealTime { speed: 1000 };
         assert_eq!(primary(&Session::default(), true), Primary::Loading);
         assert_eq!(primary(&session(Now::default(), going), true), Primary::Apply);
         let at = Now { now: Some(StageSpan::default()), next: Some(Stage::Codec), ..Now::default() };

@@ -36,7 +36,7 @@ pub struct Props {
     /// The event at which the last leader was elected.
     pub election: Option<u64>,
     /// With heartbeats and their answers.
-    pub beats: bool,
+    pub heartbeats: bool,
     pub table: bool,
     pub width: f64,
 }
@@ -85,7 +85,7 @@ pub fn space_time(props: &Props) -> Html {
     let chosen = use_state(|| None::<u64>);
     let m = &props.messages;
     let view = props.ui.view.clone();
-    let beats = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Beats));
+    let heartbeats = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Beats));
     let election = |event| {
         let ui = props.ui.clone();
         Callback::from(move |_: MouseEvent| step::to(&ui, event))
@@ -114,7 +114,7 @@ pub fn space_time(props: &Props) -> Html {
         <section class="sec wide" aria-label={t.s("net.title")}>
             <div class="row under"><h3>{ t.s("net.title") }</h3><span class="sp" />
                 if let Some(event) = props.election { <button class="btn sm" data-do="election" onclick={election(event)}>{ t.s("net.election") }</button> }
-                <button class="btn sm" aria-pressed={props.beats.to_string()} onclick={beats}>{ t.s("net.beats") }</button></div>
+                <button class="btn sm" aria-pressed={props.heartbeats.to_string()} onclick={heartbeats}>{ t.s("net.beats") }</button></div>
             { for m.held.iter().take(HELD).map(|x| held(t, x)) }
             if !m.held.is_empty() { <p class="lab">{ t.s("net.duplicate.hint") }</p> }
             if m.held.len() > HELD { <p class="lab">{ t.f("cache.more", &[("n", num((m.held.len() - HELD) as u64))]) }</p> }

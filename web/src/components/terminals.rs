@@ -310,7 +310,7 @@ fn term_host(props: &PaneProps) -> Html {
             });
             let complete = Closure::<dyn FnMut(String, u32)>::new(move |line: String, at: u32| {
                 ASKED.with(|asked| *asked.borrow_mut() = id);
-                host::view(Ask::Complete { ask: id, term: id, line, at });
+                host::view(Ask::Complete { request_id: id, term: id, line, at });
             });
             let leave = Closure::<dyn FnMut(bool)>::new(crate::keys::next_region);
             if let Some(element) = node.cast::<web_sys::HtmlElement>() {

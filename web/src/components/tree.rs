@@ -16,7 +16,7 @@ use crate::ui::Ui;
 /// The class that carries an origin's muted tint and texture.
 pub fn origin_class(origin: Origin) -> &'static str {
     match origin {
-        Origin::You => "o-you",
+        Origin::User => "o-you",
         Origin::Defaults => "o-defaults",
         Origin::Annotation => "o-annotation",
         Origin::ManagedFields => "o-managed",
@@ -31,7 +31,7 @@ pub fn origin_class(origin: Origin) -> &'static str {
 /// The locale key of an origin's name.
 pub fn origin_key(origin: Origin) -> &'static str {
     match origin {
-        Origin::You => "origin.you",
+        Origin::User => "origin.you",
         Origin::Defaults => "origin.defaults",
         Origin::Annotation => "origin.annotation",
         Origin::ManagedFields => "origin.managed",
@@ -92,7 +92,7 @@ pub fn encoded(value: &Value) -> Option<&protocol::query::Layer> {
 /// How many leaves are the person's and how many were added.
 pub fn count(value: &Value) -> (u64, u64) {
     let leaves = || value.fields.iter().filter(|f| f.leaf);
-    let yours = leaves().filter(|f| f.origin == Origin::You).count();
+    let yours = leaves().filter(|f| f.origin == Origin::User).count();
     (yours as u64, (leaves().count() - yours) as u64)
 }
 
@@ -112,7 +112,7 @@ fn end(fields: &[Field], i: usize) -> usize {
 
 /// What is closed at first: branches of the object without a leaf of the person's.
 fn closed_at_first(fields: &[Field]) -> BTreeSet<Id> {
-    let yours = |f: &Field| f.leaf && f.origin == Origin::You;
+    let yours = |f: &Field| f.leaf && f.origin == Origin::User;
     let closed = |i: &usize| {
         let f = &fields[*i];
         !f.leaf && !f.path.is_empty() && !fields[*i..end(fields, *i)].iter().any(yours)
@@ -256,7 +256,7 @@ fn row(props: &RowProps) -> Html {
     });
     let range = range(&props.value, i);
     let is_hot = hot.is(&field.path);
-    let note = (field.leaf && field.origin != Origin::You && field.origin != Origin::Unknown)
+    let note = (field.leaf && field.origin != Origin::User && field.origin != Origin::Unknown)
         .then(|| t.s(origin_key(field.origin)));
     let has_wire = field.number > 0;
     html! {

@@ -33,7 +33,7 @@ pub type Slots = BTreeMap<String, Slot>;
 /// that are at most twelve share one.
 pub fn deal(fields: &[Field]) -> Slots {
     let leaves: Vec<&str> =
-        fields.iter().filter(|f| f.leaf && f.origin == Origin::You).map(|f| f.path.as_str()).collect();
+        fields.iter().filter(|f| f.leaf && f.origin == Origin::User).map(|f| f.path.as_str()).collect();
     let mut depth = leaves.iter().map(|path| parts(path)).max().unwrap_or(0);
     loop {
         let mut groups: Vec<&str> = Vec::new();
@@ -186,7 +186,7 @@ mod tests {
     }
 
     fn leaf(path: String) -> Field {
-        Field { path, leaf: true, origin: Origin::You, ..Field::default() }
+        Field { path, leaf: true, origin: Origin::User, ..Field::default() }
     }
 
     #[test]

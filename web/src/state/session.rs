@@ -146,7 +146,7 @@ pub struct Session {
     /// The running lesson.
     pub lesson: Option<Ptr<lesson::Lesson>>,
     /// What lessons say of themselves, by the number they were asked with.
-    pub lessons: Ptr<Vec<(u32, Result<lesson::About, String>)>>,
+    pub lessons: Ptr<Vec<(u32, Result<lesson::LessonSummary, String>)>>,
     /// How far lessons were played in this browser.
     pub reached: Ptr<Vec<Reached>>,
     /// How many lessons a file of progress had that was just read.
@@ -184,7 +184,7 @@ impl Session {
 
     /// Time runs on by itself, not only up to some end.
     pub fn going(&self) -> bool {
-        matches!(self.ran.mode, Mode::Going { .. })
+        matches!(self.ran.mode, Mode::RealTime { .. })
     }
 
     /// A step is under way: what was asked for has not been reached.
@@ -370,10 +370,10 @@ impl Reducible for Session {
                             (term.busy, term.since) = (Some(command), at);
                         }
                         Event::QueryResult { id, result } => s.set_result(id, *result),
-                        Event::Lesson { ask, about } => {
+                        Event::Lesson { request_id, about } => {
                             let mut all = (*s.lessons).clone();
-                            all.retain(|(n, _)| *n != ask);
-                            all.push((ask, about));
+                            all.retain(|(n, _)| *n != request_id);
+                            all.push((request_id, about));
                             all.sort_by_key(|(n, _)| *n);
                             s.lessons = Ptr::new(all);
                         }

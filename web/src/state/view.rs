@@ -187,7 +187,7 @@ pub struct View {
     /// The revision that Keyspace reads; `None`: the newest.
     pub at: Option<i64>,
     /// Heartbeats are among the messages.
-    pub beats: bool,
+    pub heartbeats: bool,
     pub subject: Subject,
     pub carried: Carried,
     pub own: Rc<Own>,
@@ -240,7 +240,7 @@ impl View {
             table: false,
             cache: "pods".into(),
             at: None,
-            beats: false,
+            heartbeats: false,
             subject: Subject::default(),
             carried: Carried::default(),
             own: Rc::default(),
@@ -534,7 +534,7 @@ impl Reducible for View {
                 v.at = at;
                 v.revision = at;
             }
-            ViewAction::Beats => v.beats = !v.beats,
+            ViewAction::Beats => v.heartbeats = !v.heartbeats,
             ViewAction::Subject(subject) => v.subject = subject,
             ViewAction::Carried(carried) => v.carried = carried,
             ViewAction::Own(own) => v.own = own,

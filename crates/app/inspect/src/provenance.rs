@@ -65,7 +65,7 @@ impl Provenance {
         let text = json.to_text();
         for path in leaves(text.as_bytes()).into_keys() {
             if by_user || self.of(&path, "") == Origin::Unknown {
-                self.0.entry(path).or_insert(Origin::You);
+                self.0.entry(path).or_insert(Origin::User);
             }
         }
     }

@@ -11,7 +11,7 @@ use crate::prose::{Prose, UNKNOWN};
 use cel::Program;
 use cel::Value;
 use protocol::Input;
-use protocol::lesson::{self as page, Act, Lang};
+use protocol::lesson::{self as page, Lang, LessonAction};
 use std::collections::BTreeMap;
 
 const SECOND: u64 = 1_000_000_000;
@@ -168,16 +168,18 @@ impl Session {
         }
     }
 
-    fn act(&mut self, act: &Act) {
+    fn act(&mut self, act: &LessonAction) {
         let at = self.steps.len();
         let step = &self.lesson.steps[at - 1];
         let begun = &mut self.steps[at - 1];
         match act {
             _ if self.done => {}
-            Act::Solution => begun.solved = true,
-            Act::Hint => begun.hints = (begun.hints + 1).min(step.hints.len() as u16),
-            Act::Continue { step: n } => begun.left |= usize::from(*n) == at && step.goals.is_empty(),
-            Act::Answer { step: n, option } => {
+            LessonAction::Solution => begun.solved = true,
+            LessonAction::Hint => begun.hints = (begun.hints + 1).min(step.hints.len() as u16),
+            LessonAction::Continue { step: n } => {
+                begun.left |= usize::from(*n) == at && step.goals.is_empty()
+            }
+            LessonAction::Answer { step: n, option } => {
                 let options = step.predict.as_ref().map_or(0, |p| p.options.len());
                 let there = (1..=options).contains(&usize::from(*option)) && usize::from(*n) == at;
                 if there && begun.answer.is_none() {
@@ -213,10 +215,10 @@ fn fill(now: &Now, program: &Program) -> (String, String) {
 }
 
 /// What a list of lessons shows.
-pub fn about(lesson: &Lesson, lang: Lang) -> page::About {
+pub fn about(lesson: &Lesson, lang: Lang) -> page::LessonSummary {
     // Nothing runs yet that could fill these.
     let line = |p: &Prose| p.line(&|_| UNKNOWN.to_owned());
-    page::About {
+    page::LessonSummary {
         id: lesson.id.clone(),
         title: line(lesson.title.get(lang)),
         question: line(lesson.question.get(lang)),
@@ -275,7 +277,7 @@ fn render(
         command: step.command.clone(),
         goals: step.goals.iter().zip(&begun.goals).map(goal).collect(),
         hints: step.hints.iter().take(usize::from(begun.hints)).map(|h| h.get(lang).line(&late)).collect(),
-        hints_in_all: step.hints.len() as u16,
+        hint_count: step.hints.len() as u16,
         may_continue: !ended && answered && step.goals.is_empty(),
         after: match &step.after {
             Some(text) if ended => text.get(lang).line(&late),

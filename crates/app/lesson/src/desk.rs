@@ -79,9 +79,9 @@ impl Desk {
                 self.windows.insert(id, (lang, Vec::new()));
                 self.changed = true;
             }
-            Command::View(View::Lesson { ask, text, lang }) => {
+            Command::View(View::Lesson { request_id, text, lang }) => {
                 let about = parse(&text).map(|l| about(&l, lang));
-                self.events.push(Event::Lesson { ask, about });
+                self.events.push(Event::Lesson { request_id, about });
             }
             Command::Input(input) if self.session.is_some() => {
                 if !matches!(input, protocol::Input::Lesson(_)) {

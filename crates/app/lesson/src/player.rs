@@ -2,7 +2,7 @@
 
 use crate::desk::Desk;
 use crate::moves::Move;
-use protocol::lesson::Act;
+use protocol::lesson::LessonAction;
 use protocol::{Command, Event, Fault, Input};
 use std::collections::BTreeSet;
 
@@ -85,7 +85,7 @@ impl Player {
                 if !self.settle(asks) {
                     return Err("no question is open".to_owned());
                 }
-                self.input(Input::Lesson(Act::Answer { step: self.step(), option: *option }));
+                self.input(Input::Lesson(LessonAction::Answer { step: self.step(), option: *option }));
             }
             Move::Continue => {
                 let waits = |d: &Desk| {
@@ -94,7 +94,7 @@ impl Player {
                 if !self.settle(waits) {
                     return Err("this step has goals".to_owned());
                 }
-                self.input(Input::Lesson(Act::Continue { step: self.step() }));
+                self.input(Input::Lesson(LessonAction::Continue { step: self.step() }));
             }
             Move::Line { terminal, line, wait } => {
                 self.terminal(*terminal);

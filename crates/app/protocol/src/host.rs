@@ -80,7 +80,7 @@ pub fn head(progress: &RunProgress) -> [u8; HEAD] {
     let mut head = [0; HEAD];
     let (mode, speed) = match progress.mode {
         Mode::Paused => (0, 0),
-        Mode::Going { speed } => (1, speed),
+        Mode::RealTime { speed } => (1, speed),
         Mode::Fast => (2, 0),
     };
     head[0] = mode;
@@ -102,7 +102,7 @@ pub fn split(response: &[u8]) -> Result<(RunProgress, &[u8]), String> {
     let u64_at = |at: usize| u64::from_le_bytes(head[at..at + 8].try_into().expect("eight bytes"));
     let mode = match head[0] {
         0 => Mode::Paused,
-        1 => Mode::Going { speed: u32::from_le_bytes(head[4..8].try_into().expect("four bytes")) },
+        1 => Mode::RealTime { speed: u32::from_le_bytes(head[4..8].try_into().expect("four bytes")) },
         _ => Mode::Fast,
     };
     let next = Some(u64_at(24)).filter(|&n| n != u64::MAX);
@@ -129,7 +129,7 @@ mod tests {
             now: 13_080_414_000,
             next: None,
             revision: 224,
-            mode: Mode::Going { speed: 500 },
+            mode: Mode::RealTime { speed: 500 },
             dirty: false,
             pending_events: true,
         };

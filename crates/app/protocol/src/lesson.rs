@@ -17,7 +17,7 @@ pub enum Lang {
 
 /// A learner's action, logged for grading by replay. Steps and options are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Act {
+pub enum LessonAction {
     /// Answers a prediction. Only the first answer to the current step counts.
     Answer { step: u16, option: u16 },
     /// Completes a step that has no goals. Ignored until its prediction is answered.
@@ -45,7 +45,7 @@ pub type Line = Vec<Run>;
 
 /// The summary shown in the list of lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct About {
+pub struct LessonSummary {
     /// Kebab-case; names the lesson in links and results.
     pub id: String,
     /// Computed values are placeholders until the lesson starts.
@@ -61,7 +61,7 @@ pub struct About {
 /// The running lesson.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Lesson {
-    pub about: About,
+    pub about: LessonSummary,
     /// The steps started so far. The last is the current one, unless the lesson is done.
     pub steps: Vec<Step>,
     /// The last step has ended.
@@ -85,15 +85,15 @@ pub struct Step {
     pub predict: Option<Predict>,
     /// A command that the page offers to type into the terminal; may be empty.
     pub command: String,
-    /// Conditions for completing the step. Without any, [`Act::Continue`] completes it.
+    /// Conditions for completing the step. Without any, [`LessonAction::Continue`] completes it.
     pub goals: Vec<Goal>,
     /// The hints revealed so far.
     pub hints: Vec<Line>,
     /// Number of hints, including the revealed ones.
-    pub hints_in_all: u16,
+    pub hint_count: u16,
     /// The inputs of the solution, once revealed.
     pub solution: Vec<Input>,
-    /// The step waits for [`Act::Continue`].
+    /// The step waits for [`LessonAction::Continue`].
     pub may_continue: bool,
     /// The takeaway, shown when the step is complete.
     pub after: Line,

@@ -135,7 +135,7 @@ pub enum Input {
         stage: Stage,
     },
     /// An action in the running lesson.
-    Lesson(lesson::Act),
+    Lesson(lesson::LessonAction),
 }
 
 /// A fault to inject or clear. Processes are identified by name (`m1`, `kube-apiserver`), and held messages
@@ -206,11 +206,11 @@ pub enum Event {
     /// The complete new result of a subscription.
     QueryResult { id: SubscriptionId, result: Box<QueryResult> },
     /// The response to [`View::Check`], in source order.
-    Diagnostics { ask: u32, list: Vec<Diagnostic> },
+    Diagnostics { request_id: u32, list: Vec<Diagnostic> },
     /// The response to [`View::Complete`]. A suggestion replaces the text from byte `from` to the cursor.
-    Completions { ask: u32, from: u32, list: Vec<Suggestion> },
+    Completions { request_id: u32, from: u32, list: Vec<Suggestion> },
     /// The response to [`View::Suggest`], in the same form.
-    Suggestions { ask: u32, from: u32, list: Vec<Suggestion> },
+    Suggestions { request_id: u32, from: u32, list: Vec<Suggestion> },
     /// A program such as `kubectl edit` opens the file `name` in the editor and waits for [`Input::Edited`].
     Edit { effect: u64, term: TermId, name: String, text: String },
     /// A command about `subject`, such as a process or path, failed. `reason` is for display.
@@ -218,7 +218,7 @@ pub enum Event {
     /// A [`Fault::Lead`] did not make this member the leader.
     LeaderTransferFailed { process: String },
     /// The response to [`View::Lesson`], or the errors in the lesson file.
-    Lesson { ask: u32, about: Result<lesson::About, String> },
+    Lesson { request_id: u32, about: Result<lesson::LessonSummary, String> },
 }
 
 /// The state of the simulation after a call. The worker uses it to schedule the next one.
@@ -247,7 +247,7 @@ pub enum Mode {
     #[default]
     Paused,
     /// At `speed`/1000 times real time.
-    Going { speed: u32 },
+    RealTime { speed: u32 },
     /// As fast as possible, including while a step is in progress.
     Fast,
 }

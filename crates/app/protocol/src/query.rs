@@ -61,7 +61,7 @@ pub enum Query {
     /// The state of encryption at rest, and the effect that the `draft` configuration would have.
     Encryption { draft: Option<String> },
     /// The latest `count` Raft messages, optionally including heartbeats.
-    Messages { count: u16, beats: bool },
+    Messages { count: u16, heartbeats: bool },
     /// The revisions that changed the keys under a prefix.
     Axis { prefix: String },
     /// Metrics over virtual time.

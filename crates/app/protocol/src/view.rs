@@ -21,13 +21,13 @@ pub enum View {
     /// Replaces the breakpoints.
     Breakpoints(Vec<Breakpoint>),
     /// Requests [`crate::Event::Diagnostics`] for a manifest, or for a shell script that starts with `#!`.
-    Check { ask: u32, text: String },
+    Check { request_id: u32, text: String },
     /// Requests [`crate::Event::Suggestions`] for byte offset `at` of a manifest.
-    Suggest { ask: u32, text: String, at: u32 },
+    Suggest { request_id: u32, text: String, at: u32 },
     /// Requests [`crate::Event::Completions`] for byte offset `at` of a command line.
-    Complete { ask: u32, term: TermId, line: String, at: u32 },
+    Complete { request_id: u32, term: TermId, line: String, at: u32 },
     /// Requests the summary of a lesson file, as [`crate::Event::Lesson`].
-    Lesson { ask: u32, text: String, lang: Lang },
+    Lesson { request_id: u32, text: String, lang: Lang },
 }
 
 /// Which request is followed.

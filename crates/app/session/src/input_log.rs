@@ -57,7 +57,7 @@ mod readable {
 
 /// Consumes one binary entry and returns its event index and encoded command.
 pub(crate) fn read_entry<'a>(bytes: &mut &'a [u8]) -> Result<(u64, &'a [u8]), String> {
-    let cut = || "the log of inputs is cut short".to_owned();
+    let cut = || "the input log is truncated".to_owned();
     let (event, rest) = bytes.split_first_chunk::<8>().ok_or_else(cut)?;
     let (len, rest) = rest.split_first_chunk::<4>().ok_or_else(cut)?;
     let (command, rest) = rest.split_at_checked(u32::from_le_bytes(*len) as usize).ok_or_else(cut)?;
@@ -68,7 +68,7 @@ pub(crate) fn read_entry<'a>(bytes: &mut &'a [u8]) -> Result<(u64, &'a [u8]), St
 pub(crate) fn decode_entry(event: u64, command: &[u8]) -> Result<LoggedInput, String> {
     match protocol::decode(command)? {
         Command::Input(input) => Ok(LoggedInput { event, input }),
-        _ => Err("the log holds something that is no input".to_owned()),
+        _ => Err("the log has a command that is not an input".to_owned()),
     }
 }
 

@@ -211,7 +211,7 @@ impl Probe<'_> {
         f: impl FnOnce(&apiserver::registry::Registry) -> Result<T, String>,
     ) -> Result<T, String> {
         let (name, group) = resource.split_once('.').unwrap_or((resource, ""));
-        let plane = self.world.apiserver().ok_or("this world has no API server")?;
+        let plane = self.world.apiserver().ok_or("this cluster has no API server")?;
         let found = plane.with_server(|s| s.registry(group, name));
         let registry = found.ok_or("kube-apiserver is not running")?;
         f(&*registry.ok_or_else(|| format!("the server doesn't have a resource type {resource:?}"))?)
@@ -248,7 +248,7 @@ fn text(bytes: &[u8]) -> String {
 /// A stored value as the API server reads it.
 fn object(r: &apiserver::registry::Registry, kv: &KeyValue) -> Result<Json, String> {
     let transformer = r.storage.store.transformer();
-    let plain: Bytes = if transformer.is_chain() || kv.value.starts_with(b"k8s:enc:") {
+    let plain: Bytes = if transformer.is_chain() || kv.value.starts_with(inspect::ENCRYPTED_PREFIX) {
         transformer.open(&kv.value, &kv.key).result.map_err(|e| e.to_string())?.0.into()
     } else {
         kv.value.clone()

@@ -115,13 +115,13 @@ impl Session {
                 let hold = Hold { trace: trace.map(TraceId), stage: Some(stage) };
                 self.world.sim().trace().release(&hold);
             }
-            Input::Lesson(_) => self.outbox.reject("lesson", "this world has none"),
+            Input::Lesson(_) => self.outbox.reject("lesson", "no lesson is running"),
         }
     }
 
     /// Validates the configuration first: unlike editing the file by hand, this cannot take the server down.
     fn set_encryption(&self, config: Option<&str>) -> Result<(), String> {
-        let apiserver = self.world.apiserver().ok_or("this world has no API server")?;
+        let apiserver = self.world.apiserver().ok_or("this cluster has no API server")?;
         if let Some(text) = config {
             EncryptionConfiguration::load(ENCRYPTION_CONFIG, Some(text.as_bytes()), false)
                 .map_err(|e| e.to_string())?;
@@ -142,18 +142,18 @@ impl Session {
                 };
                 self.world.sim().trace().set_breakpoints(list.iter().map(point).collect());
             }
-            View::Check { ask, text } => {
+            View::Check { request_id, text } => {
                 let list = diagnostics::check(&text);
-                self.outbox.push(Event::Diagnostics { ask, list });
+                self.outbox.push(Event::Diagnostics { request_id, list });
             }
-            View::Suggest { ask, text, at } => {
+            View::Suggest { request_id, text, at } => {
                 let (from, list) = manifest_completion::suggest(&text, at as usize);
-                self.outbox.push(Event::Suggestions { ask, from: from as u32, list });
+                self.outbox.push(Event::Suggestions { request_id, from: from as u32, list });
             }
-            View::Complete { ask, term, line, at } => {
+            View::Complete { request_id, term, line, at } => {
                 let (from, list) =
                     shell_completion::complete(&self.world, self.terminals.cwd(term), &line, at as usize);
-                self.outbox.push(Event::Completions { ask, from: from as u32, list });
+                self.outbox.push(Event::Completions { request_id, from: from as u32, list });
             }
             View::Lesson { .. } => {} // Handled by the `lesson` crate.
         }

@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn a_world_is_the_same_on_the_other_side() {
+    fn link_round_trips() {
         let config = Config { seed: 7, members: 1, kube: false, ..Config::default() };
         let session = Session::boot(Boot { config: config.clone(), ..Boot::default() }).unwrap();
         let command = protocol::encode(&Command::Input(Input::TermEof { term: 1 }));
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn hostile_texts_are_refused() {
+    fn invalid_links_are_rejected() {
         assert!(open(b"").unwrap_err().starts_with("not a world: "));
         assert!(open("[".repeat(100_000).as_bytes()).unwrap_err().starts_with("not a world: "));
         let text = r#"{"format":"etcdscope link","version":9,"engine":"x","config":{},"runs":[]}"#;

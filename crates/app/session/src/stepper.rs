@@ -8,12 +8,12 @@ use sim::{Duration, Sim, Time, TraceId, TraceRecord};
 use trace::{Client, Stage};
 
 /// A step ends after this much virtual time without a stage.
-const STEP_PATIENCE: Duration = Duration::from_secs(60);
+const STEP_TIMEOUT: Duration = Duration::from_secs(60);
 /// The timeout once the request has finished, when only a backend commit or watch event can follow.
-const LAST_PATIENCE: Duration = Duration::from_millis(200);
+const FINISHED_TIMEOUT: Duration = Duration::from_millis(200);
 
 /// Where a step ends.
-enum Goal {
+enum StepTarget {
     Event,
     /// The named stage of the followed request, or its next one.
     Stage {
@@ -30,7 +30,7 @@ enum Goal {
 
 pub struct Stepper {
     mode: Mode,
-    goal: Option<Goal>,
+    target: Option<StepTarget>,
     follow: Follow,
     /// The request that `follow` resolves to, once it has started.
     followed: Option<TraceId>,
@@ -44,7 +44,7 @@ impl Stepper {
     pub fn new() -> Stepper {
         Stepper {
             mode: Mode::Paused,
-            goal: None,
+            target: None,
             follow: Follow::Nothing,
             followed: None,
             follow_after: TraceId(0),
@@ -73,16 +73,17 @@ impl Stepper {
     pub fn start(&mut self, run: Run, sim: &Sim) {
         sim.clear_stop();
         let (completions, now) = (sim.trace().completions(), sim.now());
-        let to_stage = |name| Goal::Stage { name, completions, until: now + self.timeout(sim), busy: false };
-        (self.mode, self.goal) = match run {
+        let to_stage =
+            |name| StepTarget::Stage { name, completions, until: now + self.timeout(sim), busy: false };
+        (self.mode, self.target) = match run {
             Run::Pause => (Mode::Paused, None),
-            Run::Go { speed } => (Mode::Going { speed }, None),
+            Run::Go { speed } => (Mode::RealTime { speed }, None),
             Run::Fast => (Mode::Fast, None),
-            Run::StepEvent => (Mode::Fast, Some(Goal::Event)),
+            Run::StepEvent => (Mode::Fast, Some(StepTarget::Event)),
             Run::StepStage => (Mode::Fast, Some(to_stage(None))),
             Run::UntilStage { stage } => (Mode::Fast, Some(to_stage(Some(stage)))),
             Run::UntilIdle { limit } => {
-                (Mode::Fast, Some(Goal::Idle { until: now + Duration::from_nanos(limit) }))
+                (Mode::Fast, Some(StepTarget::Idle { until: now + Duration::from_nanos(limit) }))
             }
         };
     }
@@ -94,25 +95,26 @@ impl Stepper {
             // Follow the request that hit the breakpoint.
             self.followed = sim.trace().last_completion().map(|s| s.trace);
         }
-        if sim.stop_requested() || self.goal_reached(sim, terminals) {
+        if sim.stop_requested() || self.target_reached(sim, terminals) {
             sim.clear_stop();
-            (self.mode, self.goal) = (Mode::Paused, None);
+            (self.mode, self.target) = (Mode::Paused, None);
         }
     }
 
-    fn goal_reached(&mut self, sim: &Sim, terminals: &Terminals) -> bool {
-        match &mut self.goal {
+    fn target_reached(&mut self, sim: &Sim, terminals: &Terminals) -> bool {
+        match &mut self.target {
             None => false,
-            Some(Goal::Event) => true,
-            Some(Goal::Idle { until }) => sim.now() >= *until || terminals.all_idle(),
-            Some(Goal::Stage { name, completions, until, busy }) => {
+            Some(StepTarget::Event) => true,
+            Some(StepTarget::Idle { until }) => sim.now() >= *until || terminals.all_idle(),
+            Some(StepTarget::Stage { name, completions, until, busy }) => {
                 // If the command ends without a write, follow its last request.
                 if let (Follow::NextWrite(term), None) = (self.follow, self.followed) {
                     let runs = terminals.is_busy(term);
                     if *busy && !runs {
-                        let of = asked_in(term);
-                        self.followed =
-                            sim.trace().scan(self.follow_after, |t| t.rev().find(of).map(|t| t.id));
+                        let from_terminal = sent_from(term);
+                        self.followed = sim
+                            .trace()
+                            .scan(self.follow_after, |t| t.rev().find(from_terminal).map(|t| t.id));
                         return true;
                     }
                     *busy |= runs;
@@ -125,35 +127,35 @@ impl Stepper {
                 // A watch command may never write or end, so follow the watch.
                 let waits = matches!(self.follow, Follow::NextWrite(_)) && self.followed.is_none();
                 if let (Follow::NextWrite(term), None) = (self.follow, self.followed)
-                    && let Some(watch) = begun_watch(sim, term)
+                    && let Some(watch) = started_watch(sim, term)
                 {
                     self.followed = Some(watch);
                     return true;
                 }
                 // One event, such as a backend commit, can complete stages of several requests.
-                let mine: Vec<Stage> = match self.followed {
-                    Some(t) => passed_at(sim, t, sim.event()),
+                let completed: Vec<Stage> = match self.followed {
+                    Some(t) => completed_at(sim, t, sim.event()),
                     None if waits => Vec::new(),
                     None => sim.trace().last_completion().map(|s| s.stage).into_iter().collect(),
                 };
                 // Stages of other requests do not extend the timeout.
-                if waits || !mine.is_empty() {
-                    *until = sim.now() + STEP_PATIENCE;
+                if waits || !completed.is_empty() {
+                    *until = sim.now() + STEP_TIMEOUT;
                 }
-                let there = match name {
-                    Some(name) => mine.contains(name),
-                    None => !mine.is_empty(),
+                let reached = match name {
+                    Some(name) => completed.contains(name),
+                    None => !completed.is_empty(),
                 };
-                there || sim.now() >= *until
+                reached || sim.now() >= *until
             }
         }
     }
 
     fn timeout(&self, sim: &Sim) -> Duration {
-        let answered =
+        let responded =
             |r: &TraceRecord| r.spans.iter().any(|s| s.stage == Some(Stage::Response) && s.end.is_some());
-        let open = |t| sim.trace().get(t).is_none_or(|r| r.is_open() && !answered(&r));
-        if self.followed.is_none_or(open) { STEP_PATIENCE } else { LAST_PATIENCE }
+        let open = |t| sim.trace().get(t).is_none_or(|r| r.is_open() && !responded(&r));
+        if self.followed.is_none_or(open) { STEP_TIMEOUT } else { FINISHED_TIMEOUT }
     }
 
     /// Resolves [`Follow::NextWrite`] once the terminal has started a write.
@@ -163,15 +165,15 @@ impl Stepper {
         if self.followed.is_some() || trace.newest() == self.scanned {
             return;
         }
-        let of = asked_in(term);
-        let write = |t: &&TraceRecord| of(t) && t.request.is_write();
+        let from_terminal = sent_from(term);
+        let write = |t: &&TraceRecord| from_terminal(t) && t.request.is_write();
         self.followed = trace.scan(self.scanned, |new| new.filter(write).map(|t| t.id).next());
         self.scanned = trace.newest();
     }
 }
 
 /// Returns the stages that a request completed in one event.
-fn passed_at(sim: &Sim, trace: TraceId, event: u64) -> Vec<Stage> {
+fn completed_at(sim: &Sim, trace: TraceId, event: u64) -> Vec<Stage> {
     sim.trace().scan(TraceId(trace.0.saturating_sub(1)), |traces| {
         let spans = traces.next().filter(|t| t.id == trace).map_or(&[][..], |t| &t.spans);
         spans.iter().filter(|s| s.passed && s.end_event == event).filter_map(|s| s.stage).collect()
@@ -179,17 +181,17 @@ fn passed_at(sim: &Sim, trace: TraceId, event: u64) -> Vec<Stage> {
 }
 
 /// Returns the watch that a terminal's command has just started.
-fn begun_watch(sim: &Sim, term: TermId) -> Option<TraceId> {
+fn started_watch(sim: &Sim, term: TermId) -> Option<TraceId> {
     let last = sim.trace().last_completion().filter(|s| s.stage == Stage::Http)?;
     let watches = |t: &TraceRecord| request_trace::info(t).is_some_and(|info| info.verb == "watch");
-    let of = asked_in(term);
+    let from_terminal = sent_from(term);
     sim.trace().scan(TraceId(last.trace.0.saturating_sub(1)), |new| {
-        new.next().filter(|t| t.id == last.trace && of(t) && watches(t)).map(|t| t.id)
+        new.next().filter(|t| t.id == last.trace && from_terminal(t) && watches(t)).map(|t| t.id)
     })
 }
 
 /// Returns a predicate for requests that may come from the terminal.
-fn asked_in(term: TermId) -> impl Fn(&&TraceRecord) -> bool {
+fn sent_from(term: TermId) -> impl Fn(&&TraceRecord) -> bool {
     let name = format!("terminal {term}");
     move |t| t.client.name() == name || matches!(t.client, Client::Kubectl | Client::Etcdctl)
 }

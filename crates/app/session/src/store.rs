@@ -40,7 +40,9 @@ pub fn trace_of_revision(world: &World, revision: i64) -> Option<TraceRecord> {
 pub fn decrypt(world: &World, key: &[u8], stored: &Bytes) -> Result<Bytes, String> {
     match world.with_apiserver(|server| decrypt_with(server, key, stored)) {
         Some(result) => result,
-        None if stored.starts_with(b"k8s:enc:") => Err("kube-apiserver is not running".to_owned()),
+        None if stored.starts_with(inspect::ENCRYPTED_PREFIX) => {
+            Err("kube-apiserver is not running".to_owned())
+        }
         None => Ok(stored.clone()),
     }
 }
@@ -54,7 +56,7 @@ pub fn decrypt_with(server: &apiserver::ApiServer, key: &[u8], stored: &Bytes) -
         Some(r) => r.storage.store.transformer(),
         None => encryption::Transformer::identity(),
     };
-    if !transformer.is_chain() && !stored.starts_with(b"k8s:enc:") {
+    if !transformer.is_chain() && !stored.starts_with(inspect::ENCRYPTED_PREFIX) {
         return Ok(stored.clone());
     }
     transformer.open(stored, key).result.map(|(plain, _)| plain.into()).map_err(|e| e.to_string())

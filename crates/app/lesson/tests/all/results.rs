@@ -3,7 +3,7 @@
 use lesson::grade::{Grade, grade};
 use lesson::result::Outcome;
 use lesson::{Move, Player};
-use protocol::lesson::{Act, Lang, Run};
+use protocol::lesson::{Lang, LessonAction, Run};
 use protocol::query::{Query, QueryResult, SubscriptionId};
 use protocol::{Command, Event, Input, View};
 use session::input_log::LoggedInput;
@@ -138,7 +138,7 @@ fn edited_and_strange_results_are_refused_with_the_reason() {
 #[test]
 fn the_window_tells_only_what_may_be_known() {
     let mut p = played(&[]);
-    let mut window = |act: Option<Act>| {
+    let mut window = |act: Option<LessonAction>| {
         if let Some(act) = act {
             p.desk.handle(Command::Input(Input::Lesson(act)));
         }
@@ -158,15 +158,19 @@ fn the_window_tells_only_what_may_be_known() {
     let step = &l.steps[0];
     assert_eq!(step.text, [vec![text("At "), Run::Value("1".into()), text(".")]]);
     let predict = step.predict.as_ref().expect("a question");
-    assert_eq!((predict.right, predict.why.len(), step.hints.len(), step.hints_in_all), (None, 0, 0, 3));
+    assert_eq!((predict.right, predict.why.len(), step.hints.len(), step.hint_count), (None, 0, 0, 3));
     assert_eq!(step.goals[0].unmet, [text("Nothing at "), Run::Value("2".into()), text(".")]);
     assert_eq!(step.goals[0].error, "key(\"/a\") is not there");
     assert!(step.solution.is_empty() && !step.may_continue);
-    let l = window(Some(Act::Answer { step: 1, option: 1 }));
+    let l = window(Some(LessonAction::Answer { step: 1, option: 1 }));
     assert_eq!(l.steps[0].predict.as_ref().map(|p| (p.answer, p.right)), Some((Some(1), Some(2))));
     // A second answer, and one to a step that is not current, do not count.
-    let l = window(Some(Act::Answer { step: 1, option: 2 }));
+    let l = window(Some(LessonAction::Answer { step: 1, option: 2 }));
     assert_eq!(l.steps[0].predict.as_ref().and_then(|p| p.answer), Some(1));
-    assert_eq!(window(Some(Act::Hint)).steps[0].hints, [vec![text("a")]]);
-    assert_eq!(window(Some(Act::Solution)).steps[0].solution.len(), 2, "what is entered, not the answer");
+    assert_eq!(window(Some(LessonAction::Hint)).steps[0].hints, [vec![text("a")]]);
+    assert_eq!(
+        window(Some(LessonAction::Solution)).steps[0].solution.len(),
+        2,
+        "what is entered, not the answer"
+    );
 }

@@ -23,7 +23,7 @@ pub struct Timer {
     /// The member's name.
     pub member: String,
     /// Time since the timer was reset.
-    pub silent: u64,
+    pub elapsed: u64,
     /// The election timeout is randomized for each term.
     pub timeout: u64,
 }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Origin {
     /// The user's manifest.
-    You,
+    User,
     /// Default values of the version.
     Defaults,
     /// kubectl's last-applied-configuration.

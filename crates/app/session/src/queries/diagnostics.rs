@@ -88,7 +88,7 @@ fn check_document(text: &str) -> Vec<Diagnostic> {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn diagnostics_stand_at_the_field_they_are_about() {
+    fn diagnostics_point_to_the_field() {
         let found =
             |text: &str| super::check(text).into_iter().map(|d| (d.line, d.message)).collect::<Vec<_>>();
         assert_eq!(

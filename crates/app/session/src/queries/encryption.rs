@@ -27,16 +27,16 @@ fn groups(store: &Store, below: &Bytes) -> Groups {
     for (key, index) in store.key_indexes(&KeyRange::new(below, &prefix_end(below))) {
         let Some(row) = store.row(index.modified()).filter(|r| !r.tombstone) else { continue };
         let value = &row.kv.value;
-        let begins = if value.starts_with(b"{") { "{".to_owned() } else { value_prefix(value) };
+        let stored_prefix = if value.starts_with(b"{") { "{".to_owned() } else { value_prefix(value) };
         let of = || (0, Bytes::copy_from_slice(key), value.clone());
-        out.entry(begins).or_insert_with(of).0 += 1;
+        out.entry(stored_prefix).or_insert_with(of).0 += 1;
     }
     out
 }
 
 /// Classifies a group of values by decrypting one of them.
-fn state(t: &Transformer, begins: &str, key: &[u8], value: &[u8]) -> (StoredState, String) {
-    if !t.is_chain() && !begins.starts_with("k8s:enc:") {
+fn state(t: &Transformer, stored_prefix: &str, key: &[u8], value: &[u8]) -> (StoredState, String) {
+    if !t.is_chain() && !stored_prefix.starts_with("k8s:enc:") {
         return (StoredState::Current, String::new());
     }
     match t.open(value, key).result {
@@ -60,28 +60,28 @@ fn draft(text: &str) -> Result<TransformerMap, String> {
 
 pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
     let draft = text.map(draft);
-    let said = draft.as_ref().map(|d| d.as_ref().map(rules).map_err(String::clone));
-    let mut out = Encryption { draft: said, ..Encryption::default() };
-    let Some(plane) = world.apiserver() else { return out };
+    let draft_rules = draft.as_ref().map(|d| d.as_ref().map(rules).map_err(String::clone));
+    let mut out = Encryption { draft: draft_rules, ..Encryption::default() };
+    let Some(supervisor) = world.apiserver() else { return out };
     let read = |path: &str| {
         world.files().read(path).map(|b| String::from_utf8_lossy(&b).into_owned()).unwrap_or_default()
     };
     let next = draft.as_ref().and_then(|d| d.as_ref().ok());
-    let looked = plane.with_server(|server| {
-        let seals = server.transformers();
+    let snapshot = supervisor.with_server(|server| {
+        let transformers = server.transformers();
         let resources: Vec<Resource> = server
             .registries()
             .iter()
             .map(|r| Resource {
                 name: super::watch_cache::qualified(&r.info.group, &r.info.resource),
                 prefix: r.storage.store.etcd_prefix().into(),
-                transformer: seals.lookup(&r.info.group, &r.info.resource),
+                transformer: transformers.lookup(&r.info.group, &r.info.resource),
                 next: next.map(|d| d.lookup(&r.info.group, &r.info.resource)),
             })
             .collect();
-        (resources, rules(&seals), server.flags().encryption_provider_config.clone(), server.ready())
+        (resources, rules(&transformers), server.flags().encryption_provider_config.clone(), server.ready())
     });
-    let Some((resources, rules, path, ready)) = looked else {
+    let Some((resources, rules, path, ready)) = snapshot else {
         out.error = read(APISERVER_LOG).lines().last().unwrap_or_default().to_owned();
         out.path = ENCRYPTION_CONFIG.to_owned();
         out.text = read(ENCRYPTION_CONFIG);
@@ -95,20 +95,22 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
     // Unencrypted resources that no rule matches share one row.
     let mut rest = StoredValues { prefix: "k8s\\0".to_owned(), ..StoredValues::default() };
     for r in &resources {
-        for (begins, (count, key, value)) in world.with_store(|s| groups(s, &r.prefix)).unwrap_or_default() {
-            let reads = |t: &Transformer| state(t, &begins, &key, &value).0 != StoredState::Unreadable;
+        for (stored_prefix, (count, key, value)) in
+            world.with_store(|s| groups(s, &r.prefix)).unwrap_or_default()
+        {
+            let reads = |t: &Transformer| state(t, &stored_prefix, &key, &value).0 != StoredState::Unreadable;
             if r.next.as_ref().is_some_and(|next| reads(&r.transformer) && !reads(next)) {
                 out.lost += count;
             }
-            if !r.transformer.is_chain() && !begins.starts_with("k8s:enc:") {
+            if !r.transformer.is_chain() && !stored_prefix.starts_with("k8s:enc:") {
                 rest.count += count;
                 continue;
             }
-            let (state, error) = state(&r.transformer, &begins, &key, &value);
+            let (state, error) = state(&r.transformer, &stored_prefix, &key, &value);
             let key = key.to_vec();
             out.stored.push(StoredValues {
                 resource: r.name.clone(),
-                prefix: begins,
+                prefix: stored_prefix,
                 count,
                 key,
                 state,
@@ -161,9 +163,10 @@ fn rotation(text: &str, stored: &[StoredValues]) -> Option<Vec<RotationStep>> {
 
     let old = keys.iter().rposition(|k| name(k) != name(&keys[newest]));
     let mut without = keys.clone();
-    let gone = old.map(|i| without.remove(i)).map(|k| name(&k)).unwrap_or_default();
-    let sealed = format!("k8s:enc:{provider}:v1:{gone}:");
-    let lost = stored.iter().filter(|s| !gone.is_empty() && s.prefix == sealed).map(|s| s.count).sum();
+    let removed = old.map(|i| without.remove(i)).map(|k| name(&k)).unwrap_or_default();
+    let removed_prefix = format!("k8s:enc:{provider}:v1:{removed}:");
+    let lost =
+        stored.iter().filter(|s| !removed.is_empty() && s.prefix == removed_prefix).map(|s| s.count).sum();
 
     let writes = newest == 0;
     let next = match (writes, stale, keys.len()) {
@@ -175,7 +178,7 @@ fn rotation(text: &str, stored: &[StoredValues]) -> Option<Vec<RotationStep>> {
     // With only one key, the later steps refer to the key that will be added.
     let one = keys.len() == 1;
     let new = if one { added.clone() } else { name(&keys[newest]) };
-    let gone = if one { name(&keys[0]) } else { gone };
+    let removed = if one { name(&keys[0]) } else { removed };
     let step = |kind, key: String, config, possible, values| RotationStep {
         kind,
         key,
@@ -195,7 +198,7 @@ fn rotation(text: &str, stored: &[StoredValues]) -> Option<Vec<RotationStep>> {
         step(Rotation::Add, new.clone(), with(add), one, 0),
         step(Rotation::Promote, new.clone(), with(first), !writes, 0),
         step(Rotation::Rewrite, new, String::new(), writes && stale > 0, behind),
-        step(Rotation::Remove, gone, with(without), writes && keys.len() > 1, lost),
+        step(Rotation::Remove, removed, with(without), writes && keys.len() > 1, lost),
     ])
 }
 
@@ -253,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_removed_too_early_takes_its_values_with_it() {
+    fn early_removal_counts_unreadable_values() {
         let steps = rotation(&config(&["key2", "key1"]), &[stored("key1", 3, StoredState::Stale)]);
         let remove = steps.expect("a keyed provider comes first").remove(3);
         assert_eq!((remove.kind, remove.key.as_str(), remove.values), (Rotation::Remove, "key1", 3));

@@ -8,7 +8,7 @@ use mvcc::{Row, Store};
 use protocol::query::{Key, KeyRow, Keys, Write};
 
 /// Limits for computing changed fields: the number of revisions and the value size in bytes.
-const COMPARED: (usize, u32) = (16, 16 * 1024);
+const DIFF_LIMITS: (usize, u32) = (16, 16 * 1024);
 
 fn row(r: &Row) -> KeyRow {
     let kv = &r.kv;
@@ -139,9 +139,9 @@ pub(super) fn key(world: &World, key: &[u8]) -> Key {
             writes: Vec::new(),
         }
     };
-    let mut life = world.with_store(look).unwrap_or_default();
-    life.writes = life.history.iter().rev().take(COMPARED.0).map(|row| write_of(world, row)).collect();
-    life
+    let mut result = world.with_store(look).unwrap_or_default();
+    result.writes = result.history.iter().rev().take(DIFF_LIMITS.0).map(|row| write_of(world, row)).collect();
+    result
 }
 
 fn write_of(world: &World, row: &KeyRow) -> Write {
@@ -149,7 +149,7 @@ fn write_of(world: &World, row: &KeyRow) -> Write {
     let trace = store::trace_of_revision(world, revision);
     let kv = world.with_store(|s| store::get(s, key, Some(revision)).ok()?).flatten();
     let plain =
-        kv.filter(|_| row.size <= COMPARED.1).and_then(|kv| store::decrypt(world, key, &kv.value).ok());
+        kv.filter(|_| row.size <= DIFF_LIMITS.1).and_then(|kv| store::decrypt(world, key, &kv.value).ok());
     let changes = plain.map(|plain| value::changes(world, key, revision, &plain, None)).unwrap_or_default();
     let mut fields: Vec<&str> = changes.iter().map(|change| two_levels(&change.path)).collect();
     fields.retain(|field| *field != "metadata.managedFields");

@@ -42,9 +42,9 @@ fn parents<'a>(above: &[&'a str], indent: usize, dashes: &[usize]) -> Vec<Option
         }
         let Some(l) = line(text) else { continue };
         // A dash can be in the same column as the list's key.
-        let mine =
+        let is_parent =
             l.indent < limit || (l.indent == limit && out.last() == Some(&None) && l.dashes.is_empty());
-        if mine {
+        if is_parent {
             out.push(Some(l.key));
             limit = l.indent;
             open.clone_from(&l.dashes);
@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn fields_of_the_struct_that_the_cursor_stands_in() {
+    fn fields_of_the_enclosing_struct() {
         let pod =
             "apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n  - name: a\n    ima|";
         assert_eq!(names(pod), ["image:", "imagePullPolicy:"]);
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn any_text_and_any_place_are_answered() {
+    fn malformed_text_does_not_panic() {
         let text = "apiVersion: v1\nkind: Pod\nspec:\n- - -\n   é: [\n---\n\t{";
         for at in 0..text.len() + 3 {
             suggest(text, at);

@@ -5,7 +5,7 @@ use protocol::query::{Cluster, Entry, Link, Member, Process, RaftRole};
 use raft::StateRole;
 use std::collections::BTreeMap;
 
-const LOG: u64 = 40;
+const MAX_LOG_ENTRIES: u64 = 40;
 
 fn row(process: &sim::Process, ready: bool) -> Process {
     let state = match (process.alive(), process.paused()) {
@@ -24,8 +24,8 @@ fn row(process: &sim::Process, ready: bool) -> Process {
 
 /// Returns the prefix that each configured resource is written with, such as `k8s:enc:aescbc:v1:key1:`.
 fn writing_providers(server: &apiserver::ApiServer) -> Vec<(String, String)> {
-    let seals = server.transformers();
-    seals.entries().map(|(resource, t)| (resource.to_string(), t.write_prefix())).collect()
+    let transformers = server.transformers();
+    transformers.entries().map(|(resource, t)| (resource.to_string(), t.write_prefix())).collect()
 }
 
 fn entry(e: &etcd_server::EntryView) -> Entry {
@@ -34,7 +34,7 @@ fn entry(e: &etcd_server::EntryView) -> Entry {
 
 /// Reads the persisted Raft state of a stopped member.
 pub fn member_on_disk(world: &World, index: usize) -> Option<Member> {
-    let (state, log) = world.etcd().on_disk(index, LOG as usize)?;
+    let (state, log) = world.etcd().on_disk(index, MAX_LOG_ENTRIES as usize)?;
     Some(Member {
         term: state.term,
         vote: state.vote,
@@ -53,7 +53,7 @@ pub(super) fn cluster(world: &World, crashed: &BTreeMap<usize, Member>) -> Clust
     for i in 0..cluster.len() {
         let process = cluster.process(i);
         out.processes.push(row(&process, true));
-        let Some(s) = cluster.status(i, LOG) else {
+        let Some(s) = cluster.status(i, MAX_LOG_ENTRIES) else {
             let gone = Member {
                 name: process.name().to_owned(),
                 id: cluster.member_id(i),
@@ -86,10 +86,10 @@ pub(super) fn cluster(world: &World, crashed: &BTreeMap<usize, Member>) -> Clust
             log: s.log.iter().map(entry).collect(),
         });
     }
-    if let Some(plane) = world.apiserver() {
-        let ready = plane.with_server(|s| s.ready()).unwrap_or(false);
-        out.processes.push(row(plane.process(), ready));
-        out.encryption = plane.with_server(writing_providers).unwrap_or_default();
+    if let Some(supervisor) = world.apiserver() {
+        let ready = supervisor.with_server(|s| s.ready()).unwrap_or(false);
+        out.processes.push(row(supervisor.process(), ready));
+        out.encryption = supervisor.with_server(writing_providers).unwrap_or_default();
     }
     if let Some(controllers) = world.controllers() {
         let all = controllers.names().into_iter().filter_map(|n| controllers.process(&n));

@@ -7,8 +7,8 @@ use etcd_server::metrics::Figures;
 use protocol::query::metrics::{Line, Metrics, Series, SeriesKind};
 use sim::{Duration, Time};
 
-const MOST: usize = 600;
-const FIRST: Duration = Duration::from_millis(100);
+const MAX_SAMPLES: usize = 600;
+const INITIAL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Sum, or sum and count, of a metric.
 type Total = (f64, f64);
@@ -47,16 +47,16 @@ struct Sample {
 }
 
 pub struct History {
-    every: Duration,
+    interval: Duration,
     next: Time,
     samples: Vec<Sample>,
     /// The API server's latest totals, cached by restart count and change count.
-    summed: Option<((u32, u64), [Total; SERVER.len()])>,
+    cached_totals: Option<((u32, u64), [Total; SERVER.len()])>,
 }
 
 impl Default for History {
     fn default() -> History {
-        History { every: FIRST, next: Time(0), samples: Vec::new(), summed: None }
+        History { interval: INITIAL_INTERVAL, next: Time(0), samples: Vec::new(), cached_totals: None }
     }
 }
 
@@ -75,12 +75,12 @@ impl History {
         if now < self.next {
             return;
         }
-        let server = world.apiserver().and_then(|plane| {
-            let metrics = plane.with_server(ApiServer::metrics)?;
-            let at = (plane.process().starts(), metrics.changes());
-            self.summed.take_if(|(then, _)| *then != at);
+        let server = world.apiserver().and_then(|supervisor| {
+            let metrics = supervisor.with_server(ApiServer::metrics)?;
+            let at = (supervisor.process().starts(), metrics.changes());
+            self.cached_totals.take_if(|(then, _)| *then != at);
             let sum = || (at, SERVER.map(|(name, _, without)| metrics.total(name, without)));
-            Some(self.summed.get_or_insert_with(sum).1)
+            Some(self.cached_totals.get_or_insert_with(sum).1)
         });
         let of_member = |i| world.etcd().figures(i).map(|f| MEMBER.map(|(_, _, total)| total(&f)));
         self.samples.push(Sample {
@@ -88,15 +88,15 @@ impl History {
             server,
             members: (0..world.etcd().len()).map(of_member).collect(),
         });
-        if self.samples.len() >= MOST {
+        if self.samples.len() >= MAX_SAMPLES {
             let mut n = 0;
             self.samples.retain(|_| {
                 n += 1;
                 n % 2 == 1
             });
-            self.every *= 2;
+            self.interval *= 2;
         }
-        self.next = now + self.every;
+        self.next = now + self.interval;
     }
 
     /// Returns all series. `names` labels the etcd members.
@@ -147,7 +147,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rates_and_means_are_of_the_time_since_the_sample_before() {
+    fn rates_and_means_are_per_interval() {
         let sample = |seconds: u64, n: f64| Sample {
             time: Time(seconds * 1_000_000_000),
             server: Some([(n, n * 2.0); SERVER.len()]),

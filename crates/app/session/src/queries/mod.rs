@@ -126,8 +126,8 @@ impl QueryContext<'_> {
             Query::Encryption { draft } => {
                 QueryResult::Encryption(Box::new(encryption::encryption(world, draft.as_deref())))
             }
-            Query::Messages { count, beats } => {
-                QueryResult::Messages(raft_messages::messages(world, *count, *beats))
+            Query::Messages { count, heartbeats } => {
+                QueryResult::Messages(raft_messages::messages(world, *count, *heartbeats))
             }
             Query::Axis { prefix } => {
                 QueryResult::Axis(world.with_store(|s| revision_axis::axis(s, prefix)).unwrap_or_default())

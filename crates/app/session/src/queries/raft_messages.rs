@@ -38,9 +38,9 @@ fn message(
 }
 
 /// Returns the latest `count` messages.
-pub(super) fn messages(world: &World, count: u16, beats: bool) -> Messages {
+pub(super) fn messages(world: &World, count: u16, heartbeats: bool) -> Messages {
     let net = world.sim().net();
-    let log = net.message_log(usize::from(count), |m| beats || !m.kind.starts_with("MsgHeartbeat"));
+    let log = net.message_log(usize::from(count), |m| heartbeats || !m.kind.starts_with("MsgHeartbeat"));
     let rule = |r: sim::HoldRule| HoldRule { from: r.from, to: r.to, kind: r.kind };
     Messages {
         now: world.sim().now().0,
@@ -65,8 +65,8 @@ fn timers(world: &World) -> Vec<Timer> {
     let timer = |s: etcd_server::MemberStatus| {
         // A leader sends a heartbeat with every tick.
         let leads = s.role == raft::StateRole::Leader;
-        let (silent, timeout) = if leads { (0, 1) } else { s.election_timer };
-        Timer { member: s.name, silent: time(silent), timeout: time(timeout) }
+        let (elapsed, timeout) = if leads { (0, 1) } else { s.election_timer };
+        Timer { member: s.name, elapsed: time(elapsed), timeout: time(timeout) }
     };
     (0..cluster.len()).filter_map(|i| cluster.status(i, 0).filter(|s| s.alive)).map(timer).collect()
 }

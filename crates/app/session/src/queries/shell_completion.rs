@@ -6,7 +6,7 @@ use cluster::World;
 use protocol::view::Suggestion;
 use shell::Fs;
 
-const MOST: usize = 100;
+const MAX_SUGGESTIONS: usize = 100;
 
 /// Splits the last command of a line into words. Also returns the offset of the last word, which may be
 /// empty.
@@ -67,7 +67,7 @@ pub fn complete(world: &World, cwd: String, line: &str, at: usize) -> (usize, Ve
     }
     list.sort();
     list.dedup_by(|a, b| a.0 == b.0);
-    list.truncate(MOST);
+    list.truncate(MAX_SUGGESTIONS);
     (from, list.into_iter().map(|(text, detail)| Suggestion { text, detail }).collect())
 }
 
@@ -153,15 +153,15 @@ fn names(world: &World, resource: &str, namespace: &str) -> Vec<(String, String)
         prefix.push_str(namespace);
         prefix.push('/');
     }
-    let keys = keys_below(world, &prefix).into_iter();
+    let keys = keys_with_prefix(world, &prefix).into_iter();
     keys.filter_map(|k| Some((k.strip_prefix(&prefix)?.to_owned(), String::new())))
         .filter(|(n, _)| !n.contains('/'))
         .collect()
 }
 
-fn keys_below(world: &World, prefix: &str) -> Vec<String> {
+fn keys_with_prefix(world: &World, prefix: &str) -> Vec<String> {
     let found = world.with_store(|s| crate::store::list(s, prefix)).unwrap_or_default();
-    found.iter().take(MOST * 10).map(|kv| String::from_utf8_lossy(&kv.key).into_owned()).collect()
+    found.iter().take(MAX_SUGGESTIONS * 10).map(|kv| String::from_utf8_lossy(&kv.key).into_owned()).collect()
 }
 
 fn etcdctl(world: &World, before: &[String], typed: &str) -> Vec<(String, String)> {
@@ -175,7 +175,7 @@ fn etcdctl(world: &World, before: &[String], typed: &str) -> Vec<(String, String
     }
     match plain.first().map(String::as_str) {
         Some("get" | "put" | "del" | "watch") if plain.len() <= 2 => {
-            keys_below(world, typed).into_iter().map(|k| (k, String::new())).collect()
+            keys_with_prefix(world, typed).into_iter().map(|k| (k, String::new())).collect()
         }
         _ => Vec::new(),
     }

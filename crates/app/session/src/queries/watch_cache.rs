@@ -8,8 +8,8 @@ use storage::EventType;
 use storage::cacher::CacheView;
 use trace::{Attribute, ReadSource, Stage, find};
 
-const STORE: usize = 12;
-const READS: usize = 12;
+const MAX_OBJECTS: usize = 12;
+const MAX_READS: usize = 12;
 
 /// Returns a group-qualified resource name, such as `deployments.apps`.
 pub fn qualified(group: &str, resource: &str) -> String {
@@ -91,12 +91,12 @@ fn row(c: &CacheView) -> CacheRow {
 /// The cache called `name` (`pods`, `deployments.apps`); `None` without an API server or such a cache.
 pub(super) fn cache(world: &World, name: &str) -> Option<Cache> {
     let (resource, group) = name.split_once('.').unwrap_or((name, ""));
-    let looked = world.with_apiserver(|s| {
+    let snapshot = world.with_apiserver(|s| {
         let version = s.registry(group, resource).map(|r| r.info.hub.version.clone());
         let all: Vec<CacheRow> = s.watch_caches().iter().map(row).collect();
-        (all, s.watch_cache(group, resource, EVENTS, STORE), version.unwrap_or_default())
+        (all, s.watch_cache(group, resource, EVENTS, MAX_OBJECTS), version.unwrap_or_default())
     });
-    let (all, found, version) = looked?;
+    let (all, found, version) = snapshot?;
     let c = found?;
     let event = |e: &storage::cacher::RingEventView| CacheEvent {
         change: match e.kind {
@@ -137,7 +137,7 @@ pub(super) fn cache(world: &World, name: &str) -> Option<Cache> {
     let reads = world
         .sim()
         .trace()
-        .scan(TraceId(0), |all| all.rev().filter_map(|t| read(t, group, resource)).take(READS).collect());
+        .scan(TraceId(0), |all| all.rev().filter_map(|t| read(t, group, resource)).take(MAX_READS).collect());
     Some(Cache {
         all,
         name: name.to_owned(),

@@ -8,7 +8,7 @@ use trace::Stage;
 const COLOR: &str = "printf 'apiVersion: v1\\nkind: ConfigMap\\nmetadata: {name: color}\\ndata: {color: teal}\\n' > color.yaml";
 
 /// The possible upstream outputs when the leader crashes during a write.
-const ENDS: [&str; 5] = [
+const OUTCOMES: [&str; 5] = [
     "configmap/color created",
     "etcdserver: request timed out",
     "etcdserver: leader changed",
@@ -27,11 +27,11 @@ fn kill_at(stage: Stage, seed: u64) -> String {
     let leader = page.leader().expect("a leader");
     page.fault(Fault::Crash { process: leader.clone() });
     page.idle(120);
-    let said = page.take(1);
-    let said = said.lines().last().unwrap_or_default().to_owned();
+    let output = page.take(1);
+    let output = output.lines().last().unwrap_or_default().to_owned();
     assert!(
-        ENDS.iter().any(|e| said.contains(e)),
-        "killed {leader} at {stage:?} ({at:?}), seed {seed}: {said:?}"
+        OUTCOMES.iter().any(|e| output.contains(e)),
+        "killed {leader} at {stage:?} ({at:?}), seed {seed}: {output:?}"
     );
 
     page.pass(5);
@@ -40,7 +40,7 @@ fn kill_at(stage: Stage, seed: u64) -> String {
     assert_ne!(next, leader);
     let stored = page.enter(2, "etcdctl get /registry/configmaps/default/color --print-value-only | wc -c");
     let stored = stored.trim() != "0";
-    if said.contains("created") {
+    if output.contains("created") {
         assert!(stored, "killed {leader} at {stage:?}, seed {seed}: acknowledged, and lost");
     }
     // The trace ends with the response, or with the error that the command printed.
@@ -52,10 +52,10 @@ fn kill_at(stage: Stage, seed: u64) -> String {
     assert!(*winner == next && events.contains(&(winner, BecameCandidate(term))), "{events:?}");
     assert_eq!(path.retained_writes, path.acknowledged_writes);
     let outcome = post.outcome.expect("it has ended");
-    assert_eq!(outcome.code == 201, said.contains("created"), "{outcome:?} {said}");
+    assert_eq!(outcome.code == 201, output.contains("created"), "{outcome:?} {output}");
     if outcome.code != 201 {
         let why = path.spans.iter().find_map(|s| s.attributes.error().map(str::to_owned));
-        assert!(why.as_ref().is_some_and(|w| said.contains(w.as_str())), "{why:?} against {said:?}");
+        assert!(why.as_ref().is_some_and(|w| output.contains(w.as_str())), "{why:?} against {output:?}");
     }
 
     // The member comes back with the same data.
@@ -72,11 +72,11 @@ fn kill_at(stage: Stage, seed: u64) -> String {
         .collect();
     assert_eq!(revisions.len(), 3);
     assert!(revisions.iter().all(|r| *r == revisions[0]), "{revisions:?}");
-    said
+    output
 }
 
 #[test]
-fn at_every_stage_the_command_ends_as_in_life() {
+fn leader_crash_at_each_stage_loses_no_acknowledged_write() {
     for stage in [
         Stage::ClientTxn,
         Stage::Propose,

@@ -72,7 +72,7 @@ fn words_complete_from_commands_resources_and_what_is_stored() {
     let mut page = page_with_configmap(None);
     let mut complete = |line: &str| {
         page.session.handle(Command::View(View::Complete {
-            ask: 1,
+            request_id: 1,
             term: 1,
             line: line.to_owned(),
             at: line.len() as u32,
@@ -128,7 +128,7 @@ fn a_field_is_found_in_every_form_of_a_stored_value() {
         assert_eq!(bytes(&v, layer, "data.color", Role::Value), b"teal", "layer {layer}");
     }
     let origin = |path: &str| v.fields.iter().find(|f| f.path == path).map(|f| f.origin);
-    assert_eq!(origin("data.color"), Some(Origin::You));
+    assert_eq!(origin("data.color"), Some(Origin::User));
     assert_eq!(origin("metadata.uid"), Some(Origin::System));
     assert_eq!(origin("metadata.managedFields[0].manager"), Some(Origin::ManagedFields));
 }
@@ -163,7 +163,7 @@ fn in_ciphertext_a_field_is_the_blocks_that_hold_it() {
 }
 
 #[test]
-fn stages_show_what_they_changed_and_who_put_the_bytes_there() {
+fn stages_report_changes_and_origins() {
     let mut page = page_with_configmap(None);
     let s = page.stage(Stage::Strategy);
     let uid = s.changes.iter().find(|c| c.path == "metadata.uid").expect("the uid is new");
@@ -192,7 +192,7 @@ fn stages_show_what_they_changed_and_who_put_the_bytes_there() {
 }
 
 #[test]
-fn turning_encryption_on_seals_what_is_written_from_then_on() {
+fn enabling_encryption_affects_later_writes() {
     let mut page = page_with_configmap(None);
     page.input(Input::Encryption { config: Some(AESCBC.to_owned()) });
     let out = page.enter(1, "sleep 20; kubectl get cm color -o yaml | kubectl replace -f -");
@@ -203,7 +203,7 @@ fn turning_encryption_on_seals_what_is_written_from_then_on() {
 }
 
 #[test]
-fn a_read_says_who_answered_it_and_how_fresh_it_was() {
+fn reads_report_their_source_and_revision() {
     use protocol::query::cache::{Closed, Rule};
     let mut page = page_with_configmap(None);
     let cache = |page: &mut Page| match page.query(Query::Cache { name: "configmaps".to_owned() }) {
@@ -277,7 +277,7 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
 }
 
 #[test]
-fn stored_values_are_told_by_what_the_next_write_would_do() {
+fn stored_values_are_classified_by_staleness() {
     use protocol::query::encryption::{Rotation, StoredState};
     let mut page = page_with_configmap(None);
     page.input(Input::Encryption { config: Some(AESCBC.to_owned()) });
@@ -341,7 +341,7 @@ fn a_request_is_stepped_through_to_its_end() {
 }
 
 #[test]
-fn a_revision_says_what_it_changed() {
+fn revisions_list_changed_fields() {
     let mut page = page_with_configmap(None);
     let color = "/registry/configmaps/default/color";
     assert_eq!(page.stored(color).changes, []);
@@ -407,7 +407,7 @@ fn only_what_changes_a_disk_or_a_file_needs_saving() {
 }
 
 #[test]
-fn routine_is_forgotten_and_a_persons_request_is_not() {
+fn only_background_traces_are_evicted() {
     let mut page = Page::new(Config::default(), 1);
     page.enter(1, "kubectl get lease -n kube-node-lease node-1");
     page.session.run(u64::MAX, 610_000_000_000, true);

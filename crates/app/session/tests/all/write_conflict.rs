@@ -22,7 +22,7 @@ fn both_before_their_transaction(page: &mut Page, first: &str, second: &str) {
     assert_eq!(held, [true, true], "{:#?}", page.writes());
 }
 
-fn go_on(page: &mut Page) {
+fn release(page: &mut Page) {
     page.input(Input::Release { trace: None, stage: Stage::ClientTxn });
     page.idle(60);
 }
@@ -44,11 +44,11 @@ fn world() -> Page {
 fn of_two_replaces_one_gets_the_conflict() {
     let mut page = world();
     both_before_their_transaction(&mut page, "kubectl replace -f 1.yaml", "kubectl replace -f 2.yaml");
-    go_on(&mut page);
+    release(&mut page);
     // Network timing decides which transaction is first.
-    let said = [page.take(1), page.take(2)];
-    let won = said.iter().position(|t| t.contains("configmap/c replaced")).expect("one is answered");
-    let refused = &said[1 - won];
+    let output = [page.take(1), page.take(2)];
+    let won = output.iter().position(|t| t.contains("configmap/c replaced")).expect("one is answered");
+    let refused = &output[1 - won];
     assert!(refused.contains(CONFLICT), "{refused}");
     let whose = format!("Error from server (Conflict): error when replacing \"{}.yaml\": ", 2 - won);
     assert!(refused.contains(&whose), "{refused}");
@@ -77,11 +77,11 @@ fn txn_results(path: &protocol::query::Path) -> Vec<bool> {
 }
 
 #[test]
-fn a_patch_in_the_same_place_tries_again_by_itself() {
+fn conflicting_patch_is_retried() {
     let mut page = world();
     let patch = "kubectl patch cm c --type=merge -p '{\"data\":{\"b\":\"1\"}}'";
     both_before_their_transaction(&mut page, "kubectl replace -f 1.yaml", patch);
-    go_on(&mut page);
+    release(&mut page);
     let (one, two) = (page.take(1), page.take(2));
     assert!(one.contains("configmap/c replaced"), "{one}");
     assert!(two.contains("configmap/c patched"), "{two}");
