@@ -6,11 +6,11 @@
 #![warn(missing_docs)]
 
 #[cfg(target_arch = "wasm32")]
-mod compare;
+mod memcmp;
 pub mod export;
 mod host;
 #[cfg(target_arch = "wasm32")]
-mod memory;
+mod allocator;
 
 pub use host::{World, answer};
 

@@ -5,9 +5,9 @@
 //! same, however the host slices its time.
 
 use crate::format::{Lesson, Step};
-use crate::known::{Known, Now};
+use crate::goal_context::{Known, Now};
 use crate::moves::Move;
-use crate::prose::{Prose, UNKNOWN};
+use crate::markup::{Prose, UNKNOWN};
 use cel::Program;
 use cel::Value;
 use protocol::Input;

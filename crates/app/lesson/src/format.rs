@@ -3,8 +3,8 @@
 //! `static/lessons` has examples of everything; `cargo xtask lesson new` begins one.
 
 use crate::moves::Move;
-use crate::prose::Text;
-use crate::read::{At, Fault, Faults};
+use crate::markup::Text;
+use crate::reader::{At, Fault, Faults};
 use cel::Program;
 use protocol::Config;
 use protocol::lesson::Stop;

@@ -1,6 +1,6 @@
 //! Grading: a result's inputs are given to a fresh world, and only what that world then says counts.
 
-use crate::desk::Desk;
+use crate::engine_session::Desk;
 use crate::result::{Claim, ENGINE, Outcome, claims};
 use protocol::Command;
 use serde::{Deserialize, Serialize};

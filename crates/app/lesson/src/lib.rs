@@ -10,19 +10,19 @@
 
 mod attempt;
 pub mod check;
-mod desk;
+mod engine_session;
 mod format;
 pub mod grade;
-mod known;
+mod goal_context;
 mod moves;
 mod player;
-mod prose;
-mod read;
+mod markup;
+mod reader;
 pub mod result;
 
 pub use attempt::Session;
-pub use desk::Desk;
+pub use engine_session::Desk;
 pub use format::Lesson;
 pub use moves::Move;
 pub use player::Player;
-pub use read::Fault;
+pub use reader::Fault;

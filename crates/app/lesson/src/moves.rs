@@ -1,6 +1,6 @@
 //! Moves: what somebody does in a lesson, as its file writes them.
 
-use crate::read::At;
+use crate::reader::At;
 use protocol::{Fault, Input};
 use trace::Stage;
 

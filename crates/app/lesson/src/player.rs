@@ -1,6 +1,6 @@
 //! Plays moves in a fresh world, as a person would: a line is typed when the one before has ended.
 
-use crate::desk::Desk;
+use crate::engine_session::Desk;
 use crate::moves::Move;
 use protocol::lesson::LessonAction;
 use protocol::{Command, Event, Fault, Input};

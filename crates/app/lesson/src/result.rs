@@ -4,7 +4,7 @@
 //! then finds counts.
 
 use crate::attempt::Session;
-use crate::desk::Desk;
+use crate::engine_session::Desk;
 use protocol::Config;
 use serde::{Deserialize, Serialize};
 use session::input_log::{self, LoggedInput};

@@ -1,6 +1,6 @@
 //! Reading a file's parts by their paths: every fault is noted with its line, and reading goes on.
 
-use crate::prose::{Prose, Text};
+use crate::markup::{Prose, Text};
 use apimachinery::json::Json;
 use cel::Program;
 use std::cell::RefCell;
@@ -206,7 +206,7 @@ impl<'a> At<'a> {
 
     /// Notes a name that means nothing.
     fn names(&self, program: &Program) {
-        if let Some(name) = crate::known::unknown(program) {
+        if let Some(name) = crate::goal_context::unknown(program) {
             self.fault(format!("there is nothing called {name}"));
         }
     }
