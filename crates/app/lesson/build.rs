@@ -1,26 +1,11 @@
-//! Names this engine: a result is only comparable with a replay by the same code, so the version holds a digest of every
-//! source and data file that a world is made of.
+//! Computes `ENGINE_VERSION`. A replay is valid only on the code that recorded it, so the version includes a
+//! digest of every source and data file of the engine.
 
 use std::path::{Path, PathBuf};
 
-/// The rooms that a replay runs through.
-const ROOMS: [&str; 15] = [
-    "sim",
-    "protocol",
-    "wire",
-    "raft",
-    "mvcc",
-    "etcd",
-    "kube",
-    "expression",
-    "seal",
-    "apiserver",
-    "controllers",
-    "shell",
-    "playground",
-    "engine",
-    "lesson",
-];
+const GROUPS: [&str; 5] = ["base", "etcd", "kubernetes", "terminal", "app"];
+/// Crates in those groups that cannot affect a replay.
+const EXCLUDED: [&str; 2] = ["checker", "cli"];
 
 fn files(dir: &Path, out: &mut Vec<PathBuf>) {
     for entry in std::fs::read_dir(dir).into_iter().flatten().flatten() {
@@ -29,8 +14,8 @@ fn files(dir: &Path, out: &mut Vec<PathBuf>) {
     }
 }
 
-/// FNV-1a, 64 bits: names things, protects nothing.
-fn mix(mut hash: u64, bytes: &[u8]) -> u64 {
+/// Continues a 64-bit FNV-1a hash, which is not cryptographic.
+fn fnv1a(mut hash: u64, bytes: &[u8]) -> u64 {
     for b in bytes {
         hash = (hash ^ u64::from(*b)).wrapping_mul(0x0100_0000_01b3);
     }
@@ -38,9 +23,12 @@ fn mix(mut hash: u64, bytes: &[u8]) -> u64 {
 }
 
 fn main() {
-    let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut all = Vec::new();
-    for folder in ROOMS.iter().flat_map(|r| ["src", "data"].map(|part| crates.join(r).join(part))) {
+    let members = GROUPS.iter().flat_map(|group| crates.join(group).read_dir().expect("the group exists"));
+    let members =
+        members.flatten().map(|e| e.path()).filter(|p| !EXCLUDED.iter().any(|name| p.ends_with(name)));
+    for folder in members.flat_map(|member| ["src", "data"].map(|part| member.join(part))) {
         if folder.exists() {
             println!("cargo::rerun-if-changed={}", folder.display());
             files(&folder, &mut all);
@@ -49,7 +37,7 @@ fn main() {
     all.sort();
     let hash = all.iter().fold(0xcbf2_9ce4_8422_2325, |hash, path| {
         let name = path.strip_prefix(&crates).unwrap_or(path).to_string_lossy().replace('\\', "/");
-        mix(mix(hash, name.as_bytes()), &std::fs::read(path).unwrap_or_default())
+        fnv1a(fnv1a(hash, name.as_bytes()), &std::fs::read(path).unwrap_or_default())
     });
     println!("cargo::rustc-env=ENGINE_VERSION={}+{hash:016x}", env!("CARGO_PKG_VERSION"));
 }
