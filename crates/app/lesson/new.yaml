@@ -1,7 +1,7 @@
-# A lesson. `cargo run -p etcdscope-cli -- lesson check FILE` plays it and says what does not hold, by line.
+# A lesson. `cargo run -p etcdscope-cli -- lesson check FILE` plays it and reports problems by line.
 #
-# Texts: `code`, *term* at its first use, {expression} filled in from the run; an empty line begins a paragraph.
-# Expressions are CEL and see: revision, compacted, key(NAME), key(NAME, REVISION), keys(PREFIX), object(RESOURCE, NAMESPACE, NAME),
+# Markup: `code`, *term* at its first use, {expression} evaluated against the cluster; a blank line starts a paragraph.
+# Expressions are CEL and can use: revision, compacted, key(NAME), key(NAME, REVISION), keys(PREFIX), object(RESOURCE, NAMESPACE, NAME),
 # objects(RESOURCE, NAMESPACE), members, leader, requests, all_requests, commands, answers, was. docs/LESSONS.md has their fields.
 format: 1
 id: NAME
@@ -11,13 +11,13 @@ question:
   en: What does a second put do to the first value?
   ko: 같은 키에 두 번째로 쓰면 첫 번째 값은 어떻게 될까요?
   ja: 同じキーにもう一度書くと、最初の値はどうなるでしょうか。
-world: {kube: false} # what differs from the default: seed, members, nodes, controllers, kube, encryption, apiserver_flags, etcd_flags
+world: {kube: false} # overrides of the defaults: seed, members, nodes, controllers, kube, encryption, apiserver_flags, etcd_flags
 steps:
 - text:
     en: "The store is at revision {revision}. Write `/piyo` twice."
     ko: "스토어는 지금 리비전 {revision}에 있습니다. `/piyo` 키에 두 번 씁니다."
     ja: "ストアはいまリビジョン{revision}です。`/piyo`に2回書きます。"
-  stage: {view: keyspace, key: /piyo} # where the page goes: view, key, revision, stage, field, cache, open
+  stage: {view: keyspace, key: /piyo} # the view to open: view, key, revision, stage, field, cache, open
   predict:
     question: {en: "What is its `version` then?", ko: "그때 `version` 값은 얼마일까요?", ja: "そのとき、`version`はいくつでしょうか。"}
     options:
@@ -39,7 +39,7 @@ steps:
   - {en: "`etcdctl put` takes a key and a value.", ko: "`etcdctl put` 명령에 키와 값을 적습니다.", ja: "`etcdctl put`に、キーと値を渡します。"}
   - {en: "`etcdctl put /piyo hoge`", ko: "`etcdctl put /piyo hoge`", ja: "`etcdctl put /piyo hoge`"}
 # Moves: a line to type, `continue`, {answer: N}, {terminal: N, line: …, wait: false}, {interrupt: N}, {fault: crash, member: leader},
-# {encryption: …}, {file: PATH, text: …}, {hold: STATION}, {release: STATION}, {sleep: 5s}
+# {encryption: …}, {file: PATH, text: …}, {hold: STAGE}, {release: STAGE}, {sleep: 5s}
 solution: # a list for each step
 - - answer: 2
   - etcdctl put /piyo hoge

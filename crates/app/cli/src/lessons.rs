@@ -40,7 +40,7 @@ fn solve(file: &str) -> Result<(), String> {
     let mut player = Player::new(&text)?;
     player.solve(&solution)?;
     let log = player.log.into_iter().map(|(event, input)| LoggedInput { event, input }).collect();
-    print!("{}", String::from_utf8_lossy(&player.desk.outcome("", log)?.to_bytes()));
+    print!("{}", String::from_utf8_lossy(&player.engine.result_file("", log)?.to_bytes()));
     Ok(())
 }
 

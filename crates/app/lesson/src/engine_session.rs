@@ -1,167 +1,173 @@
-//! A world with, perhaps, a lesson in it: what the page's engine runs, and what a replay runs.
+//! Combines a session with an optional lesson attempt.
 
-use crate::attempt::{Session, about};
+use crate::attempt::{Attempt, about};
 use crate::format::Lesson;
-use crate::result::{ENGINE, Outcome};
+use crate::result::{ENGINE_VERSION, ResultFile};
 use protocol::host::Boot;
 use protocol::lesson::Lang;
 use protocol::query::{Query, QueryResult, SubscriptionId};
 use protocol::{Command, Event, RunProgress, View};
+use session::Session;
 use session::share_link;
 use std::collections::BTreeMap;
 
-/// See the module's text.
-pub struct Desk {
-    world: session::Session,
-    session: Option<Box<Session>>,
-    /// Windows on the lesson, and what was sent last.
-    windows: BTreeMap<SubscriptionId, (Lang, Vec<u8>)>,
+/// The top-level state of the engine, used by both the page and grading.
+pub struct EngineSession {
+    session: Session,
+    attempt: Option<Box<Attempt>>,
+    /// The language and last encoded result of each lesson subscription.
+    subscriptions: BTreeMap<SubscriptionId, (Lang, Vec<u8>)>,
     events: Vec<Event>,
-    /// The lesson's window may show something else now.
+    /// Whether the lesson must be rendered again.
     changed: bool,
 }
 
-/// What is wrong with a lesson's file, as one text.
+/// Parses a lesson, joining its diagnostics into one message.
 fn parse(text: &str) -> Result<Lesson, String> {
-    Lesson::parse(text).map_err(|faults| faults.iter().map(|f| f.to_string()).collect::<Vec<_>>().join("\n"))
+    Lesson::parse(text)
+        .map_err(|diagnostics| diagnostics.iter().map(|f| f.to_string()).collect::<Vec<_>>().join("\n"))
 }
 
-impl Desk {
-    /// Makes the world, and begins the lesson in it. A saved world has none.
+impl EngineSession {
+    /// Starts the cluster and the lesson, if any. The lesson is ignored when a saved cluster is restored.
     ///
     /// # Errors
-    /// A configuration that makes no sense, a damaged saved world or lesson, in words for the reader.
-    pub fn boot(mut boot: Boot) -> Result<Desk, String> {
+    /// Returns a message for the user if the configuration, saved cluster or lesson is invalid.
+    pub fn boot(mut boot: Boot) -> Result<EngineSession, String> {
         let lesson = match boot.lesson.take().filter(|_| boot.saved.is_none()) {
             Some(text) => Some(parse(&text)?),
             None => None,
         };
         if let Some(l) = &lesson {
-            boot.config = l.world.clone();
+            boot.config = l.config.clone();
         }
-        let world = session::Session::boot(boot)?;
-        let begin = |lesson: Lesson| -> Result<Box<Session>, String> {
+        let session = Session::boot(boot)?;
+        let begin = |lesson: Lesson| -> Result<Box<Attempt>, String> {
             for (path, text) in &lesson.files {
-                world.world().write_file(path, text.as_bytes()).map_err(|e| format!("{path}: {e}"))?;
+                session.world().write_file(path, text.as_bytes()).map_err(|e| format!("{path}: {e}"))?;
             }
-            Ok(Box::new(Session::new(lesson, &world)))
+            Ok(Box::new(Attempt::new(lesson, &session)))
         };
-        let session = lesson.map(begin).transpose()?;
-        Ok(Desk { world, session, windows: BTreeMap::new(), events: Vec::new(), changed: true })
+        let attempt = lesson.map(begin).transpose()?;
+        Ok(EngineSession {
+            session,
+            attempt,
+            subscriptions: BTreeMap::new(),
+            events: Vec::new(),
+            changed: true,
+        })
     }
 
-    /// Makes the world for a replay: nobody looks at it.
-    ///
-    /// # Errors
-    /// As [`Desk::boot`].
-    pub fn unseen(lesson: String) -> Result<Desk, String> {
-        let mut desk = Desk::boot(Boot { lesson: Some(lesson), ..Boot::default() })?;
-        desk.world.disable_metrics();
-        Ok(desk)
+    /// Starts a lesson without metrics sampling, which only the page needs. Fails like [`Self::boot`].
+    pub fn headless(lesson: String) -> Result<EngineSession, String> {
+        let mut engine = EngineSession::boot(Boot { lesson: Some(lesson), ..Boot::default() })?;
+        engine.session.disable_metrics();
+        Ok(engine)
     }
 
-    /// The playground that the lesson, if there is one, is played in.
-    pub fn world(&self) -> &session::Session {
-        &self.world
+    /// Returns the underlying session.
+    pub fn session(&self) -> &Session {
+        &self.session
     }
 
-    /// The lesson, if there is one.
-    pub fn session(&self) -> Option<&Session> {
-        self.session.as_deref()
+    /// Returns the lesson attempt, if any.
+    pub fn attempt(&self) -> Option<&Attempt> {
+        self.attempt.as_deref()
     }
 
-    /// Takes a command; what it caused comes with [`Desk::take_events`].
+    /// Applies a command. Its events are returned by [`Self::take_events`].
     pub fn handle(&mut self, command: Command) {
         match command {
             Command::View(View::Subscribe { id, query: Query::Lesson { lang } })
-                if self.session.is_some() =>
+                if self.attempt.is_some() =>
             {
-                self.windows.insert(id, (lang, Vec::new()));
+                self.subscriptions.insert(id, (lang, Vec::new()));
                 self.changed = true;
             }
             Command::View(View::Lesson { request_id, text, lang }) => {
                 let about = parse(&text).map(|l| about(&l, lang));
                 self.events.push(Event::Lesson { request_id, about });
             }
-            Command::Input(input) if self.session.is_some() => {
+            Command::Input(input) if self.attempt.is_some() => {
                 if !matches!(input, protocol::Input::Lesson(_)) {
-                    self.world.handle(Command::Input(input.clone()));
+                    self.session.handle(Command::Input(input.clone()));
                 }
-                if let Some(s) = &mut self.session {
-                    s.input(&input, &self.world);
+                if let Some(s) = &mut self.attempt {
+                    s.input(&input, &self.session);
                 }
                 self.changed = true;
             }
             command => {
                 if let Command::View(View::Subscribe { id, .. } | View::Unsubscribe { id }) = &command {
-                    self.windows.remove(id);
+                    self.subscriptions.remove(id);
                 }
-                self.world.handle(command);
+                self.session.handle(command);
             }
         }
     }
 
-    /// Runs a slice; see `engine::World::run`.
+    /// Runs at most `max` events, up to virtual time `until` in nanoseconds. With `pass_stops`, ignores
+    /// breakpoints and step targets, as a replay must.
     pub fn run(&mut self, max: u64, until: u64, pass_stops: bool) -> RunProgress {
-        let Some(session) = &mut self.session else { return self.world.run(max, until, pass_stops) };
+        let Some(attempt) = &mut self.attempt else { return self.session.run(max, until, pass_stops) };
         let changed = &mut self.changed;
-        self.world.run_observed(max, until, pass_stops, &mut |world| {
-            if session.wants_to_look(world) {
-                session.look(world);
+        self.session.run_observed(max, until, pass_stops, &mut |session| {
+            if attempt.evaluation_due(session) {
+                attempt.evaluate(session);
                 *changed = true;
             }
         })
     }
 
-    /// Sends the lesson's windows whose content changed.
+    /// Emits a result for each lesson subscription whose content changed.
     fn refresh(&mut self) {
         if !core::mem::take(&mut self.changed) {
             return;
         }
-        let Some(session) = &self.session else { return };
-        for (id, (lang, sent)) in &mut self.windows {
-            let window = QueryResult::Lesson(Box::new(session.window(&self.world, *lang)));
-            let bytes = protocol::encode(&window);
+        let Some(attempt) = &self.attempt else { return };
+        for (id, (lang, sent)) in &mut self.subscriptions {
+            let rendered = QueryResult::Lesson(Box::new(attempt.render(&self.session, *lang)));
+            let bytes = protocol::encode(&rendered);
             if *sent != bytes {
                 *sent = bytes;
-                self.events.push(Event::QueryResult { id: *id, result: Box::new(window) });
+                self.events.push(Event::QueryResult { id: *id, result: Box::new(rendered) });
             }
         }
     }
 
-    /// How far the world has got.
+    /// Returns the simulation's position and run mode.
     pub fn progress(&self) -> RunProgress {
-        self.world.progress()
+        self.session.progress()
     }
 
-    /// What the page has not been told yet.
+    /// Drains the events not yet sent to the page.
     pub fn take_events(&mut self) -> Vec<Event> {
         self.refresh();
-        let mut events = self.world.take_events();
+        let mut events = self.session.take_events();
         events.append(&mut self.events);
         events
     }
 
     /// Creates the text of a share link from the worker's input log. Fails during a lesson.
     pub fn link(&self, log: &[u8]) -> Result<Vec<u8>, String> {
-        if self.session.is_some() {
-            return Err("a lesson is passed on as its file".to_owned());
+        if self.attempt.is_some() {
+            return Err("a lesson is shared as a file".to_owned());
         }
-        share_link::encode(&self.world, log, ENGINE)
+        share_link::encode(&self.session, log, ENGINE_VERSION)
     }
 
     /// Converts a share link or a result file to a replay message. That of a result has no boot message.
     pub fn open(text: &[u8]) -> Result<Vec<u8>, String> {
-        if let Some(message) = share_link::decode(text, ENGINE)? {
+        if let Some(message) = share_link::decode(text, ENGINE_VERSION)? {
             return Ok(message);
         }
-        let result = Outcome::parse(text)?;
-        share_link::check_engine(&result.engine, ENGINE)?;
+        let result = ResultFile::parse(text)?;
+        share_link::check_engine(&result.engine, ENGINE_VERSION)?;
         share_link::replay_message(&[], vec![share_link::Run { end: result.end, inputs: result.inputs }])
     }
 
-    /// See [`session::Session::save`].
+    /// See [`Session::save`].
     pub fn save(&mut self) -> Vec<u8> {
-        self.world.save()
+        self.session.save()
     }
 }

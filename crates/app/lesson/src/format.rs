@@ -1,10 +1,8 @@
-//! The file of a lesson: YAML, one lesson a file, all three languages side by side.
-//!
-//! `static/lessons` has examples of everything; `cargo xtask lesson new` begins one.
+//! The lesson file format: one YAML document with all three languages. See `docs/LESSONS.md`.
 
-use crate::moves::Move;
 use crate::markup::Text;
-use crate::reader::{At, Fault, Faults};
+use crate::moves::Move;
+use crate::reader::{Diagnostic, Diagnostics, Node};
 use cel::Program;
 use protocol::Config;
 use protocol::lesson::Stop;
@@ -12,74 +10,74 @@ use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 use trace::Stage;
 
-/// Longest file that is read, bytes.
-pub const LONGEST: usize = 1 << 20;
+/// Maximum size of a lesson file, in bytes.
+pub const MAX_FILE_SIZE: usize = 1 << 20;
 /// The views that a step may open.
 const VIEWS: [&str; 8] =
     ["system", "pipeline", "bytes", "keyspace", "consensus", "cache", "encryption", "metrics"];
 
-/// A lesson's file, checked: every goal and value in its texts has been parsed.
+/// A validated lesson, with all its expressions parsed.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lesson {
     /// Kebab-case; names the lesson in links and results.
     pub id: String,
-    /// What a list of lessons calls it.
+    /// The title in the lesson list.
     pub title: Text,
-    /// What a reader can answer afterwards.
+    /// The question that the lesson answers.
     pub question: Text,
-    /// How long a reader takes, as the author estimates: 1 to 60.
+    /// Estimated duration, from 1 to 60.
     pub minutes: u16,
-    /// The world that it begins in.
-    pub world: Config,
-    /// Files in its terminals: path and text.
+    /// The initial cluster configuration.
+    pub config: Config,
+    /// Initial files for the terminals, as (path, contents).
     pub files: Vec<(String, String)>,
-    /// In the order in which they are done; at least one.
+    /// The steps, in order; at least one.
     pub steps: Vec<Step>,
-    /// The moves that end each step.
+    /// The moves that complete each step.
     pub solution: Vec<Vec<Move>>,
-    /// Other ways that must be accepted.
-    pub also: Vec<Vec<Move>>,
-    /// Wrong answers that must not pass, to test the goals with.
-    pub refused: Vec<Refused>,
-    /// SHA-256 of the file, in hexadecimal: two files with one digest are the same lesson.
+    /// Alternative solutions that the goals must accept.
+    pub alternatives: Vec<Vec<Move>>,
+    /// Wrong answers that the goals must reject.
+    pub wrong_answers: Vec<WrongAnswer>,
+    /// SHA-256 of the file in hexadecimal, which identifies this version of the lesson.
     pub digest: String,
 }
 
-/// What a learner reads, predicts and does before the next one begins.
+/// One step of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Step {
-    /// What is read first.
+    /// The instructions.
     pub text: Text,
-    /// Where the page goes when the step begins.
+    /// The view to open when the step starts.
     pub view: Option<ViewSelection>,
     /// A breakpoint while the step is current.
     pub stop: Option<Stop>,
-    /// A question to answer before anything else counts.
+    /// A question that must be answered before the step can end.
     pub predict: Option<Predict>,
-    /// A command that is offered.
+    /// A suggested command, or empty.
     pub command: String,
-    /// Values taken when the step begins; they do not see each other.
+    /// Named expressions evaluated when the step starts. They cannot refer to each other.
     pub remember: Vec<(String, Program)>,
-    /// All of them end the step; without any the reader does.
+    /// Conditions that complete the step. Without any, the learner presses Continue.
     pub goals: Vec<Goal>,
-    /// The rule learned, shown when the step has ended.
+    /// The takeaway, shown when the step has ended.
     pub after: Option<Text>,
-    /// Three, from a nudge to nearly the command; none in a step without goals.
+    /// Three increasingly specific hints, or none if the step has no goals.
     pub hints: Vec<Text>,
 }
 
-/// Where the page goes. Only `revision` may be an expression.
+/// A view and the selection within it. Only `revision` may be an expression.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ViewSelection {
     /// One of the page's views.
     pub view: String,
-    /// A key in etcd to look at.
+    /// The etcd key to select.
     pub key: String,
-    /// A number, or an expression that gives one.
+    /// The revision to select.
     pub revision: Option<Program>,
     /// The stage to open.
     pub stage: Option<Stage>,
-    /// The field to mark: `spec.containers[0].image`.
+    /// The field to highlight, such as `spec.containers[0].image`.
     pub field: String,
     /// The watch cache to show: `pods`.
     pub cache: String,
@@ -87,62 +85,58 @@ pub struct ViewSelection {
     pub open: String,
 }
 
-/// A question before trying.
+/// A multiple-choice question, answered before trying the task.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Predict {
-    /// What is asked.
     pub question: Text,
-    /// Two or more, of which one is right.
+    /// Two to six options.
     pub options: Vec<Text>,
-    /// From 1.
+    /// The correct option, counted from 1.
     pub right: u16,
-    /// Shown with the answer, whichever was chosen.
+    /// The explanation, shown after any answer.
     pub why: Text,
 }
 
-/// Something to achieve.
+/// A condition that the learner must make true.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Goal {
-    /// What to achieve, for the reader.
+    /// The description shown to the learner.
     pub text: Text,
-    /// True when it is achieved.
+    /// A boolean expression over the cluster.
     pub cel: Program,
-    /// What is missing, for the reader.
+    /// Shown while the goal is not met.
     pub unmet: Option<Text>,
 }
 
-/// A wrong answer: where it gets stuck, from 1.
+/// A wrong answer and where it must get stuck.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Refused {
-    /// What is done wrong.
+pub struct WrongAnswer {
     pub moves: Vec<Move>,
-    /// The step that it does not get past.
+    /// The step that stays incomplete, counted from 1.
     pub step: u16,
-    /// The goal of that step that stays unmet.
+    /// That step's first unmet goal, counted from 1.
     pub goal: u16,
 }
 
 impl Lesson {
-    /// Reads a file.
+    /// Parses and validates a lesson file.
     ///
     /// # Errors
-    /// Everything that is wrong with it, by line.
-    pub fn parse(text: &str) -> Result<Lesson, Vec<Fault>> {
-        let alone = |line, what| vec![Fault { line, path: String::new(), what }];
-        if text.len() > LONGEST {
-            return Err(alone(1, format!("a lesson's file has at most {LONGEST} bytes")));
+    /// Returns all diagnostics, sorted by line.
+    pub fn parse(text: &str) -> Result<Lesson, Vec<Diagnostic>> {
+        let single = |line, message| vec![Diagnostic { line, path: String::new(), message }];
+        if text.len() > MAX_FILE_SIZE {
+            return Err(single(1, format!("a lesson file must not exceed {MAX_FILE_SIZE} bytes")));
         }
         let json = apimachinery::yaml::to_json_strict(text.as_bytes())
-            .map_err(|e| alone(e.line.unwrap_or(1), e.to_string()))?;
-        let faults = Faults::new(text);
-        let lesson = lesson(&At::root(&json, &faults), text);
-        let list = faults.into_list();
+            .map_err(|e| single(e.line.unwrap_or(1), e.to_string()))?;
+        let diagnostics = Diagnostics::new(text);
+        let lesson = lesson(&Node::root(&json, &diagnostics), text);
+        let list = diagnostics.into_list();
         if list.is_empty() { Ok(lesson) } else { Err(list) }
     }
-}
 
-impl Lesson {
-    /// Every name that some expression of it uses.
+    /// Returns the variables and functions that the lesson's expressions use.
     pub fn names(&self) -> BTreeSet<String> {
         self.steps.iter().flat_map(Step::programs).flat_map(Program::names).collect()
     }
@@ -150,85 +144,88 @@ impl Lesson {
 
 impl Step {
     fn programs(&self) -> impl Iterator<Item = &Program> {
-        let asked = self.predict.iter().flat_map(|p| p.options.iter().chain([&p.question, &p.why]));
+        let prediction = self.predict.iter().flat_map(|p| p.options.iter().chain([&p.question, &p.why]));
         let goals = self.goals.iter().flat_map(|g| g.unmet.iter().chain([&g.text]));
-        let texts = [&self.text].into_iter().chain(&self.after).chain(&self.hints).chain(asked).chain(goals);
+        let texts =
+            [&self.text].into_iter().chain(&self.after).chain(&self.hints).chain(prediction).chain(goals);
         let view = self.view.iter().flat_map(|s| &s.revision);
         let checked = self.goals.iter().map(|g| &g.cel).chain(self.remember.iter().map(|r| &r.1));
-        texts.flat_map(Text::fills).chain(view).chain(checked)
+        texts.flat_map(Text::placeholders).chain(view).chain(checked)
     }
 }
 
-fn lesson(at: &At, text: &str) -> Lesson {
+fn lesson(node: &Node, text: &str) -> Lesson {
     const FIELDS: [&str; 12] = [
         "format", "id", "title", "minutes", "question", "world", "files", "steps", "solution", "also",
         "refused", "note",
     ];
-    at.only(&FIELDS);
-    at.get("format").number(1, 1, None);
-    let id = at.get("id").needed();
+    node.allow_fields(&FIELDS);
+    node.get("format").number(1, 1, None);
+    let id = node.get("id").required_string();
     if !id.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-') {
-        at.get("id").fault("must be kebab-case");
+        node.get("id").report("must be kebab-case");
     }
-    let files = at.get("files");
-    let named = files.json.as_obj().map(|o| o.keys().cloned().collect::<Vec<_>>()).unwrap_or_default();
-    let files = named.into_iter().map(|name| {
+    let files = node.get("files");
+    let paths = files.json.as_obj().map(|o| o.keys().cloned().collect::<Vec<_>>()).unwrap_or_default();
+    let files = paths.into_iter().map(|name| {
         let text = files.json.get(&name).and_then(|t| t.as_str());
         if text.is_none() || !(name.starts_with('/') || name.starts_with("~/")) {
-            files.fault(format!("{name}: must be a path from / or ~/ with the file's text"));
+            files.report(format!("{name}: must be a path from / or ~/ with the file's text"));
         }
         (name, text.unwrap_or_default().to_owned())
     });
-    let steps: Vec<Step> = at.get("steps").items().iter().map(step).collect();
+    let steps: Vec<Step> = node.get("steps").items().iter().map(step).collect();
     if steps.is_empty() {
-        at.get("steps").fault("is missing");
+        node.get("steps").report("is missing");
     }
-    let moves = |at: &At| at.items().iter().filter_map(Move::read).collect::<Vec<Move>>();
-    let solution: Vec<Vec<Move>> = at.get("solution").items().iter().map(moves).collect();
-    let also: Vec<Vec<Move>> = at.get("also").items().iter().map(moves).collect();
-    let refused: Vec<Refused> = at
+    let moves = |node: &Node| node.items().iter().filter_map(Move::parse).collect::<Vec<Move>>();
+    let solution: Vec<Vec<Move>> = node.get("solution").items().iter().map(moves).collect();
+    let alternatives: Vec<Vec<Move>> = node.get("also").items().iter().map(moves).collect();
+    let wrong_answers: Vec<WrongAnswer> = node
         .get("refused")
         .items()
         .iter()
         .map(|r| {
-            r.only(&["moves", "step", "goal"]);
+            r.allow_fields(&["moves", "step", "goal"]);
             let step = r.get("step").number(1, steps.len().max(1) as u64, None) as u16;
             let goals = steps.get(usize::from(step) - 1).map_or(1, |s| s.goals.len().max(1));
-            Refused {
+            WrongAnswer {
                 moves: moves(&r.get("moves")),
                 step,
                 goal: r.get("goal").number(1, goals as u64, None) as u16,
             }
         })
         .collect();
-    for (name, there, wanted) in
-        [("solution", solution.len(), steps.len()), ("also", also.len(), 1), ("refused", refused.len(), 3)]
-    {
-        if there < wanted {
-            at.get(name).fault(format!("needs at least {wanted}"));
+    for (name, count, wanted) in [
+        ("solution", solution.len(), steps.len()),
+        ("also", alternatives.len(), 1),
+        ("refused", wrong_answers.len(), 3),
+    ] {
+        if count < wanted {
+            node.get(name).report(format!("needs at least {wanted}"));
         }
     }
     Lesson {
         id,
-        title: at.get("title").needed_text(),
-        question: at.get("question").needed_text(),
-        minutes: at.get("minutes").number(1, 60, None) as u16,
-        world: world(&at.get("world")),
+        title: node.get("title").required_text(),
+        question: node.get("question").required_text(),
+        minutes: node.get("minutes").number(1, 60, None) as u16,
+        config: config(&node.get("world")),
         files: files.collect(),
         steps,
         solution,
-        also,
-        refused,
+        alternatives,
+        wrong_answers,
         digest: Sha256::digest(text.as_bytes()).iter().map(|b| format!("{b:02x}")).collect(),
     }
 }
 
-fn world(at: &At) -> Config {
+fn config(node: &Node) -> Config {
     let default = Config::default();
-    if at.missing() {
+    if node.is_missing() {
         return default;
     }
-    at.only(&[
+    node.allow_fields(&[
         "seed",
         "members",
         "nodes",
@@ -238,106 +235,106 @@ fn world(at: &At) -> Config {
         "apiserver_flags",
         "etcd_flags",
     ]);
-    let members = at.get("members").number(1, 5, Some(u64::from(default.members))) as u8;
+    let members = node.get("members").number(1, 5, Some(u64::from(default.members))) as u8;
     if ![1, 3, 5].contains(&members) {
-        at.get("members").fault("must be 1, 3 or 5");
+        node.get("members").report("must be 1, 3 or 5");
     }
     Config {
-        seed: at.get("seed").number(0, i64::MAX as u64, Some(default.seed)),
+        seed: node.get("seed").number(0, i64::MAX as u64, Some(default.seed)),
         members,
-        nodes: at.get("nodes").number(0, 10, Some(u64::from(default.nodes))) as u8,
-        controllers: at.get("controllers").flag(default.controllers),
-        kube: at.get("kube").flag(default.kube),
-        encryption: (!at.get("encryption").missing()).then(|| at.get("encryption").string()),
-        apiserver_flags: at.get("apiserver_flags").string(),
-        etcd_flags: at.get("etcd_flags").string(),
+        nodes: node.get("nodes").number(0, 10, Some(u64::from(default.nodes))) as u8,
+        controllers: node.get("controllers").boolean(default.controllers),
+        kube: node.get("kube").boolean(default.kube),
+        encryption: (!node.get("encryption").is_missing()).then(|| node.get("encryption").string()),
+        apiserver_flags: node.get("apiserver_flags").string(),
+        etcd_flags: node.get("etcd_flags").string(),
         ..default
     }
 }
 
-fn step(at: &At) -> Step {
-    at.only(&["text", "stage", "stop", "predict", "type", "remember", "goals", "after", "hints"]);
-    let goal = |at: &At| {
-        at.only(&["text", "cel", "unmet"]);
+fn step(node: &Node) -> Step {
+    node.allow_fields(&["text", "stage", "stop", "predict", "type", "remember", "goals", "after", "hints"]);
+    let goal = |node: &Node| {
+        node.allow_fields(&["text", "cel", "unmet"]);
         Some(Goal {
-            text: at.get("text").needed_text(),
-            cel: at.get("cel").program()?,
-            unmet: at.get("unmet").text(),
+            text: node.get("text").required_text(),
+            cel: node.get("cel").program()?,
+            unmet: node.get("unmet").text(),
         })
     };
-    let remember = at.get("remember");
+    let remember = node.get("remember");
     let names = remember.json.as_obj().map(|o| o.keys().cloned().collect::<Vec<_>>()).unwrap_or_default();
     let step = Step {
-        text: at.get("text").needed_text(),
-        view: view(&at.get("stage")),
-        stop: stop(&at.get("stop")),
-        predict: predict(&at.get("predict")),
-        command: at.get("type").string(),
+        text: node.get("text").required_text(),
+        view: view(&node.get("stage")),
+        stop: stop(&node.get("stop")),
+        predict: predict(&node.get("predict")),
+        command: node.get("type").string(),
         remember: names.into_iter().filter_map(|n| Some((n.clone(), remember.get(&n).program()?))).collect(),
-        goals: at.get("goals").items().iter().filter_map(goal).collect(),
-        after: at.get("after").text(),
-        hints: at.get("hints").items().iter().map(At::needed_text).collect(),
+        goals: node.get("goals").items().iter().filter_map(goal).collect(),
+        after: node.get("after").text(),
+        hints: node.get("hints").items().iter().map(Node::required_text).collect(),
     };
-    let wanted = if at.get("goals").items().is_empty() { 0 } else { 3 };
+    let wanted = if node.get("goals").items().is_empty() { 0 } else { 3 };
     if step.hints.len() != wanted {
-        at.get("hints").fault(format!("must be {wanted}: three in a step with goals, none in another"));
+        node.get("hints").report(format!("must be {wanted}: three in a step with goals, none otherwise"));
     }
     step
 }
 
 /// Reads the `stage` field, which older lessons call `station`.
-fn stage_field(at: &At) -> Option<Stage> {
-    at.get("stage").stage().or(at.get("station").stage())
+fn stage_field(node: &Node) -> Option<Stage> {
+    node.get("stage").stage().or(node.get("station").stage())
 }
 
-fn view(at: &At) -> Option<ViewSelection> {
-    if at.missing() {
+fn view(node: &Node) -> Option<ViewSelection> {
+    if node.is_missing() {
         return None;
     }
-    at.only(&["view", "key", "revision", "stage", "station", "field", "cache", "open"]);
+    node.allow_fields(&["view", "key", "revision", "stage", "station", "field", "cache", "open"]);
 
-    let revision = at.get("revision");
+    let revision = node.get("revision");
     Some(ViewSelection {
-        view: at.get("view").word(&VIEWS),
-        key: at.get("key").string(),
+        view: node.get("view").one_of(&VIEWS),
+        key: node.get("key").string(),
         revision: match revision.json.as_int() {
             Some(i) => Program::new(&i.to_string()).ok(),
-            None if revision.missing() => None,
+            None if revision.is_missing() => None,
             None => revision.program(),
         },
-        stage: stage_field(at),
-        field: at.get("field").string(),
-        cache: at.get("cache").string(),
-        open: at.get("open").string(),
+        stage: stage_field(node),
+        field: node.get("field").string(),
+        cache: node.get("cache").string(),
+        open: node.get("open").string(),
     })
 }
 
-fn stop(at: &At) -> Option<Stop> {
-    if at.missing() {
+fn stop(node: &Node) -> Option<Stop> {
+    if node.is_missing() {
         return None;
     }
-    at.only(&["stage", "station", "verb", "resource"]);
+    node.allow_fields(&["stage", "station", "verb", "resource"]);
 
     Some(Stop {
-        verb: at.get("verb").word(&["GET", "POST", "PUT", "PATCH", "DELETE"]),
-        resource: at.get("resource").string(),
-        stage: stage_field(at)?,
+        verb: node.get("verb").one_of(&["GET", "POST", "PUT", "PATCH", "DELETE"]),
+        resource: node.get("resource").string(),
+        stage: stage_field(node)?,
     })
 }
 
-fn predict(at: &At) -> Option<Predict> {
-    if at.missing() {
+fn predict(node: &Node) -> Option<Predict> {
+    if node.is_missing() {
         return None;
     }
-    at.only(&["question", "options", "right", "why"]);
-    let options: Vec<Text> = at.get("options").items().iter().map(At::needed_text).collect();
+    node.allow_fields(&["question", "options", "right", "why"]);
+    let options: Vec<Text> = node.get("options").items().iter().map(Node::required_text).collect();
     if !(2..=6).contains(&options.len()) {
-        at.get("options").fault("must be 2 to 6");
+        node.get("options").report("must be 2 to 6");
     }
     Some(Predict {
-        question: at.get("question").needed_text(),
-        right: at.get("right").number(1, options.len().max(1) as u64, None) as u16,
+        question: node.get("question").required_text(),
+        right: node.get("right").number(1, options.len().max(1) as u64, None) as u16,
         options,
-        why: at.get("why").needed_text(),
+        why: node.get("why").required_text(),
     })
 }

@@ -1,12 +1,13 @@
-//! What a lesson's expressions know of the world: the names they may use, and what stands behind each.
+//! The variables and functions available to a lesson's CEL expressions.
 
 use cel::{Program, Scope, Value};
+use session::Session;
 use session::{CommandRecord, RequestSummary};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use trace::{Client, ReadSource};
 
-/// Everything an expression may name; functions with `()`.
+/// All valid names. Functions end in `()`.
 const NAMES: [&str; 27] = [
     "revision",
     "compacted",
@@ -37,22 +38,22 @@ const NAMES: [&str; 27] = [
     "filter()",
 ];
 
-/// Output of commands that is remembered, bytes; beyond it the oldest commands keep only their lines.
-const OUTPUT: usize = 16 << 20;
-/// Requests that are remembered of each kind.
-const REQUESTS: usize = 10_000;
+/// Limit on retained command output, in bytes. Beyond it, the oldest commands lose their output.
+const MAX_OUTPUT: usize = 16 << 20;
+/// Limit on the length of each request list.
+const MAX_REQUESTS: usize = 10_000;
 
-/// The first name in an expression that means nothing.
-pub fn unknown(program: &Program) -> Option<String> {
+/// Returns the first undefined name in an expression.
+pub fn undefined_name(program: &Program) -> Option<String> {
     program.names().into_iter().find(|n| !NAMES.contains(&n.as_str()))
 }
 
-/// Requests since the lesson began. Those that have ended are looked at once.
+/// The requests since the lesson started. Only new and unfinished ones are read on each update.
 struct Requests {
-    /// Some expression of the lesson asks for them.
-    wanted: bool,
-    /// Only kubectl's and curl's.
-    people: bool,
+    /// Whether any expression uses this list.
+    enabled: bool,
+    /// Whether to include only requests from kubectl and curl.
+    users_only: bool,
     newest: u64,
     open: BTreeSet<u64>,
     all: BTreeMap<u64, Value>,
@@ -60,21 +61,21 @@ struct Requests {
 }
 
 impl Requests {
-    fn new(wanted: bool, people: bool, newest: u64) -> Requests {
+    fn new(enabled: bool, users_only: bool, newest: u64) -> Requests {
         let (open, all) = (BTreeSet::new(), BTreeMap::new());
-        Requests { wanted, people, newest, open, all, list: Value::list([]) }
+        Requests { enabled, users_only, newest, open, all, list: Value::list([]) }
     }
 
-    fn note(&mut self, world: &session::Session) {
-        let news = if self.wanted {
-            world.probe().requests(self.newest, &self.open, self.people)
+    fn update(&mut self, session: &Session) {
+        let updates = if self.enabled {
+            session.probe().requests(self.newest, &self.open, self.users_only)
         } else {
             Vec::new()
         };
-        if news.is_empty() {
+        if updates.is_empty() {
             return;
         }
-        for a in news {
+        for a in updates {
             self.newest = self.newest.max(a.trace);
             if a.ended {
                 self.open.remove(&a.trace);
@@ -83,7 +84,7 @@ impl Requests {
             }
             self.all.insert(a.trace, request(&a));
         }
-        while self.all.len() > REQUESTS {
+        while self.all.len() > MAX_REQUESTS {
             self.all.pop_first();
         }
         self.list = Value::list(self.all.values().cloned());
@@ -128,87 +129,85 @@ fn command(t: &CommandRecord, output: &str) -> Value {
     ])
 }
 
-/// What is remembered of a world since the lesson began.
-pub struct Known {
+/// The history since the lesson started, as goals see it.
+pub struct GoalContext {
     requests: Requests,
     all_requests: Requests,
     commands: Vec<(CommandRecord, Value)>,
-    /// Bytes of their output, and how many of the oldest have lost theirs.
+    /// Bytes of command output retained, and the number of commands whose output was dropped.
     output: usize,
-    cut: usize,
+    truncated: usize,
     list: Value,
-    /// Options chosen, by the number of their step: `answers` in expressions.
+    /// The chosen options, by step number.
     pub answers: BTreeMap<Rc<str>, Value>,
-    /// What steps remembered when they began, by name: `was` in expressions.
+    /// The values captured by `remember`, by name.
     pub was: BTreeMap<Rc<str>, Value>,
 }
 
-impl Known {
-    /// Begins now, for a lesson whose expressions name these.
-    pub fn new(names: &BTreeSet<String>, world: &session::Session) -> Known {
-        let newest = world.probe().newest_trace();
-        Known {
+impl GoalContext {
+    /// Starts an empty history. Requests are collected only if `names` refers to them.
+    pub fn new(names: &BTreeSet<String>, session: &Session) -> GoalContext {
+        let newest = session.probe().newest_trace();
+        GoalContext {
             requests: Requests::new(names.contains("requests"), true, newest),
             all_requests: Requests::new(names.contains("all_requests"), false, newest),
             commands: Vec::new(),
             output: 0,
-            cut: 0,
+            truncated: 0,
             list: Value::list([]),
             answers: BTreeMap::new(),
             was: BTreeMap::new(),
         }
     }
 
-    /// Takes what is new: commands that have ended, and requests. Only this changes what expressions see of them, so that
-    /// it does not matter how often somebody looks.
-    pub fn note(&mut self, world: &session::Session) {
-        self.requests.note(world);
-        self.all_requests.note(world);
-        let ended = world.command_log().take_finished();
+    /// Records new requests and finished commands. Only this method changes the history, so rendering the
+    /// lesson cannot affect a grade.
+    pub fn update(&mut self, session: &Session) {
+        self.requests.update(session);
+        self.all_requests.update(session);
+        let ended = session.command_log().take_finished();
         if ended.is_empty() {
             return;
         }
-        for mut typed in ended {
-            let output = core::mem::take(&mut typed.output);
+        for mut record in ended {
+            let output = core::mem::take(&mut record.output);
             self.output += output.len();
-            let value = command(&typed, &String::from_utf8_lossy(&output));
-            self.commands.push((typed, value));
+            let value = command(&record, &String::from_utf8_lossy(&output));
+            self.commands.push((record, value));
         }
-        while self.output > OUTPUT && self.cut < self.commands.len() {
-            let (typed, value) = &mut self.commands[self.cut];
+        while self.output > MAX_OUTPUT && self.truncated < self.commands.len() {
+            let (record, value) = &mut self.commands[self.truncated];
             if let Value::Map(m) = &*value
                 && let Some(Value::Text(t)) = m.get("output")
             {
                 self.output = self.output.saturating_sub(t.len());
             }
-            *value = command(typed, "");
-            self.cut += 1;
+            *value = command(record, "");
+            self.truncated += 1;
         }
         self.list = Value::list(self.commands.iter().map(|c| c.1.clone()));
     }
 }
 
-/// The world and what is remembered of it.
-pub struct Now<'a> {
-    /// What is the case.
-    pub world: &'a session::Session,
-    /// What has happened since the lesson began.
-    pub known: &'a Known,
+/// The evaluation scope: the cluster's current state and the history.
+pub struct GoalScope<'a> {
+    pub session: &'a Session,
+    pub context: &'a GoalContext,
 }
 
-impl Now<'_> {
-    /// The value of an expression, as its text.
-    pub fn shown(&self, program: &Program) -> Option<String> {
+impl GoalScope<'_> {
+    /// Evaluates an expression for display. Returns `None` on error.
+    pub fn display(&self, program: &Program) -> Option<String> {
         program.eval(self).ok().map(|v| v.shown())
     }
 }
 
-impl Scope for Now<'_> {
+impl Scope for GoalScope<'_> {
     fn variable(&self, name: &str) -> Option<Result<Value, String>> {
         Some(Ok(match name {
-            "revision" => Value::Int(self.world.probe().revisions().0),
-            "compacted" => Value::Int(self.world.probe().revisions().1),
-            "members" => Value::list(self.world.probe().members().into_iter().map(|m| {
+            "revision" => Value::Int(self.session.probe().revisions().0),
+            "compacted" => Value::Int(self.session.probe().revisions().1),
+            "members" => Value::list(self.session.probe().members().into_iter().map(|m| {
                 Value::map([
                     ("name", m.name.as_str().into()),
                     ("role", m.role.into()),
@@ -217,34 +216,34 @@ impl Scope for Now<'_> {
                 ])
             })),
             "leader" => {
-                let leads = self.world.probe().members().into_iter().find(|m| m.role == "leader");
-                leads.map(|m| m.name).unwrap_or_default().as_str().into()
+                let leader = self.session.probe().members().into_iter().find(|m| m.role == "leader");
+                leader.map(|m| m.name).unwrap_or_default().as_str().into()
             }
-            "requests" => self.known.requests.list.clone(),
-            "all_requests" => self.known.all_requests.list.clone(),
-            "commands" => self.known.list.clone(),
-            "answers" => Value::Map(Rc::new(self.known.answers.clone())),
-            "was" => Value::Map(Rc::new(self.known.was.clone())),
+            "requests" => self.context.requests.list.clone(),
+            "all_requests" => self.context.all_requests.list.clone(),
+            "commands" => self.context.list.clone(),
+            "answers" => Value::Map(Rc::new(self.context.answers.clone())),
+            "was" => Value::Map(Rc::new(self.context.was.clone())),
             _ => return None,
         }))
     }
 
     fn call(&self, name: &str, arguments: &[Value]) -> Option<Result<Value, String>> {
-        let world = self.world;
+        let session = self.session;
         Some(match (name, arguments) {
-            ("key", [Value::Text(k)]) => world.probe().key_at(k, None).map(|s| stored(s.as_ref())),
+            ("key", [Value::Text(k)]) => session.probe().key_at(k, None).map(|s| stored(s.as_ref())),
             ("key", [Value::Text(k), Value::Int(r)]) => {
-                world.probe().key_at(k, Some(*r)).map(|s| stored(s.as_ref()))
+                session.probe().key_at(k, Some(*r)).map(|s| stored(s.as_ref()))
             }
             ("keys", [Value::Text(prefix)]) => {
-                Ok(Value::list(world.probe().key_names(prefix).iter().map(|k| k.as_str().into())))
+                Ok(Value::list(session.probe().key_names(prefix).iter().map(|k| k.as_str().into())))
             }
-            ("object", [Value::Text(resource), Value::Text(namespace), Value::Text(name)]) => world
+            ("object", [Value::Text(resource), Value::Text(namespace), Value::Text(name)]) => session
                 .probe()
                 .object(resource, namespace, name)
                 .map(|o| o.as_ref().map_or(Value::Null, Value::from)),
             ("objects", [Value::Text(resource), Value::Text(namespace)]) => {
-                world.probe().objects(resource, namespace).map(|l| Value::list(l.iter().map(Value::from)))
+                session.probe().objects(resource, namespace).map(|l| Value::list(l.iter().map(Value::from)))
             }
             _ => return None,
         })

@@ -1,109 +1,111 @@
-//! Grading: a result's inputs are given to a fresh world, and only what that world then says counts.
+//! Grades a result file by replaying its inputs in a new cluster. The file's own claims are not trusted.
 
-use crate::engine_session::Desk;
-use crate::result::{Claim, ENGINE, Outcome, claims};
+use crate::engine_session::EngineSession;
+use crate::result::{Claim, ENGINE_VERSION, ResultFile, claims};
 use protocol::Command;
 use serde::{Deserialize, Serialize};
 use session::input_log::LoggedInput;
 
-/// Most events that a replay runs; some days of a quiet cluster.
-const EVENTS: u64 = 200_000_000;
+/// Limit on the length of a replay: several days of an idle cluster.
+const MAX_EVENTS: u64 = 200_000_000;
 
-/// What became of one result file.
+/// The grade of one result file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Grade {
-    /// Who did it, as the file says; empty where it could not be read.
+    /// The learner's name; empty if the file is unreadable.
     pub learner: String,
-    /// The lesson's id, as the file says.
+    /// The lesson ID in the file.
     pub lesson: String,
-    /// Why there is no verdict.
+    /// The reason the file was rejected, if it was.
     pub refused: Option<String>,
-    /// The verdict: each step of the lesson, as the replay found it.
+    /// The state of each step after the replay.
     pub steps: Vec<Claim>,
-    /// The right option of each step's prediction.
+    /// The correct option of each step's prediction.
     pub right: Vec<Option<u16>>,
 }
 
 impl Grade {
-    /// Whether the whole lesson was done.
+    /// Returns whether every step was completed.
     pub fn done(&self) -> bool {
         self.refused.is_none() && !self.steps.is_empty() && self.steps.iter().all(|s| s.done)
     }
 }
 
-/// Grades a result file. `lesson` gives the text of a lesson's file by its id.
+/// Grades a result file. `lesson` looks up a lesson's YAML by ID.
 pub fn grade(file: &[u8], lesson: &dyn Fn(&str) -> Option<String>) -> Grade {
-    let outcome = match Outcome::parse(file) {
+    let result_file = match ResultFile::parse(file) {
         Ok(o) => o,
-        Err(why) => return Grade { refused: Some(short(&why)), ..Grade::default() },
+        Err(reason) => return Grade { refused: Some(truncate(&reason)), ..Grade::default() },
     };
-    let mut grade =
-        Grade { learner: short(&outcome.learner), lesson: short(&outcome.lesson.id), ..Grade::default() };
-    match replay(&outcome, lesson) {
+    let mut grade = Grade {
+        learner: truncate(&result_file.learner),
+        lesson: truncate(&result_file.lesson.id),
+        ..Grade::default()
+    };
+    match replay(&result_file, lesson) {
         Ok((steps, right)) => (grade.steps, grade.right) = (steps, right),
-        Err(why) => grade.refused = Some(short(&why)),
+        Err(reason) => grade.refused = Some(truncate(&reason)),
     }
     grade
 }
 
-/// What of a stranger's text goes into a table.
-fn short(text: &str) -> String {
+/// Limits the length of untrusted text.
+fn truncate(text: &str) -> String {
     text.chars().take(300).collect()
 }
 
 type Verdict = (Vec<Claim>, Vec<Option<u16>>);
 
-fn replay(outcome: &Outcome, lesson: &dyn Fn(&str) -> Option<String>) -> Result<Verdict, String> {
-    if outcome.engine != ENGINE {
-        return Err(format!("made by another engine: {}; this is {ENGINE}", outcome.engine));
+fn replay(result_file: &ResultFile, lesson: &dyn Fn(&str) -> Option<String>) -> Result<Verdict, String> {
+    if result_file.engine != ENGINE_VERSION {
+        return Err(format!("made by another engine: {}; this is {ENGINE_VERSION}", result_file.engine));
     }
-    let id = &outcome.lesson.id;
+    let id = &result_file.lesson.id;
     let text = lesson(id).ok_or_else(|| format!("there is no lesson {id:?} here"))?;
-    let mut desk = Desk::unseen(text)?;
-    let here = desk.session().map(|s| s.lesson.digest.clone()).unwrap_or_default();
-    if here != outcome.lesson.digest {
+    let mut engine = EngineSession::headless(text)?;
+    let expected = engine.attempt().map(|s| s.lesson.digest.clone()).unwrap_or_default();
+    if expected != result_file.lesson.digest {
         return Err(format!(
-            "made with another text of the lesson {id:?}: {}; here is {here}",
-            outcome.lesson.digest
+            "made with a different version of the lesson {id:?}: {}; expected {expected}",
+            result_file.lesson.digest
         ));
     }
-    if outcome.config != *desk.world().world().config() {
-        return Err("edited: the world is not the one in which the lesson begins".to_owned());
+    if result_file.config != *engine.session().world().config() {
+        return Err("edited: the configuration differs from the lesson's".to_owned());
     }
-    for LoggedInput { event, input } in &outcome.inputs {
-        run_to(&mut desk, *event)?;
-        desk.handle(Command::Input(input.clone()));
-        desk.take_events();
+    for LoggedInput { event, input } in &result_file.inputs {
+        run_to(&mut engine, *event)?;
+        engine.handle(Command::Input(input.clone()));
+        engine.take_events();
     }
-    run_to(&mut desk, outcome.end)?;
-    let session = desk.session().ok_or("the lesson is gone")?;
-    let found = claims(session);
-    if let Some(why) = differs(&outcome.claims, &found) {
-        return Err(format!("edited: {why}"));
+    run_to(&mut engine, result_file.end)?;
+    let attempt = engine.attempt().ok_or("no lesson is running")?;
+    let found = claims(attempt);
+    if let Some(reason) = first_mismatch(&result_file.claims, &found) {
+        return Err(format!("edited: {reason}"));
     }
-    let right = session.lesson.steps.iter().map(|s| s.predict.as_ref().map(|p| p.right)).collect();
+    let right = attempt.lesson.steps.iter().map(|s| s.predict.as_ref().map(|p| p.right)).collect();
     Ok((found, right))
 }
 
-/// Runs up to an event.
-fn run_to(desk: &mut Desk, event: u64) -> Result<(), String> {
-    let now = desk.progress().event;
-    if event < now || event > EVENTS {
+fn run_to(engine: &mut EngineSession, event: u64) -> Result<(), String> {
+    let now = engine.progress().event;
+    if event < now || event > MAX_EVENTS {
         return Err(format!("damaged: event {event} after event {now}"));
     }
-    while desk.progress().event < event {
-        let at = desk.progress().event;
-        desk.run((event - at).min(10_000), u64::MAX, true);
-        desk.take_events();
-        if desk.progress().event == at {
-            return Err(format!("damaged: there is no event {event}, the world ends with {at}"));
+    while engine.progress().event < event {
+        let at = engine.progress().event;
+        engine.run((event - at).min(10_000), u64::MAX, true);
+        engine.take_events();
+        if engine.progress().event == at {
+            return Err(format!("damaged: there is no event {event}, the simulation ends at {at}"));
         }
     }
     Ok(())
 }
 
-/// The first claim that the replay does not bear out.
-fn differs(claimed: &[Claim], found: &[Claim]) -> Option<String> {
+/// Describes the first claim that the replay contradicts.
+fn first_mismatch(claimed: &[Claim], found: &[Claim]) -> Option<String> {
     if claimed.len() != found.len() {
         return Some(format!("it claims {} steps, the lesson has {}", claimed.len(), found.len()));
     }
@@ -115,6 +117,6 @@ fn differs(claimed: &[Claim], found: &[Claim]) -> Option<String> {
             let (c, f) = (word(c.goals[g]), word(f.goals[g]));
             format!("it claims goal {} of step {} as {c}, the replay finds it {f}", g + 1, i + 1)
         }
-        None => format!("what it claims of step {} is not what the replay finds", i + 1),
+        None => format!("its claim for step {} differs from the replay", i + 1),
     })
 }

@@ -1,9 +1,9 @@
-//! Lessons: their files, goals over the running world, and grading by replay.
+//! Lessons: the file format, goals as CEL expressions over the running cluster, and grading by replay.
 //!
 //! ```text
-//!   file ─▶ Lesson ─▶ Desk { session::Session, Session } ─▶ window of the page
-//!                        ▲                        └─▶ result ─▶ replay ─▶ verdict
-//!                     inputs (a page, a Player's moves, a result's log)
+//!   YAML ─▶ Lesson ─▶ EngineSession { Session, Attempt } ─▶ the page's lesson panel
+//!                           ▲                            └─▶ ResultFile ─▶ replay ─▶ Grade
+//!             inputs from the page, a Player or a result file
 //! ```
 
 #![warn(missing_docs)]
@@ -12,17 +12,17 @@ mod attempt;
 pub mod check;
 mod engine_session;
 mod format;
-pub mod grade;
 mod goal_context;
+pub mod grade;
+mod markup;
 mod moves;
 mod player;
-mod markup;
 mod reader;
 pub mod result;
 
-pub use attempt::Session;
-pub use engine_session::Desk;
+pub use attempt::Attempt;
+pub use engine_session::EngineSession;
 pub use format::Lesson;
 pub use moves::Move;
 pub use player::Player;
-pub use reader::Fault;
+pub use reader::Diagnostic;

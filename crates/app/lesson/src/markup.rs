@@ -1,15 +1,15 @@
-//! Texts of lessons: `` `code` ``, `*term*`, `{expression}`, and empty lines between paragraphs.
+//! Lesson markup: `` `code` ``, `*term*`, `{expression}`, and blank lines between paragraphs.
 //!
-//! A `{` begins an expression only before a letter, so that JSON and JSONPath can stand in code as they are.
+//! `{` starts an expression only before a letter, so JSON and JSONPath need no escaping.
 
 use cel::Program;
 use protocol::lesson::{Lang, Line, Run};
 
-/// Stretches of code or of plain text: written there, or filled in.
+/// Literal text or a placeholder.
 #[derive(Clone, Debug, PartialEq)]
 enum Piece {
     Text(String),
-    Fill(Program),
+    Placeholder(Program),
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -19,16 +19,16 @@ enum Part {
     Term(String),
 }
 
-/// A text in one language.
+/// Parsed markup in one language.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Prose {
+pub struct Markup {
     paragraphs: Vec<Vec<Part>>,
 }
 
-/// What a fill shows that has no value yet.
+/// Shown for a placeholder that has no value.
 pub const UNKNOWN: &str = "?";
 
-/// Reads pieces up to the character `end` (or the end of the text), which is taken too.
+/// Parses up to and including the delimiter `end`. Returns the pieces and the remaining text.
 fn pieces(text: &str, end: Option<char>) -> Result<(Vec<Piece>, &str), String> {
     let (mut out, mut plain, mut rest) = (Vec::new(), String::new(), text);
     while let Some(c) = rest.chars().next() {
@@ -40,7 +40,7 @@ fn pieces(text: &str, end: Option<char>) -> Result<(Vec<Piece>, &str), String> {
             }
             return Ok((out, rest));
         }
-        // Plain text ends where another mark begins.
+        // Plain text ends at the next delimiter.
         if end.is_none() && matches!(c, '`' | '*') {
             break;
         }
@@ -50,7 +50,7 @@ fn pieces(text: &str, end: Option<char>) -> Result<(Vec<Piece>, &str), String> {
                 out.push(Piece::Text(core::mem::take(&mut plain)));
             }
             let source = &after[..len];
-            out.push(Piece::Fill(Program::new(source).map_err(|e| format!("{{{source}}}: {e}"))?));
+            out.push(Piece::Placeholder(Program::new(source).map_err(|e| format!("{{{source}}}: {e}"))?));
             rest = &after[len + 1..];
             continue;
         }
@@ -58,7 +58,7 @@ fn pieces(text: &str, end: Option<char>) -> Result<(Vec<Piece>, &str), String> {
         rest = after;
     }
     if end.is_some() {
-        return Err(format!("the mark before {text:?} is not closed"));
+        return Err(format!("the backtick before {text:?} is not closed"));
     }
     if !plain.is_empty() {
         out.push(Piece::Text(plain));
@@ -66,7 +66,7 @@ fn pieces(text: &str, end: Option<char>) -> Result<(Vec<Piece>, &str), String> {
     Ok((out, rest))
 }
 
-/// Length of the expression before its closing brace; quotes and inner braces are passed over.
+/// Returns the offset of the closing brace, skipping string literals and nested braces.
 fn expression(text: &str) -> Option<usize> {
     let (mut quote, mut open) = (None, 0);
     let mut chars = text.char_indices();
@@ -85,12 +85,9 @@ fn expression(text: &str) -> Option<usize> {
     None
 }
 
-impl Prose {
-    /// Reads a text.
-    ///
-    /// # Errors
-    /// A mark that is not closed, or an expression that is none.
-    pub fn parse(text: &str) -> Result<Prose, String> {
+impl Markup {
+    /// Parses markup. Fails on an unclosed delimiter or an invalid expression.
+    pub fn parse(text: &str) -> Result<Markup, String> {
         let mut paragraphs = Vec::new();
         for paragraph in text.trim().split("\n\n").map(str::trim).filter(|p| !p.is_empty()) {
             let (mut parts, mut rest) = (Vec::new(), paragraph);
@@ -111,11 +108,11 @@ impl Prose {
             }
             paragraphs.push(parts);
         }
-        Ok(Prose { paragraphs })
+        Ok(Markup { paragraphs })
     }
 
-    /// The expressions in it.
-    pub fn fills(&self) -> impl Iterator<Item = &Program> {
+    /// Returns the placeholder expressions.
+    pub fn placeholders(&self) -> impl Iterator<Item = &Program> {
         fn inside(part: &Part) -> &[Piece] {
             match part {
                 Part::Plain(p) => core::slice::from_ref(p),
@@ -124,21 +121,21 @@ impl Prose {
             }
         }
         self.paragraphs.iter().flatten().flat_map(inside).filter_map(|p| match p {
-            Piece::Fill(f) => Some(f),
+            Piece::Placeholder(f) => Some(f),
             Piece::Text(_) => None,
         })
     }
 
-    /// Its paragraphs, with what `fill` gives for the expressions.
+    /// Renders the paragraphs, using `fill` to evaluate placeholders.
     pub fn paragraphs(&self, fill: &dyn Fn(&Program) -> String) -> Vec<Line> {
         let run = |part: &Part| match part {
             Part::Plain(Piece::Text(t)) => Run::Text(t.clone()),
-            Part::Plain(Piece::Fill(f)) => Run::Value(fill(f)),
+            Part::Plain(Piece::Placeholder(f)) => Run::Value(fill(f)),
             Part::Term(t) => Run::Term(t.clone()),
             Part::Code(list) => {
                 let text = |p: &Piece| match p {
                     Piece::Text(t) => t.clone(),
-                    Piece::Fill(f) => fill(f),
+                    Piece::Placeholder(f) => fill(f),
                 };
                 Run::Code(list.iter().map(text).collect())
             }
@@ -146,7 +143,7 @@ impl Prose {
         self.paragraphs.iter().map(|p| p.iter().map(run).collect()).collect()
     }
 
-    /// The same as one line.
+    /// Renders all paragraphs as one line.
     pub fn line(&self, fill: &dyn Fn(&Program) -> String) -> Line {
         let lines = self.paragraphs(fill);
         lines.join(&Run::Text(" ".to_owned()))
@@ -156,17 +153,13 @@ impl Prose {
 /// A text in all three languages.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Text {
-    /// English.
-    pub en: Prose,
-    /// Korean.
-    pub ko: Prose,
-    /// Japanese.
-    pub ja: Prose,
+    pub en: Markup,
+    pub ko: Markup,
+    pub ja: Markup,
 }
 
 impl Text {
-    /// The text in a language.
-    pub fn get(&self, lang: Lang) -> &Prose {
+    pub fn get(&self, lang: Lang) -> &Markup {
         match lang {
             Lang::En => &self.en,
             Lang::Ko => &self.ko,
@@ -174,9 +167,9 @@ impl Text {
         }
     }
 
-    /// The expressions of all three.
-    pub fn fills(&self) -> impl Iterator<Item = &Program> {
-        self.en.fills().chain(self.ko.fills()).chain(self.ja.fills())
+    /// Returns the placeholder expressions of all languages.
+    pub fn placeholders(&self) -> impl Iterator<Item = &Program> {
+        self.en.placeholders().chain(self.ko.placeholders()).chain(self.ja.placeholders())
     }
 }
 
@@ -185,11 +178,11 @@ mod tests {
     use super::*;
 
     fn line(text: &str) -> Line {
-        Prose::parse(text).unwrap().line(&|p| format!("<{}>", p.source()))
+        Markup::parse(text).unwrap().line(&|p| format!("<{}>", p.source()))
     }
 
     #[test]
-    fn marks() {
+    fn parses_markup() {
         let text = |t: &str| Run::Text(t.into());
         let (code, value) = (|t: &str| Run::Code(t.into()), |t: &str| Run::Value(t.into()));
         assert_eq!(line("a `b` c"), [text("a "), code("b"), text(" c")]);
@@ -201,13 +194,13 @@ mod tests {
         assert_eq!(line("`get --rev={was.x}`"), [code("get --rev=<was.x>")]);
         assert_eq!(line("{key(\"a}`\").version}"), [value("<key(\"a}`\").version>")]);
         assert_eq!(line("`'{\"a\":{}}' {.data}`"), [code("'{\"a\":{}}' {.data}")]);
-        assert_eq!(Prose::parse("a\nb\n\nc").unwrap().paragraphs(&|_| String::new()).len(), 2);
+        assert_eq!(Markup::parse("a\nb\n\nc").unwrap().paragraphs(&|_| String::new()).len(), 2);
     }
 
     #[test]
-    fn open_marks_are_errors() {
+    fn rejects_unclosed_markup() {
         for text in ["a `b", "a *b", "{revision", "{a b}", "`{key(}`"] {
-            assert!(Prose::parse(text).is_err(), "{text}");
+            assert!(Markup::parse(text).is_err(), "{text}");
         }
     }
 }

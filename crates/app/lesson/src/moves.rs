@@ -1,53 +1,53 @@
-//! Moves: what somebody does in a lesson, as its file writes them.
+//! Moves: the scripted actions in a lesson's solutions and wrong answers.
 
-use crate::reader::At;
+use crate::reader::Node;
 use protocol::{Fault, Input};
 use trace::Stage;
 
-/// What a worked solution does in place of the learner.
+/// One action of a scripted learner.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Move {
     /// Answers the current step's prediction with this option, from 1.
     Answer(u16),
-    /// Leaves a step without goals.
+    /// Completes a step that has no goals.
     Continue,
     /// Types lines into a terminal.
     Line {
-        /// From 1; opened if it is not there.
+        /// The terminal, counted from 1. It is opened if necessary.
         terminal: u32,
-        /// One or more lines, without the last end.
+        /// One or more lines, without a trailing newline.
         line: String,
-        /// Until the command has ended, before the next move.
+        /// Whether the next move waits for the command to finish.
         wait: bool,
     },
-    /// Ctrl-C.
+    /// Sends Ctrl-C to a terminal.
     Interrupt(u32),
-    /// Breaks or mends something. `leader` stands for the member that leads when it is played.
+    /// Injects or clears a fault. The name `leader` refers to the current leader.
     Fault(Fault),
     /// Turns encryption at rest on with this configuration, or off.
     Encryption(Option<String>),
     /// Saves a file in the editor.
     File {
-        /// Absolute, or below the home folder.
+        /// An absolute path, or one under the home directory.
         path: String,
-        /// What the file holds from then on.
+        /// The new contents.
         text: String,
     },
-    /// Requests wait at a stage from now on.
+    /// Holds requests at a stage.
     Hold(Stage),
-    /// They go on.
+    /// Releases the requests held at a stage.
     Release(Stage),
-    /// Virtual time passes, nanoseconds.
+    /// Advances virtual time by this many nanoseconds.
     Sleep(u64),
 }
 
 const KINDS: [&str; 9] =
     ["answer", "line", "interrupt", "fault", "encryption", "file", "hold", "release", "sleep"];
 
-/// Longest sleep of one move, seconds.
-const SLEEP: u64 = 3600;
+/// Maximum duration of a sleep, in seconds.
+const MAX_SLEEP: u64 = 3600;
 
-/// `5s`, `1500ms`, `2m` in nanoseconds.
+/// Parses a whole number of `ms`, `s` or `m` into nanoseconds.
 fn duration(text: &str) -> Option<u64> {
     let digits = text.find(|c: char| !c.is_ascii_digit())?;
     let unit = match &text[digits..] {
@@ -57,24 +57,28 @@ fn duration(text: &str) -> Option<u64> {
         _ => return None,
     };
     let nanos = text[..digits].parse::<u64>().ok()?.checked_mul(unit)?;
-    (nanos <= SLEEP * 1_000_000_000).then_some(nanos)
+    (nanos <= MAX_SLEEP * 1_000_000_000).then_some(nanos)
 }
 
-fn fault(at: &At) -> Option<Fault> {
-    let what = at.get("fault");
-    let word = what.word(&["crash", "restart", "pause", "resume", "cut", "heal"]);
-    if ["cut", "heal"].contains(&word.as_str()) {
-        at.only(&["fault", "from", "to", "both"]);
-        let (from, to, both) = (at.get("from").needed(), at.get("to").needed(), at.get("both").flag(false));
-        return Some(if word == "cut" {
+fn fault(node: &Node) -> Option<Fault> {
+    let field = node.get("fault");
+    let action = field.one_of(&["crash", "restart", "pause", "resume", "cut", "heal"]);
+    if ["cut", "heal"].contains(&action.as_str()) {
+        node.allow_fields(&["fault", "from", "to", "both"]);
+        let (from, to, both) = (
+            node.get("from").required_string(),
+            node.get("to").required_string(),
+            node.get("both").boolean(false),
+        );
+        return Some(if action == "cut" {
             Fault::Cut { from, to, both }
         } else {
             Fault::Heal { from, to, both }
         });
     }
-    at.only(&["fault", "member"]);
-    let process = at.get("member").needed();
-    Some(match word.as_str() {
+    node.allow_fields(&["fault", "member"]);
+    let process = node.get("member").required_string();
+    Some(match action.as_str() {
         "crash" => Fault::Crash { process },
         "restart" => Fault::Restart { process },
         "pause" => Fault::Pause { process },
@@ -84,69 +88,69 @@ fn fault(at: &At) -> Option<Fault> {
 }
 
 impl Move {
-    /// From a line to type, or an object with one of the words of `KINDS`; `None`: neither, and `at` has
-    /// noted why.
-    pub fn read(at: &At) -> Option<Move> {
-        if let Some(line) = at.json.as_str() {
+    /// Parses a command line, or an object with one of the keys in `KINDS`. Reports a diagnostic and returns
+    /// `None` for anything else.
+    pub fn parse(node: &Node) -> Option<Move> {
+        if let Some(line) = node.json.as_str() {
             return Some(match line {
                 "continue" => Move::Continue,
                 line => Move::Line { terminal: 1, line: line.trim_end().to_owned(), wait: true },
             });
         }
-        let Some(kind) = KINDS.into_iter().find(|k| at.json.get(k).is_some()) else {
-            at.fault(format!(
-                "is no move; a move is a line to type, `continue`, or has {}",
+        let Some(kind) = KINDS.into_iter().find(|k| node.json.get(k).is_some()) else {
+            node.report(format!(
+                "is not a move; expected a command line, `continue`, or one of {}",
                 KINDS.join(", ")
             ));
             return None;
         };
-        let it = at.get(kind);
-        let terminal = |at: &At, default| at.number(1, 8, default) as u32;
+        let value = node.get(kind);
+        let terminal = |node: &Node, default| node.number(1, 8, default) as u32;
         Some(match kind {
             "answer" => {
-                at.only(&["answer"]);
-                Move::Answer(it.number(1, 9, None) as u16)
+                node.allow_fields(&["answer"]);
+                Move::Answer(value.number(1, 9, None) as u16)
             }
             "line" => {
-                at.only(&["terminal", "line", "wait"]);
+                node.allow_fields(&["terminal", "line", "wait"]);
                 Move::Line {
-                    terminal: terminal(&at.get("terminal"), Some(1)),
-                    line: it.needed().trim_end().to_owned(),
-                    wait: at.get("wait").flag(true),
+                    terminal: terminal(&node.get("terminal"), Some(1)),
+                    line: value.required_string().trim_end().to_owned(),
+                    wait: node.get("wait").boolean(true),
                 }
             }
             "interrupt" => {
-                at.only(&["interrupt"]);
-                Move::Interrupt(terminal(&it, None))
+                node.allow_fields(&["interrupt"]);
+                Move::Interrupt(terminal(&value, None))
             }
-            "fault" => Move::Fault(fault(at)?),
+            "fault" => Move::Fault(fault(node)?),
             "encryption" => {
-                at.only(&["encryption"]);
-                Move::Encryption((!it.missing()).then(|| it.string()))
+                node.allow_fields(&["encryption"]);
+                Move::Encryption((!value.is_missing()).then(|| value.string()))
             }
             "file" => {
-                at.only(&["file", "text"]);
-                Move::File { path: it.needed(), text: at.get("text").string() }
+                node.allow_fields(&["file", "text"]);
+                Move::File { path: value.required_string(), text: node.get("text").string() }
             }
             "hold" | "release" => {
-                at.only(&[kind]);
+                node.allow_fields(&[kind]);
 
-                it.needed();
-                let stage = it.stage()?;
+                value.required_string();
+                let stage = value.stage()?;
                 if kind == "hold" { Move::Hold(stage) } else { Move::Release(stage) }
             }
             _ => {
-                at.only(&["sleep"]);
-                let nanos = duration(&it.string());
+                node.allow_fields(&["sleep"]);
+                let nanos = duration(&value.string());
                 if nanos.is_none() {
-                    it.fault(format!("must be a time such as 5s or 1500ms, at most {SLEEP}s"));
+                    value.report(format!("must be a time such as 5s or 1500ms, at most {MAX_SLEEP}s"));
                 }
                 Move::Sleep(nanos?)
             }
         })
     }
 
-    /// What a person enters for it; an answer, `continue` and waiting are none of the world's.
+    /// Returns the cluster input for this move. Answers, `continue` and sleeps have none.
     pub fn input(&self) -> Option<Input> {
         Some(match self.clone() {
             Move::Answer(_) | Move::Continue | Move::Sleep(_) => return None,
@@ -160,8 +164,8 @@ impl Move {
         })
     }
 
-    /// How it is told to a reader: a line to type as it is, everything else in the file's words.
-    pub fn shown(&self) -> String {
+    /// Describes the move for error messages.
+    pub fn describe(&self) -> String {
         let both = |both: bool| if both { " (both ways)" } else { "" };
         match self {
             Move::Answer(n) => format!("answer: {n}"),

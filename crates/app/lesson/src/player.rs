@@ -1,43 +1,40 @@
-//! Plays moves in a fresh world, as a person would: a line is typed when the one before has ended.
+//! Plays a lesson's moves in a new cluster, as a learner would.
 
-use crate::engine_session::Desk;
+use crate::engine_session::EngineSession;
 use crate::moves::Move;
 use protocol::lesson::LessonAction;
 use protocol::{Command, Event, Fault, Input};
 use std::collections::BTreeSet;
 
-/// How long a command may take, and how long a step may need to end after its last move; virtual nanoseconds.
-const PATIENCE: u64 = 600_000_000_000;
-const SETTLE: u64 = 60_000_000_000;
-/// Events that run between two looks at whether the wait is over.
+/// Time limits for a command, and for a step to end after its last move, in virtual nanoseconds.
+const COMMAND_TIMEOUT: u64 = 600_000_000_000;
+const STEP_TIMEOUT: u64 = 60_000_000_000;
+/// Number of events between checks of a wait condition.
 const SLICE: u64 = 50;
 
-/// A person at a desk.
+/// A scripted learner.
 pub struct Player {
-    /// Where the moves are played; to look at between them.
-    pub desk: Desk,
-    /// Every input with the event at which it entered.
+    /// The session that receives the moves.
+    pub engine: EngineSession,
+    /// Every input, with the event at which it was applied.
     pub log: Vec<(u64, Input)>,
     terminals: BTreeSet<u32>,
-    /// What was refused, in the world's words.
-    refused: Vec<String>,
+    /// Messages of rejected inputs.
+    rejections: Vec<String>,
 }
 
 impl Player {
-    /// Begins the lesson of this file.
-    ///
-    /// # Errors
-    /// As [`Desk::boot`].
+    /// Starts the lesson with the given YAML. Fails like [`EngineSession::boot`].
     pub fn new(lesson: &str) -> Result<Player, String> {
-        let desk = Desk::unseen(lesson.to_owned())?;
-        let mut p = Player { desk, log: Vec::new(), terminals: BTreeSet::new(), refused: Vec::new() };
+        let engine = EngineSession::headless(lesson.to_owned())?;
+        let mut p = Player { engine, log: Vec::new(), terminals: BTreeSet::new(), rejections: Vec::new() };
         p.terminal(1);
         Ok(p)
     }
 
     fn input(&mut self, input: Input) {
-        self.log.push((self.desk.progress().event, input.clone()));
-        self.desk.handle(Command::Input(input));
+        self.log.push((self.engine.progress().event, input.clone()));
+        self.engine.handle(Command::Input(input));
     }
 
     fn terminal(&mut self, term: u32) {
@@ -46,52 +43,51 @@ impl Player {
         }
     }
 
-    /// Runs until `over`, or for so much virtual time; whether it is over.
-    fn wait(&mut self, limit: u64, over: impl Fn(&Desk) -> bool) -> bool {
-        let until = self.desk.progress().now.saturating_add(limit);
-        let mut next = self.desk.progress().next;
-        while !over(&self.desk) && next.is_some_and(|t| t <= until) {
-            next = self.desk.run(SLICE, until, true).next;
-            self.hear();
+    /// Runs until `condition` holds or `limit` virtual nanoseconds pass. Returns whether it holds.
+    fn wait(&mut self, limit: u64, condition: impl Fn(&EngineSession) -> bool) -> bool {
+        let until = self.engine.progress().now.saturating_add(limit);
+        let mut next = self.engine.progress().next;
+        while !condition(&self.engine) && next.is_some_and(|t| t <= until) {
+            next = self.engine.run(SLICE, until, true).next;
+            self.collect_rejections();
         }
-        over(&self.desk)
+        condition(&self.engine)
     }
 
-    /// Takes what the world says; only refusals matter.
-    fn hear(&mut self) {
-        for e in self.desk.take_events() {
-            if let Event::Rejected { subject: what, reason: why } = e {
-                self.refused.push(format!("{what}: {why}"));
+    fn collect_rejections(&mut self) {
+        for e in self.engine.take_events() {
+            if let Event::Rejected { subject, reason } = e {
+                self.rejections.push(format!("{subject}: {reason}"));
             }
         }
     }
 
-    /// Lets the current step end, if it will; whether `ready` holds then.
-    fn settle(&mut self, ready: impl Fn(&Desk) -> bool) -> bool {
-        self.wait(SETTLE, ready)
+    /// Gives the current step time to end. Returns whether `ready` holds.
+    fn settle(&mut self, ready: impl Fn(&EngineSession) -> bool) -> bool {
+        self.wait(STEP_TIMEOUT, ready)
     }
 
-    /// Makes a move.
+    /// Plays one move.
     ///
     /// # Errors
-    /// Why it cannot be made here.
+    /// Fails if the move does not apply to the current step, is rejected or times out.
     pub fn play(&mut self, m: &Move) -> Result<(), String> {
         match m {
             Move::Answer(option) => {
-                let asks = |d: &Desk| {
-                    let now = d.session().and_then(|s| s.current());
-                    now.is_some_and(|(step, begun)| step.predict.is_some() && begun.answer.is_none())
+                let has_open_question = |d: &EngineSession| {
+                    let now = d.attempt().and_then(|s| s.current());
+                    now.is_some_and(|(step, state)| step.predict.is_some() && state.answer.is_none())
                 };
-                if !self.settle(asks) {
+                if !self.settle(has_open_question) {
                     return Err("no question is open".to_owned());
                 }
                 self.input(Input::Lesson(LessonAction::Answer { step: self.step(), option: *option }));
             }
             Move::Continue => {
-                let waits = |d: &Desk| {
-                    d.session().and_then(|s| s.current()).is_some_and(|(step, _)| step.goals.is_empty())
+                let can_continue = |d: &EngineSession| {
+                    d.attempt().and_then(|s| s.current()).is_some_and(|(step, _)| step.goals.is_empty())
                 };
-                if !self.settle(waits) {
+                if !self.settle(can_continue) {
                     return Err("this step has goals".to_owned());
                 }
                 self.input(Input::Lesson(LessonAction::Continue { step: self.step() }));
@@ -102,44 +98,50 @@ impl Player {
                     self.input(Input::TermLine { term: *terminal, line: line.to_owned() });
                 }
                 let term = *terminal;
-                if *wait && !self.wait(PATIENCE, |d| !d.world().command_log().is_running(term)) {
+                if *wait && !self.wait(COMMAND_TIMEOUT, |d| !d.session().command_log().is_running(term)) {
                     return Err("the command had not ended after 10 virtual minutes".to_owned());
                 }
             }
             Move::Fault(fault) => {
-                let fault = self.named(fault.clone())?;
+                let fault = self.resolve_leader(fault.clone())?;
                 self.input(Input::Fault(fault));
             }
             Move::Sleep(nanos) => drop(self.wait(*nanos, |_| false)),
             other => other.input().into_iter().for_each(|input| self.input(input)),
         }
-        self.hear();
-        if self.refused.is_empty() { Ok(()) } else { Err(core::mem::take(&mut self.refused).join("; ")) }
+        self.collect_rejections();
+        if self.rejections.is_empty() {
+            Ok(())
+        } else {
+            Err(core::mem::take(&mut self.rejections).join("; "))
+        }
     }
 
-    /// Makes all moves, and then waits until the lesson is done, or a while.
+    /// Plays all moves, then waits up to a virtual minute for the lesson to finish.
     ///
     /// # Errors
-    /// The move that could not be made, from 1, and why.
+    /// Names the first move that failed.
     pub fn play_all(&mut self, moves: &[Move]) -> Result<(), String> {
         for (i, m) in moves.iter().enumerate() {
-            self.play(m)
-                .map_err(|why| format!("move {} ({}) in step {}: {why}", i + 1, m.shown(), self.step()))?;
+            self.play(m).map_err(|reason| {
+                format!("move {} ({}) in step {}: {reason}", i + 1, m.describe(), self.step())
+            })?;
         }
-        self.settle(|d| d.session().is_some_and(|s| s.done));
+        self.settle(|d| d.attempt().is_some_and(|s| s.done));
         Ok(())
     }
 
-    /// Makes each step's moves, with which it must end.
+    /// Plays each step's moves, stopping at the first step that they do not complete.
     ///
     /// # Errors
-    /// The move that could not be made, or the step whose moves ended another one too.
+    /// Fails if a move fails, or if one step's moves also complete the next step.
     pub fn solve(&mut self, solution: &[Vec<Move>]) -> Result<(), String> {
         for (i, moves) in solution.iter().enumerate() {
             for m in moves {
-                self.play(m).map_err(|why| format!("{} in step {}: {why}", m.shown(), self.step()))?;
+                self.play(m)
+                    .map_err(|reason| format!("{} in step {}: {reason}", m.describe(), self.step()))?;
             }
-            if !self.settle(|d| d.session().is_some_and(|s| s.done || s.steps.len() > i + 1)) {
+            if !self.settle(|d| d.attempt().is_some_and(|s| s.done || s.steps.len() > i + 1)) {
                 return Ok(());
             }
             if usize::from(self.step()) > i + 2 {
@@ -149,13 +151,13 @@ impl Player {
         Ok(())
     }
 
-    /// The current step, from 1; of a lesson that is done, the last.
+    /// Returns the current step, counted from 1, or the last one if the lesson is done.
     pub fn step(&self) -> u16 {
-        self.desk.session().map_or(0, |s| s.steps.len() as u16)
+        self.engine.attempt().map_or(0, |s| s.steps.len() as u16)
     }
 
-    /// `leader` by its name.
-    fn named(&self, mut fault: Fault) -> Result<Fault, String> {
+    /// Replaces the member name `leader` with the current leader's name.
+    fn resolve_leader(&self, mut fault: Fault) -> Result<Fault, String> {
         let names: Vec<&mut String> = match &mut fault {
             Fault::Crash { process }
             | Fault::Restart { process }
@@ -167,8 +169,8 @@ impl Player {
             _ => Vec::new(),
         };
         for name in names.into_iter().filter(|n| *n == "leader") {
-            let leads = self.desk.world().probe().members().into_iter().find(|m| m.role == "leader");
-            *name = leads.ok_or("nobody leads")?.name;
+            let leader = self.engine.session().probe().members().into_iter().find(|m| m.role == "leader");
+            *name = leader.ok_or("there is no leader")?.name;
         }
         Ok(fault)
     }

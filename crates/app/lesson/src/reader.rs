@@ -1,179 +1,181 @@
-//! Reading a file's parts by their paths: every fault is noted with its line, and reading goes on.
+//! Typed access to a lesson's YAML. On invalid input, accessors report a diagnostic and return a default, so
+//! that one pass finds every problem.
 
-use crate::markup::{Prose, Text};
+use crate::markup::{Markup, Text};
 use apimachinery::json::Json;
 use cel::Program;
 use std::cell::RefCell;
 use trace::Stage;
 
-/// Something wrong with a lesson's file.
+/// A problem in a lesson file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("line {line}: {}{}{what}", .path, if .path.is_empty() { "" } else { ": " })]
-pub struct Fault {
-    /// From 1; 0 where none can be named.
+#[error("line {line}: {}{}{message}", .path, if .path.is_empty() { "" } else { ": " })]
+pub struct Diagnostic {
+    /// The line, counted from 1; 0 if unknown.
     pub line: u32,
-    /// `steps[0].text.ko`; empty for the file.
+    /// The field path, such as `steps[0].text.ko`; empty for the whole file.
     pub path: String,
-    /// What is wrong with the part, to be read after its path.
-    pub what: String,
+    /// The description, which is printed after the path.
+    pub message: String,
 }
 
-/// Faults that are told of one file.
-const MOST: usize = 100;
+const MAX_DIAGNOSTICS: usize = 100;
 
-/// Where faults are noted.
-pub struct Faults {
-    list: RefCell<Vec<Fault>>,
+/// Collects the diagnostics of one file.
+pub struct Diagnostics {
+    list: RefCell<Vec<Diagnostic>>,
     positions: Vec<apimachinery::yaml::Position>,
 }
 
-impl Faults {
-    /// For a file's text, in whose lines the faults are placed.
-    pub fn new(text: &str) -> Faults {
+impl Diagnostics {
+    /// Indexes `text` so that paths can be mapped to lines.
+    pub fn new(text: &str) -> Diagnostics {
         let positions = apimachinery::yaml::positions(text.as_bytes()).unwrap_or_default();
-        Faults { list: RefCell::default(), positions }
+        Diagnostics { list: RefCell::default(), positions }
     }
 
-    /// Notes what is wrong with the part at `path`, or that it is missing.
-    pub fn note(&self, path: &str, what: impl Into<String>) {
-        if self.list.borrow().len() >= MOST {
+    /// Reports a problem at `path`.
+    pub fn report(&self, path: &str, message: impl Into<String>) {
+        if self.list.borrow().len() >= MAX_DIAGNOSTICS {
             return;
         }
-        // A part that is not there has the line of what it would stand in.
-        let mut at = path;
+        // A missing field uses the line of its nearest ancestor.
+        let mut prefix = path;
         let line = loop {
-            if let Some(p) = self.positions.iter().find(|p| p.path == at) {
+            if let Some(p) = self.positions.iter().find(|p| p.path == prefix) {
                 break p.line;
             }
-            match at.rfind(['.', '[']) {
-                Some(cut) => at = &at[..cut],
+            match prefix.rfind(['.', '[']) {
+                Some(cut) => prefix = &prefix[..cut],
                 None => break self.positions.first().map_or(0, |p| p.line),
             }
         };
-        self.list.borrow_mut().push(Fault { line, path: path.to_owned(), what: what.into() });
+        self.list.borrow_mut().push(Diagnostic { line, path: path.to_owned(), message: message.into() });
     }
 
-    /// All that was noted, by line.
-    pub fn into_list(self) -> Vec<Fault> {
+    /// Returns the diagnostics, sorted by line.
+    pub fn into_list(self) -> Vec<Diagnostic> {
         let mut list = self.list.into_inner();
         list.sort_by_key(|f| f.line);
         list
     }
 }
 
-/// A part of the file with its path.
+/// A YAML node and its path.
 #[derive(Clone)]
-pub struct At<'a> {
-    /// The part itself; null if it is missing.
+pub struct Node<'a> {
+    /// The value; null if the node is missing.
     pub json: &'a Json,
-    /// Where it stands: `steps[0].goals`.
+    /// For example, `steps[0].goals`.
     pub path: String,
-    faults: &'a Faults,
+    diagnostics: &'a Diagnostics,
 }
 
-const NOTHING: Json = Json::Null;
+const NULL: Json = Json::Null;
 
-impl<'a> At<'a> {
-    /// The whole file.
-    pub fn root(json: &'a Json, faults: &'a Faults) -> At<'a> {
-        At { json, path: String::new(), faults }
+impl<'a> Node<'a> {
+    pub fn root(json: &'a Json, diagnostics: &'a Diagnostics) -> Node<'a> {
+        Node { json, path: String::new(), diagnostics }
     }
 
-    /// Notes what is wrong with this part.
-    pub fn fault(&self, what: impl Into<String>) {
-        self.faults.note(&self.path, what);
+    /// Reports a problem with this node.
+    pub fn report(&self, message: impl Into<String>) {
+        self.diagnostics.report(&self.path, message);
     }
 
-    /// A field; a missing one is null.
-    pub fn get(&self, name: &str) -> At<'a> {
+    /// Returns a field, which is null if it is missing.
+    pub fn get(&self, name: &str) -> Node<'a> {
         let path = if self.path.is_empty() { name.to_owned() } else { format!("{}.{name}", self.path) };
-        At { json: self.json.get(name).unwrap_or(&NOTHING), path, faults: self.faults }
+        Node { json: self.json.get(name).unwrap_or(&NULL), path, diagnostics: self.diagnostics }
     }
 
-    /// Whether the file does not have it.
-    pub fn missing(&self) -> bool {
+    pub fn is_missing(&self) -> bool {
         self.json.is_null()
     }
 
-    /// Every field must have one of these names.
-    pub fn only(&self, names: &[&str]) {
+    /// Requires an object with no fields other than `names`.
+    pub fn allow_fields(&self, names: &[&str]) {
         match self.json {
             Json::Obj(fields) => {
                 for name in fields.keys().filter(|n| !names.contains(&n.as_str())) {
-                    self.get(name).fault(format!("no such field; there are {}", names.join(", ")));
+                    self.get(name).report(format!("unknown field; expected one of {}", names.join(", ")));
                 }
             }
-            Json::Null => self.fault("is missing"),
-            other => self.fault(format!("must have fields, not be a {}", other.kind_name())),
+            Json::Null => self.report("is missing"),
+            other => self.report(format!("must be an object, not a {}", other.kind_name())),
         }
     }
 
-    /// The elements of a list; none if it is missing.
-    pub fn items(&self) -> Vec<At<'a>> {
+    /// Reads an optional list.
+    pub fn items(&self) -> Vec<Node<'a>> {
         match self.json {
             Json::Arr(list) => {
-                let at = |(i, json)| At { json, path: format!("{}[{i}]", self.path), faults: self.faults };
-                list.iter().enumerate().map(at).collect()
+                let node = |(i, json)| Node {
+                    json,
+                    path: format!("{}[{i}]", self.path),
+                    diagnostics: self.diagnostics,
+                };
+                list.iter().enumerate().map(node).collect()
             }
             Json::Null => Vec::new(),
             other => {
-                self.fault(format!("must be a list, not a {}", other.kind_name()));
+                self.report(format!("must be a list, not a {}", other.kind_name()));
                 Vec::new()
             }
         }
     }
 
-    /// A text that may be missing.
+    /// Reads an optional string.
     pub fn string(&self) -> String {
         match self.json {
             Json::Str(s) => s.clone(),
             Json::Null => String::new(),
             other => {
-                self.fault(format!("must be a text, not a {}", other.kind_name()));
+                self.report(format!("must be a string, not a {}", other.kind_name()));
                 String::new()
             }
         }
     }
 
-    /// A text that must be there.
-    pub fn needed(&self) -> String {
+    /// Reads a non-empty string.
+    pub fn required_string(&self) -> String {
         let text = self.string();
         if text.is_empty() && matches!(self.json, Json::Null | Json::Str(_)) {
-            self.fault("is missing");
+            self.report("is missing");
         }
         text
     }
 
-    /// A whole number within these bounds; the lower one if it is missing and `default` says so.
+    /// Reads an integer in `from..=to`. It is required unless there is a `default`.
     pub fn number(&self, from: u64, to: u64, default: Option<u64>) -> u64 {
         let given = self.json.as_int().and_then(|i| u64::try_from(i).ok());
         match (given.filter(|n| (from..=to).contains(n)), default) {
             (Some(n), _) => n,
-            (None, Some(n)) if self.missing() => n,
+            (None, Some(n)) if self.is_missing() => n,
             _ => {
-                self.fault(format!("must be a number from {from} to {to}"));
+                self.report(format!("must be a number from {from} to {to}"));
                 from
             }
         }
     }
 
-    /// True or false; `default` if it is missing.
-    pub fn flag(&self, default: bool) -> bool {
+    /// Reads an optional boolean.
+    pub fn boolean(&self, default: bool) -> bool {
         match self.json {
             Json::Bool(b) => *b,
             Json::Null => default,
             _ => {
-                self.fault("must be true or false");
+                self.report("must be true or false");
                 default
             }
         }
     }
 
-    /// One of these words, or nothing.
-    pub fn word(&self, words: &[&str]) -> String {
+    /// Reads an optional string that must be one of `words`.
+    pub fn one_of(&self, words: &[&str]) -> String {
         let word = self.string();
         if !word.is_empty() && !words.contains(&word.as_str()) {
-            self.fault(format!("{word:?} is none of {}", words.join(", ")));
+            self.report(format!("{word:?} is not one of {}", words.join(", ")));
         }
         word
     }
@@ -182,57 +184,57 @@ impl<'a> At<'a> {
     pub fn stage(&self) -> Option<Stage> {
         self.json.as_str().and_then(Stage::from_id).or_else(|| {
             // Reports anything but a missing value.
-            self.word(&Stage::ALL.iter().map(|stage| stage.id()).collect::<Vec<_>>());
+            self.one_of(&Stage::ALL.iter().map(|stage| stage.id()).collect::<Vec<_>>());
             None
         })
     }
 
-    /// An expression.
+    /// Reads a required CEL expression.
     pub fn program(&self) -> Option<Program> {
-        let source = self.needed();
+        let source = self.required_string();
         match Program::new(&source) {
             Ok(p) => {
-                self.names(&p);
+                self.check_names(&p);
                 Some(p)
             }
             Err(why) => {
                 if !source.is_empty() {
-                    self.fault(why);
+                    self.report(why);
                 }
                 None
             }
         }
     }
 
-    /// Notes a name that means nothing.
-    fn names(&self, program: &Program) {
-        if let Some(name) = crate::goal_context::unknown(program) {
-            self.fault(format!("there is nothing called {name}"));
+    /// Reports an undefined name in `program`.
+    fn check_names(&self, program: &Program) {
+        if let Some(name) = crate::goal_context::undefined_name(program) {
+            self.report(format!("undefined name: {name}"));
         }
     }
 
-    /// A text in all three languages; nothing if it is missing.
+    /// Reads optional markup in all three languages.
     pub fn text(&self) -> Option<Text> {
-        if self.missing() {
+        if self.is_missing() {
             return None;
         }
-        self.only(&["en", "ko", "ja"]);
-        let prose = |lang: &str| {
-            let at = self.get(lang);
-            let prose = Prose::parse(&at.needed()).unwrap_or_else(|why| {
-                at.fault(why);
-                Prose::default()
+        self.allow_fields(&["en", "ko", "ja"]);
+        let markup = |lang: &str| {
+            let node = self.get(lang);
+            let markup = Markup::parse(&node.required_string()).unwrap_or_else(|why| {
+                node.report(why);
+                Markup::default()
             });
-            prose.fills().for_each(|p| at.names(p));
-            prose
+            markup.placeholders().for_each(|p| node.check_names(p));
+            markup
         };
-        Some(Text { en: prose("en"), ko: prose("ko"), ja: prose("ja") })
+        Some(Text { en: markup("en"), ko: markup("ko"), ja: markup("ja") })
     }
 
-    /// A text in all three languages that must be there.
-    pub fn needed_text(&self) -> Text {
+    /// Reads required markup in all three languages.
+    pub fn required_text(&self) -> Text {
         self.text().unwrap_or_else(|| {
-            self.fault("is missing");
+            self.report("is missing");
             Text::default()
         })
     }

@@ -1,4 +1,4 @@
-//! Plays every lesson of `static/lessons`: solutions and other ways are accepted, wrong answers refused where the file says.
+//! Runs the lesson checker on every lesson in `static/lessons`.
 
 use std::path::{Path, PathBuf};
 
@@ -11,40 +11,39 @@ fn files() -> Vec<PathBuf> {
     files
 }
 
-/// The lessons whose place in the folder is `part` modulo 4: the test runner plays the parts side by side.
+/// Checks every fourth lesson, starting at `part`, so that the shards run in parallel.
 fn play(part: usize) {
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     for file in files().iter().skip(part).step_by(4) {
         let text = std::fs::read_to_string(file).expect("a lesson is text");
         let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        faults.extend(lesson::check::check(&text).into_iter().map(|f| format!("{name}: {f}")));
+        problems.extend(lesson::check::check(&text).into_iter().map(|f| format!("{name}: {f}")));
     }
-    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+    assert!(problems.is_empty(), "\n{}", problems.join("\n"));
 }
 
 #[test]
-fn lessons_hold_1() {
+fn lessons_are_valid_1() {
     play(0);
 }
 
 #[test]
-fn lessons_hold_2() {
+fn lessons_are_valid_2() {
     play(1);
 }
 
 #[test]
-fn lessons_hold_3() {
+fn lessons_are_valid_3() {
     play(2);
 }
 
 #[test]
-fn lessons_hold_4() {
+fn lessons_are_valid_4() {
     play(3);
 }
 
-/// What `cargo xtask lesson new` writes.
 #[test]
-fn a_new_lesson_holds() {
+fn template_is_valid() {
     let text = include_str!("../../new.yaml").replace("id: NAME", "id: new");
     assert_eq!(lesson::check::check(&text), Vec::<String>::new());
 }

@@ -1,4 +1,4 @@
-//! Lessons played, and their results graded.
+//! Integration tests for playing and grading lessons.
 
 mod aliases;
 mod lessons;
