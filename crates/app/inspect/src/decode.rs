@@ -123,7 +123,11 @@ pub fn decode_input(
         if !b.starts_with(ENCRYPTED_PREFIX) {
             return Ok(b.clone());
         }
-        transformer(&map, &key, b).open(b, &key).result.map(|(p, _)| p.into()).map_err(|e| e.to_string())
+        transformer(&map, &key, b)
+            .transform_from_storage(b, &key)
+            .result
+            .map(|(p, _)| p.into())
+            .map_err(|e| e.to_string())
     };
     let mut decrypted = open(&stored);
     // etcdctl appends a newline to the value.
@@ -139,7 +143,7 @@ pub fn decode_input(
         }
     }
     // The input may be only the first lines of a dump: decode as much as is there.
-    let short = decrypted.as_ref().ok().and_then(|b| codec::cut::shortened(b));
+    let short = decrypted.as_ref().ok().and_then(|b| codec::truncated::repair(b));
     let missing = short.as_ref().map_or(0, |(short, whole)| whole - short.len());
     let pasted = decrypted.clone().unwrap_or_default();
     if let Some((short, _)) = short {

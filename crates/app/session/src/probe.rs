@@ -249,7 +249,7 @@ fn text(bytes: &[u8]) -> String {
 fn object(r: &apiserver::registry::Registry, kv: &KeyValue) -> Result<Json, String> {
     let transformer = r.storage.store.transformer();
     let plain: Bytes = if transformer.is_chain() || kv.value.starts_with(inspect::ENCRYPTED_PREFIX) {
-        transformer.open(&kv.value, &kv.key).result.map_err(|e| e.to_string())?.0.into()
+        transformer.transform_from_storage(&kv.value, &kv.key).result.map_err(|e| e.to_string())?.0.into()
     } else {
         kv.value.clone()
     };

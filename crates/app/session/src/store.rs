@@ -59,5 +59,9 @@ pub fn decrypt_with(server: &apiserver::ApiServer, key: &[u8], stored: &Bytes) -
     if !transformer.is_chain() && !stored.starts_with(inspect::ENCRYPTED_PREFIX) {
         return Ok(stored.clone());
     }
-    transformer.open(stored, key).result.map(|(plain, _)| plain.into()).map_err(|e| e.to_string())
+    transformer
+        .transform_from_storage(stored, key)
+        .result
+        .map(|(plain, _)| plain.into())
+        .map_err(|e| e.to_string())
 }

@@ -2,7 +2,7 @@
 //! Kubernetes crates assert that all of them agree.
 
 use crate::folder;
-use api::validation::{Checked, checked};
+use api::validation::{Coverage, checked};
 use apimachinery::catalog::{self, Gvk, StorageForm};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -74,9 +74,9 @@ only. The last two columns count recordings that agree byte for byte: mutated ob
         .to_owned();
     for (name, r) in rows {
         let rules = match checked(&r.gvk()) {
-            Checked::Whole => "all",
-            Checked::Usual => "common errors",
-            Checked::Structure => "structure",
+            Coverage::Full => "all",
+            Coverage::Common => "common errors",
+            Coverage::Structure => "structure",
         };
         let form = match r.storage_form {
             StorageForm::Protobuf => "protobuf",

@@ -1,9 +1,9 @@
-//! Cron schedules as `github.com/robfig/cron` reads them: five fields, or a descriptor as `@hourly`, `@every 90m`.
+//! Cron schedules in the syntax of `github.com/robfig/cron`: five fields, or a descriptor such as `@hourly`.
 
 use apimachinery::time::civil;
 use gocompat::time::parse_duration;
 
-/// Least and greatest value of minute, hour, day, month, weekday; names from the least on.
+/// Minimum, maximum and value names for minute, hour, day, month and weekday.
 const FIELDS: [(u64, u64, &str); 5] = [
     (0, 59, ""),
     (0, 23, ""),
@@ -20,26 +20,23 @@ const DESCRIPTORS: [(&str, &str); 7] = [
     ("@midnight", "0 0 * * *"),
     ("@hourly", "0 * * * *"),
 ];
-/// The field was a star: day and weekday then both have to match.
+/// Marks a `*` field. If day or weekday has it, both must match.
 const STAR: u64 = 1 << 63;
 const DAY: i64 = 86_400;
-/// So far ahead a time is looked for.
+/// How far ahead to search for the next activation.
 const HORIZON: i64 = 5 * 366;
 
-/// When something is due: a cron expression, or a fixed interval.
+/// A cron expression or a fixed interval.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Schedule {
-    /// Bits of the values of minute, hour, day, month, weekday that match.
+    /// Bit sets of the matching minutes, hours, days, months and weekdays.
     Fields([u64; 5]),
-    /// So many seconds after the last time.
+    /// An interval in seconds.
     Every(i64),
 }
 
 impl Schedule {
-    /// Reads a schedule; a time zone before it is skipped.
-    ///
-    /// # Errors
-    /// Why it cannot be read, in the original's words.
+    /// Parses a schedule, ignoring a time zone prefix. The error is upstream's message text.
     pub fn parse(spec: &str) -> Result<Schedule, String> {
         let mut spec = spec;
         if spec.starts_with("TZ=") || spec.starts_with("CRON_TZ=") {
@@ -66,7 +63,7 @@ impl Schedule {
         Ok(Schedule::Fields(bits))
     }
 
-    /// The first time after this one, in seconds of a clock that shows local time. `None` if there is none in five years.
+    /// Returns the next activation in local-time seconds, or `None` if there is none within five years.
     pub fn next(&self, after: i64) -> Option<i64> {
         let fields = match self {
             Schedule::Every(seconds) => return Some(after + seconds),
@@ -146,7 +143,7 @@ mod tests {
     use super::Schedule;
     use apimachinery::time::{Time, from_civil};
 
-    fn fault(spec: &str) -> Option<String> {
+    fn error(spec: &str) -> Option<String> {
         Schedule::parse(spec).err()
     }
 
@@ -160,12 +157,12 @@ mod tests {
             "@every 1h30m",
             "CRON_TZ=UTC 0 0 * * *",
         ] {
-            assert_eq!(fault(good), None, "{good}");
+            assert_eq!(error(good), None, "{good}");
         }
-        assert_eq!(fault("* * *").as_deref(), Some("expected exactly 5 fields, found 3: [* * *]"));
-        assert_eq!(fault("60 * * * *").as_deref(), Some("end of range (60) above maximum (59): 60"));
+        assert_eq!(error("* * *").as_deref(), Some("expected exactly 5 fields, found 3: [* * *]"));
+        assert_eq!(error("60 * * * *").as_deref(), Some("end of range (60) above maximum (59): 60"));
         assert_eq!(
-            fault("a * * * *").as_deref(),
+            error("a * * * *").as_deref(),
             Some("failed to parse int from a: strconv.Atoi: parsing \"a\": invalid syntax")
         );
     }

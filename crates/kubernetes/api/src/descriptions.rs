@@ -1,4 +1,4 @@
-//! What types and fields are for, in a sentence each: this project's own words, shown by `kubectl explain`.
+//! Short type and field descriptions for `kubectl explain`, written for this project.
 
 use apimachinery::schema::Type;
 use std::collections::BTreeMap;
@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 
 static DATA: &str = include_str!("../data/descriptions.tsv");
 
-/// Texts by type (`core/v1.Pod`) and field; the type's own has an empty field.
+/// Returns descriptions by type and field. The empty field name describes the type itself.
 fn texts() -> &'static BTreeMap<(&'static str, &'static str), &'static str> {
     static TEXTS: OnceLock<BTreeMap<(&str, &str), &str>> = OnceLock::new();
     TEXTS.get_or_init(|| {
@@ -25,12 +25,12 @@ fn texts() -> &'static BTreeMap<(&'static str, &'static str), &'static str> {
     })
 }
 
-/// What a type is, or nothing.
+/// Returns the description of a type, which may be empty.
 pub fn of_type(ty: &Type) -> Option<&'static str> {
     texts().get(&(ty.name, "")).copied().filter(|t| !t.is_empty())
 }
 
-/// What a field is for, or nothing.
+/// Returns the description of a field, which may be empty.
 pub fn of_field(ty: &Type, field: &str) -> Option<&'static str> {
     let is_kind = ty.field("apiVersion").is_some() && ty.field("metadata").is_some();
     let every = || texts().get(&("*", field)).filter(|_| is_kind);
@@ -42,7 +42,7 @@ mod tests {
     use apimachinery::schema::schema;
 
     #[test]
-    fn texts_are_about_what_is_there() {
+    fn described_fields_exist() {
         for (ty, field) in super::texts().keys().filter(|k| k.0 != "*") {
             let t = schema().by_name(ty).unwrap_or_else(|| panic!("no type {ty}"));
             assert!(field.is_empty() || t.field(field).is_some(), "no field {ty}.{field}");

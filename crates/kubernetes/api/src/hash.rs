@@ -1,8 +1,7 @@
-//! The hashes in names of ReplicaSets and labels of Pods: FNV-1a over a Go value as the spew library prints it with its
-//! types (`pkg/util/hash`), written in letters that spell nothing.
+//! Object hashes such as `pod-template-hash`: FNV-1a over a go-spew dump of the value (`pkg/util/hash`).
 //!
-//! Not modelled here: quantities beyond 18 digits and times inside a template, whose Go form is internal to big numbers
-//! and time zones; their hash is another one than the original's.
+//! Not modelled here: templates with timestamps or with quantities beyond 18 digits, whose hash differs from
+//! upstream's.
 
 use apimachinery::json::Json;
 use apimachinery::quantity::{Format, Quantity};
@@ -12,17 +11,17 @@ use std::fmt::Write;
 /// The letters of generated names (`k8s.io/apimachinery/pkg/util/rand`).
 pub const SAFE_LETTERS: &[u8; 27] = b"bcdfghjklmnpqrstvwxz2456789";
 
-/// `rand.SafeEncodeString`: each byte picks a letter.
+/// Maps each byte to one of [`SAFE_LETTERS`] (`rand.SafeEncodeString`).
 pub fn safe_encode(s: &str) -> String {
     s.bytes().map(|b| char::from(SAFE_LETTERS[usize::from(b) % SAFE_LETTERS.len()])).collect()
 }
 
-/// 32-bit FNV-1a, going on from a former sum.
+/// Continues a 32-bit FNV-1a hash from `sum`.
 pub(crate) fn fnv32a(sum: u32, data: &[u8]) -> u32 {
     data.iter().fold(sum, |h, b| (h ^ u32::from(*b)).wrapping_mul(0x0100_0193))
 }
 
-/// The sum of nothing.
+/// The 32-bit FNV offset basis.
 pub const FNV32_BASIS: u32 = 0x811c_9dc5;
 
 /// A value of a type of the schema (`core/v1.EndpointPort`) as spew prints it.
@@ -35,14 +34,14 @@ fn dump(type_name: &str, value: &Json) -> String {
     text
 }
 
-/// 128-bit FNV-1a of a value, by which the ports of Endpoints are ordered (`pkg/api/v1/endpoints`).
+/// Returns the 128-bit FNV-1a hash that orders the ports of Endpoints (`pkg/api/v1/endpoints`).
 pub fn deep_hash(type_name: &str, value: &Json) -> u128 {
     let prime = (1 << 88) + 0x13b;
     let basis: u128 = 0x6c62_272e_07bb_0142_62b8_2175_6295_c58d;
     dump(type_name, value).bytes().fold(basis, |h, b| (h ^ u128::from(b)).wrapping_mul(prime))
 }
 
-/// `controller.ComputeHash`: the value of the label `pod-template-hash`.
+/// Computes the `pod-template-hash` label (`controller.ComputeHash`).
 pub fn pod_template_hash(template: &Json, collisions: Option<i64>) -> String {
     let mut sum = fnv32a(FNV32_BASIS, dump("core/v1.PodTemplateSpec", template).as_bytes());
     if let Some(n) = collisions {
@@ -156,7 +155,7 @@ mod tests {
 
     /// The names that a real controller manager gave to the ReplicaSets of `kubectl create deployment web --image=…`.
     #[test]
-    fn templates_have_the_hashes_of_the_original() {
+    fn template_hashes_match_upstream() {
         let template = |image: &str| {
             apimachinery::json!({
                 "metadata": {"labels": {"app": "web"}},
@@ -176,9 +175,9 @@ mod tests {
         assert_eq!(pod_template_hash(&latest, None), "7887448d46");
     }
 
-    /// As the ports of a real Service's Endpoints stand.
+    /// The expected order was recorded from a real cluster.
     #[test]
-    fn ports_have_the_order_of_the_original() {
+    fn port_order_matches_upstream() {
         let port = |name: &str, port: i64, protocol: &str| {
             deep_hash(
                 "core/v1.EndpointPort",

@@ -1,15 +1,12 @@
-//! Image references as `github.com/distribution/reference` reads them: `[domain/]path[:tag][@digest]`.
+//! Image references, `[domain/]path[:tag][@digest]` (`github.com/distribution/reference`).
 
-/// Path of a repository may be this long.
 const NAME_TOTAL_LENGTH_MAX: usize = 255;
 const DEFAULT_DOMAIN: &str = "docker.io";
 
 /// The parts of a reference but its domain.
 struct Reference<'a> {
     path: &'a str,
-    /// Empty: none.
     tag: &'a str,
-    /// Empty: none.
     digest: &'a str,
 }
 
@@ -81,12 +78,12 @@ fn has_digest_form(text: &str) -> bool {
         && hex.bytes().all(|c| c.is_ascii_hexdigit())
 }
 
-/// Whether a text has the form of a reference, as command lines are checked; a short name stands for itself.
+/// Returns whether the string is a syntactically valid reference.
 pub fn is_reference(image: &str) -> bool {
     reference(image).is_some()
 }
 
-/// Tag and digest of an image name, the tag `latest` if both are missing; `None` for what is no image name.
+/// Returns the tag and digest, defaulting to `latest` if both are missing; `None` for an invalid reference.
 pub(crate) fn tag_and_digest(image: &str) -> Option<(String, String)> {
     if image.len() == 64 && image.bytes().all(|c| c.is_ascii_digit() || (b'a'..=b'f').contains(&c)) {
         return None;

@@ -1,5 +1,5 @@
-//! Internal types as JSON: some error texts show a value of the API server's internal type, whose JSON has Go's names,
-//! Go's order and every zero value. The table is made from the Go types (`data/internal.tsv`).
+//! Renders objects as the JSON of upstream's internal types, which some validation messages include. That
+//! form has Go field names and keeps zero values. The layout comes from `data/internal.tsv`.
 
 use apimachinery::codec::json::{to_text, value_text};
 use apimachinery::json::{append_string, indent_text};
@@ -86,7 +86,7 @@ fn kind(s: &'static str) -> Kind {
     }
 }
 
-/// A struct as its internal type's JSON; a type that is not in the table as its own JSON.
+/// Renders a struct as its internal type, or as versioned JSON if the table lacks the type.
 pub fn json(s: &Struct) -> String {
     let mut out = Vec::new();
     write_struct(&mut out, s.ty().name, Some(s), None);
@@ -100,7 +100,7 @@ pub(crate) fn json_list(list: Option<&[Value]>) -> String {
     format!("[{}]", items.join(","))
 }
 
-/// The same on many lines, one space deep, as `diff.Diff` compares it.
+/// Renders like [`json`], indented by one space as `diff.Diff` expects.
 pub fn pretty(s: &Struct) -> String {
     pretty_part(s, s.ty().name)
 }

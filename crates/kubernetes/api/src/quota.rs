@@ -1,5 +1,4 @@
-//! What a ResourceQuota counts: which of its resources an object uses, how much, and whether its scopes take it
-//! (`pkg/quota/v1/evaluator/core`, `k8s.io/apiserver/pkg/quota/v1/generic`).
+//! ResourceQuota evaluators: usage and scope matching (`pkg/quota/v1/evaluator/core`).
 
 use crate::resources::{ResourceList, is_native, list_at, of_pod, qos_class};
 use apimachinery::object::Struct;
@@ -8,8 +7,8 @@ use apimachinery::time::Time;
 use std::collections::{BTreeMap, BTreeSet};
 
 const BY_CLASS: &str = ".storageclass.storage.k8s.io/";
-/// Of these every container must say how much it wants once they are limited.
-const MUST_SAY: [&str; 6] =
+/// Resources that every container must specify once a quota limits them.
+const REQUIRED_RESOURCES: [&str; 6] =
     ["cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"];
 
 /// `count/deployments.apps`
@@ -21,7 +20,7 @@ fn number(n: usize) -> Quantity {
     Quantity::from_int(i64::try_from(n).unwrap_or(i64::MAX), Format::DecimalSI)
 }
 
-/// Whether a quota's resource `name` is used by objects of this type.
+/// Returns whether a quota's resource `name` is used by objects of this type.
 pub fn tracks(group: &str, resource: &str, name: &str) -> bool {
     if name == count_name(group, resource) {
         return true;
@@ -46,13 +45,13 @@ pub fn tracks(group: &str, resource: &str, name: &str) -> bool {
     }
 }
 
-/// What an object uses, by the names of a quota's resources. `object` is `None` for a custom resource.
+/// Returns an object's usage by quota resource name. `object` is `None` for a custom resource.
 pub fn usage(group: &str, resource: &str, object: Option<&Struct>, now: Time) -> ResourceList {
     let mut used = ResourceList::from([(count_name(group, resource), number(1))]);
     match (group, resource, object) {
-        ("", "pods", Some(pod)) => used.extend(of_a_pod(pod, now)),
-        ("", "services", Some(s)) => used.extend(of_a_service(s)),
-        ("", "persistentvolumeclaims", Some(claim)) => used.extend(of_a_claim(claim)),
+        ("", "pods", Some(pod)) => used.extend(pod_usage(pod, now)),
+        ("", "services", Some(s)) => used.extend(service_usage(s)),
+        ("", "persistentvolumeclaims", Some(claim)) => used.extend(claim_usage(claim)),
         ("", "configmaps" | "resourcequotas" | "replicationcontrollers" | "secrets", _) => {
             used.insert(resource.to_owned(), number(1));
         }
@@ -61,8 +60,8 @@ pub fn usage(group: &str, resource: &str, object: Option<&Struct>, now: Time) ->
     used
 }
 
-fn of_a_pod(pod: &Struct, now: Time) -> ResourceList {
-    // One that has ended, or should have by now, is only counted as an object.
+fn pod_usage(pod: &Struct, now: Time) -> ResourceList {
+    // A terminal Pod, or one past its grace period, counts only towards the object count.
     let grace = pod.int_at("metadata.deletionGracePeriodSeconds").unwrap_or(0);
     let overdue = pod.time_at("metadata.deletionTimestamp").is_some_and(|t| {
         now.unix_nanos() > t.unix_nanos().saturating_add(grace.saturating_mul(1_000_000_000))
@@ -92,7 +91,7 @@ fn by_quota_names(requests: &ResourceList, limits: &ResourceList) -> ResourceLis
     used
 }
 
-fn of_a_service(s: &Struct) -> ResourceList {
+fn service_usage(s: &Struct) -> ResourceList {
     let ports = s.list_at("spec.ports").len();
     let given = s.structs_at("spec.ports").filter(|p| p.int_at("nodePort").unwrap_or(0) != 0).count();
     let own = s.bool_at("spec.allocateLoadBalancerNodePorts") == Some(false);
@@ -106,7 +105,7 @@ fn of_a_service(s: &Struct) -> ResourceList {
         .into()
 }
 
-fn of_a_claim(claim: &Struct) -> ResourceList {
+fn claim_usage(claim: &Struct) -> ResourceList {
     let annotations = claim.annotations();
     let old = annotations.get("volume.beta.kubernetes.io/storage-class").map(String::as_str);
     let class = old.unwrap_or_else(|| claim.str_at("spec.storageClassName"));
@@ -125,18 +124,18 @@ fn of_a_claim(claim: &Struct) -> ResourceList {
     used
 }
 
-/// Whether the scopes of a quota's spec take an object of this type.
+/// Returns whether an object matches the scopes of a quota.
 pub fn in_scope(spec: &Struct, resource: &str, object: Option<&Struct>) -> bool {
     let pod = object.filter(|_| resource == "pods");
-    let plain = spec.strs_at("scopes").all(|scope| fits(scope, "Exists", &[], pod));
+    let plain = spec.strs_at("scopes").all(|scope| matches_scope(scope, "Exists", &[], pod));
     plain
         && spec.structs_at("scopeSelector.matchExpressions").all(|e| {
             let values: Vec<&str> = e.strs_at("values").collect();
-            fits(e.str_at("scopeName"), e.str_at("operator"), &values, pod)
+            matches_scope(e.str_at("scopeName"), e.str_at("operator"), &values, pod)
         })
 }
 
-fn fits(scope: &str, operator: &str, values: &[&str], pod: Option<&Struct>) -> bool {
+fn matches_scope(scope: &str, operator: &str, values: &[&str], pod: Option<&Struct>) -> bool {
     let Some(pod) = pod else { return false };
     let terminating = pod.int_at("spec.activeDeadlineSeconds").is_some_and(|s| s >= 0);
     let best_effort = || pod.struct_at("spec").is_none_or(|s| qos_class(s) == "BestEffort");
@@ -166,15 +165,15 @@ fn fits(scope: &str, operator: &str, values: &[&str], pod: Option<&Struct>) -> b
     }
 }
 
-/// What containers must say because a quota limits it, and do not: `must specify limits.cpu for: a,b; …`.
-pub fn unsaid(pod: &Struct, limited: &[&str]) -> Option<String> {
+/// Reports limited resources that containers omit: `must specify limits.cpu for: a,b; …`.
+pub fn missing_constraints(pod: &Struct, limited: &[&str]) -> Option<String> {
     if pod.has("spec.resources") {
         return None;
     }
     let mut missing: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for c in pod.structs_at("spec.containers").chain(pod.structs_at("spec.initContainers")) {
         let said = by_quota_names(&list_at(c, "resources.requests"), &list_at(c, "resources.limits"));
-        for name in limited.iter().filter(|n| MUST_SAY.contains(n) && !said.contains_key(**n)) {
+        for name in limited.iter().filter(|n| REQUIRED_RESOURCES.contains(n) && !said.contains_key(**n)) {
             missing.entry(name).or_default().insert(c.str_at("name"));
         }
     }

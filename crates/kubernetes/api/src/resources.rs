@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 /// Amounts by resource name: `cpu`, `memory`.
 pub type ResourceList = BTreeMap<String, Quantity>;
 
-/// The resource list at a path, empty when nil.
+/// Returns the resource list at a path, empty when nil.
 pub fn list_at(s: &Struct, path: &str) -> ResourceList {
     let Some(m) = s.map_at(path) else { return ResourceList::new() };
     m.iter().filter_map(|(k, v)| v.as_quantity().map(|q| (k.clone(), q.clone()))).collect()
@@ -37,8 +37,8 @@ fn max(to: &mut ResourceList, list: &ResourceList) {
     }
 }
 
-/// `AggregateContainerRequests` / `AggregateContainerLimits`: the sum over containers and sidecars, or what an init
-/// container needs beside the sidecars started before it, whichever is more.
+/// Returns the larger of the sum over containers and sidecars, and the peak during initialization
+/// (`AggregateContainerRequests`, `AggregateContainerLimits`).
 pub fn aggregate_containers(spec: &Struct, side: &str) -> ResourceList {
     let path = format!("resources.{side}");
     let mut sum = ResourceList::new();
@@ -63,7 +63,8 @@ pub fn aggregate_containers(spec: &Struct, side: &str) -> ResourceList {
     sum
 }
 
-/// `PodRequests` / `PodLimits` of a Pod's spec: its own where it sets them, else those of its containers; and overhead.
+/// Returns a Pod's effective requests or limits: pod-level values if set, else the container total, plus
+/// overhead.
 pub fn of_pod(spec: &Struct, side: &str) -> ResourceList {
     let mut sum = aggregate_containers(spec, side);
     let own = list_at(spec, &format!("resources.{side}"));
@@ -80,7 +81,7 @@ pub fn of_pod(spec: &Struct, side: &str) -> ResourceList {
 pub(crate) fn is_native(name: &str) -> bool {
     !name.contains('/') || name.contains("kubernetes.io/")
 }
-/// `hugepages-2Mi` and the like.
+/// Returns whether `name` is a huge page resource, such as `hugepages-2Mi`.
 pub fn is_huge_page(name: &str) -> bool {
     name.starts_with("hugepages-")
 }
@@ -93,8 +94,7 @@ pub(crate) fn is_supported_pod_level(name: &str) -> bool {
     matches!(name, "cpu" | "memory") || is_huge_page(name)
 }
 
-/// `ComputePodQOS` of a `PodSpec`: `Guaranteed` if cpu and memory are limited everywhere and requested to the
-/// limit, `BestEffort` if neither is mentioned anywhere, else `Burstable`.
+/// Computes the QoS class of a `PodSpec` (`ComputePodQOS`).
 pub fn qos_class(spec: &Struct) -> &'static str {
     let mut requests = ResourceList::new();
     let mut limits = ResourceList::new();
@@ -126,7 +126,7 @@ pub fn qos_class(spec: &Struct) -> &'static str {
     "Burstable"
 }
 
-/// A value as a quantity; anything else counts as zero.
+/// Returns a value as a quantity; anything else counts as zero.
 pub fn quantity(v: &Value) -> Quantity {
     v.as_quantity().cloned().unwrap_or_else(|| Quantity::from_canonical("0".into()))
 }

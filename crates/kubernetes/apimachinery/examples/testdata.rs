@@ -1,7 +1,7 @@
-//! `cargo run -p etcdscope-apimachinery --example testdata DIR [TSV]`: holds the codec against the golden files of the Go module
-//! k8s.io/api (`testdata/HEAD`: every kind, every field filled) and prints a verdict per kind.
+//! Checks the codecs against `testdata/HEAD` of the Go module k8s.io/api and prints a verdict per kind:
+//! `cargo run -p etcdscope-apimachinery --example testdata DIR [TSV]`.
 //!
-//! The directory is found with `go mod download -json k8s.io/api@v0.36.2`.
+//! Find the directory with `go mod download -json k8s.io/api@v0.36.2`.
 
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::{FieldValidation, decode, decode_text, encode, to_text};

@@ -1,65 +1,65 @@
-//! The catalogue of built-in resources: which kinds exist, how they are named, where their keys lie in etcd.
+//! The catalog of built-in resources: their names, served and stored versions, and etcd key prefixes.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 static DATA: &str = include_str!("../data/catalog.tsv");
 
-/// Group, version and kind: what an object says of itself (`schema.GroupVersionKind`).
+/// Identifies the type of an object (`schema.GroupVersionKind`).
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Gvk {
-    /// Empty: core.
+    /// API group; empty for the core group.
     pub group: String,
-    /// Without the group: `v1`, `v1beta1`.
+    /// API version without the group, such as `v1`.
     pub version: String,
-    /// In the singular, as `kind` in an object: `Deployment`.
+    /// Kind, such as `Deployment`.
     pub kind: String,
 }
 
 impl Gvk {
-    /// From its three words; the core group is the empty one.
+    /// Creates a GVK from its parts.
     pub fn new(group: &str, version: &str, kind: &str) -> Gvk {
         Gvk { group: group.into(), version: version.into(), kind: kind.into() }
     }
-    /// From the two texts of an object: `apps/v1` and `Deployment`.
+    /// Creates a GVK from an object's `apiVersion` and `kind` fields.
     pub fn from_api_version(api_version: &str, kind: &str) -> Gvk {
         let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
         Gvk::new(group, version, kind)
     }
-    /// `v1`, `apps/v1`
+    /// Returns the `apiVersion`, such as `v1` or `apps/v1`.
     pub fn api_version(&self) -> String {
         if self.group.is_empty() { self.version.clone() } else { format!("{}/{}", self.group, self.version) }
     }
 }
 
 impl std::fmt::Display for Gvk {
-    /// Go's form: `apps/v1, Kind=Deployment`
+    /// Formats as `apps/v1, Kind=Deployment`.
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{}/{}, Kind={}", self.group, self.version, self.kind)
     }
 }
 
-/// Group, version and resource: what a path names (`schema.GroupVersionResource`).
+/// Identifies a REST resource (`schema.GroupVersionResource`).
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Gvr {
-    /// Empty: core.
+    /// API group; empty for the core group.
     pub group: String,
-    /// Without the group: `v1`, `v1beta1`.
+    /// API version without the group, such as `v1`.
     pub version: String,
-    /// Plural, as in paths: `deployments`.
+    /// Plural resource name, such as `deployments`.
     pub resource: String,
 }
 
 impl Gvr {
-    /// From its three words; the core group is the empty one.
+    /// Creates a GVR from its parts.
     pub fn new(group: &str, version: &str, resource: &str) -> Gvr {
         Gvr { group: group.into(), version: version.into(), resource: resource.into() }
     }
-    /// `v1`, `apps/v1`
+    /// Returns the `apiVersion`, such as `v1` or `apps/v1`.
     pub fn api_version(&self) -> String {
         if self.group.is_empty() { self.version.clone() } else { format!("{}/{}", self.group, self.version) }
     }
-    /// `deployments.apps`, `pods`: as messages name a resource.
+    /// Returns the group-qualified name, such as `pods` or `deployments.apps`.
     pub fn group_resource(&self) -> String {
         if self.group.is_empty() {
             self.resource.clone()
@@ -72,7 +72,7 @@ impl Gvr {
 /// Media type of the stored bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StorageForm {
-    /// What `--storage-media-type` says (default protobuf).
+    /// Follows `--storage-media-type`, which defaults to protobuf.
     Protobuf,
     /// Always JSON.
     Json,
@@ -83,44 +83,44 @@ pub enum StorageForm {
 /// A subresource such as `pods/status`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Subresource {
-    /// What follows the object's name in the path: `status`, `scale`, `log`.
+    /// Path segment after the object name, such as `status`.
     pub name: String,
-    /// As discovery lists them: `get`, `patch`, `update`.
+    /// Verbs listed in discovery.
     pub verbs: Vec<String>,
-    /// The kind it speaks, when it is not the parent's.
+    /// The kind it accepts and returns, if different from the parent's.
     pub kind: Option<Gvk>,
 }
 
 /// One resource in one served version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Resource {
-    /// Empty: core.
+    /// API group; empty for the core group.
     pub group: String,
-    /// The served version: one of several, perhaps.
+    /// The served version.
     pub version: String,
-    /// In the singular, as `kind` in an object: `Deployment`.
+    /// Kind, such as `Deployment`.
     pub kind: String,
-    /// Plural, as in paths: `deployments`.
+    /// Plural name used in URLs, such as `deployments`.
     pub resource: String,
-    /// As `kubectl get` takes it too: `deployment`.
+    /// Singular name, such as `deployment`.
     pub singular: String,
-    /// `deploy`, `po`; mostly one or none.
+    /// Abbreviations accepted by kubectl, such as `deploy`.
     pub short_names: Vec<String>,
-    /// Whether an object has a namespace, also in its path and key.
+    /// Whether URLs and etcd keys include a namespace.
     pub namespaced: bool,
-    /// Group of the stored form (differs for events.k8s.io).
+    /// Group in which objects are stored; differs from `group` for `events.k8s.io`.
     pub storage_group: String,
-    /// Version of the stored form; empty when never stored.
+    /// Version in which objects are stored; empty for virtual resources.
     pub storage_version: String,
-    /// In which form its bytes lie in etcd.
+    /// Encoding of the values in etcd.
     pub storage_form: StorageForm,
-    /// `/registry/pods/`; empty when never stored
+    /// Key prefix, such as `/registry/pods/`; empty for virtual resources.
     pub etcd_prefix: String,
-    /// As discovery lists them: `create`, `delete`, `get`, `list`, `watch`, ….
+    /// Verbs listed in discovery.
     pub verbs: Vec<String>,
-    /// What the API serves below an object of this resource.
+    /// Subresources served under each object.
     pub subresources: Vec<Subresource>,
-    /// Words that stand for several resources: `all`, `api-extensions`.
+    /// Categories the resource belongs to, such as `all`.
     pub categories: Vec<String>,
     /// Served without `--runtime-config`.
     pub enabled: bool,
@@ -129,33 +129,33 @@ pub struct Resource {
 }
 
 impl Resource {
-    /// What an object of this resource says of itself in this version.
+    /// Returns the served group, version and kind.
     pub fn gvk(&self) -> Gvk {
         Gvk::new(&self.group, &self.version, &self.kind)
     }
-    /// What names it in a path.
+    /// Returns the served group, version and resource.
     pub fn gvr(&self) -> Gvr {
         Gvr::new(&self.group, &self.version, &self.resource)
     }
-    /// `apps/v1`, `v1`
+    /// Returns the served `apiVersion`.
     pub fn api_version(&self) -> String {
         self.gvr().api_version()
     }
-    /// The kind as it is stored; `None` when it is never stored.
+    /// Returns the kind as it is stored; `None` when it is never stored.
     pub fn storage_gvk(&self) -> Option<Gvk> {
         (!self.storage_version.is_empty())
             .then(|| Gvk::new(&self.storage_group, &self.storage_version, &self.kind))
     }
-    /// Whether the resource itself, not a subresource, serves this verb.
+    /// Returns whether the resource itself, not a subresource, serves this verb.
     pub fn has_verb(&self, verb: &str) -> bool {
         self.verbs.iter().any(|v| v == verb)
     }
-    /// The one of that name, if the resource has it.
+    /// Looks up a subresource by name.
     pub fn subresource(&self, name: &str) -> Option<&Subresource> {
         self.subresources.iter().find(|s| s.name == name)
     }
-    /// Discovery's `storageVersionHash`: base64 of the first 8 bytes of SHA-256 of `group/version/kind` as stored;
-    /// empty when never stored.
+    /// Returns discovery's `storageVersionHash`: base64 of the first 8 bytes of SHA-256 of
+    /// `group/version/kind` as stored; empty when never stored.
     pub fn storage_version_hash(&self) -> String {
         use sha2::{Digest, Sha256};
         match self.storage_gvk() {
@@ -168,7 +168,7 @@ impl Resource {
     }
 }
 
-fn words(s: &str) -> Vec<String> {
+fn split_list(s: &str) -> Vec<String> {
     s.split(',').filter(|w| !w.is_empty()).map(str::to_string).collect()
 }
 
@@ -178,7 +178,7 @@ fn load() -> Vec<Resource> {
         let mut c = line.split('\t');
         let mut col = || c.next().unwrap_or("");
         let (group, version, kind, resource, singular) = (col(), col(), col(), col(), col());
-        let short = words(col());
+        let short = split_list(col());
         let namespaced = col() == "1";
         let (storage_group, storage_version) = col().split_once('/').unwrap_or(("", ""));
         let storage_form = match col() {
@@ -187,15 +187,15 @@ fn load() -> Vec<Resource> {
             _ => StorageForm::None,
         };
         let etcd_prefix = col();
-        let verbs = words(col());
-        let categories = words(col());
+        let verbs = split_list(col());
+        let categories = split_list(col());
         let subresources = col()
             .split(';')
             .filter(|s| !s.is_empty())
             .map(|s| {
                 let mut p = s.splitn(3, ':');
                 let name = p.next().unwrap_or("").to_string();
-                let verbs = words(p.next().unwrap_or(""));
+                let verbs = split_list(p.next().unwrap_or(""));
                 let k = p.next().unwrap_or("");
                 let kind = (!k.is_empty()).then(|| {
                     let mut g = k.splitn(3, '/');
@@ -240,28 +240,28 @@ fn load() -> Vec<Resource> {
     out
 }
 
-/// All resources in discovery order, those that are off by default included.
+/// Returns all resources in discovery order, including those disabled by default.
 pub fn all() -> &'static [Resource] {
     static ALL: OnceLock<Vec<Resource>> = OnceLock::new();
     ALL.get_or_init(load)
 }
 
-/// The resources served without `--runtime-config`.
+/// Returns the resources served without `--runtime-config`.
 pub fn enabled() -> impl Iterator<Item = &'static Resource> + Clone {
     all().iter().filter(|r| r.enabled)
 }
 
-/// The resource of that group, version and plural name.
+/// Returns the resource of that group, version and plural name.
 pub fn by_gvr(gvr: &Gvr) -> Option<&'static Resource> {
     all().iter().find(|r| r.group == gvr.group && r.version == gvr.version && r.resource == gvr.resource)
 }
 
-/// The resource whose objects are of that kind in that version.
+/// Returns the resource whose objects are of that kind in that version.
 pub fn by_kind(gvk: &Gvk) -> Option<&'static Resource> {
     all().iter().find(|r| r.group == gvk.group && r.version == gvk.version && r.kind == gvk.kind)
 }
 
-/// The resource whose keys start as `key` does (`/registry/pods/…`); the longest prefix wins.
+/// Returns the resource with the longest etcd prefix that matches `key`.
 pub fn by_etcd_key(key: &str) -> Option<&'static Resource> {
     all()
         .iter()
@@ -269,7 +269,7 @@ pub fn by_etcd_key(key: &str) -> Option<&'static Resource> {
         .max_by_key(|r| (r.etcd_prefix.len(), r.version == r.storage_version && r.group == r.storage_group))
 }
 
-/// What kubectl makes of a resource argument among the default built-in resources: see [`lookup_in`].
+/// Resolves a kubectl resource argument among the enabled built-in resources; see [`lookup_in`].
 pub fn lookup(name: &str) -> Option<&'static Resource> {
     lookup_in(enabled(), name)
 }
@@ -304,9 +304,9 @@ pub fn lookup_in<'a>(
     if rest.is_empty() && !lower.ends_with('.') {
         return pick(&|_| true);
     }
-    // resource.version.group first, then resource.group (a prefix of the group will do, as in `deploy.app`).
+    // Try resource.version.group, then resource.group. A prefix of the group matches too (`deploy.app`).
     let (version, group) = rest.split_once('.').unwrap_or_default();
-    // Of a short name the version is forgotten: `hpa.v1.autoscaling` is the preferred one.
+    // Expanding a short name drops the version: `hpa.v1.autoscaling` resolves to the preferred version.
     let short = |r: &&Resource| rank(r, word) == 0;
     pick(&|r| r.version == version && r.group == group)
         .and_then(|r| if short(&r) { pick(&|o| o.group == group) } else { Some(r) })

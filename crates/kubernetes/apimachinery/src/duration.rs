@@ -1,6 +1,6 @@
-//! Durations as kubectl prints them: two units at most, fewer as they grow.
+//! Approximate durations for table output (`pkg/util/duration`).
 
-/// `HumanDuration` of whole seconds.
+/// Formats a duration with at most two units, such as `3m10s` or `8d` (`HumanDuration`).
 pub fn human(seconds: i64) -> String {
     let s = seconds;
     if s < -1 {

@@ -1,4 +1,4 @@
-//! `metav1.Status` failures: what every refused request is answered with, in the original's words.
+//! API errors and their `metav1.Status` encoding (`k8s.io/apimachinery/pkg/api/errors`).
 
 use crate::json::{Json, append_string};
 use gocompat::strconv::quote;
@@ -7,43 +7,43 @@ use std::fmt;
 /// One cause in `details.causes`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StatusCause {
-    /// Machine-readable, as `FieldValueInvalid`.
+    /// Machine-readable type, such as `FieldValueInvalid`.
     pub reason: String,
-    /// What is wrong, without the field's path.
+    /// Description, without the field path.
     pub message: String,
-    /// `spec.containers[0].image`
+    /// Field path, such as `spec.containers[0].image`; may be empty.
     pub field: String,
 }
 
-/// `status.details`: what the failure is about, for programs.
+/// Machine-readable details of a Status.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StatusDetails {
     /// Name of the object, or of the operation for server timeouts.
     pub name: String,
-    /// API group of the resource; empty: core.
+    /// API group of the resource; empty for the core group.
     pub group: String,
     /// The *resource* for most errors, the kind for validation errors.
     pub kind: String,
-    /// Only in successes of deletion.
+    /// UID of the object; set only after a successful delete.
     pub uid: String,
-    /// One for each field that is wrong.
+    /// The individual causes, usually one per invalid field.
     pub causes: Vec<StatusCause>,
-    /// When to try again; 0: no word about it. Also sent as the header `Retry-After`.
+    /// Suggested retry delay, or 0 for none. Also sent as the `Retry-After` header.
     pub retry_after_seconds: i64,
 }
 
-/// A failure. `reason` is empty for errors that the original passes on as they are.
+/// A failure Status (`StatusError`). `Display` prints the message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ApiError {
     /// HTTP status code.
     pub code: u16,
-    /// As `NotFound`.
+    /// The `StatusReason`, such as `NotFound`; empty for unclassified errors.
     pub reason: &'static str,
-    /// What kubectl prints behind `Error from server (…):`.
+    /// Human-readable description, which kubectl prints.
     pub message: String,
-    /// `None` prints no `details` at all.
+    /// Omitted from the encoding when `None`.
     pub details: Option<Box<StatusDetails>>,
-    /// `metadata.continue`: a token that continues an expired list inconsistently.
+    /// `metadata.continue`: lets a client resume an expired list at the cost of consistency.
     pub continue_token: Option<String>,
 }
 
@@ -55,7 +55,7 @@ impl fmt::Display for ApiError {
     }
 }
 
-/// A group and a resource as errors name them: `pods`, `deployments.apps`.
+/// Qualifies a resource or kind with its group: `pods`, `deployments.apps`.
 pub fn qualified(group: &str, resource: &str) -> String {
     if group.is_empty() { resource.to_owned() } else { format!("{resource}.{group}") }
 }
@@ -73,7 +73,7 @@ impl From<crate::field::FieldError> for StatusCause {
 }
 
 impl StatusCause {
-    /// `field.Invalid`; `value` is printed as it is.
+    /// Creates a `field.Invalid` cause from an already formatted `value`.
     pub fn invalid(field: &str, value: &str, detail: &str) -> StatusCause {
         StatusCause {
             field: field.into(),
@@ -82,7 +82,7 @@ impl StatusCause {
         }
     }
 
-    /// `field.Forbidden`.
+    /// Creates a `field.Forbidden` cause.
     pub fn forbidden(field: &str, detail: &str) -> StatusCause {
         StatusCause {
             field: field.into(),
@@ -91,7 +91,7 @@ impl StatusCause {
         }
     }
 
-    /// `field.Required`.
+    /// Creates a `field.Required` cause.
     pub fn required(field: &str, detail: &str) -> StatusCause {
         StatusCause {
             field: field.into(),
@@ -104,7 +104,7 @@ impl StatusCause {
         }
     }
 
-    /// `field.NotSupported`, with the value quoted and the supported values as given.
+    /// Creates a `field.NotSupported` cause from an already formatted `value`.
     pub fn not_supported(field: &str, value: &str, supported: &[&str]) -> StatusCause {
         let list: Vec<String> = supported.iter().map(|s| format!("{s:?}")).collect();
         StatusCause {
@@ -115,7 +115,7 @@ impl StatusCause {
     }
 }
 
-/// Several errors as one text: the same text once, one bare, several as `[a, b]`.
+/// Joins messages like `utilerrors.NewAggregate`: drops duplicates and formats several as `[a, b]`.
 pub fn aggregate(texts: impl IntoIterator<Item = String>) -> String {
     let mut list: Vec<String> = Vec::new();
     for t in texts {
@@ -127,17 +127,17 @@ pub fn aggregate(texts: impl IntoIterator<Item = String>) -> String {
 }
 
 impl ApiError {
-    /// A failure with a code, a reason and a message.
+    /// Creates an error without details.
     pub fn new(code: u16, reason: &'static str, message: impl Into<String>) -> ApiError {
         ApiError { code, reason, message: message.into(), details: None, continue_token: None }
     }
 
-    fn with(mut self, details: StatusDetails) -> ApiError {
+    fn with_details(mut self, details: StatusDetails) -> ApiError {
         self.details = Some(Box::new(details));
         self
     }
 
-    fn about(group: &str, resource: &str, name: &str) -> StatusDetails {
+    fn object_details(group: &str, resource: &str, name: &str) -> StatusDetails {
         StatusDetails {
             name: name.into(),
             group: group.into(),
@@ -146,77 +146,78 @@ impl ApiError {
         }
     }
 
-    /// 404 for an object.
+    /// Returns 404 for a missing object.
     pub fn not_found(group: &str, resource: &str, name: &str) -> ApiError {
         let text = format!("{} {} not found", qualified(group, resource), quote(name));
-        ApiError::new(404, "NotFound", text).with(Self::about(group, resource, name))
+        ApiError::new(404, "NotFound", text).with_details(Self::object_details(group, resource, name))
     }
 
-    /// 404 for a path below an API group that nobody serves.
+    /// Returns 404 for a resource that is not served.
     pub fn no_such_resource() -> ApiError {
         ApiError::new(404, "NotFound", "the server could not find the requested resource")
-            .with(StatusDetails::default())
+            .with_details(StatusDetails::default())
     }
 
-    /// 409 at create.
+    /// Returns 409 for a create whose name is taken.
     pub fn already_exists(group: &str, resource: &str, name: &str) -> ApiError {
         let text = format!("{} {} already exists", qualified(group, resource), quote(name));
-        ApiError::new(409, "AlreadyExists", text).with(Self::about(group, resource, name))
+        ApiError::new(409, "AlreadyExists", text).with_details(Self::object_details(group, resource, name))
     }
 
-    /// 409 at update or delete; `why` is the storage's or the strategy's text.
-    pub fn conflict(group: &str, resource: &str, name: &str, why: &str) -> ApiError {
-        let text = format!("Operation cannot be fulfilled on {} {name:?}: {why}", qualified(group, resource));
-        ApiError::new(409, "Conflict", text).with(Self::about(group, resource, name))
+    /// Returns 409 for a stale resourceVersion or a failed precondition.
+    pub fn conflict(group: &str, resource: &str, name: &str, detail: &str) -> ApiError {
+        let text =
+            format!("Operation cannot be fulfilled on {} {name:?}: {detail}", qualified(group, resource));
+        ApiError::new(409, "Conflict", text).with_details(Self::object_details(group, resource, name))
     }
 
-    /// 403 by authorization or admission.
-    pub fn forbidden(group: &str, resource: &str, name: &str, why: &str) -> ApiError {
-        let what = qualified(group, resource);
-        let text = match (what.is_empty(), name.is_empty()) {
-            (true, _) => format!("forbidden: {why}"),
-            (false, true) => format!("{what} is forbidden: {why}"),
-            (false, false) => format!("{what} {name:?} is forbidden: {why}"),
+    /// Returns 403 for a denial by authorization or admission.
+    pub fn forbidden(group: &str, resource: &str, name: &str, detail: &str) -> ApiError {
+        let subject = qualified(group, resource);
+        let text = match (subject.is_empty(), name.is_empty()) {
+            (true, _) => format!("forbidden: {detail}"),
+            (false, true) => format!("{subject} is forbidden: {detail}"),
+            (false, false) => format!("{subject} {name:?} is forbidden: {detail}"),
         };
-        ApiError::new(403, "Forbidden", text).with(Self::about(group, resource, name))
+        ApiError::new(403, "Forbidden", text).with_details(Self::object_details(group, resource, name))
     }
 
-    /// 422 with the faults as causes; `kind` is a kind or, for some errors, a resource.
-    pub fn invalid(group: &str, kind: &str, name: &str, faults: &[StatusCause]) -> ApiError {
-        let causes = faults.to_vec();
-        let what = qualified(group, kind);
-        let text = aggregate(faults.iter().map(StatusCause::to_string));
-        ApiError::new(422, "Invalid", format!("{what} {} is invalid: {text}", quote(name)))
-            .with(StatusDetails { causes, ..Self::about(group, kind, name) })
+    /// Returns 422 for validation errors. Some upstream callers pass a resource name as `kind`.
+    pub fn invalid(group: &str, kind: &str, name: &str, errors: &[StatusCause]) -> ApiError {
+        let causes = errors.to_vec();
+        let subject = qualified(group, kind);
+        let text = aggregate(errors.iter().map(StatusCause::to_string));
+        ApiError::new(422, "Invalid", format!("{subject} {} is invalid: {text}", quote(name)))
+            .with_details(StatusDetails { causes, ..Self::object_details(group, kind, name) })
     }
 
-    /// 400: the request cannot be understood.
+    /// Returns 400 for a malformed request.
     pub fn bad_request(message: impl Into<String>) -> ApiError {
         ApiError::new(400, "BadRequest", message)
     }
 
-    /// 401: nobody knows who asks.
+    /// Returns 401 for a failed authentication.
     pub fn unauthorized() -> ApiError {
         ApiError::new(401, "Unauthorized", "Unauthorized")
     }
 
-    /// 405 from the router.
+    /// Returns 405 for an unsupported method.
     pub fn method_not_allowed() -> ApiError {
         ApiError::new(
             405,
             "MethodNotAllowed",
             "the server does not allow this method on the requested resource",
         )
-        .with(StatusDetails::default())
+        .with_details(StatusDetails::default())
     }
 
-    /// 406: no form of the answer that the client accepts; these there are.
+    /// Returns 406 when the client accepts none of `media_types`.
     pub fn not_acceptable(media_types: &[&str]) -> ApiError {
         let text = format!("only the following media types are accepted: {}", media_types.join(", "));
         ApiError::new(406, "NotAcceptable", text)
     }
 
-    /// 415: the body is in a form that this resource does not take; these it takes.
+    /// Returns 415 when the request body has none of `media_types`.
     pub fn unsupported_media_type(media_types: &[&str]) -> ApiError {
         let text = format!(
             "the body of the request was in an unknown format - accepted media types include: {}",
@@ -225,64 +226,64 @@ impl ApiError {
         ApiError::new(415, "UnsupportedMediaType", text)
     }
 
-    /// 406 from the router: no form of the route is accepted. Printed indented, as everything without a negotiated form.
+    /// Returns the router's 406, which precedes content negotiation.
     pub fn no_representation(media_types: &[&str]) -> ApiError {
         let text = format!("406: Not Acceptable\n\nAvailable representations: {}", media_types.join(", "));
-        ApiError::new(406, "NotAcceptable", text).with(StatusDetails::default())
+        ApiError::new(406, "NotAcceptable", text).with_details(StatusDetails::default())
     }
 
-    /// 415 from the router: the route does not take such a body.
-    pub fn route_takes_no_such_body() -> ApiError {
+    /// Returns the router's 415, which precedes content negotiation.
+    pub fn route_unsupported_media_type() -> ApiError {
         ApiError::new(415, "UnsupportedMediaType", "415: Unsupported Media Type")
-            .with(StatusDetails::default())
+            .with_details(StatusDetails::default())
     }
 
-    /// 413: the body is longer than 3 MiB, or a patch has too many operations.
+    /// Returns 413 for a body over 3 MiB or a patch with too many operations.
     pub fn request_entity_too_large(text: &str) -> ApiError {
         ApiError::new(413, "RequestEntityTooLarge", format!("Request entity too large: {text}"))
     }
 
-    /// 500: something that a request should not be able to cause.
+    /// Returns 500 with the reason `InternalError`.
     pub fn internal(text: &str) -> ApiError {
         let causes = vec![StatusCause { message: text.into(), ..StatusCause::default() }];
         ApiError::new(500, "InternalError", format!("Internal error occurred: {text}"))
-            .with(StatusDetails { causes, ..StatusDetails::default() })
+            .with_details(StatusDetails { causes, ..StatusDetails::default() })
     }
 
-    /// 500 with the text as it is and no reason: any error the original does not know.
+    /// Returns 500 without a reason, as upstream does for errors that are not a Status.
     pub fn raw(text: impl Into<String>) -> ApiError {
         ApiError::new(500, "", text)
     }
 
-    /// 504: the request's deadline passed.
+    /// Returns 504 for an exceeded request deadline.
     pub fn timeout(text: &str) -> ApiError {
-        ApiError::new(504, "Timeout", format!("Timeout: {text}")).with(StatusDetails::default())
+        ApiError::new(504, "Timeout", format!("Timeout: {text}")).with_details(StatusDetails::default())
     }
 
-    /// 504: a resourceVersion from the future. From the watch cache it asks to come back after a second.
-    pub fn too_large_resource_version(wanted: u64, current: u64, retry: i64) -> ApiError {
+    /// Returns 504 for a resourceVersion that storage has not reached. `retry` is in seconds.
+    pub fn too_large_resource_version(requested: u64, current: u64, retry: i64) -> ApiError {
         let causes = vec![StatusCause {
             reason: "ResourceVersionTooLarge".into(),
             message: "Too large resource version".into(),
             field: String::new(),
         }];
-        let text = format!("Timeout: Too large resource version: {wanted}, current: {current}");
-        ApiError::new(504, "Timeout", text).with(StatusDetails {
+        let text = format!("Timeout: Too large resource version: {requested}, current: {current}");
+        ApiError::new(504, "Timeout", text).with_details(StatusDetails {
             causes,
             retry_after_seconds: retry,
             ..StatusDetails::default()
         })
     }
 
-    /// 410: the resourceVersion or the continue token is older than what etcd or the watch cache still has.
+    /// Returns 410 for a resourceVersion or continue token older than the retained history.
     pub fn expired(text: impl Into<String>) -> ApiError {
         ApiError::new(410, "Expired", text)
     }
 
-    /// 429: an eviction that a budget forbids now, or a cache that is being filled.
+    /// Returns 429, as for a blocked eviction or a watch cache that is not ready.
     pub fn too_many_requests(text: &str, retry_after_seconds: i64) -> ApiError {
         ApiError::new(429, "TooManyRequests", text)
-            .with(StatusDetails { retry_after_seconds, ..StatusDetails::default() })
+            .with_details(StatusDetails { retry_after_seconds, ..StatusDetails::default() })
     }
 
     /// Builds the error a client reports for a response that carries no Status (`NewGenericServerResponse`).
@@ -342,7 +343,7 @@ impl ApiError {
             field: String::new(),
         }];
         ApiError::new(code, reason, message)
-            .with(StatusDetails { causes, ..Self::about(group, resource, name) })
+            .with_details(StatusDetails { causes, ..Self::object_details(group, resource, name) })
     }
 
     /// Returns the Status object as a JSON tree.
@@ -350,12 +351,12 @@ impl ApiError {
         Json::parse(&self.to_json()).unwrap_or_default()
     }
 
-    /// `Retry-After` of the answer, in seconds.
+    /// Returns the `Retry-After` delay in seconds.
     pub fn retry_after(&self) -> Option<i64> {
         self.details.as_ref().map(|d| d.retry_after_seconds).filter(|s| *s > 0)
     }
 
-    /// The Status object as the original prints it, without a final newline.
+    /// Encodes the Status as JSON in Go field order, without a trailing newline.
     pub fn to_json(&self) -> Vec<u8> {
         let mut out = Vec::with_capacity(256);
         out.extend_from_slice(b"{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{");
@@ -375,7 +376,7 @@ impl ApiError {
     }
 }
 
-/// The Status of a deletion that removed the object.
+/// Encodes the success Status returned after an object is deleted.
 pub fn deleted_status(group: &str, resource: &str, name: &str, uid: &str) -> Vec<u8> {
     let mut out =
         b"{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Success\",\"details\":"
@@ -409,18 +410,18 @@ impl StatusDetails {
                 member(out, "reason", &c.reason);
                 member(out, "message", &c.message);
                 member(out, "field", &c.field);
-                open(out, at);
+                wrap_in_braces(out, at);
             }
             out.push(b']');
         }
         if self.retry_after_seconds != 0 {
             out.extend_from_slice(format!(",\"retryAfterSeconds\":{}", self.retry_after_seconds).as_bytes());
         }
-        open(out, start);
+        wrap_in_braces(out, start);
     }
 }
 
-/// `,"name":"value"`, nothing for an empty value.
+/// Appends `,"name":"value"` unless the value is empty.
 fn member(out: &mut Vec<u8>, name: &str, value: &str) {
     if value.is_empty() {
         return;
@@ -430,7 +431,7 @@ fn member(out: &mut Vec<u8>, name: &str, value: &str) {
 }
 
 /// Turns the members written since `start` into an object.
-fn open(out: &mut Vec<u8>, start: usize) {
+fn wrap_in_braces(out: &mut Vec<u8>, start: usize) {
     if out.len() == start {
         out.extend_from_slice(b"{}");
     } else {
@@ -454,8 +455,8 @@ mod tests {
 
     #[test]
     fn status_with_causes() {
-        let fault = StatusCause::invalid("metadata.resourceVersion", "0", "must be specified for an update");
-        let e = ApiError::invalid("coordination.k8s.io", "leases", "new", &[fault]);
+        let cause = StatusCause::invalid("metadata.resourceVersion", "0", "must be specified for an update");
+        let e = ApiError::invalid("coordination.k8s.io", "leases", "new", &[cause]);
         assert_eq!(
             String::from_utf8(e.to_json()).unwrap(),
             r#"{"kind":"Status","apiVersion":"v1","metadata":{},"status":"Failure","message":"leases.coordination.k8s.io \"new\" is invalid: metadata.resourceVersion: Invalid value: 0: must be specified for an update","reason":"Invalid","details":{"name":"new","group":"coordination.k8s.io","kind":"leases","causes":[{"reason":"FieldValueInvalid","message":"Invalid value: 0: must be specified for an update","field":"metadata.resourceVersion"}]},"code":422}"#

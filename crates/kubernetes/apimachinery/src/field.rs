@@ -1,5 +1,4 @@
-//! Field errors as `k8s.io/apimachinery/pkg/util/validation/field` has them: type, path, bad value, detail, and the
-//! texts they make: `spec.containers[0].image: Required value`.
+//! Field validation errors (`pkg/util/validation/field`), such as `spec.containers[0].image: Required value`.
 
 use crate::json::Json;
 use crate::object::{Struct, Value};
@@ -11,23 +10,23 @@ use std::fmt;
 pub struct Path(String);
 
 impl Path {
-    /// `field.NewPath`
+    /// Creates a root path.
     pub fn new(name: &str) -> Path {
         Path(name.to_string())
     }
-    /// `<path>.name`; on an empty path just `name`.
+    /// Appends `.name`.
     pub fn child(&self, name: &str) -> Path {
         if self.0.is_empty() { Path::new(name) } else { Path(format!("{}.{name}", self.0)) }
     }
-    /// `<path>[3]`
+    /// Appends a list index, `[3]`.
     pub fn index(&self, i: usize) -> Path {
         Path(format!("{}[{i}]", self.0))
     }
-    /// `<path>[key]`
+    /// Appends a map key, `[key]`.
     pub fn key(&self, key: &str) -> Path {
         Path(format!("{}[{key}]", self.0))
     }
-    /// The text that errors show; empty for the object itself.
+    /// Returns the formatted path, which is empty for the object itself.
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -39,33 +38,33 @@ impl fmt::Display for Path {
     }
 }
 
-/// What is wrong with a field (`field.ErrorType`).
+/// The category of a field error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ErrorType {
-    /// The value names something that is not there.
+    /// The value refers to something that does not exist.
     NotFound,
-    /// There has to be a value.
+    /// A required value is missing.
     Required,
-    /// The value may stand only once, and does so elsewhere.
+    /// The value must be unique.
     Duplicate,
-    /// The value breaks a rule, which the detail tells.
+    /// The value is malformed or out of range.
     Invalid,
-    /// The value is none of an enumeration.
+    /// The value is not in the enumeration.
     NotSupported,
     /// The field may not be set here, whatever its value.
     Forbidden,
-    /// A text of too many bytes.
+    /// A string exceeds its maximum length.
     TooLong,
-    /// A list of too many elements.
+    /// A list has too many elements.
     TooMany,
-    /// A list of too few elements.
+    /// A list has too few elements.
     TooFew,
     /// The check itself failed.
     Internal,
 }
 
 impl ErrorType {
-    /// What a message begins with: `Invalid value`.
+    /// Returns the message prefix, such as `Invalid value`.
     pub fn text(self) -> &'static str {
         match self {
             ErrorType::NotFound => "Not found",
@@ -80,7 +79,7 @@ impl ErrorType {
             ErrorType::Internal => "Internal error",
         }
     }
-    /// The cause's `reason` in a Status: `FieldValueInvalid`.
+    /// Returns the cause's `reason` in a Status: `FieldValueInvalid`.
     pub fn reason(self) -> &'static str {
         match self {
             ErrorType::NotFound => "FieldValueNotFound",
@@ -97,7 +96,7 @@ impl ErrorType {
     }
 }
 
-/// What a message shows of the value, behind the error's type.
+/// The rejected value, as included in the message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BadValue {
     /// Not shown.
@@ -164,14 +163,14 @@ impl From<&Value> for BadValue {
     }
 }
 
-/// One problem of one field (`field.Error`).
+/// A validation error for one field (`field.Error`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldError {
-    /// Begins the message, and gives the cause its reason.
+    /// The category of the error.
     pub error_type: ErrorType,
     /// The field's path: `spec.containers[0].image`.
     pub field: String,
-    /// What was found there; several types never show it.
+    /// The rejected value. Some error types omit it from the message.
     pub bad_value: BadValue,
     /// The rule that was broken; may be empty.
     pub detail: String,
@@ -186,37 +185,37 @@ impl FieldError {
     ) -> FieldError {
         FieldError { error_type, field: path.0.clone(), bad_value, detail: detail.into() }
     }
-    /// `field.Required`: a value is missing.
+    /// Reports a missing value.
     pub fn required(path: &Path, detail: impl Into<String>) -> FieldError {
         FieldError::make(ErrorType::Required, path, BadValue::Omit, detail)
     }
-    /// `field.Invalid`: `detail` says what the value should be.
+    /// Reports an invalid value; `detail` states the constraint.
     pub fn invalid(path: &Path, value: impl Into<BadValue>, detail: impl Into<String>) -> FieldError {
         FieldError::make(ErrorType::Invalid, path, value.into(), detail)
     }
-    /// `field.NotFound`: the value names nothing that exists.
+    /// Reports a reference to something that does not exist.
     pub fn not_found(path: &Path, value: impl Into<BadValue>) -> FieldError {
         FieldError::make(ErrorType::NotFound, path, value.into(), "")
     }
-    /// `field.Duplicate`: the value stands there already.
+    /// Reports a duplicate value.
     pub fn duplicate(path: &Path, value: impl Into<BadValue>) -> FieldError {
         FieldError::make(ErrorType::Duplicate, path, value.into(), "")
     }
-    /// `field.Forbidden`: `detail` says why the field may not be set.
+    /// Reports a field that may not be set.
     pub fn forbidden(path: &Path, detail: impl Into<String>) -> FieldError {
         FieldError::make(ErrorType::Forbidden, path, BadValue::Omit, detail)
     }
-    /// `field.NotSupported`: the detail lists what there is, in the order given.
+    /// Reports a value that is not one of `valid`.
     pub fn not_supported(path: &Path, value: impl Into<BadValue>, valid: &[&str]) -> FieldError {
         let list = valid.iter().map(|v| quote(v)).collect::<Vec<_>>().join(", ");
         let detail = if valid.is_empty() { String::new() } else { format!("supported values: {list}") };
         FieldError::make(ErrorType::NotSupported, path, value.into(), detail)
     }
-    /// `field.TooLong`, in bytes; a negative limit is unknown.
+    /// Reports a value longer than `max` bytes. A negative `max` is left out of the message.
     pub fn too_long(path: &Path, max: i64) -> FieldError {
         FieldError::make(ErrorType::TooLong, path, BadValue::Omit, at_most(max))
     }
-    /// `field.TooMany`; a negative count is not shown.
+    /// Reports a list with too many items. Negative counts are left out of the message.
     pub fn too_many(path: &Path, actual: i64, max: i64) -> FieldError {
         let detail = match max {
             1 => "must have at most 1 item".into(),
@@ -226,12 +225,12 @@ impl FieldError {
         let actual = if actual >= 0 { actual.into() } else { BadValue::Omit };
         FieldError::make(ErrorType::TooMany, path, actual, detail)
     }
-    /// `field.InternalError`: the check could not be made.
+    /// Reports that validation itself failed.
     pub fn internal(path: &Path, error: impl Into<String>) -> FieldError {
         FieldError::make(ErrorType::Internal, path, BadValue::Omit, error)
     }
 
-    /// The message without the field: `Invalid value: "x": must be …`.
+    /// Returns the message without the field: `Invalid value: "x": must be …`.
     pub fn body(&self) -> String {
         let mut s = self.error_type.text().to_string();
         let shown = !matches!(
@@ -261,7 +260,7 @@ impl fmt::Display for FieldError {
     }
 }
 
-/// `ErrorList.ToAggregate().Error()`: one error as it is, several different ones in brackets.
+/// Joins errors into one message, like `ErrorList.ToAggregate`.
 pub fn aggregate(errors: &[FieldError]) -> String {
     crate::errors::aggregate(errors.iter().map(ToString::to_string))
 }

@@ -1,7 +1,12 @@
-//! API machinery: the catalogue of kinds, their schema, the codecs, defaulting, validation and patch.
+//! Kind-independent Kubernetes API machinery, after `k8s.io/apimachinery`.
 //!
-//! Everything is driven by one table made from the released Go types (`schema`): a typed object is a `Struct` of
-//! field ids, read and written by paths such as `spec.containers[0].image`.
+//! ```text
+//! YAML ─▶ Json ◀─ codec::json ─▶ Struct ◀─ codec::proto ─▶ k8s\0…
+//! ```
+//!
+//! There is no Rust type per kind. One [`schema`] table, generated from the released Go types, drives the
+//! codecs, patches and field management. An object is an [`object::Struct`], accessed by paths such as
+//! `spec.containers[0].image`. The [`catalog`] maps resources to kinds and etcd key prefixes.
 
 #![warn(missing_docs)]
 

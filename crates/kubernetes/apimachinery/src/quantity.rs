@@ -1,8 +1,6 @@
-//! Resource quantities (`k8s.io/apimachinery/pkg/api/resource`): parsing with its error texts, the canonical text,
-//! comparison and arithmetic.
+//! Resource quantities (`k8s.io/apimachinery/pkg/api/resource`).
 //!
-//! A [`Quantity`] is its printed text, exactly as the API server prints and stores it (a text that is canonical
-//! already is kept as it was written). [`Amount`] is its number.
+//! A [`Quantity`] holds the string that the API server stores; an [`Amount`] is its numeric value.
 
 use std::cmp::Ordering;
 
@@ -17,7 +15,7 @@ pub enum Format {
     DecimalSI,
 }
 
-/// A quantity as text; equality is Go's `Equal` (by number).
+/// A quantity in its serialized form. Comparisons are numeric.
 #[derive(Clone, Debug)]
 pub struct Quantity {
     text: String,
@@ -26,24 +24,24 @@ pub struct Quantity {
 /// A decimal number `value × 10^scale` with the format it prints in.
 #[derive(Clone, Copy, Debug)]
 pub struct Amount {
-    /// The digits, with their sign.
+    /// The signed significand.
     pub value: i128,
     /// Power of ten: -3 for thousandths.
     pub scale: i64,
-    /// The suffixes it prints with, as the text it came from.
+    /// The suffix style used for formatting.
     pub format: Format,
 }
 
-/// Why a text is no quantity; `Display` is the original's text.
+/// A parse error. `Display` matches upstream.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum QuantityError {
-    /// `ErrFormatWrong`: characters that no quantity has.
+    /// `ErrFormatWrong`: unexpected characters.
     #[error("quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'")]
     FormatWrong,
     /// `ErrNumeric`: no number before the suffix.
     #[error("unable to parse numeric part of quantity")]
     Numeric,
-    /// `ErrSuffix`: letters that are none of the suffixes.
+    /// `ErrSuffix`: an unknown suffix.
     #[error("unable to parse quantity's suffix")]
     Suffix,
 }
@@ -52,44 +50,44 @@ const NANO: i64 = -9;
 const MAX_INT64_FACTORS: i64 = 18;
 
 impl Quantity {
-    /// `resource.ParseQuantity`: the text as the API server would store it.
+    /// Parses and canonicalizes a quantity (`ParseQuantity`).
     pub fn parse(s: &str) -> Result<Quantity, QuantityError> {
         let (amount, keep) = parse(s)?;
         Ok(if keep { Quantity { text: s.to_string() } } else { amount.to_quantity() })
     }
-    /// A whole number, printed in this format.
+    /// Creates a quantity from an integer.
     pub fn from_int(v: i64, format: Format) -> Quantity {
         Amount { value: i128::from(v), scale: 0, format }.to_quantity()
     }
-    /// Takes a text from storage as it is, without parsing.
+    /// Wraps a stored string without parsing it.
     pub fn from_canonical(text: String) -> Quantity {
         Quantity { text }
     }
-    /// The text, as it is stored and printed.
+    /// Returns the serialized form.
     pub fn as_str(&self) -> &str {
         &self.text
     }
-    /// The number; a stored text that is no quantity counts as zero.
+    /// Returns the numeric value, or zero if the string is invalid.
     pub fn amount(&self) -> Amount {
         parse(&self.text).map_or(Amount::ZERO, |(a, _)| a)
     }
-    /// `Value()`: rounded up to a whole number, capped at the int64 range.
+    /// Returns the value rounded up to an integer, saturating at the int64 range.
     pub fn value(&self) -> i64 {
         self.amount().scaled(0)
     }
-    /// `MilliValue()`: thousandths, rounded up.
+    /// Returns the value in thousandths, rounded up.
     pub fn milli_value(&self) -> i64 {
         self.amount().scaled(-3)
     }
-    /// Whether the number is 0, however it was written.
+    /// Returns whether the number is 0, however it was written.
     pub fn is_zero(&self) -> bool {
         self.amount().value == 0
     }
-    /// -1, 0 or 1.
+    /// Returns -1, 0 or 1.
     pub fn sign(&self) -> i32 {
         self.amount().value.signum() as i32
     }
-    /// `RoundUp(Milli)`: nothing finer than a thousandth.
+    /// Rounds up to a multiple of one thousandth.
     pub fn rounded_up_to_milli(&self) -> Quantity {
         let mut a = self.amount();
         if a.scale >= -3 {
@@ -104,11 +102,11 @@ impl Quantity {
         a.scale = -3;
         a.to_quantity()
     }
-    /// The sum, in this quantity's format.
+    /// Returns the sum, in this quantity's format.
     pub fn add(&self, other: &Quantity) -> Quantity {
         self.amount().add(&other.amount()).to_quantity()
     }
-    /// The difference, in this quantity's format.
+    /// Returns the difference, in this quantity's format.
     pub fn sub(&self, other: &Quantity) -> Quantity {
         let mut o = other.amount();
         o.value = -o.value;
@@ -143,7 +141,7 @@ fn pow10(n: i64) -> Option<i128> {
 }
 
 impl Amount {
-    /// Nothing, printed as `0`.
+    /// Zero.
     pub const ZERO: Amount = Amount { value: 0, scale: 0, format: Format::DecimalSI };
 
     /// Decimal digits of the value's magnitude.
@@ -157,7 +155,7 @@ impl Amount {
         n
     }
 
-    /// By number, whatever the formats.
+    /// Compares numerically, ignoring the formats.
     pub fn compare(&self, other: &Amount) -> Ordering {
         let sign = self.value.signum().cmp(&other.value.signum());
         if sign != Ordering::Equal || self.value == 0 {
@@ -186,13 +184,13 @@ impl Amount {
         }
     }
 
-    /// The number at a scale, rounded away from zero, capped at the int64 range.
+    /// Returns the number at a scale, rounded away from zero, capped at the int64 range.
     pub fn scaled(&self, scale: i64) -> i64 {
         let (v, _) = self.rescale(scale);
         v.clamp(i128::from(i64::MIN), i128::from(i64::MAX)) as i64
     }
 
-    /// The number at a scale, rounded away from zero; the second value tells whether it was exact.
+    /// Rescales, rounding away from zero, and returns whether the result is exact.
     fn rescale(&self, scale: i64) -> (i128, bool) {
         if self.value == 0 {
             return (0, true);
@@ -210,7 +208,7 @@ impl Amount {
         }
     }
 
-    /// The sum, in this amount's format (or the other's when this one is zero).
+    /// Returns the sum, in this amount's format (or the other's when this one is zero).
     pub fn add(&self, other: &Amount) -> Amount {
         if self.value == 0 {
             return *other;
@@ -224,7 +222,7 @@ impl Amount {
         Amount { value: a.saturating_add(b), scale, format: self.format }
     }
 
-    /// The canonical text.
+    /// Returns the canonical text.
     pub(crate) fn to_quantity(self) -> Quantity {
         Quantity { text: self.canonical() }
     }
@@ -362,7 +360,7 @@ fn interpret(suffix: &str) -> Option<(u32, i64, Format)> {
     Some((base, exponent, format))
 }
 
-/// The number, and whether the text is canonical as it stands.
+/// Returns the value and whether the input is already canonical.
 fn parse(s: &str) -> Result<(Amount, bool), QuantityError> {
     if s.is_empty() {
         return Err(QuantityError::FormatWrong);

@@ -1,23 +1,24 @@
-//! The wire schema of every Kubernetes type: one table, made by `tests/conformance/schema` from the released Go
-//! types (versions and sums in the data file's first lines), read once.
+//! The wire schema of every built-in type, generated from the released Go types by
+//! `tests/conformance/schema`.
 //!
-//! Fields of inlined structs (`VolumeSource` in `Volume`) stand flattened in their parent, in JSON order, as JSON
-//! shows them; [`Field::wrappers`] tells which sub-messages surround them in protobuf.
+//! `data/schema.tsv` has a `T` line per struct type, followed by an `F` line per field, and a `K` line per
+//! registered kind. Fields of inlined structs (`VolumeSource` in `Volume`) are flattened into their parent,
+//! as in JSON; [`Field::wrappers`] lists the messages that enclose them in protobuf.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 static DATA: &str = include_str!("../data/schema.tsv");
 
-/// A struct type's place in the table.
+/// Index of a struct type in the [`Schema`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct TypeId(pub u16);
 
-/// A field of a type: its place in JSON order, inlined structs flattened.
+/// Index of a field in [`Type::fields`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct FieldId(pub u16);
 
-/// What a field holds (behind a pointer or not: see [`Field::pointer`]).
+/// The type of a field, ignoring pointers (see [`Field::pointer`]).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Kind {
     /// `bool`: a varint of 0 or 1.
@@ -32,7 +33,7 @@ pub enum Kind {
     UInt64,
     /// `float64`: eight bytes, little endian.
     Float64,
-    /// `string` and the types made of it.
+    /// `string` and named string types.
     Str,
     /// `[]byte`: base64 in JSON
     Bytes,
@@ -42,9 +43,9 @@ pub enum Kind {
     MicroTime,
     /// metav1.Duration: int64 nanoseconds, Go's text in JSON
     Duration,
-    /// resource.Quantity: its text, in protobuf inside a message
+    /// `resource.Quantity`: a string, wrapped in a message in protobuf.
     Quantity,
-    /// intstr.IntOrString: a number or a text in JSON, in protobuf a message with both
+    /// `intstr.IntOrString`: a number or string in JSON; a message with both fields in protobuf.
     IntOrString,
     /// runtime.RawExtension: raw JSON
     RawExtension,
@@ -58,29 +59,29 @@ pub enum Kind {
     PropsOrBool(TypeId),
     /// A JSONSchemaProps or a list of strings.
     PropsOrStrings(TypeId),
-    /// A message of the schema.
+    /// A nested struct.
     Struct(TypeId),
-    /// A slice: in protobuf the field repeated.
+    /// A slice; a repeated field in protobuf.
     List(Box<Kind>),
-    /// A list that is a message of its own in protobuf (`ExtraValue`, `Verbs`).
+    /// A slice that protobuf wraps in a message (`ExtraValue`, `Verbs`).
     WrappedList(Box<Kind>),
     /// A map with string keys.
     Map(Box<Kind>),
 }
 
 impl Kind {
-    /// The element kind of a list or map.
+    /// Returns the element kind of a list or map.
     pub fn elem(&self) -> Option<&Kind> {
         match self {
             Kind::List(k) | Kind::WrappedList(k) | Kind::Map(k) => Some(k),
             _ => None,
         }
     }
-    /// True for `[]T`.
+    /// Returns true for `[]T`.
     pub fn is_list(&self) -> bool {
         matches!(self, Kind::List(_) | Kind::WrappedList(_))
     }
-    /// True for types whose zero value prints in protobuf as a length-delimited message.
+    /// Returns whether protobuf encodes the type as a nested message.
     pub(crate) fn is_message(&self) -> bool {
         !matches!(
             self,
@@ -101,31 +102,32 @@ impl Kind {
 /// A field of a struct type.
 #[derive(Debug)]
 pub struct Field {
+    /// Index within the parent type.
     pub id: FieldId,
-    /// Protobuf field number inside the innermost wrapper; 0: no protobuf form.
+    /// Protobuf field number within the innermost wrapper; 0 for JSON-only fields.
     pub number: u32,
     /// The name in JSON.
     pub name: &'static str,
-    /// Its type, without the pointer.
+    /// The field's type.
     pub kind: Kind,
-    /// A Go pointer: absent and zero differ.
+    /// Whether the Go field is a pointer, which distinguishes unset from zero.
     pub pointer: bool,
-    /// JSON leaves it out when it is empty.
+    /// The `omitempty` JSON tag option.
     pub omitempty: bool,
-    /// JSON leaves it out when it is zero: times.
+    /// The `omitzero` JSON tag option, used for timestamps.
     pub omitzero: bool,
     /// Required in the published OpenAPI schema.
     pub required: bool,
-    /// Go's name of the type behind the pointer, as error texts show it: `int32`, `[]v1.Container`
+    /// Go type name used in error messages, such as `[]v1.Container`.
     pub go_type: &'static str,
     elem_go: &'static str,
-    /// `atomic`, `set`, `map`, `granular` or empty
+    /// The `listType` or `mapType` marker: `atomic`, `set`, `map`, `granular` or empty.
     pub list_type: &'static str,
-    /// Keys that tell the elements of a `listType=map` apart.
+    /// Fields that identify an element of a `listType=map` list.
     pub list_keys: Vec<&'static str>,
     /// `patchStrategy` tag: `merge`, `replace`, `retainKeys`, `merge,retainKeys` or empty
     pub patch_strategy: &'static str,
-    /// `patchMergeKey` tag: what tells elements apart in a strategic merge patch.
+    /// `patchMergeKey` tag: the field that identifies an element in a strategic merge patch.
     pub merge_key: &'static str,
     /// Inlined structs around the field, outermost first: protobuf number (0: none) and Go name.
     pub wrappers: Vec<(u32, &'static str)>,
@@ -137,7 +139,7 @@ pub struct Field {
 }
 
 impl Field {
-    /// Go's name of the field: the JSON name with a capital, or another one (`TTY`, `ObjectMeta`).
+    /// Returns the Go field name, which is usually the capitalized JSON name.
     pub fn go_name(&self) -> String {
         if !self.go_name.is_empty() {
             return self.go_name.to_owned();
@@ -145,14 +147,14 @@ impl Field {
         let mut letters = self.name.chars();
         letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
     }
-    /// Go's name of an element's type, for lists and maps.
+    /// Returns go's name of an element's type, for lists and maps.
     pub(crate) fn elem_go_type(&self) -> &'static str {
         if !self.elem_go.is_empty() {
             return self.elem_go;
         }
         elem_of_go_type(self.go_type)
     }
-    /// True when Go's zero value is "nothing": pointers, lists, maps and byte slices.
+    /// Returns whether the Go zero value is nil: true for pointers, slices and maps.
     pub fn nilable(&self) -> bool {
         self.pointer || matches!(self.kind, Kind::List(_) | Kind::WrappedList(_) | Kind::Map(_) | Kind::Bytes)
     }
@@ -169,7 +171,7 @@ pub(crate) fn elem_of_go_type(t: &'static str) -> &'static str {
     }
 }
 
-/// One step of writing a message in ascending field numbers.
+/// One field of a protobuf message. Steps are encoded in ascending field number.
 #[derive(Debug)]
 pub(crate) enum ProtoStep {
     Field(FieldId),
@@ -184,55 +186,55 @@ pub(crate) enum ProtoStep {
 /// A Go struct of the API.
 #[derive(Debug)]
 pub struct Type {
-    /// What [`Schema::ty`] finds it by.
+    /// Index for [`Schema::ty`].
     pub id: TypeId,
-    /// `core/v1.Pod`, `meta/v1.ObjectMeta`
+    /// Qualified name, such as `core/v1.Pod`.
     pub name: &'static str,
-    /// Go's type text in errors: `v1.Pod`
+    /// Go type name used in error messages, such as `v1.Pod`.
     pub go_type: &'static str,
     /// `structType=atomic`: one owner for all its fields.
     pub atomic: bool,
-    /// In JSON order, those of inlined structs among them.
+    /// Fields in JSON order, including those of inlined structs.
     pub fields: Vec<Field>,
     go_name: &'static str,
-    names: Names,
+    names: FieldIndex,
     /// In protobuf order.
     pub(crate) steps: Vec<ProtoStep>,
 }
 
 impl Type {
-    /// The field of that JSON name (case-sensitive, as the API server matches).
+    /// Looks up a field by its case-sensitive JSON name.
     pub fn field(&self, name: &str) -> Option<&Field> {
         self.names.candidates(name).map(|i| &self.fields[i]).find(|f| f.name == name)
     }
-    /// The field of that id.
+    /// Returns the field of that id.
     pub fn field_by_id(&self, id: FieldId) -> &Field {
         &self.fields[usize::from(id.0)]
     }
-    /// The Go name without its package: `Pod`.
+    /// Returns the Go name without its package: `Pod`.
     pub fn go_name(&self) -> &'static str {
         self.go_name
     }
 }
 
-/// Places of fields by a hash of their names: every request looks up hundreds.
+/// Open-addressing hash index from field name to position. Each request does hundreds of lookups.
 #[derive(Debug)]
-struct Names(Box<[u16]>);
+struct FieldIndex(Box<[u16]>);
 
-impl Names {
+impl FieldIndex {
     const FREE: u16 = u16::MAX;
 
-    fn of(fields: &[Field]) -> Names {
-        let mut slots = vec![Names::FREE; (2 * fields.len() + 1).next_power_of_two()];
+    fn of(fields: &[Field]) -> FieldIndex {
+        let mut slots = vec![FieldIndex::FREE; (2 * fields.len() + 1).next_power_of_two()];
         for (i, f) in fields.iter().enumerate() {
-            let mut at = Names::hash(f.name);
-            while slots[at & (slots.len() - 1)] != Names::FREE {
+            let mut at = FieldIndex::hash(f.name);
+            while slots[at & (slots.len() - 1)] != FieldIndex::FREE {
                 at += 1;
             }
             let last = slots.len() - 1;
             slots[at & last] = i as u16;
         }
-        Names(slots.into())
+        FieldIndex(slots.into())
     }
 
     fn hash(name: &str) -> usize {
@@ -241,36 +243,39 @@ impl Names {
         b.len() + 5 * at(0) + 7 * at(b.len() / 2) + 3 * at(b.len().saturating_sub(1))
     }
 
-    /// Fields that may have this name.
+    /// Returns the probe sequence for `name`.
     fn candidates(&self, name: &str) -> impl Iterator<Item = usize> {
-        let at = Names::hash(name);
-        (at..).map(|at| self.0[at & (self.0.len() - 1)]).take_while(|i| *i != Names::FREE).map(usize::from)
+        let at = FieldIndex::hash(name);
+        (at..)
+            .map(|at| self.0[at & (self.0.len() - 1)])
+            .take_while(|i| *i != FieldIndex::FREE)
+            .map(usize::from)
     }
 }
 
-/// The whole table. A type's fields are read when it is asked for: a session meets a tenth of them.
+/// All types. Each is parsed on first use, because a typical session needs only a tenth of them.
 pub struct Schema {
     types: Vec<OnceLock<Type>>,
-    /// Each type's lines.
+    /// The unparsed lines of each type.
     lines: Vec<&'static str>,
     names: BTreeMap<&'static str, TypeId>,
     /// Sorted by group, version, kind.
     kinds: Vec<(&'static str, &'static str, &'static str, TypeId)>,
-    /// The modules the table was made from, one a line.
+    /// The Go modules from which the table was generated.
     pub provenance: Vec<&'static str>,
 }
 
 impl Schema {
-    /// Reads the type's lines at the first call.
+    /// Returns a type, parsing it on first use.
     pub fn ty(&self, id: TypeId) -> &Type {
         let i = usize::from(id.0);
-        self.types[i].get_or_init(|| read_type(id, self.lines[i], &self.names))
+        self.types[i].get_or_init(|| parse_type(id, self.lines[i], &self.names))
     }
-    /// The type named as in [`Type::name`].
+    /// Returns the type named as in [`Type::name`].
     pub fn by_name(&self, name: &str) -> Option<&Type> {
         self.names.get(name).map(|id| self.ty(*id))
     }
-    /// The type of a registered kind; the kinds of metav1 (Status, ListOptions, …) are found in every group.
+    /// Looks up a registered kind. The metav1 kinds (Status, ListOptions, …) exist in every group.
     pub fn kind(&self, group: &str, version: &str, kind: &str) -> Option<&Type> {
         let find = |g: &str, v: &str| {
             let i = self.kinds.binary_search_by(|(a, b, c, _)| (*a, *b, *c).cmp(&(g, v, kind))).ok()?;
@@ -283,17 +288,17 @@ impl Schema {
             })
             .map(|id| self.ty(id))
     }
-    /// All types in file order.
+    /// Returns all types in file order.
     pub fn types(&self) -> impl ExactSizeIterator<Item = &Type> {
         (0..self.types.len() as u16).map(|i| self.ty(TypeId(i)))
     }
-    /// All registered kinds: group, version, kind, type.
+    /// Returns all registered kinds: group, version, kind, type.
     pub fn kinds(&self) -> impl Iterator<Item = (&'static str, &'static str, &'static str, TypeId)> + '_ {
         self.kinds.iter().copied()
     }
 }
 
-/// The one table; it is read at the first call.
+/// Returns the global schema, indexing it on first use.
 pub fn schema() -> &'static Schema {
     static SCHEMA: OnceLock<Schema> = OnceLock::new();
     SCHEMA.get_or_init(|| load(DATA))
@@ -305,15 +310,15 @@ fn load(text: &'static str) -> Schema {
     let mut kinds = Vec::new();
     let mut provenance = Vec::new();
     let mut at = 0;
-    // Where the lines of the current type begin.
-    let mut begun = None;
+    // Offset of the current type's `T` line.
+    let mut type_start = None;
     for line in text.split_inclusive('\n') {
         if !line.starts_with("F\t") {
-            lines.extend(begun.take().map(|from| &text[from..at]));
+            lines.extend(type_start.take().map(|from| &text[from..at]));
         }
         if let Some(r) = line.strip_prefix("T\t") {
             names.insert(r.trim_end().split('\t').next().unwrap_or(""), TypeId(names.len() as u16));
-            begun = Some(at);
+            type_start = Some(at);
         } else if let Some(r) = line.strip_prefix("K\t") {
             let mut col = r.trim_end_matches('\n').split('\t');
             let mut col = || col.next().unwrap_or("");
@@ -323,27 +328,27 @@ fn load(text: &'static str) -> Schema {
         }
         at += line.len();
     }
-    lines.extend(begun.map(|from| &text[from..]));
+    lines.extend(type_start.map(|from| &text[from..]));
     let mut kinds: Vec<_> = kinds.into_iter().map(|(g, v, k, ty)| (g, v, k, names[ty])).collect();
     kinds.sort_unstable();
     Schema { types: lines.iter().map(|_| OnceLock::new()).collect(), lines, names, kinds, provenance }
 }
 
-/// Reads a type's lines: its own, then one for each field.
-fn read_type(id: TypeId, text: &'static str, names: &BTreeMap<&'static str, TypeId>) -> Type {
+/// Parses a `T` line and the `F` lines after it.
+fn parse_type(id: TypeId, text: &'static str, names: &BTreeMap<&'static str, TypeId>) -> Type {
     let mut lines = text.lines();
     let mut head = lines.next().unwrap_or("").split('\t').skip(1);
     let (name, go_type) = (head.next().unwrap_or(""), head.next().unwrap_or(""));
     let atomic = head.next() == Some("atomic");
     let fields: Vec<Field> =
-        lines.enumerate().map(|(i, line)| read_field(FieldId(i as u16), line, names)).collect();
+        lines.enumerate().map(|(i, line)| parse_field(FieldId(i as u16), line, names)).collect();
     let numbered: Vec<&Field> = fields.iter().filter(|f| f.number != 0).collect();
     let steps = steps(&numbered, 0);
     let go_name = go_type.rsplit('.').next().unwrap_or(go_type);
-    Type { id, name, go_type, go_name, atomic, names: Names::of(&fields), steps, fields }
+    Type { id, name, go_type, go_name, atomic, names: FieldIndex::of(&fields), steps, fields }
 }
 
-fn read_field(id: FieldId, line: &'static str, names: &BTreeMap<&'static str, TypeId>) -> Field {
+fn parse_field(id: FieldId, line: &'static str, names: &BTreeMap<&'static str, TypeId>) -> Field {
     let mut c = line.split('\t').skip(1);
     let mut col = || c.next().unwrap_or("");
     let number = col().parse().expect("field number");
@@ -386,7 +391,7 @@ fn read_field(id: FieldId, line: &'static str, names: &BTreeMap<&'static str, Ty
     }
 }
 
-/// The writing order of fields which share their first `depth` wrappers.
+/// Computes the encoding order of fields that share their first `depth` wrappers.
 fn steps(fields: &[&Field], depth: usize) -> Vec<ProtoStep> {
     let mut out: Vec<(u32, ProtoStep)> = Vec::new();
     let mut i = 0;

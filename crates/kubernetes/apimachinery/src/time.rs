@@ -2,10 +2,10 @@
 
 use gocompat::time::quote;
 
-/// A moment: seconds since 1970 and nanoseconds. Go's zero time is [`Time::ZERO`] (year 1).
+/// A UTC timestamp with nanosecond precision.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Time {
-    /// Seconds since 1970 in UTC; negative before.
+    /// Seconds since the Unix epoch.
     pub secs: i64,
     /// Nanoseconds of the second: below 1,000,000,000.
     pub nanos: u32,
@@ -18,36 +18,36 @@ impl Time {
     /// Go's zero time: 0001-01-01T00:00:00Z.
     pub const ZERO: Time = Time { secs: -62_135_596_800, nanos: 0 };
 
-    /// From nanoseconds since 1970 (`sim`'s clock).
+    /// Creates a time from Unix nanoseconds.
     pub fn from_unix_nanos(n: i64) -> Time {
         Time { secs: n.div_euclid(1_000_000_000), nanos: n.rem_euclid(1_000_000_000) as u32 }
     }
-    /// From whole seconds since 1970.
+    /// Creates a time from Unix seconds.
     pub fn from_unix(secs: i64) -> Time {
         Time { secs, nanos: 0 }
     }
-    /// Nanoseconds since 1970; beyond the years 1678 to 2262 the nearest that an int64 holds.
+    /// Returns Unix nanoseconds, saturating outside the years 1678 to 2262.
     pub fn unix_nanos(&self) -> i64 {
         self.secs.saturating_mul(1_000_000_000).saturating_add(i64::from(self.nanos))
     }
-    /// Whether it is Go's zero time, which JSON shows as `null`.
+    /// Returns whether it is Go's zero time, which JSON shows as `null`.
     pub fn is_zero(&self) -> bool {
         *self == Time::ZERO
     }
-    /// `time.Parse(time.RFC3339, s)`, cut to seconds as metav1.Time is written.
+    /// Parses RFC 3339, truncating to seconds. The error is upstream's message text.
     pub fn parse(s: &str) -> Result<Time, String> {
         parse(s, false).map(|t| Time { nanos: 0, ..t })
     }
-    /// `time.Parse(RFC3339Micro, s)`: exactly six decimals.
+    /// Parses RFC 3339 with exactly six decimals. The error is upstream's message text.
     pub fn parse_micro(s: &str) -> Result<Time, String> {
         parse(s, true).map(|t| Time { nanos: t.nanos / 1000 * 1000, ..t })
     }
-    /// `2026-01-02T03:04:05Z`
+    /// Formats as `2026-01-02T03:04:05Z`.
     pub fn to_rfc3339(&self) -> String {
         let (y, mo, d, h, mi, s) = civil(self.secs);
         format!("{y:04}-{mo:02}-{d:02}T{h:02}:{mi:02}:{s:02}Z")
     }
-    /// `2026-01-02T03:04:05.678901Z`
+    /// Formats as `2026-01-02T03:04:05.678901Z`.
     pub fn to_rfc3339_micro(&self) -> String {
         let (y, mo, d, h, mi, s) = civil(self.secs);
         format!("{y:04}-{mo:02}-{d:02}T{h:02}:{mi:02}:{s:02}.{:06}Z", self.nanos / 1000)

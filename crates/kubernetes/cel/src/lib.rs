@@ -1,14 +1,13 @@
-//! Expressions in CEL: parsed by the `cel` crate, evaluated here. Goals of lessons, rules of custom resources and admission
-//! policies are written in them.
+//! A deterministic, cost-limited CEL evaluator for CRD validation rules, admission policies and lesson goals.
 //!
-//! The crate's own interpreter cannot be told to stop, walks maps in hash order, and asks of functions that they could be
-//! sent to another thread, which a world cannot. A lesson's file may come from anybody and must give the same verdict
-//! everywhere, so each step of an evaluation is counted and every order is fixed.
+//! The `cel` crate provides only the parser. Its interpreter cannot be interrupted, iterates maps in hash
+//! order and requires `Send` functions, whereas lesson files are untrusted and must grade identically
+//! everywhere.
 
 #![warn(missing_docs)]
 
-mod kind;
-mod more;
+mod library;
+mod result_type;
 mod value;
 
 pub use value::Value;
@@ -21,54 +20,68 @@ use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// Longest source of an expression, bytes.
-const SOURCE: usize = 4096;
-/// Deepest nesting; each level takes a few stack frames, and wasm has little stack.
-const DEPTH: u16 = 32;
-/// Work that one evaluation may do: one for each node looked at and for each 64 bytes handled.
-const WORK: u64 = 2_000_000;
-/// What reading an object or a key's value counts as.
-const LOOK: usize = 300;
+/// Maximum source length in bytes.
+const MAX_SOURCE_LEN: usize = 4096;
+/// Maximum nesting, which protects the small WebAssembly stack.
+const MAX_DEPTH: u16 = 32;
+/// Cost limit per evaluation: one unit per node and per 64 bytes processed.
+const COST_LIMIT: u64 = 2_000_000;
+/// Cost of reading an object or a stored value.
+const LOOKUP_COST: usize = 300;
 
-/// What an expression sees.
+/// The variables and functions available to an expression.
 pub trait Scope {
-    /// A variable; `None` if there is none of this name.
+    /// Resolves a variable, or returns `None` if it is undefined.
     fn variable(&self, name: &str) -> Option<Result<Value, String>>;
-    /// A function; `None` if there is none of this name.
+    /// Calls a function, or returns `None` if it is undefined.
     fn call(&self, name: &str, arguments: &[Value]) -> Option<Result<Value, String>>;
 }
 
-/// Why an expression has no value.
+/// A failure to parse an expression.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum ParseError {
+    /// The source exceeds the length limit.
+    #[error("an expression has at most {MAX_SOURCE_LEN} bytes")]
+    TooLong,
+    /// The expression exceeds the nesting limit.
+    #[error("this expression is nested too deeply")]
+    TooDeep,
+    /// A syntax error, with the parser's message.
+    #[error("{0}")]
+    Syntax(String),
+}
+
+/// An evaluation error.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum EvalError {
-    /// Anything that the scope or a function says went wrong.
+    /// A function or the scope failed.
     #[error("{0}")]
-    Because(String),
-    /// A member that a map does not have.
+    Failed(String),
+    /// A map has no such key.
     #[error("{of} has no {key:?}")]
     NoKey {
-        /// The map, as it stands in the expression.
+        /// The source text of the map expression.
         of: String,
-        /// The member that was asked for.
+        /// The missing key.
         key: String,
     },
-    /// A function that there is not, or not for these types.
+    /// No function or overload matches the call.
     #[error("{0}")]
     NoFunction(String),
-    /// The only one that `||` and `&&` do not look past.
+    /// The cost limit was exceeded. Unlike other errors, `||` and `&&` do not absorb it.
     #[error("this takes too long to work out")]
     TooLong,
 }
 
 impl From<String> for EvalError {
     fn from(why: String) -> EvalError {
-        EvalError::Because(why)
+        EvalError::Failed(why)
     }
 }
 
 type Result<T, E = EvalError> = core::result::Result<T, E>;
 
-/// An expression that was understood.
+/// A parsed expression.
 #[derive(Clone, Debug)]
 pub struct Program {
     source: String,
@@ -82,44 +95,37 @@ impl PartialEq for Program {
 }
 
 impl Program {
-    /// Reads an expression.
-    ///
-    /// # Errors
-    /// What is wrong with it, in the parser's words.
-    pub fn new(source: &str) -> Result<Program, String> {
-        if source.len() > SOURCE {
-            return Err(format!("an expression has at most {SOURCE} bytes"));
+    /// Parses an expression and checks its size and nesting.
+    pub fn new(source: &str) -> Result<Program, ParseError> {
+        if source.len() > MAX_SOURCE_LEN {
+            return Err(ParseError::TooLong);
         }
-        let parsed = PrattParser::default().max_recursion_depth(DEPTH).parse(source);
-        let expr = parsed.map_err(|e| e.to_string().trim().to_owned())?;
-        if depth(&expr) > usize::from(DEPTH) * 8 {
-            return Err("this expression is nested too deeply".to_owned());
+        let parsed = PrattParser::default().max_recursion_depth(MAX_DEPTH).parse(source);
+        let expr = parsed.map_err(|e| ParseError::Syntax(e.to_string().trim().to_owned()))?;
+        if depth(&expr) > usize::from(MAX_DEPTH) * 8 {
+            return Err(ParseError::TooDeep);
         }
         Ok(Program { source: source.to_owned(), expr })
     }
 
-    /// As it was written.
+    /// Returns the source text.
     pub fn source(&self) -> &str {
         &self.source
     }
 
-    /// Names that it uses and does not bind itself: variables, and functions with `()` behind them.
+    /// Returns the free variables and called functions. Function names end in `()`.
     pub fn names(&self) -> BTreeSet<String> {
         let mut out = BTreeSet::new();
         names(&self.expr, &mut Vec::new(), &mut out);
         out
     }
 
-    /// Its value.
-    ///
-    /// # Errors
-    /// The first thing that has no value, or too much work.
+    /// Evaluates the expression, failing if it exceeds the cost limit.
     pub fn eval(&self, scope: &dyn Scope) -> Result<Value> {
-        Run { scope, left: Cell::new(WORK), locals: RefCell::default() }.eval(&self.expr)
+        Evaluator { scope, left: Cell::new(COST_LIMIT), locals: RefCell::default() }.eval(&self.expr)
     }
 }
 
-/// The parts of an expression.
 fn children(e: &IdedExpr) -> Vec<&IdedExpr> {
     fn entries(list: &[cel_parser::common::ast::IdedEntryExpr]) -> Vec<&IdedExpr> {
         let mut out = Vec::new();
@@ -144,7 +150,7 @@ fn children(e: &IdedExpr) -> Vec<&IdedExpr> {
     }
 }
 
-/// Levels of an expression, counted without recursion: a long `a && b && …` leans to one side.
+/// Measures nesting iteratively, because a long `a && b && …` chain forms a deep tree.
 fn depth(root: &IdedExpr) -> usize {
     let (mut deepest, mut open) = (0, vec![(root, 1)]);
     while let Some((e, level)) = open.pop() {
@@ -174,7 +180,7 @@ fn names(e: &IdedExpr, bound: &mut Vec<String>, out: &mut BTreeSet<String>) {
     children(e).into_iter().for_each(|e| names(e, bound, out));
 }
 
-/// An expression's part as a reader knows it, for errors.
+/// Formats a subexpression for error messages.
 fn shown(e: &IdedExpr) -> String {
     let list = |l: &[IdedExpr]| l.iter().map(shown).collect::<Vec<_>>().join(", ");
     match &e.expr {
@@ -207,24 +213,23 @@ fn literal(l: &LiteralValue) -> Value {
     }
 }
 
-/// One evaluation.
-struct Run<'a> {
+struct Evaluator<'a> {
     scope: &'a dyn Scope,
     left: Cell<u64>,
-    /// What macros have bound, innermost last. An accumulator may have no value: `exists` and `all` go on past an element
-    /// that has none, in case another one decides.
+    /// Macro bindings, innermost last. An accumulator may hold an error, because a later element can still
+    /// decide `exists` or `all`.
     locals: RefCell<Vec<(String, Result<Value>)>>,
 }
 
-impl Run<'_> {
+impl Evaluator<'_> {
     fn work(&self, units: usize) -> Result<()> {
         let left = self.left.get().checked_sub(units as u64).ok_or(EvalError::TooLong)?;
         self.left.set(left);
         Ok(())
     }
 
-    /// As CEL has it: numbers by value, and values of different types are not equal. Lists can be far larger than they lie in
-    /// memory, so every part counts.
+    /// Compares by CEL equality. Each element is charged, because shared lists can be far larger than their
+    /// memory footprint.
     fn same(&self, a: &Value, b: &Value) -> Result<bool> {
         self.work(1 + a.length() / 64)?;
         Ok(match (a, b) {
@@ -345,7 +350,7 @@ impl Run<'_> {
         }
     }
 
-    /// `||` (with `decisive` true) or `&&`: the side that decides does so even if the other has no value.
+    /// Evaluates `||` (`decisive` is true) or `&&`. A decisive operand wins even if the other one fails.
     fn either(&self, c: &CallExpr, decisive: bool) -> Result<Value> {
         let mut missing = None;
         for side in &c.args {
@@ -374,7 +379,7 @@ impl Run<'_> {
                     other => Ok(Value::Bool(other.unwrap_or(true))),
                 };
             }
-            // A macro's list grows in place: nothing else looks at it until the step has ended.
+            // Append to a macro's accumulator in place; nothing else reads it during the step.
             (op::ADD, 2) if matches!(&args[0].expr, Expr::Ident(name) if name.starts_with('@')) => {
                 let Expr::Ident(name) = &args[0].expr else { unreachable!("matched above") };
                 let more = self.eval(&args[1])?;
@@ -399,17 +404,19 @@ impl Run<'_> {
         {
             let result = result?;
             self.work(match &result {
-                Value::List(l) => l.iter().map(|v| if matches!(v, Value::Map(_)) { LOOK } else { 5 }).sum(),
-                Value::Map(m) => LOOK + m.values().map(Value::length).sum::<usize>() / 64,
+                Value::List(l) => {
+                    l.iter().map(|v| if matches!(v, Value::Map(_)) { LOOKUP_COST } else { 5 }).sum()
+                }
+                Value::Map(m) => LOOKUP_COST + m.values().map(Value::length).sum::<usize>() / 64,
                 _ => 5,
             })?;
             return Ok(result);
         }
         self.apply(&c.func_name, values).map_err(|e| match (e, &c.target) {
-            (EvalError::Because(why), Some(t)) if why.is_empty() => {
+            (EvalError::Failed(why), Some(t)) if why.is_empty() => {
                 EvalError::NoFunction(format!("{} has no {}()", shown(t), c.func_name))
             }
-            (EvalError::Because(why), None) if why.is_empty() => {
+            (EvalError::Failed(why), None) if why.is_empty() => {
                 let of: Vec<String> = args.iter().map(shown).collect();
                 EvalError::NoFunction(format!(
                     "{} cannot be worked out for {}",
@@ -424,7 +431,7 @@ impl Run<'_> {
     fn add(&self, a: Value, b: Value) -> Result<Value> {
         Ok(match (a, b) {
             (Value::List(mut a), Value::List(b)) => {
-                // A list that others hold too is copied.
+                // A shared list must be copied.
                 let copied = if Rc::strong_count(&a) > 1 { a.len() } else { 0 };
                 self.work(copied + b.len())?;
                 Rc::make_mut(&mut a).extend(b.iter().cloned());
@@ -442,9 +449,9 @@ impl Run<'_> {
         })
     }
 
-    /// Operators and functions of the language. An empty reason: there is none for these types.
+    /// Applies a standard operator or function. An empty error message means that no overload matches.
     fn apply(&self, name: &str, mut v: Vec<Value>) -> Result<Value> {
-        let none = || EvalError::Because(String::new());
+        let none = || EvalError::Failed(String::new());
         self.work(v.iter().map(Value::length).sum::<usize>() / 64)?;
         if name == op::ADD && v.len() == 2 {
             let b = v.pop().unwrap_or_default();
@@ -500,12 +507,12 @@ impl Run<'_> {
             ("double", [Value::Int(i)]) => Value::Double(*i as f64),
             ("double", [Value::Double(d)]) => Value::Double(*d),
             ("bytes", [Value::Text(t)]) => Value::Bytes(bytes::Bytes::copy_from_slice(t.as_bytes())),
-            _ => return more::apply(name, &v).unwrap_or_else(|| Err(none())),
+            _ => return library::apply(name, &v).unwrap_or_else(|| Err(none())),
         })
     }
 }
 
-/// An operator without its places: `_-_` is `-`.
+/// Strips operand placeholders: `_-_` becomes `-`.
 fn plain(name: &str) -> &str {
     name.trim_matches(['_', '@'])
 }
@@ -544,7 +551,7 @@ fn arithmetic(name: &str, a: &Value, b: &Value) -> Result<Value> {
             op::MULTIPLY => a * b,
             _ => a / b,
         })),
-        _ => Err(EvalError::Because(String::new())),
+        _ => Err(EvalError::Failed(String::new())),
     }
 }
 

@@ -1,10 +1,10 @@
-//! The functions that Kubernetes adds to the language's own, for texts and lists.
+//! String and list functions from the Kubernetes CEL libraries.
 
 use super::{EvalError, Result, Value, order};
 
-/// `None`: there is no such function for these types.
+/// Calls a library function, or returns `None` if no overload matches.
 pub(super) fn apply(name: &str, v: &[Value]) -> Option<Result<Value>> {
-    let out_of_range = |i: i64| Err(EvalError::Because(format!("index out of range: {i}")));
+    let out_of_range = |i: i64| Err(EvalError::Failed(format!("index out of range: {i}")));
     Some(Ok(match (name, v) {
         ("lowerAscii", [Value::Text(t)]) => t.to_ascii_lowercase().as_str().into(),
         ("upperAscii", [Value::Text(t)]) => t.to_ascii_uppercase().as_str().into(),
@@ -47,7 +47,7 @@ pub(super) fn apply(name: &str, v: &[Value]) -> Option<Result<Value>> {
         ("min" | "max", [Value::List(l)]) => {
             let mut best = match l.first() {
                 Some(first) => first,
-                None => return Some(Err(EvalError::Because(format!("{name} called on empty list")))),
+                None => return Some(Err(EvalError::Failed(format!("{name} called on empty list")))),
             };
             for item in l.iter() {
                 match order(item, best) {
@@ -66,7 +66,7 @@ pub(super) fn apply(name: &str, v: &[Value]) -> Option<Result<Value>> {
     }))
 }
 
-/// `%s`, `%d` and the like, each for the next value.
+/// Substitutes the arguments for `%s`, `%d` and similar verbs.
 fn format(text: &str, values: &[Value]) -> String {
     let (mut out, mut next) = (String::new(), values.iter());
     let mut chars = text.chars();

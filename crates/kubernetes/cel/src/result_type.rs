@@ -1,9 +1,9 @@
-//! What kind of value an expression has, as far as that can be told without looking at any.
+//! Static inference of an expression's result type.
 
 use crate::Program;
 use cel_parser::common::ast::{Expr, IdedExpr, LiteralValue, operators as op};
 
-/// Functions whose result is always of one kind.
+/// Functions with a fixed result type.
 const RESULTS: [(&str, &[&str]); 3] = [
     (
         "bool",
@@ -14,7 +14,7 @@ const RESULTS: [(&str, &[&str]); 3] = [
 ];
 
 impl Program {
-    /// The kind of its value in CEL's words; `None` if that depends on what it is asked about.
+    /// Returns the CEL type of the result, or `None` if it depends on the input.
     pub fn kind(&self) -> Option<&'static str> {
         kind(&self.expr)
     }

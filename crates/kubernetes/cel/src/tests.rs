@@ -1,9 +1,8 @@
 use super::*;
 
-/// A world of two names.
-struct Small;
+struct TestScope;
 
-impl Scope for Small {
+impl Scope for TestScope {
     fn variable(&self, name: &str) -> Option<Result<Value, String>> {
         match name {
             "revision" => Some(Ok(Value::Int(7))),
@@ -23,7 +22,7 @@ impl Scope for Small {
 }
 
 fn run(source: &str) -> Result<Value, String> {
-    Program::new(source)?.eval(&Small).map_err(|e| e.to_string())
+    Program::new(source).map_err(|e| e.to_string())?.eval(&TestScope).map_err(|e| e.to_string())
 }
 
 fn truth(source: &str) {
@@ -31,7 +30,7 @@ fn truth(source: &str) {
 }
 
 #[test]
-fn what_the_language_says() {
+fn standard_semantics() {
     for source in [
         "1 + 2 * 3 == 7 && 7 / 2 == 3 && 7 % 4 == 3 && -7 / 2 == -3",
         "revision > 6.5 && 7 == 7.0 && !(1 == 'a')",
@@ -51,7 +50,7 @@ fn what_the_language_says() {
 }
 
 #[test]
-fn one_side_may_decide_although_the_other_has_no_value() {
+fn logical_operators_absorb_errors() {
     truth("gone.x == 1 || revision == 7");
     truth("revision == 7 || gone.x == 1");
     truth("!(gone.x == 1 && revision == 8)");
@@ -60,7 +59,7 @@ fn one_side_may_decide_although_the_other_has_no_value() {
 }
 
 #[test]
-fn what_has_no_value_says_why() {
+fn error_messages() {
     let why = |source| run(source).unwrap_err();
     assert_eq!(why("key('/b').version == 2"), "key(\"/b\") is not there");
     assert_eq!(why("key('/a').value"), "key(\"/a\") has no \"value\"");
@@ -73,17 +72,17 @@ fn what_has_no_value_says_why() {
 }
 
 #[test]
-fn names_are_those_that_are_not_bound() {
+fn names_are_free_identifiers() {
     let names =
         Program::new("keys('/a').exists(k, key(k).version == was.x) && revision > 1").unwrap().names();
     assert_eq!(names.into_iter().collect::<Vec<_>>(), ["key()", "keys()", "revision", "was"]);
 }
 
 #[test]
-fn hostile_expressions_end() {
+fn hostile_expressions_terminate() {
     let slow = "many.all(a, many.all(b, many.all(c, many.all(d, a + b + c + d >= 0))))";
     assert_eq!(run(slow), Err("this takes too long to work out".into()));
-    // A decided side does not make the other one short.
+    // A decisive operand does not hide an exceeded cost limit.
     assert_eq!(run(&format!("{slow} || true")), Err("this takes too long to work out".into()));
     let grow = format!("{}many.map(x, 'a'){}", "[0].map(y, ".repeat(9), ")".repeat(9));
     assert!(run(&grow).is_ok());

@@ -5,13 +5,13 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Longest text that a value gives for readers, bytes.
-const SHOWN: usize = 2000;
+/// Maximum length of a formatted value, in bytes.
+const MAX_DISPLAY_LEN: usize = 2000;
 
-/// A value. Lists and maps are shared, so that a variable costs nothing to look at.
+/// A CEL value. Lists and maps are reference-counted, so clones are cheap.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Value {
-    /// `null`, also what a protobuf message without a value is.
+    /// `null`, or an unset protobuf message.
     #[default]
     Null,
     /// `true` or `false`.
@@ -22,7 +22,7 @@ pub enum Value {
     Double(f64),
     /// A string, UTF-8.
     Text(Rc<str>),
-    /// Bytes that need not be text.
+    /// A byte string.
     Bytes(Bytes),
     /// Elements of any types.
     List(Rc<Vec<Value>>),
@@ -31,17 +31,17 @@ pub enum Value {
 }
 
 impl Value {
-    /// A map of these fields.
+    /// Creates a map.
     pub fn map<const N: usize>(fields: [(&str, Value); N]) -> Value {
         Value::Map(Rc::new(fields.into_iter().map(|(k, v)| (k.into(), v)).collect()))
     }
 
-    /// A CEL list of these, in order.
+    /// Creates a list.
     pub fn list(items: impl IntoIterator<Item = Value>) -> Value {
         Value::List(Rc::new(items.into_iter().collect()))
     }
 
-    /// The type's name in CEL.
+    /// Returns the type's name in CEL.
     pub fn type_name(&self) -> &'static str {
         match self {
             Value::Null => "null",
@@ -55,12 +55,12 @@ impl Value {
         }
     }
 
-    /// How it stands in a text for readers; what is long is cut.
+    /// Formats the value for display, truncating long output.
     pub fn shown(&self) -> String {
         let mut out = String::new();
         self.show(&mut out);
-        if out.len() > SHOWN {
-            let end = (0..=SHOWN).rev().find(|i| out.is_char_boundary(*i)).unwrap_or(0);
+        if out.len() > MAX_DISPLAY_LEN {
+            let end = (0..=MAX_DISPLAY_LEN).rev().find(|i| out.is_char_boundary(*i)).unwrap_or(0);
             out.truncate(end);
             out.push('…');
         }
@@ -68,8 +68,8 @@ impl Value {
     }
 
     fn show(&self, out: &mut String) {
-        // Lists may hold one value many times over: their text can be far longer than they are large.
-        if out.len() > SHOWN {
+        // Shared lists can expand exponentially, so stop early.
+        if out.len() > MAX_DISPLAY_LEN {
             return;
         }
         match self {
@@ -78,7 +78,7 @@ impl Value {
             Value::Int(i) => out.push_str(&i.to_string()),
             Value::Double(d) => out.push_str(&d.to_string()),
             Value::Text(t) => out.push_str(t),
-            Value::Bytes(b) => out.push_str(&String::from_utf8_lossy(&b[..b.len().min(SHOWN + 4)])),
+            Value::Bytes(b) => out.push_str(&String::from_utf8_lossy(&b[..b.len().min(MAX_DISPLAY_LEN + 4)])),
             Value::List(l) => l.iter().enumerate().for_each(|(i, v)| {
                 out.push_str(if i > 0 { ", " } else { "" });
                 v.show(out);
@@ -92,7 +92,7 @@ impl Value {
         }
     }
 
-    /// Length of a text or of bytes, else 0.
+    /// Returns the length of a string or byte string, or 0 for other types.
     pub fn length(&self) -> usize {
         match self {
             Value::Text(t) => t.len(),

@@ -1,11 +1,9 @@
-//! Event recorders: the older one of controllers and kubelets, which counts what repeats, and the newer one of the
-//! scheduler, which makes series.
+//! Event recorders for `core/v1` (controllers and kubelets) and `events.k8s.io/v1` (the scheduler).
 //!
-//! Not modelled here: merging of similar events with different messages (after ten in ten minutes), and the limit of 25
-//! events per object.
+//! Not modelled here: aggregation of similar events, and the per-object spam filter.
 
 use crate::resource::resources;
-use crate::rest::Api;
+use crate::rest::Client;
 use crate::{now_micro, now_text, object};
 use apimachinery::json::Json;
 use futures::StreamExt;
@@ -15,23 +13,23 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// After this a series' count is written again.
+/// Minimum interval between updates of an ongoing series.
 const SERIES_REFRESH: Duration = Duration::from_secs(6 * 60);
-/// What is remembered at most; the oldest by key go first.
-const REMEMBERED: usize = 4096;
+/// Size of the deduplication cache. The smallest key is evicted first.
+const CACHE_SIZE: usize = 4096;
 
-/// The time in an event's name. Real clocks go on between two events; here the second of one instant is a nanosecond later.
+/// Strictly increasing timestamps for event names, since virtual time may not advance between events.
 #[derive(Clone, Default)]
-struct Stamp(Rc<Cell<i64>>);
+struct NameClock(Rc<Cell<i64>>);
 
-impl Stamp {
-    fn next(&self, api: &Api) -> i64 {
+impl NameClock {
+    fn next(&self, api: &Client) -> i64 {
         self.0.set(api.sim().unix_nanos().max(self.0.get() + 1));
         self.0.get()
     }
 }
 
-/// A reference to what an event is about.
+/// Builds the `ObjectReference` for the subject of an event.
 pub fn reference(obj: &Json, api_version: &str, kind: &str) -> Json {
     let text = |path: &str| match obj.str_at(path) {
         "" => Json::Null,
@@ -55,54 +53,54 @@ fn namespace_of(reference: &Json) -> String {
 }
 
 #[derive(Clone)]
-struct Counted {
+struct CachedEvent {
     namespace: String,
     name: String,
     count: i64,
 }
 
-/// `client-go/tools/record`: core events with a count.
+/// Records `core/v1` events, counting repeats (`client-go/tools/record`).
 #[derive(Clone)]
 pub struct CoreRecorder {
-    send: mpsc::UnboundedSender<Json>,
-    api: Api,
+    sender: mpsc::UnboundedSender<Json>,
+    api: Client,
     component: String,
     host: String,
-    stamp: Stamp,
+    clock: NameClock,
 }
 
 impl CoreRecorder {
-    /// A recorder of a component, as `deployment-controller`; kubelets also name their host.
-    pub fn new(api: &Api, component: &str, host: &str) -> CoreRecorder {
-        let (send, mut events) = mpsc::unbounded::<Json>();
+    /// Starts a recorder for `component`. `host` is empty except for kubelets.
+    pub fn new(api: &Client, component: &str, host: &str) -> CoreRecorder {
+        let (sender, mut events) = mpsc::unbounded::<Json>();
         let sink = api.clone();
         api.process().spawn(async move {
-            let mut seen: BTreeMap<String, Counted> = BTreeMap::new();
+            let mut cache: BTreeMap<String, CachedEvent> = BTreeMap::new();
             while let Some(event) = events.next().await {
-                record(&sink, &mut seen, event).await;
+                record(&sink, &mut cache, event).await;
             }
         });
         CoreRecorder {
-            send,
+            sender,
             api: api.clone(),
             component: component.to_owned(),
             host: host.to_owned(),
-            stamp: Stamp::default(),
+            clock: NameClock::default(),
         }
     }
 
     /// Records an event about an object.
-    pub fn event(&self, about: Json, normal: bool, reason: &str, message: &str) {
+    pub fn event(&self, regarding: Json, normal: bool, reason: &str, message: &str) {
         let sim = self.api.sim();
-        let name = format!("{}.{:x}", about.str_at("name"), self.stamp.next(&self.api));
-        let namespace = namespace_of(&about);
+        let name = format!("{}.{:x}", regarding.str_at("name"), self.clock.next(&self.api));
+        let namespace = namespace_of(&regarding);
         let now = now_text(sim);
         let host = if self.host.is_empty() { Json::Null } else { self.host.as_str().into() };
         let event = object([
             ("kind", "Event".into()),
             ("apiVersion", "v1".into()),
             ("metadata", object([("name", name.into()), ("namespace", namespace.into())])),
-            ("involvedObject", about),
+            ("involvedObject", regarding),
             ("reason", reason.into()),
             ("message", message.into()),
             ("source", object([("component", self.component.as_str().into()), ("host", host)])),
@@ -113,35 +111,35 @@ impl CoreRecorder {
             ("reportingComponent", self.component.as_str().into()),
             ("reportingInstance", self.host.as_str().into()),
         ]);
-        let _ = self.send.unbounded_send(event); // the sink ends with the process
+        let _ = self.sender.unbounded_send(event); // the sink ends with the process
     }
 }
 
-async fn record(api: &Api, seen: &mut BTreeMap<String, Counted>, event: Json) {
+async fn record(api: &Client, cache: &mut BTreeMap<String, CachedEvent>, event: Json) {
     let key: String = ["source", "involvedObject", "type", "reason", "message"]
         .iter()
         .filter_map(|p| event.get(p).map(Json::to_text))
         .collect::<Vec<_>>()
         .join("\n");
     let events = resources::events();
-    if let Some(known) = seen.get_mut(&key) {
-        known.count += 1;
+    if let Some(cached) = cache.get_mut(&key) {
+        cached.count += 1;
         let patch =
-            object([("count", known.count.into()), ("lastTimestamp", event.str_at("lastTimestamp").into())]);
-        match api.patch(&events, &known.namespace, &known.name, "", &patch).await {
-            Err(f) if f.not_found() => {
-                seen.remove(&key); // it expired
+            object([("count", cached.count.into()), ("lastTimestamp", event.str_at("lastTimestamp").into())]);
+        match api.patch(&events, &cached.namespace, &cached.name, "", &patch).await {
+            Err(e) if e.is_not_found() => {
+                cache.remove(&key); // it expired
             }
             _ => return,
         }
     }
     let namespace = event.str_at("metadata.namespace").to_owned();
     if api.create(&events, &namespace, &event).await.is_ok() {
-        if seen.len() >= REMEMBERED {
-            seen.pop_first();
+        if cache.len() >= CACHE_SIZE {
+            cache.pop_first();
         }
         let name = event.str_at("metadata.name").to_owned();
-        seen.insert(key, Counted { namespace, name, count: 1 });
+        cache.insert(key, CachedEvent { namespace, name, count: 1 });
     }
 }
 
@@ -149,44 +147,44 @@ struct Series {
     namespace: String,
     name: String,
     count: i64,
-    written: Time,
+    last_write: Time,
 }
 
-/// `client-go/tools/events`: events of `events.k8s.io`, which repeat as a series.
+/// Records `events.k8s.io/v1` events, grouping repeats into a series (`client-go/tools/events`).
 #[derive(Clone)]
 pub struct SeriesRecorder {
-    send: mpsc::UnboundedSender<Json>,
-    api: Api,
+    sender: mpsc::UnboundedSender<Json>,
+    api: Client,
     controller: String,
     instance: String,
-    stamp: Stamp,
+    clock: NameClock,
 }
 
 impl SeriesRecorder {
-    /// A recorder of a controller, as `default-scheduler`, and its instance.
-    pub fn new(api: &Api, controller: &str, instance: &str) -> SeriesRecorder {
-        let (send, mut events) = mpsc::unbounded::<Json>();
+    /// Starts a recorder for one instance of `controller`.
+    pub fn new(api: &Client, controller: &str, instance: &str) -> SeriesRecorder {
+        let (sender, mut events) = mpsc::unbounded::<Json>();
         let sink = api.clone();
         api.process().spawn(async move {
-            let seen: Rc<RefCell<BTreeMap<String, Series>>> = Rc::default();
+            let cache: Rc<RefCell<BTreeMap<String, Series>>> = Rc::default();
             while let Some(event) = events.next().await {
-                record_series(&sink, &seen, event).await;
+                record_series(&sink, &cache, event).await;
             }
         });
         SeriesRecorder {
-            send,
+            sender,
             api: api.clone(),
             controller: controller.to_owned(),
             instance: instance.to_owned(),
-            stamp: Stamp::default(),
+            clock: NameClock::default(),
         }
     }
 
     /// Records an event about an object.
-    pub fn event(&self, about: Json, normal: bool, reason: &str, action: &str, note: &str) {
+    pub fn event(&self, regarding: Json, normal: bool, reason: &str, action: &str, note: &str) {
         let sim = self.api.sim();
-        let name = format!("{}.{:x}", about.str_at("name"), self.stamp.next(&self.api));
-        let namespace = namespace_of(&about);
+        let name = format!("{}.{:x}", regarding.str_at("name"), self.clock.next(&self.api));
+        let namespace = namespace_of(&regarding);
         let event = object([
             ("kind", "Event".into()),
             ("apiVersion", "events.k8s.io/v1".into()),
@@ -196,32 +194,32 @@ impl SeriesRecorder {
             ("reportingInstance", self.instance.as_str().into()),
             ("action", action.into()),
             ("reason", reason.into()),
-            ("regarding", about),
+            ("regarding", regarding),
             ("note", note.into()),
             ("type", if normal { "Normal" } else { "Warning" }.into()),
         ]);
-        let _ = self.send.unbounded_send(event); // the sink ends with the process
+        let _ = self.sender.unbounded_send(event); // the sink ends with the process
     }
 }
 
-async fn record_series(api: &Api, seen: &RefCell<BTreeMap<String, Series>>, event: Json) {
+async fn record_series(api: &Client, cache: &RefCell<BTreeMap<String, Series>>, event: Json) {
     let key: String = ["regarding", "type", "reason", "action"]
         .iter()
         .filter_map(|p| event.get(p).map(Json::to_text))
         .collect::<Vec<_>>()
         .join("\n");
-    let events = resources::new_events();
+    let events = resources::events_v1();
     let now = api.sim().now();
     let patch = {
-        let mut seen = seen.borrow_mut();
-        match seen.get_mut(&key) {
+        let mut cache = cache.borrow_mut();
+        match cache.get_mut(&key) {
             None => None,
             Some(s) => {
                 s.count += 1;
-                if s.count > 2 && now.since(s.written) < SERIES_REFRESH {
+                if s.count > 2 && now.since(s.last_write) < SERIES_REFRESH {
                     return;
                 }
-                s.written = now;
+                s.last_write = now;
                 let series = object([
                     ("count", s.count.into()),
                     ("lastObservedTime", event.str_at("eventTime").into()),
@@ -232,19 +230,19 @@ async fn record_series(api: &Api, seen: &RefCell<BTreeMap<String, Series>>, even
     };
     if let Some((namespace, name, patch)) = patch {
         match api.patch(&events, &namespace, &name, "", &patch).await {
-            Err(f) if f.not_found() => {
-                seen.borrow_mut().remove(&key); // it expired
+            Err(e) if e.is_not_found() => {
+                cache.borrow_mut().remove(&key); // it expired
             }
             _ => return,
         }
     }
     let namespace = event.str_at("metadata.namespace").to_owned();
     if api.create(&events, &namespace, &event).await.is_ok() {
-        let mut seen = seen.borrow_mut();
-        if seen.len() >= REMEMBERED {
-            seen.pop_first();
+        let mut cache = cache.borrow_mut();
+        if cache.len() >= CACHE_SIZE {
+            cache.pop_first();
         }
         let name = event.str_at("metadata.name").to_owned();
-        seen.insert(key, Series { namespace, name, count: 1, written: now });
+        cache.insert(key, Series { namespace, name, count: 1, last_write: now });
     }
 }

@@ -1,10 +1,11 @@
-//! A reflector with its store: one watch that begins with the present objects, then follows; after a 410 it begins anew.
+//! A reflector and its local cache (`client-go/tools/cache`).
 //!
-//! As client-go 1.36 does, it asks for `sendInitialEvents` and takes the bookmark annotated `k8s.io/initial-events-end` as
-//! the end of the list. A server that refuses that (one without watch caches) is listed and then watched.
+//! The initial state comes from a watch with `sendInitialEvents`, which ends it with a
+//! `k8s.io/initial-events-end` bookmark. If the server rejects that, the informer falls back to list and
+//! watch. It relists after a 410.
 
 use crate::resource::{Resource, key_of};
-use crate::rest::{Api, Fault};
+use crate::rest::{Client, RequestError};
 use crate::signal::Signal;
 use apimachinery::json::Json;
 use sim::Duration;
@@ -17,21 +18,21 @@ const INITIAL_EVENTS_END: &str = "k8s.io/initial-events-end";
 /// Delay after the first failure; doubled up to [`MAX_DELAY`].
 const BASE_DELAY: Duration = Duration::from_millis(800);
 const MAX_DELAY: Duration = Duration::from_secs(30);
-/// Watches end after this, and up to as much again.
+/// Each watch has a random timeout between this and twice this.
 const MIN_WATCH_SECONDS: u64 = 300;
 
-/// What happened to an object.
+/// A notification delivered to event handlers.
 pub enum Change {
-    /// It is there.
+    /// An object was added to the cache.
     Added(Rc<Json>),
-    /// It was changed: before and after.
+    /// An object changed; holds the old and new states.
     Updated(Rc<Json>, Rc<Json>),
-    /// It is gone; its last known state.
+    /// An object was deleted; holds its last known state.
     Deleted(Rc<Json>),
 }
 
 impl Change {
-    /// The object as it is now, or was.
+    /// Returns the latest known state of the object.
     pub fn object(&self) -> &Rc<Json> {
         match self {
             Change::Added(o) | Change::Updated(_, o) | Change::Deleted(o) => o,
@@ -43,40 +44,40 @@ type Handler = Rc<dyn Fn(&Change)>;
 
 const METADATA: &str = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
 
-/// Objects of one resource, kept up to date. `managedFields` are not kept.
+/// A watch-driven cache of one resource. `managedFields` are stripped.
 pub struct Informer {
-    api: Api,
+    api: Client,
     resource: Resource,
     field_selector: String,
     accept: Option<&'static str>,
     items: RefCell<BTreeMap<String, Rc<Json>>>,
     handlers: RefCell<Vec<Handler>>,
     synced: Cell<bool>,
-    seen: Cell<u64>,
-    waiting: RefCell<Vec<Rc<Signal>>>,
+    resource_version: Cell<u64>,
+    sync_waiters: RefCell<Vec<Rc<Signal>>>,
 }
 
 /// How a watch ended.
-enum End {
-    /// It can be resumed at this version.
+enum WatchEnd {
+    /// Resume from this resourceVersion.
     Resume(String),
-    /// What was seen is too old: begin anew.
+    /// The resourceVersion has expired.
     Relist,
 }
 
 impl Informer {
-    /// An informer that does nothing until [`Informer::run`]. The selector may be empty.
-    pub fn new(api: &Api, resource: Resource, field_selector: &str) -> Rc<Informer> {
+    /// Creates an informer, which is idle until [`Informer::run`]. The selector may be empty.
+    pub fn new(api: &Client, resource: Resource, field_selector: &str) -> Rc<Informer> {
         Informer::make(api, resource, field_selector, None)
     }
 
-    /// As [`Informer::new`], of the objects' metadata only.
-    pub fn of_metadata(api: &Api, resource: Resource) -> Rc<Informer> {
+    /// Creates an informer that watches only object metadata.
+    pub fn metadata_only(api: &Client, resource: Resource) -> Rc<Informer> {
         Informer::make(api, resource, "", Some(METADATA))
     }
 
     fn make(
-        api: &Api,
+        api: &Client,
         resource: Resource,
         field_selector: &str,
         accept: Option<&'static str>,
@@ -89,33 +90,33 @@ impl Informer {
             items: RefCell::default(),
             handlers: RefCell::default(),
             synced: Cell::new(false),
-            seen: Cell::new(0),
-            waiting: RefCell::default(),
+            resource_version: Cell::new(0),
+            sync_waiters: RefCell::default(),
         })
     }
 
-    /// What it follows.
+    /// Returns the watched resource.
     pub fn resource(&self) -> &Resource {
         &self.resource
     }
 
-    /// Calls the function for every object that is there, then for every change.
-    pub fn on(&self, handler: impl Fn(&Change) + 'static) {
+    /// Registers a handler and immediately calls it for each cached object.
+    pub fn add_handler(&self, handler: impl Fn(&Change) + 'static) {
         self.list().into_iter().for_each(|o| handler(&Change::Added(o)));
         self.handlers.borrow_mut().push(Rc::new(handler));
     }
 
-    /// An object by its key (`namespace/name`).
+    /// Returns an object by its key (`namespace/name`).
     pub fn get(&self, key: &str) -> Option<Rc<Json>> {
         self.items.borrow().get(key).cloned()
     }
 
-    /// All objects in the order of their keys.
+    /// Returns all objects in the order of their keys.
     pub fn list(&self) -> Vec<Rc<Json>> {
         self.items.borrow().values().cloned().collect()
     }
 
-    /// The objects of a namespace.
+    /// Returns the objects of a namespace.
     pub fn list_in(&self, namespace: &str) -> Vec<Rc<Json>> {
         let from = format!("{namespace}/");
         let items = self.items.borrow();
@@ -126,52 +127,52 @@ impl Informer {
             .collect()
     }
 
-    /// Whether the present objects were seen once.
+    /// Returns whether the initial list is complete.
     pub fn has_synced(&self) -> bool {
         self.synced.get()
     }
 
-    /// Whether a version of the resource has come in, or a later one.
+    /// Returns whether the cache has reached resourceVersion `version`.
     pub fn has_seen(&self, version: u64) -> bool {
-        self.seen.get() >= version
+        self.resource_version.get() >= version
     }
 
     /// Waits for [`Informer::has_synced`].
     pub async fn synced(&self) {
         while !self.synced.get() {
             let signal = Rc::new(Signal::default());
-            self.waiting.borrow_mut().push(signal.clone());
+            self.sync_waiters.borrow_mut().push(signal.clone());
             signal.wait().await;
         }
     }
 
     /// Starts [`Informer::run`] in the client's process.
     pub fn start(self: &Rc<Informer>) {
-        let me = self.clone();
-        self.api.process().spawn(async move { me.run().await });
+        let informer = self.clone();
+        self.api.process().spawn(async move { informer.run().await });
     }
 
-    /// Follows the resource for ever.
+    /// Lists and watches forever, backing off after failures.
     pub async fn run(&self) {
         let mut delay = BASE_DELAY;
         let mut version: Option<String> = None;
         loop {
-            let began = self.api.sim().now();
+            let started = self.api.sim().now();
             let end = match &version {
                 Some(v) => self.watch(Some(v.clone())).await,
                 None => self.list_and_watch().await,
             };
-            let lasted = self.api.sim().now().since(began);
+            let elapsed = self.api.sim().now().since(started);
             match end {
-                Ok(End::Resume(v)) => {
+                Ok(WatchEnd::Resume(v)) => {
                     version = Some(v);
-                    if lasted >= Duration::from_secs(1) {
+                    if elapsed >= Duration::from_secs(1) {
                         delay = BASE_DELAY;
                         continue;
                     }
                 }
-                Ok(End::Relist) => version = None,
-                Err(f) if f.code == 410 => version = None,
+                Ok(WatchEnd::Relist) => version = None,
+                Err(e) if e.code == 410 => version = None,
                 Err(_) => {}
             }
             let jitter = self.rng().below(delay.as_millis().try_into().unwrap_or(u64::MAX));
@@ -184,25 +185,25 @@ impl Informer {
         self.api.sim().rng(&format!("{} reflector {}", self.api.process().name(), self.resource.plural))
     }
 
-    async fn list_and_watch(&self) -> Result<End, Fault> {
+    async fn list_and_watch(&self) -> Result<WatchEnd, RequestError> {
         match self.watch(None).await {
-            Err(f) if (400..500).contains(&f.code) && ![401, 403, 410, 429].contains(&f.code) => {
+            Err(e) if (400..500).contains(&e.code) && ![401, 403, 410, 429].contains(&e.code) => {
                 let mut target = self.resource.collection("");
                 if !self.field_selector.is_empty() {
                     target = format!("{target}?fieldSelector={}", escape(&self.field_selector));
                 }
                 let list = self.api.send("GET", &target, None).await?;
-                let present = list.items_at("items").iter().cloned().map(|o| self.keep(o)).collect();
-                self.saw(list.str_at("metadata.resourceVersion"));
-                self.replace(present);
+                let objects = list.items_at("items").iter().cloned().map(|o| self.cache_entry(o)).collect();
+                self.observe_version(list.str_at("metadata.resourceVersion"));
+                self.replace(objects);
                 self.watch(Some(list.str_at("metadata.resourceVersion").to_owned())).await
             }
             other => other,
         }
     }
 
-    /// Without a version: the present objects first.
-    async fn watch(&self, version: Option<String>) -> Result<End, Fault> {
+    /// Watches from `version`, or requests the initial events if it is `None`.
+    async fn watch(&self, version: Option<String>) -> Result<WatchEnd, RequestError> {
         let seconds = MIN_WATCH_SECONDS + self.rng().below(MIN_WATCH_SECONDS);
         let mut target = format!("{}?allowWatchBookmarks=true", self.resource.collection(""));
         if !self.field_selector.is_empty() {
@@ -214,20 +215,20 @@ impl Informer {
         }
         let (m, s) = (seconds / 60, seconds % 60);
         target.push_str(&format!("&timeout={m}m{s}s&timeoutSeconds={seconds}&watch=true"));
-        let mut stream = self.api.open(&target, self.accept).await?;
+        let mut stream = self.api.watch(&target, self.accept).await?;
         let mut initial = version.is_none().then(BTreeMap::new);
         let mut version = version.unwrap_or_default();
         let mut rest: Vec<u8> = Vec::new();
         loop {
-            let part = match stream.next().await {
-                Ok(Some(part)) => part,
-                // A stream that breaks before its list is whole begins anew.
+            let chunk = match stream.next().await {
+                Ok(Some(chunk)) => chunk,
+                // Start over if the stream ends during the initial events.
                 Ok(None) | Err(_) if initial.is_some() => {
-                    return Err(Fault { code: 0, reason: String::new(), message: "EOF".to_owned() });
+                    return Err(RequestError { code: 0, reason: String::new(), message: "EOF".to_owned() });
                 }
-                Ok(None) | Err(_) => return Ok(End::Resume(version)),
+                Ok(None) | Err(_) => return Ok(WatchEnd::Resume(version)),
             };
-            rest.extend_from_slice(&part);
+            rest.extend_from_slice(&chunk);
             while let Some(at) = rest.iter().position(|b| *b == b'\n') {
                 let line: Vec<u8> = rest.drain(..=at).collect();
                 let Ok(Json::Obj(mut event)) = Json::parse(&line) else { continue };
@@ -238,9 +239,9 @@ impl Informer {
                     stream.close();
                     let code = u16::try_from(object.int_at("code").unwrap_or(500)).unwrap_or(500);
                     if code == 410 {
-                        return Ok(End::Relist);
+                        return Ok(WatchEnd::Relist);
                     }
-                    return Err(Fault {
+                    return Err(RequestError {
                         code,
                         reason: object.str_at("reason").to_owned(),
                         message: object.str_at("message").to_owned(),
@@ -248,32 +249,32 @@ impl Informer {
                 }
                 version = object.str_at("metadata.resourceVersion").to_owned();
                 if initial.is_none() {
-                    self.saw(&version);
+                    self.observe_version(&version);
                 }
                 match (&mut initial, kind) {
                     (Some(_), "BOOKMARK") => {
                         if object.at("metadata.annotations").and_then(|a| a.get(INITIAL_EVENTS_END)).is_some()
-                            && let Some(present) = initial.take()
+                            && let Some(objects) = initial.take()
                         {
-                            self.saw(&version);
-                            self.replace(present);
+                            self.observe_version(&version);
+                            self.replace(objects);
                         }
                     }
                     (None, "BOOKMARK") => {}
-                    (Some(present), "DELETED") => {
-                        present.remove(&key_of(&object));
+                    (Some(objects), "DELETED") => {
+                        objects.remove(&key_of(&object));
                     }
-                    (Some(present), _) => {
-                        let (key, object) = self.keep(object);
-                        present.insert(key, object);
+                    (Some(objects), _) => {
+                        let (key, object) = self.cache_entry(object);
+                        objects.insert(key, object);
                     }
                     (None, "DELETED") => {
-                        let (key, object) = self.keep(object);
+                        let (key, object) = self.cache_entry(object);
                         self.items.borrow_mut().remove(&key);
-                        self.tell(&Change::Deleted(object));
+                        self.notify(&Change::Deleted(object));
                     }
                     (None, _) => {
-                        let (key, object) = self.keep(object);
+                        let (key, object) = self.cache_entry(object);
                         self.put(key, object);
                     }
                 }
@@ -281,11 +282,11 @@ impl Informer {
         }
     }
 
-    fn saw(&self, version: &str) {
-        self.seen.set(version.parse().unwrap_or(0));
+    fn observe_version(&self, version: &str) {
+        self.resource_version.set(version.parse().unwrap_or(0));
     }
 
-    fn keep(&self, mut object: Json) -> (String, Rc<Json>) {
+    fn cache_entry(&self, mut object: Json) -> (String, Rc<Json>) {
         object.remove_at("metadata.managedFields");
         (key_of(&object), Rc::new(object))
     }
@@ -293,32 +294,32 @@ impl Informer {
     fn put(&self, key: String, object: Rc<Json>) {
         let old = self.items.borrow_mut().insert(key, object.clone());
         match old {
-            Some(old) => self.tell(&Change::Updated(old, object)),
-            None => self.tell(&Change::Added(object)),
+            Some(old) => self.notify(&Change::Updated(old, object)),
+            None => self.notify(&Change::Added(object)),
         }
     }
 
-    /// Takes a whole list: what is not in it is gone.
-    fn replace(&self, present: BTreeMap<String, Rc<Json>>) {
-        let gone: Vec<String> =
-            self.items.borrow().keys().filter(|k| !present.contains_key(*k)).cloned().collect();
-        for key in gone {
+    /// Replaces the cache contents, reporting missing objects as deleted.
+    fn replace(&self, objects: BTreeMap<String, Rc<Json>>) {
+        let deleted: Vec<String> =
+            self.items.borrow().keys().filter(|k| !objects.contains_key(*k)).cloned().collect();
+        for key in deleted {
             let old = self.items.borrow_mut().remove(&key);
             if let Some(old) = old {
-                self.tell(&Change::Deleted(old));
+                self.notify(&Change::Deleted(old));
             }
         }
-        for (key, object) in present {
+        for (key, object) in objects {
             self.put(key, object);
         }
         if !self.synced.replace(true) {
-            for signal in self.waiting.take() {
+            for signal in self.sync_waiters.take() {
                 signal.raise();
             }
         }
     }
 
-    fn tell(&self, change: &Change) {
+    fn notify(&self, change: &Change) {
         let handlers = self.handlers.borrow().clone();
         for h in handlers {
             h(change);

@@ -1,4 +1,10 @@
-//! What every component here is built of: an API client, informers, a work queue, an event recorder.
+//! A Kubernetes API client, after `k8s.io/client-go`.
+//!
+//! ```text
+//! transport::HttpClient ─▶ Client ─▶ Informer ─▶ WorkQueue ─▶ a controller's sync function
+//! ```
+//!
+//! kubectl and curl use only the [`transport`]. The controllers, scheduler and kubelets use every layer.
 
 mod discovery;
 mod events;
@@ -11,30 +17,30 @@ pub mod transport;
 pub mod url;
 mod workqueue;
 
-pub use discovery::Discovered;
+pub use discovery::ApiResource;
 pub use events::reference;
 pub use events::{CoreRecorder, SeriesRecorder};
 pub use informer::{Change, Informer};
 pub use resource::{Resource, key_of, owner_reference, resources, split_key};
-pub use rest::{Api, Fault, Identity};
+pub use rest::{Client, Identity, RequestError};
 pub use signal::Signal;
-pub use workqueue::Queue;
+pub use workqueue::WorkQueue;
 
 use apimachinery::json::Json;
 use apimachinery::time::Time;
 use sim::Sim;
 
-/// Now, as Kubernetes writes times: whole seconds.
+/// Returns the current time formatted as a `metav1.Time`.
 pub fn now_text(sim: &Sim) -> String {
     Time::from_unix_nanos(sim.unix_nanos()).to_rfc3339()
 }
 
-/// Now with microseconds, as leases and events write it.
+/// Returns the current time formatted as a `metav1.MicroTime`.
 pub fn now_micro(sim: &Sim) -> String {
     Time::from_unix_nanos(sim.unix_nanos()).to_rfc3339_micro()
 }
 
-/// An object of the given members; members that are null are left out.
+/// Builds a JSON object, omitting null members.
 pub fn object<const N: usize>(members: [(&str, Json); N]) -> Json {
     members.into_iter().filter(|(_, v)| !v.is_null()).map(|(k, v)| (k.to_owned(), v)).collect()
 }

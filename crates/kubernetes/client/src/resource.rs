@@ -1,4 +1,4 @@
-//! Names of resources, and how objects are named and refer to each other.
+//! Resource names, URL paths, cache keys and owner references.
 
 use crate::object;
 use apimachinery::json::Json;
@@ -8,23 +8,23 @@ use apimachinery::json::Json;
 pub struct Resource {
     /// API group, empty for the core.
     pub group: String,
-    /// As `v1`.
+    /// API version, such as `v1`.
     pub version: String,
-    /// As `pods`.
+    /// Plural name, such as `pods`.
     pub plural: String,
-    /// As `Pod`.
+    /// Kind, such as `Pod`.
     pub kind: String,
-    /// Whether its objects live in namespaces.
+    /// Whether the resource is namespace-scoped.
     pub namespaced: bool,
 }
 
 impl Resource {
-    /// `v1` or `apps/v1`.
+    /// Returns the `apiVersion`, such as `apps/v1`.
     pub fn api_version(&self) -> String {
         if self.group.is_empty() { self.version.clone() } else { format!("{}/{}", self.group, self.version) }
     }
 
-    /// The path of a collection; an empty namespace means all of them.
+    /// Returns the path of a collection; an empty namespace means all of them.
     pub fn collection(&self, namespace: &str) -> String {
         let root = if self.group.is_empty() {
             format!("/api/{}", self.version)
@@ -38,7 +38,7 @@ impl Resource {
         }
     }
 
-    /// The path of an object, or of its subresource when that is not empty.
+    /// Returns the path of an object, or of its subresource when that is not empty.
     pub fn path(&self, namespace: &str, name: &str, subresource: &str) -> String {
         let mut path = format!("{}/{name}", self.collection(namespace));
         if !subresource.is_empty() {
@@ -49,7 +49,7 @@ impl Resource {
     }
 }
 
-/// The resources that the components use.
+/// The built-in resources used by the controllers.
 pub mod resources {
     use crate::Resource;
 
@@ -80,7 +80,7 @@ pub mod resources {
         secrets: "" "v1" "secrets" "Secret" true;
         service_accounts: "" "v1" "serviceaccounts" "ServiceAccount" true;
         events: "" "v1" "events" "Event" true;
-        new_events: "events.k8s.io" "v1" "events" "Event" true;
+        events_v1: "events.k8s.io" "v1" "events" "Event" true;
         deployments: "apps" "v1" "deployments" "Deployment" true;
         replica_sets: "apps" "v1" "replicasets" "ReplicaSet" true;
         stateful_sets: "apps" "v1" "statefulsets" "StatefulSet" true;
@@ -102,7 +102,7 @@ pub mod resources {
     }
 }
 
-/// `namespace/name`, or the name alone for what has no namespace.
+/// Returns the cache key: `namespace/name`, or `name` for a cluster-scoped object.
 pub fn key_of(obj: &Json) -> String {
     match obj.str_at("metadata.namespace") {
         "" => obj.str_at("metadata.name").to_owned(),
@@ -110,12 +110,12 @@ pub fn key_of(obj: &Json) -> String {
     }
 }
 
-/// A key's namespace and name.
+/// Splits a cache key into namespace and name.
 pub fn split_key(key: &str) -> (&str, &str) {
     key.split_once('/').unwrap_or(("", key))
 }
 
-/// The reference by which an object names its controlling owner.
+/// Builds a controller owner reference to `owner`.
 pub fn owner_reference(owner: &Json, resource: &Resource) -> Json {
     object([
         ("apiVersion", resource.api_version().into()),

@@ -1,8 +1,7 @@
-//! An API client as client-go has it: one per component and identity, real requests over HTTP, JSON bodies.
+//! A JSON REST client with one identity. Every request starts a trace.
 //!
-//! Every request begins a trace with the component's process as its client. A ServiceAccount's token is asked for by the
-//! owner of the process (`--use-service-account-credentials`), which first makes the ServiceAccount; after a 401 it is asked
-//! for once more.
+//! With a ServiceAccount identity (`--use-service-account-credentials`), a parent client creates the account
+//! and requests its token. The token is renewed once after a 401.
 
 use crate::resource::{Resource, resources};
 use crate::transport::{ClientError, HttpClient, ResponseStream};
@@ -12,56 +11,56 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use wire::http::Request;
 
-/// Why a request did not do what it was to do.
+/// A transport failure or an error response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{message}")]
-pub struct Fault {
-    /// HTTP status, or 0 when there was no answer.
+pub struct RequestError {
+    /// HTTP status code, or 0 if there was no response.
     pub code: u16,
-    /// The Status' reason, as `Conflict`.
+    /// The Status reason, such as `Conflict`.
     pub reason: String,
-    /// The Status' message, or what was wrong with the connection.
+    /// The Status message, or a description of the client-side failure.
     pub message: String,
 }
 
-impl Fault {
-    /// Whether the object is not there: 404.
-    pub fn not_found(&self) -> bool {
+impl RequestError {
+    /// Returns whether the object does not exist.
+    pub fn is_not_found(&self) -> bool {
         self.code == 404
     }
 
-    /// 409 of a write against an older version, or of a precondition.
-    pub fn conflict(&self) -> bool {
+    /// Returns whether a write had a stale resourceVersion or failed a precondition.
+    pub fn is_conflict(&self) -> bool {
         self.code == 409 && self.reason == "Conflict"
     }
 
-    /// Whether an object of that name is there already: 409 of a create.
-    pub fn exists(&self) -> bool {
+    /// Returns whether a create failed because the name is taken.
+    pub fn is_already_exists(&self) -> bool {
         self.code == 409 && self.reason == "AlreadyExists"
     }
 
-    /// 403 of a create in a namespace that is being deleted.
-    pub fn namespace_terminating(&self) -> bool {
+    /// Returns whether a create was denied because the namespace is terminating.
+    pub fn is_namespace_terminating(&self) -> bool {
         self.code == 403 && self.message.contains("because it is being terminated")
     }
 
-    /// A failure that is not the server's.
-    pub fn unanswered(message: impl Into<String>) -> Fault {
-        Fault { code: 0, reason: String::new(), message: message.into() }
+    /// Creates an error that did not come from the server.
+    pub fn client_side(message: impl Into<String>) -> RequestError {
+        RequestError { code: 0, reason: String::new(), message: message.into() }
     }
 
-    fn lost(e: &ClientError) -> Fault {
-        Fault::unanswered(e.to_string())
+    fn transport(e: &ClientError) -> RequestError {
+        RequestError::client_side(e.to_string())
     }
 }
 
-/// Who a client says it is.
+/// The credentials of a client.
 #[derive(Clone)]
 pub enum Identity {
     /// The subject of a certificate.
     Certificate(String),
-    /// A ServiceAccount in kube-system, whose token the other client gets.
-    ServiceAccount(String, Api),
+    /// A ServiceAccount in kube-system, and the client that requests its token.
+    ServiceAccount(String, Client),
 }
 
 struct Inner {
@@ -73,13 +72,13 @@ struct Inner {
     name: String,
 }
 
-/// A client. Clones share its credentials.
+/// An API client. Requests fail on transport errors and on status 400 or above. Clones share credentials.
 #[derive(Clone)]
-pub struct Api(Rc<Inner>);
+pub struct Client(Rc<Inner>);
 
-impl Api {
-    /// A client in a process for a server's address, with the User-Agent that the original sends.
-    pub fn new(process: &Process, addr: &str, agent: &str, identity: Identity) -> Api {
+impl Client {
+    /// Creates a client in `process` for the server at `addr`, with `agent` as its User-Agent.
+    pub fn new(process: &Process, addr: &str, agent: &str, identity: Identity) -> Client {
         let sim = process.sim().clone();
         let mut http = HttpClient::new(&sim, process, addr)
             .with_tls()
@@ -89,38 +88,43 @@ impl Api {
             http = http.with_certificate(subject);
         }
         let name = agent.split('/').next().unwrap_or(agent).to_owned();
-        Api(Rc::new(Inner { sim, process: process.clone(), http, identity, token: RefCell::default(), name }))
+        Client(Rc::new(Inner {
+            sim,
+            process: process.clone(),
+            http,
+            identity,
+            token: RefCell::default(),
+            name,
+        }))
     }
 
-    /// The machine.
+    /// Returns the simulation handle.
     pub fn sim(&self) -> &Sim {
         &self.0.sim
     }
 
-    /// The process it belongs to.
+    /// Returns the process that owns the client.
     pub fn process(&self) -> &Process {
         &self.0.process
     }
 
-    /// The first part of its User-Agent, which is also its field manager.
+    /// Returns the User-Agent prefix, which is also the field manager name.
     pub fn name(&self) -> &str {
         &self.0.name
     }
 
-    /// Gets a token if this client is a ServiceAccount: makes the account if need be, then asks for its token.
-    ///
-    /// # Errors
-    /// Those of the requests.
-    pub async fn log_in(&self) -> Result<(), Fault> {
-        let Identity::ServiceAccount(name, by) = &self.0.identity else { return Ok(()) };
+    /// Obtains a ServiceAccount token, creating the account if needed. Does nothing for a certificate
+    /// identity.
+    pub async fn authenticate(&self) -> Result<(), RequestError> {
+        let Identity::ServiceAccount(name, parent) = &self.0.identity else { return Ok(()) };
         let accounts = resources::service_accounts();
-        match Box::pin(by.get(&accounts, "kube-system", name)).await {
-            Err(f) if f.not_found() => {
+        match Box::pin(parent.get(&accounts, "kube-system", name)).await {
+            Err(e) if e.is_not_found() => {
                 let mut account = apimachinery::json!({"kind": "ServiceAccount", "apiVersion": "v1"});
                 account.set_at("metadata.name", name);
                 account.set_at("metadata.namespace", "kube-system");
-                match Box::pin(by.create(&accounts, "kube-system", &account)).await {
-                    Err(f) if !f.exists() => return Err(f),
+                match Box::pin(parent.create(&accounts, "kube-system", &account)).await {
+                    Err(e) if !e.is_already_exists() => return Err(e),
                     _ => {}
                 }
             }
@@ -132,8 +136,8 @@ impl Api {
         let mut request = apimachinery::json!({"kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1", "spec": {"expirationSeconds": 3600}});
         request.set_at("metadata.name", name);
         request.set_at("metadata.namespace", "kube-system");
-        let answer = Box::pin(by.send("POST", &path, Some(("application/json", &request)))).await?;
-        *self.0.token.borrow_mut() = answer.str_at("status.token").to_owned();
+        let response = Box::pin(parent.send("POST", &path, Some(("application/json", &request)))).await?;
+        *self.0.token.borrow_mut() = response.str_at("status.token").to_owned();
         Ok(())
     }
 
@@ -149,19 +153,18 @@ impl Api {
         req
     }
 
-    /// Sends a request and reads the answer.
-    ///
-    /// # Errors
-    /// No answer, or one of status 400 and above.
-    pub async fn send(&self, method: &str, target: &str, body: Option<(&str, &Json)>) -> Result<Json, Fault> {
+    /// Sends a request and decodes the response. `body` holds the content type and payload.
+    pub async fn send(
+        &self,
+        method: &str,
+        target: &str,
+        body: Option<(&str, &Json)>,
+    ) -> Result<Json, RequestError> {
         self.exchange(method, target, body, None).await
     }
 
-    /// GET with another `Accept` header than usual.
-    ///
-    /// # Errors
-    /// As [`Api::send`].
-    pub async fn get_as(&self, target: &str, accept: &str) -> Result<Json, Fault> {
+    /// Sends a GET with a custom `Accept` header.
+    pub async fn get_as(&self, target: &str, accept: &str) -> Result<Json, RequestError> {
         self.exchange("GET", target, None, Some(accept)).await
     }
 
@@ -171,7 +174,7 @@ impl Api {
         target: &str,
         body: Option<(&str, &Json)>,
         accept: Option<&str>,
-    ) -> Result<Json, Fault> {
+    ) -> Result<Json, RequestError> {
         let mut renewed = false;
         loop {
             let mut req = self.request(method, target, body);
@@ -180,29 +183,30 @@ impl Api {
             }
             let client = trace::Client::Component(self.0.process.name().to_owned());
             let ctx = self.0.sim.trace().begin(trace::Request::http(method, target), client);
-            let resp = self.0.http.request(Some(ctx), req).await.map_err(|e| Fault::lost(&e))?;
+            let resp = self.0.http.request(Some(ctx), req).await.map_err(|e| RequestError::transport(&e))?;
             if resp.status == 401 && !renewed && matches!(self.0.identity, Identity::ServiceAccount(..)) {
                 renewed = true;
-                self.log_in().await?;
+                self.authenticate().await?;
                 continue;
             }
             let json = Json::parse(&resp.body).unwrap_or_default();
-            return if resp.status >= 400 { Err(fault(resp.status, &json, &resp.body)) } else { Ok(json) };
+            return if resp.status >= 400 {
+                Err(response_error(resp.status, &json, &resp.body))
+            } else {
+                Ok(json)
+            };
         }
     }
 
-    /// Opens a stream, for a watch, perhaps with another `Accept` header than usual.
-    ///
-    /// # Errors
-    /// As [`Api::send`].
-    pub async fn open(&self, target: &str, accept: Option<&str>) -> Result<ResponseStream, Fault> {
+    /// Starts a watch request, optionally with a custom `Accept` header.
+    pub async fn watch(&self, target: &str, accept: Option<&str>) -> Result<ResponseStream, RequestError> {
         let mut req = self.request("GET", target, None);
         if let Some(accept) = accept {
             req = req.with_header("Accept", accept);
         }
         let client = trace::Client::Component(self.0.process.name().to_owned());
         let ctx = self.0.sim.trace().begin(trace::Request::http("GET", target), client);
-        let mut stream = self.0.http.stream(Some(ctx), req).await.map_err(|e| Fault::lost(&e))?;
+        let mut stream = self.0.http.stream(Some(ctx), req).await.map_err(|e| RequestError::transport(&e))?;
         if stream.head.status < 400 {
             return Ok(stream);
         }
@@ -212,59 +216,47 @@ impl Api {
         }
         let json = Json::parse(&body).unwrap_or_default();
         if stream.head.status == 401 && matches!(self.0.identity, Identity::ServiceAccount(..)) {
-            self.log_in().await?; // the reflector tries again
+            self.authenticate().await?; // the reflector tries again
         }
-        Err(fault(stream.head.status, &json, &body))
+        Err(response_error(stream.head.status, &json, &body))
     }
 
-    /// GET of an object.
-    ///
-    /// # Errors
-    /// As [`Api::send`].
-    pub async fn get(&self, r: &Resource, namespace: &str, name: &str) -> Result<Json, Fault> {
+    /// Gets an object.
+    pub async fn get(&self, r: &Resource, namespace: &str, name: &str) -> Result<Json, RequestError> {
         self.send("GET", &r.path(namespace, name, ""), None).await
     }
 
-    /// GET of a collection.
-    ///
-    /// # Errors
-    /// As [`Api::send`].
-    pub async fn list(&self, r: &Resource, namespace: &str) -> Result<Json, Fault> {
+    /// Lists a namespace, or all namespaces if `namespace` is empty.
+    pub async fn list(&self, r: &Resource, namespace: &str) -> Result<Json, RequestError> {
         self.send("GET", &r.collection(namespace), None).await
     }
 
-    /// POST to a collection.
-    ///
-    /// # Errors
-    /// As [`Api::send`].
-    pub async fn create(&self, r: &Resource, namespace: &str, obj: &Json) -> Result<Json, Fault> {
+    /// Creates an object.
+    pub async fn create(&self, r: &Resource, namespace: &str, obj: &Json) -> Result<Json, RequestError> {
         self.send("POST", &r.collection(namespace), Some(("application/json", obj))).await
     }
 
-    /// PUT of an object or of a subresource; the object names itself.
-    ///
-    /// # Errors
-    /// As [`Api::send`].
-    pub async fn update(&self, r: &Resource, obj: &Json, subresource: &str) -> Result<Json, Fault> {
+    /// Replaces the object named in `obj`'s metadata, or its subresource.
+    pub async fn update(&self, r: &Resource, obj: &Json, subresource: &str) -> Result<Json, RequestError> {
         let (ns, name) = (obj.str_at("metadata.namespace"), obj.str_at("metadata.name"));
-        let mut whole = obj.clone();
-        whole.set_at("apiVersion", r.api_version());
-        whole.set_at("kind", r.kind.as_str());
-        self.send("PUT", &r.path(ns, name, subresource), Some(("application/json", &whole))).await
+        let mut body = obj.clone();
+        body.set_at("apiVersion", r.api_version());
+        body.set_at("kind", r.kind.as_str());
+        self.send("PUT", &r.path(ns, name, subresource), Some(("application/json", &body))).await
     }
 
-    /// A JSON merge patch.
-    ///
-    /// # Errors
-    /// As [`Api::send`].
-    pub async fn merge(&self, r: &Resource, ns: &str, name: &str, patch: &Json) -> Result<Json, Fault> {
+    /// Applies a JSON merge patch.
+    pub async fn merge(
+        &self,
+        r: &Resource,
+        ns: &str,
+        name: &str,
+        patch: &Json,
+    ) -> Result<Json, RequestError> {
         self.send("PATCH", &r.path(ns, name, ""), Some(("application/merge-patch+json", patch))).await
     }
 
-    /// A strategic merge patch.
-    ///
-    /// # Errors
-    /// As [`Api::send`].
+    /// Applies a strategic merge patch.
     pub async fn patch(
         &self,
         r: &Resource,
@@ -272,36 +264,30 @@ impl Api {
         name: &str,
         sub: &str,
         patch: &Json,
-    ) -> Result<Json, Fault> {
+    ) -> Result<Json, RequestError> {
         let path = r.path(ns, name, sub);
         self.send("PATCH", &path, Some(("application/strategic-merge-patch+json", patch))).await
     }
 
-    /// DELETE with options; members that are null are left out.
-    ///
-    /// # Errors
-    /// As [`Api::send`].
+    /// Deletes an object. Null members of `options` are omitted.
     pub async fn delete(
         &self,
         r: &Resource,
         namespace: &str,
         name: &str,
         options: Json,
-    ) -> Result<Json, Fault> {
+    ) -> Result<Json, RequestError> {
         let path = r.path(namespace, name, "");
         self.send("DELETE", &path, Some(("application/json", &delete_options(options)))).await
     }
 
-    /// DELETE of a collection.
-    ///
-    /// # Errors
-    /// As [`Api::send`].
+    /// Deletes all objects of a resource in a namespace.
     pub async fn delete_collection(
         &self,
         r: &Resource,
         namespace: &str,
         options: Json,
-    ) -> Result<Json, Fault> {
+    ) -> Result<Json, RequestError> {
         let path = r.collection(namespace);
         self.send("DELETE", &path, Some(("application/json", &delete_options(options)))).await
     }
@@ -318,10 +304,10 @@ fn delete_options(options: Json) -> Json {
     Json::Obj(body)
 }
 
-fn fault(code: u16, status: &Json, body: &[u8]) -> Fault {
+fn response_error(code: u16, status: &Json, body: &[u8]) -> RequestError {
     let message = match status.str_at("message") {
         "" => String::from_utf8_lossy(body).trim().to_owned(),
         m => m.to_owned(),
     };
-    Fault { code, reason: status.str_at("reason").to_owned(), message }
+    RequestError { code, reason: status.str_at("reason").to_owned(), message }
 }

@@ -1,4 +1,4 @@
-//! A flag that one task waits for and others raise.
+//! A single-consumer wakeup flag.
 
 use std::cell::{Cell, RefCell};
 use std::future::poll_fn;
@@ -12,7 +12,7 @@ pub struct Signal {
 }
 
 impl Signal {
-    /// Wakes who waits, or the next one who will.
+    /// Wakes the current waiter, or the next one.
     pub fn raise(&self) {
         self.raised.set(true);
         if let Some(w) = self.waker.borrow_mut().take() {
@@ -20,7 +20,7 @@ impl Signal {
         }
     }
 
-    /// Waits until it is raised, and lowers it.
+    /// Waits until the flag is raised, then clears it.
     pub async fn wait(&self) {
         poll_fn(|cx| {
             if self.raised.replace(false) {

@@ -1,40 +1,39 @@
-//! An HTTP client on the simulated network: what kubectl, the controllers and curl send their requests with.
+//! An HTTP client on the simulated network.
 //!
-//! Every call opens a connection of its own, as a client without a connection pool does; the request travels as text. Of TLS
-//! only the version is modelled that both sides agree on.
+//! Every request opens a new connection. TLS is modelled only as far as negotiating the HTTP version.
 
 use bytes::Bytes;
 use sim::{Conn, ConnectError, Ctx, Process, Sim};
 use std::collections::VecDeque;
 use wire::http::{Event, Limits, ParseError, Parser, Request, Response, ResponseHead, Version};
 
-/// Stands for the subject of the client's certificate. No real client sends it.
+/// Simulation-only header that carries the subject of the client certificate.
 pub const CERTIFICATE_SUBJECT: &str = "X-Etcdscope-Client-Certificate-Subject";
 
-/// Stands for a connection over TLS that speaks HTTP/1.1 all the same. No real client sends it.
+/// Simulation-only header that marks an HTTP/1.1 connection as using TLS.
 pub const OVER_TLS: &str = "X-Etcdscope-Over-Tls";
 
-/// Why there is no answer.
+/// A failure to obtain a response. `Display` matches Go's `net/http`.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ClientError {
-    /// Nobody listens, or the link is cut.
+    /// The connection was refused or timed out.
     #[error("dial tcp {addr}: {}", connect_text(*.error))]
     Connect {
-        /// Where to.
+        /// The address dialed.
         addr: String,
-        /// Why.
+        /// The cause.
         error: ConnectError,
     },
-    /// No machine has this name: there is no other network than the world's own.
+    /// The host name does not resolve on the simulated network.
     #[error("dial tcp: lookup {0} on 127.0.0.53:53: no such host")]
     Unknown(String),
-    /// The client does not believe the server's certificate, for this reason.
+    /// Verification of the server certificate failed.
     #[error("{0}")]
     Untrusted(&'static str),
-    /// The server closed the connection before it answered.
+    /// The server closed the connection before responding.
     #[error("EOF")]
     Closed,
-    /// The answer is no HTTP.
+    /// The response is not valid HTTP.
     #[error("{0}")]
     Parse(#[from] ParseError),
 }
@@ -46,7 +45,7 @@ fn connect_text(e: ConnectError) -> &'static str {
     }
 }
 
-/// A client that runs in a process and talks to one address.
+/// An HTTP client bound to one process and one server address.
 #[derive(Clone)]
 pub struct HttpClient {
     sim: Sim,
@@ -57,47 +56,47 @@ pub struct HttpClient {
 }
 
 impl HttpClient {
-    /// A client for `addr` (`127.0.0.1:6443`) that does without TLS.
+    /// Creates a plaintext client for `addr`, such as `127.0.0.1:6443`.
     pub fn new(sim: &Sim, process: &Process, addr: &str) -> HttpClient {
         let (sim, process, addr) = (sim.clone(), process.clone(), addr.to_owned());
         HttpClient { sim, process, addr, version: Version::Http1, headers: Vec::new() }
     }
 
-    /// The same client over TLS, where it offers HTTP/2; every server here takes that.
+    /// Enables TLS, which always negotiates HTTP/2.
     #[must_use]
     pub fn with_tls(self) -> HttpClient {
         HttpClient { version: Version::Http2, ..self }
     }
 
-    /// What its connections speak.
+    /// Returns the HTTP version in use.
     pub fn version(&self) -> Version {
         self.version
     }
 
-    /// The same client, which adds a header to every request that does not have it.
+    /// Adds a default header to requests that do not set it.
     #[must_use]
     pub fn with_header(mut self, name: &str, value: &str) -> HttpClient {
         self.headers.push((name.to_owned(), value.to_owned()));
         self
     }
 
-    /// The same client, with the subject of its certificate: `CN=kubernetes-admin,O=system:masters`.
+    /// Sets the client certificate's subject, such as `CN=kubernetes-admin,O=system:masters`.
     #[must_use]
     pub fn with_certificate(self, subject: &str) -> HttpClient {
         self.with_header(CERTIFICATE_SUBJECT, subject)
     }
 
-    /// The process that it runs in.
+    /// Returns the process that owns the client.
     pub fn process(&self) -> &Process {
         &self.process
     }
 
-    /// The address it talks to.
+    /// Returns the server address.
     pub fn addr(&self) -> &str {
         &self.addr
     }
 
-    fn unreached(&self, error: ConnectError) -> ClientError {
+    fn dial_error(&self, error: ConnectError) -> ClientError {
         let host = self.addr.rsplit_once(':').map_or(self.addr.as_str(), |a| a.0);
         let ip = host.trim_matches(['[', ']']).parse::<core::net::IpAddr>().is_ok();
         if ip || host == "localhost" || error != ConnectError::Refused {
@@ -110,28 +109,32 @@ impl HttpClient {
         if req.header("host").is_none() {
             req.headers.insert(0, ("Host".to_owned(), self.addr.clone()));
         }
-        // A field may stand there several times; what the request has itself counts.
-        let common = self.headers.iter().filter(|(n, _)| req.header(n).is_none()).cloned();
-        let common: Vec<_> = common.collect();
-        req.headers.extend(common);
+        // Filter before extending, because a default header may be repeated.
+        let defaults = self.headers.iter().filter(|(n, _)| req.header(n).is_none()).cloned();
+        let defaults: Vec<_> = defaults.collect();
+        req.headers.extend(defaults);
         req.version = self.version;
-        let conn =
-            self.sim.net().connect(&self.process, &self.addr).await.map_err(|error| self.unreached(error))?;
+        let conn = self
+            .sim
+            .net()
+            .connect(&self.process, &self.addr)
+            .await
+            .map_err(|error| self.dial_error(error))?;
         conn.send(req.encode(), ctx).await.map_err(|_| ClientError::Closed)?;
         Ok(conn)
     }
 
-    /// Sends a request and reads the whole answer.
+    /// Sends a request and reads the complete response.
     pub async fn request(&self, ctx: Option<Ctx>, req: Request) -> Result<Response, ClientError> {
         let mut stream = self.stream(ctx, req).await?;
         let mut body = Vec::new();
-        while let Some(part) = stream.next().await? {
-            body.extend_from_slice(&part);
+        while let Some(chunk) = stream.next().await? {
+            body.extend_from_slice(&chunk);
         }
         Ok(stream.head.with_body(body))
     }
 
-    /// Sends a request and reads the head of the answer; the body comes in parts as it arrives.
+    /// Sends a request and returns once the response headers arrive.
     pub async fn stream(&self, ctx: Option<Ctx>, req: Request) -> Result<ResponseStream, ClientError> {
         let head_only = req.method == "HEAD";
         let conn = self.send(ctx, req).await?;
@@ -139,15 +142,15 @@ impl HttpClient {
         if head_only {
             parser.expect_no_body();
         }
-        let mut parts = VecDeque::new();
+        let mut chunks = VecDeque::new();
         let mut ended = false;
         loop {
             while let Some(e) = parser.next_event()? {
                 match e {
                     Event::Response(head) => {
-                        return ResponseStream { conn, parser, head, parts, ended, last: None }.settled();
+                        return Ok(ResponseStream { conn, parser, head, chunks, ended, last: None });
                     }
-                    Event::Body(b) => parts.push_back(b),
+                    Event::Body(b) => chunks.push_back(b),
                     Event::End => ended = true,
                     Event::Request(_) => {}
                 }
@@ -160,31 +163,27 @@ impl HttpClient {
     }
 }
 
-/// An answer whose body is still coming.
+/// A response with a streaming body.
 pub struct ResponseStream {
     conn: Conn,
     parser: Parser,
     /// Status and header fields.
     pub head: ResponseHead,
-    parts: VecDeque<Bytes>,
+    chunks: VecDeque<Bytes>,
     ended: bool,
     last: Option<Ctx>,
 }
 
 impl ResponseStream {
-    fn settled(self) -> Result<ResponseStream, ClientError> {
-        Ok(self)
-    }
-
-    /// The context of the frame that came last: for a watch, the write that caused the event.
+    /// Returns the trace context of the latest frame. For a watch, this is the write that caused the event.
     pub fn last_ctx(&self) -> Option<Ctx> {
         self.last
     }
 
-    /// The next part of the body; `None` at its end.
+    /// Returns the next chunk of the body, or `None` at its end.
     pub async fn next(&mut self) -> Result<Option<Bytes>, ClientError> {
         loop {
-            if let Some(b) = self.parts.pop_front() {
+            if let Some(b) = self.chunks.pop_front() {
                 return Ok(Some(b));
             }
             if self.ended {
@@ -192,12 +191,12 @@ impl ResponseStream {
             }
             while let Some(e) = self.parser.next_event()? {
                 match e {
-                    Event::Body(b) => self.parts.push_back(b),
+                    Event::Body(b) => self.chunks.push_back(b),
                     Event::End => self.ended = true,
                     Event::Request(_) | Event::Response(_) => {}
                 }
             }
-            if !self.parts.is_empty() || self.ended {
+            if !self.chunks.is_empty() || self.ended {
                 continue;
             }
             match self.conn.recv().await {
@@ -209,7 +208,7 @@ impl ResponseStream {
                     self.parser.push_eof();
                     while let Some(e) = self.parser.next_event()? {
                         if let Event::Body(b) = e {
-                            self.parts.push_back(b);
+                            self.chunks.push_back(b);
                         }
                     }
                     self.ended = true;
@@ -218,7 +217,7 @@ impl ResponseStream {
         }
     }
 
-    /// Ends it.
+    /// Closes the connection.
     pub fn close(&self) {
         self.conn.close();
     }

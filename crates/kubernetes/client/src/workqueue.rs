@@ -1,4 +1,4 @@
-//! client-go's work queue: keys wait once, are worked on by one worker at a time, and come again later after a failure.
+//! A deduplicating work queue with per-key exponential backoff (`client-go/util/workqueue`).
 
 use crate::signal::Signal;
 use sim::{Duration, Process, Time};
@@ -6,9 +6,8 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-/// First delay after a failure; doubled for each further one.
+/// Delay after the first failure; doubles with each retry.
 const BASE_DELAY: Duration = Duration::from_millis(5);
-/// Longest delay.
 const MAX_DELAY: Duration = Duration::from_secs(1000);
 
 #[derive(Default)]
@@ -22,7 +21,7 @@ struct State {
 
 /// A queue of keys. Clones share it.
 #[derive(Clone)]
-pub struct Queue(Rc<Inner>);
+pub struct WorkQueue(Rc<Inner>);
 
 struct Inner {
     process: Process,
@@ -30,22 +29,22 @@ struct Inner {
     signal: Signal,
 }
 
-impl Queue {
-    /// A queue whose delays run in the process.
-    pub fn new(process: &Process) -> Queue {
-        Queue(Rc::new(Inner {
+impl WorkQueue {
+    /// Creates a queue whose timers run in `process`.
+    pub fn new(process: &Process) -> WorkQueue {
+        WorkQueue(Rc::new(Inner {
             process: process.clone(),
             state: RefCell::default(),
             signal: Signal::default(),
         }))
     }
 
-    /// The machine whose clock the delays run on.
+    /// Returns the simulation handle.
     pub fn sim(&self) -> &sim::Sim {
         self.0.process.sim()
     }
 
-    /// Queues a key unless it waits already; one that is being worked on comes again when that is done.
+    /// Adds a key unless it is already queued. A key being processed is requeued when it is done.
     pub fn add(&self, key: &str) {
         {
             let mut s = self.0.state.borrow_mut();
@@ -57,7 +56,7 @@ impl Queue {
         self.0.signal.raise();
     }
 
-    /// Queues a key after a while; of several delays the earliest counts.
+    /// Adds a key after `delay`. If it is already waiting, the earlier deadline applies.
     pub fn add_after(&self, key: &str, delay: Duration) {
         if delay.is_zero() {
             return self.add(key);
@@ -82,7 +81,7 @@ impl Queue {
         });
     }
 
-    /// Queues a key after its delay for failures, and counts one more.
+    /// Records a failure and adds the key after its backoff delay.
     pub fn add_rate_limited(&self, key: &str) {
         let n = {
             let mut s = self.0.state.borrow_mut();
@@ -93,17 +92,17 @@ impl Queue {
         self.add_after(key, BASE_DELAY.saturating_mul(1 << n.min(20)).min(MAX_DELAY));
     }
 
-    /// How often a key failed since it was last forgotten.
+    /// Returns the number of failures since the key was last forgotten.
     pub fn failures(&self, key: &str) -> u32 {
         self.0.state.borrow().failures.get(key).copied().unwrap_or(0)
     }
 
-    /// Forgets a key's failures.
+    /// Resets a key's backoff.
     pub fn forget(&self, key: &str) {
         self.0.state.borrow_mut().failures.remove(key);
     }
 
-    /// The next key; it must be given back with [`Queue::done`].
+    /// Waits for the next key. The caller must pass it to [`WorkQueue::done`].
     pub async fn next(&self) -> String {
         loop {
             {
@@ -118,7 +117,7 @@ impl Queue {
         }
     }
 
-    /// The work on a key is done; if it was added meanwhile it is queued now.
+    /// Marks a key as processed, requeuing it if it was added in the meantime.
     pub fn done(&self, key: &str) {
         let again = {
             let mut s = self.0.state.borrow_mut();
@@ -134,20 +133,20 @@ impl Queue {
         }
     }
 
-    /// Works on keys one after the other for ever: a failure brings the key again later.
+    /// Processes keys sequentially forever, retrying failures with backoff.
     pub async fn work<F, Fut>(&self, sync: F)
     where
         F: Fn(String) -> Fut,
-        Fut: Future<Output = Result<(), crate::Fault>>,
+        Fut: Future<Output = Result<(), crate::RequestError>>,
     {
-        self.work_at_most(u32::MAX, sync).await;
+        self.work_with_retries(u32::MAX, sync).await;
     }
 
-    /// As [`Queue::work`]; after so many failures in a row a key waits until it is added again.
-    pub async fn work_at_most<F, Fut>(&self, retries: u32, sync: F)
+    /// Processes keys like [`WorkQueue::work`], but drops a key after `retries` retries.
+    pub async fn work_with_retries<F, Fut>(&self, retries: u32, sync: F)
     where
         F: Fn(String) -> Fut,
-        Fut: Future<Output = Result<(), crate::Fault>>,
+        Fut: Future<Output = Result<(), crate::RequestError>>,
     {
         loop {
             let key = self.next().await;

@@ -1,14 +1,7 @@
-//! What makes applied objects live: scheduler, kubelets and controllers, each an ordinary API client in a process of its own.
+//! The scheduler, controller manager and kubelets, each an ordinary API client in its own process.
 //!
-//! ```text
-//!   kube-scheduler             binds Pods to nodes
-//!   kube-controller-manager    ServiceAccounts, certificates, taints, …
-//!   kubelet@node-1 …           nodes, leases, the life of Pods
-//! ```
-//!
-//! They talk to the API server over HTTP only, with the certificates' subjects, ServiceAccounts, User-Agents and field
-//! managers that they have in life; every request is a trace. Nothing polls: an idle world costs the renewals of the nodes'
-//! leases and the bookmarks of watches.
+//! They use the same identities, User-Agents and field managers as upstream. An idle cluster does no polling:
+//! its only traffic is node lease renewals and watch bookmarks.
 
 #![warn(missing_docs)]
 
@@ -17,7 +10,7 @@ mod manager;
 mod patch;
 pub mod scheduler;
 
-use kube_client::{Api, Identity};
+use kube_client::{Client, Identity};
 use kubelet::{Images, Kubelet, Profile, Settings};
 use manager::Manager;
 use scheduler::Scheduler;
@@ -27,14 +20,14 @@ use std::rc::Rc;
 
 /// Which controllers of the controller manager run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Switches {
+pub struct EnabledControllers {
     /// The ServiceAccount `default` of every namespace, and tokens in Secrets.
     pub service_account: bool,
     /// Rules of ClusterRoles that aggregate others.
     pub role_aggregation: bool,
     /// The ConfigMap `kube-root-ca.crt` of every namespace.
     pub root_ca: bool,
-    /// Taints of nodes after their conditions, and the end of Pods that do not tolerate theirs.
+    /// Node lifecycle and taint eviction.
     pub node_lifecycle: bool,
     /// Pods of ReplicaSets.
     pub replica_set: bool,
@@ -46,31 +39,31 @@ pub struct Switches {
     pub daemon_set: bool,
     /// Pods of Jobs.
     pub job: bool,
-    /// Jobs that CronJobs ask for when their time has come.
+    /// Jobs of CronJobs.
     pub cron_job: bool,
-    /// The end of finished Jobs that have a time to live.
+    /// Deletion of finished Jobs after their TTL.
     pub ttl_after_finished: bool,
-    /// The end of Pods that no kubelet ends.
+    /// Pod garbage collection.
     pub pod_gc: bool,
     /// Replicas between the limits of HorizontalPodAutoscalers.
     pub autoscaler: bool,
-    /// What ResourceQuotas count.
+    /// ResourceQuota usage.
     pub resource_quota: bool,
-    /// What PodDisruptionBudgets allow.
+    /// PodDisruptionBudget status.
     pub disruption: bool,
-    /// Volumes of claims.
+    /// PersistentVolume binding and protection.
     pub volumes: bool,
     /// Endpoints and EndpointSlices of Services.
     pub endpoints: bool,
     /// Emptying of namespaces that are being deleted.
     pub namespace: bool,
-    /// Deletion of what has lost its owners.
+    /// Cascading deletion.
     pub garbage_collector: bool,
 }
 
-impl Switches {
-    /// All of them.
-    pub const ALL: Switches = Switches {
+impl EnabledControllers {
+    /// Every controller enabled.
+    pub const ALL: EnabledControllers = EnabledControllers {
         service_account: true,
         role_aggregation: true,
         root_ca: true,
@@ -91,8 +84,8 @@ impl Switches {
         namespace: true,
         garbage_collector: true,
     };
-    /// None of them.
-    pub const NONE: Switches = Switches {
+    /// Every controller disabled.
+    pub const NONE: EnabledControllers = EnabledControllers {
         service_account: false,
         role_aggregation: false,
         root_ca: false,
@@ -115,7 +108,7 @@ impl Switches {
     };
 }
 
-/// What runs beside the API server.
+/// Selects and configures the components.
 #[derive(Clone, Debug)]
 pub struct Config {
     /// How many nodes with a kubelet: node-1, node-2, ….
@@ -125,7 +118,7 @@ pub struct Config {
     /// Whether the scheduler runs, if controllers do.
     pub scheduler: bool,
     /// Which controllers run, if controllers do.
-    pub manager: Switches,
+    pub manager: EnabledControllers,
     /// How kubelets behave.
     pub kubelet: Profile,
     /// How long the first pull of an image takes on a node with [`Profile::Full`].
@@ -142,7 +135,7 @@ impl Default for Config {
             nodes: 1,
             controllers: true,
             scheduler: true,
-            manager: Switches::ALL,
+            manager: EnabledControllers::ALL,
             kubelet: Profile::default(),
             image_pull: Duration::from_millis(1500),
             root_ca: include_str!("../data/ca.crt").to_owned(),
@@ -162,8 +155,8 @@ struct Running {
     component: Component,
 }
 
-/// The port where a component tells that it is well: `kubectl get componentstatuses` looks whether it answers.
-fn answers(process: &Process, addr: &str) {
+/// Listens on the health port that `kubectl get componentstatuses` probes.
+fn serve_health(process: &Process, addr: &str) {
     let port = process.sim().net().listen(process, addr);
     process.spawn(async move {
         while let Some(conn) = port.accept().await {
@@ -172,7 +165,7 @@ fn answers(process: &Process, addr: &str) {
     });
 }
 
-/// The components of a world. Clones refer to the same ones.
+/// A shared handle to the running components.
 #[derive(Clone)]
 pub struct Controllers {
     config: Rc<Config>,
@@ -181,13 +174,13 @@ pub struct Controllers {
 }
 
 impl Controllers {
-    /// Starts them for an API server's address (`127.0.0.1:6443`). They wait for the server if it is not there yet.
+    /// Starts the components against an API server address. They wait until it is reachable.
     pub fn start(sim: &Sim, config: Config, api_addr: &str) -> Controllers {
         let mut components = Vec::new();
         let mut push =
             |name: &str, component| components.push(Running { process: sim.process(name), component });
         if config.controllers {
-            if config.manager != Switches::NONE {
+            if config.manager != EnabledControllers::NONE {
                 push("kube-controller-manager", Component::Manager(None));
             }
             if config.scheduler {
@@ -210,17 +203,17 @@ impl Controllers {
         me
     }
 
-    /// Names of the processes: `kube-controller-manager`, `kube-scheduler`, `kubelet@node-1`, ….
+    /// Returns names of the processes: `kube-controller-manager`, `kube-scheduler`, `kubelet@node-1`, ….
     pub fn names(&self) -> Vec<String> {
         self.components.borrow().iter().map(|c| c.process.name().to_owned()).collect()
     }
 
-    /// A component's process, to pause or resume it.
+    /// Returns a component's process, to pause or resume it.
     pub fn process(&self, name: &str) -> Option<Process> {
         self.components.borrow().iter().find(|c| c.process.name() == name).map(|c| c.process.clone())
     }
 
-    /// Kills a component. A kubelet's containers go on, as in life. False if there is none of that name.
+    /// Kills a component, leaving a kubelet's containers running. Returns false for an unknown name.
     pub fn crash(&self, name: &str) -> bool {
         let process = self.process(name);
         if let Some(p) = &process {
@@ -229,7 +222,7 @@ impl Controllers {
         process.is_some()
     }
 
-    /// Starts a crashed component again. False if there is none of that name, or it runs.
+    /// Restarts a crashed component. Returns false if it is unknown or running.
     pub fn restart(&self, name: &str) -> bool {
         let at = self.components.borrow().iter().position(|c| c.process.name() == name && !c.process.alive());
         if let Some(i) = at {
@@ -239,7 +232,7 @@ impl Controllers {
         at.is_some()
     }
 
-    /// Whether the world is as a fresh cluster is: what every namespace has is there, and every node takes Pods.
+    /// Returns whether all namespaces have their default objects and all nodes are schedulable.
     pub fn ready(&self) -> bool {
         let nodes = self.config.nodes as usize;
         self.components.borrow().iter().all(|c| match &c.component {
@@ -253,15 +246,15 @@ impl Controllers {
         let mut components = self.components.borrow_mut();
         let Running { process, component } = &mut components[i];
         match component {
-            Component::Scheduler(_) => answers(process, "127.0.0.1:10259"),
-            Component::Manager(_) => answers(process, "127.0.0.1:10257"),
+            Component::Scheduler(_) => serve_health(process, "127.0.0.1:10259"),
+            Component::Manager(_) => serve_health(process, "127.0.0.1:10257"),
             Component::Kubelet { .. } => {}
         }
         match component {
             Component::Scheduler(s) => {
                 let agent = "kube-scheduler/v1.36.2 (linux/amd64) kubernetes/scheduler";
                 let identity = Identity::Certificate("CN=system:kube-scheduler".to_owned());
-                let api = Api::new(process, &self.addr, agent, identity);
+                let api = Client::new(process, &self.addr, agent, identity);
                 *s = Some(Scheduler::start(&api, &self.config.host));
             }
             Component::Manager(m) => {
@@ -274,7 +267,7 @@ impl Controllers {
                     Profile::Full => "kubelet/v1.36.2 (linux/amd64) kubernetes",
                 };
                 let identity = Identity::Certificate(format!("CN=system:node:{name},O=system:nodes"));
-                let api = Api::new(process, &self.addr, agent, identity);
+                let api = Client::new(process, &self.addr, agent, identity);
                 let settings = Settings { profile: self.config.kubelet, image_pull: self.config.image_pull };
                 *running = Some(Kubelet::start(&api, &name, *index, settings, images.clone()));
             }

@@ -1,9 +1,9 @@
-//! Patches of a status.
+//! Builds status patches.
 
 use apimachinery::json::Json;
 use kube_client::object;
 
-/// A strategic merge patch that sets one field of a Pod's or Node's status.
+/// Returns a strategic merge patch that sets one field of a Pod's or Node's status.
 pub fn status(old: &Json, field: &str, value: Json) -> Json {
     let old = old.get("status").cloned().unwrap_or_default();
     let mut new = if old.is_null() { Json::obj() } else { old.clone() };
@@ -11,7 +11,7 @@ pub fn status(old: &Json, field: &str, value: Json) -> Json {
     object([("status", diff(&old, &new))])
 }
 
-/// The members of a status that differ, whole.
+/// Returns the members of a status that differ, whole.
 pub fn diff(old: &Json, new: &Json) -> Json {
     let (Json::Obj(new), old) = (new, old.as_obj()) else { return Json::obj() };
     new.iter()

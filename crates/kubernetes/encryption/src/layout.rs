@@ -1,11 +1,9 @@
-//! Where things are in a stored value, and which ciphertext bytes depend on a plaintext byte.
-//!
-//! All of it is read off the bytes: the prefix names the cipher, the next colon ends the key name, the rest has fixed
-//! places. No key is needed.
+//! Splits a stored value into prefix, key name, IV, ciphertext and tag, and maps plaintext bytes to the
+//! stored bytes that depend on them. No key is needed.
 
 use std::ops::Range;
 
-/// What a run of bytes in a stored value is.
+/// The role of a byte range in a stored value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PartKind {
     /// `k8s:enc:‹provider›:v1:`
@@ -18,20 +16,20 @@ pub enum PartKind {
     Nonce,
     /// The encrypted object, with its padding where blocks are used.
     Ciphertext,
-    /// Authentication tag, 16 bytes: AES-GCM's stands last, Poly1305's before the ciphertext.
+    /// The 16-byte authentication tag: after the ciphertext in AES-GCM, before it in secretbox.
     Tag,
     /// Not encrypted: the serialized object itself.
     Plain,
-    /// Bytes of a provider that is not modelled, or too few of them.
+    /// The payload of an unknown provider, or a truncated one.
     Opaque,
 }
 
-/// A run of bytes of one kind.
+/// A byte range with one role.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Part {
-    /// What it is.
+    /// The role of the bytes.
     pub kind: PartKind,
-    /// Where it is in the stored value.
+    /// Offsets in the stored value.
     pub range: Range<usize>,
 }
 
@@ -48,16 +46,16 @@ pub enum Dependence {
     Tag,
 }
 
-/// Stored bytes that depend on asked plaintext bytes.
+/// Stored bytes that depend on a plaintext range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Affected {
-    /// Where in the stored value.
+    /// Offsets in the stored value.
     pub range: Range<usize>,
-    /// In which way they depend.
+    /// The kind of dependence.
     pub dependence: Dependence,
 }
 
-/// A stored value taken apart.
+/// The structure of a stored value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Layout {
     /// `identity`, `aescbc`, `aesgcm`, `secretbox`, `kms`, or the unknown provider's name.
@@ -68,7 +66,7 @@ pub struct Layout {
     pub parts: Vec<Part>,
 }
 
-/// Takes a stored value apart.
+/// Parses the structure of a stored value. Accepts any input.
 pub fn layout(stored: &[u8]) -> Layout {
     let end = stored.len();
     let Some(rest) = stored.strip_prefix(b"k8s:enc:".as_slice()) else {
@@ -116,12 +114,12 @@ pub fn layout(stored: &[u8]) -> Layout {
 }
 
 impl Layout {
-    /// The range of a kind of bytes, if there are any.
+    /// Returns the range of the part of this kind, if present.
     pub fn range_of(&self, kind: PartKind) -> Option<Range<usize>> {
         self.parts.iter().find(|p| p.kind == kind).map(|p| p.range.clone())
     }
 
-    /// Which stored bytes depend on the plaintext bytes `plain`; empty if there are none such or the provider is unknown.
+    /// Returns the stored bytes that depend on the plaintext range; empty for an unknown provider.
     pub fn affected(&self, plain: Range<usize>) -> Vec<Affected> {
         let mut out = Vec::new();
         if plain.is_empty() {

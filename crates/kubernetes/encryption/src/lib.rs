@@ -1,36 +1,76 @@
-//! Encryption at rest: how the API server seals a value on its way to etcd and opens it on its way back.
+//! Encryption at rest, after `k8s.io/apiserver/pkg/storage/value`.
+//!
+//! The API server encrypts an object after encoding it and before sending it to etcd. An
+//! [`EncryptionConfiguration`] gives each resource an ordered list of providers, each with an ordered list of
+//! keys. The stored value starts with the provider and key that encrypted it:
 //!
 //! ```text
 //!   EncryptionConfiguration ─▶ TransformerMap ─ lookup(group, resource) ─▶ Transformer
 //!
-//!   stored value = k8s:enc:aescbc:v1: ‖ key1: ‖ IV ‖ ciphertext
-//!                  └── provider list ─┘ └ key list ┘ └ cipher ┘
+//!   k8s:enc:aescbc:v1: ‖ key1: ‖ IV ‖ ciphertext
+//!   └─── provider ───┘   └key┘   └── payload ──┘
 //! ```
 //!
-//! A [`Transformer`] is a *prefix chain*: the first provider (and its first key) writes, every provider whose prefix matches
-//! may read, and a value that was not read by the first one is *stale*. The ciphers are RustCrypto's; nonces and IVs come
-//! from the caller, so a world stays a function of its seed. [`layout`] tells for a stored value which byte is prefix, key
-//! name, IV, ciphertext and tag, and which ciphertext bytes depend on a plaintext byte.
+//! A write always uses the first key of the first provider. A read tries every provider and key whose prefix
+//! matches. A value decrypted by any but the first is *stale*, and storage rewrites it even if an update changes
+//! nothing else. That is how key rotation works:
 //!
-//! Not modelled here: kms (both API versions); a configuration that names it is refused by name.
+//! ```
+//! use encryption::{EncryptionConfiguration, TransformerMap};
+//!
+//! let with_keys = |keys: &str| {
+//!     let yaml = format!(
+//!         "apiVersion: apiserver.config.k8s.io/v1\n\
+//!          kind: EncryptionConfiguration\n\
+//!          resources: [{{resources: [secrets], providers: [{{aesgcm: {{keys: [{keys}]}}}}]}}]"
+//!     );
+//!     let config = EncryptionConfiguration::load("enc.yaml", Some(yaml.as_bytes()), false).unwrap();
+//!     TransformerMap::build(&config).unwrap().lookup("", "secrets")
+//! };
+//! let old = "{name: old, secret: MDEyMzQ1Njc4OWFiY2RlZg==}";
+//! let new = "{name: new, secret: ZmVkY2JhOTg3NjU0MzIxMA==}";
+//! let etcd_key = b"/registry/secrets/default/s1";
+//!
+//! let stored = with_keys(old).transform_to_storage(b"hello", etcd_key, &mut |nonce| nonce.fill(7)).data;
+//! assert!(stored.starts_with(b"k8s:enc:aesgcm:v1:old:"));
+//!
+//! // With a new first key, the value is still readable, but stale.
+//! let rotated = with_keys(&format!("{new}, {old}"));
+//! let (plaintext, stale) = rotated.transform_from_storage(&stored, etcd_key).result.unwrap();
+//! assert!(plaintext == b"hello" && stale);
+//!
+//! // Removing the old key before the value is rewritten makes it unreadable.
+//! assert!(with_keys(new).transform_from_storage(&stored, etcd_key).result.is_err());
+//! ```
+//!
+//! The caller supplies nonces and IVs, which keeps the simulation deterministic. [`layout()`] splits a stored
+//! value into its parts without a key.
+//!
+//! Not modelled here: the `kms` provider.
 
 #![warn(missing_docs)]
 
-mod chain;
 mod cipher;
 mod config;
+mod decrypt;
+mod error;
 mod layout;
-mod map;
+mod operation;
+mod provider;
 #[cfg(test)]
 mod tests;
+mod transformer;
+mod transformer_map;
 
-pub use chain::{Direction, Opened, Operation, Sealed, TransformError, Transformer};
 pub use config::{
-    ConfigError, EncryptionConfiguration, Key, KmsConfiguration, Provider, ProviderConfiguration,
+    ConfigError, EncryptionConfiguration, Key, KmsConfiguration, ProviderChoice, ProviderConfiguration,
     ResourceConfiguration,
 };
+pub use error::TransformError;
 pub use layout::{Affected, Dependence, Layout, Part, PartKind, layout};
-pub use map::{GroupResource, TransformerMap};
+pub use operation::{Direction, Operation};
+pub use transformer::{DecryptOutput, EncryptOutput, Transformer};
+pub use transformer_map::{GroupResource, TransformerMap};
 
 /// Source of nonces and IVs: fills the slice with random bytes.
 pub type Random<'a> = &'a mut dyn FnMut(&mut [u8]);

@@ -1,4 +1,4 @@
-//! Vectors made with the original's own library, the chain's rules, the configuration's error texts.
+//! Tests against vectors and messages produced by upstream's library.
 
 use super::*;
 
@@ -50,13 +50,13 @@ fn identity() -> String {
     r#"{"identity":{}}"#.to_owned()
 }
 
-/// IVs and nonces of the vectors: whatever the vector begins with.
-fn seal(t: &Transformer, plain: &[u8], nonce: &[u8]) -> Vec<u8> {
-    t.seal(plain, AAD, &mut |out| out.copy_from_slice(&nonce[..out.len()])).data
+/// Encrypts with a fixed IV or nonce, taken from the start of `nonce`.
+fn encrypt(t: &Transformer, plain: &[u8], nonce: &[u8]) -> Vec<u8> {
+    t.transform_to_storage(plain, AAD, &mut |out| out.copy_from_slice(&nonce[..out.len()])).data
 }
 
-fn open(t: &Transformer, data: &[u8]) -> Result<(Vec<u8>, bool), String> {
-    t.open(data, AAD).result.map_err(|e| e.to_string())
+fn decrypt(t: &Transformer, data: &[u8]) -> Result<(Vec<u8>, bool), String> {
+    t.transform_from_storage(data, AAD).result.map_err(|e| e.to_string())
 }
 
 #[test]
@@ -81,8 +81,8 @@ fn vectors_of_the_three_ciphers() {
         let body = hex(body);
         let mut stored = format!("k8s:enc:{kind}:v1:key1:").into_bytes();
         stored.extend_from_slice(&body);
-        assert_eq!(seal(&t, PLAIN, &body), stored, "{kind}");
-        assert_eq!(open(&t, &stored), Ok((PLAIN.to_vec(), false)), "{kind}");
+        assert_eq!(encrypt(&t, PLAIN, &body), stored, "{kind}");
+        assert_eq!(decrypt(&t, &stored), Ok((PLAIN.to_vec(), false)), "{kind}");
     }
 }
 
@@ -94,7 +94,11 @@ fn every_key_length_round_trips() {
             let t = chain(&[p]);
             for n in [0usize, 1, 15, 16, 17, 4096] {
                 let plain: Vec<u8> = (0..n).map(|i| i as u8).collect();
-                assert_eq!(open(&t, &seal(&t, &plain, &[9; 24])), Ok((plain, false)), "{kind} {len} {n}");
+                assert_eq!(
+                    decrypt(&t, &encrypt(&t, &plain, &[9; 24])),
+                    Ok((plain, false)),
+                    "{kind} {len} {n}"
+                );
             }
         }
     }
@@ -105,43 +109,43 @@ fn first_provider_writes_all_read_others_are_stale() {
     let (old, new) = (provider("aescbc", &[("key1", 0)]), provider("aesgcm", &[("key1", 0)]));
     let before = chain(&[old.clone(), identity()]);
     let after = chain(&[new, old, identity()]);
-    let stored = seal(&before, PLAIN, &[1; 24]);
+    let stored = encrypt(&before, PLAIN, &[1; 24]);
     assert!(stored.starts_with(b"k8s:enc:aescbc:v1:key1:"));
-    assert_eq!(open(&after, &stored), Ok((PLAIN.to_vec(), true)));
-    assert_eq!(open(&after, b"k8s\0plain"), Ok((b"k8s\0plain".to_vec(), true)));
-    assert_eq!(open(&after, &seal(&after, PLAIN, &[1; 24])), Ok((PLAIN.to_vec(), false)));
+    assert_eq!(decrypt(&after, &stored), Ok((PLAIN.to_vec(), true)));
+    assert_eq!(decrypt(&after, b"k8s\0plain"), Ok((b"k8s\0plain".to_vec(), true)));
+    assert_eq!(decrypt(&after, &encrypt(&after, PLAIN, &[1; 24])), Ok((PLAIN.to_vec(), false)));
     let decrypting = chain(&[identity(), provider("aescbc", &[("key1", 0)])]);
-    assert_eq!(seal(&decrypting, PLAIN, &[1; 24]), PLAIN);
-    assert_eq!(open(&decrypting, &stored), Ok((PLAIN.to_vec(), true)));
+    assert_eq!(encrypt(&decrypting, PLAIN, &[1; 24]), PLAIN);
+    assert_eq!(decrypt(&decrypting, &stored), Ok((PLAIN.to_vec(), true)));
 }
 
 #[test]
 fn key_rotation_within_one_provider() {
     let one = chain(&[provider("secretbox", &[("key1", 0)])]);
     let two = chain(&[provider("secretbox", &[("key2", 40), ("key1", 0)])]);
-    let stored = seal(&one, PLAIN, &[3; 24]);
-    assert_eq!(open(&two, &stored), Ok((PLAIN.to_vec(), true)));
-    let opened = two.open(&stored, AAD);
-    let labels: Vec<(&str, bool)> = opened.operations.iter().map(|o| (o.prefix.as_str(), o.ok)).collect();
+    let stored = encrypt(&one, PLAIN, &[3; 24]);
+    assert_eq!(decrypt(&two, &stored), Ok((PLAIN.to_vec(), true)));
+    let decrypted = two.transform_from_storage(&stored, AAD);
+    let labels: Vec<(&str, bool)> = decrypted.operations.iter().map(|o| (o.prefix.as_str(), o.ok)).collect();
     assert_eq!(labels, [("key1:", true), ("k8s:enc:secretbox:v1:", true)]);
-    assert!(seal(&two, PLAIN, &[3; 24]).starts_with(b"k8s:enc:secretbox:v1:key2:"));
+    assert!(encrypt(&two, PLAIN, &[3; 24]).starts_with(b"k8s:enc:secretbox:v1:key2:"));
 }
 
 #[test]
-fn two_blocks_of_one_provider_both_get_a_chance() {
+fn repeated_provider_is_tried_twice() {
     let one = chain(&[provider("aesgcm", &[("key1", 0)])]);
     let both = chain(&[provider("aesgcm", &[("key1", 40)]), provider("aesgcm", &[("key1", 0)])]);
-    assert_eq!(open(&both, &seal(&one, PLAIN, &[3; 24])), Ok((PLAIN.to_vec(), true)));
-    // Neither opens it: the same text twice is one error.
+    assert_eq!(decrypt(&both, &encrypt(&one, PLAIN, &[3; 24])), Ok((PLAIN.to_vec(), true)));
+    // Both fail with the same error, which is reported once.
     let other = chain(&[provider("aesgcm", &[("key1", 90)])]);
-    let failed = open(&both, &seal(&other, PLAIN, &[3; 24]));
+    let failed = decrypt(&both, &encrypt(&other, PLAIN, &[3; 24]));
     assert_eq!(failed, Err("cipher: message authentication failed".into()));
 }
 
 #[test]
 fn error_texts() {
     let t = chain(&[provider("aescbc", &[("key1", 0)]), provider("secretbox", &[("key1", 0)]), identity()]);
-    let err = |data: &[u8]| open(&t, data).expect_err("must not open");
+    let err = |data: &[u8]| decrypt(&t, data).expect_err("decryption must fail");
     assert_eq!(err(b"k8s:enc:kms:v2:x:abc"), "no matching prefix found");
     assert_eq!(
         err(b"k8s:enc:aescbc:v1:nokey:abc"),
@@ -164,7 +168,7 @@ fn error_texts() {
     assert_eq!(err(&short), "output array was not large enough for encryption");
     let bare = TransformerMap::none().lookup("", "secrets");
     assert_eq!(
-        open(&bare, b"k8s:enc:aescbc:v1:key1:x"),
+        decrypt(&bare, b"k8s:enc:aescbc:v1:key1:x"),
         Err("identity transformer tried to read encrypted data".into())
     );
 }
@@ -173,7 +177,7 @@ fn error_texts() {
 fn a_wrong_cbc_key_gives_invalid_padding() {
     let t = chain(&[provider("aescbc", &[("key1", 0)])]);
     let wrong = chain(&[provider("aescbc", &[("key1", 77)])]);
-    let failed = open(&wrong, &seal(&t, PLAIN, &[5; 24])).expect_err("wrong key");
+    let failed = decrypt(&wrong, &encrypt(&t, PLAIN, &[5; 24])).expect_err("wrong key");
     assert!(
         ["invalid padding on input", "invalid PKCS7 data (empty or not padded)"].contains(&failed.as_str()),
         "{failed}"
@@ -184,7 +188,8 @@ fn a_wrong_cbc_key_gives_invalid_padding() {
 fn gcm_is_bound_to_its_key_in_etcd_cbc_is_not() {
     for (kind, bound) in [("aesgcm", true), ("aescbc", false), ("secretbox", false)] {
         let t = chain(&[provider(kind, &[("key1", 0)])]);
-        let moved = t.open(&seal(&t, PLAIN, &[6; 24]), b"/registry/secrets/demo/s2").result;
+        let moved =
+            t.transform_from_storage(&encrypt(&t, PLAIN, &[6; 24]), b"/registry/secrets/demo/s2").result;
         assert_eq!(moved.is_err(), bound, "{kind}");
     }
 }
@@ -302,7 +307,7 @@ fn configuration_errors() {
 }
 
 #[test]
-fn kms_is_refused_by_name() {
+fn kms_is_reported_as_not_modelled() {
     let kms = r#"{"kms":{"apiVersion":"v2","name":"a","endpoint":"unix:///k.sock"}}"#.to_owned();
     assert_eq!(
         load(&file(&[("secrets", &[kms])])).err(),
@@ -344,7 +349,7 @@ fn layouts_name_every_byte() {
         ),
     ] {
         let t = chain(&[provider(kind, &[("key1", 0)])]);
-        let stored = seal(&t, PLAIN, &[2; 24]);
+        let stored = encrypt(&t, PLAIN, &[2; 24]);
         let l = layout(&stored);
         assert_eq!((l.provider.as_str(), l.key_name.as_deref()), (kind, Some("key1")));
         let got: Vec<(PartKind, usize)> = l.parts.iter().map(|p| (p.kind, p.range.len())).collect();
@@ -359,11 +364,11 @@ fn affected_bytes_are_those_that_change() {
     let plain: Vec<u8> = (0..50).collect();
     for kind in ["aescbc", "aesgcm", "secretbox"] {
         let t = chain(&[provider(kind, &[("key1", 0)])]);
-        let stored = seal(&t, &plain, &[2; 24]);
+        let stored = encrypt(&t, &plain, &[2; 24]);
         for at in [0usize, 15, 16, 33, 49] {
             let mut other = plain.clone();
             other[at] ^= 0xff;
-            let changed = seal(&t, &other, &[2; 24]);
+            let changed = encrypt(&t, &other, &[2; 24]);
             let named = layout(&stored).affected(at..at + 1);
             for (i, (a, b)) in stored.iter().zip(&changed).enumerate() {
                 if a != b {
@@ -377,7 +382,7 @@ fn affected_bytes_are_those_that_change() {
 }
 
 #[test]
-fn layouts_of_odd_bytes() {
+fn layouts_of_malformed_values() {
     for data in
         [&b""[..], b"k8s:enc:", b"k8s:enc:aescbc", b"k8s:enc:aescbc:v1:", b"k8s:enc:x:v1:k:abc", b"{}"]
     {

@@ -1,8 +1,10 @@
-//! From a configuration to the transformer of each resource: exact name, then the group's wildcard, then `*.*`.
+//! Builds each resource's transformer from a configuration. Lookup tries the exact name, the group wildcard,
+//! then `*.*`.
 
-use crate::chain::{Element, Transformer};
 use crate::cipher::{AesCbc, AesGcmKey, Cipher, SecretBox};
-use crate::config::{ConfigError, EncryptionConfiguration, Key, Provider, ProviderConfiguration};
+use crate::config::{ConfigError, EncryptionConfiguration, Key, ProviderChoice, ProviderConfiguration};
+use crate::provider::Provider;
+use crate::transformer::Transformer;
 use base64::Engine;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -44,19 +46,19 @@ impl fmt::Display for GroupResource {
 pub struct TransformerMap(BTreeMap<GroupResource, Transformer>);
 
 impl TransformerMap {
-    /// No configuration: every resource has the bare identity transformer.
+    /// Returns an empty map, in which no resource is encrypted.
     pub fn none() -> TransformerMap {
         TransformerMap::default()
     }
 
     /// Builds the transformers. Errors begin with `error while building transformers: `.
     pub fn build(config: &EncryptionConfiguration) -> Result<TransformerMap, ConfigError> {
-        let mut lists: BTreeMap<GroupResource, Vec<Rc<Element>>> = BTreeMap::new();
+        let mut lists: BTreeMap<GroupResource, Vec<Rc<Provider>>> = BTreeMap::new();
         for entry in &config.resources {
-            let elements = entry
+            let providers = entry
                 .providers
                 .iter()
-                .map(|p| element(p).map(Rc::new))
+                .map(|p| build_provider(p).map(Rc::new))
                 .collect::<Result<Vec<_>, _>>()
                 .map_err(|e| ConfigError::new(format!("error while building transformers: {e}")))?;
             for name in &entry.resources {
@@ -70,13 +72,13 @@ impl TransformerMap {
                         )));
                     }
                 }
-                lists.entry(gr).or_default().extend(elements.iter().cloned());
+                lists.entry(gr).or_default().extend(providers.iter().cloned());
             }
         }
-        Ok(TransformerMap(lists.into_iter().map(|(gr, list)| (gr, Transformer::chain(list))).collect()))
+        Ok(TransformerMap(lists.into_iter().map(|(gr, list)| (gr, Transformer::new(list))).collect()))
     }
 
-    /// The transformer of `resource` (plural) in `group`.
+    /// Returns the transformer of `resource` (plural) in `group`.
     pub fn lookup(&self, group: &str, resource: &str) -> Transformer {
         let exact = GroupResource { group: group.to_owned(), resource: resource.to_owned() };
         [exact, GroupResource::any_of(group), GroupResource::any_of("*")]
@@ -86,35 +88,35 @@ impl TransformerMap {
             .unwrap_or_else(Transformer::identity)
     }
 
-    /// The names the configuration has, with their transformers, in order of group and resource.
+    /// Iterates over the configured resources, sorted by group and name.
     pub fn entries(&self) -> impl Iterator<Item = (&GroupResource, &Transformer)> {
         self.0.iter()
     }
 }
 
-fn element(provider: &ProviderConfiguration) -> Result<Element, String> {
+fn build_provider(provider: &ProviderConfiguration) -> Result<Provider, String> {
     match provider.single() {
-        Some(Provider::Identity) => Ok(Element::Identity),
-        Some(Provider::AesCbc(keys)) => Ok(Element::Keyed {
+        Some(ProviderChoice::Identity) => Ok(Provider::Identity),
+        Some(ProviderChoice::AesCbc(keys)) => Ok(Provider::Keyed {
             prefix: "k8s:enc:aescbc:v1:",
             keys: ciphers(keys, |k| AesCbc::new(k).map(|c| Cipher::AesCbc(Box::new(c))))?,
-            no_match: "no matching key was found for the provided AES transformer",
+            family: "AES",
         }),
-        Some(Provider::AesGcm(keys)) => Ok(Element::Keyed {
+        Some(ProviderChoice::AesGcm(keys)) => Ok(Provider::Keyed {
             prefix: "k8s:enc:aesgcm:v1:",
             keys: ciphers(keys, |k| AesGcmKey::new(k).map(Cipher::AesGcm))?,
-            no_match: "no matching key was found for the provided AES transformer",
+            family: "AES",
         }),
-        Some(Provider::Secretbox(keys)) => Ok(Element::Keyed {
+        Some(ProviderChoice::Secretbox(keys)) => Ok(Provider::Keyed {
             prefix: "k8s:enc:secretbox:v1:",
             keys: ciphers(keys, |k| SecretBox::new(k).map(Cipher::SecretBox))?,
-            no_match: "no matching key was found for the provided Secretbox transformer",
+            family: "Secretbox",
         }),
-        Some(Provider::Kms(c)) if c.api_version == "v1" => Err("KMSv1 is deprecated and will only receive security \
+        Some(ProviderChoice::Kms(c)) if c.api_version == "v1" => Err("KMSv1 is deprecated and will only receive security \
             updates going forward. Use KMSv2 instead.  Set --feature-gates=KMSv1=true to use the deprecated KMSv1 \
             feature."
             .to_owned()),
-        Some(Provider::Kms(_)) => Err("not modelled here: kms".to_owned()),
+        Some(ProviderChoice::Kms(_)) => Err("not modelled here: kms".to_owned()),
         None => Err("provider does not contain any of the expected providers: KMS, AESGCM, AESCBC, Secretbox, \
             Identity"
             .to_owned()),

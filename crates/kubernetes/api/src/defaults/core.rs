@@ -1,4 +1,4 @@
-//! What other fields decide in the defaults of kinds that run nothing, and what their conversion to the internal type changes.
+//! Computed defaults and conversion side effects for non-workload kinds.
 
 use apimachinery::object::{Struct, Value};
 
@@ -12,7 +12,7 @@ pub(super) fn namespace(s: &mut Struct) {
     }
 }
 
-/// What is allocatable is the capacity; `podCIDR` is the first of `podCIDRs` (alone it makes a list; where they differ it wins).
+/// Defaults allocatable to capacity and syncs `podCIDR` with `podCIDRs`; the singular field wins.
 pub(super) fn node(s: &mut Struct) {
     if !s.has("status.allocatable")
         && let Some(Value::Map(m)) = s.at("status.capacity").cloned()
@@ -98,7 +98,7 @@ pub(super) fn service(s: &mut Struct) {
     }
 }
 
-/// A container's limits are at most the greatest, its requests at least the least.
+/// Derives a container's default limits and requests from `max` and `min`.
 pub(super) fn limit_range_item(s: &mut Struct) {
     if s.str_at("type") != "Container" {
         return;
@@ -113,7 +113,7 @@ pub(super) fn limit_range_item(s: &mut Struct) {
     }
 }
 
-/// A policy is about what comes in, and about what goes out if it has rules for that.
+/// Defaults `policyTypes` to Ingress, plus Egress if there are egress rules.
 pub(super) fn network_policy(s: &mut Struct) {
     if s.list_at("policyTypes").is_empty() {
         let mut types = vec!["Ingress".to_owned()];
@@ -124,21 +124,21 @@ pub(super) fn network_policy(s: &mut Struct) {
     }
 }
 
-/// Users and groups are the API group's own.
+/// Defaults the API group of User and Group subjects.
 pub(super) fn subject(s: &mut Struct) {
     if s.str_at("apiGroup").is_empty() && matches!(s.str_at("kind"), "User" | "Group") {
         s.set("apiGroup", "rbac.authorization.k8s.io");
     }
 }
 
-/// One device, if a number is asked for but none given.
+/// Defaults an exact count to one device.
 pub(super) fn device_request(s: &mut Struct) {
     if matches!(s.str_at("allocationMode"), "" | "ExactCount") && s.int_at("count") == Some(0) {
         s.set("count", 1i64);
     }
 }
 
-/// Names of a definition that follow from its kind; the stored version is one that was stored.
+/// Derives a CRD's names from its kind and records its storage version.
 pub(super) fn definition(s: &mut Struct) {
     let kind = s.str_at("spec.names.kind").to_owned();
     if s.str_at("spec.names.singular").is_empty() {

@@ -1,8 +1,8 @@
-//! Version defaulting: what the API server fills in right after decoding (`SetDefaults_…` and the generated
-//! `SetObjectDefaults_…` of k8s.io/kubernetes/pkg/apis), and what the way through the internal type changes.
+//! Defaulting, which runs right after decoding (`SetDefaults_…` in `pkg/apis`). Includes the side effects of
+//! upstream's round trip through the internal type.
 //!
-//! The rules belong to types, not to kinds: a walk over the object meets them wherever a type is used. Fixed values stand in
-//! `data/defaults.tsv` and the schema's markers; what another field decides is a function of [`CODE`].
+//! Rules belong to types and apply wherever the type occurs. Constant defaults come from `data/defaults.tsv`
+//! and the schema; defaults that depend on other fields are the functions in `COMPUTED`.
 
 mod core;
 mod pod;
@@ -16,10 +16,10 @@ use std::sync::OnceLock;
 static DATA: &str = include_str!("../../data/defaults.tsv");
 
 /// Defaults that depend on other fields.
-type Code = fn(&mut Struct);
+type DefaultFn = fn(&mut Struct);
 
-/// Types that have such defaults; each runs before the fixed values.
-const CODE: &[(&str, Code)] = &[
+/// Computed defaults by type. Each runs before the type's constant defaults.
+const COMPUTED: &[(&str, DefaultFn)] = &[
     ("apiextensions/v1.CustomResourceDefinition", core::definition),
     ("apps/v1.DaemonSet", workloads::daemon_set),
     ("apps/v1.DaemonSetUpdateStrategy", workloads::daemon_set_strategy),
@@ -47,19 +47,19 @@ const CODE: &[(&str, Code)] = &[
     ("resource/v1.ExactDeviceRequest", core::device_request),
 ];
 
-/// What is done with a type.
+/// The defaulting rule of one type.
 #[derive(Clone, Default)]
 struct Rule {
-    code: Option<Code>,
+    code: Option<DefaultFn>,
     /// Values for fields that are not set.
     fixed: Option<Struct>,
-    /// Structs behind no pointer that have defaults even when nothing of them is given.
+    /// Non-pointer structs that get defaults even when unset.
     made: Vec<FieldId>,
-    /// Whether there is a rule here or below.
+    /// Whether this type or a nested one has defaults.
     live: bool,
 }
 
-/// Fills in the defaults of an object; doing so again changes nothing.
+/// Applies defaults to an object. Idempotent.
 pub fn apply(s: &mut Struct) {
     let rule = rule(s.type_id());
     if !rule.live {
@@ -87,7 +87,7 @@ fn below(v: &mut Value, core: bool) {
         Value::List(l) if matches!(l.first(), Some(Value::Struct(_))) => {
             l.iter_mut().for_each(|v| below(v, core));
         }
-        // Amounts of resources are no finer than a thousandth (`SetDefaults_ResourceList`).
+        // Round resource quantities up to thousandths (`SetDefaults_ResourceList`).
         Value::Map(m) if matches!(m.values().next(), Some(Value::Quantity(_) | Value::Struct(_))) => {
             for v in m.values_mut() {
                 match v {
@@ -100,7 +100,7 @@ fn below(v: &mut Value, core: bool) {
     }
 }
 
-/// Sets what is not set; structs that are there are completed.
+/// Fills unset fields recursively.
 fn fill(s: &mut Struct, fixed: &Struct) {
     for (f, v) in fixed.iter() {
         match (s.get_id_mut(f.id), v) {
@@ -111,7 +111,7 @@ fn fill(s: &mut Struct, fixed: &Struct) {
     }
 }
 
-/// The rule of a type, made when it is met first.
+/// Returns a type's rule, building it on first use.
 fn rule(id: TypeId) -> &'static Rule {
     static RULES: OnceLock<Vec<OnceLock<Rule>>> = OnceLock::new();
     let rules = RULES.get_or_init(|| (0..schema().types().len()).map(|_| OnceLock::new()).collect());
@@ -123,11 +123,11 @@ fn rule(id: TypeId) -> &'static Rule {
     })
 }
 
-fn code(t: &Type) -> Option<Code> {
-    CODE.iter().find(|(name, _)| *name == t.name).map(|(_, code)| *code)
+fn code(t: &Type) -> Option<DefaultFn> {
+    COMPUTED.iter().find(|(name, _)| *name == t.name).map(|(_, code)| *code)
 }
 
-/// The values that markers in the Go types give, as the schema has them, and those of the data file.
+/// Collects the constant defaults from the schema and the data file.
 fn fixed(t: &Type) -> Option<Struct> {
     let mut s = Struct::new(t.id);
     for f in t.fields.iter().filter(|f| !f.default.is_empty() && !f.default.starts_with("ref(")) {
@@ -150,7 +150,7 @@ fn fixed(t: &Type) -> Option<Struct> {
     (!s.is_empty()).then_some(s)
 }
 
-/// The struct that a field holds behind no pointer.
+/// Returns the type of a non-pointer struct field.
 fn direct(f: &Field) -> Option<&'static Type> {
     match f.kind {
         Kind::Struct(t) if !f.pointer => Some(schema().ty(t)),
@@ -158,12 +158,12 @@ fn direct(f: &Field) -> Option<&'static Type> {
     }
 }
 
-/// Whether an empty struct of this type gets anything.
+/// Returns whether an empty struct of this type gets any defaults.
 fn filled(t: &Type) -> bool {
     code(t).is_some() || fixed(t).is_some() || t.fields.iter().filter_map(direct).any(filled)
 }
 
-/// Whether there is anything to do in a type or below it.
+/// Returns whether this type or a nested one has defaults.
 fn reaches(t: &'static Type) -> bool {
     fn held(k: &Kind) -> Option<TypeId> {
         match k {
@@ -192,7 +192,6 @@ fn reaches(t: &'static Type) -> bool {
     false
 }
 
-/// A part that is there.
 fn part<'a>(s: &'a mut Struct, name: &str) -> Option<&'a mut Struct> {
     s.get_mut(name)?.as_struct_mut()
 }

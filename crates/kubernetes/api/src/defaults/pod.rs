@@ -1,5 +1,4 @@
-//! What other fields decide in the defaults of Pods, their containers and volumes, and what their conversion to the internal
-//! type changes.
+//! Computed defaults and conversion side effects for Pods, containers and volumes.
 
 use super::part;
 use crate::image;
@@ -23,7 +22,7 @@ pub(super) fn pod(s: &mut Struct) {
     }
 }
 
-/// The old name of `serviceAccountName` says the same.
+/// Syncs `serviceAccountName` with its deprecated alias.
 pub(super) fn pod_spec(spec: &mut Struct) {
     if spec.str_at("serviceAccountName").is_empty() {
         let old = spec.str_at("serviceAccount").to_owned();
@@ -102,7 +101,7 @@ fn write(spec: &mut Struct, side: &str, list: &ResourceList) {
     }
 }
 
-/// `podIP` is the first of `podIPs` (alone it makes a list; where they differ it wins).
+/// Syncs `podIP` with `podIPs`; the singular field wins.
 pub(super) fn status(status: &mut Struct) {
     let ip = status.str_at("podIP").to_owned();
     let first = status.str_at("podIPs[0].ip").to_owned();
@@ -120,7 +119,7 @@ pub(super) fn container(c: &mut Struct) {
     pull_policy(c, "imagePullPolicy", "image");
 }
 
-/// A volume that names no source at all is an empty directory.
+/// Defaults a volume without a source to `emptyDir`.
 pub(super) fn volume(v: &mut Struct) {
     if v.iter().all(|(f, _)| f.wrappers.is_empty()) {
         v.ensure_struct("emptyDir");

@@ -1,4 +1,4 @@
-//! What other fields decide in the defaults of workloads and autoscalers.
+//! Computed defaults for workloads and autoscalers.
 
 use super::part;
 use apimachinery::object::{Struct, Value};
@@ -6,7 +6,7 @@ use apimachinery::object::{Struct, Value};
 const ROLLBACK_TO: &str = "deprecated.deployment.rollback.to";
 const TEMPLATE_GENERATION: &str = "deprecated.daemonset.template.generation";
 
-/// A rolling update has its numbers.
+/// Defaults the parameters of a rolling update.
 fn rolling(strategy: &mut Struct, values: &[(&str, Value)]) {
     if strategy.str_at("type") == "RollingUpdate"
         && let Some(r) = strategy.ensure_struct("rollingUpdate")
@@ -24,7 +24,7 @@ pub(super) fn deployment_strategy(s: &mut Struct) {
     rolling(s, &[("maxUnavailable", quarter()), ("maxSurge", quarter())]);
 }
 
-/// An empty text of the annotation that once was spec.rollbackTo is dropped.
+/// Drops an empty `rollbackTo` annotation.
 pub(super) fn deployment(s: &mut Struct) {
     if let Some(m) = s.at_mut("metadata.annotations").and_then(Value::as_map_mut)
         && m.get(ROLLBACK_TO).is_some_and(|v| v.as_str() == Some(""))
@@ -37,7 +37,7 @@ pub(super) fn daemon_set_strategy(s: &mut Struct) {
     rolling(s, &[("maxUnavailable", Value::Int(1)), ("maxSurge", Value::Int(0))]);
 }
 
-/// The generation of its template is an annotation of the served version, whatever it counts.
+/// Exposes the template generation as an annotation.
 pub(super) fn daemon_set(s: &mut Struct) {
     if let Some(m) = s.ensure_map("metadata.annotations") {
         m.entry(TEMPLATE_GENERATION.to_owned()).or_insert_with(|| "0".into());
@@ -60,7 +60,7 @@ pub(super) fn stateful_set(s: &mut Struct) {
     }
 }
 
-/// Labels of the template go to a controller without labels, and make the selector of one without.
+/// Defaults the labels and selector to the template's labels.
 pub(super) fn replication_controller(s: &mut Struct) {
     let Some(labels) = s.map_at("spec.template.metadata.labels").cloned() else { return };
     for path in ["spec.selector", "metadata.labels"] {

@@ -1,21 +1,22 @@
-//! apps, batch, autoscaling, policy.
+//! Printers for the apps, batch, autoscaling and policy groups.
 
 use super::core::{name, wide_containers};
 use super::{
-    Cells, Short, age, int, joined_containers, labels_text, none_if_empty, selector_text, since, text,
+    AGE, Cells, ColumnSpec, NAME, age, column, int, joined_containers, labels_text, none_if_empty,
+    selector_text, since, text, wide,
 };
 use apimachinery::json::Json;
 
-/// Columns of what has desired, current and ready replicas.
-pub(super) const REPLICAS: &[Short] = &[
-    ("Name", "string", false),
+/// Columns shared by ReplicaSets and ReplicationControllers.
+pub(super) const REPLICAS: &[ColumnSpec] = &[
+    NAME,
     ("Desired", "integer", false),
     ("Current", "integer", false),
     ("Ready", "integer", false),
-    ("Age", "string", false),
-    ("Containers", "string", true),
-    ("Images", "string", true),
-    ("Selector", "string", true),
+    AGE,
+    wide("Containers"),
+    wide("Images"),
+    wide("Selector"),
 ];
 
 pub(super) fn replicas(o: &Json, now: i64) -> Vec<Json> {
@@ -30,23 +31,23 @@ pub(super) fn replicas(o: &Json, now: i64) -> Vec<Json> {
 
 const CONTAINERS: &str = "spec.template.spec.containers";
 
-pub(super) fn lookup(group: &str, kind: &str) -> Option<(&'static [Short], Cells)> {
+pub(super) fn lookup(group: &str, kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
     Some(match (group, kind) {
-        ("apps", "ReplicaSet") => (REPLICAS, |o, now| {
+        ("apps", "ReplicaSet") => (REPLICAS.to_vec(), |o, now| {
             let mut out = replicas(o, now);
             out.extend(wide_containers(o, CONTAINERS, "spec.selector"));
             out
         }),
         ("apps", "Deployment") => (
-            &[
-                ("Name", "string", false),
-                ("Ready", "string", false),
-                ("Up-to-date", "string", false),
-                ("Available", "string", false),
-                ("Age", "string", false),
-                ("Containers", "string", true),
-                ("Images", "string", true),
-                ("Selector", "string", true),
+            vec![
+                NAME,
+                column("Ready"),
+                column("Up-to-date"),
+                column("Available"),
+                AGE,
+                wide("Containers"),
+                wide("Images"),
+                wide("Selector"),
             ],
             |o, now| {
                 let ready = format!("{}/{}", int(o, "status.readyReplicas"), int(o, "spec.replicas"));
@@ -67,33 +68,26 @@ pub(super) fn lookup(group: &str, kind: &str) -> Option<(&'static [Short], Cells
                 ]
             },
         ),
-        ("apps", "StatefulSet") => (
-            &[
-                ("Name", "string", false),
-                ("Ready", "string", false),
-                ("Age", "string", false),
-                ("Containers", "string", true),
-                ("Images", "string", true),
-            ],
-            |o, now| {
+        ("apps", "StatefulSet") => {
+            (vec![NAME, column("Ready"), AGE, wide("Containers"), wide("Images")], |o, now| {
                 let (names, images) = joined_containers(o.items_at(CONTAINERS));
                 let ready = format!("{}/{}", int(o, "status.readyReplicas"), int(o, "spec.replicas"));
                 vec![name(o), text(&ready), age(o, now), text(&names), text(&images)]
-            },
-        ),
+            })
+        }
         ("apps", "DaemonSet") => (
-            &[
-                ("Name", "string", false),
+            vec![
+                NAME,
                 ("Desired", "integer", false),
                 ("Current", "integer", false),
                 ("Ready", "integer", false),
                 ("Up-to-date", "integer", false),
                 ("Available", "integer", false),
-                ("Node Selector", "string", false),
-                ("Age", "string", false),
-                ("Containers", "string", true),
-                ("Images", "string", true),
-                ("Selector", "string", true),
+                column("Node Selector"),
+                AGE,
+                wide("Containers"),
+                wide("Images"),
+                wide("Selector"),
             ],
             |o, now| {
                 let n = |f: &str| Json::Int(int(o, &format!("status.{f}")));
@@ -111,14 +105,8 @@ pub(super) fn lookup(group: &str, kind: &str) -> Option<(&'static [Short], Cells
                 out
             },
         ),
-        ("apps", "ControllerRevision") => (
-            &[
-                ("Name", "string", false),
-                ("Controller", "string", false),
-                ("Revision", "string", false),
-                ("Age", "string", false),
-            ],
-            |o, now| {
+        ("apps", "ControllerRevision") => {
+            (vec![NAME, column("Controller"), column("Revision"), AGE], |o, now| {
                 let owner = o
                     .items_at("metadata.ownerReferences")
                     .iter()
@@ -130,33 +118,33 @@ pub(super) fn lookup(group: &str, kind: &str) -> Option<(&'static [Short], Cells
                     format!("{kind}/{}", r.str_at("name"))
                 });
                 vec![name(o), text(&owner), Json::Int(int(o, "revision")), age(o, now)]
-            },
-        ),
+            })
+        }
         ("batch", "Job") => (
-            &[
-                ("Name", "string", false),
-                ("Status", "string", false),
-                ("Completions", "string", false),
-                ("Duration", "string", false),
-                ("Age", "string", false),
-                ("Containers", "string", true),
-                ("Images", "string", true),
-                ("Selector", "string", true),
+            vec![
+                NAME,
+                column("Status"),
+                column("Completions"),
+                column("Duration"),
+                AGE,
+                wide("Containers"),
+                wide("Images"),
+                wide("Selector"),
             ],
             job,
         ),
         ("batch", "CronJob") => (
-            &[
-                ("Name", "string", false),
-                ("Schedule", "string", false),
-                ("Timezone", "string", false),
+            vec![
+                NAME,
+                column("Schedule"),
+                column("Timezone"),
                 ("Suspend", "boolean", false),
                 ("Active", "integer", false),
-                ("Last Schedule", "string", false),
-                ("Age", "string", false),
-                ("Containers", "string", true),
-                ("Images", "string", true),
-                ("Selector", "string", true),
+                column("Last Schedule"),
+                AGE,
+                wide("Containers"),
+                wide("Images"),
+                wide("Selector"),
             ],
             |o, now| {
                 let last = match o.str_at("status.lastScheduleTime") {
@@ -187,14 +175,14 @@ pub(super) fn lookup(group: &str, kind: &str) -> Option<(&'static [Short], Cells
             },
         ),
         ("autoscaling", "HorizontalPodAutoscaler") => (
-            &[
-                ("Name", "string", false),
-                ("Reference", "string", false),
-                ("Targets", "string", false),
-                ("MinPods", "string", false),
-                ("MaxPods", "string", false),
-                ("Replicas", "string", false),
-                ("Age", "string", false),
+            vec![
+                NAME,
+                column("Reference"),
+                column("Targets"),
+                column("MinPods"),
+                column("MaxPods"),
+                column("Replicas"),
+                AGE,
             ],
             |o, now| {
                 let min = o.int_at("spec.minReplicas").map_or("<unset>".to_owned(), |n| n.to_string());
@@ -213,29 +201,23 @@ pub(super) fn lookup(group: &str, kind: &str) -> Option<(&'static [Short], Cells
                 ]
             },
         ),
-        ("autoscaling", "Scale") => (
-            &[
-                ("Name", "string", false),
-                ("Desired", "integer", false),
-                ("Available", "integer", false),
-                ("Age", "string", false),
-            ],
-            |o, now| {
+        ("autoscaling", "Scale") => {
+            (vec![NAME, ("Desired", "integer", false), ("Available", "integer", false), AGE], |o, now| {
                 vec![
                     name(o),
                     Json::Int(int(o, "spec.replicas")),
                     Json::Int(int(o, "status.replicas")),
                     age(o, now),
                 ]
-            },
-        ),
+            })
+        }
         ("policy", "PodDisruptionBudget") => (
-            &[
-                ("Name", "string", false),
-                ("Min Available", "string", false),
-                ("Max Unavailable", "string", false),
+            vec![
+                NAME,
+                column("Min Available"),
+                column("Max Unavailable"),
                 ("Allowed Disruptions", "integer", false),
-                ("Age", "string", false),
+                AGE,
             ],
             |o, now| {
                 let bound = |path: &str| match o.at(path) {
@@ -297,9 +279,9 @@ fn job(o: &Json, now: i64) -> Vec<Json> {
     out
 }
 
-/// Current and target of each metric, at most two.
+/// Formats the current and target values of the first two metrics.
 fn hpa_metrics(o: &Json) -> String {
-    const MOST: usize = 2;
+    const MAX_LISTED: usize = 2;
     let specs = o.items_at("spec.metrics");
     let statuses = o.items_at("status.currentMetrics");
     if specs.is_empty() {
@@ -334,8 +316,8 @@ fn hpa_metrics(o: &Json) -> String {
                     };
                     let now =
                         percent(statuses.get(i), format!("{member}.current.averageUtilization"), "<unknown>");
-                    let aim = percent(Some(m), format!("{member}.target.averageUtilization"), "<auto>");
-                    format!("{resource}: {now}/{aim}")
+                    let desired = percent(Some(m), format!("{member}.target.averageUtilization"), "<auto>");
+                    format!("{resource}: {now}/{desired}")
                 }
                 "pods" => format!("{}/{average}", unknown(&current("averageValue"))),
                 _ if !average.is_empty() => format!("{}/{average} (avg)", unknown(&current("averageValue"))),
@@ -343,8 +325,8 @@ fn hpa_metrics(o: &Json) -> String {
             }
         })
         .collect();
-    if list.len() > MOST {
-        return format!("{} + {} more...", list[..MOST].join(", "), list.len() - MOST);
+    if list.len() > MAX_LISTED {
+        return format!("{} + {} more...", list[..MAX_LISTED].join(", "), list.len() - MAX_LISTED);
     }
     list.join(", ")
 }

@@ -1,52 +1,39 @@
-//! Core group: pods, services, nodes, namespaces, events, volumes and their like.
+//! Printers for the core group.
 
 use super::{
-    Cells, Short, age, int, joined_containers, labels_text, none_if_empty, selector_text, since, text,
+    AGE, Cells, ColumnSpec, NAME, age, column, int, joined_containers, labels_text, none_if_empty,
+    selector_text, since, text, wide,
 };
 use apimachinery::json::Json;
 
-pub(super) fn lookup(kind: &str) -> Option<(&'static [Short], Cells)> {
+pub(super) fn lookup(kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
     Some(match kind {
         "Pod" => (
-            &[
-                ("Name", "string", false),
-                ("Ready", "string", false),
-                ("Status", "string", false),
-                ("Restarts", "string", false),
-                ("Age", "string", false),
-                ("IP", "string", true),
-                ("Node", "string", true),
-                ("Nominated Node", "string", true),
-                ("Readiness Gates", "string", true),
+            vec![
+                NAME,
+                column("Ready"),
+                column("Status"),
+                column("Restarts"),
+                AGE,
+                wide("IP"),
+                wide("Node"),
+                wide("Nominated Node"),
+                wide("Readiness Gates"),
             ],
             super::pod::cells,
         ),
-        "ComponentStatus" => (
-            &[
-                ("Name", "string", false),
-                ("Status", "string", false),
-                ("Message", "string", false),
-                ("Error", "string", false),
-            ],
-            |o, _| {
-                let healthy = o.items_at("conditions").iter().find(|c| c.str_at("type") == "Healthy");
-                let status = match healthy.map(|c| c.str_at("status")) {
-                    None => "Unknown",
-                    Some("True") => "Healthy",
-                    Some(_) => "Unhealthy",
-                };
-                let of = |f: &str| text(healthy.map_or("", |c| c.str_at(f)));
-                vec![name(o), text(status), of("message"), of("error")]
-            },
-        ),
-        "PodTemplate" => (
-            &[
-                ("Name", "string", false),
-                ("Containers", "string", false),
-                ("Images", "string", false),
-                ("Pod Labels", "string", false),
-            ],
-            |o, _| {
+        "ComponentStatus" => (vec![NAME, column("Status"), column("Message"), column("Error")], |o, _| {
+            let healthy = o.items_at("conditions").iter().find(|c| c.str_at("type") == "Healthy");
+            let status = match healthy.map(|c| c.str_at("status")) {
+                None => "Unknown",
+                Some("True") => "Healthy",
+                Some(_) => "Unhealthy",
+            };
+            let of = |f: &str| text(healthy.map_or("", |c| c.str_at(f)));
+            vec![name(o), text(status), of("message"), of("error")]
+        }),
+        "PodTemplate" => {
+            (vec![NAME, column("Containers"), column("Images"), column("Pod Labels")], |o, _| {
                 let (names, images) = joined_containers(o.items_at("template.spec.containers"));
                 vec![
                     name(o),
@@ -54,121 +41,100 @@ pub(super) fn lookup(kind: &str) -> Option<(&'static [Short], Cells)> {
                     text(&images),
                     text(&labels_text(o.at("template.metadata.labels"))),
                 ]
-            },
-        ),
-        "ReplicationController" => (super::apps::REPLICAS, |o, now| {
+            })
+        }
+        "ReplicationController" => (super::apps::REPLICAS.to_vec(), |o, now| {
             let mut out = super::apps::replicas(o, now);
             let (names, images) = joined_containers(o.items_at("spec.template.spec.containers"));
             out.extend([text(&names), text(&images), text(&labels_text(o.at("spec.selector")))]);
             out
         }),
         "Service" => (
-            &[
-                ("Name", "string", false),
-                ("Type", "string", false),
-                ("Cluster-IP", "string", false),
-                ("External-IP", "string", false),
-                ("Port(s)", "string", false),
-                ("Age", "string", false),
-                ("Selector", "string", true),
+            vec![
+                NAME,
+                column("Type"),
+                column("Cluster-IP"),
+                column("External-IP"),
+                column("Port(s)"),
+                AGE,
+                wide("Selector"),
             ],
             service,
         ),
-        "Endpoints" => (
-            &[("Name", "string", false), ("Endpoints", "string", false), ("Age", "string", false)],
-            |o, now| vec![name(o), text(&endpoints(o)), age(o, now)],
-        ),
+        "Endpoints" => {
+            (vec![NAME, column("Endpoints"), AGE], |o, now| vec![name(o), text(&endpoints(o)), age(o, now)])
+        }
         "Node" => (
-            &[
-                ("Name", "string", false),
-                ("Status", "string", false),
-                ("Roles", "string", false),
-                ("Age", "string", false),
-                ("Version", "string", false),
-                ("Internal-IP", "string", true),
-                ("External-IP", "string", true),
-                ("OS-Image", "string", true),
-                ("Kernel-Version", "string", true),
-                ("Container-Runtime", "string", true),
+            vec![
+                NAME,
+                column("Status"),
+                column("Roles"),
+                AGE,
+                column("Version"),
+                wide("Internal-IP"),
+                wide("External-IP"),
+                wide("OS-Image"),
+                wide("Kernel-Version"),
+                wide("Container-Runtime"),
             ],
             node,
         ),
         "Event" => (
-            &[
-                ("Last Seen", "string", false),
-                ("Type", "string", false),
-                ("Reason", "string", false),
-                ("Object", "string", false),
-                ("Subobject", "string", true),
-                ("Source", "string", true),
-                ("Message", "string", false),
-                ("First Seen", "string", true),
-                ("Count", "string", true),
-                ("Name", "string", true),
+            vec![
+                column("Last Seen"),
+                column("Type"),
+                column("Reason"),
+                column("Object"),
+                wide("Subobject"),
+                wide("Source"),
+                column("Message"),
+                wide("First Seen"),
+                wide("Count"),
+                wide("Name"),
             ],
             event,
         ),
-        "Namespace" => {
-            (&[("Name", "string", false), ("Status", "string", false), ("Age", "string", false)], |o, now| {
-                vec![name(o), text(o.str_at("status.phase")), age(o, now)]
-            })
-        }
-        "Secret" => (
-            &[
-                ("Name", "string", false),
-                ("Type", "string", false),
-                ("Data", "string", false),
-                ("Age", "string", false),
-            ],
-            |o, now| vec![name(o), text(o.str_at("type")), Json::Int(size(o, "data")), age(o, now)],
-        ),
-        "ServiceAccount" => {
-            (&[("Name", "string", false), ("Age", "string", false)], |o, now| vec![name(o), age(o, now)])
-        }
-        "ConfigMap" => {
-            (&[("Name", "string", false), ("Data", "string", false), ("Age", "string", false)], |o, now| {
-                vec![name(o), Json::Int(size(o, "data") + size(o, "binaryData")), age(o, now)]
-            })
-        }
+        "Namespace" => (vec![NAME, column("Status"), AGE], |o, now| {
+            vec![name(o), text(o.str_at("status.phase")), age(o, now)]
+        }),
+        "Secret" => (vec![NAME, column("Type"), column("Data"), AGE], |o, now| {
+            vec![name(o), text(o.str_at("type")), Json::Int(size(o, "data")), age(o, now)]
+        }),
+        "ServiceAccount" => (vec![NAME, AGE], |o, now| vec![name(o), age(o, now)]),
+        "ConfigMap" => (vec![NAME, column("Data"), AGE], |o, now| {
+            vec![name(o), Json::Int(size(o, "data") + size(o, "binaryData")), age(o, now)]
+        }),
         "PersistentVolume" => (
-            &[
-                ("Name", "string", false),
-                ("Capacity", "string", false),
-                ("Access Modes", "string", false),
-                ("Reclaim Policy", "string", false),
-                ("Status", "string", false),
-                ("Claim", "string", false),
-                ("StorageClass", "string", false),
-                ("VolumeAttributesClass", "string", false),
-                ("Reason", "string", false),
-                ("Age", "string", false),
-                ("VolumeMode", "string", true),
+            vec![
+                NAME,
+                column("Capacity"),
+                column("Access Modes"),
+                column("Reclaim Policy"),
+                column("Status"),
+                column("Claim"),
+                column("StorageClass"),
+                column("VolumeAttributesClass"),
+                column("Reason"),
+                AGE,
+                wide("VolumeMode"),
             ],
             volume,
         ),
         "PersistentVolumeClaim" => (
-            &[
-                ("Name", "string", false),
-                ("Status", "string", false),
-                ("Volume", "string", false),
-                ("Capacity", "string", false),
-                ("Access Modes", "string", false),
-                ("StorageClass", "string", false),
-                ("VolumeAttributesClass", "string", false),
-                ("Age", "string", false),
-                ("VolumeMode", "string", true),
+            vec![
+                NAME,
+                column("Status"),
+                column("Volume"),
+                column("Capacity"),
+                column("Access Modes"),
+                column("StorageClass"),
+                column("VolumeAttributesClass"),
+                AGE,
+                wide("VolumeMode"),
             ],
             claim,
         ),
-        "ResourceQuota" => (
-            &[
-                ("Name", "string", false),
-                ("Request", "string", false),
-                ("Limit", "string", false),
-                ("Age", "string", false),
-            ],
-            quota,
-        ),
+        "ResourceQuota" => (vec![NAME, column("Request"), column("Limit"), AGE], quota),
         _ => return None,
     })
 }
@@ -188,7 +154,7 @@ fn strings(items: &[Json]) -> Vec<&str> {
 fn service(o: &Json, now: i64) -> Vec<Json> {
     let external = strings(o.items_at("spec.externalIPs"));
     let kind = o.str_at("spec.type");
-    let outside = match kind {
+    let external_ip = match kind {
         "ClusterIP" | "NodePort" => none_if_empty(&external.join(",")),
         "LoadBalancer" => {
             let mut ips: Vec<&str> = o
@@ -219,12 +185,12 @@ fn service(o: &Json, now: i64) -> Vec<Json> {
             }
         })
         .collect();
-    let inside = o.items_at("spec.clusterIPs").first().and_then(Json::as_str).unwrap_or("<none>");
+    let cluster_ip = o.items_at("spec.clusterIPs").first().and_then(Json::as_str).unwrap_or("<none>");
     vec![
         name(o),
         text(kind),
-        text(inside),
-        text(&outside),
+        text(cluster_ip),
+        text(&external_ip),
         text(&none_if_empty(&ports.join(","))),
         age(o, now),
         text(&labels_text(o.at("spec.selector"))),
@@ -232,7 +198,7 @@ fn service(o: &Json, now: i64) -> Vec<Json> {
 }
 
 fn endpoints(o: &Json) -> String {
-    const MOST: usize = 3;
+    const MAX_LISTED: usize = 3;
     let subsets = o.items_at("subsets");
     if subsets.is_empty() {
         return "<none>".to_owned();
@@ -253,8 +219,8 @@ fn endpoints(o: &Json) -> String {
         }
     }
     let count = list.len();
-    if count > MOST {
-        return format!("{} + {} more...", list[..MOST].join(","), count - MOST);
+    if count > MAX_LISTED {
+        return format!("{} + {} more...", list[..MAX_LISTED].join(","), count - MAX_LISTED);
     }
     list.join(",")
 }
@@ -284,11 +250,11 @@ fn node(o: &Json, now: i64) -> Vec<Json> {
         let found = o.items_at("status.addresses").iter().find(|a| a.str_at("type") == kind);
         found.map_or("<none>", |a| a.str_at("address")).to_owned()
     };
-    let known = |path: &str| match o.str_at(path) {
+    let or_unknown = |path: &str| match o.str_at(path) {
         "" => "<unknown>".to_owned(),
         s => s.to_owned(),
     };
-    let mut kernel = known("status.nodeInfo.kernelVersion");
+    let mut kernel = or_unknown("status.nodeInfo.kernelVersion");
     let arch = o.str_at("status.nodeInfo.architecture");
     if !arch.is_empty() {
         kernel = format!("{kernel} ({arch})");
@@ -301,9 +267,9 @@ fn node(o: &Json, now: i64) -> Vec<Json> {
         text(o.str_at("status.nodeInfo.kubeletVersion")),
         text(&address("InternalIP")),
         text(&address("ExternalIP")),
-        text(&known("status.nodeInfo.osImage")),
+        text(&or_unknown("status.nodeInfo.osImage")),
         text(&kernel),
-        text(&known("status.nodeInfo.containerRuntimeVersion")),
+        text(&or_unknown("status.nodeInfo.containerRuntimeVersion")),
     ]
 }
 
@@ -435,7 +401,7 @@ fn quota(o: &Json, now: i64) -> Vec<Json> {
     vec![name(o), text(&requests.join(", ")), text(&limits.join(", ")), age(o, now)]
 }
 
-/// A selector as wide columns print it; used by the other groups.
+/// Returns the Containers, Images and Selector cells of wide output.
 pub(super) fn wide_containers(o: &Json, containers: &str, selector: &str) -> [Json; 3] {
     let (names, images) = joined_containers(o.items_at(containers));
     [text(&names), text(&images), text(&selector_text(o.at(selector)))]

@@ -1,32 +1,32 @@
-//! All other groups: networking, discovery, coordination, rbac, storage, scheduling, node, admission, flow control,
-//! certificates, registration.
+//! Printers for cluster infrastructure: networking, RBAC, storage, admission, scheduling and API server
+//! configuration.
 
 use super::core::name;
-use super::{Cells, Short, age, int, none_if_empty, selector_text, text};
+use super::{AGE, Cells, ColumnSpec, NAME, age, column, int, none_if_empty, selector_text, text, wide};
 use apimachinery::json::Json;
 
-pub(super) fn lookup(group: &str, kind: &str) -> Option<(&'static [Short], Cells)> {
+pub(super) fn lookup(group: &str, kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
     match group {
         "networking.k8s.io" | "discovery.k8s.io" | "coordination.k8s.io" => network(kind),
         "rbac.authorization.k8s.io" => rbac(kind),
         "storage.k8s.io" => storage(kind),
         "admissionregistration.k8s.io" => admission(kind),
-        _ => others(group, kind),
+        _ => control_plane(group, kind),
     }
 }
 
-const NAME_AGE: &[Short] = &[("Name", "string", false), ("Age", "string", false)];
+const NAME_AGE: &[ColumnSpec] = &[NAME, AGE];
 
 fn name_age(o: &Json, now: i64) -> Vec<Json> {
     vec![name(o), age(o, now)]
 }
 
-fn more(list: &[String], count: usize, most: usize) -> String {
+fn list_with_more(list: &[String], count: usize, max: usize) -> String {
     if list.is_empty() {
         return "<unset>".to_owned();
     }
-    let shown = list.iter().take(most).cloned().collect::<Vec<_>>().join(",");
-    if count > most { format!("{shown} + {} more...", count - most) } else { shown }
+    let listed = list.iter().take(max).cloned().collect::<Vec<_>>().join(",");
+    if count > max { format!("{listed} + {} more...", count - max) } else { listed }
 }
 
 fn is_default(o: &Json, annotations: &[&str]) -> bool {
@@ -34,22 +34,15 @@ fn is_default(o: &Json, annotations: &[&str]) -> bool {
     annotations.iter().any(|a| map.and_then(|m| m.get(a)).and_then(Json::as_str) == Some("true"))
 }
 
-fn named(o: &Json, default: bool) -> Json {
+fn name_with_default(o: &Json, default: bool) -> Json {
     let n = o.str_at("metadata.name");
     if default { text(&format!("{n} (default)")) } else { text(n) }
 }
 
-fn network(kind: &str) -> Option<(&'static [Short], Cells)> {
+fn network(kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
     Some(match kind {
         "Ingress" => (
-            &[
-                ("Name", "string", false),
-                ("Class", "string", false),
-                ("Hosts", "string", false),
-                ("Address", "string", false),
-                ("Ports", "string", false),
-                ("Age", "string", false),
-            ],
+            vec![NAME, column("Class"), column("Hosts"), column("Address"), column("Ports"), AGE],
             |o, now| {
                 let rules = o.items_at("spec.rules");
                 let hosts: Vec<String> = rules
@@ -58,7 +51,7 @@ fn network(kind: &str) -> Option<(&'static [Short], Cells)> {
                     .map(|r| r.str_at("host").to_owned())
                     .filter(|h| !h.is_empty())
                     .collect();
-                let shown = match (hosts.is_empty(), rules.len() > 3) {
+                let listed = match (hosts.is_empty(), rules.len() > 3) {
                     (true, _) => "*".to_owned(),
                     (false, true) => format!("{} + {} more...", hosts.join(","), rules.len() - 3),
                     (false, false) => hosts.join(","),
@@ -78,46 +71,40 @@ fn network(kind: &str) -> Option<(&'static [Short], Cells)> {
                 vec![
                     name(o),
                     text(&none_if_empty(o.str_at("spec.ingressClassName"))),
-                    text(&shown),
+                    text(&listed),
                     text(&addresses.join(",")),
                     text(ports),
                     age(o, now),
                 ]
             },
         ),
-        "IngressClass" => (
-            &[
-                ("Name", "string", false),
-                ("Controller", "string", false),
-                ("Parameters", "string", false),
-                ("Age", "string", false),
-            ],
-            |o, now| {
-                let parameters = match o.at("spec.parameters") {
-                    Some(p) if !p.is_null() => {
-                        let group = match p.str_at("apiGroup") {
-                            "" => String::new(),
-                            g => format!(".{g}"),
-                        };
-                        format!("{}{group}/{}", p.str_at("kind"), p.str_at("name"))
-                    }
-                    _ => "<none>".to_owned(),
-                };
-                let default = is_default(o, &["ingressclass.kubernetes.io/is-default-class"]);
-                vec![named(o, default), text(o.str_at("spec.controller")), text(&parameters), age(o, now)]
-            },
-        ),
-        "NetworkPolicy" => (
-            &[("Name", "string", false), ("Pod-Selector", "string", false), ("Age", "string", false)],
-            |o, now| vec![name(o), text(&selector_text(o.at("spec.podSelector"))), age(o, now)],
-        ),
-        "ServiceCIDR" => {
-            (&[("Name", "string", false), ("CIDRs", "string", false), ("Age", "string", false)], |o, now| {
-                let list: Vec<&str> = o.items_at("spec.cidrs").iter().filter_map(Json::as_str).collect();
-                vec![name(o), text(&list.join(",")), age(o, now)]
-            })
-        }
-        "IPAddress" => (&[("Name", "string", false), ("ParentRef", "string", false)], |o, _| {
+        "IngressClass" => (vec![NAME, column("Controller"), column("Parameters"), AGE], |o, now| {
+            let parameters = match o.at("spec.parameters") {
+                Some(p) if !p.is_null() => {
+                    let group = match p.str_at("apiGroup") {
+                        "" => String::new(),
+                        g => format!(".{g}"),
+                    };
+                    format!("{}{group}/{}", p.str_at("kind"), p.str_at("name"))
+                }
+                _ => "<none>".to_owned(),
+            };
+            let default = is_default(o, &["ingressclass.kubernetes.io/is-default-class"]);
+            vec![
+                name_with_default(o, default),
+                text(o.str_at("spec.controller")),
+                text(&parameters),
+                age(o, now),
+            ]
+        }),
+        "NetworkPolicy" => (vec![NAME, column("Pod-Selector"), AGE], |o, now| {
+            vec![name(o), text(&selector_text(o.at("spec.podSelector"))), age(o, now)]
+        }),
+        "ServiceCIDR" => (vec![NAME, column("CIDRs"), AGE], |o, now| {
+            let list: Vec<&str> = o.items_at("spec.cidrs").iter().filter_map(Json::as_str).collect();
+            vec![name(o), text(&list.join(",")), age(o, now)]
+        }),
+        "IPAddress" => (vec![NAME, column("ParentRef")], |o, _| {
             let parent = match o.at("spec.parentRef") {
                 Some(p) if !p.is_null() => {
                     let resource = apimachinery::errors::qualified(p.str_at("group"), p.str_at("resource"));
@@ -131,20 +118,11 @@ fn network(kind: &str) -> Option<(&'static [Short], Cells)> {
             };
             vec![name(o), text(&parent)]
         }),
-        "Lease" => {
-            (&[("Name", "string", false), ("Holder", "string", false), ("Age", "string", false)], |o, now| {
-                vec![name(o), text(o.str_at("spec.holderIdentity")), age(o, now)]
-            })
-        }
-        "EndpointSlice" => (
-            &[
-                ("Name", "string", false),
-                ("AddressType", "string", false),
-                ("Ports", "string", false),
-                ("Endpoints", "string", false),
-                ("Age", "string", false),
-            ],
-            |o, now| {
+        "Lease" => (vec![NAME, column("Holder"), AGE], |o, now| {
+            vec![name(o), text(o.str_at("spec.holderIdentity")), age(o, now)]
+        }),
+        "EndpointSlice" => {
+            (vec![NAME, column("AddressType"), column("Ports"), column("Endpoints"), AGE], |o, now| {
                 let ports: Vec<String> = o
                     .items_at("ports")
                     .iter()
@@ -164,12 +142,12 @@ fn network(kind: &str) -> Option<(&'static [Short], Cells)> {
                 vec![
                     name(o),
                     text(o.str_at("addressType")),
-                    text(&more(&ports, ports.len(), 3)),
-                    text(&more(&addresses, addresses.len(), 3)),
+                    text(&list_with_more(&ports, ports.len(), 3)),
+                    text(&list_with_more(&addresses, addresses.len(), 3)),
                     age(o, now),
                 ]
-            },
-        ),
+            })
+        }
         _ => return None,
     })
 }
@@ -187,17 +165,10 @@ fn subjects(o: &Json, kind: &str) -> Json {
     text(&list.join(", "))
 }
 
-fn rbac(kind: &str) -> Option<(&'static [Short], Cells)> {
+fn rbac(kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
     match kind {
         "RoleBinding" | "ClusterRoleBinding" => Some((
-            &[
-                ("Name", "string", false),
-                ("Role", "string", false),
-                ("Age", "string", false),
-                ("Users", "string", true),
-                ("Groups", "string", true),
-                ("ServiceAccounts", "string", true),
-            ],
+            vec![NAME, column("Role"), AGE, wide("Users"), wide("Groups"), wide("ServiceAccounts")],
             |o, now| {
                 vec![
                     name(o),
@@ -217,16 +188,16 @@ fn bool_or(o: &Json, path: &str, default: bool) -> Json {
     Json::Bool(o.bool_at(path).unwrap_or(default))
 }
 
-fn storage(kind: &str) -> Option<(&'static [Short], Cells)> {
+fn storage(kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
     Some(match kind {
         "StorageClass" => (
-            &[
-                ("Name", "string", false),
-                ("Provisioner", "string", false),
-                ("ReclaimPolicy", "string", false),
-                ("VolumeBindingMode", "string", false),
-                ("AllowVolumeExpansion", "string", false),
-                ("Age", "string", false),
+            vec![
+                NAME,
+                column("Provisioner"),
+                column("ReclaimPolicy"),
+                column("VolumeBindingMode"),
+                column("AllowVolumeExpansion"),
+                AGE,
             ],
             |o, now| {
                 let or = |path: &str, default: &str| match o.str_at(path) {
@@ -241,7 +212,7 @@ fn storage(kind: &str) -> Option<(&'static [Short], Cells)> {
                     ],
                 );
                 vec![
-                    named(o, default),
+                    name_with_default(o, default),
                     text(o.str_at("provisioner")),
                     or("reclaimPolicy", "Delete"),
                     or("volumeBindingMode", "Immediate"),
@@ -250,19 +221,11 @@ fn storage(kind: &str) -> Option<(&'static [Short], Cells)> {
                 ]
             },
         ),
-        "VolumeAttributesClass" => (
-            &[("Name", "string", false), ("DriverName", "string", false), ("Age", "string", false)],
-            |o, now| vec![name(o), text(o.str_at("driverName")), age(o, now)],
-        ),
+        "VolumeAttributesClass" => (vec![NAME, column("DriverName"), AGE], |o, now| {
+            vec![name(o), text(o.str_at("driverName")), age(o, now)]
+        }),
         "VolumeAttachment" => (
-            &[
-                ("Name", "string", false),
-                ("Attacher", "string", false),
-                ("PV", "string", false),
-                ("Node", "string", false),
-                ("Attached", "boolean", false),
-                ("Age", "string", false),
-            ],
+            vec![NAME, column("Attacher"), column("PV"), column("Node"), ("Attached", "boolean", false), AGE],
             |o, now| {
                 vec![
                     name(o),
@@ -274,20 +237,19 @@ fn storage(kind: &str) -> Option<(&'static [Short], Cells)> {
                 ]
             },
         ),
-        "CSINode" => (
-            &[("Name", "string", false), ("Drivers", "integer", false), ("Age", "string", false)],
-            |o, now| vec![name(o), Json::Int(o.items_at("spec.drivers").len() as i64), age(o, now)],
-        ),
+        "CSINode" => (vec![NAME, ("Drivers", "integer", false), AGE], |o, now| {
+            vec![name(o), Json::Int(o.items_at("spec.drivers").len() as i64), age(o, now)]
+        }),
         "CSIDriver" => (
-            &[
-                ("Name", "string", false),
+            vec![
+                NAME,
                 ("AttachRequired", "boolean", false),
                 ("PodInfoOnMount", "boolean", false),
                 ("StorageCapacity", "boolean", false),
-                ("TokenRequests", "string", false),
+                column("TokenRequests"),
                 ("RequiresRepublish", "boolean", false),
-                ("Modes", "string", false),
-                ("Age", "string", false),
+                column("Modes"),
+                AGE,
             ],
             |o, now| {
                 let list = |path: &str, f: fn(&Json) -> &str| {
@@ -310,20 +272,13 @@ fn storage(kind: &str) -> Option<(&'static [Short], Cells)> {
                 ]
             },
         ),
-        "CSIStorageCapacity" => (
-            &[
-                ("Name", "string", false),
-                ("StorageClassName", "string", false),
-                ("Capacity", "string", false),
-            ],
-            |o, _| {
-                let capacity = match o.str_at("capacity") {
-                    "" => "<unset>",
-                    c => c,
-                };
-                vec![name(o), text(o.str_at("storageClassName")), text(capacity)]
-            },
-        ),
+        "CSIStorageCapacity" => (vec![NAME, column("StorageClassName"), column("Capacity")], |o, _| {
+            let capacity = match o.str_at("capacity") {
+                "" => "<unset>",
+                c => c,
+            };
+            vec![name(o), text(o.str_at("storageClassName")), text(capacity)]
+        }),
         _ => return None,
     })
 }
@@ -349,58 +304,43 @@ fn param_ref(o: &Json) -> Json {
     }
 }
 
-fn admission(kind: &str) -> Option<(&'static [Short], Cells)> {
+fn admission(kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
     Some(match kind {
-        "MutatingWebhookConfiguration" | "ValidatingWebhookConfiguration" => (
-            &[("Name", "string", false), ("Webhooks", "integer", false), ("Age", "string", false)],
-            |o, now| vec![name(o), Json::Int(o.items_at("webhooks").len() as i64), age(o, now)],
-        ),
-        "ValidatingAdmissionPolicy" => (
-            &[
-                ("Name", "string", false),
-                ("Validations", "integer", false),
-                ("ParamKind", "string", false),
-                ("Age", "string", false),
-            ],
-            |o, now| {
+        "MutatingWebhookConfiguration" | "ValidatingWebhookConfiguration" => {
+            (vec![NAME, ("Webhooks", "integer", false), AGE], |o, now| {
+                vec![name(o), Json::Int(o.items_at("webhooks").len() as i64), age(o, now)]
+            })
+        }
+        "ValidatingAdmissionPolicy" => {
+            (vec![NAME, ("Validations", "integer", false), column("ParamKind"), AGE], |o, now| {
                 let n = o.items_at("spec.validations").len() as i64;
                 vec![name(o), Json::Int(n), param_kind(o), age(o, now)]
-            },
-        ),
-        "MutatingAdmissionPolicy" => (
-            &[
-                ("Name", "string", false),
-                ("Mutations", "integer", false),
-                ("ParamKind", "string", false),
-                ("Age", "string", false),
-            ],
-            |o, now| {
+            })
+        }
+        "MutatingAdmissionPolicy" => {
+            (vec![NAME, ("Mutations", "integer", false), column("ParamKind"), AGE], |o, now| {
                 let n = o.items_at("spec.mutations").len() as i64;
                 vec![name(o), Json::Int(n), param_kind(o), age(o, now)]
-            },
-        ),
-        "ValidatingAdmissionPolicyBinding" | "MutatingAdmissionPolicyBinding" => (
-            &[
-                ("Name", "string", false),
-                ("PolicyName", "string", false),
-                ("ParamRef", "string", false),
-                ("Age", "string", false),
-            ],
-            |o, now| vec![name(o), text(o.str_at("spec.policyName")), param_ref(o), age(o, now)],
-        ),
+            })
+        }
+        "ValidatingAdmissionPolicyBinding" | "MutatingAdmissionPolicyBinding" => {
+            (vec![NAME, column("PolicyName"), column("ParamRef"), AGE], |o, now| {
+                vec![name(o), text(o.str_at("spec.policyName")), param_ref(o), age(o, now)]
+            })
+        }
         _ => return None,
     })
 }
 
-fn others(group: &str, kind: &str) -> Option<(&'static [Short], Cells)> {
+fn control_plane(group: &str, kind: &str) -> Option<(Vec<ColumnSpec>, Cells)> {
     Some(match (group, kind) {
         ("scheduling.k8s.io", "PriorityClass") => (
-            &[
-                ("Name", "string", false),
+            vec![
+                NAME,
                 ("Value", "integer", false),
                 ("Global-Default", "boolean", false),
-                ("Age", "string", false),
-                ("PreemptionPolicy", "string", false),
+                AGE,
+                column("PreemptionPolicy"),
             ],
             |o, now| {
                 vec![
@@ -412,38 +352,28 @@ fn others(group: &str, kind: &str) -> Option<(&'static [Short], Cells)> {
                 ]
             },
         ),
-        ("node.k8s.io", "RuntimeClass") => (
-            &[("Name", "string", false), ("Handler", "string", false), ("Age", "string", false)],
-            |o, now| vec![name(o), text(o.str_at("handler")), age(o, now)],
-        ),
-        ("resource.k8s.io", "DeviceClass" | "ResourceClaimTemplate") => (NAME_AGE, name_age),
-        ("resource.k8s.io", "ResourceClaim") => {
-            (&[("Name", "string", false), ("State", "string", false), ("Age", "string", false)], |o, now| {
-                let mut states = Vec::new();
-                if o.at("metadata.deletionTimestamp").is_some() {
-                    states.push("deleted");
+        ("node.k8s.io", "RuntimeClass") => (vec![NAME, column("Handler"), AGE], |o, now| {
+            vec![name(o), text(o.str_at("handler")), age(o, now)]
+        }),
+        ("resource.k8s.io", "DeviceClass" | "ResourceClaimTemplate") => (NAME_AGE.to_vec(), name_age),
+        ("resource.k8s.io", "ResourceClaim") => (vec![NAME, column("State"), AGE], |o, now| {
+            let mut states = Vec::new();
+            if o.at("metadata.deletionTimestamp").is_some() {
+                states.push("deleted");
+            }
+            if o.at("status.allocation").is_none_or(Json::is_null) {
+                if o.at("metadata.deletionTimestamp").is_none() {
+                    states.push("pending");
                 }
-                if o.at("status.allocation").is_none_or(Json::is_null) {
-                    if o.at("metadata.deletionTimestamp").is_none() {
-                        states.push("pending");
-                    }
-                } else {
-                    states.push("allocated");
-                    states.push(if o.items_at("status.reservedFor").is_empty() { "" } else { "reserved" });
-                }
-                states.retain(|s| !s.is_empty());
-                vec![name(o), text(&states.join(",")), age(o, now)]
-            })
-        }
-        ("resource.k8s.io", "ResourceSlice") => (
-            &[
-                ("Name", "string", false),
-                ("Node", "string", false),
-                ("Driver", "string", false),
-                ("Pool", "string", false),
-                ("Age", "string", false),
-            ],
-            |o, now| {
+            } else {
+                states.push("allocated");
+                states.push(if o.items_at("status.reservedFor").is_empty() { "" } else { "reserved" });
+            }
+            states.retain(|s| !s.is_empty());
+            vec![name(o), text(&states.join(",")), age(o, now)]
+        }),
+        ("resource.k8s.io", "ResourceSlice") => {
+            (vec![NAME, column("Node"), column("Driver"), column("Pool"), AGE], |o, now| {
                 let node = match o.str_at("spec.nodeName") {
                     "" => "<unset>",
                     n => n,
@@ -455,16 +385,16 @@ fn others(group: &str, kind: &str) -> Option<(&'static [Short], Cells)> {
                     text(o.str_at("spec.pool.name")),
                     age(o, now),
                 ]
-            },
-        ),
+            })
+        }
         ("flowcontrol.apiserver.k8s.io", "FlowSchema") => (
-            &[
-                ("Name", "string", false),
-                ("PriorityLevel", "string", false),
-                ("MatchingPrecedence", "string", false),
-                ("DistinguisherMethod", "string", false),
-                ("Age", "string", false),
-                ("MissingPL", "string", false),
+            vec![
+                NAME,
+                column("PriorityLevel"),
+                column("MatchingPrecedence"),
+                column("DistinguisherMethod"),
+                AGE,
+                column("MissingPL"),
             ],
             |o, now| {
                 let dangling =
@@ -480,14 +410,14 @@ fn others(group: &str, kind: &str) -> Option<(&'static [Short], Cells)> {
             },
         ),
         ("flowcontrol.apiserver.k8s.io", "PriorityLevelConfiguration") => (
-            &[
-                ("Name", "string", false),
-                ("Type", "string", false),
-                ("NominalConcurrencyShares", "string", false),
-                ("Queues", "string", false),
-                ("HandSize", "string", false),
-                ("QueueLengthLimit", "string", false),
-                ("Age", "string", false),
+            vec![
+                NAME,
+                column("Type"),
+                column("NominalConcurrencyShares"),
+                column("Queues"),
+                column("HandSize"),
+                column("QueueLengthLimit"),
+                AGE,
             ],
             |o, now| {
                 let n = |path: &str| o.int_at(path).map_or_else(|| text("<none>"), Json::Int);
@@ -504,13 +434,13 @@ fn others(group: &str, kind: &str) -> Option<(&'static [Short], Cells)> {
             },
         ),
         ("certificates.k8s.io", "CertificateSigningRequest") => (
-            &[
-                ("Name", "string", false),
-                ("Age", "string", false),
-                ("SignerName", "string", false),
-                ("Requestor", "string", false),
-                ("RequestedDuration", "string", false),
-                ("Condition", "string", false),
+            vec![
+                NAME,
+                AGE,
+                column("SignerName"),
+                column("Requestor"),
+                column("RequestedDuration"),
+                column("Condition"),
             ],
             |o, now| {
                 let has =
@@ -528,25 +458,19 @@ fn others(group: &str, kind: &str) -> Option<(&'static [Short], Cells)> {
                 if !o.str_at("status.certificate").is_empty() {
                     status.push_str(",Issued");
                 }
-                let wanted = o.int_at("spec.expirationSeconds").map_or("<none>".to_owned(), super::human);
+                let duration = o.int_at("spec.expirationSeconds").map_or("<none>".to_owned(), super::human);
                 vec![
                     name(o),
                     age(o, now),
                     text(&none_if_empty(o.str_at("spec.signerName"))),
                     text(o.str_at("spec.username")),
-                    text(&wanted),
+                    text(&duration),
                     text(&status),
                 ]
             },
         ),
-        ("apiregistration.k8s.io", "APIService") => (
-            &[
-                ("Name", "string", false),
-                ("Service", "string", false),
-                ("Available", "string", false),
-                ("Age", "string", false),
-            ],
-            |o, now| {
+        ("apiregistration.k8s.io", "APIService") => {
+            (vec![NAME, column("Service"), column("Available"), AGE], |o, now| {
                 let service = match o.at("spec.service") {
                     Some(s) if !s.is_null() => format!("{}/{}", s.str_at("namespace"), s.str_at("name")),
                     _ => "Local".to_owned(),
@@ -559,8 +483,8 @@ fn others(group: &str, kind: &str) -> Option<(&'static [Short], Cells)> {
                     Some(c) => format!("{} ({})", c.str_at("status"), c.str_at("reason")),
                 };
                 vec![name(o), text(&service), text(&available), age(o, now)]
-            },
-        ),
+            })
+        }
         _ => return None,
     })
 }

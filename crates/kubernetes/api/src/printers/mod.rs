@@ -1,31 +1,29 @@
-//! Tables: the columns and cells that `kubectl get` prints, made by the server. One file per group of kinds.
+//! Server-side Table printing for `kubectl get` (`pkg/printers/internalversion`).
 
 mod apps;
 mod core;
+mod infrastructure;
 mod pod;
-mod rest;
 
 use apimachinery::catalog::Gvk;
 use apimachinery::duration::human;
 use apimachinery::json::{Json, append_string};
 use apimachinery::jsonpath::{Template, text_of};
 
-/// A column of a Table, as `kubectl get` prints it.
+/// A `TableColumnDefinition`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Column {
-    /// Heading.
-    pub name: String,
+struct Column {
+    name: String,
     /// `string`, `integer`, `date`, …
-    pub kind: String,
+    kind: String,
     /// `name` for the name column.
-    pub format: String,
-    /// What it means, in our words.
-    pub description: String,
+    format: String,
+    description: String,
     /// 0 is always shown, 1 only in wide output.
-    pub priority: i64,
+    priority: i64,
 }
 
-/// Makes cells from an object as it prints; `now` in Unix seconds.
+/// Builds the cells of a row from an object and the current Unix time in seconds.
 pub type Cells = fn(&Json, i64) -> Vec<Json>;
 
 /// The printer of one kind.
@@ -35,15 +33,26 @@ pub struct Printer {
 }
 
 enum Source {
-    Built(Cells),
+    Builtin(Cells),
     /// Path and type of each column.
     Crd(Vec<(Option<Template>, String)>),
 }
 
-/// Short form of a column for the tables below: heading, type, wide only.
-pub(crate) type Short = (&'static str, &'static str, bool);
+/// A built-in column: its heading, its type, and whether only wide output has it.
+pub(crate) type ColumnSpec = (&'static str, &'static str, bool);
 
-fn columns(list: &[Short]) -> Vec<Column> {
+const NAME: ColumnSpec = column("Name");
+const AGE: ColumnSpec = column("Age");
+
+const fn column(heading: &'static str) -> ColumnSpec {
+    (heading, "string", false)
+}
+
+const fn wide(heading: &'static str) -> ColumnSpec {
+    (heading, "string", true)
+}
+
+fn columns(list: &[ColumnSpec]) -> Vec<Column> {
     list.iter()
         .map(|(name, kind, wide)| Column {
             name: (*name).to_owned(),
@@ -55,7 +64,6 @@ fn columns(list: &[Short]) -> Vec<Column> {
         .collect()
 }
 
-/// What a column means, in a few words.
 fn describe(name: &str) -> String {
     match name {
         "Name" => "Name of the object".to_owned(),
@@ -65,22 +73,22 @@ fn describe(name: &str) -> String {
 }
 
 impl Printer {
-    /// The printer of a resource in a version.
+    /// Returns the printer for a built-in kind.
     pub fn builtin(gvk: &Gvk) -> Printer {
         let found = match gvk.group.as_str() {
             "" | "events.k8s.io" => core::lookup(&gvk.kind),
-            group => apps::lookup(group, &gvk.kind).or_else(|| rest::lookup(group, &gvk.kind)),
+            group => apps::lookup(group, &gvk.kind).or_else(|| infrastructure::lookup(group, &gvk.kind)),
         };
-        let (list, cells) = found.unwrap_or((DEFAULT, default_cells));
-        Printer { columns: columns(list), cells: Source::Built(cells) }
+        let (list, cells) = found.unwrap_or((DEFAULT.to_vec(), default_cells));
+        Printer { columns: columns(&list), cells: Source::Builtin(cells) }
     }
 
-    /// The printer of a custom resource: its own columns, or the age.
+    /// Returns a printer for a CRD's `additionalPrinterColumns`, defaulting to Name and Age.
     pub fn custom(list: &[Json]) -> Printer {
-        let mut shown = columns(&[("Name", "string", false)]);
+        let mut definitions = columns(&[NAME]);
         let mut paths = Vec::new();
         for c in list {
-            shown.push(Column {
+            definitions.push(Column {
                 name: c.str_at("name").to_owned(),
                 kind: c.str_at("type").to_owned(),
                 format: c.str_at("format").to_owned(),
@@ -92,22 +100,23 @@ impl Printer {
                 p => p,
             };
             let kind = c.str_at("type").to_owned();
-            let (read, said) = (Template::parse(&format!("{{{path}}}")).ok(), c.str_at("description"));
-            if said.is_empty()
-                && let Some(c) = shown.last_mut()
+            let (template, description) =
+                (Template::parse(&format!("{{{path}}}")).ok(), c.str_at("description"));
+            if description.is_empty()
+                && let Some(c) = definitions.last_mut()
             {
                 c.description = format!("Custom resource definition column (in JSONPath format): {path}");
             }
-            paths.push((read, kind));
+            paths.push((template, kind));
         }
         if list.is_empty() {
-            shown.extend(columns(&[("Age", "date", false)]));
+            definitions.extend(columns(&[("Age", "date", false)]));
             paths.push((Template::parse("{.metadata.creationTimestamp}").ok(), "date".to_owned()));
         }
-        Printer { columns: shown, cells: Source::Crd(paths) }
+        Printer { columns: definitions, cells: Source::Crd(paths) }
     }
 
-    /// `columnDefinitions`.
+    /// Appends `columnDefinitions` as JSON.
     pub fn columns_text(&self, out: &mut Vec<u8>) {
         out.push(b'[');
         for (i, c) in self.columns.iter().enumerate() {
@@ -129,10 +138,10 @@ impl Printer {
         out.push(b']');
     }
 
-    /// Cells of one object.
+    /// Returns the cells of an object's row. `now` is Unix time in seconds.
     pub fn cells(&self, obj: &Json, now: i64) -> Vec<Json> {
         match &self.cells {
-            Source::Built(f) => f(obj, now),
+            Source::Builtin(f) => f(obj, now),
             Source::Crd(paths) => {
                 let mut out = vec![text(obj.str_at("metadata.name"))];
                 out.extend(paths.iter().map(|(path, kind)| custom_cell(obj, path, kind, now)));
@@ -142,7 +151,7 @@ impl Printer {
     }
 }
 
-/// A cell of a custom column: the first value its path finds (`customresource/tableconvertor`).
+/// Builds a cell from the first JSONPath match (`customresource/tableconvertor`).
 fn custom_cell(obj: &Json, path: &Option<Template>, kind: &str, now: i64) -> Json {
     match (kind, path.as_ref().and_then(|p| p.first(obj)).as_deref()) {
         (_, None | Some(Json::Null)) => Json::Null,
@@ -156,29 +165,28 @@ fn custom_cell(obj: &Json, path: &Option<Template>, kind: &str, now: i64) -> Jso
     }
 }
 
-/// What kinds without a printer of their own show.
-const DEFAULT: &[Short] = &[("Name", "string", false), ("Created At", "date", false)];
+/// Columns for kinds without a dedicated printer.
+const DEFAULT: &[ColumnSpec] = &[NAME, ("Created At", "date", false)];
 
 fn default_cells(obj: &Json, _now: i64) -> Vec<Json> {
     vec![text(obj.str_at("metadata.name")), text(obj.str_at("metadata.creationTimestamp"))]
 }
 
-/// `conditions` of a row, as JSON text; only Pods that have ended have any.
+/// Returns a row's `conditions` as JSON. Only completed Pods have any.
 pub fn row_condition(gvk: &Gvk, obj: &Json) -> Option<&'static str> {
     if gvk.group.is_empty() && gvk.kind == "Pod" { pod::row_condition(obj) } else { None }
 }
 
-/// An integer; 0 if there is none.
+/// Returns the integer at `path`, or 0.
 pub(crate) fn int(obj: &Json, path: &str) -> i64 {
     obj.int_at(path).unwrap_or(0)
 }
 
-/// `<none>` for an empty text.
 pub(crate) fn none_if_empty(s: &str) -> String {
     if s.is_empty() { "<none>".to_owned() } else { s.to_owned() }
 }
 
-/// `a=1,b=2`, or `<none>`.
+/// Formats labels as `a=1,b=2`, or `<none>`.
 pub(crate) fn labels_text(map: Option<&Json>) -> String {
     let parts: Vec<String> = map
         .and_then(Json::as_obj)
@@ -189,7 +197,7 @@ pub(crate) fn labels_text(map: Option<&Json>) -> String {
     none_if_empty(&parts.join(","))
 }
 
-/// A label selector as text, or `<none>`.
+/// Formats a label selector, or `<none>`.
 pub(crate) fn selector_text(selector: Option<&Json>) -> String {
     let Some(s) = selector else { return "<none>".to_owned() };
     let mut parts: Vec<(String, String)> = s
@@ -216,7 +224,7 @@ pub(crate) fn selector_text(selector: Option<&Json>) -> String {
     none_if_empty(&parts.into_iter().map(|(_, t)| t).collect::<Vec<_>>().join(","))
 }
 
-/// Names and images of containers, each joined by commas.
+/// Returns names and images of containers, each joined by commas.
 pub(crate) fn joined_containers(list: &[Json]) -> (String, String) {
     let join = |f: &str| list.iter().map(|c| c.str_at(f)).collect::<Vec<_>>().join(",");
     (join("name"), join("image"))
@@ -226,12 +234,12 @@ pub(crate) fn text(s: &str) -> Json {
     Json::Str(s.to_owned())
 }
 
-/// Time since creation.
+/// Returns time since creation.
 pub(crate) fn age(obj: &Json, now: i64) -> Json {
     since(obj.str_at("metadata.creationTimestamp"), now)
 }
 
-/// Time since an RFC 3339 time; `<unknown>` without one.
+/// Returns time since an RFC 3339 time; `<unknown>` without one.
 pub(crate) fn since(time: &str, now: i64) -> Json {
     match apimachinery::time::Time::parse(time) {
         Ok(t) if !t.is_zero() => text(&human(now - t.unix_nanos().div_euclid(1_000_000_000))),

@@ -1,4 +1,4 @@
-//! Pods: how many containers are ready, what the Pod is doing, how often it restarted.
+//! The Pod printer (`printPod`).
 
 use super::{age, int, none_if_empty, text};
 use apimachinery::json::Json;
@@ -17,7 +17,7 @@ fn has<'a>(c: &'a Json, path: &str) -> Option<&'a Json> {
     c.at(path).filter(|v| !v.is_null())
 }
 
-/// Restarts with the end of the last run.
+/// The total restart count and the time of the latest restart.
 #[derive(Default)]
 struct Restarts {
     count: i64,
@@ -34,7 +34,7 @@ impl Restarts {
     }
 }
 
-fn ended(t: &Json) -> String {
+fn termination_reason(t: &Json) -> String {
     match (t.str_at("reason"), int(t, "signal")) {
         ("", 0) => format!("ExitCode:{}", int(t, "exitCode")),
         ("", s) => format!("Signal:{s}"),
@@ -42,7 +42,6 @@ fn ended(t: &Json) -> String {
     }
 }
 
-/// The cells of a Pod.
 pub(super) fn cells(pod: &Json, now: i64) -> Vec<Json> {
     let init = pod.items_at("spec.initContainers");
     let mut total = pod.items_at("spec.containers").len();
@@ -77,7 +76,7 @@ pub(super) fn cells(pod: &Json, now: i64) -> Vec<Json> {
         }
         let waiting = c.str_at("state.waiting.reason");
         reason = match terminated {
-            Some(t) => format!("Init:{}", ended(t)),
+            Some(t) => format!("Init:{}", termination_reason(t)),
             None if !waiting.is_empty() && waiting != "PodInitializing" => format!("Init:{waiting}"),
             None => format!("Init:{i}/{}", init.len()),
         };
@@ -94,7 +93,7 @@ pub(super) fn cells(pod: &Json, now: i64) -> Vec<Json> {
             if !waiting.is_empty() {
                 waiting.clone_into(&mut reason);
             } else if let Some(t) = has(c, "state.terminated") {
-                reason = ended(t);
+                reason = termination_reason(t);
                 if int(t, "exitCode") != 0 {
                     error.clone_from(&reason);
                 }
@@ -120,7 +119,7 @@ pub(super) fn cells(pod: &Json, now: i64) -> Vec<Json> {
             reason = "Terminating".to_owned();
         }
     }
-    let shown = if restarts.count != 0 && !restarts.last.is_empty() {
+    let restarts_text = if restarts.count != 0 && !restarts.last.is_empty() {
         let ago = super::since(&restarts.last, now);
         format!("{} ({} ago)", restarts.count, ago.as_str().unwrap_or(""))
     } else {
@@ -133,7 +132,7 @@ pub(super) fn cells(pod: &Json, now: i64) -> Vec<Json> {
         text(pod.str_at("metadata.name")),
         text(&format!("{ready}/{total}")),
         text(&reason),
-        text(&shown),
+        text(&restarts_text),
         age(pod, now),
         text(&none_if_empty(pod.str_at("status.podIPs[0].ip"))),
         text(&none_if_empty(pod.str_at("spec.nodeName"))),
@@ -142,7 +141,7 @@ pub(super) fn cells(pod: &Json, now: i64) -> Vec<Json> {
     ]
 }
 
-/// `conditions` of the row of a Pod that has ended.
+/// Returns the row conditions of a completed Pod.
 pub(super) fn row_condition(pod: &Json) -> Option<&'static str> {
     match pod.str_at("status.phase") {
         "Succeeded" => Some(

@@ -1,5 +1,5 @@
-//! Deployments and ReplicaSets: no status but through its subresource; the generation counts changes of the spec (a
-//! Deployment's also of its annotations, which its ReplicaSets copy).
+//! Strategies for Deployments and ReplicaSets. A spec change increments the generation, as does a change to a
+//! Deployment's annotations.
 
 use super::pod::drop_disabled;
 use super::{keep, same};

@@ -1,4 +1,4 @@
-//! Namespaces, Nodes, Secrets, ServiceAccounts and Services, and the kinds whose strategies prepare nothing.
+//! Strategies for Namespaces, Nodes, Secrets, ServiceAccounts, Services and Leases.
 
 use super::{keep, same};
 use apimachinery::object::Struct;
@@ -69,7 +69,7 @@ pub(super) fn update_service_account(new: &mut Struct, _: &Struct, _: &str) {
     names_only(new);
 }
 
-/// Of the secrets of an account only the names count.
+/// Reduces secret references to their names.
 fn names_only(s: &mut Struct) {
     for r in s.structs_at_mut("secrets") {
         let mut only = Struct::new(r.type_id());

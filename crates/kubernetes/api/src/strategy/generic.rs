@@ -1,12 +1,12 @@
-//! The kinds whose strategies follow one pattern: no status but through its subresource, and a generation that counts the
-//! changes of one part. What a kind does beside that is a function here.
+//! The generic strategy: status changes only through its subresource, and the generation tracks one field.
+//! Includes small per-kind additions.
 
 use super::pod::drop_disabled;
 use super::{keep, same};
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
 
-/// Kind, generation of a new object, the part whose changes the generation counts (none if empty).
+/// Kind, initial generation, and the field whose changes increment it (empty for none).
 const GENERATIONS: &[(&str, i64, &str)] = &[
     ("CSIDriver", 0, "spec"),
     ("CronJob", 1, "spec"),
@@ -41,7 +41,7 @@ fn generation(kind: &str) -> (i64, &'static str) {
     GENERATIONS.iter().find(|g| g.0 == kind).map_or((0, ""), |g| (g.1, g.2))
 }
 
-/// Where a kind has the template of its Pods.
+/// Returns the path of a kind's Pod template.
 fn template(kind: &str) -> &'static str {
     match kind {
         "CronJob" => "spec.jobTemplate.spec.template",
@@ -134,7 +134,7 @@ fn template_generation(s: &Struct) -> i64 {
     s.str_at(TEMPLATE_GENERATION).parse().unwrap_or(0)
 }
 
-/// The version that is stored is one that was stored.
+/// Adds a CRD's storage version to `status.storedVersions`.
 fn stored_version(s: &mut Struct) {
     let stored = s.structs_at("spec.versions").find(|v| v.bool_at("storage") == Some(true));
     let Some(name) = stored.map(|v| v.str_at("name").to_owned()) else { return };
@@ -156,7 +156,7 @@ fn local_service(s: &mut Struct, now: Time) {
     }
 }
 
-/// `dataSource` and `dataSourceRef` of a claim say the same; alone, `dataSource` can only be a claim or a snapshot.
+/// Syncs `dataSource` and `dataSourceRef`. On its own, `dataSource` must be a claim or a snapshot.
 fn data_sources(s: &mut Struct, old: Option<&Struct>) {
     let (source, reference) = ("spec.dataSource", "spec.dataSourceRef");
     let used = old.is_some_and(|o| o.has(source) || o.has(reference));
@@ -185,7 +185,7 @@ fn data_sources(s: &mut Struct, old: Option<&Struct>) {
     }
 }
 
-/// A Job selects its Pods by its own uid, unless it brings a selector.
+/// Generates a UID-based selector unless the Job has a manual one.
 fn job_selector(s: &mut Struct) {
     if s.bool_at("spec.manualSelector") == Some(true) {
         return;

@@ -1,11 +1,9 @@
-//! The part of the registry strategies that depends on nothing but the object: `PrepareForCreate` and
-//! `PrepareForUpdate` (status reset, generation, dropped fields) as pure functions on the versioned shape.
-//!
-//! One table holds the kinds with a strategy of their own; all others follow one pattern ([`others`]).
+//! `PrepareForCreate` and `PrepareForUpdate` of the registry strategies: resetting status, incrementing the
+//! generation and dropping disabled fields. Kinds without a dedicated strategy use the generic one.
 
 mod apps;
 mod core;
-mod others;
+mod generic;
 mod pod;
 
 use apimachinery::catalog::Gvk;
@@ -17,7 +15,7 @@ struct Strategy {
     group: &'static str,
     version: &'static str,
     kind: &'static str,
-    /// Object, now.
+    /// Takes the object and the current time.
     create: fn(&mut Struct, Time),
     /// New object, old object, subresource (`""`, `status`, …).
     update: fn(&mut Struct, &Struct, &str),
@@ -53,21 +51,21 @@ fn strategy(gvk: &Gvk) -> Option<&'static Strategy> {
     TABLE.iter().find(|s| s.group == gvk.group && s.version == gvk.version && s.kind == gvk.kind)
 }
 
-/// `PrepareForCreate`, the generation included; `now` is for the times of conditions.
+/// Prepares a new object. `now` is used for condition timestamps.
 pub fn prepare_for_create(gvk: &Gvk, obj: &mut Struct, now: Time) {
     match strategy(gvk) {
         Some(s) => (s.create)(obj, now),
-        None => others::create(&gvk.kind, obj, now),
+        None => generic::create(&gvk.kind, obj, now),
     }
 }
 
-/// What `rest.BeforeUpdate` does before it validates: the old generation, `PrepareForUpdate` (for the main resource
-/// or a subresource), then the metadata that no update changes.
+/// Prepares an update like `rest.BeforeUpdate`: restores the generation, runs `PrepareForUpdate`, then
+/// restores system-managed metadata.
 pub fn prepare_for_update(gvk: &Gvk, new: &mut Struct, old: &Struct, subresource: &str) {
     keep(new, old, "metadata.generation");
     match strategy(gvk) {
         Some(s) => (s.update)(new, old, subresource),
-        None => others::update(&gvk.kind, new, old, subresource),
+        None => generic::update(&gvk.kind, new, old, subresource),
     }
     if new.uid().is_empty() {
         keep(new, old, "metadata.uid");
@@ -83,7 +81,7 @@ pub fn prepare_for_update(gvk: &Gvk, new: &mut Struct, old: &Struct, subresource
     }
 }
 
-/// Makes the value at a path that of the old object (absent there: absent here).
+/// Copies the value at a path, or its absence, from the old object.
 fn keep(new: &mut Struct, old: &Struct, path: &str) {
     let value = match old.struct_at(path) {
         Some(s) => Some(Value::from(s.clone())),
@@ -99,7 +97,7 @@ fn keep(new: &mut Struct, old: &Struct, path: &str) {
     }
 }
 
-/// `metav1.ResetObjectMetaForStatus`: of the metadata only what may change through a status.
+/// Restores the metadata that a status update may not change (`ResetObjectMetaForStatus`).
 fn keep_meta_for_status(new: &mut Struct, old: &Struct) {
     for f in [
         "deletionTimestamp",

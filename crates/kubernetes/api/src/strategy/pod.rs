@@ -1,4 +1,4 @@
-//! Pods: the status of a new one, the generation, what belongs to which subresource, fields of features that are off.
+//! The Pod strategy and its subresource strategies (`pkg/registry/core/pod`).
 
 use super::{keep, keep_meta_for_status, same};
 use crate::resources::qos_class;

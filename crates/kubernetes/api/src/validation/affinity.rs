@@ -1,4 +1,4 @@
-//! Where a Pod may run: affinities, tolerations, topology spread, gates.
+//! Validates scheduling constraints: affinity, tolerations, topology spread and scheduling gates.
 
 use super::Errors;
 use super::options::Options;
@@ -129,7 +129,7 @@ fn node_requirement(out: &mut Errors, r: &Struct, allow_values: bool, path: &Pat
     }
 }
 
-/// Label values of the required node affinity that are none.
+/// Finds invalid label values in the required node affinity.
 pub(super) fn required_node_affinity_values(out: &mut Errors, spec: &Struct) {
     for t in spec.structs_at(&format!("affinity.nodeAffinity.{REQUIRED}.nodeSelectorTerms")) {
         for r in t.structs_at("matchExpressions") {
@@ -140,7 +140,7 @@ pub(super) fn required_node_affinity_values(out: &mut Errors, spec: &Struct) {
     }
 }
 
-/// Whether a selector of an affinity to Pods has a fault.
+/// Returns whether a Pod affinity selector has an invalid label value.
 pub(super) fn has_invalid_label_value(spec: &Struct) -> bool {
     let mut out = Errors::new();
     for side in SIDES {
@@ -349,7 +349,7 @@ pub(super) fn only_added_tolerations(
     tolerations(out, new.structs_at("spec.tolerations"), path, opts);
 }
 
-/// `validateOnlyDeletedSchedulingGates` (the original goes over a map; here in the order of the names)
+/// `validateOnlyDeletedSchedulingGates` (upstream goes over a map; here in the order of the names)
 pub(super) fn only_deleted_gates(out: &mut Errors, new: &Struct, old: &Struct, path: &Path) {
     let mut added: BTreeMap<&str, usize> = BTreeMap::new();
     for (i, g) in new.structs_at("spec.schedulingGates").enumerate() {
@@ -364,7 +364,7 @@ pub(super) fn only_deleted_gates(out: &mut Errors, new: &Struct, old: &Struct, p
     }
 }
 
-/// `validateNodeSelectorMutation`: a gated Pod may only get more.
+/// `validateNodeSelectorMutation`: a gated Pod may only add entries.
 pub(super) fn node_selector_mutation(out: &mut Errors, new: &Struct, old: &Struct, path: &Path) {
     let n = new.str_map_at("nodeSelector");
     if old.str_map_at("nodeSelector").iter().any(|(k, v)| n.get(k) != Some(v)) {

@@ -155,7 +155,7 @@ fn strategy(out: &mut Errors, s: &Struct, path: &Path) {
     }
 }
 
-/// The number before `%`; as Go's `Atoi` a number beyond 64 bits is the largest, with an error that is not looked at.
+/// Parses a percentage. Overflow saturates, because upstream ignores the error from `Atoi`.
 pub(super) fn percent(v: Option<&Value>) -> Option<i64> {
     let s = v?.as_str()?;
     if !is_valid_percent(s).is_empty() {
@@ -164,7 +164,7 @@ pub(super) fn percent(v: Option<&Value>) -> Option<i64> {
     Some(s.trim_end_matches('%').parse().unwrap_or(i64::MAX))
 }
 
-/// `getIntOrPercentValue`: a text that is no percentage counts as the number it is, or zero.
+/// `getIntOrPercentValue`: other strings are parsed as integers, defaulting to zero.
 pub(super) fn amount(v: Option<&Value>) -> i64 {
     percent(v).unwrap_or_else(|| match v {
         Some(Value::Int(n)) => *n,

@@ -98,7 +98,7 @@ pub(super) fn spec(out: &mut Errors, s: &Struct, path: &Path) {
             (!same).then_some("must match dataSourceRef")
         };
         if let Some(m) = m {
-            // The original shows the path as the bad value: a struct without exported fields.
+            // Upstream shows the path as the bad value: a struct without exported fields.
             out.push(FieldError::invalid(path, apimachinery::field::BadValue::Raw("{}".into()), m));
         }
     }

@@ -161,7 +161,7 @@ fn volume_devices(out: &mut Errors, c: &Struct, pod: &Pod, path: &Path) {
             Some(v) if !v.has("persistentVolumeClaim") && !v.has("ephemeral") => {
                 let t =
                     "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode";
-                // This error stands before that of a missing volume; there is at most one of the two.
+                // This error precedes the missing-volume error; at most one of them occurs.
                 out.push(FieldError::invalid(&name_path, name, t));
             }
             Some(_) => {}

@@ -101,7 +101,7 @@ pub(super) fn update_config_map(new: &Struct, old: &Struct, _: &str) -> Errors {
     out
 }
 
-/// What `immutable: true` forbids to change.
+/// Rejects changes to an object marked `immutable`.
 fn frozen(out: &mut Errors, new: &Struct, old: &Struct, fields: &[&str]) {
     if old.bool_at("immutable") != Some(true) {
         return;

@@ -1,4 +1,4 @@
-//! Events, of both groups: what core/v1 allows for old clients' sake, events.k8s.io/v1 does not.
+//! Validates Events. `events.k8s.io/v1` is stricter than `core/v1`.
 
 use super::Errors;
 use super::util::{dns_subdomain, object_meta, object_meta_update, qualified_name};

@@ -33,7 +33,7 @@ fn spec(out: &mut Errors, s: &Struct) {
     }
     let strategy = s.str_at("spec.strategy");
     if s.has("spec.strategy") {
-        // the original names the field twice
+        // upstream names the field twice
         let p = path.child("strategy").child("strategy");
         if !strategy.contains('/') {
             if strategy != "OldestEmulationVersion" {

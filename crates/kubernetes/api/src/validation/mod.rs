@@ -1,7 +1,7 @@
-//! Validation: which objects the API server refuses, with the fields, texts, bad values and order of the original
-//! (k8s.io/kubernetes/pkg/apis/*/validation, read on the v1 shape: there are no internal types here).
+//! Per-kind validation, with upstream's field paths, messages and error order (`pkg/apis/*/validation`). It
+//! runs on the versioned objects, since there are no internal types here.
 //!
-//! [`checked`] tells how far the rules of a kind go: whole; its usual mistakes ([`others`]); or its `ObjectMeta` alone.
+//! [`checked`] reports how completely each kind is validated.
 
 mod affinity;
 mod apps;
@@ -13,7 +13,6 @@ mod event;
 mod lease;
 mod node;
 mod options;
-mod others;
 mod pod;
 mod podmeta;
 mod podspec;
@@ -24,6 +23,7 @@ mod resize;
 mod resources;
 mod security;
 mod service;
+mod table_driven;
 mod util;
 mod volumes;
 mod volumes_legacy;
@@ -34,7 +34,7 @@ use apimachinery::meta::{name_is_path_segment, validate_object_meta, validate_ob
 use apimachinery::object::Struct;
 use apimachinery::schema::schema;
 
-/// What is found wrong, in the original's order.
+/// Validation errors, in upstream's order.
 pub type Errors = Vec<FieldError>;
 
 /// Rules of one kind: the strategy's `Validate` and `ValidateUpdate`.
@@ -77,49 +77,48 @@ fn rules(gvk: &Gvk) -> Option<&'static Rules> {
     TABLE.iter().find(|r| r.group == gvk.group && r.version == gvk.version && r.kind == gvk.kind)
 }
 
-/// How far the rules for a kind's own fields go.
+/// How completely a kind is validated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Checked {
-    /// As the original.
-    Whole,
-    /// The most usual mistakes are found, in the original's words.
-    Usual,
+pub enum Coverage {
+    /// The kind has a full port of upstream's validation.
+    Full,
+    /// Only common mistakes are detected.
+    Common,
     /// Only the structure and `ObjectMeta`.
     Structure,
 }
 
-/// How far the objects of a kind are checked.
-pub fn checked(gvk: &Gvk) -> Checked {
+/// Returns how completely a kind is validated.
+pub fn checked(gvk: &Gvk) -> Coverage {
     if rules(gvk).is_some() {
-        return Checked::Whole;
+        return Coverage::Full;
     }
     let ty = schema().kind(&gvk.group, &gvk.version, &gvk.kind);
-    if ty.is_some_and(|t| others::has(t.id)) { Checked::Usual } else { Checked::Structure }
+    if ty.is_some_and(|t| table_driven::has(t.id)) { Coverage::Common } else { Coverage::Structure }
 }
 
 fn namespaced(gvk: &Gvk) -> bool {
     by_kind(gvk).is_none_or(|r| r.namespaced)
 }
 
-/// What `rest.BeforeCreate` finds wrong with a prepared object: the kind's own rules, and only if they find
-/// nothing those that hold for every kind's metadata.
+/// Validates a new object like `rest.BeforeCreate`: the kind's rules first, then metadata if they pass.
 pub fn validate_create(gvk: &Gvk, obj: &Struct) -> Errors {
     let namespaced = namespaced(gvk);
-    let own = rules(gvk).map_or_else(|| others::create(obj, namespaced), |r| (r.create)(obj));
+    let own = rules(gvk).map_or_else(|| table_driven::create(obj, namespaced), |r| (r.create)(obj));
     if !own.is_empty() {
         return own;
     }
     validate_object_meta(obj, namespaced, name_is_path_segment, &Path::new("metadata"))
 }
 
-/// What `rest.BeforeUpdate` finds wrong with a prepared object: the metadata first, then the kind's own rules.
+/// Validates an update like `rest.BeforeUpdate`: metadata first, then the kind's rules.
 pub fn validate_update(gvk: &Gvk, new: &Struct, old: &Struct, subresource: &str) -> Errors {
     let path = Path::new("metadata");
     let mut out = validate_object_meta(new, namespaced(gvk), name_is_path_segment, &path);
     out.extend(validate_object_meta_update(new, old, &path));
     out.extend(match rules(gvk) {
         Some(r) => (r.update)(new, old, subresource),
-        None => others::update(new, old, namespaced(gvk), subresource),
+        None => table_driven::update(new, old, namespaced(gvk), subresource),
     });
     out
 }

@@ -82,7 +82,7 @@ pub(super) fn update(new: &Struct, old: &Struct, subresource: &str) -> Errors {
     out
 }
 
-/// A taint that stood in an annotation, and Pods to avoid: what former versions read.
+/// Validates the legacy taint and `preferAvoidPods` annotations.
 fn annotations(out: &mut Errors, s: &Struct) {
     let path = Path::new("metadata").child("annotations");
     let all = s.annotations();

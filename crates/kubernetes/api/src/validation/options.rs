@@ -1,4 +1,5 @@
-//! `PodValidationOptions`: what the old object's own faults allow, with the feature gates of 1.36 at their defaults.
+//! `PodValidationOptions`: rules relaxed because the old object already violates them. Assumes the default
+//! feature gates of 1.36.
 
 use super::affinity;
 use super::resources::{divides_huge_pages, has_indivisible};
@@ -9,7 +10,7 @@ use crate::resources;
 use apimachinery::field::Path;
 use apimachinery::object::Struct;
 
-/// Lists of containers in the order the original visits them.
+/// Lists of containers in the order upstream visits them.
 pub(super) const CONTAINER_LISTS: [&str; 3] = ["initContainers", "containers", "ephemeralContainers"];
 
 /// All containers with their paths.
@@ -42,7 +43,7 @@ pub(super) struct Options {
 }
 
 impl Options {
-    /// `GetValidationOptionsFromPodSpecAndMeta`: the old spec and the object that holds its metadata, if there are.
+    /// Derives the options from the old object, if any (`GetValidationOptionsFromPodSpecAndMeta`).
     pub fn new(is_pod: bool, old: Option<(&Struct, &Struct)>) -> Options {
         let mut o = Options { is_pod, only_recursive_selinux_change: true, ..Options::default() };
         let Some((spec, holder)) = old else { return o };

@@ -134,7 +134,7 @@ fn active_deadline(out: &mut Errors, new: &Struct, old: &Struct, path: &Path) ->
     }
 }
 
-/// Makes a field that of the old spec.
+/// Copies a field from the old spec.
 fn take(munged: &mut Struct, old: &Struct, name: &str) {
     match old.get(name) {
         Some(v) => {
@@ -146,8 +146,8 @@ fn take(munged: &mut Struct, old: &Struct, name: &str) {
     }
 }
 
-/// The new spec with everything that may change as in the old one; a gated Pod's node selector and node affinity are
-/// checked on the way.
+/// Returns the new spec with its mutable fields reset to the old values. Also validates changes to a gated
+/// Pod's node selector and affinity.
 fn munge(out: &mut Errors, new: &Struct, old: &Struct, path: &Path) -> Struct {
     let mut munged = new.clone();
     for list in ["containers", "initContainers"] {

@@ -1,4 +1,4 @@
-//! What a Pod's or template's annotations must hold, and what may become of them.
+//! Validates the annotations of Pods and Pod templates.
 
 use super::Errors;
 use super::affinity::tolerations;
@@ -61,7 +61,7 @@ pub(super) fn annotations(out: &mut Errors, holder: &Struct, spec: &Struct, path
     }
 }
 
-/// The tolerations that once stood in an annotation, as JSON of the internal type (names in any case).
+/// Validates the legacy tolerations annotation, whose JSON keys are case-insensitive.
 fn toleration_annotation(out: &mut Errors, text: &str, path: &Path, opts: &Options) {
     let mut list: Vec<Struct> = Vec::new();
     match Json::parse(text.as_bytes()) {
@@ -99,7 +99,7 @@ fn toleration_annotation(out: &mut Errors, text: &str, path: &Path, opts: &Optio
     tolerations(out, list.iter(), &path.child(TOLERATIONS), opts);
 }
 
-/// `ValidatePodSpecificAnnotationUpdates` (the original goes over maps; here in the order of the keys)
+/// `ValidatePodSpecificAnnotationUpdates` (upstream goes over maps; here in the order of the keys)
 pub(super) fn annotation_updates(out: &mut Errors, new: &Struct, old: &Struct, path: &Path, opts: &Options) {
     let (n, o) = (new.annotations(), old.annotations());
     for k in o.iter().filter(|(k, v)| n.get(*k) != Some(v)).map(|(k, _)| k) {
@@ -157,7 +157,7 @@ pub(super) fn profiles_match(out: &mut Errors, holder: &Struct, spec: &Struct, p
     }
 }
 
-/// Whether an annotation is of the field's type; an unknown type is told elsewhere.
+/// Returns whether an annotation matches the field's profile type. Unknown types are reported elsewhere.
 fn annotation_type(annotation: &str, profile_type: &str) -> bool {
     match profile_type {
         "Unconfined" => annotation == "unconfined",

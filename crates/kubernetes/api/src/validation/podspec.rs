@@ -225,7 +225,7 @@ fn hostname_override(out: &mut Errors, s: &Struct, path: &Path) {
     dns_subdomain(out, name, &p);
 }
 
-/// From `serviceAccountName` to `overhead`, in the original's order.
+/// From `serviceAccountName` to `overhead`, in upstream's order.
 fn names(out: &mut Errors, s: &Struct, path: &Path, opts: &Options) {
     let name = |out: &mut Errors, f: &str| {
         let v = s.str_at(f);

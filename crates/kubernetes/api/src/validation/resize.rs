@@ -1,4 +1,5 @@
-//! `ValidatePodResize`: only cpu and memory may change, none may go, and the quality of service stays.
+//! `ValidatePodResize`: only CPU and memory may change, neither may be removed, and the QoS class is
+//! immutable.
 
 use super::options::Options;
 use super::util::{named, object_meta_update};

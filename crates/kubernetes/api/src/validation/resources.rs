@@ -95,14 +95,14 @@ fn pod_resource_name(out: &mut Errors, name: &str, path: &Path) {
     }
 }
 
-/// A multiple of the page size that its name tells; true for other resources.
+/// Returns whether a huge page quantity is a multiple of its page size; true for other resources.
 pub(super) fn divides_huge_pages(name: &str, q: &Quantity) -> bool {
     let Some(size) = name.strip_prefix("hugepages-") else { return true };
     let Ok(size) = Quantity::parse(size) else { return false };
     size.sign() > 0 && size.milli_value() % 1000 == 0 && size.value() != 0 && q.value() % size.value() == 0
 }
 
-/// Whether a container asks for a part of a huge page.
+/// Returns whether a container requests a fraction of a huge page.
 pub(super) fn has_indivisible(c: &Struct) -> bool {
     ["resources.limits", "resources.requests"]
         .iter()

@@ -224,7 +224,6 @@ pub(super) fn host_sysctl(name: &str, spec: &Struct, path: &Path) -> Option<Fiel
     Some(FieldError::invalid(path, name, m))
 }
 
-/// Whether a text matches a pattern that stands in this file.
 fn is_match(cell: &'static OnceLock<Regex>, pattern: &str, text: &str) -> bool {
     cell.get_or_init(|| Regex::new(pattern).expect("a pattern of Windows user names")).is_match(text)
 }
@@ -245,13 +244,13 @@ fn windows_options(out: &mut Errors, w: &Struct, path: &Path) {
     }
     if w.has("runAsUserName") {
         let v = w.str_at("runAsUserName");
-        for m in user_name_faults(v) {
+        for m in user_name_errors(v) {
             out.push(FieldError::invalid(&path.child("runAsUserName"), named(v), m));
         }
     }
 }
 
-fn user_name_faults(name: &str) -> Vec<&'static str> {
+fn user_name_errors(name: &str) -> Vec<&'static str> {
     static NET_BIOS: OnceLock<Regex> = OnceLock::new();
     static DNS: OnceLock<Regex> = OnceLock::new();
     if name.is_empty() {
@@ -396,7 +395,7 @@ pub(super) fn windows(out: &mut Errors, spec: &Struct, path: &Path) {
     }
 }
 
-/// A seccomp profile in an annotation of former times (`ValidateSeccompProfile`).
+/// Validates a legacy seccomp annotation (`ValidateSeccompProfile`).
 pub(super) fn seccomp_annotation(out: &mut Errors, profile: &str, path: &Path) {
     match profile {
         "runtime/default" | "docker/default" | "unconfined" => {}

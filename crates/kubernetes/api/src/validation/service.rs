@@ -137,7 +137,7 @@ fn changed_families(out: &mut Errors, new: &Struct, old: &Struct) {
         out.push(FieldError::invalid(&path, list_value(new, "spec.ipFamilies"), m));
     }
     if !was.is_empty() && !is.is_empty() && was[0] != is[0] {
-        // the original shows the addresses here
+        // upstream shows the addresses here
         out.push(FieldError::invalid(&path, list_value(new, "spec.clusterIPs"), NO_CHANGE));
     }
     if down && is.len() == 1 {

@@ -1,4 +1,4 @@
-//! Checks that many kinds share, each appending what it finds.
+//! Checks shared by many kinds. Each appends to an error list.
 
 use super::Errors;
 use apimachinery::field::{BadValue, FieldError, Path};
@@ -10,7 +10,7 @@ use apimachinery::quantity::Quantity;
 /// `must be greater than or equal to 0`
 pub(super) const IS_NEGATIVE: &str = "must be greater than or equal to 0";
 
-/// A text of a named Go type: messages show it as JSON, not in Go's quotes.
+/// Formats a value of a named Go string type, which upstream prints as JSON.
 pub(super) fn named(s: &str) -> BadValue {
     BadValue::Raw(Json::Str(s.to_owned()).to_text())
 }
@@ -55,7 +55,7 @@ pub(super) fn non_negative_quantity(out: &mut Errors, q: &Quantity, path: &Path)
         out.push(FieldError::invalid(path, q.as_str(), IS_NEGATIVE));
     }
 }
-/// An empty text is `Required`; true if it is there.
+/// Reports an empty string as `Required`, and returns whether it is set.
 pub(super) fn required(out: &mut Errors, s: &Struct, name: &str, path: &Path) -> bool {
     let empty = s.str_at(name).is_empty();
     if empty {
@@ -63,7 +63,7 @@ pub(super) fn required(out: &mut Errors, s: &Struct, name: &str, path: &Path) ->
     }
     !empty
 }
-/// A named text that must be one of some, given in the order of the message; empty is like any other.
+/// Checks that a string is in an enumeration.
 pub(super) fn one_of(out: &mut Errors, value: &str, valid: &[&str], path: &Path) {
     if !valid.contains(&value) {
         out.push(FieldError::not_supported(path, named(value), valid));
@@ -77,7 +77,7 @@ pub(super) fn required_one_of(out: &mut Errors, value: &str, valid: &[&str], pat
         one_of(out, value, valid, path);
     }
 }
-/// Sums of children `a`, `b`.
+/// Appends two child segments to a path.
 pub(super) fn child2(path: &Path, a: &str, b: &str) -> Path {
     path.child(a).child(b)
 }
@@ -97,9 +97,9 @@ pub(super) fn immutable(out: &mut Errors, new: &Struct, old: &Struct, at: &str, 
     out.extend(meta::validate_immutable(n.as_ref(), o.as_ref(), path));
 }
 
-/// The finalizers' rules that core kinds have beside those of every kind: a name without a slash must be a standard one.
+/// Checks that unqualified finalizers are standard ones, as core kinds require.
 fn kube_finalizers(out: &mut Errors, obj: &Struct, path: &Path) {
-    // Definitions are no core kind: their own finalizer has no slash.
+    // CRDs are exempt: their own finalizer is unqualified.
     if obj.ty().name.starts_with("apiextensions/") {
         return;
     }

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const FILE_MODE: &str = "must be a number between 0 and 0777 (octal), both inclusive";
 
-/// Sources by volume name, of the volumes without faults.
+/// Sources of the valid volumes, by name.
 pub(super) type Sources<'a> = BTreeMap<&'a str, &'a Struct>;
 
 /// The name of the Pod whose volumes these are; empty for a template.
@@ -59,8 +59,8 @@ pub(super) fn validate<'a>(
 
 type Check = fn(&mut Errors, &Struct, &Path);
 
-/// Sources in the order they are looked at: JSON name, name in the error for a second source, name in the path of its
-/// own errors, check.
+/// Volume sources in validation order: JSON name, name in the duplicate-source error, path segment, and
+/// check.
 const SOURCES: &[(&str, &str, &str, Check)] = &[
     ("hostPath", "hostPath", "hostPath", host_path),
     ("gitRepo", "gitRepo", "gitRepo", legacy::git_repo),
@@ -267,7 +267,7 @@ pub(super) fn local_non_reserved_path(out: &mut Errors, target: &str, path: &Pat
     }
 }
 
-/// A number that must lie in `0..=255`, as partitions and logical units do.
+/// Checks that a partition or LUN is in `0..=255`.
 pub(super) fn byte(out: &mut Errors, n: i64, lo: i64, path: &Path) {
     if !(0..=255).contains(&n) {
         out.push(FieldError::invalid(path, n, inclusive_range_error(lo, 255)));

@@ -1,4 +1,4 @@
-//! Volume sources of single vendors and of former times.
+//! Validates deprecated and vendor-specific volume sources.
 
 use super::Errors;
 use super::util::{child2, dns_label, list_value, named, required};

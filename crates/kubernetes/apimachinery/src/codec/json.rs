@@ -1,5 +1,5 @@
-//! JSON → typed object with the rules and error texts of `sigs.k8s.io/json` (case-sensitive names, integers kept),
-//! and typed object → JSON as Go's `encoding/json` prints the structs.
+//! The JSON codec. Decoding follows `sigs.k8s.io/json` (case-sensitive names, integers preserved), including
+//! its error messages; encoding follows Go's `encoding/json`.
 
 pub use super::json_encode::{encode, to_text, to_vec, value_text};
 
@@ -14,7 +14,7 @@ use gocompat::strconv::quote;
 use gocompat::time::parse_duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// `?fieldValidation=`: what happens to unknown and duplicate fields.
+/// The `fieldValidation` parameter: how to handle unknown and duplicate fields.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum FieldValidation {
     /// Dropped silently.
@@ -22,12 +22,12 @@ pub enum FieldValidation {
     /// Dropped, one warning each (the server's default).
     #[default]
     Warn,
-    /// An error.
+    /// Rejected with an error.
     Strict,
 }
 
 impl FieldValidation {
-    /// The query parameter's value; empty is Warn.
+    /// Parses the query parameter; an empty value means `Warn`.
     pub fn parse(s: &str) -> Option<FieldValidation> {
         match s {
             "" | "Warn" => Some(FieldValidation::Warn),
@@ -38,10 +38,10 @@ impl FieldValidation {
     }
 }
 
-/// Why a JSON value is not an object of the kind; `Display` is the original's text.
+/// A JSON decoding error. `Display` matches upstream.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DecodeError {
-    /// A value does not fit its field, or the text is no JSON.
+    /// A syntax error, or a value of the wrong type.
     #[error("{0}")]
     Value(String),
     /// Unknown or duplicate fields under `Strict`, each as `unknown field "spec.foo"`.
@@ -52,29 +52,32 @@ pub enum DecodeError {
     NoKind(Gvk),
 }
 
-/// The problems strict decoding found (`unknown field "spec.foo"`), in order.
+/// Strict-decoding violations in input order, such as `unknown field "spec.foo"`.
 pub type Warnings = Vec<String>;
 
-/// Decodes a parsed JSON value as a kind. Under `Warn` the second result lists unknown fields (a `Json` holds no
-/// duplicates any more: use [`decode_text`] for those).
-pub fn decode(gvk: &Gvk, v: &Json, fv: FieldValidation) -> Result<(Struct, Warnings), DecodeError> {
-    decode_type(kind_type(gvk)?, v, None, fv)
+/// Decodes a JSON tree as `gvk`. A tree cannot hold duplicate fields; use [`decode_text`] to detect them.
+pub fn decode(gvk: &Gvk, v: &Json, validation: FieldValidation) -> Result<(Struct, Warnings), DecodeError> {
+    decode_type(kind_type(gvk)?, v, None, validation)
 }
 
-/// Decodes a JSON text as a kind: duplicate fields are seen, and raw extensions keep their bytes.
-pub fn decode_text(gvk: &Gvk, text: &[u8], fv: FieldValidation) -> Result<(Struct, Warnings), DecodeError> {
+/// Decodes JSON text as `gvk`, detecting duplicate fields and preserving the bytes of raw extensions.
+pub fn decode_text(
+    gvk: &Gvk,
+    text: &[u8],
+    validation: FieldValidation,
+) -> Result<(Struct, Warnings), DecodeError> {
     let node = parse_node(text).map_err(|e| DecodeError::Value(e.message))?;
-    decode_node(gvk, &node, text, fv)
+    decode_node(gvk, &node, text, validation)
 }
 
-/// As [`decode_text`] for a text parsed by [`parse_node`].
+/// Decodes `text` that [`parse_node`] has already parsed; otherwise like [`decode_text`].
 pub fn decode_node(
     gvk: &Gvk,
     n: &Node,
     text: &[u8],
-    fv: FieldValidation,
+    validation: FieldValidation,
 ) -> Result<(Struct, Warnings), DecodeError> {
-    decode_type(kind_type(gvk)?, n, Some(text), fv)
+    decode_type(kind_type(gvk)?, n, Some(text), validation)
 }
 
 fn kind_type(gvk: &Gvk) -> Result<TypeId, DecodeError> {
@@ -89,12 +92,12 @@ pub(crate) fn decode_type<T: JsonLike>(
     ty: TypeId,
     v: &T,
     source: Option<&[u8]>,
-    fv: FieldValidation,
+    validation: FieldValidation,
 ) -> Result<(Struct, Warnings), DecodeError> {
-    let mut d = Decoder::new(source, fv != FieldValidation::Ignore);
+    let mut d = Decoder::new(source, validation != FieldValidation::Ignore);
     let out = d.struct_into(ty, v, Struct::new(ty), schema().ty(ty).go_type);
     let out = d.finish(out)?;
-    if fv == FieldValidation::Strict && !d.strict_errors.is_empty() {
+    if validation == FieldValidation::Strict && !d.strict_errors.is_empty() {
         return Err(DecodeError::Strict(d.strict_errors));
     }
     Ok((out, d.strict_errors))
@@ -107,7 +110,7 @@ pub fn decode_kind(kind: &Kind, v: &Json) -> Result<Value, DecodeError> {
     Ok(d.finish(out)?.unwrap_or(Value::Null))
 }
 
-/// An error that ends decoding at once (an `UnmarshalJSON` failed).
+/// An error from a custom `UnmarshalJSON`, which aborts decoding.
 struct Abort(String);
 
 struct Decoder<'s> {
@@ -115,8 +118,8 @@ struct Decoder<'s> {
     strict: bool,
     strict_errors: Vec<String>,
     seen: BTreeSet<String>,
-    /// The first type error; decoding goes on behind it.
-    saved: Option<String>,
+    /// The first type error. Like Go, the decoder continues after it.
+    first_error: Option<String>,
     /// Path for strict errors: `spec.containers[0]`.
     path: String,
     /// Go's error context: the struct and the chain of field names
@@ -131,7 +134,7 @@ impl<'s> Decoder<'s> {
             strict,
             strict_errors: Vec::new(),
             seen: BTreeSet::new(),
-            saved: None,
+            first_error: None,
             path: String::new(),
             struct_name: "",
             stack: Vec::new(),
@@ -139,7 +142,7 @@ impl<'s> Decoder<'s> {
     }
 
     fn finish<R>(&mut self, out: Result<R, Abort>) -> Result<R, DecodeError> {
-        match (out, self.saved.take()) {
+        match (out, self.first_error.take()) {
             (Err(Abort(e)), _) | (Ok(_), Some(e)) => Err(DecodeError::Value(e)),
             (Ok(v), None) => Ok(v),
         }
@@ -156,8 +159,8 @@ impl<'s> Decoder<'s> {
             )
         }
     }
-    fn save(&mut self, e: String) {
-        self.saved.get_or_insert(e);
+    fn save_error(&mut self, e: String) {
+        self.first_error.get_or_insert(e);
     }
     fn strict_error(&mut self, what: &str, field: &str) {
         if self.strict_errors.len() >= 100 {
@@ -192,7 +195,7 @@ impl<'s> Decoder<'s> {
             View::Obj => {}
             other => {
                 let e = self.type_error(other.kind_name(), go_type);
-                self.save(e);
+                self.save_error(e);
                 return Ok(into);
             }
         }
@@ -242,7 +245,7 @@ impl<'s> Decoder<'s> {
         let null = matches!(v.view(), View::Null);
         match self.value(&f.kind, v, old, f.go_type, f.elem_go_type())? {
             Some(v) => into.set_id(f.id, v),
-            // A type error keeps what was there; null into a type of its own resets it.
+            // A type error keeps the previous value; null resets a type with a custom unmarshaler.
             None if null => {
                 into.remove_id(f.id);
             }
@@ -251,7 +254,7 @@ impl<'s> Decoder<'s> {
         Ok(())
     }
 
-    /// One value of a kind. `None`: it did not fit (the error is saved) or was null.
+    /// Decodes one value. Returns `None` for null, or after saving a type error.
     fn value<T: JsonLike>(
         &mut self,
         kind: &Kind,
@@ -278,7 +281,7 @@ impl<'s> Decoder<'s> {
                 });
             }
             Kind::Time | Kind::MicroTime | Kind::Duration | Kind::Quantity | Kind::IntOrString => {
-                return self.special(kind, v);
+                return self.custom_unmarshal(kind, v);
             }
             Kind::PropsOrArray(t) | Kind::PropsOrBool(t) | Kind::PropsOrStrings(t) => {
                 return self.props(kind, *t, v);
@@ -292,7 +295,7 @@ impl<'s> Decoder<'s> {
             (Kind::Bytes, View::Str(s)) => match base64_decode(s.as_bytes()) {
                 Ok(b) => Some(Value::Bytes(b)),
                 Err(e) => {
-                    self.save(e);
+                    self.save_error(e);
                     None
                 }
             },
@@ -300,7 +303,7 @@ impl<'s> Decoder<'s> {
             (Kind::Float64, View::Float(f)) if f.is_finite() => Some(Value::Double(f)),
             (Kind::Float64, View::Float(_)) => {
                 let e = self.type_error(&format!("number {}", self.number_text(v)), go_type);
-                self.save(e);
+                self.save_error(e);
                 None
             }
             (Kind::Bytes, View::Arr(items)) => Some(Value::Bytes(self.bytes(items))),
@@ -314,20 +317,20 @@ impl<'s> Decoder<'s> {
                 });
                 if n.is_none() {
                     let e = self.type_error(&format!("number {text}"), go_type);
-                    self.save(e);
+                    self.save_error(e);
                 }
                 n.map(Value::Int)
             }
             (_, other) => {
                 let e = self.type_error(other.kind_name(), go_type);
-                self.save(e);
+                self.save_error(e);
                 None
             }
         };
         Ok(value)
     }
 
-    /// `[]byte` as a list of numbers.
+    /// Decodes a `[]byte` written as an array of numbers.
     fn bytes<T: JsonLike>(&mut self, items: &[T]) -> Vec<u8> {
         let mut out = Vec::with_capacity(items.len());
         for v in items {
@@ -340,14 +343,14 @@ impl<'s> Decoder<'s> {
                 let what =
                     if text.is_empty() { v.view().kind_name().into() } else { format!("number {text}") };
                 let e = self.type_error(&what, "uint8");
-                self.save(e);
+                self.save_error(e);
                 0
             }));
         }
         out
     }
 
-    /// The literal of a number: as sent when the text is known, else as Go prints it.
+    /// Returns a number's source literal, or its Go formatting if there is no source text.
     fn number_text<T: JsonLike>(&self, v: &T) -> String {
         String::from_utf8_lossy(&v.raw(self.source)).into_owned()
     }
@@ -364,7 +367,7 @@ impl<'s> Decoder<'s> {
             View::Arr(a) => a,
             other => {
                 let e = self.type_error(other.kind_name(), go_type);
-                self.save(e);
+                self.save_error(e);
                 return Ok(None);
             }
         };
@@ -399,7 +402,7 @@ impl<'s> Decoder<'s> {
             View::Obj => {}
             other => {
                 let e = self.type_error(other.kind_name(), go_type);
-                self.save(e);
+                self.save_error(e);
                 return Ok(None);
             }
         }
@@ -430,8 +433,8 @@ impl<'s> Decoder<'s> {
         Ok(Some(Value::Map(out)))
     }
 
-    /// Types with an `UnmarshalJSON` of their own: their errors end decoding.
-    fn special<T: JsonLike>(&mut self, kind: &Kind, v: &T) -> Result<Option<Value>, Abort> {
+    /// Decodes a type that has a custom `UnmarshalJSON`.
+    fn custom_unmarshal<T: JsonLike>(&mut self, kind: &Kind, v: &T) -> Result<Option<Value>, Abort> {
         let want_string = |d: &Self, w: &str| Abort(d.type_error(w, "string"));
         Ok(Some(match (kind, v.view()) {
             (Kind::Duration, View::Null) => {
@@ -459,12 +462,12 @@ impl<'s> Decoder<'s> {
         }))
     }
 
-    /// The unions of apiextensions. Each decodes its value on its own, without this decoder's context.
+    /// Decodes a `JSONSchemaPropsOr…` union with a fresh decoder, so errors lack the outer context.
     fn props<T: JsonLike>(&mut self, kind: &Kind, ty: TypeId, v: &T) -> Result<Option<Value>, Abort> {
         let go = schema().ty(ty).go_type;
-        let alone = |d: &Self| Decoder::new(d.source, false);
-        let one = |d: &Self, v: &T| -> Result<Value, Abort> {
-            let mut inner = alone(d);
+        let fresh_decoder = |d: &Self| Decoder::new(d.source, false);
+        let decode_props = |d: &Self, v: &T| -> Result<Value, Abort> {
+            let mut inner = fresh_decoder(d);
             let s = inner.struct_into(ty, v, Struct::new(ty), go);
             match inner.finish(s) {
                 Ok(s) => Ok(Value::Struct(Box::new(s))),
@@ -472,11 +475,11 @@ impl<'s> Decoder<'s> {
             }
         };
         Ok(match (kind, v.view()) {
-            (_, View::Obj) => Some(one(self, v)?),
+            (_, View::Obj) => Some(decode_props(self, v)?),
             (Kind::PropsOrBool(_), View::Bool(b)) => Some(Value::Bool(b)),
             (Kind::PropsOrBool(_), _) => return Err(Abort("boolean or JSON schema expected".into())),
             (Kind::PropsOrArray(_), View::Arr(a)) => {
-                Some(Value::List(a.iter().map(|v| one(self, v)).collect::<Result<Vec<_>, _>>()?))
+                Some(Value::List(a.iter().map(|v| decode_props(self, v)).collect::<Result<Vec<_>, _>>()?))
             }
             (Kind::PropsOrStrings(_), View::Arr(a)) => {
                 let mut out = Vec::with_capacity(a.len());

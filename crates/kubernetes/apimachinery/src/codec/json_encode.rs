@@ -1,4 +1,4 @@
-//! Typed object → JSON, field by field as `encoding/json` prints the Go structs.
+//! Encodes objects as JSON, byte for byte like Go's `encoding/json`.
 
 use super::base64_encode;
 use crate::catalog::Gvk;
@@ -7,7 +7,7 @@ use crate::object::{Struct, Value};
 use crate::schema::{Field, Kind, Type, schema};
 use gocompat::time::format_duration;
 
-/// The object as a JSON value (what an unstructured client holds). A field with a broken raw extension in it is left out.
+/// Converts an object to its unstructured form, omitting fields that contain an invalid raw extension.
 pub fn encode(s: &Struct) -> Json {
     tree(s.ty(), Some(s)).unwrap_or_else(|_| {
         let field = |(f, v): (&Field, &Value)| Some((f.name.to_owned(), tree_value(&f.kind, v).ok()?));
@@ -15,7 +15,7 @@ pub fn encode(s: &Struct) -> Json {
     })
 }
 
-/// What the text of [`Printer::object`] says, as a value.
+/// Builds the tree equivalent of [`Encoder::object`].
 fn tree(t: &'static Type, s: Option<&Struct>) -> Result<Json, JsonError> {
     let mut members = Map::new();
     for f in &t.fields {
@@ -50,41 +50,41 @@ fn tree_value(kind: &Kind, v: &Value) -> Result<Json, JsonError> {
             Json::Obj(m.iter().map(member).collect::<Result<_, _>>()?)
         }
         Value::Struct(s) => tree(s.ty(), Some(s))?,
-        // Scalars whose text has a form of its own.
+        // Scalars with a custom JSON encoding.
         v => {
             let mut text = Vec::new();
-            Printer { out: &mut text }.value(kind, v);
+            Encoder { out: &mut text }.value(kind, v);
             Json::parse(&text)?
         }
     })
 }
 
-/// The compact text with fields in Go's struct order, as the API server sends and stores it (no final newline).
+/// Encodes compact JSON in Go field order, without a trailing newline.
 pub fn to_text(s: &Struct) -> Vec<u8> {
     let mut out = Vec::with_capacity(1024);
-    Printer { out: &mut out }.object(s.ty(), Some(s), None);
+    Encoder { out: &mut out }.object(s.ty(), Some(s), None);
     out
 }
 
-/// As [`to_text`] with apiVersion and kind set to a kind.
+/// Encodes like [`to_text`], overriding `apiVersion` and `kind`.
 pub fn to_vec(gvk: &Gvk, s: &Struct) -> Vec<u8> {
     let mut out = Vec::with_capacity(1024);
-    Printer { out: &mut out }.object(s.ty(), Some(s), Some(gvk));
+    Encoder { out: &mut out }.object(s.ty(), Some(s), Some(gvk));
     out
 }
 
-/// One value's text, without its field: as `json.Marshal` prints it.
+/// Encodes a single value like `json.Marshal`.
 pub fn value_text(v: &Value) -> String {
     let mut out = Vec::new();
-    Printer { out: &mut out }.value(&Kind::Str, v);
+    Encoder { out: &mut out }.value(&Kind::Str, v);
     String::from_utf8_lossy(&out).into_owned()
 }
 
-struct Printer<'a> {
+struct Encoder<'a> {
     out: &'a mut Vec<u8>,
 }
 
-impl Printer<'_> {
+impl Encoder<'_> {
     fn object(&mut self, t: &'static Type, s: Option<&Struct>, gvk: Option<&Gvk>) {
         self.out.push(b'{');
         let mut first = true;
@@ -114,7 +114,7 @@ impl Printer<'_> {
         self.out.push(b'}');
     }
 
-    /// The zero value of a field that is no pointer.
+    /// Writes the zero value of a non-pointer field.
     fn zero(&mut self, kind: &Kind) {
         match kind {
             Kind::Struct(t) => self.object(schema().ty(*t), None, None),
@@ -172,7 +172,7 @@ impl Printer<'_> {
     }
 }
 
-/// Kinds whose zero value prints as `null` although they are no pointers.
+/// Returns whether the zero value encodes as `null` even in a non-pointer field.
 fn zero_is_null(kind: &Kind) -> bool {
     matches!(
         kind,
@@ -186,7 +186,7 @@ fn zero_is_null(kind: &Kind) -> bool {
     )
 }
 
-/// What "omitempty" and "omitzero" leave out.
+/// Returns whether `omitempty` or `omitzero` drops the field.
 fn omitted(f: &Field, v: Option<&Value>) -> bool {
     if !f.omitempty && !f.omitzero {
         return false;
@@ -194,7 +194,7 @@ fn omitted(f: &Field, v: Option<&Value>) -> bool {
     match v {
         None if f.pointer => f.omitempty || f.omitzero,
         None => match f.kind {
-            // "omitempty" does not know empty structs.
+            // `omitempty` never omits a struct.
             Kind::Time | Kind::MicroTime => f.omitzero,
             Kind::Struct(_)
             | Kind::Duration
@@ -219,7 +219,7 @@ fn omitted(f: &Field, v: Option<&Value>) -> bool {
     }
 }
 
-/// `encoding/json` compacts what a `MarshalJSON` gives and escapes HTML characters in it.
+/// Compacts and HTML-escapes raw JSON, as `encoding/json` does with the output of `MarshalJSON`.
 fn compact_raw(raw: &[u8], out: &mut Vec<u8>) {
     let mut in_string = false;
     let mut i = 0;

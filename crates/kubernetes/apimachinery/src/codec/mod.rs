@@ -1,6 +1,5 @@
-//! The codecs: JSON and Kubernetes protobuf, both driven by the schema, and the byte ranges of fields.
+//! Schema-driven JSON and protobuf codecs, and the mapping from encoded bytes to fields.
 
-pub mod cut;
 pub mod json;
 mod json_encode;
 pub mod proto;
@@ -8,9 +7,10 @@ mod proto_encode;
 pub mod spans;
 #[cfg(test)]
 mod tests;
+pub mod truncated;
 pub mod unstructured;
 
-/// `base64.StdEncoding.DecodeString`: carriage returns and newlines are skipped; the error is Go's text.
+/// Decodes like Go's `base64.StdEncoding`, skipping line breaks. The error is upstream's message text.
 pub fn base64_decode(s: &[u8]) -> Result<Vec<u8>, String> {
     let corrupt = |i: usize| Err(format!("illegal base64 data at input byte {i}"));
     let mut out = Vec::with_capacity(s.len() / 4 * 3);
@@ -77,7 +77,7 @@ pub fn base64_decode(s: &[u8]) -> Result<Vec<u8>, String> {
     Ok(out)
 }
 
-/// Standard base64 with padding.
+/// Encodes as standard base64 with padding.
 pub fn base64_encode(b: &[u8]) -> String {
     const T: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     let mut out = String::with_capacity(b.len().div_ceil(3) * 4);

@@ -1,7 +1,12 @@
-//! Kubernetes protobuf: the `k8s\0` envelope and the rules of the gogo-generated code, byte for byte.
+//! The Kubernetes protobuf encoding, in which built-in objects are stored in etcd.
 //!
-//! Fields in ascending numbers; scalars, strings and structs that are no pointers are always written, even when
-//! zero; maps sorted by key bytes; repeated scalars unpacked; unknown fields dropped when reading.
+//! ```text
+//! "k8s\0" ‖ runtime.Unknown { 1: TypeMeta { apiVersion, kind }, 2: the object, 3: "", 4: "" }
+//! ```
+//!
+//! The output matches upstream's generated code: fields are written in ascending number, non-pointer fields
+//! are written even when zero, maps are sorted by key, and repeated scalars are unpacked. Decoding drops
+//! unknown fields.
 
 pub use super::proto_encode::{encode, put_varint};
 
@@ -20,19 +25,19 @@ pub(super) const FIXED64: u64 = 1;
 pub(super) const LEN: u64 = 2;
 const FIXED32: u64 = 5;
 
-/// Why bytes are no object; `Display` is the original's text.
+/// A protobuf decoding error. `Display` matches upstream.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ProtoError {
-    /// No bytes at all.
+    /// The input is empty.
     #[error("empty data")]
     Empty,
     /// The bytes do not begin with [`MAGIC`].
     #[error("provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]")]
     NoMagic,
-    /// [`MAGIC`] and nothing behind it.
+    /// Nothing follows [`MAGIC`].
     #[error("empty body")]
     EmptyBody,
-    /// Go's `io.ErrUnexpectedEOF`: a value goes on after the end.
+    /// `io.ErrUnexpectedEOF`: the input ends inside a value.
     #[error("unexpected EOF")]
     UnexpectedEof,
     /// `ErrIntOverflowGenerated`: a varint of more than 64 bits.
@@ -41,24 +46,24 @@ pub enum ProtoError {
     /// `ErrInvalidLengthGenerated`: a length that is negative as an int64.
     #[error("proto: negative length found during unmarshaling")]
     NegativeLength,
-    /// A known field in another wire type than the schema's; with its Go name.
+    /// A known field has the wrong wire type. Holds the wire type and the field name.
     #[error("proto: wrong wireType = {0} for field {1}")]
     WireType(u64, &'static str),
-    /// A field number of 0 or below; with the message's name and the whole tag.
+    /// A field number is not positive. Holds the message name, the number and the raw tag.
     #[error("proto: {0}: illegal tag {1} (wire type {2})")]
     IllegalTag(&'static str, i64, u64),
-    /// A wire type that begins no value: 4, 6 or 7.
+    /// Wire type 4, 6 or 7.
     #[error("proto: illegal wireType {0}")]
     IllegalWireType(u64),
     /// `runtime.NewNotRegisteredErrForKind`: the envelope names a kind that the schema lacks.
     #[error("no kind \"{}\" is registered for version \"{}\" in scheme \"pkg/runtime/scheme.go:111\"", .0.kind, .0.api_version())]
     NoKind(Gvk),
-    /// A field's own decoder refused its bytes; or a limit of ours, which says so.
+    /// A field has invalid content, or the nesting limit is exceeded.
     #[error("{0}")]
     Value(String),
 }
 
-/// The bytes of a message, read from the front.
+/// A cursor over an encoded message.
 pub(super) struct Reader<'a> {
     pub b: &'a [u8],
     pub at: usize,
@@ -96,7 +101,7 @@ impl<'a> Reader<'a> {
         self.at += n;
         Ok(b)
     }
-    /// Field number and wire type; `None` at the end.
+    /// Reads a field number and wire type, or returns `None` at the end of the message.
     pub fn tag(&mut self, message: &'static str) -> Result<Option<(u32, u64)>, ProtoError> {
         if self.at >= self.b.len() {
             return Ok(None);
@@ -131,19 +136,19 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// `runtime.Unknown`: what stands around an object's message.
+/// The `runtime.Unknown` message that wraps an encoded object.
 pub struct Envelope<'a> {
-    /// apiVersion and kind, which the object's own message does not have.
+    /// The object's type, which the inner message does not record.
     pub gvk: Gvk,
     /// The object's message.
     pub raw: &'a [u8],
-    /// Empty: `raw` is not compressed. Kubernetes leaves it so.
+    /// Always empty in practice, meaning uncompressed.
     pub content_encoding: String,
-    /// Empty: `raw` is protobuf. Kubernetes leaves it so.
+    /// Always empty in practice, meaning protobuf.
     pub content_type: String,
 }
 
-/// Reads the envelope only; the object in it may be anything.
+/// Decodes the envelope without decoding the object inside it.
 pub fn envelope(data: &[u8]) -> Result<Envelope<'_>, ProtoError> {
     if data.is_empty() {
         return Err(ProtoError::Empty);
@@ -185,7 +190,7 @@ pub fn envelope(data: &[u8]) -> Result<Envelope<'_>, ProtoError> {
     Ok(out)
 }
 
-/// Decodes a stored value: the kind from its envelope and the object, with apiVersion and kind set in it.
+/// Decodes a stored value, setting the object's `apiVersion` and `kind` from the envelope.
 pub fn decode(data: &[u8]) -> Result<(Gvk, Struct), ProtoError> {
     let e = envelope(data)?;
     let t = schema()
@@ -196,14 +201,14 @@ pub fn decode(data: &[u8]) -> Result<(Gvk, Struct), ProtoError> {
     Ok((e.gvk, s))
 }
 
-/// Decodes a message without its envelope; fields that the type lacks are dropped.
+/// Decodes a bare message, dropping unknown fields.
 pub fn decode_message(ty: TypeId, b: &[u8]) -> Result<Struct, ProtoError> {
     let mut s = Struct::new(ty);
     merge(&mut s, &schema().ty(ty).steps, b, 0)?;
     Ok(s)
 }
 
-/// Go's generated code has no depth limit; ours keeps the stack of a WebAssembly module safe.
+/// Protects the small WebAssembly stack. Upstream has no limit.
 const MAX_DEPTH: u32 = 500;
 
 fn text(b: &[u8]) -> String {
@@ -216,7 +221,7 @@ fn merge(s: &mut Struct, list: &'static [ProtoStep], b: &[u8], depth: u32) -> Re
     }
     let t = s.ty();
     let mut r = Reader { b, at: 0 };
-    // Fields come in ascending order from Go's encoder: look on from where the last one was.
+    // Fields normally arrive in ascending order, so resume the search at the previous match.
     let mut at = 0;
     while let Some((n, wire)) = r.tag(t.go_name())? {
         let number = |i: usize| match &list[i] {
@@ -305,12 +310,12 @@ fn read(
     name: &'static str,
     depth: u32,
 ) -> Result<Value, ProtoError> {
-    let want = match kind {
+    let expected = match kind {
         Kind::Bool | Kind::Int32 | Kind::Int64 | Kind::UInt32 | Kind::UInt64 => VARINT,
         Kind::Float64 => FIXED64,
         _ => LEN,
     };
-    if wire != want {
+    if wire != expected {
         return Err(ProtoError::WireType(wire, name));
     }
     Ok(match kind {
@@ -332,23 +337,23 @@ fn read(
             merge(&mut s, &schema().ty(*t).steps, r.bytes()?, depth + 1)?;
             Value::Struct(s)
         }
-        k => special(k, r.bytes()?, depth)?,
+        k => read_custom(k, r.bytes()?, depth)?,
     })
 }
 
-/// The messages of types with an encoding of their own.
-fn special(kind: &Kind, b: &[u8], depth: u32) -> Result<Value, ProtoError> {
+/// Decodes a type that has a custom protobuf encoding.
+fn read_custom(kind: &Kind, b: &[u8], depth: u32) -> Result<Value, ProtoError> {
     let empty = b.is_empty();
     let mut r = Reader { b, at: 0 };
-    let (mut ints, mut texts): ([i64; 3], BTreeMap<u32, Vec<Vec<u8>>>) = ([0; 3], BTreeMap::new());
+    let (mut ints, mut payloads): ([i64; 3], BTreeMap<u32, Vec<Vec<u8>>>) = ([0; 3], BTreeMap::new());
     while let Some((n, w)) = r.tag("Message")? {
         match (n, w) {
             (1..=2, VARINT) => ints[n as usize] = r.varint()? as i64,
-            (_, LEN) => texts.entry(n).or_default().push(r.bytes()?.to_vec()),
+            (_, LEN) => payloads.entry(n).or_default().push(r.bytes()?.to_vec()),
             (_, w) => r.skip(w)?,
         }
     }
-    let mut last = |n: u32| texts.remove(&n).and_then(|mut v| v.pop());
+    let mut last = |n: u32| payloads.remove(&n).and_then(|mut v| v.pop());
     Ok(match kind {
         Kind::Time | Kind::MicroTime if empty => Value::Time(Time::ZERO),
         Kind::Time => Value::Time(Time { secs: ints[1], nanos: 0 }),
@@ -369,7 +374,7 @@ fn special(kind: &Kind, b: &[u8], depth: u32) -> Result<Value, ProtoError> {
         Kind::IntOrString => Value::Int(i64::from(ints[2] as i32)),
         Kind::RawExtension | Kind::FieldsV1 | Kind::Json => Value::Raw(last(1).unwrap_or_default()),
         Kind::WrappedList(e) => {
-            let items = texts.remove(&1).unwrap_or_default();
+            let items = payloads.remove(&1).unwrap_or_default();
             let items = items.into_iter().map(|b| match **e {
                 Kind::Str => Ok(Value::Str(text(&b))),
                 _ => Err(ProtoError::Value("not modelled here: a wrapped list of other than strings".into())),
@@ -377,26 +382,26 @@ fn special(kind: &Kind, b: &[u8], depth: u32) -> Result<Value, ProtoError> {
             Value::List(items.collect::<Result<Vec<_>, _>>()?)
         }
         Kind::PropsOrArray(t) | Kind::PropsOrBool(t) | Kind::PropsOrStrings(t) => {
-            let one = |b: &[u8]| -> Result<Value, ProtoError> {
+            let decode_props = |b: &[u8]| -> Result<Value, ProtoError> {
                 let mut s = Struct::new(*t);
                 merge(&mut s, &schema().ty(*t).steps, b, depth + 1)?;
                 Ok(Value::Struct(Box::new(s)))
             };
             let schema_number = if matches!(kind, Kind::PropsOrBool(_)) { 2 } else { 1 };
             if let Some(b) = last(schema_number) {
-                return one(&b);
+                return decode_props(&b);
             }
             match kind {
                 Kind::PropsOrBool(_) => Value::Bool(ints[1] != 0),
                 Kind::PropsOrStrings(_) => Value::List(
-                    texts.remove(&2).unwrap_or_default().iter().map(|b| Value::Str(text(b))).collect(),
+                    payloads.remove(&2).unwrap_or_default().iter().map(|b| Value::Str(text(b))).collect(),
                 ),
                 _ => Value::List(
-                    texts
+                    payloads
                         .remove(&2)
                         .unwrap_or_default()
                         .iter()
-                        .map(|b| one(b))
+                        .map(|b| decode_props(b))
                         .collect::<Result<Vec<_>, _>>()?,
                 ),
             }

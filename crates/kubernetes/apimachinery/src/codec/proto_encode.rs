@@ -1,11 +1,11 @@
-//! Typed object → protobuf, byte for byte as the gogo-generated code writes it.
+//! Encodes objects as protobuf, byte for byte like upstream's generated code.
 
 use super::proto::{FIXED64, LEN, MAGIC, VARINT};
 use crate::catalog::Gvk;
 use crate::object::{Struct, Value};
 use crate::schema::{Field, Kind, ProtoStep, Type, schema};
 
-/// The stored form of an object: magic, then `runtime.Unknown` around the object's message.
+/// Encodes an object for storage: the magic bytes, then a `runtime.Unknown` envelope around the message.
 pub fn encode(gvk: &Gvk, s: &Struct) -> Vec<u8> {
     let mut out = Vec::with_capacity(512);
     out.extend_from_slice(&MAGIC);
@@ -42,7 +42,7 @@ fn int_field(out: &mut Vec<u8>, number: u32, v: i64) {
     put_varint(out, v as u64);
 }
 
-/// A length-delimited field whose content is written in place and then given its length.
+/// Writes a length-delimited field in place, then backfills its length.
 fn len_field(out: &mut Vec<u8>, number: u32, body: impl FnOnce(&mut Vec<u8>)) {
     tag(out, number, LEN);
     let at = out.len();
@@ -70,7 +70,7 @@ fn steps(out: &mut Vec<u8>, list: &[ProtoStep], s: &Struct) {
     }
 }
 
-/// The always-written zero fields of a struct that is not set.
+/// Writes the non-pointer fields of an unset struct as zero values.
 fn zero_steps(out: &mut Vec<u8>, list: &[ProtoStep], t: &Type) {
     for step in list {
         match step {
@@ -191,7 +191,7 @@ fn value(out: &mut Vec<u8>, number: u32, kind: &Kind, v: &Value) {
                 }
             }
         }),
-        // A value whose kind the setters would have refused.
+        // Only an unchecked setter can store a value of the wrong kind.
         _ => zero(out, number, kind),
     }
 }

@@ -1,7 +1,7 @@
-//! Which bytes of a stored value belong to which field: a walk over finished bytes, driven by the schema.
+//! Maps the bytes of an encoded object to its fields.
 
 use super::proto::{MAGIC, ProtoError, Reader, envelope};
-use crate::json::{NodeKind, PathElem, append_path, parse_node};
+use crate::json::{JsonError, NodeKind, PathElem, append_path, parse_node};
 use crate::schema::{Kind, ProtoStep, TypeId, schema};
 use std::ops::Range;
 
@@ -10,38 +10,38 @@ use std::ops::Range;
 pub struct FieldSpan {
     /// `spec.containers[0].image`, `metadata.labels["a.b/c"]`; empty for the envelope and the object as a whole
     pub path: String,
-    /// The message's own word for the part: a field name, `key`, `value`, `magic`, `typeMeta`, `raw`, or the Go name
-    /// of an inlined struct (whose path is its parent's).
+    /// Name of this part: a field name, `key`, `value`, `magic`, `typeMeta`, `raw`, or the Go name of an
+    /// inlined struct (which shares its parent's path).
     pub label: &'static str,
     /// Protobuf field number; 0 where there is none.
     pub number: u32,
-    /// Wire type: 0 varint, 1 eight bytes, 2 length and bytes, 5 four bytes.
+    /// Wire type: 0 varint, 1 fixed64, 2 length-delimited, 5 fixed32.
     pub wire: u8,
     /// The tag; in JSON the key with its quotes.
     pub tag: Range<usize>,
-    /// The length; an empty range where there is none.
+    /// The length prefix; empty if the field has none.
     pub len: Range<usize>,
     /// The content, without tag and length.
     pub value: Range<usize>,
-    /// How many spans it lies in; 0: the envelope.
+    /// Nesting depth; 0 for the fields of the envelope.
     pub depth: u16,
 }
 
 impl FieldSpan {
-    /// Tag, length and content together.
+    /// Returns the range that covers tag, length and content.
     pub fn whole(&self) -> Range<usize> {
         self.tag.start..self.value.end
     }
 }
 
-/// The spans of a stored value: protobuf in its envelope, or JSON. In the order of the bytes, parents first.
+/// Returns the spans of a protobuf or JSON value in byte order, parents before children.
 pub fn spans(data: &[u8]) -> Result<Vec<FieldSpan>, ProtoError> {
     if !data.starts_with(&MAGIC) && data.iter().find(|c| !c.is_ascii_whitespace()) == Some(&b'{') {
-        return json_spans(data).map_err(ProtoError::Value);
+        return json_spans(data).map_err(|e| ProtoError::Value(e.message));
     }
     let e = envelope(data)?;
     let ty = schema().kind(&e.gvk.group, &e.gvk.version, &e.gvk.kind).map(|t| t.id);
-    let mut w = Walk { data, out: Vec::new() };
+    let mut w = SpanCollector { data, out: Vec::new() };
     w.push("", "magic", 0, 2, [0, 0, 0, 4], 0);
     let mut r = Reader { b: data, at: 4 };
     while let Some((n, wire, start, tag_end)) = w.tag(&mut r)? {
@@ -70,9 +70,9 @@ pub fn spans(data: &[u8]) -> Result<Vec<FieldSpan>, ProtoError> {
     Ok(w.out)
 }
 
-/// The spans of a JSON document: `tag` is the key, `value` the value's text.
-pub fn json_spans(text: &[u8]) -> Result<Vec<FieldSpan>, String> {
-    let node = parse_node(text).map_err(|e| e.message)?;
+/// Returns the spans of a JSON document, with each key as the `tag`.
+pub fn json_spans(text: &[u8]) -> Result<Vec<FieldSpan>, JsonError> {
+    let node = parse_node(text)?;
     let mut out = Vec::new();
     walk_json(&node, String::new(), "", 0..0, 0, &mut out);
     Ok(out)
@@ -115,13 +115,13 @@ fn walk_json(
     }
 }
 
-struct Walk<'a> {
+struct SpanCollector<'a> {
     data: &'a [u8],
     out: Vec<FieldSpan>,
 }
 
-impl Walk<'_> {
-    /// `at`: start, end of the tag, start and end of the content.
+impl SpanCollector<'_> {
+    /// Records a span. `at` holds the tag's start and end, then the content's start and end.
     fn push(&mut self, path: &str, label: &'static str, number: u32, wire: u64, at: [usize; 4], depth: u16) {
         self.out.push(FieldSpan {
             path: path.to_string(),
@@ -140,7 +140,7 @@ impl Walk<'_> {
         Ok(r.tag("Message")?.map(|(n, w)| (n, w, start, r.at)))
     }
 
-    /// Start and end of the content behind a tag.
+    /// Skips the content after a tag and returns its start and end.
     fn content(&self, r: &mut Reader<'_>, wire: u64) -> Result<(usize, usize), ProtoError> {
         if wire == 2 {
             let b = r.bytes()?;
@@ -200,14 +200,14 @@ impl Walk<'_> {
                         k => k,
                     };
                     self.push(&p, f.name, n, wire, at, depth);
-                    self.inside(kind, a, b, &p, depth)?;
+                    self.descend(kind, a, b, &p, depth)?;
                 }
             }
         }
         Ok(())
     }
 
-    fn inside(&mut self, kind: &Kind, a: usize, b: usize, path: &str, depth: u16) -> Result<(), ProtoError> {
+    fn descend(&mut self, kind: &Kind, a: usize, b: usize, path: &str, depth: u16) -> Result<(), ProtoError> {
         if let Kind::Struct(ty) = kind {
             return self.message(*ty, &schema().ty(*ty).steps, a, b, path, depth + 1);
         }
@@ -240,7 +240,7 @@ impl Walk<'_> {
         for (n, wire, at) in parts {
             self.push(&p, if n == 1 { "key" } else { "value" }, n, wire, at, depth + 1);
             if n == 2 {
-                self.inside(elem, at[2], at[3], &p, depth + 1)?;
+                self.descend(elem, at[2], at[3], &p, depth + 1)?;
             }
         }
         Ok(())

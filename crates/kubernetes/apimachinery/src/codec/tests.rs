@@ -18,7 +18,7 @@ fn strict(v: &str, k: &str, text: &str) -> String {
 }
 
 #[test]
-fn a_config_map_both_ways() {
+fn config_map_round_trips() {
     let bytes = unhex(CM);
     let (g, s) = proto::decode(&bytes).unwrap();
     assert_eq!(g, gvk("v1", "ConfigMap"));
@@ -48,7 +48,7 @@ fn spans_cover_the_bytes() {
     assert_eq!(text("metadata.managedFields[0].manager"), "kubectl-create");
     let f = s.iter().find(|f| f.path == "data.a" && f.label == "value").unwrap();
     assert_eq!(&bytes[f.value.clone()], b"1");
-    // Every byte but none twice at the deepest level; the innermost span of each is found.
+    // Every byte is covered by a span.
     assert!((0..bytes.len()).all(|i| innermost(i).is_some()));
     assert_eq!(innermost(3).unwrap().label, "magic");
     assert_eq!(innermost(bytes.len() - 1).unwrap().label, "contentType");
@@ -137,7 +137,7 @@ fn type_errors() {
 fn broken_protobuf_is_an_error() {
     let bytes = unhex(CM);
     for n in 0..bytes.len() - 4 {
-        // A cut at a field's end is valid for Go as well; none may panic.
+        // Truncation at a field boundary is valid, so only check that nothing panics.
         let _ = proto::decode(&bytes[..n]);
         let _ = spans::spans(&bytes[..n]);
     }

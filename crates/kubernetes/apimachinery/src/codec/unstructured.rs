@@ -1,11 +1,11 @@
-//! What is wrong with a value of the wrong type when it does not come from a text: the words of
-//! `runtime.DefaultUnstructuredConverter`, which strategic merge patches go through.
+//! Type errors of `runtime.DefaultUnstructuredConverter`, which converts the result of a strategic merge
+//! patch.
 
 use crate::json::Json;
 use crate::schema::{Kind, Type, schema};
 
-/// The first value, in the order of the type's fields, that its field cannot hold.
-pub fn fault(ty: &Type, json: &Json) -> Option<String> {
+/// Returns upstream's message for the first field, in declaration order, whose value has the wrong type.
+pub fn conversion_error(ty: &Type, json: &Json) -> Option<String> {
     let Json::Obj(map) = json else { return Some(format!("cannot restore struct from: {}", go_kind(json))) };
     ty.fields.iter().find_map(|f| value(&f.kind, f.go_type, f.elem_go_type(), map.get(f.name)?))
 }
@@ -24,16 +24,16 @@ fn go_kind(json: &Json) -> &'static str {
 
 fn value(kind: &Kind, go_type: &str, elem: &str, json: &Json) -> Option<String> {
     let convert = || Some(format!("cannot convert {} to {go_type}", go_kind(json)));
-    let foreign = |kind: &str| Some(format!("unrecognized type: {kind}"));
+    let unrecognized = |kind: &str| Some(format!("unrecognized type: {kind}"));
     let number = |kind: &str| match json {
         Json::Int(_) => None,
         Json::Float(f) if f.fract() == 0.0 => None,
         Json::Float(_) => convert(),
-        _ => foreign(kind),
+        _ => unrecognized(kind),
     };
     match (kind, json) {
         (_, Json::Null) => None,
-        (Kind::Struct(id), _) => fault(schema().ty(*id), json),
+        (Kind::Struct(id), _) => conversion_error(schema().ty(*id), json),
         (Kind::List(e) | Kind::WrappedList(e), Json::Arr(a)) => a.iter().find_map(|v| value(e, elem, "", v)),
         (Kind::Map(e), Json::Obj(m)) => m.values().find_map(|v| value(e, elem, "", v)),
         (Kind::List(_) | Kind::WrappedList(_), _) => {
@@ -42,12 +42,12 @@ fn value(kind: &Kind, go_type: &str, elem: &str, json: &Json) -> Option<String> 
         (Kind::Map(_), _) => Some(format!("cannot restore map from {}", go_kind(json))),
         (Kind::Str, Json::Str(_)) | (Kind::Bool, Json::Bool(_)) => None,
         (Kind::Str, Json::Int(_)) => convert(),
-        (Kind::Str, _) => foreign("string"),
-        (Kind::Bool, _) => foreign("bool"),
+        (Kind::Str, _) => unrecognized("string"),
+        (Kind::Bool, _) => unrecognized("bool"),
         (Kind::Int32, _) => number("int32"),
         (Kind::Int64, _) => number("int64"),
         (Kind::Float64, Json::Int(_) | Json::Float(_)) => None,
-        (Kind::Float64, _) => foreign("float64"),
+        (Kind::Float64, _) => unrecognized("float64"),
         (Kind::Bytes, Json::Str(text)) => {
             super::base64_decode(text.as_bytes()).err().map(|e| format!("error decoding from json: {e}"))
         }
@@ -62,19 +62,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words() {
-        let of = |kind: &str, json: Json| {
+    fn messages_match_upstream() {
+        let error = |kind: &str, json: Json| {
             let gvk: Vec<&str> = kind.split('/').collect();
-            fault(schema().kind(gvk[0], gvk[1], gvk[2])?, &json)
+            conversion_error(schema().kind(gvk[0], gvk[1], gvk[2])?, &json)
         };
         let replicas = crate::json!({"spec": {"replicas": "3"}});
-        assert_eq!(of("apps/v1/Deployment", replicas).as_deref(), Some("unrecognized type: int32"));
+        assert_eq!(error("apps/v1/Deployment", replicas).as_deref(), Some("unrecognized type: int32"));
         let data = crate::json!({"data": {"a": 2}});
-        assert_eq!(of("/v1/ConfigMap", data).as_deref(), Some("cannot convert int64 to string"));
+        assert_eq!(error("/v1/ConfigMap", data).as_deref(), Some("cannot convert int64 to string"));
         let secret = crate::json!({"data": {"a": "*"}});
-        let why = "error decoding from json: illegal base64 data at input byte 0";
-        assert_eq!(of("/v1/Secret", secret).as_deref(), Some(why));
+        let expected = "error decoding from json: illegal base64 data at input byte 0";
+        assert_eq!(error("/v1/Secret", secret).as_deref(), Some(expected));
         let labels = crate::json!({"metadata": {"labels": "a=b"}});
-        assert_eq!(of("/v1/Pod", labels).as_deref(), Some("cannot restore map from string"));
+        assert_eq!(error("/v1/Pod", labels).as_deref(), Some("cannot restore map from string"));
     }
 }

@@ -1,5 +1,5 @@
-//! The ordered tree of a JSON text: duplicate keys kept, every value with its byte range. Strict decoding
-//! (duplicate fields), raw extensions (the text as it was sent) and spans need it; everything else uses `Json`.
+//! A JSON syntax tree that preserves key order, duplicate keys and byte ranges. Used for strict decoding, raw
+//! extensions and field spans.
 
 use super::{Json, Map};
 use std::ops::Range;
@@ -7,13 +7,13 @@ use std::ops::Range;
 /// A value with the byte range of its text.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Node {
-    /// The value itself, with the nodes in it.
+    /// The value and its children.
     pub kind: NodeKind,
     /// Its bytes in the parsed text.
     pub range: Range<u32>,
 }
 
-/// What a [`Node`] is.
+/// The value of a [`Node`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum NodeKind {
     /// `null`.
@@ -22,9 +22,9 @@ pub enum NodeKind {
     Bool(bool),
     /// A literal without `.`, `e` or `E` that fits an int64.
     Int(i64),
-    /// Infinite if the literal fits no float64.
+    /// Infinite if the literal overflows a float64.
     Float(f64),
-    /// Without quotes and escapes.
+    /// An unescaped string.
     Str(String),
     /// Elements in order.
     Arr(Vec<Node>),
@@ -33,7 +33,7 @@ pub enum NodeKind {
 }
 
 impl Node {
-    /// The value without order and duplicates (the last wins).
+    /// Converts to [`Json`], keeping the last of any duplicate keys.
     pub fn to_json(&self) -> Json {
         match &self.kind {
             NodeKind::Null => Json::Null,
@@ -59,16 +59,16 @@ pub enum View<'a, T> {
     Int(i64),
     /// As [`Json::Float`].
     Float(f64),
-    /// Without quotes and escapes.
+    /// An unescaped string.
     Str(&'a str),
     /// Elements in order.
     Arr(&'a [T]),
-    /// An object; [`JsonLike::members`] goes through it.
+    /// An object; iterate with [`JsonLike::members`].
     Obj,
 }
 
 impl<T> View<'_, T> {
-    /// Go's word for what it is, as in `cannot unmarshal number into`.
+    /// Returns the type name used in Go's `cannot unmarshal` errors.
     pub fn kind_name(&self) -> &'static str {
         match self {
             View::Null => "null",
@@ -81,15 +81,15 @@ impl<T> View<'_, T> {
     }
 }
 
-/// What decoding needs to know of a tree; implemented by [`Json`] and by a [`Node`] with its text.
+/// A tree that the decoder can read: [`Json`] or [`Node`].
 pub trait JsonLike: Sized {
-    /// The value without what lies in it.
+    /// Returns a shallow view of the value.
     fn view(&self) -> View<'_, Self>;
-    /// Members of an object in order (empty for other values); the callback gets key and value.
+    /// Visits each key and value of an object in order.
     fn members<'a>(&'a self, f: &mut dyn FnMut(&'a str, &'a Self));
-    /// The text of the value: as sent when `source` holds it, else the compact form.
+    /// Returns the value's text from `source` if available, or else its compact encoding.
     fn raw(&self, source: Option<&[u8]>) -> Vec<u8>;
-    /// The value as `Json`.
+    /// Returns the value as `Json`.
     fn json(&self) -> Json;
 }
 

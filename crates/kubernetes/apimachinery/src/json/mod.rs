@@ -1,11 +1,8 @@
-//! JSON as Kubernetes handles it: one value type, a parser that speaks Go's `encoding/json` error texts, and
-//! printers that write Go's bytes.
+//! A JSON value type, parser and printer compatible with Go's `encoding/json`, including its error messages.
 //!
-//! Numbers follow `k8s.io/apimachinery/pkg/util/json`: a literal without `.`, `e` or `E` that fits int64 is an
-//! integer, every other number a float64. Objects are sorted maps, as `map[string]interface{}` prints.
-//!
-//! Nesting: Go's scanner refuses more than 10,000 levels (`exceeded max depth`); trees deeper than
-//! [`MAX_TREE_DEPTH`] are refused by name, so that every walk over a [`Json`] may recurse.
+//! Numbers follow `k8s.io/apimachinery/pkg/util/json`: an integer literal that fits an int64 stays an
+//! integer, and any other number is a float64. Object keys are sorted. The parser limits nesting to
+//! `MAX_TREE_DEPTH`, so code that walks a [`Json`] may recurse.
 
 mod ast;
 mod parse;
@@ -29,7 +26,7 @@ pub type Map = BTreeMap<String, Json>;
 /// A JSON value (`interface{}` after decoding in Go).
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Json {
-    /// `null`, and what a missing document counts as.
+    /// `null`, or a missing document.
     #[default]
     Null,
     /// `true` or `false`.
@@ -38,7 +35,7 @@ pub enum Json {
     Int(i64),
     /// float64; finite when it came from a parser
     Float(f64),
-    /// Without quotes and escapes.
+    /// An unescaped string.
     Str(String),
     /// `[]interface{}`.
     Arr(Vec<Json>),
@@ -47,35 +44,34 @@ pub enum Json {
 }
 
 impl Json {
-    /// Parses one document as `json.Unmarshal` into `interface{}` does; of duplicate keys the last wins.
+    /// Parses one document like `json.Unmarshal`. The last duplicate key wins.
     pub fn parse(text: &[u8]) -> Result<Json, JsonError> {
         parse::parse(text)
     }
 
-    /// An empty object.
+    /// Returns an empty object.
     pub fn obj() -> Json {
         Json::Obj(Map::new())
     }
 
-    /// `encoding/json` compact bytes: sorted keys, no spaces, `<`, `>`, `&`, U+2028, U+2029 escaped, no final newline.
+    /// Encodes compactly with sorted keys and HTML escaping, without a trailing newline.
     pub fn to_vec(&self) -> Vec<u8> {
         let mut out = Vec::with_capacity(128);
         print::compact(self, &mut out);
         out
     }
 
-    /// The compact text as a string (JSON is always UTF-8).
+    /// Returns the compact text as a string (JSON is always UTF-8).
     pub fn to_text(&self) -> String {
         String::from_utf8_lossy(&self.to_vec()).into_owned()
     }
 
-    /// `json.MarshalIndent(v, "", indent)`: kubectl's `-o json` uses four spaces, the API server's `pretty` two.
-    /// No final newline.
+    /// Encodes like `json.MarshalIndent`, without a trailing newline.
     pub fn pretty(&self, indent: &str) -> String {
         print::pretty(self, indent)
     }
 
-    /// Go's name of the value's kind in error texts: `null`, `bool`, `number`, `string`, `array`, `object`.
+    /// Returns the type name used in Go's errors, such as `number` or `object`.
     pub fn kind_name(&self) -> &'static str {
         match self {
             Json::Null => "null",
@@ -87,19 +83,19 @@ impl Json {
         }
     }
 
-    /// Whether it is `null`, not whether it is missing.
+    /// Returns whether the value is `null`.
     pub fn is_null(&self) -> bool {
         matches!(self, Json::Null)
     }
-    /// A boolean's value; `None` for anything else.
+    /// Returns a boolean's value; `None` for anything else.
     pub fn as_bool(&self) -> Option<bool> {
         if let Json::Bool(b) = self { Some(*b) } else { None }
     }
-    /// An integer's value; `None` for anything else, also for `1.0`.
+    /// Returns an integer's value; `None` for anything else, also for `1.0`.
     pub fn as_int(&self) -> Option<i64> {
         if let Json::Int(i) = self { Some(*i) } else { None }
     }
-    /// Any number as float64.
+    /// Returns any number as float64.
     pub fn as_float(&self) -> Option<f64> {
         match self {
             Json::Int(i) => Some(*i as f64),
@@ -107,40 +103,40 @@ impl Json {
             _ => None,
         }
     }
-    /// A string's text; `None` for anything else.
+    /// Returns a string's text; `None` for anything else.
     pub fn as_str(&self) -> Option<&str> {
         if let Json::Str(s) = self { Some(s) } else { None }
     }
-    /// An array's elements; `None` for anything else.
+    /// Returns an array's elements; `None` for anything else.
     pub fn as_arr(&self) -> Option<&Vec<Json>> {
         if let Json::Arr(a) = self { Some(a) } else { None }
     }
-    /// As [`Json::as_arr`], to change them.
+    /// Returns an array's elements mutably.
     pub fn as_arr_mut(&mut self) -> Option<&mut Vec<Json>> {
         if let Json::Arr(a) = self { Some(a) } else { None }
     }
-    /// An object's members; `None` for anything else.
+    /// Returns an object's members; `None` for anything else.
     pub fn as_obj(&self) -> Option<&Map> {
         if let Json::Obj(o) = self { Some(o) } else { None }
     }
-    /// As [`Json::as_obj`], to change them.
+    /// Returns an object's members mutably.
     pub fn as_obj_mut(&mut self) -> Option<&mut Map> {
         if let Json::Obj(o) = self { Some(o) } else { None }
     }
 
-    /// The member `key` of an object; `None` for any other value.
+    /// Returns the member `key` of an object; `None` for any other value.
     pub fn get(&self, key: &str) -> Option<&Json> {
         self.as_obj().and_then(|o| o.get(key))
     }
-    /// As [`Json::get`], to change it.
+    /// Returns the member `key` mutably.
     pub fn get_mut(&mut self, key: &str) -> Option<&mut Json> {
         self.as_obj_mut().and_then(|o| o.get_mut(key))
     }
-    /// Element `i` of an array; `None` for any other value.
+    /// Returns element `i` of an array; `None` for any other value.
     pub fn idx(&self, i: usize) -> Option<&Json> {
         self.as_arr().and_then(|a| a.get(i))
     }
-    /// The array at `path`, or an empty slice.
+    /// Returns the array at `path`, or an empty slice.
     pub fn items_at(&self, path: &str) -> &[Json] {
         match self.at(path) {
             Some(Json::Arr(a)) => a,
@@ -148,7 +144,8 @@ impl Json {
         }
     }
 
-    /// The value at a path such as `spec.containers[0].image` or `metadata.labels["a.b/c"]` (see [`parse_path`]).
+    /// Returns the value at a path such as `spec.containers[0].image` or `metadata.labels["a.b/c"]` (see
+    /// [`parse_path`]).
     pub fn at(&self, path: &str) -> Option<&Json> {
         let mut cur = self;
         for e in Elem::iter(path) {
@@ -159,7 +156,7 @@ impl Json {
         }
         Some(cur)
     }
-    /// As [`Json::at`], to change it; makes nothing on the way.
+    /// Returns the value at `path` mutably, if it exists.
     pub fn at_mut(&mut self, path: &str) -> Option<&mut Json> {
         let mut cur = self;
         for e in Elem::iter(path) {
@@ -170,21 +167,21 @@ impl Json {
         }
         Some(cur)
     }
-    /// The string at `path`; `""` when it is absent or no string (Go's zero value).
+    /// Returns the string at `path`, or `""` if it is missing or not a string.
     pub fn str_at(&self, path: &str) -> &str {
         self.at(path).and_then(Json::as_str).unwrap_or("")
     }
-    /// The integer at `path`, if it is one.
+    /// Returns the integer at `path`, if it is one.
     pub fn int_at(&self, path: &str) -> Option<i64> {
         self.at(path).and_then(Json::as_int)
     }
-    /// The boolean at `path`, if it is one.
+    /// Returns the boolean at `path`, if it is one.
     pub fn bool_at(&self, path: &str) -> Option<bool> {
         self.at(path).and_then(Json::as_bool)
     }
 
-    /// Sets the value at `path`, making objects on the way. An index equal to an array's length appends. Returns
-    /// false (and changes nothing further) when the path runs through a scalar or past an array's end.
+    /// Sets the value at `path`, creating missing parent objects. An index equal to an array's length
+    /// appends. Returns false if the path crosses a scalar or an index is out of range.
     pub fn set_at(&mut self, path: &str, value: impl Into<Json>) -> bool {
         let elems = parse_path(path);
         self.set_elems(&elems, value.into())
@@ -305,7 +302,7 @@ impl<K: Into<String>> FromIterator<(K, Json)> for Json {
 }
 
 /// Builds a [`Json`]: `json!({"kind": "Pod", "spec": {"nodeName": (name), "ports": [80, 443]}})`. Expressions
-/// that are more than one token stand in parentheses; keys are string literals or parenthesised expressions.
+/// of more than one token need parentheses.
 #[macro_export]
 macro_rules! json {
     (null) => { $crate::json::Json::Null };

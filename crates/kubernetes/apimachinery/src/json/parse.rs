@@ -7,10 +7,10 @@ use std::ops::Range;
 
 /// Go's limit on open arrays and objects; beyond it: `exceeded max depth`.
 pub(crate) const MAX_NESTING_DEPTH: usize = 10_000;
-/// Trees deeper than this are refused by name, so that walks over them may recurse (WebAssembly stacks are small).
+/// Nesting limit that keeps recursive walks within the WebAssembly stack.
 pub(crate) const MAX_TREE_DEPTH: usize = 1_000;
 
-/// A syntax error or a number that does not fit; `Display` is Go's text.
+/// A syntax error or number overflow. `Display` matches Go.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{message}")]
 pub struct JsonError {
@@ -20,10 +20,10 @@ pub struct JsonError {
     pub offset: usize,
 }
 
-/// Makes a tree out of what the parser reads.
+/// Builds a tree from parsed values.
 trait Build {
     type Node;
-    /// Whether numbers must fit a float64. Where the target has types of its own they need not.
+    /// Whether numbers must fit a float64. Typed decoding checks ranges itself.
     const FLOATS: bool;
     fn node(&self, kind: Scalar, range: Range<u32>) -> Self::Node;
     fn arr(&self, items: Vec<Self::Node>, range: Range<u32>) -> Self::Node;
@@ -85,7 +85,7 @@ pub(super) fn parse(text: &[u8]) -> Result<Json, JsonError> {
     Parser { t: text, i: 0, prefix: false }.run(&ToJson)
 }
 
-/// Parses the value at the start of a text and tells how many bytes it took (`json.Decoder`).
+/// Parses the first value in `text` and returns it with the number of bytes consumed.
 pub(crate) fn parse_prefix(text: &[u8]) -> Result<(Json, usize), JsonError> {
     let mut p = Parser { t: text, i: 0, prefix: true };
     let v = p.run(&ToJson)?;
@@ -105,7 +105,7 @@ enum Frame<N> {
 struct Parser<'a> {
     t: &'a [u8],
     i: usize,
-    /// Stop behind the first value.
+    /// Stop after the first value.
     prefix: bool,
 }
 
@@ -133,9 +133,8 @@ impl Parser<'_> {
 
     fn run<B: Build>(&mut self, b: &B) -> Result<B::Node, JsonError> {
         let mut stack: Vec<Frame<B::Node>> = Vec::new();
-        // The deepest level seen, and the first number that fits no float64: both are reported only when the
-        // syntax is right, as Go checks the syntax of the whole text first.
-        // Once a text is known to be too deep nothing is collected any more, so no deep tree is ever built.
+        // Go checks syntax first, so depth and overflow errors are deferred to the end. Once the input is too
+        // deep, no more values are collected.
         let mut deepest = 0;
         let mut number: Option<JsonError> = None;
         'value: loop {
@@ -199,7 +198,7 @@ impl Parser<'_> {
                 }
                 Some(_) => return self.bad("looking for beginning of value"),
             };
-            // A value is complete: close what it closes.
+            // A value is complete; close any containers that end here.
             loop {
                 if !(self.prefix && stack.is_empty()) {
                     self.space();
@@ -292,7 +291,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// A number; the inner error is a value that fits no float64.
+    /// Parses a number. The inner error reports a float64 overflow.
     fn number(&mut self) -> Result<Result<Scalar, JsonError>, JsonError> {
         let start = self.i;
         if self.t[self.i] == b'-' {

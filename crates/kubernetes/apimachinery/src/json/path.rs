@@ -63,7 +63,7 @@ impl<'a> Iterator for Elems<'a> {
 }
 
 impl<'a> Elems<'a> {
-    /// `q` stands after the opening quote; ends after `"]`. `\"` and `\\` are the only escapes.
+    /// Parses a quoted key from after its opening quote through `"]`. The only escapes are `\"` and `\\`.
     fn quoted(&mut self, q: &'a str) -> Elem<'a> {
         let b = q.as_bytes();
         let (mut i, mut escaped) = (0, false);
@@ -103,7 +103,7 @@ pub(crate) fn parse_path(path: &str) -> Vec<PathElem> {
         .collect()
 }
 
-/// Appends one step to a path text: `.name`, `[3]`, or `["a.b/c"]` for keys that are no plain names.
+/// Appends `.name`, `[3]`, or `["a.b/c"]` for a key that needs quoting.
 pub(crate) fn append_path(path: &mut String, e: &PathElem) {
     match e {
         PathElem::Index(i) => path.push_str(&format!("[{i}]")),

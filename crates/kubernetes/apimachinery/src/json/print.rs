@@ -7,7 +7,7 @@ pub fn append_string(s: &str, out: &mut Vec<u8>) {
     append(s, true, out);
 }
 
-/// Appends a string literal as the logs of Go programs have it (`zapcore`): HTML's own characters stay.
+/// Appends a string literal without HTML escaping, as zap does in logs.
 pub fn append_logged(s: &str, out: &mut Vec<u8>) {
     append(s, false, out);
 }

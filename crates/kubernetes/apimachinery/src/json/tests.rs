@@ -8,7 +8,7 @@ fn err(s: &str) -> String {
 }
 
 #[test]
-fn error_texts_are_gos() {
+fn error_messages_match_go() {
     assert_eq!(err(""), "unexpected end of JSON input");
     assert_eq!(err("{"), "unexpected end of JSON input");
     assert_eq!(err("garbage"), "invalid character 'g' looking for beginning of value");

@@ -24,7 +24,7 @@ enum Node {
     Identifier(String),
 }
 
-/// A part of a slice: its value, whether it was written, whether it follows from the first.
+/// A slice bound, which may be explicit, omitted, or derived from the start index.
 #[derive(Clone, Copy, Debug, Default)]
 struct Param {
     value: i64,
@@ -32,7 +32,7 @@ struct Param {
     derived: bool,
 }
 
-/// A template of `kubectl -o jsonpath=…`, parsed.
+/// A parsed JSONPath template. All errors of its methods are upstream's message text.
 #[derive(Clone, Debug)]
 pub struct Template {
     text: String,
@@ -43,18 +43,18 @@ pub struct Template {
 type Values<'a> = Vec<Cow<'a, Json>>;
 
 impl Template {
-    /// Parses a template; the error says what is wrong with it.
+    /// Parses a template.
     pub fn parse(text: &str) -> Result<Template, String> {
         Ok(Template { text: text.to_owned(), nodes: Parser::new(text, 0)?.run()?, allow_missing: true })
     }
 
-    /// The same; a key that is not there is an error.
+    /// Makes missing keys an error.
     pub fn strict(mut self) -> Template {
         self.allow_missing = false;
         self
     }
 
-    /// The text it makes of a value; errors in client-go's words.
+    /// Renders the template for a value.
     pub fn execute(&self, root: &Json) -> Result<String, String> {
         let results = self.find(root)?;
         let mut out = String::new();
@@ -65,7 +65,7 @@ impl Template {
         Ok(out)
     }
 
-    /// The same as a printer does it: the error shows template and object.
+    /// Renders like kubectl's printer, whose error includes the template and the object.
     pub fn printed(&self, root: &Json) -> Result<String, String> {
         self.execute(root).map_err(|e| {
             format!(
@@ -78,7 +78,7 @@ impl Template {
         })
     }
 
-    /// The results as a JSON array each (`jsonpath-as-json`).
+    /// Renders each result as a JSON array (`jsonpath-as-json`).
     pub fn json(&self, root: &Json) -> Result<String, String> {
         let mut out = String::new();
         for r in self.find(root)? {
@@ -89,27 +89,27 @@ impl Template {
         Ok(out)
     }
 
-    /// The values each action finds.
+    /// Returns the matches of each action.
     pub fn find<'a>(&self, root: &'a Json) -> Result<Vec<Values<'a>>, String> {
-        let mut run = Run { allow_missing: self.allow_missing, ..Run::default() };
+        let mut run = Evaluator { allow_missing: self.allow_missing, ..Evaluator::default() };
         let mut out = Vec::new();
         run.find(&self.nodes, 0, vec![Cow::Borrowed(root)], &mut out, 0)?;
         Ok(out)
     }
 
-    /// The values its paths find.
+    /// Returns all matches.
     pub fn values(&self, root: &Json) -> Vec<Json> {
         let found = self.find(root).unwrap_or_default();
         found.into_iter().flatten().map(Cow::into_owned).collect()
     }
 
-    /// The first value its paths find; `None`: nothing.
+    /// Returns the first match.
     pub fn first<'a>(&self, root: &'a Json) -> Option<Cow<'a, Json>> {
         self.find(root).ok()?.into_iter().next()?.into_iter().next()
     }
 }
 
-/// A value as text: objects and lists as JSON, others as Go prints them.
+/// Formats objects and lists as JSON, and scalars like `fmt.Sprint`.
 pub fn text_of(v: &Json) -> String {
     match v {
         Json::Obj(_) | Json::Arr(_) | Json::Null => v.to_text(),
@@ -117,12 +117,12 @@ pub fn text_of(v: &Json) -> String {
     }
 }
 
-/// Go's `fmt.Sprint` of a decoded value.
+/// Formats a value like Go's `fmt.Sprint`.
 pub fn go_print(v: &Json) -> String {
     crate::patch::go_value(v)
 }
 
-/// Go's `%#v` of a decoded value.
+/// Formats a value like Go's `%#v`.
 pub fn go_syntax(v: &Json) -> String {
     match v {
         Json::Null => "interface {}(nil)".into(),
@@ -141,9 +141,9 @@ pub fn go_syntax(v: &Json) -> String {
     }
 }
 
-/// The state of a run: open ranges and where the last one ended.
+/// Evaluation state: the open ranges and the end of the last one.
 #[derive(Default)]
-struct Run {
+struct Evaluator {
     allow_missing: bool,
     begin: u32,
     inside: u32,
@@ -151,7 +151,7 @@ struct Run {
     last_end: Option<usize>,
 }
 
-impl Run {
+impl Evaluator {
     fn find<'a>(
         &mut self,
         nodes: &[Node],
@@ -175,7 +175,7 @@ impl Run {
                 self.begin -= 1;
                 self.inside += 1;
                 if found.is_empty() {
-                    // The nodes within are passed so that the range's end is found.
+                    // Walk the body anyway to find the end of the range.
                     self.find(nodes, i + 1, Vec::new(), &mut Vec::new(), depth + 1)?;
                 }
                 for v in found {

@@ -1,12 +1,10 @@
-//! The parser of templates: text up to a brace, then one action at a time. Unions and filters hold texts that are parsed as
-//! actions of their own, so their nesting is limited.
+//! The JSONPath template parser.
 
 use super::{Node, Param};
 
-/// Templates may nest unions and filters so deep.
+/// Maximum nesting of unions and filters, which are parsed recursively.
 const DEPTH: u32 = 16;
 
-/// Where in a template's text the parser stands.
 pub(super) struct Parser<'t> {
     text: &'t str,
     pos: usize,
@@ -39,7 +37,6 @@ impl<'t> Parser<'t> {
         self.rest().chars().next()
     }
 
-    /// The nodes of the whole text.
     pub(super) fn run(mut self) -> Result<Vec<Node>, String> {
         let mut out = Vec::new();
         while !self.rest().is_empty() {
@@ -55,7 +52,7 @@ impl<'t> Parser<'t> {
         Ok(out)
     }
 
-    /// What stands between braces, in a text of its own.
+    /// Parses a nested action with a separate parser.
     fn inner(&self, text: &str) -> Result<Vec<Node>, String> {
         let whole = format!("{{{text}}}");
         match Parser::new(&whole, self.depth + 1)?.run()?.into_iter().next() {

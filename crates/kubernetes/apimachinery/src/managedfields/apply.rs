@@ -1,48 +1,48 @@
-//! Server-side apply: the manifest is merged into the live object; what its manager applied before and leaves out now,
-//! and nobody else owns, is removed; who changes what another manager owns is refused, unless by force.
+//! Server-side apply: merges a manifest into the live object and prunes fields that its manager no longer
+//! applies and no other manager owns. Changing another manager's field is a conflict unless forced.
 //!
-//! Follows `merge.Updater` of sigs.k8s.io/structured-merge-diff and the chain of managers in
-//! k8s.io/apimachinery/pkg/util/managedfields. All entries are read in the version of the request.
+//! Follows `merge.Updater` in `sigs.k8s.io/structured-merge-diff`. All entries are interpreted in the
+//! request's API version.
 
 use super::set::{PathElement, Set};
 use super::shape::Shape;
 use super::typed::{field_set, merge, with_parents, without};
 use super::{
-    Entry, ManagerId, Managers, NEVER_TRACKED, Owned, Update, apply_update, compare, decode, encode,
+    Entry, ManagerId, Managers, NEVER_TRACKED, Update, VersionedSet, apply_update, compare, decode, encode,
 };
 use crate::json::Json;
 use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 use std::mem::take;
 
-/// kubectl's manager: it may take over what `kubectl apply` without `--server-side` had set.
+/// This manager may take over fields set by client-side apply without a conflict.
 const KUBECTL: &str = "kubectl";
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
-/// Owns what is there when an object without managers is applied to.
-const BEFORE: &str = "before-first-apply";
+/// Owns the existing fields when an object without managedFields is first applied.
+const BEFORE_FIRST_APPLY: &str = "before-first-apply";
 
 /// A server-side apply (KEP-555).
 pub struct Apply<'a> {
-    /// What it is applied to, as for an update whose new object is the manifest.
+    /// The request, with the manifest as the new object.
     pub request: Update<'a>,
-    /// Takes what others own.
+    /// Takes ownership of conflicting fields instead of failing.
     pub force: bool,
 }
 
-/// Fields that others own, by manager; each path printed as `.spec.replicas`.
+/// The conflicting fields, by their current manager.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Conflicts(pub BTreeMap<ManagerId, Set>);
 
 impl Conflicts {
-    /// Manager and path of each.
+    /// Returns the message and field path of each Status cause.
     pub fn causes(&self) -> Vec<(String, String)> {
         let one = |(id, set): (&ManagerId, &Set)| -> Vec<(String, String)> {
-            set.paths().iter().map(|p| (format!("conflict with {}", shown(id)), path_text(p))).collect()
+            set.paths().iter().map(|p| (format!("conflict with {}", display(id)), path_text(p))).collect()
         };
         self.0.iter().flat_map(one).collect()
     }
 
-    /// The refusal's text.
+    /// Returns the message of the 409 response.
     pub fn message(&self) -> String {
         let causes = self.causes();
         if let [(manager, path)] = causes.as_slice() {
@@ -50,15 +50,15 @@ impl Conflicts {
         }
         let mut lines = Vec::new();
         for (id, set) in &self.0 {
-            lines.push(format!("conflicts with {}:", shown(id)));
+            lines.push(format!("conflicts with {}:", display(id)));
             lines.extend(set.paths().iter().map(|p| format!("- {}", path_text(p))));
         }
         format!("Apply failed with {} conflicts: {}", causes.len(), lines.join("\n"))
     }
 }
 
-/// `"kubectl-create" using apps/v1`
-fn shown(id: &ManagerId) -> String {
+/// Formats a manager as `"kubectl-create" using apps/v1`.
+fn display(id: &ManagerId) -> String {
     let mut text = quote(&id.manager);
     if !id.subresource.is_empty() {
         text += &format!(" with subresource {}", quote(&id.subresource));
@@ -69,27 +69,27 @@ fn shown(id: &ManagerId) -> String {
     text
 }
 
-/// `.spec.containers[name="a"].image`
+/// Formats a path as `.spec.containers[name="a"].image`.
 pub fn path_text(path: &[PathElement]) -> String {
-    path.iter().map(PathElement::shown).collect()
+    path.iter().map(PathElement::display).collect()
 }
 
-/// The object after an apply, without its managedFields, and its entries.
+/// Applies a manifest and returns the resulting object and, separately, its managedFields.
 ///
 /// # Errors
-/// What others own.
+/// Fails if an unforced apply would change fields that another manager owns.
 pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
     let r = &a.request;
     let mut live = r.live.clone();
     let list = live.remove_at("metadata.managedFields");
     let mut managers = list.and_then(|l| decode(l.as_arr()?)).unwrap_or_default();
     if managers.is_empty() {
-        // What an empty object of the kind prints, as `selector: null`, is owned by nobody.
+        // Fields present in an empty object, such as `selector: null`, have no owner.
         let empty = match r.shape {
             Shape::Struct(t) => crate::codec::json::encode(&crate::object::Struct::new(t.id)),
             _ => Json::obj(),
         };
-        let before = Update { manager: BEFORE, new: &live, live: &empty, ..*r };
+        let before = Update { manager: BEFORE_FIRST_APPLY, new: &live, live: &empty, ..*r };
         managers = apply_update(managers, before.live, &live, &before);
     }
     let id = ManagerId {
@@ -99,16 +99,16 @@ pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
         subresource: r.subresource.to_owned(),
     };
     let (mut object, mut managers) = match merge_into(&live, managers.clone(), &id, a, a.force) {
-        Err(found) if r.manager == KUBECTL => {
-            let own = applied_before(&live, r);
-            let left: BTreeMap<ManagerId, Set> = found
+        Err(conflicts) if r.manager == KUBECTL => {
+            let own = client_side_applied(&live, r);
+            let remaining: BTreeMap<ManagerId, Set> = conflicts
                 .0
                 .into_iter()
                 .map(|(id, set)| (id, set.difference(&own)))
                 .filter(|(_, set)| !set.is_empty())
                 .collect();
-            if !left.is_empty() {
-                return Err(Conflicts(left));
+            if !remaining.is_empty() {
+                return Err(Conflicts(remaining));
             }
             merge_into(&live, managers, &id, a, true)?
         }
@@ -118,11 +118,11 @@ pub fn apply(a: &Apply<'_>) -> Result<(Json, Vec<Entry>), Conflicts> {
         owned.set = take(&mut owned.set).difference(&NEVER_TRACKED);
     }
     managers.retain(|_, o| !o.set.is_empty());
-    keep_annotation(&mut object, r);
+    update_last_applied(&mut object, r);
     Ok((object, encode(managers)))
 }
 
-/// Merges, prunes and settles who owns what.
+/// Merges, prunes and updates ownership.
 fn merge_into(
     live: &Json,
     mut managers: Managers,
@@ -134,17 +134,17 @@ fn merge_into(
     let last = managers.get(id).cloned();
     let set = field_set(r.new, r.shape).recursive_difference(r.reset_fields);
     let time = last.as_ref().map(|l| l.time.clone()).unwrap_or_default();
-    managers.insert(id.clone(), Owned { api_version: r.api_version.to_owned(), time, set });
+    managers.insert(id.clone(), VersionedSet { api_version: r.api_version.to_owned(), time, set });
     let merged = merge(Some(live), Some(r.new), r.shape).unwrap_or_default();
     let new = match last {
         Some(last) if !last.set.is_empty() => prune(merged, &managers, &last.set, r.shape),
         _ => merged,
     };
-    let seen = compare(live, &new, r.shape).without(r.reset_fields);
-    let taken = seen.modified.union(seen.added);
+    let diff = compare(live, &new, r.shape).without(r.reset_fields);
+    let changed = diff.modified.union(diff.added);
     let others = managers.iter().filter(|(other, _)| *other != id);
     let conflicts: BTreeMap<ManagerId, Set> = others
-        .map(|(other, o)| (other.clone(), o.set.intersection(&taken)))
+        .map(|(other, o)| (other.clone(), o.set.intersection(&changed)))
         .filter(|(_, set)| !set.is_empty())
         .collect();
     if !force && !conflicts.is_empty() {
@@ -154,7 +154,7 @@ fn merge_into(
         if let Some(lost) = conflicts.get(other) {
             owned.set = take(&mut owned.set).difference(lost);
         }
-        owned.set = take(&mut owned.set).difference(&seen.removed);
+        owned.set = take(&mut owned.set).difference(&diff.removed);
     }
     if new != *live
         && let Some(own) = managers.get_mut(id)
@@ -164,31 +164,31 @@ fn merge_into(
     Ok((new, managers))
 }
 
-/// Removes what the manager applied as last, unless somebody (the manager itself by what it applies now) owns it.
+/// Removes the previously applied fields (`last`) that no longer have any owner.
 fn prune(merged: Json, managers: &Managers, last: &Set, shape: &Shape<'_>) -> Json {
-    let full = |v: &Json| with_parents(&field_set(v, shape), shape);
-    let cut = |set: &Set| without(&merged, set, shape).unwrap_or_else(Json::obj);
+    let all_paths = |v: &Json| with_parents(&field_set(v, shape), shape);
+    let prune_set = |set: &Set| without(&merged, set, shape).unwrap_or_else(Json::obj);
     let last = with_parents(last, shape);
     let owned = managers.values().fold(Set::default(), |all, o| all.union(o.set.clone()));
-    let all = full(&merged);
-    let kept = full(&cut(&last)).union(with_parents(&owned, shape));
-    let kept = full(&cut(&all.clone().difference(&kept)));
-    cut(&all.difference(&kept).intersection(&last))
+    let all = all_paths(&merged);
+    let kept = all_paths(&prune_set(&last)).union(with_parents(&owned, shape));
+    let kept = all_paths(&prune_set(&all.clone().difference(&kept)));
+    prune_set(&all.difference(&kept).intersection(&last))
 }
 
-/// What a client-side apply had set and is as it had set it.
-fn applied_before(live: &Json, r: &Update<'_>) -> Set {
+/// Returns the fields set by client-side apply that have not changed since.
+fn client_side_applied(live: &Json, r: &Update<'_>) -> Set {
     let text = live.at("metadata.annotations").and_then(|a| a.get(LAST_APPLIED)).and_then(Json::as_str);
     let Some(Ok(last)) = text.map(|t| Json::parse(t.as_bytes())) else { return Set::default() };
     if last.str_at("apiVersion") != r.api_version {
         return Set::default();
     }
-    let seen = compare(&last, live, r.shape);
-    field_set(&last, r.shape).difference(&seen.modified).difference(&seen.added).difference(&seen.removed)
+    let diff = compare(&last, live, r.shape);
+    field_set(&last, r.shape).difference(&diff.modified).difference(&diff.added).difference(&diff.removed)
 }
 
-/// kubectl's apply keeps the annotation of its older way, if it is there, as the manifest is now.
-fn keep_annotation(object: &mut Json, r: &Update<'_>) {
+/// Updates an existing last-applied annotation when the manager is kubectl.
+fn update_last_applied(object: &mut Json, r: &Update<'_>) {
     let annotation = object.at_mut("metadata.annotations").and_then(|a| a.get_mut(LAST_APPLIED));
     let Some(text) = annotation.filter(|t| r.manager == KUBECTL && t.as_str().is_some_and(|t| !t.is_empty()))
     else {

@@ -1,23 +1,23 @@
-//! What one version of an object has that another has not: added, removed and modified paths.
+//! Computes the paths added, removed and modified between two versions of an object.
 
 use super::set::{PathElement, Scalar, Set};
 use super::shape::{ListRule, Shape};
 use crate::json::Json;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Result of a comparison; no path is in two of the sets.
+/// The result of a comparison. The three sets are disjoint.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Comparison {
     /// Only in the old object.
     pub removed: Set,
-    /// In both, different.
+    /// In both objects, with different values.
     pub modified: Set,
     /// Only in the new object.
     pub added: Set,
 }
 
 impl Comparison {
-    /// Without the paths in or below `ignored`.
+    /// Drops the paths in or below `ignored`.
     pub fn without(self, ignored: &Set) -> Comparison {
         Comparison {
             removed: self.removed.recursive_difference(ignored),
@@ -58,9 +58,9 @@ impl Walker {
     }
 
     fn visit(&mut self, old: Option<&Json>, new: Option<&Json>, shape: &Shape<'_>) {
-        // A null takes the form of the other side.
-        let seen = [new, old].into_iter().flatten().find(|v| !v.is_null());
-        let descended = match seen {
+        // If one side is null, the other side determines the type.
+        let non_null = [new, old].into_iter().flatten().find(|v| !v.is_null());
+        let descended = match non_null {
             Some(Json::Obj(_)) if !shape.atomic_object() => self.objects(old, new, shape),
             Some(Json::Arr(_)) => self.lists(old, new, shape),
             _ => false,
@@ -75,7 +75,7 @@ impl Walker {
         }
     }
 
-    /// False: both are empty, or the two are not both objects, so the place is a leaf.
+    /// Compares two maps by key. Returns false if they must be treated as a leaf.
     fn objects(&mut self, old: Option<&Json>, new: Option<&Json>, shape: &Shape<'_>) -> bool {
         if empty_object(old) && empty_object(new) {
             return false;
@@ -104,7 +104,7 @@ impl Walker {
         let group = |v: Option<&Json>| {
             let mut out: BTreeMap<PathElement, Vec<Json>> = BTreeMap::new();
             for item in v.and_then(Json::as_arr).into_iter().flatten() {
-                if let Some(pe) = name_item(item, &rule) {
+                if let Some(pe) = item_key(item, &rule) {
                     out.entry(pe).or_default().push(item.clone());
                 }
             }
@@ -142,8 +142,8 @@ impl Walker {
     }
 }
 
-/// The path element of a list's item; `None` if it cannot be named.
-pub(super) fn name_item(item: &Json, rule: &ListRule<'_>) -> Option<PathElement> {
+/// Returns the path element that identifies a list item, if it has one.
+pub(super) fn item_key(item: &Json, rule: &ListRule<'_>) -> Option<PathElement> {
     match rule {
         ListRule::Atomic => None,
         ListRule::Set => match item {

@@ -1,8 +1,7 @@
-//! managedFields: who set which field, by updates and by server-side apply.
+//! Tracks field ownership in `metadata.managedFields` (`pkg/util/managedfields`).
 //!
-//! The new object is compared with the live one (an empty object at create, as the kind prints it). Added and modified
-//! paths go to the manager of the request and are taken from all others; removed paths are taken from everybody. `apply`
-//! has the other way.
+//! On [`update`], the new object is compared with the live one. The request's manager takes over the added
+//! and modified paths, and removed paths lose all owners. [`apply`] implements server-side apply.
 
 mod apply;
 mod compare;
@@ -23,43 +22,43 @@ use std::collections::BTreeMap;
 use std::mem::take;
 use std::sync::LazyLock;
 
-/// What tells entries apart. Ordered as the original orders their identifiers.
+/// Identifies a managedFields entry. Sorts like upstream's manager identifiers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ManagerId {
-    /// As `kubectl-create`.
+    /// Field manager name, such as `kubectl-create`.
     pub manager: String,
     /// `Apply` or `Update`.
     pub operation: String,
     /// Empty for `Apply`.
     pub api_version: String,
-    /// As `status`.
+    /// Subresource of the request, such as `status`; may be empty.
     pub subresource: String,
 }
 
-/// What a manager owns.
+/// The fields owned by one manager.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Owned {
-    /// Version in which the paths are to be read.
+pub struct VersionedSet {
+    /// API version that the paths refer to.
     pub api_version: String,
-    /// RFC 3339, seconds; empty if unknown.
+    /// Time of the last change in RFC 3339; empty if unknown.
     pub time: String,
-    /// The paths.
+    /// The owned paths.
     pub set: Set,
 }
 
 /// All entries of an object.
-pub type Managers = BTreeMap<ManagerId, Owned>;
+pub type Managers = BTreeMap<ManagerId, VersionedSet>;
 
 /// One entry ready to be stored.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Its identity.
+    /// The manager and operation.
     pub id: ManagerId,
-    /// Its `apiVersion`.
+    /// API version that the paths refer to.
     pub api_version: String,
-    /// RFC 3339, or empty.
+    /// Time of the last change in RFC 3339; empty if unknown.
     pub time: String,
-    /// The text of `fieldsV1`.
+    /// The owned paths as `FieldsV1` JSON.
     pub fields_v1: Vec<u8>,
 }
 
@@ -83,7 +82,7 @@ static NEVER_TRACKED: LazyLock<Set> = LazyLock::new(|| {
     ])
 });
 
-/// Reads `metadata.managedFields` as it prints; `None` if an entry is not valid.
+/// Decodes `metadata.managedFields`, or returns `None` if an entry is invalid.
 pub fn decode(list: &[Json]) -> Option<Managers> {
     let mut out = Managers::new();
     for e in list {
@@ -105,12 +104,12 @@ pub fn decode(list: &[Json]) -> Option<Managers> {
             None | Some(Json::Null) => Set::default(),
             Some(f) => Set::from_json(f)?,
         };
-        out.insert(id, Owned { api_version, time: e.str_at("time").to_owned(), set });
+        out.insert(id, VersionedSet { api_version, time: e.str_at("time").to_owned(), set });
     }
     Some(out)
 }
 
-/// Whether a client asks to clear the list: an empty one, or one empty entry.
+/// Returns whether the client requests a reset by sending `[]` or `[{}]`.
 pub fn is_reset(list: &Json) -> bool {
     match list {
         Json::Arr(l) if l.is_empty() => true,
@@ -128,25 +127,25 @@ pub fn is_reset(list: &Json) -> bool {
 /// A request that updates an object.
 #[derive(Clone, Copy)]
 pub struct Update<'a> {
-    /// The live object as it prints; at create, the empty object of the kind. Its managedFields are not compared.
+    /// The live object; on create, an empty object of the kind.
     pub live: &'a Json,
-    /// The new object as it prints.
+    /// The object in the request.
     pub new: &'a Json,
     /// Shape of the kind.
     pub shape: &'a Shape<'a>,
     /// Version of the request.
     pub api_version: &'a str,
-    /// As `status`, or empty.
+    /// Subresource of the request, such as `status`; may be empty.
     pub subresource: &'a str,
     /// Name of the manager.
     pub manager: &'a str,
-    /// RFC 3339, seconds.
+    /// The current time in RFC 3339.
     pub now: &'a str,
-    /// Paths that the strategy resets and so nobody owns by this request.
+    /// Paths that the strategy resets, which this request therefore cannot own.
     pub reset_fields: &'a Set,
 }
 
-/// The entries after `update`. `None`: the object is not tracked.
+/// Returns the managedFields after a create or update, or `None` if the object is not tracked.
 pub fn update(update: &Update<'_>) -> Option<Vec<Entry>> {
     let [live_list, new_list] =
         [update.live, update.new].map(|o| o.at("metadata.managedFields").unwrap_or(&Json::Null));
@@ -161,12 +160,16 @@ pub fn update(update: &Update<'_>) -> Option<Vec<Entry>> {
     if managers.is_empty() && !creating {
         return None;
     }
-    let managers = apply_update(managers, &bare(update.live), &bare(update.new), update);
-    Some(encode(cap(managers)))
+    let managers = apply_update(
+        managers,
+        &without_managed_fields(update.live),
+        &without_managed_fields(update.new),
+        update,
+    );
+    Some(encode(cap_update_managers(managers)))
 }
 
-/// An object without its managedFields.
-fn bare(o: &Json) -> Cow<'_, Json> {
+fn without_managed_fields(o: &Json) -> Cow<'_, Json> {
     let mut o = Cow::Borrowed(o);
     if o.at("metadata.managedFields").is_some() {
         o.to_mut().remove_at("metadata.managedFields");
@@ -175,13 +178,13 @@ fn bare(o: &Json) -> Cow<'_, Json> {
 }
 
 fn apply_update(mut managers: Managers, live: &Json, new: &Json, u: &Update<'_>) -> Managers {
-    let seen = compare(live, new, u.shape).without(u.reset_fields);
-    let taken = seen.modified.union(seen.added);
+    let diff = compare(live, new, u.shape).without(u.reset_fields);
+    let changed = diff.modified.union(diff.added);
     for owned in managers.values_mut() {
-        owned.set = take(&mut owned.set).difference(&taken).difference(&seen.removed);
+        owned.set = take(&mut owned.set).difference(&changed).difference(&diff.removed);
     }
     managers.retain(|_, o| !o.set.is_empty());
-    let set = taken.difference(&NEVER_TRACKED);
+    let set = changed.difference(&NEVER_TRACKED);
     if !set.is_empty() {
         let id = ManagerId {
             manager: u.manager.to_owned(),
@@ -191,13 +194,14 @@ fn apply_update(mut managers: Managers, live: &Json, new: &Json, u: &Update<'_>)
         };
         let own = managers.remove(&id).map(|o| o.set).unwrap_or_default();
         let set = set.union(own);
-        managers.insert(id, Owned { api_version: u.api_version.to_owned(), time: u.now.to_owned(), set });
+        managers
+            .insert(id, VersionedSet { api_version: u.api_version.to_owned(), time: u.now.to_owned(), set });
     }
     managers
 }
 
-/// More than ten Update entries: the oldest are merged into `ancient-changes`, one per version.
-fn cap(mut managers: Managers) -> Managers {
+/// Merges the oldest Update entries beyond the limit into one `ancient-changes` entry per version.
+fn cap_update_managers(mut managers: Managers) -> Managers {
     let mut updaters: Vec<(String, ManagerId)> = managers
         .iter()
         .filter(|(id, _)| id.operation == "Update")
@@ -259,7 +263,7 @@ fn encode(managers: Managers) -> Vec<Entry> {
     out
 }
 
-/// The manager's name of a request: `fieldManager`, else the User-Agent up to the first slash, cut to 128 characters.
+/// Returns `fieldManager`, or else the User-Agent up to its first slash, truncated to 128 characters.
 pub fn manager_name(field_manager: &str, user_agent: &str) -> String {
     if !field_manager.is_empty() {
         return field_manager.to_owned();

@@ -1,4 +1,4 @@
-//! A set of field paths, as `FieldsV1` prints it.
+//! Sets of field paths and their `FieldsV1` encoding (`fieldpath.Set`).
 //!
 //! ```text
 //!   {"f:data":{".":{},"f:a":{}}}     members: data, data.a
@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 
-/// One step of a path. The order of the variants is the order in which siblings are printed.
+/// One element of a path. Variant order determines the order of siblings in the encoding.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PathElement {
     /// `f:name`
@@ -90,8 +90,8 @@ impl PathElement {
         }
     }
 
-    /// As conflicts show it: `.name`, `[name="a"]`.
-    pub fn shown(&self) -> String {
+    /// Formats the element for error messages: `.name` or `[name="a"]`.
+    pub fn display(&self) -> String {
         match self {
             PathElement::Field(n) => format!(".{n}"),
             PathElement::Key(keys) => {
@@ -126,34 +126,34 @@ pub struct Set {
 }
 
 impl Set {
-    /// Whether no path is in it.
+    /// Returns whether the set has no paths.
     pub fn is_empty(&self) -> bool {
         self.members.is_empty() && self.children.values().all(Set::is_empty)
     }
 
-    /// Whether this step alone is a path of the set.
+    /// Returns whether the single-element path `pe` is a member.
     pub fn has(&self, pe: &PathElement) -> bool {
         self.members.contains(pe)
     }
 
-    /// What is below a step, if there is anything.
+    /// Returns the paths under `pe`, if there are any.
     pub fn below(&self, pe: &PathElement) -> Option<&Set> {
         self.children.get(pe).filter(|c| !c.is_empty())
     }
 
-    /// The set with the parents that `member` names as members, and `inside` of all that is below.
+    /// Adds the children selected by `member` as members, and transforms each child set with `map_child`.
     pub fn map(
         &self,
         member: &dyn Fn(&PathElement) -> bool,
-        inside: &dyn Fn(&PathElement, &Set) -> Set,
+        map_child: &dyn Fn(&PathElement, &Set) -> Set,
     ) -> Set {
         let mut members = self.members.clone();
         members.extend(self.children.keys().filter(|pe| member(pe)).cloned());
-        let children = self.children.iter().map(|(pe, c)| (pe.clone(), inside(pe, c))).collect();
+        let children = self.children.iter().map(|(pe, c)| (pe.clone(), map_child(pe, c))).collect();
         Set { members, children }
     }
 
-    /// Every path, those that end here first.
+    /// Returns all paths, direct members first.
     pub fn paths(&self) -> Vec<Vec<PathElement>> {
         let mut out: Vec<Vec<PathElement>> = self.members.iter().map(|pe| vec![pe.clone()]).collect();
         for (pe, child) in &self.children {
@@ -162,7 +162,7 @@ impl Set {
         out
     }
 
-    /// A set of paths of field names, each with dots between.
+    /// Builds a set from dot-separated field paths.
     pub fn of_fields(paths: &[&str]) -> Set {
         let mut set = Set::default();
         for p in paths {
@@ -172,7 +172,7 @@ impl Set {
         set
     }
 
-    /// Adds a path. The empty path is no member.
+    /// Adds a path. The empty path is ignored.
     pub fn insert(&mut self, path: &[PathElement]) {
         match path {
             [] => {}
@@ -186,7 +186,7 @@ impl Set {
         }
     }
 
-    /// Paths in either.
+    /// Returns the paths in either set.
     pub fn union(mut self, other: Set) -> Set {
         self.members.extend(other.members);
         for (pe, child) in other.children {
@@ -200,7 +200,7 @@ impl Set {
         self
     }
 
-    /// Paths in both.
+    /// Returns the paths in both sets.
     pub fn intersection(&self, other: &Set) -> Set {
         let members = self.members.intersection(&other.members).cloned().collect();
         let children = self
@@ -214,7 +214,7 @@ impl Set {
         Set { members, children }
     }
 
-    /// Paths here that are not in `other`.
+    /// Removes the paths in `other`.
     pub fn difference(mut self, other: &Set) -> Set {
         self.members.retain(|pe| !other.members.contains(pe));
         self.children.retain(|pe, child| {
@@ -226,7 +226,7 @@ impl Set {
         self
     }
 
-    /// Paths here that are neither in `other` nor below a path of it.
+    /// Removes the paths in `other` and all their descendants.
     pub fn recursive_difference(mut self, other: &Set) -> Set {
         self.members.retain(|pe| !other.members.contains(pe));
         self.children.retain(|pe, child| {
@@ -238,7 +238,7 @@ impl Set {
         self
     }
 
-    /// The `FieldsV1` text.
+    /// Encodes the set as `FieldsV1` JSON.
     pub fn to_text(&self) -> Vec<u8> {
         let mut out = Vec::with_capacity(128);
         self.print(false, &mut out);
@@ -272,7 +272,7 @@ impl Set {
         out.push(b'}');
     }
 
-    /// Reads a `FieldsV1`; `None` if it is not one.
+    /// Decodes `FieldsV1`, or returns `None` if it is malformed.
     pub fn from_json(json: &Json) -> Option<Set> {
         let mut set = Set::default();
         let Json::Obj(map) = json else { return None };
@@ -303,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn round_trip_keeps_the_original_order() {
+    fn round_trip_preserves_order() {
         let text = r#"{"f:a":{".":{},"f:x":{}},"f:b":{"k:{\"containerPort\":80,\"protocol\":\"TCP\"}":{".":{},"f:containerPort":{}},"k:{\"containerPort\":443,\"protocol\":\"TCP\"}":{}},"f:c":{"v:\"x\"":{}}}"#;
         assert_eq!(String::from_utf8(set(text).to_text()).unwrap(), text);
     }

@@ -1,23 +1,23 @@
-//! How a value is tracked: leaf, struct, map or list, from the schema of built-in kinds or of a custom resource.
+//! The merge topology of a value (atomic, struct, map or list), from a built-in or custom resource schema.
 
 use crate::json::Json;
 use crate::schema::{Field, Kind, Type, schema};
 
-/// How the items of a list are told apart.
+/// How list items are identified (`x-kubernetes-list-type`).
 #[derive(Clone, Debug, PartialEq)]
 pub enum ListRule<'a> {
-    /// The list is one leaf.
+    /// The list is owned and replaced as a whole.
     Atomic,
-    /// Items are their own names.
+    /// Items are identified by value.
     Set,
-    /// Items are named by these members, each with its default.
+    /// Items are identified by these key fields, each with an optional default.
     Map(Vec<(&'a str, Option<Json>)>),
 }
 
-/// A place in an object.
+/// The merge topology of one value in an object.
 #[derive(Clone, Debug)]
 pub enum Shape<'a> {
-    /// One value.
+    /// A scalar or atomic value.
     Leaf,
     /// A struct of a built-in kind.
     Struct(&'static Type),
@@ -25,14 +25,14 @@ pub enum Shape<'a> {
     Map(&'static Kind),
     /// A list of a built-in kind.
     List(&'static Kind, ListRule<'a>),
-    /// A place in a custom resource, with its structural schema.
+    /// A value in a custom resource, with its structural schema.
     Custom(&'a Json),
-    /// No schema: maps entry by entry, lists as one.
+    /// No schema: maps are granular and lists are atomic.
     Deduced,
 }
 
 impl<'a> Shape<'a> {
-    /// The shape of a field of a built-in struct.
+    /// Returns the shape of a field of a built-in struct.
     pub fn of_field(field: &'static Field) -> Shape<'static> {
         if field.list_type == "atomic" && !matches!(field.kind, Kind::List(_) | Kind::WrappedList(_)) {
             return Shape::Leaf;
@@ -52,7 +52,7 @@ impl<'a> Shape<'a> {
         }
     }
 
-    /// The shape of an element.
+    /// Returns the shape of an element.
     pub fn of_kind(kind: &'static Kind) -> Shape<'static> {
         match kind {
             Kind::Struct(id) => {
@@ -65,7 +65,7 @@ impl<'a> Shape<'a> {
         }
     }
 
-    /// The shape of the member `name` of an object.
+    /// Returns the shape of the member `name` of an object.
     pub fn member(&self, name: &str) -> Shape<'a> {
         match self {
             Shape::Struct(ty) => ty.field(name).map_or(Shape::Deduced, Shape::of_field),
@@ -83,7 +83,7 @@ impl<'a> Shape<'a> {
         }
     }
 
-    /// Whether the schema has a field of that name here; entries of maps are none.
+    /// Returns whether `name` is a declared field rather than a map key.
     pub fn declares(&self, name: &str) -> bool {
         match self {
             Shape::Struct(ty) => ty.field(name).is_some(),
@@ -95,7 +95,7 @@ impl<'a> Shape<'a> {
         }
     }
 
-    /// The shape of an item of a list.
+    /// Returns the shape of an item of a list.
     pub fn item(&self) -> Shape<'a> {
         match self {
             Shape::List(elem, _) => Shape::of_kind(elem),
@@ -104,7 +104,7 @@ impl<'a> Shape<'a> {
         }
     }
 
-    /// Whether an object here is one leaf.
+    /// Returns whether an object of this shape is owned as a whole.
     pub fn atomic_object(&self) -> bool {
         match self {
             Shape::Leaf | Shape::List(..) => true,
@@ -113,7 +113,7 @@ impl<'a> Shape<'a> {
         }
     }
 
-    /// How a list here is tracked.
+    /// Returns how the items of a list of this shape are identified.
     pub fn list_rule(&self) -> ListRule<'a> {
         match self {
             Shape::List(_, rule) => rule.clone(),

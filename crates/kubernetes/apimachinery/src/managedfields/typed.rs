@@ -1,14 +1,12 @@
-//! Objects as server-side apply sees them: which paths they hold, one merged into another, paths taken out.
-//!
-//! Follows `typed` of sigs.k8s.io/structured-merge-diff: lists with keys are merged item by item, atomic ones as a whole.
+//! Schema-aware field extraction, merging and removal (`sigs.k8s.io/structured-merge-diff/typed`).
 
-use super::compare::name_item;
+use super::compare::item_key;
 use super::set::{PathElement, Set};
 use super::shape::{ListRule, Shape};
 use crate::json::{Json, Map};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Every leaf and every item that an object mentions.
+/// Returns the path of every leaf and list item in an object.
 pub fn field_set(object: &Json, shape: &Shape<'_>) -> Set {
     let mut set = Set::default();
     collect(object, shape, &mut Vec::new(), &mut set);
@@ -31,14 +29,14 @@ fn collect(v: &Json, shape: &Shape<'_>, path: &mut Vec<PathElement>, set: &mut S
         Json::Arr(items) if shape.list_rule() != ListRule::Atomic => {
             let rule = shape.list_rule();
             let mut seen: BTreeMap<PathElement, u32> = BTreeMap::new();
-            for pe in items.iter().filter_map(|i| name_item(i, &rule)) {
+            for pe in items.iter().filter_map(|i| item_key(i, &rule)) {
                 *seen.entry(pe).or_default() += 1;
             }
             for item in items {
-                let Some(pe) = name_item(item, &rule) else { continue };
-                let alone = seen.get(&pe) == Some(&1);
+                let Some(pe) = item_key(item, &rule) else { continue };
+                let unique = seen.get(&pe) == Some(&1);
                 path.push(pe);
-                if alone {
+                if unique {
                     collect(item, &shape.item(), path, set);
                 }
                 set.insert(path);
@@ -49,10 +47,10 @@ fn collect(v: &Json, shape: &Shape<'_>, path: &mut Vec<PathElement>, set: &mut S
     }
 }
 
-/// `new` merged into `old`: nothing is removed, `new` wins, and its order of items does.
+/// Merges `new` into `old` without removing anything. Values and item order from `new` take precedence.
 pub fn merge(old: Option<&Json>, new: Option<&Json>, shape: &Shape<'_>) -> Option<Json> {
     let kept = || new.or(old).cloned();
-    // A null takes the form of the other side.
+    // If one side is null, the other side determines the type.
     match [new, old].into_iter().flatten().find(|v| !v.is_null()) {
         Some(Json::Obj(_)) if !shape.atomic_object() => {
             let none = Map::new();
@@ -77,14 +75,14 @@ pub fn merge(old: Option<&Json>, new: Option<&Json>, shape: &Shape<'_>) -> Optio
     }
 }
 
-/// Items of both lists. Where they share items, those come in the order of `new`; others stay where they stood.
+/// Merges two associative lists. Shared items follow the order of `new`; other items keep their position.
 fn merge_items(old: &[Json], new: &[Json], shape: &Shape<'_>) -> Vec<Json> {
     let (rule, item) = (shape.list_rule(), shape.item());
     let named = |l: &[Json]| -> Vec<(PathElement, Json)> {
-        l.iter().filter_map(|i| Some((name_item(i, &rule)?, i.clone()))).collect()
+        l.iter().filter_map(|i| Some((item_key(i, &rule)?, i.clone()))).collect()
     };
     let (old, new) = (named(old), named(new));
-    // An item that repeats stands for none.
+    // Duplicate keys map to `None`.
     let index = |l: &[(PathElement, Json)]| {
         let mut out: BTreeMap<PathElement, Option<Json>> = BTreeMap::new();
         for (pe, v) in l {
@@ -93,7 +91,7 @@ fn merge_items(old: &[Json], new: &[Json], shape: &Shape<'_>) -> Vec<Json> {
         out
     };
     let (in_old, in_new) = (index(&old), index(&new));
-    let both = |pe: &PathElement| {
+    let merge_item = |pe: &PathElement| {
         let (l, r) = (in_old.get(pe).cloned().flatten(), in_new.get(pe).cloned().flatten());
         merge(l.as_ref(), r.as_ref(), &item)
     };
@@ -106,13 +104,13 @@ fn merge_items(old: &[Json], new: &[Json], shape: &Shape<'_>) -> Vec<Json> {
         if let (Some((left, _)), Some((right, _))) = (old.get(l), new.get(r)) {
             if left == right {
                 done.insert(left);
-                out.extend(both(left));
+                out.extend(merge_item(left));
                 (l, r) = (l + 1, r + 1);
                 next = shared.next();
                 continue;
             }
             if in_new.contains_key(left) && next.is_some_and(|n| n != left) {
-                // It comes later, where `new` has it.
+                // Emit it later, at its position in `new`.
                 l += 1;
                 continue;
             }
@@ -129,7 +127,7 @@ fn merge_items(old: &[Json], new: &[Json], shape: &Shape<'_>) -> Vec<Json> {
         }
         if let Some((right, _)) = new.get(r) {
             done.insert(right);
-            out.extend(both(right));
+            out.extend(merge_item(right));
             r += 1;
             if next == Some(right) {
                 next = shared.next();
@@ -139,10 +137,10 @@ fn merge_items(old: &[Json], new: &[Json], shape: &Shape<'_>) -> Vec<Json> {
     out
 }
 
-/// The value without the paths of `set`; `None` if nothing of it was there before.
+/// Removes the paths in `set`. Returns `None` if nothing remains.
 pub fn without(v: &Json, set: &Set, shape: &Shape<'_>) -> Option<Json> {
-    // What is emptied stays, empty.
-    let inside = |child: &Json, pe: &PathElement, shape: &Shape<'_>| match set.below(pe) {
+    // A container whose children are all removed is kept, empty.
+    let remove_within = |child: &Json, pe: &PathElement, shape: &Shape<'_>| match set.below(pe) {
         None => child.clone(),
         Some(below) => without(child, below, shape).unwrap_or_else(|| match child {
             Json::Obj(_) => Json::obj(),
@@ -156,7 +154,7 @@ pub fn without(v: &Json, set: &Set, shape: &Shape<'_>) -> Option<Json> {
             for (name, child) in map {
                 let pe = PathElement::Field(name.clone());
                 if !set.has(&pe) {
-                    out.insert(name.clone(), inside(child, &pe, &shape.member(name)));
+                    out.insert(name.clone(), remove_within(child, &pe, &shape.member(name)));
                 }
             }
             let touched = map.keys().any(|n| set.below(&PathElement::Field(n.clone())).is_some());
@@ -166,11 +164,11 @@ pub fn without(v: &Json, set: &Set, shape: &Shape<'_>) -> Option<Json> {
             let rule = shape.list_rule();
             let (mut out, mut touched) = (Vec::new(), false);
             for item in items {
-                match name_item(item, &rule) {
+                match item_key(item, &rule) {
                     Some(pe) if set.has(&pe) => {}
                     Some(pe) => {
                         touched |= set.below(&pe).is_some();
-                        out.push(inside(item, &pe, &shape.item()));
+                        out.push(remove_within(item, &pe, &shape.item()));
                     }
                     None => out.push(item.clone()),
                 }
@@ -182,7 +180,7 @@ pub fn without(v: &Json, set: &Set, shape: &Shape<'_>) -> Option<Json> {
     }
 }
 
-/// The set with every declared field that has something below it as a member too.
+/// Adds every declared field that has descendants in the set (`EnsureNamedFieldsAreMembers`).
 pub fn with_parents(set: &Set, shape: &Shape<'_>) -> Set {
     set.map(
         &|pe| match pe {

@@ -1,6 +1,6 @@
-//! Whether a manifest fits its schema, in the words with which server-side apply refuses it.
+//! Validates an applied manifest against its schema, with the messages of structured-merge-diff.
 
-use super::compare::name_item;
+use super::compare::item_key;
 use super::set::PathElement;
 use super::shape::{ListRule, Shape};
 use crate::json::Json;
@@ -9,24 +9,24 @@ use crate::schema::{Field, Kind, schema};
 use gocompat::strconv::quote;
 use std::collections::BTreeSet;
 
-/// Path and text of each fault.
-type Faults = Vec<(String, String)>;
+/// The path and message of each error.
+type Errors = Vec<(String, String)>;
 
 const ROOT: [&str; 2] = ["apiVersion", "kind"];
 
-/// Checks `object`, a manifest of the kind that `shape` is.
+/// Validates `object` against `shape`.
 ///
 /// # Errors
-/// As `.spec.foo: field not declared in schema`; several stand below `errors:`.
+/// Returns upstream's message text, such as `.spec.foo: field not declared in schema`.
 pub fn validate(object: &Json, shape: &Shape<'_>) -> Result<(), String> {
-    let faults = match shape {
+    let errors = match shape {
         Shape::Struct(ty) => members(object, |name| {
-            if ROOT.contains(&name) { Some(Place::Any) } else { ty.field(name).map(Place::Field) }
+            if ROOT.contains(&name) { Some(ValueSchema::Any) } else { ty.field(name).map(ValueSchema::Field) }
         }),
         Shape::Custom(s) => custom(object, s),
-        _ => Faults::new(),
+        _ => Errors::new(),
     };
-    let texts: Vec<String> = faults
+    let texts: Vec<String> = errors
         .into_iter()
         .map(|(path, text)| if path.is_empty() { text } else { format!("{path}: {text}") })
         .collect();
@@ -37,41 +37,43 @@ pub fn validate(object: &Json, shape: &Shape<'_>) -> Result<(), String> {
     }
 }
 
-/// What a schema says of one place.
-enum Place<'a> {
+/// The schema of one value.
+enum ValueSchema<'a> {
     Any,
     Field(&'static Field),
     Kind(&'static Kind),
     Custom(&'a Json),
 }
 
-fn check(v: &Json, place: &Place<'_>) -> Faults {
-    match place {
-        Place::Any => Faults::new(),
-        Place::Field(f) => match &f.kind {
+fn check(v: &Json, value_schema: &ValueSchema<'_>) -> Errors {
+    match value_schema {
+        ValueSchema::Any => Errors::new(),
+        ValueSchema::Field(f) => match &f.kind {
             Kind::List(elem) | Kind::WrappedList(elem) => {
-                items(v, &Shape::of_field(f).list_rule(), &Place::Kind(elem))
+                items(v, &Shape::of_field(f).list_rule(), &ValueSchema::Kind(elem))
             }
-            kind => check(v, &Place::Kind(kind)),
+            kind => check(v, &ValueSchema::Kind(kind)),
         },
-        Place::Kind(kind) => match kind {
+        ValueSchema::Kind(kind) => match kind {
             Kind::Struct(id) => {
                 let ty = schema().ty(*id);
-                members(v, |name| ty.field(name).map(Place::Field))
+                members(v, |name| ty.field(name).map(ValueSchema::Field))
             }
-            Kind::Map(elem) => members(v, |_| Some(Place::Kind(elem))),
-            Kind::List(elem) | Kind::WrappedList(elem) => items(v, &ListRule::Atomic, &Place::Kind(elem)),
+            Kind::Map(elem) => members(v, |_| Some(ValueSchema::Kind(elem))),
+            Kind::List(elem) | Kind::WrappedList(elem) => {
+                items(v, &ListRule::Atomic, &ValueSchema::Kind(elem))
+            }
             Kind::Str | Kind::Bytes | Kind::Time | Kind::MicroTime | Kind::Duration => scalar(v, "string"),
             Kind::Bool => scalar(v, "boolean"),
             Kind::Int32 | Kind::Int64 | Kind::UInt32 | Kind::UInt64 | Kind::Float64 => scalar(v, "number"),
             Kind::Quantity | Kind::IntOrString => scalar(v, "any"),
-            _ => Faults::new(),
+            _ => Errors::new(),
         },
-        Place::Custom(s) => custom(v, s),
+        ValueSchema::Custom(s) => custom(v, s),
     }
 }
 
-fn custom(v: &Json, s: &Json) -> Faults {
+fn custom(v: &Json, s: &Json) -> Errors {
     match s.str_at("type") {
         "object" => {
             let open = s.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true)
@@ -83,81 +85,80 @@ fn custom(v: &Json, s: &Json) -> Faults {
             let root = s.get("x-root").is_some();
             members(v, |name| {
                 if root && (ROOT.contains(&name) || name == "metadata") {
-                    return Some(Place::Any);
+                    return Some(ValueSchema::Any);
                 }
-                let own = s.get("properties").and_then(|p| p.get(name)).or(other).map(Place::Custom);
-                own.or_else(|| (open || s.get("properties").is_none()).then_some(Place::Any))
+                let own = s.get("properties").and_then(|p| p.get(name)).or(other).map(ValueSchema::Custom);
+                own.or_else(|| (open || s.get("properties").is_none()).then_some(ValueSchema::Any))
             })
         }
         "array" => {
-            let item = s.get("items").map_or(Place::Any, Place::Custom);
+            let item = s.get("items").map_or(ValueSchema::Any, ValueSchema::Custom);
             items(v, &Shape::Custom(s).list_rule(), &item)
         }
         "integer" | "number" => scalar(v, "number"),
         kind @ ("string" | "boolean") => scalar(v, kind),
-        _ => Faults::new(),
+        _ => Errors::new(),
     }
 }
 
-/// One fault without a path.
-fn fault(text: String) -> Faults {
+fn error(text: String) -> Errors {
     vec![(String::new(), text)]
 }
 
-fn below(pe: &PathElement, faults: Faults) -> Faults {
-    faults.into_iter().map(|(path, text)| (pe.shown() + &path, text)).collect()
+fn prefixed(pe: &PathElement, errors: Errors) -> Errors {
+    errors.into_iter().map(|(path, text)| (pe.display() + &path, text)).collect()
 }
 
-fn members<'a>(v: &Json, place: impl Fn(&str) -> Option<Place<'a>>) -> Faults {
+fn members<'a>(v: &Json, value_schema: impl Fn(&str) -> Option<ValueSchema<'a>>) -> Errors {
     let map = match v {
-        Json::Null => return Faults::new(),
+        Json::Null => return Errors::new(),
         Json::Obj(m) => m,
-        other => return fault(format!("expected map, got &{{{}}}", go_value(other))),
+        other => return error(format!("expected map, got &{{{}}}", go_value(other))),
     };
-    let mut faults = Faults::new();
+    let mut errors = Errors::new();
     for (name, child) in map {
         let pe = PathElement::Field(name.clone());
-        match place(name) {
-            Some(p) => faults.extend(below(&pe, check(child, &p))),
+        match value_schema(name) {
+            Some(p) => errors.extend(prefixed(&pe, check(child, &p))),
             None => {
-                // The original looks no further here.
-                faults.extend(below(&pe, fault("field not declared in schema".to_owned())));
+                // Upstream stops at the first undeclared field.
+                errors.extend(prefixed(&pe, error("field not declared in schema".to_owned())));
                 break;
             }
         }
     }
-    faults
+    errors
 }
 
-fn items(v: &Json, rule: &ListRule<'_>, place: &Place<'_>) -> Faults {
+fn items(v: &Json, rule: &ListRule<'_>, value_schema: &ValueSchema<'_>) -> Errors {
     let list = match v {
-        Json::Null => return Faults::new(),
+        Json::Null => return Errors::new(),
         Json::Arr(l) => l,
-        other => return fault(format!("expected list, got &{{{}}}", go_value(other))),
+        other => return error(format!("expected list, got &{{{}}}", go_value(other))),
     };
-    let mut faults = Faults::new();
+    let mut errors = Errors::new();
     let mut seen = BTreeSet::new();
     for (i, item) in list.iter().enumerate() {
-        let pe = match (rule, name_item(item, rule)) {
+        let pe = match (rule, item_key(item, rule)) {
             (ListRule::Atomic, _) => PathElement::Index(i as i64),
             (_, Some(pe)) => {
                 if !seen.insert(pe.clone()) {
-                    faults.extend(fault(format!("duplicate entries for key {}", pe.shown())));
+                    errors.extend(error(format!("duplicate entries for key {}", pe.display())));
                 }
                 pe
             }
             (_, None) => {
-                faults.extend(fault(format!("element {i}: {}", unnamed(item, rule))));
-                return faults;
+                errors.extend(error(format!("element {i}: {}", missing_key_message(item, rule))));
+                return errors;
             }
         };
-        faults.extend(below(&pe, check(item, place)));
+        errors.extend(prefixed(&pe, check(item, value_schema)));
     }
-    faults
+    errors
 }
 
-/// Why an item has no name in its list.
-fn unnamed(item: &Json, rule: &ListRule<'_>) -> String {
+/// Explains why an associative list item has no key.
+fn missing_key_message(item: &Json, rule: &ListRule<'_>) -> String {
     let keys = match rule {
         ListRule::Map(keys) => keys.iter().map(|k| quote(k.0)).collect::<Vec<_>>().join(" "),
         _ => {
@@ -178,19 +179,19 @@ fn unnamed(item: &Json, rule: &ListRule<'_>) -> String {
     }
 }
 
-fn scalar(v: &Json, wanted: &str) -> Faults {
-    let fits = match v {
+fn scalar(v: &Json, expected: &str) -> Errors {
+    let valid = match v {
         Json::Null => true,
-        Json::Int(_) | Json::Float(_) => ["number", "any"].contains(&wanted),
-        Json::Str(_) => ["string", "any"].contains(&wanted),
-        Json::Bool(_) => ["boolean", "any"].contains(&wanted),
+        Json::Int(_) | Json::Float(_) => ["number", "any"].contains(&expected),
+        Json::Str(_) => ["string", "any"].contains(&expected),
+        Json::Bool(_) => ["boolean", "any"].contains(&expected),
         Json::Arr(_) | Json::Obj(_) => false,
     };
-    if fits {
-        return Faults::new();
+    if valid {
+        return Errors::new();
     }
-    let shown = go_value(v);
-    fault(match wanted {
+    let display = go_value(v);
+    error(match expected {
         "number" => {
             let ty = match v {
                 Json::Str(_) => "string",
@@ -200,8 +201,8 @@ fn scalar(v: &Json, wanted: &str) -> Faults {
             };
             format!("expected numeric (int or float), got {ty}")
         }
-        "string" => format!("expected string, got &value.valueUnstructured{{Value:{shown}}}"),
-        "boolean" => format!("expected boolean, got &{{{shown}}}"),
-        _ => format!("expected any scalar, got &{{{shown}}}"),
+        "string" => format!("expected string, got &value.valueUnstructured{{Value:{display}}}"),
+        "boolean" => format!("expected boolean, got &{{{display}}}"),
+        _ => format!("expected any scalar, got &{{{display}}}"),
     })
 }

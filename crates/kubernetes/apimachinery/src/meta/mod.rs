@@ -1,5 +1,4 @@
-//! Names and metadata: which names are allowed and what `ObjectMeta` must hold, with the messages of
-//! `k8s.io/apimachinery` (`util/validation`, `api/validate/content`, `api/validation`).
+//! Validation of names and `ObjectMeta` (`k8s.io/apimachinery/pkg/api/validation`).
 
 mod names;
 #[cfg(test)]
@@ -13,15 +12,15 @@ use crate::object::{Struct, Value};
 use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
-/// Annotations together may hold this many bytes.
+/// Maximum total size of an object's annotations, in bytes.
 pub(crate) const TOTAL_ANNOTATION_SIZE_LIMIT: usize = 256 * 1024;
 
-/// A text of a named Go type: messages show it as JSON, not in Go's quotes.
+/// Formats a value of a named Go string type, which upstream prints as JSON.
 fn named(s: &str) -> BadValue {
     BadValue::Raw(Json::Str(s.to_owned()).to_text())
 }
 
-/// `ValidateLabels`
+/// Validates label keys and values.
 pub fn validate_labels(labels: &BTreeMap<String, String>, path: &Path) -> Vec<FieldError> {
     let mut out = Vec::new();
     for (k, v) in labels {
@@ -31,7 +30,7 @@ pub fn validate_labels(labels: &BTreeMap<String, String>, path: &Path) -> Vec<Fi
     out
 }
 
-/// `ValidateAnnotations`
+/// Validates annotation keys and the total size.
 pub fn validate_annotations(annotations: &BTreeMap<String, String>, path: &Path) -> Vec<FieldError> {
     let mut out = Vec::new();
     for k in annotations.keys() {
@@ -44,7 +43,7 @@ pub fn validate_annotations(annotations: &BTreeMap<String, String>, path: &Path)
     out
 }
 
-/// `ValidateLabelSelector` of a `meta/v1.LabelSelector` struct.
+/// Validates a `meta/v1.LabelSelector`.
 pub fn validate_label_selector(s: &Struct, path: &Path) -> Vec<FieldError> {
     let mut out = validate_labels(&s.str_map_at("matchLabels"), &path.child("matchLabels"));
     for (i, e) in s.structs_at("matchExpressions").enumerate() {
@@ -87,7 +86,7 @@ fn validate_owner_references(refs: &[Value], path: &Path) -> Vec<FieldError> {
     let mut controller: Option<String> = None;
     for r in refs.iter().filter_map(Value::as_struct) {
         let av = r.str_at("apiVersion");
-        // More than one slash is no group and version at all.
+        // An apiVersion with more than one slash is invalid.
         let version = av.split_once('/').map_or(av, |(_, v)| if v.contains('/') { "" } else { v });
         if version.is_empty() {
             out.push(FieldError::invalid(&path.child("apiVersion"), av, "version must not be empty"));
@@ -161,7 +160,7 @@ pub(crate) fn validate_field_manager(manager: &str, path: &Path) -> Vec<FieldErr
         out.push(FieldError::too_long(path, 128));
     }
     for (i, c) in manager.char_indices() {
-        // What Go's quoting escapes, quotes and backslashes aside, is not printable.
+        // Apart from quotes and backslashes, Go escapes exactly the non-printable characters.
         if !matches!(c, '"' | '\\') && quote(c.encode_utf8(&mut [0; 4])).starts_with("\"\\") {
             let detail = format!("invalid character U+{:04X} (at position {i})", c as u32);
             out.push(FieldError::invalid(path, manager, detail));
@@ -170,7 +169,7 @@ pub(crate) fn validate_field_manager(manager: &str, path: &Path) -> Vec<FieldErr
     out
 }
 
-/// `ValidateObjectMeta` of an object (or of a template with a `metadata` field) at creation.
+/// Validates the metadata of a new object or template.
 pub fn validate_object_meta(obj: &Struct, namespaced: bool, name_fn: NameFn, path: &Path) -> Vec<FieldError> {
     let Some(meta) = metadata(obj) else { return Vec::new() };
     let meta = &meta;
@@ -224,7 +223,7 @@ fn metadata(obj: &Struct) -> Option<Struct> {
     obj.field("metadata").and_then(|_| Struct::named("meta/v1.ObjectMeta"))
 }
 
-/// `ValidateObjectMetaUpdate`
+/// Validates a metadata change against the old object.
 pub fn validate_object_meta_update(new: &Struct, old: &Struct, path: &Path) -> Vec<FieldError> {
     let (Some(new), Some(old)) = (metadata(new), metadata(old)) else { return Vec::new() };
     let mut out = Vec::new();
@@ -267,7 +266,7 @@ pub fn validate_object_meta_update(new: &Struct, old: &Struct, path: &Path) -> V
     out
 }
 
-/// `ValidateImmutableField`
+/// Reports an error if an immutable field changed.
 pub fn validate_immutable(new: Option<&Value>, old: Option<&Value>, path: &Path) -> Option<FieldError> {
     let empty = |v: Option<&Value>| match v {
         None => true,

@@ -1,5 +1,5 @@
-//! Which names are allowed, with the messages of `k8s.io/apimachinery` (`util/validation`, `api/validate/content`).
-//! Each check answers with the list of what is wrong, empty when nothing is.
+//! Name validation (`k8s.io/apimachinery/pkg/util/validation`). Each check returns upstream's messages, or an
+//! empty list if the value is valid.
 
 const DNS1123_LABEL: &str = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
 const DNS1123_SUBDOMAIN: &str = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*";
@@ -24,7 +24,7 @@ pub(crate) fn max_len_error(n: usize) -> String {
 fn max_bytes_error(n: usize) -> String {
     format!("must be no more than {n} bytes")
 }
-/// `must be between 1 and 65535, inclusive`
+/// Formats `must be between 1 and 65535, inclusive`.
 pub fn inclusive_range_error(lo: i64, hi: i64) -> String {
     format!("must be between {lo} and {hi}, inclusive")
 }
@@ -56,7 +56,7 @@ fn is_label_name(s: &str) -> bool {
     )
 }
 
-/// RFC 1123 label (a namespace's name).
+/// Validates an RFC 1123 label, as used for namespace names.
 pub fn is_dns1123_label(s: &str) -> Vec<String> {
     let mut out = Vec::new();
     if s.len() > 63 {
@@ -76,7 +76,7 @@ pub fn is_dns1123_label(s: &str) -> Vec<String> {
     out
 }
 
-/// RFC 1123 subdomain (most names).
+/// Validates an RFC 1123 subdomain, as used for most object names.
 pub fn is_dns1123_subdomain(s: &str) -> Vec<String> {
     subdomain(s, max_len_error(253))
 }
@@ -92,7 +92,7 @@ fn subdomain(s: &str, too_long: String) -> Vec<String> {
     out
 }
 
-/// A subdomain whose labels may begin with an underscore and hold some (a DNS search path).
+/// Validates a DNS search domain, which may contain underscores.
 pub fn is_dns1123_subdomain_with_underscore(s: &str) -> Vec<String> {
     const LABEL: &str = "_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?";
     let label = |l: &str| {
@@ -112,7 +112,7 @@ pub fn is_dns1123_subdomain_with_underscore(s: &str) -> Vec<String> {
     out
 }
 
-/// RFC 1035 label (a Service's name until 1.33; its port names).
+/// Validates an RFC 1035 label.
 pub fn is_dns1035_label(s: &str) -> Vec<String> {
     let mut out = Vec::new();
     if s.len() > 63 {
@@ -128,7 +128,7 @@ pub fn is_dns1035_label(s: &str) -> Vec<String> {
     out
 }
 
-/// `*.example.com`
+/// Validates a wildcard subdomain such as `*.example.com`.
 pub fn is_wildcard_dns1123_subdomain(s: &str) -> Vec<String> {
     let mut out = Vec::new();
     if s.len() > 253 {
@@ -144,7 +144,7 @@ pub fn is_wildcard_dns1123_subdomain(s: &str) -> Vec<String> {
     out
 }
 
-/// A label key, annotation key, finalizer or resource name: `name` or `prefix.example.com/name`.
+/// Validates `name` or `prefix.example.com/name`, as used for label keys and finalizers.
 pub fn is_qualified_name(s: &str) -> Vec<String> {
     const MESSAGE: &str = "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
     let examples = ["MyName", "my.name", "123-abc"];
@@ -181,7 +181,7 @@ pub fn is_qualified_name(s: &str) -> Vec<String> {
     out
 }
 
-/// `IsValidLabelValue`: at most 63 characters of a name, or none.
+/// Validates a label value, which may be empty.
 pub fn is_valid_label_value(s: &str) -> Vec<String> {
     let mut out = Vec::new();
     if s.len() > 63 {
@@ -206,7 +206,7 @@ fn change_dir(s: &str) -> Option<String> {
     }
 }
 
-/// A key of a ConfigMap's or Secret's data.
+/// Validates a ConfigMap or Secret key.
 pub fn is_config_map_key(s: &str) -> Vec<String> {
     let mut out = Vec::new();
     if s.len() > 253 {
@@ -224,7 +224,7 @@ pub fn is_config_map_key(s: &str) -> Vec<String> {
     out
 }
 
-/// An environment variable's name, strict form.
+/// Validates an environment variable name by the strict rules.
 pub fn is_env_var_name(s: &str) -> Vec<String> {
     let mut out = Vec::new();
     let ok = |c: u8| c.is_ascii_alphanumeric() || matches!(c, b'-' | b'.' | b'_');
@@ -239,7 +239,7 @@ pub fn is_env_var_name(s: &str) -> Vec<String> {
     out
 }
 
-/// An environment variable's name, relaxed form (default since 1.32): printable ASCII without `=`.
+/// Validates an environment variable name by the relaxed rules: printable ASCII except `=`.
 pub fn is_relaxed_env_var_name(s: &str) -> Vec<String> {
     let mut out = Vec::new();
     if s.is_empty() {
@@ -253,19 +253,19 @@ pub fn is_relaxed_env_var_name(s: &str) -> Vec<String> {
     out
 }
 
-/// `1..=65535`
+/// Validates a port number.
 pub fn is_valid_port_num(port: i64) -> Vec<String> {
     is_in_range(port, 1, 65535)
 }
 pub(crate) fn is_in_range(v: i64, lo: i64, hi: i64) -> Vec<String> {
     if (lo..=hi).contains(&v) { Vec::new() } else { vec![inclusive_range_error(lo, hi)] }
 }
-/// User and group ids: `0..=2147483647`.
+/// Validates a user or group ID.
 pub fn is_valid_user_id(id: i64) -> Vec<String> {
     is_in_range(id, 0, i64::from(i32::MAX))
 }
 
-/// A port's name (IANA_SVC_NAME).
+/// Validates a port name (IANA_SVC_NAME).
 pub fn is_valid_port_name(s: &str) -> Vec<String> {
     let mut out = Vec::new();
     if s.len() > 15 {
@@ -286,7 +286,7 @@ pub fn is_valid_port_name(s: &str) -> Vec<String> {
     out
 }
 
-/// `25%`
+/// Validates a percentage such as `25%`.
 pub fn is_valid_percent(s: &str) -> Vec<String> {
     let ok = s.strip_suffix('%').is_some_and(|n| !n.is_empty() && n.bytes().all(|c| c.is_ascii_digit()));
     if ok {
@@ -299,7 +299,7 @@ pub fn is_valid_percent(s: &str) -> Vec<String> {
     )]
 }
 
-/// An HTTP header's name.
+/// Validates an HTTP header name.
 pub fn is_http_header_name(s: &str) -> Vec<String> {
     if !s.is_empty() && s.bytes().all(|c| c.is_ascii_alphanumeric() || c == b'-') {
         return Vec::new();
@@ -311,7 +311,7 @@ pub fn is_http_header_name(s: &str) -> Vec<String> {
     )]
 }
 
-/// Names that become a path element (RBAC objects and all keys): not `.`, `..`, no `/` or `%`.
+/// Validates a path segment: not `.` or `..`, and without `/` or `%`.
 pub fn is_path_segment_name(s: &str) -> Vec<String> {
     match s {
         "." => vec!["may not be '.'".into()],
@@ -322,7 +322,7 @@ pub fn is_path_segment_name(s: &str) -> Vec<String> {
     }
 }
 
-/// Checks a name; the second argument tells that it is a `generateName` prefix.
+/// Validates a name, or a `generateName` prefix if the second argument is true.
 pub type NameFn = fn(&str, bool) -> Vec<String>;
 
 /// A prefix may end in a dash, since something follows: the last two bytes become `a`.
@@ -333,14 +333,15 @@ fn mask(name: &str, prefix: bool) -> String {
     }
     name.to_string()
 }
-/// `NameIsDNSSubdomain`: [`is_dns1123_subdomain`], for a prefix too.
+/// A [`NameFn`] for DNS subdomains.
 pub fn name_is_dns_subdomain(name: &str, prefix: bool) -> Vec<String> {
     is_dns1123_subdomain(&mask(name, prefix))
 }
+/// A [`NameFn`] for DNS labels.
 pub fn name_is_dns_label(name: &str, prefix: bool) -> Vec<String> {
     is_dns1123_label(&mask(name, prefix))
 }
-/// RBAC: anything that is a path segment.
+/// A [`NameFn`] for path segments, used by RBAC kinds.
 pub fn name_is_path_segment(name: &str, prefix: bool) -> Vec<String> {
     if prefix {
         return is_path_segment_name(name).into_iter().filter(|m| !m.starts_with("may not be")).collect();

@@ -1,4 +1,4 @@
-//! From Rust values, text and JSON to field values.
+//! Conversions from Rust values and JSON to field values.
 
 use super::{Struct, Value};
 use crate::json::Json;
@@ -33,7 +33,7 @@ from! {
     Json => |v| json(&v),
 }
 
-/// JSON as an untyped value; [`coerce`] gives it its kind.
+/// Wraps JSON in an untyped value, to be typed by [`coerce`].
 fn json(v: &Json) -> Value {
     match v {
         Json::Null => Value::Null,
@@ -45,8 +45,8 @@ fn json(v: &Json) -> Value {
     }
 }
 
-/// Converts a value to a kind: text to quantity, time or duration, raw JSON to structs, lists and maps (fields that
-/// the schema does not know are dropped), whole doubles to integers. `None` when it does not fit.
+/// Converts a value to `kind`, parsing strings and decoding raw JSON as needed. Returns `None` if the types
+/// are incompatible.
 pub(crate) fn coerce(kind: &Kind, v: Value) -> Option<Value> {
     Some(match (kind, v) {
         (_, Value::Null) => Value::Null,

@@ -1,9 +1,7 @@
-//! Typed objects: a [`Struct`] is a sorted table of field ids and values, driven by the [`schema`](crate::schema).
+//! In-memory objects. A [`Struct`] is a sparse table of fields, typed by the [`schema`](crate::schema).
 //!
-//! What is not in the table has Go's zero value: nil for pointers, lists, maps and bytes, zero for scalars, an empty
-//! struct for nested structs. Zero scalars behind no pointer are never kept in the table (setting one removes the
-//! entry), so that two objects are equal exactly when Go's semantic `DeepEqual` says so (nil and empty lists and
-//! maps equal).
+//! A field missing from the table has its Go zero value, and setting a non-pointer scalar to zero removes its
+//! entry. Equality matches upstream's `Semantic.DeepEqual`: nil and empty collections are equal.
 
 mod convert;
 mod path;
@@ -24,7 +22,7 @@ use std::sync::Arc;
 pub enum Value {
     /// A nil element of a map (a nil `[]byte` or list); never the value of a field.
     Null,
-    /// A Go `bool`; also a `JSONSchemaPropsOrBool` that is one.
+    /// A `bool`, or the boolean form of `JSONSchemaPropsOrBool`.
     Bool(bool),
     /// Any integer; a `Duration` in nanoseconds; an `IntOrString` that is a number.
     Int(i64),
@@ -32,7 +30,7 @@ pub enum Value {
     Double(f64),
     /// A string; an `IntOrString` that is a string.
     Str(String),
-    /// A `[]byte`, decoded: base64 is only its JSON form.
+    /// A `[]byte`, not base64-encoded.
     Bytes(Vec<u8>),
     /// A `metav1.Time` or `MicroTime`.
     Time(Time),
@@ -40,33 +38,33 @@ pub enum Value {
     Quantity(Quantity),
     /// `RawExtension`, `FieldsV1`, apiextensions `JSON`: the JSON text
     Raw(Vec<u8>),
-    /// A slice; elements of one kind.
+    /// A slice.
     List(Vec<Value>),
     /// A map with string keys, which Go's encoders sort.
     Map(BTreeMap<String, Value>),
-    /// A nested struct, behind a pointer or not.
+    /// A nested struct or a pointer to one.
     Struct(Box<Struct>),
 }
 
-/// An object or a part of one. Copies share their fields until one of them is changed: a request's object is copied at
-/// every stage.
+/// An API object or nested struct. Clones are copy-on-write, because every stage of a request clones the
+/// object.
 #[derive(Clone, Debug)]
 pub struct Struct {
     ty: TypeId,
-    /// Sorted by id; `None`: none is set.
+    /// Sorted by ID; `None` if no field is set.
     fields: Option<Arc<Vec<(FieldId, Value)>>>,
 }
 
 impl Struct {
-    /// The zero value of a type.
+    /// Returns the zero value of a type.
     pub fn new(ty: TypeId) -> Struct {
         Struct { ty, fields: None }
     }
-    /// The zero value of a type by its schema name (`core/v1.Container`).
+    /// Returns the zero value of a type by its schema name (`core/v1.Container`).
     pub fn named(name: &str) -> Option<Struct> {
         schema().by_name(name).map(|t| Struct::new(t.id))
     }
-    /// A new object of a kind with `apiVersion` and `kind` set; `None` if the kind is not in the schema.
+    /// Creates an object with only `apiVersion` and `kind` set, or returns `None` for an unknown kind.
     pub fn of_kind(gvk: &Gvk) -> Option<Struct> {
         let t = schema().kind(&gvk.group, &gvk.version, &gvk.kind)?;
         let mut s = Struct::new(t.id);
@@ -74,15 +72,15 @@ impl Struct {
         Some(s)
     }
 
-    /// Its place in the schema's table.
+    /// Returns the index of its type in the schema.
     pub fn type_id(&self) -> TypeId {
         self.ty
     }
-    /// Its schema: name, Go type, fields.
+    /// Returns the schema of its type.
     pub fn ty(&self) -> &'static Type {
         schema().ty(self.ty)
     }
-    /// The schema's field of that JSON name.
+    /// Looks up a field's schema by JSON name.
     pub fn field(&self, name: &str) -> Option<&'static Field> {
         self.ty().field(name)
     }
@@ -92,16 +90,16 @@ impl Struct {
     fn fields_mut(&mut self) -> &mut Vec<(FieldId, Value)> {
         Arc::make_mut(self.fields.get_or_insert_default())
     }
-    /// True when no field is set.
+    /// Returns true when no field is set.
     pub fn is_empty(&self) -> bool {
         self.fields().is_empty()
     }
-    /// The set fields in JSON order. Non-pointer structs may be there although empty.
+    /// Iterates over the set fields in JSON order. Empty non-pointer structs may be included.
     pub fn iter(&self) -> impl Iterator<Item = (&'static Field, &Value)> {
         let t = self.ty();
         self.fields().iter().map(move |(id, v)| (t.field_by_id(*id), v))
     }
-    /// The set fields in JSON order, mutable.
+    /// Iterates mutably over the set fields in JSON order.
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (&'static Field, &mut Value)> {
         let t = self.ty();
         let fields = self.fields.as_mut().map(|f| Arc::make_mut(f).as_mut_slice()).unwrap_or_default();
@@ -111,22 +109,23 @@ impl Struct {
     fn pos(&self, id: FieldId) -> Result<usize, usize> {
         self.fields().binary_search_by_key(&id, |(f, _)| *f)
     }
-    /// The value of a field, if set.
+    /// Returns the value of a field, if set.
     pub(crate) fn get_id(&self, id: FieldId) -> Option<&Value> {
         self.pos(id).ok().map(|i| &self.fields()[i].1)
     }
+    /// Returns a field mutably, if it is set.
     pub fn get_id_mut(&mut self, id: FieldId) -> Option<&mut Value> {
         self.pos(id).ok().map(|i| &mut self.fields_mut()[i].1)
     }
-    /// The value of the field `name` (one name, no path), if set.
+    /// Returns the direct field `name`, if it is set.
     pub fn get(&self, name: &str) -> Option<&Value> {
         self.get_id(self.field(name)?.id)
     }
-    /// As [`Struct::get`], to change it without a check of its kind.
+    /// Returns the direct field `name` mutably. The caller must preserve its kind.
     pub fn get_mut(&mut self, name: &str) -> Option<&mut Value> {
         self.get_id_mut(self.field(name)?.id)
     }
-    /// Sets a field without checking its kind. A zero scalar that is no pointer, and Null, remove the entry.
+    /// Sets a field without checking its kind. `Null` or a zero non-pointer scalar removes the entry.
     pub fn set_id(&mut self, id: FieldId, v: Value) {
         let f = self.ty().field_by_id(id);
         let drop = match &v {
@@ -142,8 +141,8 @@ impl Struct {
             (Err(i), false) => self.fields_mut().insert(i, (id, v)),
         }
     }
-    /// Sets the field `name` (one name, no path), converting the value to the field's kind. False: no such field, or
-    /// the value does not fit.
+    /// Sets the direct field `name`, converting the value. Returns false for an unknown field or an
+    /// incompatible value.
     pub fn set(&mut self, name: &str, v: impl Into<Value>) -> bool {
         let Some(f) = self.field(name) else { return false };
         match coerce(&f.kind, v.into()) {
@@ -154,8 +153,7 @@ impl Struct {
             None => false,
         }
     }
-    /// As [`Struct::set`], for building: `Struct::named("core/v1.EnvVar").unwrap().with("name", "A")`.
-    /// Panics on a wrong name or value, which is a mistake in the calling code.
+    /// Sets a field in builder style. Panics where [`Struct::set`] would return false.
     pub fn with(mut self, name: &str, v: impl Into<Value>) -> Struct {
         let ok = self.set(name, v);
         assert!(ok, "{} has no field {name} of that kind", self.ty().name);
@@ -164,12 +162,12 @@ impl Struct {
     pub(crate) fn remove_id(&mut self, id: FieldId) -> Option<Value> {
         self.pos(id).ok().map(|i| self.fields_mut().remove(i).1)
     }
-    /// Removes the field `name` (back to its zero value).
+    /// Resets the field `name` to its zero value and returns the previous value.
     pub fn remove(&mut self, name: &str) -> Option<Value> {
         self.remove_id(self.field(name)?.id)
     }
 
-    /// The field's value, made empty if it is not set (a struct, list, map, or zero behind a pointer).
+    /// Returns a field mutably, inserting its zero value if it is unset.
     pub fn entry(&mut self, f: &Field) -> &mut Value {
         let i = match self.pos(f.id) {
             Ok(i) => i,
@@ -181,7 +179,7 @@ impl Struct {
         &mut self.fields_mut()[i].1
     }
 
-    /// apiVersion and kind as set in the object.
+    /// Returns the object's `apiVersion` and `kind`.
     pub fn gvk(&self) -> Gvk {
         let text = |n: &str| match self.get(n) {
             Some(Value::Str(s)) => s.as_str(),
@@ -194,34 +192,34 @@ impl Struct {
         self.set("kind", gvk.kind.as_str());
         self.set("apiVersion", gvk.api_version());
     }
-    /// `metadata.name`
+    /// Returns `metadata.name`.
     pub fn name(&self) -> &str {
         self.str_at("metadata.name")
     }
-    /// `metadata.namespace`
+    /// Returns `metadata.namespace`.
     pub fn namespace(&self) -> &str {
         self.str_at("metadata.namespace")
     }
-    /// `metadata.uid`
+    /// Returns `metadata.uid`.
     pub fn uid(&self) -> &str {
         self.str_at("metadata.uid")
     }
-    /// `metadata.resourceVersion`
+    /// Returns `metadata.resourceVersion`.
     pub fn resource_version(&self) -> &str {
         self.str_at("metadata.resourceVersion")
     }
-    /// `metadata.labels` as text pairs.
+    /// Returns a copy of `metadata.labels`.
     pub fn labels(&self) -> BTreeMap<String, String> {
         self.str_map_at("metadata.labels")
     }
-    /// `metadata.annotations` as text pairs.
+    /// Returns a copy of `metadata.annotations`.
     pub fn annotations(&self) -> BTreeMap<String, String> {
         self.str_map_at("metadata.annotations")
     }
 }
 
 impl Value {
-    /// The zero value of a kind (an empty list or map, not nil).
+    /// Returns the zero value of a kind (an empty list or map, not nil).
     pub fn zero(kind: &Kind) -> Value {
         match kind {
             Kind::Bool => Value::Bool(false),
@@ -243,7 +241,7 @@ impl Value {
         }
     }
 
-    /// Zero of a kind that is stored as "absent" when no pointer is in front of it.
+    /// Returns whether a non-pointer field with this value is left out of the table.
     fn is_zero_scalar(&self, kind: &Kind) -> bool {
         match self {
             Value::Null => true,
@@ -258,7 +256,7 @@ impl Value {
         }
     }
 
-    /// Nothing worth printing or comparing when not behind a pointer.
+    /// Returns whether the value is equivalent to an unset non-pointer field.
     pub fn is_zero(&self, kind: &Kind) -> bool {
         match self {
             Value::Struct(s) => s.iter().all(|(f, v)| !f.pointer && v.is_zero(&f.kind)),
@@ -268,15 +266,15 @@ impl Value {
         }
     }
 
-    /// A boolean's value; `None` for anything else.
+    /// Returns a boolean's value; `None` for anything else.
     pub fn as_bool(&self) -> Option<bool> {
         if let Value::Bool(b) = self { Some(*b) } else { None }
     }
-    /// An integer's value, a duration's in nanoseconds; `None` for anything else.
+    /// Returns an integer, or a duration in nanoseconds.
     pub fn as_int(&self) -> Option<i64> {
         if let Value::Int(i) = self { Some(*i) } else { None }
     }
-    /// The text of a string or a quantity; `None` for anything else.
+    /// Returns the text of a string or a quantity; `None` for anything else.
     pub fn as_str(&self) -> Option<&str> {
         match self {
             Value::Str(s) => Some(s),
@@ -284,7 +282,7 @@ impl Value {
             _ => None,
         }
     }
-    /// The bytes of a `[]byte`, or a raw field's JSON text; `None` for anything else.
+    /// Returns the bytes of a `[]byte`, or a raw field's JSON text; `None` for anything else.
     pub fn as_bytes(&self) -> Option<&[u8]> {
         match self {
             Value::Bytes(b) | Value::Raw(b) => Some(b),
@@ -294,10 +292,11 @@ impl Value {
     pub(crate) fn as_time(&self) -> Option<Time> {
         if let Value::Time(t) = self { Some(*t) } else { None }
     }
-    /// A quantity's value; `None` for anything else.
+    /// Returns a quantity's value; `None` for anything else.
     pub fn as_quantity(&self) -> Option<&Quantity> {
         if let Value::Quantity(q) = self { Some(q) } else { None }
     }
+    /// Returns the elements if this is a list.
     pub fn as_list(&self) -> Option<&[Value]> {
         if let Value::List(l) = self { Some(l) } else { None }
     }
@@ -307,12 +306,15 @@ impl Value {
     pub(crate) fn as_map(&self) -> Option<&BTreeMap<String, Value>> {
         if let Value::Map(m) = self { Some(m) } else { None }
     }
+    /// Returns the entries mutably if this is a map.
     pub fn as_map_mut(&mut self) -> Option<&mut BTreeMap<String, Value>> {
         if let Value::Map(m) = self { Some(m) } else { None }
     }
+    /// Returns the struct if this is one.
     pub fn as_struct(&self) -> Option<&Struct> {
         if let Value::Struct(s) = self { Some(s) } else { None }
     }
+    /// Returns the struct mutably if this is one.
     pub fn as_struct_mut(&mut self) -> Option<&mut Struct> {
         if let Value::Struct(s) = self { Some(s) } else { None }
     }
@@ -354,13 +356,13 @@ impl PartialEq for Struct {
             return true;
         }
         let t = self.ty();
-        let counts = |(id, v): &&(FieldId, Value)| {
+        let significant = |(id, v): &&(FieldId, Value)| {
             let f = t.field_by_id(*id);
             match v {
                 Value::List(_) | Value::Map(_) | Value::Bytes(_) if !f.pointer => !v.is_zero(&f.kind),
                 _ => f.pointer || !v.is_zero(&f.kind),
             }
         };
-        self.fields().iter().filter(counts).eq(other.fields().iter().filter(counts))
+        self.fields().iter().filter(significant).eq(other.fields().iter().filter(significant))
     }
 }

@@ -11,33 +11,33 @@ static FALSE: Value = Value::Bool(false);
 static ZERO: Value = Value::Int(0);
 static ZERO_DOUBLE: Value = Value::Double(0.0);
 static EMPTY: Value = Value::Str(String::new());
-static NO_TIME: Value = Value::Time(Time::ZERO);
+static ZERO_TIME: Value = Value::Time(Time::ZERO);
 
-/// Where a walk stands: at a value, or at the zero value of a non-pointer field.
+/// The current position of a path traversal. `Zero` is an unset non-pointer field.
 #[derive(Clone, Copy)]
-enum At<'a> {
+enum Cursor<'a> {
     Value(&'a Value),
     Struct(&'a Struct),
     Zero(&'a Kind),
 }
 
 impl Struct {
-    fn walk(&self, path: &str) -> Option<At<'_>> {
-        let mut at = At::Struct(self);
+    fn walk(&self, path: &str) -> Option<Cursor<'_>> {
+        let mut at = Cursor::Struct(self);
         for e in Elem::iter(path) {
             at = match (at, &e) {
-                (At::Value(Value::Struct(s)), Elem::Key(k)) => s.step(k)?,
-                (At::Struct(s), Elem::Key(k)) => s.step(k)?,
-                (At::Value(Value::Map(m)), Elem::Key(k)) => At::Value(m.get(k.as_ref())?),
-                (At::Value(Value::List(l)), Elem::Index(i)) => At::Value(l.get(*i)?),
+                (Cursor::Value(Value::Struct(s)), Elem::Key(k)) => s.step(k)?,
+                (Cursor::Struct(s), Elem::Key(k)) => s.step(k)?,
+                (Cursor::Value(Value::Map(m)), Elem::Key(k)) => Cursor::Value(m.get(k.as_ref())?),
+                (Cursor::Value(Value::List(l)), Elem::Index(i)) => Cursor::Value(l.get(*i)?),
                 // Map keys that look like numbers.
-                (At::Value(Value::Map(m)), Elem::Index(i)) => At::Value(m.get(&i.to_string())?),
-                (At::Zero(Kind::Struct(t)), Elem::Key(k)) => {
+                (Cursor::Value(Value::Map(m)), Elem::Index(i)) => Cursor::Value(m.get(&i.to_string())?),
+                (Cursor::Zero(Kind::Struct(t)), Elem::Key(k)) => {
                     let f = schema().ty(*t).field(k)?;
                     if f.pointer {
                         return None;
                     }
-                    At::Zero(&f.kind)
+                    Cursor::Zero(&f.kind)
                 }
                 _ => return None,
             };
@@ -45,22 +45,22 @@ impl Struct {
         Some(at)
     }
 
-    fn step<'a>(&'a self, name: &str) -> Option<At<'a>> {
+    fn step<'a>(&'a self, name: &str) -> Option<Cursor<'a>> {
         let f = self.ty().field(name)?;
         match self.get_id(f.id) {
-            Some(v) => Some(At::Value(v)),
+            Some(v) => Some(Cursor::Value(v)),
             None if f.pointer => None,
-            None => Some(At::Zero(&f.kind)),
+            None => Some(Cursor::Zero(&f.kind)),
         }
     }
 
-    /// The value at a path. A scalar that is no pointer and not set gives its zero value; nil pointers, lists, maps,
-    /// and unset structs give `None`.
+    /// Returns the value at `path`. An unset non-pointer scalar yields its zero value; any other unset field
+    /// yields `None`.
     pub fn at(&self, path: &str) -> Option<&Value> {
         match self.walk(path)? {
-            At::Value(v) => Some(v),
-            At::Struct(_) => None,
-            At::Zero(k) => match k {
+            Cursor::Value(v) => Some(v),
+            Cursor::Struct(_) => None,
+            Cursor::Zero(k) => match k {
                 Kind::Bool => Some(&FALSE),
                 Kind::Int32
                 | Kind::Int64
@@ -70,18 +70,17 @@ impl Struct {
                 | Kind::IntOrString => Some(&ZERO),
                 Kind::Float64 => Some(&ZERO_DOUBLE),
                 Kind::Str => Some(&EMPTY),
-                Kind::Time | Kind::MicroTime => Some(&NO_TIME),
+                Kind::Time | Kind::MicroTime => Some(&ZERO_TIME),
                 _ => None,
             },
         }
     }
-    /// True when something is set at the path (a zero scalar that is no pointer counts as not set; an empty
-    /// non-pointer struct too).
+    /// Returns whether `path` is set. Zero values of non-pointer fields count as unset.
     pub fn has(&self, path: &str) -> bool {
         match self.walk(path) {
-            Some(At::Value(Value::Struct(s))) => !s.is_empty() || self.is_pointer(path),
-            Some(At::Value(_)) => true,
-            Some(At::Struct(s)) => !s.is_empty(),
+            Some(Cursor::Value(Value::Struct(s))) => !s.is_empty() || self.is_pointer(path),
+            Some(Cursor::Value(_)) => true,
+            Some(Cursor::Struct(s)) => !s.is_empty(),
             _ => false,
         }
     }
@@ -111,7 +110,7 @@ impl Struct {
         v.is_none().then_some(s)
     }
 
-    /// The value that is set at a path, to change it; `None` where there is only a zero value.
+    /// Returns the value at `path` mutably, or `None` if it is unset.
     pub fn at_mut(&mut self, path: &str) -> Option<&mut Value> {
         let elems = parse_path(path);
         let (first, rest) = elems.split_first()?;
@@ -128,45 +127,46 @@ impl Struct {
         Some(v)
     }
 
-    /// The string at a path, `""` when absent.
+    /// Returns the string at a path, `""` when absent.
     pub fn str_at(&self, path: &str) -> &str {
         self.at(path).and_then(Value::as_str).unwrap_or("")
     }
-    /// The integer at a path: `None` for a nil pointer, 0 for an unset non-pointer.
+    /// Returns the integer at a path: `None` for a nil pointer, 0 for an unset non-pointer.
     pub fn int_at(&self, path: &str) -> Option<i64> {
         self.at(path).and_then(Value::as_int)
     }
-    /// The boolean at a path: `None` for a nil pointer, false for an unset non-pointer.
+    /// Returns the boolean at a path: `None` for a nil pointer, false for an unset non-pointer.
     pub fn bool_at(&self, path: &str) -> Option<bool> {
         self.at(path).and_then(Value::as_bool)
     }
-    /// The time at a path; `None` when unset or zero.
+    /// Returns the time at a path; `None` when unset or zero.
     pub fn time_at(&self, path: &str) -> Option<Time> {
         self.at(path).and_then(Value::as_time).filter(|t| !t.is_zero())
     }
-    /// The quantity at a path.
+    /// Returns the quantity at a path.
     pub fn quantity_at(&self, path: &str) -> Option<&Quantity> {
         self.at(path).and_then(Value::as_quantity)
     }
-    /// The struct at a path; `None` where nothing is set in it.
+    /// Returns the struct at `path`, or `None` if it is unset.
     pub fn struct_at(&self, path: &str) -> Option<&Struct> {
         match self.walk(path)? {
-            At::Value(Value::Struct(s)) => Some(s),
-            At::Struct(s) => Some(s),
+            Cursor::Value(Value::Struct(s)) => Some(s),
+            Cursor::Struct(s) => Some(s),
             _ => None,
         }
     }
+    /// Returns the struct at `path` mutably; the empty path is `self`.
     pub fn struct_at_mut(&mut self, path: &str) -> Option<&mut Struct> {
         if path.is_empty() {
             return Some(self);
         }
         self.at_mut(path)?.as_struct_mut()
     }
-    /// The list at a path, empty when nil.
+    /// Returns the list at a path, empty when nil.
     pub fn list_at(&self, path: &str) -> &[Value] {
         self.at(path).and_then(Value::as_list).unwrap_or(&[])
     }
-    /// The structs of the list at a path.
+    /// Returns the structs of the list at a path.
     pub fn structs_at<'a>(
         &'a self,
         path: &str,
@@ -176,28 +176,27 @@ impl Struct {
         let l = if l.iter().all(|v| matches!(v, Value::Struct(_))) { l } else { &[] };
         l.iter().map(|v| v.as_struct().expect("a list of structs"))
     }
-    /// The structs of the list at a path, mutable.
+    /// Returns the structs of the list at a path, mutable.
     pub fn structs_at_mut<'a>(&'a mut self, path: &str) -> impl Iterator<Item = &'a mut Struct> {
         let l = self.at_mut(path).and_then(Value::as_list_mut).map(Vec::as_mut_slice).unwrap_or_default();
         l.iter_mut().filter_map(Value::as_struct_mut)
     }
-    /// The strings of the list at a path.
+    /// Returns the strings of the list at a path.
     pub fn strs_at<'a>(&'a self, path: &str) -> impl Iterator<Item = &'a str> {
         self.list_at(path).iter().filter_map(Value::as_str)
     }
-    /// The map at a path, if not nil.
+    /// Returns the map at a path, if not nil.
     pub fn map_at(&self, path: &str) -> Option<&BTreeMap<String, Value>> {
         self.at(path).and_then(Value::as_map)
     }
-    /// The map of strings at a path, empty when nil.
+    /// Returns the map of strings at a path, empty when nil.
     pub fn str_map_at(&self, path: &str) -> BTreeMap<String, String> {
         let Some(m) = self.map_at(path) else { return BTreeMap::new() };
         m.iter().map(|(k, v)| (k.clone(), v.as_str().unwrap_or("").to_string())).collect()
     }
 
-    /// Sets the value at a path, making what is on the way, and converting the value to the field's kind (text to
-    /// quantity or time, `Json` to whatever fits). An index equal to a list's length appends. False when the path or
-    /// the value does not fit.
+    /// Sets the value at `path`, creating missing parents and converting the value to the field's kind. An
+    /// index equal to a list's length appends. Returns false if the path or value does not match the schema.
     pub fn set_at(&mut self, path: &str, v: impl Into<Value>) -> bool {
         let elems = parse_path(path);
         let Some((last, head)) = elems.split_last() else { return false };
@@ -234,31 +233,30 @@ impl Struct {
         }
     }
 
-    /// The struct at a path, made empty (with everything on the way) if it is not set. `None` if the path does not
-    /// lead to a struct.
+    /// Returns the struct at `path`, creating it and its parents if needed; `None` if the field is not a
+    /// struct.
     pub fn ensure_struct(&mut self, path: &str) -> Option<&mut Struct> {
         match self.ensure_container(&parse_path(path))? {
             (Slot::Struct(s), _) => Some(s),
             _ => None,
         }
     }
-    /// The map at a path, made empty if nil.
+    /// Returns the map at `path`, creating it if it is nil.
     pub fn ensure_map(&mut self, path: &str) -> Option<&mut BTreeMap<String, Value>> {
         match self.ensure_container(&parse_path(path))? {
             (Slot::Value(Value::Map(m)), _) => Some(m),
             _ => None,
         }
     }
-    /// Appends to the list at a path, made if nil. False: there can be no such list, or the value does not
-    /// fit it.
+    /// Appends to the list at `path`, creating it if needed. Returns false on a schema mismatch.
     pub fn push_at(&mut self, path: &str, v: impl Into<Value>) -> bool {
         let n = self.list_at(path).len();
         self.set_at(&format!("{path}[{n}]"), v)
     }
-    /// Removes the value at a path (back to zero, or out of its list or map).
+    /// Resets a field, or removes a list element or map entry, and returns the previous value.
     pub fn remove_at(&mut self, path: &str) -> Option<Value> {
-        // What is not there is looked for without taking a copy of its own.
-        let Some(At::Value(_)) = self.walk(path) else { return None };
+        // Check first, so that removing a missing value does not trigger copy-on-write.
+        let Some(Cursor::Value(_)) = self.walk(path) else { return None };
         let elems = parse_path(path);
         let (last, head) = elems.split_last()?;
         if head.is_empty() {
@@ -267,7 +265,6 @@ impl Struct {
         }
         let mut s = self;
         let mut rest = head;
-        // Walk without making anything.
         loop {
             let (first, tail) = rest.split_first()?;
             let PathElem::Key(k) = first else { return None };
@@ -297,7 +294,7 @@ impl Struct {
         }
     }
 
-    /// Walks to a container, making what is missing; also tells its kind.
+    /// Returns the container at `path` and its kind, creating missing parents.
     fn ensure_container(&mut self, path: &[PathElem]) -> Option<(Slot<'_>, Option<&'static Kind>)> {
         let mut slot = Slot::Struct(self);
         let mut kind: Option<&'static Kind> = None;
@@ -305,7 +302,7 @@ impl Struct {
             let (v, k): (&mut Value, &'static Kind) = match (slot, e) {
                 (Slot::Struct(s), PathElem::Key(name)) => {
                     let f = s.ty().field(name)?;
-                    if !holds_values(&f.kind) {
+                    if !is_container(&f.kind) {
                         return None;
                     }
                     (s.entry(f), &f.kind)
@@ -337,8 +334,7 @@ impl Struct {
     }
 }
 
-/// True when a path can go on below a value of this kind.
-fn holds_values(kind: &Kind) -> bool {
+fn is_container(kind: &Kind) -> bool {
     matches!(
         kind,
         Kind::Struct(_)

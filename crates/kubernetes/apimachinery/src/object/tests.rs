@@ -18,7 +18,7 @@ fn zero_values_read_as_in_go() {
 }
 
 #[test]
-fn set_makes_what_is_on_the_way() {
+fn set_creates_missing_parents() {
     let mut p = pod();
     assert!(p.set_at("spec.containers[0].name", "c"));
     assert!(p.set_at("spec.containers[0].resources.limits[\"example.com/x\"]", "1500m"));

@@ -1,5 +1,5 @@
-//! Whether two patches change the same member differently (`strategicpatch.MergingMapsHaveConflicts`): what
-//! `kubectl apply --overwrite=false` refuses.
+//! Detects conflicting patches for `kubectl apply --overwrite=false`
+//! (`strategicpatch.MergingMapsHaveConflicts`).
 
 use super::govalue;
 use super::lists::{R, dedup, elements_are_maps, err, sort_scalars};
@@ -8,7 +8,7 @@ use super::strategic::{DIRECTIVE, RETAIN_KEYS};
 use crate::json::{Json, Map};
 use std::collections::BTreeMap;
 
-/// Scalars of lists that are compared come out sorted, as in the original, whose message then shows them so.
+/// Sorts the compared scalar lists in place, as upstream does; the error message shows that order.
 pub(super) fn maps_conflict(left: &mut Map, right: &mut Map, meta: &Meta) -> R<bool> {
     if left.get(DIRECTIVE) != right.get(DIRECTIVE) {
         return Ok(true);
@@ -104,7 +104,7 @@ fn lists_conflict(
     Ok(false)
 }
 
-/// Sorts a list of scalars without its duplicates, in place; answers how many there are.
+/// Sorts and deduplicates scalars in place and returns the new length.
 fn sort(list: &mut [Json]) -> R<usize> {
     let len = dedup(list)?;
     let sorted = sort_scalars(list[..len].to_vec());

@@ -1,4 +1,4 @@
-//! Making strategic merge patches (`strategicpatch.diffMaps`, `CreateThreeWayMergePatch`).
+//! Computes strategic merge patches (`strategicpatch.diffMaps`, `CreateThreeWayMergePatch`).
 
 use super::lists::{R, dedup, elements_are_maps, err, sort_by_member, sort_by_order, sort_scalars};
 use super::meta::{Meta, Strategy};
@@ -157,7 +157,7 @@ fn diff_lists(
             order = modified.iter().map(only_key).collect();
         }
     } else {
-        // The original sorts its first list in place, and later compares it so.
+        // Upstream sorts the first list in place, which affects the later comparison.
         let sorted = sort_scalars(original.to_vec());
         let (additions, deletions) = diff_lists_of_scalars(&sorted, modified, options)?;
         list = sort_by_order(additions, modified, None)?;

@@ -1,9 +1,9 @@
-//! Values as Go's `fmt` prints them in error texts.
+//! Formats values like Go's `fmt`, for error messages.
 
 use crate::json::{Json, Map};
 use gocompat::strconv::format_float;
 
-/// `%v`: `map[a:1 b:[x y]]`, `<nil>`.
+/// Formats like `%v`: `map[a:1 b:[x y]]`, `<nil>`.
 pub fn go_value(j: &Json) -> String {
     let mut out = String::new();
     write(j, &mut out);
@@ -58,7 +58,7 @@ fn write_list(l: &[Json], out: &mut String, item: &dyn Fn(&Json, &mut String)) {
     out.push(']');
 }
 
-/// `%s`, which complains about what is no string.
+/// Formats like `%s`, including its `%!s(…)` marker for non-strings.
 pub(super) fn string_verb(j: &Json) -> String {
     fn write(j: &Json, out: &mut String) {
         match j {

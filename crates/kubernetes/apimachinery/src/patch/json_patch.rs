@@ -1,14 +1,15 @@
-//! JSON patch, RFC 6902, with the liberties of `gopkg.in/evanphx/json-patch.v4`: negative indices count from the end,
-//! `replace` of a missing member adds it, `copy` of a missing member adds null, `add` without a value adds null.
+//! JSON patch (RFC 6902), with the deviations of `gopkg.in/evanphx/json-patch.v4`: negative indices count
+//! from the end, `replace` adds a missing member, and `copy` of a missing member or `add` without a value
+//! adds null.
 //!
-//! Not modelled here: the original compares scalars in `test` by the bytes of their JSON text (`1.0` is not `1.00`, an escaped
-//! character is not the plain one); here by their values, integers and floats apart.
+//! Not modelled here: upstream's `test` compares scalars by their JSON text (`1.0` differs from `1.00`); this
+//! compares values.
 
 use super::{MAX_JSON_PATCH_OPERATIONS, NIL_DEREFERENCE, PatchError};
 use crate::json::{Json, Map};
 use gocompat::strconv::atoi;
 
-/// What `copy` may add in bytes, over all operations (the API server's `JSONPatchMaxCopyBytes`).
+/// Maximum bytes added by all `copy` operations (`JSONPatchMaxCopyBytes`).
 const MAX_COPIED: u64 = 3 * 1024 * 1024;
 
 const MISSING: &str = "missing value";
@@ -45,7 +46,7 @@ fn no_patch(got: &str, want: &str) -> PatchError {
     PatchError::Malformed(format!("json: cannot unmarshal {got} into Go value of type {want}"))
 }
 
-/// What the handler's own decoding of the operations refuses, before they are looked at.
+/// Rejects operations that the handler could not decode.
 pub(super) fn check_shape(patch: &Json) -> Result<(), PatchError> {
     let refuse = |text: String| Err(PatchError::Malformed(format!("error decoding patch: {text}")));
     let ops = match patch {
@@ -85,9 +86,9 @@ pub(super) fn check_shape(patch: &Json) -> Result<(), PatchError> {
     Ok(())
 }
 
-type Done = Result<(), String>;
+type OpResult = Result<(), String>;
 
-fn one(doc: &mut Json, op: &Map, copied: &mut u64) -> Done {
+fn one(doc: &mut Json, op: &Map, copied: &mut u64) -> OpResult {
     let kind = match op.get("op") {
         Some(Json::Str(s)) => s.as_str(),
         _ => "unknown",
@@ -120,7 +121,7 @@ fn value(op: &Map) -> Json {
     op.get("value").cloned().unwrap_or(Json::Null)
 }
 
-fn add(doc: &mut Json, op: &Map) -> Done {
+fn add(doc: &mut Json, op: &Map) -> OpResult {
     let path = path(op).map_err(|_| format!("add operation failed to decode path: {MISSING}"))?;
     let Some((con, key)) = find(doc, path) else {
         return Err(format!("add operation does not apply: doc is missing path: \"{path}\": {MISSING}"));
@@ -128,7 +129,7 @@ fn add(doc: &mut Json, op: &Map) -> Done {
     con_add(con, &key, value(op)).map_err(|e| format!("error in add for path: '{path}': {e}"))
 }
 
-fn remove(doc: &mut Json, op: &Map) -> Done {
+fn remove(doc: &mut Json, op: &Map) -> OpResult {
     let path = path(op).map_err(|_| format!("remove operation failed to decode path: {MISSING}"))?;
     let Some((con, key)) = find(doc, path) else {
         return Err(format!("remove operation does not apply: doc is missing path: \"{path}\": {MISSING}"));
@@ -136,7 +137,7 @@ fn remove(doc: &mut Json, op: &Map) -> Done {
     con_remove(con, &key).map(|_| ()).map_err(|e| format!("error in remove for path: '{path}': {e}"))
 }
 
-fn replace(doc: &mut Json, op: &Map) -> Done {
+fn replace(doc: &mut Json, op: &Map) -> OpResult {
     let path = path(op).map_err(|e| format!("replace operation failed to decode path: {e}"))?;
     if path.is_empty() {
         return match op.get("value") {
@@ -168,7 +169,7 @@ fn replace(doc: &mut Json, op: &Map) -> Done {
     Ok(())
 }
 
-fn move_value(doc: &mut Json, op: &Map) -> Done {
+fn move_value(doc: &mut Json, op: &Map) -> OpResult {
     let from = text(op, "from", ",").map_err(|e| format!("move operation failed to decode from: {e}"))?;
     let Some((con, key)) = find(doc, from) else {
         return Err(format!("move operation does not apply: doc is missing from path: {from}: {MISSING}"));
@@ -183,7 +184,7 @@ fn move_value(doc: &mut Json, op: &Map) -> Done {
     con_add(con, &key, value).map_err(|e| format!("error in move for path: '{path}': {e}"))
 }
 
-fn copy(doc: &mut Json, op: &Map, copied: &mut u64) -> Done {
+fn copy(doc: &mut Json, op: &Map, copied: &mut u64) -> OpResult {
     let from = text(op, "from", ",").map_err(|e| format!("copy operation failed to decode from: {e}"))?;
     let Some((con, key)) = find(doc, from) else {
         return Err(format!("copy operation does not apply: doc is missing from path: {from}: {MISSING}"));
@@ -206,7 +207,7 @@ fn copy(doc: &mut Json, op: &Map, copied: &mut u64) -> Done {
     con_add(con, &key, value).map_err(|e| format!("error while adding value during copy: {e}"))
 }
 
-fn test(doc: &mut Json, op: &Map) -> Done {
+fn test(doc: &mut Json, op: &Map) -> OpResult {
     let path = path(op).map_err(|e| format!("test operation failed to decode path: {e}"))?;
     let failed = || Err(format!("testing value {path} failed: test failed"));
     let want = op.get("value");
@@ -226,7 +227,7 @@ fn test(doc: &mut Json, op: &Map) -> Done {
     if same { Ok(()) } else { failed() }
 }
 
-/// Equality as the original's nodes have it; a null element of a list that must be compared ends the original.
+/// Compares like upstream, which panics on a null list element.
 fn equal(a: &Json, b: &Json) -> Result<bool, String> {
     match (a, b) {
         (Json::Obj(x), Json::Obj(y)) => {
@@ -312,7 +313,7 @@ fn out_of_range<T>(i: i64) -> Result<T, String> {
     Err(format!("Unable to access invalid index: {i}: invalid index referenced"))
 }
 
-/// The place of an existing element.
+/// Resolves the index of an existing element.
 fn index(len: usize, key: &str) -> Result<usize, String> {
     let i = atoi(key)?;
     let len = len as i64;
@@ -329,7 +330,7 @@ fn con_get<'a>(con: &'a Json, key: &str) -> Result<&'a Json, String> {
     }
 }
 
-fn con_add(con: &mut Json, key: &str, value: Json) -> Done {
+fn con_add(con: &mut Json, key: &str, value: Json) -> OpResult {
     match con {
         Json::Obj(m) => {
             m.insert(key.to_owned(), value);

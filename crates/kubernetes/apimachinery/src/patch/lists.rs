@@ -1,6 +1,7 @@
-//! What merging and comparing lists have in common: element types, equality, order.
+//! List helpers shared by merging and diffing.
 //!
-//! Orders follow Go's sorts where comparisons are not strict: elements of equal keys come out reversed.
+//! Upstream sorts with non-strict comparisons, so elements with equal keys end up reversed. These helpers do
+//! the same.
 
 use super::govalue::{go_value, list_text};
 use super::{GO_MAP, NIL_DEREFERENCE, PatchError, bad_arg, no_merge_key};
@@ -26,7 +27,7 @@ pub(super) fn same(a: &Json, b: &Json) -> R<bool> {
     }
 }
 
-/// Refuses what cannot be a key of a Go map; the runtime words it differently when the map is empty.
+/// Rejects values that cannot be Go map keys. The panic message differs for an empty map.
 pub(super) fn hashable(j: &Json, empty: bool) -> R<()> {
     match j {
         Json::Obj(_) | Json::Arr(_) => {
@@ -86,8 +87,7 @@ pub(super) fn sort_by_member(v: Vec<Json>, key: &str) -> Vec<Json> {
     sort_by_text(v, |j| go_value(j.get(key).unwrap_or(&Json::Null)))
 }
 
-/// Removes later duplicates in place, each by moving the last element into its stead. Answers the new length; what lies
-/// behind it stays as it was.
+/// Swap-removes later duplicates and returns the new length. Elements beyond it are left untouched.
 pub(super) fn dedup(s: &mut [Json]) -> R<usize> {
     let mut len = s.len();
     let mut i = 0;
@@ -122,7 +122,7 @@ pub(super) fn index(l: &[Json], item: &Json, merge_key: Option<&str>) -> R<Optio
     Ok(None)
 }
 
-/// The place of the map in `l` whose member `key` is `value`.
+/// Returns the index of the map whose `key` equals `value`.
 pub(super) fn find_map(l: &[Json], key: &str, value: &Json) -> R<Option<usize>> {
     for (i, v) in l.iter().enumerate() {
         let Json::Obj(m) = v else { return err(format!("value for key {i} is not a map")) };
@@ -135,7 +135,7 @@ pub(super) fn find_map(l: &[Json], key: &str, value: &Json) -> R<Option<usize>> 
     Ok(None)
 }
 
-/// Elements that stand in `by`, and the others.
+/// Splits the elements into those present in `by` and the rest.
 pub(super) fn partition(l: Vec<Json>, by: &[Json], merge_key: &str) -> R<(Vec<Json>, Vec<Json>)> {
     let (mut inside, mut others) = (Vec::new(), Vec::new());
     if merge_key.is_empty() {
@@ -160,7 +160,7 @@ pub(super) fn is_delete(m: &Map) -> bool {
     matches!(m.get("$patch"), Some(Json::Str(s)) if s == "delete")
 }
 
-/// Sorts a list by the places of its elements in `order`; deletions go last.
+/// Sorts elements by their position in `order`, with deletions last.
 pub(super) fn sort_by_order(list: Vec<Json>, order: &[Json], merge_key: Option<&str>) -> R<Vec<Json>> {
     let mut deleted = Vec::new();
     let mut list = list;
@@ -181,7 +181,7 @@ pub(super) fn sort_by_order(list: Vec<Json>, order: &[Json], merge_key: Option<&
         if places.iter().all(|(p, _)| p.is_some()) {
             places.sort_by_key(|(p, _)| *p);
         } else {
-            // An element without a place is "less" than every other: Go's insertion sort.
+            // Go's insertion sort, where an element missing from `order` compares as less than any other.
             for i in 1..places.len() {
                 let mut j = i;
                 while j > 0 && !matches!((places[j].0, places[j - 1].0), (Some(a), Some(b)) if a >= b) {
@@ -196,8 +196,7 @@ pub(super) fn sort_by_order(list: Vec<Json>, order: &[Json], merge_key: Option<&
     Ok(list)
 }
 
-/// Puts the elements of a patch and those that only the server has into one list: both keep their own order, and an
-/// element of the server's goes before a patch's one when it stood before it.
+/// Interleaves patch elements with server-only elements, preserving the relative order of each.
 pub(super) fn in_order(
     patch: Vec<Json>,
     server_only: Vec<Json>,

@@ -28,7 +28,7 @@ fn merge_docs(doc: &mut Map, patch: &Map) {
         }
         match (doc.get_mut(k), v) {
             (Some(Json::Obj(cur)), Json::Obj(p)) => merge_docs(cur, p),
-            // an object gives way to a list as it is, with its nulls
+            // A list replaces an object verbatim, including its nulls.
             (Some(cur @ Json::Obj(_)), v) => *cur = v.clone(),
             (_, v) => {
                 doc.insert(k.clone(), pruned(v));
@@ -46,7 +46,7 @@ fn pruned(j: &Json) -> Json {
     }
 }
 
-/// A number as the package sees it, which decodes to float64: beyond 2^53 integers lose their low bits.
+/// Rounds through float64 as upstream does, so integers beyond 2^53 lose precision.
 fn rounded(j: &Json) -> Json {
     match j {
         Json::Int(i) if i.unsigned_abs() > 1 << 53 => {
@@ -120,8 +120,8 @@ fn filtered(m: &Map, nulls: bool) -> Map {
     out
 }
 
-/// The merge patch that `kubectl apply` sends for kinds without a schema, with kubectl's refusal of another apiVersion, kind
-/// or name. Null stands for a missing document.
+/// Computes the merge patch that `kubectl apply` sends for kinds without a schema. Null means a missing
+/// document. Fails if `apiVersion`, `kind` or the name would change.
 pub fn create_three_way_json(original: &Json, modified: &Json, current: &Json) -> Result<Json, PatchError> {
     let (o, m, c) = (as_map(original)?, as_map(modified)?, as_map(current)?);
     let additions = filtered(&diff(c, m), false);

@@ -6,16 +6,16 @@ use crate::catalog::Gvk;
 use crate::schema::{Field, Kind, TypeId, schema};
 use gocompat::strconv::quote;
 
-/// Where fields are looked up.
+/// The source of patch metadata.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rules {
-    /// `PatchMetaFromStruct`: the API server, and kubectl's last resort. Names match in any case.
+    /// `PatchMetaFromStruct`: used by the API server and as kubectl's fallback. Names are case-insensitive.
     GoStructs,
-    /// `PatchMetaFromOpenAPIV3`: what kubectl asks first.
+    /// `PatchMetaFromOpenAPIV3`: kubectl's first choice.
     OpenApiV3,
 }
 
-/// A type on the way through an object.
+/// Patch metadata for one level of an object.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Meta {
     kind: Of,

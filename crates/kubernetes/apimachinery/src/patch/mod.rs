@@ -1,7 +1,7 @@
 //! Patches: what the API server applies (JSON patch, merge patch, strategic merge patch) and what kubectl computes
 //! (two-way and three-way merge patches).
 //!
-//! | item | original |
+//! | item | upstream |
 //! |---|---|
 //! | [`json_patch`] | `gopkg.in/evanphx/json-patch.v4`, `Patch.Apply` |
 //! | [`merge_patch`] | the same package, `MergePatch` |
@@ -10,8 +10,8 @@
 //! | [`create_three_way_json`] | `jsonmergepatch.CreateThreeWayJSONMergePatch` |
 //! | [`apply`] | the order of checks of `endpoints/handlers/patch.go` |
 //!
-//! The originals walk Go maps in random order; here keys are taken in order, so of several errors the first by key is
-//! told. Where an original panics (it compares maps, or meets a null in a list) the error's text is the runtime's.
+//! Upstream iterates Go maps in random order; this iterates by key, and reports the first error found. Where
+//! upstream panics, the error is the Go runtime's message.
 
 mod conflict;
 mod diff;
@@ -35,24 +35,25 @@ use crate::json::{Json, Map};
 /// The most operations a JSON patch may have.
 pub(crate) const MAX_JSON_PATCH_OPERATIONS: usize = 10_000;
 
-/// Why a patch cannot be applied or made; `Display` is the original's text. The variants are what the API server makes of it.
+/// An error from applying or computing a patch, classified by the resulting response. `Display` matches
+/// upstream.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PatchError {
-    /// The body is no patch of its type: 400 with this text.
+    /// The body is not a valid patch (400).
     #[error("{0}")]
     Malformed(String),
-    /// A JSON patch of so many operations: 413.
+    /// The JSON patch has too many operations (413).
     #[error("The allowed maximum operations in a JSON patch is {MAX_JSON_PATCH_OPERATIONS}, got {0}")]
     TooMany(usize),
-    /// It does not fit the object (a test failed, a path is missing): 422 with a generic text, this one is not told.
+    /// A test failed or a path is missing (422). The response has a generic message instead of this one.
     #[error("{0}")]
     Refused(String),
-    /// A strategic merge patch that does not fit: 500 with this text.
+    /// The strategic merge failed (500).
     #[error("{0}")]
     Strategic(String),
 }
 
-/// What a patch's media type says.
+/// The patch format, selected by Content-Type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PatchType {
     /// `application/json-patch+json`
@@ -63,8 +64,7 @@ pub enum PatchType {
     Strategic,
 }
 
-/// Applies a request's body to the present object in the request's version, with the checks and in the order of the
-/// API server's handler.
+/// Applies a PATCH request body to the current object, checking in the same order as upstream's handler.
 pub fn apply(kind: PatchType, gvk: &Gvk, present: &Json, body: &Json) -> Result<Json, PatchError> {
     let no_map = || {
         let got = body.kind_name();
@@ -95,7 +95,8 @@ pub fn strategic_merge(gvk: &Gvk, doc: &Json, patch: &Json) -> Result<Json, Patc
     Ok(Json::Obj(strategic::merge_map(doc.clone(), patch.clone(), &meta, options)?))
 }
 
-/// The strategic merge patch that turns `original` into `modified`; for kinds without schema the merge patch.
+/// Computes the strategic merge patch from `original` to `modified`, or a merge patch if the kind has no
+/// schema.
 pub fn create_two_way(gvk: &Gvk, original: &Json, modified: &Json) -> Result<Json, PatchError> {
     let (o, m) = (as_map(original)?, as_map(modified)?);
     match meta::Meta::of(gvk, Rules::GoStructs) {
@@ -104,9 +105,9 @@ pub fn create_two_way(gvk: &Gvk, original: &Json, modified: &Json) -> Result<Jso
     }
 }
 
-/// The patch `kubectl apply` sends: deletions from `original` (the last applied configuration) to `modified`, additions
-/// and changes from `current` (the live object) to `modified`. Null stands for a missing document. For kinds without schema it
-/// is [`create_three_way_json`].
+/// Computes the patch that `kubectl apply` sends: deletions from `original` (the last applied configuration)
+/// to `modified`, plus changes from `current` (the live object) to `modified`. Null means a missing document.
+/// Kinds without a schema use [`create_three_way_json`].
 pub fn create_three_way(
     gvk: &Gvk,
     original: &Json,
@@ -116,8 +117,8 @@ pub fn create_three_way(
     create_three_way_with(gvk, original, modified, current, Rules::GoStructs, true)
 }
 
-/// As [`create_three_way`], looking fields up by `rules` (kubectl asks the published OpenAPI first and falls back to Go's
-/// structs, with a warning that quotes the error), and refusing changes that others made unless `overwrite`.
+/// Computes a three-way patch with the metadata selected by `rules`. Unless `overwrite` is set, fails if it
+/// would overwrite another writer's change.
 pub fn create_three_way_with(
     gvk: &Gvk,
     original: &Json,
@@ -143,7 +144,7 @@ fn as_map(j: &Json) -> Result<&Map, PatchError> {
     }
 }
 
-/// `mergepatch.ErrBadArgType`: what was wanted and what came, by their Go types.
+/// `mergepatch.ErrBadArgType`, with the expected and actual Go types.
 fn bad_arg(expected: &str, got: &Json) -> PatchError {
     PatchError::Strategic(format!("expected a {expected}, but received a {}", govalue::type_text(got)))
 }

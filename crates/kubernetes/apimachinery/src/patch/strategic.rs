@@ -18,7 +18,7 @@ const BAD_ELEMENT_ORDER: &str = "invalid patch format of setElementOrder list";
 
 #[derive(Clone, Copy)]
 pub(super) struct MergeOptions {
-    /// Carry the directives of parallel lists out; otherwise they are kept for the server.
+    /// Apply parallel-list directives instead of keeping them for the server.
     pub(super) merge_parallel_lists: bool,
     /// A null for a missing member does nothing; otherwise it is kept.
     pub(super) ignore_unmatched_nulls: bool,
@@ -52,7 +52,7 @@ pub(super) fn merge_map(mut original: Map, mut patch: Map, meta: &Meta, options:
             }
             is_delete_list = true;
             match key.strip_prefix("$deleteFromPrimitiveList/") {
-                Some("") => {} // as the original has it: the whole key is then the field's name
+                Some("") => {} // as upstream has it: the whole key is then the field's name
                 Some(f) => name = f,
                 None => return malformed(BAD_PRIMITIVE_LIST),
             }
@@ -98,7 +98,7 @@ fn bad_patch_type(directive: &Json, m: &Map) -> String {
     format!("unknown patch type: {} in map: {}", govalue::string_verb(directive), govalue::map_text(m))
 }
 
-/// Carries out `$retainKeys`: members of the original that it does not name go.
+/// Applies `$retainKeys`, removing the members that it does not list.
 fn retain_keys(original: &mut Map, patch: &mut Map, options: MergeOptions) -> R<()> {
     let Some(keep) = patch.remove(RETAIN_KEYS) else { return Ok(()) };
     if !options.merge_parallel_lists {
@@ -130,7 +130,7 @@ fn retain_keys(original: &mut Map, patch: &mut Map, options: MergeOptions) -> R<
     Ok(())
 }
 
-/// Carries out each `$setElementOrder/FIELD`, together with the patch's list of that field.
+/// Applies each `$setElementOrder/FIELD` together with the patch's list for that field.
 fn element_orders(original: &mut Map, patch: &mut Map, meta: &Meta, options: MergeOptions) -> R<()> {
     let keys: Vec<String> = patch.keys().filter(|k| k.starts_with(ELEMENT_ORDER)).cloned().collect();
     for key in keys {
@@ -156,7 +156,7 @@ fn element_orders(original: &mut Map, patch: &mut Map, meta: &Meta, options: Mer
         let (sub, strategy) = meta.list(field)?;
         let empty = Vec::new();
         check_order(given.as_ref().unwrap_or(&empty), &order, strategy.merge_key)?;
-        // what the original's list looks like after the merge, which reuses its memory
+        // The merge reuses the backing array of the original list; this tracks the aliased view.
         let mut view = have.clone().unwrap_or_default();
         let merged = match (have, &given) {
             (None, None) => continue,
@@ -177,7 +177,7 @@ fn element_orders(original: &mut Map, patch: &mut Map, meta: &Meta, options: Mer
     Ok(())
 }
 
-/// The patch's list must be a part of the order list, in its order.
+/// Checks that the patch list is a subsequence of the order list.
 fn check_order(list: &[Json], order: &[Json], merge_key: &str) -> R<()> {
     if list.is_empty() || order.is_empty() {
         return Ok(());
@@ -243,8 +243,8 @@ fn discard_nulls(j: &mut Json) {
     }
 }
 
-/// Merges two lists by the field's strategy. Answers also what the original's list looks like afterwards to those who still
-/// hold it: Go's `append` writes into the memory of the list it was given while there is room.
+/// Merges two lists by the field's strategy. Also returns the original list as its aliases see it afterwards,
+/// because Go's `append` writes in place while there is spare capacity.
 fn merge_list(
     original: Vec<Json>,
     patch: Vec<Json>,
@@ -332,10 +332,10 @@ fn capacity(n: usize) -> usize {
     if n == 0 { 0 } else { n.next_power_of_two() }
 }
 
-/// A Go slice whose memory others can see: removing shifts in place, appending writes in place while there is room.
+/// Emulates a Go slice with a shared backing array.
 struct Slice {
     shared: Vec<Json>,
-    /// After the first append that found no room.
+    /// The reallocated array, once an append exceeds the capacity.
     own: Option<Vec<Json>>,
     len: usize,
     cap: usize,
@@ -375,7 +375,7 @@ impl Slice {
         }
         self.len += 1;
     }
-    /// The first `n` places of the shared memory.
+    /// Returns the first `n` elements of the shared array.
     fn first(&self, n: usize) -> Vec<Json> {
         self.shared[..n].to_vec()
     }

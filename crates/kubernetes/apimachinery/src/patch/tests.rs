@@ -18,7 +18,7 @@ fn json_patch_edits_lists_and_members() {
 }
 
 #[test]
-fn json_patch_tells_what_is_missing() {
+fn json_patch_reports_missing_paths() {
     let doc = j(r#"{"a":{}}"#);
     let error = |p: &str| json_patch(&doc, &j(p)).unwrap_err().to_string();
     assert_eq!(
@@ -43,7 +43,7 @@ fn merge_patch_deletes_by_null_and_replaces_lists() {
 }
 
 #[test]
-fn strategic_merge_knows_containers_by_name() {
+fn strategic_merge_matches_containers_by_name() {
     let doc = j(r#"{"spec":{"containers":[{"name":"a","image":"1"},{"name":"b","image":"2"}]}}"#);
     let patch = j(r#"{"spec":{"containers":[{"name":"b","image":"3"},{"name":"a","$patch":"delete"}]}}"#);
     let got = strategic_merge(&pod(), &doc, &patch).unwrap();

@@ -1,25 +1,25 @@
 //! Field selectors: `metadata.name=web,status.phase!=Running`.
 
-/// One comparison of one field.
+/// A condition on one field.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Requirement {
-    /// As the API names it: `metadata.name`, `status.phase`.
+    /// Field label, such as `status.phase`.
     pub field: String,
     /// `!=` instead of `=`
     pub negated: bool,
-    /// The text to compare with, without escapes.
+    /// The unescaped value to compare with.
     pub value: String,
 }
 
-/// Comparisons that must all hold; empty: everything.
+/// A conjunction of requirements. An empty selector matches everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Selector {
-    /// Sorted as their terms were.
+    /// The requirements, sorted by their source text.
     pub requirements: Vec<Requirement>,
 }
 
 impl Selector {
-    /// `fields.ParseSelector`; terms are sorted, as the original sorts them.
+    /// Parses a selector (`fields.ParseSelector`). The error is upstream's message text.
     pub fn parse(s: &str) -> Result<Selector, String> {
         let mut terms = split_terms(s);
         terms.sort_unstable();
@@ -35,11 +35,11 @@ impl Selector {
         }
         Ok(Selector { requirements })
     }
-    /// Whether it selects everything.
+    /// Returns whether it selects everything.
     pub fn is_empty(&self) -> bool {
         self.requirements.is_empty()
     }
-    /// `get` gives a field's text; a missing field is the empty string.
+    /// Returns whether the fields looked up by `get` match. A missing field counts as empty.
     pub fn matches<'a>(&self, get: impl Fn(&str) -> Option<&'a str>) -> bool {
         self.requirements.iter().all(|r| (get(&r.field).unwrap_or("") == r.value) != r.negated)
     }
@@ -56,7 +56,7 @@ impl std::fmt::Display for Selector {
     }
 }
 
-/// `fields.EscapeValue`: a backslash before `\`, `,` and `=`.
+/// Escapes `\`, `,` and `=` in a value (`fields.EscapeValue`).
 pub fn escape(s: &str) -> String {
     s.replace('\\', "\\\\").replace(',', "\\,").replace('=', "\\=")
 }

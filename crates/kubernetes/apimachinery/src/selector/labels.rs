@@ -6,26 +6,26 @@ use crate::object::Struct;
 use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
-/// How a requirement compares.
+/// The operator of a requirement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operator {
-    /// `key in (a,b)`: the label is there and has one of the values.
+    /// `key in (a,b)`: the label has one of the values.
     In,
-    /// `key notin (a,b)`: the label has none of the values, or is not there.
+    /// `key notin (a,b)`: the label is missing or has none of the values.
     NotIn,
     /// `key=a`.
     Equals,
-    /// `key==a`: the same, printed as it was written.
+    /// `key==a`: equivalent to `Equals`.
     DoubleEquals,
-    /// `key!=a`: also where the label is not there.
+    /// `key!=a`: also matches if the label is missing.
     NotEquals,
-    /// `key`: whatever its value.
+    /// `key`: the label exists.
     Exists,
     /// `!key`.
     DoesNotExist,
-    /// `key>1`: both sides as integers; false where one is none.
+    /// `key>1`: false unless both sides are integers.
     GreaterThan,
-    /// `key<1`: both sides as integers; false where one is none.
+    /// `key<1`: false unless both sides are integers.
     LessThan,
 }
 
@@ -34,23 +34,23 @@ pub enum Operator {
 pub struct Requirement {
     /// The label's key, with its prefix: `app.kubernetes.io/name`.
     pub key: String,
-    /// Also tells how many values there are.
+    /// Determines how many values are allowed.
     pub operator: Operator,
-    /// Sorted when they came from text.
+    /// The operands; sorted if parsed from a string.
     pub values: Vec<String>,
 }
 
-/// Requirements that must all hold, sorted by key; empty: everything.
+/// A conjunction of requirements. An empty selector matches everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Selector {
-    /// All of them have to hold.
+    /// The requirements, sorted by key.
     pub requirements: Vec<Requirement>,
     /// Selects no object, whatever `requirements` holds: a missing LabelSelector.
     pub nothing: bool,
 }
 
 impl Requirement {
-    /// `labels.NewRequirement`; the error says everything that is wrong with key and values.
+    /// Creates a validated requirement. The error is upstream's message text.
     pub fn new(key: &str, operator: Operator, values: Vec<String>) -> Result<Requirement, String> {
         let mut errors = Vec::new();
         // Paths here begin at the root, whose name is nil in Go.
@@ -95,7 +95,7 @@ impl Requirement {
         }
     }
 
-    /// Whether a label fits; `get` gives a label's value.
+    /// Returns whether the label looked up by `get` satisfies the requirement.
     pub fn matches<'a>(&self, get: &impl Fn(&str) -> Option<&'a str>) -> bool {
         let v = get(&self.key);
         let among = |v: &str| self.values.iter().any(|x| x == v);
@@ -155,21 +155,21 @@ impl std::fmt::Display for Selector {
 }
 
 impl Selector {
-    /// `labels.Everything`: also objects without labels.
+    /// Returns a selector that matches every object.
     pub fn everything() -> Selector {
         Selector::default()
     }
-    /// `labels.Nothing`: what a missing LabelSelector selects.
+    /// Returns a selector that matches no object.
     pub fn nothing() -> Selector {
         Selector { nothing: true, ..Selector::default() }
     }
-    /// `labels.Parse`: `app=web,tier in (a, b),!canary`; errors in its words.
+    /// Parses a selector (`labels.Parse`). The error is upstream's message text.
     pub fn parse(s: &str) -> Result<Selector, String> {
         let mut requirements = Parser { items: lex(s), at: 0 }.parse()?;
         requirements.sort_by(|a, b| a.key.cmp(&b.key));
         Ok(Selector { requirements, nothing: false })
     }
-    /// Equality with every label of a set (a ReplicationController's or Service's selector).
+    /// Returns a selector that requires every label in `set`.
     pub fn from_set(set: &BTreeMap<String, String>) -> Selector {
         let requirements = set
             .iter()
@@ -177,7 +177,8 @@ impl Selector {
             .collect();
         Selector { requirements, nothing: false }
     }
-    /// `metav1.LabelSelectorAsSelector`: nil selects nothing, empty everything.
+    /// Converts a `LabelSelector`: nil matches nothing and empty matches everything. The error is upstream's
+    /// message text.
     pub fn from_label_selector(s: Option<&Struct>) -> Result<Selector, String> {
         let Some(s) = s else { return Ok(Selector::nothing()) };
         let mut requirements = Vec::new();
@@ -201,7 +202,7 @@ impl Selector {
         requirements.sort_by(|a, b| a.key.cmp(&b.key));
         Ok(Selector { requirements, nothing: false })
     }
-    /// The same for a selector in JSON (custom resources, kubectl).
+    /// Converts an unstructured `LabelSelector`, like [`Selector::from_label_selector`].
     pub fn from_json(s: Option<&Json>) -> Result<Selector, String> {
         let ty = crate::schema::schema().by_name("meta/v1.LabelSelector").map(|t| t.id);
         match (s, ty) {
@@ -214,15 +215,15 @@ impl Selector {
             _ => Ok(Selector::nothing()),
         }
     }
-    /// Whether it selects everything.
+    /// Returns whether it selects everything.
     pub fn is_empty(&self) -> bool {
         self.requirements.is_empty() && !self.nothing
     }
-    /// As [`Selector::matches`], with a function that gives a label's value.
+    /// Returns whether the labels looked up by `get` match.
     pub fn matches_with<'a>(&self, get: impl Fn(&str) -> Option<&'a str>) -> bool {
         !self.nothing && self.requirements.iter().all(|r| r.matches(&get))
     }
-    /// Whether an object with these labels is selected.
+    /// Returns whether an object with these labels is selected.
     pub fn matches(&self, labels: &BTreeMap<String, String>) -> bool {
         self.matches_with(|k| labels.get(k).map(String::as_str))
     }
@@ -275,7 +276,7 @@ fn lex(s: &str) -> Vec<(Token, String)> {
         while i < b.len() && matches!(b[i], b' ' | b'\t' | b'\r' | b'\n') {
             i += 1;
         }
-        // A zero byte reads as the end, as in the original.
+        // Upstream treats a NUL byte as the end of input.
         if i >= b.len() || b[i] == 0 {
             out.push((Token::End, String::new()));
             return out;
@@ -314,12 +315,12 @@ struct Parser {
 
 impl Parser {
     /// Values may be called "in" and "notin".
-    fn look(&self) -> (Token, String) {
+    fn peek(&self) -> (Token, String) {
         let (t, l) = self.items.get(self.at).cloned().unwrap_or((Token::End, String::new()));
         (if matches!(t, Token::In | Token::NotIn) { Token::Id } else { t }, l)
     }
     fn take(&mut self) -> (Token, String) {
-        let x = self.look();
+        let x = self.peek();
         self.at += 1;
         x
     }
@@ -327,7 +328,7 @@ impl Parser {
     fn parse(&mut self) -> Result<Vec<Requirement>, String> {
         let mut out = Vec::new();
         loop {
-            let (t, l) = self.look();
+            let (t, l) = self.peek();
             match t {
                 Token::Id | Token::Not => {
                     out.push(self.requirement().map_err(|e| format!("unable to parse requirement: {e}"))?);
@@ -335,7 +336,7 @@ impl Parser {
                     match t {
                         Token::End => return Ok(out),
                         Token::Comma => {
-                            let (t, l) = self.look();
+                            let (t, l) = self.peek();
                             if !matches!(t, Token::Id | Token::Not) {
                                 return Err(format!("found '{l}', expected: identifier after ','"));
                             }
@@ -366,7 +367,7 @@ impl Parser {
         if not {
             return Requirement::new(&key, Operator::DoesNotExist, Vec::new());
         }
-        if matches!(self.look().0, Token::End | Token::Comma) {
+        if matches!(self.peek().0, Token::End | Token::Comma) {
             return Requirement::new(&key, Operator::Exists, Vec::new());
         }
         let (t, l) = self.items.get(self.at).cloned().unwrap_or((Token::End, String::new()));
@@ -393,7 +394,7 @@ impl Parser {
         if t != Token::Open {
             return Err(format!("found '{l}' expected: '('"));
         }
-        let (t, l) = self.look();
+        let (t, l) = self.peek();
         match t {
             Token::Id | Token::Comma => {
                 let v = self.identifiers()?;
@@ -417,7 +418,7 @@ impl Parser {
             match t {
                 Token::Id => {
                     out.push(l);
-                    let (t, l) = self.look();
+                    let (t, l) = self.peek();
                     match t {
                         Token::Comma => {}
                         Token::Close => return Ok(out),
@@ -428,7 +429,7 @@ impl Parser {
                     if out.is_empty() {
                         out.push(String::new());
                     }
-                    match self.look().0 {
+                    match self.peek().0 {
                         Token::Close => {
                             out.push(String::new());
                             return Ok(out);
@@ -443,7 +444,7 @@ impl Parser {
     }
 
     fn exact(&mut self) -> Result<Vec<String>, String> {
-        if matches!(self.look().0, Token::End | Token::Comma) {
+        if matches!(self.peek().0, Token::End | Token::Comma) {
             return Ok(vec![String::new()]);
         }
         let (t, l) = self.take();

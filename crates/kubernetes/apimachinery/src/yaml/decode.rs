@@ -30,7 +30,7 @@ pub(super) fn decode(text: &[u8], strict: bool) -> Result<Json, YamlError> {
     v.into_json()
 }
 
-/// What `interface{}` holds after decoding, before keys are made strings.
+/// A decoded `interface{}`, before keys are converted to strings.
 enum Value {
     Scalar(Scalar),
     Seq(Vec<Value>),
@@ -57,7 +57,7 @@ struct Decoder<'a> {
     depth: usize,
 }
 
-/// Which share of the decoding may come from aliases.
+/// Returns the fraction of decoded nodes that may come from alias expansion.
 fn allowed_alias_ratio(decoded: u64) -> f64 {
     match decoded {
         0..=400_000 => 0.99,

@@ -5,7 +5,7 @@ use crate::json::{Node, NodeKind, parse_node};
 use gocompat::strconv::is_print;
 use std::fmt::Write;
 
-/// A JSON text as `kubectl -o kyaml` prints it, with its head and a final newline. Fields keep their order.
+/// Formats JSON text like `kubectl -o kyaml`, preserving field order.
 pub fn kyaml(json: &[u8]) -> String {
     let mut out = "---\n".to_owned();
     if let Ok(node) = parse_node(json) {
@@ -28,7 +28,7 @@ fn value(v: &Node, source: &[u8], level: usize, out: &mut String) {
         NodeKind::Str(s) => string(s, level + 1, out),
         NodeKind::Arr(a) if a.is_empty() => out.push_str("[]"),
         NodeKind::Obj(o) if o.is_empty() => out.push_str("{}"),
-        // Brackets of lists and objects stand side by side.
+        // Adjacent brackets of nested collections share a line.
         NodeKind::Arr(a) if a.iter().all(|v| matches!(v.kind, NodeKind::Arr(_) | NodeKind::Obj(_))) => {
             out.push('[');
             for (i, v) in a.iter().enumerate() {
@@ -89,7 +89,7 @@ fn string(s: &str, level: usize, out: &mut String) {
     for c in s.chars() {
         if out.ends_with('\n') {
             indent(level, out);
-            // Blanks at a line's begin would be folded away.
+            // Escape leading whitespace, which folding would remove.
             out.push(if c.is_whitespace() && c != '\n' { '\\' } else { ' ' });
         }
         match c {

@@ -21,14 +21,13 @@ pub use stream::{StreamError, decode_stream, transcoded};
 
 use crate::json::Json;
 
-/// Why a text is no YAML; `Display` is go-yaml's text (`yaml: line 3: mapping values are not allowed in this
-/// context`), which callers prefix as the original's callers do (`error converting YAML to JSON: `).
+/// A YAML error. `Display` matches go-yaml: `yaml: line 3: mapping values are not allowed in this context`.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{message}")]
 pub struct YamlError {
     /// Begins with `yaml: `.
     pub message: String,
-    /// 1-based line of the problem itself, where known (the text's own line may be one less, as go-yaml counts)
+    /// 1-based line of the error, if known. The line in the message may be one less, as in go-yaml.
     pub line: Option<u32>,
     /// 1-based column in characters
     pub column: Option<u32>,
@@ -41,20 +40,19 @@ impl YamlError {
     fn at(message: impl Into<String>, line: u32, column: u32) -> YamlError {
         YamlError { line: Some(line + 1), column: Some(column + 1), ..YamlError::new(message) }
     }
-    /// The text of `yaml.Unmarshal`: `error converting YAML to JSON: yaml: …`.
+    /// Returns the message with the prefix `error converting YAML to JSON: `.
     pub fn converting(&self) -> String {
         format!("error converting YAML to JSON: {}", self.message)
     }
 }
 
-/// One document to JSON (`yaml.YAMLToJSON`); of duplicate keys the last wins. An empty document is null. A text with
-/// several documents gives the first.
+/// Converts the first document to JSON (`yaml.YAMLToJSON`). The last duplicate key wins, and an empty
+/// document is null.
 pub fn to_json(text: &[u8]) -> Result<Json, YamlError> {
     decode::decode(text, false)
 }
 
-/// As [`to_json`], refusing duplicate keys (`yaml.YAMLToJSONStrict`):
-/// `yaml: unmarshal errors:\n  line 5: key "data" already set in map`.
+/// Converts like [`to_json`], but rejects duplicate keys (`yaml.YAMLToJSONStrict`).
 pub fn to_json_strict(text: &[u8]) -> Result<Json, YamlError> {
     decode::decode(text, true)
 }

@@ -1,4 +1,4 @@
-//! Where each field stands in a YAML text: for an editor's diagnostics and for linking text, object and bytes.
+//! Source positions of YAML fields, for editor diagnostics and field highlighting.
 
 use super::YamlError;
 use super::resolve::{Scalar, resolve};
@@ -6,7 +6,7 @@ use super::tree::{NodeId, Tree, YKind, parse};
 use crate::json::{PathElem, append_path};
 use std::ops::Range;
 
-/// The place of a value, and of its key where it has one.
+/// The location of a value and its key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Position {
     /// `spec.containers[0].image`; empty for the document
@@ -21,8 +21,7 @@ pub struct Position {
     pub column: u32,
 }
 
-/// Positions of all values of the first document, parents first, in text order. Aliases have a position, what they
-/// stand for has not.
+/// Returns the positions of all values in the first document, parents first. Aliases are not expanded.
 pub fn positions(text: &[u8]) -> Result<Vec<Position>, YamlError> {
     let tree = parse(text)?;
     let lines = Lines::new(text);

@@ -6,8 +6,7 @@ use crate::json::{Json, append_go_float};
 use libyaml_safer::{Emitter, Encoding, Event, MappingStyle, ScalarStyle, SequenceStyle};
 use std::cmp::Ordering;
 
-/// The YAML text of a value, with a final newline: what `kubectl get -o yaml` prints and what the API server stores
-/// and answers as `application/yaml`.
+/// Encodes a value as YAML with a trailing newline, like `kubectl get -o yaml`.
 pub fn from_json(v: &Json) -> String {
     let mut out = Vec::new();
     let mut emitter = Emitter::new();

@@ -1,4 +1,4 @@
-//! What a plain scalar is: go-yaml v2's `resolve`, YAML 1.1 without base-60 numbers.
+//! Resolves the type of a plain scalar like go-yaml v2: YAML 1.1 without base-60 numbers.
 
 use super::YamlError;
 

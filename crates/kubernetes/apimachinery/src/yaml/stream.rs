@@ -6,7 +6,7 @@ use crate::json::{Json, parse_prefix};
 use std::borrow::Cow;
 use std::ops::Range;
 
-/// One document's place in the text.
+/// The location of one document in a stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Document {
     pub range: Range<usize>,
@@ -14,17 +14,17 @@ pub struct Document {
     pub line: u32,
 }
 
-/// Why reading stopped; `Display` is the original's text without the file's name.
+/// A stream decoding error. `Display` matches upstream.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{message}")]
 pub struct StreamError {
-    /// Without the file's name, which callers put before it.
+    /// The message, without the file name.
     pub message: String,
     /// 1-based line in the whole text, where known
     pub line: Option<u32>,
 }
 
-/// A file's bytes as kubectl's reader gives them on: UTF-8, or UTF-16 behind its mark; U+FFFD in place of what is neither.
+/// Converts UTF-8, or UTF-16 with a byte order mark, to UTF-8. Invalid sequences become U+FFFD.
 pub fn transcoded(data: &[u8]) -> Cow<'_, [u8]> {
     let wide = |unit: fn([u8; 2]) -> u16| {
         let units = data[2..].chunks(2).map(|c| unit([c[0], c.get(1).copied().unwrap_or(0)]));

@@ -84,7 +84,7 @@ fn printing() {
     assert_eq!(to_json(text.as_bytes()).unwrap(), v);
 }
 
-/// As the original prints it.
+/// The expected output was recorded from upstream.
 #[test]
 fn kyaml_of_every_kind_of_value() {
     let json = r#"{"z10":1,"z9":"1","a":"yes","no":"","c":"a: \"b\"","d":"x\n  y\n\tz","e":[],"f":{},"g":[{"h":"- i"},{"j":[1,"2"]}],"k.l/m":"2026-01-01T00:00:00Z","l":1.5,"08":null,"f:x":{"k:{\"a\":1}":1},"two\n":"a\n","2026-01-01":"\u0001\u00a0é\t"}"#;

@@ -4,13 +4,13 @@ use super::YamlError;
 use libyaml_safer::{ErrorKind, EventData, Mark, Parser, ScalarStyle};
 use std::collections::BTreeMap;
 
-/// Nesting of one document that is still walked by recursion.
+/// Nesting limit that keeps recursive walks within the stack.
 pub(super) const MAX_DEPTH: usize = crate::json::MAX_TREE_DEPTH;
 
 /// Nesting at which go-yaml's scanner gives up.
 const MAX_SCANNED: usize = 10_000;
 
-/// A node's place in [`Tree::nodes`].
+/// An index into [`Tree::nodes`].
 pub(super) type NodeId = usize;
 
 pub(super) struct Tree {
@@ -62,7 +62,7 @@ fn fail(e: &libyaml_safer::Error) -> YamlError {
     }
 }
 
-/// What go-yaml's reader says of bytes that are no text. A text in UTF-16 begins with its mark.
+/// Returns go-yaml's error for input that is not validly encoded text.
 fn unreadable(text: &[u8]) -> Option<&'static str> {
     let bad = std::str::from_utf8(text).err()?.valid_up_to();
     if text.starts_with(b"\xff\xfe") || text.starts_with(b"\xfe\xff") {
@@ -86,8 +86,8 @@ fn unreadable(text: &[u8]) -> Option<&'static str> {
     })
 }
 
-/// Whether the text may end within a block scalar (`|`, `>`) whose last line has no end. libyaml-safer cannot read one, so it
-/// gets an end that is taken off again.
+/// Returns whether the input may end in a block scalar without a final newline. libyaml-safer cannot parse
+/// that, so a newline is added and later removed.
 fn ends_in_a_block(text: &[u8]) -> bool {
     let lines = || text.split(|b| *b == b'\n').map(<[u8]>::trim_ascii_end);
     let begins = |l: &[u8]| {
@@ -110,7 +110,7 @@ pub(super) fn parse(text: &[u8]) -> Result<Tree, YamlError> {
     let mut tree = Tree { nodes: Vec::new(), root: None };
     let mut anchors: BTreeMap<String, NodeId> = BTreeMap::new();
     let mut stack: Vec<NodeId> = Vec::new();
-    // Where it became too deep to be walked.
+    // Position at which the nesting limit was exceeded.
     let mut deep: Option<Mark> = None;
     loop {
         let event = parser.parse().map_err(|e| fail(&e))?;
@@ -150,7 +150,7 @@ pub(super) fn parse(text: &[u8]) -> Result<Tree, YamlError> {
             }
             EventData::SequenceEnd | EventData::MappingEnd => {
                 if let Some(id) = stack.pop() {
-                    // A block collection's end event stands at the next token: take the last child's end instead.
+                    // A block collection's end event points at the next token, so use the last child's end.
                     let last = match &tree.nodes[id].kind {
                         YKind::Seq(c) | YKind::Map(c) => c.last().copied(),
                         _ => None,

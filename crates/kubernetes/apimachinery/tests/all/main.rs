@@ -1,4 +1,4 @@
-//! Kinds, codecs, rules and patches, held to what the originals answered.
+//! Compares codecs and patches with recorded upstream results.
 
 mod corpus;
 mod patch;

@@ -112,7 +112,7 @@ fn check(
     let (hard, used) = (list_at(q, "status.hard"), list_at(q, "status.used"));
     let names = counted(&hard, a);
     if let Some(pod) = obj.typed().filter(|_| a.core("pods"))
-        && let Some(why) = quota::unsaid(pod, &names)
+        && let Some(why) = quota::missing_constraints(pod, &names)
     {
         return refuse(format!("failed quota: {}: {why}", q.name()));
     }

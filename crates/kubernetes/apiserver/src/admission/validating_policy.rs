@@ -118,7 +118,7 @@ impl Asked<'_> {
         ]));
         let ask = |source: &str, names: &Names| match Program::new(source) {
             Ok(p) => p.eval(names),
-            Err(e) => Err(EvalError::Because(e)),
+            Err(e) => Err(EvalError::Failed(e.to_string())),
         };
         let strict = spec.str_at("failurePolicy") != "Ignore";
         let failed = |source: &str, e: &EvalError| {

@@ -63,7 +63,9 @@ pub(super) fn compile(s: &Struct) -> Vec<StatusCause> {
 fn wrong(source: &str, wanted: &str, parameters: bool) -> Option<String> {
     let program = match Program::new(source) {
         Ok(program) => program,
-        Err(text) => return Some(format!("compilation failed: {}", in_their_words(&text, source))),
+        Err(text) => {
+            return Some(format!("compilation failed: {}", in_their_words(&text.to_string(), source)));
+        }
     };
     let known =
         |name: &str| NAMES.contains(&name) || (parameters && name == "params") || name.ends_with("()");

@@ -2,13 +2,13 @@
 
 use super::Kubelet;
 use apimachinery::json::Json;
-use kube_client::{Fault, now_micro, object, resources};
+use kube_client::{RequestError, now_micro, object, resources};
 use sim::Duration;
 use std::rc::Rc;
 
 const NAMESPACE: &str = "kube-node-lease";
 const LEASE_SECONDS: i64 = 40;
-/// A quarter of [`LEASE_SECONDS`]; up to 4 % more, differently each time.
+/// A quarter of [`LEASE_SECONDS`], before up to 4% jitter.
 const RENEW: Duration = Duration::from_secs(10);
 
 impl Kubelet {
@@ -25,13 +25,13 @@ impl Kubelet {
         }
     }
 
-    /// Reads the lease and renews it, or makes it, once the Node is there.
-    async fn ensure(&self) -> Result<Json, Fault> {
+    /// Creates or renews the lease once the Node exists.
+    async fn ensure(&self) -> Result<Json, RequestError> {
         let leases = resources::leases();
         let path = format!("{}?timeout=10s", leases.path(NAMESPACE, &self.name, ""));
         match self.api.send("GET", &path, None).await {
             Ok(lease) => self.renew(lease).await,
-            Err(f) if f.not_found() => {
+            Err(f) if f.is_not_found() => {
                 let node = resources::nodes().path("", &self.name, "");
                 let node = self.api.send("GET", &format!("{node}?timeout=10s"), None).await?;
                 let owner = object([
@@ -63,7 +63,7 @@ impl Kubelet {
         }
     }
 
-    async fn renew(&self, mut lease: Json) -> Result<Json, Fault> {
+    async fn renew(&self, mut lease: Json) -> Result<Json, RequestError> {
         lease.set_at("spec.renewTime", now_micro(self.api.sim()));
         let target = format!("{}?timeout=10s", resources::leases().path(NAMESPACE, &self.name, ""));
         self.api.send("PUT", &target, Some(("application/json", &lease))).await

@@ -1,8 +1,7 @@
-//! A kubelet per node: registers its Node, keeps its lease and its status, and brings the Pods bound to it to life as far as
-//! their objects change. Nothing is run: the runtime is a fake, as that of kubemark's hollow nodes.
+//! A simulated kubelet: registers its Node, renews its lease and reports Pod status. Like a kubemark hollow
+//! node, it runs no containers.
 //!
-//! Not modelled here: what containers do (with [`Profile::Full`] `program` guesses from their commands when they end), images that
-//! cannot be pulled, probes, restarts, changes of images in place, exec and logs, eviction, static Pods.
+//! Not modelled here: image pull failures, probes, crash restarts, exec, logs, eviction and static Pods.
 
 mod lease;
 mod node;
@@ -16,7 +15,7 @@ mod volumes;
 pub use status::{ContainerState, Containers, PodRuntime, pod_status};
 
 use apimachinery::json::Json;
-use kube_client::{Api, Change, CoreRecorder, Informer, Signal, resources};
+use kube_client::{Change, Client, CoreRecorder, Informer, Signal, resources};
 use sim::Duration;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,20 +24,18 @@ use std::rc::Rc;
 /// How a kubelet behaves.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Profile {
-    /// As a hollow node of kubemark, which the recordings were made with: it calls itself `hollow-kubelet`, reports a Pod as
-    /// Ready with its first status, writes no events, gives every Pod the address 192.168.192.168, its node has no
-    /// addresses, and no container ends.
+    /// A kubemark hollow node, as used for the recordings: Pods are Ready at once, share the IP
+    /// 192.168.192.168 and never terminate. No events are recorded.
     #[default]
     Hollow,
-    /// As a kubelet with a runtime: events Pulling, Pulled, Created, Started and Killing, Ready when the containers run,
-    /// addresses of Pods and nodes, containers that end when their commands do.
+    /// Imitates a real runtime: lifecycle events, delayed readiness, distinct IPs and containers that exit.
     Full,
 }
 
-/// What all kubelets of a world share.
+/// Settings shared by all kubelets.
 #[derive(Clone, Copy, Debug)]
 pub struct Settings {
-    /// How they behave.
+    /// The behaviour to imitate.
     pub profile: Profile,
     /// How long the first pull of an image takes on a node (profile Full).
     pub image_pull: Duration,
@@ -47,7 +44,7 @@ pub struct Settings {
 /// Images on a node; they outlive its kubelet.
 pub type Images = Rc<RefCell<BTreeSet<String>>>;
 
-/// A Pod that this kubelet looks after.
+/// The state of one Pod worker.
 pub(crate) struct Worker {
     pod: RefCell<Rc<Json>>,
     gone: Cell<bool>,
@@ -56,7 +53,7 @@ pub(crate) struct Worker {
 
 /// A running kubelet.
 pub struct Kubelet {
-    api: Api,
+    api: Client,
     name: String,
     /// 1 for node-1.
     index: u32,
@@ -73,7 +70,7 @@ pub struct Kubelet {
 
 impl Kubelet {
     /// Starts it in the client's process.
-    pub fn start(api: &Api, name: &str, index: u32, settings: Settings, images: Images) -> Rc<Kubelet> {
+    pub fn start(api: &Client, name: &str, index: u32, settings: Settings, images: Images) -> Rc<Kubelet> {
         let full = settings.profile == Profile::Full;
         let k = Rc::new(Kubelet {
             api: api.clone(),
@@ -90,7 +87,7 @@ impl Kubelet {
             registered: Cell::new(false),
         });
         let me = Rc::downgrade(&k);
-        k.pods.on(move |c| {
+        k.pods.add_handler(move |c| {
             if let Some(k) = me.upgrade() {
                 k.pod_changed(c);
             }
@@ -102,7 +99,7 @@ impl Kubelet {
         k
     }
 
-    /// Whether its Node is there and ready.
+    /// Returns whether the Node is registered and ready.
     pub fn registered(&self) -> bool {
         self.registered.get()
     }
@@ -134,7 +131,7 @@ impl Kubelet {
         });
         self.workers.borrow_mut().insert(uid, w.clone());
         let me = self.clone();
-        self.api.process().spawn(async move { me.look_after(w).await });
+        self.api.process().spawn(async move { me.run_pod_worker(w).await });
     }
 
     /// The node's own address (profile Full).

@@ -1,8 +1,8 @@
-//! The Node: registered at the start, its conditions reported every five minutes, its images soon after they change.
+//! Node registration and status reporting.
 
 use super::Kubelet;
 use apimachinery::json::Json;
-use kube_client::{Fault, now_text, object, resources};
+use kube_client::{RequestError, now_text, object, resources};
 use sim::Duration;
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ const REPORT: Duration = Duration::from_secs(300);
 /// A failed registration is tried again after this, doubled up to [`MAX_RETRY`].
 const RETRY: Duration = Duration::from_millis(100);
 const MAX_RETRY: Duration = Duration::from_secs(7);
-/// From the start of the kubelet to its first look at Pods.
+/// Delay between startup and the first Pod sync.
 const START: Duration = Duration::from_millis(400);
 
 const MIGRATED: &str = "kubernetes.io/aws-ebs,kubernetes.io/azure-disk,kubernetes.io/azure-file,kubernetes.io/cinder,\
@@ -69,13 +69,13 @@ impl Kubelet {
         }
     }
 
-    async fn register(&self) -> Result<(), Fault> {
+    async fn register(&self) -> Result<(), RequestError> {
         let nodes = resources::nodes();
         let there = match self.api.get(&nodes, "", &self.name).await {
             Ok(node) => node,
-            Err(f) if f.not_found() => match self.api.create(&nodes, "", &self.node()).await {
+            Err(f) if f.is_not_found() => match self.api.create(&nodes, "", &self.node()).await {
                 Ok(node) => node,
-                Err(f) if f.exists() => self.api.get(&nodes, "", &self.name).await?,
+                Err(f) if f.is_already_exists() => self.api.get(&nodes, "", &self.name).await?,
                 Err(f) => return Err(f),
             },
             Err(f) => return Err(f),
@@ -160,7 +160,7 @@ impl Kubelet {
         ])
     }
 
-    async fn make_csi_node(&self) -> Result<(), Fault> {
+    async fn make_csi_node(&self) -> Result<(), RequestError> {
         let csi = resources::csi_nodes();
         let owner = object([
             ("apiVersion", "v1".into()),
@@ -184,16 +184,16 @@ impl Kubelet {
         ]);
         node.set_at("spec.drivers", Json::Null);
         match self.api.create(&csi, "", &node).await {
-            Err(f) if !f.exists() => Err(f),
+            Err(f) if !f.is_already_exists() => Err(f),
             _ => Ok(()),
         }
     }
 
     /// Reports that the node is ready, with its images if they changed.
-    async fn report(&self, images: bool) -> Result<(), Fault> {
+    async fn report(&self, images: bool) -> Result<(), RequestError> {
         let nodes = resources::nodes();
         let node = match self.api.get(&nodes, "", &self.name).await {
-            Err(f) if f.not_found() => {
+            Err(f) if f.is_not_found() => {
                 self.register().await?;
                 self.api.get(&nodes, "", &self.name).await?
             }
@@ -210,7 +210,7 @@ impl Kubelet {
                     c.set_at("lastTransitionTime", since);
                 }
             } else if was == "Unknown" {
-                // What the node lifecycle controller wrote while this kubelet was silent.
+                // Pick up changes made by the node lifecycle controller.
                 let fresh = self.node();
                 let mine = fresh.items_at("status.conditions").iter();
                 if let Some(f) = mine.into_iter().find(|f| f.str_at("type") == c.str_at("type")) {

@@ -1,11 +1,11 @@
-//! The life of one Pod on its node.
+//! The Pod worker, which takes one Pod from startup to deletion.
 
 use super::status::{ContainerState, PodRuntime, full_image_name, pod_status};
 use super::{Kubelet, Profile, Worker, program};
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use apimachinery::patch::create_two_way;
-use kube_client::{Fault, now_text, object, reference, resources};
+use kube_client::{RequestError, now_text, object, reference, resources};
 use sim::Duration;
 use std::rc::Rc;
 
@@ -17,16 +17,16 @@ const SANDBOX: Duration = Duration::from_millis(280);
 const HOLLOW_SANDBOX: Duration = Duration::from_millis(200);
 /// From creating a container to seeing it run.
 const START: Duration = Duration::from_millis(20);
-/// How long an init container runs whose command does not tell (profile Full).
+/// Default run time of an init container in the Full profile.
 const INIT: Duration = Duration::from_millis(900);
 /// From the signal to the end of a container.
 const STOP: Duration = Duration::from_millis(20);
 /// From the last container's end until nothing of the Pod is left.
 const CLEAN_UP: Duration = Duration::from_millis(150);
-/// A status that could not be written is written after this.
+/// Delay before retrying a failed status update.
 const RETRY: Duration = Duration::from_secs(10);
 
-/// The Pod is to end, or is gone.
+/// The Pod is terminating or deleted.
 pub(super) struct Interrupted;
 
 impl Worker {
@@ -40,7 +40,7 @@ impl Worker {
 }
 
 impl Kubelet {
-    pub(super) async fn look_after(self: Rc<Kubelet>, w: Rc<Worker>) {
+    pub(super) async fn run_pod_worker(self: Rc<Kubelet>, w: Rc<Worker>) {
         let pod = w.pod();
         if matches!(pod.str_at("status.phase"), "Succeeded" | "Failed") && !w.ending() {
             return self.until_ending_then_remove(&w).await;
@@ -65,7 +65,7 @@ impl Kubelet {
                 break;
             }
             if let Some(ContainerState::Running(from)) = rt.containers.get(i).cloned() {
-                rt.containers[i] = ContainerState::Ended(from, now_text(self.api.sim()), code);
+                rt.containers[i] = ContainerState::Terminated(from, now_text(self.api.sim()), code);
             }
             let pod = w.pod();
             if code != 0 && pod.str_at("spec.restartPolicy") == "OnFailure" {
@@ -78,7 +78,7 @@ impl Kubelet {
                     "BackOff",
                     "not modelled here: restarts of containers",
                 );
-            } else if rt.containers.iter().all(|c| matches!(c, ContainerState::Ended(..))) {
+            } else if rt.containers.iter().all(|c| matches!(c, ContainerState::Terminated(..))) {
                 rt.stopped = true;
                 self.push(&w, &rt).await;
                 return self.until_ending_then_remove(&w).await;
@@ -88,7 +88,7 @@ impl Kubelet {
         self.bring_down(&w, &mut rt).await;
     }
 
-    /// Tells of changes of the spec until the Pod is to end.
+    /// Handles spec changes until the Pod terminates.
     async fn live(&self, w: &Worker, rt: &mut PodRuntime) {
         let mut generation = w.pod().int_at("metadata.generation");
         while !w.ending() {
@@ -96,15 +96,15 @@ impl Kubelet {
             let now = w.pod().int_at("metadata.generation");
             if now != generation && !w.ending() {
                 generation = now;
-                // Interrupted, the Pod is to end.
-                let _ = self.start_anew(w, rt).await;
+                // An interruption means that the Pod is terminating.
+                let _ = self.restart_changed(w, rt).await;
                 self.push(w, rt).await;
             }
         }
     }
 
-    /// Starts containers again whose image was changed.
-    async fn start_anew(&self, w: &Worker, rt: &mut PodRuntime) -> Result<(), Interrupted> {
+    /// Restarts containers whose image changed.
+    async fn restart_changed(&self, w: &Worker, rt: &mut PodRuntime) -> Result<(), Interrupted> {
         let pod = w.pod();
         for (i, c) in pod.items_at("spec.containers").iter().enumerate() {
             let image = full_image_name(c.str_at("image"));
@@ -150,7 +150,7 @@ impl Kubelet {
         self.remove(w).await;
     }
 
-    /// Waits, unless the Pod is to end.
+    /// Sleeps unless the Pod starts terminating.
     pub(super) async fn step(&self, w: &Worker, d: Duration) -> Result<(), Interrupted> {
         let interrupted = async {
             while !w.ending() {
@@ -190,7 +190,7 @@ impl Kubelet {
                 continue;
             }
             self.step(w, INIT).await?;
-            rt.init[i] = ContainerState::Ended(from, now_text(self.api.sim()), 0);
+            rt.init[i] = ContainerState::Terminated(from, now_text(self.api.sim()), 0);
             self.push(w, rt).await;
         }
         for (i, c) in pod.items_at("spec.containers").iter().enumerate() {
@@ -216,21 +216,21 @@ impl Kubelet {
     async fn pull(&self, w: &Worker, pod: &Json, c: &Json, list: &str) -> Result<(), Interrupted> {
         let image = c.str_at("image");
         let full = full_image_name(image);
-        let there = self.images.borrow().contains(&full);
+        let cached = self.images.borrow().contains(&full);
         let policy = match c.str_at("imagePullPolicy") {
             "" if full.ends_with(":latest") => "Always",
             "" => "IfNotPresent",
             p => p,
         };
-        if there && policy != "Always" {
+        if cached && policy != "Always" {
             let text = format!("Container image {image:?} already present on machine");
             self.event(pod, c, list, true, "Pulled", &text);
             return Ok(());
         }
         if self.full() {
             self.event(pod, c, list, true, "Pulling", &format!("Pulling image {image:?}"));
-            // Of an image that is there only the manifest is asked for.
-            let d = if there { self.settings.image_pull / 10 } else { self.settings.image_pull };
+            // A cached image needs only its manifest.
+            let d = if cached { self.settings.image_pull / 10 } else { self.settings.image_pull };
             self.step(w, d).await?;
             let took = gocompat::time::format_std_duration(d);
             let text = format!(
@@ -266,9 +266,9 @@ impl Kubelet {
             let from = match s {
                 ContainerState::Running(from) => from.clone(),
                 ContainerState::Waiting(_) => now.clone(),
-                ContainerState::Ended(..) => continue,
+                ContainerState::Terminated(..) => continue,
             };
-            *s = ContainerState::Ended(from, now.clone(), 0);
+            *s = ContainerState::Terminated(from, now.clone(), 0);
         }
         rt.stopped = true;
         if w.gone.get() {
@@ -279,7 +279,7 @@ impl Kubelet {
         self.remove(w).await;
     }
 
-    /// The last deletion, with no grace.
+    /// Deletes the Pod with a zero grace period.
     async fn remove(&self, w: &Worker) {
         let pod = w.pod();
         let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
@@ -295,7 +295,7 @@ impl Kubelet {
         }
     }
 
-    /// Writes the status, again and again until the server takes it or the Pod is gone.
+    /// Writes the status, retrying until it succeeds or the Pod is gone.
     async fn push(&self, w: &Worker, rt: &PodRuntime) {
         while !w.gone.get() {
             match self.try_push(w, rt).await {
@@ -307,7 +307,7 @@ impl Kubelet {
         }
     }
 
-    async fn try_push(&self, w: &Worker, rt: &PodRuntime) -> Result<(), Fault> {
+    async fn try_push(&self, w: &Worker, rt: &PodRuntime) -> Result<(), RequestError> {
         let seen = w.pod();
         let (ns, name) = (seen.str_at("metadata.namespace"), seen.str_at("metadata.name"));
         let pods = resources::pods();
@@ -324,7 +324,8 @@ impl Kubelet {
         let before = object([("status", old)]);
         let after = object([("metadata", object([("uid", uid.into())])), ("status", new)]);
         let gvk = Gvk::new("", "v1", "Pod");
-        let patch = create_two_way(&gvk, &before, &after).map_err(|e| Fault::unanswered(e.to_string()))?;
+        let patch =
+            create_two_way(&gvk, &before, &after).map_err(|e| RequestError::client_side(e.to_string()))?;
         self.api.patch(&pods, ns, name, "status", &patch).await.map(|_| ())
     }
 }

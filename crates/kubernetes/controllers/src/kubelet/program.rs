@@ -1,11 +1,13 @@
-//! What a container's command does, as far as its text tells: nothing is run. Of a Pod that may end (`restartPolicy` Never or
-//! OnFailure) a program ends after the time it sleeps, with the status of its last `exit` or `false`. One that waits for
-//! ever (`sleep infinity`, `tail -f`, `while true`, `wait`) does not; nor does an image's own program, unless a Job counts on it.
+//! Guesses when a container exits from the text of its command.
+//!
+//! With `restartPolicy` Never or OnFailure, a command exits after its `sleep`s with the status of its last
+//! `exit` or `false`. Blocking commands (`sleep infinity`, `tail -f`) never exit, nor does an image's
+//! entrypoint outside a Job.
 
 use apimachinery::json::Json;
 use sim::Duration;
 
-/// What a program does beside sleeping.
+/// Run time apart from sleeping.
 const WORK: Duration = Duration::from_millis(900);
 const ENDLESS: [&str; 5] = ["infinity", "tail -f", "while true", "while :", "daemon off"];
 
@@ -62,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn commands_end_as_their_text_says() {
+    fn exit_is_inferred_from_the_command() {
         assert_eq!(of("Never", "sleep 5"), Some((5, 0)));
         assert_eq!(of("OnFailure", "perl -Mbignum=bpi -wle print"), Some((0, 0)));
         assert_eq!(of("Never", "sh -c echo a; sleep 2; exit 3"), Some((2, 3)));

@@ -1,38 +1,38 @@
-//! The status of a Pod, from its spec and from what its containers do.
+//! Computes a Pod's status from its spec and container states.
 
 use super::Profile;
 use apimachinery::json::Json;
 use kube_client::object;
 
-/// What a container does.
+/// The state of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ContainerState {
-    /// It does not run yet, because of this.
+    /// Waiting, with the reason.
     Waiting(&'static str),
-    /// It runs since then.
+    /// Running, with the start time.
     Running(String),
-    /// It ended: started and finished at, exit code.
-    Ended(String, String, i64),
+    /// Terminated, with the start time, finish time and exit code.
+    Terminated(String, String, i64),
 }
 
 /// The containers of a Pod, in the order of its spec.
 pub type Containers = Vec<ContainerState>;
 
-/// What a container was before it runs as it does now.
+/// The restart history of a container.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Past {
-    /// How often it was started again.
+pub struct RestartHistory {
+    /// The restart count.
     pub restarts: i64,
-    /// When its last life began and ended.
+    /// Start and finish times of the previous run.
     pub last: Option<(String, String)>,
     /// The image that it runs now.
     pub image: String,
 }
 
-/// What a kubelet knows about the life of a Pod.
+/// The kubelet's runtime state for a Pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PodRuntime {
-    /// When it was first looked at.
+    /// The Pod's start time.
     pub started: String,
     /// Whether it has its sandbox, and so its address.
     pub sandbox: bool,
@@ -40,18 +40,18 @@ pub struct PodRuntime {
     pub address: String,
     /// The node's address, or empty.
     pub host: String,
-    /// Those of `spec.containers`.
+    /// States of `spec.containers`.
     pub containers: Containers,
-    /// What the containers were before.
-    pub past: Vec<Past>,
-    /// Those of `spec.initContainers`.
+    /// Restart history per container.
+    pub past: Vec<RestartHistory>,
+    /// States of `spec.initContainers`.
     pub init: Containers,
-    /// Whether all of it was stopped.
+    /// Whether the Pod has been stopped.
     pub stopped: bool,
 }
 
 impl PodRuntime {
-    /// A Pod of which nothing runs.
+    /// Creates the state of a Pod that has not started.
     pub fn new(pod: &Json, now: &str) -> PodRuntime {
         let init = pod.items_at("spec.initContainers").len();
         let reason = if init > 0 { "PodInitializing" } else { "ContainerCreating" };
@@ -59,13 +59,13 @@ impl PodRuntime {
         PodRuntime {
             started: now.to_owned(),
             containers: vec![ContainerState::Waiting(reason); containers],
-            past: vec![Past::default(); containers],
+            past: vec![RestartHistory::default(); containers],
             init: vec![ContainerState::Waiting("PodInitializing"); init],
             ..PodRuntime::default()
         }
     }
 
-    /// What an earlier kubelet reported about it, if it got it to run.
+    /// Recovers a running Pod's state from its status after a kubelet restart.
     pub fn from_status(pod: &Json) -> Option<PodRuntime> {
         if pod.str_at("status.phase") != "Running" {
             return None;
@@ -80,7 +80,7 @@ impl PodRuntime {
                     } else if c.at("state.terminated").is_some() {
                         let from = at("state.terminated.startedAt");
                         let code = c.int_at("state.terminated.exitCode").unwrap_or(0);
-                        Some(ContainerState::Ended(from, at("state.terminated.finishedAt"), code))
+                        Some(ContainerState::Terminated(from, at("state.terminated.finishedAt"), code))
                     } else {
                         None
                     }
@@ -89,7 +89,7 @@ impl PodRuntime {
         };
         let past = |c: &Json| {
             let last = c.at("lastState.terminated");
-            Past {
+            RestartHistory {
                 restarts: c.int_at("restartCount").unwrap_or(0),
                 last: last.map(|l| (l.str_at("startedAt").to_owned(), l.str_at("finishedAt").to_owned())),
                 image: c.str_at("image").to_owned(),
@@ -108,7 +108,7 @@ impl PodRuntime {
     }
 
     fn initialized(&self) -> bool {
-        self.init.iter().all(|c| matches!(c, ContainerState::Ended(..)))
+        self.init.iter().all(|c| matches!(c, ContainerState::Terminated(..)))
     }
 
     fn running(&self) -> bool {
@@ -118,7 +118,7 @@ impl PodRuntime {
     /// All of it was stopped, and one of its containers ended with an error.
     fn failed(&self) -> bool {
         self.stopped
-            && self.containers.iter().any(|c| matches!(c, ContainerState::Ended(.., code) if *code != 0))
+            && self.containers.iter().any(|c| matches!(c, ContainerState::Terminated(.., code) if *code != 0))
     }
 
     fn phase(&self) -> &'static str {
@@ -136,13 +136,13 @@ impl PodRuntime {
     }
 }
 
-/// An image's name as runtimes report it: with a tag or a digest.
+/// Returns an image's name as runtimes report it: with a tag or a digest.
 pub fn full_image_name(image: &str) -> String {
     let last = image.rsplit('/').next().unwrap_or(image);
     if last.contains(':') || last.contains('@') { image.to_owned() } else { format!("{image}:latest") }
 }
 
-/// The whole status; conditions of others are kept, times of conditions that did not change too.
+/// Builds the Pod status, preserving foreign conditions and unchanged transition times.
 pub fn pod_status(pod: &Json, rt: &PodRuntime, profile: Profile, now: &str) -> Json {
     let mut status = match pod.get("status") {
         Some(s @ Json::Obj(_)) => s.clone(),
@@ -171,13 +171,13 @@ pub fn pod_status(pod: &Json, rt: &PodRuntime, profile: Profile, now: &str) -> J
     status
 }
 
-/// What the Pod asks for, as the status of resources and of what was allocated.
+/// Computes the Pod-level `resources` and `allocatedResources`.
 fn resources(pod: &Json, status: &mut Json) {
     let requests = crate::scheduler::pod_requests(pod);
     let all = pod.items_at("spec.containers");
     let mut out = Json::obj();
     for (list, field) in [("requests", "resources.requests"), ("limits", "resources.limits")] {
-        // One container's own words; sums of several are written in the smallest unit.
+        // A single container's quantity is kept verbatim; sums use the smallest unit.
         let with: Vec<&Json> =
             all.iter().filter_map(|c| c.at(field)).filter(|r| r.as_obj().is_some()).collect();
         match with.as_slice() {
@@ -236,7 +236,7 @@ fn conditions(pod: &Json, rt: &PodRuntime, profile: Profile, now: &str, generati
         c
     };
     let initialized = rt.initialized() || rt.stopped;
-    let incomplete = names("spec.initContainers", &rt.init, |s| !matches!(s, ContainerState::Ended(..)));
+    let incomplete = names("spec.initContainers", &rt.init, |s| !matches!(s, ContainerState::Terminated(..)));
     let unready = names("spec.containers", &rt.containers, |s| !matches!(s, ContainerState::Running(_)));
     let ready = if rt.stopped { false } else { hollow || rt.running() };
     let (why, what) = if rt.failed() {
@@ -311,7 +311,7 @@ fn containers(pod: &Json, path: &str, states: &Containers, rt: &PodRuntime, prof
             };
             let waits = matches!(state, ContainerState::Waiting(_));
             let runs = matches!(state, ContainerState::Running(_));
-            let ended = matches!(state, ContainerState::Ended(..));
+            let ended = matches!(state, ContainerState::Terminated(..));
             let shown = match state {
                 ContainerState::Waiting(reason) => {
                     object([("waiting", object([("reason", (*reason).into())]))])
@@ -319,7 +319,7 @@ fn containers(pod: &Json, path: &str, states: &Containers, rt: &PodRuntime, prof
                 ContainerState::Running(at) => {
                     object([("running", object([("startedAt", at.as_str().into())]))])
                 }
-                ContainerState::Ended(from, to, code) => terminated(from, to, *code, past.restarts),
+                ContainerState::Terminated(from, to, code) => terminated(from, to, *code, past.restarts),
             };
             let last = past.last.as_ref().map(|(from, to)| terminated(from, to, 0, past.restarts - 1));
             let ready = if init { ended && !hollow } else { hollow || runs && !rt.stopped };

@@ -54,7 +54,7 @@ fn a_kubelet_with_a_runtime_is_ready_when_its_containers_run() {
     assert_eq!(s.str_at("podIP"), "10.244.0.2");
     assert_eq!(s.str_at("containerStatuses[0].image"), "nginx:latest");
     assert_eq!(s.str_at("containerStatuses[0].containerID"), "fakeRuntime://a_default_u1_0_a_0");
-    rt.containers[0] = ContainerState::Ended("t2".into(), "t3".into(), 0);
+    rt.containers[0] = ContainerState::Terminated("t2".into(), "t3".into(), 0);
     rt.stopped = true;
     let s = pod_status(&pod, &rt, Profile::Full, "t3");
     assert_eq!(s.str_at("phase"), "Succeeded");

@@ -1,4 +1,4 @@
-//! What a Pod mounts must be there before its containers start.
+//! Delays container startup until mounted Secrets and ConfigMaps exist.
 
 use super::pod::Interrupted;
 use super::{Kubelet, Worker};
@@ -35,7 +35,7 @@ fn needed(pod: &Json) -> Vec<(String, Resource, String)> {
 }
 
 impl Kubelet {
-    /// Waits until everything is there, and says what is not.
+    /// Waits for all volume sources, reporting missing ones.
     pub(super) async fn mount(&self, w: &Worker) -> Result<(), Interrupted> {
         let mut wait = FIRST;
         while let Some((volume, kind, name)) = self.missing(&w.pod()).await {
@@ -53,7 +53,7 @@ impl Kubelet {
     async fn missing(&self, pod: &Json) -> Option<(String, String, String)> {
         for (volume, resource, name) in needed(pod) {
             let found = self.api.get(&resource, pod.str_at("metadata.namespace"), &name).await;
-            if found.is_err_and(|f| f.not_found()) {
+            if found.is_err_and(|f| f.is_not_found()) {
                 return Some((volume, resource.kind.to_lowercase(), name));
             }
         }

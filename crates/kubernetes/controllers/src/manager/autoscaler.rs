@@ -1,13 +1,14 @@
-//! A HorizontalPodAutoscaler keeps the replicas of its target between its limits (`pkg/controller/podautoscaler`).
+//! The HorizontalPodAutoscaler controller (`pkg/controller/podautoscaler`). As in a cluster without a metrics
+//! server, it only enforces the replica limits.
 //!
-//! A cluster without a metrics server has nothing else to go by, and the autoscaler says so in the original's words. Not
-//! modelled here: metrics, and so scaling by them.
+//! Not modelled here: scaling on metrics.
 
 use super::pods::condition;
 use super::{Context, spawn};
 use apimachinery::json::Json;
 use kube_client::{
-    Api, Change, CoreRecorder, Fault, Queue, Resource, key_of, now_text, object, reference, resources,
+    Change, Client, CoreRecorder, RequestError, Resource, WorkQueue, key_of, now_text, object, reference,
+    resources,
 };
 use sim::Duration;
 use std::rc::Rc;
@@ -17,9 +18,9 @@ const PERIOD: Duration = Duration::from_secs(15);
 
 pub(super) fn start(context: &Rc<Context>) {
     let all = context.informer(resources::autoscalers());
-    let queue = Queue::new(&context.process);
+    let queue = WorkQueue::new(&context.process);
     let q = queue.clone();
-    all.on(move |change| {
+    all.add_handler(move |change| {
         if !matches!(change, Change::Deleted(_)) {
             q.add_after(&key_of(change.object()), PERIOD);
         }
@@ -31,11 +32,11 @@ pub(super) fn start(context: &Rc<Context>) {
                 let (all, api, events, queue) = (all.clone(), api.clone(), events.clone(), queue.clone());
                 async move {
                     let Some(scaler) = all.get(&key) else { return Ok(()) };
-                    let mut look = Look { api: &api, events: &events, scaler: (*scaler).clone() };
-                    let _ = look.run().await; // the status and events say what went wrong
+                    let mut reconciler = Reconciler { api: &api, events: &events, scaler: (*scaler).clone() };
+                    let _ = reconciler.run().await; // the status and events say what went wrong
                     queue.add_after(&key, PERIOD);
-                    if look.scaler != *scaler {
-                        api.update(&resources::autoscalers(), &look.scaler, "status").await?;
+                    if reconciler.scaler != *scaler {
+                        api.update(&resources::autoscalers(), &reconciler.scaler, "status").await?;
                     }
                     Ok(())
                 }
@@ -44,14 +45,14 @@ pub(super) fn start(context: &Rc<Context>) {
     });
 }
 
-struct Look<'a> {
-    api: &'a Api,
+struct Reconciler<'a> {
+    api: &'a Client,
     events: &'a CoreRecorder,
     /// With the status as it will be.
     scaler: Json,
 }
 
-impl Look<'_> {
+impl Reconciler<'_> {
     fn event(&self, normal: bool, reason: &str, message: &str) {
         let about = reference(&self.scaler, "autoscaling/v2", "HorizontalPodAutoscaler");
         self.events.event(about, normal, reason, message);
@@ -77,7 +78,7 @@ impl Look<'_> {
     }
 
     /// The resource that the target's kind belongs to.
-    async fn target(&self) -> Result<Resource, Fault> {
+    async fn target(&self) -> Result<Resource, RequestError> {
         let at = |path: &str| self.scaler.str_at(&format!("spec.scaleTargetRef.{path}")).to_owned();
         let (version, kind) = (at("apiVersion"), at("kind"));
         let group = version.split_once('/').map_or("", |v| v.0);
@@ -87,11 +88,12 @@ impl Look<'_> {
         }
         let found = self.api.discover().await?.into_iter().map(|d| d.resource);
         let mut found = found.filter(|r| r.group == group && r.kind == kind);
-        let missing = || Fault::unanswered(format!("no matches for kind {kind:?} in group {group:?}"));
+        let missing =
+            || RequestError::client_side(format!("no matches for kind {kind:?} in group {group:?}"));
         found.next().ok_or_else(missing)
     }
 
-    async fn run(&mut self) -> Result<(), Fault> {
+    async fn run(&mut self) -> Result<(), RequestError> {
         let namespace = self.scaler.str_at("metadata.namespace").to_owned();
         let name = self.scaler.str_at("spec.scaleTargetRef.name").to_owned();
         let scale = async {

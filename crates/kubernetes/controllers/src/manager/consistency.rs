@@ -1,31 +1,28 @@
-//! What a controller wrote and its informers have not shown yet (`pkg/controller/util/consistency`): until they do, it would
-//! look at a world without its own work.
+//! Keeps a controller from syncing until its informers reflect its own writes
+//! (`pkg/controller/util/consistency`).
 
 use apimachinery::json::Json;
-use kube_client::{Fault, Informer};
+use kube_client::{Informer, RequestError};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// An informer and the version that it must have seen.
-type Awaited = (Rc<Informer>, u64);
+type PendingWrite = (Rc<Informer>, u64);
 
 /// By the owners' keys: informers and the versions that they must have seen.
 #[derive(Default)]
-pub(super) struct Written(RefCell<BTreeMap<String, Vec<Awaited>>>);
+pub(super) struct ConsistencyStore(RefCell<BTreeMap<String, Vec<PendingWrite>>>);
 
-impl Written {
-    /// The server answered a write for this owner with this object, which the informer will show.
-    pub fn wrote(&self, owner: &str, informer: &Rc<Informer>, answer: &Json) {
-        let version = answer.str_at("metadata.resourceVersion").parse().unwrap_or(0);
+impl ConsistencyStore {
+    /// Records the resourceVersion of a write made for an owner.
+    pub fn wrote(&self, owner: &str, informer: &Rc<Informer>, response: &Json) {
+        let version = response.str_at("metadata.resourceVersion").parse().unwrap_or(0);
         self.0.borrow_mut().entry(owner.to_owned()).or_default().push((informer.clone(), version));
     }
 
-    /// Whether everything was seen.
-    ///
-    /// # Errors
-    /// Something was not; the owner comes again after a moment.
-    pub fn seen(&self, owner: &str) -> Result<(), Fault> {
+    /// Fails if an informer is still behind, so that the sync is retried.
+    pub fn seen(&self, owner: &str) -> Result<(), RequestError> {
         let mut all = self.0.borrow_mut();
         let Some(open) = all.get_mut(owner) else { return Ok(()) };
         open.retain(|(informer, version)| !informer.has_seen(*version));
@@ -37,12 +34,12 @@ impl Written {
             Some((informer, _)) => {
                 let plural = &informer.resource().plural;
                 let message = format!("{owner}: the newest {plural} have not been seen");
-                Err(Fault::unanswered(message))
+                Err(RequestError::client_side(message))
             }
         }
     }
 
-    /// The owner is gone.
+    /// Drops the records of a deleted owner.
     pub fn forget(&self, owner: &str) {
         self.0.borrow_mut().remove(owner);
     }

@@ -1,56 +1,54 @@
-//! Who owns what (`pkg/controller/controller_ref_manager.go`): an owner adopts what matches its selector and has no
-//! controller, and releases what is its own and matches no longer.
+//! Adopts orphans that match an owner's selector and releases objects that no longer do
+//! (`controller_ref_manager.go`).
 
 use super::pods::{controller_of, deleting, strings};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
-use kube_client::{Api, Fault, Resource, object, owner_reference};
+use kube_client::{Client, RequestError, Resource, object, owner_reference};
 use std::rc::Rc;
 
 /// The controller that claims.
 pub(super) struct Owner<'a> {
-    pub api: &'a Api,
+    pub api: &'a Client,
     pub object: &'a Json,
     pub resource: &'a Resource,
     pub selector: &'a Selector,
 }
 
 impl Owner<'_> {
-    fn fault(message: String) -> Fault {
-        Fault::unanswered(message)
+    fn failure(message: String) -> RequestError {
+        RequestError::client_side(message)
     }
 
-    /// Adoption asks the server first, lest a deleted owner adopts.
-    async fn may_adopt(&self) -> Result<(), Fault> {
+    /// Rereads the owner, so that a deleted one does not adopt.
+    async fn may_adopt(&self) -> Result<(), RequestError> {
         let (ns, name) = (self.object.str_at("metadata.namespace"), self.object.str_at("metadata.name"));
         let fresh = self.api.get(self.resource, ns, name).await?;
         if fresh.str_at("metadata.uid") != self.object.str_at("metadata.uid") {
-            return Err(Self::fault(format!("original {} {ns}/{name} is gone", self.resource.kind)));
+            return Err(Self::failure(format!("original {} {ns}/{name} is gone", self.resource.kind)));
         }
         if deleting(&fresh) {
-            return Err(Self::fault(format!("{ns}/{name} has just been deleted")));
+            return Err(Self::failure(format!("{ns}/{name} has just been deleted")));
         }
         Ok(())
     }
 
-    /// Those of the objects that are the owner's now.
-    ///
-    /// # Errors
-    /// The first of the failed patches; objects that are gone do not count.
-    pub async fn claim(&self, resource: &Resource, objects: Vec<Rc<Json>>) -> Result<Vec<Rc<Json>>, Fault> {
+    /// Adopts and releases objects, and returns those now owned. Fails on a patch error other than NotFound.
+    pub async fn claim(
+        &self,
+        resource: &Resource,
+        objects: Vec<Rc<Json>>,
+    ) -> Result<Vec<Rc<Json>>, RequestError> {
         self.claim_with(resource, objects, None).await
     }
 
-    /// As [`Owner::claim`]; what is adopted gets the finalizer, what is released loses it.
-    ///
-    /// # Errors
-    /// As [`Owner::claim`].
+    /// Claims like [`Owner::claim`], adding the finalizer on adoption and removing it on release.
     pub async fn claim_with(
         &self,
         resource: &Resource,
         objects: Vec<Rc<Json>>,
         finalizer: Option<&str>,
-    ) -> Result<Vec<Rc<Json>>, Fault> {
+    ) -> Result<Vec<Rc<Json>>, RequestError> {
         let mut claimed = Vec::new();
         let mut failed = None;
         let mut checked = false;
@@ -84,7 +82,7 @@ impl Owner<'_> {
             match self.api.patch(resource, ns, name, "", &object([("metadata", meta)])).await {
                 Ok(_) if matches => claimed.push(o),
                 Ok(_) => {}
-                Err(f) if f.not_found() || (!matches && f.code == 422) => {}
+                Err(f) if f.is_not_found() || (!matches && f.code == 422) => {}
                 Err(f) => failed = Some(f),
             }
         }

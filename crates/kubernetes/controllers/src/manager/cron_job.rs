@@ -1,4 +1,4 @@
-//! A CronJob makes a Job at each time of its schedule, and deletes the oldest finished ones (`pkg/controller/cronjob`).
+//! The CronJob controller (`pkg/controller/cronjob`).
 
 use super::job::outcome;
 use super::owners::Owners;
@@ -10,16 +10,16 @@ use apimachinery::time::Time;
 use jiff::Timestamp;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use kube_client::{
-    Api, Change, CoreRecorder, Fault, Informer, key_of, object, owner_reference, reference, resources,
-    split_key,
+    Change, Client, CoreRecorder, Informer, RequestError, key_of, object, owner_reference, reference,
+    resources, split_key,
 };
 use sim::Duration;
 use std::rc::Rc;
 
 const SCHEDULED: &str = "metadata.annotations[\"batch.kubernetes.io/cronjob-scheduled-timestamp\"]";
-/// A time is looked at a little late, so that no clock is ahead of it.
+/// Added to requeue delays to allow for clock skew.
 const DELTA: Duration = Duration::from_millis(100);
-/// More times than these were missed: that is worth a warning.
+/// Number of missed schedules that triggers a warning.
 const MANY: i64 = 100;
 
 struct Controller {
@@ -33,9 +33,9 @@ pub(super) fn start(context: &Rc<Context>) {
         jobs: context.informer(resources::jobs()),
     });
     let c = me.clone();
-    me.cron_jobs.all.on(move |change| c.cron_job_changed(change));
+    me.cron_jobs.all.add_handler(move |change| c.cron_job_changed(change));
     let c = me.clone();
-    me.jobs.on(move |change| {
+    me.jobs.add_handler(move |change| {
         if controller_of(change.object()).is_some() {
             c.cron_jobs.wake(change);
         }
@@ -49,14 +49,14 @@ pub(super) fn start(context: &Rc<Context>) {
                 let (me, api, events) = (me.clone(), api.clone(), events.clone());
                 async move {
                     let Some(cron_job) = me.cron_jobs.all.get(&key) else { return Ok(()) };
-                    let look = Look {
+                    let reconciler = Reconciler {
                         me: &me,
                         api: &api,
                         events: &events,
                         cron_job: (*cron_job).clone(),
                         changed: false,
                     };
-                    if let Some(wait) = look.run().await? {
+                    if let Some(wait) = reconciler.run().await? {
                         me.cron_jobs.queue.add_after(&key, wait);
                     }
                     Ok(())
@@ -77,7 +77,7 @@ fn moment(seconds: i64) -> Timestamp {
 }
 
 impl Clock {
-    /// A time that the clocks leave out when they are put forward does not come; one that they show twice comes twice.
+    /// Returns the next activation. Daylight saving changes skip or repeat local times.
     fn next(&self, after: i64) -> Option<i64> {
         let (mut from, mut ahead) = (after, self.ahead(after));
         let mut changes = self.zone.following(moment(after));
@@ -107,7 +107,7 @@ impl Clock {
     }
 }
 
-/// The time zone of the schedule; `None` for a name that nobody knows.
+/// Returns the schedule's time zone, or `None` if it is unknown.
 fn zone(cron_job: &Json) -> Option<TimeZone> {
     match cron_job.str_at("spec.timeZone") {
         "" => Some(TimeZone::UTC),
@@ -116,7 +116,7 @@ fn zone(cron_job: &Json) -> Option<TimeZone> {
 }
 
 /// What `mostRecentScheduleTime` finds.
-struct Missed {
+struct MissedSchedules {
     /// From when on times count.
     earliest: i64,
     /// The last time that has come and was not served.
@@ -126,7 +126,12 @@ struct Missed {
 
 const NO_TIMES: &str = "time difference between two schedules is less than 1 second";
 
-fn missed(cron_job: &Json, now: i64, clock: &Clock, with_deadline: bool) -> Result<Missed, &'static str> {
+fn missed(
+    cron_job: &Json,
+    now: i64,
+    clock: &Clock,
+    with_deadline: bool,
+) -> Result<MissedSchedules, &'static str> {
     let mut earliest = match cron_job.str_at("status.lastScheduleTime") {
         "" => seconds(cron_job.str_at("metadata.creationTimestamp")),
         at => seconds(at),
@@ -137,10 +142,10 @@ fn missed(cron_job: &Json, now: i64, clock: &Clock, with_deadline: bool) -> Resu
     let first = clock.next(earliest).ok_or(NO_TIMES)?;
     let second = clock.next(first).ok_or(NO_TIMES)?;
     if now < first {
-        return Ok(Missed { earliest, last: None, count: 0 });
+        return Ok(MissedSchedules { earliest, last: None, count: 0 });
     }
     if now < second {
-        return Ok(Missed { earliest, last: Some(first), count: 0 });
+        return Ok(MissedSchedules { earliest, last: Some(first), count: 0 });
     }
     let apart = second - first;
     let count = (now - first) / apart + 1;
@@ -150,15 +155,15 @@ fn missed(cron_job: &Json, now: i64, clock: &Clock, with_deadline: bool) -> Resu
         last = Some(t);
         at = t;
     }
-    Ok(Missed { earliest, last, count })
+    Ok(MissedSchedules { earliest, last, count })
 }
 
 /// From now to the next time of the schedule (`nextScheduleTimeDuration`).
 fn until_next(cron_job: &Json, now_nanos: i64, clock: &Clock) -> Duration {
     let now = now_nanos.div_euclid(1_000_000_000);
     let from = match missed(cron_job, now, clock, false) {
-        Ok(Missed { last: Some(last), .. }) => last,
-        Ok(Missed { earliest, count: 0, .. }) => earliest,
+        Ok(MissedSchedules { last: Some(last), .. }) => last,
+        Ok(MissedSchedules { earliest, count: 0, .. }) => earliest,
         _ => now,
     };
     let next = clock.next(from).unwrap_or(now);
@@ -167,7 +172,7 @@ fn until_next(cron_job: &Json, now_nanos: i64, clock: &Clock) -> Duration {
 }
 
 impl Controller {
-    /// With another schedule a CronJob is due at another time; whatever else changes is looked at now.
+    /// Requeues for the next activation if the schedule changed, and immediately otherwise.
     fn cron_job_changed(&self, change: &Change) {
         let new = change.object();
         let key = key_of(new);
@@ -182,17 +187,17 @@ impl Controller {
     }
 }
 
-/// One look at one CronJob.
-struct Look<'a> {
+/// The state of one CronJob sync.
+struct Reconciler<'a> {
     me: &'a Controller,
-    api: &'a Api,
+    api: &'a Client,
     events: &'a CoreRecorder,
     /// With the status as it will be.
     cron_job: Json,
     changed: bool,
 }
 
-impl Look<'_> {
+impl Reconciler<'_> {
     fn event(&self, normal: bool, reason: &str, message: &str) {
         let about = reference(&self.cron_job, "batch/v1", "CronJob");
         self.events.event(about, normal, reason, message);
@@ -212,8 +217,8 @@ impl Look<'_> {
         self.changed = true;
     }
 
-    /// How long until the next look; `None` when only a change can bring one.
-    async fn run(mut self) -> Result<Option<Duration>, Fault> {
+    /// Syncs the CronJob and returns the requeue delay, if any.
+    async fn run(mut self) -> Result<Option<Duration>, RequestError> {
         let (namespace, name) =
             (self.cron_job.str_at("metadata.namespace"), self.cron_job.str_at("metadata.name"));
         let of = |j: &Rc<Json>| controller_of(j).is_some_and(|r| r.str_at("name") == name);
@@ -261,7 +266,7 @@ impl Look<'_> {
     }
 
     /// Brings the list of running Jobs up to date.
-    async fn compare(&mut self, jobs: &[Rc<Json>]) -> Result<(), Fault> {
+    async fn compare(&mut self, jobs: &[Rc<Json>]) -> Result<(), RequestError> {
         for job in jobs {
             let name = job.str_at("metadata.name");
             let Some(how) = outcome(job) else {
@@ -296,7 +301,7 @@ impl Look<'_> {
                 continue;
             }
             match self.api.get(&resources::jobs(), r.str_at("namespace"), r.str_at("name")).await {
-                Err(f) if f.not_found() => {
+                Err(f) if f.is_not_found() => {
                     self.event(true, "MissingJob", &format!("Active job went missing: {}", r.str_at("name")));
                     self.forget(uid);
                 }
@@ -308,7 +313,7 @@ impl Look<'_> {
         Ok(())
     }
 
-    async fn step(&mut self, jobs: &[Rc<Json>]) -> Result<Option<Duration>, Fault> {
+    async fn step(&mut self, jobs: &[Rc<Json>]) -> Result<Option<Duration>, RequestError> {
         let now_nanos = self.api.sim().unix_nanos();
         let now = now_nanos.div_euclid(1_000_000_000);
         self.compare(jobs).await?;
@@ -349,8 +354,8 @@ impl Look<'_> {
         Ok(Some(until_next(&self.cron_job, now_nanos, &clock)))
     }
 
-    /// Makes the Job of a time, unless it was made, or must not run now. Whether the schedule goes on by itself.
-    async fn start(&mut self, at: i64, now: i64, clock: &Clock) -> Result<bool, Fault> {
+    /// Creates the scheduled Job if it is due and allowed. Returns whether to requeue.
+    async fn start(&mut self, at: i64, now: i64, clock: &Clock) -> Result<bool, RequestError> {
         let c = &self.cron_job;
         if c.int_at("spec.startingDeadlineSeconds").is_some_and(|deadline| at + deadline < now) {
             let text = format!("Missed scheduled time to start a job: {}", rfc1123(at));
@@ -378,7 +383,7 @@ impl Look<'_> {
                     let job = job?;
                     if !self.delete(&job).await {
                         let message = format!("could not replace job {}", key_of(&job));
-                        return Err(Fault::unanswered(message));
+                        return Err(RequestError::client_side(message));
                     }
                 }
             }
@@ -391,7 +396,7 @@ impl Look<'_> {
                 self.event(true, "SuccessfulCreate", &format!("Created job {name}"));
                 job
             }
-            Err(f) if f.exists() => {
+            Err(f) if f.is_already_exists() => {
                 let there = self.api.get(&resources::jobs(), namespace, &name).await?;
                 if !controlled_by(&there, &self.cron_job) || self.is_active(&there) {
                     return Ok(false);
@@ -399,7 +404,7 @@ impl Look<'_> {
                 there
             }
             Err(f) => {
-                if !f.namespace_terminating() {
+                if !f.is_namespace_terminating() {
                     self.event(false, "FailedCreate", &format!("Error creating job: {f}"));
                 }
                 return Err(f);

@@ -1,12 +1,12 @@
-//! How many Pods of a PodDisruptionBudget may be evicted now (`pkg/controller/disruption`); the API server counts by it.
+//! Computes the disruptions that each PodDisruptionBudget allows (`pkg/controller/disruption`).
 
 use super::pods::{condition, controller_of, deleting, ready_since, scaled, seconds, strings};
 use super::{Context, spawn};
 use apimachinery::json::{Json, Map};
 use apimachinery::selector::labels::Selector;
 use kube_client::{
-    Api, Change, CoreRecorder, Fault, Informer, Queue, key_of, now_text, object, reference, resources,
-    split_key,
+    Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, now_text, object, reference,
+    resources, split_key,
 };
 use sim::Duration;
 use std::collections::BTreeMap;
@@ -21,7 +21,7 @@ struct Controller {
     deployments: Rc<Informer>,
     /// ReplicaSets and StatefulSets.
     sets: [Rc<Informer>; 2],
-    queue: Queue,
+    queue: WorkQueue,
 }
 
 pub(super) fn start(context: &Rc<Context>) {
@@ -30,12 +30,12 @@ pub(super) fn start(context: &Rc<Context>) {
         pods: context.informer(resources::pods()),
         deployments: context.informer(resources::deployments()),
         sets: [context.informer(resources::replica_sets()), context.informer(resources::stateful_sets())],
-        queue: Queue::new(&context.process),
+        queue: WorkQueue::new(&context.process),
     });
     let queue = me.queue.clone();
-    me.budgets.on(move |change| queue.add(&key_of(change.object())));
+    me.budgets.add_handler(move |change| queue.add(&key_of(change.object())));
     let c = me.clone();
-    me.pods.on(move |change| {
+    me.pods.add_handler(move |change| {
         let mut pods = vec![change.object()];
         if let Change::Updated(old, _) = change {
             pods.push(old);
@@ -133,22 +133,22 @@ impl Controller {
         }
     }
 
-    async fn sync(&self, api: &Api, events: &CoreRecorder, key: &str) -> Result<(), Fault> {
+    async fn sync(&self, api: &Client, events: &CoreRecorder, key: &str) -> Result<(), RequestError> {
         let Some(budget) = self.budgets.get(key) else { return Ok(()) };
-        let tell = |normal: bool, reason: &str, message: &str| {
+        let record_event = |normal: bool, reason: &str, message: &str| {
             events.event(reference(&budget, "policy/v1", "PodDisruptionBudget"), normal, reason, message);
         };
         let mut pods = self.pods.list_in(split_key(key).0);
         pods.retain(|p| selects(&budget, p));
         if pods.is_empty() {
-            tell(true, "NoPods", "No matching pods found");
+            record_event(true, "NoPods", "No matching pods found");
         }
         let mut status = budget.get("status").cloned().unwrap_or_else(Json::obj);
         let (expected, wanted) = match self.expected(&budget, &pods) {
             Ok(counts) => counts,
             Err(why) => {
                 let text = format!("Failed to calculate the number of expected pods: {why}");
-                tell(false, "CalculateExpectedPodCountFailed", &text);
+                record_event(false, "CalculateExpectedPodCountFailed", &text);
                 status.set_at("disruptionsAllowed", 0);
                 return write(api, &budget, status, "SyncFailed", &why).await;
             }
@@ -161,7 +161,7 @@ impl Controller {
                  these pods please set \".spec.minAvailable\" field of the PDB to an integer value.",
                 go_text(budget.at("spec.selector"))
             );
-            tell(false, "UnmanagedPods", &text);
+            record_event(false, "UnmanagedPods", &text);
         }
         let now = api.sim().unix_nanos() / 1_000_000_000;
         let evicted = budget.at("status.disruptedPods").and_then(Json::as_obj).cloned().unwrap_or_default();
@@ -199,7 +199,13 @@ impl Controller {
 }
 
 /// Writes a status that changed, with the condition DisruptionAllowed.
-async fn write(api: &Api, budget: &Json, mut status: Json, reason: &str, message: &str) -> Result<(), Fault> {
+async fn write(
+    api: &Client,
+    budget: &Json,
+    mut status: Json,
+    reason: &str,
+    message: &str,
+) -> Result<(), RequestError> {
     let is = if reason == "SufficientPods" { "True" } else { "False" };
     let old = condition(budget, "DisruptionAllowed");
     let since = old.filter(|c| c.str_at("status") == is).map(|c| c.str_at("lastTransitionTime").to_owned());

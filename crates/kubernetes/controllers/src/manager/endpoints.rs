@@ -1,13 +1,13 @@
-//! Where the Pods of a Service are: Endpoints (`pkg/controller/endpoint`) and EndpointSlices (`k8s.io/endpointslice`).
+//! The Endpoints and EndpointSlice controllers.
 //!
-//! Not modelled here: hints for zones, and mirrored slices of Endpoints that users write.
+//! Not modelled here: topology hints and EndpointSlice mirroring.
 
 use super::pods::{deleting, pod_prefix, ready_since, strings, terminal};
 use super::{Context, spawn};
 use api::hash::deep_hash;
 use apimachinery::json::{Json, Map};
 use kube_client::{
-    Api, Change, Fault, Informer, Queue, key_of, object, owner_reference, resources, split_key,
+    Change, Client, Informer, RequestError, WorkQueue, key_of, object, owner_reference, resources, split_key,
 };
 use sim::Duration;
 use std::cell::RefCell;
@@ -32,8 +32,8 @@ type Changes = (String, BTreeMap<String, String>);
 struct Triggers(RefCell<BTreeMap<String, Changes>>);
 
 impl Triggers {
-    /// The earliest of the changes since the last look, empty without one; the first time the Service's creation.
-    fn look(&self, key: &str, service: &Json, pods: &Informer) -> String {
+    /// Returns the earliest change since the last sync, or the Service's creation time on the first one.
+    fn trigger_time(&self, key: &str, service: &Json, pods: &Informer) -> String {
         let created = service.str_at("metadata.creationTimestamp").to_owned();
         let ready = |pod: &Json| {
             let condition = pod.items_at("status.conditions").iter().find(|c| c.str_at("type") == "Ready")?;
@@ -83,11 +83,11 @@ pub(super) fn start(context: &Rc<Context>) {
         ("endpointslice-controller", context.informer(resources::endpoint_slices())),
     ];
     for (account, own) in both {
-        let queue = Queue::new(&context.process);
+        let queue = WorkQueue::new(&context.process);
         let q = queue.clone();
-        services.on(move |change| q.add(&key_of(change.object())));
+        services.add_handler(move |change| q.add(&key_of(change.object())));
         let (q, s) = (queue.clone(), services.clone());
-        pods.on(move |change| {
+        pods.add_handler(move |change| {
             let mut labels = vec![strings(change.object(), "metadata.labels")];
             if let Change::Updated(old, _) = change {
                 labels.push(strings(old, "metadata.labels"));
@@ -100,7 +100,7 @@ pub(super) fn start(context: &Rc<Context>) {
         });
         // What someone deletes is made again.
         let q = queue.clone();
-        own.on(move |change| {
+        own.add_handler(move |change| {
             if let Change::Deleted(gone) = change {
                 let labels = strings(gone, "metadata.labels");
                 let name = labels.get(SERVICE_NAME).map_or(gone.str_at("metadata.name"), String::as_str);
@@ -119,7 +119,7 @@ pub(super) fn start(context: &Rc<Context>) {
                     async move {
                         let service = services.get(&key);
                         let time = match &service {
-                            Some(s) => triggers.look(&key, s, &pods),
+                            Some(s) => triggers.trigger_time(&key, s, &pods),
                             None => String::new(),
                         };
                         if service.is_none() {
@@ -131,7 +131,7 @@ pub(super) fn start(context: &Rc<Context>) {
                             slices(&api, &own, &key, service, &pods, &time).await
                         };
                         match result {
-                            Err(f) if f.namespace_terminating() => Ok(()),
+                            Err(f) if f.is_namespace_terminating() => Ok(()),
                             other => other,
                         }
                     }
@@ -229,17 +229,17 @@ fn labels(service: &Json, own: &[(&str, &str)]) -> Json {
 
 /// Writes the Endpoints of one Service.
 async fn endpoints(
-    api: &Api,
+    api: &Client,
     own: &Informer,
     key: &str,
     service: Option<Rc<Json>>,
     pods: &Informer,
     time: &str,
-) -> Result<(), Fault> {
+) -> Result<(), RequestError> {
     let (namespace, name) = split_key(key);
     let Some(service) = service else {
         return match api.delete(own.resource(), namespace, name, Json::Null).await {
-            Err(f) if !f.not_found() => Err(f),
+            Err(f) if !f.is_not_found() => Err(f),
             _ => Ok(()),
         };
     };
@@ -304,13 +304,13 @@ async fn endpoints(
 
 /// Writes the EndpointSlices of one Service; those of a deleted one go with it.
 async fn slices(
-    api: &Api,
+    api: &Client,
     own: &Informer,
     key: &str,
     service: Option<Rc<Json>>,
     pods: &Informer,
     time: &str,
-) -> Result<(), Fault> {
+) -> Result<(), RequestError> {
     let (namespace, name) = split_key(key);
     let Some(service) = service.filter(|s| !deleting(s)) else { return Ok(()) };
     if service.str_at("spec.type") == "ExternalName" || service.at("spec.selector").is_none() {
@@ -389,7 +389,7 @@ async fn slices(
     }
     for left in there {
         match api.delete(own.resource(), namespace, left.str_at("metadata.name"), Json::Null).await {
-            Err(f) if !f.not_found() => return Err(f),
+            Err(f) if !f.is_not_found() => return Err(f),
             _ => {}
         }
     }
@@ -397,7 +397,7 @@ async fn slices(
 }
 
 /// Waits, not for ever, until the informer shows a new slice, so that it is not made twice.
-async fn seen(api: &Api, own: &Informer, made: &Json) {
+async fn seen(api: &Client, own: &Informer, made: &Json) {
     for _ in 0..100 {
         if own.get(&key_of(made)).is_some() {
             return;

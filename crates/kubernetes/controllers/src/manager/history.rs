@@ -3,7 +3,7 @@
 use super::pods::seconds;
 use api::hash::{FNV32_BASIS, safe_encode};
 use apimachinery::json::Json;
-use kube_client::{Fault, Resource, object, owner_reference, resources};
+use kube_client::{RequestError, Resource, object, owner_reference, resources};
 use std::rc::Rc;
 
 /// The label of Pods that names their revision's hash.
@@ -94,10 +94,10 @@ pub(super) fn revision(
 /// # Errors
 /// Those of the update.
 pub(super) async fn renumber(
-    api: &kube_client::Api,
+    api: &kube_client::Client,
     revision: &Json,
     number: i64,
-) -> Result<Rc<Json>, Fault> {
+) -> Result<Rc<Json>, RequestError> {
     let mut copy = revision.clone();
     copy.set_at("revision", number);
     api.update(&resources::controller_revisions(), &copy, "").await.map(Rc::new)

@@ -1,7 +1,8 @@
 //! kube-controller-manager: one process with shared informers and a ServiceAccount per controller.
 
 mod autoscaler;
-mod claim;
+mod consistency;
+mod controller_ref;
 mod cron_job;
 mod daemon_set;
 mod deployment;
@@ -26,28 +27,27 @@ mod taint_eviction;
 mod tokens;
 mod ttl_after_finished;
 mod volumes;
-mod written;
 
-use crate::Switches;
-use kube_client::{Api, Identity, Informer, Resource, resources};
+use crate::EnabledControllers;
+use kube_client::{Client, Identity, Informer, Resource, resources};
 use sim::{Duration, Process};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// What the controllers are given.
+/// Dependencies shared by the controllers.
 pub(crate) struct Context {
     process: Process,
     addr: String,
-    root: Api,
-    shared: Api,
+    root: Client,
+    shared: Client,
     informers: RefCell<BTreeMap<Resource, Rc<Informer>>>,
 }
 
 /// A running controller manager.
 pub struct Manager {
     context: Rc<Context>,
-    switches: Switches,
+    switches: EnabledControllers,
 }
 
 fn agent(client: &str) -> String {
@@ -55,14 +55,14 @@ fn agent(client: &str) -> String {
 }
 
 impl Context {
-    /// The informer of a resource that all controllers share; it runs from now on.
+    /// Returns the shared informer for a resource, starting it if needed.
     pub fn informer(&self, resource: Resource) -> Rc<Informer> {
         self.follow(resource, |r| Informer::new(&self.shared, r, ""))
     }
 
-    /// The same for who needs only metadata: another controller may have asked for whole objects.
+    /// Returns a shared informer that provides at least object metadata.
     pub fn metadata_informer(&self, resource: Resource) -> Rc<Informer> {
-        self.follow(resource, |r| Informer::of_metadata(&self.shared, r))
+        self.follow(resource, |r| Informer::metadata_only(&self.shared, r))
     }
 
     fn follow(&self, resource: Resource, make: impl FnOnce(Resource) -> Rc<Informer>) -> Rc<Informer> {
@@ -74,12 +74,12 @@ impl Context {
         self.informers.borrow_mut().entry(resource.clone()).or_insert_with(start).clone()
     }
 
-    /// A client of the controller's own ServiceAccount; it waits until the server gives it a token.
-    pub async fn client(&self, account: &str) -> Api {
+    /// Returns a client for a controller's ServiceAccount, waiting for its token.
+    pub async fn client(&self, account: &str) -> Client {
         let agent = agent(&format!("system:serviceaccount:kube-system:{account}"));
         let identity = Identity::ServiceAccount(account.to_owned(), self.root.clone());
-        let api = Api::new(&self.process, &self.addr, &agent, identity);
-        while api.log_in().await.is_err() {
+        let api = Client::new(&self.process, &self.addr, &agent, identity);
+        while api.authenticate().await.is_err() {
             self.process.sim().sleep(Duration::from_secs(1)).await;
         }
         api
@@ -88,10 +88,10 @@ impl Context {
 
 impl Manager {
     /// Runs all controllers that are switched on in `process`, against the API server at `addr`.
-    pub fn start(process: &Process, addr: &str, switches: Switches, root_ca: &str) -> Manager {
+    pub fn start(process: &Process, addr: &str, switches: EnabledControllers, root_ca: &str) -> Manager {
         let certificate = Identity::Certificate("CN=system:kube-controller-manager".to_owned());
-        let root = Api::new(process, addr, &agent("kube-controller-manager"), certificate.clone());
-        let shared = Api::new(process, addr, &agent("shared-informers"), certificate);
+        let root = Client::new(process, addr, &agent("kube-controller-manager"), certificate.clone());
+        let shared = Client::new(process, addr, &agent("shared-informers"), certificate);
         let context = Rc::new(Context {
             process: process.clone(),
             addr: addr.to_owned(),
@@ -158,7 +158,7 @@ impl Manager {
         if switches.garbage_collector {
             gc::start(&context);
         }
-        if switches == Switches::ALL {
+        if switches == EnabledControllers::ALL {
             let c = context.clone();
             process.spawn(async move {
                 for account in OTHER_ACCOUNTS {
@@ -169,7 +169,7 @@ impl Manager {
         Manager { context, switches }
     }
 
-    /// Whether every namespace has what a new namespace gets.
+    /// Returns whether every namespace has its default objects.
     pub fn settled(&self) -> bool {
         let c = &self.context;
         let namespaces = c.informer(resources::namespaces());
@@ -190,7 +190,7 @@ impl Manager {
     }
 }
 
-/// ServiceAccounts of the original's controllers that are not modelled here; a cluster has them all the same.
+/// ServiceAccounts of upstream's controllers that are not modelled here; a cluster has them all the same.
 const OTHER_ACCOUNTS: [&str; 12] = [
     "attachdetach-controller",
     "certificate-controller",
@@ -209,7 +209,7 @@ const OTHER_ACCOUNTS: [&str; 12] = [
 /// Spawns a controller: it logs in, waits for its informers, then runs.
 fn spawn<F, Fut>(context: &Rc<Context>, account: &'static str, informers: Vec<Rc<Informer>>, run: F)
 where
-    F: FnOnce(Rc<Context>, Api) -> Fut + 'static,
+    F: FnOnce(Rc<Context>, Client) -> Fut + 'static,
     Fut: Future<Output = ()> + 'static,
 {
     let context = context.clone();

@@ -1,15 +1,15 @@
-//! A namespace that is being deleted is emptied first (`pkg/controller/namespace`): Pods, then everything else; its
-//! conditions say what keeps it, and the finalizer `kubernetes` goes last.
+//! The namespace controller (`pkg/controller/namespace`): deletes Pods, then other content, then removes the
+//! `kubernetes` finalizer.
 
 use super::pods::{deleting, seconds, terminal};
 use super::{Context, spawn};
 use apimachinery::json::Json;
-use kube_client::{Api, Discovered, Fault, Queue, now_text, object, resources};
+use kube_client::{ApiResource, Client, RequestError, WorkQueue, now_text, object, resources};
 use sim::Duration;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Between the deletion and the first look, so that every server knows of it.
+/// Delay that lets every API server observe the deletion.
 const GRACE: Duration = Duration::from_secs(5);
 /// How long something with finalizers may take.
 const FINALIZER_SECONDS: i64 = 15;
@@ -33,10 +33,10 @@ const FINE: [(&str, &str, &str); 5] = [
 ];
 
 pub(super) fn start(context: &Rc<Context>) {
-    let queue = Queue::new(&context.process);
+    let queue = WorkQueue::new(&context.process);
     let namespaces = context.informer(resources::namespaces());
     let q = queue.clone();
-    namespaces.on(move |change| {
+    namespaces.add_handler(move |change| {
         if deleting(change.object()) {
             q.add_after(change.object().str_at("metadata.name"), GRACE);
         }
@@ -73,14 +73,14 @@ struct Total {
     estimate: i64,
     counts: BTreeMap<String, usize>,
     finalizers: BTreeMap<String, usize>,
-    failures: Vec<Fault>,
+    failures: Vec<RequestError>,
 }
 
-/// Takes one look at a namespace; answers after how many seconds to expect it gone, 0 when it is.
-async fn empty(api: &Api, name: &str) -> Result<i64, Fault> {
+/// Deletes a namespace's content and returns the estimated seconds remaining, or 0 when done.
+async fn empty(api: &Client, name: &str) -> Result<i64, RequestError> {
     let resource = resources::namespaces();
     let mut ns = match api.get(&resource, "", name).await {
-        Err(f) if f.not_found() => return Ok(0),
+        Err(f) if f.is_not_found() => return Ok(0),
         other => other?,
     };
     if !deleting(&ns) {
@@ -97,7 +97,7 @@ async fn empty(api: &Api, name: &str) -> Result<i64, Fault> {
     let all = api.discover().await?;
     let (pods, others): (Vec<_>, Vec<_>) = all
         .into_iter()
-        .filter(|d| d.resource.namespaced && d.can(&["delete"]))
+        .filter(|d| d.resource.namespaced && d.supports(&["delete"]))
         .partition(|d| d.resource.group.is_empty() && d.resource.plural == "pods");
     for r in &pods {
         total.add(r, delete_all(api, r, &ns).await);
@@ -120,13 +120,13 @@ async fn empty(api: &Api, name: &str) -> Result<i64, Fault> {
     finalizers.retain(|f| f.as_str() != Some(FINALIZER));
     ns.set_at("spec.finalizers", finalizers);
     match api.update(&resource, &ns, "finalize").await {
-        Err(f) if !f.not_found() => Err(f),
+        Err(f) if !f.is_not_found() => Err(f),
         _ => Ok(0),
     }
 }
 
 impl Total {
-    fn add(&mut self, of: &Discovered, left: Result<Left, (Left, Fault)>) {
+    fn add(&mut self, of: &ApiResource, left: Result<Left, (Left, RequestError)>) {
         let left = left.unwrap_or_else(|(left, f)| {
             self.failures.push(f);
             left
@@ -142,10 +142,14 @@ impl Total {
 }
 
 /// Deletes all objects of a resource in the namespace and counts what stays.
-async fn delete_all(api: &Api, what: &Discovered, namespace: &Json) -> Result<Left, (Left, Fault)> {
+async fn delete_all(
+    api: &Client,
+    what: &ApiResource,
+    namespace: &Json,
+) -> Result<Left, (Left, RequestError)> {
     let (resource, ns) = (&what.resource, namespace.str_at("metadata.name"));
     let mut left = Left::default();
-    let refused = |f: &Fault| f.code == 404 || f.code == 405;
+    let refused = |f: &RequestError| f.code == 404 || f.code == 405;
     if resource.group.is_empty() && resource.plural == "pods" {
         let pods = api.list(resource, ns).await.map_err(|f| (Left::default(), f))?;
         let grace = |p: &Json| p.int_at("spec.terminationGracePeriodSeconds").unwrap_or(0);
@@ -155,7 +159,7 @@ async fn delete_all(api: &Api, what: &Discovered, namespace: &Json) -> Result<Le
         left.estimate = if since >= longest { 0 } else { longest };
     }
     let background = || object([("propagationPolicy", "Background".into())]);
-    let mut each = !what.can(&["deletecollection"]);
+    let mut each = !what.supports(&["deletecollection"]);
     if !each {
         match api.delete_collection(resource, ns, background()).await {
             Err(f) if refused(&f) => each = true,
@@ -163,7 +167,7 @@ async fn delete_all(api: &Api, what: &Discovered, namespace: &Json) -> Result<Le
             Ok(_) => {}
         }
     }
-    if !what.can(&["list"]) {
+    if !what.supports(&["list"]) {
         return Ok(left);
     }
     let list = async || match api.list(resource, ns).await {
@@ -194,14 +198,14 @@ async fn delete_all(api: &Api, what: &Discovered, namespace: &Json) -> Result<Le
         (_, 0) => {
             let gvr = format!("{}/{}, Resource={}", resource.group, resource.version, resource.plural);
             let message = format!("unexpected items still remain in namespace: {ns} for gvr: {gvr}");
-            Err((left, Fault::unanswered(message)))
+            Err((left, RequestError::client_side(message)))
         }
         _ => Ok(left),
     }
 }
 
 /// Writes the conditions if they changed; a failure to do so is no reason to stop.
-async fn report(api: &Api, ns: &mut Json, total: &Total, whole: bool) {
+async fn report(api: &Client, ns: &mut Json, total: &Total, whole: bool) {
     let mut trouble: BTreeMap<&str, (&str, String)> = BTreeMap::new();
     if !total.failures.is_empty() {
         let mut texts: Vec<&str> = total.failures.iter().map(|f| f.message.as_str()).collect();

@@ -1,18 +1,18 @@
-//! The node lifecycle controller's taints, after the conditions of a node, and the ttl controller's annotation.
+//! Taints nodes by condition and sets the TTL annotation.
 //!
-//! Not modelled here: nodes whose kubelet is silent, eviction of their Pods.
+//! Not modelled here: missed node heartbeats and the resulting evictions.
 
 use super::{Context, spawn};
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use apimachinery::patch::create_two_way;
-use kube_client::{Api, Change, CoreRecorder, Fault, Queue, object, resources};
+use kube_client::{Change, Client, CoreRecorder, RequestError, WorkQueue, object, resources};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// How often the original looks at all nodes; a new one is announced then.
+/// Upstream's node monitor period, at which new nodes are announced.
 const MONITOR: Duration = Duration::from_secs(5);
 const TTL: &str = "node.alpha.kubernetes.io/ttl";
 
@@ -28,11 +28,11 @@ const TAINTS: [(&str, &str, &str); 6] = [
 const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 
 pub(super) fn start(context: &Rc<Context>) {
-    let queue = Queue::new(&context.process);
-    let ttl = Queue::new(&context.process);
-    let news = Queue::new(&context.process);
+    let queue = WorkQueue::new(&context.process);
+    let ttl = WorkQueue::new(&context.process);
+    let news = WorkQueue::new(&context.process);
     let (q, t, n) = (queue.clone(), ttl.clone(), news.clone());
-    context.informer(resources::nodes()).on(move |c| {
+    context.informer(resources::nodes()).add_handler(move |c| {
         let name = c.object().str_at("metadata.name");
         match c {
             Change::Deleted(_) => return,
@@ -81,14 +81,14 @@ pub(super) fn start(context: &Rc<Context>) {
     );
 }
 
-fn ignore_gone(r: Result<Json, Fault>) -> Result<(), Fault> {
+fn ignore_gone(r: Result<Json, RequestError>) -> Result<(), RequestError> {
     match r {
-        Err(f) if !f.not_found() => Err(f),
+        Err(f) if !f.is_not_found() => Err(f),
         _ => Ok(()),
     }
 }
 
-async fn announce(context: Rc<Context>, news: Queue, recorder: CoreRecorder) {
+async fn announce(context: Rc<Context>, news: WorkQueue, recorder: CoreRecorder) {
     let known: RefCell<BTreeSet<String>> = RefCell::default();
     loop {
         let name = news.next().await;
@@ -108,8 +108,8 @@ async fn announce(context: Rc<Context>, news: Queue, recorder: CoreRecorder) {
     }
 }
 
-/// The taints that a node's conditions and its spec ask for replace those of the same kinds.
-async fn taint(context: &Context, api: &Api, name: &str) -> Result<(), Fault> {
+/// Reconciles the taints derived from a node's conditions and spec.
+async fn taint(context: &Context, api: &Client, name: &str) -> Result<(), RequestError> {
     let Some(node) = context.informer(resources::nodes()).get(name) else { return Ok(()) };
     let status = |kind: &str| {
         let c = node.items_at("status.conditions").iter().find(|c| c.str_at("type") == kind);
@@ -140,7 +140,8 @@ async fn taint(context: &Context, api: &Api, name: &str) -> Result<(), Fault> {
     let mut new = (*node).clone();
     new.set_at("spec.taints", if taints.is_empty() { Json::Null } else { Json::Arr(taints) });
     let gvk = Gvk::new("", "v1", "Node");
-    let mut patch = create_two_way(&gvk, &node, &new).map_err(|e| Fault::unanswered(e.to_string()))?;
+    let mut patch =
+        create_two_way(&gvk, &node, &new).map_err(|e| RequestError::client_side(e.to_string()))?;
     patch.set_at("metadata.resourceVersion", node.str_at("metadata.resourceVersion"));
     ignore_gone(api.patch(&resources::nodes(), "", name, "", &patch).await)
 }

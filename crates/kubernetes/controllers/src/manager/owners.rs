@@ -1,11 +1,10 @@
-//! The objects of one kind that own others, and the queue of those that have to be looked at. What is owned names its
-//! owner; whatever changes wakes the owner, and what has none wakes those who may adopt it.
+//! Maps changes of dependent objects to the work queue of their owners.
 
 use super::Context;
 use super::pods::{controller_of, strings};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
-use kube_client::{Change, Informer, Queue, Resource, key_of};
+use kube_client::{Change, Informer, Resource, WorkQueue, key_of};
 use sim::Duration;
 use std::rc::Rc;
 
@@ -13,7 +12,7 @@ use std::rc::Rc;
 pub(super) struct Owners {
     pub resource: Resource,
     pub all: Rc<Informer>,
-    pub queue: Queue,
+    pub queue: WorkQueue,
     /// How long changes of what they own are collected.
     pub delay: Duration,
 }
@@ -21,7 +20,7 @@ pub(super) struct Owners {
 impl Owners {
     pub fn new(context: &Context, resource: Resource, delay: Duration) -> Owners {
         let all = context.informer(resource.clone());
-        Owners { resource, all, queue: Queue::new(&context.process), delay }
+        Owners { resource, all, queue: WorkQueue::new(&context.process), delay }
     }
 
     /// The owner that an object's controller reference names.
@@ -36,8 +35,8 @@ impl Owners {
         self.queue.add_after(&key_of(owner), self.delay);
     }
 
-    /// Queues the former and the present owner of what changed, and gives the present one. Without one, whoever selects an
-    /// object that is new, or has other labels, or lost its owner, is queued.
+    /// Queues the previous and current owners and returns the current one. For an orphan that is new,
+    /// relabelled or just released, queues every owner that selects it.
     pub fn wake(&self, change: &Change) -> Option<Rc<Json>> {
         let now = change.object();
         let mut news = true;

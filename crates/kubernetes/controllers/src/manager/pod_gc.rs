@@ -1,13 +1,12 @@
-//! Pods that nobody will end or collect otherwise go (`pkg/controller/podgc`): those of nodes that are gone, those that are
-//! deleted before they had a node, and the oldest ended ones when there are very many.
+//! Deletes Pods of missing nodes, unscheduled terminating Pods and excess terminated Pods
+//! (`pkg/controller/podgc`). Runs on upstream's 20-second period, skipping idle ticks.
 //!
-//! The original looks every 20 seconds; here it is the same moments, but only those at which there is something to do. Not
-//! modelled here: the taint `node.kubernetes.io/out-of-service`.
+//! Not modelled here: the taint `node.kubernetes.io/out-of-service`.
 
 use super::pods::{deleting, seconds, terminal};
 use super::{Context, spawn};
 use apimachinery::json::Json;
-use kube_client::{Api, Change, Fault, Informer, Queue, now_text, object, resources};
+use kube_client::{Change, Client, Informer, RequestError, WorkQueue, now_text, object, resources};
 use sim::{Duration, Time};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -22,7 +21,7 @@ const MAX_ENDED: usize = 12_500;
 struct Collector {
     pods: Rc<Informer>,
     nodes: Rc<Informer>,
-    queue: Queue,
+    queue: WorkQueue,
     started: Time,
     /// Missing nodes, and since when.
     missing: RefCell<BTreeMap<String, Time>>,
@@ -32,13 +31,13 @@ pub(super) fn start(context: &Rc<Context>) {
     let me = Rc::new(Collector {
         pods: context.informer(resources::pods()),
         nodes: context.informer(resources::nodes()),
-        queue: Queue::new(&context.process),
+        queue: WorkQueue::new(&context.process),
         started: context.process.sim().now(),
         missing: RefCell::default(),
     });
     for informer in [&me.pods, &me.nodes] {
         let c = me.clone();
-        informer.on(move |change| c.changed(change));
+        informer.add_handler(move |change| c.changed(change));
     }
     let informers = vec![me.pods.clone(), me.nodes.clone()];
     spawn(context, "pod-garbage-collector", informers, |_, api| async move {
@@ -58,8 +57,8 @@ fn never_ran(pod: &Json) -> bool {
 }
 
 impl Collector {
-    /// The next moment at which the original looks.
-    fn look_later(&self) {
+    /// Schedules a collection at the next tick.
+    fn schedule_collection(&self) {
         let since = self.queue.sim().now().since(self.started).as_nanos();
         let left = PERIOD.as_nanos() - since % PERIOD.as_nanos();
         self.queue.add_after("", Duration::from_nanos(u64::try_from(left).unwrap_or(0)));
@@ -77,11 +76,11 @@ impl Collector {
             _ => never_ran(o) || self.lost(o) || terminal(o) && self.pods.list().len() > MAX_ENDED,
         };
         if work {
-            self.look_later();
+            self.schedule_collection();
         }
     }
 
-    async fn collect(&self, api: &Api) -> Result<(), Fault> {
+    async fn collect(&self, api: &Client) -> Result<(), RequestError> {
         let pods = self.pods.list();
         let mut ended: Vec<&Rc<Json>> = pods.iter().filter(|p| terminal(p)).collect();
         let too_many = ended.len().saturating_sub(MAX_ENDED);
@@ -99,15 +98,15 @@ impl Collector {
             let node = pod.str_at("spec.nodeName");
             let since = *self.missing.borrow_mut().entry(node.to_owned()).or_insert(now);
             if now.since(since) < QUARANTINE {
-                self.look_later();
-            } else if api.get(&resources::nodes(), "", node).await.is_err_and(|f| f.not_found()) {
+                self.schedule_collection();
+            } else if api.get(&resources::nodes(), "", node).await.is_err_and(|f| f.is_not_found()) {
                 gone.push((pod, true));
             }
         }
         gone.extend(pods.iter().filter(|p| never_ran(p)).map(|p| (p, false)));
         for (pod, orphaned) in gone {
             match delete(api, pod, orphaned).await {
-                Err(f) if !f.not_found() => self.look_later(),
+                Err(f) if !f.is_not_found() => self.schedule_collection(),
                 _ => {}
             }
         }
@@ -115,8 +114,8 @@ impl Collector {
     }
 }
 
-/// Without a kubelet nobody else says that the Pod has failed.
-async fn delete(api: &Api, pod: &Json, orphaned: bool) -> Result<(), Fault> {
+/// Marks the Pod as failed, since no kubelet will, and deletes it.
+async fn delete(api: &Client, pod: &Json, orphaned: bool) -> Result<(), RequestError> {
     let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
     let pods = resources::pods();
     if !terminal(pod) {

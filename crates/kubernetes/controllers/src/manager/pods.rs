@@ -1,9 +1,10 @@
-//! What controllers that own Pods share (`pkg/controller/controller_utils.go`): which Pods are active, ready, available;
-//! creating them from a template, with the events that tell of it; which of them go first.
+//! Pod helpers shared by the workload controllers (`pkg/controller/controller_utils.go`).
 
 use apimachinery::json::Json;
 use apimachinery::time::Time;
-use kube_client::{Api, CoreRecorder, Fault, Resource, object, owner_reference, reference, resources};
+use kube_client::{
+    Client, CoreRecorder, RequestError, Resource, object, owner_reference, reference, resources,
+};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -93,28 +94,33 @@ pub(super) fn from_template(template: &Json, owner: &Json, resource: &Resource, 
     ])
 }
 
-/// A client that makes and deletes Pods and tells of it (`RealPodControl`).
+/// Creates and deletes Pods and records events for them (`RealPodControl`).
 #[derive(Clone)]
 pub(super) struct PodControl {
-    pub api: Api,
+    pub api: Client,
     pub events: CoreRecorder,
 }
 
 impl PodControl {
-    /// A Pod of the owner's template. Its name is generated, or the given one.
+    /// Creates a Pod from the owner's template.
     pub async fn create(
         &self,
         template: &Json,
         owner: &Json,
         resource: &Resource,
         generate: &str,
-    ) -> Result<Json, Fault> {
+    ) -> Result<Json, RequestError> {
         let pod = from_template(template, owner, resource, generate);
         self.create_whole(&pod, owner, resource).await
     }
 
-    /// That Pod, with the events of it.
-    pub async fn create_whole(&self, pod: &Json, owner: &Json, resource: &Resource) -> Result<Json, Fault> {
+    /// Creates the given Pod and records an event.
+    pub async fn create_whole(
+        &self,
+        pod: &Json,
+        owner: &Json,
+        resource: &Resource,
+    ) -> Result<Json, RequestError> {
         let about = reference(owner, &resource.api_version(), &resource.kind);
         let made = self.api.create(&resources::pods(), owner.str_at("metadata.namespace"), pod).await;
         match &made {
@@ -123,14 +129,14 @@ impl PodControl {
                 self.events.event(about, true, "SuccessfulCreate", &format!("Created pod: {name}"));
             }
             // Every create fails then; it is not worth an event.
-            Err(f) if f.namespace_terminating() => {}
+            Err(f) if f.is_namespace_terminating() => {}
             Err(f) => self.events.event(about, false, "FailedCreate", &format!("Error creating: {f}")),
         }
         made
     }
 
     /// Deletes a Pod of the owner's.
-    pub async fn delete(&self, name: &str, owner: &Json, resource: &Resource) -> Result<(), Fault> {
+    pub async fn delete(&self, name: &str, owner: &Json, resource: &Resource) -> Result<(), RequestError> {
         let about = reference(owner, &resource.api_version(), &resource.kind);
         let namespace = owner.str_at("metadata.namespace");
         match self.api.delete(&resources::pods(), namespace, name, Json::Null).await {
@@ -138,7 +144,7 @@ impl PodControl {
                 self.events.event(about, true, "SuccessfulDelete", &format!("Deleted pod: {name}"));
                 Ok(())
             }
-            Err(f) if f.not_found() => Err(f),
+            Err(f) if f.is_not_found() => Err(f),
             Err(f) => {
                 self.events.event(about, false, "FailedDelete", &format!("Error deleting: {f}"));
                 Err(f)

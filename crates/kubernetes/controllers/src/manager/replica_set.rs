@@ -1,6 +1,6 @@
-//! A ReplicaSet has as many Pods as it wants (`pkg/controller/replicaset`).
+//! The ReplicaSet controller (`pkg/controller/replicaset`).
 
-use super::claim::Owner;
+use super::controller_ref::Owner;
 use super::expectations::Expectations;
 use super::owners::Owners;
 use super::pods::{
@@ -12,7 +12,8 @@ use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use futures::future::join_all;
 use kube_client::{
-    Api, Change, CoreRecorder, Fault, Informer, Resource, key_of, now_text, object, resources, split_key,
+    Change, Client, CoreRecorder, Informer, RequestError, Resource, key_of, now_text, object, resources,
+    split_key,
 };
 use sim::Duration;
 use std::rc::Rc;
@@ -33,7 +34,7 @@ pub(super) fn start(context: &Rc<Context>) {
         expectations: Expectations::default(),
     });
     let c = me.clone();
-    me.sets.all.on(move |change| {
+    me.sets.all.add_handler(move |change| {
         let key = key_of(change.object());
         if let Change::Deleted(_) = change {
             c.expectations.forget(&key);
@@ -41,7 +42,7 @@ pub(super) fn start(context: &Rc<Context>) {
         c.sets.queue.add(&key);
     });
     let c = me.clone();
-    me.pods.on(move |change| c.pod_changed(change));
+    me.pods.add_handler(move |change| c.pod_changed(change));
     let informers = vec![me.sets.all.clone(), me.pods.clone()];
     spawn(context, "replicaset-controller", informers, |_, api| async move {
         let control = PodControl { events: CoreRecorder::new(&api, "replicaset-controller", ""), api };
@@ -73,7 +74,7 @@ impl Controller {
         }
     }
 
-    async fn sync(&self, control: &PodControl, key: &str) -> Result<(), Fault> {
+    async fn sync(&self, control: &PodControl, key: &str) -> Result<(), RequestError> {
         let Some(set) = self.sets.all.get(key) else {
             self.expectations.forget(key);
             return Ok(());
@@ -119,7 +120,7 @@ impl Controller {
         key: &str,
         set: &Json,
         pods: &[Rc<Json>],
-    ) -> Result<(), Fault> {
+    ) -> Result<(), RequestError> {
         let want = usize::try_from(set.int_at("spec.replicas").unwrap_or(1)).unwrap_or(0);
         let sim = control.api.sim();
         if pods.len() < want {
@@ -127,7 +128,7 @@ impl Controller {
             self.expectations.expect(sim, key, count, std::collections::BTreeSet::new());
             let template = set.at("spec.template").cloned().unwrap_or_default();
             let prefix = pod_prefix(set.str_at("metadata.name"));
-            // Batches of 1, 2, 4, …: a failure stops what would fail alike.
+            // Slow start: batches of 1, 2, 4, … stop at the first failure.
             let (mut left, mut batch) = (count, 1);
             while left > 0 {
                 let now = batch.min(left);
@@ -135,7 +136,7 @@ impl Controller {
                 let mut failed = None;
                 for result in join_all(creates).await {
                     match result {
-                        Err(f) if !f.namespace_terminating() => failed = Some(f),
+                        Err(f) if !f.is_namespace_terminating() => failed = Some(f),
                         _ => left -= 1,
                     }
                 }
@@ -160,7 +161,8 @@ impl Controller {
                 }
                 done
             });
-            let failed = join_all(deletes).await.into_iter().filter_map(Result::err).find(|f| !f.not_found());
+            let failed =
+                join_all(deletes).await.into_iter().filter_map(Result::err).find(|f| !f.is_not_found());
             return failed.map_or(Ok(()), Err);
         }
         Ok(())
@@ -190,7 +192,7 @@ fn status(
     set: &Json,
     pods: &[Rc<Json>],
     terminating: i64,
-    failed: Option<&Fault>,
+    failed: Option<&RequestError>,
     now: i64,
     text: &str,
 ) -> Json {
@@ -231,11 +233,11 @@ fn status(
 
 /// Writes a status that changed, trying once more after a failure.
 async fn update_status(
-    api: &Api,
+    api: &Client,
     resource: &Resource,
     set: &Rc<Json>,
     status: Json,
-) -> Result<Rc<Json>, Fault> {
+) -> Result<Rc<Json>, RequestError> {
     if set.get("status") == Some(&status) {
         return Ok(set.clone());
     }

@@ -1,5 +1,5 @@
-//! What a namespace uses of its ResourceQuotas (`pkg/controller/resourcequota`). Admission charges what is made; this counts when a
-//! quota is new or changed, and when something has gone or ended.
+//! Recalculates ResourceQuota usage when a quota changes or resources are released
+//! (`pkg/controller/resourcequota`). Admission charges new objects.
 
 use super::{Context, spawn};
 use api::quota;
@@ -9,24 +9,26 @@ use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use apimachinery::quantity::{Format, Quantity};
 use apimachinery::time::Time;
-use kube_client::{Api, Change, Fault, Informer, Queue, Resource, key_of, resources, split_key};
+use kube_client::{
+    Change, Client, Informer, RequestError, Resource, WorkQueue, key_of, resources, split_key,
+};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 struct Controller {
     quotas: Rc<Informer>,
-    queue: Queue,
+    queue: WorkQueue,
     /// What the quotas count.
     counted: RefCell<BTreeMap<Resource, Rc<Informer>>>,
 }
 
 pub(super) fn start(context: &Rc<Context>) {
     let quotas = context.informer(resources::quotas());
-    let queue = Queue::new(&context.process);
+    let queue = WorkQueue::new(&context.process);
     let me = Rc::new(Controller { quotas, queue, counted: RefCell::default() });
     let queue = me.queue.clone();
-    me.quotas.on(move |change| {
+    me.quotas.add_handler(move |change| {
         // Changes of the status come from here and from admission.
         if !matches!(change, Change::Updated(old, new) if old.get("spec") == new.get("spec")) {
             queue.add(&key_of(change.object()));
@@ -63,7 +65,7 @@ fn frees(change: &Change) -> bool {
 impl Controller {
     fn follow(self: &Rc<Controller>, informer: Rc<Informer>) {
         let me = Rc::downgrade(self);
-        informer.on(move |change| {
+        informer.add_handler(move |change| {
             if let Some(me) = me.upgrade().filter(|_| frees(change)) {
                 let namespace = change.object().str_at("metadata.namespace");
                 me.quotas.list_in(namespace).iter().for_each(|q| me.queue.add(&key_of(q)));
@@ -72,13 +74,13 @@ impl Controller {
         self.counted.borrow_mut().insert(informer.resource().clone(), informer);
     }
 
-    /// Follows what a quota counts and nobody followed yet.
+    /// Starts informers for newly tracked resources.
     async fn follow_all(
         self: &Rc<Controller>,
         context: &Context,
-        api: &Api,
+        api: &Client,
         names: &[&String],
-    ) -> Result<(), Fault> {
+    ) -> Result<(), RequestError> {
         let tracked = |r: &Resource, name: &str| quota::tracks(&r.group, &r.plural, name);
         let known = |name: &&&String| self.counted.borrow().keys().any(|r| tracked(r, name));
         if names.iter().all(|n| known(&n)) {
@@ -87,7 +89,7 @@ impl Controller {
         for found in api.discover().await? {
             let r = found.resource.clone();
             let new =
-                r.namespaced && found.can(&["list", "watch"]) && !self.counted.borrow().contains_key(&r);
+                r.namespaced && found.supports(&["list", "watch"]) && !self.counted.borrow().contains_key(&r);
             if new && names.iter().any(|n| tracked(&r, n)) {
                 self.follow(context.metadata_informer(r));
             }
@@ -95,7 +97,12 @@ impl Controller {
         Ok(())
     }
 
-    async fn sync(self: &Rc<Controller>, context: &Context, api: &Api, key: &str) -> Result<(), Fault> {
+    async fn sync(
+        self: &Rc<Controller>,
+        context: &Context,
+        api: &Client,
+        key: &str,
+    ) -> Result<(), RequestError> {
         let Some(stored) = self.quotas.get(key) else { return Ok(()) };
         let Some(quota) = typed(&resources::quotas(), &stored) else { return Ok(()) };
         let hard = list_at(&quota, "spec.hard");

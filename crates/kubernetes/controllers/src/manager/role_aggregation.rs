@@ -3,7 +3,7 @@
 use super::{Context, spawn};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
-use kube_client::{Informer, Queue, object, resources};
+use kube_client::{Informer, WorkQueue, object, resources};
 use std::rc::Rc;
 
 /// Whether a role's rules are those of others.
@@ -13,10 +13,10 @@ fn aggregates(role: &Json) -> bool {
 
 pub(super) fn start(context: &Rc<Context>) {
     let roles = context.informer(resources::cluster_roles());
-    let queue = Queue::new(&context.process);
+    let queue = WorkQueue::new(&context.process);
     let (all, q) = (Rc::downgrade(&roles), queue.clone());
-    // Which role depends on which is not known: all are looked at again.
-    roles.on(move |_| {
+    // Dependencies between roles are not tracked, so resync all of them.
+    roles.add_handler(move |_| {
         for role in all.upgrade().map(|r| r.list()).unwrap_or_default().iter().filter(|r| aggregates(r)) {
             q.add(role.str_at("metadata.name"));
         }

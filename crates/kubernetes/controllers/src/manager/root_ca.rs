@@ -1,9 +1,9 @@
-//! Every active namespace has the ConfigMap `kube-root-ca.crt` with the cluster's certificate authority.
+//! Publishes the `kube-root-ca.crt` ConfigMap in every active namespace.
 
 use super::service_account::terminating;
 use super::{Context, spawn};
 use apimachinery::json::Json;
-use kube_client::{Change, Queue, object, resources};
+use kube_client::{Change, WorkQueue, object, resources};
 use std::rc::Rc;
 
 pub(super) const NAME: &str = "kube-root-ca.crt";
@@ -12,15 +12,15 @@ const DESCRIPTION: &str = "Contains a CA bundle that can be used to verify the k
                            guaranteed across distributions of Kubernetes clusters.";
 
 pub(super) fn start(context: &Rc<Context>, certificate: &str) {
-    let queue = Queue::new(&context.process);
+    let queue = WorkQueue::new(&context.process);
     let q = queue.clone();
-    context.informer(resources::namespaces()).on(move |c| {
+    context.informer(resources::namespaces()).add_handler(move |c| {
         if !matches!(c, Change::Deleted(_)) {
             q.add(c.object().str_at("metadata.name"));
         }
     });
     let q = queue.clone();
-    context.informer(resources::config_maps()).on(move |c| {
+    context.informer(resources::config_maps()).add_handler(move |c| {
         let o = c.object();
         if o.str_at("metadata.name") == NAME && !matches!(c, Change::Added(_)) {
             q.add(o.str_at("metadata.namespace"));
@@ -50,7 +50,7 @@ pub(super) fn start(context: &Rc<Context>, certificate: &str) {
                             ("data", data),
                         ]);
                         return match api.create(&config_maps, &ns, &map).await {
-                            Err(f) if !f.exists() && !terminating(&f) => Err(f),
+                            Err(f) if !f.is_already_exists() && !terminating(&f) => Err(f),
                             _ => Ok(()),
                         };
                     };
@@ -61,7 +61,7 @@ pub(super) fn start(context: &Rc<Context>, certificate: &str) {
                     map.set_at("data", data);
                     map.set_at(PATH, DESCRIPTION);
                     match api.update(&config_maps, &map, "").await {
-                        Err(f) if !f.not_found() => Err(f),
+                        Err(f) if !f.is_not_found() => Err(f),
                         _ => Ok(()),
                     }
                 }

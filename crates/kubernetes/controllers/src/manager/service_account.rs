@@ -1,21 +1,21 @@
-//! Every active namespace has a ServiceAccount `default`.
+//! Creates the `default` ServiceAccount in every active namespace.
 
 use super::{Context, spawn};
-use kube_client::{Change, Queue, object, resources};
+use kube_client::{Change, WorkQueue, object, resources};
 use std::rc::Rc;
 
 const NAME: &str = "default";
 
 pub(super) fn start(context: &Rc<Context>) {
-    let queue = Queue::new(&context.process);
+    let queue = WorkQueue::new(&context.process);
     let q = queue.clone();
-    context.informer(resources::namespaces()).on(move |c| {
+    context.informer(resources::namespaces()).add_handler(move |c| {
         if !matches!(c, Change::Deleted(_)) {
             q.add(c.object().str_at("metadata.name"));
         }
     });
     let q = queue.clone();
-    context.informer(resources::service_accounts()).on(move |c| {
+    context.informer(resources::service_accounts()).add_handler(move |c| {
         if let Change::Deleted(o) = c {
             q.add(o.str_at("metadata.namespace"));
         }
@@ -45,7 +45,7 @@ pub(super) fn start(context: &Rc<Context>) {
                         ("metadata", object([("name", NAME.into()), ("namespace", ns.as_str().into())])),
                     ]);
                     match api.create(&resources::service_accounts(), &ns, &account).await {
-                        Err(f) if !f.exists() && !terminating(&f) => Err(f),
+                        Err(f) if !f.is_already_exists() && !terminating(&f) => Err(f),
                         _ => Ok(()),
                     }
                 }
@@ -55,6 +55,6 @@ pub(super) fn start(context: &Rc<Context>) {
 }
 
 /// The namespace is being emptied, or gone.
-pub(super) fn terminating(f: &kube_client::Fault) -> bool {
-    f.not_found() || f.namespace_terminating()
+pub(super) fn terminating(f: &kube_client::RequestError) -> bool {
+    f.is_not_found() || f.is_namespace_terminating()
 }

@@ -1,4 +1,4 @@
-//! Pods that do not tolerate a taint `NoExecute` of their node are deleted, at once or when their time is over
+//! Evicts Pods that do not tolerate a `NoExecute` taint, or whose toleration expires
 //! (`pkg/controller/tainteviction`).
 
 use super::pods::deleting;
@@ -6,7 +6,8 @@ use super::{Context, spawn};
 use crate::scheduler::tolerates;
 use apimachinery::json::Json;
 use kube_client::{
-    Api, Change, CoreRecorder, Fault, Informer, Queue, key_of, now_text, object, resources, split_key,
+    Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, now_text, object, resources,
+    split_key,
 };
 use sim::{Duration, Time};
 use std::cell::RefCell;
@@ -16,7 +17,7 @@ use std::rc::Rc;
 struct Controller {
     pods: Rc<Informer>,
     nodes: Rc<Informer>,
-    queue: Queue,
+    queue: WorkQueue,
     /// Since when Pods only tolerate their node's taints for a time.
     since: RefCell<BTreeMap<String, Time>>,
 }
@@ -25,11 +26,11 @@ pub(super) fn start(context: &Rc<Context>) {
     let me = Rc::new(Controller {
         pods: context.informer(resources::pods()),
         nodes: context.informer(resources::nodes()),
-        queue: Queue::new(&context.process),
+        queue: WorkQueue::new(&context.process),
         since: RefCell::default(),
     });
     let c = me.clone();
-    me.pods.on(move |change| {
+    me.pods.add_handler(move |change| {
         let pod = change.object();
         let same = |path| matches!(change, Change::Updated(old, _) if old.at(path) == pod.at(path));
         if !(same("spec.nodeName") && same("spec.tolerations")) {
@@ -37,7 +38,7 @@ pub(super) fn start(context: &Rc<Context>) {
         }
     });
     let c = me.clone();
-    me.nodes.on(move |change| {
+    me.nodes.add_handler(move |change| {
         let node = change.object();
         if !matches!(change, Change::Updated(old, _) if evicting(old).eq(evicting(node))) {
             let here = |p: &Rc<Json>| p.str_at("spec.nodeName") == node.str_at("metadata.name");
@@ -61,7 +62,7 @@ fn evicting(node: &Json) -> impl Iterator<Item = &Json> {
 }
 
 /// How long a Pod stays on its node; `None` for ever.
-fn patience(pod: &Json, node: &Json) -> Option<Duration> {
+fn toleration_time(pod: &Json, node: &Json) -> Option<Duration> {
     let mut shortest = None;
     for taint in evicting(node) {
         let tolerations = pod.items_at("spec.tolerations").iter().filter(|t| {
@@ -85,11 +86,11 @@ fn patience(pod: &Json, node: &Json) -> Option<Duration> {
 }
 
 impl Controller {
-    async fn sync(&self, api: &Api, events: &CoreRecorder, key: &str) -> Result<(), Fault> {
+    async fn sync(&self, api: &Client, events: &CoreRecorder, key: &str) -> Result<(), RequestError> {
         let pod = self.pods.get(key).filter(|p| !deleting(p));
         let node = pod.as_ref().and_then(|p| self.nodes.get(p.str_at("spec.nodeName")));
         let (namespace, name) = split_key(key);
-        let tell = |what: &str| {
+        let record_event = |what: &str| {
             let about = object([
                 ("kind", "Pod".into()),
                 ("apiVersion", "v1".into()),
@@ -98,10 +99,10 @@ impl Controller {
             ]);
             events.event(about, true, "TaintManagerEviction", &format!("{what} Pod {key}"));
         };
-        let stay = pod.as_ref().zip(node.as_ref()).and_then(|(p, n)| patience(p, n));
+        let stay = pod.as_ref().zip(node.as_ref()).and_then(|(p, n)| toleration_time(p, n));
         let (Some(pod), Some(stay)) = (pod, stay) else {
             if self.since.borrow_mut().remove(key).is_some() {
-                tell("Cancelling deletion of");
+                record_event("Cancelling deletion of");
             }
             return Ok(());
         };
@@ -113,15 +114,15 @@ impl Controller {
             return Ok(());
         }
         self.since.borrow_mut().remove(key);
-        tell("Marking for deletion");
+        record_event("Marking for deletion");
         match evict(api, &pod).await {
-            Err(f) if !f.not_found() => Err(f),
+            Err(f) if !f.is_not_found() => Err(f),
             _ => Ok(()),
         }
     }
 }
 
-async fn evict(api: &Api, pod: &Json) -> Result<(), Fault> {
+async fn evict(api: &Client, pod: &Json) -> Result<(), RequestError> {
     let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
     let reason = object([
         ("type", "DisruptionTarget".into()),

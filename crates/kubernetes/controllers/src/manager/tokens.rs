@@ -1,10 +1,9 @@
-//! Secrets of type `kubernetes.io/service-account-token` get a token of their ServiceAccount, and go with it
-//! (`pkg/controller/serviceaccount`, tokens controller).
+//! Populates and deletes `kubernetes.io/service-account-token` Secrets (`pkg/controller/serviceaccount`).
 
 use super::Context;
 use apimachinery::codec::base64_encode;
 use apimachinery::json::Json;
-use kube_client::{Api, Change, Fault, Queue, key_of, object, resources, split_key};
+use kube_client::{Change, Client, RequestError, WorkQueue, key_of, object, resources, split_key};
 use std::rc::Rc;
 
 const TYPE: &str = "kubernetes.io/service-account-token";
@@ -18,15 +17,15 @@ fn annotation<'a>(secret: &'a Json, name: &str) -> &'a str {
 pub(super) fn start(context: &Rc<Context>, certificate: &str) {
     let (secrets, accounts) =
         (context.informer(resources::secrets()), context.informer(resources::service_accounts()));
-    let queue = Queue::new(&context.process);
+    let queue = WorkQueue::new(&context.process);
     let q = queue.clone();
-    secrets.on(move |c| {
+    secrets.add_handler(move |c| {
         if !matches!(c, Change::Deleted(_)) && c.object().str_at("type") == TYPE {
             q.add(&key_of(c.object()));
         }
     });
     let (q, all) = (queue.clone(), Rc::downgrade(&secrets));
-    accounts.on(move |c| {
+    accounts.add_handler(move |c| {
         let (Change::Deleted(account), Some(all)) = (c, all.upgrade()) else { return };
         for s in all.list_in(account.str_at("metadata.namespace")) {
             if s.str_at("type") == TYPE && annotation(&s, ACCOUNT) == account.str_at("metadata.name") {
@@ -43,8 +42,8 @@ pub(super) fn start(context: &Rc<Context>, certificate: &str) {
                 let (secrets, api, certificate) = (secrets.clone(), api.clone(), certificate.clone());
                 async move {
                     let Some(secret) = secrets.get(&key) else { return Ok(()) };
-                    match look_after(&api, &secret, &certificate).await {
-                        Err(f) if !f.not_found() && !f.conflict() => Err(f),
+                    match sync_secret(&api, &secret, &certificate).await {
+                        Err(f) if !f.is_not_found() && !f.is_conflict() => Err(f),
                         _ => Ok(()),
                     }
                 }
@@ -53,12 +52,12 @@ pub(super) fn start(context: &Rc<Context>, certificate: &str) {
     });
 }
 
-async fn look_after(api: &Api, secret: &Json, certificate: &str) -> Result<(), Fault> {
+async fn sync_secret(api: &Client, secret: &Json, certificate: &str) -> Result<(), RequestError> {
     let key = key_of(secret);
     let (ns, name) = split_key(&key);
     let account = match api.get(&resources::service_accounts(), ns, annotation(secret, ACCOUNT)).await {
         Ok(a) => Some(a),
-        Err(f) if f.not_found() => None,
+        Err(f) if f.is_not_found() => None,
         Err(f) => return Err(f),
     };
     let uid = annotation(secret, UID);
@@ -84,7 +83,7 @@ async fn look_after(api: &Api, secret: &Json, certificate: &str) -> Result<(), F
 }
 
 /// Header, claims and signature of a token that does not expire.
-fn token(api: &Api, ns: &str, secret: &str, account: &Json) -> String {
+fn token(api: &Client, ns: &str, secret: &str, account: &Json) -> String {
     let name = account.str_at("metadata.name");
     let mut claims = Json::obj();
     if let Some(c) = claims.as_obj_mut() {

@@ -1,18 +1,18 @@
-//! Finished Jobs with `ttlSecondsAfterFinished` go when their time is over (`pkg/controller/ttlafterfinished`).
+//! Deletes finished Jobs after `ttlSecondsAfterFinished` (`pkg/controller/ttlafterfinished`).
 
 use super::job::outcome;
 use super::pods::{condition, deleting, seconds};
 use super::{Context, spawn};
 use apimachinery::json::Json;
-use kube_client::{Api, Change, Fault, Queue, key_of, object, resources, split_key};
+use kube_client::{Change, Client, RequestError, WorkQueue, key_of, object, resources, split_key};
 use sim::Duration;
 use std::rc::Rc;
 
 pub(super) fn start(context: &Rc<Context>) {
     let jobs = context.informer(resources::jobs());
-    let queue = Queue::new(&context.process);
+    let queue = WorkQueue::new(&context.process);
     let q = queue.clone();
-    jobs.on(move |change| {
+    jobs.add_handler(move |change| {
         if !matches!(change, Change::Deleted(_)) && expires(change.object()).is_some() {
             q.add(&key_of(change.object()));
         }
@@ -27,7 +27,7 @@ pub(super) fn start(context: &Rc<Context>) {
                         return Ok(());
                     }
                     match delete(&api, &queue, &key).await {
-                        Err(f) if !f.not_found() => Err(f),
+                        Err(f) if !f.is_not_found() => Err(f),
                         _ => Ok(()),
                     }
                 }
@@ -42,8 +42,8 @@ fn expires(job: &Json) -> Option<i64> {
     Some(seconds(condition(job, outcome(job)?)?.str_at("lastTransitionTime")) + ttl)
 }
 
-/// Whether it is over; if not yet, the Job is looked at again then.
-fn over(api: &Api, queue: &Queue, job: &Json) -> bool {
+/// Returns whether the TTL has expired, and otherwise requeues the Job for that time.
+fn over(api: &Client, queue: &WorkQueue, job: &Json) -> bool {
     let Some(at) = expires(job) else { return false };
     match u64::try_from(at * 1_000_000_000 - api.sim().unix_nanos()) {
         Ok(left) if left > 0 => {
@@ -54,8 +54,8 @@ fn over(api: &Api, queue: &Queue, job: &Json) -> bool {
     }
 }
 
-/// Asks the server first: the time may have been changed.
-async fn delete(api: &Api, queue: &Queue, key: &str) -> Result<(), Fault> {
+/// Rereads the Job before deleting it, because the TTL may have changed.
+async fn delete(api: &Client, queue: &WorkQueue, key: &str) -> Result<(), RequestError> {
     let (ns, name) = split_key(key);
     let fresh = api.get(&resources::jobs(), ns, name).await?;
     if over(api, queue, &fresh) {

@@ -1,4 +1,4 @@
-//! Which nodes can take a Pod, and why not, in the original's words.
+//! The filter plugins and upstream's messages for unschedulable Pods.
 
 use super::preempt::Preemption;
 use super::resources::{Requests, node_allocatable, pod_requests, scored_requests};
@@ -6,22 +6,22 @@ use apimachinery::json::Json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A node with what its Pods take.
+/// A node and the resources of its Pods.
 #[derive(Clone)]
 pub struct NodeState {
     node: Rc<Json>,
-    /// What it has.
+    /// The node's allocatable resources.
     pub allocatable: Requests,
-    /// What its Pods ask for.
+    /// The total requests of its Pods.
     pub requested: Requests,
-    /// What its Pods count for in scores.
+    /// The total requests with scoring defaults applied.
     pub scored: Requests,
     pods: Vec<Rc<Json>>,
     ports: BTreeSet<(String, i64, String)>,
 }
 
 impl NodeState {
-    /// A node without Pods.
+    /// Returns a node without Pods.
     pub fn new(node: Rc<Json>) -> NodeState {
         let allocatable = node_allocatable(&node);
         NodeState {
@@ -34,22 +34,22 @@ impl NodeState {
         }
     }
 
-    /// `metadata.name` of the node.
+    /// Returns `metadata.name` of the node.
     pub fn name(&self) -> &str {
         self.node.str_at("metadata.name")
     }
 
-    /// The object.
+    /// Returns the Node object.
     pub fn node(&self) -> &Json {
         &self.node
     }
 
-    /// What runs on it.
+    /// Returns the Pods assigned to the node.
     pub fn pods(&self) -> &[Rc<Json>] {
         &self.pods
     }
 
-    /// The same node without some of its Pods.
+    /// Returns the same node without some of its Pods.
     pub fn without(&self, gone: &[Rc<Json>]) -> NodeState {
         let mut state = NodeState::new(self.node.clone());
         let stays = |p: &&Rc<Json>| !gone.iter().any(|g| Rc::ptr_eq(g, p));
@@ -57,7 +57,7 @@ impl NodeState {
         state
     }
 
-    /// Puts a Pod on it.
+    /// Assigns a Pod to the node.
     pub fn add(&mut self, pod: &Rc<Json>) {
         if matches!(pod.str_at("status.phase"), "Succeeded" | "Failed") {
             return;
@@ -75,7 +75,7 @@ impl NodeState {
 
 /// Why a node cannot take a Pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refusal {
+pub struct Rejection {
     /// The reasons of the first filter that refused.
     pub reasons: Vec<String>,
     /// Whether removing Pods from the node could help.
@@ -93,24 +93,24 @@ pub enum FitError {
     /// No node fits; the text of the condition and the event.
     #[error("{0}")]
     NoFit(String),
-    /// No node fits before others have left one.
+    /// The Pod fits only after preemption.
     #[error("{0}")]
     Preempts(String, Preemption),
-    /// It needs what is not modelled.
+    /// The Pod needs a feature that is not modelled.
     #[error("not modelled here: {0}")]
     NotModelled(String),
 }
 
-/// What a Pod requires that this scheduler does not have.
+/// Names a feature that the Pod requires and that is not modelled.
 pub fn not_modelled(pod: &Json) -> Option<String> {
     let claims = (!pod.items_at("spec.resourceClaims").is_empty()).then(|| "spec.resourceClaims".to_owned());
     claims.or_else(|| super::placement::not_modelled(pod))
 }
 
-/// `None` if the node can take the Pod.
-pub fn filter(pod: &Json, requests: &Requests, state: &NodeState) -> Option<Refusal> {
+/// Runs the filters and returns the first rejection, if any.
+pub fn filter(pod: &Json, requests: &Requests, state: &NodeState) -> Option<Rejection> {
     let refuse = |reasons: Vec<String>, resolvable: bool| {
-        Some(Refusal { reasons, resolvable, victims: has_victims(pod, state) })
+        Some(Rejection { reasons, resolvable, victims: has_victims(pod, state) })
     };
     let node = &*state.node;
     let unschedulable =
@@ -150,14 +150,19 @@ pub fn filter(pod: &Json, requests: &Requests, state: &NodeState) -> Option<Refu
     if reasons.is_empty() { None } else { refuse(reasons, resolvable) }
 }
 
-/// Whether a node has Pods of a lower priority.
+/// Returns whether a node has Pods of a lower priority.
 pub fn has_victims(pod: &Json, state: &NodeState) -> bool {
     let priority = |p: &Json| p.int_at("spec.priority").unwrap_or(0);
     state.pods.iter().any(|p| priority(p) < priority(pod))
 }
 
-/// The original's text for a Pod that fits nowhere.
-pub fn fit_error(pod: &Json, nodes: usize, refusals: &[Refusal], preemption: Option<Preemption>) -> FitError {
+/// Builds upstream's message for an unschedulable Pod.
+pub fn fit_error(
+    pod: &Json,
+    nodes: usize,
+    refusals: &[Rejection],
+    preemption: Option<Preemption>,
+) -> FitError {
     let histogram = |texts: &mut dyn Iterator<Item = &str>| {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         for t in texts {
@@ -187,7 +192,7 @@ pub fn fit_error(pod: &Json, nodes: usize, refusals: &[Refusal], preemption: Opt
     ))
 }
 
-/// Whether a Pod tolerates a taint.
+/// Returns whether a Pod tolerates a taint.
 pub fn tolerates(pod: &Json, taint: &Json) -> bool {
     pod.items_at("spec.tolerations").iter().any(|t| {
         let (key, effect) = (t.str_at("key"), t.str_at("effect"));

@@ -1,11 +1,9 @@
-//! kube-scheduler: takes Pods without a node from its queue, filters and scores the nodes, and binds.
+//! kube-scheduler: filters and scores nodes for each pending Pod, then binds it.
 //!
-//! Filters are those of NodeUnschedulable, TaintToleration, NodeAffinity (with `nodeSelector`), NodePorts, NodeResourcesFit,
-//! VolumeBinding, PodTopologySpread and InterPodAffinity, in the original's order and words; scores those of NodeResourcesFit (least allocated), TaintToleration
-//! and NodeAffinity. Among equal nodes the first by name is taken, where the original takes any.
+//! Filters: NodeUnschedulable, TaintToleration, NodeAffinity, NodePorts, NodeResourcesFit, VolumeBinding,
+//! PodTopologySpread and InterPodAffinity. Ties in score are broken by node name; upstream picks at random.
 //!
-//! Not modelled here: resource claims, other profiles. A Pod that requires one of them stays Pending with an event that says
-//! so. What Pods only prefer of each other has no score.
+//! Not modelled here: resource claims, other profiles and preferred inter-Pod affinity.
 
 mod filter;
 mod placement;
@@ -17,13 +15,13 @@ mod score;
 mod tests;
 mod volumes;
 
-pub use filter::{FitError, NodeState, Refusal, filter, fit_error, matches_node, tolerates};
+pub use filter::{FitError, NodeState, Rejection, filter, fit_error, matches_node, tolerates};
 pub use resources::{Requests, node_allocatable, pod_requests};
 pub use score::score;
 
 use apimachinery::json::Json;
 use kube_client::{
-    Api, Change, Fault, Informer, SeriesRecorder, key_of, now_text, object, resources as known,
+    Change, Client, Informer, RequestError, SeriesRecorder, key_of, now_text, object, resources as known,
 };
 use queue::SchedulingQueue;
 use sim::Duration;
@@ -34,12 +32,12 @@ use volumes::{Unbound, Volumes};
 
 /// Weight of PodTopologySpread in the default profile.
 const SPREAD_WEIGHT: i64 = 2;
-/// The name Pods ask for in `schedulerName`.
+/// The `schedulerName` that this scheduler serves.
 const NAME: &str = "default-scheduler";
 
 /// A running scheduler's caches.
 pub struct Scheduler {
-    api: Api,
+    api: Client,
     pods: Rc<Informer>,
     nodes: Rc<Informer>,
     volumes: Volumes,
@@ -51,7 +49,7 @@ pub struct Scheduler {
 
 impl Scheduler {
     /// Starts it in the client's process.
-    pub fn start(api: &Api, host: &str) -> Rc<Scheduler> {
+    pub fn start(api: &Client, host: &str) -> Rc<Scheduler> {
         let queue = SchedulingQueue::new(api.process());
         let q = queue.clone();
         let s = Rc::new(Scheduler {
@@ -64,13 +62,13 @@ impl Scheduler {
             recorder: SeriesRecorder::new(api, NAME, &format!("{NAME}-{host}")),
         });
         let me = Rc::downgrade(&s);
-        s.pods.on(move |c| {
+        s.pods.add_handler(move |c| {
             if let Some(s) = me.upgrade() {
                 s.pod_changed(c);
             }
         });
         let queue = s.queue.clone();
-        s.nodes.on(move |c| {
+        s.nodes.add_handler(move |c| {
             let helps = match c {
                 Change::Added(_) => true,
                 Change::Updated(old, new) => {
@@ -89,7 +87,7 @@ impl Scheduler {
         s
     }
 
-    /// Whether every node can take Pods, as far as this scheduler has seen; for who waits for a world to be ready.
+    /// Returns whether every node in the cache is schedulable.
     pub fn sees_ready_nodes(&self, wanted: usize) -> bool {
         self.pods.has_synced()
             && self.nodes.has_synced()
@@ -175,7 +173,7 @@ impl Scheduler {
 
     fn choose(&self, pod: &Json) -> Result<String, FitError> {
         let mut nodes = self.snapshot();
-        // Room that was made for others of at least this priority is theirs.
+        // Reserve capacity for nominated Pods of equal or higher priority.
         let priority = |p: &Json| p.int_at("spec.priority").unwrap_or(0);
         for other in self.pods.list().iter().filter(|p| p.str_at("spec.nodeName").is_empty()) {
             let place = other.str_at("status.nominatedNodeName");
@@ -199,22 +197,22 @@ impl Scheduler {
             }
         };
         let requests = pod_requests(pod);
-        let refusal = |all: &[NodeState], node: &NodeState| {
+        let rejection = |all: &[NodeState], node: &NodeState| {
             let away = || {
                 let why = "node(s) didn't match PersistentVolume's node affinity";
                 (!volumes.iter().all(|v| volumes::reaches(v, node.node()))).then_some((why, false))
             };
             filter(pod, &requests, node).or_else(|| {
-                let (why, resolvable) = away().or_else(|| placement::refusal(pod, all, node))?;
+                let (why, resolvable) = away().or_else(|| placement::rejection(pod, all, node))?;
                 let victims = filter::has_victims(pod, node);
-                Some(Refusal { reasons: vec![why.to_owned()], resolvable, victims })
+                Some(Rejection { reasons: vec![why.to_owned()], resolvable, victims })
             })
         };
         let mut refusals = Vec::new();
         let mut best: Option<(i64, String)> = None;
         for node in &nodes {
-            match refusal(&nodes, node) {
-                Some(refusal) => refusals.push(refusal),
+            match rejection(&nodes, node) {
+                Some(rejection) => refusals.push(rejection),
                 None => {
                     let s = score(pod, &requests, node) + SPREAD_WEIGHT * placement::apart(pod, &nodes, node);
                     if best.as_ref().is_none_or(|(b, _)| s > *b) {
@@ -224,7 +222,7 @@ impl Scheduler {
             }
         }
         best.map(|(_, n)| n).ok_or_else(|| {
-            let preemption = preempt::choose(pod, &nodes, |all, i| refusal(all, &all[i]).is_none());
+            let preemption = preempt::choose(pod, &nodes, |all, i| rejection(all, &all[i]).is_none());
             fit_error(pod, nodes.len(), &refusals, preemption)
         })
     }
@@ -253,7 +251,7 @@ impl Scheduler {
             }
             Err(f) => {
                 self.assumed.borrow_mut().remove(&key);
-                if !f.not_found() {
+                if !f.is_not_found() {
                     let text = format!("binding rejected: {f}");
                     self.recorder.event(about(&pod), false, "FailedScheduling", "Scheduling", &text);
                     self.queue.retry_later(&key);
@@ -271,15 +269,15 @@ impl Scheduler {
         }
         let text = e.to_string();
         self.recorder.event(about(pod), false, "FailedScheduling", "Scheduling", &text);
-        // Who cannot be told will be tried again anyhow.
-        let _ = self.tell_unschedulable(pod, &text).await;
+        // The Pod is retried even if this update fails.
+        let _ = self.report_unschedulable(pod, &text).await;
         if let FitError::Preempts(_, p) = e {
             // What could not be done is tried again with the Pod.
             let _ = self.preempt(pod, p).await;
         }
     }
 
-    async fn tell_unschedulable(&self, pod: &Json, message: &str) -> Result<(), Fault> {
+    async fn report_unschedulable(&self, pod: &Json, message: &str) -> Result<(), RequestError> {
         let mut conditions = pod.items_at("status.conditions").to_vec();
         let at = conditions.iter().position(|c| c.str_at("type") == "PodScheduled");
         let old = at.map(|i| conditions[i].clone());

@@ -1,5 +1,4 @@
-//! Where a Pod may stand among others: required affinity between Pods (InterPodAffinity), and topology spread constraints
-//! that must hold (PodTopologySpread).
+//! The InterPodAffinity and PodTopologySpread plugins.
 
 use super::filter::{NodeState, matches_node};
 use apimachinery::json::{Json, Map};
@@ -25,7 +24,7 @@ fn terms<'a>(pod: &'a Json, kind: &str) -> &'a [Json] {
 }
 
 /// Whether a Pod's affinity term is about another Pod.
-fn means(term: &Json, owner: &Json, other: &Json) -> bool {
+fn term_matches(term: &Json, owner: &Json, other: &Json) -> bool {
     let (own, namespace) = (owner.str_at("metadata.namespace"), other.str_at("metadata.namespace"));
     let named = term.items_at("namespaces");
     let selector = term.get("namespaceSelector").filter(|s| !s.is_null());
@@ -52,7 +51,7 @@ pub fn not_modelled(pod: &Json) -> Option<String> {
     })
 }
 
-/// What a node is worth because few Pods of the same owner are there: 0 to 100, as PodTopologySpread scores by default.
+/// Scores a node from 0 to 100 by the default topology spread of the Pod's siblings.
 pub fn apart(pod: &Json, all: &[NodeState], node: &NodeState) -> i64 {
     let owner = |p: &Json| {
         let mut owners = p.items_at("metadata.ownerReferences").iter();
@@ -68,8 +67,8 @@ pub fn apart(pod: &Json, all: &[NodeState], node: &NodeState) -> i64 {
     if most == 0 { 100 } else { 100 * (most + fewest - count(node)) / most }
 }
 
-/// Why a Pod cannot stand on a node for the sake of others, and whether removing Pods could help.
-pub fn refusal(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static str, bool)> {
+/// Returns why these plugins reject a node, and whether preemption could help.
+pub fn rejection(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static str, bool)> {
     uneven(pod, all, node).or_else(|| unwanted(pod, all, node))
 }
 
@@ -117,8 +116,8 @@ fn unwanted(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static
         all.iter().filter(|s| same(s, term)).flat_map(NodeState::pods).any(|p| is(p))
     };
     let wanted = terms(pod, "podAffinity");
-    let friend = |other: &Json| wanted.iter().all(|t| means(t, pod, other));
-    // The first of a group has nobody to stand beside.
+    let friend = |other: &Json| wanted.iter().all(|t| term_matches(t, pod, other));
+    // The first Pod of a self-affine group has no match yet.
     let first = || {
         friend(pod)
             && wanted.iter().all(|t| label(node, t.str_at("topologyKey")).is_some())
@@ -127,11 +126,13 @@ fn unwanted(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static
     if !wanted.iter().all(|t| near(t, &friend)) && !first() {
         return Some(("node(s) didn't match pod affinity rules", false));
     }
-    if terms(pod, "podAntiAffinity").iter().any(|t| near(t, &|other| means(t, pod, other))) {
+    if terms(pod, "podAntiAffinity").iter().any(|t| near(t, &|other| term_matches(t, pod, other))) {
         return Some(("node(s) didn't match pod anti-affinity rules", true));
     }
     let minds = |s: &NodeState| {
-        s.pods().iter().any(|p| terms(p, "podAntiAffinity").iter().any(|t| same(s, t) && means(t, p, pod)))
+        s.pods()
+            .iter()
+            .any(|p| terms(p, "podAntiAffinity").iter().any(|t| same(s, t) && term_matches(t, p, pod)))
     };
     let text = "node(s) didn't satisfy existing pods anti-affinity rules";
     all.iter().any(minds).then_some((text, true))
@@ -150,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn friends_near_foes_apart_and_evenly_spread() {
+    fn affinity_anti_affinity_and_spread() {
         let node = |zone: &str| {
             NodeState::new(Rc::new(json(&format!(
                 r#"{{"metadata":{{"name":"{zone}","labels":{{"zone":"{zone}"}}}}}}"#
@@ -165,7 +166,7 @@ mod tests {
             );
             pod(r#"{"app":"web"}"#, &spec)
         };
-        let fits = |p: &Json| [0, 1].map(|i| refusal(p, &all, &all[i]).is_none());
+        let fits = |p: &Json| [0, 1].map(|i| rejection(p, &all, &all[i]).is_none());
         assert_eq!(fits(&with("podAffinity")), [true, false]);
         assert_eq!(fits(&with("podAntiAffinity")), [false, true]);
         let even = r#"{"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"zone","whenUnsatisfiable":"DoNotSchedule",

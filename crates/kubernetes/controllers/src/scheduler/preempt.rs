@@ -1,19 +1,19 @@
-//! Room for a Pod with a higher priority: which Pods would have to go (DefaultPreemption), and how they are told.
+//! Evicts lower-priority Pods so that a pending Pod fits (DefaultPreemption).
 //!
-//! Not modelled here: PodDisruptionBudgets have no say in the choice.
+//! Not modelled here: PodDisruptionBudgets in victim selection.
 
 use super::filter::NodeState;
 use super::{Scheduler, about, known};
 use apimachinery::json::Json;
-use kube_client::{Fault, now_text, object};
+use kube_client::{RequestError, now_text, object};
 use std::rc::Rc;
 
-/// A node that takes a Pod when others leave it.
+/// A preemption candidate.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Preemption {
-    /// Its name.
+    /// The nominated node.
     pub node: String,
-    /// Who has to leave.
+    /// The Pods to evict.
     pub victims: Vec<Rc<Json>>,
 }
 
@@ -66,8 +66,8 @@ pub fn choose(
 }
 
 impl Scheduler {
-    /// Ends the victims, and notes where the Pod will have room.
-    pub(super) async fn preempt(&self, pod: &Json, p: &Preemption) -> Result<(), Fault> {
+    /// Deletes the victims and nominates the node.
+    pub(super) async fn preempt(&self, pod: &Json, p: &Preemption) -> Result<(), RequestError> {
         let pods = known::pods();
         for v in &p.victims {
             let (ns, name) = (v.str_at("metadata.namespace"), v.str_at("metadata.name"));

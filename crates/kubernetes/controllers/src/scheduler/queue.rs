@@ -1,4 +1,4 @@
-//! The scheduling queue: active Pods by priority and time, those that wait out a failure, those that nothing fits.
+//! The scheduling queue, with active, backoff and unschedulable Pods.
 
 use super::backoff;
 use kube_client::Signal;
@@ -116,7 +116,7 @@ impl SchedulingQueue {
         }
     }
 
-    /// It has a node, or is gone.
+    /// Removes a bound or deleted Pod.
     pub fn remove(&self, key: &str) {
         if let Some(e) = self.entries.borrow_mut().remove(key) {
             self.active.borrow_mut().remove(&(-e.priority, e.queued, e.turn, key.to_owned()));
@@ -128,13 +128,13 @@ impl SchedulingQueue {
         self.wait(key, Place::Backoff);
     }
 
-    /// Nothing fits it: it waits until something changes.
+    /// Parks a Pod until the cluster changes.
     pub fn unschedulable(self: &Rc<Self>, key: &str) {
         let moved = self.entries.borrow().get(key).is_some_and(|e| e.moved);
         self.wait(key, if moved { Place::Backoff } else { Place::Unschedulable });
     }
 
-    /// Something changed that may help those that nothing fitted.
+    /// Retries all unschedulable Pods.
     pub fn retry_all(self: &Rc<Self>) {
         let now = self.now();
         let mut due = Vec::new();

@@ -1,4 +1,4 @@
-//! What Pods ask for and nodes have: CPU in thousandths, everything else in its unit.
+//! Pod requests and node capacity. CPU is in millicores; other resources are in their base unit.
 
 use apimachinery::json::Json;
 use apimachinery::quantity::Quantity;
@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 /// Amounts by resource name.
 pub type Requests = BTreeMap<String, i64>;
 
-/// CPU that counts in scores for a container that asks for none, in thousandths.
+/// Millicores assumed in scoring for a container without a request.
 const DEFAULT_MILLI_CPU: i64 = 100;
-/// Memory that counts in scores for a container that asks for none, in bytes.
+/// Bytes assumed in scoring for a container without a request.
 const DEFAULT_MEMORY: i64 = 200 * 1024 * 1024;
 
 fn amount(name: &str, value: &Json) -> i64 {
@@ -47,8 +47,7 @@ fn container(c: &Json) -> Requests {
     out
 }
 
-/// What a Pod asks for: its containers and restartable init containers together, or an init container if that is more;
-/// plus its overhead.
+/// Returns a Pod's effective requests, including init containers and overhead.
 pub fn pod_requests(pod: &Json) -> Requests {
     requests_by(pod, &container)
 }
@@ -86,7 +85,7 @@ fn requests_by(pod: &Json, of: &dyn Fn(&Json) -> Requests) -> Requests {
     total
 }
 
-/// What a node has for Pods.
+/// Returns a node's allocatable resources.
 pub fn node_allocatable(node: &Json) -> Requests {
     amounts(node.at("status.allocatable").or_else(|| node.at("status.capacity")))
 }

@@ -1,4 +1,4 @@
-//! Which of the nodes that can take a Pod is best.
+//! The score plugins.
 
 use super::filter::{NodeState, matches_term, tolerates};
 use super::resources::{Requests, scored_requests};
@@ -10,7 +10,7 @@ const TAINT_WEIGHT: i64 = 3;
 const AFFINITY_WEIGHT: i64 = 2;
 
 /// The sum of the scores, each 0 to 100 times its weight. The soft taints and preferences of one node are not normalized
-/// against the other nodes' as in the original, only against the Pod's own.
+/// against the other nodes' as upstream does, only against the Pod's own.
 pub fn score(pod: &Json, _requests: &Requests, node: &NodeState) -> i64 {
     least_allocated(pod, node)
         + TAINT_WEIGHT * soft_taints(pod, node)

@@ -24,7 +24,7 @@ const HELPLESS: &str = "no new claims to deallocate, preemption: 0/1 nodes are a
                         1 Preemption is not helpful for scheduling.";
 
 #[test]
-fn refusals_in_the_originals_words() {
+fn rejection_messages_match_upstream() {
     let plain = node("");
     let pod = r#"{"spec":{"containers":[{"name":"c","resources":{"limits":{"foo.com/bar":"1"},
         "requests":{"cpu":"3","memory":"8Gi","foo.com/bar":"1"}}}]}}"#;
@@ -56,7 +56,7 @@ fn refusals_in_the_originals_words() {
 }
 
 #[test]
-fn what_others_hold_can_be_freed() {
+fn resource_shortage_is_resolvable() {
     let mut n = node("");
     let port = r#"{"spec":{"containers":[{"name":"c","ports":[{"containerPort":80,"hostPort":80}]}]}}"#;
     assert_eq!(verdict(port, &n), "fits");

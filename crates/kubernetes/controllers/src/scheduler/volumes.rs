@@ -1,9 +1,8 @@
-//! The volumes of a Pod (plugin VolumeBinding): its claims must have theirs before it is scheduled, and the node must be one
-//! that the volumes can be used on.
+//! The VolumeBinding plugin: a Pod's claims must be bound to volumes that the node can access.
 
 use super::filter::matches_term;
 use apimachinery::json::Json;
-use kube_client::{Api, Informer, resources};
+use kube_client::{Client, Informer, resources};
 use std::rc::Rc;
 
 /// What the scheduler knows about volumes.
@@ -15,7 +14,7 @@ pub(super) struct Volumes {
 
 /// Why a Pod's volumes keep it from every node.
 pub(super) enum Unbound {
-    /// In the original's words.
+    /// Holds upstream's message.
     Refused(String),
     /// It needs what is not modelled.
     NotModelled(&'static str),
@@ -23,11 +22,11 @@ pub(super) enum Unbound {
 
 impl Volumes {
     /// Follows claims, volumes and classes, and calls the function when one of them changes.
-    pub fn start(api: &Api, changed: impl Fn() + Clone + 'static) -> Volumes {
+    pub fn start(api: &Client, changed: impl Fn() + Clone + 'static) -> Volumes {
         let follow = |resource| {
             let informer = Informer::new(api, resource, "");
             let changed = changed.clone();
-            informer.on(move |_| changed());
+            informer.add_handler(move |_| changed());
             informer.start();
             informer
         };

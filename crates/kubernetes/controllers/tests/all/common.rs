@@ -82,7 +82,7 @@ impl World {
         self.sim.run_until_time(t);
     }
 
-    /// Asks again every 50 virtual milliseconds until the answer is as wanted, at most a virtual minute.
+    /// Polls every 50 ms of virtual time until the response matches, for at most a minute.
     pub fn poll(&self, target: &str, wanted: impl Fn(&Json) -> bool) -> Json {
         let mut last = Json::Null;
         for _ in 0..1200 {

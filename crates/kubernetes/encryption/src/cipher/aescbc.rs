@@ -1,12 +1,11 @@
-//! `aescbc`: AES-CBC, a random IV before the ciphertext, PKCS #7 padding. Nothing binds the value to its key.
+//! `aescbc`: AES-CBC with a random IV and PKCS #7 padding. Values are not authenticated.
 //!
 //! ```text
 //!   IV (16) ‖ C1 (16) ‖ C2 (16) ‖ …          Ci = AES(Pi ⊕ Ci-1), C0 = IV
 //! ```
 //!
-//! Unpadding on read is the original's: the last byte is not limited to the block size.
+//! As upstream does, unpadding accepts a padding length larger than the block size.
 
-use super::TOO_SHORT;
 use crate::{Random, TransformError};
 use aes::cipher::array::Array;
 use aes::cipher::{BlockModeDecrypt, BlockModeEncrypt, InnerIvInit, KeyInit};
@@ -22,7 +21,7 @@ pub(crate) enum AesCbc {
 }
 
 impl AesCbc {
-    /// `None` if the length of `key` is none of AES's.
+    /// Returns `None` for an invalid key length.
     pub(crate) fn new(key: &[u8]) -> Option<AesCbc> {
         match key.len() {
             16 => Aes128::new_from_slice(key).ok().map(AesCbc::K128),
@@ -32,7 +31,7 @@ impl AesCbc {
         }
     }
 
-    pub(crate) fn seal(&self, plain: &[u8], random: Random<'_>) -> Vec<u8> {
+    pub(crate) fn encrypt(&self, plain: &[u8], random: Random<'_>) -> Vec<u8> {
         let padding = BLOCK - plain.len() % BLOCK;
         let mut out = vec![0; BLOCK];
         random(&mut out);
@@ -41,46 +40,52 @@ impl AesCbc {
         out.resize(out.len() + padding, padding as u8);
         let body = &mut out[BLOCK..];
         match self {
-            AesCbc::K128(c) => encrypt(cbc::Encryptor::inner_iv_init(c.clone(), &iv.into()), body),
-            AesCbc::K192(c) => encrypt(cbc::Encryptor::inner_iv_init(c.clone(), &iv.into()), body),
-            AesCbc::K256(c) => encrypt(cbc::Encryptor::inner_iv_init(c.clone(), &iv.into()), body),
+            AesCbc::K128(c) => encrypt_blocks(cbc::Encryptor::inner_iv_init(c.clone(), &iv.into()), body),
+            AesCbc::K192(c) => encrypt_blocks(cbc::Encryptor::inner_iv_init(c.clone(), &iv.into()), body),
+            AesCbc::K256(c) => encrypt_blocks(cbc::Encryptor::inner_iv_init(c.clone(), &iv.into()), body),
         }
         out
     }
 
-    pub(crate) fn open(&self, data: &[u8]) -> Result<Vec<u8>, TransformError> {
+    pub(crate) fn decrypt(&self, data: &[u8]) -> Result<Vec<u8>, TransformError> {
         let Some((iv, body)) = data.split_first_chunk::<BLOCK>() else {
-            return Err(TransformError::new(TOO_SHORT));
+            return Err(TransformError::TooShort);
         };
         if body.len() % BLOCK != 0 {
-            return Err(TransformError::new("the stored data is not a multiple of the block size"));
+            return Err(TransformError::InvalidBlockSize);
         }
         let mut out = body.to_vec();
         match self {
-            AesCbc::K128(c) => decrypt(cbc::Decryptor::inner_iv_init(c.clone(), &(*iv).into()), &mut out),
-            AesCbc::K192(c) => decrypt(cbc::Decryptor::inner_iv_init(c.clone(), &(*iv).into()), &mut out),
-            AesCbc::K256(c) => decrypt(cbc::Decryptor::inner_iv_init(c.clone(), &(*iv).into()), &mut out),
+            AesCbc::K128(c) => {
+                decrypt_blocks(cbc::Decryptor::inner_iv_init(c.clone(), &(*iv).into()), &mut out)
+            }
+            AesCbc::K192(c) => {
+                decrypt_blocks(cbc::Decryptor::inner_iv_init(c.clone(), &(*iv).into()), &mut out)
+            }
+            AesCbc::K256(c) => {
+                decrypt_blocks(cbc::Decryptor::inner_iv_init(c.clone(), &(*iv).into()), &mut out)
+            }
         }
-        // A value that is only an IV has no last byte; the original panics there, we answer as for bad padding.
+        // Upstream panics on a value that is only an IV; report bad padding instead.
         let n = usize::from(out.last().copied().unwrap_or(0));
         if n == 0 || n > out.len() {
-            return Err(TransformError::new("invalid PKCS7 data (empty or not padded)"));
+            return Err(TransformError::InvalidPaddingLength);
         }
         if out[out.len() - n..].iter().any(|b| usize::from(*b) != n) {
-            return Err(TransformError::new("invalid padding on input"));
+            return Err(TransformError::InvalidPadding);
         }
         out.truncate(out.len() - n);
         Ok(out)
     }
 }
 
-fn encrypt<M: BlockModeEncrypt>(mut mode: M, body: &mut [u8]) {
+fn encrypt_blocks<M: BlockModeEncrypt>(mut mode: M, body: &mut [u8]) {
     let (blocks, rest) = Array::slice_as_chunks_mut(body);
     assert!(rest.is_empty(), "padded to whole blocks");
     mode.encrypt_blocks(blocks);
 }
 
-fn decrypt<M: BlockModeDecrypt>(mut mode: M, body: &mut [u8]) {
+fn decrypt_blocks<M: BlockModeDecrypt>(mut mode: M, body: &mut [u8]) {
     let (blocks, rest) = Array::slice_as_chunks_mut(body);
     assert!(rest.is_empty(), "checked to be whole blocks");
     mode.decrypt_blocks(blocks);

@@ -1,11 +1,10 @@
-//! `aesgcm`: AES-GCM with a random 12-byte nonce; the etcd key is the additional data, so a value moved to another key
-//! cannot be opened.
+//! `aesgcm`: AES-GCM with a random nonce. The etcd key is authenticated, so a value copied to another key
+//! cannot be decrypted.
 //!
 //! ```text
 //!   nonce (12) ‖ ciphertext (as long as the plaintext) ‖ tag (16)
 //! ```
 
-use super::TOO_SHORT;
 use crate::{Random, TransformError};
 use aes::Aes192;
 use aes::cipher::consts::U12;
@@ -21,7 +20,7 @@ pub(crate) enum AesGcmKey {
 }
 
 impl AesGcmKey {
-    /// `None` if the length of `key` is none of AES's.
+    /// Returns `None` for an invalid key length.
     pub(crate) fn new(key: &[u8]) -> Option<AesGcmKey> {
         match key.len() {
             16 => Aes128Gcm::new_from_slice(key).ok().map(|c| AesGcmKey::K128(Box::new(c))),
@@ -31,33 +30,33 @@ impl AesGcmKey {
         }
     }
 
-    pub(crate) fn seal(&self, plain: &[u8], aad: &[u8], random: Random<'_>) -> Vec<u8> {
+    pub(crate) fn encrypt(&self, plain: &[u8], aad: &[u8], random: Random<'_>) -> Vec<u8> {
         let mut nonce = [0; NONCE];
         random(&mut nonce);
         let mut body = plain.to_vec();
-        let sealed = match self {
+        let encrypted = match self {
             AesGcmKey::K128(c) => c.encrypt_in_place(&nonce.into(), aad, &mut body),
             AesGcmKey::K192(c) => c.encrypt_in_place(&nonce.into(), aad, &mut body),
             AesGcmKey::K256(c) => c.encrypt_in_place(&nonce.into(), aad, &mut body),
         };
-        sealed.expect("a value is far below GCM's limit of 64 GiB");
+        encrypted.expect("a value is far below GCM's limit of 64 GiB");
         let mut out = Vec::with_capacity(NONCE + body.len());
         out.extend_from_slice(&nonce);
         out.extend_from_slice(&body);
         out
     }
 
-    pub(crate) fn open(&self, data: &[u8], aad: &[u8]) -> Result<Vec<u8>, TransformError> {
+    pub(crate) fn decrypt(&self, data: &[u8], aad: &[u8]) -> Result<Vec<u8>, TransformError> {
         let Some((nonce, body)) = data.split_first_chunk::<NONCE>() else {
-            return Err(TransformError::new(TOO_SHORT));
+            return Err(TransformError::TooShort);
         };
         let mut out = body.to_vec();
-        let opened = match self {
+        let decrypted = match self {
             AesGcmKey::K128(c) => c.decrypt_in_place(&(*nonce).into(), aad, &mut out),
             AesGcmKey::K192(c) => c.decrypt_in_place(&(*nonce).into(), aad, &mut out),
             AesGcmKey::K256(c) => c.decrypt_in_place(&(*nonce).into(), aad, &mut out),
         };
-        opened.map_err(|_| TransformError::new("cipher: message authentication failed"))?;
+        decrypted.map_err(|_| TransformError::GcmAuthentication)?;
         Ok(out)
     }
 }

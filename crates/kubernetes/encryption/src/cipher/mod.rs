@@ -1,4 +1,4 @@
-//! The ciphers of the keyed providers, each as `seal` and `open` over one key.
+//! The ciphers behind the `aescbc`, `aesgcm` and `secretbox` providers.
 
 mod aescbc;
 mod aesgcm;
@@ -10,9 +10,6 @@ pub(crate) use secretbox::SecretBox;
 
 use crate::{Random, TransformError};
 
-/// Text of every cipher for data that cannot even hold its IV or nonce.
-pub(crate) const TOO_SHORT: &str = "the stored data was shorter than the required size";
-
 /// One key of one keyed provider.
 pub(crate) enum Cipher {
     AesCbc(Box<AesCbc>),
@@ -21,21 +18,21 @@ pub(crate) enum Cipher {
 }
 
 impl Cipher {
-    /// Provider bytes for `plain`: IV or nonce, ciphertext, tag, in the provider's order.
-    pub(crate) fn seal(&self, plain: &[u8], aad: &[u8], random: Random<'_>) -> Vec<u8> {
+    /// Encrypts `plain`. The output includes the IV or nonce and any tag, but no prefix.
+    pub(crate) fn encrypt(&self, plain: &[u8], aad: &[u8], random: Random<'_>) -> Vec<u8> {
         match self {
-            Cipher::AesCbc(c) => c.seal(plain, random),
-            Cipher::AesGcm(c) => c.seal(plain, aad, random),
-            Cipher::SecretBox(c) => c.seal(plain, random),
+            Cipher::AesCbc(c) => c.encrypt(plain, random),
+            Cipher::AesGcm(c) => c.encrypt(plain, aad, random),
+            Cipher::SecretBox(c) => c.encrypt(plain, random),
         }
     }
 
-    /// The plaintext, or the provider's error.
-    pub(crate) fn open(&self, data: &[u8], aad: &[u8]) -> Result<Vec<u8>, TransformError> {
+    /// Decrypts a value whose provider and key prefixes have been removed.
+    pub(crate) fn decrypt(&self, data: &[u8], aad: &[u8]) -> Result<Vec<u8>, TransformError> {
         match self {
-            Cipher::AesCbc(c) => c.open(data),
-            Cipher::AesGcm(c) => c.open(data, aad),
-            Cipher::SecretBox(c) => c.open(data),
+            Cipher::AesCbc(c) => c.decrypt(data),
+            Cipher::AesGcm(c) => c.decrypt(data, aad),
+            Cipher::SecretBox(c) => c.decrypt(data),
         }
     }
 }

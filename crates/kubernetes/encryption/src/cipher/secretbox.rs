@@ -4,7 +4,6 @@
 //!   nonce (24) ‖ tag (16) ‖ ciphertext        one-time key of Poly1305 = first 32 bytes of the key stream
 //! ```
 
-use super::TOO_SHORT;
 use crate::{Random, TransformError};
 use poly1305::Poly1305;
 use poly1305::universal_hash::KeyInit;
@@ -18,12 +17,12 @@ const TAG: usize = 16;
 pub(crate) struct SecretBox([u8; 32]);
 
 impl SecretBox {
-    /// `None` if `key` is not 32 bytes long.
+    /// Returns `None` unless `key` is 32 bytes long.
     pub(crate) fn new(key: &[u8]) -> Option<SecretBox> {
         key.try_into().ok().map(SecretBox)
     }
 
-    /// The cipher stream after the one-time key, and the authenticator with that key.
+    /// Derives the one-time Poly1305 key and returns the cipher positioned after it.
     fn begin(&self, nonce: &[u8; NONCE]) -> (XSalsa20, Poly1305) {
         let mut stream = XSalsa20::new(&self.0.into(), &(*nonce).into());
         let mut one_time = [0u8; 32];
@@ -31,7 +30,7 @@ impl SecretBox {
         (stream, Poly1305::new(&one_time.into()))
     }
 
-    pub(crate) fn seal(&self, plain: &[u8], random: Random<'_>) -> Vec<u8> {
+    pub(crate) fn encrypt(&self, plain: &[u8], random: Random<'_>) -> Vec<u8> {
         let mut nonce = [0; NONCE];
         random(&mut nonce);
         let (mut stream, mac) = self.begin(&nonce);
@@ -44,17 +43,17 @@ impl SecretBox {
         out
     }
 
-    pub(crate) fn open(&self, data: &[u8]) -> Result<Vec<u8>, TransformError> {
+    pub(crate) fn decrypt(&self, data: &[u8]) -> Result<Vec<u8>, TransformError> {
         let Some((nonce, rest)) = data.split_first_chunk::<NONCE>() else {
-            return Err(TransformError::new(TOO_SHORT));
+            return Err(TransformError::TooShort);
         };
         let Some((tag, body)) = rest.split_first_chunk::<TAG>() else {
-            return Err(TransformError::new(TOO_SHORT));
+            return Err(TransformError::TooShort);
         };
         let (mut stream, mac) = self.begin(nonce);
         let computed = mac.compute_unpadded(body);
         if computed.as_slice().iter().zip(tag).fold(0, |acc, (a, b)| acc | (a ^ b)) != 0 {
-            return Err(TransformError::new("output array was not large enough for encryption"));
+            return Err(TransformError::SecretboxAuthentication);
         }
         let mut out = body.to_vec();
         stream.apply_keystream(&mut out);

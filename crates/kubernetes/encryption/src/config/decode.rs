@@ -1,32 +1,30 @@
-//! Strict decoding: unknown fields are collected and refused, wrong types stop at the first one, defaults are filled in.
+//! Strict decoding and defaulting. All unknown fields are reported; a type error stops decoding.
 
 use super::{EncryptionConfiguration, Key, KmsConfiguration, ProviderConfiguration, ResourceConfiguration};
 use apimachinery::json::{Json, Map};
 
-/// Why decoding ended.
-pub(super) enum ReadError {
-    /// Another kind that the original's scheme knows.
+pub(super) enum DecodeError {
+    /// A registered kind other than `EncryptionConfiguration`.
     OtherKind(String),
-    /// Anything else.
     Decode(String),
 }
 
 const GROUP_VERSION: &str = "apiserver.config.k8s.io/v1";
-/// Name of the scheme in the original's error texts: where it is made.
+/// Upstream names a scheme after the source line that creates it.
 const SCHEME: &str = "pkg/runtime/scheme.go:111";
 
-struct Reader {
+struct Decoder {
     unknown: Vec<String>,
 }
 
-type Read<T> = Result<T, String>;
+type DecodeResult<T> = Result<T, String>;
 
-pub(super) fn configuration(json: &Json, text: &[u8]) -> Result<EncryptionConfiguration, ReadError> {
-    let decode = ReadError::Decode;
-    let nothing = Map::new();
+pub(super) fn configuration(json: &Json, text: &[u8]) -> Result<EncryptionConfiguration, DecodeError> {
+    let decode = DecodeError::Decode;
+    let empty = Map::new();
     let map = match json {
         Json::Obj(map) => Some(map),
-        Json::Null => Some(&nothing),
+        Json::Null => Some(&empty),
         _ => None,
     };
     let Some(map) = map else {
@@ -38,12 +36,12 @@ pub(super) fn configuration(json: &Json, text: &[u8]) -> Result<EncryptionConfig
     };
     let named = |name: &str| map.get(name).and_then(Json::as_str).unwrap_or("");
     let (kind, version) = (named("kind"), named("apiVersion"));
-    let shown = String::from_utf8_lossy(text);
+    let source = String::from_utf8_lossy(text);
     if kind.is_empty() {
-        return Err(decode(format!("Object 'Kind' is missing in '{shown}'")));
+        return Err(decode(format!("Object 'Kind' is missing in '{source}'")));
     }
     if version.is_empty() {
-        return Err(decode(format!("Object 'apiVersion' is missing in '{shown}'")));
+        return Err(decode(format!("Object 'apiVersion' is missing in '{source}'")));
     }
     match (version, kind) {
         (GROUP_VERSION, "EncryptionConfiguration") | ("v1", "EncryptionConfig") => {}
@@ -53,23 +51,23 @@ pub(super) fn configuration(json: &Json, text: &[u8]) -> Result<EncryptionConfig
             | "AuthenticationConfiguration"
             | "AuthorizationConfiguration"
             | "TracingConfiguration",
-        ) => return Err(ReadError::OtherKind(format!("{GROUP_VERSION}, Kind={kind}"))),
+        ) => return Err(DecodeError::OtherKind(format!("{GROUP_VERSION}, Kind={kind}"))),
         _ => {
             return Err(decode(format!(
                 "no kind {kind:?} is registered for version {version:?} in scheme {SCHEME:?}"
             )));
         }
     }
-    let mut reader = Reader { unknown: Vec::new() };
-    let config = reader.root(map).map_err(decode)?;
-    // Strict errors: keys given twice, then what nobody knows.
-    let twice = if text.trim_ascii_start().starts_with(b"{") {
+    let mut decoder = Decoder { unknown: Vec::new() };
+    let config = decoder.root(map).map_err(decode)?;
+    // Report duplicate keys first, then unknown fields.
+    let duplicates = if text.trim_ascii_start().starts_with(b"{") {
         None
     } else {
         apimachinery::yaml::to_json_strict(text).err()
     };
-    let unknown = reader.unknown.iter().map(|p| format!("unknown field {p:?}"));
-    let list: Vec<String> = twice.map(|e| e.to_string()).into_iter().chain(unknown).collect();
+    let unknown = decoder.unknown.iter().map(|p| format!("unknown field {p:?}"));
+    let list: Vec<String> = duplicates.map(|e| e.to_string()).into_iter().chain(unknown).collect();
     if list.is_empty() {
         return Ok(config);
     }
@@ -80,49 +78,49 @@ fn join(path: &str, name: &str) -> String {
     if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") }
 }
 
-/// `json.Unmarshal`'s text for a wrong type.
-fn wrong(found: &Json, place: &str, wanted: &str) -> String {
-    format!("json: cannot unmarshal {} into Go struct field {place} of type {wanted}", found.kind_name())
+/// Formats the type error of `json.Unmarshal`.
+fn type_error(found: &Json, go_field: &str, go_type: &str) -> String {
+    format!("json: cannot unmarshal {} into Go struct field {go_field} of type {go_type}", found.kind_name())
 }
 
-fn string(value: &Json, place: &str) -> Read<String> {
+fn string(value: &Json, go_field: &str) -> DecodeResult<String> {
     match value {
         Json::Null => Ok(String::new()),
         Json::Str(s) => Ok(s.clone()),
-        other => Err(wrong(other, place, "string")),
+        other => Err(type_error(other, go_field, "string")),
     }
 }
 
-fn object<'a>(value: &'a Json, place: &str, wanted: &str) -> Read<Option<&'a Map>> {
+fn object<'a>(value: &'a Json, go_field: &str, go_type: &str) -> DecodeResult<Option<&'a Map>> {
     match value {
         Json::Null => Ok(None),
         Json::Obj(m) => Ok(Some(m)),
-        other => Err(wrong(other, place, wanted)),
+        other => Err(type_error(other, go_field, go_type)),
     }
 }
 
-fn list<'a>(value: &'a Json, place: &str, wanted: &str) -> Read<&'a [Json]> {
+fn list<'a>(value: &'a Json, go_field: &str, go_type: &str) -> DecodeResult<&'a [Json]> {
     match value {
         Json::Null => Ok(&[]),
         Json::Arr(items) => Ok(items),
-        other => Err(wrong(other, place, wanted)),
+        other => Err(type_error(other, go_field, go_type)),
     }
 }
 
-impl Reader {
+impl Decoder {
     fn unknown(&mut self, path: &str, name: &str) {
         self.unknown.push(join(path, name));
     }
 
-    fn root(&mut self, map: &Map) -> Read<EncryptionConfiguration> {
+    fn root(&mut self, map: &Map) -> DecodeResult<EncryptionConfiguration> {
         let mut out = EncryptionConfiguration::default();
         for (name, value) in map {
             match name.as_str() {
                 "kind" | "apiVersion" => {}
                 "resources" => {
-                    let place = "EncryptionConfiguration.resources";
-                    for (i, item) in list(value, place, "[]v1.ResourceConfiguration")?.iter().enumerate() {
-                        let Some(m) = object(item, place, "v1.ResourceConfiguration")? else {
+                    let go_field = "EncryptionConfiguration.resources";
+                    for (i, item) in list(value, go_field, "[]v1.ResourceConfiguration")?.iter().enumerate() {
+                        let Some(m) = object(item, go_field, "v1.ResourceConfiguration")? else {
                             out.resources.push(ResourceConfiguration::default());
                             continue;
                         };
@@ -135,20 +133,20 @@ impl Reader {
         Ok(out)
     }
 
-    fn resource(&mut self, map: &Map, path: &str) -> Read<ResourceConfiguration> {
+    fn resource(&mut self, map: &Map, path: &str) -> DecodeResult<ResourceConfiguration> {
         let mut out = ResourceConfiguration::default();
         for (name, value) in map {
             match name.as_str() {
                 "resources" => {
-                    let place = "ResourceConfiguration.resources.resources";
-                    for item in list(value, place, "[]string")? {
-                        out.resources.push(string(item, place)?);
+                    let go_field = "ResourceConfiguration.resources.resources";
+                    for item in list(value, go_field, "[]string")? {
+                        out.resources.push(string(item, go_field)?);
                     }
                 }
                 "providers" => {
-                    let place = "ResourceConfiguration.resources.providers";
-                    for (i, item) in list(value, place, "[]v1.ProviderConfiguration")?.iter().enumerate() {
-                        let provider = match object(item, place, "v1.ProviderConfiguration")? {
+                    let go_field = "ResourceConfiguration.resources.providers";
+                    for (i, item) in list(value, go_field, "[]v1.ProviderConfiguration")?.iter().enumerate() {
+                        let provider = match object(item, go_field, "v1.ProviderConfiguration")? {
                             Some(m) => self.provider(m, &format!("{path}.providers[{i}]"))?,
                             None => ProviderConfiguration::default(),
                         };
@@ -161,26 +159,26 @@ impl Reader {
         Ok(out)
     }
 
-    fn provider(&mut self, map: &Map, path: &str) -> Read<ProviderConfiguration> {
+    fn provider(&mut self, map: &Map, path: &str) -> DecodeResult<ProviderConfiguration> {
         let mut out = ProviderConfiguration::default();
         for (name, value) in map {
-            let place = format!("ProviderConfiguration.resources.providers.{name}");
-            let here = join(path, name);
+            let go_field = format!("ProviderConfiguration.resources.providers.{name}");
+            let field_path = join(path, name);
             match name.as_str() {
-                "aesgcm" => out.aesgcm = self.keys(value, &place, &here, "v1.AESConfiguration")?,
-                "aescbc" => out.aescbc = self.keys(value, &place, &here, "v1.AESConfiguration")?,
+                "aesgcm" => out.aesgcm = self.keys(value, &go_field, &field_path, "v1.AESConfiguration")?,
+                "aescbc" => out.aescbc = self.keys(value, &go_field, &field_path, "v1.AESConfiguration")?,
                 "secretbox" => {
-                    out.secretbox = self.keys(value, &place, &here, "v1.SecretboxConfiguration")?
+                    out.secretbox = self.keys(value, &go_field, &field_path, "v1.SecretboxConfiguration")?
                 }
                 "identity" => {
-                    if let Some(m) = object(value, &place, "v1.IdentityConfiguration")? {
+                    if let Some(m) = object(value, &go_field, "v1.IdentityConfiguration")? {
                         out.identity = true;
-                        m.keys().for_each(|k| self.unknown(&here, k));
+                        m.keys().for_each(|k| self.unknown(&field_path, k));
                     }
                 }
                 "kms" => {
-                    if let Some(m) = object(value, &place, "v1.KMSConfiguration")? {
-                        out.kms = Some(self.kms(m, &here)?);
+                    if let Some(m) = object(value, &go_field, "v1.KMSConfiguration")? {
+                        out.kms = Some(self.kms(m, &field_path)?);
                     }
                 }
                 other => self.unknown(path, other),
@@ -189,19 +187,25 @@ impl Reader {
         Ok(out)
     }
 
-    fn keys(&mut self, value: &Json, place: &str, path: &str, wanted: &str) -> Read<Option<Vec<Key>>> {
-        let Some(map) = object(value, place, wanted)? else { return Ok(None) };
+    fn keys(
+        &mut self,
+        value: &Json,
+        go_field: &str,
+        path: &str,
+        go_type: &str,
+    ) -> DecodeResult<Option<Vec<Key>>> {
+        let Some(map) = object(value, go_field, go_type)? else { return Ok(None) };
         let mut keys = Vec::new();
         for (name, value) in map {
             if name != "keys" {
                 self.unknown(path, name);
                 continue;
             }
-            let place = format!("{place}.keys");
-            let inner = place.trim_start_matches("ProviderConfiguration.");
-            for (i, item) in list(value, &place, "[]v1.Key")?.iter().enumerate() {
+            let go_field = format!("{go_field}.keys");
+            let inner = go_field.trim_start_matches("ProviderConfiguration.");
+            for (i, item) in list(value, &go_field, "[]v1.Key")?.iter().enumerate() {
                 let mut key = Key::default();
-                if let Some(m) = object(item, &place, "v1.Key")? {
+                if let Some(m) = object(item, &go_field, "v1.Key")? {
                     for (name, value) in m {
                         match name.as_str() {
                             "name" => key.name = string(value, &format!("Key.{inner}.name"))?,
@@ -216,19 +220,19 @@ impl Reader {
         Ok(Some(keys))
     }
 
-    fn kms(&mut self, map: &Map, path: &str) -> Read<KmsConfiguration> {
+    fn kms(&mut self, map: &Map, path: &str) -> DecodeResult<KmsConfiguration> {
         let mut out =
             KmsConfiguration { timeout: "3s".into(), timeout_nanos: 3_000_000_000, ..Default::default() };
         for (name, value) in map {
-            let place = format!("KMSConfiguration.resources.providers.kms.{name}");
+            let go_field = format!("KMSConfiguration.resources.providers.kms.{name}");
             match name.as_str() {
-                "apiVersion" => out.api_version = string(value, &place)?,
-                "name" => out.name = string(value, &place)?,
-                "endpoint" => out.endpoint = string(value, &place)?,
+                "apiVersion" => out.api_version = string(value, &go_field)?,
+                "name" => out.name = string(value, &go_field)?,
+                "endpoint" => out.endpoint = string(value, &go_field)?,
                 "cachesize" => match value {
                     Json::Null => {}
                     Json::Int(n) if i32::try_from(*n).is_ok() => out.cache_size = Some(*n),
-                    other => return Err(wrong(other, &place, "int32")),
+                    other => return Err(type_error(other, &go_field, "int32")),
                 },
                 "timeout" => match value {
                     Json::Null => {}

@@ -1,12 +1,11 @@
-//! `EncryptionConfiguration`: the file that `--encryption-provider-config` names, decoded strictly and validated, with the
-//! error texts at which the original refuses to start.
+//! Loads the `EncryptionConfiguration` file named by `--encryption-provider-config`.
 
-mod read;
+mod decode;
 mod validate;
 
 use apimachinery::json::Json;
 
-/// Why a configuration is refused; the text is the original's.
+/// An invalid configuration. Holds upstream's message text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct ConfigError(String);
@@ -20,20 +19,20 @@ impl ConfigError {
 /// The whole configuration (`apiserver.config.k8s.io/v1`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EncryptionConfiguration {
-    /// In file order; the order matters for masking and for lists that are joined.
+    /// Rules in file order, which determines masking and provider order.
     pub resources: Vec<ResourceConfiguration>,
 }
 
-/// Which resources are sealed by which providers.
+/// The providers for a set of resources.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ResourceConfiguration {
     /// `secrets`, `deployments.apps`, `*.apps`, `*.` (core group), `*.*`.
     pub resources: Vec<String>,
-    /// The first one writes, all read.
+    /// The first provider encrypts; any of them may decrypt.
     pub providers: Vec<ProviderConfiguration>,
 }
 
-/// One element of a provider list; exactly one member may be set.
+/// One entry of a provider list. Exactly one field must be set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ProviderConfiguration {
     /// Keys of AES-GCM; the first one writes.
@@ -42,15 +41,15 @@ pub struct ProviderConfiguration {
     pub aescbc: Option<Vec<Key>>,
     /// Keys of XSalsa20 and Poly1305; the first one writes.
     pub secretbox: Option<Vec<Key>>,
-    /// `identity: {}`: values are stored as they are.
+    /// `identity: {}`: values are stored as plaintext.
     pub identity: bool,
     /// A plugin; decoded and validated, not modelled further.
     pub kms: Option<KmsConfiguration>,
 }
 
-/// The one member that is set.
+/// The provider selected by a [`ProviderConfiguration`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Provider<'a> {
+pub enum ProviderChoice<'a> {
     /// Plaintext.
     Identity,
     /// AES-CBC with these keys.
@@ -64,24 +63,24 @@ pub enum Provider<'a> {
 }
 
 impl ProviderConfiguration {
-    /// The member that is set; `None` if there is none.
-    pub fn single(&self) -> Option<Provider<'_>> {
+    /// Returns the configured provider, if any.
+    pub fn single(&self) -> Option<ProviderChoice<'_>> {
         if let Some(c) = &self.kms {
-            return Some(Provider::Kms(c));
+            return Some(ProviderChoice::Kms(c));
         }
         self.aesgcm
             .as_deref()
-            .map(Provider::AesGcm)
-            .or_else(|| self.aescbc.as_deref().map(Provider::AesCbc))
-            .or_else(|| self.secretbox.as_deref().map(Provider::Secretbox))
-            .or_else(|| self.identity.then_some(Provider::Identity))
+            .map(ProviderChoice::AesGcm)
+            .or_else(|| self.aescbc.as_deref().map(ProviderChoice::AesCbc))
+            .or_else(|| self.secretbox.as_deref().map(ProviderChoice::Secretbox))
+            .or_else(|| self.identity.then_some(ProviderChoice::Identity))
     }
 }
 
 /// A named key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Key {
-    /// Part of every value written with it.
+    /// Stored in the prefix of every value that the key encrypts.
     pub name: String,
     /// Base64, standard alphabet, padded: 16, 24 or 32 bytes for AES, 32 for secretbox.
     pub secret: String,
@@ -98,9 +97,9 @@ pub struct KmsConfiguration {
     pub cache_size: Option<i64>,
     /// `unix://…`
     pub endpoint: String,
-    /// As written; `3s` by default.
+    /// A Go duration; `3s` by default.
     pub timeout: String,
-    /// The same in nanoseconds.
+    /// `timeout` in nanoseconds.
     pub timeout_nanos: i64,
 }
 
@@ -130,14 +129,15 @@ impl EncryptionConfiguration {
         let decoding =
             |text: String| format!("error decoding encryption provider configuration file {path:?}: {text}");
         let json = if content.trim_ascii_start().starts_with(b"{") {
-            let unread = |e| wrap(decoding(format!("couldn't get version/kind; json parse error: {e}")));
-            Json::parse(content).map_err(unread)?
+            let syntax_error =
+                |e| wrap(decoding(format!("couldn't get version/kind; json parse error: {e}")));
+            Json::parse(content).map_err(syntax_error)?
         } else {
             apimachinery::yaml::to_json(content).map_err(|e| wrap(decoding(e.to_string())))?
         };
-        let config = read::configuration(&json, content).map_err(|e| match e {
-            read::ReadError::OtherKind(gvk) => wrap(format!("got unexpected config type: {gvk}")),
-            read::ReadError::Decode(text) => wrap(decoding(text)),
+        let config = decode::configuration(&json, content).map_err(|e| match e {
+            decode::DecodeError::OtherKind(gvk) => wrap(format!("got unexpected config type: {gvk}")),
+            decode::DecodeError::Decode(text) => wrap(decoding(text)),
         })?;
         config.validate(reload).map_err(|e| wrap(e.to_string()))?;
         Ok(config)

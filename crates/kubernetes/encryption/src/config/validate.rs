@@ -1,4 +1,4 @@
-//! The rules of `EncryptionConfiguration`, in the original's order and words.
+//! `ValidateEncryptionConfiguration`, with upstream's messages and error order.
 
 use super::{ConfigError, EncryptionConfiguration, Key, KmsConfiguration, ProviderConfiguration};
 use crate::GroupResource;
@@ -57,16 +57,10 @@ pub(super) fn configuration(config: &EncryptionConfiguration, reload: bool) -> R
             }
         }
     }
-    let mut list: Vec<String> = Vec::new();
-    for e in errors.0 {
-        if !list.contains(&e) {
-            list.push(e);
-        }
-    }
-    match list.len() {
-        0 => Ok(()),
-        1 => Err(ConfigError::new(list.remove(0))),
-        _ => Err(ConfigError::new(format!("[{}]", list.join(", ")))),
+    if errors.0.is_empty() {
+        Ok(())
+    } else {
+        Err(ConfigError::new(apimachinery::errors::aggregate(errors.0)))
     }
 }
 
@@ -142,7 +136,7 @@ fn single(provider: &ProviderConfiguration, field: &str, errors: &mut Errors) {
             "more than one provider specified in a single element, should split into different list elements"
         }
     };
-    // The original prints its internal struct: member order and names are that struct's.
+    // Upstream prints its internal struct, with Go field names.
     let member = |keys: &Option<Vec<Key>>| keys.as_deref().map_or("null".to_owned(), keys_text);
     let kms = provider.kms.as_ref().map_or("null".to_owned(), |c| {
         format!(

@@ -37,7 +37,7 @@ impl Store {
         span.record_input(|| data.clone());
         let transformer = self.transformer();
         let rng = self.env.rng("iv");
-        let sealed = transformer.seal(data, key.as_bytes(), &mut |out| rng.fill(out));
+        let sealed = transformer.transform_to_storage(data, key.as_bytes(), &mut |out| rng.fill(out));
         self.count_seals(&sealed.operations);
         span.record(|| Attribute::Transformer { prefix: transformer.write_prefix(), key: key.to_owned() });
         let out: Bytes = if sealed.data == *data { data.clone() } else { sealed.data.into() };
@@ -49,7 +49,7 @@ impl Store {
     pub(super) fn open(&self, kv: &KeyValue) -> Result<State, StorageError> {
         let transformer = self.transformer();
         let (data, stale) = if transformer.is_chain() || kv.value.starts_with(b"k8s:enc:") {
-            let opened = transformer.open(&kv.value, &kv.key);
+            let opened = transformer.transform_from_storage(&kv.value, &kv.key);
             self.count_seals(&opened.operations);
             let (plain, stale) = opened.result.map_err(|e| StorageError::Transform(e.to_string()))?;
             (if kv.value == plain { kv.value.clone() } else { plain.into() }, stale)

@@ -1,4 +1,4 @@
-//! Webhooks and the rules that say what they are asked about (`pkg/apis/admissionregistration/validation`).
+//! Validates webhook configurations (`pkg/apis/admissionregistration/validation`).
 
 use super::super::Errors;
 use super::super::util::{all, list_value};

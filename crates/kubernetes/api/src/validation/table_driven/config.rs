@@ -206,7 +206,7 @@ pub(super) fn claim(out: &mut Errors, s: &Struct, _: &Path) {
     }
 }
 
-/// A claim that is bound may grow; nothing else of its spec changes, but that it gets its volume and class.
+/// A claim's spec is immutable, except for expanding a bound claim and first setting its volume or class.
 pub(super) fn claim_update(out: &mut Errors, new: &Struct, old: &Struct) {
     let (Some(n), Some(o)) = (new.struct_at("spec"), old.struct_at("spec")) else { return };
     let size = |s: &Struct| s.map_at("resources.requests").and_then(|m| m.get("storage")).cloned();
@@ -267,7 +267,7 @@ pub(super) fn capacity(out: &mut Errors, s: &Struct, path: &Path) {
     }
 }
 
-/// The original checks the volume twice, and lets its source stay what it is.
+/// Upstream validates the volume twice. Its source is immutable.
 pub(super) fn volume_update(out: &mut Errors, new: &Struct, old: &Struct) {
     let source = |s: &Struct| {
         let mut only = Struct::new(s.type_id());
@@ -345,7 +345,7 @@ pub(super) fn definition(out: &mut Errors, s: &Struct, _: &Path) {
     for (i, _) in versions.iter().enumerate().filter(|(_, v)| !v.has("schema.openAPIV3Schema")) {
         out.push(FieldError::required(&at.index(i).child("schema").child("openAPIV3Schema"), ""));
     }
-    // What is the same in all versions stands at the top in the original's internal type.
+    // The internal type hoists fields that are identical in all versions.
     let first = versions.first().and_then(|v| v.struct_at("schema"));
     let same = versions.iter().all(|v| v.struct_at("schema") == first);
     for (i, v) in versions.iter().enumerate() {
@@ -384,7 +384,7 @@ pub(super) fn definition(out: &mut Errors, s: &Struct, _: &Path) {
     stored_versions(out, s, &versions);
 }
 
-/// Names that objects are stored under, and once it is served the scope and the kind too.
+/// Checks immutable names, and the scope and kind once the CRD is established.
 pub(super) fn definition_update(out: &mut Errors, new: &Struct, old: &Struct) {
     let served = |c: &&Struct| c.str_at("type") == "Established" && c.str_at("status") == "True";
     let served = old.structs_at("status.conditions").any(|c| served(&c));
@@ -397,7 +397,7 @@ pub(super) fn definition_update(out: &mut Errors, new: &Struct, old: &Struct) {
     }
 }
 
-/// What was stored once must stay readable.
+/// Checks that every stored version is still defined.
 fn stored_versions(out: &mut Errors, s: &Struct, versions: &[&Struct]) {
     let path = Path::new("status").child("storedVersions");
     let stored: Vec<&str> = s.strs_at("status.storedVersions").collect();
@@ -453,7 +453,7 @@ fn structural(out: &mut Errors, schema: &Struct, path: &Path) {
     known_types(out, schema, path, 0);
 }
 
-/// Types that no value has.
+/// Rejects unknown schema types.
 fn known_types(out: &mut Errors, s: &Struct, path: &Path, depth: u32) {
     const TYPES: [&str; 6] = ["array", "boolean", "integer", "number", "object", "string"];
     if depth > 200 {

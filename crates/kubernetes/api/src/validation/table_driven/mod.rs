@@ -1,10 +1,10 @@
-//! Kinds whose most usual mistakes are found: checks of single fields are data (`data/checks.tsv`), what concerns several
-//! fields is a function that the data names. Where the original goes deeper, nothing is said here.
+//! Table-driven validation for kinds where only common mistakes are detected. `data/checks.tsv` lists the
+//! single-field checks and names the functions for cross-field checks.
 
 mod admission;
 mod config;
-mod failures;
 mod network;
+mod pod_failure_policy;
 mod quota;
 mod workloads;
 
@@ -21,10 +21,10 @@ use std::sync::OnceLock;
 
 static DATA: &str = include_str!("../../../data/checks.tsv");
 
-/// What concerns several fields of a struct; the path is the struct's.
-type Code = fn(&mut Errors, &Struct, &Path);
+/// A cross-field check, given a struct and its path.
+type CheckFn = fn(&mut Errors, &Struct, &Path);
 
-const CODE: &[(&str, Code)] = &[
+const CHECKS: &[(&str, CheckFn)] = &[
     ("backend", network::backend),
     ("binding", config::binding),
     ("budget", workloads::budget),
@@ -48,7 +48,7 @@ const CODE: &[(&str, Code)] = &[
     ("metric_target", workloads::metric_target),
     ("metric_type", workloads::metric_type),
     ("peer", network::peer),
-    ("pod_failure_policy", failures::policy),
+    ("pod_failure_policy", pod_failure_policy::policy),
     ("pod_template", workloads::pod_template),
     ("policy_port", network::policy_port),
     ("priority", config::priority),
@@ -75,10 +75,10 @@ const CODE: &[(&str, Code)] = &[
     ("webhook_versions", admission::webhook_versions),
 ];
 
-/// What holds between a changed object and the old one.
-type Change = fn(&mut Errors, &Struct, &Struct);
+/// A check of an updated object against the old one.
+type UpdateCheckFn = fn(&mut Errors, &Struct, &Struct);
 
-const CHANGES: &[(&str, Change)] = &[
+const UPDATE_CHECKS: &[(&str, UpdateCheckFn)] = &[
     ("binding_kept", config::binding_update),
     ("claim_kept", config::claim_update),
     ("definition_kept", config::definition_update),
@@ -114,63 +114,63 @@ fn steps(ty: TypeId) -> &'static [Step] {
     all.get(&ty).map_or(&[], Vec::as_slice)
 }
 
-/// Whether the data says anything of the type of a kind.
+/// Returns whether the table has checks for a type.
 pub(super) fn has(ty: TypeId) -> bool {
     !steps(ty).is_empty()
 }
 
-/// What is being looked at.
+/// The value being validated.
 #[derive(Clone, Copy)]
-enum Seen<'a> {
-    /// A part of an object.
-    Part,
+enum Target<'a> {
+    /// A nested struct.
+    Nested,
     /// A new object; whether its kind is namespaced.
-    New(bool),
+    Create(bool),
     /// A changed object, with the old one.
-    Changed(&'a Struct, bool),
+    Update(&'a Struct, bool),
 }
 
 pub(super) fn create(s: &Struct, namespaced: bool) -> Errors {
     let mut out = Errors::new();
-    run(&mut out, s, &Path::default(), Seen::New(namespaced));
+    run(&mut out, s, &Path::default(), Target::Create(namespaced));
     out
 }
 
 pub(super) fn update(new: &Struct, old: &Struct, namespaced: bool, subresource: &str) -> Errors {
     let mut out = Errors::new();
     if subresource.is_empty() {
-        run(&mut out, new, &Path::default(), Seen::Changed(old, namespaced));
+        run(&mut out, new, &Path::default(), Target::Update(old, namespaced));
     } else {
         object_meta_update(&mut out, new, old);
     }
     out
 }
 
-/// Checks a part as its type wants.
+/// Runs the checks for a nested struct's type.
 fn part(out: &mut Errors, s: &Struct, path: &Path) {
-    run(out, s, path, Seen::Part);
+    run(out, s, path, Target::Nested);
 }
 
-fn run(out: &mut Errors, s: &Struct, path: &Path, seen: Seen) {
+fn run(out: &mut Errors, s: &Struct, path: &Path, target: Target) {
     for (field, check, arg) in steps(s.type_id()) {
-        match (*field, *check, seen) {
+        match (*field, *check, target) {
             (".", name, _) => {
-                if let Some(code) = CODE.iter().find(|c| c.0 == name) {
+                if let Some(code) = CHECKS.iter().find(|c| c.0 == name) {
                     code.1(out, s, path);
-                } else if let (Some(change), Seen::Changed(old, _)) =
-                    (CHANGES.iter().find(|c| c.0 == name), seen)
+                } else if let (Some(change), Target::Update(old, _)) =
+                    (UPDATE_CHECKS.iter().find(|c| c.0 == name), target)
                 {
                     change.1(out, s, old);
                 }
             }
-            (_, "meta" | "name", Seen::New(namespaced)) | (_, "name", Seen::Changed(_, namespaced)) => {
+            (_, "meta" | "name", Target::Create(namespaced)) | (_, "name", Target::Update(_, namespaced)) => {
                 object_meta(out, s, namespaced, name_rule(arg));
                 if *arg == "definition" {
                     config::definition_name(out, s);
                 }
             }
             (_, "meta" | "name", _) => {}
-            (_, "immutable", Seen::Changed(old, _)) => {
+            (_, "immutable", Target::Update(old, _)) => {
                 immutable(out, s, old, field, &Path::new(if arg.is_empty() { field } else { arg }));
             }
             (_, "immutable", _) => {}
@@ -196,7 +196,7 @@ fn each(out: &mut Errors, s: &Struct, field: &str, path: &Path) {
     for (i, inner) in s.structs_at(field).enumerate() {
         part(out, inner, &path.index(i));
     }
-    // A struct behind no pointer is there although nothing of it was given.
+    // An unset non-pointer struct is validated as its zero value.
     if let Some(f) = s.field(field)
         && let (Kind::Struct(t), false) = (&f.kind, f.pointer)
     {
@@ -219,7 +219,7 @@ fn single(out: &mut Errors, s: &Struct, field: &str, check: &str, arg: &str, pat
     if check == "selector" {
         return label_selector(out, s.struct_at(field), false, path);
     }
-    // An empty text behind a pointer is a text.
+    // A pointer to an empty string counts as set.
     let given = s.field(field).is_some_and(|f| f.pointer) && s.has(field);
     if nothing(v) && !matches!(check, "ip" | "endpoint_ip") && !(check == "in" && given) {
         if matches!(check, "required" | "one") {

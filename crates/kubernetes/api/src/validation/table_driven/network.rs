@@ -262,7 +262,7 @@ fn ranges(out: &mut Errors, s: &Struct) {
     }
 }
 
-/// Ranges stay; one of the other family may join a single one.
+/// CIDRs are immutable, but a single-stack range may gain one of the other family.
 pub(super) fn service_ranges_update(out: &mut Errors, new: &Struct, old: &Struct) {
     let list = |s: &Struct| s.strs_at("spec.cidrs").map(str::to_owned).collect::<Vec<_>>();
     let (is, was, p) = (list(new), list(old), Path::new("spec").child("cidrs"));

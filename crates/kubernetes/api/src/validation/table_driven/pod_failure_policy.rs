@@ -1,4 +1,4 @@
-//! What a Job does about Pods that fail.
+//! Validates a Job's `podFailurePolicy`.
 
 use super::super::Errors;
 use super::super::util::{named, qualified_name};
@@ -6,7 +6,6 @@ use apimachinery::field::{BadValue, FieldError, Path};
 use apimachinery::object::{Struct, Value};
 use gocompat::strconv::quote;
 
-/// A text that must be one of a few.
 fn one_of(out: &mut Errors, s: &Struct, field: &str, path: &Path, valid: &[&str]) {
     match s.str_at(field) {
         "" => {
@@ -24,7 +23,6 @@ fn at_most(out: &mut Errors, list: &[Value], max: i64, path: &Path) {
     }
 }
 
-/// The `podFailurePolicy` of a Job's spec.
 pub(super) fn policy(out: &mut Errors, spec: &Struct, path: &Path) {
     let Some(policy) = spec.struct_at("podFailurePolicy") else { return };
     let rules = path.child("podFailurePolicy").child("rules");

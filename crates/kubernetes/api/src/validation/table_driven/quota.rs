@@ -1,4 +1,4 @@
-//! ResourceQuotas: what they may limit, and which scopes go with what (`ValidateResourceQuotaSpec`).
+//! Validates ResourceQuota resources and scopes (`ValidateResourceQuotaSpec`).
 
 use super::super::util::named;
 use super::super::{Errors, resources};
@@ -17,7 +17,7 @@ const SCOPES: [&str; 7] = [
     "VolumeAttributesClass",
     PODS,
 ];
-/// What only the quotas' own code knows; counts like `count/deployments.apps` go with every scope.
+/// Standard quota resources. Object counts such as `count/deployments.apps` are valid in every scope.
 const STANDARD: [&str; 19] = [
     "cpu",
     "memory",
@@ -55,8 +55,8 @@ pub(super) fn quota(out: &mut Errors, s: &Struct, _: &Path) {
     selector(out, s, &names);
 }
 
-/// Whether a scope says anything about the objects that a resource counts.
-fn goes_with(scope: &str, resource: &str) -> bool {
+/// Returns whether a scope applies to a resource.
+fn scope_applies(scope: &str, resource: &str) -> bool {
     let computed = matches!(
         resource,
         "cpu" | "memory" | "limits.cpu" | "limits.memory" | "requests.cpu" | "requests.memory"
@@ -73,7 +73,7 @@ fn misplaced<'a>(scope: &'a str, names: &'a [&str]) -> impl Iterator<Item = &'a 
     let standard = |n: &str| {
         STANDARD.contains(&n) || n.starts_with("hugepages-") || n.starts_with("requests.hugepages-")
     };
-    names.iter().filter(move |n| standard(n) && !goes_with(scope, n))
+    names.iter().filter(move |n| standard(n) && !scope_applies(scope, n))
 }
 
 fn conflicting(scopes: &[&str]) -> usize {

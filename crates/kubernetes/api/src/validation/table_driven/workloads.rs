@@ -29,7 +29,7 @@ fn always_template(out: &mut Errors, t: &Struct, path: &Path, kind: &str) {
     let opts = Options::new(false, None);
     podspec::template(out, t, path, &opts);
     if kind == "StatefulSet" {
-        // The original looks at its metadata a second time.
+        // Upstream validates the template's metadata twice.
         out.extend(validate_labels(&t.labels(), &path.child("labels")));
         out.extend(validate_annotations(&t.annotations(), &path.child("annotations")));
         if let Some(spec) = t.struct_at("spec") {
@@ -159,7 +159,7 @@ pub(super) fn stateful_set(out: &mut Errors, s: &Struct, _: &Path) {
             out.push(FieldError::not_supported(&path.child(at).child(f), named(v), &["Retain", "Delete"]));
         }
     }
-    // What cannot change any more is not looked at again.
+    // Immutable fields are not revalidated on update.
     let fixed = is_stored(s);
     for (i, c) in s.structs_at("spec.volumeClaimTemplates").enumerate().filter(|_| !fixed) {
         if let Some(spec) = c.struct_at("spec") {
@@ -289,7 +289,7 @@ pub(super) fn job_labels(out: &mut Errors, s: &Struct, _: &Path) {
     }
 }
 
-/// The original looks at the spec a second time.
+/// Upstream validates the spec twice.
 pub(super) fn job_again(out: &mut Errors, new: &Struct, _: &Struct) {
     if let Some(spec) = new.struct_at("spec") {
         part(out, spec, &Path::new("spec"));
@@ -338,7 +338,7 @@ pub(super) fn job_pod(out: &mut Errors, s: &Struct, path: &Path) {
     }
 }
 
-/// The template of a Job that is not suspended stays; the message shows it as the internal type prints.
+/// The template is immutable unless the Job is suspended.
 pub(super) fn job_template_update(out: &mut Errors, new: &Struct, old: &Struct) {
     let (n, o) = (template_at(new, "spec.template"), template_at(old, "spec.template"));
     if n == o || old.bool_at("spec.suspend") == Some(true) {
@@ -414,7 +414,7 @@ pub(super) fn replica_range(out: &mut Errors, s: &Struct, path: &Path) {
     }
 }
 
-/// Without any Pod left only a metric of something else can call for Pods again.
+/// Scaling to zero requires an Object or External metric.
 pub(super) fn scale_to_zero(out: &mut Errors, s: &Struct, path: &Path) {
     let elsewhere = s.structs_at("metrics").any(|m| matches!(m.str_at("type"), "Object" | "External"));
     if s.int_at("minReplicas") == Some(0) && !elsewhere {
@@ -456,7 +456,7 @@ pub(super) fn metric_source(out: &mut Errors, s: &Struct, path: &Path) {
     }
 }
 
-/// What is scaled belongs to an API group, but for ReplicationControllers.
+/// The scale target needs an API group, unless it is a ReplicationController.
 pub(super) fn scale_target(out: &mut Errors, s: &Struct, path: &Path) {
     let version = s.str_at("scaleTargetRef.apiVersion");
     let core = s.str_at("scaleTargetRef.kind") == "ReplicationController";

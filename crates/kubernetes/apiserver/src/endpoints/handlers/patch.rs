@@ -32,7 +32,7 @@ pub(super) fn patch_type(call: &Call, custom: bool) -> Result<PatchType, ApiErro
         STRATEGIC if !custom => Ok(PatchType::Strategic),
         APPLY => Err(ApiError::new(501, "", "not modelled here: server-side apply of this subresource")),
         _ if custom => Err(ApiError::unsupported_media_type(&[JSON_PATCH, MERGE_PATCH, APPLY])),
-        _ => Err(ApiError::route_takes_no_such_body()),
+        _ => Err(ApiError::route_unsupported_media_type()),
     }
 }
 
@@ -85,7 +85,7 @@ impl NewObject for Patch<'_> {
                 let strategic = self.kind == PatchType::Strategic;
                 let fault = ty
                     .filter(|_| strategic)
-                    .and_then(|ty| apimachinery::codec::unstructured::fault(ty, &json));
+                    .and_then(|ty| apimachinery::codec::unstructured::conversion_error(ty, &json));
                 fault.map_or(e, |text| strict_error(&shown(), &text))
             })
         });

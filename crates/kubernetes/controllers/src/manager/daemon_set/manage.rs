@@ -1,10 +1,10 @@
-//! One Pod on each node that should have one, none on the others (`podsShouldBeOnNode`, `syncNodes`).
+//! Ensures one Pod on each eligible node (`podsShouldBeOnNode`, `syncNodes`).
 
-use super::{ByNode, Look, nodes, revisions};
+use super::{ByNode, Reconciler, nodes, revisions};
 use crate::manager::pods::{available, deleting, pod_prefix, ready_since};
 use apimachinery::json::Json;
 use futures::future::join_all;
-use kube_client::{Fault, key_of};
+use kube_client::{RequestError, key_of};
 use sim::{Duration, Time};
 use std::rc::Rc;
 
@@ -20,8 +20,8 @@ pub(super) struct Backoff {
     delay: Duration,
 }
 
-impl Look<'_> {
-    pub(super) async fn manage(&self, hash: &str) -> Result<(), Fault> {
+impl Reconciler<'_> {
+    pub(super) async fn manage(&self, hash: &str) -> Result<(), RequestError> {
         let pods = self.pods(false).await?;
         let (mut create, mut delete) = (Vec::new(), Vec::new());
         for node in &self.nodes {
@@ -99,7 +99,7 @@ impl Look<'_> {
         }
     }
 
-    /// Whether a failed Pod has to stay a while, lest Pods fail in a hot loop. If not, the next one will.
+    /// Returns whether deleting a failed Pod must wait, to avoid a hot loop. Otherwise extends the backoff.
     fn backs_off(&self, node: &str) -> bool {
         let now = self.control.api.sim().now();
         let generation = self.set.int_at("status.observedGeneration").unwrap_or(0);
@@ -123,7 +123,7 @@ impl Look<'_> {
         mut create: Vec<String>,
         mut delete: Vec<Rc<Json>>,
         hash: &str,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), RequestError> {
         create.truncate(BURST);
         delete.truncate(BURST);
         let (expectations, resource) = (&self.me.expectations, &self.me.sets.resource);
@@ -132,7 +132,7 @@ impl Look<'_> {
         let template = nodes::template(self.set, hash);
         let prefix = pod_prefix(self.set.str_at("metadata.name"));
         let mut failed = None;
-        // Batches of 1, 2, 4, …: a failure stops what would fail alike.
+        // Slow start: batches of 1, 2, 4, … stop at the first failure.
         let (mut rest, mut batch) = (create.as_slice(), 1);
         while !rest.is_empty() && failed.is_none() {
             let (now, later) = rest.split_at(batch.min(rest.len()));
@@ -141,7 +141,7 @@ impl Look<'_> {
             for result in join_all(creates).await {
                 match result {
                     Ok(pod) => self.me.written.wrote(self.key, &self.me.pods, &pod),
-                    Err(f) if f.namespace_terminating() => {}
+                    Err(f) if f.is_namespace_terminating() => {}
                     Err(f) => {
                         expectations.created(self.key);
                         failed = Some(f);
@@ -159,7 +159,8 @@ impl Look<'_> {
             }
             done
         });
-        let undeleted = join_all(deletes).await.into_iter().filter_map(Result::err).find(|f| !f.not_found());
+        let undeleted =
+            join_all(deletes).await.into_iter().filter_map(Result::err).find(|f| !f.is_not_found());
         failed.or(undeleted).map_or(Ok(()), Err)
     }
 }

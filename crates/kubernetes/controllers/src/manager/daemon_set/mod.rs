@@ -1,19 +1,19 @@
-//! A DaemonSet has a Pod on every node that fits it (`pkg/controller/daemon`).
+//! The DaemonSet controller (`pkg/controller/daemon`).
 
 mod manage;
 mod nodes;
 mod revisions;
-mod roll;
+mod rolling_update;
 
-use super::claim::Owner;
+use super::consistency::ConsistencyStore;
+use super::controller_ref::Owner;
 use super::expectations::Expectations;
 use super::owners::Owners;
 use super::pods::{PodControl, controlled_by, controller_of, deleting, ready_since};
-use super::written::Written;
 use super::{Context, spawn};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
-use kube_client::{Change, CoreRecorder, Fault, Informer, key_of, reference, resources, split_key};
+use kube_client::{Change, CoreRecorder, Informer, RequestError, key_of, reference, resources, split_key};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -25,7 +25,7 @@ struct Controller {
     nodes: Rc<Informer>,
     revisions: Rc<Informer>,
     expectations: Expectations,
-    written: Written,
+    written: ConsistencyStore,
     /// How long a failed Pod stays, by set and node.
     backoff: RefCell<BTreeMap<String, manage::Backoff>>,
 }
@@ -37,11 +37,11 @@ pub(super) fn start(context: &Rc<Context>) {
         nodes: context.informer(resources::nodes()),
         revisions: context.informer(resources::controller_revisions()),
         expectations: Expectations::default(),
-        written: Written::default(),
+        written: ConsistencyStore::default(),
         backoff: RefCell::default(),
     });
     let c = me.clone();
-    me.sets.all.on(move |change| {
+    me.sets.all.add_handler(move |change| {
         let key = key_of(change.object());
         if let Change::Deleted(_) = change {
             c.expectations.forget(&key);
@@ -50,16 +50,16 @@ pub(super) fn start(context: &Rc<Context>) {
         c.sets.queue.add(&key);
     });
     let c = me.clone();
-    me.revisions.on(move |change| {
+    me.revisions.add_handler(move |change| {
         // One that is new was made by this controller.
         if !matches!(change, Change::Added(r) if controller_of(r).is_some()) {
             c.sets.wake(change);
         }
     });
     let c = me.clone();
-    me.pods.on(move |change| c.pod_changed(change));
+    me.pods.add_handler(move |change| c.pod_changed(change));
     let c = me.clone();
-    me.nodes.on(move |change| {
+    me.nodes.add_handler(move |change| {
         let news = match change {
             Change::Added(_) => true,
             Change::Updated(old, new) => {
@@ -84,8 +84,8 @@ pub(super) fn start(context: &Rc<Context>) {
     });
 }
 
-/// One look at one DaemonSet.
-struct Look<'a> {
+/// The state of one DaemonSet sync.
+struct Reconciler<'a> {
     me: &'a Controller,
     control: &'a PodControl,
     set: &'a Json,
@@ -126,37 +126,37 @@ impl Controller {
         }
     }
 
-    async fn sync(&self, control: &PodControl, key: &str) -> Result<(), Fault> {
+    async fn sync(&self, control: &PodControl, key: &str) -> Result<(), RequestError> {
         self.written.seen(key)?;
         let Some(set) = self.sets.all.get(key) else { return Ok(()) };
         let Ok(selector) = Selector::from_json(set.at("spec.selector")) else { return Ok(()) };
         let nodes = self.nodes.list();
-        let look = Look { me: self, control, set: &set, key, selector: &selector, nodes };
+        let reconciler = Reconciler { me: self, control, set: &set, key, selector: &selector, nodes };
         if selector.is_empty() {
             let text = "This daemon set is selecting all pods. A non-empty selector is required.";
-            look.event(false, "SelectingAll", text);
+            reconciler.event(false, "SelectingAll", text);
             return Ok(());
         }
         // Of a set that is being deleted the revisions may be gone already.
         if deleting(&set) {
             return Ok(());
         }
-        let (hash, old) = look.revisions().await?;
+        let (hash, old) = reconciler.revisions().await?;
         let sim = control.api.sim();
         if !self.expectations.satisfied(sim, key) {
-            return look.update_status(&hash, false).await;
+            return reconciler.update_status(&hash, false).await;
         }
         let updated = async {
-            look.manage(&hash).await?;
+            reconciler.manage(&hash).await?;
             if self.expectations.satisfied(sim, key)
                 && set.str_at("spec.updateStrategy.type") == "RollingUpdate"
             {
-                look.roll(&hash).await?;
+                reconciler.roll(&hash).await?;
             }
-            look.clean_up(old).await
+            reconciler.clean_up(old).await
         };
         let updated = updated.await;
-        let status = look.update_status(&hash, true).await;
+        let status = reconciler.update_status(&hash, true).await;
         updated.and(status)
     }
 }
@@ -164,7 +164,7 @@ impl Controller {
 /// Pods by the node that they are on, or are to be on.
 type ByNode = BTreeMap<String, Vec<Rc<Json>>>;
 
-impl Look<'_> {
+impl Reconciler<'_> {
     fn event(&self, normal: bool, reason: &str, message: &str) {
         let resource = &self.me.sets.resource;
         let about = reference(self.set, &resource.api_version(), &resource.kind);
@@ -176,8 +176,8 @@ impl Look<'_> {
         Owner { api: &self.control.api, object, resource, selector: self.selector }
     }
 
-    /// The set's Pods (`getNodesToDaemonPods`); those that ended and are being deleted only if asked for.
-    async fn pods(&self, all: bool) -> Result<ByNode, Fault> {
+    /// Groups the Pods by node, optionally including deleted terminal ones (`getNodesToDaemonPods`).
+    async fn pods(&self, all: bool) -> Result<ByNode, RequestError> {
         let near = self.me.pods.list_in(split_key(self.key).0);
         let mut nodes = ByNode::new();
         for pod in self.owner().claim(&resources::pods(), near).await? {

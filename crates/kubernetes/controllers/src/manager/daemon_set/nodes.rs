@@ -1,4 +1,4 @@
-//! Which nodes a DaemonSet's Pods fit, and what they get to be scheduled there.
+//! Node eligibility, tolerations and node affinity for daemon Pods.
 
 use crate::manager::history::REVISION_LABEL;
 use crate::manager::pods::seconds;

@@ -1,11 +1,11 @@
-//! The revisions of a DaemonSet's template, and the status that counts its Pods.
+//! DaemonSet revision history and status.
 
-use super::{Look, nodes};
+use super::{Reconciler, nodes};
 use crate::manager::history::{self, REVISION_LABEL, number};
 use crate::manager::pods::{available, ready_since};
 use api::hash::pod_template_hash;
 use apimachinery::json::Json;
-use kube_client::{Fault, key_of, resources, split_key};
+use kube_client::{RequestError, key_of, resources, split_key};
 use sim::Duration;
 use std::rc::Rc;
 
@@ -23,9 +23,9 @@ pub(super) fn updated(set: &Json, pod: &Json, hash: &str) -> bool {
     label(pod) == hash || of.is_some_and(|n| pod.str_at("metadata.labels.pod-template-generation") == n)
 }
 
-impl Look<'_> {
+impl Reconciler<'_> {
     /// The hash of the present template's revision, which is made if need be, and the other revisions (`constructHistory`).
-    pub(super) async fn revisions(&self) -> Result<(String, Vec<Rc<Json>>), Fault> {
+    pub(super) async fn revisions(&self) -> Result<(String, Vec<Rc<Json>>), RequestError> {
         let resource = resources::controller_revisions();
         let near = self.me.revisions.list_in(split_key(self.key).0);
         let all = self.owner().claim(&resource, near).await?;
@@ -48,7 +48,7 @@ impl Look<'_> {
     }
 
     /// Two revisions of one template become one (`dedupCurHistories`).
-    async fn unite(&self, twin: &Json, hash: &str) -> Result<(), Fault> {
+    async fn unite(&self, twin: &Json, hash: &str) -> Result<(), RequestError> {
         let api = &self.control.api;
         for pod in self.pods(true).await?.into_values().flatten().filter(|p| label(p) != hash) {
             let mut patch = Json::obj();
@@ -59,12 +59,12 @@ impl Look<'_> {
         self.delete_revision(twin).await
     }
 
-    async fn delete_revision(&self, revision: &Json) -> Result<(), Fault> {
+    async fn delete_revision(&self, revision: &Json) -> Result<(), RequestError> {
         let (ns, name) = (revision.str_at("metadata.namespace"), revision.str_at("metadata.name"));
         self.control.api.delete(&resources::controller_revisions(), ns, name, Json::Null).await.map(|_| ())
     }
 
-    async fn snapshot(&self, data: Json, number: i64) -> Result<Json, Fault> {
+    async fn snapshot(&self, data: Json, number: i64) -> Result<Json, RequestError> {
         let (api, set) = (&self.control.api, self.set);
         let resource = resources::controller_revisions();
         let namespace = set.str_at("metadata.namespace");
@@ -76,12 +76,12 @@ impl Look<'_> {
         new.set_at("metadata.name", name.as_str());
         let made = api.create(&resource, namespace, &new).await;
         match made {
-            Err(f) if f.exists() => {
+            Err(f) if f.is_already_exists() => {
                 let there = api.get(&resource, namespace, &name).await?;
                 if there.get("data") == new.get("data") {
                     return Ok(there);
                 }
-                // Another template with the same hash: the next look uses another one.
+                // Hash collision: the next sync uses a different hash.
                 let mut fresh =
                     api.get(&self.me.sets.resource, namespace, set.str_at("metadata.name")).await?;
                 if fresh.int_at("status.collisionCount") == collisions {
@@ -95,7 +95,7 @@ impl Look<'_> {
     }
 
     /// Revisions beyond the limit go, unless a Pod is of them (`cleanupHistory`).
-    pub(super) async fn clean_up(&self, mut old: Vec<Rc<Json>>) -> Result<(), Fault> {
+    pub(super) async fn clean_up(&self, mut old: Vec<Rc<Json>>) -> Result<(), RequestError> {
         let limit = self.set.int_at("spec.revisionHistoryLimit").and_then(|n| usize::try_from(n).ok());
         let too_many = old.len().saturating_sub(limit.unwrap_or(usize::MAX));
         if too_many == 0 {
@@ -111,7 +111,7 @@ impl Look<'_> {
     }
 
     /// Counts nodes and Pods (`updateDaemonSetStatus`).
-    pub(super) async fn update_status(&self, hash: &str, processed: bool) -> Result<(), Fault> {
+    pub(super) async fn update_status(&self, hash: &str, processed: bool) -> Result<(), RequestError> {
         let pods = self.pods(false).await?;
         let api = &self.control.api;
         let wait = self.set.int_at("spec.minReadySeconds").unwrap_or(0);
@@ -153,8 +153,8 @@ impl Look<'_> {
                     set.set_at(&format!("status.{field}"), n);
                 }
                 match api.update(&self.me.sets.resource, &set, "status").await {
-                    Ok(answer) => {
-                        self.me.written.wrote(self.key, &self.me.sets.all, &answer);
+                    Ok(response) => {
+                        self.me.written.wrote(self.key, &self.me.sets.all, &response);
                         break;
                     }
                     Err(f) if tries == STATUS_RETRIES => return Err(f),

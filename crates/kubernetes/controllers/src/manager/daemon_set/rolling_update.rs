@@ -1,16 +1,15 @@
-//! A DaemonSet's rolling update: old Pods go as fast as `maxUnavailable` allows, or new ones come first as far as `maxSurge`
-//! allows (`update.go`).
+//! DaemonSet rolling updates, limited by `maxUnavailable` or `maxSurge` (`update.go`).
 
-use super::{Look, nodes, revisions};
+use super::{Reconciler, nodes, revisions};
 use crate::manager::pods::{available, deleting, scaled};
 use apimachinery::json::Json;
-use kube_client::Fault;
+use kube_client::RequestError;
 use std::rc::Rc;
 
 /// The new and the old Pod of a node.
 type Pair<'a> = (Option<&'a Rc<Json>>, Option<&'a Rc<Json>>);
 
-impl Look<'_> {
+impl Reconciler<'_> {
     /// How many nodes of so many may have a second Pod.
     pub(super) fn surge(&self, nodes: i64) -> i64 {
         scaled(self.set.at("spec.updateStrategy.rollingUpdate.maxSurge"), nodes, true)
@@ -23,7 +22,7 @@ impl Look<'_> {
         (new.len() <= 1 && old.len() <= 1).then(|| (new.first().copied(), old.first().copied()))
     }
 
-    pub(super) async fn roll(&self, hash: &str) -> Result<(), Fault> {
+    pub(super) async fn roll(&self, hash: &str) -> Result<(), RequestError> {
         let mut pods = self.pods(false).await?;
         let mut desired = 0;
         for node in self.nodes.iter().filter(|n| nodes::should_run(self.set, n).0) {

@@ -1,21 +1,20 @@
-//! A Deployment rolls its template out through ReplicaSets (`pkg/controller/deployment`).
+//! The Deployment controller (`pkg/controller/deployment`).
 //!
-//! Not modelled here: the annotation `deprecated.deployment.rollback.to` of long gone clients; `kubectl rollout undo`
-//! patches the template.
+//! Not modelled here: the `deprecated.deployment.rollback.to` annotation.
 
 mod progress;
 mod revision;
 mod rollout;
 mod sets;
 
-use super::claim::Owner;
+use super::controller_ref::Owner;
 use super::owners::Owners;
 use super::pods::{controller_of, deleting, terminal};
 use super::{Context, spawn};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use kube_client::{
-    Api, Change, CoreRecorder, Fault, Informer, Resource, key_of, reference, resources, split_key,
+    Change, Client, CoreRecorder, Informer, RequestError, Resource, key_of, reference, resources, split_key,
 };
 use sim::Duration;
 use std::rc::Rc;
@@ -38,13 +37,13 @@ pub(super) fn start(context: &Rc<Context>) {
         pods: context.informer(resources::pods()),
     });
     let queue = me.deployments.queue.clone();
-    me.deployments.all.on(move |change| queue.add(&key_of(change.object())));
+    me.deployments.all.add_handler(move |change| queue.add(&key_of(change.object())));
     let c = me.clone();
-    me.sets.on(move |change| {
+    me.sets.add_handler(move |change| {
         c.deployments.wake(change);
     });
     let c = me.clone();
-    me.pods.on(move |change| {
+    me.pods.add_handler(move |change| {
         if let Change::Deleted(pod) = change {
             c.pod_deleted(pod);
         }
@@ -54,13 +53,13 @@ pub(super) fn start(context: &Rc<Context>) {
         let events = CoreRecorder::new(&api, "deployment-controller", "");
         let queue = me.deployments.queue.clone();
         queue
-            .work_at_most(MAX_RETRIES, |key| {
+            .work_with_retries(MAX_RETRIES, |key| {
                 let (me, api, events) = (me.clone(), api.clone(), events.clone());
                 async move {
                     let Some(deployment) = me.deployments.all.get(&key) else { return Ok(()) };
                     let mut sync = Sync { me: &me, api: &api, events: &events, d: (*deployment).clone() };
                     match sync.run().await {
-                        Err(f) if f.namespace_terminating() => Ok(()),
+                        Err(f) if f.is_namespace_terminating() => Ok(()),
                         other => other,
                     }
                 }
@@ -83,12 +82,12 @@ impl Controller {
     }
 }
 
-/// One look at one Deployment.
+/// The state of one Deployment sync.
 struct Sync<'a> {
     me: &'a Controller,
-    api: &'a Api,
+    api: &'a Client,
     events: &'a CoreRecorder,
-    /// The Deployment, with what this look changed.
+    /// The working copy of the Deployment.
     d: Json,
 }
 
@@ -105,12 +104,12 @@ impl Sync<'_> {
     }
 
     /// Writes the status, and annotations that changed with it; goes on with what the server made of it.
-    async fn write_status(&mut self) -> Result<(), Fault> {
+    async fn write_status(&mut self) -> Result<(), RequestError> {
         self.d = self.api.update(&self.me.deployments.resource, &self.d, "status").await?;
         Ok(())
     }
 
-    async fn run(&mut self) -> Result<(), Fault> {
+    async fn run(&mut self) -> Result<(), RequestError> {
         let selector = match Selector::from_json(self.d.at("spec.selector")) {
             Ok(s) if !s.is_empty() => s,
             _ => {
@@ -143,7 +142,7 @@ impl Sync<'_> {
     }
 
     /// Whether the number of replicas was changed since the sets were last scaled.
-    async fn scaled(&mut self, list: &Sets) -> Result<bool, Fault> {
+    async fn scaled(&mut self, list: &Sets) -> Result<bool, RequestError> {
         let (new, old) = self.revisions(list, false).await?;
         let want = sets::wanted(&self.d);
         Ok(sets::active(&sets::all(&old, new.as_ref()))

@@ -1,10 +1,10 @@
-//! What a Deployment's status says: counts, availability, progress and its deadline.
+//! Deployment status: replica counts, availability and the progress deadline.
 
 use super::sets::{active, complete, deadline, max_unavailable, sum, wanted};
 use super::{Sets, Sync};
 use crate::manager::pods::seconds;
 use apimachinery::json::Json;
-use kube_client::{Fault, key_of, now_text, object};
+use kube_client::{RequestError, key_of, now_text, object};
 use sim::Duration;
 use std::rc::Rc;
 
@@ -41,7 +41,7 @@ impl Sync<'_> {
         now_text(self.api.sim())
     }
 
-    /// Sets a condition of the Deployment that is being looked at.
+    /// Sets a condition on the working copy.
     pub(super) fn set_condition(&mut self, kind: &str, status: &str, reason: &str, message: &str) {
         let mut conditions = self.d.items_at("status.conditions").to_vec();
         put(&mut conditions, new_condition(kind, status, reason, message, &self.now()));
@@ -49,7 +49,7 @@ impl Sync<'_> {
     }
 
     /// A paused Deployment's progress is unknown, so that it cannot be late when it goes on.
-    pub(super) async fn check_paused(&mut self) -> Result<(), Fault> {
+    pub(super) async fn check_paused(&mut self) -> Result<(), RequestError> {
         let reason = condition(&self.d, "Progressing").map_or("", |c| c.str_at("reason"));
         let was = reason == "DeploymentPaused";
         let paused = self.d.bool_at("spec.paused") == Some(true);
@@ -101,7 +101,7 @@ impl Sync<'_> {
         ])
     }
 
-    async fn replace_status(&mut self, status: Json) -> Result<bool, Fault> {
+    async fn replace_status(&mut self, status: Json) -> Result<bool, RequestError> {
         if self.d.get("status") == Some(&status) {
             return Ok(false);
         }
@@ -110,14 +110,22 @@ impl Sync<'_> {
         Ok(true)
     }
 
-    /// Without a look at progress: for Deployments that are scaled, paused or deleted.
-    pub(super) async fn sync_status(&mut self, all: &Sets, new: Option<&Rc<Json>>) -> Result<(), Fault> {
+    /// Updates the status without evaluating progress.
+    pub(super) async fn sync_status(
+        &mut self,
+        all: &Sets,
+        new: Option<&Rc<Json>>,
+    ) -> Result<(), RequestError> {
         let status = self.status(all, new);
         self.replace_status(status).await.map(|_| ())
     }
 
     /// With progress, its deadline, and the sets' failures (`syncRolloutStatus`).
-    pub(super) async fn sync_rollout(&mut self, all: &Sets, new: Option<&Rc<Json>>) -> Result<(), Fault> {
+    pub(super) async fn sync_rollout(
+        &mut self,
+        all: &Sets,
+        new: Option<&Rc<Json>>,
+    ) -> Result<(), RequestError> {
         let mut status = self.status(all, new);
         let mut conditions = status.items_at("conditions").to_vec();
         let count = |s: &Json, f: &str| s.int_at(f).unwrap_or(0);
@@ -165,7 +173,7 @@ impl Sync<'_> {
         }
         status.set_at("conditions", conditions);
         if !self.replace_status(status).await? {
-            self.look_again(&current);
+            self.requeue_stuck(&current);
         }
         Ok(())
     }
@@ -190,8 +198,8 @@ impl Sync<'_> {
         }
     }
 
-    /// Nothing changed: when the deadline passes it is time for another look.
-    fn look_again(&self, progressing: &Option<Json>) {
+    /// Requeues the Deployment for its progress deadline.
+    fn requeue_stuck(&self, progressing: &Option<Json>) {
         let (Some(limit), Some(c)) = (deadline(&self.d), progressing) else { return };
         let status = self.d.get("status").cloned().unwrap_or_default();
         if complete(&self.d, &status) || c.str_at("reason") == "ProgressDeadlineExceeded" {
@@ -209,7 +217,7 @@ impl Sync<'_> {
     }
 
     /// Old sets beyond the history's limit go (`cleanupDeployment`).
-    pub(super) async fn clean_up(&self, old: &Sets) -> Result<(), Fault> {
+    pub(super) async fn clean_up(&self, old: &Sets) -> Result<(), RequestError> {
         let limit = self.d.int_at("spec.revisionHistoryLimit").filter(|n| *n != i64::from(i32::MAX));
         let Some(limit) = limit.and_then(|n| usize::try_from(n).ok()) else { return Ok(()) };
         let mut sets: Sets = old.iter().filter(|s| !crate::manager::pods::deleting(s)).cloned().collect();
@@ -223,7 +231,7 @@ impl Sync<'_> {
             }
             let (ns, name) = (set.str_at("metadata.namespace"), set.str_at("metadata.name"));
             match self.api.delete(&self.me.set_resource, ns, name, Json::Null).await {
-                Err(f) if !f.not_found() => return Err(f),
+                Err(f) if !f.is_not_found() => return Err(f),
                 _ => {}
             }
         }

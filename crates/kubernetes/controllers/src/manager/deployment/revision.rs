@@ -1,4 +1,4 @@
-//! The new ReplicaSet of a Deployment, made when it is missing, and the revisions of all.
+//! Creates a Deployment's new ReplicaSet and maintains revision annotations.
 
 use super::sets::{
     DESIRED_REPLICAS, MAX_REPLICAS, REVISION, REVISION_HISTORY, TEMPLATE_HASH, age, annotation, deadline,
@@ -8,7 +8,7 @@ use super::{Sets, Sync, progress};
 use crate::manager::pods::{controlled_by, strings};
 use api::hash::pod_template_hash;
 use apimachinery::json::Json;
-use kube_client::{Fault, object, owner_reference};
+use kube_client::{RequestError, object, owner_reference};
 use std::rc::Rc;
 
 /// Annotations that a ReplicaSet does not get from its Deployment.
@@ -75,7 +75,7 @@ impl Sync<'_> {
         &mut self,
         list: &Sets,
         create: bool,
-    ) -> Result<(Option<Rc<Json>>, Sets), Fault> {
+    ) -> Result<(Option<Rc<Json>>, Sets), RequestError> {
         let mut list = list.clone();
         list.sort_by_key(|s| age(s));
         let at = list.iter().position(|s| same_template(&self.d, s));
@@ -90,7 +90,7 @@ impl Sync<'_> {
     }
 
     /// Brings the present new set up to date.
-    async fn renew(&mut self, set: Rc<Json>, next: i64) -> Result<Rc<Json>, Fault> {
+    async fn renew(&mut self, set: Rc<Json>, next: i64) -> Result<Rc<Json>, RequestError> {
         let mut copy = (*set).clone();
         let annotated = annotate(&self.d, &mut copy, next);
         let wait = |o: &Json| o.int_at("spec.minReadySeconds").unwrap_or(0);
@@ -115,7 +115,7 @@ impl Sync<'_> {
         self.d.str_at(&path) != revision && self.d.set_at(&path, revision)
     }
 
-    async fn create(&mut self, old: &Sets, next: i64) -> Result<Rc<Json>, Fault> {
+    async fn create(&mut self, old: &Sets, next: i64) -> Result<Rc<Json>, RequestError> {
         let d = &self.d;
         let (namespace, name) = (d.str_at("metadata.namespace"), d.str_at("metadata.name"));
         let mut template = d.at("spec.template").cloned().unwrap_or_default();
@@ -154,10 +154,10 @@ impl Sync<'_> {
         let made = self.api.create(&self.me.set_resource, namespace, &set).await;
         let (made, is_new) = match made {
             Ok(set) => (Rc::new(set), true),
-            Err(f) if f.exists() => {
+            Err(f) if f.is_already_exists() => {
                 let there = self.me.sets.get(&format!("{namespace}/{set_name}")).ok_or_else(|| f.clone())?;
                 if !controlled_by(&there, d) || !same_template(d, &there) {
-                    // Another template with the same hash: the next look uses another one.
+                    // Hash collision: the next sync uses a different hash.
                     let n = d.int_at("status.collisionCount").unwrap_or(0) + 1;
                     self.d.set_at("status.collisionCount", n);
                     self.write_status().await?;
@@ -165,7 +165,7 @@ impl Sync<'_> {
                 }
                 (there, false)
             }
-            Err(f) if f.namespace_terminating() => return Err(f),
+            Err(f) if f.is_namespace_terminating() => return Err(f),
             Err(f) => {
                 let text = format!("Failed to create new replica set \"{set_name}\": {f}");
                 if deadline(d).is_some() {

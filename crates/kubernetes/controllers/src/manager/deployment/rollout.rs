@@ -1,5 +1,4 @@
-//! How the Pods of a Deployment move from old ReplicaSets to the new one: step by step, all at once, or in proportion when
-//! only their number changes.
+//! The RollingUpdate and Recreate strategies, and proportional scaling.
 
 use super::revision::annotate_replicas;
 use super::sets::{
@@ -8,7 +7,7 @@ use super::sets::{
 };
 use super::{Sets, Sync};
 use apimachinery::json::Json;
-use kube_client::Fault;
+use kube_client::RequestError;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
@@ -18,7 +17,7 @@ fn available(set: &Json) -> i64 {
 
 impl Sync<'_> {
     /// Gives a set that many replicas; whether that was a change. Without `force` an equal number changes no annotation.
-    async fn resize(&self, set: &Rc<Json>, to: i64, force: bool) -> Result<(bool, Rc<Json>), Fault> {
+    async fn resize(&self, set: &Rc<Json>, to: i64, force: bool) -> Result<(bool, Rc<Json>), RequestError> {
         let from = wanted(set);
         let mut copy = (**set).clone();
         let annotated = annotate_replicas(&self.d, &mut copy);
@@ -37,7 +36,7 @@ impl Sync<'_> {
     }
 
     /// One step of a rolling update.
-    pub(super) async fn roll(&mut self, list: &Sets) -> Result<(), Fault> {
+    pub(super) async fn roll(&mut self, list: &Sets) -> Result<(), RequestError> {
         let (new, old) = self.revisions(list, true).await?;
         let Some(new) = new else { return Ok(()) };
         let sets = all(&old, Some(&new));
@@ -53,7 +52,7 @@ impl Sync<'_> {
         self.sync_rollout(&sets, Some(&new)).await
     }
 
-    /// Takes from the old sets what may be missing; first what does not work anyway. A failure ends the step quietly.
+    /// Scales down old ReplicaSets within `maxUnavailable`, unhealthy replicas first.
     async fn shrink(&self, sets: &Sets, old: &Sets, new: &Rc<Json>) -> bool {
         let least = wanted(&self.d) - max_unavailable(&self.d);
         let there: i64 = sets.iter().map(|s| wanted(s)).sum();
@@ -89,7 +88,7 @@ impl Sync<'_> {
     }
 
     /// The old Pods go first, then come the new ones.
-    pub(super) async fn recreate(&mut self, list: &Sets) -> Result<(), Fault> {
+    pub(super) async fn recreate(&mut self, list: &Sets) -> Result<(), RequestError> {
         let (mut new, mut old) = self.revisions(list, false).await?;
         let mut moved = false;
         let mut sets = all(&old, new.as_ref());
@@ -113,7 +112,7 @@ impl Sync<'_> {
     }
 
     /// Another number of replicas, or a pause: nothing rolls out.
-    pub(super) async fn scale_only(&mut self, list: &Sets) -> Result<(), Fault> {
+    pub(super) async fn scale_only(&mut self, list: &Sets) -> Result<(), RequestError> {
         let (new, old) = self.revisions(list, false).await?;
         self.scale(new.as_ref(), &old).await?;
         if self.d.bool_at("spec.paused") == Some(true) {
@@ -122,7 +121,7 @@ impl Sync<'_> {
         self.sync_status(&all(&old, new.as_ref()), new.as_ref()).await
     }
 
-    async fn scale(&self, new: Option<&Rc<Json>>, old: &Sets) -> Result<(), Fault> {
+    async fn scale(&self, new: Option<&Rc<Json>>, old: &Sets) -> Result<(), RequestError> {
         let want = wanted(&self.d);
         let mut sets = active(&all(old, new));
         let single = match sets.as_slice() {

@@ -9,7 +9,6 @@ pub(super) const REVISION: &str = "deployment.kubernetes.io/revision";
 pub(super) const REVISION_HISTORY: &str = "deployment.kubernetes.io/revision-history";
 pub(super) const DESIRED_REPLICAS: &str = "deployment.kubernetes.io/desired-replicas";
 pub(super) const MAX_REPLICAS: &str = "deployment.kubernetes.io/max-replicas";
-/// The label that tells the Pods of one template from those of another.
 pub(super) const TEMPLATE_HASH: &str = "pod-template-hash";
 
 /// A ReplicaSet's or Deployment's `spec.replicas`.

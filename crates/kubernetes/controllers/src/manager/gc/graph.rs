@@ -1,13 +1,13 @@
-//! Who depends on whom, by uid, as the informers saw it.
+//! The ownership graph, keyed by UID.
 
 use crate::manager::pods::deleting;
 use apimachinery::json::Json;
 use kube_client::Resource;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// An object waits with this finalizer until what blocks it is gone.
+/// Finalizer that waits for blocking dependents to be deleted.
 pub(super) const FOREGROUND: &str = "foregroundDeletion";
-/// An object waits with this finalizer until its dependents have forgotten it.
+/// Finalizer that waits for dependents to be orphaned.
 pub(super) const ORPHAN: &str = "orphan";
 
 /// What is known of an object.
@@ -97,7 +97,7 @@ impl Graph {
         for r in &owners {
             let owner = r.str_at("uid");
             let new = self.dependents.entry(owner.to_owned()).or_default().insert(uid.clone());
-            // An owner that nobody has seen, or one that is somewhere else: it may not exist.
+            // An owner that is unobserved or in another namespace may not exist.
             let known = self.nodes.get(owner).is_some_and(|o| {
                 o.name == r.str_at("name")
                     && o.resource.kind == r.str_at("kind")

@@ -1,23 +1,24 @@
-//! Deletes what has lost its owners (`pkg/controller/garbagecollector`): in the background after them, in the foreground
-//! before them, or not at all when they are deleted with orphans.
+//! The garbage collector: background, foreground and orphan deletion (`pkg/controller/garbagecollector`).
 //!
-//! It follows every resource that can be deleted, listed and watched, but events. The original asks every 30 seconds which
-//! those are; here a change of a CustomResourceDefinition is the reason to ask.
+//! It watches every deletable resource except events. Upstream repeats discovery every 30 seconds; here a CRD
+//! change triggers it.
 
 mod graph;
 
 use super::{Context, spawn};
 use apimachinery::json::Json;
 use graph::{FOREGROUND, Graph, Node, ORPHAN, Todo, blocks};
-use kube_client::{Api, Change, CoreRecorder, Fault, Informer, Queue, Resource, object, resources};
+use kube_client::{
+    Change, Client, CoreRecorder, Informer, RequestError, Resource, WorkQueue, object, resources,
+};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 struct Collector {
     graph: RefCell<Graph>,
-    delete: Queue,
-    orphan: Queue,
+    delete: WorkQueue,
+    orphan: WorkQueue,
     /// Every resource of the server by API version and kind.
     kinds: RefCell<BTreeMap<(String, String), Resource>>,
     followed: RefCell<BTreeMap<Resource, Rc<Informer>>>,
@@ -26,15 +27,15 @@ struct Collector {
 pub(super) fn start(context: &Rc<Context>) {
     let me = Rc::new(Collector {
         graph: RefCell::default(),
-        delete: Queue::new(&context.process),
-        orphan: Queue::new(&context.process),
+        delete: WorkQueue::new(&context.process),
+        orphan: WorkQueue::new(&context.process),
         kinds: RefCell::default(),
         followed: RefCell::default(),
     });
-    let discover = Queue::new(&context.process);
+    let discover = WorkQueue::new(&context.process);
     let definitions = context.informer(resources::definitions());
     let (q, d) = (discover.clone(), definitions.clone());
-    definitions.on(move |_| {
+    definitions.add_handler(move |_| {
         if d.has_synced() {
             q.add("");
         }
@@ -86,7 +87,7 @@ fn precise(uid: &str, version: Option<&str>, policy: &str) -> Json {
 
 impl Collector {
     /// Follows every resource that the server has now.
-    async fn follow(self: &Rc<Collector>, context: &Context, api: &Api) -> Result<(), Fault> {
+    async fn follow(self: &Rc<Collector>, context: &Context, api: &Client) -> Result<(), RequestError> {
         let all = api.discover().await?;
         *self.kinds.borrow_mut() = all
             .iter()
@@ -95,7 +96,7 @@ impl Collector {
         for d in all {
             let r = d.resource.clone();
             if r.plural == "events"
-                || !d.can(&["delete", "list", "watch"])
+                || !d.supports(&["delete", "list", "watch"])
                 || self.followed.borrow().contains_key(&r)
             {
                 continue;
@@ -103,7 +104,7 @@ impl Collector {
             let informer = context.metadata_informer(r.clone());
             self.followed.borrow_mut().insert(r, informer.clone());
             let (me, resource) = (self.clone(), informer.resource().clone());
-            informer.on(move |change| me.changed(&resource, change));
+            informer.add_handler(move |change| me.changed(&resource, change));
         }
         Ok(())
     }
@@ -128,15 +129,15 @@ impl Collector {
         todo.orphan.iter().for_each(|uid| self.orphan.add(uid));
     }
 
-    /// Looks whether an object has to go (`attemptToDeleteItem`).
-    async fn attempt(&self, api: &Api, events: &CoreRecorder, uid: &str) -> Result<(), Fault> {
+    /// Deletes an object if its owners are gone (`attemptToDeleteItem`).
+    async fn attempt(&self, api: &Client, events: &CoreRecorder, uid: &str) -> Result<(), RequestError> {
         let Some(node) = self.graph.borrow().get(uid).cloned() else { return Ok(()) };
         if node.deleting && !node.waits {
             return Ok(());
         }
         let (resource, ns, name) = remote(&node);
         let latest = match api.get(resource, ns, name).await {
-            Err(f) if f.not_found() => return Ok(()), // the informer will say so
+            Err(f) if f.is_not_found() => return Ok(()), // the informer will say so
             other => other?,
         };
         if latest.str_at("metadata.uid") != uid {
@@ -183,16 +184,16 @@ impl Collector {
         };
         let version = latest.str_at("metadata.resourceVersion");
         match api.delete(resource, ns, name, precise(uid, Some(version), policy)).await {
-            Err(f) if f.not_found() => Ok(()),
+            Err(f) if f.is_not_found() => Ok(()),
             // It changed meanwhile; that matters only if its owners did.
-            Err(f) if f.conflict() => match api.get(resource, ns, name).await {
-                Err(f) if f.not_found() => Ok(()),
+            Err(f) if f.is_conflict() => match api.get(resource, ns, name).await {
+                Err(f) if f.is_not_found() => Ok(()),
                 Ok(live)
                     if live.str_at("metadata.uid") == uid
                         && live.items_at("metadata.ownerReferences") == owners =>
                 {
                     match api.delete(resource, ns, name, precise(uid, None, policy)).await {
-                        Err(f) if !f.not_found() => Err(f),
+                        Err(f) if !f.is_not_found() => Err(f),
                         _ => Ok(()),
                     }
                 }
@@ -205,16 +206,16 @@ impl Collector {
     /// Whether an owner is there (`None`: it is not) and waits for its dependents.
     async fn owner(
         &self,
-        api: &Api,
+        api: &Client,
         events: &CoreRecorder,
         item: &Node,
         uid: &str,
         reference: &Json,
-    ) -> Result<Option<bool>, Fault> {
+    ) -> Result<Option<bool>, RequestError> {
         let kind = (reference.str_at("apiVersion").to_owned(), reference.str_at("kind").to_owned());
-        let fault = |message: String| Fault::unanswered(message);
+        let failure = |message: String| RequestError::client_side(message);
         let Some(resource) = self.kinds.borrow().get(&kind).cloned() else {
-            return Err(fault(format!("unable to get REST mapping for {}/{}.", kind.0, kind.1)));
+            return Err(failure(format!("unable to get REST mapping for {}/{}.", kind.0, kind.1)));
         };
         if resource.namespaced && item.namespace.is_empty() {
             return Ok(Some(false)); // such a reference is invalid, and no reason to delete
@@ -242,7 +243,7 @@ impl Collector {
         }
         let ns = if resource.namespaced { item.namespace.as_str() } else { "" };
         match api.get(&resource, ns, name).await {
-            Err(f) if f.not_found() => Ok(None),
+            Err(f) if f.is_not_found() => Ok(None),
             Err(f) => Err(f),
             Ok(o) if o.str_at("metadata.uid") != owner_uid => Ok(None),
             Ok(o) => {
@@ -253,13 +254,13 @@ impl Collector {
     }
 
     /// An owner that is deleted with orphans: its dependents forget it, then it goes.
-    async fn orphan(&self, api: &Api, uid: &str) -> Result<(), Fault> {
+    async fn orphan(&self, api: &Client, uid: &str) -> Result<(), RequestError> {
         let Some(node) = self.graph.borrow().get(uid).cloned() else { return Ok(()) };
         let dependents = self.graph.borrow().dependents(uid);
         for d in dependents {
             let Some(dependent) = self.graph.borrow().get(&d).cloned() else { continue };
             match self.disown(api, &dependent, &d, &[uid]).await {
-                Err(f) if !f.not_found() => return Err(f),
+                Err(f) if !f.is_not_found() => return Err(f),
                 _ => {}
             }
         }
@@ -267,7 +268,13 @@ impl Collector {
     }
 
     /// Removes references to owners.
-    async fn disown(&self, api: &Api, node: &Node, uid: &str, owners: &[&str]) -> Result<(), Fault> {
+    async fn disown(
+        &self,
+        api: &Client,
+        node: &Node,
+        uid: &str,
+        owners: &[&str],
+    ) -> Result<(), RequestError> {
         let gone = owners.iter().map(|o| object([("$patch", "delete".into()), ("uid", (*o).into())]));
         let patch = gone.collect::<Json>();
         self.references(api, node, uid, patch, |refs| {
@@ -277,7 +284,7 @@ impl Collector {
     }
 
     /// Makes its references block no owner any more.
-    async fn unblock(&self, api: &Api, node: &Node, uid: &str) -> Result<(), Fault> {
+    async fn unblock(&self, api: &Client, node: &Node, uid: &str) -> Result<(), RequestError> {
         let freed = |r: &Json| {
             let mut r = r.clone();
             r.set_at("blockOwnerDeletion", false);
@@ -290,12 +297,12 @@ impl Collector {
     /// Changes owner references: by a strategic merge patch, or for custom resources, which have none, by a merge patch.
     async fn references(
         &self,
-        api: &Api,
+        api: &Client,
         node: &Node,
         uid: &str,
         patch: Json,
         change: impl Fn(&mut Vec<Json>),
-    ) -> Result<(), Fault> {
+    ) -> Result<(), RequestError> {
         let (resource, ns, name) = remote(node);
         let patch = object([("metadata", object([("ownerReferences", patch), ("uid", uid.into())]))]);
         match api.patch(resource, ns, name, "", &patch).await {
@@ -311,10 +318,10 @@ impl Collector {
         api.merge(resource, ns, name, &patch).await.map(|_| ())
     }
 
-    async fn remove_finalizer(&self, api: &Api, node: &Node, finalizer: &str) -> Result<(), Fault> {
+    async fn remove_finalizer(&self, api: &Client, node: &Node, finalizer: &str) -> Result<(), RequestError> {
         let (resource, ns, name) = remote(node);
         let live = match api.get(resource, ns, name).await {
-            Err(f) if f.not_found() => return Ok(()),
+            Err(f) if f.is_not_found() => return Ok(()),
             other => other?,
         };
         let mut finalizers = live.items_at("metadata.finalizers").to_vec();
@@ -330,7 +337,7 @@ impl Collector {
             if finalizers.is_empty() { Json::Null } else { finalizers.into() },
         );
         match api.merge(resource, ns, name, &patch).await {
-            Err(f) if !f.not_found() => Err(f),
+            Err(f) if !f.is_not_found() => Err(f),
             _ => Ok(()),
         }
     }

@@ -1,4 +1,4 @@
-//! How long a Job waits after failures before it makes the next Pod (`backoff_utils.go`).
+//! The delay before replacing a Job's failed Pod (`backoff_utils.go`).
 
 use crate::manager::pods::{condition, seconds};
 use apimachinery::json::Json;

@@ -1,13 +1,13 @@
-//! As many Pods as a Job needs now (`manageJob`).
+//! Creates and deletes Pods to match a Job's parallelism (`manageJob`).
 
 use super::indexes::{INDEX, Indexes, index};
-use super::look::{FAILURES, IGNORED_FAILURES, Look, count, counted};
 use super::policy::judge;
+use super::sync_job::{FAILURES, IGNORED_FAILURES, Reconciler, count, counted};
 use super::{TRACKING, backoff::Backoff, release};
 use crate::manager::pods::{deleting, pod_prefix, ready_since, sort_for_deletion, terminal};
 use apimachinery::json::Json;
 use futures::future::join_all;
-use kube_client::{Fault, key_of, object};
+use kube_client::{RequestError, key_of, object};
 use sim::Duration;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -22,9 +22,13 @@ fn annotation(name: &str) -> String {
     format!("metadata.annotations[\"{name}\"]")
 }
 
-impl Look<'_> {
+impl Reconciler<'_> {
     /// Deletes Pods; those that need not be counted lose their finalizer. How many are going, and the first failure.
-    pub(super) async fn delete(&mut self, pods: &[Rc<Json>], uncounted: bool) -> (i64, Result<(), Fault>) {
+    pub(super) async fn delete(
+        &mut self,
+        pods: &[Rc<Json>],
+        uncounted: bool,
+    ) -> (i64, Result<(), RequestError>) {
         let me = &*self;
         let deletes = pods.iter().map(|p| async move {
             let done = async {
@@ -38,7 +42,7 @@ impl Look<'_> {
                 me.me.expectations.deleted(me.key, &key_of(p));
             }
             match done {
-                Err(f) if !f.not_found() => Err(f),
+                Err(f) if !f.is_not_found() => Err(f),
                 _ => Ok(()),
             }
         });
@@ -77,7 +81,7 @@ impl Look<'_> {
     }
 
     /// Makes or deletes Pods. How many run then.
-    pub(super) async fn manage(&mut self) -> Result<i64, Fault> {
+    pub(super) async fn manage(&mut self) -> Result<i64, RequestError> {
         let running = count(self.active.len());
         let parallelism = self.spec("parallelism").unwrap_or(1);
         let wanted = match self.spec("completions") {
@@ -189,8 +193,8 @@ impl Look<'_> {
         (template, format!("{keep}{end}"))
     }
 
-    /// Makes Pods in batches of 1, 2, 4, …: a failure stops what would fail alike. How many there are.
-    async fn create(&self, templates: Vec<(Json, String)>) -> Result<i64, Fault> {
+    /// Creates Pods in slow-start batches and returns their number.
+    async fn create(&self, templates: Vec<(Json, String)>) -> Result<i64, RequestError> {
         let (expectations, sim) = (&self.me.expectations, self.control.api.sim());
         expectations.expect(sim, self.key, templates.len(), BTreeSet::new());
         let (mut rest, mut batch, mut made) = (templates.as_slice(), 1, 0);
@@ -205,7 +209,7 @@ impl Look<'_> {
                         self.me.written.wrote(self.key, &self.me.pods, &pod);
                         made += 1;
                     }
-                    Err(f) if f.namespace_terminating() => made += 1,
+                    Err(f) if f.is_namespace_terminating() => made += 1,
                     Err(f) => {
                         expectations.created(self.key);
                         failed = Some(f);

@@ -1,24 +1,25 @@
-//! A Job makes Pods until enough of them have succeeded (`pkg/controller/job`). Its Pods carry a finalizer, so that none is
-//! gone before it was counted.
+//! The Job controller (`pkg/controller/job`). A finalizer keeps each Pod until it is counted.
 //!
-//! Not modelled here: `spec.managedBy` other controllers (their Jobs are left alone), gangs of Pods.
+//! Not modelled here: gang scheduling. Jobs with another `spec.managedBy` are ignored.
 
 mod backoff;
 mod indexes;
-mod look;
 mod manage;
 mod policy;
+mod sync_job;
 mod track;
 
+use super::consistency::ConsistencyStore;
 use super::expectations::Expectations;
 use super::owners::Owners;
 use super::pods::{PodControl, condition, controller_of, deleting, strings};
-use super::written::Written;
 use super::{Context, spawn};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use backoff::Backoff;
-use kube_client::{Api, Change, CoreRecorder, Fault, Informer, Queue, key_of, object, resources, split_key};
+use kube_client::{
+    Change, Client, CoreRecorder, Informer, RequestError, WorkQueue, key_of, object, resources, split_key,
+};
 use sim::Duration;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -33,14 +34,14 @@ struct Controller {
     jobs: Owners,
     pods: Rc<Informer>,
     expectations: Expectations,
-    written: Written,
+    written: ConsistencyStore,
     /// By Job: Pods whose finalizer was removed, which the informer has not shown.
     released: RefCell<BTreeMap<String, BTreeSet<String>>>,
     backoff: RefCell<BTreeMap<String, Backoff>>,
     /// Jobs that were marked finished, which the informer has not shown.
     finished: RefCell<BTreeSet<String>>,
     /// Pods that still have the finalizer but no Job that counts them.
-    orphans: Queue,
+    orphans: WorkQueue,
 }
 
 fn tracked(pod: &Json) -> bool {
@@ -54,7 +55,7 @@ pub(super) fn outcome(job: &Json) -> Option<&'static str> {
         .find(|k| condition(job, k).is_some_and(|c| c.str_at("status") == "True"))
 }
 
-async fn release(api: &Api, pod: &Json) -> Result<(), Fault> {
+async fn release(api: &Client, pod: &Json) -> Result<(), RequestError> {
     if !tracked(pod) {
         return Ok(());
     }
@@ -69,16 +70,16 @@ pub(super) fn start(context: &Rc<Context>) {
         jobs: Owners::new(context, resources::jobs(), BATCH),
         pods: context.informer(resources::pods()),
         expectations: Expectations::default(),
-        written: Written::default(),
+        written: ConsistencyStore::default(),
         released: RefCell::default(),
         backoff: RefCell::default(),
         finished: RefCell::default(),
-        orphans: Queue::new(&context.process),
+        orphans: WorkQueue::new(&context.process),
     });
     let c = me.clone();
-    me.jobs.all.on(move |change| c.job_changed(change));
+    me.jobs.all.add_handler(move |change| c.job_changed(change));
     let c = me.clone();
-    me.pods.on(move |change| c.pod_changed(change));
+    me.pods.add_handler(move |change| c.pod_changed(change));
     let informers = vec![me.jobs.all.clone(), me.pods.clone()];
     spawn(context, "job-controller", informers, |_, api| async move {
         let control = PodControl { events: CoreRecorder::new(&api, "job-controller", ""), api };
@@ -145,13 +146,13 @@ impl Controller {
     }
 
     /// Unless a Job that is not finished owns the Pod now.
-    async fn release_orphan(&self, api: &Api, key: &str) -> Result<(), Fault> {
+    async fn release_orphan(&self, api: &Client, key: &str) -> Result<(), RequestError> {
         let Some(pod) = self.pods.get(key) else { return Ok(()) };
         if self.jobs.of(&pod).is_some_and(|j| outcome(&j).is_none()) {
             return Ok(());
         }
         match release(api, &pod).await {
-            Err(f) if !f.not_found() => Err(f),
+            Err(f) if !f.is_not_found() => Err(f),
             _ => Ok(()),
         }
     }
@@ -163,7 +164,7 @@ impl Controller {
         self.backoff.borrow_mut().remove(key);
     }
 
-    async fn sync(&self, control: &PodControl, key: &str) -> Result<(), Fault> {
+    async fn sync(&self, control: &PodControl, key: &str) -> Result<(), RequestError> {
         self.written.seen(key)?;
         let Some(job) = self.jobs.all.get(key) else {
             self.forget(key);
@@ -183,6 +184,6 @@ impl Controller {
         if self.finished.borrow().contains(&uid) {
             return Ok(());
         }
-        look::Look::new(self, control, key, &job).await?.run().await
+        sync_job::Reconciler::new(self, control, key, &job).await?.run().await
     }
 }

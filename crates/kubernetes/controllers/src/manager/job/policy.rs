@@ -1,4 +1,4 @@
-//! What a failed Pod means for its Job (`pod_failure_policy.go`), and when enough have succeeded (`success_policy.go`).
+//! Pod failure policies and success policies (`pod_failure_policy.go`, `success_policy.go`).
 
 use super::indexes::Indexes;
 use apimachinery::json::Json;

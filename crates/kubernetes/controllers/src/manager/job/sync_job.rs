@@ -1,16 +1,16 @@
-//! One look at one Job (`syncJob`): how many Pods run, succeeded and failed, whether that ends it, and if not, what is next.
+//! `syncJob`: counts a Job's Pods, decides whether it has finished, and otherwise creates or deletes Pods.
 
 use super::backoff::Backoff;
 use super::indexes::{Indexes, annotation, index};
 use super::policy::{self, judge};
 use super::{Controller, TRACKING, tracked};
-use crate::manager::claim::Owner;
+use crate::manager::controller_ref::Owner;
 use crate::manager::pods::{
     PodControl, active, condition, controller_of, deleting, ready_since, seconds, terminal,
 };
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
-use kube_client::{Fault, now_text, object, reference, resources, split_key};
+use kube_client::{RequestError, now_text, object, reference, resources, split_key};
 use sim::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -18,8 +18,8 @@ use std::rc::Rc;
 pub(super) const FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
 pub(super) const IGNORED_FAILURES: &str = "batch.kubernetes.io/job-index-ignored-failure-count";
 
-/// What is known about a Job, and its object with the status as it will be.
-pub(super) struct Look<'a> {
+/// The state of one Job sync.
+pub(super) struct Reconciler<'a> {
     pub me: &'a Controller,
     pub control: &'a PodControl,
     pub key: &'a str,
@@ -35,7 +35,7 @@ pub(super) struct Look<'a> {
     /// Pods that the status counts by their uids: succeeded and failed.
     pub uncounted: [BTreeSet<String>; 2],
     pub backoff: Backoff,
-    /// Succeeded indexes before this look, and now.
+    /// Succeeded indexes before and after this sync.
     pub done: [Indexes; 2],
     /// Failed indexes, with a limit for each of them.
     pub failed_indexes: Option<Indexes>,
@@ -63,14 +63,14 @@ fn holds<'a>(job: &'a Json, kind: &str) -> Option<&'a Json> {
     condition(job, kind).filter(|c| c.str_at("status") == "True")
 }
 
-impl<'a> Look<'a> {
+impl<'a> Reconciler<'a> {
     pub async fn new(
         me: &'a Controller,
         control: &'a PodControl,
         key: &'a str,
         job: &Json,
-    ) -> Result<Look<'a>, Fault> {
-        let selector = Selector::from_json(job.at("spec.selector")).map_err(|message| Fault {
+    ) -> Result<Reconciler<'a>, RequestError> {
+        let selector = Selector::from_json(job.at("spec.selector")).map_err(|message| RequestError {
             code: 0,
             reason: String::new(),
             message,
@@ -89,7 +89,7 @@ impl<'a> Look<'a> {
         if job.at("status.uncountedTerminatedPods").is_none() {
             job.set_at("status.uncountedTerminatedPods", Json::obj());
         }
-        let mut look = Look {
+        let mut reconciler = Reconciler {
             me,
             control,
             key,
@@ -108,13 +108,14 @@ impl<'a> Look<'a> {
             job,
             pods,
         };
-        let succeeded = look.news(0, |p| p.str_at("status.phase") == "Succeeded");
-        let failed = look.news(1, |p| look.pod_failed(p));
-        let counting = count(failed.iter().filter(|p| judge(&look.job, p).counts).count());
-        look.succeeded = look.status("succeeded") + count(succeeded.len() + look.uncounted[0].len());
-        look.failed = look.status("failed") + counting + count(look.uncounted[1].len());
-        look.backoff = look.backoff.with(&succeeded, &failed);
-        Ok(look)
+        let succeeded = reconciler.news(0, |p| p.str_at("status.phase") == "Succeeded");
+        let failed = reconciler.news(1, |p| reconciler.pod_failed(p));
+        let counting = count(failed.iter().filter(|p| judge(&reconciler.job, p).counts).count());
+        reconciler.succeeded =
+            reconciler.status("succeeded") + count(succeeded.len() + reconciler.uncounted[0].len());
+        reconciler.failed = reconciler.status("failed") + counting + count(reconciler.uncounted[1].len());
+        reconciler.backoff = reconciler.backoff.with(&succeeded, &failed);
+        Ok(reconciler)
     }
 
     pub fn status(&self, field: &str) -> i64 {
@@ -157,7 +158,7 @@ impl<'a> Look<'a> {
         tracked(pod) && !self.released.contains(uid(pod))
     }
 
-    /// Pods that ended since the last look.
+    /// Returns the Pods that finished since the last sync.
     fn news(&self, list: usize, holds: impl Fn(&Json) -> bool) -> Vec<Rc<Json>> {
         let valid = |p: &&Rc<Json>| {
             let has_index = !self.indexed() || self.index(p).is_some();
@@ -205,7 +206,7 @@ impl<'a> Look<'a> {
         Some(self.condition("FailureTarget", "True", reason, message))
     }
 
-    /// What was decided before, or a Pod that the failure policy does not forgive, or too many failures, or too long a time.
+    /// Determines the finishing condition from the status, failure policy, backoff limit and deadline.
     fn judge(&self) -> Option<Json> {
         if let Some(met) = holds(&self.job, "SuccessCriteriaMet") {
             return Some(met.clone());
@@ -300,7 +301,7 @@ impl<'a> Look<'a> {
         self.kept = kept;
     }
 
-    pub async fn run(mut self) -> Result<(), Fault> {
+    pub async fn run(mut self) -> Result<(), RequestError> {
         let in_time = self.me.expectations.satisfied(self.control.api.sim(), self.key);
         if self.job.at("status.startTime").is_none() && !self.suspended() {
             self.job.set_at("status.startTime", self.now());

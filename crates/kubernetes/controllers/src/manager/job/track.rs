@@ -1,22 +1,22 @@
-//! Every Pod that ended is counted exactly once (`trackJobStatusAndRemoveFinalizers`): its uid goes into the status, then its
-//! finalizer goes, then the counter goes up and the uid out. Only then can the Job be finished.
+//! Counts each finished Pod exactly once (`trackJobStatusAndRemoveFinalizers`): record its UID in the status,
+//! remove its finalizer, then replace the UID with a counter increment.
 
 use super::indexes::index;
-use super::look::{Look, count, uid};
 use super::policy::judge;
 use super::release;
+use super::sync_job::{Reconciler, count, uid};
 use crate::manager::pods::deleting;
 use apimachinery::json::Json;
 use futures::future::join_all;
-use kube_client::Fault;
+use kube_client::RequestError;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// So many Pods are counted in one look.
+/// Maximum number of Pods counted per sync.
 const MAX_UNCOUNTED: usize = 500;
 const LISTS: [&str; 2] = ["succeeded", "failed"];
 
-impl Look<'_> {
+impl Reconciler<'_> {
     fn uncounted(&self, list: usize) -> Vec<Json> {
         self.job.items_at(&format!("status.uncountedTerminatedPods.{}", LISTS[list])).to_vec()
     }
@@ -56,13 +56,13 @@ impl Look<'_> {
             || failed && index(pod).is_none_or(|i| self.kept.get(&i).is_none_or(|k| uid(k) != uid(pod)))
     }
 
-    async fn flush(&mut self) -> Result<(), Fault> {
+    async fn flush(&mut self) -> Result<(), RequestError> {
         self.job = self.control.api.update(&self.me.jobs.resource, &self.job, "status").await?;
         self.me.written.wrote(self.key, &self.me.jobs.all, &self.job);
         Ok(())
     }
 
-    pub(super) async fn track(&mut self, mut changed: bool) -> Result<(), Fault> {
+    pub(super) async fn track(&mut self, mut changed: bool) -> Result<(), RequestError> {
         if self.indexed() {
             self.pods.sort_by_key(|p| index(p).unwrap_or(-1));
         }
@@ -129,7 +129,7 @@ impl Look<'_> {
             self.flush().await?;
         }
         if let Some(end) = end {
-            self.tell_end(&end);
+            self.record_finished(&end);
         }
         Ok(())
     }
@@ -170,7 +170,11 @@ impl Look<'_> {
         self.job.items_at("status.conditions").iter().all(|o| o.str_at("type") != kind) && self.put(c)
     }
 
-    async fn release(&self, pods: &[Rc<Json>], with_finalizer: &mut BTreeSet<String>) -> Result<(), Fault> {
+    async fn release(
+        &self,
+        pods: &[Rc<Json>],
+        with_finalizer: &mut BTreeSet<String>,
+    ) -> Result<(), RequestError> {
         if pods.is_empty() {
             return Ok(());
         }
@@ -185,7 +189,7 @@ impl Look<'_> {
                 open.remove(uid(pod));
             }
             match done {
-                Err(f) if !f.not_found() => failed = Err(f),
+                Err(f) if !f.is_not_found() => failed = Err(f),
                 _ => {
                     with_finalizer.remove(uid(pod));
                 }
@@ -199,7 +203,7 @@ impl Look<'_> {
         self.terminating <= 0 && self.uncounted(0).is_empty() && self.uncounted(1).is_empty()
     }
 
-    fn tell_end(&self, end: &Json) {
+    fn record_finished(&self, end: &Json) {
         self.me.finished.borrow_mut().insert(uid(&self.job).to_owned());
         if end.str_at("type") != "Complete" {
             return self.event(false, end.str_at("reason"), end.str_at("message"));

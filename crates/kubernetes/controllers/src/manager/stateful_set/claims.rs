@@ -1,11 +1,10 @@
-//! The PersistentVolumeClaims of a StatefulSet's Pods: one of each template for each Pod, which stay when the Pod goes unless
-//! the set's retention policy says otherwise.
+//! Creates a StatefulSet's PersistentVolumeClaims and applies its retention policy.
 
 use super::identity::{in_range, ordinal};
 use super::update::Update;
 use crate::manager::pods::deleting;
 use apimachinery::json::{Json, Map};
-use kube_client::{Fault, Resource, owner_reference, resources};
+use kube_client::{RequestError, Resource, owner_reference, resources};
 
 const RETENTION: &str = "spec.persistentVolumeClaimRetentionPolicy";
 
@@ -42,7 +41,7 @@ fn deletes(set: &Json, when: &str) -> bool {
     set.str_at(&format!("{RETENTION}.{when}")) == "Delete"
 }
 
-/// What a claim's owners say and should say.
+/// The result of checking a claim's owner references.
 struct Owned {
     /// The owners that it should have, if it has others.
     change: Option<Vec<Json>>,
@@ -102,8 +101,8 @@ impl Update<'_> {
             })
     }
 
-    /// Gives the Pod's claims the owners that the policy asks for.
-    pub(super) async fn own_claims(&self, pod: &Json) -> Result<(), Fault> {
+    /// Sets the owner references that the retention policy requires.
+    pub(super) async fn own_claims(&self, pod: &Json) -> Result<(), RequestError> {
         for claim in self.claims_of(pod).collect::<Vec<_>>() {
             let Owned { change, conflict } = owners(&claim, self.set, pod, self.resource());
             if conflict {
@@ -124,7 +123,7 @@ impl Update<'_> {
     }
 
     /// Makes the Pod's claims that are missing.
-    pub(super) async fn make_claims(&self, pod: &Json) -> Result<(), Fault> {
+    pub(super) async fn make_claims(&self, pod: &Json) -> Result<(), RequestError> {
         let namespace = self.set.str_at("metadata.namespace");
         let mut wrong = Vec::new();
         let templates = self.set.items_at("spec.volumeClaimTemplates");
@@ -148,7 +147,7 @@ impl Update<'_> {
                             self.event(true, "SuccessfulCreate", &text);
                         }
                         Err(f) => {
-                            if !f.exists() {
+                            if !f.is_already_exists() {
                                 let text = format!(
                                     "Create {who} for Pod {pod_name} in StatefulSet {set_name} failed error: {f}"
                                 );
@@ -165,6 +164,6 @@ impl Update<'_> {
             [one] => one.clone(),
             many => format!("[{}]", many.join(", ")),
         };
-        Err(Fault::unanswered(message))
+        Err(RequestError::client_side(message))
     }
 }

@@ -1,4 +1,4 @@
-//! Who a Pod of a StatefulSet is: its name, its number, its labels and its volumes, which a replacement gets again.
+//! The stable identity of a StatefulSet Pod: name, ordinal, labels and volumes.
 
 use super::claims;
 use crate::manager::history::REVISION_LABEL;

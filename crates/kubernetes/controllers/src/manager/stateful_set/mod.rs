@@ -1,19 +1,18 @@
-//! A StatefulSet has Pods with names and volumes of their own, which come and go one after the other
-//! (`pkg/controller/statefulset`).
+//! The StatefulSet controller (`pkg/controller/statefulset`).
 
 mod claims;
 mod identity;
 mod revisions;
 mod update;
 
-use super::claim::Owner;
+use super::consistency::ConsistencyStore;
+use super::controller_ref::Owner;
 use super::owners::Owners;
 use super::pods::{controller_of, ready_since};
-use super::written::Written;
 use super::{Context, spawn};
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
-use kube_client::{Api, Change, CoreRecorder, Fault, Informer, key_of, resources, split_key};
+use kube_client::{Change, Client, CoreRecorder, Informer, RequestError, key_of, resources, split_key};
 use sim::Duration;
 use std::rc::Rc;
 
@@ -22,7 +21,7 @@ struct Controller {
     pods: Rc<Informer>,
     claims: Rc<Informer>,
     revisions: Rc<Informer>,
-    written: Written,
+    written: ConsistencyStore,
 }
 
 pub(super) fn start(context: &Rc<Context>) {
@@ -31,12 +30,12 @@ pub(super) fn start(context: &Rc<Context>) {
         pods: context.informer(resources::pods()),
         claims: context.informer(resources::claims()),
         revisions: context.informer(resources::controller_revisions()),
-        written: Written::default(),
+        written: ConsistencyStore::default(),
     });
     let queue = me.sets.queue.clone();
-    me.sets.all.on(move |change| queue.add(&key_of(change.object())));
+    me.sets.all.add_handler(move |change| queue.add(&key_of(change.object())));
     let c = me.clone();
-    me.pods.on(move |change| {
+    me.pods.add_handler(move |change| {
         let Some(set) = c.sets.wake(change) else { return };
         let wait = set.int_at("spec.minReadySeconds").unwrap_or(0);
         if let Change::Updated(old, pod) = change
@@ -61,7 +60,7 @@ pub(super) fn start(context: &Rc<Context>) {
 }
 
 impl Controller {
-    async fn sync(&self, api: &Api, events: &CoreRecorder, key: &str) -> Result<(), Fault> {
+    async fn sync(&self, api: &Client, events: &CoreRecorder, key: &str) -> Result<(), RequestError> {
         self.written.seen(key)?;
         let Some(set) = self.sets.all.get(key) else {
             self.written.forget(key);

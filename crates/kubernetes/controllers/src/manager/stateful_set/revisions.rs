@@ -1,15 +1,14 @@
-//! The revisions of a StatefulSet: which one its Pods are of, which one they are to become, and how many old ones stay.
+//! The current revision, update revision and history of a StatefulSet.
 
 use super::identity::revision;
 use super::update::Update;
 use crate::manager::history;
 use apimachinery::json::Json;
-use kube_client::{Fault, resources};
+use kube_client::{RequestError, resources};
 use std::rc::Rc;
 
 const HASH: &str = "controller.kubernetes.io/hash";
 
-/// The revisions that a look at a StatefulSet is about.
 pub(super) struct Revisions {
     pub current: Rc<Json>,
     pub update: Rc<Json>,
@@ -18,7 +17,7 @@ pub(super) struct Revisions {
 
 impl Update<'_> {
     /// Finds or makes the revision of the set's template (`getStatefulSetRevisions`). They are sorted.
-    pub(super) async fn revisions(&self, all: &[Rc<Json>]) -> Result<Revisions, Fault> {
+    pub(super) async fn revisions(&self, all: &[Rc<Json>]) -> Result<Revisions, RequestError> {
         let mut collisions = self.set.int_at("status.collisionCount").unwrap_or(0);
         let data = history::data(self.set);
         let next = all.last().map_or(1, |r| history::number(r) + 1);
@@ -34,7 +33,12 @@ impl Update<'_> {
         Ok(Revisions { current, update, collisions })
     }
 
-    async fn snapshot(&self, data: Json, number: i64, collisions: &mut i64) -> Result<Rc<Json>, Fault> {
+    async fn snapshot(
+        &self,
+        data: Json,
+        number: i64,
+        collisions: &mut i64,
+    ) -> Result<Rc<Json>, RequestError> {
         let resource = resources::controller_revisions();
         let namespace = self.set.str_at("metadata.namespace");
         let label = history::hash(&data, *collisions);
@@ -43,7 +47,7 @@ impl Update<'_> {
             let mut new = history::revision(self.set, self.resource(), number, HASH, &label, data.clone());
             new.set_at("metadata.name", history::name(self.set, &hash));
             match self.api.create(&resource, namespace, &new).await {
-                Err(f) if f.exists() => {
+                Err(f) if f.is_already_exists() => {
                     let there = self.api.get(&resource, namespace, new.str_at("metadata.name")).await?;
                     if there.get("data") == Some(&data) {
                         return Ok(Rc::new(there));
@@ -61,7 +65,7 @@ impl Update<'_> {
         all: &[Rc<Json>],
         live: &Revisions,
         pods: &[Rc<Json>],
-    ) -> Result<(), Fault> {
+    ) -> Result<(), RequestError> {
         let name = |r: &Json| r.str_at("metadata.name").to_owned();
         let used = [name(&live.current), name(&live.update)];
         let old: Vec<&Rc<Json>> = all
@@ -73,7 +77,7 @@ impl Update<'_> {
         for r in &old[..old.len().saturating_sub(limit)] {
             let resource = resources::controller_revisions();
             match self.api.delete(&resource, r.str_at("metadata.namespace"), &name(r), Json::Null).await {
-                Err(f) if !f.not_found() => return Err(f),
+                Err(f) if !f.is_not_found() => return Err(f),
                 _ => {}
             }
         }

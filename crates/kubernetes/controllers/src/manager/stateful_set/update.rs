@@ -1,5 +1,5 @@
-//! One look at one StatefulSet (`stateful_set_control.go`): the first thing that is missing is made, and unless Pods may come
-//! and go in parallel, that is all until it is ready.
+//! One StatefulSet sync (`stateful_set_control.go`). With `OrderedReady`, it stops at the first Pod that is
+//! not ready.
 
 use super::Controller;
 use super::identity::{self, in_range, ordinal, revision, start, wanted};
@@ -7,7 +7,9 @@ use super::revisions::Revisions;
 use crate::manager::history;
 use crate::manager::pods::{available, deleting, ready_since};
 use apimachinery::json::Json;
-use kube_client::{Api, CoreRecorder, Fault, Informer, Resource, key_of, object, reference, resources};
+use kube_client::{
+    Client, CoreRecorder, Informer, RequestError, Resource, key_of, object, reference, resources,
+};
 use std::rc::Rc;
 
 /// A status that lost a race is written again so often.
@@ -15,7 +17,7 @@ const STATUS_RETRIES: u32 = 5;
 
 pub(super) struct Update<'a> {
     pub me: &'a Controller,
-    pub api: &'a Api,
+    pub api: &'a Client,
     pub events: &'a CoreRecorder,
     pub set: &'a Json,
     /// Nanoseconds since 1970.
@@ -40,13 +42,13 @@ impl Update<'_> {
         self.events.event(about, normal, reason, message);
     }
 
-    /// The next look waits until the informer has seen this.
-    pub(super) fn wrote(&self, informer: &Rc<Informer>, answer: &Json) {
-        self.me.written.wrote(&key_of(self.set), informer, answer);
+    /// Makes the next sync wait until the informer has observed this write.
+    pub(super) fn wrote(&self, informer: &Rc<Informer>, response: &Json) {
+        self.me.written.wrote(&key_of(self.set), informer, response);
     }
 
-    /// Tells of what was done to a Pod, or why it was not (`recordPodEvent`).
-    fn tell(&self, verb: &str, pod: &Json, failed: Option<&Fault>) {
+    /// Records the outcome of a Pod operation (`recordPodEvent`).
+    fn record_event(&self, verb: &str, pod: &Json, failed: Option<&RequestError>) {
         let (pod, set) = (pod.str_at("metadata.name"), self.set.str_at("metadata.name"));
         match failed {
             None => {
@@ -65,7 +67,7 @@ impl Update<'_> {
     }
 
     /// Does what is next, and gives the status that it wrote.
-    pub(super) async fn run(&self, all: Vec<Rc<Json>>, pods: &[Rc<Json>]) -> Result<Json, Fault> {
+    pub(super) async fn run(&self, all: Vec<Rc<Json>>, pods: &[Rc<Json>]) -> Result<Json, RequestError> {
         let revisions = self.revisions(&all).await?;
         let mut status = Json::Null;
         let mut done = self.step(&revisions, pods, &mut status).await;
@@ -112,7 +114,12 @@ impl Update<'_> {
     }
 
     /// `updateStatefulSet`
-    async fn step(&self, revisions: &Revisions, pods: &[Rc<Json>], status: &mut Json) -> Result<(), Fault> {
+    async fn step(
+        &self,
+        revisions: &Revisions,
+        pods: &[Rc<Json>],
+        status: &mut Json,
+    ) -> Result<(), RequestError> {
         let set = self.set;
         *status = self.count(pods, revisions);
         let replicas: Vec<Rc<Json>> = (start(set)..start(set) + wanted(set))
@@ -179,37 +186,37 @@ impl Update<'_> {
         Ok(())
     }
 
-    async fn delete(&self, pod: &Json) -> Result<(), Fault> {
+    async fn delete(&self, pod: &Json) -> Result<(), RequestError> {
         let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
         let done = match self.api.delete(&resources::pods(), ns, name, Json::Null).await {
-            Err(f) if !f.not_found() => Err(f),
+            Err(f) if !f.is_not_found() => Err(f),
             _ => Ok(()),
         };
-        self.tell("Delete", pod, done.as_ref().err());
+        self.record_event("Delete", pod, done.as_ref().err());
         done
     }
 
-    async fn create(&self, pod: &Json) -> Result<(), Fault> {
+    async fn create(&self, pod: &Json) -> Result<(), RequestError> {
         if let Err(f) = self.make_claims(pod).await {
-            self.tell("Create", pod, Some(&f));
+            self.record_event("Create", pod, Some(&f));
             return Err(f);
         }
         let made = self.api.create(&resources::pods(), pod.str_at("metadata.namespace"), pod).await;
         match &made {
-            Err(f) if f.exists() => return Err(f.clone()),
+            Err(f) if f.is_already_exists() => return Err(f.clone()),
             Ok(pod) => self.wrote(&self.me.pods, pod),
             Err(_) => {}
         }
         if let Err(f) = self.own_claims(pod).await {
-            self.tell("Update", pod, Some(&f));
+            self.record_event("Update", pod, Some(&f));
             return Err(f);
         }
-        self.tell("Create", pod, made.as_ref().err());
+        self.record_event("Create", pod, made.as_ref().err());
         made.map(|_| ())
     }
 
     /// One Pod that the set wants (`processReplica`); whether those after it have to wait.
-    async fn replica(&self, pod: &Rc<Json>, ordered: bool) -> Result<bool, Fault> {
+    async fn replica(&self, pod: &Rc<Json>, ordered: bool) -> Result<bool, RequestError> {
         if matches!(pod.str_at("status.phase"), "Failed" | "Succeeded") {
             if !deleting(pod) {
                 self.delete(pod).await?;
@@ -243,13 +250,13 @@ impl Update<'_> {
             self.api.update(&resources::pods(), &copy, "").await
         };
         let updated = updated.await;
-        self.tell("Update", pod, updated.as_ref().err());
+        self.record_event("Update", pod, updated.as_ref().err());
         self.wrote(&self.me.pods, &updated?);
         Ok(false)
     }
 
     /// Writes a status whose counts changed; with all Pods new and ready, the update's revision is the current one.
-    async fn write_status(&self, status: &mut Json) -> Result<(), Fault> {
+    async fn write_status(&self, status: &mut Json) -> Result<(), RequestError> {
         let at = |s: &Json, f: &str| s.int_at(f).unwrap_or(0);
         let all = |f: &str| at(status, f) == wanted(self.set);
         let rolling = self.set.str_at("spec.updateStrategy.type") == "RollingUpdate";
@@ -275,7 +282,7 @@ impl Update<'_> {
                     self.wrote(&self.me.sets.all, &set);
                     return Ok(());
                 }
-                Err(f) if f.conflict() && tries < STATUS_RETRIES => {
+                Err(f) if f.is_conflict() && tries < STATUS_RETRIES => {
                     tries += 1;
                     set = self.me.sets.all.get(&key_of(self.set)).map_or(set, |s| (*s).clone());
                 }

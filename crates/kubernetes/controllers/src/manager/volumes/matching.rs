@@ -1,4 +1,4 @@
-//! Which volume fits a claim (`storage/volume/pv_helpers.go`).
+//! Matches PersistentVolumes to claims (`storage/volume/pv_helpers.go`).
 
 use crate::manager::pods::{deleting, strings};
 use apimachinery::json::Json;

@@ -1,24 +1,24 @@
-//! PersistentVolumes and the claims to them: the binder (`pkg/controller/volume/persistentvolume`) gives each claim the smallest
-//! volume that fits and says why there is none; the protections (`pvcprotection`, `pvprotection`) keep both while they are used.
+//! The PersistentVolume binder and the PV and PVC protection controllers (`pkg/controller/volume`).
 //!
-//! Not modelled here: provisioners, so claims to their classes wait with an event; deletion and recycling of released volumes;
-//! binding that waits for a Pod.
+//! Not modelled here: dynamic provisioning, deleting or recycling released volumes, and
+//! `WaitForFirstConsumer` binding.
 
-mod fit;
-mod protect;
+mod matching;
+mod protection;
 
-use super::written::Written;
+use super::consistency::ConsistencyStore;
 use super::{Context, spawn};
 use apimachinery::json::Json;
 use kube_client::{
-    Api, Change, CoreRecorder, Fault, Informer, Queue, Resource, key_of, reference, resources, split_key,
+    Change, Client, CoreRecorder, Informer, RequestError, Resource, WorkQueue, key_of, reference, resources,
+    split_key,
 };
 use sim::Duration;
 use std::rc::Rc;
 
-/// Claims without a volume are looked at again after this; a new volume does not wake them.
+/// Resync period for unbound claims. A new volume does not requeue them.
 const RESYNC: Duration = Duration::from_secs(15);
-/// How long a new volume takes to be available: a claim from the same file is looked at before that.
+/// Delay before a new volume is Available, so a claim from the same manifest is synced first.
 const SETTLE: Duration = Duration::from_millis(15);
 const COMPLETED: &str = "metadata.annotations[\"pv.kubernetes.io/bind-completed\"]";
 const BY_CONTROLLER: &str = "metadata.annotations[\"pv.kubernetes.io/bound-by-controller\"]";
@@ -33,27 +33,27 @@ struct Binder {
     volumes: Rc<Informer>,
     classes: Rc<Informer>,
     /// Claims by namespace and name, volumes by their name: each kind has a worker of its own.
-    queues: [Queue; 2],
-    written: Written,
+    queues: [WorkQueue; 2],
+    written: ConsistencyStore,
 }
 
 impl Binder {
-    fn queue(&self, key: &str) -> &Queue {
+    fn queue(&self, key: &str) -> &WorkQueue {
         &self.queues[usize::from(key.contains('/'))]
     }
 }
 
 pub(super) fn start(context: &Rc<Context>) {
-    protect::start(context);
+    protection::start(context);
     let me = Rc::new(Binder {
         claims: context.informer(resources::claims()),
         volumes: context.informer(resources::volumes()),
         classes: context.informer(resources::storage_classes()),
-        queues: [Queue::new(&context.process), Queue::new(&context.process)],
-        written: Written::default(),
+        queues: [WorkQueue::new(&context.process), WorkQueue::new(&context.process)],
+        written: ConsistencyStore::default(),
     });
     let c = me.clone();
-    me.claims.on(move |change| {
+    me.claims.add_handler(move |change| {
         let claim = change.object();
         match change {
             Change::Deleted(_) if !claim.str_at("spec.volumeName").is_empty() => {
@@ -64,7 +64,7 @@ pub(super) fn start(context: &Rc<Context>) {
         }
     });
     let [volumes, claims] = me.queues.clone();
-    me.volumes.on(move |change| {
+    me.volumes.add_handler(move |change| {
         let volume = change.object();
         if !matches!(change, Change::Deleted(_)) {
             volumes.add(volume.str_at("metadata.name"));
@@ -75,12 +75,12 @@ pub(super) fn start(context: &Rc<Context>) {
     let informers = vec![me.claims.clone(), me.volumes.clone(), me.classes.clone()];
     spawn(context, "persistent-volume-binder", informers, |_, api| async move {
         let events = CoreRecorder::new(&api, "persistentvolume-controller", "");
-        let work = |queue: Queue, owner: &'static str| {
+        let work = |queue: WorkQueue, owner: &'static str| {
             let (me, api, events) = (me.clone(), api.clone(), events.clone());
             async move {
                 let sync = |key: String| {
                     let (me, api, events) = (me.clone(), api.clone(), events.clone());
-                    async move { Look { me: &me, api: &api, events: &events, owner }.sync(&key).await }
+                    async move { Reconciler { me: &me, api: &api, events: &events, owner }.sync(&key).await }
                 };
                 queue.work(sync).await;
             }
@@ -95,15 +95,15 @@ fn owner_key(volume: &Json) -> String {
     format!("{}/{}", volume.str_at("spec.claimRef.namespace"), volume.str_at("spec.claimRef.name"))
 }
 
-struct Look<'a> {
+struct Reconciler<'a> {
     me: &'a Binder,
-    api: &'a Api,
+    api: &'a Client,
     events: &'a CoreRecorder,
     /// Whose worker this is: it waits for its own writes only.
     owner: &'static str,
 }
 
-impl Look<'_> {
+impl Reconciler<'_> {
     fn event(&self, about: &Json, normal: bool, reason: &str, message: &str) {
         let kind = if about.str_at("metadata.namespace").is_empty() {
             resources::volumes()
@@ -113,14 +113,14 @@ impl Look<'_> {
         self.events.event(reference(about, "v1", &kind.kind), normal, reason, message);
     }
 
-    async fn write(&self, resource: Resource, object: &Json, sub: &str) -> Result<Json, Fault> {
-        let answer = self.api.update(&resource, object, sub).await?;
+    async fn write(&self, resource: Resource, object: &Json, sub: &str) -> Result<Json, RequestError> {
+        let response = self.api.update(&resource, object, sub).await?;
         let informer = if resource.namespaced { &self.me.claims } else { &self.me.volumes };
-        self.me.written.wrote(self.owner, informer, &answer);
-        Ok(answer)
+        self.me.written.wrote(self.owner, informer, &response);
+        Ok(response)
     }
 
-    async fn sync(&self, key: &str) -> Result<(), Fault> {
+    async fn sync(&self, key: &str) -> Result<(), RequestError> {
         self.me.written.seen(self.owner)?;
         if !key.contains('/') {
             return match self.me.volumes.get(key) {
@@ -132,7 +132,7 @@ impl Look<'_> {
         if claim.str_at(COMPLETED).is_empty() { self.unbound(&claim).await } else { self.bound(&claim).await }
     }
 
-    async fn volume_phase(&self, volume: &Json, phase: &str) -> Result<Json, Fault> {
+    async fn volume_phase(&self, volume: &Json, phase: &str) -> Result<Json, RequestError> {
         if volume.str_at("status.phase") == phase {
             return Ok(volume.clone());
         }
@@ -141,7 +141,7 @@ impl Look<'_> {
         self.write(resources::volumes(), &new, "status").await
     }
 
-    async fn volume(&self, volume: &Json) -> Result<(), Fault> {
+    async fn volume(&self, volume: &Json) -> Result<(), RequestError> {
         let uid = volume.str_at("spec.claimRef.uid");
         if uid.is_empty() {
             if matches!(volume.str_at("status.phase"), "" | "Pending") {
@@ -156,7 +156,7 @@ impl Look<'_> {
             let (ns, name) = split_key(&key);
             claim = match self.api.get(&resources::claims(), ns, name).await {
                 Ok(c) => Some(Rc::new(c)).filter(|c| c.str_at("metadata.uid") == uid),
-                Err(f) if f.not_found() => None,
+                Err(f) if f.is_not_found() => None,
                 Err(f) => return Err(f),
             };
         }
@@ -194,10 +194,10 @@ impl Look<'_> {
         Ok(())
     }
 
-    async fn bound(&self, claim: &Json) -> Result<(), Fault> {
+    async fn bound(&self, claim: &Json) -> Result<(), RequestError> {
         let volume = self.me.volumes.get(claim.str_at("spec.volumeName"));
         match volume {
-            Some(v) if v.at("spec.claimRef").is_none() || fit::belongs(&v, claim) => {
+            Some(v) if v.at("spec.claimRef").is_none() || matching::belongs(&v, claim) => {
                 self.bind(&v, claim).await
             }
             other => {
@@ -218,14 +218,14 @@ impl Look<'_> {
         }
     }
 
-    async fn unbound(&self, claim: &Json) -> Result<(), Fault> {
-        let class = fit::class(claim);
+    async fn unbound(&self, claim: &Json) -> Result<(), RequestError> {
+        let class = matching::class(claim);
         let wanted = claim.str_at("spec.volumeName");
         let (normal, reason, message) = if wanted.is_empty() {
             let definition = self.me.classes.get(class);
             let waits =
                 definition.as_ref().is_some_and(|c| c.str_at("volumeBindingMode") == "WaitForFirstConsumer");
-            if let Some(volume) = fit::best(&self.me.volumes.list(), claim, waits) {
+            if let Some(volume) = matching::best(&self.me.volumes.list(), claim, waits) {
                 return self.bind(&volume, claim).await;
             }
             let provisioner = definition.as_ref().map_or("", |c| c.str_at("provisioner"));
@@ -260,11 +260,11 @@ impl Look<'_> {
                 return Ok(());
             };
             let free = volume.at("spec.claimRef").is_none();
-            match fit::mismatch(&volume, claim).filter(|_| free) {
+            match matching::mismatch(&volume, claim).filter(|_| free) {
                 Some(why) => {
                     (false, "VolumeMismatch", format!("Cannot bind to requested volume {wanted:?}: {why}"))
                 }
-                None if free || fit::belongs(&volume, claim) => return self.bind(&volume, claim).await,
+                None if free || matching::belongs(&volume, claim) => return self.bind(&volume, claim).await,
                 None => {
                     (false, "FailedBinding", format!("volume {wanted:?} already bound to a different claim."))
                 }
@@ -276,7 +276,7 @@ impl Look<'_> {
     }
 
     /// By this annotation a provisioner knows its claims.
-    async fn name_provisioner(&self, claim: &Json, provisioner: &str) -> Result<(), Fault> {
+    async fn name_provisioner(&self, claim: &Json, provisioner: &str) -> Result<(), RequestError> {
         if PROVISIONER.iter().all(|path| claim.str_at(path) == provisioner) {
             return Ok(());
         }
@@ -287,7 +287,12 @@ impl Look<'_> {
         self.write(resources::claims(), &new, "").await.map(|_| ())
     }
 
-    async fn claim_status(&self, claim: &Json, phase: &str, volume: Option<&Json>) -> Result<(), Fault> {
+    async fn claim_status(
+        &self,
+        claim: &Json,
+        phase: &str,
+        volume: Option<&Json>,
+    ) -> Result<(), RequestError> {
         let mut new = claim.clone();
         let of = |path: &str| volume.and_then(|v| v.at(path)).cloned().unwrap_or_default();
         if new.str_at("status.phase") != phase {
@@ -301,10 +306,10 @@ impl Look<'_> {
         Ok(())
     }
 
-    /// First the volume says whose it is, then the claim what it has.
-    async fn bind(&self, volume: &Json, claim: &Json) -> Result<(), Fault> {
+    /// Updates the volume's `claimRef`, then the claim.
+    async fn bind(&self, volume: &Json, claim: &Json) -> Result<(), RequestError> {
         let mut new = volume.clone();
-        if !fit::belongs(volume, claim) {
+        if !matching::belongs(volume, claim) {
             new.set_at(BY_CONTROLLER, "yes");
         }
         if volume.str_at("spec.claimRef.uid") != claim.str_at("metadata.uid") {

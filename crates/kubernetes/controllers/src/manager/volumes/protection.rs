@@ -3,7 +3,7 @@
 use crate::manager::pods::deleting;
 use crate::manager::{Context, spawn};
 use apimachinery::json::Json;
-use kube_client::{Api, Fault, Informer, Queue, Resource, key_of, resources, split_key};
+use kube_client::{Client, Informer, RequestError, Resource, WorkQueue, key_of, resources, split_key};
 use std::rc::Rc;
 
 const CLAIM: &str = "kubernetes.io/pvc-protection";
@@ -16,16 +16,16 @@ pub(super) fn start(context: &Rc<Context>) {
         (resources::volumes(), "pv-protection-controller", VOLUME),
     ] {
         let all = context.informer(resource);
-        let queue = Queue::new(&context.process);
+        let queue = WorkQueue::new(&context.process);
         let q = queue.clone();
-        all.on(move |change| {
+        all.add_handler(move |change| {
             if deleting(change.object()) {
                 q.add(&key_of(change.object()));
             }
         });
         if finalizer == CLAIM {
             let q = queue.clone();
-            pods.on(move |change| {
+            pods.add_handler(move |change| {
                 let pod = change.object();
                 for claim in claims(pod) {
                     q.add(&format!("{}/{claim}", pod.str_at("metadata.namespace")));
@@ -66,7 +66,7 @@ fn used(pods: &Informer, key: &str, o: &Json) -> bool {
     pods.list_in(namespace).iter().any(uses)
 }
 
-async fn release(api: &Api, resource: &Resource, o: &Json, finalizer: &str) -> Result<(), Fault> {
+async fn release(api: &Client, resource: &Resource, o: &Json, finalizer: &str) -> Result<(), RequestError> {
     let all = o.items_at("metadata.finalizers");
     let left: Vec<Json> = all.iter().filter(|f| f.as_str() != Some(finalizer)).cloned().collect();
     if left.len() == all.len() {
@@ -75,7 +75,7 @@ async fn release(api: &Api, resource: &Resource, o: &Json, finalizer: &str) -> R
     let mut free = o.clone();
     free.set_at("metadata.finalizers", left);
     match api.update(resource, &free, "").await {
-        Err(f) if !f.not_found() => Err(f),
+        Err(f) if !f.is_not_found() => Err(f),
         _ => Ok(()),
     }
 }
