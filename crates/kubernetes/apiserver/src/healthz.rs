@@ -42,7 +42,7 @@ const CHECKS: [(&str, bool); 30] = [
 ];
 
 /// How long readiness waits for watch caches to initialize.
-const STORAGE: Duration = Duration::from_secs(60);
+const STORAGE_READINESS_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Startup progress, which the control plane reports and the health endpoints read.
 pub struct Health {
@@ -82,11 +82,15 @@ impl Health {
             out.push(("etcd-readiness".to_owned(), etcd));
             out.push(("informer-sync".to_owned(), self.informers_synced()));
         }
-        let (synced, filled) = (etcd && self.startable(), etcd && self.registries.caches_ready());
+        let (synced, initialized) = (etcd && self.can_run_hooks(), etcd && self.registries.caches_ready());
         let hooks = self.hooks.borrow();
         for (name, hook) in &CHECKS {
-            let usual = if *name == "storage-readiness" { filled || self.runs_for(STORAGE) } else { synced };
-            let done = hooks.get(name).copied().unwrap_or(usual);
+            let default = if *name == "storage-readiness" {
+                initialized || self.has_run_for(STORAGE_READINESS_TIMEOUT)
+            } else {
+                synced
+            };
+            let done = hooks.get(name).copied().unwrap_or(default);
             out.push((if *hook { format!("poststarthook/{name}") } else { (*name).to_owned() }, done));
         }
         if ready {
@@ -113,11 +117,11 @@ impl Health {
     /// Returns whether the post-start hooks may run. After two seconds, only the caches that the server
     /// itself needs are awaited: others may never initialize, for example if their values cannot be
     /// decrypted.
-    pub(crate) fn startable(&self) -> bool {
-        self.registries.caches_ready() || self.runs_for(Duration::from_secs(2)) && self.informers_synced()
+    pub(crate) fn can_run_hooks(&self) -> bool {
+        self.registries.caches_ready() || self.has_run_for(Duration::from_secs(2)) && self.informers_synced()
     }
 
-    fn runs_for(&self, time: Duration) -> bool {
+    fn has_run_for(&self, time: Duration) -> bool {
         self.sim.now().since(self.started) >= time
     }
 }

@@ -135,8 +135,8 @@ impl Codec {
     }
 }
 
-fn missing(what: &str, data: &[u8]) -> String {
-    format!("Object '{what}' is missing in '{}'", String::from_utf8_lossy(data))
+fn missing(field: &str, data: &[u8]) -> String {
+    format!("Object '{field}' is missing in '{}'", String::from_utf8_lossy(data))
 }
 
 /// Parses JSON or YAML, falling back to base64-encoded JSON as written to etcd v2.

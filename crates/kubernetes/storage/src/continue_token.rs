@@ -25,7 +25,7 @@ const VERSION: &str = "meta.k8s.io/v1";
 
 /// Decodes a token for a list under `prefix`.
 pub fn decode(token: &str, prefix: &str) -> Result<ContinueToken, InvalidToken> {
-    let not_valid = |why: &str| InvalidToken(why.to_owned());
+    let not_valid = |reason: &str| InvalidToken(reason.to_owned());
     // Go's decoder ignores trailing bits.
     let lenient = base64::engine::GeneralPurposeConfig::new()
         .with_decode_allow_trailing_bits(true)
@@ -66,8 +66,8 @@ pub fn decode(token: &str, prefix: &str) -> Result<ContinueToken, InvalidToken> 
 }
 
 /// Encodes a token for the page that starts at `start_key`. Returns `None` unless the key is under `prefix`.
-pub fn encode(last_key: &str, prefix: &str, revision: i64) -> Option<String> {
-    let suffix = last_key.strip_prefix(prefix)?;
+pub fn encode(start_key: &str, prefix: &str, revision: i64) -> Option<String> {
+    let suffix = start_key.strip_prefix(prefix)?;
     if suffix.is_empty() {
         return None;
     }

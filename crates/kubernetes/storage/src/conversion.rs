@@ -24,12 +24,12 @@ pub fn to_version(s: Struct, to: &Gvk) -> Struct {
         ("apiextensions.k8s.io", "apiextensions.k8s.io", "CustomResourceDefinition") => {
             if to.version == "v1beta1" { crd_to_v1beta1(&s, to) } else { crd_to_v1(&s, to) }
         }
-        _ => renamed(s, to),
+        _ => convert_by_field_name(s, to),
     }
 }
 
 /// Converts between versions that use the same field names.
-fn renamed(s: Struct, to: &Gvk) -> Struct {
+fn convert_by_field_name(s: Struct, to: &Gvk) -> Struct {
     let Some(mut out) = Struct::of_kind(to) else { return s };
     if out.type_id() == s.type_id() {
         let mut s = s;

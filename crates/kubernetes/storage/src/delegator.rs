@@ -7,7 +7,7 @@
 //! | not older than N | the cache, once it has reached N | the same |
 //! | exactly N, or a continue token | | the cache if its ring buffer reaches back to N, otherwise etcd |
 
-use crate::cacher::{CacheList, CacheWatch, Cacher};
+use crate::cacher::{CacheListOptions, CacheWatch, Cacher};
 use crate::error::Operation;
 use crate::etcd3::{FilteredWatch, RangeOptions, ReadAt, Store};
 use crate::interface::{ListOptions, ListResult, WatchEvent, WatchOptions};
@@ -121,7 +121,7 @@ impl CacheDelegator {
             return Err(e);
         }
         let token_latest = range.from.as_ref().is_some_and(|t| t.revision < 0);
-        let mut list = CacheList {
+        let mut list = CacheListOptions {
             key: range.key.clone(),
             recursive: range.recursive,
             limit: if options.resource_version == "0" && range.from.is_none() { 0 } else { options.limit },
@@ -130,7 +130,7 @@ impl CacheDelegator {
                 .as_ref()
                 .map(|t| t.from_key.strip_prefix(&self.store.path_prefix).unwrap_or(&t.from_key).to_owned()),
             exact: None,
-            selectors: options.predicate.clone(),
+            predicate: options.predicate.clone(),
         };
         match range.at {
             ReadAt::Exact(_) if !range.recursive => return Ok(None),
@@ -142,7 +142,7 @@ impl CacheDelegator {
             }
             ReadAt::NotOlderThan(rv) => cacher.wait_until_fresh(ctx, rv).await?,
             ReadAt::Latest if options.resource_version == "0" && !token_latest => {}
-            ReadAt::Latest => match cacher.consistent(ctx).await {
+            ReadAt::Latest => match cacher.wait_until_consistent(ctx).await {
                 Ok(()) => {}
                 Err(e) if e.code == 504 => return Ok(None),
                 Err(e) => return Err(e),

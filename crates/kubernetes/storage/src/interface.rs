@@ -18,17 +18,17 @@ pub struct Preconditions {
 impl Preconditions {
     /// Returns [`StorageError::InvalidObject`] if `obj` does not meet a condition.
     pub fn check(&self, key: &str, obj: &Object) -> Result<(), StorageError> {
-        let differs = |what: &str, wanted: &Option<String>, is: &str| match wanted {
-            Some(w) if w != is => Err(StorageError::InvalidObject {
+        let check = |field: &str, expected: &Option<String>, actual: &str| match expected {
+            Some(w) if w != actual => Err(StorageError::InvalidObject {
                 key: key.to_owned(),
                 reason: format!(
-                    "Precondition failed: {what} in precondition: {w}, {what} in object meta: {is}"
+                    "Precondition failed: {field} in precondition: {w}, {field} in object meta: {actual}"
                 ),
             }),
             _ => Ok(()),
         };
-        differs("UID", &self.uid, obj.uid())?;
-        differs("ResourceVersion", &self.resource_version, obj.str_at("metadata.resourceVersion"))
+        check("UID", &self.uid, obj.uid())?;
+        check("ResourceVersion", &self.resource_version, obj.str_at("metadata.resourceVersion"))
     }
 }
 
@@ -115,7 +115,7 @@ pub struct WatchOptions {
     /// Whether `key` is a prefix.
     pub recursive: bool,
     /// Label and field selectors.
-    pub selectors: SelectionPredicate,
+    pub predicate: SelectionPredicate,
     /// The revision after which events are sent; 0 starts from the current state.
     pub resource_version: u64,
     /// `sendInitialEvents`: whether to send the existing objects first, followed by a bookmark (KEP-3157).

@@ -50,9 +50,9 @@ impl Attributes {
         }
         if let Object::Custom(Json::Obj(members)) = obj {
             // A CustomResourceDefinition can make any scalar field selectable.
-            let own =
+            let content =
                 members.iter().filter(|(k, _)| !["apiVersion", "kind", "metadata"].contains(&k.as_str()));
-            own.for_each(|(k, v)| scalars(k, v, &mut fields));
+            content.for_each(|(k, v)| scalars(k, v, &mut fields));
         }
         fields.shrink_to_fit();
         Attributes {
@@ -153,7 +153,7 @@ fn selectable(group: &str, resource: &str) -> &'static [(&'static str, &'static 
 }
 
 /// Returns whether upstream has a field label conversion for the resource, which changes the error message.
-fn own_conversion(group: &str, resource: &str) -> bool {
+fn has_field_conversion(group: &str, resource: &str) -> bool {
     !selectable(group, resource).is_empty() || (group, resource) == ("", "endpoints")
 }
 
@@ -197,7 +197,7 @@ impl SelectionPredicate {
     }
 
     /// Returns the value that the selector requires `field` to equal, if any.
-    pub fn pinned(&self, field: &str) -> Option<&str> {
+    pub fn exact_match(&self, field: &str) -> Option<&str> {
         self.fields.requirements.iter().find(|r| r.field == field && !r.negated).map(|r| r.value.as_str())
     }
 }
@@ -212,14 +212,14 @@ fn canonical_field(key: &str, group: &str, resource: &str) -> Result<String, Api
         "reportingController" if events_v1 => "reportingComponent",
         k => k,
     };
-    let namespaced_only = ["nodes", "namespaces", "certificatesigningrequests", "resourceslices"];
+    let cluster_scoped = ["nodes", "namespaces", "certificatesigningrequests", "resourceslices"];
     let known = key == "metadata.name"
-        || key == "metadata.namespace" && !namespaced_only.contains(&resource)
+        || key == "metadata.namespace" && !cluster_scoped.contains(&resource)
         || selectable(group, resource).iter().any(|(n, _)| *n == key);
     if known {
         return Ok(key.to_owned());
     }
-    Err(ApiError::bad_request(if !own_conversion(group, resource) {
+    Err(ApiError::bad_request(if !has_field_conversion(group, resource) {
         format!(
             "{} is not a known field selector: only \"metadata.name\", \"metadata.namespace\"",
             quote(key)
@@ -264,7 +264,7 @@ mod tests {
     #[test]
     fn field_selectors() {
         let s = SelectionPredicate::parse("", "spec.host=n1,status.phase!=Running", "", "pods", &[]).unwrap();
-        assert_eq!(s.pinned("spec.nodeName"), Some("n1"));
+        assert_eq!(s.exact_match("spec.nodeName"), Some("n1"));
         let e = SelectionPredicate::parse("", "spec.foo=1", "", "pods", &[]).unwrap_err();
         assert_eq!(e.message, "field label not supported: spec.foo");
         let e = SelectionPredicate::parse("", "spec.foo=1", "", "configmaps", &[]).unwrap_err();

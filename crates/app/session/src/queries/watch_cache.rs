@@ -108,13 +108,13 @@ pub(super) fn cache(world: &World, name: &str) -> Option<Cache> {
         revision: e.revision,
         time: e.time.0,
     };
-    use storage::cacher::Closed as Why;
-    let closed = |(why, at): (Why, sim::Time)| {
+    use storage::cacher::CloseReason;
+    let closed = |(why, at): (CloseReason, sim::Time)| {
         let why = match why {
-            Why::Client => Closed::Client,
-            Why::Deadline => Closed::Deadline,
-            Why::Slow => Closed::Slow,
-            Why::Reloaded => Closed::Reloaded,
+            CloseReason::Client => Closed::Client,
+            CloseReason::Deadline => Closed::Deadline,
+            CloseReason::Slow => Closed::Slow,
+            CloseReason::Reinitialized => Closed::Reloaded,
         };
         (why, at.0)
     };

@@ -49,7 +49,8 @@ impl Chain {
                 "DefaultIngressClass" => default_class::default_ingress_class(lister, a, obj),
                 "StorageObjectInUseProtection" => volumes::protect(a, obj),
                 "MutatingAdmissionWebhook" => {
-                    webhook::ask(env, lister, ctx, "mutatingwebhookconfigurations", a, Some(&*obj), old).await
+                    webhook::dispatch(env, lister, ctx, "mutatingwebhookconfigurations", a, Some(&*obj), old)
+                        .await
                 }
                 _ => Ok(()),
             };
@@ -94,7 +95,7 @@ impl Chain {
                     validating_policy::validate(lister, ctx, a, obj, old, warn).await
                 }
                 ("ValidatingAdmissionWebhook", _) => {
-                    webhook::ask(env, lister, ctx, "validatingwebhookconfigurations", a, obj, old).await
+                    webhook::dispatch(env, lister, ctx, "validatingwebhookconfigurations", a, obj, old).await
                 }
                 ("ResourceQuota", Some(obj)) => {
                     resource_quota::validate(env, lister, &*self.quotas, ctx, a, obj, old).await

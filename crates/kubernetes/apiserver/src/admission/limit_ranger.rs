@@ -53,7 +53,7 @@ pub(super) fn mutate(lister: &dyn Lister, a: &Attributes, obj: &mut Object) -> R
         return Ok(());
     }
     let mut notes = Vec::new();
-    for (list, what) in [("spec.containers", "container"), ("spec.initContainers", "init container")] {
+    for (list, kind) in [("spec.containers", "container"), ("spec.initContainers", "init container")] {
         for i in 0..pod.list_at(list).len() {
             let name = pod.str_at(&format!("{list}[{i}].name")).to_owned();
             for (side, defaults) in [("requests", &requests), ("limits", &limits)] {
@@ -69,7 +69,7 @@ pub(super) fn mutate(lister: &dyn Lister, a: &Attributes, obj: &mut Object) -> R
                 if !set.is_empty() {
                     pod.set_at(&path, have);
                     let word = if side == "limits" { "limit" } else { "request" };
-                    notes.push(format!("{} {word} for {what} {name}", set.join(", ")));
+                    notes.push(format!("{} {word} for {kind} {name}", set.join(", ")));
                 }
             }
         }
@@ -103,9 +103,9 @@ pub(super) fn validate(lister: &dyn Lister, a: &Attributes, obj: &Object) -> Res
                 }
             }
             ("Pod", Some(spec)) if !claim => {
-                let all = |what: &str| {
-                    let mut sum = resources::aggregate_containers(spec, what);
-                    sum.extend(side(spec, what));
+                let all = |kind: &str| {
+                    let mut sum = resources::aggregate_containers(spec, kind);
+                    sum.extend(side(spec, kind));
                     sum
                 };
                 check(all("requests"), Some(all("limits")));
@@ -142,15 +142,15 @@ fn out_of_bounds(item: &Struct, requests: &ResourceList, limits: Option<&Resourc
             _ => {}
         }
     }
-    for (r, most) in resources::list_at(item, "maxLimitRequestRatio") {
-        let head = format!("{r} max limit to request ratio per {kind} is {most}");
+    for (r, max_ratio) in resources::list_at(item, "maxLimitRequestRatio") {
+        let head = format!("{r} max limit to request ratio per {kind} is {max_ratio}");
         let value = |q: Option<&Quantity>| q.map_or(0, Quantity::milli_value) as f64;
         let (request, limit) = (value(requests.get(&r)), value(limits.and_then(|l| l.get(&r))));
         if request == 0.0 {
             errors.push(format!("{head}, but no request is specified or request is 0"));
         } else if limit == 0.0 {
             errors.push(format!("{head}, but no limit is specified or limit is 0"));
-        } else if limit / request * 1000.0 > most.milli_value() as f64 {
+        } else if limit / request * 1000.0 > max_ratio.milli_value() as f64 {
             errors.push(format!("{head}, but provided ratio is {:.6}", limit / request));
         }
     }

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use storage::Object;
 
 /// A request as policies and webhooks see it.
-pub(super) struct Asked<'a> {
+pub(super) struct AdmissionRequest<'a> {
     pub a: &'a Attributes,
     pub obj: Option<&'a Object>,
     pub old: Option<&'a Object>,
@@ -22,7 +22,7 @@ fn selects(selector: Option<&Json>, labels: &BTreeMap<String, String>) -> bool {
     selector.is_none_or(|s| Selector::from_json(Some(s)).is_ok_and(|s| s.matches(labels)))
 }
 
-impl<'a> Asked<'a> {
+impl<'a> AdmissionRequest<'a> {
     /// Builds the request, looking up its Namespace.
     pub async fn new(
         lister: &dyn Lister,
@@ -30,32 +30,35 @@ impl<'a> Asked<'a> {
         a: &'a Attributes,
         obj: Option<&'a Object>,
         old: Option<&'a Object>,
-    ) -> Asked<'a> {
+    ) -> AdmissionRequest<'a> {
         let namespace = match a.namespace.as_str() {
             "" => None,
             name => lister.find(ctx, "", "namespaces", "", name).await,
         };
-        Asked { a, obj, old, namespace }
+        AdmissionRequest { a, obj, old, namespace }
     }
 
     /// Returns whether one of `rules` matches and `constraints` select the request.
-    pub fn matches(&self, m: &Json, rules: &[Json]) -> bool {
-        rules.iter().any(|r| self.rule(r)) && self.selected(m)
+    pub fn matches(&self, constraints: &Json, rules: &[Json]) -> bool {
+        rules.iter().any(|r| self.rule(r)) && self.selected(constraints)
     }
 
     /// Returns whether the object and namespace selectors match and no exclusion rule does.
-    pub fn selected(&self, m: &Json) -> bool {
-        if m.items_at("excludeResourceRules").iter().any(|r| self.rule(r)) {
+    pub fn selected(&self, constraints: &Json) -> bool {
+        if constraints.items_at("excludeResourceRules").iter().any(|r| self.rule(r)) {
             return false;
         }
-        let place = match (&self.namespace, self.a.core("namespaces")) {
+        let namespace_labels = match (&self.namespace, self.a.core("namespaces")) {
             (Some(n), _) => Some(n.labels()),
             (None, true) => self.obj.or(self.old).map(Object::labels),
             _ => None,
         };
-        let either =
-            [self.obj, self.old].into_iter().flatten().any(|o| selects(m.get("objectSelector"), &o.labels()));
-        either && place.is_none_or(|labels| selects(m.get("namespaceSelector"), &labels))
+        let object_matches = [self.obj, self.old]
+            .into_iter()
+            .flatten()
+            .any(|o| selects(constraints.get("objectSelector"), &o.labels()));
+        object_matches
+            && namespace_labels.is_none_or(|labels| selects(constraints.get("namespaceSelector"), &labels))
     }
 
     fn rule(&self, rule: &Json) -> bool {
@@ -90,7 +93,8 @@ impl<'a> Asked<'a> {
         let gvk = self.obj.or(self.old).map(Object::gvk).unwrap_or_default();
         let kind = [("group", &gvk.group), ("version", &gvk.version), ("kind", &gvk.kind)];
         let resource = [("group", &a.group), ("version", &gvk.version), ("resource", &a.resource)];
-        let map = |m: [(&str, &String); 3]| Value::map(m.map(|(k, v)| (k, v.as_str().into())));
+        let map =
+            |constraints: [(&str, &String); 3]| Value::map(constraints.map(|(k, v)| (k, v.as_str().into())));
         let user = Value::map([
             ("username", a.user.name.as_str().into()),
             ("uid", a.user.uid.as_str().into()),

@@ -23,11 +23,11 @@ pub(super) async fn lifecycle(lister: &dyn Lister, ctx: Option<Ctx>, a: &Attribu
         return Err(ApiError::not_found("", "namespaces", &a.namespace));
     };
     if a.verb == Verb::Create && ns.str_at("status.phase") == "Terminating" {
-        let why = format!(
+        let detail = format!(
             "unable to create new content in namespace {} because it is being terminated",
             a.namespace
         );
-        let mut e = ApiError::forbidden(&a.group, &a.resource, &a.name, &why);
+        let mut e = ApiError::forbidden(&a.group, &a.resource, &a.name, &detail);
         if let Some(d) = e.details.as_mut() {
             d.causes.push(StatusCause {
                 reason: "NamespaceTerminating".into(),

@@ -32,8 +32,8 @@ fn handles(a: &Attributes, obj: &Object, old: Option<&Object>) -> bool {
     match (a.group.as_str(), a.resource.as_str(), a.subresource.as_str()) {
         ("", "pods", "resize") => updates,
         ("", "pods", "") if updates => {
-            let ends = |o: &Object| o.int_at("spec.activeDeadlineSeconds").is_some_and(|s| s >= 0);
-            old.is_some_and(|old| ends(old) != ends(obj))
+            let has_deadline = |o: &Object| o.int_at("spec.activeDeadlineSeconds").is_some_and(|s| s >= 0);
+            old.is_some_and(|old| has_deadline(old) != has_deadline(obj))
         }
         ("", "services" | "persistentvolumeclaims", "") => updates || a.verb == Verb::Create,
         (_, _, "") => a.verb == Verb::Create,
@@ -59,8 +59,8 @@ pub(super) async fn validate(
     for found in lister.list("", "resourcequotas", &a.namespace) {
         let Some(q) = found.typed() else { continue };
         let mut delta = usage(obj);
-        if let Some(old) = old.filter(|o| takes(q, a, o)) {
-            delta = less(&delta, &usage(old));
+        if let Some(old) = old.filter(|o| matches(q, a, o)) {
+            delta = subtract(&delta, &usage(old));
         }
         if let Some(charge) = check(q, a, obj, delta)? {
             charges.push((found.name().to_owned(), charge));
@@ -75,9 +75,9 @@ pub(super) async fn validate(
     Ok(())
 }
 
-fn less(from: &ResourceList, what: &ResourceList) -> ResourceList {
+fn subtract(from: &ResourceList, other: &ResourceList) -> ResourceList {
     let one = |(name, q): (&String, &Quantity)| {
-        let left = what.get(name).map_or_else(|| q.clone(), |w| q.sub(w));
+        let left = other.get(name).map_or_else(|| q.clone(), |w| q.sub(w));
         (name.clone(), left)
     };
     from.iter().map(one).collect()
@@ -88,7 +88,7 @@ fn counted<'a>(hard: &'a ResourceList, a: &Attributes) -> Vec<&'a str> {
     hard.keys().map(String::as_str).filter(|n| quota::tracks(&a.group, &a.resource, n)).collect()
 }
 
-fn takes(q: &Struct, a: &Attributes, obj: &Object) -> bool {
+fn matches(q: &Struct, a: &Attributes, obj: &Object) -> bool {
     let scoped = q.struct_at("spec").is_none_or(|s| quota::in_scope(s, &a.resource, obj.typed()));
     scoped && !counted(&list_at(q, "status.hard"), a).is_empty()
 }
@@ -105,19 +105,19 @@ fn check(
     obj: &Object,
     delta: ResourceList,
 ) -> Result<Option<ResourceList>, ApiError> {
-    if !takes(q, a, obj) {
+    if !matches(q, a, obj) {
         return Ok(None);
     }
-    let refuse = |why: String| Err(ApiError::forbidden(&a.group, &a.resource, obj.name(), &why));
+    let reject = |detail: String| Err(ApiError::forbidden(&a.group, &a.resource, obj.name(), &detail));
     let (hard, used) = (list_at(q, "status.hard"), list_at(q, "status.used"));
     let names = counted(&hard, a);
     if let Some(pod) = obj.typed().filter(|_| a.core("pods"))
-        && let Some(why) = quota::missing_constraints(pod, &names)
+        && let Some(detail) = quota::missing_constraints(pod, &names)
     {
-        return refuse(format!("failed quota: {}: {why}", q.name()));
+        return reject(format!("failed quota: {}: {detail}", q.name()));
     }
     if names.iter().any(|n| !used.contains_key(*n)) {
-        return refuse(format!("status unknown for quota: {}, resources: {}", q.name(), names.join(",")));
+        return reject(format!("status unknown for quota: {}, resources: {}", q.name(), names.join(",")));
     }
     let delta: ResourceList =
         delta.into_iter().filter(|(n, q)| hard.contains_key(n) && q.sign() > 0).collect();
@@ -127,7 +127,7 @@ fn check(
     };
     let exceeded: Vec<&str> = names.iter().copied().filter(above).collect();
     if !exceeded.is_empty() {
-        return refuse(format!(
+        return reject(format!(
             "exceeded quota: {}, requested: {}, used: {}, limited: {}",
             q.name(),
             text(&delta, &exceeded),
@@ -143,10 +143,10 @@ fn add_usage(s: &Struct, a: &Attributes, obj: &Object, delta: &ResourceList) -> 
     check(s, a, obj, delta.clone())?;
     let mut s = s.clone();
     if let Some(used) = s.ensure_map("status.used") {
-        for (name, more) in delta {
+        for (name, amount) in delta {
             let zero = || Quantity::from_int(0, Format::DecimalSI);
             let now = used.get(name).and_then(Value::as_quantity).cloned().unwrap_or_else(zero);
-            used.insert(name.clone(), Value::Quantity(now.add(more)));
+            used.insert(name.clone(), Value::Quantity(now.add(amount)));
         }
     }
     Ok(s)

@@ -12,8 +12,8 @@ fn applies(a: &Attributes) -> bool {
     a.core("pods") && a.verb == Verb::Create && a.subresource.is_empty()
 }
 
-fn refuse(a: &Attributes, why: &str) -> ApiError {
-    ApiError::forbidden("", "pods", &a.name, why)
+fn reject(a: &Attributes, detail: &str) -> ApiError {
+    ApiError::forbidden("", "pods", &a.name, detail)
 }
 
 /// Looks up the Pod's RuntimeClass.
@@ -30,7 +30,7 @@ async fn class(
     let found = lister.find(ctx, "node.k8s.io", "runtimeclasses", "", name).await;
     match found {
         Some(class) => Ok(Some(class)),
-        None => Err(refuse(a, &format!("pod rejected: RuntimeClass \"{name}\" not found"))),
+        None => Err(reject(a, &format!("pod rejected: RuntimeClass \"{name}\" not found"))),
     }
 }
 
@@ -49,7 +49,7 @@ pub(super) async fn mutate(
     let Some(class) = class.as_ref().and_then(|c| c.typed()) else { return Ok(()) };
     if let Some(overhead) = class.map_at("overhead.podFixed") {
         if pod.map_at("spec.overhead").is_some_and(|given| given != overhead) {
-            return Err(refuse(
+            return Err(reject(
                 a,
                 "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead",
             ));
@@ -60,10 +60,10 @@ pub(super) async fn mutate(
     for (key, wanted) in class.str_map_at("scheduling.nodeSelector") {
         let given = selector.entry(key.clone()).or_insert_with(|| wanted.clone());
         if *given != wanted {
-            let why = format!(
+            let detail = format!(
                 "conflict: runtimeClass.scheduling.nodeSelector[{key}] = {wanted}; pod.spec.nodeSelector[{key}] = {given}"
             );
-            return Err(refuse(a, &why));
+            return Err(reject(a, &detail));
         }
     }
     if !selector.is_empty() {
@@ -88,8 +88,8 @@ pub(super) async fn validate(
     let class = class(lister, ctx, a, pod).await?;
     let defined = class.as_ref().and_then(|c| c.typed()).is_some_and(|c| c.has("overhead"));
     if pod.has("spec.overhead") && !defined {
-        let why = "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead";
-        return Err(refuse(a, why));
+        let detail = "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead";
+        return Err(reject(a, detail));
     }
     Ok(())
 }

@@ -87,8 +87,8 @@ pub(super) async fn priority(
     } else {
         let found = lister.find(ctx, "scheduling.k8s.io", "priorityclasses", "", &class).await;
         if found.is_none() {
-            let why = format!("no PriorityClass with name {class} was found");
-            return Err(ApiError::forbidden("", "pods", &a.name, &why));
+            let detail = format!("no PriorityClass with name {class} was found");
+            return Err(ApiError::forbidden("", "pods", &a.name, &detail));
         }
         found
     };
@@ -96,11 +96,11 @@ pub(super) async fn priority(
     if let Some(given) = pod.int_at("spec.priority")
         && given != value
     {
-        let why = format!(
+        let detail = format!(
             "the integer value of priority ({given}) must not be provided in pod spec; priority admission controller \
              computed {value} from the given PriorityClass name"
         );
-        return Err(ApiError::forbidden("", "pods", &a.name, &why));
+        return Err(ApiError::forbidden("", "pods", &a.name, &detail));
     }
     pod.set_at("spec.priority", value);
     let policy = found
@@ -111,11 +111,11 @@ pub(super) async fn priority(
         .to_owned();
     let given = pod.str_at("spec.preemptionPolicy");
     if !given.is_empty() && given != policy {
-        let why = format!(
+        let detail = format!(
             "the string value of PreemptionPolicy ({given}) must not be provided in pod spec; priority admission \
              controller computed {policy} from the given PriorityClass name"
         );
-        return Err(ApiError::forbidden("", "pods", &a.name, &why));
+        return Err(ApiError::forbidden("", "pods", &a.name, &detail));
     }
     pod.set_at("spec.preemptionPolicy", policy);
     Ok(())

@@ -68,9 +68,9 @@ async fn account(
             return Ok(found);
         }
     }
-    let why =
+    let detail =
         format!("error looking up service account {}/{name}: serviceaccount {name:?} not found", a.namespace);
-    Err(ApiError::forbidden("", "pods", &a.name, &why))
+    Err(ApiError::forbidden("", "pods", &a.name, &detail))
 }
 
 fn mount_token(env: &Env, pod: &mut Struct) {

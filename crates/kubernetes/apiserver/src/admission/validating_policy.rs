@@ -3,8 +3,8 @@
 //! Not modelled here: the `authorizer` variable. An unknown function is an evaluation error.
 
 use super::Attributes;
-use super::matching::Asked;
-use crate::apiextensions::cel_rules::{Names, why};
+use super::matching::AdmissionRequest;
+use crate::apiextensions::cel_rules::{Variables, error_message};
 use crate::lister::Lister;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
@@ -26,25 +26,25 @@ pub(super) async fn validate(
     warn: &dyn Fn(String),
 ) -> Result<(), ApiError> {
     if a.group == GROUP {
-        return Ok(()); // policies do not keep anybody from mending policies
+        return Ok(()); // exempt, so that a broken policy can be fixed
     }
     let bindings = lister.list(GROUP, "validatingadmissionpolicybindings", "");
     if bindings.is_empty() {
         return Ok(());
     }
-    let asked = Asked::new(lister, ctx, a, obj, old).await;
+    let request = AdmissionRequest::new(lister, ctx, a, obj, old).await;
     let policies = lister.list(GROUP, "validatingadmissionpolicies", "");
     let mut first = None;
     for policy in &policies {
         let spec = policy.to_json().get("spec").cloned().unwrap_or_default();
-        if !spec.get("matchConstraints").is_none_or(|m| asked.matches(m, m.items_at("resourceRules"))) {
+        if !spec.get("matchConstraints").is_none_or(|m| request.matches(m, m.items_at("resourceRules"))) {
             continue;
         }
         for binding in &bindings {
             let bound = binding.to_json().get("spec").cloned().unwrap_or_default();
             let resources = bound.get("matchResources").is_none_or(|m| match m.items_at("resourceRules") {
-                [] => asked.selected(m),
-                rules => asked.matches(m, rules),
+                [] => request.selected(m),
+                rules => request.matches(m, rules),
             });
             if bound.str_at("policyName") != policy.name() || !resources {
                 continue;
@@ -52,7 +52,7 @@ pub(super) async fn validate(
             let Some(params) = params(lister, ctx, a, &spec, &bound).await else { continue };
             let actions = || bound.items_at("validationActions").iter().filter_map(Json::as_str);
             let names = format!("'{}' with binding '{}'", policy.name(), binding.name());
-            for (text, reason) in asked.refusals(&spec, params) {
+            for (text, reason) in request.failures(&spec, params) {
                 if actions().any(|x| x == "Warn") {
                     warn(format!("Validation failed for ValidatingAdmissionPolicy {names}: {text}"));
                 }
@@ -105,28 +105,28 @@ async fn params(
     }
 }
 
-impl Asked<'_> {
+impl AdmissionRequest<'_> {
     /// Evaluates a policy, and returns the message and reason of each failed validation.
-    fn refusals(&self, spec: &Json, params: Value) -> Vec<(String, String)> {
+    fn failures(&self, spec: &Json, params: Value) -> Vec<(String, String)> {
         let object = |o: Option<&Object>| o.map_or(Value::Null, |o| Value::from(&o.to_json()));
-        let mut names = Names(BTreeMap::from([
+        let mut names = Variables(BTreeMap::from([
             ("object", object(self.obj)),
             ("oldObject", object(self.old)),
             ("namespaceObject", object(self.namespace.as_deref())),
             ("request", self.request()),
             ("params", params),
         ]));
-        let ask = |source: &str, names: &Names| match Program::new(source) {
+        let evaluate = |source: &str, names: &Variables| match Program::new(source) {
             Ok(p) => p.eval(names),
             Err(e) => Err(EvalError::Failed(e.to_string())),
         };
         let strict = spec.str_at("failurePolicy") != "Ignore";
         let failed = |source: &str, e: &EvalError| {
-            let text = format!("expression '{}' resulted in error: {}", source.trim(), why(e));
+            let text = format!("expression '{}' resulted in error: {}", source.trim(), error_message(e));
             strict.then(|| (text, String::new()))
         };
         for condition in spec.items_at("matchConditions").iter().map(|c| c.str_at("expression")) {
-            match ask(condition, &names) {
+            match evaluate(condition, &names) {
                 Ok(Value::Bool(true)) => {}
                 Ok(_) => return Vec::new(),
                 Err(e) => return failed(condition, &e).into_iter().collect(),
@@ -135,7 +135,7 @@ impl Asked<'_> {
         let mut variables = BTreeMap::new();
         for v in spec.items_at("variables") {
             // A variable that fails to evaluate is an error only where it is used.
-            if let Ok(value) = ask(v.str_at("expression"), &names) {
+            if let Ok(value) = evaluate(v.str_at("expression"), &names) {
                 variables.insert(v.str_at("name").into(), value);
                 names.0.insert("variables", Value::Map(Rc::new(variables.clone())));
             }
@@ -143,17 +143,17 @@ impl Asked<'_> {
         let mut found = Vec::new();
         for v in spec.items_at("validations") {
             let source = v.str_at("expression");
-            match ask(source, &names) {
+            match evaluate(source, &names) {
                 Ok(Value::Bool(true)) => {}
                 Ok(_) => {
-                    let own = match ask(v.str_at("messageExpression"), &names) {
+                    let computed = match evaluate(v.str_at("messageExpression"), &names) {
                         Ok(Value::Text(t)) if !t.contains('\n') => t.trim().to_owned(),
                         _ => String::new(),
                     };
-                    let text = match (own.as_str(), v.str_at("message").trim()) {
+                    let text = match (computed.as_str(), v.str_at("message").trim()) {
                         ("", "") => format!("failed expression: {}", source.trim()),
                         ("", message) => message.to_owned(),
-                        _ => own,
+                        _ => computed,
                     };
                     found.push((text, v.str_at("reason").to_owned()));
                 }

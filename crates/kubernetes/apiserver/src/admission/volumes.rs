@@ -37,24 +37,24 @@ pub(super) fn resize(
     if !a.core("persistentvolumeclaims") || !a.subresource.is_empty() {
         return Ok(());
     }
-    let asked = |o: &Struct| api::resources::list_at(o, "spec.resources.requests").remove("storage");
-    if asked(new) <= asked(old) {
+    let request = |o: &Struct| api::resources::list_at(o, "spec.resources.requests").remove("storage");
+    if request(new) <= request(old) {
         return Ok(());
     }
-    let refuse = |why: &str| Err(ApiError::forbidden("", &a.resource, &a.name, why));
+    let reject = |detail: &str| Err(ApiError::forbidden("", &a.resource, &a.name, detail));
     if old.str_at("status.phase") != "Bound" {
-        return refuse("Only bound persistent volume claims can be expanded");
+        return reject("Only bound persistent volume claims can be expanded");
     }
     let class = new.str_at("spec.storageClassName");
-    let grows = !class.is_empty()
+    let expandable = !class.is_empty()
         && class == old.str_at("spec.storageClassName")
         && lister.list("storage.k8s.io", "storageclasses", "").iter().any(|c| {
             c.name() == class && c.typed().is_some_and(|c| c.bool_at("allowVolumeExpansion") == Some(true))
         });
-    if grows {
+    if expandable {
         return Ok(());
     }
-    refuse(
+    reject(
         "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize",
     )
 }

@@ -4,7 +4,7 @@
 //! Not modelled here: `matchConditions`.
 
 use super::Attributes;
-use super::matching::Asked;
+use super::matching::AdmissionRequest;
 use crate::lister::Lister;
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
@@ -18,29 +18,29 @@ use wire::http::Request;
 const GROUP: &str = "admissionregistration.k8s.io";
 
 /// Calls the matching webhooks of `resource`, such as `validatingwebhookconfigurations`.
-pub(super) async fn ask(
+pub(super) async fn dispatch(
     env: &Env,
     lister: &dyn Lister,
     ctx: Option<Ctx>,
-    kind: &str,
+    resource: &str,
     a: &Attributes,
     obj: Option<&Object>,
     old: Option<&Object>,
 ) -> Result<(), ApiError> {
-    let configurations = lister.list(GROUP, kind, "");
+    let configurations = lister.list(GROUP, resource, "");
     // Webhook configurations are exempt, so that a broken one can be fixed.
     if configurations.is_empty() || a.group == GROUP {
         return Ok(());
     }
-    let asked = Asked::new(lister, ctx, a, obj, old).await;
+    let request = AdmissionRequest::new(lister, ctx, a, obj, old).await;
     for configuration in configurations {
         let json = configuration.to_json();
-        for hook in json.items_at("webhooks").iter().filter(|h| asked.matches(h, h.items_at("rules"))) {
-            let why = call(env, lister, ctx, hook).await;
+        for hook in json.items_at("webhooks").iter().filter(|h| request.matches(h, h.items_at("rules"))) {
+            let detail = call(env, lister, ctx, hook).await;
             if hook.str_at("failurePolicy") != "Ignore" {
                 let name = quote(hook.str_at("name"));
                 return Err(ApiError::internal(&format!(
-                    "failed calling webhook {name}: failed to call webhook: {why}"
+                    "failed calling webhook {name}: failed to call webhook: {detail}"
                 )));
             }
         }
@@ -51,7 +51,7 @@ pub(super) async fn ask(
 /// Attempts a call and returns its error message.
 async fn call(env: &Env, lister: &dyn Lister, ctx: Option<Ctx>, hook: &Json) -> String {
     let seconds = hook.at("timeoutSeconds").and_then(Json::as_int).unwrap_or(10).clamp(1, 30).unsigned_abs();
-    let (url, reached) = match hook.at("clientConfig.service") {
+    let (url, target) = match hook.at("clientConfig.service") {
         Some(service) => {
             let (name, namespace) = (service.str_at("name"), service.str_at("namespace"));
             let port = service.get("port").and_then(Json::as_int).unwrap_or(443);
@@ -69,8 +69,8 @@ async fn call(env: &Env, lister: &dyn Lister, ctx: Option<Ctx>, hook: &Json) -> 
     };
     let wait = Duration::from_secs(seconds);
     let sim = &env.sim;
-    let why = match reached {
-        Err(why) => why,
+    let detail = match target {
+        Err(detail) => detail,
         // The Service's Pods run no real containers, so the call times out.
         Ok(None) => {
             sim.sleep(wait).await;
@@ -86,5 +86,5 @@ async fn call(env: &Env, lister: &dyn Lister, ctx: Option<Ctx>, hook: &Json) -> 
             }
         }
     };
-    format!("Post \"{url}?timeout={seconds}s\": {why}")
+    format!("Post \"{url}?timeout={seconds}s\": {detail}")
 }

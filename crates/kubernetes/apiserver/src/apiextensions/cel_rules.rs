@@ -12,12 +12,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const RULES: &str = "x-kubernetes-validations";
-const DEPTH: u32 = 200;
+const MAX_DEPTH: u32 = 200;
 
 /// The variables of an expression.
-pub(crate) struct Names(pub(crate) BTreeMap<&'static str, Value>);
+pub(crate) struct Variables(pub(crate) BTreeMap<&'static str, Value>);
 
-impl Scope for Names {
+impl Scope for Variables {
     fn variable(&self, name: &str) -> Option<Result<Value, String>> {
         self.0.get(name).cloned().map(Ok)
     }
@@ -27,7 +27,7 @@ impl Scope for Names {
 }
 
 /// Formats an error like cel-go.
-pub(crate) fn why(e: &EvalError) -> String {
+pub(crate) fn error_message(e: &EvalError) -> String {
     match e {
         EvalError::NoKey { key, .. } => format!("no such key: {key}"),
         EvalError::NoFunction(text) => format!("not modelled here: {text}"),
@@ -36,18 +36,18 @@ pub(crate) fn why(e: &EvalError) -> String {
 }
 
 /// Returns the direct subschemas.
-fn parts(schema: &Json) -> impl Iterator<Item = &Json> {
+fn subschemas(schema: &Json) -> impl Iterator<Item = &Json> {
     let properties = schema.get("properties").and_then(Json::as_obj).into_iter().flat_map(|p| p.values());
     properties.chain(schema.get("items")).chain(schema.get("additionalProperties"))
 }
 
 /// Returns whether the schema or any subschema has rules.
 pub(crate) fn any(schema: &Json) -> bool {
-    !schema.items_at(RULES).is_empty() || parts(schema).any(any)
+    !schema.items_at(RULES).is_empty() || subschemas(schema).any(any)
 }
 
 /// Returns an additional error if schema errors prevent the rules from being evaluated.
-pub(crate) fn blocked(faults: &[StatusCause]) -> Option<StatusCause> {
+pub(crate) fn blocked(errors: &[StatusCause]) -> Option<StatusCause> {
     const BLOCK: [&str; 5] = [
         "FieldValueNotSupported",
         "FieldValueRequired",
@@ -57,7 +57,7 @@ pub(crate) fn blocked(faults: &[StatusCause]) -> Option<StatusCause> {
     ];
     let text = "some validation rules were not checked because the object was invalid; correct the existing errors to \
                 complete validation";
-    let blocks = faults.iter().any(|f| BLOCK.contains(&f.reason.as_str()));
+    let blocks = errors.iter().any(|f| BLOCK.contains(&f.reason.as_str()));
     blocks.then(|| StatusCause::invalid("<nil>", "null", text))
 }
 
@@ -92,22 +92,22 @@ fn escaped(name: &str) -> String {
 }
 
 /// Converts a value to CEL, keeping the fields in the schema and escaping their names.
-fn seen(v: &Json, schema: &Json, depth: u32) -> Value {
-    let free = schema.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true);
+fn to_cel(v: &Json, schema: &Json, depth: u32) -> Value {
+    let preserve_unknown = schema.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true);
     match v {
-        Json::Obj(map) if depth < DEPTH => {
+        Json::Obj(map) if depth < MAX_DEPTH => {
             let properties = schema.get("properties");
-            let others = schema.get("additionalProperties").filter(|a| matches!(a, Json::Obj(_)));
-            let member = |(k, v): (&String, &Json)| match (properties.and_then(|p| p.get(k)), others) {
-                (Some(s), _) => Some((escaped(k).as_str().into(), seen(v, s, depth + 1))),
-                (None, Some(s)) => Some((k.as_str().into(), seen(v, s, depth + 1))),
-                _ if free || properties.is_none() => Some((k.as_str().into(), Value::from(v))),
+            let additional = schema.get("additionalProperties").filter(|a| matches!(a, Json::Obj(_)));
+            let member = |(k, v): (&String, &Json)| match (properties.and_then(|p| p.get(k)), additional) {
+                (Some(s), _) => Some((escaped(k).as_str().into(), to_cel(v, s, depth + 1))),
+                (None, Some(s)) => Some((k.as_str().into(), to_cel(v, s, depth + 1))),
+                _ if preserve_unknown || properties.is_none() => Some((k.as_str().into(), Value::from(v))),
                 _ => None,
             };
             Value::Map(Rc::new(map.iter().filter_map(member).collect()))
         }
-        Json::Arr(items) if depth < DEPTH => match schema.get("items") {
-            Some(s) => Value::list(items.iter().map(|i| seen(i, s, depth + 1))),
+        Json::Arr(items) if depth < MAX_DEPTH => match schema.get("items") {
+            Some(s) => Value::list(items.iter().map(|i| to_cel(i, s, depth + 1))),
             None => Value::from(v),
         },
         Json::Int(i) if schema.str_at("type") == "number" => Value::Double(*i as f64),
@@ -117,7 +117,7 @@ fn seen(v: &Json, schema: &Json, depth: u32) -> Value {
 
 /// Converts the root object, which exposes only `name` and `generateName` of its metadata.
 fn root(v: &Json, schema: &Json) -> Value {
-    let Value::Map(map) = seen(v, schema, 0) else { return Value::Null };
+    let Value::Map(map) = to_cel(v, schema, 0) else { return Value::Null };
     let mut map = (*map).clone();
     for name in ["apiVersion", "kind"] {
         map.insert(name.into(), v.str_at(name).into());
@@ -133,37 +133,37 @@ fn root(v: &Json, schema: &Json) -> Value {
 }
 
 /// Evaluates all rules and appends the failures to `errors`.
-pub(crate) fn check(new: &Json, old: Option<&Json>, schema: &Json, faults: &mut Vec<StatusCause>) {
-    walk(new, old, schema, "", faults, 0);
+pub(crate) fn check(new: &Json, old: Option<&Json>, schema: &Json, errors: &mut Vec<StatusCause>) {
+    walk(new, old, schema, "", errors, 0);
 }
 
-fn walk(v: &Json, old: Option<&Json>, schema: &Json, path: &str, faults: &mut Vec<StatusCause>, depth: u32) {
-    if depth > DEPTH || v.is_null() {
+fn walk(v: &Json, old: Option<&Json>, schema: &Json, path: &str, errors: &mut Vec<StatusCause>, depth: u32) {
+    if depth > MAX_DEPTH || v.is_null() {
         return;
     }
     let rules = schema.items_at(RULES);
     if !rules.is_empty() {
-        let of = |v: &Json| if depth == 0 { root(v, schema) } else { seen(v, schema, 0) };
-        let mut names = Names(BTreeMap::from([("self", of(v))]));
+        let of = |v: &Json| if depth == 0 { root(v, schema) } else { to_cel(v, schema, 0) };
+        let mut names = Variables(BTreeMap::from([("self", of(v))]));
         if let Some(old) = old {
             names.0.insert("oldSelf", of(old));
         }
         for rule in rules {
-            faults.extend(ask(rule, &names, v, old, schema, path));
+            errors.extend(evaluate(rule, &names, v, old, schema, path));
         }
     }
     match v {
         Json::Obj(map) => {
-            let others = schema.get("additionalProperties").filter(|a| matches!(a, Json::Obj(_)));
+            let additional = schema.get("additionalProperties").filter(|a| matches!(a, Json::Obj(_)));
             for (name, inner) in map {
                 let known = schema.get("properties").and_then(|p| p.get(name));
-                let here = match (known, path) {
+                let child_path = match (known, path) {
                     (Some(_), "") => name.clone(),
                     (Some(_), _) => format!("{path}.{name}"),
                     _ => format!("{path}[{name}]"),
                 };
-                if let Some(s) = known.or(others) {
-                    walk(inner, old.and_then(|o| o.get(name)), s, &here, faults, depth + 1);
+                if let Some(s) = known.or(additional) {
+                    walk(inner, old.and_then(|o| o.get(name)), s, &child_path, errors, depth + 1);
                 }
             }
         }
@@ -175,7 +175,7 @@ fn walk(v: &Json, old: Option<&Json>, schema: &Json, path: &str, faults: &mut Ve
             };
             for (i, item) in items.iter().enumerate() {
                 let before = old.and_then(Json::as_arr).and_then(|o| o.iter().find(|o| same(o, item)));
-                walk(item, before, s, &format!("{path}[{i}]"), faults, depth + 1);
+                walk(item, before, s, &format!("{path}[{i}]"), errors, depth + 1);
             }
         }
         _ => {}
@@ -183,45 +183,46 @@ fn walk(v: &Json, old: Option<&Json>, schema: &Json, path: &str, faults: &mut Ve
 }
 
 /// Evaluates one rule.
-fn ask(
+fn evaluate(
     rule: &Json,
-    names: &Names,
+    names: &Variables,
     v: &Json,
     old: Option<&Json>,
     schema: &Json,
     path: &str,
 ) -> Option<StatusCause> {
     let source = rule.str_at("rule");
-    let (kind, shown) = (schema.str_at("type"), if path.is_empty() { "<nil>" } else { path });
+    let (kind, error_path) = (schema.str_at("type"), if path.is_empty() { "<nil>" } else { path });
     let message = rule.str_at("message").trim();
-    let called = if message.is_empty() { source.trim() } else { message };
+    let description = if message.is_empty() { source.trim() } else { message };
     let program = match Program::new(source) {
         Ok(p) => p,
         Err(e) => {
-            return Some(StatusCause::invalid(shown, &quote(kind), &format!("rule compile error: {e}")));
+            return Some(StatusCause::invalid(error_path, &quote(kind), &format!("rule compile error: {e}")));
         }
     };
     let before = program.names().contains("oldSelf");
     if before && old.is_none() {
-        return None; // a rule about changes
+        return None; // transition rules do not apply to creates
     }
     match program.eval(names) {
         Ok(Value::Bool(true)) => None,
         // Ratcheting: an unchanged value may remain invalid.
         _ if !before && old == Some(v) => None,
         Err(e) => {
-            let text = format!("{} evaluating rule: {called}", why(&e));
-            Some(StatusCause::invalid(shown, &quote(kind), &text))
+            let text = format!("{} evaluating rule: {description}", error_message(&e));
+            Some(StatusCause::invalid(error_path, &quote(kind), &text))
         }
         Ok(_) => {
-            let own = Program::new(rule.str_at("messageExpression")).ok().and_then(|p| p.eval(names).ok());
-            let detail = match own {
+            let computed =
+                Program::new(rule.str_at("messageExpression")).ok().and_then(|p| p.eval(names).ok());
+            let detail = match computed {
                 Some(Value::Text(t)) if !t.trim().is_empty() => t.trim().to_owned(),
                 _ if !message.is_empty() => message.to_owned(),
                 _ => format!("failed rule: {}", source.trim()),
             };
             let field = match rule.str_at("fieldPath") {
-                "" => shown.to_owned(),
+                "" => error_path.to_owned(),
                 below => format!("{path}{below}").trim_start_matches('.').to_owned(),
             };
             let value = match v {

@@ -24,7 +24,7 @@ fn date(s: &str) -> bool {
 }
 
 /// Returns whether `s` is valid in a format returned by [`known`].
-pub(crate) fn fits(format: &str, s: &str) -> bool {
+pub(crate) fn is_valid(format: &str, s: &str) -> bool {
     let uuid = |version: &str, variant: &str| {
         let (version, variant) = (format!("{version}[0-9a-f]{{3}}"), format!("{variant}[0-9a-f]{{3}}"));
         matches(&format!("(?i)^[0-9a-f]{{8}}-?[0-9a-f]{{4}}-?{version}-?{variant}-?[0-9a-f]{{12}}$"), s)

@@ -91,7 +91,7 @@ impl Crd {
                     .map(|f| f.str_at("jsonPath").trim_start_matches('.').to_owned())
                     .collect(),
                 warning: match (v.bool_at("deprecated"), v.str_at("deprecationWarning")) {
-                    (Some(true), "") => deprecated(&j, v.str_at("name")),
+                    (Some(true), "") => deprecation_warning(&j, v.str_at("name")),
                     (Some(true), text) => text.to_owned(),
                     _ => String::new(),
                 },
@@ -187,31 +187,31 @@ impl Crd {
 
     /// Prunes and defaults `obj` by the schema of `version`, and returns the pruned paths.
     pub fn prune_and_default(&self, version: &str, obj: &mut Json) -> Vec<String> {
-        let mut dropped = Vec::new();
-        let Some(v) = self.versions.iter().find(|v| v.name == version) else { return dropped };
+        let mut pruned = Vec::new();
+        let Some(v) = self.versions.iter().find(|v| v.name == version) else { return pruned };
         if v.schema.is_null() {
-            return dropped;
+            return pruned;
         }
         if !self.preserve_unknown {
-            prune(obj, &v.schema, true, "", &mut dropped, 0);
+            prune(obj, &v.schema, true, "", &mut pruned, 0);
         }
         apply_defaults(obj, &v.schema, 0);
-        dropped
+        pruned
     }
 
     /// Validates a new object's metadata, schema and CEL rules.
     pub fn validate(&self, obj: &Object) -> Vec<StatusCause> {
-        self.validated(obj, None)
+        self.validate_object(obj, None)
     }
 
-    fn validated(&self, obj: &Object, old: Option<&Object>) -> Vec<StatusCause> {
-        let mut faults = Vec::new();
-        let Object::Custom(j) = obj else { return faults };
+    fn validate_object(&self, obj: &Object, old: Option<&Object>) -> Vec<StatusCause> {
+        let mut errors = Vec::new();
+        let Object::Custom(j) = obj else { return errors };
         if let Some(m) = metadata_of(j) {
             let path = apimachinery::field::Path::new("metadata");
             let name = apimachinery::meta::name_is_dns_subdomain;
             let found = apimachinery::meta::validate_object_meta(&m, self.namespaced, name, &path);
-            faults.extend(found.into_iter().map(StatusCause::from));
+            errors.extend(found.into_iter().map(StatusCause::from));
         }
         let schema = self.schema();
         if !schema.is_null() {
@@ -219,37 +219,38 @@ impl Crd {
             let mut found = schema_validation::check(j, old, schema);
             if cel_rules::any(schema) {
                 match cel_rules::blocked(&found) {
-                    Some(fault) => found.push(fault),
+                    Some(error) => found.push(error),
                     None => cel_rules::check(j, old, schema, &mut found),
                 }
             }
-            faults.extend(found);
+            errors.extend(found);
         }
-        faults
+        errors
     }
 
     /// Validates an update, including immutable metadata and transition rules.
     pub fn validate_update(&self, new: &Object, old: &Object) -> Vec<StatusCause> {
-        let mut faults = Vec::new();
+        let mut errors = Vec::new();
         if let (Object::Custom(n), Object::Custom(o)) = (new, old)
             && let (Some(n), Some(o)) = (metadata_of(n), metadata_of(o))
         {
             let path = apimachinery::field::Path::new("metadata");
             let found = apimachinery::meta::validate_object_meta_update(&n, &o, &path);
-            faults.extend(found.into_iter().map(StatusCause::from));
+            errors.extend(found.into_iter().map(StatusCause::from));
         }
-        faults.extend(self.validated(new, Some(old)));
-        faults
+        errors.extend(self.validate_object(new, Some(old)));
+        errors
     }
 }
 
 /// Builds the default deprecation warning, which recommends the highest current version.
-fn deprecated(definition: &Json, version: &str) -> String {
+fn deprecation_warning(definition: &Json, version: &str) -> String {
     let (group, kind) = (definition.str_at("spec.group"), definition.str_at("spec.names.kind"));
-    let good = definition.items_at("spec.versions").iter();
-    let good = good.filter(|v| v.bool_at("served") == Some(true) && v.bool_at("deprecated") != Some(true));
+    let current = definition.items_at("spec.versions").iter();
+    let current =
+        current.filter(|v| v.bool_at("served") == Some(true) && v.bool_at("deprecated") != Some(true));
     let text = format!("{group}/{version} {kind} is deprecated");
-    match good.map(|v| v.str_at("name")).max_by_key(|v| version_priority(v)) {
+    match current.map(|v| v.str_at("name")).max_by_key(|v| version_priority(v)) {
         Some(v) => format!("{text}; use {group}/{v} {kind}"),
         None => text,
     }

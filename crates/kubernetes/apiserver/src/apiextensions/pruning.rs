@@ -1,6 +1,6 @@
 //! Pruning and defaulting of custom resources by their structural schema.
 
-use super::schema_validation::{DEPTH, ROOT_MEMBERS};
+use super::schema_validation::{MAX_DEPTH, ROOT_FIELDS};
 use apimachinery::json::Json;
 
 pub(super) fn prune(
@@ -8,36 +8,36 @@ pub(super) fn prune(
     schema: &Json,
     root: bool,
     path: &str,
-    dropped: &mut Vec<String>,
+    pruned: &mut Vec<String>,
     depth: u32,
 ) {
-    if depth > DEPTH || schema.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true) {
+    if depth > MAX_DEPTH || schema.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true) {
         return;
     }
     match v {
         Json::Obj(map) => {
             let names: Vec<String> = map.keys().cloned().collect();
             for name in names {
-                if root && ROOT_MEMBERS.contains(&name.as_str()) {
+                if root && ROOT_FIELDS.contains(&name.as_str()) {
                     continue;
                 }
-                let here = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
+                let child_path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
                 let child = schema
                     .get("properties")
                     .and_then(|p| p.get(&name))
                     .or_else(|| schema.get("additionalProperties").filter(|a| matches!(a, Json::Obj(_))));
                 let embedded = schema.bool_at("x-kubernetes-embedded-resource") == Some(true)
-                    && ROOT_MEMBERS.contains(&name.as_str());
+                    && ROOT_FIELDS.contains(&name.as_str());
                 match child {
                     Some(s) => {
                         if let Some(inner) = map.get_mut(&name) {
-                            prune(inner, s, false, &here, dropped, depth + 1);
+                            prune(inner, s, false, &child_path, pruned, depth + 1);
                         }
                     }
                     None if embedded || schema.get("additionalProperties") == Some(&Json::Bool(true)) => {}
                     None => {
                         map.remove(&name);
-                        dropped.push(here);
+                        pruned.push(child_path);
                     }
                 }
             }
@@ -45,7 +45,7 @@ pub(super) fn prune(
         Json::Arr(items) => {
             if let Some(s) = schema.get("items") {
                 for (i, item) in items.iter_mut().enumerate() {
-                    prune(item, s, false, &format!("{path}[{i}]"), dropped, depth + 1);
+                    prune(item, s, false, &format!("{path}[{i}]"), pruned, depth + 1);
                 }
             }
         }
@@ -54,7 +54,7 @@ pub(super) fn prune(
 }
 
 pub(super) fn apply_defaults(v: &mut Json, schema: &Json, depth: u32) {
-    if depth > DEPTH {
+    if depth > MAX_DEPTH {
         return;
     }
     match v {

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use trace::AuthMethod;
 use wire::http::Request;
 
-/// The identity of a client (`user.Info`).
+/// The identity of a client (`user.ResourceInfo`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct User {
     pub name: String,
@@ -58,7 +58,7 @@ impl User {
 }
 
 /// How long a validated token is cached, in seconds (`TokenSuccessCacheTTL`).
-const REMEMBERED: i64 = 10;
+const TOKEN_CACHE_TTL: i64 = 10;
 
 /// Returns the request's bearer token.
 pub fn bearer(req: &Request) -> Option<&str> {
@@ -69,7 +69,7 @@ pub fn bearer(req: &Request) -> Option<&str> {
 #[derive(Default)]
 pub struct Authenticator {
     /// When each cached token was validated, in Unix seconds.
-    good: RefCell<BTreeMap<String, i64>>,
+    validated_at: RefCell<BTreeMap<String, i64>>,
     tokens: RefCell<BTreeMap<String, User>>,
     anonymous: bool,
 }
@@ -123,16 +123,16 @@ impl Authenticator {
     }
 
     /// Returns whether the request's token was validated recently.
-    pub fn remembered(&self, req: &Request, now: i64) -> bool {
-        let good = self.good.borrow();
-        bearer(req).and_then(|t| good.get(t)).is_some_and(|since| now < since + REMEMBERED)
+    pub fn is_token_cached(&self, req: &Request, now: i64) -> bool {
+        let validated_at = self.validated_at.borrow();
+        bearer(req).and_then(|t| validated_at.get(t)).is_some_and(|since| now < since + TOKEN_CACHE_TTL)
     }
 
     /// Caches the request's token as valid.
-    pub fn remember(&self, req: &Request, now: i64) {
-        let mut good = self.good.borrow_mut();
-        good.retain(|_, since| now < *since + REMEMBERED);
-        good.extend(bearer(req).map(|t| (t.to_owned(), now)));
+    pub fn cache_token(&self, req: &Request, now: i64) {
+        let mut validated_at = self.validated_at.borrow_mut();
+        validated_at.retain(|_, since| now < *since + TOKEN_CACHE_TTL);
+        validated_at.extend(bearer(req).map(|t| (t.to_owned(), now)));
     }
 
     /// Identifies the request's user.
@@ -214,15 +214,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tokens_certificates_and_nobody() {
+    fn authenticates_tokens_certificates_and_anonymous() {
         let a = Authenticator::new("t1,kubernetes-admin,1,\"system:masters,dev\"\n", true).unwrap();
         let with = |name: &str, value: &str| Request::new("GET", "/").with_header(name, value);
-        let who = a.authenticate(&with("Authorization", "Bearer t1")).unwrap();
-        assert_eq!(who.user.groups, ["system:masters", "dev", "system:authenticated"]);
-        let who = a.authenticate(&with(CERTIFICATE_SUBJECT, "CN=kubelet,O=system:nodes")).unwrap();
-        assert_eq!((who.user.name.as_str(), who.by), ("kubelet", AuthMethod::ClientCertificate));
+        let authenticated = a.authenticate(&with("Authorization", "Bearer t1")).unwrap();
+        assert_eq!(authenticated.user.groups, ["system:masters", "dev", "system:authenticated"]);
+        let authenticated = a.authenticate(&with(CERTIFICATE_SUBJECT, "CN=kubelet,O=system:nodes")).unwrap();
+        assert_eq!(
+            (authenticated.user.name.as_str(), authenticated.by),
+            ("kubelet", AuthMethod::ClientCertificate)
+        );
         assert_eq!(a.authenticate(&with("Authorization", "Bearer no")).unwrap_err().code, 401);
-        let who = a.authenticate(&Request::new("GET", "/")).unwrap();
-        assert_eq!(who.user.name, "system:anonymous");
+        let authenticated = a.authenticate(&Request::new("GET", "/")).unwrap();
+        assert_eq!(authenticated.user.name, "system:anonymous");
     }
 }

@@ -19,7 +19,7 @@ pub fn expired(req: &Request, now: i64) -> bool {
 }
 
 /// Returns false if the user is a ServiceAccount that has since been deleted or recreated.
-pub async fn account_lives(lister: &dyn Lister, user: &User) -> bool {
+pub async fn account_exists(lister: &dyn Lister, user: &User) -> bool {
     let account = user.name.strip_prefix("system:serviceaccount:").and_then(|a| a.split_once(':'));
     let Some((namespace, name)) = account.filter(|_| !user.uid.is_empty()) else { return true };
     let found = lister.find(None, "", "serviceaccounts", namespace, name).await;
@@ -27,13 +27,13 @@ pub async fn account_lives(lister: &dyn Lister, user: &User) -> bool {
 }
 
 /// Authenticates a legacy token, which is valid as long as its Secret contains it.
-pub async fn held_token(lister: &dyn Lister, req: &Request) -> Option<User> {
+pub async fn legacy_token_user(lister: &dyn Lister, req: &Request) -> Option<User> {
     let token = super::bearer(req)?;
     let claims = claims(req).filter(|c| c.str_at("iss") == "kubernetes/serviceaccount")?;
     let claim = |name: &str| claims.get(&format!("kubernetes.io/serviceaccount/{name}"))?.as_str();
     let (namespace, name) = (claim("namespace")?, claim("service-account.name")?);
     let secret = lister.find(None, "", "secrets", namespace, claim("secret.name")?).await?;
-    let held = secret.typed()?.map_at("data")?.get("token")?;
-    matches!(held, Value::Bytes(b) if b == token.as_bytes())
+    let stored = secret.typed()?.map_at("data")?.get("token")?;
+    matches!(stored, Value::Bytes(b) if b == token.as_bytes())
         .then(|| User::service_account(namespace, name, claim("service-account.uid").unwrap_or_default()))
 }

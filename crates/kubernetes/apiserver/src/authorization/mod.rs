@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 /// The action to authorize (`authorizer.Attributes`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Ask {
+pub struct Action {
     pub verb: String,
     /// Empty at the cluster scope.
     pub namespace: String,
@@ -26,12 +26,12 @@ pub struct Ask {
     pub path: Option<String>,
 }
 
-impl Ask {
-    pub fn of(info: &RequestInfo) -> Ask {
+impl Action {
+    pub fn of(info: &RequestInfo) -> Action {
         if !info.is_resource {
-            return Ask { verb: info.verb.clone(), path: Some(info.path.clone()), ..Ask::default() };
+            return Action { verb: info.verb.clone(), path: Some(info.path.clone()), ..Action::default() };
         }
-        Ask {
+        Action {
             verb: info.verb.clone(),
             namespace: info.namespace.clone(),
             group: info.group.clone(),
@@ -60,7 +60,7 @@ pub struct Authorizer {
 
 impl Authorizer {
     /// Allows the action if any mode does.
-    pub async fn authorize(&self, user: &User, ask: &Ask) -> Decision {
+    pub async fn authorize(&self, user: &User, action: &Action) -> Decision {
         if user.is_privileged() {
             return Decision { allowed: true, reason: "group system:masters".to_owned() };
         }
@@ -71,48 +71,48 @@ impl Authorizer {
         }
         if has("Node") && user.groups.iter().any(|g| g == "system:nodes") {
             let role = lister.find(None, rbac::GROUP, "clusterroles", "", "system:node").await;
-            if role.is_some_and(|r| rbac::rules_allow(&r, ask)) {
+            if role.is_some_and(|r| rbac::rules_allow(&r, action)) {
                 return Decision { allowed: true, reason: "rules of system:node".to_owned() };
             }
         }
         if has("RBAC") {
-            return rbac::authorize(lister, user, ask).await;
+            return rbac::authorize(lister, user, action).await;
         }
         Decision { allowed: false, reason: String::new() }
     }
 }
 
 /// Builds the 403 for a denied request.
-pub fn forbidden(user: &User, ask: &Ask, reason: &str) -> ApiError {
+pub fn forbidden(user: &User, action: &Action, reason: &str) -> ApiError {
     let name = &user.name;
-    let mut why = match &ask.path {
-        Some(path) => format!("User {name:?} cannot {} path {path:?}", ask.verb),
+    let mut detail = match &action.path {
+        Some(path) => format!("User {name:?} cannot {} path {path:?}", action.verb),
         None => {
-            let resource = if ask.subresource.is_empty() {
-                ask.resource.clone()
+            let resource = if action.subresource.is_empty() {
+                action.resource.clone()
             } else {
-                format!("{}/{}", ask.resource, ask.subresource)
+                format!("{}/{}", action.resource, action.subresource)
             };
-            let place = if ask.namespace.is_empty() {
+            let scope = if action.namespace.is_empty() {
                 "at the cluster scope".to_owned()
             } else {
-                format!("in the namespace {:?}", ask.namespace)
+                format!("in the namespace {:?}", action.namespace)
             };
             format!(
-                "User {name:?} cannot {} resource {resource:?} in API group {:?} {place}",
-                ask.verb, ask.group
+                "User {name:?} cannot {} resource {resource:?} in API group {:?} {scope}",
+                action.verb, action.group
             )
         }
     };
     if !reason.is_empty() {
-        why = format!("{why}: {reason}");
+        detail = format!("{detail}: {reason}");
     }
-    match &ask.path {
+    match &action.path {
         Some(_) => {
-            let mut e = ApiError::new(403, "Forbidden", format!("forbidden: {why}"));
+            let mut e = ApiError::new(403, "Forbidden", format!("forbidden: {detail}"));
             e.details = Some(Box::default());
             e
         }
-        None => ApiError::forbidden(&ask.group, &ask.resource, &ask.name, &why),
+        None => ApiError::forbidden(&action.group, &action.resource, &action.name, &detail),
     }
 }

@@ -1,6 +1,6 @@
 //! The RBAC authorizer and rule resolver (`plugin/pkg/auth/authorizer/rbac`).
 
-use super::{Ask, Decision};
+use super::{Action, Decision};
 use crate::authentication::User;
 use crate::lister::Lister;
 use apimachinery::object::Struct;
@@ -9,12 +9,12 @@ use storage::Object;
 
 pub const GROUP: &str = "rbac.authorization.k8s.io";
 
-pub(super) async fn authorize(lister: &dyn Lister, user: &User, ask: &Ask) -> Decision {
+pub(super) async fn authorize(lister: &dyn Lister, user: &User, action: &Action) -> Decision {
     let mut missing = Vec::new();
     for binding in lister.list(GROUP, "clusterrolebindings", "") {
-        if let Some(subject) = bound(&binding, user, "") {
+        if let Some(subject) = matching_subject(&binding, user, "") {
             match role(lister, &binding, "").await {
-                Ok(role) if rules_allow(&role, ask) => {
+                Ok(role) if rules_allow(&role, action) => {
                     let reason = format!(
                         "RBAC: allowed by ClusterRoleBinding {:?} of ClusterRole {:?} to {subject}",
                         binding.name(),
@@ -27,14 +27,14 @@ pub(super) async fn authorize(lister: &dyn Lister, user: &User, ask: &Ask) -> De
             }
         }
     }
-    if !ask.namespace.is_empty() {
-        for binding in lister.list(GROUP, "rolebindings", &ask.namespace) {
-            if let Some(subject) = bound(&binding, user, &ask.namespace) {
-                match role(lister, &binding, &ask.namespace).await {
-                    Ok(role) if rules_allow(&role, ask) => {
+    if !action.namespace.is_empty() {
+        for binding in lister.list(GROUP, "rolebindings", &action.namespace) {
+            if let Some(subject) = matching_subject(&binding, user, &action.namespace) {
+                match role(lister, &binding, &action.namespace).await {
+                    Ok(role) if rules_allow(&role, action) => {
                         let reason = format!(
                             "RBAC: allowed by RoleBinding {:?} of {} {:?} to {subject}",
-                            format!("{}/{}", binding.name(), ask.namespace),
+                            format!("{}/{}", binding.name(), action.namespace),
                             binding.str_at("roleRef.kind"),
                             binding.str_at("roleRef.name")
                         );
@@ -72,7 +72,7 @@ pub(crate) async fn role(
 }
 
 /// Describes the binding's subject that matches the user, if any.
-fn bound(binding: &Object, user: &User, namespace: &str) -> Option<String> {
+fn matching_subject(binding: &Object, user: &User, namespace: &str) -> Option<String> {
     let s = binding.typed()?;
     s.structs_at("subjects").find_map(|subject| {
         let name = subject.str_at("name");
@@ -97,43 +97,43 @@ fn bound(binding: &Object, user: &User, namespace: &str) -> Option<String> {
     })
 }
 
-pub fn rules_allow(role: &Object, ask: &Ask) -> bool {
-    role.typed().is_some_and(|s| s.structs_at("rules").any(|r| rule_allows(r, ask)))
+pub fn rules_allow(role: &Object, action: &Action) -> bool {
+    role.typed().is_some_and(|s| s.structs_at("rules").any(|r| rule_allows(r, action)))
 }
 
-fn rule_allows(rule: &Struct, ask: &Ask) -> bool {
+fn rule_allows(rule: &Struct, action: &Action) -> bool {
     let has = |list: &str, wanted: &str| rule.strs_at(list).any(|v| v == "*" || v == wanted);
-    if !has("verbs", &ask.verb) {
+    if !has("verbs", &action.verb) {
         return false;
     }
-    if let Some(path) = &ask.path {
+    if let Some(path) = &action.path {
         return rule.strs_at("nonResourceURLs").any(|p| {
             p == "*" || p == path || p.strip_suffix('*').is_some_and(|prefix| path.starts_with(prefix))
         });
     }
-    let combined = if ask.subresource.is_empty() {
-        ask.resource.clone()
+    let combined = if action.subresource.is_empty() {
+        action.resource.clone()
     } else {
-        format!("{}/{}", ask.resource, ask.subresource)
+        format!("{}/{}", action.resource, action.subresource)
     };
     let resource = rule.strs_at("resources").any(|r| {
         r == "*"
             || r == combined
-            || !ask.subresource.is_empty() && r.strip_prefix("*/") == Some(&ask.subresource)
+            || !action.subresource.is_empty() && r.strip_prefix("*/") == Some(&action.subresource)
     });
     let mut names = rule.strs_at("resourceNames").peekable();
-    let named = names.peek().is_none() || names.any(|n| n == ask.name);
-    has("apiGroups", &ask.group) && resource && named
+    let named = names.peek().is_none() || names.any(|n| n == action.name);
+    has("apiGroups", &action.group) && resource && named
 }
 
 /// Returns the user's cluster-wide rules, and those in `namespace` unless it is empty.
-pub async fn rules_of(lister: &dyn Lister, user: &User, namespace: &str) -> Vec<Struct> {
+pub async fn rules_for(lister: &dyn Lister, user: &User, namespace: &str) -> Vec<Struct> {
     let mut out = Vec::new();
     let cluster = lister.list(GROUP, "clusterrolebindings", "");
     let local = if namespace.is_empty() { Vec::new() } else { lister.list(GROUP, "rolebindings", namespace) };
     let bindings = cluster.iter().map(|b| (b, "")).chain(local.iter().map(|b| (b, namespace)));
     for (binding, ns) in bindings {
-        if bound(binding, user, ns).is_some()
+        if matching_subject(binding, user, ns).is_some()
             && let Ok(role) = role(lister, binding, ns).await
             && let Some(s) = role.typed()
         {

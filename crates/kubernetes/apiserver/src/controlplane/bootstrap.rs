@@ -54,7 +54,7 @@ pub(crate) async fn run(plane: Rc<ControlPlane>) {
     for hook in HOOKS {
         health.hooks.borrow_mut().insert(hook, false);
     }
-    while !health.etcd_checked.get() || !health.startable() {
+    while !health.etcd_checked.get() || !health.can_run_hooks() {
         client.env.sim.sleep(Duration::from_millis(20)).await;
     }
     let all = lines();
@@ -64,12 +64,12 @@ pub(crate) async fn run(plane: Rc<ControlPlane>) {
             for resource in ["clusterroles", "clusterrolebindings"] {
                 let registry = client.registries.get("rbac.authorization.k8s.io", resource);
                 if let Some(cacher) = registry.and_then(|r| r.storage.cacher.clone()) {
-                    let _ = cacher.consistent(None).await; // what cannot be read will not be written either
+                    let _ = cacher.wait_until_consistent(None).await;
                 }
             }
         }
         for line in all.iter().filter(|l| l.hook == hook) {
-            until_done(client, line).await;
+            ensure_with_retry(client, line).await;
         }
         if hook == "bootstrap-controller" {
             // Errors are ignored: the bitmap is created again by the first allocation.
@@ -95,7 +95,7 @@ async fn register_server(plane: &ControlPlane) {
 }
 
 /// Creates the object, retrying on transient errors: etcd may have no leader yet.
-async fn until_done(client: &LoopbackClient, line: &Line) {
+async fn ensure_with_retry(client: &LoopbackClient, line: &Line) {
     loop {
         match ensure(client, line).await {
             Ok(()) => return,
@@ -147,7 +147,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_data_file_reads() {
+    fn bootstrap_data_is_valid() {
         let all = lines();
         assert!(all.len() > 150, "{}", all.len());
         for l in &all {

@@ -41,11 +41,11 @@ pub(crate) async fn run(client: Rc<LoopbackClient>) {
 }
 
 /// Reconciles one definition. `from_list` resumes a cleanup that a restart may have interrupted.
-async fn sync(client: &Rc<LoopbackClient>, obj: &Rc<Object>, found: bool) {
+async fn sync(client: &Rc<LoopbackClient>, obj: &Rc<Object>, from_list: bool) {
     let j = obj.to_json();
     if obj.deletion_timestamp().is_some() {
         let reason = condition(&j, "Terminating").map_or("", |c| c.str_at("reason"));
-        if (found || reason == "InstanceDeletionPending")
+        if (from_list || reason == "InstanceDeletionPending")
             && obj.finalizers().iter().any(|f| f == CLEANUP_FINALIZER)
         {
             let mut next = j.clone();
@@ -123,7 +123,7 @@ async fn write_status(client: &LoopbackClient, obj: &Object, next: &Json) {
         s.remove("status");
         s.set("status", status);
     }
-    let _ = client.update(&registry, &gvk, changed, MANAGER, "status").await; // the next event tries again
+    let _ = client.update(&registry, &gvk, changed, MANAGER, "status").await; // retried on the next event
 }
 
 /// Deletes a definition's objects, waits until none remain, and removes its finalizer. Stops early if the
@@ -162,7 +162,7 @@ async fn cleanup(client: &LoopbackClient, obj: &Rc<Object>) {
             "metadata.finalizers",
             last.finalizers().into_iter().filter(|f| f != CLEANUP_FINALIZER).collect(),
         );
-        let _ = client.update(&registry, &gvk, last, MANAGER, "").await; // the next event tries again
+        let _ = client.update(&registry, &gvk, last, MANAGER, "").await; // retried on the next event
     }
     client.registries.set_crd(obj.name(), None);
 }

@@ -24,7 +24,7 @@ pub async fn ensure_service_cidr(client: &LoopbackClient, flags: &Flags) -> Resu
     let registry =
         client.registries.get("networking.k8s.io", "servicecidrs").ok_or_else(ApiError::no_such_resource)?;
     let now = Time::from_unix(client.env.unix_seconds());
-    let change = async |existing: Option<Rc<Object>>, _: u32| {
+    let try_update = async |existing: Option<Rc<Object>>, _: u32| {
         let mut obj = existing.map(|o| (*o).clone()).unwrap_or_else(|| obj.clone());
         if let Some(s) = obj.typed_mut()
             && let (Some(mut c), Some(mut m)) =
@@ -53,7 +53,7 @@ pub async fn ensure_service_cidr(client: &LoopbackClient, flags: &Flags) -> Resu
     registry
         .storage
         .store
-        .guaranteed_update(None, &key, options, change)
+        .guaranteed_update(None, &key, options, try_update)
         .await
         .map(|_| ())
         .map_err(|e| e.interpret(Operation::Update, "networking.k8s.io", "servicecidrs", "kubernetes"))

@@ -15,7 +15,7 @@ use storage::{Env, Object, StorageError, UpdateOptions, UpdatedObject};
 
 const LEASE_TTL: i64 = 15;
 
-const REFRESH: Duration = Duration::from_secs(10);
+const RENEW_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The simulated host name.
 const HOST: &str = "etcdscope";
@@ -65,13 +65,13 @@ async fn put_internal(
     ttl: i64,
     mut fill: impl FnMut(Option<&Object>) -> Option<Object>,
 ) -> Result<(), StorageError> {
-    let change = async |existing: Option<Rc<Object>>, _: u32| {
+    let try_update = async |existing: Option<Rc<Object>>, _: u32| {
         fill(existing.as_deref())
             .map(|object| UpdatedObject { object, ttl })
             .ok_or_else(|| StorageError::from(ApiError::raw("no schema")))
     };
     let options = UpdateOptions { ignore_not_found: true, ..Default::default() };
-    store.guaranteed_update(None, key, options, change).await.map(|_| ())
+    store.guaranteed_update(None, key, options, try_update).await.map(|_| ())
 }
 
 pub async fn renew_master_lease(factory: &StorageFactory) -> Result<(), StorageError> {
@@ -104,9 +104,9 @@ pub async fn renew_peer_lease(factory: &StorageFactory) -> Result<(), StorageErr
 /// Renews the master and peer leases periodically.
 pub async fn run_endpoint_leases(factory: StorageFactory) {
     loop {
-        factory.env.sim.sleep(REFRESH).await;
-        let _ = renew_master_lease(&factory).await; // the next round tries again
-        let _ = renew_peer_lease(&factory).await; // the next round tries again
+        factory.env.sim.sleep(RENEW_INTERVAL).await;
+        let _ = renew_master_lease(&factory).await; // retried in the next round
+        let _ = renew_peer_lease(&factory).await; // retried in the next round
     }
 }
 
@@ -150,7 +150,7 @@ impl Identity {
 /// Renews the identity Lease periodically.
 pub async fn run_identity_lease(client: Rc<LoopbackClient>, identity: Identity) {
     loop {
-        client.env.sim.sleep(REFRESH).await;
-        let _ = identity.renew(&client).await; // the next round tries again
+        client.env.sim.sleep(RENEW_INTERVAL).await;
+        let _ = identity.renew(&client).await; // retried in the next round
     }
 }

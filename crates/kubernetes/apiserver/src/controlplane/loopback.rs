@@ -2,7 +2,9 @@
 
 use crate::admission::{Attributes, Verb};
 use crate::authentication::User;
-use crate::registry::{Creation, FieldManager, NewObject, Registries, Registry, Updating, WriteHooks};
+use crate::registry::{
+    CreateParams, FieldManager, Registries, Registry, UpdateParams, UpdatedObjectInfo, WriteHooks,
+};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::ApiError;
@@ -33,7 +35,7 @@ impl LoopbackClient {
         let a = attributes(registry, &obj, Verb::Create, "");
         FieldManager::new(registry, &gvk.api_version(), "").update(None, &mut obj, manager);
         self.hooks.admission.mutate(None, &a, &mut obj, None, 1).await?;
-        let creation = Creation { ctx: None, attributes: &a, dry_run: false, warn: &|_| {} };
+        let creation = CreateParams { ctx: None, attributes: &a, dry_run: false, warn: &|_| {} };
         registry.create(&self.hooks, &creation, obj).await
     }
 
@@ -47,19 +49,20 @@ impl LoopbackClient {
         subresource: &str,
     ) -> Result<Object, ApiError> {
         let a = attributes(registry, &obj, Verb::Update, subresource);
-        let updating = Updating {
+        let params = UpdateParams {
             ctx: None,
             attributes: &a,
             subresource,
-            may_create: false,
+            allow_create: false,
             dry_run: false,
             uid: None,
             warn: &|_| {},
         };
         let (ns, name) = (obj.namespace().to_owned(), obj.name().to_owned());
         let version = gvk.api_version();
-        let mut new = Fixed { fields: FieldManager::new(registry, &version, subresource), obj, manager };
-        registry.update(&self.hooks, &updating, &ns, &name, &mut new).await.map(|u| u.object)
+        let mut new =
+            Replacement { fields: FieldManager::new(registry, &version, subresource), obj, manager };
+        registry.update(&self.hooks, &params, &ns, &name, &mut new).await.map(|u| u.object)
     }
 
     /// Returns the stored object that the JSON `text` names, creating it if it is missing.
@@ -98,14 +101,14 @@ fn typed(text: &Json) -> Option<(Gvk, Struct)> {
     Some((gvk, s))
 }
 
-struct Fixed<'a> {
+struct Replacement<'a> {
     fields: FieldManager<'a>,
     obj: Object,
     manager: &'a str,
 }
 
-impl NewObject for Fixed<'_> {
-    async fn build(&mut self, existing: Option<&Object>, _attempt: u32) -> Result<Object, ApiError> {
+impl UpdatedObjectInfo for Replacement<'_> {
+    async fn updated_object(&mut self, existing: Option<&Object>, _attempt: u32) -> Result<Object, ApiError> {
         let mut obj = self.obj.clone();
         if let Some(old) = existing {
             obj.copy_from(old, "metadata.resourceVersion");

@@ -65,7 +65,7 @@ async fn poll_counts(env: Env, registries: Rc<Registries>, period: Duration) {
     loop {
         for r in registries.all() {
             let n = match &r.storage.cacher {
-                Some(c) => c.view(0, 0).objects as f64, // none before the cache is filled
+                Some(c) => c.view(0, 0).objects as f64, // 0 until the cache is initialized
                 None => r.storage.store.count().await.map_or(-1.0, |n| n as f64),
             };
             let m = &env.metrics;

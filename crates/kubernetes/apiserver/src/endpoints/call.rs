@@ -25,14 +25,14 @@ pub struct Call {
     /// Warnings for the response, without duplicates.
     pub warnings: RefCell<Vec<String>>,
     /// Whether authorization denied the request.
-    pub refused: Cell<bool>,
+    pub denied: Cell<bool>,
     /// The UIDs of the FlowSchema and the priority level.
     pub flow: Option<[String; 2]>,
 }
 
-pub enum Answer {
+pub enum Reply {
     /// A response that has yet to be sent.
-    Whole(Response),
+    Complete(Response),
     /// The handler has already streamed its response.
     Streamed,
 }

@@ -28,10 +28,10 @@ struct Entry {
     short_names: Vec<String>,
     categories: Vec<String>,
     storage_hash: String,
-    subresources: Vec<Sub>,
+    subresources: Vec<Subresource>,
 }
 
-struct Sub {
+struct Subresource {
     name: String,
     group: String,
     version: String,
@@ -56,7 +56,7 @@ fn built_in(r: &Resource) -> Entry {
             .iter()
             .map(|s| {
                 let k = s.kind.clone().unwrap_or_else(|| r.gvk());
-                Sub {
+                Subresource {
                     name: s.name.clone(),
                     group: k.group,
                     version: k.version,
@@ -77,7 +77,7 @@ fn entries(crds: &[Rc<Crd>], group: &str, version: &str) -> Vec<Entry> {
         let rw: Vec<String> = ["get", "patch", "update"].iter().map(|s| (*s).to_owned()).collect();
         let mut subresources = Vec::new();
         if v.status {
-            subresources.push(Sub {
+            subresources.push(Subresource {
                 name: "status".into(),
                 group: group.into(),
                 version: version.into(),
@@ -86,7 +86,7 @@ fn entries(crds: &[Rc<Crd>], group: &str, version: &str) -> Vec<Entry> {
             });
         }
         if !v.scale.is_null() {
-            subresources.push(Sub {
+            subresources.push(Subresource {
                 name: "scale".into(),
                 group: "autoscaling".into(),
                 version: "v1".into(),
@@ -143,18 +143,18 @@ pub fn groups(crds: &[Rc<Crd>]) -> Vec<GroupVersions> {
     out
 }
 
-struct Out(Vec<u8>);
+struct JsonWriter(Vec<u8>);
 
-impl Out {
-    fn raw(&mut self, s: &str) -> &mut Out {
+impl JsonWriter {
+    fn raw(&mut self, s: &str) -> &mut JsonWriter {
         self.0.extend_from_slice(s.as_bytes());
         self
     }
-    fn text(&mut self, s: &str) -> &mut Out {
+    fn text(&mut self, s: &str) -> &mut JsonWriter {
         append_string(s, &mut self.0);
         self
     }
-    fn list(&mut self, items: &[String]) -> &mut Out {
+    fn list(&mut self, items: &[String]) -> &mut JsonWriter {
         self.raw("[");
         for (i, s) in items.iter().enumerate() {
             if i > 0 {
@@ -172,7 +172,7 @@ impl Out {
 
 /// Serves a discovery request. Returns `None` for any other path.
 pub fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
-    let mut found = answer(call)?;
+    let mut found = route(call)?;
     if let Some(resp) = &mut found
         && resp.header("content-type") == Some("application/json")
         && negotiation::pretty(&call.req, &call.query)
@@ -182,7 +182,7 @@ pub fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
     Ok(found)
 }
 
-fn answer(call: &Call) -> Result<Option<Response>, ApiError> {
+fn route(call: &Call) -> Result<Option<Response>, ApiError> {
     let crds = &call.deps.registries.crds();
     let path = call.info.path.trim_end_matches('/');
     let accept = call.req.header("accept").unwrap_or("");
@@ -201,7 +201,7 @@ fn answer(call: &Call) -> Result<Option<Response>, ApiError> {
         ["apis"] if aggregated => Ok(Some(aggregated_list(crds, false))),
         ["api"] => {
             let addr = format!("{}:{}", call.deps.flags.advertise_address, call.deps.flags.secure_port);
-            let mut o = Out(Vec::new());
+            let mut o = JsonWriter(Vec::new());
             o.raw("{\"kind\":\"APIVersions\",\"versions\":[\"v1\"],\"serverAddressByClientCIDRs\":[{\"clientCIDR\":\"0.0.0.0/0\",\"serverAddress\":")
                 .text(&addr)
                 .raw("}]}");
@@ -209,7 +209,7 @@ fn answer(call: &Call) -> Result<Option<Response>, ApiError> {
         }
         ["api", "v1"] => Ok(Some(resources(crds, "", "v1"))),
         ["apis"] => {
-            let mut o = Out(Vec::new());
+            let mut o = JsonWriter(Vec::new());
             o.raw("{\"kind\":\"APIGroupList\",\"apiVersion\":\"v1\",\"groups\":[");
             let list: Vec<GroupVersions> = groups(crds).into_iter().filter(|g| !g.name.is_empty()).collect();
             for (i, g) in list.iter().enumerate() {
@@ -223,7 +223,7 @@ fn answer(call: &Call) -> Result<Option<Response>, ApiError> {
         }
         ["apis", name] => match groups(crds).iter().find(|g| g.name == *name) {
             Some(g) => {
-                let mut o = Out(Vec::new());
+                let mut o = JsonWriter(Vec::new());
                 group(&mut o, g, true);
                 Ok(Some(o.response()))
             }
@@ -238,13 +238,13 @@ fn answer(call: &Call) -> Result<Option<Response>, ApiError> {
     }
 }
 
-fn group(o: &mut Out, g: &GroupVersions, whole: bool) {
+fn group(o: &mut JsonWriter, g: &GroupVersions, with_type_meta: bool) {
     o.raw("{");
-    if whole {
+    if with_type_meta {
         o.raw("\"kind\":\"APIGroup\",\"apiVersion\":\"v1\",");
     }
     o.raw("\"name\":").text(&g.name).raw(",\"versions\":[");
-    let version = |o: &mut Out, v: &str| {
+    let version = |o: &mut JsonWriter, v: &str| {
         o.raw("{\"groupVersion\":").text(&format!("{}/{v}", g.name)).raw(",\"version\":").text(v).raw("}");
     };
     for (i, v) in g.versions.iter().enumerate() {
@@ -262,7 +262,7 @@ fn group(o: &mut Out, g: &GroupVersions, whole: bool) {
 
 fn resources(crds: &[Rc<Crd>], group: &str, version: &str) -> Response {
     let gv = if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") };
-    let mut o = Out(Vec::new());
+    let mut o = JsonWriter(Vec::new());
     o.raw("{\"kind\":\"APIResourceList\",");
     if !group.is_empty() {
         o.raw("\"apiVersion\":\"v1\",");
@@ -305,7 +305,7 @@ fn resources(crds: &[Rc<Crd>], group: &str, version: &str) -> Response {
 
 /// Builds the `APIGroupDiscoveryList` of `/api` or `/apis`.
 fn aggregated_list(crds: &[Rc<Crd>], core: bool) -> Response {
-    let mut o = Out(Vec::new());
+    let mut o = JsonWriter(Vec::new());
     o.raw("{\"kind\":\"APIGroupDiscoveryList\",\"apiVersion\":\"apidiscovery.k8s.io/v2\",\"metadata\":{},\"items\":[");
     let list = groups(crds).into_iter().filter(|g| g.name.is_empty() == core);
     for (i, g) in list.enumerate() {
@@ -337,11 +337,11 @@ fn aggregated_list(crds: &[Rc<Crd>], core: bool) -> Response {
     raw_response(200, "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList", o.0)
 }
 
-fn kind(o: &mut Out, group: &str, version: &str, kind: &str) {
+fn kind(o: &mut JsonWriter, group: &str, version: &str, kind: &str) {
     o.raw("{\"group\":").text(group).raw(",\"version\":").text(version).raw(",\"kind\":").text(kind).raw("}");
 }
 
-fn aggregated_entry(o: &mut Out, e: &Entry) {
+fn aggregated_entry(o: &mut JsonWriter, e: &Entry) {
     o.raw("{\"resource\":").text(&e.name).raw(",\"responseKind\":");
     kind(o, &e.group, &e.version, &e.kind);
     o.raw(if e.namespaced { ",\"scope\":\"Namespaced\"" } else { ",\"scope\":\"Cluster\"" });

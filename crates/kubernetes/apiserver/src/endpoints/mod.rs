@@ -13,7 +13,7 @@ use crate::authentication::Authenticator;
 use crate::authorization::Authorizer;
 use crate::options::Flags;
 use crate::registry::{Registries, WriteHooks};
-pub use call::{Answer, Call};
+pub use call::{Call, Reply};
 pub use handlers::{APPLY, decode_typed};
 use std::rc::Rc;
 use storage::Env;

@@ -7,7 +7,7 @@ use wire::http::Request;
 
 /// The `as` parameter of an accepted media type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum As {
+pub enum Representation {
     Object,
     Table,
     PartialMetadata,
@@ -17,7 +17,7 @@ pub enum As {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Output {
     pub media: MediaType,
-    pub convert: As,
+    pub convert: Representation,
     /// Whether JSON is indented.
     pub pretty: bool,
 }
@@ -25,7 +25,7 @@ pub struct Output {
 const ACCEPTED: [&str; 3] = ["application/json", "application/yaml", "application/vnd.kubernetes.protobuf"];
 
 /// The media types that collection routes produce.
-const LIST_FORMS: [&str; 5] = [
+const LIST_MEDIA_TYPES: [&str; 5] = [
     "application/json",
     "application/yaml",
     "application/vnd.kubernetes.protobuf",
@@ -57,7 +57,7 @@ pub fn output(req: &Request, query: &Query, custom: bool, verb: &str) -> Result<
     let pretty = pretty(req, query);
     if !routed(accept, custom) {
         let collection = matches!(verb, "list" | "watch");
-        return Err(ApiError::no_representation(if collection { &LIST_FORMS } else { &ACCEPTED }));
+        return Err(ApiError::no_representation(if collection { &LIST_MEDIA_TYPES } else { &ACCEPTED }));
     }
     for clause in accept.split(',') {
         let mut parts = clause.split(';');
@@ -65,12 +65,14 @@ pub fn output(req: &Request, query: &Query, custom: bool, verb: &str) -> Result<
         let params: Vec<(&str, &str)> = parts.filter_map(|p| p.trim().split_once('=')).collect();
         let param = |n: &str| params.iter().find(|(k, _)| *k == n).map(|(_, v)| *v);
         let convert = match param("as") {
-            None => As::Object,
-            Some("Table") => As::Table,
-            Some("PartialObjectMetadata" | "PartialObjectMetadataList") => As::PartialMetadata,
+            None => Representation::Object,
+            Some("Table") => Representation::Table,
+            Some("PartialObjectMetadata" | "PartialObjectMetadataList") => Representation::PartialMetadata,
             Some(_) => continue,
         };
-        if convert != As::Object && (param("g") != Some("meta.k8s.io") || param("v") != Some("v1")) {
+        if convert != Representation::Object
+            && (param("g") != Some("meta.k8s.io") || param("v") != Some("v1"))
+        {
             continue;
         }
         if custom && media == MediaType::Protobuf || verb == "watch" && media == MediaType::Yaml {
@@ -114,10 +116,10 @@ mod tests {
     #[test]
     fn clauses_in_order() {
         let table = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
-        assert_eq!(of(table).unwrap().convert, As::Table);
+        assert_eq!(of(table).unwrap().convert, Representation::Table);
         assert_eq!(
             of("application/json;as=Table;v=v2;g=meta.k8s.io,application/json").unwrap().convert,
-            As::Object
+            Representation::Object
         );
         assert_eq!(of("application/vnd.kubernetes.protobuf, */*").unwrap().media, MediaType::Protobuf);
         assert_eq!(

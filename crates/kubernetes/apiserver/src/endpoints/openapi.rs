@@ -43,13 +43,13 @@ fn reference(name: &str) -> Json {
 
 /// The types that a document refers to and must therefore define.
 #[derive(Default)]
-struct Needed {
+struct References {
     types: BTreeSet<u16>,
     queue: Vec<TypeId>,
     scalars: BTreeSet<&'static str>,
 }
 
-impl Needed {
+impl References {
     fn add(&mut self, id: TypeId) -> String {
         if self.types.insert(id.0) {
             self.queue.push(id);
@@ -58,7 +58,7 @@ impl Needed {
     }
 }
 
-fn kind_schema(kind: &Kind, needed: &mut Needed) -> Json {
+fn kind_schema(kind: &Kind, references: &mut References) -> Json {
     let typed = |t: &str, format: &str| {
         let mut j = obj([("type", text(t))]);
         if !format.is_empty() {
@@ -74,27 +74,27 @@ fn kind_schema(kind: &Kind, needed: &mut Needed) -> Json {
         Kind::Str | Kind::Duration => typed("string", ""),
         Kind::Bytes => typed("string", "byte"),
         Kind::Time => {
-            needed.scalars.insert("Time");
+            references.scalars.insert("Time");
             reference(&format!("{META}.Time"))
         }
         Kind::MicroTime => {
-            needed.scalars.insert("MicroTime");
+            references.scalars.insert("MicroTime");
             reference(&format!("{META}.MicroTime"))
         }
         Kind::Quantity => {
-            needed.scalars.insert("Quantity");
+            references.scalars.insert("Quantity");
             reference(QUANTITY)
         }
         Kind::IntOrString => {
-            needed.scalars.insert("IntOrString");
+            references.scalars.insert("IntOrString");
             reference(INT_OR_STRING)
         }
         Kind::FieldsV1 => {
-            needed.scalars.insert("FieldsV1");
+            references.scalars.insert("FieldsV1");
             reference(&format!("{META}.FieldsV1"))
         }
         Kind::RawExtension => {
-            needed.scalars.insert("RawExtension");
+            references.scalars.insert("RawExtension");
             reference(RAW_EXTENSION)
         }
         Kind::Json | Kind::PropsOrArray(_) | Kind::PropsOrBool(_) | Kind::PropsOrStrings(_) => {
@@ -104,18 +104,18 @@ fn kind_schema(kind: &Kind, needed: &mut Needed) -> Json {
                 Kind::PropsOrBool(_) => "JSONSchemaPropsOrBool",
                 _ => "JSONSchemaPropsOrStringArray",
             };
-            needed.scalars.insert(name);
+            references.scalars.insert(name);
             reference(&format!("{EXTENSIONS}.{name}"))
         }
-        Kind::Struct(id) => reference(&needed.add(*id)),
+        Kind::Struct(id) => reference(&references.add(*id)),
         Kind::List(e) | Kind::WrappedList(e) => {
             let mut j = typed("array", "");
-            j.set_at("items", element(e, needed));
+            j.set_at("items", element(e, references));
             j
         }
         Kind::Map(e) => {
             let mut j = typed("object", "");
-            j.set_at("additionalProperties", element(e, needed));
+            j.set_at("additionalProperties", element(e, references));
             j
         }
     }
@@ -123,8 +123,8 @@ fn kind_schema(kind: &Kind, needed: &mut Needed) -> Json {
 
 /// Builds the schema of a list or map element. A reference is wrapped in `allOf` so that it can have a
 /// default.
-fn element(kind: &Kind, needed: &mut Needed) -> Json {
-    let j = kind_schema(kind, needed);
+fn element(kind: &Kind, references: &mut References) -> Json {
+    let j = kind_schema(kind, references);
     let mut out = if j.get("$ref").is_some() { obj([("allOf", Json::Arr(vec![j]))]) } else { j };
     match kind {
         Kind::Struct(_) => {
@@ -138,8 +138,8 @@ fn element(kind: &Kind, needed: &mut Needed) -> Json {
     out
 }
 
-fn field_schema(f: &Field, needed: &mut Needed) -> Json {
-    let j = kind_schema(&f.kind, needed);
+fn field_schema(f: &Field, references: &mut References) -> Json {
+    let j = kind_schema(&f.kind, references);
     let mut out = if j.get("$ref").is_some() { obj([("allOf", Json::Arr(vec![j]))]) } else { j };
     if !f.default.is_empty() {
         out.set_at("default", Json::parse(f.default.as_bytes()).unwrap_or_default());
@@ -169,7 +169,7 @@ fn field_schema(f: &Field, needed: &mut Needed) -> Json {
     out
 }
 
-fn type_schema(ty: &Type, needed: &mut Needed) -> Json {
+fn type_schema(ty: &Type, references: &mut References) -> Json {
     let mut out = obj([("type", text("object"))]);
     if let Some(t) = api::descriptions::of_type(ty) {
         out.set_at("description", text(t));
@@ -177,7 +177,7 @@ fn type_schema(ty: &Type, needed: &mut Needed) -> Json {
     let mut properties = BTreeMap::new();
     let mut required = Vec::new();
     for f in &ty.fields {
-        let mut field = field_schema(f, needed);
+        let mut field = field_schema(f, references);
         if let Some(t) = api::descriptions::of_field(ty, f.name) {
             field.set_at("description", text(t));
         }
@@ -267,15 +267,16 @@ fn path_item(action: &str, group: &str, version: &str, kind: &str, name: Option<
 }
 
 fn document(crds: &[Rc<Crd>], root: &str, group: &str, version: &str) -> Json {
-    let mut needed = Needed::default();
+    let mut references = References::default();
     let mut paths = BTreeMap::new();
     let mut schemas = BTreeMap::new();
     for r in catalog::enabled().filter(|r| r.group == group && r.version == version) {
         let list = format!("{}List", r.kind);
-        let find =
-            |kind: &str, needed: &mut Needed| schema().kind(group, version, kind).map(|t| needed.add(t.id));
-        let one = find(&r.kind, &mut needed);
-        let many = find(&list, &mut needed);
+        let find = |kind: &str, references: &mut References| {
+            schema().kind(group, version, kind).map(|t| references.add(t.id))
+        };
+        let one = find(&r.kind, &mut references);
+        let many = find(&list, &mut references);
         for (named, action, kind, name) in [(false, "list", &r.kind, &many), (true, "get", &r.kind, &one)] {
             if r.verbs.iter().any(|v| v == action) {
                 let path = path_of(root, &r.resource, r.namespaced, named);
@@ -298,7 +299,7 @@ fn document(crds: &[Rc<Crd>], root: &str, group: &str, version: &str) -> Json {
             p.insert("metadata".into(), obj([("allOf", Json::Arr(vec![reference(&meta)]))]));
         }
         if let Some(t) = schema().by_name("meta/v1.ObjectMeta") {
-            needed.add(t.id);
+            references.add(t.id);
         }
         for (named, action) in [(false, "list"), (true, "get")] {
             let path = path_of(root, &crd.plural, crd.namespaced, named);
@@ -306,12 +307,12 @@ fn document(crds: &[Rc<Crd>], root: &str, group: &str, version: &str) -> Json {
         }
         schemas.insert(name, s);
     }
-    while let Some(id) = needed.queue.pop() {
+    while let Some(id) = references.queue.pop() {
         let ty = schema().ty(id);
-        let s = type_schema(ty, &mut needed);
+        let s = type_schema(ty, &mut references);
         schemas.insert(full_name(ty), s);
     }
-    schemas.extend(needed.scalars.iter().map(|n| scalar(n)));
+    schemas.extend(references.scalars.iter().map(|n| scalar(n)));
     obj([
         ("openapi", text("3.0.0")),
         ("info", obj([("title", text("Kubernetes")), ("version", text("v1.36.2"))])),
@@ -327,14 +328,14 @@ fn hash(bytes: &[u8]) -> String {
 }
 
 /// Returns the paths of the documents that describe no group version.
-fn others(crds: &[Rc<Crd>]) -> Vec<String> {
+fn non_resource_paths(crds: &[Rc<Crd>]) -> Vec<String> {
     let fixed = [".well-known/openid-configuration", "api", "apis", "logs", "openid/v1/jwks", "version"];
     let groups = super::discovery::groups(crds).into_iter().map(|g| g.name).filter(|g| !g.is_empty());
     fixed.into_iter().map(str::to_owned).chain(groups.map(|g| format!("apis/{g}"))).collect()
 }
 
 /// Builds the document of a non-resource path.
-fn plain(path: &str) -> Json {
+fn non_resource_document(path: &str) -> Json {
     let slash = if path.starts_with(['.', 'o']) { "" } else { "/" };
     let ok = obj([("description", text("OK"))]);
     let get = obj([("get", obj([("responses", obj([("200", ok)]))]))]);
@@ -356,15 +357,17 @@ pub fn serve(crds: &[Rc<Crd>], path: &str) -> Result<Vec<u8>, ApiError> {
             let url = format!("/openapi/v3/{doc}?hash={}", hash(&body));
             paths.insert(doc.clone(), obj([("serverRelativeURL", text(&url))]));
         }
-        for path in others(crds) {
-            let url = format!("/openapi/v3/{path}?hash={}", hash(&plain(&path).to_vec()));
+        for path in non_resource_paths(crds) {
+            let url = format!("/openapi/v3/{path}?hash={}", hash(&non_resource_document(&path).to_vec()));
             paths.insert(path, obj([("serverRelativeURL", text(&url))]));
         }
         return Ok(obj([("paths", Json::Obj(paths))]).to_vec());
     }
     match all.iter().find(|(doc, ..)| doc == rest) {
         Some((doc, group, version)) => Ok(document(crds, doc, group, version).to_vec()),
-        None if others(crds).iter().any(|p| p == rest) => Ok(plain(rest).to_vec()),
+        None if non_resource_paths(crds).iter().any(|p| p == rest) => {
+            Ok(non_resource_document(rest).to_vec())
+        }
         None => Err(ApiError::no_such_resource()),
     }
 }
@@ -374,20 +377,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_the_originals() {
+    fn names_match_upstream() {
         let name = |n: &str| full_name(schema().by_name(n).unwrap());
         assert_eq!(name("core/v1.Pod"), "io.k8s.api.core.v1.Pod");
         assert_eq!(name("meta/v1.ObjectMeta"), "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta");
     }
 
     #[test]
-    fn a_type_refers_to_what_it_needs() {
-        let mut needed = Needed::default();
-        let s = type_schema(schema().by_name("core/v1.Container").unwrap(), &mut needed);
+    fn a_schema_collects_its_references() {
+        let mut references = References::default();
+        let s = type_schema(schema().by_name("core/v1.Container").unwrap(), &mut references);
         assert_eq!(s.str_at("properties.imagePullPolicy.type"), "string");
         assert_eq!(s.items_at("properties.imagePullPolicy.enum").len(), 3);
         assert_eq!(s.str_at("properties.ports.x-kubernetes-patch-merge-key"), "containerPort");
         assert_eq!(s.items_at("required"), [text("name")]);
-        assert!(needed.types.len() > 5);
+        assert!(references.types.len() > 5);
     }
 }

@@ -1,7 +1,7 @@
 //! Encodes objects, lists, watch events and errors in the request's version and the negotiated format.
 
 use super::Call;
-use super::negotiation::{As, Output};
+use super::negotiation::{Output, Representation};
 use super::scope::Scope;
 use api::printers;
 use apimachinery::catalog::Gvk;
@@ -102,20 +102,20 @@ pub async fn object(
     let span = call.deps.env.stage(call.ctx, Stage::Response).await;
     span.record(|| Attribute::Response { code: status, content_type: Some(output.media.name().into()) });
     span.record_input_object(obj);
-    let shown = versioned(scope, obj);
+    let displayed = versioned(scope, obj);
     let body: Bytes = match output.convert {
-        As::Object if output.media == MediaType::Protobuf => match &shown {
+        Representation::Object if output.media == MediaType::Protobuf => match &displayed {
             Object::Typed(s) => apimachinery::codec::proto::encode(&s.gvk(), s),
             Object::Custom(_) => return Err(ApiError::not_acceptable(&["application/json"])),
         },
-        As::Object => finish(output, shown.to_text()),
-        As::Table => {
+        Representation::Object => finish(output, displayed.to_text()),
+        Representation::Table => {
             let rv = obj.str_at("metadata.resourceVersion").to_owned();
             let item = Rc::new(obj.clone());
             let text = table(call, scope, &[item], &ListMeta { revision: rv, ..ListMeta::default() }, true);
             finish(output, text)
         }
-        As::PartialMetadata => finish(output, partial(&shown)),
+        Representation::PartialMetadata => finish(output, partial(&displayed)),
     }
     .into();
     span.record_output(|| body.clone());
@@ -176,8 +176,8 @@ pub async fn list(
         None => format!("{}List", scope.gvk.kind),
     };
     let body: Vec<u8> = match output.convert {
-        As::Table => finish(output, table(call, scope, &list.items, &meta, true)),
-        As::PartialMetadata => {
+        Representation::Table => finish(output, table(call, scope, &list.items, &meta, true)),
+        Representation::PartialMetadata => {
             let texts: Vec<Vec<u8>> = list.items.iter().map(|o| partial(&versioned(scope, o))).collect();
             let mut out =
                 b"{\"kind\":\"PartialObjectMetadataList\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":"
@@ -187,8 +187,8 @@ pub async fn list(
             out.push(b'}');
             finish(output, out)
         }
-        As::Object if output.media == MediaType::Protobuf => protobuf_list(scope, &kind, list),
-        As::Object if scope.registry.crd.is_some() => {
+        Representation::Object if output.media == MediaType::Protobuf => protobuf_list(scope, &kind, list),
+        Representation::Object if scope.registry.crd.is_some() => {
             let mut out = b"{\"apiVersion\":".to_vec();
             append_string(&scope.gvk.api_version(), &mut out);
             let texts: Vec<Vec<u8>> = list.items.iter().map(|o| versioned(scope, o).to_text()).collect();
@@ -205,7 +205,7 @@ pub async fn list(
             out.extend_from_slice(b"}}");
             finish(output, out)
         }
-        As::Object => {
+        Representation::Object => {
             let mut out = b"{\"kind\":".to_vec();
             append_string(&kind, &mut out);
             out.extend_from_slice(b",\"apiVersion\":");
@@ -304,13 +304,13 @@ fn table(call: &Call, scope: &Scope, items: &[Rc<Object>], meta: &ListMeta, colu
     let include = call.query.text("includeObject");
     let mut items: Vec<&Rc<Object>> = items.iter().collect();
     if scope.gvk.kind == "FlowSchema" {
-        items.sort_by_key(|o| o.to_json().int_at("spec.matchingPrecedence")); // in the order in which they are tried
+        items.sort_by_key(|o| o.to_json().int_at("spec.matchingPrecedence")); // matching order
     }
     for (i, obj) in items.into_iter().enumerate() {
         if i > 0 {
             out.push(b',');
         }
-        let shown = versioned(scope, obj);
+        let displayed = versioned(scope, obj);
         let json = obj.to_json();
         out.extend_from_slice(b"{\"cells\":");
         out.extend(Json::Arr(printer.cells(&json, now)).to_vec());
@@ -322,11 +322,11 @@ fn table(call: &Call, scope: &Scope, items: &[Rc<Object>], meta: &ListMeta, colu
             "None" => out.extend_from_slice(b",\"object\":null"),
             "Object" => {
                 out.extend_from_slice(b",\"object\":");
-                out.extend(shown.to_text());
+                out.extend(displayed.to_text());
             }
             _ => {
                 out.extend_from_slice(b",\"object\":");
-                out.extend(partial(&shown));
+                out.extend(partial(&displayed));
             }
         }
         out.push(b'}');
@@ -350,17 +350,17 @@ pub fn watch_event(call: &Call, scope: &Scope, output: Output, e: &WatchEvent, f
         Some(o) => o.clone(),
         None => Rc::new(bookmark(scope, e)),
     };
-    let shown = versioned(scope, &obj);
+    let displayed = versioned(scope, &obj);
     if output.media == MediaType::Protobuf
-        && output.convert == As::Object
-        && let Object::Typed(s) = &shown
+        && output.convert == Representation::Object
+        && let Object::Typed(s) = &displayed
     {
         return protobuf_event(event_name(e.kind), &apimachinery::codec::proto::encode(&s.gvk(), s));
     }
     let text = match output.convert {
-        As::Object => shown.to_text(),
-        As::PartialMetadata => partial(&shown),
-        As::Table => {
+        Representation::Object => displayed.to_text(),
+        Representation::PartialMetadata => partial(&displayed),
+        Representation::Table => {
             let meta = ListMeta {
                 revision: obj.str_at("metadata.resourceVersion").to_owned(),
                 ..ListMeta::default()

@@ -12,7 +12,7 @@ pub struct Scope {
     /// Group, version and kind of the request.
     pub gvk: Gvk,
     /// The subresource's kind, if it differs from its parent's.
-    pub sub_gvk: Option<Gvk>,
+    pub subresource_gvk: Option<Gvk>,
     /// The verbs that the resource or subresource supports.
     pub verbs: Vec<String>,
 }
@@ -49,14 +49,14 @@ pub fn resolve(registries: &Registries, info: &RequestInfo) -> Result<Scope, Api
         let Some(registry) = registries.get(&r.group, &r.resource) else {
             return Err(ApiError::new(501, "", format!("not modelled here: {}", r.resource)));
         };
-        let (sub_gvk, verbs) = match info.subresource.as_str() {
+        let (subresource_gvk, verbs) = match info.subresource.as_str() {
             "" => (None, r.verbs.clone()),
             sub => {
                 let s = r.subresource(sub).ok_or_else(ApiError::no_such_resource)?;
                 (s.kind.clone(), s.verbs.clone())
             }
         };
-        return Ok(Scope { registry, gvk: r.gvk(), sub_gvk, verbs });
+        return Ok(Scope { registry, gvk: r.gvk(), subresource_gvk, verbs });
     }
     let registry = registries.get(&info.group, &info.resource).ok_or_else(ApiError::no_such_resource)?;
     let crd = registry.crd.clone().ok_or_else(ApiError::no_such_resource)?;
@@ -74,7 +74,7 @@ pub fn resolve(registries: &Registries, info: &RequestInfo) -> Result<Scope, Api
     };
     Ok(Scope {
         gvk: Gvk::new(&crd.group, &info.version, &crd.kind),
-        sub_gvk: (info.subresource == "scale").then(|| Gvk::new("autoscaling", "v1", "Scale")),
+        subresource_gvk: (info.subresource == "scale").then(|| Gvk::new("autoscaling", "v1", "Scale")),
         verbs: verbs.iter().map(|v| (*v).to_owned()).collect(),
         registry,
     })

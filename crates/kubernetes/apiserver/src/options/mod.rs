@@ -342,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn error_texts() {
+    fn error_messages() {
         let e = "--etcd-servers=a:1";
         for (args, text) in [
             (vec!["--nope"], "unknown flag: --nope"),

@@ -51,9 +51,9 @@ pub(super) fn runtime_config(list: &[String]) -> Result<(), String> {
 /// Returns the errors in `--authorization-mode`.
 pub(super) fn authorization(modes: &[String]) -> Vec<String> {
     const KNOWN: [&str; 6] = ["AlwaysAllow", "AlwaysDeny", "ABAC", "Webhook", "RBAC", "Node"];
-    let strange = modes.iter().filter(|m| !KNOWN.contains(&m.as_str()));
+    let unknown = modes.iter().filter(|m| !KNOWN.contains(&m.as_str()));
     let mut errors: Vec<String> =
-        strange.map(|m| format!("authorization-mode {m:?} is not a valid mode")).collect();
+        unknown.map(|m| format!("authorization-mode {m:?} is not a valid mode")).collect();
     if modes.iter().any(|m| m == "ABAC") {
         errors.push("authorization-mode ABAC's authorization policy file not passed".to_owned());
     }

@@ -8,7 +8,7 @@ use storage::{Object, Operation, OptionalSpan, StorageError};
 use trace::{Attribute, Stage, StrategyStep};
 
 /// The parameters of a create.
-pub struct Creation<'a> {
+pub struct CreateParams<'a> {
     pub ctx: Option<Ctx>,
     pub attributes: &'a Attributes,
     pub dry_run: bool,
@@ -16,26 +16,26 @@ pub struct Creation<'a> {
     pub warn: &'a dyn Fn(String),
 }
 
-const NAME_TRIES: u32 = 8;
+const MAX_NAME_ATTEMPTS: u32 = 8;
 /// The maximum length of a generated name without its suffix.
-const NAME_BASE: usize = 58;
+const MAX_NAME_BASE: usize = 58;
 
 impl Registry {
     /// Creates an object that has passed mutating admission, retrying if a generated name is taken.
     pub(crate) async fn create(
         &self,
         hooks: &WriteHooks,
-        c: &Creation<'_>,
+        params: &CreateParams<'_>,
         obj: Object,
     ) -> Result<Object, ApiError> {
-        rbac_escalation::check(&hooks.authorizer, c.attributes, &obj, None).await?;
+        rbac_escalation::check(&hooks.authorizer, params.attributes, &obj, None).await?;
         let generated = obj.name().is_empty() && !obj.str_at("metadata.generateName").is_empty();
-        let mut tries = 0;
+        let mut attempts = 0;
         loop {
-            tries += 1;
-            match self.create_once(hooks, c, obj.clone()).await {
+            attempts += 1;
+            match self.create_once(hooks, params, obj.clone()).await {
                 Err(e) if generated && e.reason == "AlreadyExists" => {
-                    if tries < NAME_TRIES {
+                    if attempts < MAX_NAME_ATTEMPTS {
                         continue;
                     }
                     let mut e = e;
@@ -53,18 +53,18 @@ impl Registry {
     async fn create_once(
         &self,
         hooks: &WriteHooks,
-        c: &Creation<'_>,
+        params: &CreateParams<'_>,
         mut obj: Object,
     ) -> Result<Object, ApiError> {
         let info = &self.info;
-        let span = self.env.stage(c.ctx, Stage::Strategy).await;
+        let span = self.env.stage(params.ctx, Stage::Strategy).await;
         span.record_input_object(&obj);
         meta::wipe_system_fields(&mut obj);
         meta::fill_system_fields(&self.env, &mut obj);
         if obj.name().is_empty() {
             let base = obj.str_at("metadata.generateName");
             if !base.is_empty() {
-                let cut: String = base.chars().take(NAME_BASE).collect();
+                let cut: String = base.chars().take(MAX_NAME_BASE).collect();
                 let name = format!("{cut}{}", self.env.name_suffix());
                 span.record(|| Attribute::Strategy(StrategyStep::GeneratedName(name.clone())));
                 obj.set_str("metadata.name", &name);
@@ -74,7 +74,7 @@ impl Registry {
         if info.is_service()
             && let Object::Typed(s) = &mut obj
         {
-            let mut p = hooks.allocator.begin(span.inside(c.ctx), c.dry_run);
+            let mut p = hooks.allocator.begin(span.inside(params.ctx), params.dry_run);
             if let Err(e) = service::begin_create(&mut p, s).await {
                 span.record(|| Attribute::Rejected(e.message.clone()));
                 p.finish(false).await;
@@ -83,8 +83,8 @@ impl Registry {
             span.record(|| Attribute::Strategy(StrategyStep::ClusterIp(s.str_at("spec.clusterIP").into())));
             pool = Some(p);
         }
-        let result = match self.prepare_and_validate(c, span, obj).await {
-            Ok(obj) => self.admit_and_store(hooks, c, obj).await,
+        let result = match self.prepare_and_validate(params, span, obj).await {
+            Ok(obj) => self.admit_and_store(hooks, params, obj).await,
             Err(e) => Err(e),
         };
         if let Some(pool) = pool {
@@ -96,7 +96,7 @@ impl Registry {
     /// Runs `PrepareForCreate` within `span`, then validation.
     async fn prepare_and_validate(
         &self,
-        c: &Creation<'_>,
+        params: &CreateParams<'_>,
         span: Option<sim::Span>,
         mut obj: Object,
     ) -> Result<Object, ApiError> {
@@ -105,28 +105,28 @@ impl Registry {
             Some(crd) => crd.prepare_for_create(&mut obj),
             None => strategy::prepare_for_create(info, &mut obj, self.env.unix_seconds()),
         }
-        csr::created(info, &mut obj, &c.attributes.user);
+        csr::created(info, &mut obj, &params.attributes.user);
         span.record(|| {
             Attribute::Strategy(StrategyStep::Create { uid: obj.uid().into(), generation: obj.generation() })
         });
         span.record_output_object(&obj);
         drop(span);
 
-        let span = self.env.stage(c.ctx, Stage::Validate).await;
+        let span = self.env.stage(params.ctx, Stage::Validate).await;
         span.record_input_object(&obj);
-        let faults = match &self.crd {
+        let errors = match &self.crd {
             Some(crd) => crd.validate(&obj),
-            None => strategy::validate_create(info, &c.attributes.group, &obj),
+            None => strategy::validate_create(info, &params.attributes.group, &obj),
         };
-        span.record(|| Attribute::Validate { errors: faults.len() });
-        if let Err(e) = strategy::refuse(info, obj.name(), &faults) {
+        span.record(|| Attribute::Validate { errors: errors.len() });
+        if let Err(e) = strategy::reject_invalid(info, obj.name(), &errors) {
             span.record(|| Attribute::Rejected(e.message.clone()));
             return Err(e);
         }
         if let Object::Typed(s) = &obj {
             for w in warnings::on_create(info, s) {
                 span.record(|| Attribute::Warning(w.clone()));
-                (c.warn)(w);
+                (params.warn)(w);
             }
         }
         strategy::canonicalize(info, &mut obj);
@@ -136,15 +136,15 @@ impl Registry {
     async fn admit_and_store(
         &self,
         hooks: &WriteHooks,
-        c: &Creation<'_>,
+        params: &CreateParams<'_>,
         obj: Object,
     ) -> Result<Object, ApiError> {
         let info = &self.info;
-        hooks.admission.validate(c.ctx, c.attributes, Some(&obj), None, c.warn).await?;
+        hooks.admission.validate(params.ctx, params.attributes, Some(&obj), None, params.warn).await?;
         let name = obj.name().to_owned();
         let key = self.key(obj.namespace(), &name)?;
-        if c.dry_run {
-            let found = self.storage.store.get(c.ctx, &key).await;
+        if params.dry_run {
+            let found = self.storage.store.get(params.ctx, &key).await;
             let existing =
                 found.map_err(|e| e.interpret(Operation::Get, &info.group, &info.resource, &name))?;
             if existing.is_some() {
@@ -152,11 +152,11 @@ impl Registry {
             }
             return Ok(obj);
         }
-        match self.storage.store.create(c.ctx, &key, &obj, self.ttl).await {
+        match self.storage.store.create(params.ctx, &key, &obj, self.ttl).await {
             Ok(stored) => Ok(stored),
             Err(e @ StorageError::KeyExists { .. }) => {
                 let mut e = e.interpret(Operation::Create, &info.group, &info.resource, &name);
-                if let Ok(Some(existing)) = self.storage.store.get(c.ctx, &key).await
+                if let Ok(Some(existing)) = self.storage.store.get(params.ctx, &key).await
                     && existing.deletion_timestamp().is_some()
                 {
                     e.message = format!("object is being deleted: {}", e.message);

@@ -1,13 +1,13 @@
 //! Sets the requester and the condition timestamps of CertificateSigningRequests
 //! (`pkg/registry/certificates/certificates/strategy.go`).
 
-use super::Info;
+use super::ResourceInfo;
 use crate::authentication::User;
 use apimachinery::object::{Struct, Value};
 use apimachinery::time::Time;
 use storage::Object;
 
-fn request<'a>(info: &Info, obj: &'a mut Object) -> Option<&'a mut Struct> {
+fn request<'a>(info: &ResourceInfo, obj: &'a mut Object) -> Option<&'a mut Struct> {
     match obj {
         Object::Typed(s) if info.resource == "certificatesigningrequests" => Some(s),
         _ => None,
@@ -15,7 +15,7 @@ fn request<'a>(info: &Info, obj: &'a mut Object) -> Option<&'a mut Struct> {
 }
 
 /// Records `user` as the requester.
-pub(super) fn created(info: &Info, obj: &mut Object, user: &User) {
+pub(super) fn created(info: &ResourceInfo, obj: &mut Object, user: &User) {
     let Some(s) = request(info, obj) else { return };
     s.remove("status");
     s.remove_at("spec.extra");
@@ -27,15 +27,15 @@ pub(super) fn created(info: &Info, obj: &mut Object, user: &User) {
 
 /// Restricts `/approval` to the Approved and Denied conditions and `/status` to the rest, and sets
 /// timestamps.
-pub(super) fn updated(info: &Info, obj: &mut Object, old: &Object, subresource: &str, now: Time) {
+pub(super) fn updated(info: &ResourceInfo, obj: &mut Object, old: &Object, subresource: &str, now: Time) {
     let Some(s) = request(info, obj) else { return };
     let Some(before) = old.typed().filter(|_| ["approval", "status"].contains(&subresource)) else { return };
-    let verdict = |c: &&Struct| ["Approved", "Denied"].contains(&c.str_at("type"));
+    let is_decision = |c: &&Struct| ["Approved", "Denied"].contains(&c.str_at("type"));
     let approves = subresource == "approval";
     let own: Vec<Struct> =
-        s.structs_at("status.conditions").filter(|c| verdict(c) == approves).cloned().collect();
+        s.structs_at("status.conditions").filter(|c| is_decision(c) == approves).cloned().collect();
     let kept: Vec<Struct> =
-        before.structs_at("status.conditions").filter(|c| verdict(c) != approves).cloned().collect();
+        before.structs_at("status.conditions").filter(|c| is_decision(c) != approves).cloned().collect();
     let certificate = if approves { before } else { &*s }.str_at("status.certificate").to_owned();
     if let Some(spec) = before.at("spec").cloned() {
         s.set_at("spec", spec);

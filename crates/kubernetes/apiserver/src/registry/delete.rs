@@ -3,7 +3,7 @@
 use super::{Registry, WriteHooks};
 use crate::admission::Attributes;
 use crate::apiextensions::CLEANUP_FINALIZER;
-use crate::request::dry_run_fault;
+use crate::request::validate_dry_run;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
@@ -39,7 +39,7 @@ pub struct DeleteOptions {
 impl DeleteOptions {
     /// Parses and validates the options.
     pub fn from_json(j: &Json) -> Result<DeleteOptions, ApiError> {
-        let mut faults = Vec::new();
+        let mut errors = Vec::new();
         let propagation = match j.get("propagationPolicy").and_then(Json::as_str) {
             None | Some("") => None,
             Some("Orphan") => Some(Propagation::Orphan),
@@ -48,22 +48,22 @@ impl DeleteOptions {
             Some(other) => {
                 let value = quote(other);
                 let supported = ["Foreground", "Background", "Orphan", "nil"];
-                faults.push(StatusCause::not_supported("propagationPolicy", &value, &supported));
+                errors.push(StatusCause::not_supported("propagationPolicy", &value, &supported));
                 None
             }
         };
         let orphan_dependents = j.bool_at("orphanDependents");
         if let (Some(p), Some(_)) = (j.get("propagationPolicy"), orphan_dependents) {
-            faults.push(StatusCause::invalid(
+            errors.push(StatusCause::invalid(
                 "propagationPolicy",
                 &p.to_text(),
                 "orphanDependents and deletionPropagation cannot be both set",
             ));
         }
-        let dry: Vec<&str> = j.items_at("dryRun").iter().filter_map(Json::as_str).collect();
-        faults.extend(dry_run_fault(&dry));
-        if !faults.is_empty() {
-            return Err(ApiError::invalid("meta.k8s.io", "DeleteOptions", "", &faults));
+        let dry_run: Vec<&str> = j.items_at("dryRun").iter().filter_map(Json::as_str).collect();
+        errors.extend(validate_dry_run(&dry_run));
+        if !errors.is_empty() {
+            return Err(ApiError::invalid("meta.k8s.io", "DeleteOptions", "", &errors));
         }
         let text = |path: &str| j.at(path).and_then(Json::as_str).map(str::to_owned);
         Ok(DeleteOptions {
@@ -74,12 +74,12 @@ impl DeleteOptions {
             },
             propagation,
             orphan_dependents,
-            dry_run: !dry.is_empty(),
+            dry_run: !dry_run.is_empty(),
         })
     }
 }
 
-pub struct Deletion {
+pub struct DeleteResult {
     /// The last state of the object, or its terminating state.
     pub object: Object,
     /// Whether the object was removed from storage.
@@ -99,7 +99,7 @@ impl Registry {
         namespace: &str,
         name: &str,
         options: &DeleteOptions,
-    ) -> Result<Deletion, ApiError> {
+    ) -> Result<DeleteResult, ApiError> {
         let info = &self.info;
         let failed = |e: StorageError| e.interpret(Operation::Delete, &info.group, &info.resource, name);
         let key = self.key(namespace, name)?;
@@ -109,22 +109,22 @@ impl Registry {
 
         let plan = self.plan(&object, options);
         if plan.unchanged {
-            return Ok(Deletion { object: (*object).clone(), removed: false });
+            return Ok(DeleteResult { object: (*object).clone(), removed: false });
         }
         if plan.mark {
             let marked = self.mark(hooks, ctx, attributes, &key, name, options).await?;
             if !marked.1 {
-                return Ok(Deletion { object: marked.0, removed: false });
+                return Ok(DeleteResult { object: marked.0, removed: false });
             }
         }
         if options.dry_run {
-            return Ok(Deletion { object: (*object).clone(), removed: true });
+            return Ok(DeleteResult { object: (*object).clone(), removed: true });
         }
         let mut rest = options.clone();
         rest.preconditions.resource_version = None;
         self.finalize(hooks, ctx, attributes, namespace, name, &rest)
             .await
-            .map(|object| Deletion { object, removed: true })
+            .map(|object| DeleteResult { object, removed: true })
     }
 
     /// Removes the object from storage and releases its allocations.
@@ -161,16 +161,16 @@ impl Registry {
 
     fn check_preconditions(&self, obj: &Object, options: &DeleteOptions) -> Result<(), ApiError> {
         let p = &options.preconditions;
-        let conflict = |why: String| ApiError {
+        let conflict = |detail: String| ApiError {
             details: Some(Box::new(StatusDetails {
                 name: obj.name().to_owned(),
                 group: self.info.group.clone(),
                 kind: self.info.hub.kind.clone(),
                 ..Default::default()
             })),
-            ..ApiError::conflict(&self.info.group, &self.info.hub.kind, obj.name(), &why)
+            ..ApiError::conflict(&self.info.group, &self.info.hub.kind, obj.name(), &detail)
         };
-        if let Some(uid) = p.uid.as_ref().filter(|u| *u != obj.uid()) {
+        if let Some(uid) = p.uid.as_ref().filter(|params| *params != obj.uid()) {
             return Err(conflict(format!(
                 "the UID in the precondition ({uid}) does not match the UID in record ({}). The object might have been \
                  deleted and then recreated",
@@ -196,19 +196,19 @@ impl Registry {
         if obj.str_at("spec.nodeName").is_empty() || done {
             return Some(0);
         }
-        let asked = options.grace_period_seconds;
-        let grace = asked.or(obj.int_at("spec.terminationGracePeriodSeconds")).unwrap_or(30);
+        let requested = options.grace_period_seconds;
+        let grace = requested.or(obj.int_at("spec.terminationGracePeriodSeconds")).unwrap_or(30);
         Some(if grace < 0 { 1 } else { grace })
     }
 
     fn plan(&self, obj: &Object, options: &DeleteOptions) -> Plan {
-        let finalizers = self.wanted_finalizers(obj, options);
+        let finalizers = self.deletion_finalizers(obj, options);
         let grace = self.grace(obj, options);
         if obj.deletion_timestamp().is_some() {
-            let present = obj.deletion_grace().unwrap_or(0);
+            let current = obj.deletion_grace().unwrap_or(0);
             if let Some(g) = grace {
-                let shorter = options.grace_period_seconds.is_some() && g < present;
-                if present > 0 && !shorter {
+                let shorter = options.grace_period_seconds.is_some() && g < current;
+                if current > 0 && !shorter {
                     return Plan { unchanged: true, ..Plan::default() };
                 }
                 if shorter {
@@ -223,26 +223,27 @@ impl Registry {
             }
             return Plan::default();
         }
-        Plan { mark: grace.is_some() || !finalizers.is_empty() || self.namespace_like(obj), unchanged: false }
+        Plan {
+            mark: grace.is_some() || !finalizers.is_empty() || self.has_namespace_finalizers(obj),
+            unchanged: false,
+        }
     }
 
-    fn definition(&self) -> bool {
+    fn is_crd(&self) -> bool {
         self.info.group == "apiextensions.k8s.io" && self.info.resource == "customresourcedefinitions"
     }
 
     /// Returns whether `obj` is a Namespace that still has `spec.finalizers`.
-    pub(super) fn namespace_like(&self, obj: &Object) -> bool {
+    pub(super) fn has_namespace_finalizers(&self, obj: &Object) -> bool {
         self.info.group.is_empty()
             && self.info.resource == "namespaces"
             && !obj.strs_at("spec.finalizers").is_empty()
     }
 
     /// Returns the finalizers that the object should have for this deletion.
-    fn wanted_finalizers(&self, obj: &Object, options: &DeleteOptions) -> Vec<String> {
+    fn deletion_finalizers(&self, obj: &Object, options: &DeleteOptions) -> Vec<String> {
         let mut list = obj.finalizers();
-        if self.definition()
-            && obj.deletion_timestamp().is_none()
-            && !list.iter().any(|f| f == CLEANUP_FINALIZER)
+        if self.is_crd() && obj.deletion_timestamp().is_none() && !list.iter().any(|f| f == CLEANUP_FINALIZER)
         {
             list.push(CLEANUP_FINALIZER.to_owned());
         }
@@ -285,14 +286,14 @@ impl Registry {
         options: &DeleteOptions,
     ) -> Result<(Object, bool), ApiError> {
         let info = &self.info;
-        let at_once = Cell::new(false);
-        let dry: Cell<Option<Object>> = Cell::new(None);
+        let immediate = Cell::new(false);
+        let dry_run: Cell<Option<Object>> = Cell::new(None);
         let update = UpdateOptions {
             preconditions: options.preconditions.clone(),
             cached: None,
             ignore_not_found: false,
         };
-        let change = async |existing: Option<Rc<Object>>, attempt: u32| {
+        let try_update = async |existing: Option<Rc<Object>>, attempt: u32| {
             let Some(old) = existing else {
                 return Err(ApiError::not_found(&info.group, &info.resource, name).into());
             };
@@ -306,7 +307,7 @@ impl Registry {
             span.record_input_object(&old);
             let mut obj = (*old).clone();
             let now = self.env.unix_seconds();
-            let finalizers = self.wanted_finalizers(&old, options);
+            let finalizers = self.deletion_finalizers(&old, options);
             let grace = self.grace(&old, options);
             let first = old.deletion_timestamp().is_none();
             obj.set_strs("metadata.finalizers", finalizers.clone());
@@ -316,14 +317,14 @@ impl Registry {
                     obj.set_int("metadata.deletionGracePeriodSeconds", g);
                 }
                 Some(g) if g < old.deletion_grace().unwrap_or(0) => {
-                    let asked_at = old.deletion_timestamp().map_or(now, |t| {
+                    let requested_at = old.deletion_timestamp().map_or(now, |t| {
                         t.unix_nanos().div_euclid(1_000_000_000) - old.deletion_grace().unwrap_or(0)
                     });
-                    let end = (asked_at + g).max(now);
+                    let end = (requested_at + g).max(now);
                     obj.set_time("metadata.deletionTimestamp", end);
                     obj.set_int(
                         "metadata.deletionGracePeriodSeconds",
-                        if g == 0 { 0 } else { (end - asked_at).max(1) },
+                        if g == 0 { 0 } else { (end - requested_at).max(1) },
                     );
                 }
                 Some(_) => {}
@@ -337,32 +338,32 @@ impl Registry {
             if first && old.generation() > 0 {
                 obj.set_int("metadata.generation", old.generation() + 1);
             }
-            let namespace = self.namespace_like(&old);
+            let namespace = self.has_namespace_finalizers(&old);
             if namespace {
                 obj.set_str("status.phase", "Terminating");
                 obj.remove_at("metadata.deletionGracePeriodSeconds");
             }
-            if self.definition() && first {
+            if self.is_crd() && first {
                 obj.remove_at("metadata.deletionGracePeriodSeconds");
                 obj.set_int("metadata.generation", old.generation());
                 terminating(&mut obj, now);
             }
-            at_once.set(finalizers.is_empty() && grace.unwrap_or(0) == 0 && !namespace);
+            immediate.set(finalizers.is_empty() && grace.unwrap_or(0) == 0 && !namespace);
             span.record(|| Attribute::Strategy(StrategyStep::Delete { finalizers, grace_seconds: grace }));
             span.record_output_object(&obj);
             drop(span);
             if options.dry_run {
-                dry.set(Some(obj));
+                dry_run.set(Some(obj));
                 return Err(StorageError::Aborted);
             }
             Ok(UpdatedObject { object: obj, ttl: 0 })
         };
-        let result = self.storage.store.guaranteed_update(ctx, key, update, change).await;
-        if let Some(obj) = dry.take() {
-            return Ok((obj, at_once.get()));
+        let result = self.storage.store.guaranteed_update(ctx, key, update, try_update).await;
+        if let Some(obj) = dry_run.take() {
+            return Ok((obj, immediate.get()));
         }
         let object = result.map_err(|e| e.interpret(Operation::Update, &info.group, &info.resource, name))?;
-        Ok((object, at_once.get()))
+        Ok((object, immediate.get()))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Maintains `metadata.managedFields` for updates and server-side apply.
 
 use super::{Registry, strategy};
-use crate::request::WriteQuery;
+use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
 use apimachinery::json::Json;
@@ -24,7 +24,7 @@ impl<'a> FieldManager<'a> {
     /// Records `manager` as the owner of the fields that differ from `old`, which is `None` for a create.
     pub fn update(&self, old: Option<&Object>, new: &mut Object, manager: &str) {
         let FieldManager { api_version, subresource, .. } = *self;
-        let typed = new.typed().map(|s| self.spoken(s));
+        let typed = new.typed().map(|s| self.in_request_version(s));
         let live = match (old, &typed) {
             (Some(o), _) => self.json(o),
             (None, Some(s)) => apimachinery::codec::json::encode(&Struct::new(s.type_id())),
@@ -57,7 +57,7 @@ impl<'a> FieldManager<'a> {
         gvk: &Gvk,
         old: Option<&Object>,
         manifest: &Json,
-        options: &WriteQuery,
+        options: &WriteOptions,
     ) -> Result<(Json, Vec<Entry>), ApiError> {
         let empty = Struct::of_kind(gvk).filter(|_| self.registry.crd.is_none());
         let live = match (old, &empty) {
@@ -97,7 +97,7 @@ impl<'a> FieldManager<'a> {
     }
 
     /// Converts to the request's version, whose field names managedFields use.
-    fn spoken(&self, s: &Struct) -> Struct {
+    fn in_request_version(&self, s: &Struct) -> Struct {
         let wanted = Gvk::from_api_version(self.api_version, &s.gvk().kind);
         let other = s.gvk() != wanted && self.registry.info.hub.kind == wanted.kind;
         if other { conversion::to_version(s.clone(), &wanted) } else { s.clone() }
@@ -105,14 +105,14 @@ impl<'a> FieldManager<'a> {
 
     fn json(&self, obj: &Object) -> Json {
         match obj {
-            Object::Typed(s) => apimachinery::codec::json::encode(&self.spoken(s)),
+            Object::Typed(s) => apimachinery::codec::json::encode(&self.in_request_version(s)),
             Object::Custom(_) => obj.to_json(),
         }
     }
 
     /// Returns the schema of `typed`, or of the custom resource if it is `None`.
-    fn shape(&self, like: Option<&Struct>) -> Shape<'_> {
-        match (like, &self.registry.crd) {
+    fn shape(&self, typed: Option<&Struct>) -> Shape<'_> {
+        match (typed, &self.registry.crd) {
             (Some(s), _) => Shape::Struct(s.ty()),
             (None, Some(crd)) => match crd.storage() {
                 Some(v) if !v.schema.is_null() => Shape::Custom(&v.schema),

@@ -45,23 +45,23 @@ impl Registry {
         if name.is_empty() {
             return Err(ApiError::bad_request("Name parameter required."));
         }
-        let mut faults = Vec::new();
+        let mut errors = Vec::new();
         match name {
-            "." => faults.push("may not be '.'"),
-            ".." => faults.push("may not be '..'"),
+            "." => errors.push("may not be '.'"),
+            ".." => errors.push("may not be '..'"),
             _ => {
                 if name.contains('/') {
-                    faults.push("may not contain '/'");
+                    errors.push("may not contain '/'");
                 }
                 if name.contains('%') {
-                    faults.push("may not contain '%'");
+                    errors.push("may not contain '%'");
                 }
             }
         }
-        if !faults.is_empty() {
+        if !errors.is_empty() {
             return Err(ApiError::bad_request(format!(
                 "Name parameter invalid: {name:?}: {}",
-                faults.join(";")
+                errors.join(";")
             )));
         }
         key.push('/');
@@ -80,10 +80,11 @@ impl Registry {
 
     /// Returns the key of a list or watch, and whether it is a prefix. Selectors on name and namespace narrow
     /// it.
-    pub fn scope(&self, namespace: &str, selectors: &SelectionPredicate) -> (String, bool) {
-        let pinned = selectors.pinned("metadata.namespace").filter(|n| !n.is_empty() && !n.contains('/'));
-        let namespace = if namespace.is_empty() { pinned.unwrap_or("") } else { namespace };
-        if let Some(name) = selectors.pinned("metadata.name")
+    pub fn key_range(&self, namespace: &str, selectors: &SelectionPredicate) -> (String, bool) {
+        let exact_match =
+            selectors.exact_match("metadata.namespace").filter(|n| !n.is_empty() && !n.contains('/'));
+        let namespace = if namespace.is_empty() { exact_match.unwrap_or("") } else { namespace };
+        if let Some(name) = selectors.exact_match("metadata.name")
             && (!self.info.namespaced || !namespace.is_empty())
             && let Ok(key) = self.key(namespace, name)
         {

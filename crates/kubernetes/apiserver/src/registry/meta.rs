@@ -1,6 +1,6 @@
 //! The server's handling of ObjectMeta.
 
-use super::Info;
+use super::ResourceInfo;
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::Value;
@@ -28,7 +28,7 @@ pub fn wipe_system_fields(obj: &mut Object) {
 }
 
 /// Removes duplicate owner references, and returns whether there were any.
-pub fn dedup_owners(obj: &mut Object) -> bool {
+pub fn dedup_owner_references(obj: &mut Object) -> bool {
     match obj {
         Object::Typed(s) => {
             let list = s.list_at("metadata.ownerReferences");
@@ -65,7 +65,7 @@ pub fn dedup_owners(obj: &mut Object) -> bool {
 ///
 /// # Errors
 /// 400 if the object names a different namespace.
-pub fn match_namespace(info: &Info, namespace: &str, obj: &mut Object) -> Result<(), ApiError> {
+pub fn match_namespace(info: &ResourceInfo, namespace: &str, obj: &mut Object) -> Result<(), ApiError> {
     let expected = if info.namespaced { namespace } else { "" };
     match obj.namespace() {
         ns if ns == expected => Ok(()),

@@ -17,14 +17,14 @@ pub mod strategy;
 mod update;
 pub mod warnings;
 
-pub(crate) use create::Creation;
+pub(crate) use create::CreateParams;
 pub(crate) use delete::{DeleteOptions, returns_deleted_object};
 pub(crate) use field_manager::{FieldManager, store_entries, track_unstored};
-pub use meta::{dedup_owners, match_namespace, wipe_system_fields};
+pub use meta::{dedup_owner_references, match_namespace, wipe_system_fields};
 pub(crate) use read::parse_watch_version;
 pub(crate) use registries::Registries;
 pub(crate) use storage_factory::StorageFactory;
-pub(crate) use update::{NewObject, Updating};
+pub(crate) use update::{UpdateParams, UpdatedObjectInfo};
 
 use crate::admission;
 use crate::apiextensions::Crd;
@@ -36,7 +36,7 @@ use storage::{CacheDelegator, Env};
 
 /// The identity of a resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Info {
+pub struct ResourceInfo {
     /// The API group; empty for the core group.
     pub group: String,
     /// The plural resource name, such as `pods`.
@@ -47,11 +47,11 @@ pub struct Info {
     pub namespaced: bool,
 }
 
-impl Info {
+impl ResourceInfo {
     /// Describes a built-in resource. The Events of both API groups are stored as core Events.
-    pub fn builtin(r: &catalog::Resource) -> Info {
+    pub fn builtin(r: &catalog::Resource) -> ResourceInfo {
         let hub = if r.resource == "events" { Gvk::new("", "v1", "Event") } else { r.gvk() };
-        Info { group: hub.group.clone(), resource: r.resource.clone(), hub, namespaced: r.namespaced }
+        ResourceInfo { group: hub.group.clone(), resource: r.resource.clone(), hub, namespaced: r.namespaced }
     }
 
     /// Returns whether this is the core `services` resource.
@@ -64,7 +64,7 @@ impl Info {
 pub struct Registry {
     env: Env,
     /// The resource.
-    pub info: Info,
+    pub info: ResourceInfo,
     /// The etcd3 store and the watch cache.
     pub storage: CacheDelegator,
     /// The definition of a custom resource.

@@ -38,33 +38,33 @@ pub(super) fn compile(s: &Struct) -> Vec<StatusCause> {
         return Vec::new();
     }
     let parameters = s.struct_at("spec.paramKind").is_some();
-    let mut faults = Vec::new();
-    for (list, field, wanted) in [
+    let mut errors = Vec::new();
+    for (list, field, expected) in [
         ("matchConditions", "expression", "bool"),
         ("variables", "expression", ""),
         ("validations", "expression", "bool"),
         ("validations", "messageExpression", "string"),
         ("auditAnnotations", "valueExpression", "string"),
     ] {
-        for (i, one) in s.structs_at(&format!("spec.{list}")).enumerate() {
-            let source = one.str_at(field);
+        for (i, item) in s.structs_at(&format!("spec.{list}")).enumerate() {
+            let source = item.str_at(field);
             if source.is_empty() {
                 continue;
             }
-            if let Some(why) = wrong(source, wanted, parameters) {
+            if let Some(detail) = compile_error(source, expected, parameters) {
                 let path = format!("spec.{list}[{i}].{field}");
-                faults.push(StatusCause::invalid(&path, &quote(source), &why));
+                errors.push(StatusCause::invalid(&path, &quote(source), &detail));
             }
         }
     }
-    faults
+    errors
 }
 
-fn wrong(source: &str, wanted: &str, parameters: bool) -> Option<String> {
+fn compile_error(source: &str, expected: &str, parameters: bool) -> Option<String> {
     let program = match Program::new(source) {
         Ok(program) => program,
         Err(text) => {
-            return Some(format!("compilation failed: {}", in_their_words(&text.to_string(), source)));
+            return Some(format!("compilation failed: {}", cel_go_message(&text.to_string(), source)));
         }
     };
     let known =
@@ -75,18 +75,18 @@ fn wrong(source: &str, wanted: &str, parameters: bool) -> Option<String> {
         .filter(|n| !known(n))
         .filter_map(|name| {
             let text = format!("undeclared reference to '{name}' (in container '')");
-            Some(at(source, place(source, name)?, &text))
+            Some(at(source, position(source, name)?, &text))
         })
         .collect();
     if !unknown.is_empty() {
         return Some(format!("compilation failed: {}", unknown.join("\n")));
     }
-    let kind = program.kind().filter(|k| !wanted.is_empty() && *k != wanted)?;
-    Some(format!("must evaluate to {wanted} but got {kind}"))
+    let kind = program.kind().filter(|k| !expected.is_empty() && *k != expected)?;
+    Some(format!("must evaluate to {expected} but got {kind}"))
 }
 
 /// Finds `name` as an identifier, outside of string literals and field selections.
-fn place(source: &str, name: &str) -> Option<usize> {
+fn position(source: &str, name: &str) -> Option<usize> {
     let part = |c: char| c.is_ascii_alphanumeric() || c == '_';
     source.match_indices(name).map(|m| m.0).find(|at| {
         let before = &source[..*at];
@@ -101,16 +101,16 @@ fn at(source: &str, offset: usize, text: &str) -> String {
     let before = &source[..offset];
     let line = before.matches('\n').count();
     let column = before.rsplit('\n').next().unwrap_or_default().chars().count();
-    let shown = source.lines().nth(line).unwrap_or_default();
-    format!("ERROR: <input>:{}:{}: {text}\n | {shown}\n | {}^", line + 1, column + 1, ".".repeat(column))
+    let displayed = source.lines().nth(line).unwrap_or_default();
+    format!("ERROR: <input>:{}:{}: {text}\n | {displayed}\n | {}^", line + 1, column + 1, ".".repeat(column))
 }
 
 /// Rewrites a parser error in cel-go's wording.
-fn in_their_words(text: &str, source: &str) -> String {
-    let Some((place, _)) = text.strip_prefix("ERROR: <input>:").and_then(|t| t.split_once(": ")) else {
+fn cel_go_message(text: &str, source: &str) -> String {
+    let Some((position, _)) = text.strip_prefix("ERROR: <input>:").and_then(|t| t.split_once(": ")) else {
         return text.to_owned();
     };
-    let column = place.split_once(':').and_then(|p| p.1.parse::<usize>().ok()).unwrap_or(1);
+    let column = position.split_once(':').and_then(|p| p.1.parse::<usize>().ok()).unwrap_or(1);
     let rest = source.get(column.saturating_sub(1)..).unwrap_or_default();
     let end = rest.find(char::is_whitespace).unwrap_or(rest.len());
     text.replace("\n| ", "\n | ")

@@ -3,7 +3,7 @@
 
 use crate::admission::{Attributes, Verb};
 use crate::authorization::rbac::{self, GROUP};
-use crate::authorization::{Ask, Authorizer};
+use crate::authorization::{Action, Authorizer};
 use apimachinery::errors::ApiError;
 use apimachinery::object::Struct;
 use gocompat::strconv::quote;
@@ -18,7 +18,7 @@ enum Target {
 }
 
 /// Expands a rule into pairs of target and verb.
-fn rights(rule: &Struct) -> Vec<(Target, String)> {
+fn permissions(rule: &Struct) -> Vec<(Target, String)> {
     let list = |field: &str| rule.strs_at(field).map(str::to_owned).collect::<Vec<_>>();
     let mut names: Vec<Option<String>> = list("resourceNames").into_iter().map(Some).collect();
     if names.is_empty() {
@@ -50,11 +50,11 @@ fn covers(rule: &Struct, (target, verb): &(Target, String)) -> bool {
             .strs_at("nonResourceURLs")
             .any(|p| p == path || p.ends_with('*') && path.starts_with(p.trim_end_matches('*'))),
         Target::Resource { group, resource, name } => {
-            let below =
+            let wildcard =
                 resource.split_once('/').is_some_and(|(_, sub)| has("resources", &format!("*/{sub}")));
             let mut names = rule.strs_at("resourceNames").peekable();
             let named = names.peek().is_none() || names.any(|n| name.as_deref() == Some(n));
-            has("apiGroups", group) && (has("resources", resource) || below) && named
+            has("apiGroups", group) && (has("resources", resource) || wildcard) && named
         }
     };
     target && has("verbs", verb)
@@ -99,35 +99,37 @@ pub(crate) async fn check(
         "rolebindings" | "clusterrolebindings" => true,
         _ => return Ok(()),
     };
-    let mut ask = Ask { group: GROUP.to_owned(), namespace: a.namespace.clone(), ..Ask::default() };
+    let mut action = Action { group: GROUP.to_owned(), namespace: a.namespace.clone(), ..Action::default() };
     if binds {
         let local = obj.str_at("roleRef.kind") == "Role";
-        ask.verb = "bind".to_owned();
-        ask.resource = if local { "roles" } else { "clusterroles" }.to_owned();
-        ask.name = obj.str_at("roleRef.name").to_owned();
+        action.verb = "bind".to_owned();
+        action.resource = if local { "roles" } else { "clusterroles" }.to_owned();
+        action.name = obj.str_at("roleRef.name").to_owned();
     } else {
-        ask.verb = "escalate".to_owned();
-        ask.resource = a.resource.clone();
-        ask.name = if a.verb == Verb::Create { String::new() } else { a.name.clone() };
+        action.verb = "escalate".to_owned();
+        action.resource = a.resource.clone();
+        action.name = if a.verb == Verb::Create { String::new() } else { a.name.clone() };
     }
-    if authorizer.authorize(&a.user, &ask).await.allowed || old.is_some_and(|o| only_ownership(obj, o)) {
+    if authorizer.authorize(&a.user, &action).await.allowed
+        || old.is_some_and(|o| only_gc_fields_changed(obj, o))
+    {
         return Ok(());
     }
     let role = if binds {
-        let kind = ask.resource.trim_end_matches('s');
+        let kind = action.resource.trim_end_matches('s');
         let found = rbac::role(&*authorizer.lister, obj, &a.namespace).await;
-        found.map_err(|_| ApiError::not_found(GROUP, kind, &ask.name))?
+        found.map_err(|_| ApiError::not_found(GROUP, kind, &action.name))?
     } else {
         Rc::new(obj.clone())
     };
-    let held = rbac::rules_of(&*authorizer.lister, &a.user, &a.namespace).await;
-    let lacks = |right: &(Target, String)| !held.iter().any(|rule| covers(rule, right));
-    let granted = role.typed().into_iter().flat_map(|r| r.structs_at("rules")).flat_map(rights);
+    let held = rbac::rules_for(&*authorizer.lister, &a.user, &a.namespace).await;
+    let lacks = |permission: &(Target, String)| !held.iter().any(|rule| covers(rule, permission));
+    let granted = role.typed().into_iter().flat_map(|r| r.structs_at("rules")).flat_map(permissions);
     let missing: Vec<_> = granted.filter(lacks).collect();
-    let refuse = |why: &str| Err(ApiError::forbidden(GROUP, &a.resource, obj.name(), why));
+    let reject = |detail: &str| Err(ApiError::forbidden(GROUP, &a.resource, obj.name(), detail));
     if !missing.is_empty() {
         let lines: Vec<String> = lines(missing).into_iter().collect();
-        return refuse(&format!(
+        return reject(&format!(
             "user {} (groups={}) is attempting to grant RBAC permissions not currently held:\n{}",
             quote(&a.user.name),
             quoted(&a.user.groups),
@@ -140,16 +142,16 @@ pub(crate) async fn check(
         (Target::Resource { group: any(), resource: any(), name: None }, any()),
         (Target::Path(any()), any()),
     ];
-    let gathers =
+    let aggregates =
         |o: &Object| o.typed().is_some_and(|r| !r.list_at("aggregationRule.clusterRoleSelectors").is_empty());
-    if (gathers(obj) || old.is_some_and(gathers)) && everything.iter().any(lacks) {
-        return refuse("must have cluster-admin privileges to use the aggregationRule");
+    if (aggregates(obj) || old.is_some_and(aggregates)) && everything.iter().any(lacks) {
+        return reject("must have cluster-admin privileges to use the aggregationRule");
     }
     Ok(())
 }
 
 /// Returns whether the update changes only the fields that the garbage collector writes.
-fn only_ownership(new: &Object, old: &Object) -> bool {
+fn only_gc_fields_changed(new: &Object, old: &Object) -> bool {
     let mut new = new.clone();
     for path in ["metadata.ownerReferences", "metadata.finalizers", "metadata.managedFields"] {
         new.copy_from(old, path);

@@ -37,7 +37,7 @@ impl Registry {
         query: &ListQuery,
         predicate: SelectionPredicate,
     ) -> Result<(ListResult, ReadSource), ApiError> {
-        let (key, recursive) = self.scope(namespace, &predicate);
+        let (key, recursive) = self.key_range(namespace, &predicate);
         let options = ListOptions {
             key,
             recursive,

@@ -1,6 +1,6 @@
 //! Creates the storage of each resource from the server's flags (upstream's `StorageFactory`).
 
-use super::{Info, Registry, key};
+use super::{Registry, ResourceInfo, key};
 use crate::apiextensions::Crd;
 use crate::options::Flags;
 use apimachinery::catalog::{self, Gvk};
@@ -43,7 +43,7 @@ impl StorageFactory {
         Store { transformers, ..self.store("", resource, prefix, codec) }
     }
 
-    fn registry(&self, info: Info, prefix: &str, codec: Codec, cached: bool) -> Registry {
+    fn registry(&self, info: ResourceInfo, prefix: &str, codec: Codec, cached: bool) -> Registry {
         let store = Rc::new(self.store(&info.group, &info.resource, prefix, codec));
         let cacher = (cached && self.flags.watch_cache)
             .then(|| Cacher::start(store.clone(), self.flags.request_timeout));
@@ -59,7 +59,7 @@ impl StorageFactory {
 
     /// Creates the registry of a built-in resource, given in its preferred version, and starts its cache.
     pub(super) fn builtin(&self, resource: &catalog::Resource) -> Option<Registry> {
-        let info = Info::builtin(resource);
+        let info = ResourceInfo::builtin(resource);
         let media = match resource.storage_form {
             catalog::StorageForm::Json => MediaType::Json,
             _ => self.flags.storage_media_type,
@@ -75,7 +75,7 @@ impl StorageFactory {
     /// Creates the registry of a custom resource and starts its cache.
     pub(super) fn custom(&self, crd: &Rc<Crd>) -> Registry {
         let stored = Gvk::new(&crd.group, crd.storage().map_or("", |v| &v.name), &crd.kind);
-        let info = Info {
+        let info = ResourceInfo {
             group: crd.group.clone(),
             resource: crd.plural.clone(),
             hub: stored.clone(),

@@ -11,9 +11,9 @@ use storage::{Object, Operation, OptionalSpan, Preconditions, StorageError, Upda
 use trace::{Attribute, Stage, StrategyStep};
 
 /// The source of the new object in an update (`rest.UpdatedObjectInfo`).
-pub trait NewObject {
+pub trait UpdatedObjectInfo {
     /// Builds the new object from the current one, including mutating admission. Called once per attempt.
-    fn build(
+    fn updated_object(
         &mut self,
         existing: Option<&Object>,
         attempt: u32,
@@ -21,12 +21,12 @@ pub trait NewObject {
 }
 
 /// The parameters of an update.
-pub struct Updating<'a> {
+pub struct UpdateParams<'a> {
     pub ctx: Option<Ctx>,
     pub attributes: &'a Attributes,
     pub subresource: &'a str,
     /// Whether a missing object is created.
-    pub may_create: bool,
+    pub allow_create: bool,
     pub dry_run: bool,
     /// The UID precondition from the request body.
     pub uid: Option<String>,
@@ -34,7 +34,7 @@ pub struct Updating<'a> {
     pub warn: &'a dyn Fn(String),
 }
 
-pub struct Updated {
+pub struct UpdateResult {
     pub object: Object,
     /// Whether the update created the object.
     pub created: bool,
@@ -48,64 +48,72 @@ impl Registry {
     pub(crate) async fn update(
         &self,
         hooks: &WriteHooks,
-        u: &Updating<'_>,
+        params: &UpdateParams<'_>,
         namespace: &str,
         name: &str,
-        new: &mut impl NewObject,
-    ) -> Result<Updated, ApiError> {
+        new: &mut impl UpdatedObjectInfo,
+    ) -> Result<UpdateResult, ApiError> {
         let info = &self.info;
         let key = self.key(namespace, name)?;
         let options = UpdateOptions {
-            ignore_not_found: u.may_create,
-            preconditions: Preconditions { uid: u.uid.clone(), resource_version: None },
+            ignore_not_found: params.allow_create,
+            preconditions: Preconditions { uid: params.uid.clone(), resource_version: None },
             cached: self.storage.cached(&key),
         };
         let created = Cell::new(false);
-        let gone: Cell<Option<Object>> = Cell::new(None);
-        let dry: Cell<Option<Object>> = Cell::new(None);
-        let change = async |existing: Option<Rc<Object>>, attempt: u32| {
+        let deleted: Cell<Option<Object>> = Cell::new(None);
+        let dry_run: Cell<Option<Object>> = Cell::new(None);
+        let try_update = async |existing: Option<Rc<Object>>, attempt: u32| {
             let api = StorageError::from;
             created.set(existing.is_none());
-            let obj = new.build(existing.as_deref(), attempt).await.map_err(api)?;
-            rbac_escalation::check(&hooks.authorizer, u.attributes, &obj, existing.as_deref())
+            let obj = new.updated_object(existing.as_deref(), attempt).await.map_err(api)?;
+            rbac_escalation::check(&hooks.authorizer, params.attributes, &obj, existing.as_deref())
                 .await
                 .map_err(api)?;
             let obj = match &existing {
-                None if !u.may_create => {
+                None if !params.allow_create => {
                     return Err(ApiError::not_found(&info.group, &info.resource, name).into());
                 }
-                None => self.prepare_missing(hooks, u, obj).await.map_err(api)?,
-                Some(old) => self.prepare_existing(hooks, u, obj, old, attempt).await.map_err(api)?,
+                None => self.prepare_create(hooks, params, obj).await.map_err(api)?,
+                Some(old) => self.prepare_update(hooks, params, obj, old, attempt).await.map_err(api)?,
             };
             if let Some(old) = &existing
                 && delete_during_update(&obj, old)
-                && !self.namespace_like(&obj)
+                && !self.has_namespace_finalizers(&obj)
             {
-                gone.set(Some(obj.clone()));
+                deleted.set(Some(obj.clone()));
                 return Err(StorageError::Aborted);
             }
-            if u.dry_run {
-                let mut shown = obj;
+            if params.dry_run {
+                let mut displayed = obj;
                 if let Some(old) = &existing {
-                    shown.copy_from(old, "metadata.resourceVersion");
+                    displayed.copy_from(old, "metadata.resourceVersion");
                 }
-                dry.set(Some(shown));
+                dry_run.set(Some(displayed));
                 return Err(StorageError::Aborted);
             }
             Ok(UpdatedObject { object: obj, ttl: self.ttl })
         };
-        let result = self.storage.store.guaranteed_update(u.ctx, &key, options, change).await;
-        if let Some(object) = dry.take() {
-            return Ok(Updated { object, created: created.get() });
+        let result = self.storage.store.guaranteed_update(params.ctx, &key, options, try_update).await;
+        if let Some(object) = dry_run.take() {
+            return Ok(UpdateResult { object, created: created.get() });
         }
-        if let Some(object) = gone.take() {
-            if !u.dry_run {
-                self.finalize(hooks, u.ctx, u.attributes, namespace, name, &DeleteOptions::default()).await?;
+        if let Some(object) = deleted.take() {
+            if !params.dry_run {
+                self.finalize(
+                    hooks,
+                    params.ctx,
+                    params.attributes,
+                    namespace,
+                    name,
+                    &DeleteOptions::default(),
+                )
+                .await?;
             }
-            return Ok(Updated { object, created: false });
+            return Ok(UpdateResult { object, created: false });
         }
         match result {
-            Ok(object) => Ok(Updated { object, created: created.get() }),
+            Ok(object) => Ok(UpdateResult { object, created: created.get() }),
             Err(e) => {
                 let op = if created.get() { Operation::Create } else { Operation::Update };
                 Err(e.interpret(op, &info.group, &info.resource, name))
@@ -113,10 +121,10 @@ impl Registry {
         }
     }
 
-    async fn prepare_missing(
+    async fn prepare_create(
         &self,
         hooks: &WriteHooks,
-        u: &Updating<'_>,
+        params: &UpdateParams<'_>,
         mut obj: Object,
     ) -> Result<Object, ApiError> {
         let info = &self.info;
@@ -126,32 +134,32 @@ impl Registry {
         if info.is_service()
             && let Object::Typed(s) = &mut obj
         {
-            let mut p = hooks.allocator.begin(u.ctx, u.dry_run);
+            let mut p = hooks.allocator.begin(params.ctx, params.dry_run);
             if let Err(e) = service::begin_create(&mut p, s).await {
                 p.finish(false).await;
                 return Err(e);
             }
             pool = Some(p);
         }
-        let faults = match &self.crd {
+        let errors = match &self.crd {
             Some(crd) => {
                 crd.prepare_for_create(&mut obj);
                 crd.validate(&obj)
             }
             None => {
                 strategy::prepare_for_create(info, &mut obj, self.env.unix_seconds());
-                csr::created(info, &mut obj, &u.attributes.user);
-                strategy::validate_create(info, &u.attributes.group, &obj)
+                csr::created(info, &mut obj, &params.attributes.user);
+                strategy::validate_create(info, &params.attributes.group, &obj)
             }
         };
-        let result = match strategy::refuse(info, obj.name(), &faults) {
+        let result = match strategy::reject_invalid(info, obj.name(), &errors) {
             Ok(()) => {
                 if let Object::Typed(s) = &obj {
-                    warnings::on_create(info, s).into_iter().for_each(u.warn);
+                    warnings::on_create(info, s).into_iter().for_each(params.warn);
                 }
                 strategy::canonicalize(info, &mut obj);
-                let creation = Attributes { verb: Verb::Create, ..u.attributes.clone() };
-                hooks.admission.validate(u.ctx, &creation, Some(&obj), None, u.warn).await
+                let creation = Attributes { verb: Verb::Create, ..params.attributes.clone() };
+                hooks.admission.validate(params.ctx, &creation, Some(&obj), None, params.warn).await
             }
             Err(e) => Err(e),
         };
@@ -161,49 +169,49 @@ impl Registry {
         result.map(|()| obj)
     }
 
-    async fn prepare_existing(
+    async fn prepare_update(
         &self,
         hooks: &WriteHooks,
-        u: &Updating<'_>,
+        params: &UpdateParams<'_>,
         mut obj: Object,
         old: &Object,
         attempt: u32,
     ) -> Result<Object, ApiError> {
         let info = &self.info;
-        let span = self.env.stage(u.ctx, Stage::Strategy).await;
+        let span = self.env.stage(params.ctx, Stage::Strategy).await;
         span.record(|| Attribute::Attempt(attempt));
         span.record_input_object(&obj);
         let given = match obj.str_at("metadata.resourceVersion") {
             "" => 0,
             text => gocompat::strconv::parse_uint(text, 10).map_err(ApiError::raw)?,
         };
-        let present = old.resource_version();
+        let current = old.resource_version();
         if given == 0 {
             if !strategy::allow_unconditional_update(info, self.crd.is_some()) {
-                let fault =
+                let error =
                     StatusCause::invalid("metadata.resourceVersion", "0", "must be specified for an update");
-                return Err(ApiError::invalid(&info.group, &info.resource, old.name(), &[fault]));
+                return Err(ApiError::invalid(&info.group, &info.resource, old.name(), &[error]));
             }
             obj.copy_from(old, "metadata.resourceVersion");
             span.record(|| Attribute::Strategy(StrategyStep::UnconditionalUpdate));
-        } else if given != present {
-            span.record(|| Attribute::Strategy(StrategyStep::Conflict { given, current: present }));
-            let why =
+        } else if given != current {
+            span.record(|| Attribute::Strategy(StrategyStep::Conflict { given, current }));
+            let detail =
                 "the object has been modified; please apply your changes to the latest version and try again";
-            span.record(|| Attribute::Rejected(why.into()));
-            return Err(ApiError::conflict(&info.group, &info.resource, old.name(), why));
+            span.record(|| Attribute::Rejected(detail.into()));
+            return Err(ApiError::conflict(&info.group, &info.resource, old.name(), detail));
         }
-        if u.subresource == "binding" {
+        if params.subresource == "binding" {
             // A binding bypasses the Pod's strategy and validation.
             span.record(|| Attribute::Strategy(StrategyStep::Binding));
             return Ok(obj);
         }
         let mut pool = None;
         if info.is_service()
-            && u.subresource.is_empty()
+            && params.subresource.is_empty()
             && let (Object::Typed(new), Object::Typed(before)) = (&mut obj, old)
         {
-            let mut p = hooks.allocator.begin(span.inside(u.ctx), u.dry_run);
+            let mut p = hooks.allocator.begin(span.inside(params.ctx), params.dry_run);
             if let Err(e) = service::begin_update(&mut p, new, before).await {
                 span.record(|| Attribute::Rejected(e.message.clone()));
                 p.finish(false).await;
@@ -214,56 +222,56 @@ impl Registry {
         match &self.crd {
             Some(crd) => {
                 obj.copy_from(old, "metadata.generation");
-                crd.prepare_for_update(&mut obj, old, u.subresource);
+                crd.prepare_for_update(&mut obj, old, params.subresource);
                 strategy::keep_metadata(&mut obj, old);
             }
-            None => strategy::before_update(info, u.subresource, &mut obj, old),
+            None => strategy::before_update(info, params.subresource, &mut obj, old),
         }
         let now = apimachinery::time::Time::from_unix(self.env.unix_seconds());
-        csr::updated(info, &mut obj, old, u.subresource, now);
+        csr::updated(info, &mut obj, old, params.subresource, now);
         span.record(|| Attribute::Strategy(StrategyStep::Update { generation: obj.generation() }));
         span.record_output_object(&obj);
         drop(span);
-        let result = self.check_existing(hooks, u, obj, old, attempt).await;
+        let result = self.validate_and_admit(hooks, params, obj, old, attempt).await;
         if let Some(pool) = pool {
             pool.finish(result.is_ok()).await;
         }
         result
     }
 
-    async fn check_existing(
+    async fn validate_and_admit(
         &self,
         hooks: &WriteHooks,
-        u: &Updating<'_>,
+        params: &UpdateParams<'_>,
         mut obj: Object,
         old: &Object,
         attempt: u32,
     ) -> Result<Object, ApiError> {
         let info = &self.info;
-        let span = self.env.stage(u.ctx, Stage::Validate).await;
+        let span = self.env.stage(params.ctx, Stage::Validate).await;
         span.record(|| Attribute::Attempt(attempt));
         span.record_input_object(&obj);
-        let faults = match &self.crd {
+        let errors = match &self.crd {
             Some(crd) => crd.validate_update(&obj, old),
             // A binding bypasses the Pod's strategy and validation.
-            None if u.subresource == "binding" => Vec::new(),
-            None => strategy::validate_update(info, &u.attributes.group, u.subresource, &obj, old),
+            None if params.subresource == "binding" => Vec::new(),
+            None => strategy::validate_update(info, &params.attributes.group, params.subresource, &obj, old),
         };
-        span.record(|| Attribute::Validate { errors: faults.len() });
-        if let Err(e) = strategy::refuse(info, obj.name(), &faults) {
+        span.record(|| Attribute::Validate { errors: errors.len() });
+        if let Err(e) = strategy::reject_invalid(info, obj.name(), &errors) {
             span.record(|| Attribute::Rejected(e.message.clone()));
             return Err(e);
         }
         if let (Object::Typed(new), Object::Typed(before)) = (&obj, old) {
-            for w in warnings::on_update(info, new, before, u.subresource) {
+            for w in warnings::on_update(info, new, before, params.subresource) {
                 span.record(|| Attribute::Warning(w.clone()));
-                (u.warn)(w);
+                (params.warn)(w);
             }
         }
         strategy::canonicalize(info, &mut obj);
         drop(span);
         restore_timestamps(&mut obj, old);
-        hooks.admission.validate(u.ctx, u.attributes, Some(&obj), Some(old), u.warn).await?;
+        hooks.admission.validate(params.ctx, params.attributes, Some(&obj), Some(old), params.warn).await?;
         Ok(obj)
     }
 }

@@ -1,22 +1,22 @@
 //! Warnings about valid but probably unintended values, sent in `Warning` headers.
 
-use super::Info;
+use super::ResourceInfo;
 use apimachinery::meta::is_dns1123_label;
 use apimachinery::object::{Struct, Value};
 use gocompat::strconv::quote;
 use std::collections::BTreeMap;
 
 /// Returns the warnings for a new object.
-pub fn on_create(info: &Info, s: &Struct) -> Vec<String> {
-    of(info, s, None)
+pub fn on_create(info: &ResourceInfo, s: &Struct) -> Vec<String> {
+    warnings(info, s, None)
 }
 
 /// Returns the warnings for an update.
-pub fn on_update(info: &Info, new: &Struct, old: &Struct, subresource: &str) -> Vec<String> {
-    if subresource.is_empty() { of(info, new, Some(old)) } else { Vec::new() }
+pub fn on_update(info: &ResourceInfo, new: &Struct, old: &Struct, subresource: &str) -> Vec<String> {
+    if subresource.is_empty() { warnings(info, new, Some(old)) } else { Vec::new() }
 }
 
-fn of(info: &Info, s: &Struct, old: Option<&Struct>) -> Vec<String> {
+fn warnings(info: &ResourceInfo, s: &Struct, old: Option<&Struct>) -> Vec<String> {
     let mut out = Vec::new();
     // Check templates only if the spec changed.
     let changed = old.is_none_or(|o| o.generation_of() != s.generation_of());
@@ -117,43 +117,43 @@ fn template(out: &mut Vec<String>, s: &Struct, path: &str, changed: bool) {
 }
 
 /// Returns the init, regular and ephemeral containers with their field paths.
-fn containers<'a>(s: &'a Struct, at: &str) -> Vec<(String, &'a Struct)> {
+fn containers<'a>(s: &'a Struct, prefix: &str) -> Vec<(String, &'a Struct)> {
     let mut out = Vec::new();
     for list in ["initContainers", "containers", "ephemeralContainers"] {
         for (i, c) in s.structs_at(&format!("spec.{list}")).enumerate() {
-            out.push((format!("{at}spec.{list}[{i}]"), c));
+            out.push((format!("{prefix}spec.{list}[{i}]"), c));
         }
     }
     out
 }
 
 /// Checks a Pod or Pod template whose field paths start with `prefix`.
-fn pod(out: &mut Vec<String>, at: &str, p: &Struct) {
-    node_labels(out, at, p);
-    spread(out, at, p);
-    annotations(out, at, p);
-    volumes(out, at, p);
+fn pod(out: &mut Vec<String>, prefix: &str, p: &Struct) {
+    node_labels(out, prefix, p);
+    spread(out, prefix, p);
+    annotations(out, prefix, p);
+    volumes(out, prefix, p);
     overlaps(out, p);
-    repeated(out, at, p, "hostAliases", "ip");
-    repeated(out, at, p, "imagePullSecrets", "name");
+    duplicates(out, prefix, p, "hostAliases", "ip");
+    duplicates(out, prefix, p, "imagePullSecrets", "name");
     for (i, s) in p.structs_at("spec.imagePullSecrets").enumerate() {
         if s.str_at("name").is_empty() {
-            out.push(format!("{at}spec.imagePullSecrets[{i}].name: invalid empty name \"\""));
+            out.push(format!("{prefix}spec.imagePullSecrets[{i}].name: invalid empty name \"\""));
         }
     }
-    fractional(out, &format!("{at}spec.overhead"), p.map_at("spec.overhead"));
+    fractional(out, &format!("{prefix}spec.overhead"), p.map_at("spec.overhead"));
     let unused = "non-functional in v1.27+; use the \"seccompProfile\" field instead";
-    let notes = p.annotations();
+    let annotated = p.annotations();
     let seccomp = "seccomp.security.alpha.kubernetes.io/";
     let key = format!("{seccomp}pod");
-    if notes.contains_key(&key) && !p.has("spec.securityContext.seccompProfile") {
-        out.push(format!("{at}metadata.annotations[{key}]: {unused}"));
+    if annotated.contains_key(&key) && !p.has("spec.securityContext.seccompProfile") {
+        out.push(format!("{prefix}metadata.annotations[{key}]: {unused}"));
     }
-    let all = containers(p, at);
+    let all = containers(p, prefix);
     for (path, c) in &all {
         let key = format!("container.{seccomp}{}", c.str_at("name"));
-        if notes.contains_key(&key) && !c.has("securityContext.seccompProfile") {
-            out.push(format!("{at}metadata.annotations[{key}]: {unused}"));
+        if annotated.contains_key(&key) && !c.has("securityContext.seccompProfile") {
+            out.push(format!("{prefix}metadata.annotations[{key}]: {unused}"));
         }
         // The order of the warnings is upstream's.
         for resource in ["memory", "ephemeral-storage"] {
@@ -171,7 +171,7 @@ fn pod(out: &mut Vec<String>, at: &str, p: &Struct) {
     ports(out, &all);
     if p.int_at("spec.terminationGracePeriodSeconds").unwrap_or(0) < 0 {
         out.push(format!(
-            "{at}spec.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1"
+            "{prefix}spec.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1"
         ));
     }
     for kind in ["podAffinity", "podAntiAffinity"] {
@@ -181,8 +181,8 @@ fn pod(out: &mut Vec<String>, at: &str, p: &Struct) {
         ] {
             let path = format!("spec.affinity.{kind}.{list}");
             for (i, t) in p.structs_at(&path).enumerate() {
-                let at = format!("{at}{path}[{i}].{term}labelSelector");
-                no_selector(out, t.struct_at(&format!("{term}labelSelector")), &at);
+                let prefix = format!("{prefix}{path}[{i}].{term}labelSelector");
+                no_selector(out, t.struct_at(&format!("{term}labelSelector")), &prefix);
             }
         }
     }
@@ -194,7 +194,7 @@ fn no_selector(out: &mut Vec<String>, selector: Option<&Struct>, path: &str) {
     }
 }
 
-const OLD_LABELS: [(&str, &str); 8] = [
+const DEPRECATED_LABELS: [(&str, &str); 8] = [
     ("app.kubernetes.io/created-by", "deprecated since v1.9"),
     ("beta.kubernetes.io/arch", "deprecated since v1.14; use \"kubernetes.io/arch\" instead"),
     (
@@ -217,15 +217,15 @@ const OLD_LABELS: [(&str, &str); 8] = [
     ),
 ];
 
-fn old_label(key: &str) -> Option<&'static str> {
-    OLD_LABELS.iter().find(|l| l.0 == key).map(|l| l.1)
+fn label_deprecation(key: &str) -> Option<&'static str> {
+    DEPRECATED_LABELS.iter().find(|l| l.0 == key).map(|l| l.1)
 }
 
 /// Warns about deprecated node labels.
-fn node_labels(out: &mut Vec<String>, at: &str, p: &Struct) {
+fn node_labels(out: &mut Vec<String>, prefix: &str, p: &Struct) {
     for key in p.str_map_at("spec.nodeSelector").keys() {
-        if let Some(why) = old_label(key) {
-            out.push(format!("{at}spec.nodeSelector[{key}]: {why}"));
+        if let Some(detail) = label_deprecation(key) {
+            out.push(format!("{prefix}spec.nodeSelector[{key}]: {detail}"));
         }
     }
     let node = "spec.affinity.nodeAffinity";
@@ -235,8 +235,10 @@ fn node_labels(out: &mut Vec<String>, at: &str, p: &Struct) {
         for (i, t) in p.structs_at(&list).enumerate() {
             for (j, e) in t.structs_at(&format!("{term}matchExpressions")).enumerate() {
                 let key = e.str_at("key");
-                if let Some(why) = old_label(key) {
-                    out.push(format!("{at}{list}[{i}].{term}matchExpressions[{j}].key: {key} is {why}"));
+                if let Some(detail) = label_deprecation(key) {
+                    out.push(format!(
+                        "{prefix}{list}[{i}].{term}matchExpressions[{j}].key: {key} is {detail}"
+                    ));
                 }
             }
         }
@@ -248,9 +250,9 @@ fn overlaps(out: &mut Vec<String>, p: &Struct) {
     for v in p.structs_at("spec.volumes") {
         let volume = quote(v.str_at("name"));
         let mut seen: Vec<(String, String)> = Vec::new();
-        let mut add = |s: &Struct, list: &str, what: &str, source: &str| {
+        let mut add = |s: &Struct, list: &str, kind: &str, source: &str| {
             for path in s.structs_at(list).map(|i| i.str_at("path")) {
-                lies_over(out, &volume, what, &mut seen, path, source);
+                check_overlap(out, &volume, kind, &mut seen, path, source);
             }
         };
         if let Some(s) = v.struct_at("configMap") {
@@ -275,26 +277,26 @@ fn overlaps(out: &mut Vec<String>, p: &Struct) {
                     _ => format!("{name} {}", quote(m.str_at("name"))),
                 };
                 for path in m.structs_at("items").map(|i| i.str_at("path")) {
-                    lies_over(out, &volume, "Projected", &mut seen, path, &source);
+                    check_overlap(out, &volume, "Projected", &mut seen, path, &source);
                 }
             }
             if let Some(t) = s.struct_at("serviceAccountToken") {
-                lies_over(out, &volume, "Projected", &mut seen, t.str_at("path"), "ServiceAccountToken");
+                check_overlap(out, &volume, "Projected", &mut seen, t.str_at("path"), "ServiceAccountToken");
             }
         }
     }
 }
 
-fn lies_over(
+fn check_overlap(
     out: &mut Vec<String>,
     volume: &str,
-    what: &str,
+    kind: &str,
     seen: &mut Vec<(String, String)>,
     path: &str,
     source: &str,
 ) {
     let path = path.trim_end_matches('/');
-    let shown = |path: &str, source: &str| match source {
+    let displayed = |path: &str, source: &str| match source {
         "" => quote(path),
         s => format!("{} ({s})", quote(path)),
     };
@@ -302,9 +304,9 @@ fn lies_over(
     for (other, from) in seen.iter().filter(|(o, _)| !o.is_empty() && !path.is_empty()) {
         if within(other, path) || within(path, other) {
             out.push(format!(
-                "volume {volume} ({what}): overlapping paths: {} with {}",
-                shown(path, source),
-                shown(other, from)
+                "volume {volume} ({kind}): overlapping paths: {} with {}",
+                displayed(path, source),
+                displayed(other, from)
             ));
         }
     }
@@ -325,20 +327,20 @@ fn fractional(out: &mut Vec<String>, path: &str, map: Option<&BTreeMap<String, V
     }
 }
 
-fn spread(out: &mut Vec<String>, at: &str, p: &Struct) {
+fn spread(out: &mut Vec<String>, prefix: &str, p: &Struct) {
     for (i, t) in p.structs_at("spec.topologySpreadConstraints").enumerate() {
-        let path = format!("{at}spec.topologySpreadConstraints[{i}]");
+        let path = format!("{prefix}spec.topologySpreadConstraints[{i}]");
         let key = t.str_at("topologyKey");
-        if let Some(why) = old_label(key) {
-            out.push(format!("{path}.topologyKey: {key} is {why}"));
+        if let Some(detail) = label_deprecation(key) {
+            out.push(format!("{path}.topologyKey: {key} is {detail}"));
         }
         no_selector(out, t.struct_at("labelSelector"), &format!("{path}.labelSelector"));
     }
 }
 
-fn annotations(out: &mut Vec<String>, at: &str, p: &Struct) {
-    let present = p.annotations();
-    for (key, why) in [
+fn annotations(out: &mut Vec<String>, prefix: &str, p: &Struct) {
+    let current = p.annotations();
+    for (key, detail) in [
         (
             "scheduler.alpha.kubernetes.io/critical-pod",
             "non-functional in v1.16+; use the \"priorityClassName\" field instead",
@@ -352,14 +354,14 @@ fn annotations(out: &mut Vec<String>, at: &str, p: &Struct) {
             "non-functional in v1.11+; use the \"sysctls\" field instead",
         ),
     ] {
-        if present.contains_key(key) {
-            out.push(format!("{at}metadata.annotations[{key}]: {why}"));
+        if current.contains_key(key) {
+            out.push(format!("{prefix}metadata.annotations[{key}]: {detail}"));
         }
     }
 }
 
-fn volumes(out: &mut Vec<String>, at: &str, p: &Struct) {
-    const OLD: [(&str, &str); 9] = [
+fn volumes(out: &mut Vec<String>, prefix: &str, p: &Struct) {
+    const DEPRECATED: [(&str, &str); 9] = [
         ("photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+"),
         ("gitRepo", "deprecated in v1.11, and disabled by default in v1.33+"),
         ("scaleIO", "deprecated in v1.16, non-functional in v1.22+"),
@@ -371,21 +373,21 @@ fn volumes(out: &mut Vec<String>, at: &str, p: &Struct) {
         ("rbd", "deprecated in v1.28, non-functional in v1.31+"),
     ];
     for (i, v) in p.structs_at("spec.volumes").enumerate() {
-        for (field, why) in OLD {
+        for (field, detail) in DEPRECATED {
             if v.get(field).is_some() {
-                let shown = if field == "storageos" { "storageOS" } else { field };
-                out.push(format!("{at}spec.volumes[{i}].{shown}: {why}"));
+                let displayed = if field == "storageos" { "storageOS" } else { field };
+                out.push(format!("{prefix}spec.volumes[{i}].{displayed}: {detail}"));
             }
         }
     }
 }
 
-fn repeated(out: &mut Vec<String>, at: &str, p: &Struct, list: &str, key: &str) {
+fn duplicates(out: &mut Vec<String>, prefix: &str, p: &Struct, list: &str, key: &str) {
     let mut seen: Vec<&str> = Vec::new();
     for (i, item) in p.structs_at(&format!("spec.{list}")).enumerate() {
         let value = item.str_at(key);
         if seen.contains(&value) {
-            out.push(format!("{at}spec.{list}[{i}].{key}: duplicate {key} {}", quote(value)));
+            out.push(format!("{prefix}spec.{list}[{i}].{key}: duplicate {key} {}", quote(value)));
         } else {
             seen.push(value);
         }
@@ -412,14 +414,14 @@ fn hidden_env(out: &mut Vec<String>, path: &str, c: &Struct) {
 }
 
 fn ports(out: &mut Vec<String>, all: &[(String, &Struct)]) {
-    let mut seen: Vec<(String, String, String, i64)> = Vec::new(); // port and protocol, path, host's address, host's port
+    let mut seen: Vec<(String, String, String, i64)> = Vec::new(); // port and protocol, path, host IP, host port
     for (path, c) in all {
         for (i, p) in c.structs_at("ports").enumerate() {
             let here = format!("{path}.ports[{i}]");
             let key = format!("{}/{}", p.int_at("containerPort").unwrap_or(0), p.str_at("protocol"));
             let (ip, port) = (p.str_at("hostIP"), p.int_at("hostPort").unwrap_or(0));
             for (_, other, other_ip, other_port) in seen.iter().filter(|(k, ..)| *k == key) {
-                let what = if ip == other_ip && port == *other_port {
+                let kind = if ip == other_ip && port == *other_port {
                     "duplicate port definition"
                 } else if port == 0 || *other_port == 0 {
                     "overlapping port definition"
@@ -428,7 +430,7 @@ fn ports(out: &mut Vec<String>, all: &[(String, &Struct)]) {
                 } else {
                     continue;
                 };
-                out.push(format!("{here}: {what} with {other}"));
+                out.push(format!("{here}: {kind} with {other}"));
             }
             seen.push((key, here, ip.to_owned(), port));
         }
@@ -496,9 +498,9 @@ fn secret(out: &mut Vec<String>, s: &Struct) {
         Some(Value::Bytes(b)) => b.clone(),
         _ => Vec::new(),
     };
-    for (key, what) in [("tls.crt", "certificate"), ("tls.key", "key")] {
+    for (key, kind) in [("tls.crt", "certificate"), ("tls.key", "key")] {
         if !has_pem(&data(key)) {
-            out.push(format!("tls: failed to find any PEM data in {what} input"));
+            out.push(format!("tls: failed to find any PEM data in {kind} input"));
             return;
         }
     }

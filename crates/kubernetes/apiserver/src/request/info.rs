@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn paths_that_are_no_resources() {
+    fn non_resource_paths() {
         for target in
             ["/", "/healthz", "/api", "/api/v1", "/apis", "/apis/apps", "/apis/apps/v1", "/openapi/v3"]
         {

@@ -42,9 +42,9 @@ impl ListQuery {
             "NotOlderThan" => ResourceVersionMatch::NotOlderThan,
             _ => ResourceVersionMatch::Unset,
         };
-        let faults = if watch { out.watch_faults(given) } else { out.list_faults(given) };
-        if !faults.is_empty() {
-            return Err(ApiError::invalid("meta.k8s.io", "ListOptions", "", &faults));
+        let errors = if watch { out.validate_watch(given) } else { out.validate_list(given) };
+        if !errors.is_empty() {
+            return Err(ApiError::invalid("meta.k8s.io", "ListOptions", "", &errors));
         }
         if watch
             && ["", "0"].contains(&out.resource_version.as_str())
@@ -57,48 +57,48 @@ impl ListQuery {
         Ok(out)
     }
 
-    fn list_faults(&self, given: &str) -> Vec<StatusCause> {
-        let mut faults = Vec::new();
+    fn validate_list(&self, given: &str) -> Vec<StatusCause> {
+        let mut errors = Vec::new();
         let forbid =
             |f: &mut Vec<StatusCause>, field: &str, text: &str| f.push(StatusCause::forbidden(field, text));
         let rule = "resourceVersionMatch";
         if !given.is_empty() {
             if self.resource_version.is_empty() {
                 forbid(
-                    &mut faults,
+                    &mut errors,
                     rule,
                     "resourceVersionMatch is forbidden unless resourceVersion is provided",
                 );
             }
             if !self.continue_token.is_empty() {
-                forbid(&mut faults, rule, "resourceVersionMatch is forbidden when continue is provided");
+                forbid(&mut errors, rule, "resourceVersionMatch is forbidden when continue is provided");
             }
             if self.resource_version_match == ResourceVersionMatch::Unset {
-                faults.push(StatusCause::not_supported(rule, &quote(given), &["Exact", "NotOlderThan", ""]));
+                errors.push(StatusCause::not_supported(rule, &quote(given), &["Exact", "NotOlderThan", ""]));
             }
             if self.resource_version_match == ResourceVersionMatch::Exact && self.resource_version == "0" {
                 forbid(
-                    &mut faults,
+                    &mut errors,
                     rule,
                     "resourceVersionMatch \"exact\" is forbidden for resourceVersion \"0\"",
                 );
             }
         }
         if self.send_initial_events.is_some() {
-            forbid(&mut faults, "sendInitialEvents", "sendInitialEvents is forbidden for list");
+            forbid(&mut errors, "sendInitialEvents", "sendInitialEvents is forbidden for list");
         }
-        faults
+        errors
     }
 
-    fn watch_faults(&self, given: &str) -> Vec<StatusCause> {
-        let mut faults = Vec::new();
+    fn validate_watch(&self, given: &str) -> Vec<StatusCause> {
+        let mut errors = Vec::new();
         let rule = "resourceVersionMatch";
-        let mut forbid = |text: &str| faults.push(StatusCause::forbidden(rule, text));
+        let mut forbid = |text: &str| errors.push(StatusCause::forbidden(rule, text));
         if self.send_initial_events.is_some() && given.is_empty() {
             forbid("sendInitialEvents requires setting resourceVersionMatch to NotOlderThan");
         }
         if given.is_empty() {
-            return faults;
+            return errors;
         }
         if self.send_initial_events.is_none() {
             forbid("resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided");
@@ -107,9 +107,9 @@ impl ListQuery {
             forbid("resourceVersionMatch is forbidden when continue is provided");
         }
         if self.resource_version_match != ResourceVersionMatch::NotOlderThan {
-            faults.push(StatusCause::not_supported(rule, &quote(given), &["NotOlderThan"]));
+            errors.push(StatusCause::not_supported(rule, &quote(given), &["NotOlderThan"]));
         }
-        faults
+        errors
     }
 }
 
@@ -122,7 +122,7 @@ fn number(q: &Query, name: &str) -> Result<Option<i64>, ApiError> {
 
 /// Options of create, update and patch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct WriteQuery {
+pub struct WriteOptions {
     pub dry_run: bool,
     /// Empty if the name is to be derived from the User-Agent.
     pub field_manager: String,
@@ -131,17 +131,17 @@ pub struct WriteQuery {
     pub force: bool,
 }
 
-impl WriteQuery {
+impl WriteOptions {
     /// Parses and validates the options. `kind` is `CreateOptions`, `UpdateOptions` or `PatchOptions`.
-    pub fn parse(q: &Query, kind: &str) -> Result<WriteQuery, ApiError> {
-        let mut faults = Vec::new();
+    pub fn parse(q: &Query, kind: &str) -> Result<WriteOptions, ApiError> {
+        let mut errors = Vec::new();
         let dry: Vec<&str> = q.all("dryRun").filter(|v| !v.is_empty()).collect();
-        if let Some(fault) = dry_run_fault(&dry) {
-            faults.push(fault);
+        if let Some(error) = validate_dry_run(&dry) {
+            errors.push(error);
         }
         let manager = q.text("fieldManager");
         if manager.len() > 128 {
-            faults.push(StatusCause {
+            errors.push(StatusCause {
                 field: "fieldManager".into(),
                 reason: "FieldValueTooLong".into(),
                 message: "Too long: may not be more than 128 bytes".into(),
@@ -149,7 +149,7 @@ impl WriteQuery {
         }
         if manager.chars().any(char::is_control) {
             let text = "should only contain printable characters".to_owned();
-            faults.push(StatusCause::invalid("fieldManager", &quote(manager), &text));
+            errors.push(StatusCause::invalid("fieldManager", &quote(manager), &text));
         }
         let field_validation = match q.text("fieldValidation") {
             "" | "Warn" => FieldValidation::Warn,
@@ -157,14 +157,14 @@ impl WriteQuery {
             "Strict" => FieldValidation::Strict,
             other => {
                 let supported = ["", "Ignore", "Strict", "Warn"];
-                faults.push(StatusCause::not_supported("fieldValidation", &quote(other), &supported));
+                errors.push(StatusCause::not_supported("fieldValidation", &quote(other), &supported));
                 FieldValidation::Warn
             }
         };
-        if !faults.is_empty() {
-            return Err(ApiError::invalid("meta.k8s.io", kind, "", &faults));
+        if !errors.is_empty() {
+            return Err(ApiError::invalid("meta.k8s.io", kind, "", &errors));
         }
-        Ok(WriteQuery {
+        Ok(WriteOptions {
             dry_run: !dry.is_empty(),
             field_manager: manager.to_owned(),
             field_validation,
@@ -174,7 +174,7 @@ impl WriteQuery {
 }
 
 /// Returns an error for any `dryRun` value other than `All`.
-pub fn dry_run_fault(given: &[&str]) -> Option<StatusCause> {
+pub fn validate_dry_run(given: &[&str]) -> Option<StatusCause> {
     if given.iter().all(|v| *v == "All") {
         return None;
     }
@@ -237,7 +237,8 @@ mod tests {
 
     #[test]
     fn write_option_errors() {
-        let e = WriteQuery::parse(&Query::parse("dryRun=x&fieldValidation=y"), "CreateOptions").unwrap_err();
+        let e =
+            WriteOptions::parse(&Query::parse("dryRun=x&fieldValidation=y"), "CreateOptions").unwrap_err();
         assert_eq!(
             e.message,
             "CreateOptions.meta.k8s.io \"\" is invalid: [dryRun: Unsupported value: [\"x\"]: supported values: \"All\", fieldValidation: Unsupported value: \"y\": supported values: \"\", \"Ignore\", \"Strict\", \"Warn\"]"

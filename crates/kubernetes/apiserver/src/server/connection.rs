@@ -1,7 +1,7 @@
 //! Accepts connections. Each has one task, which handles its requests sequentially.
 
 use super::{ApiServer, handler_chain};
-use crate::endpoints::Answer;
+use crate::endpoints::Reply;
 use bytes::Bytes;
 use kube_client::transport::OVER_TLS;
 use sim::{Conn, Ctx, Listener};
@@ -9,7 +9,8 @@ use std::rc::Rc;
 use wire::http::{Limits, Parser, Request, Response, Version};
 
 /// Go's response to plain HTTP on a TLS port.
-const PLAIN: &[u8] = b"HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n";
+const PLAIN_HTTP_ERROR: &[u8] =
+    b"HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n";
 
 pub(super) async fn accept(server: Rc<ApiServer>, listener: Listener) {
     while let Some(conn) = listener.accept().await {
@@ -26,7 +27,7 @@ async fn serve(server: Rc<ApiServer>, conn: Conn) {
     loop {
         match parser.next_request(&mut partial) {
             Ok(Some(req)) if req.version == Version::Http1 && req.header(OVER_TLS).is_none() => {
-                let _ = conn.send(Bytes::from_static(PLAIN), ctx).await; // it is closed next
+                let _ = conn.send(Bytes::from_static(PLAIN_HTTP_ERROR), ctx).await;
                 conn.close();
                 return;
             }
@@ -38,14 +39,14 @@ async fn serve(server: Rc<ApiServer>, conn: Conn) {
                 let close = req.header("connection").is_some_and(|c| c.eq_ignore_ascii_case("close"));
                 let (head, version) = (req.method == "HEAD", req.version);
                 match handler_chain::handle(&server, ctx, req, &conn).await {
-                    Answer::Whole(mut resp) => {
+                    Reply::Complete(mut resp) => {
                         resp.version = version;
                         let bytes = if head { head_only(&resp) } else { resp.encode() };
                         if conn.send(bytes, Some(ctx)).await.is_err() {
                             return;
                         }
                     }
-                    Answer::Streamed => {
+                    Reply::Streamed => {
                         conn.close();
                         return;
                     }
@@ -67,7 +68,7 @@ async fn serve(server: Rc<ApiServer>, conn: Conn) {
                     .with_header("Content-Type", "text/plain; charset=utf-8")
                     .with_header("Connection", "close")
                     .with_body(format!("400 Bad Request: {e}"));
-                let _ = conn.send(resp.encode(), ctx).await; // it is closed next
+                let _ = conn.send(resp.encode(), ctx).await;
                 conn.close();
                 return;
             }

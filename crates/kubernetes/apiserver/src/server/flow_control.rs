@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 const GROUP: &str = "flowcontrol.apiserver.k8s.io";
 
-struct Schema {
+struct FlowSchema {
     uid: String,
     level: String,
     rules: Vec<Json>,
@@ -19,9 +19,9 @@ struct Schema {
 
 /// The FlowSchemas in matching order, with the cache revisions that they were read at.
 #[derive(Default)]
-pub struct Schemas(RefCell<([u64; 2], Rc<Vec<Schema>>)>);
+pub struct FlowSchemas(RefCell<([u64; 2], Rc<Vec<FlowSchema>>)>);
 
-impl Schemas {
+impl FlowSchemas {
     /// Returns the UIDs of the request's FlowSchema and PriorityLevelConfiguration.
     pub(crate) fn classify(
         &self,
@@ -30,11 +30,11 @@ impl Schemas {
         info: &RequestInfo,
     ) -> Option<[String; 2]> {
         let all = self.read(registries)?;
-        let found = all.iter().find(|s| s.rules.iter().any(|rule| takes(rule, user, info)))?;
+        let found = all.iter().find(|s| s.rules.iter().any(|rule| matches_rule(rule, user, info)))?;
         Some([found.uid.clone(), found.level.clone()])
     }
 
-    fn read(&self, registries: &Registries) -> Option<Rc<Vec<Schema>>> {
+    fn read(&self, registries: &Registries) -> Option<Rc<Vec<FlowSchema>>> {
         let schemas = registries.get(GROUP, "flowschemas")?;
         let levels = registries.get(GROUP, "prioritylevelconfigurations")?;
         let version = |r: &Registry| r.storage.cacher.as_ref().map_or(0, |c| c.resource_version());
@@ -44,12 +44,12 @@ impl Schemas {
                 let key = levels.key("", name).ok()?;
                 Some(levels.storage.cacher.as_ref()?.peek(&key)?.uid().to_owned())
             };
-            let mut found: Vec<(i64, String, Schema)> = Vec::new();
+            let mut found: Vec<(i64, String, FlowSchema)> = Vec::new();
             for object in registries.list(GROUP, "flowschemas", "") {
                 let j = object.to_json();
                 let level = uid(j.str_at("spec.priorityLevelConfiguration.name")).unwrap_or_default();
                 let rules = j.items_at("spec.rules").to_vec();
-                let schema = Schema { uid: object.uid().to_owned(), level, rules };
+                let schema = FlowSchema { uid: object.uid().to_owned(), level, rules };
                 found.push((
                     j.int_at("spec.matchingPrecedence").unwrap_or(0),
                     object.name().to_owned(),
@@ -67,7 +67,7 @@ fn has(rule: &Json, list: &str, wanted: &str) -> bool {
     rule.items_at(list).iter().filter_map(Json::as_str).any(|word| word == "*" || word == wanted)
 }
 
-fn takes(rule: &Json, user: &User, info: &RequestInfo) -> bool {
+fn matches_rule(rule: &Json, user: &User, info: &RequestInfo) -> bool {
     let account = user.name.strip_prefix("system:serviceaccount:").and_then(|a| a.split_once(':'));
     let is = |pattern: &str, name: &str| pattern == "*" || pattern == name;
     let subject = |s: &Json| match s.str_at("kind") {
@@ -82,7 +82,7 @@ fn takes(rule: &Json, user: &User, info: &RequestInfo) -> bool {
     } else {
         format!("{}/{}", info.resource, info.subresource)
     };
-    let asked = |r: &Json| {
+    let requested = |r: &Json| {
         has(r, "verbs", &info.verb)
             && has(r, "apiGroups", &info.group)
             && has(r, "resources", &resource)
@@ -101,7 +101,7 @@ fn takes(rule: &Json, user: &User, info: &RequestInfo) -> bool {
     };
     rule.items_at("subjects").iter().any(subject)
         && if info.is_resource {
-            rule.items_at("resourceRules").iter().any(asked)
+            rule.items_at("resourceRules").iter().any(requested)
         } else {
             rule.items_at("nonResourceRules").iter().any(path)
         }
@@ -112,14 +112,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_rule_names_who_and_what() {
+    fn rules_match_subjects_resources_and_paths() {
         let rule = r#"{"subjects":[{"kind":"Group","group":{"name":"system:nodes"}}],
             "resourceRules":[{"verbs":["*"],"apiGroups":[""],"resources":["nodes/status","pods"],"clusterScope":true,"namespaces":["a"]}],
             "nonResourceRules":[{"verbs":["get"],"nonResourceURLs":["/healthz","/apis/*"]}]}"#;
         let rule = Json::parse(rule.as_bytes()).unwrap();
         let node =
             User { name: "system:node:n".into(), groups: vec!["system:nodes".into()], ..User::default() };
-        let ask = |resource: &str, subresource: &str, namespace: &str| RequestInfo {
+        let action = |resource: &str, subresource: &str, namespace: &str| RequestInfo {
             is_resource: true,
             verb: "get".into(),
             resource: resource.into(),
@@ -127,14 +127,14 @@ mod tests {
             namespace: namespace.into(),
             ..RequestInfo::default()
         };
-        assert!(takes(&rule, &node, &ask("nodes", "status", "")));
-        assert!(!takes(&rule, &node, &ask("nodes", "", "")));
-        assert!(takes(&rule, &node, &ask("pods", "", "a")));
-        assert!(!takes(&rule, &node, &ask("pods", "", "b")));
-        assert!(!takes(&rule, &User::default(), &ask("pods", "", "a")));
+        assert!(matches_rule(&rule, &node, &action("nodes", "status", "")));
+        assert!(!matches_rule(&rule, &node, &action("nodes", "", "")));
+        assert!(matches_rule(&rule, &node, &action("pods", "", "a")));
+        assert!(!matches_rule(&rule, &node, &action("pods", "", "b")));
+        assert!(!matches_rule(&rule, &User::default(), &action("pods", "", "a")));
         let path =
             |path: &str| RequestInfo { verb: "get".into(), path: path.into(), ..RequestInfo::default() };
-        assert!(takes(&rule, &node, &path("/apis/apps/v1")));
-        assert!(!takes(&rule, &node, &path("/metrics")));
+        assert!(matches_rule(&rule, &node, &path("/apis/apps/v1")));
+        assert!(!matches_rule(&rule, &node, &path("/metrics")));
     }
 }

@@ -2,10 +2,10 @@
 
 use super::impersonation::impersonate;
 use super::{ApiServer, nonresource, routes};
-use crate::authentication::service_account::{account_lives, expired, held_token};
+use crate::authentication::service_account::{account_exists, expired, legacy_token_user};
 use crate::authentication::{Authenticated, User};
-use crate::authorization::{self, Ask};
-use crate::endpoints::{Answer, Call, discovery, handlers, negotiation, response};
+use crate::authorization::{self, Action};
+use crate::endpoints::{Call, Reply, discovery, handlers, negotiation, response};
 use crate::request::{Query, RequestInfo};
 use apimachinery::errors::ApiError;
 
@@ -50,7 +50,7 @@ static SKIPPED_FILTERS: std::sync::LazyLock<String> = std::sync::LazyLock::new(|
 const WRITE_DEADLINE: Duration = Duration::from_secs(34);
 
 /// Runs a request through the chain and turns any error into a response.
-pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn: &Conn) -> Answer {
+pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn: &Conn) -> Reply {
     let env = &server.deps.env;
     let started = env.sim.now();
     let span = env.stage(Some(ctx), Stage::Http).await;
@@ -80,17 +80,17 @@ pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn:
         query,
         user: User::default(),
         warnings: RefCell::default(),
-        refused: Cell::new(false),
+        denied: Cell::new(false),
         flow: None,
     };
     let mutating = !["get", "list", "watch"].contains(&call.info.verb.as_str());
-    let long = call.info.long_running();
-    server.count_inflight(mutating, long, 1);
-    let answer = match deadline(&call) {
+    let long_running = call.info.long_running();
+    server.count_inflight(mutating, long_running, 1);
+    let reply = match deadline(&call) {
         Err(e) => Err(e),
-        Ok(_) if long => inner(server, &mut call, conn).await,
+        Ok(_) if long_running => authorize_and_route(server, &mut call, conn).await,
         Ok(limit) => {
-            let result = env.sim.timeout(limit, inner(server, &mut call, conn)).await;
+            let result = env.sim.timeout(limit, authorize_and_route(server, &mut call, conn)).await;
             result.unwrap_or_else(|_| {
                 Err(ApiError::timeout(if limit >= server.deps.flags.request_timeout {
                     "request did not complete within the allotted timeout"
@@ -100,9 +100,9 @@ pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn:
             })
         }
     };
-    server.count_inflight(mutating, long, -1);
-    let mut answer = match answer {
-        Ok(answer) => answer,
+    server.count_inflight(mutating, long_running, -1);
+    let mut reply = match reply {
+        Ok(reply) => reply,
         Err(e) => {
             let output = negotiation::output(&call.req, &call.query, false, "get").ok();
             let span = env.stage(Some(ctx), Stage::Response).await;
@@ -112,38 +112,38 @@ pub(super) async fn handle(server: &Rc<ApiServer>, ctx: Ctx, req: Request, conn:
                 message: e.message.clone(),
             });
             let mut resp = response::error_response(output, &e);
-            if call.refused.get() {
+            if call.denied.get() {
                 resp.headers.push(("X-Content-Type-Options".into(), "nosniff".into()));
             }
             span.record_output(|| resp.body.clone());
-            Answer::Whole(resp)
+            Reply::Complete(resp)
         }
     };
-    let code = match &answer {
-        Answer::Whole(r) => r.status,
-        Answer::Streamed => 200,
+    let code = match &reply {
+        Reply::Complete(r) => r.status,
+        Reply::Streamed => 200,
     };
     server.count_request(&call, code, env.sim.now().since(started));
-    if let Answer::Whole(resp) = &mut answer {
+    if let Reply::Complete(resp) = &mut reply {
         response::common_headers(&call, resp);
     }
-    answer
+    reply
 }
 
 /// Returns the `timeout` parameter, capped by `--request-timeout` and, for writes, at 34 seconds.
 fn deadline(call: &Call) -> Result<Duration, ApiError> {
-    let most = call.deps.flags.request_timeout;
-    let mut limit = most;
+    let max = call.deps.flags.request_timeout;
+    let mut limit = max;
     if let Some(text) = call.query.get("timeout").filter(|t| !t.is_empty())
         && !call.info.long_running()
     {
-        let asked = gocompat::time::parse_std_duration(text).map_err(|_| {
+        let requested = gocompat::time::parse_std_duration(text).map_err(|_| {
             ApiError::bad_request(format!(
                 "invalid timeout specified in the request URL - time: invalid duration {text:?}"
             ))
         })?;
-        if !asked.is_zero() {
-            limit = asked.min(most);
+        if !requested.is_zero() {
+            limit = requested.min(max);
         }
     }
     if ["create", "update", "patch", "delete", "deletecollection"].contains(&call.info.verb.as_str()) {
@@ -152,12 +152,12 @@ fn deadline(call: &Call) -> Result<Duration, ApiError> {
     Ok(limit)
 }
 
-async fn inner(server: &ApiServer, call: &mut Call, conn: &Conn) -> Result<Answer, ApiError> {
+async fn authorize_and_route(server: &ApiServer, call: &mut Call, conn: &Conn) -> Result<Reply, ApiError> {
     let env = &server.deps.env;
     let span = env.stage(call.ctx, Stage::Authn).await;
-    let who = match server.deps.authenticator.authenticate(&call.req) {
+    let identity = match server.deps.authenticator.authenticate(&call.req) {
         Ok(w) => w,
-        Err(e) => match held_token(&*server.deps.registries, &call.req).await {
+        Err(e) => match legacy_token_user(&*server.deps.registries, &call.req).await {
             Some(user) => Authenticated { user, by: AuthMethod::BearerToken },
             None => {
                 span.record(|| Attribute::Rejected(e.message.clone()));
@@ -165,44 +165,45 @@ async fn inner(server: &ApiServer, call: &mut Call, conn: &Conn) -> Result<Answe
             }
         },
     };
-    if who.by == AuthMethod::BearerToken
-        && !server.deps.authenticator.remembered(&call.req, env.unix_seconds())
+    if identity.by == AuthMethod::BearerToken
+        && !server.deps.authenticator.is_token_cached(&call.req, env.unix_seconds())
     {
-        if expired(&call.req, env.unix_seconds()) || !account_lives(&*server.deps.registries, &who.user).await
+        if expired(&call.req, env.unix_seconds())
+            || !account_exists(&*server.deps.registries, &identity.user).await
         {
             span.record(|| Attribute::Rejected("the token has expired, or its account is gone".into()));
             return Err(ApiError::unauthorized());
         }
-        server.deps.authenticator.remember(&call.req, env.unix_seconds());
+        server.deps.authenticator.cache_token(&call.req, env.unix_seconds());
     }
     span.record(|| Attribute::Authn {
-        method: who.by,
-        user: who.user.name.clone(),
-        groups: who.user.groups.clone(),
+        method: identity.by,
+        user: identity.user.name.clone(),
+        groups: identity.user.groups.clone(),
         subject_header: CERTIFICATE_SUBJECT.into(),
     });
     drop(span);
-    call.user = who.user;
+    call.user = identity.user;
     impersonate(call).await?;
     call.flow = server.flow_schemas.classify(&server.deps.registries, &call.user, &call.info);
 
     let span = env.stage(call.ctx, Stage::Authz).await;
-    let ask = Ask::of(&call.info);
-    let decision = server.deps.authorizer.authorize(&call.user, &ask).await;
+    let action = Action::of(&call.info);
+    let decision = server.deps.authorizer.authorize(&call.user, &action).await;
     span.record(|| Attribute::Authz { allowed: decision.allowed, reason: decision.reason.clone() });
     drop(span);
     if !decision.allowed {
-        call.refused.set(true);
-        return Err(authorization::forbidden(&call.user, &ask, &decision.reason));
+        call.denied.set(true);
+        return Err(authorization::forbidden(&call.user, &action, &decision.reason));
     }
-    if call.info.is_resource && !routes::nobody_serves(call) {
+    if call.info.is_resource && !routes::is_unknown_resource(call) {
         return handlers::handle(call, conn).await;
     }
     if let Some(resp) = nonresource::handle(&server.health, call)? {
-        return Ok(Answer::Whole(resp));
+        return Ok(Reply::Complete(resp));
     }
     if let Some(resp) = discovery::handle(call)? {
-        return Ok(Answer::Whole(resp));
+        return Ok(Reply::Complete(resp));
     }
-    routes::not_found(call).map(Answer::Whole)
+    routes::not_found(call).map(Reply::Complete)
 }

@@ -1,7 +1,7 @@
 //! The impersonation filter (`kubectl --as`).
 
 use crate::authentication::User;
-use crate::authorization::{self, Ask};
+use crate::authorization::{self, Action};
 use crate::endpoints::Call;
 use apimachinery::errors::ApiError;
 use gocompat::strconv::quote;
@@ -34,23 +34,23 @@ pub(super) async fn impersonate(call: &mut Call) -> Result<(), ApiError> {
         )));
     };
     let account = name.strip_prefix("system:serviceaccount:").and_then(|n| n.split_once(':'));
-    let who = match account {
+    let identity = match account {
         Some((namespace, account)) => ("serviceaccounts", namespace, account),
         None => ("users", "", name.as_str()),
     };
     for (resource, namespace, name) in
-        std::iter::once(who).chain(groups.iter().map(|g| ("groups", "", g.as_str())))
+        std::iter::once(identity).chain(groups.iter().map(|g| ("groups", "", g.as_str())))
     {
-        let ask = Ask {
+        let action = Action {
             verb: "impersonate".into(),
             resource: resource.into(),
             namespace: namespace.into(),
             name: name.into(),
-            ..Ask::default()
+            ..Action::default()
         };
-        let decision = call.deps.authorizer.authorize(&call.user, &ask).await;
+        let decision = call.deps.authorizer.authorize(&call.user, &action).await;
         if !decision.allowed {
-            return Err(authorization::forbidden(&call.user, &ask, &decision.reason));
+            return Err(authorization::forbidden(&call.user, &action, &decision.reason));
         }
     }
     let groups = match account {

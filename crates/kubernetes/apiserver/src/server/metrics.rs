@@ -96,8 +96,8 @@ pub(super) fn new_registry() -> Registry {
 }
 
 impl ApiServer {
-    pub(super) fn count_inflight(&self, mutating: bool, long: bool, by: i64) {
-        if long {
+    pub(super) fn count_inflight(&self, mutating: bool, long_running: bool, by: i64) {
+        if long_running {
             return;
         }
         let (mut writes, mut reads) = self.inflight.get();

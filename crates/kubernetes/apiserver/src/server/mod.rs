@@ -31,7 +31,7 @@ pub struct ApiServer {
     deps: Rc<HandlerDeps>,
     health: Rc<Health>,
     transformers: SharedTransformers,
-    flow_schemas: flow_control::Schemas,
+    flow_schemas: flow_control::FlowSchemas,
     /// The numbers of mutating and of read-only requests in progress.
     inflight: Cell<(i64, i64)>,
 }
@@ -85,7 +85,7 @@ impl ApiServer {
             deps: Rc::new(deps),
             health,
             transformers,
-            flow_schemas: flow_control::Schemas::default(),
+            flow_schemas: flow_control::FlowSchemas::default(),
             inflight: Cell::default(),
         });
         process.spawn(connection::accept(server.clone(), listener));

@@ -11,7 +11,7 @@ use wire::http::Response;
 
 pub const VERSION: &str = "{\n  \"major\": \"1\",\n  \"minor\": \"36\",\n  \"emulationMajor\": \"1\",\n  \"emulationMinor\": \"36\",\n  \"minCompatibilityMajor\": \"1\",\n  \"minCompatibilityMinor\": \"35\",\n  \"gitVersion\": \"v1.36.2\",\n  \"gitCommit\": \"\",\n  \"gitTreeState\": \"clean\",\n  \"buildDate\": \"1970-01-01T00:00:00Z\",\n  \"goVersion\": \"\",\n  \"compiler\": \"gc\",\n  \"platform\": \"linux/amd64\"\n}";
 
-const MISSING: [&str; 5] = ["/flagz", "/metrics/slis", "/openapi/v2", "/openid/v1/jwks", "/statusz"];
+const NOT_MODELLED: [&str; 5] = ["/flagz", "/metrics/slis", "/openapi/v2", "/openid/v1/jwks", "/statusz"];
 
 /// Serves a non-resource path. Returns `None` for an unknown one.
 pub(super) fn handle(health: &Health, call: &Call) -> Result<Option<Response>, ApiError> {
@@ -44,7 +44,7 @@ pub(super) fn handle(health: &Health, call: &Call) -> Result<Option<Response>, A
             );
             raw_response(200, "application/json", body)
         }
-        p if p.starts_with("/debug/") || p.starts_with("/logs") || MISSING.contains(&p) => {
+        p if p.starts_with("/debug/") || p.starts_with("/logs") || NOT_MODELLED.contains(&p) => {
             return Err(ApiError::new(501, "", format!("not modelled here: {p}")));
         }
         "/" => raw_response(200, "application/json", paths(health, &call.deps.registries.crds())),

@@ -8,7 +8,7 @@ use wire::http::Response;
 /// Responds with 404: a Status for API paths, plain text otherwise.
 pub(super) fn not_found(call: &Call) -> Result<Response, ApiError> {
     let path = call.info.path.as_str();
-    if !nobody_serves(call)
+    if !is_unknown_resource(call)
         && (path.starts_with("/api/") || path.starts_with("/apis/"))
         && (path.starts_with("/api/") || path.trim_end_matches('/').split('/').count() > 3)
     {
@@ -18,7 +18,7 @@ pub(super) fn not_found(call: &Call) -> Result<Response, ApiError> {
 }
 
 /// Returns whether the request is for an unknown resource outside the built-in groups.
-pub(super) fn nobody_serves(call: &Call) -> bool {
+pub(super) fn is_unknown_resource(call: &Call) -> bool {
     let (group, resource) = (call.info.group.as_str(), call.info.resource.as_str());
     call.info.is_resource
         && !apimachinery::catalog::enabled().any(|r| r.group == group)

@@ -64,8 +64,8 @@ impl World {
         let client = self.client.clone();
         self.sim
             .block_on(async move { client.request(None, req).await })
-            .expect("the world goes on")
-            .expect("an answer")
+            .expect("the simulation stalled")
+            .expect("a response")
     }
 
     pub fn call(&self, method: &str, target: &str, body: &str) -> (u16, Json) {
@@ -108,22 +108,22 @@ impl World {
         let resp = self
             .sim
             .block_on(async move { client.range(None, req).await })
-            .expect("goes on")
+            .expect("the simulation stalled")
             .expect("a range");
         resp.kvs.first().map(|kv| (kv.value.clone(), kv.mod_revision))
     }
 
     /// Opens a watch and collects `n` events, or fewer if it is idle for ten seconds.
-    pub fn watch(&self, target: &str, n: usize, meanwhile: impl FnOnce(&World)) -> Vec<Json> {
+    pub fn watch(&self, target: &str, n: usize, while_watching: impl FnOnce(&World)) -> Vec<Json> {
         let client = self.client.clone();
         let req = Request::new("GET", target).with_header("Accept", "application/json");
         let mut stream: ResponseStream = self
             .sim
             .block_on(async move { client.stream(None, req).await })
-            .expect("goes on")
+            .expect("the simulation stalled")
             .expect("a stream");
         assert_eq!(stream.head.status, 200);
-        meanwhile(self);
+        while_watching(self);
         let sim = self.sim.clone();
         self.sim
             .block_on(async move {
@@ -140,7 +140,7 @@ impl World {
                 }
                 out
             })
-            .expect("goes on")
+            .expect("the simulation stalled")
     }
 
     pub fn namespace(&self, name: &str) {

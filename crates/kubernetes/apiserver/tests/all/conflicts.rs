@@ -18,12 +18,12 @@ fn race(w: &World, method: &str, kind: &str, bodies: [String; 2]) -> Vec<(u16, J
             .with_body(body.as_bytes().to_vec());
         let client = w.client.clone();
         async move {
-            let resp = client.request(Some(ctx), req).await.expect("an answer");
+            let resp = client.request(Some(ctx), req).await.expect("a response");
             (resp.status, Json::parse(&resp.body).expect("JSON"), ctx)
         }
     };
     let (a, b) = (send(&bodies[0]), send(&bodies[1]));
-    let (a, b) = w.sim.block_on(async move { join(a, b).await }).expect("the world goes on");
+    let (a, b) = w.sim.block_on(async move { join(a, b).await }).expect("the simulation stalled");
     let mut both = vec![a, b];
     both.sort_by_key(|(status, ..)| *status);
     both
@@ -36,13 +36,13 @@ fn attempts(w: &World, ctx: Ctx) -> u32 {
 }
 
 #[test]
-fn a_replace_is_refused_and_a_patch_tries_again() {
+fn concurrent_put_conflicts_and_patch_retries() {
     let w = World::new();
     w.namespace("default");
     let body = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"c"},"data":{"n":"0"}}"#;
-    let made = w.post("/api/v1/namespaces/default/configmaps", body);
+    let created = w.post("/api/v1/namespaces/default/configmaps", body);
     let with = |n: &str| {
-        let mut o = made.clone();
+        let mut o = created.clone();
         o.set_at("data.n", n);
         o.to_text()
     };

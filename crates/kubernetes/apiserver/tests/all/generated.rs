@@ -4,7 +4,7 @@
 //! the warnings are equal, or the Status is. `ETCDSCOPE_CASES=file.jsonl.gz` replays another file without
 //! asserting, and `SHOW=text` prints the differences for kinds that contain the text.
 
-use crate::in_memory::{self, Drawn};
+use crate::in_memory::{self, FixedValues};
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::json::Json;
@@ -31,25 +31,25 @@ fn gvk(text: &str) -> Gvk {
 /// Runs a case and returns its outcome in the recording's format.
 fn outcome(c: &Json) -> Json {
     let gvk = gvk(c.str_at("gvk"));
-    let mut warned = Vec::new();
-    let decode = |text: &str, warned: &mut Vec<String>| {
+    let mut warnings = Vec::new();
+    let decode = |text: &str, warnings: &mut Vec<String>| {
         in_memory::decode(&gvk, text.as_bytes(), MediaType::Json, FieldValidation::Strict).map(|(o, w)| {
-            warned.extend(w);
+            warnings.extend(w);
             o
         })
     };
-    let result = decode(c.str_at("input"), &mut warned).and_then(|obj| match c.str_at("op") {
+    let result = decode(c.str_at("input"), &mut warnings).and_then(|obj| match c.str_at("op") {
         "decode" => Ok(obj),
         "create" => {
             // Use the recording's wall-clock time for conditions.
-            let theirs = c.get("outcome").expect("an outcome");
+            let upstream = c.get("outcome").expect("an outcome");
             let times = ["status.conditions[0].lastTransitionTime", "status.lastPhaseTransitionTime"]
-                .map(|p| theirs.str_at(&format!("object_json.{p}")));
+                .map(|p| upstream.str_at(&format!("object_json.{p}")));
             let now = times
                 .iter()
                 .find_map(|t| Time::parse(t).ok())
                 .map_or(1_767_225_600, |t| t.unix_nanos() / 1_000_000_000);
-            let drawn = Drawn {
+            let fixed = FixedValues {
                 uid: "00000000-0000-4000-8000-000000000000".into(),
                 unix_seconds: 1_767_225_600,
                 now,
@@ -58,20 +58,20 @@ fn outcome(c: &Json) -> Json {
                 node_port: 30007,
                 health_check_node_port: 31007,
             };
-            let (o, w) = in_memory::create(&gvk, "default", obj, &drawn)?;
-            warned.extend(w);
+            let (o, w) = in_memory::create(&gvk, "default", obj, &fixed)?;
+            warnings.extend(w);
             Ok(o)
         }
         _ => {
             let old = decode(c.str_at("old"), &mut Vec::new())?;
             let (o, w) = in_memory::update(&gvk, "default", obj, &old)?;
-            warned.extend(w);
+            warnings.extend(w);
             Ok(o)
         }
     });
     let mut out = Json::obj();
-    if !warned.is_empty() {
-        out.set_at("warnings", Json::Arr(warned.into_iter().map(Json::Str).collect()));
+    if !warnings.is_empty() {
+        out.set_at("warnings", Json::Arr(warnings.into_iter().map(Json::Str).collect()));
     }
     match result {
         Ok(Object::Typed(s)) => {
@@ -101,15 +101,15 @@ fn generated_cases_agree() {
     let mut by_kind: std::collections::BTreeMap<String, (usize, usize)> = Default::default();
     for c in &all {
         let ours = outcome(c);
-        let theirs = c.get("outcome").expect("an outcome");
+        let upstream = c.get("outcome").expect("an outcome");
         let e = by_kind.entry(format!("{} {}", c.str_at("gvk"), c.str_at("op"))).or_default();
         e.1 += 1;
-        if ours == *theirs {
+        if ours == *upstream {
             agree += 1;
             e.0 += 1;
         } else if !show.is_empty() && c.str_at("gvk").contains(&show) {
             println!("--- {} {} {:?}", c.str_at("op"), c.str_at("id"), c.get("changes").map(Json::to_text));
-            let mut t = theirs.clone();
+            let mut t = upstream.clone();
             let mut o = ours.clone();
             if t.get("object_json").is_some() {
                 t.remove_at("proto_b64");

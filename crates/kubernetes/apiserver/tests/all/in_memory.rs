@@ -4,14 +4,14 @@ use apimachinery::catalog::{self, Gvk};
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::ApiError;
 use apiserver::decode_typed;
-use apiserver::registry::service::{self, Pool, Refusal};
-use apiserver::registry::{Info, match_namespace, strategy, warnings, wipe_system_fields};
+use apiserver::registry::service::{self, AllocationError, Pool};
+use apiserver::registry::{ResourceInfo, match_namespace, strategy, warnings, wipe_system_fields};
 use futures::FutureExt;
 use storage::{MediaType, Object, conversion};
 
 /// Fixed replacements for random values and the clock.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Drawn {
+pub struct FixedValues {
     pub uid: String,
     /// `metadata.creationTimestamp`, seconds since 1970.
     pub unix_seconds: i64,
@@ -32,10 +32,10 @@ pub fn decode(
     media: MediaType,
     validation: FieldValidation,
 ) -> Result<(Object, Vec<String>), ApiError> {
-    let (mut s, warned) = decode_typed(body, media, gvk, validation)?;
+    let (mut s, warnings) = decode_typed(body, media, gvk, validation)?;
     api::defaults::apply(&mut s);
-    let info = catalog::by_kind(gvk).map(Info::builtin).ok_or_else(ApiError::no_such_resource)?;
-    Ok((Object::Typed(conversion::to_version(s, &info.hub)), warned))
+    let info = catalog::by_kind(gvk).map(ResourceInfo::builtin).ok_or_else(ApiError::no_such_resource)?;
+    Ok((Object::Typed(conversion::to_version(s, &info.hub)), warnings))
 }
 
 /// Returns the object that a create would store, and warnings.
@@ -43,42 +43,42 @@ pub fn create(
     gvk: &Gvk,
     namespace: &str,
     mut obj: Object,
-    drawn: &Drawn,
+    fixed: &FixedValues,
 ) -> Result<(Object, Vec<String>), ApiError> {
-    let info = catalog::by_kind(gvk).map(Info::builtin).ok_or_else(ApiError::no_such_resource)?;
+    let info = catalog::by_kind(gvk).map(ResourceInfo::builtin).ok_or_else(ApiError::no_such_resource)?;
     match_namespace(&info, namespace, &mut obj)?;
     wipe_system_fields(&mut obj);
-    obj.set_time("metadata.creationTimestamp", drawn.unix_seconds);
-    obj.set_str("metadata.uid", &drawn.uid);
+    obj.set_time("metadata.creationTimestamp", fixed.unix_seconds);
+    obj.set_str("metadata.uid", &fixed.uid);
     if obj.name().is_empty() && !obj.str_at("metadata.generateName").is_empty() {
-        let name = format!("{}{}", obj.str_at("metadata.generateName"), drawn.suffix);
+        let name = format!("{}{}", obj.str_at("metadata.generateName"), fixed.suffix);
         obj.set_str("metadata.name", &name);
     }
     if info.is_service()
         && let Object::Typed(s) = &mut obj
     {
-        let asked: Vec<bool> =
+        let requested: Vec<bool> =
             s.structs_at("spec.ports").map(|p| p.int_at("nodePort").unwrap_or(0) == 0).collect();
-        let hc_asked = s.int_at("spec.healthCheckNodePort").unwrap_or(0) == 0;
-        let mut pool = FixedPool { drawn, taken: Vec::new(), next: 0 };
+        let health_check_requested = s.int_at("spec.healthCheckNodePort").unwrap_or(0) == 0;
+        let mut pool = FixedPool { fixed, allocated: Vec::new(), next: 0 };
         match service::begin_create(&mut pool, s).now_or_never() {
             Some(r) => r?,
-            None => return Err(ApiError::internal("a fixed pool waits")),
+            None => return Err(ApiError::internal("FixedPool must not block")),
         }
         for (i, p) in s.structs_at_mut("spec.ports").enumerate() {
-            if asked.get(i) == Some(&true) && p.int_at("nodePort").unwrap_or(0) != 0 {
-                p.set("nodePort", drawn.node_port + i as i64);
+            if requested.get(i) == Some(&true) && p.int_at("nodePort").unwrap_or(0) != 0 {
+                p.set("nodePort", fixed.node_port + i as i64);
             }
         }
-        if hc_asked && s.int_at("spec.healthCheckNodePort").unwrap_or(0) != 0 {
-            s.set_at("spec.healthCheckNodePort", drawn.health_check_node_port);
+        if health_check_requested && s.int_at("spec.healthCheckNodePort").unwrap_or(0) != 0 {
+            s.set_at("spec.healthCheckNodePort", fixed.health_check_node_port);
         }
     }
-    strategy::prepare_for_create(&info, &mut obj, drawn.now);
-    strategy::refuse(&info, obj.name(), &strategy::validate_create(&info, &gvk.group, &obj))?;
-    let warned = obj.typed().map(|s| warnings::on_create(&info, s)).unwrap_or_default();
+    strategy::prepare_for_create(&info, &mut obj, fixed.now);
+    strategy::reject_invalid(&info, obj.name(), &strategy::validate_create(&info, &gvk.group, &obj))?;
+    let warnings = obj.typed().map(|s| warnings::on_create(&info, s)).unwrap_or_default();
     strategy::canonicalize(&info, &mut obj);
-    Ok((obj, warned))
+    Ok((obj, warnings))
 }
 
 /// Returns the object that an update would store, and warnings.
@@ -88,53 +88,57 @@ pub fn update(
     mut obj: Object,
     old: &Object,
 ) -> Result<(Object, Vec<String>), ApiError> {
-    let info = catalog::by_kind(gvk).map(Info::builtin).ok_or_else(ApiError::no_such_resource)?;
+    let info = catalog::by_kind(gvk).map(ResourceInfo::builtin).ok_or_else(ApiError::no_such_resource)?;
     match_namespace(&info, namespace, &mut obj)?;
     strategy::before_update(&info, "", &mut obj, old);
-    strategy::refuse(&info, obj.name(), &strategy::validate_update(&info, &gvk.group, "", &obj, old))?;
-    let warned = match (&obj, old) {
+    strategy::reject_invalid(
+        &info,
+        obj.name(),
+        &strategy::validate_update(&info, &gvk.group, "", &obj, old),
+    )?;
+    let warnings = match (&obj, old) {
         (Object::Typed(new), Object::Typed(old)) => warnings::on_update(&info, new, old, ""),
         _ => Vec::new(),
     };
     strategy::canonicalize(&info, &mut obj);
-    Ok((obj, warned))
+    Ok((obj, warnings))
 }
 
 struct FixedPool<'a> {
-    drawn: &'a Drawn,
-    taken: Vec<i64>,
+    fixed: &'a FixedValues,
+    allocated: Vec<i64>,
     next: i64,
 }
 
 impl Pool for FixedPool<'_> {
-    async fn take_ip(&mut self, wanted: &str, _: &str, _: &str) -> Result<String, Refusal> {
-        if wanted.is_empty() {
-            return Ok(self.drawn.cluster_ip.clone());
+    async fn allocate_ip(&mut self, requested: &str, _: &str, _: &str) -> Result<String, AllocationError> {
+        if requested.is_empty() {
+            return Ok(self.fixed.cluster_ip.clone());
         }
         let range = service::Cidr::parse("10.96.0.0/12");
-        if range.is_some_and(|c| c.contains(wanted)) {
-            return Ok(wanted.to_owned());
+        if range.is_some_and(|c| c.contains(requested)) {
+            return Ok(requested.to_owned());
         }
-        Err(Refusal::Field(format!(
-            "the provided IP ({wanted}) is not in the valid range. The range of valid IPs is 10.96.0.0/12"
+        Err(AllocationError::Field(format!(
+            "the provided IP ({requested}) is not in the valid range. The range of valid IPs is 10.96.0.0/12"
         )))
     }
 
-    async fn take_port(&mut self, wanted: Option<i64>) -> Result<i64, Refusal> {
-        match wanted {
+    async fn allocate_port(&mut self, requested: Option<i64>) -> Result<i64, AllocationError> {
+        match requested {
             None => {
                 // Outside the valid range, so that it cannot collide with a requested port.
                 self.next += 1;
                 Ok(100_000 + self.next)
             }
-            Some(n) if !(30000..=32767).contains(&n) => Err(Refusal::Field(
+            Some(n) if !(30000..=32767).contains(&n) => Err(AllocationError::Field(
                 "provided port is not in the valid range. The range of valid ports is 30000-32767".to_owned(),
             )),
-            Some(n) if self.taken.contains(&n) => {
-                Err(Refusal::Field("provided port is already allocated".to_owned()))
+            Some(n) if self.allocated.contains(&n) => {
+                Err(AllocationError::Field("provided port is already allocated".to_owned()))
             }
             Some(n) => {
-                self.taken.push(n);
+                self.allocated.push(n);
                 Ok(n)
             }
         }

@@ -15,7 +15,7 @@ const AGREE: (usize, usize) = (72, 72);
 const LAST: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// Masks UIDs and timestamps, preserving lengths.
-fn level(bytes: &[u8], uid: &str) -> Vec<u8> {
+fn mask(bytes: &[u8], uid: &str) -> Vec<u8> {
     let mut out = bytes.to_vec();
     let uid = uid.as_bytes();
     for i in 0..out.len() {
@@ -93,27 +93,27 @@ fn send(w: &World, method: &str, target: &str, media: &str, body: &Json) -> (u16
 }
 
 /// Describes the first difference between the decoded objects, or else between the bytes.
-fn difference(ours: &[u8], theirs: &[u8]) -> String {
+fn difference(ours: &[u8], upstream: &[u8]) -> String {
     let text = |b: &[u8]| {
         apimachinery::codec::proto::decode(b).map(|(_, s)| apimachinery::codec::json::to_text(&s)).ok()
     };
-    match (text(ours), text(theirs)) {
+    match (text(ours), text(upstream)) {
         (Some(a), Some(b)) if a != b => first(&a, &b),
-        _ => first(ours, theirs),
+        _ => first(ours, upstream),
     }
 }
 
-fn first(ours: &[u8], theirs: &[u8]) -> String {
-    let at = ours.iter().zip(theirs).position(|(a, b)| a != b).unwrap_or(ours.len().min(theirs.len()));
+fn first(ours: &[u8], upstream: &[u8]) -> String {
+    let at = ours.iter().zip(upstream).position(|(a, b)| a != b).unwrap_or(ours.len().min(upstream.len()));
     let part = |b: &[u8]| {
         String::from_utf8_lossy(&b[at.saturating_sub(60).min(b.len())..(at + 60).min(b.len())]).into_owned()
     };
     format!(
         "at {at} of {} and {}:\n  ours   {:?}\n  theirs {:?}",
         ours.len(),
-        theirs.len(),
+        upstream.len(),
         part(ours),
-        part(theirs)
+        part(upstream)
     )
 }
 
@@ -134,21 +134,21 @@ fn stored_bytes_agree() {
         let body = annotated(manifest);
         let (all, one) = paths(&body, c.str_at("key"));
         let manager = "fieldManager=kubectl-client-side-apply&fieldValidation=Strict";
-        let (code, answer) = send(&w, "POST", &format!("{all}?{manager}"), "application/json", &body);
+        let (code, response) = send(&w, "POST", &format!("{all}?{manager}"), "application/json", &body);
         if code != 201 {
-            failed.insert(name, answer.str_at("message").to_owned());
+            failed.insert(name, response.str_at("message").to_owned());
             continue;
         }
         // Wait for CustomResourceDefinitions to be established.
         w.sleep(1);
-        let held = |recorded: &str, answer: &Json| -> Result<(), String> {
-            let theirs = apimachinery::codec::base64_decode(recorded.as_bytes()).expect("base64");
-            let (ours, _) = w.stored(c.str_at("key")).ok_or("the key is not there")?;
-            let ours = level(&ours, answer.str_at("metadata.uid"));
-            let theirs = level(&theirs, c.str_at("uid"));
-            if ours == theirs { Ok(()) } else { Err(difference(&ours, &theirs)) }
+        let compare = |recorded: &str, response: &Json| -> Result<(), String> {
+            let upstream = apimachinery::codec::base64_decode(recorded.as_bytes()).expect("base64");
+            let (ours, _) = w.stored(c.str_at("key")).ok_or("key not found")?;
+            let ours = mask(&ours, response.str_at("metadata.uid"));
+            let upstream = mask(&upstream, c.str_at("uid"));
+            if ours == upstream { Ok(()) } else { Err(difference(&ours, &upstream)) }
         };
-        match held(c.str_at("value_b64"), &answer) {
+        match compare(c.str_at("value_b64"), &response) {
             Ok(()) => created += 1,
             Err(e) => {
                 failed.insert(name.clone(), e);
@@ -174,19 +174,19 @@ fn stored_bytes_agree() {
             }
         };
         let target = format!("{one}?fieldManager={manager}");
-        let (code, answer) = send(&w, "PATCH", &target, &format!("application/{media}"), &patch);
+        let (code, response) = send(&w, "PATCH", &target, &format!("application/{media}"), &patch);
         if code != 200 {
-            let refused = c.str_at("then.value_b64") == c.str_at("value_b64");
-            let told = c.str_at("then.answer").replace("\n* ", " ");
-            let message = answer.str_at("message");
-            if refused && told.contains(message.split(" is invalid: ").last().unwrap_or(message)) {
+            let rejected = c.str_at("then.value_b64") == c.str_at("value_b64");
+            let recorded = c.str_at("then.answer").replace("\n* ", " ");
+            let message = response.str_at("message");
+            if rejected && recorded.contains(message.split(" is invalid: ").last().unwrap_or(message)) {
                 changed += 1;
             } else {
-                failed.insert(name, format!("then {code}: {message}\n  theirs {told}"));
+                failed.insert(name, format!("then {code}: {message}\n  theirs {recorded}"));
             }
             continue;
         }
-        match held(c.str_at("then.value_b64"), &answer) {
+        match compare(c.str_at("then.value_b64"), &response) {
             Ok(()) => changed += 1,
             Err(e) => {
                 failed.insert(name, format!("then ({kind}) {e}"));

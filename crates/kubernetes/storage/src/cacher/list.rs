@@ -1,6 +1,6 @@
 //! Serves lists from the cache, at its current revision or at an earlier one.
 
-use super::{Cached, Cacher};
+use super::{CachedObject, Cacher};
 use crate::continue_token;
 use crate::error::Operation;
 use crate::interface::ListResult;
@@ -12,7 +12,7 @@ use trace::Attribute;
 
 /// Options of a list from the cache.
 #[derive(Clone, Debug)]
-pub struct CacheList {
+pub struct CacheListOptions {
     /// A prefix such as `/pods/default/`, or one object's key.
     pub key: String,
     /// Whether `key` is a prefix.
@@ -23,15 +23,15 @@ pub struct CacheList {
     pub from: Option<String>,
     /// The revision to list at; `None` for the cache's current state.
     pub exact: Option<u64>,
-    pub selectors: SelectionPredicate,
+    pub predicate: SelectionPredicate,
 }
 
 impl Cacher {
     /// Returns one page, or `None` if the ring buffer does not reach back to the requested revision.
-    pub(crate) fn list(&self, o: &CacheList) -> Option<ListResult> {
+    pub(crate) fn list(&self, options: &CacheListOptions) -> Option<ListResult> {
         let state = self.state.borrow();
-        let past: BTreeMap<Rc<str>, Rc<Cached>>;
-        let (objects, revision) = match o.exact {
+        let past: BTreeMap<Rc<str>, Rc<CachedObject>>;
+        let (objects, revision) = match options.exact {
             Some(rv) if rv < state.resource_version => {
                 if rv + 1 < state.ring.oldest(state.list_resource_version) {
                     return None;
@@ -52,41 +52,41 @@ impl Cacher {
             None => (&state.objects, state.resource_version),
         };
         let mut out = ListResult { revision: i64::try_from(revision).ok()?, ..ListResult::default() };
-        let begin = o.from.clone().unwrap_or_else(|| o.key.clone());
-        let in_scope: Vec<(&Rc<str>, &Rc<Cached>)> = if o.recursive {
+        let begin = options.from.clone().unwrap_or_else(|| options.key.clone());
+        let in_scope: Vec<(&Rc<str>, &Rc<CachedObject>)> = if options.recursive {
             objects
                 .range::<str, _>(super::keys_from(&begin))
-                .take_while(|(k, _)| k.starts_with(&o.key))
+                .take_while(|(k, _)| k.starts_with(&options.key))
                 .collect()
         } else {
-            objects.get_key_value(o.key.as_str()).into_iter().collect()
+            objects.get_key_value(options.key.as_str()).into_iter().collect()
         };
-        let mut taken: Vec<Rc<Cached>> = Vec::new();
+        let mut selected: Vec<Rc<CachedObject>> = Vec::new();
         let mut last: Option<Rc<str>> = None;
-        let mut looked = 0usize;
+        let mut fetched = 0usize;
         for (key, c) in &in_scope {
-            if o.limit > 0 && taken.len() as i64 >= o.limit {
-                let prefix = o.key.trim_end_matches('/');
+            if options.limit > 0 && selected.len() as i64 >= options.limit {
+                let prefix = options.key.trim_end_matches('/');
                 let next = format!("{}\0", last.as_deref().unwrap_or_default());
                 out.continue_token = continue_token::encode(&next, prefix, out.revision).unwrap_or_default();
-                if o.selectors.is_empty() {
-                    out.remaining = Some(in_scope.len() as i64 - o.limit);
+                if options.predicate.is_empty() {
+                    out.remaining = Some(in_scope.len() as i64 - options.limit);
                 }
                 break;
             }
-            looked += 1;
+            fetched += 1;
             last = Some((*key).clone());
-            if o.selectors.matches(&c.attributes) {
-                taken.push((*c).clone());
+            if options.predicate.matches(&c.attributes) {
+                selected.push((*c).clone());
             }
         }
         drop(state);
-        out.items = taken.iter().map(|c| self.object(c)).collect();
+        out.items = selected.iter().map(|c| self.object(c)).collect();
         let m = &self.env.metrics;
         let mut indexed = self.labels();
         indexed.insert(1, ("index", String::new()));
         m.inc("apiserver_cache_list_total", indexed.clone());
-        m.add("apiserver_cache_list_fetched_objects_total", indexed, looked as f64);
+        m.add("apiserver_cache_list_fetched_objects_total", indexed, fetched as f64);
         m.add("apiserver_cache_list_returned_objects_total", self.labels(), out.items.len() as f64);
         Some(out)
     }
@@ -95,7 +95,7 @@ impl Cacher {
     ///
     /// # Errors
     /// 504 after three seconds; the caller then falls back to etcd.
-    pub async fn consistent(&self, ctx: Option<sim::Ctx>) -> Result<(), ApiError> {
+    pub async fn wait_until_consistent(&self, ctx: Option<sim::Ctx>) -> Result<(), ApiError> {
         let current = self
             .store
             .current_revision(ctx)

@@ -17,10 +17,10 @@ mod ring_buffer;
 mod view;
 mod watcher;
 
-pub(crate) use list::CacheList;
+pub(crate) use list::CacheListOptions;
 
 pub use view::{CacheView, RingEventView, WatcherView};
-pub use watcher::{CacheWatch, Closed};
+pub use watcher::{CacheWatch, CloseReason};
 
 use crate::env::Env;
 use crate::etcd3::{RawEvent, Store};
@@ -31,7 +31,7 @@ use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use futures::channel::{mpsc, oneshot};
 use metrics::Labels;
-use ring_buffer::{Resize, Ring, RingEvent};
+use ring_buffer::{Resize, RingBuffer, RingEvent};
 use sim::Time;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
@@ -42,15 +42,15 @@ use trace::Attribute;
 use watcher::WatcherState;
 
 /// How long a read waits for the cache to reach a resourceVersion.
-const FRESH_WAIT: Duration = Duration::from_secs(3);
+const FRESH_TIMEOUT: Duration = Duration::from_secs(3);
 /// The interval between progress requests while a read is waiting.
 const PROGRESS_PERIOD: Duration = Duration::from_millis(100);
 
 /// The number of objects that stay decoded.
-const DECODED: usize = 128;
+const MAX_DECODED: usize = 128;
 
 #[derive(Debug)]
-struct Cached {
+struct CachedObject {
     /// The serialized object, unencrypted.
     pub data: Bytes,
     /// mod_revision
@@ -64,28 +64,28 @@ struct State {
     ready: bool,
     since: Time,
     last_error: String,
-    objects: BTreeMap<Rc<str>, Rc<Cached>>,
+    objects: BTreeMap<Rc<str>, Rc<CachedObject>>,
     resource_version: u64,
     list_resource_version: u64,
-    ring: Ring,
+    ring: RingBuffer,
 }
 
 /// The number of closed watchers kept for inspection.
-const GONE: usize = 4;
+const MAX_CLOSED_WATCHERS: usize = 4;
 
 /// The watch cache of one resource.
 pub struct Cacher {
     store: Rc<Store>,
     env: Env,
     state: RefCell<State>,
-    decoded: RefCell<VecDeque<Rc<Cached>>>,
+    decoded: RefCell<VecDeque<Rc<CachedObject>>>,
     /// Readers that wait for a resourceVersion.
     waiters: RefCell<Vec<(u64, oneshot::Sender<()>)>>,
     waiting: Cell<u32>,
     progress: RefCell<Option<mpsc::UnboundedSender<()>>>,
     watchers: RefCell<BTreeMap<u64, Rc<WatcherState>>>,
     /// Recently closed watchers, newest first.
-    gone: RefCell<VecDeque<Rc<WatcherState>>>,
+    closed_watchers: RefCell<VecDeque<Rc<WatcherState>>>,
     next_watcher: Cell<u64>,
     dispatched: Cell<u64>,
     stopped: Cell<bool>,
@@ -109,7 +109,7 @@ impl Cacher {
                 objects: BTreeMap::new(),
                 resource_version: 0,
                 list_resource_version: 0,
-                ring: Ring::new(window),
+                ring: RingBuffer::new(window),
             }),
             store,
             decoded: RefCell::default(),
@@ -117,7 +117,7 @@ impl Cacher {
             waiting: Cell::new(0),
             progress: RefCell::default(),
             watchers: RefCell::default(),
-            gone: RefCell::default(),
+            closed_watchers: RefCell::default(),
             next_watcher: Cell::new(1),
             dispatched: Cell::new(0),
             stopped: Cell::new(false),
@@ -168,8 +168,8 @@ impl Cacher {
         self.state.borrow().resource_version
     }
 
-    fn cached(&self, obj: &Rc<Object>, data: Bytes) -> Rc<Cached> {
-        let cached = Rc::new(Cached {
+    fn cached(&self, obj: &Rc<Object>, data: Bytes) -> Rc<CachedObject> {
+        let cached = Rc::new(CachedObject {
             data,
             revision: i64::try_from(obj.resource_version()).unwrap_or(0),
             attributes: Attributes::of(obj, &self.store.group, &self.store.resource),
@@ -179,11 +179,11 @@ impl Cacher {
         cached
     }
 
-    fn keep_decoded(&self, c: &Rc<Cached>, obj: &Rc<Object>) {
+    fn keep_decoded(&self, c: &Rc<CachedObject>, obj: &Rc<Object>) {
         *c.object.borrow_mut() = Some(obj.clone());
         let mut decoded = self.decoded.borrow_mut();
         decoded.push_back(c.clone());
-        if decoded.len() > DECODED
+        if decoded.len() > MAX_DECODED
             && let Some(oldest) = decoded.pop_front()
         {
             oldest.object.take();
@@ -191,7 +191,7 @@ impl Cacher {
     }
 
     /// Returns the decoded form of a cached object.
-    fn object(&self, c: &Rc<Cached>) -> Rc<Object> {
+    fn object(&self, c: &Rc<CachedObject>) -> Rc<Object> {
         if let Some(decoded) = &*c.object.borrow() {
             return decoded.clone();
         }
@@ -214,7 +214,7 @@ impl Cacher {
 
     /// Returns the possibly stale objects under `prefix`, without waiting.
     pub fn peek_all(&self, prefix: &str) -> Vec<Rc<Object>> {
-        let found: Vec<Rc<Cached>> = {
+        let found: Vec<Rc<CachedObject>> = {
             let state = self.state.borrow();
             state
                 .objects
@@ -226,7 +226,7 @@ impl Cacher {
         found.iter().map(|c| self.object(c)).collect()
     }
 
-    fn bytes_of(&self, obj: &Object) -> Bytes {
+    fn encode(&self, obj: &Object) -> Bytes {
         self.store.codec.encode(&self.store.codec.to_storage_version(obj)).into()
     }
 
@@ -268,12 +268,12 @@ impl Cacher {
             event
         };
         self.env.metrics.inc("apiserver_watch_cache_events_received_total", self.labels());
-        self.moved(event.revision);
+        self.advance_resource_version(event.revision);
         event
     }
 
     /// Advances the cache's resourceVersion after an event or a progress notification.
-    fn moved(&self, revision: u64) {
+    fn advance_resource_version(&self, revision: u64) {
         {
             let mut state = self.state.borrow_mut();
             state.resource_version = state.resource_version.max(revision);
@@ -299,14 +299,14 @@ impl Cacher {
     pub async fn wait_until_fresh(&self, ctx: Option<sim::Ctx>, wanted: u64) -> Result<(), ApiError> {
         let start = self.env.sim.now();
         self.record(ctx, Attribute::CacheRevision(self.resource_version()));
-        let deadline = start + FRESH_WAIT;
+        let deadline = start + FRESH_TIMEOUT;
         let result = loop {
             let current = self.resource_version();
             if current >= wanted {
                 break Ok(());
             }
-            let left = deadline.since(self.env.sim.now());
-            if left.is_zero() {
+            let remaining = deadline.since(self.env.sim.now());
+            if remaining.is_zero() {
                 break Err(ApiError::too_large_resource_version(wanted, current, 1));
             }
             let (tx, rx) = oneshot::channel();
@@ -315,9 +315,9 @@ impl Cacher {
             if self.waiting.get() == 1
                 && let Some(p) = self.progress.borrow().as_ref()
             {
-                let _ = p.unbounded_send(()); // the reflector may be starting over
+                let _ = p.unbounded_send(()); // the reflector may have stopped
             }
-            let _ = self.env.sim.timeout(left, rx).await;
+            let _ = self.env.sim.timeout(remaining, rx).await;
             self.waiting.set(self.waiting.get() - 1);
         };
         let took = self.env.sim.now().since(start);
@@ -332,16 +332,16 @@ impl Cacher {
 
     fn terminate_all(&self) {
         let all: Vec<Rc<WatcherState>> = self.watchers.borrow().values().cloned().collect();
-        all.iter().for_each(|w| self.close(w, Closed::Reloaded));
+        all.iter().for_each(|w| self.close(w, CloseReason::Reinitialized));
     }
 
     /// Terminates a watcher and moves it to the recently closed ones.
-    fn close(&self, w: &Rc<WatcherState>, why: Closed) {
-        w.terminate(why, self.env.sim.now());
+    fn close(&self, w: &Rc<WatcherState>, reason: CloseReason) {
+        w.terminate(reason, self.env.sim.now());
         if self.watchers.borrow_mut().remove(&w.id).is_some() {
-            let mut gone = self.gone.borrow_mut();
-            gone.truncate(GONE - 1);
-            gone.push_front(w.clone());
+            let mut closed_watchers = self.closed_watchers.borrow_mut();
+            closed_watchers.truncate(MAX_CLOSED_WATCHERS - 1);
+            closed_watchers.push_front(w.clone());
         }
     }
 }

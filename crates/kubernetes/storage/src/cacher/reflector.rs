@@ -1,7 +1,7 @@
 //! The reflector: fills the cache with a list, then keeps it current with a watch. After an error it closes
 //! all watchers and lists again a second later.
 
-use super::{Cached, Cacher, PROGRESS_PERIOD, RingEvent};
+use super::{CachedObject, Cacher, PROGRESS_PERIOD, RingEvent};
 use crate::continue_token;
 use crate::env::OptionalSpan;
 use crate::error::{Operation, StorageError};
@@ -17,7 +17,7 @@ use trace::{Attribute, Stage};
 
 pub(super) type Incoming = Rc<RingEvent>;
 
-const PAGE: i64 = 10_000;
+const PAGE_SIZE: i64 = 10_000;
 
 pub(super) async fn run(
     cacher: Rc<Cacher>,
@@ -25,8 +25,8 @@ pub(super) async fn run(
     mut progress: mpsc::UnboundedReceiver<()>,
 ) {
     while !cacher.stopped.get() {
-        match load(&cacher).await {
-            Ok(mut watch) => follow(&cacher, &mut watch, &mut incoming, &mut progress).await,
+        match list_and_replace(&cacher).await {
+            Ok(mut watch) => process_events(&cacher, &mut watch, &mut incoming, &mut progress).await,
             Err(text) => {
                 let mut state = cacher.state.borrow_mut();
                 state.last_error = text;
@@ -48,15 +48,15 @@ pub(super) async fn run(
 }
 
 /// Lists all objects at one revision, replaces the cache's contents, and starts a watch from there.
-async fn load(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
+async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
     let store = &cacher.store;
     let root = format!("{}/", store.resource_prefix);
     let full = store.etcd_key(&root);
-    let mut objects: BTreeMap<Rc<str>, Rc<Cached>> = BTreeMap::new();
-    let mut o = RangeOptions { limit: PAGE, ..RangeOptions::all(&root, true) };
+    let mut objects: BTreeMap<Rc<str>, Rc<CachedObject>> = BTreeMap::new();
+    let mut options = RangeOptions { limit: PAGE_SIZE, ..RangeOptions::all(&root, true) };
     let kind = store.codec.stored().kind.clone();
     let revision = loop {
-        let page = store.get_list(None, &o).await.map_err(|e| {
+        let page = store.get_list(None, &options).await.map_err(|e| {
             let text = match e {
                 StorageError::Transform(message) => message,
                 e => store.api_error(e, Operation::List, "").message,
@@ -69,14 +69,14 @@ async fn load(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
             } else {
                 format!("{root}{}/{}", obj.namespace(), obj.name())
             };
-            objects.insert(key.as_str().into(), cacher.cached(obj, cacher.bytes_of(obj)));
+            objects.insert(key.as_str().into(), cacher.cached(obj, cacher.encode(obj)));
         }
         if page.continue_token.is_empty() {
             break page.revision;
         }
         let token = continue_token::decode(&page.continue_token, &full).map_err(|e| e.to_string())?;
-        o.at = ReadAt::Exact(page.revision.unsigned_abs());
-        o.from = Some(token);
+        options.at = ReadAt::Exact(page.revision.unsigned_abs());
+        options.from = Some(token);
     };
     let watch = store.watch_raw(&root, true, revision, true);
     {
@@ -91,12 +91,12 @@ async fn load(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
         cacher.env.metrics.set("watch_cache_capacity", cacher.labels(), state.ring.capacity() as f64);
     }
     cacher.env.metrics.inc("apiserver_watch_cache_initializations_total", cacher.labels());
-    cacher.moved(revision.unsigned_abs());
+    cacher.advance_resource_version(revision.unsigned_abs());
     Ok(watch)
 }
 
 /// Applies watch events until the watch fails, and requests progress notifications for waiting reads.
-async fn follow(
+async fn process_events(
     cacher: &Rc<Cacher>,
     watch: &mut RawWatch,
     incoming: &mut mpsc::Sender<Incoming>,
@@ -111,7 +111,7 @@ async fn follow(
         }
         enum Next {
             Event(Box<Result<RawEvent, ApiError>>),
-            AskProgress,
+            RequestProgress,
         }
         let next = {
             let waiting = cacher.waiting.get() > 0;
@@ -127,11 +127,11 @@ async fn follow(
             futures::pin_mut!(event, tick);
             select_biased! {
                 e = event => Next::Event(Box::new(e)),
-                () = tick => Next::AskProgress,
+                () = tick => Next::RequestProgress,
             }
         };
         match next {
-            Next::AskProgress => {
+            Next::RequestProgress => {
                 if cacher.waiting.get() > 0 {
                     due = sim.now() + PROGRESS_PERIOD;
                     watch.request_progress();
@@ -140,7 +140,7 @@ async fn follow(
             Next::Event(e) => match *e {
                 Ok(e) if e.kind == EventType::Bookmark => {
                     cacher.env.metrics.inc("etcd_bookmark_total", cacher.labels());
-                    cacher.moved(e.revision.unsigned_abs());
+                    cacher.advance_resource_version(e.revision.unsigned_abs());
                 }
                 Ok(e) => {
                     let span = cacher.env.stage(e.ctx, Stage::EtcdWatch).await;

@@ -4,15 +4,15 @@
 //! if even the oldest event is within the history window, and halves if less than a quarter of the events
 //! are.
 
-use super::Cached;
+use super::CachedObject;
 use crate::interface::EventType;
 use sim::{Ctx, Time};
 use std::collections::VecDeque;
 use std::rc::Rc;
 use std::time::Duration;
 
-const LOWER: u64 = 100;
-const UPPER: u64 = 100 * 1024;
+const MIN_CAPACITY: u64 = 100;
+const MAX_CAPACITY: u64 = 100 * 1024;
 
 /// One change to an object (upstream's `watchCacheEvent`).
 #[derive(Clone, Debug)]
@@ -21,9 +21,9 @@ pub(super) struct RingEvent {
     /// Key without the path prefix.
     pub key: Rc<str>,
     /// The new object. For a deletion, its last state with the revision of the deletion.
-    pub object: Option<Rc<Cached>>,
+    pub object: Option<Rc<CachedObject>>,
     /// The object before the event.
-    pub previous: Option<Rc<Cached>>,
+    pub previous: Option<Rc<CachedObject>>,
     pub revision: u64,
     /// When the cache applied the event.
     pub time: Time,
@@ -38,26 +38,33 @@ pub(super) enum Resize {
 }
 
 #[derive(Debug)]
-pub(super) struct Ring {
+pub(super) struct RingBuffer {
     events: VecDeque<Rc<RingEvent>>,
     capacity: u64,
-    upper: u64,
+    max_capacity: u64,
     window: Duration,
     /// Whether an event has been evicted since the last list.
     dropped: bool,
     start: u64,
 }
 
-impl Ring {
+impl RingBuffer {
     /// Creates an empty buffer that aims to hold the events of the last `window`.
-    pub fn new(window: Duration) -> Ring {
-        let mut upper = UPPER;
+    pub fn new(window: Duration) -> RingBuffer {
+        let mut max_capacity = MAX_CAPACITY;
         let mut covered = Duration::from_secs(75);
         while covered < window {
             covered *= 2;
-            upper *= 2;
+            max_capacity *= 2;
         }
-        Ring { events: VecDeque::new(), capacity: LOWER, upper, window, dropped: false, start: 0 }
+        RingBuffer {
+            events: VecDeque::new(),
+            capacity: MIN_CAPACITY,
+            max_capacity,
+            window,
+            dropped: false,
+            start: 0,
+        }
     }
 
     pub fn capacity(&self) -> u64 {
@@ -107,14 +114,14 @@ impl Ring {
         }
         let fresh = |e: &Rc<RingEvent>| now.since(e.time) < self.window;
         if self.events.front().is_some_and(fresh) {
-            let wanted = (self.capacity * 2).min(self.upper);
+            let wanted = (self.capacity * 2).min(self.max_capacity);
             let grew = wanted > self.capacity;
             self.capacity = wanted;
             return grew.then_some(Resize::Increased);
         }
         let quarter = self.events.len() - (self.capacity / 4) as usize;
         if self.events.get(quarter).is_some_and(|e| !fresh(e)) {
-            let wanted = (self.capacity / 2).max(LOWER);
+            let wanted = (self.capacity / 2).max(MIN_CAPACITY);
             let shrank = wanted < self.capacity;
             self.capacity = wanted;
             return shrank.then_some(Resize::Decreased);
@@ -123,10 +130,10 @@ impl Ring {
     }
 
     /// Returns the oldest revision that a watch can receive. `list_revision` is that of the last list.
-    pub fn oldest(&self, loaded: u64) -> u64 {
+    pub fn oldest(&self, list_revision: u64) -> u64 {
         match self.events.front() {
             Some(e) if self.dropped => e.revision,
-            _ => loaded + 1,
+            _ => list_revision + 1,
         }
     }
 
@@ -155,7 +162,7 @@ mod tests {
 
     #[test]
     fn the_101st_event_within_the_window_doubles_the_ring() {
-        let mut ring = Ring::new(Duration::from_secs(75));
+        let mut ring = RingBuffer::new(Duration::from_secs(75));
         for i in 0..100 {
             assert_eq!(ring.push(event(i + 1, 0), Time(0)), None);
         }
@@ -165,8 +172,8 @@ mod tests {
     }
 
     #[test]
-    fn a_quiet_ring_drops_the_oldest_and_shrinks() {
-        let mut ring = Ring::new(Duration::from_secs(75));
+    fn an_idle_buffer_evicts_and_shrinks() {
+        let mut ring = RingBuffer::new(Duration::from_secs(75));
         for i in 0..200 {
             ring.push(event(i + 1, 0), Time(0));
         }

@@ -1,7 +1,7 @@
 //! Read-only snapshots of a watch cache, for inspection.
 
 use super::watcher::WatcherState;
-use super::{Cacher, Closed};
+use super::{Cacher, CloseReason};
 use crate::interface::EventType;
 use sim::Time;
 
@@ -37,7 +37,7 @@ pub struct CacheView {
     /// The open watchers.
     pub watchers: Vec<WatcherView>,
     /// Recently closed watchers, newest first.
-    pub gone: Vec<WatcherView>,
+    pub closed_watchers: Vec<WatcherView>,
 }
 
 /// An event in the ring buffer.
@@ -77,7 +77,7 @@ pub struct WatcherView {
     /// The number of events delivered.
     pub sent: u64,
     /// Why and when the watcher was closed.
-    pub closed: Option<(Closed, Time)>,
+    pub closed: Option<(CloseReason, Time)>,
 }
 
 impl Cacher {
@@ -115,7 +115,7 @@ impl Cacher {
                 })
                 .collect(),
             watchers: self.watchers.borrow().values().map(|w| WatcherView::of(w)).collect(),
-            gone: self.gone.borrow().iter().map(|w| WatcherView::of(w)).collect(),
+            closed_watchers: self.closed_watchers.borrow().iter().map(|w| WatcherView::of(w)).collect(),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! A client's watch on the cache: initial events, a bounded queue, filtering and bookmarks
 //! (`cache_watcher.go`).
 
-use super::{Cached, Cacher, RingEvent};
+use super::{CachedObject, Cacher, RingEvent};
 use crate::error::Operation;
 use crate::interface::{EventType, WatchEvent, WatchOptions};
 use crate::selection_predicate::SelectionPredicate;
@@ -18,7 +18,7 @@ const BOOKMARK_BEFORE_DEADLINE: Duration = Duration::from_secs(2);
 
 /// The reason that a watcher was closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Closed {
+pub enum CloseReason {
     /// The client disconnected.
     Client,
     /// The watch timed out.
@@ -26,7 +26,7 @@ pub enum Closed {
     /// The client did not keep up.
     Slow,
     /// The cache was stopped or reinitialized.
-    Reloaded,
+    Reinitialized,
 }
 
 pub(super) struct WatcherState {
@@ -36,7 +36,7 @@ pub(super) struct WatcherState {
     pub(super) trigger: Option<(&'static str, String)>,
     pub(super) queue: RefCell<VecDeque<Rc<RingEvent>>>,
     pub(super) capacity: usize,
-    pub(super) closed: Cell<Option<(Closed, Time)>>,
+    pub(super) closed: Cell<Option<(CloseReason, Time)>>,
     pub(super) sent: Cell<u64>,
     /// The revision up to which events have been dequeued.
     pub(super) read: Cell<u64>,
@@ -49,12 +49,12 @@ pub(super) struct WatcherState {
 
 impl WatcherState {
     /// Returns whether the event matches the watcher's key range and trigger value.
-    pub(super) fn wants(&self, e: &RingEvent) -> bool {
+    pub(super) fn is_in_scope(&self, e: &RingEvent) -> bool {
         let in_scope =
             if self.recursive { e.key.starts_with(&self.key) } else { &*e.key == self.key.as_str() };
         in_scope
             && self.trigger.as_ref().is_none_or(|(field, value)| {
-                let has = |c: &Option<Rc<Cached>>| {
+                let has = |c: &Option<Rc<CachedObject>>| {
                     c.as_ref().is_some_and(|c| {
                         c.attributes.fields.iter().any(|(n, v)| n == field && **v == **value)
                     })
@@ -77,7 +77,7 @@ impl WatcherState {
     }
 
     /// Waits until the queue has space or the watcher is closed.
-    pub(super) async fn room(&self) {
+    pub(super) async fn wait_for_space(&self) {
         core::future::poll_fn(|cx| {
             if self.closed.get().is_some() || self.queue.borrow().len() < self.capacity {
                 return Poll::Ready(());
@@ -89,8 +89,8 @@ impl WatcherState {
     }
 
     /// Closes the watcher. The first reason is kept.
-    pub(super) fn terminate(&self, why: Closed, now: Time) {
-        self.closed.set(self.closed.get().or(Some((why, now))));
+    pub(super) fn terminate(&self, reason: CloseReason, now: Time) {
+        self.closed.set(self.closed.get().or(Some((reason, now))));
         wake(&self.reader);
         wake(&self.writer);
     }
@@ -123,7 +123,7 @@ fn wake(slot: &RefCell<Option<Waker>>) {
 pub struct CacheWatch {
     cacher: Rc<Cacher>,
     state: Rc<WatcherState>,
-    selectors: SelectionPredicate,
+    predicate: SelectionPredicate,
     initial: VecDeque<WatchEvent>,
     revision: u64,
     bookmarks: bool,
@@ -160,7 +160,7 @@ impl Cacher {
         if let Some(e) = self.not_ready() {
             return Err(e);
         }
-        let trigger = self.trigger(&start.selectors);
+        let trigger = self.trigger(&start.predicate);
         let capacity = self.channel_size(trigger.is_some());
         let id = self.next_watcher.get();
         self.next_watcher.set(id + 1);
@@ -175,8 +175,8 @@ impl Cacher {
             sent: Cell::new(0),
             read: Cell::new(0),
             client: start.client.clone(),
-            labels: start.selectors.labels.to_string(),
-            fields: start.selectors.fields.to_string(),
+            labels: start.predicate.labels.to_string(),
+            fields: start.predicate.fields.to_string(),
             reader: RefCell::default(),
             writer: RefCell::default(),
         });
@@ -188,7 +188,7 @@ impl Cacher {
         Ok(CacheWatch {
             cacher: self.clone(),
             state,
-            selectors: start.selectors,
+            predicate: start.predicate,
             initial,
             revision,
             bookmarks: start.bookmarks,
@@ -208,7 +208,7 @@ impl Cacher {
         let cache = self.state.borrow();
         let mut out = VecDeque::new();
         if initial_events {
-            let in_scope: Vec<Rc<Cached>> = if start.recursive {
+            let in_scope: Vec<Rc<CachedObject>> = if start.recursive {
                 cache
                     .objects
                     .range::<str, _>(super::keys_from(&start.key))
@@ -219,7 +219,7 @@ impl Cacher {
                 cache.objects.get(start.key.as_str()).cloned().into_iter().collect()
             };
             for c in in_scope {
-                if start.selectors.matches(&c.attributes) {
+                if start.predicate.matches(&c.attributes) {
                     out.push_back(WatchEvent::initial(self.object(&c)));
                 }
             }
@@ -234,8 +234,8 @@ impl Cacher {
             return Err(ApiError::expired(format!("too old resource version: {wanted} ({})", oldest - 1)));
         }
         for e in cache.ring.after(wanted) {
-            if state.wants(&e)
-                && let Some(c) = self.select(&e, &start.selectors)
+            if state.is_in_scope(&e)
+                && let Some(c) = self.select(&e, &start.predicate)
             {
                 out.push_back(c);
             }
@@ -244,9 +244,9 @@ impl Cacher {
     }
 
     /// Returns the resource's indexed field and its value, if the selector requires an exact match on it.
-    fn trigger(&self, selectors: &SelectionPredicate) -> Option<(&'static str, String)> {
+    fn trigger(&self, predicate: &SelectionPredicate) -> Option<(&'static str, String)> {
         let field = self.trigger_field()?;
-        selectors.pinned(field).map(|v| (field, v.to_owned()))
+        predicate.exact_match(field).map(|v| (field, v.to_owned()))
     }
 
     fn trigger_field(&self) -> Option<&'static str> {
@@ -260,17 +260,18 @@ impl Cacher {
         let state = self.state.borrow();
         let window = state.ring.window().as_secs().max(1);
         let size = state.ring.capacity().div_ceil(window);
-        let most = match (triggered, self.trigger_field().is_some()) {
+        let max = match (triggered, self.trigger_field().is_some()) {
             (true, _) => 10,
             (false, true) => 1000,
             (false, false) => 100,
         };
-        size.clamp(10, most) as usize
+        size.clamp(10, max) as usize
     }
 
     /// Filters an event. An object that starts or stops matching appears as added or deleted.
-    pub(super) fn select(&self, e: &RingEvent, selectors: &SelectionPredicate) -> Option<WatchEvent> {
-        let matches = |c: &Option<Rc<Cached>>| c.as_ref().is_some_and(|c| selectors.matches(&c.attributes));
+    pub(super) fn select(&self, e: &RingEvent, predicate: &SelectionPredicate) -> Option<WatchEvent> {
+        let matches =
+            |c: &Option<Rc<CachedObject>>| c.as_ref().is_some_and(|c| predicate.matches(&c.attributes));
         let now = e.kind != EventType::Deleted && matches(&e.object);
         let before = matches(&e.previous);
         let (kind, object) = match (before, now) {
@@ -320,7 +321,7 @@ impl CacheWatch {
                     }
                     self.revision = e.revision;
                     self.state.read.set(e.revision);
-                    if let Some(c) = self.cacher.select(&e, &self.selectors) {
+                    if let Some(c) = self.cacher.select(&e, &self.predicate) {
                         self.state.sent.set(self.state.sent.get() + 1);
                         return Some(c);
                     }
@@ -342,6 +343,9 @@ impl CacheWatch {
 impl Drop for CacheWatch {
     fn drop(&mut self) {
         let now = self.cacher.env.sim.now();
-        self.cacher.close(&self.state, if now >= self.deadline { Closed::Deadline } else { Closed::Client });
+        self.cacher.close(
+            &self.state,
+            if now >= self.deadline { CloseReason::Deadline } else { CloseReason::Client },
+        );
     }
 }

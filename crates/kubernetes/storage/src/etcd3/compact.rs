@@ -43,10 +43,10 @@ pub async fn run_compactor(sim: sim::Sim, client: etcd_client::Client, interval:
             version += 1;
             if old != 0 {
                 let req = CompactionRequest { revision: old, physical: false };
-                let _ = client.compact(None, req).await; // done by another server: fine
+                let _ = client.compact(None, req).await; // another server may have compacted
             }
         } else {
-            version = txn::read_back(&resp).map_or(0, |kv| kv.version);
+            version = txn::current_kv(&resp).map_or(0, |kv| kv.version);
         }
     }
 }

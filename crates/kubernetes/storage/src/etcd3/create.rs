@@ -22,19 +22,19 @@ impl Store {
         if obj.resource_version() != 0 {
             return Err(StorageError::ResourceVersionSetOnCreate);
         }
-        let full = self.prepare(key)?;
+        let etcd_key = self.prepare_key(key)?;
         let span = self.env.stage(ctx, Stage::Storage).await;
-        span.record(|| Attribute::Storage(StorageOp::Create { key: full.clone() }));
+        span.record(|| Attribute::Storage(StorageOp::Create { key: etcd_key.clone() }));
         span.pass();
         let inner = span.inside(ctx);
         let data = self.serialize(inner, obj).await;
         let lease = self.leases.get(&self.env, &self.client, inner, ttl).await?;
-        let value = self.seal(inner, &full, &data).await;
-        let req = txn::create(&full.clone().into_bytes().into(), value, lease);
+        let value = self.encrypt(inner, &etcd_key, &data).await;
+        let req = txn::create(&etcd_key.clone().into_bytes().into(), value, lease);
         let resp = self.transact(inner, TxnKind::Create, req).await?;
         if !resp.succeeded {
             span.record(|| Attribute::StorageResult(StorageResult::KeyExists));
-            return Err(StorageError::KeyExists { key: full });
+            return Err(StorageError::KeyExists { key: etcd_key });
         }
         let revision = txn::revision(&resp);
         span.record(|| Attribute::StorageResult(StorageResult::Written { revision }));

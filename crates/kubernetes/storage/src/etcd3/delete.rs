@@ -1,6 +1,6 @@
 //! Delete: remove the key if it has not changed since it was checked (`conditionalDelete`).
 
-use super::{State, Store, txn};
+use super::{ObjectState, Store, txn};
 use crate::env::OptionalSpan;
 use crate::error::StorageError;
 use crate::interface::Preconditions;
@@ -23,41 +23,44 @@ impl Store {
         cached: Option<Rc<Object>>,
         mut validate: impl AsyncFnMut(Rc<Object>) -> Result<(), StorageError>,
     ) -> Result<Object, StorageError> {
-        let full = self.prepare(key)?;
-        let mut current = cached.is_none();
+        let etcd_key = self.prepare_key(key)?;
+        let mut is_current = cached.is_none();
         let mut state = match cached {
             Some(obj) => {
                 let revision = i64::try_from(obj.resource_version()).unwrap_or(0);
-                State { object: Some(obj), revision, ..State::absent() }
+                ObjectState { object: Some(obj), revision, ..ObjectState::absent() }
             }
-            None => self.read_existing(ctx, &full, true).await?,
+            None => self.read_existing(ctx, &etcd_key, true).await?,
         };
         loop {
             let Some(obj) = state.object.clone() else {
-                return Err(StorageError::KeyNotFound { key: full });
+                return Err(StorageError::KeyNotFound { key: etcd_key });
             };
-            let checked = match preconditions.check(&full, &obj) {
+            let checked = match preconditions.check(&etcd_key, &obj) {
                 Ok(()) => validate(obj.clone()).await,
                 Err(e) => Err(e),
             };
             if let Err(e) = checked {
-                if current {
+                if is_current {
                     return Err(e);
                 }
-                let old = state.revision;
-                state = self.read_existing(ctx, &full, true).await?;
-                current = true;
-                if state.revision == old {
+                let cached_revision = state.revision;
+                state = self.read_existing(ctx, &etcd_key, true).await?;
+                is_current = true;
+                if state.revision == cached_revision {
                     return Err(e);
                 }
                 continue;
             }
             let span = self.env.stage(ctx, Stage::Storage).await;
             span.record(|| {
-                Attribute::Storage(StorageOp::Delete { key: full.clone(), expected_revision: state.revision })
+                Attribute::Storage(StorageOp::Delete {
+                    key: etcd_key.clone(),
+                    expected_revision: state.revision,
+                })
             });
             span.pass();
-            let req = txn::delete(&full.clone().into_bytes().into(), state.revision);
+            let req = txn::delete(&etcd_key.clone().into_bytes().into(), state.revision);
             let resp = self.transact(span.inside(ctx), TxnKind::Delete, req).await?;
             if resp.succeeded {
                 let revision = txn::revision(&resp);
@@ -67,11 +70,11 @@ impl Store {
                 return Ok(last);
             }
             span.record(|| Attribute::StorageResult(StorageResult::Conflict));
-            state = match txn::read_back(&resp) {
-                Some(kv) => self.open(&kv)?,
-                None => return Err(StorageError::KeyNotFound { key: full }),
+            state = match txn::current_kv(&resp) {
+                Some(kv) => self.decrypt_and_decode(&kv)?,
+                None => return Err(StorageError::KeyNotFound { key: etcd_key }),
             };
-            current = true;
+            is_current = true;
         }
     }
 }

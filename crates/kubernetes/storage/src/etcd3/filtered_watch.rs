@@ -25,7 +25,7 @@ impl Store {
             let at = if version > 0 { ReadAt::NotOlderThan(version) } else { ReadAt::Latest };
             let range = RangeOptions { at, ..RangeOptions::all(&options.key, options.recursive) };
             let list = self.get_list(options.ctx, &range).await?;
-            let selected = list.items.into_iter().filter(|o| self.matches(&options.selectors, o));
+            let selected = list.items.into_iter().filter(|o| self.matches(&options.predicate, o));
             initial.extend(selected.map(WatchEvent::initial));
             if options.bookmarks && options.send_initial_events == Some(true) {
                 initial.push_back(WatchEvent::bookmark(list.revision.unsigned_abs(), true));
@@ -55,7 +55,7 @@ impl FilteredWatch {
                 Err(_) => return None,
             };
             let matches = |o: &Option<Rc<Object>>| {
-                o.as_ref().is_some_and(|o| self.store.matches(&self.options.selectors, o))
+                o.as_ref().is_some_and(|o| self.store.matches(&self.options.predicate, o))
             };
             let now = e.kind != EventType::Deleted && matches(&e.object);
             let before = matches(&e.previous);

@@ -1,7 +1,7 @@
 //! Get, and the other reads that need a single range request.
 
 use super::txn::prefix_end;
-use super::{State, Store};
+use super::{ObjectState, Store};
 use crate::error::StorageError;
 use crate::object::Object;
 use bytes::Bytes;
@@ -15,8 +15,8 @@ impl Store {
     /// # Errors
     /// Fails if the key is invalid, the request fails, or the value cannot be decrypted or decoded.
     pub async fn get(&self, ctx: Option<Ctx>, key: &str) -> Result<Option<Rc<Object>>, StorageError> {
-        let full = self.prepare(key)?;
-        Ok(self.read(ctx, &full).await?.object)
+        let etcd_key = self.prepare_key(key)?;
+        Ok(self.read(ctx, &etcd_key).await?.object)
     }
 
     /// Returns etcd's current revision, from the response header for a key that never exists.
@@ -24,7 +24,7 @@ impl Store {
         let key = self.etcd_key(&self.resource_prefix).into_bytes().into();
         let start = self.env.sim.now();
         let result = self.client.range(ctx, RangeRequest { key, ..RangeRequest::default() }).await;
-        self.measured("get", start, &result);
+        self.record_request("get", start, &result);
         Ok(result?.header.map_or(0, |h| h.revision))
     }
 
@@ -39,32 +39,32 @@ impl Store {
         };
         let start = self.env.sim.now();
         let result = self.client.range(None, req).await;
-        self.measured("listWithCount", start, &result);
+        self.record_request("listWithCount", start, &result);
         Ok(result?.count)
     }
 
     /// Reads one etcd key.
-    async fn read(&self, ctx: Option<Ctx>, key: &str) -> Result<State, StorageError> {
+    async fn read(&self, ctx: Option<Ctx>, key: &str) -> Result<ObjectState, StorageError> {
         let req =
             RangeRequest { key: Bytes::copy_from_slice(key.as_bytes()), limit: 1, ..RangeRequest::default() };
         let start = self.env.sim.now();
         let result = self.client.range(ctx, req).await;
-        self.measured("get", start, &result);
+        self.record_request("get", start, &result);
         match result?.kvs.first() {
-            Some(kv) => self.open(kv),
-            None => Ok(State::absent()),
+            Some(kv) => self.decrypt_and_decode(kv),
+            None => Ok(ObjectState::absent()),
         }
     }
 
     pub(super) async fn read_existing(
         &self,
         ctx: Option<Ctx>,
-        full: &str,
+        etcd_key: &str,
         must_exist: bool,
-    ) -> Result<State, StorageError> {
-        let state = self.read(ctx, full).await?;
+    ) -> Result<ObjectState, StorageError> {
+        let state = self.read(ctx, etcd_key).await?;
         if state.object.is_none() && must_exist {
-            return Err(StorageError::KeyNotFound { key: full.to_owned() });
+            return Err(StorageError::KeyNotFound { key: etcd_key.to_owned() });
         }
         Ok(state)
     }

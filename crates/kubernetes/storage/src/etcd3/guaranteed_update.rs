@@ -12,7 +12,7 @@
 //! Clients do not see these conflicts. A 409 comes from the registry's `try_update`, when the request names a
 //! resourceVersion other than the current one.
 
-use super::{State, Store, txn};
+use super::{ObjectState, Store, txn};
 use crate::env::OptionalSpan;
 use crate::error::StorageError;
 use crate::interface::{UpdateOptions, UpdatedObject};
@@ -22,19 +22,19 @@ use std::rc::Rc;
 use trace::{Attribute, Stage, StorageOp, StorageResult, TxnKind};
 
 impl Store {
-    async fn start_state(
+    async fn initial_state(
         &self,
         ctx: Option<Ctx>,
-        full: &str,
+        etcd_key: &str,
         cached: Option<Rc<Object>>,
         must_exist: bool,
-    ) -> Result<(State, bool), StorageError> {
+    ) -> Result<(ObjectState, bool), StorageError> {
         if let Some(obj) = cached {
             let revision = i64::try_from(obj.resource_version()).unwrap_or(0);
             let data = self.codec.encode(&self.codec.to_storage_version(&obj)).into();
-            return Ok((State { object: Some(obj), revision, data, stale: false }, false));
+            return Ok((ObjectState { object: Some(obj), revision, data, stale: false }, false));
         }
-        let state = self.read_existing(ctx, full, must_exist).await?;
+        let state = self.read_existing(ctx, etcd_key, must_exist).await?;
         Ok((state, true))
     }
 
@@ -50,33 +50,34 @@ impl Store {
         ctx: Option<Ctx>,
         key: &str,
         options: UpdateOptions,
-        mut change: impl AsyncFnMut(Option<Rc<Object>>, u32) -> Result<UpdatedObject, StorageError>,
+        mut try_update: impl AsyncFnMut(Option<Rc<Object>>, u32) -> Result<UpdatedObject, StorageError>,
     ) -> Result<Object, StorageError> {
-        let full = self.prepare(key)?;
+        let etcd_key = self.prepare_key(key)?;
         let must_exist = !options.ignore_not_found;
-        let (mut state, mut current) = self.start_state(ctx, &full, options.cached, must_exist).await?;
+        let (mut state, mut is_current) =
+            self.initial_state(ctx, &etcd_key, options.cached, must_exist).await?;
         let mut attempt = 0;
         loop {
             attempt += 1;
             if let Some(obj) = &state.object
-                && let Err(e) = options.preconditions.check(&full, obj)
+                && let Err(e) = options.preconditions.check(&etcd_key, obj)
             {
-                if current {
+                if is_current {
                     return Err(e);
                 }
-                state = self.read_existing(ctx, &full, must_exist).await?;
-                current = true;
+                state = self.read_existing(ctx, &etcd_key, must_exist).await?;
+                is_current = true;
                 continue;
             }
-            let changed = match change(state.object.clone(), attempt).await {
+            let updated = match try_update(state.object.clone(), attempt).await {
                 Ok(c) => c,
-                Err(e) if current => return Err(e),
+                Err(e) if is_current => return Err(e),
                 Err(e) => {
                     // The cached object may be stale: retry if etcd has a newer one.
-                    let old = state.revision;
-                    state = self.read_existing(ctx, &full, must_exist).await?;
-                    current = true;
-                    if state.revision == old {
+                    let cached_revision = state.revision;
+                    state = self.read_existing(ctx, &etcd_key, must_exist).await?;
+                    is_current = true;
+                    if state.revision == cached_revision {
                         return Err(e);
                     }
                     continue;
@@ -85,18 +86,18 @@ impl Store {
             let span = self.env.stage(ctx, Stage::Storage).await;
             span.record(|| {
                 Attribute::Storage(StorageOp::GuaranteedUpdate {
-                    key: full.clone(),
+                    key: etcd_key.clone(),
                     attempt,
                     expected_revision: state.revision,
                 })
             });
             span.pass();
             let inner = span.inside(ctx);
-            let data = self.serialize(inner, &changed.object).await;
+            let data = self.serialize(inner, &updated.object).await;
             if !state.stale && data == state.data {
-                if !current {
-                    state = self.read_existing(inner, &full, must_exist).await?;
-                    current = true;
+                if !is_current {
+                    state = self.read_existing(inner, &etcd_key, must_exist).await?;
+                    is_current = true;
                     if data != state.data {
                         span.record(|| Attribute::StorageResult(StorageResult::StaleCache));
                         continue;
@@ -107,9 +108,9 @@ impl Store {
                     return self.decode(&state.data, state.revision);
                 }
             }
-            let lease = self.leases.get(&self.env, &self.client, inner, changed.ttl).await?;
-            let value = self.seal(inner, &full, &data).await;
-            let req = txn::update(&full.clone().into_bytes().into(), state.revision, value, lease);
+            let lease = self.leases.get(&self.env, &self.client, inner, updated.ttl).await?;
+            let value = self.encrypt(inner, &etcd_key, &data).await;
+            let req = txn::update(&etcd_key.clone().into_bytes().into(), state.revision, value, lease);
             let resp = self.transact(inner, TxnKind::Update, req).await?;
             if resp.succeeded {
                 let revision = txn::revision(&resp);
@@ -117,12 +118,12 @@ impl Store {
                 return self.decode(&data, revision);
             }
             span.record(|| Attribute::StorageResult(StorageResult::Conflict));
-            state = match txn::read_back(&resp) {
-                Some(kv) => self.open(&kv)?,
-                None if must_exist => return Err(StorageError::KeyNotFound { key: full }),
-                None => State::absent(),
+            state = match txn::current_kv(&resp) {
+                Some(kv) => self.decrypt_and_decode(&kv)?,
+                None if must_exist => return Err(StorageError::KeyNotFound { key: etcd_key }),
+                None => ObjectState::absent(),
             };
-            current = true;
+            is_current = true;
         }
     }
 }

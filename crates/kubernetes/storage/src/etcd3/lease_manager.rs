@@ -16,7 +16,7 @@ use wire::rpc::Status;
 const MAX_OBJECTS: u64 = 1000;
 
 #[derive(Default)]
-struct Previous {
+struct Lease {
     id: i64,
     expires: Time,
     objects: u64,
@@ -25,7 +25,7 @@ struct Previous {
 /// Grants leases and reuses the most recent one.
 pub struct LeaseManager {
     reuse_seconds: i64,
-    previous: RefCell<Previous>,
+    previous: RefCell<Lease>,
 }
 
 impl LeaseManager {
@@ -57,16 +57,13 @@ impl LeaseManager {
             }
         }
         let granted = ttl + reuse;
-        let answer = client.lease_grant(ctx, LeaseGrantRequest { ttl: granted, id: 0 }).await?;
+        let response = client.lease_grant(ctx, LeaseGrantRequest { ttl: granted, id: 0 }).await?;
         let mut p = self.previous.borrow_mut();
         if p.id != 0 {
             env.metrics.observe("etcd_lease_object_counts", Labels::new(), p.objects as f64);
         }
-        *p = Previous {
-            id: answer.id,
-            expires: now + Duration::from_secs(granted.unsigned_abs()),
-            objects: 1,
-        };
-        Ok(answer.id)
+        *p =
+            Lease { id: response.id, expires: now + Duration::from_secs(granted.unsigned_abs()), objects: 1 };
+        Ok(response.id)
     }
 }

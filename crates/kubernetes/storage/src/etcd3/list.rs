@@ -107,19 +107,23 @@ impl Store {
     ///
     /// # Errors
     /// 410 if the revision is compacted, 504 if it is in the future. One unreadable value fails the list.
-    pub async fn get_list(&self, ctx: Option<Ctx>, o: &RangeOptions) -> Result<ListResult, StorageError> {
-        let prefix = self.etcd_key(&o.key);
-        let mut key: Bytes = match &o.from {
+    pub async fn get_list(
+        &self,
+        ctx: Option<Ctx>,
+        options: &RangeOptions,
+    ) -> Result<ListResult, StorageError> {
+        let prefix = self.etcd_key(&options.key);
+        let mut key: Bytes = match &options.from {
             Some(t) => t.from_key.clone().into_bytes().into(),
             None => prefix.clone().into_bytes().into(),
         };
-        let range_end = if o.recursive { prefix_end(&prefix) } else { Bytes::new() };
-        let mut at = match o.at {
+        let range_end = if options.recursive { prefix_end(&prefix) } else { Bytes::new() };
+        let mut at = match options.at {
             ReadAt::Exact(rv) => i64::try_from(rv).unwrap_or(i64::MAX),
             _ => 0,
         };
         let mut list_revision = at;
-        let mut page = if o.recursive { o.limit } else { 0 };
+        let mut page = if options.recursive { options.limit } else { 0 };
         let mut out = ListResult::default();
         let (mut fetched, mut evaluated) = (0, 0);
         let mut last_key = Bytes::new();
@@ -135,35 +139,35 @@ impl Store {
             };
             let start = self.env.sim.now();
             let result = self.client.range(ctx, req).await;
-            self.measured(if o.recursive { "list" } else { "get" }, start, &result);
+            self.record_request(if options.recursive { "list" } else { "get" }, start, &result);
             let resp = match result {
                 Ok(r) => r,
-                Err(s) => return Err(self.list_error(s, o, &key, &prefix, at)),
+                Err(s) => return Err(self.list_error(s, options, &key, &prefix, at)),
             };
             let header = resp.header.map_or(0, |h| h.revision);
-            if let ReadAt::NotOlderThan(rv) = o.at
+            if let ReadAt::NotOlderThan(rv) = options.at
                 && header.unsigned_abs() < rv
             {
                 return Err(ApiError::too_large_resource_version(rv, header.unsigned_abs(), 0).into());
             }
             if list_revision == 0 {
                 list_revision = header;
-                if o.limit > 0 {
+                if options.limit > 0 {
                     at = header;
                 }
             }
             more = resp.more;
             count = resp.count;
             fetched += resp.kvs.len();
-            let mut cut = false;
+            let mut truncated = false;
             for kv in &resp.kvs {
-                if o.limit > 0 && out.items.len() as i64 >= o.limit {
+                if options.limit > 0 && out.items.len() as i64 >= options.limit {
                     more = true;
-                    cut = true;
+                    truncated = true;
                     break;
                 }
                 last_key = kv.key.clone();
-                let state = self.open(kv).map_err(|e| match e {
+                let state = self.decrypt_and_decode(kv).map_err(|e| match e {
                     StorageError::Transform(text) => StorageError::Transform(format!(
                         "unable to transform key {:?}: {text}",
                         String::from_utf8_lossy(&kv.key)
@@ -172,12 +176,12 @@ impl Store {
                 })?;
                 evaluated += 1;
                 if let Some(obj) = state.object
-                    && self.matches(&o.predicate, &obj)
+                    && self.matches(&options.predicate, &obj)
                 {
                     out.items.push(obj);
                 }
             }
-            if !more || cut || o.limit == 0 || out.items.len() as i64 >= o.limit {
+            if !more || truncated || options.limit == 0 || out.items.len() as i64 >= options.limit {
                 break;
             }
             page = (page * 2).min(MAX_PAGE);
@@ -192,12 +196,12 @@ impl Store {
         m.add("apiserver_storage_list_evaluated_objects_total", labels(), f64::from(evaluated));
         m.add("apiserver_storage_list_returned_objects_total", labels(), out.items.len() as f64);
         out.revision = list_revision;
-        if more && o.limit > 0 {
+        if more && options.limit > 0 {
             let next = format!("{}\0", String::from_utf8_lossy(&last_key));
 
             out.continue_token = continue_token::encode(&next, &prefix, list_revision).unwrap_or_default();
-            if o.predicate.is_empty() {
-                out.remaining = Some(count - o.limit);
+            if options.predicate.is_empty() {
+                out.remaining = Some(count - options.limit);
             }
         }
         Ok(out)
@@ -206,13 +210,13 @@ impl Store {
     fn list_error(
         &self,
         s: wire::rpc::Status,
-        o: &RangeOptions,
+        options: &RangeOptions,
         key: &Bytes,
         prefix: &str,
         at: i64,
     ) -> StorageError {
         if s.is(wire::rpc::errors::COMPACTED) {
-            if o.from.is_none() {
+            if options.from.is_none() {
                 return ApiError::expired(EXPIRED).into();
             }
             let key = String::from_utf8_lossy(key);

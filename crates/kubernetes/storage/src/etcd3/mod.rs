@@ -65,7 +65,7 @@ pub struct Store {
 
 /// The current state of a key (upstream's `objState`).
 #[derive(Clone, Debug)]
-struct State {
+struct ObjectState {
     /// The object with its resourceVersion; `None` if the key does not exist.
     pub object: Option<Rc<Object>>,
     /// mod_revision; 0 if the key does not exist.
@@ -76,9 +76,9 @@ struct State {
     pub stale: bool,
 }
 
-impl State {
-    fn absent() -> State {
-        State { object: None, revision: 0, data: Bytes::new(), stale: false }
+impl ObjectState {
+    fn absent() -> ObjectState {
+        ObjectState { object: None, revision: 0, data: Bytes::new(), stale: false }
     }
 }
 
@@ -99,7 +99,7 @@ impl Store {
     }
 
     /// Validates `key` and returns its etcd key.
-    fn prepare(&self, key: &str) -> Result<String, StorageError> {
+    fn prepare_key(&self, key: &str) -> Result<String, StorageError> {
         let other = |text: String| Err(StorageError::InvalidKey(text));
         if key.is_empty() || key == "/" {
             return other(format!("empty key: {key:?}"));
@@ -137,7 +137,7 @@ impl Store {
     }
 
     /// Counts and times one etcd request.
-    fn measured<T>(&self, operation: &str, start: Time, result: &Result<T, Status>) {
+    fn record_request<T>(&self, operation: &str, start: Time, result: &Result<T, Status>) {
         let m = &self.env.metrics;
         m.inc("etcd_requests_total", self.labels(operation));
         if result.is_err() {
@@ -161,7 +161,7 @@ impl Store {
         span.pass();
         let start = self.env.sim.now();
         let result = self.client.txn(span.inside(ctx), req).await;
-        self.measured(operation.label(), start, &result);
+        self.record_request(operation.label(), start, &result);
         match &result {
             Ok(resp) => {
                 span.record(|| Attribute::TxnResult {

@@ -61,7 +61,7 @@ pub fn revision(resp: &TxnResponse) -> i64 {
 }
 
 /// Returns the key-value pair that the failure branch read.
-pub fn read_back(resp: &TxnResponse) -> Option<KeyValue> {
+pub fn current_kv(resp: &TxnResponse) -> Option<KeyValue> {
     match resp.responses.first()?.response.as_ref()? {
         Response::ResponseRange(r) => r.kvs.first().cloned(),
         _ => None,

@@ -1,11 +1,11 @@
 //! Turns an object into a stored value and back: conversion, serialization and encryption.
 
-use super::{State, Store};
+use super::{ObjectState, Store};
 use crate::env::OptionalSpan;
 use crate::error::StorageError;
 use crate::object::Object;
 use bytes::Bytes;
-use encryption::{Direction, Operation as SealStep};
+use encryption::{Direction, Operation as Transformation};
 use sim::Ctx;
 use std::rc::Rc;
 use trace::{Attribute, Stage};
@@ -32,32 +32,32 @@ impl Store {
     }
 
     /// Encrypts `data` with the resource's first provider. `key` is the additional authenticated data.
-    pub(super) async fn seal(&self, ctx: Option<Ctx>, key: &str, data: &Bytes) -> Bytes {
+    pub(super) async fn encrypt(&self, ctx: Option<Ctx>, key: &str, data: &Bytes) -> Bytes {
         let span = self.env.stage(ctx, Stage::Transformer).await;
         span.record_input(|| data.clone());
         let transformer = self.transformer();
         let rng = self.env.rng("iv");
-        let sealed = transformer.transform_to_storage(data, key.as_bytes(), &mut |out| rng.fill(out));
-        self.count_seals(&sealed.operations);
+        let encrypted = transformer.transform_to_storage(data, key.as_bytes(), &mut |out| rng.fill(out));
+        self.record_transformations(&encrypted.operations);
         span.record(|| Attribute::Transformer { prefix: transformer.write_prefix(), key: key.to_owned() });
-        let out: Bytes = if sealed.data == *data { data.clone() } else { sealed.data.into() };
+        let out: Bytes = if encrypted.data == *data { data.clone() } else { encrypted.data.into() };
         span.record_output(|| out.clone());
         out
     }
 
     /// Decrypts and decodes a stored value.
-    pub(super) fn open(&self, kv: &KeyValue) -> Result<State, StorageError> {
+    pub(super) fn decrypt_and_decode(&self, kv: &KeyValue) -> Result<ObjectState, StorageError> {
         let transformer = self.transformer();
         let (data, stale) = if transformer.is_chain() || kv.value.starts_with(b"k8s:enc:") {
-            let opened = transformer.transform_from_storage(&kv.value, &kv.key);
-            self.count_seals(&opened.operations);
-            let (plain, stale) = opened.result.map_err(|e| StorageError::Transform(e.to_string()))?;
+            let decrypted = transformer.transform_from_storage(&kv.value, &kv.key);
+            self.record_transformations(&decrypted.operations);
+            let (plain, stale) = decrypted.result.map_err(|e| StorageError::Transform(e.to_string()))?;
             (if kv.value == plain { kv.value.clone() } else { plain.into() }, stale)
         } else {
             (kv.value.clone(), false)
         };
         let object = self.decode(&data, kv.mod_revision)?;
-        Ok(State { object: Some(Rc::new(object)), revision: kv.mod_revision, data, stale })
+        Ok(ObjectState { object: Some(Rc::new(object)), revision: kv.mod_revision, data, stale })
     }
 
     /// Decodes an object and sets its resourceVersion to `revision`.
@@ -74,9 +74,9 @@ impl Store {
         }
     }
 
-    fn count_seals(&self, steps: &[SealStep]) {
+    fn record_transformations(&self, operations: &[Transformation]) {
         let resource = apimachinery::errors::qualified(&self.group, &self.resource);
-        for s in steps {
+        for s in operations {
             let direction = match s.direction {
                 Direction::FromStorage => "from_storage",
                 Direction::ToStorage => "to_storage",

@@ -1,7 +1,7 @@
 //! Watches etcd and decodes its events (`storage/etcd3/watcher.go`).
 
 use super::txn::prefix_end;
-use super::{State, Store};
+use super::{ObjectState, Store};
 use crate::error::{Operation, etcd_error_message};
 use crate::interface::EventType;
 use crate::object::Object;
@@ -51,10 +51,10 @@ impl Store {
         revision: i64,
         progress: bool,
     ) -> RawWatch {
-        let full = self.etcd_key(key);
+        let etcd_key = self.etcd_key(key);
         let options = etcd_client::WatchOptions {
-            range_end: if recursive { prefix_end(&full) } else { Bytes::new() },
-            key: full.into_bytes().into(),
+            range_end: if recursive { prefix_end(&etcd_key) } else { Bytes::new() },
+            key: etcd_key.into_bytes().into(),
             start_revision: revision + 1,
             prev_kv: true,
             progress_notify: progress,
@@ -120,33 +120,33 @@ impl RawWatch {
         let Some(kv) = &e.kv else {
             return Err(ApiError::internal("etcd event received with no key"));
         };
-        let full = String::from_utf8_lossy(&kv.key).into_owned();
-        let key = full.strip_prefix(&self.store.path_prefix).unwrap_or(&full).to_owned();
+        let etcd_key = String::from_utf8_lossy(&kv.key).into_owned();
+        let key = etcd_key.strip_prefix(&self.store.path_prefix).unwrap_or(&etcd_key).to_owned();
         let deleted = e.r#type == Kind::Delete as i32;
         let created = !deleted && kv.create_revision == kv.mod_revision;
-        let open = |kv: &wire::mvccpb::KeyValue| -> Result<State, ApiError> {
-            self.store.open(kv).map_err(|e| e.interpret(Operation::Get, "", "", ""))
+        let decode = |kv: &wire::mvccpb::KeyValue| -> Result<ObjectState, ApiError> {
+            self.store.decrypt_and_decode(kv).map_err(|e| e.interpret(Operation::Get, "", "", ""))
         };
         if !created && e.prev_kv.is_none() {
             let kind = if deleted { "DELETE" } else { "PUT" };
             return Err(ApiError::internal(&format!(
-                "etcd event received with PrevKv=nil (key={full:?}, modRevision={}, type={kind})",
+                "etcd event received with PrevKv=nil (key={etcd_key:?}, modRevision={}, type={kind})",
                 kv.mod_revision
             )));
         }
         let previous = match &e.prev_kv {
-            Some(p) if !created => open(p)?,
-            _ => State::absent(),
+            Some(p) if !created => decode(p)?,
+            _ => ObjectState::absent(),
         };
-        let State { object, data, .. } = if deleted {
+        let ObjectState { object, data, .. } = if deleted {
             let last = previous.object.as_ref().map(|p| {
                 let mut last = (**p).clone();
                 last.set_resource_version(kv.mod_revision);
                 Rc::new(last)
             });
-            State { object: last, ..previous.clone() }
+            ObjectState { object: last, ..previous.clone() }
         } else {
-            open(kv)?
+            decode(kv)?
         };
         let kind = match (deleted, created) {
             (true, _) => EventType::Deleted,

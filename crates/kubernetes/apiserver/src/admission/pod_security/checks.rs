@@ -18,15 +18,15 @@ pub struct PodLike<'a> {
 pub type Violation = (&'static str, String);
 
 /// Newest minor version that changed a check.
-const NEWEST: u32 = 35;
+const LATEST_MINOR: u32 = 35;
 
 /// Returns the violations of the baseline or else the restricted level, as of Kubernetes 1.`minor`.
 pub fn violations(pod: &PodLike<'_>, baseline: bool, minor: u32) -> Vec<Violation> {
-    let v = minor.min(NEWEST);
+    let v = minor.min(LATEST_MINOR);
     let strict = !baseline;
     // Some checks exempt Windows Pods (since 1.25) and Pods with a user namespace (since 1.35).
     let windows = v >= 25 && pod.spec.str_at("os.name") == "windows";
-    let own_users = v >= 35 && pod.spec.bool_at("hostUsers") == Some(false);
+    let user_namespace = v >= 35 && pod.spec.bool_at("hostUsers") == Some(false);
     let checks: [(bool, Check); 19] = [
         (true, app_armor),
         (baseline || v < 22, capabilities),
@@ -35,7 +35,7 @@ pub fn violations(pod: &PodLike<'_>, baseline: bool, minor: u32) -> Vec<Violatio
         (true, host_ports),
         (v >= 34, host_probes),
         (true, privileged),
-        (!own_users && (baseline || v < 35), proc_mount),
+        (!user_namespace && (baseline || v < 35), proc_mount),
         (true, se_linux),
         (baseline || v < 19, |p, v| seccomp(p, v, false)),
         (true, sysctls),
@@ -44,8 +44,8 @@ pub fn violations(pod: &PodLike<'_>, baseline: bool, minor: u32) -> Vec<Violatio
         (strict && v >= 22 && !windows, restricted_capabilities),
         (strict && v >= 35, proc_mount),
         (strict, volumes),
-        (strict && !own_users, non_root),
-        (strict && v >= 23 && !own_users, root_user),
+        (strict && !user_namespace, non_root),
+        (strict && v >= 23 && !user_namespace, root_user),
         (strict && v >= 19 && !windows, |p, v| seccomp(p, v, true)),
     ];
     checks.iter().filter(|c| c.0).filter_map(|c| c.1(pod, v)).collect()
@@ -59,7 +59,7 @@ impl PodLike<'_> {
     }
 
     /// Returns the names of the containers for which `bad` is true.
-    fn named(&self, mut bad: impl FnMut(&Struct) -> bool) -> Vec<&str> {
+    fn container_names(&self, mut bad: impl FnMut(&Struct) -> bool) -> Vec<&str> {
         self.containers().filter(|c| bad(c)).map(|c| c.str_at("name")).collect()
     }
 }
@@ -91,27 +91,30 @@ fn profile(s: &Struct, field: &str) -> Option<String> {
 }
 
 /// Returns where profiles other than RuntimeDefault and Localhost are set, and their types.
-fn wrong_profiles(pod: &PodLike<'_>, field: &str) -> (Option<String>, BTreeSet<String>) {
-    let wrong =
+fn forbidden_profiles(pod: &PodLike<'_>, field: &str) -> (Option<String>, BTreeSet<String>) {
+    let forbidden =
         |s: &Struct| profile(s, field).filter(|t| !matches!(t.as_str(), "Localhost" | "RuntimeDefault"));
-    let who = setters(wrong(pod.spec).is_some(), &pod.named(|c| wrong(c).is_some()));
-    (who, std::iter::once(pod.spec).chain(pod.containers()).filter_map(wrong).collect())
+    let subjects = setters(forbidden(pod.spec).is_some(), &pod.container_names(|c| forbidden(c).is_some()));
+    (subjects, std::iter::once(pod.spec).chain(pod.containers()).filter_map(forbidden).collect())
 }
 
 fn app_armor(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     const PREFIX: &str = "container.apparmor.security.beta.kubernetes.io/";
-    let (who, values) = wrong_profiles(pod, "appArmorProfile");
-    let fits = |v: &str| v.is_empty() || v == "runtime/default" || v.starts_with("localhost/");
-    let bad = pod.annotations.iter().filter(|(k, v)| k.starts_with(PREFIX) && !fits(v));
+    let (subjects, values) = forbidden_profiles(pod, "appArmorProfile");
+    let is_allowed = |v: &str| v.is_empty() || v == "runtime/default" || v.starts_with("localhost/");
+    let bad = pod.annotations.iter().filter(|(k, v)| k.starts_with(PREFIX) && !is_allowed(v));
     let annotations: Vec<String> = bad.map(|(k, v)| format!("{k}={v:?}")).collect();
-    let mut who: Vec<String> = who.into_iter().collect();
+    let mut subjects: Vec<String> = subjects.into_iter().collect();
     if !annotations.is_empty() {
-        who.push(plural("annotation", annotations.len()));
+        subjects.push(plural("annotation", annotations.len()));
     }
-    let what: Vec<&str> = values.iter().chain(&annotations).map(String::as_str).collect();
-    let reason = if what.len() == 1 { "forbidden AppArmor profile" } else { "forbidden AppArmor profiles" };
-    (!who.is_empty()).then(|| {
-        (reason, format!("{} must not set AppArmor profile type to {}", who.join(" and "), quoted(what)))
+    let detail: Vec<&str> = values.iter().chain(&annotations).map(String::as_str).collect();
+    let reason = if detail.len() == 1 { "forbidden AppArmor profile" } else { "forbidden AppArmor profiles" };
+    (!subjects.is_empty()).then(|| {
+        (
+            reason,
+            format!("{} must not set AppArmor profile type to {}", subjects.join(" and "), quoted(detail)),
+        )
     })
 }
 
@@ -157,7 +160,7 @@ fn capabilities(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
 }
 
 fn restricted_capabilities(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
-    let keeps = pod.named(|c| !c.strs_at("securityContext.capabilities.drop").any(|d| d == "ALL"));
+    let keeps = pod.container_names(|c| !c.strs_at("securityContext.capabilities.drop").any(|d| d == "ALL"));
     let drop = (!keeps.is_empty())
         .then(|| format!("{} must set securityContext.capabilities.drop=[\"ALL\"]", containers(&keeps)));
     let all: Vec<String> = drop.into_iter().chain(added(pod, &["NET_BIND_SERVICE"])).collect();
@@ -184,7 +187,7 @@ fn uses(names: &[&str]) -> String {
 
 fn host_ports(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     let mut ports: BTreeSet<String> = BTreeSet::new();
-    let names = pod.named(|c| {
+    let names = pod.container_names(|c| {
         let own = c.structs_at("ports").filter_map(|p| p.int_at("hostPort")).filter(|p| *p != 0);
         let own: Vec<String> = own.map(|p| p.to_string()).collect();
         ports.extend(own.iter().cloned());
@@ -199,10 +202,10 @@ fn host_probes(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     let mut hosts: BTreeSet<&str> = BTreeSet::new();
     let mut names: BTreeSet<&str> = BTreeSet::new();
     for c in pod.containers() {
-        for place in
+        for handler in
             ["livenessProbe", "readinessProbe", "startupProbe", "lifecycle.postStart", "lifecycle.preStop"]
         {
-            for host in ["httpGet", "tcpSocket"].map(|kind| c.str_at(&format!("{place}.{kind}.host"))) {
+            for host in ["httpGet", "tcpSocket"].map(|kind| c.str_at(&format!("{handler}.{kind}.host"))) {
                 if !host.is_empty() {
                     hosts.insert(host);
                     names.insert(c.str_at("name"));
@@ -211,20 +214,20 @@ fn host_probes(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
         }
     }
     let names: Vec<&str> = names.into_iter().collect();
-    let what = plural("probe or lifecycle host", hosts.len());
+    let detail = plural("probe or lifecycle host", hosts.len());
     (!names.is_empty())
-        .then(|| ("probe or lifecycle host", format!("{} {what} {}", uses(&names), quoted(hosts))))
+        .then(|| ("probe or lifecycle host", format!("{} {detail} {}", uses(&names), quoted(hosts))))
 }
 
 fn privileged(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
-    let names = pod.named(|c| c.bool_at("securityContext.privileged") == Some(true));
+    let names = pod.container_names(|c| c.bool_at("securityContext.privileged") == Some(true));
     let text = || format!("{} must not set securityContext.privileged=true", containers(&names));
     (!names.is_empty()).then(|| ("privileged", text()))
 }
 
 fn proc_mount(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     let mount = |c: &Struct| c.str_at("securityContext.procMount").to_owned();
-    let names = pod.named(|c| !matches!(mount(c).as_str(), "" | "Default"));
+    let names = pod.container_names(|c| !matches!(mount(c).as_str(), "" | "Default"));
     let types: BTreeSet<String> =
         pod.containers().map(mount).filter(|m| !matches!(m.as_str(), "" | "Default")).collect();
     let types = quoted(types.iter().map(String::as_str));
@@ -241,26 +244,26 @@ fn se_linux(pod: &PodLike<'_>, minor: u32) -> Option<Violation> {
     let mut bad = |s: &Struct| {
         let Some(o) = s.struct_at("securityContext.seLinuxOptions") else { return false };
         let ty = o.str_at("type");
-        let wrong = !allowed.contains(&ty);
-        if wrong {
+        let forbidden = !allowed.contains(&ty);
+        if forbidden {
             types.insert(ty.to_owned());
         }
         let (u, r) = (!o.str_at("user").is_empty(), !o.str_at("role").is_empty());
         (user, role) = (user || u, role || r);
-        wrong || u || r
+        forbidden || u || r
     };
-    let whole = bad(pod.spec);
-    let names = pod.named(&mut bad);
-    let who = setters(whole, &names)?;
-    let mut what = Vec::new();
+    let pod_level = bad(pod.spec);
+    let names = pod.container_names(&mut bad);
+    let subjects = setters(pod_level, &names)?;
+    let mut detail = Vec::new();
     if !types.is_empty() {
-        what.push(format!("{} {}", plural("type", types.len()), quoted(types.iter().map(String::as_str))));
+        detail.push(format!("{} {}", plural("type", types.len()), quoted(types.iter().map(String::as_str))));
     }
-    what.extend(user.then(|| "user may not be set".to_owned()));
-    what.extend(role.then(|| "role may not be set".to_owned()));
+    detail.extend(user.then(|| "user may not be set".to_owned()));
+    detail.extend(role.then(|| "role may not be set".to_owned()));
     Some((
         "seLinuxOptions",
-        format!("{who} set forbidden securityContext.seLinuxOptions: {}", what.join("; ")),
+        format!("{subjects} set forbidden securityContext.seLinuxOptions: {}", detail.join("; ")),
     ))
 }
 
@@ -270,15 +273,19 @@ fn seccomp(pod: &PodLike<'_>, minor: u32, strict: bool) -> Option<Violation> {
     if minor < 19 {
         return seccomp_annotations(pod);
     }
-    if let (Some(who), values) = wrong_profiles(pod, REASON) {
+    if let (Some(subjects), values) = forbidden_profiles(pod, REASON) {
         let values = quoted(values.iter().map(String::as_str));
-        return Some((REASON, format!("{who} must not set securityContext.seccompProfile.type to {values}")));
+        return Some((
+            REASON,
+            format!("{subjects} must not set securityContext.seccompProfile.type to {values}"),
+        ));
     }
-    let without = pod.named(|c| profile(pod.spec, REASON).is_none() && profile(c, REASON).is_none());
+    let without =
+        pod.container_names(|c| profile(pod.spec, REASON).is_none() && profile(c, REASON).is_none());
     (strict && !without.is_empty()).then(|| {
-        let who = containers(&without);
+        let subjects = containers(&without);
         let text = "must set securityContext.seccompProfile.type to \"RuntimeDefault\" or \"Localhost\"";
-        (REASON, format!("pod or {who} {text}"))
+        (REASON, format!("pod or {subjects} {text}"))
     })
 }
 
@@ -286,11 +293,12 @@ fn seccomp_annotations(pod: &PodLike<'_>) -> Option<Violation> {
     let keys = pod
         .containers()
         .map(|c| format!("container.seccomp.security.alpha.kubernetes.io/{}", c.str_at("name")));
-    let fits = |v: &str| matches!(v, "runtime/default" | "docker/default") || v.starts_with("localhost/");
+    let is_allowed =
+        |v: &str| matches!(v, "runtime/default" | "docker/default") || v.starts_with("localhost/");
     let found: BTreeSet<String> = std::iter::once("seccomp.security.alpha.kubernetes.io/pod".to_owned())
         .chain(keys)
         .filter_map(|k| Some((pod.annotations.get(&k)?, k)))
-        .filter(|(v, _)| !fits(v))
+        .filter(|(v, _)| !is_allowed(v))
         .map(|(v, k)| format!("{k}={v:?}"))
         .collect();
     let list: Vec<String> = found.into_iter().collect();
@@ -322,12 +330,12 @@ fn sysctls(pod: &PodLike<'_>, minor: u32) -> Option<Violation> {
 
 fn host_process(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     let bad = |s: &Struct| s.bool_at("securityContext.windowsOptions.hostProcess") == Some(true);
-    let who = setters(bad(pod.spec), &pod.named(bad))?;
-    Some(("hostProcess", format!("{who} must not set securityContext.windowsOptions.hostProcess=true")))
+    let subjects = setters(bad(pod.spec), &pod.container_names(bad))?;
+    Some(("hostProcess", format!("{subjects} must not set securityContext.windowsOptions.hostProcess=true")))
 }
 
 fn privilege_escalation(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
-    let names = pod.named(|c| c.bool_at("securityContext.allowPrivilegeEscalation") != Some(false));
+    let names = pod.container_names(|c| c.bool_at("securityContext.allowPrivilegeEscalation") != Some(false));
     let text = || format!("{} must set securityContext.allowPrivilegeEscalation=false", containers(&names));
     (!names.is_empty()).then(|| ("allowPrivilegeEscalation != false", text()))
 }
@@ -351,26 +359,26 @@ fn volumes(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     (!bad.is_empty()).then(|| {
         let names = quoted(bad.iter().map(|v| v.str_at("name")));
         let verb = if bad.len() == 1 { "uses" } else { "use" };
-        let what = plural("restricted volume type", types.len());
-        let text = format!("{} {names} {verb} {what} {}", plural("volume", bad.len()), quoted(types));
+        let detail = plural("restricted volume type", types.len());
+        let text = format!("{} {names} {verb} {detail} {}", plural("volume", bad.len()), quoted(types));
         ("restricted volume types", text)
     })
 }
 
 fn non_root(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     const REASON: &str = "runAsNonRoot != true";
-    let says = |s: &Struct| s.bool_at("securityContext.runAsNonRoot");
-    let own = says(pod.spec);
-    if let Some(who) = setters(own == Some(false), &pod.named(|c| says(c) == Some(false))) {
-        return Some((REASON, format!("{who} must not set securityContext.runAsNonRoot=false")));
+    let setting = |s: &Struct| s.bool_at("securityContext.runAsNonRoot");
+    let own = setting(pod.spec);
+    if let Some(subjects) = setters(own == Some(false), &pod.container_names(|c| setting(c) == Some(false))) {
+        return Some((REASON, format!("{subjects} must not set securityContext.runAsNonRoot=false")));
     }
-    let silent = pod.named(|c| own != Some(true) && says(c).is_none());
-    let text = || format!("pod or {} must set securityContext.runAsNonRoot=true", containers(&silent));
-    (!silent.is_empty()).then(|| (REASON, text()))
+    let unset = pod.container_names(|c| own != Some(true) && setting(c).is_none());
+    let text = || format!("pod or {} must set securityContext.runAsNonRoot=true", containers(&unset));
+    (!unset.is_empty()).then(|| (REASON, text()))
 }
 
 fn root_user(pod: &PodLike<'_>, _: u32) -> Option<Violation> {
     let root = |s: &Struct| s.int_at("securityContext.runAsUser") == Some(0);
-    let who = setters(root(pod.spec), &pod.named(root))?;
-    Some(("runAsUser=0", format!("{who} must not set runAsUser=0")))
+    let subjects = setters(root(pod.spec), &pod.container_names(root))?;
+    Some(("runAsUser=0", format!("{subjects} must not set runAsUser=0")))
 }

@@ -15,7 +15,7 @@ use storage::Object;
 
 const PREFIX: &str = "pod-security.kubernetes.io/";
 /// The maximum number of existing Pods checked when a namespace's level is raised.
-const MOST_PODS: usize = 3000;
+const MAX_PODS: usize = 3000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Level {
@@ -26,12 +26,12 @@ enum Level {
 
 /// A level and its minor version, which is `None` for `latest`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Standard {
+struct LevelVersion {
     level: Level,
     minor: Option<u32>,
 }
 
-impl std::fmt::Display for Standard {
+impl std::fmt::Display for LevelVersion {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let level = match self.level {
             Level::Privileged => "privileged",
@@ -45,7 +45,7 @@ impl std::fmt::Display for Standard {
     }
 }
 
-impl Standard {
+impl LevelVersion {
     fn violations(&self, pod: &PodLike<'_>) -> Vec<Violation> {
         match self.level {
             Level::Privileged => Vec::new(),
@@ -56,28 +56,28 @@ impl Standard {
 
 /// The policy in a namespace's labels.
 struct Policy {
-    enforce: Standard,
-    warn: Standard,
-    faults: Vec<StatusCause>,
+    enforce: LevelVersion,
+    warn: LevelVersion,
+    errors: Vec<StatusCause>,
 }
 
 impl Policy {
     fn of(labels: &BTreeMap<String, String>) -> Policy {
-        let mut faults = Vec::new();
-        let mut read = |mode: &str, wrong: Level| {
-            let mut standard = Standard { level: Level::Privileged, minor: None };
-            let mut refuse = |key: &str, value: &str, why: &str| {
-                faults.push(StatusCause::invalid(&format!("metadata.labels[{key}]"), &quote(value), why));
+        let mut errors = Vec::new();
+        let mut read = |mode: &str, fallback: Level| {
+            let mut level_version = LevelVersion { level: Level::Privileged, minor: None };
+            let mut reject = |key: &str, value: &str, detail: &str| {
+                errors.push(StatusCause::invalid(&format!("metadata.labels[{key}]"), &quote(value), detail));
             };
             let key = format!("{PREFIX}{mode}");
             let level = labels.get(&key);
             match level.map(String::as_str) {
                 None | Some("privileged") => {}
-                Some("baseline") => standard.level = Level::Baseline,
-                Some("restricted") => standard.level = Level::Restricted,
+                Some("baseline") => level_version.level = Level::Baseline,
+                Some("restricted") => level_version.level = Level::Restricted,
                 Some(other) => {
-                    standard.level = wrong;
-                    refuse(&key, other, "must be one of privileged, baseline, restricted");
+                    level_version.level = fallback;
+                    reject(&key, other, "must be one of privileged, baseline, restricted");
                 }
             }
             let key = format!("{PREFIX}{mode}-version");
@@ -85,24 +85,24 @@ impl Policy {
             match version.map(String::as_str) {
                 None | Some("latest") => {}
                 Some(v) => match v.strip_prefix("v1.").filter(|n| *n == "0" || !n.starts_with('0')) {
-                    Some(n) if n.parse::<u32>().is_ok() => standard.minor = n.parse().ok(),
-                    _ => refuse(&key, v, "must be \"latest\" or \"v1.x\""),
+                    Some(n) if n.parse::<u32>().is_ok() => level_version.minor = n.parse().ok(),
+                    _ => reject(&key, v, "must be \"latest\" or \"v1.x\""),
                 },
             }
-            (standard, level.is_some(), version.is_some())
+            (level_version, level.is_some(), version.is_some())
         };
         let (enforce, enforces, _) = read("enforce", Level::Restricted);
         read("audit", Level::Privileged);
         let (mut warn, warns, warn_version) = read("warn", Level::Privileged);
-        let right = faults.iter().all(|f| f.field != format!("metadata.labels[{PREFIX}enforce]"));
+        let valid = errors.iter().all(|f| f.field != format!("metadata.labels[{PREFIX}enforce]"));
         // The warn level defaults to the enforce level.
-        if !warns && enforces && right && enforce.level > warn.level {
+        if !warns && enforces && valid && enforce.level > warn.level {
             warn.level = enforce.level;
             if !warn_version {
                 warn.minor = enforce.minor;
             }
         }
-        Policy { enforce, warn, faults }
+        Policy { enforce, warn, errors }
     }
 }
 
@@ -161,14 +161,14 @@ pub(super) async fn validate(
     if is_pod && before.is_some_and(|b| images(b) == images(new)) {
         return Ok(());
     }
-    let Some(made) = (if is_pod { Some(new) } else { new.struct_at(path) }) else { return Ok(()) };
-    let Some(spec) = made.struct_at("spec") else { return Ok(()) };
-    let pod = PodLike { annotations: made.annotations(), spec };
+    let Some(template) = (if is_pod { Some(new) } else { new.struct_at(path) }) else { return Ok(()) };
+    let Some(spec) = template.struct_at("spec") else { return Ok(()) };
+    let pod = PodLike { annotations: template.annotations(), spec };
     if is_pod {
         let found = policy.enforce.violations(&pod);
         if !found.is_empty() {
-            let why = format!("violates PodSecurity \"{}\": {}", policy.enforce, detail(&found));
-            return Err(ApiError::forbidden("", "pods", obj.name(), &why));
+            let detail = format!("violates PodSecurity \"{}\": {}", policy.enforce, detail(&found));
+            return Err(ApiError::forbidden("", "pods", obj.name(), &detail));
         }
     }
     let found = policy.warn.violations(&pod);
@@ -188,19 +188,19 @@ fn namespace(
 ) -> Result<(), ApiError> {
     let new = Policy::of(&obj.labels());
     let before = old.map(|o| Policy::of(&o.labels()));
-    if !new.faults.is_empty() && before.as_ref().is_none_or(|b| b.faults != new.faults) {
-        return Err(ApiError::invalid("", "Namespace", obj.name(), &new.faults));
+    if !new.errors.is_empty() && before.as_ref().is_none_or(|b| b.errors != new.errors) {
+        return Err(ApiError::invalid("", "Namespace", obj.name(), &new.errors));
     }
     let (Some(before), Verb::Update) = (before, a.verb) else { return Ok(()) };
     let (now, was) = (new.enforce, before.enforce);
     if now == was || now.level == Level::Privileged || now.minor == was.minor && now.level <= was.level {
         return Ok(());
     }
-    existing(lister, obj.name(), &now).into_iter().for_each(warn);
+    check_existing_pods(lister, obj.name(), &now).into_iter().for_each(warn);
     Ok(())
 }
 
-fn existing(lister: &dyn Lister, namespace: &str, standard: &Standard) -> Vec<String> {
+fn check_existing_pods(lister: &dyn Lister, namespace: &str, level_version: &LevelVersion) -> Vec<String> {
     let pods = lister.list("", "pods", namespace);
     // Check one Pod of each controller first.
     let mut seen = BTreeSet::new();
@@ -212,24 +212,24 @@ fn existing(lister: &dyn Lister, namespace: &str, standard: &Standard) -> Vec<St
         owner.is_none_or(|uid| seen.insert(uid))
     });
     let mut found: BTreeMap<String, Vec<&str>> = BTreeMap::new();
-    for pod in first.iter().chain(&rest).take(MOST_PODS) {
+    for pod in first.iter().chain(&rest).take(MAX_PODS) {
         let Some(spec) = pod.struct_at("spec") else { continue };
-        let bad = standard.violations(&PodLike { annotations: pod.annotations(), spec });
+        let bad = level_version.violations(&PodLike { annotations: pod.annotations(), spec });
         if !bad.is_empty() {
             let reasons: Vec<&str> = bad.iter().map(|v| v.0).collect();
             found.entry(reasons.join(", ")).or_default().push(pod.name());
         }
     }
     let mut out = Vec::new();
-    if pods.len() > MOST_PODS {
+    if pods.len() > MAX_PODS {
         out.push(format!(
-            "new PodSecurity enforce level only checked against the first {MOST_PODS} of {} existing pods",
+            "new PodSecurity enforce level only checked against the first {MAX_PODS} of {} existing pods",
             pods.len()
         ));
     }
     if !found.is_empty() {
         out.push(format!(
-            "existing pods in namespace {} violate the new PodSecurity enforce level \"{standard}\"",
+            "existing pods in namespace {} violate the new PodSecurity enforce level \"{level_version}\"",
             quote(namespace)
         ));
     }

@@ -1,13 +1,15 @@
 //! Server-side apply. A missing object is created.
 
 use super::decode;
-use super::patch::reread;
+use super::patch::decode_patched;
 use super::update::check_name;
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use crate::registry::{FieldManager, NewObject, Updating, dedup_owners, match_namespace, store_entries};
-use crate::request::WriteQuery;
+use crate::registry::{
+    FieldManager, UpdateParams, UpdatedObjectInfo, dedup_owner_references, match_namespace, store_entries,
+};
+use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
@@ -15,16 +17,16 @@ use storage::{Object, OptionalSpan};
 use trace::{Attribute, Stage};
 use wire::http::Response;
 
-struct Applied<'a> {
+struct Apply<'a> {
     call: &'a Call,
     scope: &'a Scope,
     attributes: &'a Attributes,
     manifest: &'a Json,
-    options: &'a WriteQuery,
+    options: &'a WriteOptions,
 }
 
-impl NewObject for Applied<'_> {
-    async fn build(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
+impl UpdatedObjectInfo for Apply<'_> {
+    async fn updated_object(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
         let span = call.deps.env.stage(call.ctx, Stage::Decode).await;
         span.record(|| Attribute::Attempt(attempt));
@@ -39,24 +41,24 @@ impl NewObject for Applied<'_> {
         let mut obj = decode::defaults(call, scope, &scope.gvk, obj?).await?;
         match_namespace(&scope.registry.info, &call.info.namespace, &mut obj)?;
         check_name(&obj, &call.info.name)?;
-        dedup_owners(&mut obj);
+        dedup_owner_references(&mut obj);
         let creation = Attributes { verb: Verb::Create, ..self.attributes.clone() };
         let a = if existing.is_some() { self.attributes } else { &creation };
         call.deps.admission.mutate(call.ctx, a, &mut obj, existing, attempt).await?;
-        dedup_owners(&mut obj);
+        dedup_owner_references(&mut obj);
         Ok(obj)
     }
 }
 
-impl Applied<'_> {
+impl Apply<'_> {
     /// Merges the manifest into the current object and updates its managedFields.
     fn merged(&self, existing: Option<&Object>) -> Result<Object, ApiError> {
         let (call, scope) = (self.call, self.scope);
         let version = call.info.group_version();
         let manager = FieldManager::new(&scope.registry, &version, &call.info.subresource);
         let (json, entries) = manager.apply(&scope.gvk, existing, self.manifest, self.options)?;
-        let shown = || json.to_text();
-        let mut obj = reread(call, scope, &json, self.options.field_validation, &shown)?;
+        let displayed = || json.to_text();
+        let mut obj = decode_patched(call, scope, &json, self.options.field_validation, &displayed)?;
         store_entries(&mut obj, &entries);
         if existing.is_none() && !obj.uid().is_empty() {
             let text = format!(
@@ -88,25 +90,25 @@ fn manifest(call: &Call, scope: &Scope) -> Result<Json, ApiError> {
 
 pub async fn apply(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let options = WriteQuery::parse(&call.query, "PatchOptions")?;
+    let options = WriteOptions::parse(&call.query, "PatchOptions")?;
     if options.field_manager.is_empty() {
-        let fault = StatusCause::required("fieldManager", "is required for apply patch");
-        return Err(ApiError::invalid("meta.k8s.io", "PatchOptions", "", &[fault]));
+        let error = StatusCause::required("fieldManager", "is required for apply patch");
+        return Err(ApiError::invalid("meta.k8s.io", "PatchOptions", "", &[error]));
     }
     let manifest = manifest(call, scope)?;
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);
-    let updating = Updating {
+    let params = UpdateParams {
         ctx: call.ctx,
         attributes: &attributes,
         subresource: &call.info.subresource,
-        may_create: call.info.subresource.is_empty(),
+        allow_create: call.info.subresource.is_empty(),
         dry_run: options.dry_run,
         uid: None,
         warn: &|w| call.warn(w),
     };
-    let mut new = Applied { call, scope, attributes: &attributes, manifest: &manifest, options: &options };
+    let mut new = Apply { call, scope, attributes: &attributes, manifest: &manifest, options: &options };
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
-    let updated = scope.registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await?;
+    let updated = scope.registry.update(&call.deps.hooks, &params, ns, name, &mut new).await?;
     let status = if updated.created { 201 } else { 200 };
     response::object(call, scope, output, status, &updated.object).await
 }

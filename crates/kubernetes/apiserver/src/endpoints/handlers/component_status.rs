@@ -62,7 +62,7 @@ pub async fn handle(call: &Call) -> Result<Option<Response>, ApiError> {
         return Ok(Some(page_not_found()));
     };
     let gvk = Gvk::new("", "v1", "ComponentStatus");
-    let scope = Scope { registry, gvk, sub_gvk: None, verbs: Vec::new() };
+    let scope = Scope { registry, gvk, subresource_gvk: None, verbs: Vec::new() };
     let output = call.output(&scope)?;
     let found = all(call).await;
     if info.verb == "get" {

@@ -5,15 +5,15 @@ use crate::admission::Verb;
 use crate::apiextensions::conditions;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use crate::registry::{Creation, dedup_owners, match_namespace, wipe_system_fields};
-use crate::request::WriteQuery;
+use crate::registry::{CreateParams, dedup_owner_references, match_namespace, wipe_system_fields};
+use crate::request::WriteOptions;
 use apimachinery::errors::ApiError;
 use storage::is_too_large;
 use wire::http::Response;
 
 pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let options = WriteQuery::parse(&call.query, "CreateOptions")?;
+    let options = WriteOptions::parse(&call.query, "CreateOptions")?;
     let mut obj = decode::body(call, scope, &scope.gvk, options.field_validation).await?;
     let versioned = obj.resource_version() != 0;
     wipe_system_fields(&mut obj);
@@ -21,7 +21,7 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         call.warn("not modelled here: mutating admission policies are stored, not applied");
     }
     match_namespace(&scope.registry.info, &call.info.namespace, &mut obj)?;
-    if dedup_owners(&mut obj) {
+    if dedup_owner_references(&mut obj) {
         call.warn(".metadata.ownerReferences contains duplicate entries; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests");
     }
     let name = obj.name().to_owned();
@@ -29,20 +29,22 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         && let Some(definition) = call.deps.registries.cached_crd(&crd.name)
         && conditions::is_true(&definition.to_json(), "Terminating")
     {
-        let why = "create not allowed while custom resource definition is terminating";
-        return Err(ApiError::forbidden(&crd.group, &crd.plural, &name, why));
+        let detail = "create not allowed while custom resource definition is terminating";
+        return Err(ApiError::forbidden(&crd.group, &crd.plural, &name, detail));
     }
     // Admission errors use `generateName` if the object has no name yet.
-    let called = [&name, obj.str_at("metadata.generateName"), "Unknown"].into_iter().find(|n| !n.is_empty());
-    let attributes = call.attributes(scope, Verb::Create, called.unwrap_or_default(), options.dry_run);
+    let display_name =
+        [&name, obj.str_at("metadata.generateName"), "Unknown"].into_iter().find(|n| !n.is_empty());
+    let attributes = call.attributes(scope, Verb::Create, display_name.unwrap_or_default(), options.dry_run);
     call.track(&scope.registry, None, &mut obj, &options.field_manager);
     call.deps.admission.mutate(call.ctx, &attributes, &mut obj, None, 1).await?;
-    dedup_owners(&mut obj);
-    if scope.gvk.group == "batch" && scope.gvk.kind == "Job" && !decode::gives(call, "metadata.labels") {
+    dedup_owner_references(&mut obj);
+    if scope.gvk.group == "batch" && scope.gvk.kind == "Job" && !decode::body_has_map(call, "metadata.labels")
+    {
         // Upstream's defaulting shares the template's label map, so the strategy's labels end up in both.
         obj.remove_at("metadata.labels");
     }
-    let creation = Creation {
+    let creation = CreateParams {
         ctx: call.ctx,
         attributes: &attributes,
         dry_run: options.dry_run,

@@ -23,17 +23,17 @@ pub fn check_body_size(body: &[u8]) -> Result<(), ApiError> {
 }
 
 /// Builds the 400 for a body that cannot be decoded (`transformDecodeError`).
-fn unhandled(found: Option<&Gvk>, wanted: &Gvk, why: &str, body: &[u8]) -> ApiError {
-    ApiError::bad_request(match found {
+fn decode_error(actual: Option<&Gvk>, expected: &Gvk, detail: &str, body: &[u8]) -> ApiError {
+    ApiError::bad_request(match actual {
         Some(g) if !g.kind.is_empty() => format!(
-            "{} in version {} cannot be handled as a {}: {why}",
+            "{} in version {} cannot be handled as a {}: {detail}",
             g.kind,
             quote(&g.version),
-            wanted.kind
+            expected.kind
         ),
         _ => format!(
-            "the object provided is unrecognized (must be of type {}): {why} ({})",
-            wanted.kind,
+            "the object provided is unrecognized (must be of type {}): {detail} ({})",
+            expected.kind,
             summary(body)
         ),
     })
@@ -41,9 +41,9 @@ fn unhandled(found: Option<&Gvk>, wanted: &Gvk, why: &str, body: &[u8]) -> ApiEr
 
 /// Formats the first 30 bytes, as text if they look like JSON and otherwise in hexadecimal.
 fn summary(body: &[u8]) -> String {
-    const MOST: usize = 30;
-    let cut = &body[..body.len().min(MOST)];
-    let more = if body.len() > MOST { " ..." } else { "" };
+    const MAX_BYTES: usize = 30;
+    let cut = &body[..body.len().min(MAX_BYTES)];
+    let more = if body.len() > MAX_BYTES { " ..." } else { "" };
     match body.first() {
         None => "<empty>".to_owned(),
         Some(b'{') => format!("{}{more}", String::from_utf8_lossy(cut)),
@@ -64,7 +64,7 @@ fn internal_type(g: &Gvk) -> String {
 pub async fn body(
     call: &Call,
     scope: &Scope,
-    wanted: &Gvk,
+    expected: &Gvk,
     validation: FieldValidation,
 ) -> Result<Object, ApiError> {
     let media = negotiation::input(&call.req)?;
@@ -79,10 +79,10 @@ pub async fn body(
         },
     });
     span.record_input(|| call.req.body.clone());
-    let obj = if scope.registry.crd.is_some() && scope.sub_gvk.is_none() {
-        custom(call, scope, media, wanted, validation)
+    let obj = if scope.registry.crd.is_some() && scope.subresource_gvk.is_none() {
+        custom(call, scope, media, expected, validation)
     } else {
-        decode_typed(&call.req.body, media, wanted, validation).map(|(s, warnings)| {
+        decode_typed(&call.req.body, media, expected, validation).map(|(s, warnings)| {
             warnings.into_iter().for_each(|w| call.warn(w));
             Object::Typed(s)
         })
@@ -100,11 +100,11 @@ pub async fn body(
     });
     span.record_output_object(&obj);
     drop(span);
-    defaults(call, scope, wanted, obj).await
+    defaults(call, scope, expected, obj).await
 }
 
 /// Returns whether the body has a non-empty map at `path`. Protobuf bodies are assumed to have one.
-pub fn gives(call: &Call, path: &str) -> bool {
+pub fn body_has_map(call: &Call, path: &str) -> bool {
     let body = &call.req.body;
     let json = match negotiation::input(&call.req) {
         Ok(MediaType::Json) => Json::parse(body).ok(),
@@ -142,61 +142,61 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
 pub fn decode_typed(
     body: &[u8],
     media: MediaType,
-    wanted: &Gvk,
+    expected: &Gvk,
     validation: FieldValidation,
 ) -> Result<(Struct, Vec<String>), ApiError> {
     if media == MediaType::Protobuf {
-        let (found, mut s) = apimachinery::codec::proto::decode(body)
-            .map_err(|e| unhandled(None, wanted, &e.to_string(), body))?;
-        check_kind(&found, wanted, body)?;
-        s.set_gvk(&found);
+        let (actual, mut s) = apimachinery::codec::proto::decode(body)
+            .map_err(|e| decode_error(None, expected, &e.to_string(), body))?;
+        check_kind(&actual, expected, body)?;
+        s.set_gvk(&actual);
         return Ok((s, Vec::new()));
     }
     let text: std::borrow::Cow<'_, [u8]> = if media == MediaType::Yaml {
         let json = apimachinery::yaml::to_json(body).map_err(|e| e.converting()).map_err(|e| {
-            unhandled(None, wanted, &format!("couldn't get version/kind; json parse error: {e}"), body)
+            decode_error(None, expected, &format!("couldn't get version/kind; json parse error: {e}"), body)
         })?;
         json.to_vec().into()
     } else {
         body.into()
     };
     let no_kind = |e: String| {
-        unhandled(None, wanted, &format!("couldn't get version/kind; json parse error: {e}"), body)
+        decode_error(None, expected, &format!("couldn't get version/kind; json parse error: {e}"), body)
     };
     let node = parse_node(&text).map_err(|e| no_kind(e.to_string()))?;
-    let found = found_gvk(&node, wanted).map_err(|e| match e {
-        Unfound::NoJson(e) => no_kind(e),
-        Unfound::Other(e) => unhandled(None, wanted, &e, body),
+    let actual = read_gvk(&node, expected).map_err(|e| match e {
+        GvkError::WrongType(e) => no_kind(e),
+        GvkError::InvalidVersion(e) => decode_error(None, expected, &e, body),
     })?;
-    if found.version.is_empty() {
-        let why = format!("Object 'apiVersion' is missing in '{}'", String::from_utf8_lossy(&text));
-        return Err(unhandled(Some(&found), wanted, &why, body));
+    if actual.version.is_empty() {
+        let detail = format!("Object 'apiVersion' is missing in '{}'", String::from_utf8_lossy(&text));
+        return Err(decode_error(Some(&actual), expected, &detail, body));
     }
-    check_kind(&found, wanted, body)?;
-    let (mut s, warnings) = apimachinery::codec::json::decode_node(wanted, &node, &text, validation)
-        .map_err(|e| unhandled(Some(&found), wanted, &e.to_string(), body))?;
-    s.set_gvk(wanted);
+    check_kind(&actual, expected, body)?;
+    let (mut s, warnings) = apimachinery::codec::json::decode_node(expected, &node, &text, validation)
+        .map_err(|e| decode_error(Some(&actual), expected, &e.to_string(), body))?;
+    s.set_gvk(expected);
     Ok((s, if validation == FieldValidation::Warn { warnings } else { Vec::new() }))
 }
 
 /// A failure to determine a body's kind.
-enum Unfound {
+enum GvkError {
     /// The body, `apiVersion` or `kind` has the wrong JSON type.
-    NoJson(String),
+    WrongType(String),
     /// `apiVersion` is malformed.
-    Other(String),
+    InvalidVersion(String),
 }
 
 /// Reads the body's group, version and kind, taking missing parts from `expected`.
-fn found_gvk<T: JsonLike>(v: &T, wanted: &Gvk) -> Result<Gvk, Unfound> {
+fn read_gvk<T: JsonLike>(v: &T, expected: &Gvk) -> Result<Gvk, GvkError> {
     if !matches!(v.view(), View::Obj | View::Null) {
-        return Err(Unfound::NoJson(format!(
+        return Err(GvkError::WrongType(format!(
             "json: cannot unmarshal {} into Go value of type struct {{ APIVersion string \"json:\\\"apiVersion,omitempty\\\"\"; \
              Kind string \"json:\\\"kind,omitempty\\\"\" }}",
             v.view().kind_name()
         )));
     }
-    let (mut version, mut kind, mut wrong) = ("", "", None);
+    let (mut version, mut kind, mut type_error) = ("", "", None);
     // The last of duplicate keys wins.
     v.members(&mut |k, m| {
         // Upstream matches these two keys case-insensitively.
@@ -211,7 +211,7 @@ fn found_gvk<T: JsonLike>(v: &T, wanted: &Gvk) -> Result<Gvk, Unfound> {
             View::Str(s) => *slot = s,
             View::Null => {}
             other => {
-                wrong.get_or_insert_with(|| {
+                type_error.get_or_insert_with(|| {
                     format!(
                         "json: cannot unmarshal {} into Go struct field .{k} of type string",
                         other.kind_name()
@@ -220,55 +220,55 @@ fn found_gvk<T: JsonLike>(v: &T, wanted: &Gvk) -> Result<Gvk, Unfound> {
             }
         }
     });
-    if let Some(e) = wrong {
-        return Err(Unfound::NoJson(e));
+    if let Some(e) = type_error {
+        return Err(GvkError::WrongType(e));
     }
     if version.matches('/').count() > 1 {
-        return Err(Unfound::Other(format!("unexpected GroupVersion string: {version}")));
+        return Err(GvkError::InvalidVersion(format!("unexpected GroupVersion string: {version}")));
     }
-    let mut found = Gvk::from_api_version(version, if kind.is_empty() { &wanted.kind } else { kind });
-    if found.version.is_empty() && (found.group.is_empty() || found.group == wanted.group) {
-        found.group.clone_from(&wanted.group);
-        found.version.clone_from(&wanted.version);
+    let mut actual = Gvk::from_api_version(version, if kind.is_empty() { &expected.kind } else { kind });
+    if actual.version.is_empty() && (actual.group.is_empty() || actual.group == expected.group) {
+        actual.group.clone_from(&expected.group);
+        actual.version.clone_from(&expected.version);
     }
-    Ok(found)
+    Ok(actual)
 }
 
-fn check_kind(found: &Gvk, wanted: &Gvk, body: &[u8]) -> Result<(), ApiError> {
-    if found == wanted {
+fn check_kind(actual: &Gvk, expected: &Gvk, body: &[u8]) -> Result<(), ApiError> {
+    if actual == expected {
         return Ok(());
     }
-    let known = apimachinery::schema::schema().kind(&found.group, &found.version, &found.kind).is_some();
+    let known = apimachinery::schema::schema().kind(&actual.group, &actual.version, &actual.kind).is_some();
     if !known {
-        let why = DecodeError::NoKind(found.clone()).to_string();
-        return Err(unhandled(Some(found), wanted, &why, body));
+        let detail = DecodeError::NoKind(actual.clone()).to_string();
+        return Err(decode_error(Some(actual), expected, &detail, body));
     }
-    if found.kind == wanted.kind {
+    if actual.kind == expected.kind {
         return Err(ApiError::bad_request(format!(
             "the API version in the data ({}) does not match the expected API version ({})",
-            found.api_version(),
-            wanted.api_version()
+            actual.api_version(),
+            expected.api_version()
         )));
     }
-    let why = format!(
+    let detail = format!(
         "converting ({}.{}) to ({}): unknown conversion",
-        found.version,
-        found.kind,
-        internal_type(wanted)
+        actual.version,
+        actual.kind,
+        internal_type(expected)
     );
-    Err(unhandled(Some(found), wanted, &why, body))
+    Err(decode_error(Some(actual), expected, &detail, body))
 }
 
 fn custom(
     call: &Call,
     scope: &Scope,
     media: MediaType,
-    wanted: &Gvk,
+    expected: &Gvk,
     validation: FieldValidation,
 ) -> Result<Object, ApiError> {
     let body = &call.req.body;
     let parse_error = |e: String| {
-        unhandled(None, wanted, &format!("couldn't get version/kind; json parse error: {e}"), body)
+        decode_error(None, expected, &format!("couldn't get version/kind; json parse error: {e}"), body)
     };
     let mut json = match media {
         MediaType::Protobuf => {
@@ -285,37 +285,37 @@ fn custom(
             json.kind_name()
         )));
     };
-    let found = found_gvk(&json, wanted).map_err(|e| match e {
-        Unfound::NoJson(e) => parse_error(e),
-        Unfound::Other(e) => unhandled(None, wanted, &e, body),
+    let actual = read_gvk(&json, expected).map_err(|e| match e {
+        GvkError::WrongType(e) => parse_error(e),
+        GvkError::InvalidVersion(e) => decode_error(None, expected, &e, body),
     })?;
-    if found.api_version() != wanted.api_version() {
+    if actual.api_version() != expected.api_version() {
         return Err(ApiError::bad_request(format!(
             "the API version in the data ({}) does not match the expected API version ({})",
-            found.api_version(),
-            wanted.api_version()
+            actual.api_version(),
+            expected.api_version()
         )));
     }
-    if found.kind != wanted.kind {
+    if actual.kind != expected.kind {
         return Err(ApiError::bad_request(format!(
             "{} in version {} cannot be handled as a {}: unknown conversion",
-            found.kind,
-            quote(&found.version),
-            wanted.kind
+            actual.kind,
+            quote(&actual.version),
+            expected.kind
         )));
     }
-    json.set_at("apiVersion", Json::Str(wanted.api_version()));
-    json.set_at("kind", Json::Str(wanted.kind.clone()));
+    json.set_at("apiVersion", Json::Str(expected.api_version()));
+    json.set_at("kind", Json::Str(expected.kind.clone()));
     if !matches!(json.get("metadata"), Some(Json::Obj(_))) {
         json.set_at("metadata", Json::obj());
     }
     if let Some(crd) = &scope.registry.crd {
-        let dropped = crd.prune_and_default(&wanted.version, &mut json);
-        let texts: Vec<String> = dropped.iter().map(|p| format!("unknown field {}", quote(p))).collect();
+        let pruned = crd.prune_and_default(&expected.version, &mut json);
+        let texts: Vec<String> = pruned.iter().map(|p| format!("unknown field {}", quote(p))).collect();
         match validation {
             FieldValidation::Strict if !texts.is_empty() => {
-                let why = format!("strict decoding error: {}", texts.join(", "));
-                return Err(unhandled(Some(&found), wanted, &why, body));
+                let detail = format!("strict decoding error: {}", texts.join(", "));
+                return Err(decode_error(Some(&actual), expected, &detail, body));
             }
             FieldValidation::Warn => texts.into_iter().for_each(|t| call.warn(t)),
             _ => {}

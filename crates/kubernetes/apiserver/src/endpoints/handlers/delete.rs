@@ -63,12 +63,12 @@ pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     if info.resource == "priorityclasses"
         && matches!(name, "system-node-critical" | "system-cluster-critical")
     {
-        let why = "this is a system priority class and cannot be deleted";
-        return Err(ApiError::forbidden(&info.group, &info.resource, name, why));
+        let detail = "this is a system priority class and cannot be deleted";
+        return Err(ApiError::forbidden(&info.group, &info.resource, name, detail));
     }
     let attributes = call.attributes(scope, Verb::Delete, name, options.dry_run);
-    let mut nothing = Object::Custom(Json::obj());
-    call.deps.admission.mutate(call.ctx, &attributes, &mut nothing, None, 1).await?;
+    let mut placeholder = Object::Custom(Json::obj());
+    call.deps.admission.mutate(call.ctx, &attributes, &mut placeholder, None, 1).await?;
     let deletion = scope.registry.delete(&call.deps.hooks, call.ctx, &attributes, ns, name, &options).await?;
     if deletion.removed && !returns_deleted_object(&info.group, &info.resource) {
         let body = deleted_status(&info.group, &info.resource, name, deletion.object.uid());
@@ -84,7 +84,7 @@ pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError
     let query = ListQuery::parse(&call.query, false)?;
     let selectors = call.selectors(scope, &query)?;
     let (list, _) = scope.registry.list(call.ctx, &call.info.namespace, &query, selectors).await?;
-    let mut gone = Vec::new();
+    let mut deleted = Vec::new();
     for obj in &list.items {
         let name = obj.name().to_owned();
         let mut attributes = call.attributes(scope, Verb::Delete, &name, options.dry_run);
@@ -94,11 +94,11 @@ pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError
             .delete(&call.deps.hooks, call.ctx, &attributes, obj.namespace(), &name, &options)
             .await;
         match result {
-            Ok(_) => gone.push(obj.clone()),
+            Ok(_) => deleted.push(obj.clone()),
             Err(e) if e.code == 404 => {}
             Err(e) => return Err(e),
         }
     }
-    let answer = ListResult { items: gone, ..list };
-    response::list(call, scope, output, &answer).await
+    let result = ListResult { items: deleted, ..list };
+    response::list(call, scope, output, &result).await
 }

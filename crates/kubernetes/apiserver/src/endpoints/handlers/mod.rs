@@ -20,7 +20,7 @@ pub use patch::APPLY;
 
 use super::response::page_not_found;
 use super::scope::{self, Scope};
-use super::{Answer, Call};
+use super::{Call, Reply};
 use apimachinery::errors::ApiError;
 use sim::Conn;
 use wire::http::Response;
@@ -37,9 +37,9 @@ fn deprecated(call: &Call, scope: &Scope) {
 }
 
 /// Routes a resource request to its handler.
-pub async fn handle(call: &Call, conn: &Conn) -> Result<Answer, ApiError> {
+pub async fn handle(call: &Call, conn: &Conn) -> Result<Reply, ApiError> {
     if let Some(resp) = reviews::review(call).await? {
-        return Ok(Answer::Whole(resp));
+        return Ok(Reply::Complete(resp));
     }
     let info = &call.info;
     if call.req.method == "HEAD" {
@@ -52,32 +52,32 @@ pub async fn handle(call: &Call, conn: &Conn) -> Result<Answer, ApiError> {
         return Err(unknown.unwrap_or_else(ApiError::method_not_allowed));
     }
     if let Some(resp) = component_status::handle(call).await? {
-        return Ok(Answer::Whole(resp));
+        return Ok(Reply::Complete(resp));
     }
     // Upstream passes unknown custom resources to its final handler, which responds in plain text.
     if scope::is_unserved(&call.deps.registries, &call.info) {
-        return Ok(Answer::Whole(page_not_found()));
+        return Ok(Reply::Complete(page_not_found()));
     }
     let scope = scope::resolve(&call.deps.registries, &call.info)?;
     if !call.info.subresource.is_empty()
         && let Some(resp) = subresources::handle(call, &scope).await?
     {
-        return Ok(Answer::Whole(resp));
+        return Ok(Reply::Complete(resp));
     }
     if !scope.verbs.contains(&call.info.verb) {
         return Err(ApiError::method_not_allowed());
     }
     deprecated(call, &scope);
-    let whole = |r: Result<Response, ApiError>| r.map(Answer::Whole);
+    let complete = |r: Result<Response, ApiError>| r.map(Reply::Complete);
     match call.info.verb.as_str() {
-        "create" => whole(create::create(call, &scope).await),
-        "get" => whole(get::get(call, &scope).await),
-        "list" => whole(list::list(call, &scope).await),
+        "create" => complete(create::create(call, &scope).await),
+        "get" => complete(get::get(call, &scope).await),
+        "list" => complete(list::list(call, &scope).await),
         "watch" => watch::watch(call, &scope, conn).await,
-        "update" => whole(update::update(call, &scope).await),
-        "patch" => whole(patch::patch(call, &scope).await),
-        "delete" => whole(delete::delete(call, &scope).await),
-        "deletecollection" => whole(delete::collection(call, &scope).await),
+        "update" => complete(update::update(call, &scope).await),
+        "patch" => complete(patch::patch(call, &scope).await),
+        "delete" => complete(delete::delete(call, &scope).await),
+        "deletecollection" => complete(delete::collection(call, &scope).await),
         _ => Err(ApiError::method_not_allowed()),
     }
 }

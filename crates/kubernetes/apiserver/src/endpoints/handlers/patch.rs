@@ -4,8 +4,8 @@ use super::decode;
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use crate::registry::{NewObject, Updating, dedup_owners, match_namespace};
-use crate::request::WriteQuery;
+use crate::registry::{UpdateParams, UpdatedObjectInfo, dedup_owner_references, match_namespace};
+use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::{ApiError, StatusCause};
@@ -42,12 +42,12 @@ pub(super) struct Patch<'a> {
     pub(super) attributes: &'a Attributes,
     pub(super) kind: PatchType,
     pub(super) body: &'a Json,
-    pub(super) options: &'a WriteQuery,
+    pub(super) options: &'a WriteOptions,
     pub(super) track: bool,
 }
 
-impl NewObject for Patch<'_> {
-    async fn build(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
+impl UpdatedObjectInfo for Patch<'_> {
+    async fn updated_object(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
         let info = &self.scope.registry.info;
         // Upstream treats an object without a UID as missing.
         let Some(old) = existing.filter(|o| !o.uid().is_empty()) else {
@@ -70,12 +70,12 @@ impl NewObject for Patch<'_> {
                 json.set_at("apiVersion", self.scope.gvk.api_version());
                 json.set_at("kind", self.scope.gvk.kind.as_str());
             }
-            let shown = || match self.kind {
-                PatchType::Strategic => go_value(&spent(self.body)),
-                _ => patched_text(&shown_as(self.scope, old), &json),
+            let displayed = || match self.kind {
+                PatchType::Strategic => go_value(&consumed_patch(self.body)),
+                _ => patched_text(&in_request_version(self.scope, old), &json),
             };
             let validation = self.options.field_validation;
-            reread(self.call, self.scope, &json, validation, &shown).map_err(|e| {
+            decode_patched(self.call, self.scope, &json, validation, &displayed).map_err(|e| {
                 // Upstream uses the unstructured converter here, which has different type errors.
                 let ty = apimachinery::schema::schema().kind(
                     &self.scope.gvk.group,
@@ -83,10 +83,10 @@ impl NewObject for Patch<'_> {
                     &self.scope.gvk.kind,
                 );
                 let strategic = self.kind == PatchType::Strategic;
-                let fault = ty
+                let error = ty
                     .filter(|_| strategic)
                     .and_then(|ty| apimachinery::codec::unstructured::conversion_error(ty, &json));
-                fault.map_or(e, |text| strict_error(&shown(), &text))
+                error.map_or(e, |text| strict_error(&displayed(), &text))
             })
         });
         let obj = match patched {
@@ -106,21 +106,21 @@ impl NewObject for Patch<'_> {
         } else {
             obj.remove_at("metadata.managedFields");
         }
-        dedup_owners(&mut obj);
+        dedup_owner_references(&mut obj);
         let a = self.attributes;
         self.call.deps.admission.mutate(self.call.ctx, a, &mut obj, existing, attempt).await?;
-        dedup_owners(&mut obj);
+        dedup_owner_references(&mut obj);
         Ok(obj)
     }
 }
 
 /// Patches the current object in the request's version.
 fn apply(scope: &Scope, kind: PatchType, body: &Json, old: &Object) -> Result<Json, ApiError> {
-    let present = shown_as(scope, old);
-    apimachinery::patch::apply(kind, &scope.gvk, &present.to_json(), body).map_err(patch_error)
+    let current = in_request_version(scope, old);
+    apimachinery::patch::apply(kind, &scope.gvk, &current.to_json(), body).map_err(patch_error)
 }
 
-fn shown_as(scope: &Scope, old: &Object) -> Object {
+fn in_request_version(scope: &Scope, old: &Object) -> Object {
     match old {
         Object::Typed(s) => Object::Typed(conversion::to_version(s.clone(), &scope.gvk)),
         Object::Custom(j) => {
@@ -132,12 +132,12 @@ fn shown_as(scope: &Scope, old: &Object) -> Object {
 }
 
 /// Returns the patch as upstream's errors show it: merging removes directives and ordered lists from it.
-fn spent(patch: &Json) -> Json {
+fn consumed_patch(patch: &Json) -> Json {
     let Json::Obj(map) = patch else { return patch.clone() };
     let merged = |k: &str| map.contains_key(&format!("$setElementOrder/{k}"));
     let left =
         map.iter().filter(|(k, _)| !k.starts_with("$setElementOrder/") && *k != "$retainKeys" && !merged(k));
-    Json::Obj(left.map(|(k, v)| (k.clone(), spent(v))).collect())
+    Json::Obj(left.map(|(k, v)| (k.clone(), consumed_patch(v))).collect())
 }
 
 /// Converts a patch failure to upstream's status.
@@ -159,8 +159,8 @@ pub(super) fn patch_error(e: PatchError) -> ApiError {
 }
 
 /// Formats the patched object for an error. Changed maps have sorted keys; the rest keeps its field order.
-fn patched_text(present: &Object, patched: &Json) -> String {
-    let (Object::Typed(s), Json::Obj(map)) = (present, patched) else { return patched.to_text() };
+fn patched_text(current: &Object, patched: &Json) -> String {
+    let (Object::Typed(s), Json::Obj(map)) = (current, patched) else { return patched.to_text() };
     let mut out = b"{".to_vec();
     for (i, (name, value)) in map.iter().enumerate() {
         if i > 0 {
@@ -168,15 +168,15 @@ fn patched_text(present: &Object, patched: &Json) -> String {
         }
         append_string(name, &mut out);
         out.push(b':');
-        opened(&mut out, value, s.get(name));
+        write_patched(&mut out, value, s.get(name));
     }
     out.push(b'}');
     String::from_utf8_lossy(&out).into_owned()
 }
 
 /// Writes one patched value, using the text of `current` if it is unchanged.
-fn opened(out: &mut Vec<u8>, patched: &Json, present: Option<&Value>) {
-    if let Some(text) = present.map(apimachinery::codec::json::value_text)
+fn write_patched(out: &mut Vec<u8>, patched: &Json, current: Option<&Value>) {
+    if let Some(text) = current.map(apimachinery::codec::json::value_text)
         && Json::parse(text.as_bytes()).is_ok_and(|was| was == *patched)
     {
         out.extend_from_slice(text.as_bytes());
@@ -193,32 +193,35 @@ fn opened(out: &mut Vec<u8>, patched: &Json, present: Option<&Value>) {
         }
         append_string(name, out);
         out.push(b':');
-        let before = match present {
+        let before = match current {
             Some(Value::Struct(s)) => s.get(name),
             Some(Value::Map(m)) => m.get(name),
             _ => None,
         };
-        opened(out, value, before);
+        write_patched(out, value, before);
     }
     out.push(b'}');
 }
 
 /// Decodes patched JSON as the request's kind. `displayed` provides the text for errors.
-pub(super) fn reread(
+pub(super) fn decode_patched(
     call: &Call,
     scope: &Scope,
     json: &Json,
     validation: FieldValidation,
-    shown: &dyn Fn() -> String,
+    displayed: &dyn Fn() -> String,
 ) -> Result<Object, ApiError> {
     let gvk: &Gvk = &scope.gvk;
     if let Some(crd) = &scope.registry.crd {
         let mut j = json.clone();
-        let dropped = crd.prune_and_default(&gvk.version, &mut j);
-        let texts: Vec<String> = dropped.iter().map(|p| format!("unknown field {}", quote(p))).collect();
+        let pruned = crd.prune_and_default(&gvk.version, &mut j);
+        let texts: Vec<String> = pruned.iter().map(|p| format!("unknown field {}", quote(p))).collect();
         match validation {
             FieldValidation::Strict if !texts.is_empty() => {
-                return Err(strict_error(&shown(), &format!("strict decoding error: {}", texts.join(", "))));
+                return Err(strict_error(
+                    &displayed(),
+                    &format!("strict decoding error: {}", texts.join(", ")),
+                ));
             }
             FieldValidation::Warn => texts.into_iter().for_each(|t| call.warn(t)),
             _ => {}
@@ -242,14 +245,14 @@ pub(super) fn reread(
             Ok(Object::Typed(s))
         }
 
-        Err(e) => Err(strict_error(&shown(), &e.to_string())),
+        Err(e) => Err(strict_error(&displayed(), &e.to_string())),
     }
 }
 
 /// Builds the 422 for a patch whose result cannot be decoded.
-fn strict_error(shown: &str, text: &str) -> ApiError {
-    let fault = StatusCause::invalid("patch", &quote(shown), text);
-    ApiError::invalid("", "", "", &[fault])
+fn strict_error(displayed: &str, text: &str) -> ApiError {
+    let error = StatusCause::invalid("patch", &quote(displayed), text);
+    ApiError::invalid("", "", "", &[error])
 }
 
 pub(super) fn parse_body(body: &Bytes, kind: PatchType) -> Result<Json, ApiError> {
@@ -267,18 +270,18 @@ pub async fn patch(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     }
     let output = call.output(scope)?;
     let kind = patch_type(call, scope.registry.crd.is_some())?;
-    let options = WriteQuery::parse(&call.query, "PatchOptions")?;
+    let options = WriteOptions::parse(&call.query, "PatchOptions")?;
     if options.force {
-        let fault = StatusCause::forbidden("force", "may not be specified for non-apply patch");
-        return Err(ApiError::invalid("meta.k8s.io", "PatchOptions", "", &[fault]));
+        let error = StatusCause::forbidden("force", "may not be specified for non-apply patch");
+        return Err(ApiError::invalid("meta.k8s.io", "PatchOptions", "", &[error]));
     }
     let body = parse_body(&call.req.body, kind)?;
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);
-    let updating = Updating {
+    let params = UpdateParams {
         ctx: call.ctx,
         attributes: &attributes,
         subresource: &call.info.subresource,
-        may_create: false,
+        allow_create: false,
         dry_run: options.dry_run,
         uid: None,
         warn: &|w| call.warn(w),
@@ -287,10 +290,10 @@ pub async fn patch(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         Patch { call, scope, attributes: &attributes, kind, body: &body, options: &options, track: true };
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     let registry = &scope.registry;
-    let updated = match registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await {
+    let updated = match registry.update(&call.deps.hooks, &params, ns, name, &mut new).await {
         Err(e) if is_too_large(&e) => {
             new.track = false;
-            registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await.map_err(|_| e)?
+            registry.update(&call.deps.hooks, &params, ns, name, &mut new).await.map_err(|_| e)?
         }
         other => other?,
     };

@@ -2,7 +2,7 @@
 
 use super::decode;
 use crate::authentication::{User, user_json};
-use crate::authorization::{Ask, rbac};
+use crate::authorization::{Action, rbac};
 use crate::endpoints::response::raw_response;
 use crate::endpoints::{Call, negotiation};
 use crate::registry::track_unstored;
@@ -33,7 +33,7 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
         _ => return Ok(None),
     };
     if !info.name.is_empty() {
-        return Err(ApiError::no_such_resource()); // reviews are only made
+        return Err(ApiError::no_such_resource()); // reviews have no names
     }
     if info.verb != "create" {
         return Err(ApiError::method_not_allowed());
@@ -91,7 +91,7 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
                     ..User::default()
                 }
             };
-            let decision = call.deps.authorizer.authorize(&user, &ask(&s)).await;
+            let decision = call.deps.authorizer.authorize(&user, &action(&s)).await;
             s.remove("status");
             s.set_at("status.allowed", decision.allowed);
             if !decision.reason.is_empty() && !user.is_privileged() {
@@ -137,47 +137,47 @@ fn check(kind: &str, namespace: &str, s: &Struct) -> Result<(), ApiError> {
     let (resource, path) =
         (s.struct_at("spec.resourceAttributes"), s.struct_at("spec.nonResourceAttributes"));
     let local = kind == "LocalSubjectAccessReview";
-    let mut faults = Vec::new();
-    let mut wrong =
-        |field: &str, value: &str, why: &str| faults.push(StatusCause::invalid(field, value, why));
-    let shown = path.map_or_else(|| "null".to_owned(), api::internal::json);
+    let mut errors = Vec::new();
+    let mut invalid =
+        |field: &str, value: &str, detail: &str| errors.push(StatusCause::invalid(field, value, detail));
+    let displayed = path.map_or_else(|| "null".to_owned(), api::internal::json);
     if resource.is_some() && path.is_some() {
-        wrong(
+        invalid(
             "spec.nonResourceAttributes",
-            &shown,
+            &displayed,
             "cannot be specified in combination with resourceAttributes",
         );
     }
     if resource.is_none() && path.is_none() {
-        let why = "exactly one of nonResourceAttributes or resourceAttributes must be specified";
-        wrong("spec.resourceAttributes", "null", why);
+        let detail = "exactly one of nonResourceAttributes or resourceAttributes must be specified";
+        invalid("spec.resourceAttributes", "null", detail);
     }
-    let nobody = s.str_at("spec.user").is_empty() && s.list_at("spec.groups").is_empty();
-    if kind != "SelfSubjectAccessReview" && nobody {
-        wrong("spec.user", "\"\"", "at least one of user or group must be specified");
+    let no_subject = s.str_at("spec.user").is_empty() && s.list_at("spec.groups").is_empty();
+    if kind != "SelfSubjectAccessReview" && no_subject {
+        invalid("spec.user", "\"\"", "at least one of user or group must be specified");
     }
     if local {
         if let Some(n) = resource.map(|r| r.str_at("namespace")).filter(|n| *n != namespace) {
-            wrong("spec.resourceAttributes.namespace", &quote(n), "must match metadata.namespace");
+            invalid("spec.resourceAttributes.namespace", &quote(n), "must match metadata.namespace");
         }
         if path.is_some() {
-            wrong("spec.nonResourceAttributes", &shown, "disallowed on this kind of request");
+            invalid("spec.nonResourceAttributes", &displayed, "disallowed on this kind of request");
         }
     }
     // Upstream has cleared the kind by the time that it builds this error.
-    if faults.is_empty() { Ok(()) } else { Err(ApiError::invalid("authorization.k8s.io", "", "", &faults)) }
+    if errors.is_empty() { Ok(()) } else { Err(ApiError::invalid("authorization.k8s.io", "", "", &errors)) }
 }
 
-fn ask(s: &Struct) -> Ask {
+fn action(s: &Struct) -> Action {
     if s.has("spec.nonResourceAttributes") {
-        return Ask {
+        return Action {
             verb: s.str_at("spec.nonResourceAttributes.verb").to_owned(),
             path: Some(s.str_at("spec.nonResourceAttributes.path").to_owned()),
-            ..Ask::default()
+            ..Action::default()
         };
     }
     let at = |f: &str| s.str_at(&format!("spec.resourceAttributes.{f}")).to_owned();
-    Ask {
+    Action {
         verb: at("verb"),
         namespace: at("namespace"),
         group: at("group"),
@@ -190,7 +190,7 @@ fn ask(s: &Struct) -> Ask {
 
 async fn rules(call: &Call, s: &mut Struct, namespace: &str) {
     let (mut resources, mut others) = (Vec::new(), Vec::new());
-    for rule in rbac::rules_of(&*call.deps.registries, &call.user, namespace).await {
+    for rule in rbac::rules_for(&*call.deps.registries, &call.user, namespace).await {
         let j = apimachinery::codec::json::encode(&rule);
         if j.items_at("resources").is_empty() {
             others.push(j);

@@ -4,8 +4,8 @@ use super::{decode, patch};
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use crate::registry::{FieldManager, NewObject, Updating};
-use crate::request::WriteQuery;
+use crate::registry::{FieldManager, UpdateParams, UpdatedObjectInfo};
+use crate::request::WriteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
@@ -79,7 +79,7 @@ struct SetReplicas<'a> {
     call: &'a Call,
     scope: &'a Scope,
     attributes: &'a Attributes,
-    options: &'a WriteQuery,
+    options: &'a WriteOptions,
     source: Source<'a>,
 }
 
@@ -88,8 +88,8 @@ enum Source<'a> {
     Patch(PatchType, &'a Json),
 }
 
-impl NewObject for SetReplicas<'_> {
-    async fn build(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
+impl UpdatedObjectInfo for SetReplicas<'_> {
+    async fn updated_object(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
         let info = &self.scope.registry.info;
         let Some(old) = existing else {
             return Err(ApiError::not_found(&info.group, &info.resource, &self.call.info.name));
@@ -97,9 +97,9 @@ impl NewObject for SetReplicas<'_> {
         let scale = match &self.source {
             Source::Body(b) => (*b).clone(),
             Source::Patch(kind, body) => {
-                let present = scale_of(self.scope, old);
-                let gvk = present.gvk();
-                let patched = apimachinery::patch::apply(*kind, &gvk, &present.to_json(), body)
+                let current = scale_of(self.scope, old);
+                let gvk = current.gvk();
+                let patched = apimachinery::patch::apply(*kind, &gvk, &current.to_json(), body)
                     .map_err(patch::patch_error)?;
                 let (s, _) = apimachinery::codec::json::decode(&gvk, &patched, self.options.field_validation)
                     .map_err(|e| ApiError::bad_request(e.to_string()))?;
@@ -111,12 +111,12 @@ impl NewObject for SetReplicas<'_> {
         obj.set_str("metadata.resourceVersion", rv);
         let wanted = scale.int_at("spec.replicas").unwrap_or(0);
         if wanted < 0 {
-            let fault = StatusCause::invalid(
+            let error = StatusCause::invalid(
                 "spec.replicas",
                 &wanted.to_string(),
                 "must be greater than or equal to 0",
             );
-            return Err(ApiError::invalid("autoscaling", "Scale", self.call.info.name.as_str(), &[fault]));
+            return Err(ApiError::invalid("autoscaling", "Scale", self.call.info.name.as_str(), &[error]));
         }
         obj.set_int(&paths(self.scope).spec, wanted);
         let manager = self.call.manager(&self.options.field_manager);
@@ -134,7 +134,7 @@ pub async fn scale(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let scale_scope = Scope {
         registry: scope.registry.clone(),
         gvk: Gvk::new("autoscaling", "v1", "Scale"),
-        sub_gvk: Some(Gvk::new("autoscaling", "v1", "Scale")),
+        subresource_gvk: Some(Gvk::new("autoscaling", "v1", "Scale")),
         verbs: Vec::new(),
     };
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
@@ -143,7 +143,7 @@ pub async fn scale(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         let (obj, _) = scope.registry.get(call.ctx, ns, name, version).await?;
         return response::object(call, &scale_scope, output, 200, &scale_of(scope, &obj)).await;
     }
-    let options = WriteQuery::parse(&call.query, "UpdateOptions")?;
+    let options = WriteOptions::parse(&call.query, "UpdateOptions")?;
     let attributes = call.attributes(scope, Verb::Update, name, options.dry_run);
     let body;
     let json;
@@ -155,16 +155,16 @@ pub async fn scale(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         body = decode::body(call, &scale_scope, &scale_scope.gvk, options.field_validation).await?;
         Source::Body(&body)
     };
-    let updating = Updating {
+    let params = UpdateParams {
         ctx: call.ctx,
         attributes: &attributes,
         subresource: "",
-        may_create: false,
+        allow_create: false,
         dry_run: options.dry_run,
         uid: None,
         warn: &|w| call.warn(w),
     };
     let mut new = SetReplicas { call, scope, attributes: &attributes, options: &options, source };
-    let updated = scope.registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await?;
+    let updated = scope.registry.update(&call.deps.hooks, &params, ns, name, &mut new).await?;
     response::object(call, &scale_scope, output, 200, &scale_of(scope, &updated.object)).await
 }

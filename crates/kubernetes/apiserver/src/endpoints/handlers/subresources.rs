@@ -5,8 +5,8 @@ use crate::admission::Verb;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
 use crate::lister::Lister;
-use crate::registry::{DeleteOptions, NewObject, Updating};
-use crate::request::WriteQuery;
+use crate::registry::{DeleteOptions, UpdateParams, UpdatedObjectInfo};
+use crate::request::WriteOptions;
 use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
 use apimachinery::object::Struct;
 use storage::Object;
@@ -29,9 +29,9 @@ pub async fn handle(call: &Call, scope: &Scope) -> Result<Option<Response>, ApiE
 }
 
 /// Decodes the body as the subresource's kind.
-pub(super) async fn sub_body(call: &Call, scope: &Scope) -> Result<(Object, WriteQuery), ApiError> {
-    let options = WriteQuery::parse(&call.query, "CreateOptions")?;
-    let wanted = scope.sub_gvk.clone().unwrap_or_else(|| scope.gvk.clone());
+pub(super) async fn subresource_body(call: &Call, scope: &Scope) -> Result<(Object, WriteOptions), ApiError> {
+    let options = WriteOptions::parse(&call.query, "CreateOptions")?;
+    let wanted = scope.subresource_gvk.clone().unwrap_or_else(|| scope.gvk.clone());
     let body = decode::body(call, scope, &wanted, options.field_validation).await?;
     Ok((body, options))
 }
@@ -42,12 +42,12 @@ struct Bind<'a> {
     binding: &'a Object,
 }
 
-impl NewObject for Bind<'_> {
-    async fn build(&mut self, existing: Option<&Object>, _attempt: u32) -> Result<Object, ApiError> {
+impl UpdatedObjectInfo for Bind<'_> {
+    async fn updated_object(&mut self, existing: Option<&Object>, _attempt: u32) -> Result<Object, ApiError> {
         let name = &self.call.info.name;
         let Some(old) = existing else { return Err(ApiError::not_found("", "pods", name)) };
-        let conflict = |why: String| {
-            let mut e = ApiError::conflict("", "pods/binding", name, &why);
+        let conflict = |detail: String| {
+            let mut e = ApiError::conflict("", "pods/binding", name, &detail);
             e.details = Some(Box::new(StatusDetails {
                 name: name.clone(),
                 kind: "pods/binding".into(),
@@ -100,29 +100,29 @@ fn scheduled(pod: &mut Struct, now: i64) {
 
 async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let (binding, options) = sub_body(call, scope).await?;
+    let (binding, options) = subresource_body(call, scope).await?;
     let name = call.info.name.as_str();
     if binding.name() != name {
         return Err(ApiError::bad_request("name in URL does not match name in Binding object".to_string()));
     }
     if binding.str_at("target.name").is_empty() {
-        let fault = StatusCause::required("target.name", "");
-        return Err(ApiError::invalid("", "Binding", name, &[fault]));
+        let error = StatusCause::required("target.name", "");
+        return Err(ApiError::invalid("", "Binding", name, &[error]));
     }
     let attributes = call.attributes(scope, Verb::Create, name, options.dry_run);
-    let mut shown = binding.clone();
-    call.deps.admission.mutate(call.ctx, &attributes, &mut shown, None, 1).await?;
-    let updating = Updating {
+    let mut displayed = binding.clone();
+    call.deps.admission.mutate(call.ctx, &attributes, &mut displayed, None, 1).await?;
+    let params = UpdateParams {
         ctx: call.ctx,
         attributes: &attributes,
         subresource: "binding",
-        may_create: false,
+        allow_create: false,
         dry_run: options.dry_run,
         uid: Some(binding.uid().to_owned()).filter(|u| !u.is_empty()),
         warn: &|w| call.warn(w),
     };
     let mut new = Bind { call, binding: &binding };
-    scope.registry.update(&call.deps.hooks, &updating, &call.info.namespace, name, &mut new).await?;
+    scope.registry.update(&call.deps.hooks, &params, &call.info.namespace, name, &mut new).await?;
     let body =
         b"{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Success\",\"code\":201}"
             .to_vec();
@@ -131,7 +131,7 @@ async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
 
 async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let (eviction, options) = sub_body(call, scope).await?;
+    let (eviction, options) = subresource_body(call, scope).await?;
     let json = eviction.to_json();
     let mut delete = match json.get("deleteOptions") {
         Some(o) if !o.is_null() => DeleteOptions::from_json(o)?,

@@ -3,7 +3,7 @@
 //! A token is a JWT with upstream's claims. Its signature is random: the server recognizes the tokens it
 //! issued by keeping them in memory.
 
-use super::subresources::sub_body;
+use super::subresources::subresource_body;
 use crate::authentication::User;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
@@ -18,18 +18,18 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use storage::Object;
 use wire::http::Response;
 
-const HOUR: i64 = 3600;
-const SHORTEST: i64 = 600;
-const LONGEST: i64 = 1 << 32;
+const DEFAULT_EXPIRATION: i64 = 3600;
+const MIN_EXPIRATION: i64 = 600;
+const MAX_EXPIRATION: i64 = 1 << 32;
 
 fn check(seconds: i64) -> Result<(), ApiError> {
-    let why = match seconds {
-        s if s < SHORTEST => "may not specify a duration less than 10 minutes",
-        s if s > LONGEST => "may not specify a duration larger than 2^32 seconds",
+    let detail = match seconds {
+        s if s < MIN_EXPIRATION => "may not specify a duration less than 10 minutes",
+        s if s > MAX_EXPIRATION => "may not specify a duration larger than 2^32 seconds",
         _ => return Ok(()),
     };
-    let fault = StatusCause::invalid("spec.expirationSeconds", &seconds.to_string(), why);
-    Err(ApiError::invalid("authentication.k8s.io", "TokenRequest", "", &[fault]))
+    let error = StatusCause::invalid("spec.expirationSeconds", &seconds.to_string(), detail);
+    Err(ApiError::invalid("authentication.k8s.io", "TokenRequest", "", &[error]))
 }
 
 /// Builds the JWT.
@@ -45,17 +45,17 @@ fn sign(call: &Call, account: &Object, request: &Struct, id: &str, now: i64, sec
     claims.set_at("jti", id);
     claims.set_at("nbf", now);
     claims.set_at("sub", format!("system:serviceaccount:{ns}:{name}"));
-    let mut own = Json::obj();
-    own.set_at("namespace", ns);
-    own.set_at("serviceaccount.name", name);
-    own.set_at("serviceaccount.uid", uid);
+    let mut private = Json::obj();
+    private.set_at("namespace", ns);
+    private.set_at("serviceaccount.name", name);
+    private.set_at("serviceaccount.uid", uid);
     if let Some(bound) = request.struct_at("spec.boundObjectRef") {
         let kind = bound.str_at("kind").to_lowercase();
-        own.set_at(&format!("{kind}.name"), bound.str_at("name"));
-        own.set_at(&format!("{kind}.uid"), bound.str_at("uid"));
+        private.set_at(&format!("{kind}.name"), bound.str_at("name"));
+        private.set_at(&format!("{kind}.uid"), bound.str_at("uid"));
     }
     if let Some(c) = claims.as_obj_mut() {
-        c.insert("kubernetes.io".to_owned(), own);
+        c.insert("kubernetes.io".to_owned(), private);
     }
     let header = token_header();
     let mut signature = [0; 256];
@@ -66,20 +66,20 @@ fn sign(call: &Call, account: &Object, request: &Struct, id: &str, now: i64, sec
 /// Serves a TokenRequest.
 pub(super) async fn token(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let (request, options) = sub_body(call, scope).await?;
+    let (request, options) = subresource_body(call, scope).await?;
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     let (account, _) = scope.registry.get(call.ctx, ns, name, "").await?;
-    let Object::Typed(mut answer) = request else {
-        return Err(ApiError::bad_request("a TokenRequest is wanted"));
+    let Object::Typed(mut result) = request else {
+        return Err(ApiError::bad_request("expected a TokenRequest"));
     };
-    let seconds = answer.int_at("spec.expirationSeconds").unwrap_or(HOUR);
+    let seconds = result.int_at("spec.expirationSeconds").unwrap_or(DEFAULT_EXPIRATION);
     check(seconds)?;
-    if answer.list_at("spec.audiences").is_empty() {
-        answer.push_at("spec.audiences", ISSUER);
+    if result.list_at("spec.audiences").is_empty() {
+        result.push_at("spec.audiences", ISSUER);
     }
     let now = call.deps.env.unix_seconds();
     let id = call.deps.env.uuid();
-    let token = sign(call, &account, &answer, &id, now, seconds);
+    let token = sign(call, &account, &result, &id, now, seconds);
     if !options.dry_run {
         let user = User {
             extra: vec![("authentication.kubernetes.io/credential-id".to_owned(), format!("JTI={id}"))],
@@ -87,15 +87,19 @@ pub(super) async fn token(call: &Call, scope: &Scope) -> Result<Response, ApiErr
         };
         call.deps.authenticator.add_token(&token, user);
     }
-    answer.set_at("metadata.name", name);
-    answer.set_at("metadata.namespace", ns);
-    answer.set_at("metadata.creationTimestamp", Time::from_unix(now));
-    answer.set_at("spec.expirationSeconds", seconds);
-    answer.set_at("status.token", token);
-    answer.set_at("status.expirationTimestamp", Time::from_unix(now.saturating_add(seconds)));
+    result.set_at("metadata.name", name);
+    result.set_at("metadata.namespace", ns);
+    result.set_at("metadata.creationTimestamp", Time::from_unix(now));
+    result.set_at("spec.expirationSeconds", seconds);
+    result.set_at("status.token", token);
+    result.set_at("status.expirationTimestamp", Time::from_unix(now.saturating_add(seconds)));
     let gvk = Gvk::new("authentication.k8s.io", "v1", "TokenRequest");
-    answer.set_gvk(&gvk);
-    let token_scope =
-        Scope { registry: scope.registry.clone(), gvk: gvk.clone(), sub_gvk: Some(gvk), verbs: Vec::new() };
-    response::object(call, &token_scope, output, 201, &Object::Typed(answer)).await
+    result.set_gvk(&gvk);
+    let token_scope = Scope {
+        registry: scope.registry.clone(),
+        gvk: gvk.clone(),
+        subresource_gvk: Some(gvk),
+        verbs: Vec::new(),
+    };
+    response::object(call, &token_scope, output, 201, &Object::Typed(result)).await
 }

@@ -4,8 +4,8 @@ use super::decode;
 use crate::admission::{Attributes, Verb};
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use crate::registry::{NewObject, Updating, dedup_owners, match_namespace};
-use crate::request::WriteQuery;
+use crate::registry::{UpdateParams, UpdatedObjectInfo, dedup_owner_references, match_namespace};
+use crate::request::WriteOptions;
 use apimachinery::errors::ApiError;
 use storage::{Object, is_too_large};
 use wire::http::Response;
@@ -20,8 +20,8 @@ struct Replacement<'a> {
     track: bool,
 }
 
-impl NewObject for Replacement<'_> {
-    async fn build(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
+impl UpdatedObjectInfo for Replacement<'_> {
+    async fn updated_object(&mut self, existing: Option<&Object>, attempt: u32) -> Result<Object, ApiError> {
         let mut obj = self.body.clone();
         if self.track {
             self.call.track(&self.scope.registry, existing, &mut obj, self.field_manager);
@@ -31,7 +31,7 @@ impl NewObject for Replacement<'_> {
         let creation = Attributes { verb: Verb::Create, ..self.attributes.clone() };
         let a = if existing.is_some() { self.attributes } else { &creation };
         self.call.deps.admission.mutate(self.call.ctx, a, &mut obj, existing, attempt).await?;
-        dedup_owners(&mut obj);
+        dedup_owner_references(&mut obj);
         Ok(obj)
     }
 }
@@ -51,20 +51,20 @@ pub(super) fn check_name(obj: &Object, name: &str) -> Result<(), ApiError> {
 
 pub async fn update(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let options = WriteQuery::parse(&call.query, "UpdateOptions")?;
+    let options = WriteOptions::parse(&call.query, "UpdateOptions")?;
     let mut body = decode::body(call, scope, &scope.gvk, options.field_validation).await?;
     check_name(&body, &call.info.name)?;
     match_namespace(&scope.registry.info, &call.info.namespace, &mut body)?;
-    if dedup_owners(&mut body) {
+    if dedup_owner_references(&mut body) {
         call.warn(".metadata.ownerReferences contains duplicate entries; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests");
     }
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);
     let uid = Some(body.uid().to_owned()).filter(|u| !u.is_empty());
-    let updating = Updating {
+    let params = UpdateParams {
         ctx: call.ctx,
         attributes: &attributes,
         subresource: &call.info.subresource,
-        may_create: call.info.subresource.is_empty()
+        allow_create: call.info.subresource.is_empty()
             && scope.registry.crd.is_none()
             && crate::registry::strategy::allow_create_on_update(&scope.registry.info),
         dry_run: options.dry_run,
@@ -81,10 +81,10 @@ pub async fn update(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     };
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     let registry = &scope.registry;
-    let updated = match registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await {
+    let updated = match registry.update(&call.deps.hooks, &params, ns, name, &mut new).await {
         Err(e) if is_too_large(&e) => {
             new.track = false;
-            registry.update(&call.deps.hooks, &updating, ns, name, &mut new).await.map_err(|_| e)?
+            registry.update(&call.deps.hooks, &params, ns, name, &mut new).await.map_err(|_| e)?
         }
         other => other?,
     };

@@ -2,7 +2,7 @@
 
 use crate::endpoints::negotiation::Output;
 use crate::endpoints::scope::Scope;
-use crate::endpoints::{Answer, Call, response};
+use crate::endpoints::{Call, Reply, response};
 use crate::registry::parse_watch_version;
 use crate::request::ListQuery;
 use apimachinery::errors::ApiError;
@@ -14,7 +14,7 @@ use storage::{EventType, MediaType, OptionalSpan, Watch, WatchOptions};
 use trace::{Attribute, ReadSource, Stage, StorageOp};
 use wire::http::{LAST_CHUNK, Response, chunk};
 
-pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Answer, ApiError> {
+pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, ApiError> {
     let output = call.output(scope)?;
     let query = ListQuery::parse(&call.query, true)?;
     let mut selectors = call.selectors(scope, &query)?;
@@ -36,15 +36,15 @@ pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Answer, Ap
     };
     let deadline = env.sim.now() + Duration::from_secs(seconds);
     let registry = &scope.registry;
-    let (key, recursive) = registry.scope(&call.info.namespace, &selectors);
+    let (key, recursive) = registry.key_range(&call.info.namespace, &selectors);
     if let Some(e) = registry.storage.cacher.as_ref().and_then(|c| c.not_ready()) {
         return Err(e);
     }
-    env.metrics.add("apiserver_longrunning_requests", long_labels(call), 1.0);
+    env.metrics.add("apiserver_longrunning_requests", long_running_labels(call), 1.0);
     let options = WatchOptions {
         key,
         recursive,
-        selectors,
+        predicate: selectors,
         resource_version: version,
         send_initial_events: query.send_initial_events,
         bookmarks: query.allow_watch_bookmarks,
@@ -64,16 +64,16 @@ pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Answer, Ap
     let result = match (sent, started) {
         (Err(_), _) => Ok(()),
         (Ok(()), Err(e)) => send_error(call, conn, output, &e).await,
-        (Ok(()), Ok(source)) => pump(call, scope, conn, output, source).await,
+        (Ok(()), Ok(source)) => stream_events(call, scope, conn, output, source).await,
     };
-    env.metrics.add("apiserver_longrunning_requests", long_labels(call), -1.0);
+    env.metrics.add("apiserver_longrunning_requests", long_running_labels(call), -1.0);
     if result.is_ok() {
-        let _ = conn.send(LAST_CHUNK.into(), None).await; // the client may be gone
+        let _ = conn.send(LAST_CHUNK.into(), None).await; // the client may have disconnected
     }
-    Ok(Answer::Streamed)
+    Ok(Reply::Streamed)
 }
 
-fn long_labels(call: &Call) -> Labels {
+fn long_running_labels(call: &Call) -> Labels {
     vec![
         ("verb", "WATCH".to_owned()),
         ("group", call.info.group.clone()),
@@ -93,27 +93,33 @@ async fn start(call: &Call, scope: &Scope, options: WatchOptions) -> Result<Watc
             resource_version: None,
         });
 
-        let begun = registry.storage.watch(WatchOptions { ctx: span.inside(call.ctx), ..options }).await;
-        if let Err(e) = &begun {
+        let result = registry.storage.watch(WatchOptions { ctx: span.inside(call.ctx), ..options }).await;
+        if let Err(e) = &result {
             span.record(|| Attribute::WatchFailed { code: e.code, message: e.message.clone() });
         }
-        return begun;
+        return result;
     }
     span.record(|| Attribute::Served { source: ReadSource::Etcd, items: None, resource_version: None });
     registry.storage.watch(WatchOptions { ctx: call.ctx, ..options }).await
 }
 
-async fn pump(call: &Call, scope: &Scope, conn: &Conn, output: Output, mut source: Watch) -> Result<(), ()> {
+async fn stream_events(
+    call: &Call,
+    scope: &Scope,
+    conn: &Conn,
+    output: Output,
+    mut source: Watch,
+) -> Result<(), ()> {
     let mut first = true;
     loop {
         let next = {
             let event = source.next().fuse();
             // The watch ends when the client disconnects. Further input is ignored.
-            let gone = async { while conn.recv().await.is_some() {} }.fuse();
-            pin_mut!(event, gone);
+            let disconnected = async { while conn.recv().await.is_some() {} }.fuse();
+            pin_mut!(event, disconnected);
             select_biased! {
                 e = event => e,
-                () = gone => return Err(()),
+                () = disconnected => return Err(()),
             }
         };
         let event = match next {

@@ -1,11 +1,11 @@
 //! Assigns cluster IPs and node ports from a pool to a Service's fields.
 
-use super::{Pool, Refusal, allocates_node_ports, list_text, needs_cluster_ip, set_strs, strs};
+use super::{AllocationError, Pool, allocates_node_ports, list_text, needs_cluster_ip, set_strs, strs};
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::object::Struct;
 use std::collections::BTreeSet;
 
-pub(super) async fn take_ips(pool: &mut impl Pool, s: &mut Struct) -> Result<(), ApiError> {
+pub(super) async fn allocate_ips(pool: &mut impl Pool, s: &mut Struct) -> Result<(), ApiError> {
     let mut ips = strs(s, "spec.clusterIPs");
     if !needs_cluster_ip(s) || ips.first().is_some_and(|ip| ip == "None") {
         return Ok(());
@@ -15,18 +15,18 @@ pub(super) async fn take_ips(pool: &mut impl Pool, s: &mut Struct) -> Result<(),
         if i >= ips.len() {
             ips.push(String::new());
         }
-        let wanted = ips[i].clone();
-        ips[i] = pool.take_ip(&wanted, &namespace, &name).await.map_err(|e| match e {
-            Refusal::Field(why) => {
-                let why = if wanted.is_empty() {
-                    format!("failed to allocate IP: {why}")
+        let requested = ips[i].clone();
+        ips[i] = pool.allocate_ip(&requested, &namespace, &name).await.map_err(|e| match e {
+            AllocationError::Field(detail) => {
+                let detail = if requested.is_empty() {
+                    format!("failed to allocate IP: {detail}")
                 } else {
-                    format!("failed to allocate IP {wanted}: {why}")
+                    format!("failed to allocate IP {requested}: {detail}")
                 };
-                let fault = StatusCause::invalid("spec.clusterIPs", &list_text(&ips), &why);
-                ApiError::invalid("", "Service", &name, &[fault])
+                let error = StatusCause::invalid("spec.clusterIPs", &list_text(&ips), &detail);
+                ApiError::invalid("", "Service", &name, &[error])
             }
-            Refusal::Other(e) => e,
+            AllocationError::Other(e) => e,
         })?;
     }
     if let Some(first) = ips.first().filter(|ip| !ip.is_empty()) {
@@ -36,17 +36,22 @@ pub(super) async fn take_ips(pool: &mut impl Pool, s: &mut Struct) -> Result<(),
     Ok(())
 }
 
-fn port_refused(name: &str, index: usize, port: i64, e: Refusal) -> ApiError {
+fn port_error(name: &str, index: usize, port: i64, e: AllocationError) -> ApiError {
     match e {
-        Refusal::Field(why) => {
+        AllocationError::Field(detail) => {
             let field = format!("spec.ports[{index}].nodePort");
-            ApiError::invalid("", "Service", name, &[StatusCause::invalid(&field, &port.to_string(), &why)])
+            ApiError::invalid(
+                "",
+                "Service",
+                name,
+                &[StatusCause::invalid(&field, &port.to_string(), &detail)],
+            )
         }
-        Refusal::Other(e) => e,
+        AllocationError::Other(e) => e,
     }
 }
 
-pub(super) async fn take_node_ports(pool: &mut impl Pool, s: &mut Struct) -> Result<(), ApiError> {
+pub(super) async fn allocate_node_ports(pool: &mut impl Pool, s: &mut Struct) -> Result<(), ApiError> {
     let name = s.name().to_owned();
     let any = allocates_node_ports(s);
     let mut ports: Vec<(i64, i64)> = s
@@ -61,15 +66,17 @@ pub(super) async fn take_node_ports(pool: &mut impl Pool, s: &mut Struct) -> Res
         }
         match given.iter().find(|(p, _)| *p == port).map(|(_, n)| *n) {
             None => {
-                let asked = ports.iter().find(|(p, n)| *p == port && *n != 0).map(|(_, n)| *n);
-                let got =
-                    pool.take_port(asked).await.map_err(|e| port_refused(&name, i, asked.unwrap_or(0), e))?;
+                let requested = ports.iter().find(|(p, n)| *p == port && *n != 0).map(|(_, n)| *n);
+                let got = pool
+                    .allocate_port(requested)
+                    .await
+                    .map_err(|e| port_error(&name, i, requested.unwrap_or(0), e))?;
                 ports[i].1 = got;
                 given.push((port, got));
             }
             Some(n) if node_port == 0 => ports[i].1 = n,
             Some(n) if node_port != n => {
-                pool.take_port(Some(node_port)).await.map_err(|e| port_refused(&name, i, node_port, e))?;
+                pool.allocate_port(Some(node_port)).await.map_err(|e| port_error(&name, i, node_port, e))?;
             }
             Some(_) => {}
         }
@@ -82,18 +89,18 @@ pub(super) async fn take_node_ports(pool: &mut impl Pool, s: &mut Struct) -> Res
     Ok(())
 }
 
-pub(super) async fn take_health_check_port(pool: &mut impl Pool, s: &mut Struct) -> Result<(), ApiError> {
-    let asked = s.int_at("spec.healthCheckNodePort").filter(|n| *n != 0);
-    match pool.take_port(asked).await {
+pub(super) async fn allocate_health_check_port(pool: &mut impl Pool, s: &mut Struct) -> Result<(), ApiError> {
+    let requested = s.int_at("spec.healthCheckNodePort").filter(|n| *n != 0);
+    match pool.allocate_port(requested).await {
         Ok(n) => {
             s.set_at("spec.healthCheckNodePort", n);
             Ok(())
         }
-        Err(Refusal::Field(why)) => Err(ApiError::internal(&match asked {
-            Some(n) => format!("failed to allocate requested HealthCheck NodePort {n}: {why}"),
-            None => format!("failed to allocate a HealthCheck NodePort 0: {why}"),
+        Err(AllocationError::Field(detail)) => Err(ApiError::internal(&match requested {
+            Some(n) => format!("failed to allocate requested HealthCheck NodePort {n}: {detail}"),
+            None => format!("failed to allocate a HealthCheck NodePort 0: {detail}"),
         })),
-        Err(Refusal::Other(e)) => Err(e),
+        Err(AllocationError::Other(e)) => Err(e),
     }
 }
 
@@ -108,17 +115,17 @@ pub(super) async fn update_node_ports(
         .structs_at("spec.ports")
         .map(|p| (p.str_at("protocol").to_owned(), p.int_at("nodePort").unwrap_or(0)))
         .collect();
-    let mut taken = BTreeSet::new();
+    let mut allocated = BTreeSet::new();
     for i in 0..ports.len() {
         let node_port = ports[i].1;
         if node_port == 0 {
             if any {
-                ports[i].1 = pool.take_port(None).await.map_err(|e| port_refused(&name, i, 0, e))?;
+                ports[i].1 = pool.allocate_port(None).await.map_err(|e| port_error(&name, i, 0, e))?;
             }
             continue;
         }
-        if !before.contains(&node_port) && taken.insert(node_port) {
-            pool.take_port(Some(node_port)).await.map_err(|e| port_refused(&name, i, node_port, e))?;
+        if !before.contains(&node_port) && allocated.insert(node_port) {
+            pool.allocate_port(Some(node_port)).await.map_err(|e| port_error(&name, i, node_port, e))?;
         }
         if ports[..i].contains(&ports[i]) {
             return Err(ApiError::raw(format!("duplicate nodePort: {{{} {node_port}}}", ports[i].0)));

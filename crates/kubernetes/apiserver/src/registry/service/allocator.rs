@@ -4,7 +4,7 @@
 //! As upstream, `/registry/ipaddresses/IP` is written first, then `/registry/ranges/servicenodeports`, then
 //! the Service.
 
-use super::{Pool, Refusal};
+use super::{AllocationError, Pool};
 use crate::options::Flags;
 use crate::registry::{FieldManager, Registries, StorageFactory, meta};
 use apimachinery::catalog::Gvk;
@@ -70,10 +70,10 @@ pub struct EtcdPool<'a> {
     allocator: &'a Allocator,
     ctx: Option<Ctx>,
     dry_run: bool,
-    taken_ips: Vec<String>,
-    taken_ports: Vec<i64>,
-    later_ips: Vec<String>,
-    later_ports: Vec<i64>,
+    allocated_ips: Vec<String>,
+    allocated_ports: Vec<i64>,
+    released_ips: Vec<String>,
+    released_ports: Vec<i64>,
 }
 
 impl EtcdPool<'_> {
@@ -82,8 +82,11 @@ impl EtcdPool<'_> {
         if self.dry_run {
             return;
         }
-        let (ips, ports) =
-            if commit { (&self.later_ips, &self.later_ports) } else { (&self.taken_ips, &self.taken_ports) };
+        let (ips, ports) = if commit {
+            (&self.released_ips, &self.released_ports)
+        } else {
+            (&self.allocated_ips, &self.allocated_ports)
+        };
         for ip in ips {
             self.allocator.release_ip(self.ctx, ip).await;
         }
@@ -97,9 +100,14 @@ impl EtcdPool<'_> {
 }
 
 impl Pool for EtcdPool<'_> {
-    async fn take_ip(&mut self, wanted: &str, namespace: &str, name: &str) -> Result<String, Refusal> {
+    async fn allocate_ip(
+        &mut self,
+        requested: &str,
+        namespace: &str,
+        name: &str,
+    ) -> Result<String, AllocationError> {
         let cidr = self.cidr();
-        if wanted.is_empty() {
+        if requested.is_empty() {
             if self.dry_run {
                 return Ok(cidr.address(0));
             }
@@ -110,60 +118,72 @@ impl Pool for EtcdPool<'_> {
             for k in 0..size {
                 let index = if k < upper { low + (start + k) % upper } else { k - upper };
                 let ip = cidr.address(index);
-                if self.allocator.store_ip(self.ctx, &ip, namespace, name).await.map_err(Refusal::Other)? {
-                    self.taken_ips.push(ip.clone());
+                if self
+                    .allocator
+                    .store_ip(self.ctx, &ip, namespace, name)
+                    .await
+                    .map_err(AllocationError::Other)?
+                {
+                    self.allocated_ips.push(ip.clone());
                     return Ok(ip);
                 }
             }
-            return Err(Refusal::Other(ApiError::internal(&format!(
+            return Err(AllocationError::Other(ApiError::internal(&format!(
                 "failed to allocate a serviceIP for Service {name:?}: range is full"
             ))));
         }
-        if !cidr.contains(wanted) {
-            return Err(Refusal::Field("the provided network does not match the current range".to_owned()));
+        if !cidr.contains(requested) {
+            return Err(AllocationError::Field(
+                "the provided network does not match the current range".to_owned(),
+            ));
         }
         let free = if self.dry_run {
             let found = self.allocator.registries.get("networking.k8s.io", "ipaddresses");
-            match found.as_ref().and_then(|r| Some((r, r.key("", wanted).ok()?))) {
+            match found.as_ref().and_then(|r| Some((r, r.key("", requested).ok()?))) {
                 Some((r, key)) => !matches!(r.storage.store.get(self.ctx, &key).await, Ok(Some(_))),
                 None => true,
             }
         } else {
-            self.allocator.store_ip(self.ctx, wanted, namespace, name).await.map_err(Refusal::Other)?
+            self.allocator
+                .store_ip(self.ctx, requested, namespace, name)
+                .await
+                .map_err(AllocationError::Other)?
         };
         if !free {
-            return Err(Refusal::Field("provided IP is already allocated".to_owned()));
+            return Err(AllocationError::Field("provided IP is already allocated".to_owned()));
         }
-        self.taken_ips.push(wanted.to_owned());
-        Ok(wanted.to_owned())
+        self.allocated_ips.push(requested.to_owned());
+        Ok(requested.to_owned())
     }
 
-    async fn take_port(&mut self, wanted: Option<i64>) -> Result<i64, Refusal> {
+    async fn allocate_port(&mut self, requested: Option<i64>) -> Result<i64, AllocationError> {
         let (first, last) = self.allocator.flags.service_node_port_range;
         let in_range = |n: i64| u16::try_from(n).ok().filter(|p| (first..=last).contains(p));
         if self.dry_run {
-            let port = match wanted {
+            let port = match requested {
                 Some(n) => n,
-                None => self.taken_ports.iter().copied().max().unwrap_or(32768) + 1,
+                None => self.allocated_ports.iter().copied().max().unwrap_or(32768) + 1,
             };
-            let used = self.allocator.change_ports(self.ctx, &[], &[]).await.map_err(Refusal::Other)?;
-            if self.taken_ports.contains(&port) || in_range(port).is_some_and(|p| used.contains(&p)) {
-                return Err(Refusal::Field("provided port is already allocated".to_owned()));
+            let used =
+                self.allocator.change_ports(self.ctx, &[], &[]).await.map_err(AllocationError::Other)?;
+            if self.allocated_ports.contains(&port) || in_range(port).is_some_and(|p| used.contains(&p)) {
+                return Err(AllocationError::Field("provided port is already allocated".to_owned()));
             }
-            self.taken_ports.push(port);
+            self.allocated_ports.push(port);
             return Ok(port);
         }
-        if let Some(n) = wanted {
+        if let Some(n) = requested {
             let Some(port) = in_range(n) else {
-                return Err(Refusal::Field(format!(
+                return Err(AllocationError::Field(format!(
                     "provided port is not in the valid range. The range of valid ports is {first}-{last}"
                 )));
             };
-            let used = self.allocator.change_ports(self.ctx, &[port], &[]).await.map_err(Refusal::Other)?;
+            let used =
+                self.allocator.change_ports(self.ctx, &[port], &[]).await.map_err(AllocationError::Other)?;
             if used.contains(&port) {
-                return Err(Refusal::Field("provided port is already allocated".to_owned()));
+                return Err(AllocationError::Field("provided port is already allocated".to_owned()));
             }
-            self.taken_ports.push(n);
+            self.allocated_ports.push(n);
             return Ok(n);
         }
         // Dynamic allocation uses the lower band last, leaving it for explicit requests.
@@ -178,21 +198,22 @@ impl Pool for EtcdPool<'_> {
             if used.contains(&port) {
                 continue;
             }
-            used = self.allocator.change_ports(self.ctx, &[port], &[]).await.map_err(Refusal::Other)?;
+            used =
+                self.allocator.change_ports(self.ctx, &[port], &[]).await.map_err(AllocationError::Other)?;
             if !used.contains(&port) {
-                self.taken_ports.push(i64::from(port));
+                self.allocated_ports.push(i64::from(port));
                 return Ok(i64::from(port));
             }
         }
-        Err(Refusal::Other(ApiError::internal("failed to allocate a nodePort: range is full")))
+        Err(AllocationError::Other(ApiError::internal("failed to allocate a nodePort: range is full")))
     }
 
     fn release_ip_later(&mut self, ip: &str) {
-        self.later_ips.push(ip.to_owned());
+        self.released_ips.push(ip.to_owned());
     }
 
     fn release_port_later(&mut self, port: i64) {
-        self.later_ports.push(port);
+        self.released_ports.push(port);
     }
 }
 
@@ -217,10 +238,10 @@ impl Allocator {
             allocator: self,
             ctx,
             dry_run,
-            taken_ips: Vec::new(),
-            taken_ports: Vec::new(),
-            later_ips: Vec::new(),
-            later_ports: Vec::new(),
+            allocated_ips: Vec::new(),
+            allocated_ports: Vec::new(),
+            released_ips: Vec::new(),
+            released_ports: Vec::new(),
         }
     }
 
@@ -264,26 +285,26 @@ impl Allocator {
         let Some(registry) = self.registries.get("networking.k8s.io", "ipaddresses") else { return };
         let Ok(key) = registry.key("", ip) else { return };
         let _ =
-            registry.storage.store.delete(ctx, &key, &Preconditions::default(), None, async |_| Ok(())).await; // it may be gone already
+            registry.storage.store.delete(ctx, &key, &Preconditions::default(), None, async |_| Ok(())).await; // it may already be deleted
     }
 
     /// Releases ports, with one write each.
     async fn release_ports(&self, ctx: Option<Ctx>, ports: &[i64]) {
         for p in ports.iter().filter_map(|p| u16::try_from(*p).ok()) {
-            let _ = self.change_ports(ctx, &[], &[p]).await; // the repair loop would find it
+            let _ = self.change_ports(ctx, &[], &[p]).await; // upstream leaves this to its repair loop
         }
     }
 
     /// Releases a deleted Service's addresses and ports, and deletes its Endpoints.
-    pub async fn release_service(&self, ctx: Option<Ctx>, gone: &Object) {
-        let Some(s) = gone.typed() else { return };
+    pub async fn release_service(&self, ctx: Option<Ctx>, deleted: &Object) {
+        let Some(s) = deleted.typed() else { return };
         if let Some(endpoints) = self.registries.get("", "endpoints")
-            && let Ok(key) = endpoints.key(gone.namespace(), gone.name())
+            && let Ok(key) = endpoints.key(deleted.namespace(), deleted.name())
         {
             let none = Preconditions::default();
             let _ = endpoints.storage.store.delete(ctx, &key, &none, None, async |_| Ok(())).await; // there may be none
         }
-        let (ips, ports) = super::held(s);
+        let (ips, ports) = super::allocations(s);
         for ip in &ips {
             self.release_ip(ctx, ip).await;
         }
@@ -299,7 +320,7 @@ impl Allocator {
     ) -> Result<Vec<u16>, ApiError> {
         let (first, last) = self.flags.service_node_port_range;
         let before = std::cell::RefCell::new(Vec::new());
-        let change = async |existing: Option<Rc<Object>>, _: u32| {
+        let try_update = async |existing: Option<Rc<Object>>, _: u32| {
             let mut s = match existing.as_deref() {
                 Some(Object::Typed(s)) => s.clone(),
                 _ => Struct::of_kind(&Gvk::new("", "v1", "RangeAllocation"))
@@ -318,9 +339,12 @@ impl Allocator {
             Ok(UpdatedObject { object: Object::Typed(s), ttl: 0 })
         };
         let options = UpdateOptions { ignore_not_found: true, ..UpdateOptions::default() };
-        self.node_ports.guaranteed_update(ctx, "/ranges/servicenodeports", options, change).await.map_err(
-            |e| e.interpret(Operation::Update, "", "servicenodeportallocations", "servicenodeports"),
-        )?;
+        self.node_ports
+            .guaranteed_update(ctx, "/ranges/servicenodeports", options, try_update)
+            .await
+            .map_err(|e| {
+                e.interpret(Operation::Update, "", "servicenodeportallocations", "servicenodeports")
+            })?;
         Ok(before.into_inner())
     }
 }

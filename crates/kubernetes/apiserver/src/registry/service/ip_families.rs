@@ -14,9 +14,9 @@ fn valid_ip(ip: &str) -> bool {
 
 /// Validates the interdependent IP fields before allocation.
 fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
-    let mut faults = Vec::new();
+    let mut errors = Vec::new();
     if !needs_cluster_ip(s) {
-        return faults;
+        return errors;
     }
     let ip = s.str_at("spec.clusterIP");
     let ips = strs(s, "spec.clusterIPs");
@@ -24,8 +24,8 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
     let field = "spec.clusterIPs";
     if !ip.is_empty() {
         match ips.first() {
-            None => faults.push(StatusCause::required(field, "")),
-            Some(first) if first != ip => faults.push(StatusCause::invalid(
+            None => errors.push(StatusCause::required(field, "")),
+            Some(first) if first != ip => errors.push(StatusCause::invalid(
                 field,
                 &list_text(&ips),
                 "first value must match `clusterIP`",
@@ -33,7 +33,7 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
             Some(_) => {}
         }
     } else if !ips.is_empty() {
-        faults.push(StatusCause::invalid(
+        errors.push(StatusCause::invalid(
             field,
             &list_text(&ips),
             "must be empty when `clusterIP` is not specified",
@@ -42,10 +42,10 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
     for (i, f) in families.iter().enumerate() {
         let path = format!("spec.ipFamilies[{i}]");
         if f != "IPv4" && f != "IPv6" {
-            faults.push(StatusCause::not_supported(&path, &quote(f), &["IPv4", "IPv6"]));
+            errors.push(StatusCause::not_supported(&path, &quote(f), &["IPv4", "IPv6"]));
         }
         if families[..i].contains(f) {
-            faults.push(StatusCause {
+            errors.push(StatusCause {
                 field: path,
                 reason: "FieldValueDuplicate".into(),
                 message: format!("Duplicate value: {}", quote(f)),
@@ -55,19 +55,19 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
     let policy = s.str_at("spec.ipFamilyPolicy");
     let policies = ["PreferDualStack", "RequireDualStack", "SingleStack"];
     if s.has("spec.ipFamilyPolicy") && !policies.contains(&policy) {
-        faults.push(StatusCause::not_supported("spec.ipFamilyPolicy", &quote(policy), &policies));
+        errors.push(StatusCause::not_supported("spec.ipFamilyPolicy", &quote(policy), &policies));
     }
     let mut bad = false;
     for (i, ip) in ips.iter().enumerate() {
         if i == 0 && ip == "None" {
             if ips.len() > 1 {
                 bad = true;
-                let why = "'None' must be the first and only value";
-                faults.push(StatusCause::invalid(field, &list_text(&ips), why));
+                let detail = "'None' must be the first and only value";
+                errors.push(StatusCause::invalid(field, &list_text(&ips), detail));
             }
         } else if !valid_ip(ip) {
             bad = true;
-            faults.push(StatusCause::invalid(
+            errors.push(StatusCause::invalid(
                 &format!("spec.clusterIPs[{i}]"),
                 &quote(ip),
                 "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)",
@@ -75,20 +75,20 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
         }
     }
     if ips.len() > 2 {
-        faults.push(StatusCause::invalid(field, &list_text(&ips), "may only hold up to 2 values"));
+        errors.push(StatusCause::invalid(field, &list_text(&ips), "may only hold up to 2 values"));
     }
     if bad {
-        return faults;
+        return errors;
     }
     let count = |f: &str| ips.iter().filter(|ip| family_of(ip) == f).count();
     if ips.len() > 1 && (count("IPv4") != 1 || count("IPv6") != 1) {
-        let why = "may specify no more than one IP for each IP family";
-        faults.push(StatusCause::invalid(field, &list_text(&ips), why));
+        let detail = "may specify no more than one IP for each IP family";
+        errors.push(StatusCause::invalid(field, &list_text(&ips), detail));
     }
     if ip != "None" {
         for (i, (ip, family)) in ips.iter().zip(&families).enumerate() {
             if family_of(ip) != family && ["IPv4", "IPv6"].contains(&family.as_str()) {
-                faults.push(StatusCause::invalid(
+                errors.push(StatusCause::invalid(
                     &format!("spec.clusterIPs[{i}]"),
                     &quote(ip),
                     &format!("expected an {family} value as indicated by `ipFamilies[{i}]`"),
@@ -96,7 +96,7 @@ fn check_ip_fields(s: &Struct) -> Vec<StatusCause> {
             }
         }
     }
-    faults
+    errors
 }
 
 /// Returns whether a PreferDualStack Service keeps its IP fields, so that its allocations stay as they are.
@@ -128,8 +128,8 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
     invalid(&name, check_ip_fields(s))?;
     let policy = s.str_at("spec.ipFamilyPolicy").to_owned();
     let single = policy == "SingleStack";
-    let policy_fault = |why: &str| StatusCause::invalid("spec.ipFamilyPolicy", &quote(&policy), why);
-    let mut faults = Vec::new();
+    let policy_error = |detail: &str| StatusCause::invalid("spec.ipFamilyPolicy", &quote(&policy), detail);
+    let mut errors = Vec::new();
     if let Some(old) = old {
         for (path, what) in
             [("spec.clusterIPs", "secondary cluster IP"), ("spec.ipFamilies", "secondary IP family")]
@@ -139,14 +139,14 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
                 now.truncate(1);
                 set_strs(s, path, now);
             } else if !single && !now.is_empty() && now.len() < before {
-                faults.push(policy_fault(&format!("must be 'SingleStack' to release the {what}")));
+                errors.push(policy_error(&format!("must be 'SingleStack' to release the {what}")));
             }
         }
     }
     if single {
         for (path, what) in [("spec.clusterIPs", "cluster IPs"), ("spec.ipFamilies", "IP families")] {
             if s.list_at(path).len() == 2 {
-                faults.push(policy_fault(&format!(
+                errors.push(policy_error(&format!(
                     "must be 'RequireDualStack' or 'PreferDualStack' when multiple {what} are specified"
                 )));
             }
@@ -162,7 +162,7 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
             if family_of(ip) == "IPv4" {
                 families.push("IPv4".to_owned());
             } else {
-                faults.push(StatusCause::invalid(
+                errors.push(StatusCause::invalid(
                     &format!("spec.clusterIPs[{i}]"),
                     &list_text(&ips),
                     "IPv6 is not configured on this cluster",
@@ -171,7 +171,7 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
         }
     }
     set_strs(s, "spec.ipFamilies", families.clone());
-    invalid(&name, std::mem::take(&mut faults))?;
+    invalid(&name, std::mem::take(&mut errors))?;
     if headless_without_selector(s) {
         if families.is_empty() {
             families.push("IPv4".to_owned());
@@ -184,16 +184,16 @@ pub(super) fn init_families(s: &mut Struct, old: Option<&Struct>) -> Result<(), 
         return Ok(());
     }
     if policy == "RequireDualStack" {
-        faults.push(policy_fault("this cluster is not configured for dual-stack services"));
+        errors.push(policy_error("this cluster is not configured for dual-stack services"));
     }
     for (i, f) in families.iter().enumerate().filter(|(_, f)| *f != "IPv4") {
-        faults.push(StatusCause::invalid(
+        errors.push(StatusCause::invalid(
             &format!("spec.ipFamilies[{i}]"),
             &quote(f),
             "not configured on this cluster",
         ));
     }
-    invalid(&name, faults)?;
+    invalid(&name, errors)?;
     if families.is_empty() {
         s.set_at("spec.ipFamilies", vec!["IPv4".to_owned()]);
     }

@@ -9,7 +9,7 @@ mod ip_families;
 pub(crate) use allocator::Allocator;
 pub use allocator::Cidr;
 
-use allocate::{take_health_check_port, take_ips, take_node_ports, update_node_ports};
+use allocate::{allocate_health_check_port, allocate_ips, allocate_node_ports, update_node_ports};
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::object::Struct;
 use gocompat::strconv::quote;
@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 
 /// A failed allocation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Refusal {
+pub enum AllocationError {
     /// The requested value is unavailable. The message becomes a field error.
     Field(String),
     /// The range is full, or storage failed.
@@ -28,14 +28,15 @@ pub enum Refusal {
 /// A source of cluster IPs and node ports for one request.
 pub trait Pool {
     /// Allocates `requested`, or any address if it is empty.
-    fn take_ip(
+    fn allocate_ip(
         &mut self,
-        wanted: &str,
+        requested: &str,
         namespace: &str,
         name: &str,
-    ) -> impl Future<Output = Result<String, Refusal>>;
+    ) -> impl Future<Output = Result<String, AllocationError>>;
     /// Allocates `requested`, or any node port if it is `None`.
-    fn take_port(&mut self, wanted: Option<i64>) -> impl Future<Output = Result<i64, Refusal>>;
+    fn allocate_port(&mut self, requested: Option<i64>)
+    -> impl Future<Output = Result<i64, AllocationError>>;
     /// Releases an address if the request succeeds.
     fn release_ip_later(&mut self, ip: &str);
     /// Releases a node port if the request succeeds.
@@ -192,8 +193,8 @@ fn keep_allocated(new: &mut Struct, old: &Struct) {
     }
 }
 
-fn invalid(name: &str, faults: Vec<StatusCause>) -> Result<(), ApiError> {
-    if faults.is_empty() { Ok(()) } else { Err(ApiError::invalid("", "Service", name, &faults)) }
+fn invalid(name: &str, errors: Vec<StatusCause>) -> Result<(), ApiError> {
+    if errors.is_empty() { Ok(()) } else { Err(ApiError::invalid("", "Service", name, &errors)) }
 }
 
 fn list_text(list: &[String]) -> String {
@@ -208,12 +209,12 @@ fn list_text(list: &[String]) -> String {
 pub async fn begin_create(pool: &mut impl Pool, s: &mut Struct) -> Result<(), ApiError> {
     normalize(s, None);
     init_families(s, None)?;
-    take_ips(pool, s).await?;
+    allocate_ips(pool, s).await?;
     if has_node_ports(s) {
-        take_node_ports(pool, s).await?;
+        allocate_node_ports(pool, s).await?;
     }
     if needs_health_check_port(s) {
-        take_health_check_port(pool, s).await?;
+        allocate_health_check_port(pool, s).await?;
     }
     Ok(())
 }
@@ -228,7 +229,7 @@ pub async fn begin_update(pool: &mut impl Pool, s: &mut Struct, old: &Struct) ->
     if !unchanged_preference(s, &old) {
         let headless = old.strs_at("spec.clusterIPs").next() == Some("None");
         if !needs_cluster_ip(&old) && needs_cluster_ip(s) {
-            take_ips(pool, s).await?;
+            allocate_ips(pool, s).await?;
         } else if !headless && needs_cluster_ip(&old) && !needs_cluster_ip(s) {
             old.strs_at("spec.clusterIPs").for_each(|ip| pool.release_ip_later(ip));
         }
@@ -241,7 +242,7 @@ pub async fn begin_update(pool: &mut impl Pool, s: &mut Struct, old: &Struct) ->
         update_node_ports(pool, s, &before).await?;
     }
     match (needs_health_check_port(&old), needs_health_check_port(s)) {
-        (false, true) => take_health_check_port(pool, s).await?,
+        (false, true) => allocate_health_check_port(pool, s).await?,
         (true, false) => pool.release_port_later(old.int_at("spec.healthCheckNodePort").unwrap_or(0)),
         _ => {}
     }
@@ -249,7 +250,7 @@ pub async fn begin_update(pool: &mut impl Pool, s: &mut Struct, old: &Struct) ->
 }
 
 /// Returns the Service's allocated addresses and ports.
-pub fn held(s: &Struct) -> (Vec<String>, Vec<i64>) {
+pub fn allocations(s: &Struct) -> (Vec<String>, Vec<i64>) {
     let mut s = s.clone();
     default_on_read(&mut s);
     let ips = if needs_cluster_ip(&s) { strs(&s, "spec.clusterIPs") } else { Vec::new() };
@@ -270,12 +271,17 @@ mod tests {
     struct Fixed(i64);
 
     impl Pool for Fixed {
-        async fn take_ip(&mut self, wanted: &str, _: &str, _: &str) -> Result<String, Refusal> {
-            Ok(if wanted.is_empty() { "10.96.7.7".to_owned() } else { wanted.to_owned() })
+        async fn allocate_ip(
+            &mut self,
+            requested: &str,
+            _: &str,
+            _: &str,
+        ) -> Result<String, AllocationError> {
+            Ok(if requested.is_empty() { "10.96.7.7".to_owned() } else { requested.to_owned() })
         }
-        async fn take_port(&mut self, wanted: Option<i64>) -> Result<i64, Refusal> {
+        async fn allocate_port(&mut self, requested: Option<i64>) -> Result<i64, AllocationError> {
             self.0 += 1;
-            Ok(wanted.unwrap_or(30006 + self.0))
+            Ok(requested.unwrap_or(30006 + self.0))
         }
         fn release_ip_later(&mut self, _: &str) {}
         fn release_port_later(&mut self, _: i64) {}
