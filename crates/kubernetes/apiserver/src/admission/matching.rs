@@ -1,6 +1,6 @@
 //! Matches requests against the rules and selectors of admission policies and webhooks.
 
-use super::{Attributes, Verb};
+use super::Attributes;
 use crate::lister::Lister;
 use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
@@ -65,11 +65,7 @@ impl<'a> AdmissionRequest<'a> {
         let has = |list: &str, value: &str| {
             rule.items_at(list).iter().filter_map(Json::as_str).any(|v| v == "*" || v == value)
         };
-        let verb = match self.a.verb {
-            Verb::Create => "CREATE",
-            Verb::Update => "UPDATE",
-            Verb::Delete => "DELETE",
-        };
+
         let (name, sub) = (self.a.resource.as_str(), self.a.subresource.as_str());
         let resource = |r: &str| match r.split_once('/') {
             None => sub.is_empty() && (r == "*" || r == name),
@@ -77,7 +73,7 @@ impl<'a> AdmissionRequest<'a> {
         };
         let names = rule.items_at("resourceNames");
         has("apiGroups", &self.a.group)
-            && has("operations", verb)
+            && has("operations", self.a.verb.name())
             && rule.items_at("resources").iter().filter_map(Json::as_str).any(resource)
             && (names.is_empty() || names.iter().any(|n| n.as_str() == Some(&self.a.name)))
             && match rule.str_at("scope") {
@@ -100,18 +96,14 @@ impl<'a> AdmissionRequest<'a> {
             ("uid", a.user.uid.as_str().into()),
             ("groups", Value::list(a.user.groups.iter().map(|g| g.as_str().into()))),
         ]);
-        let operation = match a.verb {
-            Verb::Create => "CREATE",
-            Verb::Update => "UPDATE",
-            Verb::Delete => "DELETE",
-        };
+
         Value::map([
             ("kind", map(kind)),
             ("resource", map(resource)),
             ("subResource", a.subresource.as_str().into()),
             ("name", a.name.as_str().into()),
             ("namespace", a.namespace.as_str().into()),
-            ("operation", operation.into()),
+            ("operation", a.verb.name().into()),
             ("userInfo", user),
             ("dryRun", Value::Bool(a.dry_run)),
         ])

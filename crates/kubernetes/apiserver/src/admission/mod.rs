@@ -29,6 +29,16 @@ pub enum Verb {
     Delete,
 }
 
+impl Verb {
+    fn name(self) -> &'static str {
+        match self {
+            Verb::Create => "CREATE",
+            Verb::Update => "UPDATE",
+            Verb::Delete => "DELETE",
+        }
+    }
+}
+
 /// The request under admission (`admission.Attributes`).
 #[derive(Clone, Debug)]
 pub struct Attributes {

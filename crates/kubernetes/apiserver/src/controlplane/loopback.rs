@@ -35,8 +35,8 @@ impl LoopbackClient {
         let a = attributes(registry, &obj, Verb::Create, "");
         FieldManager::new(registry, &gvk.api_version(), "").update(None, &mut obj, manager);
         self.hooks.admission.mutate(None, &a, &mut obj, None, 1).await?;
-        let creation = CreateParams { ctx: None, attributes: &a, dry_run: false, warn: &|_| {} };
-        registry.create(&self.hooks, &creation, obj).await
+        let params = CreateParams { ctx: None, attributes: &a, dry_run: false, warn: &|_| {} };
+        registry.create(&self.hooks, &params, obj).await
     }
 
     /// Replaces an object or its subresource, regardless of its resourceVersion.

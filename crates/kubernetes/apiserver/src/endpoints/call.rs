@@ -52,6 +52,13 @@ impl Call {
         apimachinery::managedfields::manager_name(field_manager, self.req.header("user-agent").unwrap_or(""))
     }
 
+    /// Removes duplicate owner references from a request body, with a warning.
+    pub fn dedup_owner_references(&self, obj: &mut Object) {
+        if crate::registry::dedup_owner_references(obj) {
+            self.warn(".metadata.ownerReferences contains duplicate entries; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests");
+        }
+    }
+
     /// Builds the admission attributes.
     pub fn attributes(&self, scope: &Scope, verb: Verb, name: &str, dry_run: bool) -> Attributes {
         Attributes {

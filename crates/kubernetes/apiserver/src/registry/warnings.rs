@@ -19,7 +19,8 @@ pub fn on_update(info: &ResourceInfo, new: &Struct, old: &Struct, subresource: &
 fn warnings(info: &ResourceInfo, s: &Struct, old: Option<&Struct>) -> Vec<String> {
     let mut out = Vec::new();
     // Check templates only if the spec changed.
-    let changed = old.is_none_or(|o| o.generation_of() != s.generation_of());
+    let generation = |s: &Struct| s.int_at("metadata.generation").unwrap_or(0);
+    let changed = old.is_none_or(|o| generation(o) != generation(s));
     match (info.group.as_str(), info.resource.as_str()) {
         ("", "pods") => {
             if old.is_none() {
@@ -97,16 +98,6 @@ fn pod_names(out: &mut Vec<String>, s: &Struct, old: Option<&Struct>) {
              recommended: [{}]",
             bad.join(" ")
         ));
-    }
-}
-
-trait Generation {
-    fn generation_of(&self) -> i64;
-}
-
-impl Generation for Struct {
-    fn generation_of(&self) -> i64 {
-        self.int_at("metadata.generation").unwrap_or(0)
     }
 }
 

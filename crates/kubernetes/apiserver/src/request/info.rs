@@ -10,7 +10,7 @@ pub struct RequestInfo {
     pub is_resource: bool,
     /// Path without the query.
     pub path: String,
-    /// `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, `deletecollection`; for other paths the lower-case method.
+    /// The API verb, such as `list` or `deletecollection`; for non-resource paths, the lower-case method.
     pub verb: String,
     /// `api` or `apis`.
     pub prefix: String,
@@ -23,8 +23,6 @@ pub struct RequestInfo {
     pub subresource: String,
     /// Empty for collections.
     pub name: String,
-    /// Path elements from the resource on.
-    pub parts: Vec<String>,
 }
 
 /// After `/namespaces/NAME`, these are subresources instead of namespaced resources.
@@ -79,7 +77,6 @@ impl RequestInfo {
                 parts = &parts[2..];
             }
         }
-        info.parts = parts.to_vec();
         info.resource = parts[0].clone();
         if let Some(name) = parts.get(1) {
             info.name = name.clone();

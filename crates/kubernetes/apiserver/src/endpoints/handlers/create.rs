@@ -21,9 +21,7 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         call.warn("not modelled here: mutating admission policies are stored, not applied");
     }
     match_namespace(&scope.registry.info, &call.info.namespace, &mut obj)?;
-    if dedup_owner_references(&mut obj) {
-        call.warn(".metadata.ownerReferences contains duplicate entries; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests");
-    }
+    call.dedup_owner_references(&mut obj);
     let name = obj.name().to_owned();
     if let Some(crd) = &scope.registry.crd
         && let Some(definition) = call.deps.registries.cached_crd(&crd.name)
@@ -44,7 +42,7 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         // Upstream's defaulting shares the template's label map, so the strategy's labels end up in both.
         obj.remove_at("metadata.labels");
     }
-    let creation = CreateParams {
+    let params = CreateParams {
         ctx: call.ctx,
         attributes: &attributes,
         dry_run: options.dry_run,
@@ -53,11 +51,11 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     if versioned && !options.dry_run {
         return Err(ApiError::raw("resourceVersion should not be set on objects to be created"));
     }
-    let created = match scope.registry.create(&call.deps.hooks, &creation, obj.clone()).await {
+    let created = match scope.registry.create(&call.deps.hooks, &params, obj.clone()).await {
         Err(e) if is_too_large(&e) => {
             // Retry without managedFields.
             obj.remove_at("metadata.managedFields");
-            scope.registry.create(&call.deps.hooks, &creation, obj).await.map_err(|_| e)?
+            scope.registry.create(&call.deps.hooks, &params, obj).await.map_err(|_| e)?
         }
         other => other?,
     };

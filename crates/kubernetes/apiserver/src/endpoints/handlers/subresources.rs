@@ -12,6 +12,8 @@ use apimachinery::object::Struct;
 use storage::Object;
 use wire::http::Response;
 
+const CREATED: &[u8] = br#"{"kind":"Status","apiVersion":"v1","metadata":{},"status":"Success","code":201}"#;
+
 /// Serves a subresource. Returns `None` for those that use the parent's handlers, such as `status`.
 pub async fn handle(call: &Call, scope: &Scope) -> Result<Option<Response>, ApiError> {
     let info = &call.info;
@@ -123,10 +125,7 @@ async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     };
     let mut new = Bind { call, binding: &binding };
     scope.registry.update(&call.deps.hooks, &params, &call.info.namespace, name, &mut new).await?;
-    let body =
-        b"{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Success\",\"code\":201}"
-            .to_vec();
-    response::status_body(call, output, 201, body).await
+    response::status_body(call, output, 201, CREATED.to_vec()).await
 }
 
 async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
@@ -168,8 +167,5 @@ async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     }
     let attributes = call.attributes(scope, Verb::Create, name, delete.dry_run);
     scope.registry.delete(&call.deps.hooks, call.ctx, &attributes, ns, name, &delete).await?;
-    let body =
-        b"{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Success\",\"code\":201}"
-            .to_vec();
-    response::status_body(call, output, 201, body).await
+    response::status_body(call, output, 201, CREATED.to_vec()).await
 }

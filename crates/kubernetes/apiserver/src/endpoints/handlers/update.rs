@@ -55,9 +55,7 @@ pub async fn update(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let mut body = decode::body(call, scope, &scope.gvk, options.field_validation).await?;
     check_name(&body, &call.info.name)?;
     match_namespace(&scope.registry.info, &call.info.namespace, &mut body)?;
-    if dedup_owner_references(&mut body) {
-        call.warn(".metadata.ownerReferences contains duplicate entries; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests");
-    }
+    call.dedup_owner_references(&mut body);
     let attributes = call.attributes(scope, Verb::Update, &call.info.name, options.dry_run);
     let uid = Some(body.uid().to_owned()).filter(|u| !u.is_empty());
     let params = UpdateParams {
