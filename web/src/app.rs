@@ -1,4 +1,4 @@
-//! The frame: who owns which state, how the engine's messages reach them, and which part lies where.
+//! The frame: who owns which state, how the engine's messages reach them, and which part is where.
 
 use std::cell::RefCell;
 
@@ -151,7 +151,7 @@ fn receive(session: &UseReducerDispatcher<Session>, own: bool, kind: &str, bytes
     }
 }
 
-/// Owns the hot field, outside of the frame: a pointer that moves concerns only the parts that draw fields.
+/// Owns the highlighted field, outside of the frame: a pointer that moves concerns only the parts that draw fields.
 #[component(App)]
 pub fn app() -> Html {
     let link = use_reducer_eq(Link::default);
@@ -260,7 +260,7 @@ fn frame(props: &Props) -> Html {
             }
         }
     });
-    // Windows follow what is shown; after the engine's memory was put back all are asked for again.
+    // Windows follow what is shown; after the engine's memory was put back all are requested again.
     {
         let asked = use_mut_ref(Vec::new);
         let wanted = if session.ready {
@@ -305,7 +305,7 @@ fn frame(props: &Props) -> Html {
             view.dispatch(ViewAction::Prefix(if *served { "/registry/" } else { "" }.into()));
         });
     }
-    // Breakpoints are the engine's; when its memory was put back it is told again.
+    // Breakpoints are the engine's; when its memory was put back they are sent again.
     {
         let list = view.breakpoints.clone();
         use_effect_with((session.restored, list), |(_, list)| {
@@ -400,13 +400,13 @@ fn frame(props: &Props) -> Html {
     {
         let view = view.dispatcher();
         use_effect_with(session.began, move |began| {
-            // The first one keeps what the address asked for.
+            // The first one keeps what the address requested.
             if *began > 1 {
                 view.dispatch(ViewAction::NewWorld);
             }
         });
     }
-    // What was shown of another subject must not stand while its own is on the way.
+    // What was shown of another subject must not be shown while its own is on the way.
     {
         let ui = ui.clone();
         let source = windows::source(&session, &view);
@@ -476,7 +476,7 @@ fn frame(props: &Props) -> Html {
     }
 }
 
-/// etcdctl connects to the first member unless it is told another one.
+/// etcdctl connects to the first member unless it is given another one.
 fn unreached(cluster: &Cluster) -> bool {
     let first = cluster.members.iter().find(|m| m.name == "m1");
     cluster.members.len() > 1 && first.is_some_and(|m| m.role == RaftRole::Stopped)
@@ -485,7 +485,7 @@ fn unreached(cluster: &Cluster) -> bool {
 fn view_kind(ui: &Ui, session: &Session, view: &View, (width, height): (i32, i32)) -> Html {
     let beside = layout::beside(view, width);
     let wide = if width < 720 { 8 } else { 16 };
-    // Beside rail, inspector and an open panel; as in 35-views.css the path stands above the stage where that is little.
+    // Beside rail, inspector and an open panel; as in 35-views.css the path is above the stage where that is little.
     let across = width - beside - if width < 720 { 0 } else { 44 };
     let narrow = across < 880;
     let room = across - 32 - if narrow { 0 } else { 424 };

@@ -173,17 +173,17 @@ pub fn reached() {
     post("reached", &[], 0.0);
 }
 
-/// Asks for that as a file, with everything entered; it comes as a message of kind `progress`.
+/// Requests that as a file, with everything entered; it comes as a message of kind `progress`.
 pub fn progress() {
     post("progress", &[], 0.0);
 }
 
-/// Takes over from such a file what is further than here; answered by `progressed` or `unread`.
+/// Takes over from such a file what is further than here; the reply is `progressed` or `unread`.
 pub fn progressed(bytes: &[u8]) {
     post("progressed", bytes, 0.0);
 }
 
-/// Asks for the lesson's result as a file, under the learner's name; it comes as a message of kind `result`.
+/// Requests the lesson's result as a file, under the learner's name; it comes as a message of kind `result`.
 pub fn result(name: &str) {
     post("result", name.as_bytes(), 0.0);
 }
@@ -193,13 +193,13 @@ pub fn undo(event: u64, inputs: u32) {
     post("back", &inputs.to_le_bytes(), event as f64);
 }
 
-/// Asks for a link to the world; it comes as a message of kind `link`, or `unlinked` if there can be none. For a lesson comes
+/// Requests a link to the world; it comes as a message of kind `link`, or `unlinked` if there can be none. For a lesson comes
 /// `lesson`, the message it began with.
 pub fn share() {
     post("share", &[], 0.0);
 }
 
-/// Asks for the world as a file; it comes as a message of kind `file`.
+/// Requests the world as a file; it comes as a message of kind `file`.
 pub fn export() {
     post("export", &[], 0.0);
 }

@@ -1,6 +1,6 @@
 //! Every sentence of the page, in the reader's language, from static/locales.
 //!
-//! `{name}` is replaced by a value; `{n|key|keys}` chooses by whether the value `n` is "1". Texts that the original
+//! `{name}` is replaced by a value; `{n|key|keys}` chooses by whether the value `n` is "1". Texts that the upstream
 //! programs print never come through here: they are shown as they are.
 
 use std::sync::LazyLock;

@@ -30,7 +30,7 @@ fn document() -> Option<web_sys::Document> {
     web_sys::window()?.document()
 }
 
-/// Does the focused element lie in one that matches?
+/// Is the focused element inside one that matches?
 fn within(e: &KeyboardEvent, selector: &str) -> bool {
     let Some(target) = e.target().and_then(|t| t.dyn_into::<Element>().ok()) else { return false };
     target.closest(selector).ok().flatten().is_some()
@@ -159,7 +159,7 @@ impl Keys {
         terminals::focus(terms[at.map_or(0, |at| (at + 1) % terms.len())]);
     }
 
-    /// Pins what the hot field is a part of, or its first part.
+    /// Pins what the highlighted field is a part of, or its first part.
     fn group(&self, into: bool) {
         let (Some(hot), Some(value)) =
             (&self.hot(), self.session.value.as_ref().or(self.session.text.as_ref()))
@@ -214,7 +214,7 @@ fn message(choice: &str) -> bool {
         || press(&format!(".heldmsg [data-do={choice}]"))
 }
 
-/// Scrolls an element into sight, if it is there and is not, with all that it lies in.
+/// Scrolls an element into sight, if it is there and is not, with all that it is in.
 pub fn reveal(selector: &str) {
     if let Some(element) = document().and_then(|d| d.query_selector(selector).ok().flatten()) {
         let options = web_sys::ScrollIntoViewOptions::new();

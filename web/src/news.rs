@@ -6,7 +6,7 @@ use trace::{ClusterEvent, ClusterEventKind};
 
 use crate::i18n::T;
 
-/// The latest of what changed between two windows; an election's end is told rather than what led to it.
+/// The latest of what changed between two windows; an election's end is reported rather than what led to it.
 pub fn since(before: &Cluster, now: &Cluster, time: u64) -> Option<ClusterEvent> {
     let event =
         |process: &str, kind| ClusterEvent { time, process: process.into(), kind, log_line: String::new() };

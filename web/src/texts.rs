@@ -10,7 +10,7 @@ use crate::ui::Ui;
 /// Keeps the editor in step with the world; `own`: what is typed is kept over a reload.
 #[hook]
 pub fn use_texts(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>, own: bool) {
-    // `kubectl edit` hands its text over; a file that was asked for is opened.
+    // `kubectl edit` hands its text over; a file that was requested is opened.
     {
         let (ui, session) = (ui.clone(), session.clone());
         let request = session.edit.clone().filter(|_| !session.looking_back());

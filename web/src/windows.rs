@@ -138,7 +138,7 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
     list
 }
 
-/// Tells the engine what has changed between two lists.
+/// Sends the engine what has changed between two lists.
 pub fn subscribe(old: &[(SubscriptionId, Query)], new: &[(SubscriptionId, Query)]) {
     for (id, _) in old {
         if !new.iter().any(|(other, _)| other == id) {

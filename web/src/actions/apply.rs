@@ -22,7 +22,7 @@ pub fn apply(ui: &Ui, doc: &Doc, paused: bool) {
     ask::run_in(terminals::free(ui), &command(doc), paused);
 }
 
-/// `runs`: time runs now. It goes on when nothing is asked for the object, as with a text that is no YAML.
+/// `runs`: time runs now. It goes on when nothing is requested the object, as with a text that is no YAML.
 pub fn apply_and_follow(ui: &Ui, doc: &Doc, runs: bool) {
     edit::write(ui, doc);
     let (term, line) = (terminals::free(ui), format!("{}\n", command(doc)));

@@ -7,10 +7,10 @@ use crate::host;
 
 /// The terminal that the command is typed into.
 const TERMINAL: u32 = 1;
-/// Virtual time a paused world runs for the answer: longer than a refused wait takes.
+/// Virtual time a paused world runs for the response: longer than a refused wait takes.
 const PATIENCE: u64 = 8_000_000_000;
 
-/// GETs a path; a paused world runs until it is answered.
+/// GETs a path; a paused world runs until the response arrives.
 pub fn raw(path: &str, paused: bool) {
     run(&format!("kubectl get --raw '{path}' | head -c 400; echo"), paused);
 }
@@ -25,7 +25,7 @@ pub fn run_in(term: TermId, command: &str, paused: bool) {
     terminals::run_line(term, command, paused.then_some(Run::UntilIdle { limit: PATIENCE }));
 }
 
-/// Ends the API server and starts it again: its watch caches are loaded anew.
+/// Ends the API server and starts it again: its watch caches are reloaded.
 pub fn restart_server(paused: bool) {
     let process = "kube-apiserver".to_string();
     host::input(Input::Fault(Fault::Crash { process: process.clone() }));

@@ -1,4 +1,4 @@
-//! The editor's text: checked while it is typed, saved as a file, or given to the command that asked for it.
+//! The editor's text: checked while it is typed, saved as a file, or given to the command that requested it.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -13,12 +13,12 @@ use crate::state::session::SessionAction;
 use crate::state::view::{Doc, View, ViewAction};
 use crate::ui::Ui;
 
-/// Asks for diagnostics.
+/// Requests diagnostics.
 pub fn check(request_id: u32, text: &str) {
     host::view(Ask::Check { request_id, text: text.to_string() });
 }
 
-/// Ctrl-S: writes the file, or answers `kubectl edit`.
+/// Ctrl-S: writes the file, or completes `kubectl edit`.
 pub fn save(ui: &Ui, doc: &Doc) {
     match doc.effect {
         Some((effect, _)) => {
@@ -35,7 +35,7 @@ pub fn write(ui: &Ui, doc: &Doc) {
     ui.view.dispatch(ViewAction::Written);
 }
 
-/// Answers `kubectl edit` and follows the write that it sends then, stage by stage.
+/// Completes `kubectl edit` and follows the write that it sends then, stage by stage.
 pub fn save_and_follow(ui: &Ui, doc: &Doc) {
     let Some((_, term)) = doc.effect else { return };
     follow(ui, term);
@@ -53,7 +53,7 @@ pub fn follow(ui: &Ui, term: u32) {
 /// What is kept of all texts together, bytes; browsers give a page about 5 MB for all it keeps.
 const KEPT: usize = 1 << 20;
 
-/// Keeps the editor's text for the next visit, and what was typed into others and not saved. What answers a command is not kept: the
+/// Keeps the editor's text for the next visit, and what was typed into others and not saved. Text edited for a command is not kept: the
 /// command ends with its world.
 pub fn keep(doc: &Doc, drafts: &BTreeMap<String, Rc<str>>) {
     if doc.effect.is_some() {

@@ -29,7 +29,7 @@ pub fn load(done: impl FnOnce(Vec<String>) + 'static) {
     });
 }
 
-/// Asks what each says of itself; the answers come numbered from 0.
+/// Asks what each says of itself; the responses come numbered from 0.
 pub fn ask(texts: &[String], lang: Lang) {
     for (request_id, text) in (0..).zip(texts) {
         host::view(Ask::Lesson { request_id, text: text.clone(), lang: language(lang) });

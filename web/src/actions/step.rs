@@ -25,7 +25,7 @@ pub fn speed(ui: &Ui, session: &Session, speed: u32) {
     }
 }
 
-/// Until the followed request enters a stage that lies ahead.
+/// Until the followed request enters a stage that is ahead.
 pub fn until(ui: &Ui, stage: Stage) {
     ui.view.dispatch(ViewAction::Span(None));
     host::run(Run::UntilStage { stage });

@@ -15,7 +15,7 @@ pub fn export() {
     host::export();
 }
 
-/// Asks for a file and goes on with its world.
+/// Requests a file and goes on with its world.
 pub fn import() {
     host::then(host::pick(), |value| {
         if !value.is_null() {

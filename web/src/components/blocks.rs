@@ -21,7 +21,7 @@ pub struct Props {
     /// Index of the readable bytes, and of the encrypted ones if there are any.
     pub plain: usize,
     pub sealed: Option<usize>,
-    /// Locale keys of what stands above them: the encrypted bytes, and the readable ones where no others are.
+    /// Locale keys of what is above them: the encrypted bytes, and the readable ones where no others are.
     pub heads: [&'static str; 2],
     /// Rows that may be in sight.
     pub rows: usize,

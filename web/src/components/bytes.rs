@@ -113,7 +113,7 @@ fn choose_one(props: &Props) -> Html {
     }
 }
 
-/// A stage of a request with what it gave. Where several have passed it: whose it was, or who was told there.
+/// A stage of a request with what it gave. Where several have passed it: whose it was, or which watcher was notified.
 fn stage(path: &Path, stop: &StageSpan) -> String {
     let others = || path.spans.iter().filter(|s| s.stage == stop.stage);
     let name = stop.stage.name();
@@ -218,7 +218,7 @@ fn stored(props: &Props) -> Html {
     }
 }
 
-/// The longest text that stands in the field itself, bytes: a browser lays all of it out at every key.
+/// The longest text that is in the field itself, bytes: a browser lays all of it out at every key.
 const WRITTEN: usize = 64 * 1024;
 
 #[derive(Properties, PartialEq)]
@@ -288,7 +288,7 @@ fn own_bytes(props: &OwnProps) -> Html {
     };
     let over = Callback::from(|e: DragEvent| e.prevent_default());
     let pick = Callback::from(move |_: MouseEvent| host::then(host::pick(), take.clone()));
-    // What is long or no text is not written into the field; its length stands beside it.
+    // What is long or no text is not written into the field; its length is beside it.
     let short = Some(&*props.own.data).filter(|d| d.len() <= WRITTEN);
     let text = short
         .and_then(|d| std::str::from_utf8(d).ok())
@@ -348,7 +348,7 @@ fn steps(props: &Props, value: &Value) -> Html {
     }
 }
 
-/// What the bytes are: those of a request lie on a disk only when it has been carried out.
+/// What the bytes are: those of a request are on disk only once it has been applied.
 fn heads(props: &Props) -> [&'static str; 2] {
     let passed = |stage| props.path.spans.iter().any(|s| s.passed && s.stage == stage);
     let kept = passed(Stage::Apply) && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
@@ -361,7 +361,7 @@ fn heads(props: &Props) -> [&'static str; 2] {
     }
 }
 
-/// With less room, px, ciphertext stands above its plaintext, eight bytes a row.
+/// With less room, px, ciphertext is above its plaintext, eight bytes a row.
 const NARROW: i32 = 480;
 
 fn layers(props: &Props, value: &Ptr<Value>) -> Html {

@@ -1,4 +1,4 @@
-//! The watch cache of a resource: its ring with the watchers' tracks, its store, and beside it how reads were answered.
+//! The watch cache of a resource: its ring with the watchers' tracks, its store, and beside it how reads were served.
 
 use protocol::Input;
 use protocol::query::Now;
@@ -20,7 +20,7 @@ use crate::ui::{Twin, Ui};
 pub struct Props {
     pub ui: Ui,
     pub cache: Option<Ptr<Cache>>,
-    /// The resource that is asked for.
+    /// The resource that is requested.
     pub name: String,
     /// The table instead of the drawing.
     /// Virtual time, ns.
@@ -85,7 +85,7 @@ pub fn cache_view(props: &Props) -> Html {
     }
 }
 
-/// From where a watch may start, and why the cache cannot answer if it cannot.
+/// From where a watch may start, and why the cache cannot serve it, if so.
 fn window_text(props: &Props, c: &Cache) -> String {
     let t = props.ui.t;
     if !c.ready {

@@ -30,7 +30,7 @@ pub struct Props {
     pub width: i32,
 }
 
-/// The role's shape; the word stands beside it.
+/// The role's shape; the word is beside it.
 fn role_mark(role: RaftRole) -> &'static str {
     match role {
         RaftRole::Follower => "○",

@@ -20,7 +20,7 @@ thread_local! {
     static OPEN: RefCell<Option<Editor>> = const { RefCell::new(None) };
 }
 
-/// Gives the engine's answer to the editor that asked.
+/// Gives the engine's response to the editor that asked.
 pub fn deliver(event: &Event) {
     if let Event::Suggestions { from, list, .. } = event {
         let words: Array =
@@ -195,7 +195,7 @@ fn marks(value: &Value, hot: &FieldHighlight) -> Array {
     rows
 }
 
-/// The bar under the editor: save, apply, or the answer that `kubectl edit` waits for.
+/// The bar under the editor: save, apply, or the response that `kubectl edit` waits for.
 #[derive(Properties, PartialEq)]
 pub struct BarProps {
     pub ui: Ui,

@@ -30,7 +30,7 @@ pub fn encryption(props: &Props) -> Html {
         let view = props.ui.view.clone();
         move |text: Option<&str>| view.dispatch(ViewAction::Seal(text.map(Rc::from)))
     };
-    // What is in force now is no draft any more; where there is none, one stands there to begin with.
+    // What is in force now is no draft any more; where there is none, one is there to begin with.
     {
         let set = set.clone();
         use_effect_with(props.seals.as_ref().map(|e| e.text.clone()), move |text| match text.as_deref() {

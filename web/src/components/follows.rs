@@ -5,7 +5,7 @@ use protocol::query::{Cluster, Link, Member, RaftRole};
 use crate::i18n::T;
 use crate::news::newest_leader;
 
-/// Members that can vote, and those of them that run; of one that stands still nobody hears.
+/// Members that can vote, and those of them that run; of one that is paused nobody hears.
 fn votes(c: &Cluster) -> (usize, usize) {
     let still = |m: &Member| c.processes.iter().any(|p| p.name == m.name && (p.paused || !p.alive));
     let all = c.members.iter().filter(|m| m.role != RaftRole::Learner);

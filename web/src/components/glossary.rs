@@ -1,4 +1,4 @@
-//! The glossary (static/glossary), and prose in which its terms can be looked up where they stand. It arrives after the first
+//! The glossary (static/glossary), and prose in which its terms can be looked up where they are. It arrives after the first
 //! screen; until then prose is plain.
 
 use std::rc::Rc;
@@ -48,7 +48,7 @@ pub fn use_glossary(lang: &'static str) -> Glossary {
     (*terms).clone()
 }
 
-/// Letters that make one word when they stand side by side.
+/// Letters that make one word when they are side by side.
 #[derive(PartialEq)]
 enum Script {
     Latin,
@@ -124,7 +124,7 @@ pub fn prose(props: &ProseProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    /// The term that was asked for.
+    /// The term that was requested.
     pub word: Option<String>,
 }
 

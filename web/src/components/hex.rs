@@ -24,7 +24,7 @@ fn shift(layer: &Layer, wide: usize) -> usize {
     }
 }
 
-/// Where the layer of a window lies: the component holds the window and looks into it, so that nothing is copied.
+/// Where the layer of a window is: the component holds the window and looks into it, so that nothing is copied.
 pub struct LayerRef<W: 'static> {
     pub window: Ptr<W>,
     pub fields: fn(&W) -> &[Field],
@@ -220,7 +220,7 @@ mod tests {
 
     #[test]
     fn a_row_is_one_cipher_block() {
-        // 23 bytes of prefix and 16 of IV stand before the first block.
+        // 23 bytes of prefix and 16 of IV are before the first block.
         let sealed = Layer { block: 16, block_start: 39, ..Layer::default() };
         assert_eq!(shift(&sealed, 16), 9);
         assert_eq!((39 + shift(&sealed, 16)) % 16, 0);

@@ -1,4 +1,4 @@
-//! Layers of a value on one scale of bytes: what lies in what, from the row on disk to the single field.
+//! Layers of a value on one scale of bytes: what is in what, from the row on disk to the single field.
 
 use protocol::query::{Form, Layer, Role, Value};
 use yew::prelude::*;
@@ -129,7 +129,7 @@ pub fn icicle(props: &Props) -> Html {
     let hot = use_highlight();
     let (total @ 1.., rows) = &*laid else { return Html::default() };
     let scale = f64::from(*width) / f64::from(*total);
-    // Below a pixel and a half nothing can be told apart, nor pointed at.
+    // Below a pixel and a half nothing can be distinguished, nor pointed at.
     let seen = |b: &&Block| f64::from(b.end - b.start) * scale >= 1.5;
     html! {
         <div class="icicle" aria-hidden="true">

@@ -26,7 +26,7 @@ pub struct Props {
     pub wide: usize,
     /// It is no closed drawer. In one only the editor lives on, with its history.
     pub seen: bool,
-    /// The world is there, and whether its time stands still.
+    /// The world is there, and whether its time is paused.
     pub ready: bool,
     pub paused: bool,
 }
@@ -294,7 +294,7 @@ pub fn neighbour(value: &Value, path: Option<&str>, by: i32) -> Option<String> {
 fn describe(props: &FooterProps, value: &Value, index: usize) -> String {
     let t = props.ui.t;
     let field = &value.fields[index];
-    // The parts of the envelope have no paths to be told apart by.
+    // The parts of the envelope have no paths to be distinguished by.
     if field.path.is_empty() {
         return t.s(origin_key(field.origin)).to_string();
     }

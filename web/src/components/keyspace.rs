@@ -1,4 +1,4 @@
-//! The keys in byte order with their revisions, and the life of the chosen one. Only the rows in sight are asked for.
+//! The keys in byte order with their revisions, and the life of the chosen one. Only the rows in sight are requested.
 
 use std::rc::Rc;
 
@@ -16,9 +16,9 @@ use crate::ui::{Ui, key_text};
 
 /// Height of a row, px.
 const ROW: i32 = 24;
-/// etcd's answer to who reads before the last compaction.
+/// etcd's error for a read before the last compaction.
 const COMPACTED: &str = "etcdserver: mvcc: required revision has been compacted";
-/// Rows asked for at once.
+/// Rows requested at once.
 pub const COUNT: u16 = 400;
 /// Rows are drawn in steps, so that most scrolling changes nothing.
 const STEP: u32 = 2;
@@ -136,7 +136,7 @@ fn key_grid(props: &GridProps) -> Html {
         let top = (element.scroll_top() / ROW).max(0) as u32;
         let step = top / STEP * STEP;
         in_sight.set(step);
-        // Those in sight begin in the second quarter of what is asked for: the next answer comes before they run out.
+        // Those in sight begin in the second quarter of what is requested: the next response comes before they run out.
         let quarter = u32::from(COUNT) / 4;
         view.dispatch(ViewAction::FirstKey((top / quarter).saturating_sub(1) * quarter));
     });
@@ -228,7 +228,7 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
     }
 }
 
-/// What a key or a group is called in the one that it lies in.
+/// What a key or a group is called in the one that it is in.
 fn last(key: &[u8]) -> &[u8] {
     let end = key.len().saturating_sub(1);
     let from = key[..end].iter().rposition(|b| *b == b'/').map_or(0, |i| i + 1);

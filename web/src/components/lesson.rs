@@ -18,7 +18,7 @@ use crate::ui::{Ui, icon, typed};
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    /// How many worlds have begun: the list is the answer of the one that runs.
+    /// How many worlds have begun: the list is the response of the one that runs.
     pub world: u32,
     pub lesson: Option<Ptr<Lesson>>,
     /// What the lessons say of themselves, in their order.
@@ -31,7 +31,7 @@ pub struct Props {
     pub free: bool,
 }
 
-/// A line of the engine: code and identifiers are English, terms open the glossary, what was filled in stands out.
+/// A line of the engine: code and identifiers are English, terms open the glossary, what was filled in is highlighted.
 pub fn line(ui: &Ui, glossary: &Glossary, line: &Line) -> Html {
     let run = |run: &Run| match run {
         Run::Text(text) => html! { { text } },
@@ -274,7 +274,7 @@ fn elsewhere(props: &Props, step: &Step, view_kind: ViewKind) -> Html {
     }
 }
 
-/// A question before the run. Which answer is right is told by the run: only when the step's goals are met.
+/// A question before the run. The run reveals the correct option: only when the step's goals are met.
 fn predict(t: T, said: &dyn Fn(&Line) -> Html, p: &Predict, step: u16, ran: bool) -> Html {
     let right = p.answer.is_some() && p.answer == p.right;
     html! {

@@ -40,7 +40,7 @@ fn last(line: &Line) -> f32 {
     line.values.iter().rev().copied().find(|v| v.is_finite()).unwrap_or(f32::NAN)
 }
 
-/// The outline of a line. It breaks where there was nothing to tell, unless single measurements are joined.
+/// The outline of a line. It breaks where there was no sample, unless single measurements are joined.
 fn outline(times: &[u64], values: &[f32], most: f32, join: bool) -> String {
     let (first, end) = (times.first().copied().unwrap_or(0), times.last().copied().unwrap_or(1));
     let span = (end - first).max(1) as f32;

@@ -128,7 +128,7 @@ fn news(s: &Session) -> Option<&ClusterEvent> {
     s.news.as_ref().filter(|h| h.time >= passed && s.ran.now.saturating_sub(h.time) < RECENT)
 }
 
-/// The answer was an error of the server's, but the members have carried the write out.
+/// The response was an error of the server's, but the members have applied the write.
 fn written(s: &Session) -> bool {
     let failed = s.now.ended.as_ref().is_some_and(|end| end.code >= 500);
     failed && s.path.spans.iter().any(|stop| stop.passed && stop.stage == Stage::Mvcc)

@@ -1,5 +1,5 @@
 //! The path: every stage in its row, what has been done, where the followed request is, what is next. Position means
-//! depth: down is a write, up the answer and the watch.
+//! depth: down is a write, up the response and the watch.
 
 use std::rc::Rc;
 
@@ -24,7 +24,7 @@ use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::ui::{Seg, Ui};
 
-/// What stands above and below the rows of the path, px: its head, and the folded requests and breakpoints.
+/// What is above and below the rows of the path, px: its head, and the folded requests and breakpoints.
 const HEADS: i32 = 86;
 
 #[derive(Properties, PartialEq)]
@@ -39,7 +39,7 @@ pub struct Props {
     pub chosen: Option<u64>,
     pub past: bool,
     pub wide: usize,
-    /// The path stands above the panel instead of beside it.
+    /// The path is above the panel instead of beside it.
     pub narrow: bool,
     /// Width and height that the stage panel has, px.
     pub room: (i32, i32),
@@ -117,7 +117,7 @@ pub fn pipeline(props: &Props) -> Html {
     }
 }
 
-/// How many done stages stand above the current one when the others are folded.
+/// How many done stages are above the current one when the others are folded.
 const NEAR: usize = 3;
 
 /// On a narrow screen the stages that are long done take one line: how many they are.
@@ -239,7 +239,7 @@ fn ahead(props: &Props, stage: Stage) -> Html {
     }
 }
 
-/// What can be done where the followed request stands: hold it while the world goes on, or stop the leader.
+/// What can be done where the followed request is: hold it while the world goes on, or stop the leader.
 fn acts(props: &Props, stage: &StageDetail) -> Html {
     let t = props.ui.t;
     let here = props.now.now.as_ref().is_some_and(|stop| stop.span == stage.span.span);

@@ -1,4 +1,4 @@
-//! How a list, get or watch was answered: by whom, from what, how fresh, why; and the same list, asked differently.
+//! How a list, get or watch was served: by whom, from what, how fresh, why; and the same list, requested differently.
 
 use protocol::query::cache::{Cache, Read, Rule};
 use trace::ReadSource;
@@ -30,7 +30,7 @@ fn why(rule: Rule) -> &'static str {
     }
 }
 
-/// From what the answer was made.
+/// From what the response was made.
 fn source(r: &Read) -> &'static str {
     match (r.source, r.rule) {
         (Some(ReadSource::Etcd), _) => "from.etcd",
@@ -46,7 +46,7 @@ pub fn reads(props: &Props) -> Html {
     let t = props.ui.t;
     let c = &props.cache;
     let chosen = use_state(|| None::<u64>);
-    // The questions stay the same while others write, so that their answers stay beside them.
+    // The questions stay the same while others write, so that their responses stay beside them.
     let exact = *use_memo((c.name.clone(), c.revision > 0), |_| c.revision.max(1));
     let read = chosen.and_then(|id| c.reads.iter().find(|r| r.trace == id)).or(c.reads.first());
     html! {
@@ -121,7 +121,7 @@ fn answer(props: &Props, r: &Read) -> Html {
     }
 }
 
-/// The questions that differ only in their resourceVersion (`exact` is a revision that was the newest): each is really asked, in
+/// The questions that differ only in their resourceVersion (`exact` is a revision that was the newest): each is really sent, in
 /// the first terminal.
 fn others(props: &Props, exact: u64) -> Html {
     let t = props.ui.t;
@@ -139,14 +139,14 @@ fn others(props: &Props, exact: u64) -> Html {
         ("999999".to_string(), "?resourceVersion=999999".to_string(), "rule.future"),
         (format!("watch {old}"), format!("?watch=1&resourceVersion={old}&timeoutSeconds=5"), "rule.old"),
     ];
-    // Before the cache was loaded anew or has dropped an event, nothing is too old.
+    // Before the cache was reloaded or has dropped an event, nothing is too old.
     let none_old = old == 0;
     html! {
         <div class="sec wide"><h3>{ t.s("reads.other") }</h3>
             <table class="tbl ask"><thead><tr><th lang="en">{ "resourceVersion" }</th><th>{ t.s("reads.rule") }</th><th class="r">{ t.s("reads.got") }</th><th><span class="vh">{ t.s("table.actions") }</span></th></tr></thead>
                 <tbody>{ for questions.into_iter().map(|(name, query, rule)| {
                     let target = format!("{}{query}", c.path);
-                    // The last answer to this very question, if it was asked.
+                    // The last response to this very question, if it was sent.
                     let got = c.reads.iter().find(|r| r.target == target);
                     let paused = props.paused;
                     let off = none_old && rule == "rule.old";

@@ -1,4 +1,4 @@
-//! The ring of a watch cache, drawn as one: the oldest event stands at nine o'clock and time runs clockwise. Each watcher
+//! The ring of a watch cache, drawn as one: the oldest event is at nine o'clock and time runs clockwise. Each watcher
 //! is a track outside it that ends where the watcher has read to.
 
 use protocol::query::cache::{Cache, CacheEvent, Change};
@@ -57,7 +57,7 @@ fn passed(c: &Cache, revision: u64) -> f64 {
     if seen == 0 { 0.0 } else { (hidden + seen) as f64 }
 }
 
-/// The drawing. `chosen` is an index into the events; `choose` is told of a click.
+/// The drawing. `chosen` is an index into the events; `choose` is notified of a click.
 pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) -> Html {
     let capacity = c.capacity.max(1);
     let part = |n: f64| n / f64::from(capacity);
@@ -73,7 +73,7 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
     html! {
         <svg class="ring" width={SIZE.to_string()} height={SIZE.to_string()} viewBox={format!("0 0 {SIZE} {SIZE}")} aria-hidden="true">
             if capacity > MOST {
-                // Several slots are one stretch: only what is filled can be told.
+                // Several slots are one stretch: only what is filled can be shown.
                 <path class="slot free" d={slot(end, 0.9995)} />
                 if c.count > 0 { <path class="slot modified" d={arc_band(end)} /> }
             } else {

@@ -1,4 +1,4 @@
-//! Before and after on one scale of bytes: what the parts are, and where the hot field lies in both.
+//! Before and after on one scale of bytes: what the parts are, and where the highlighted field is in both.
 
 use protocol::query::{Field, Layer, Part, Role};
 use yew::prelude::*;
@@ -13,7 +13,7 @@ fn span(layer: &Layer, start: u32, end: u32, longest: u32, width: f64) -> (f64, 
     (f64::from(start.min(total)) * scale, f64::from(end.min(total)) * scale)
 }
 
-/// The smallest stretch that holds the hot field, of some roles.
+/// The smallest stretch that holds the highlighted field, of some roles.
 fn stretch(layer: &Layer, fields: &[Field], hot: &FieldHighlight, roles: &[Role]) -> Option<(u32, u32)> {
     let mine = || {
         layer
@@ -63,7 +63,7 @@ pub fn ruler(
             ],
         )
     });
-    // The label stands where there is room: left of the field when that is far right.
+    // The label is where there is room: left of the field when that is far right.
     let x = a.map_or(0.0, |a| span(before, a.0, a.1, longest, width).0);
     let (anchor, at) = if x > width / 2.0 { ("end", x - 4.0) } else { ("start", x + 12.0) };
     html! {
@@ -98,7 +98,7 @@ fn bar(layer: &Layer, y: f64, longest: u32, width: f64, hot: Option<(u32, u32)>)
             <rect x="0.5" y={(y + 0.5).to_string()} width={(right - 1.0).max(1.0).to_string()} height="17" fill="var(--s1)" stroke="var(--line3)" />
             { for layer.parts.iter().map(|part: &Part| {
                 let (from, to) = span(layer, part.start, part.end, longest, width);
-                // A label that the hot field would cover is left out.
+                // A label that the highlighted field would cover is left out.
                 let covered = hot.is_some_and(|(a, b)| {
                     let (a, b) = span(layer, a, b, longest, width);
                     b > from && a < from + 8.0 + part.name.len() as f64 * 6.2

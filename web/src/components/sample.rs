@@ -1,4 +1,4 @@
-//! Core samples: how many bytes a stage gave, and who put them there. In a row a thin bar on one scale for the whole
+//! Size breakdowns: how many bytes a stage gave, and who put them there. In a row a thin bar on one scale for the whole
 //! path; in the panel the same as words and numbers.
 
 use protocol::query::{Origin, Path, StageSpan};
@@ -10,7 +10,7 @@ use crate::i18n::{T, num};
 /// Width of the longest bar, px.
 const WIDTH: u32 = 112;
 
-/// The bytes that the longest bar of a path stands for.
+/// The bytes that the longest bar of a path represents.
 pub fn scale(path: &Path) -> u32 {
     path.spans.iter().filter_map(|s| s.after).max().unwrap_or(0)
 }

@@ -9,7 +9,7 @@ use crate::state::link::use_highlight;
 /// How long the pointer rests on a field before other panes move, ms: on its way it passes many.
 const REST: u32 = 150;
 
-/// Calls `show` with a pane and the hot field's path, when that or `content` changes: at once for a pinned field, after a rest for
+/// Calls `show` with a pane and the highlighted field's path, when that or `content` changes: at once for a pinned field, after a rest for
 /// one that is pointed at. The pane in which a person points or moves the cursor stays as it is.
 #[hook]
 pub fn use_sight<T, F>(pane: &NodeRef, content: T, show: F)

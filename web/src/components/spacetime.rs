@@ -18,7 +18,7 @@ const LANE: f64 = 56.0;
 /// How far before its receiver's line a message ends that has not arrived, of the distance of two lines.
 const SHORT: f64 = 0.45;
 /// Its way to the right, of a column, when its receiver is the next member, and when it is a further one: flatter or steeper than what
-/// arrives, so that they do not lie on each other.
+/// arrives, so that they do not overlap.
 const FLAT: f64 = 1.6;
 const STEEP: f64 = 0.3;
 /// Width of a letter, px.
@@ -35,7 +35,7 @@ pub struct Props {
     pub messages: Ptr<Messages>,
     /// The event at which the last leader was elected.
     pub election: Option<u64>,
-    /// With heartbeats and their answers.
+    /// With heartbeats and their responses.
     pub heartbeats: bool,
     pub table: bool,
     pub width: f64,
@@ -147,7 +147,7 @@ fn short(from: (f64, f64), receiver: f64, step: f64) -> Line {
 /// Names along one side of a member's line: left and right edge of each, px, with what it says.
 type Names = Vec<(f64, f64, String)>;
 
-/// A name where the line begins, if there is room beside those that stand there already, none of which says the same of the same
+/// A name where the line begins, if there is room beside those that are there already, none of which says the same of the same
 /// moment. Gives its left edge.
 fn place(names: &mut Names, x: f64, text: &str, width: f64) -> Option<f64> {
     let wide = text.len() as f64 * LETTER;
@@ -181,9 +181,9 @@ fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>)
     let step = (props.width - LEFT - 16.0) / times.len().max(1) as f64;
     let x = |time: u64| LEFT + step * (times.partition_point(|t| *t < time) as f64 + 0.5);
     let high = TOP + LANE * names.len().saturating_sub(1) as f64 + 30.0;
-    // Times stand where there is room for them.
+    // Times are where there is room for them.
     let every = (64.0 / step.max(0.1)).ceil().max(1.0) as usize;
-    // Names stand above their member's line or below it, where the message does not go.
+    // Names are above their member's line or below it, where the message does not go.
     let mut taken = vec![Vec::new(); names.len() * 2 + 2];
     let mut labels = Vec::new();
     let lines: Vec<Html> = m.list.iter().map(|msg| {
@@ -289,7 +289,7 @@ mod tests {
             "one name for two messages of one moment"
         );
         assert_eq!(place(&mut names, 110.0, "PreVoteResp", 300.0), None);
-        // At the right edge a name stands left of its line.
+        // At the right edge a name is left of its line.
         assert_eq!(place(&mut names, 290.0, "0123456789", 300.0), Some(224.0));
     }
 }

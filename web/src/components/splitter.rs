@@ -12,7 +12,7 @@ pub struct Props {
     /// Between columns; else between rows.
     #[prop_or_default]
     pub upright: bool,
-    /// Where it stands, and the ends of its way.
+    /// Where it is, and the ends of its way.
     pub now: i32,
     pub min: i32,
     pub max: i32,

@@ -1,6 +1,6 @@
 //! The panel of one stage. One template: what it decided, in a sentence; what is special about its kind (a transaction, the
 //! members, the fields it changed); what it was given and what it gave. Where a stage was passed several times (attempts,
-//! members), each passing can be chosen.
+//! members), each span can be chosen.
 
 use protocol::query::{Cluster, Field, Form, Layer, Path, StageDetail, StageSpan};
 use yew::prelude::*;
@@ -117,7 +117,7 @@ pub fn stage_panel(props: &Props) -> Html {
     }
 }
 
-/// Which passing of this stage is shown: each attempt, each member, or each client that was told.
+/// Which span of this stage is shown: each attempt, each member, or each notified client.
 fn passings(props: &Props, shown: &StageSpan) -> Html {
     let t = props.ui.t;
     let all: Vec<&StageSpan> = props.path.spans.iter().filter(|s| s.stage == shown.stage).collect();

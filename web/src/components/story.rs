@@ -1,4 +1,4 @@
-//! What happened to the cluster while a request was under way, and that no answered write was lost. It stands beside the
+//! What happened to the cluster while a request was under way, and that no acknowledged write was lost. It is beside the
 //! request's own path, since it says why a command ended as it did.
 
 use protocol::query::Path;
@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::i18n::{T, duration, num};
 
-/// A happening in a sentence.
+/// Describes a cluster event.
 pub fn sentence(t: T, h: &ClusterEvent) -> String {
     let process = ("process", h.process.clone());
     let (key, value) = match &h.kind {

@@ -1,4 +1,4 @@
-//! The trace strip: spans over virtual time, a lane for the clients, one for the API server, a thin one a member. What lies
+//! The trace strip: spans over virtual time, a lane for the clients, one for the API server, a thin one a member. What is
 //! right of now is hatched: it has not run. A click goes to a span's stage.
 //!
 //! While no request is followed time moves on under the cursor: spans of one colour are one path then, since each element that moves
@@ -159,7 +159,7 @@ fn starts(strip: &Strip, members: &[&str]) -> Vec<(u32, u64)> {
     all
 }
 
-/// The event of the span that a moment lies in: the last that had begun.
+/// The event of the span that a moment is in: the last that had begun.
 fn under(strip: &Strip, time: u64) -> Option<u64> {
     strip.spans.iter().filter(|s| s.start <= time).max_by_key(|s| s.start).map(|s| s.event)
 }

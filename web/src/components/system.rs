@@ -1,5 +1,5 @@
-//! The whole machine in one picture: clients left, the API server in the middle, etcd right; a write goes right, answers and
-//! events come back left. Under each stage that a request has passed stands a core sample: its height is bytes, its
+//! The whole machine in one picture: clients left, the API server in the middle, etcd right; a write goes right, responses and
+//! events come back left. Under each stage that a request has passed is a size breakdown: its height is bytes, its
 //! layers are who put them there. A chosen stage opens below, in the room of the watch cache.
 
 use protocol::query::cache::Cache;
@@ -20,7 +20,7 @@ use crate::state::Ptr;
 use crate::state::view::{Pane, Panel, ViewAction, ViewKind};
 use crate::ui::{Twin, Ui, icon};
 
-/// Height of the longest core sample, px.
+/// Height of the longest size breakdown, px.
 const HIGH: f64 = 132.0;
 
 /// What the API server's stages belong to, with how many they are.
@@ -88,7 +88,7 @@ fn unvisited(props: &Props) -> &'static str {
     props.ui.t.s(if over(props) { "path.skipped" } else { "path.todo" })
 }
 
-/// What a stage gave on, bytes; of the transaction that is what was sent, not its answer.
+/// What a stage gave on, bytes; of the transaction that is what was sent, not its response.
 fn gave(stop: &StageSpan) -> Option<u32> {
     if stop.stage == Stage::ClientTxn { stop.before } else { stop.after }
 }
@@ -198,7 +198,7 @@ fn dot(props: &Props, stage: Stage, process: Option<&str>, stops: &[&StageSpan],
     }
 }
 
-/// The layers of a core sample; what this stage added is solid, what came in is a tint.
+/// The layers of a size breakdown; what this stage added is solid, what came in is a tint.
 fn core(before: Option<&StageSpan>, stop: &StageSpan, longest: u32) -> Html {
     let Some(after) = gave(stop).filter(|_| longest > 0) else { return Html::default() };
     let px = |n: u32| format!("height:{:.1}px", f64::from(n) * HIGH / f64::from(longest));

@@ -25,7 +25,7 @@ const KEPT: usize = 4000;
 /// What is done with a terminal, once.
 type Deed = Box<dyn FnOnce(&Term)>;
 
-/// A terminal and what came for it, each with the number of the answer it came in: when the world goes back, the screen
+/// A terminal and what came for it, each with the number of the response it came in: when the world goes back, the screen
 /// does too.
 #[derive(Default)]
 struct Slot {
@@ -40,7 +40,7 @@ struct Slot {
     ready: bool,
 }
 
-/// Gives an event of answer `seq` to its terminal.
+/// Gives an event of response `seq` to its terminal.
 pub fn deliver(seq: u64, event: &Event) {
     let id = match event {
         Event::Term { term, .. }
@@ -49,7 +49,7 @@ pub fn deliver(seq: u64, event: &Event) {
         | Event::Running { term, .. }
         | Event::Clear { term } => *term,
         Event::Completions { list, from, .. } => {
-            // Answers carry no terminal: the one that asked has the focus.
+            // Responses carry no terminal: the one that asked has the focus.
             let words: Array = list.iter().map(|s| JsValue::from_str(&s.text)).collect();
             let asked = ASKED.with(|a| *a.borrow());
             let term = TERMS.with(|terms| terms.borrow().get(&asked).and_then(|slot| slot.term.clone()));
@@ -165,7 +165,7 @@ pub fn retheme() {
     }
 }
 
-/// The world was put to where it was after answer `seq`: the screens show what they showed then. What waits for a prompt was not meant
+/// The world was put to where it was after response `seq`: the screens show what they showed then. What waits for a prompt was not meant
 /// for the past.
 pub fn restore(seq: u64, past: bool) {
     show_again(seq, past, false);
@@ -211,7 +211,7 @@ fn show_again(seq: u64, past: bool, keep: bool) {
     }
 }
 
-/// Another world was asked for: lines wait for it; or it will not come.
+/// Another world was requested: lines wait for it; or it will not come.
 pub fn hold(on: bool) {
     TERMS
         .with(|terms| terms.borrow().values().filter_map(|slot| slot.term.as_ref()).for_each(|t| t.hold(on)));

@@ -86,7 +86,7 @@ fn lines(layer: &Layer, fields: &[Field]) -> Vec<Ptr<Vec<Piece>>> {
     lines.into_iter().map(Ptr::new).collect()
 }
 
-/// Scrolls a pane to its first hot line; what the pane lies in stays where it is.
+/// Scrolls a pane to its first highlighted line; what the pane is in stays where it is.
 fn reveal(pane: &web_sys::Element) {
     let Some(element) = pane.query_selector(".yl.hot").ok().flatten() else { return };
     let (outer, inner) = (pane.get_bounding_client_rect(), element.get_bounding_client_rect());

@@ -50,7 +50,7 @@ pub fn top_bar(props: &Props) -> Html {
         Theme::Dark => t.s("theme.dark"),
     };
     let theme_label = t.f("theme.label", &[("name", theme_name.to_string())]);
-    // Until the first answer nothing is known of it.
+    // Until the first response nothing is known of it.
     let world = if props.members == 0 {
         String::new()
     } else {

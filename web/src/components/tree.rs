@@ -96,7 +96,7 @@ pub fn count(value: &Value) -> (u64, u64) {
     (yours as u64, (leaves().count() - yours) as u64)
 }
 
-/// What tells a row from the others of its value: the parts of an envelope have no path, only a name.
+/// Distinguishes a row from the others of its value: the parts of an envelope have no path, only a name.
 type Id = (String, String);
 
 fn id(field: &Field) -> Id {
@@ -104,7 +104,7 @@ fn id(field: &Field) -> Id {
     (field.path.clone(), name)
 }
 
-/// Where the fields that lie in a field end; they follow it.
+/// Where the fields that are in a field end; they follow it.
 fn end(fields: &[Field], i: usize) -> usize {
     let inside = fields[i + 1..].iter().take_while(|f| f.depth > fields[i].depth).count();
     i + 1 + inside

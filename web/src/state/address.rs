@@ -66,7 +66,7 @@ pub fn read(view: View) -> View {
 pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     let mut out = vec![("view", v.view_kind.key().trim_start_matches("view.").to_string())];
     let stored = matches!(v.view_kind, ViewKind::Keyspace | ViewKind::Bytes);
-    // A key that is no text cannot stand in an address.
+    // A key that is no text cannot appear in an address.
     if let Some(key) = v.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key) {
         out.push(("key", key_text(key)));
     }

@@ -124,7 +124,7 @@ impl Reducible for Link {
     }
 }
 
-/// The hot field and the looks of all; who asks is drawn again when either changes.
+/// The highlighted field and the looks of all; who asks is drawn again when either changes.
 #[hook]
 pub fn use_highlight() -> FieldHighlight {
     FieldHighlight {

@@ -12,7 +12,7 @@ use super::link::{Slots, deal};
 use crate::actions::lesson::Reached;
 use crate::news;
 
-/// The windows of the page. One number each: a view that shows another thing subscribes its window anew.
+/// The windows of the page. One number each: a view that shows another thing subscribes its window again.
 pub mod id {
     use protocol::SubscriptionId;
     pub const NOW: SubscriptionId = SubscriptionId(1);
@@ -43,11 +43,11 @@ pub struct TermState {
     pub id: TermId,
     /// The command that runs.
     pub busy: Option<String>,
-    /// The event at which it was entered: while the world stands there, it has not begun.
+    /// The event at which it was entered: while the simulation is at that event, it has not begun.
     pub since: u64,
 }
 
-/// Something a person must know, beside what they asked for. Texts of the originals or of the engine stand as they are.
+/// Something a person must know, beside what they requested. Texts of upstream or of the engine are shown unchanged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {
     /// Key of the sentence around it.
@@ -55,7 +55,7 @@ pub struct Notice {
     pub text: String,
 }
 
-/// What is said of this tab's own world stands until it is closed; anything else, until something else is said.
+/// What is said of this tab's own world is shown until it is closed; anything else, until something else is said.
 const STANDING: [&str; 3] = ["notice.elsewhere", "notice.unsaved", "notice.replaced"];
 
 /// `kubectl edit` and its like wait for a text.
@@ -72,15 +72,15 @@ pub struct Session {
     pub ready: bool,
     /// A world that was there before is being brought back.
     pub restoring: bool,
-    /// Another world was asked for and is not there yet.
+    /// Another world was requested and is not there yet.
     pub another: bool,
     /// Progress of the engine download.
     pub download_percent: u8,
     /// Why the engine download failed, until it is retried.
     pub download_error: Option<String>,
-    /// Another time was asked for and is not there yet.
+    /// Another time was requested and is not there yet.
     pub moving: bool,
-    /// The event that was asked for last, until the world is there: steps back count from it.
+    /// The event that was requested last, until the world is there: steps back count from it.
     pub towards: Option<u64>,
     pub ran: RunProgress,
     /// The event at which this world began: nothing before it can be gone back to.
@@ -96,11 +96,11 @@ pub struct Session {
     /// How many worlds have begun.
     pub began: u32,
     pub now: Ptr<query::Now>,
-    /// The request that is looked at, also when it ended long ago. The engine must be told again when its memory was put back.
+    /// The request that is looked at, also when it ended long ago. It is sent to the engine again when its memory was put back.
     pub followed: Option<TraceId>,
     /// It was chosen by hand: what the engine still says of another one is from before.
     pub chosen: bool,
-    /// The terminal whose write time stands still for; it goes on if there is none.
+    /// The terminal whose write time is paused for; it goes on if there is none.
     pub awaits: Option<TermId>,
     pub strip: Ptr<query::Strip>,
     pub requests: Ptr<Vec<query::Request>>,
@@ -128,7 +128,7 @@ pub struct Session {
     pub metrics: Option<Ptr<query::metrics::Metrics>>,
     pub files: Ptr<Vec<query::FileEntry>>,
     pub file: Option<Ptr<query::File>>,
-    /// The path that was asked for and has no file.
+    /// The path that was requested and has no file.
     pub no_file: Option<String>,
     /// Another tab keeps the world; this one keeps nothing.
     pub elsewhere: bool,
@@ -145,7 +145,7 @@ pub struct Session {
     pub link: Option<Option<String>>,
     /// The running lesson.
     pub lesson: Option<Ptr<lesson::Lesson>>,
-    /// What lessons say of themselves, by the number they were asked with.
+    /// What lessons say of themselves, by the number they were requested with.
     pub lessons: Ptr<Vec<(u32, Result<lesson::LessonSummary, String>)>>,
     /// How far lessons were played in this browser.
     pub reached: Ptr<Vec<Reached>>,
@@ -155,7 +155,7 @@ pub struct Session {
 }
 
 impl PartialEq for Session {
-    /// Every answer makes a new session: what shows it draws again, and only then.
+    /// Every response makes a new session: what shows it draws again, and only then.
     fn eq(&self, other: &Self) -> bool {
         core::ptr::eq(self, other)
     }
@@ -187,7 +187,7 @@ impl Session {
         matches!(self.ran.mode, Mode::RealTime { .. })
     }
 
-    /// A step is under way: what was asked for has not been reached.
+    /// A step is under way: what was requested has not been reached.
     pub fn stepping(&self) -> bool {
         self.ran.mode == Mode::Fast
     }
@@ -286,10 +286,10 @@ impl Session {
 }
 
 pub enum SessionAction {
-    /// An answer of the engine.
+    /// A response from the engine.
     Answer {
         ran: RunProgress,
-        /// The event at which it was said; on the way to `ran.event` when that is told again.
+        /// The event at which it was said; on the way to `ran.event` when that is reported again.
         at: u64,
         newest: u64,
         restored: bool,
@@ -301,7 +301,7 @@ pub enum SessionAction {
     },
     /// There is a world to bring back.
     Restoring,
-    /// Another world was asked for; this one is shown until it is there, or refused.
+    /// Another world was requested; this one is shown until it is there, or refused.
     Another,
     DownloadProgress(u8),
     DownloadFailed(String),
@@ -323,7 +323,7 @@ pub enum SessionAction {
     /// The engine follows none any more; the last one is still looked at.
     LetGo,
     Await(Option<TermId>),
-    /// The value shown so far is no longer the one asked for.
+    /// The value shown so far is no longer the one requested.
     ForgetValue,
     ForgetFile,
     Elsewhere,

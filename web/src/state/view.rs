@@ -118,7 +118,7 @@ pub struct Doc {
     pub text: Rc<str>,
     /// Raised when the text comes from elsewhere than the editor.
     pub version: u32,
-    /// Answers this effect of the engine, asked by a terminal's command, instead of being a file.
+    /// Completes this effect of the engine, requested by a terminal's command, instead of being a file.
     pub effect: Option<(u64, u32)>,
     /// Typed, and not saved.
     pub edited: bool,
@@ -172,7 +172,7 @@ pub struct View {
     pub drafts: BTreeMap<String, Rc<str>>,
     /// The own text and the own drafts, while a lesson has the editor.
     pub parked: Option<(Doc, BTreeMap<String, Rc<str>>)>,
-    /// The file that was open when a command asked for the editor.
+    /// The file that was open when a command requested the editor.
     pub aside: Option<Doc>,
     /// Texts that other commands wait for.
     pub asked: Vec<Doc>,
@@ -191,7 +191,7 @@ pub struct View {
     pub subject: Subject,
     pub carried: Carried,
     pub own: Rc<Own>,
-    /// The term of the glossary that was asked for.
+    /// The term of the glossary that was requested.
     pub word: Option<String>,
     /// Where time stops by itself.
     pub breakpoints: Vec<Breakpoint>,
@@ -259,7 +259,7 @@ pub enum ViewAction {
     TogglePanel(Panel),
     Pane(Pane),
     Drawer,
-    /// Shows the editor, whatever lies in its place; or gives the place back.
+    /// Shows the editor, whatever is in its place; or gives the place back.
     Lend(bool),
     Upper(Upper),
     Lower(Lower),
@@ -297,7 +297,7 @@ pub enum ViewAction {
     Unpark,
     /// A text from elsewhere; one that was typed under this path and not saved comes first.
     Open(String, Rc<str>, Option<(u64, u32)>),
-    /// An effect was answered: back to the file that was open before.
+    /// An effect was completed: back to the file that was open before.
     EffectDone,
     /// These terminals are at their prompts: none of their commands waits for a text.
     Idle(Vec<u32>),
@@ -338,7 +338,7 @@ impl View {
         }
     }
 
-    /// Opens the groups that the chosen key lies in.
+    /// Opens the groups that the chosen key is in.
     fn show_key(&mut self) {
         let (Some(open), Some(key)) = (&mut self.groups, &self.key) else { return };
         for (at, _) in key.iter().enumerate().skip(1).filter(|(_, b)| **b == b'/') {
@@ -382,7 +382,7 @@ impl Reducible for View {
                 }
                 let before = core::mem::replace(&mut v.view_kind, view_kind);
                 v.pane = Pane::Main;
-                // Beside the keys stands the chosen key's value, elsewhere the manifest.
+                // Beside the keys is the chosen key's value, elsewhere the manifest.
                 if view_kind == ViewKind::Keyspace && v.key.is_some() {
                     v.upper = Upper::Value;
                 } else if before == ViewKind::Keyspace {

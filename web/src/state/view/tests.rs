@@ -48,7 +48,7 @@ fn each_command_that_waits_keeps_its_text() {
     assert_eq!(second.doc.path, "/tmp/2");
     let back = act(second.clone(), ViewAction::Asked(1));
     assert_eq!((back.doc.path.as_str(), &*back.doc.text), ("/tmp/1", "a: 2"));
-    // It comes back by itself too, when the second has its answer, and is not asked for twice.
+    // It comes back by itself too, when the second has its response, and is not requested twice.
     let again = edit(act(second, ViewAction::EffectDone), 1);
     assert_eq!((again.doc.path.as_str(), &*again.doc.text), ("/tmp/1", "a: 2"));
     // A file can be looked at meanwhile; a command that was interrupted waits no more.
