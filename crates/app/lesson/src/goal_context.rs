@@ -250,7 +250,7 @@ impl Scope for GoalScope<'_> {
     }
 }
 
-fn stored(s: Option<&session::Stored>) -> Value {
+fn stored(s: Option<&session::StoredKey>) -> Value {
     let Some(s) = s else { return Value::Null };
     Value::map([
         ("key", String::from_utf8_lossy(&s.kv.key).as_ref().into()),

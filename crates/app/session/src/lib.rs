@@ -31,6 +31,6 @@ mod trace_eviction;
 
 pub use command_log::{CommandLog, CommandRecord};
 pub use otlp::traces_data;
-pub use probe::{Fact, Probe, RequestSummary, Role, Stored};
+pub use probe::{MemberState, Probe, RequestSummary, StoredKey};
 pub use script::run_script;
 pub use session::Session;

@@ -1,5 +1,5 @@
-//! What is the case in the world, for somebody who checks it: keys, objects, requests. Looking changes nothing, not even a
-//! metric.
+//! Reads keys, objects, members and requests for lesson goals. Reads have no side effects, not even on
+//! metrics.
 
 use crate::queries::watch_cache::qualified;
 use crate::request_trace::{full_target, info, outcome};
@@ -15,24 +15,21 @@ use std::rc::Rc;
 use trace::{Attribute, Client, ReadSource, Stage, find};
 use wire::mvccpb::KeyValue;
 
-/// Something that may not be there, or that cannot be told, with the reason.
-pub type Fact<T> = Result<Option<T>, String>;
-
 /// A stored key.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Stored {
-    /// As etcd's store holds it.
+pub struct StoredKey {
+    /// The key-value pair in the MVCC store.
     pub kv: Rc<KeyValue>,
-    /// What the value's bytes are: `protobuf`, `json` or `other`; of an encrypted value, `other`.
+    /// The encoding: `protobuf`, `json` or `other`. An encrypted value is `other`.
     pub form: &'static str,
-    /// Provider of an encrypted value: `aescbc`; else empty.
+    /// The encryption provider, such as `aescbc`; empty for plaintext.
     pub provider: String,
-    /// Name of the key it is encrypted with: `key1`; else empty.
+    /// The name of the encryption key; empty for plaintext.
     pub key_name: String,
 }
 
-impl Stored {
-    fn new(kv: Rc<KeyValue>) -> Stored {
+impl StoredKey {
+    fn new(kv: Rc<KeyValue>) -> StoredKey {
         let v = &kv.value;
         // k8s:enc:PROVIDER:v1:KEY:
         let mut words = v.strip_prefix(b"k8s:enc:").unwrap_or_default().splitn(4, |b| *b == b':');
@@ -45,7 +42,7 @@ impl Stored {
             v if v.starts_with(b"{") => "json",
             _ => "other",
         };
-        Stored { form, provider, key_name, kv }
+        StoredKey { form, provider, key_name, kv }
     }
 }
 
@@ -94,14 +91,15 @@ fn summarize(t: &TraceRecord) -> RequestSummary {
     }
 }
 
-/// A member of the cluster.
+/// The Raft state of an etcd member.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Role {
-    /// Of the member's process: `m1`.
+pub struct MemberState {
+    /// The process name, such as `m1`.
     pub name: String,
-    /// `leader`, `follower`, `candidate`, `pre-candidate` or `stopped`.
+    /// A stable identifier that lessons compare: `leader`, `follower`, `candidate`, `pre-candidate` or
+    /// `stopped`.
     pub role: &'static str,
-    /// Raft's term, as the member knows it; 0 while it is stopped.
+    /// The member's current term; 0 while it is stopped.
     pub term: u64,
     /// Index of the last entry applied.
     pub applied: u64,
@@ -113,8 +111,8 @@ pub struct Probe<'a> {
 }
 
 impl Probe<'_> {
-    /// The members of the cluster.
-    pub fn members(&self) -> Vec<Role> {
+    /// Returns the state of each etcd member.
+    pub fn members(&self) -> Vec<MemberState> {
         let cluster = self.world.etcd();
         let member = |i| {
             let process = cluster.process(i);
@@ -126,40 +124,40 @@ impl Probe<'_> {
                 StateRole::PreCandidate => "pre-candidate",
             });
             let (term, applied) = status.map_or((0, 0), |s| (s.term, s.applied));
-            Role { name: process.name().to_owned(), role, term, applied }
+            MemberState { name: process.name().to_owned(), role, term, applied }
         };
         (0..cluster.len()).map(member).collect()
     }
 
-    /// The store's revision, and the last compacted one (0: none), as the newest member has them.
+    /// Returns the current and the compacted revision (0 for none) of the most up-to-date member.
     pub fn revisions(&self) -> (i64, i64) {
         self.world.with_store(|s| (s.revision(), s.compact_revision().max(0))).unwrap_or_default()
     }
 
-    /// A key now, or as it was at a revision.
+    /// Reads a key at `revision`, or at the current revision.
     ///
     /// # Errors
-    /// etcd's own for a revision that is compacted or still to come.
-    pub fn key_at(&self, key: &str, revision: Option<i64>) -> Fact<Stored> {
-        let look = |s: &Store| {
+    /// Returns etcd's message for a compacted or future revision.
+    pub fn key_at(&self, key: &str, revision: Option<i64>) -> Result<Option<StoredKey>, String> {
+        let read = |s: &Store| {
             if revision.is_some_and(|r| r > s.revision()) {
                 return Err("etcdserver: mvcc: required revision is a future revision".to_owned());
             }
-            Ok(store::get(s, key.as_bytes(), revision)?.map(Stored::new))
+            Ok(store::get(s, key.as_bytes(), revision)?.map(StoredKey::new))
         };
-        self.world.with_store(look).unwrap_or_else(|| Err("no etcd member runs".to_owned()))
+        self.world.with_store(read).unwrap_or_else(|| Err("no etcd member runs".to_owned()))
     }
 
-    /// Whether a key is there or was, as far as the history goes back.
+    /// Reports whether the key exists in any uncompacted revision.
     pub fn had_key(&self, key: &str) -> bool {
         self.world.with_store(|s| s.key_index(key.as_bytes()).is_some()).unwrap_or_default()
     }
 
-    /// Whether an object that is stored has this field: the one at `key`, or with an empty `key` any.
+    /// Reports whether the object at `key` has `field`. An empty `key` matches any object.
     pub fn has_field(&self, key: &str, field: &str) -> bool {
         let read = |kv: &Rc<KeyValue>| {
-            let Some(plane) = self.world.apiserver() else { return false };
-            let opened = plane.with_server(|s| store::decrypt_with(s, &kv.key, &kv.value));
+            let Some(supervisor) = self.world.apiserver() else { return false };
+            let opened = supervisor.with_server(|s| store::decrypt_with(s, &kv.key, &kv.value));
             let json =
                 opened.and_then(Result::ok).and_then(|b| inspect::decode::object_json(&b).ok().flatten());
             json.is_some_and(|j| j.at(field).is_some())
@@ -168,7 +166,7 @@ impl Probe<'_> {
         found.iter().filter(|kv| key.is_empty() || kv.key == key.as_bytes()).any(read)
     }
 
-    /// Names of the keys that begin with `prefix`, in order.
+    /// Lists the keys that start with `prefix`, in order.
     pub fn key_names(&self, prefix: &str) -> Vec<String> {
         self.world
             .with_store(|s| store::list(s, prefix))
@@ -178,12 +176,11 @@ impl Probe<'_> {
             .collect()
     }
 
-    /// An object in the version that the server works with; `resource` as in `deployments.apps`. `managedFields` are left
-    /// out, as `kubectl get` does.
+    /// Reads an object without its `managedFields`. `resource` is qualified, as in `deployments.apps`.
     ///
     /// # Errors
-    /// Without an API server, for a resource it does not have, and for bytes that it could not read either.
-    pub fn object(&self, resource: &str, namespace: &str, name: &str) -> Fact<Json> {
+    /// Fails if the API server is down, the resource is unknown, or the value cannot be decrypted or decoded.
+    pub fn object(&self, resource: &str, namespace: &str, name: &str) -> Result<Option<Json>, String> {
         self.with_registry(resource, |r| {
             let key = r.key(namespace, name).map_err(|e| e.to_string())?;
             let stored = self.key_at(&r.storage.store.etcd_key(&key), None)?;
@@ -191,10 +188,10 @@ impl Probe<'_> {
         })
     }
 
-    /// All objects of a resource in a namespace, or in all (`""`), in the order of their keys.
+    /// Lists objects in key order. An empty `namespace` matches all namespaces.
     ///
     /// # Errors
-    /// As [`Probe::object`].
+    /// See [`Probe::object`].
     pub fn objects(&self, resource: &str, namespace: &str) -> Result<Vec<Json>, String> {
         self.with_registry(resource, |r| {
             let found = self
@@ -211,31 +208,31 @@ impl Probe<'_> {
         f: impl FnOnce(&apiserver::registry::Registry) -> Result<T, String>,
     ) -> Result<T, String> {
         let (name, group) = resource.split_once('.').unwrap_or((resource, ""));
-        let plane = self.world.apiserver().ok_or("this cluster has no API server")?;
-        let found = plane.with_server(|s| s.registry(group, name));
+        let supervisor = self.world.apiserver().ok_or("this cluster has no API server")?;
+        let found = supervisor.with_server(|s| s.registry(group, name));
         let registry = found.ok_or("kube-apiserver is not running")?;
         f(&*registry.ok_or_else(|| format!("the server doesn't have a resource type {resource:?}"))?)
     }
 
-    /// Whether the terminals have this file; `~/x` is in the home folder.
+    /// Reports whether a file exists. `~/` is the home directory.
     pub fn has_file(&self, path: &str) -> bool {
         self.world.files().read(&cluster::home_path(path)).is_ok()
     }
 
-    /// Looks at requests, oldest first: those after the trace `after`, and those in `open`. With `people`, only kubectl's
-    /// and curl's.
-    pub fn requests(&self, after: u64, open: &BTreeSet<u64>, people: bool) -> Vec<RequestSummary> {
+    /// Lists the requests newer than trace `after` and those in `open`, oldest first. `users_only` selects
+    /// kubectl and curl.
+    pub fn requests(&self, after: u64, open: &BTreeSet<u64>, users_only: bool) -> Vec<RequestSummary> {
         let mut out = Vec::new();
         self.world.sim().trace().for_each(|t| {
             let from_user = matches!(t.client, Client::Kubectl | Client::Terminal(_));
-            if (t.id.0 > after || open.contains(&t.id.0)) && (!people || from_user) {
+            if (t.id.0 > after || open.contains(&t.id.0)) && (!users_only || from_user) {
                 out.push(summarize(t));
             }
         });
         out
     }
 
-    /// Number of the newest trace.
+    /// Returns the ID of the most recent trace.
     pub fn newest_trace(&self) -> u64 {
         self.world.sim().trace().newest().0
     }
@@ -245,7 +242,7 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
-/// A stored value as the API server reads it.
+/// Decrypts and decodes a stored value as the API server does.
 fn object(r: &apiserver::registry::Registry, kv: &KeyValue) -> Result<Json, String> {
     let transformer = r.storage.store.transformer();
     let plain: Bytes = if transformer.is_chain() || kv.value.starts_with(inspect::ENCRYPTED_PREFIX) {

@@ -1,36 +1,36 @@
-//! Which keys were written at which revision: one axis for a whole prefix.
+//! The revision axis of a key prefix.
 
 use serde::{Deserialize, Serialize};
 
-/// The store's revisions, and where the keys below a prefix changed.
+/// The store's revision range and the changes to the keys under a prefix.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Axis {
     /// The store's first revision, where the axis begins.
     pub first: i64,
     /// The store's newest revision.
     pub last: i64,
-    /// Below this revision nothing can be read; 0: nothing was compacted.
+    /// The compacted revision; 0 if there was no compaction.
     pub compacted: i64,
-    /// Groups of keys that share the next word of their path, in byte order; at most [`ROWS`], those changed last.
+    /// The [`ROWS`] most recently changed groups, in key order. A group shares the next path segment.
     pub rows: Vec<AxisRow>,
-    /// Groups that were left out.
+    /// The number of omitted groups.
     pub more: u32,
 }
 
-/// Rows that are sent.
+/// The maximum number of rows.
 pub const ROWS: usize = 6;
-/// Columns into which revisions are sorted when they are more.
+/// The maximum number of columns. Longer histories put several revisions in a column.
 pub const COLUMNS: i64 = 480;
 
 /// The changes of one group of keys.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AxisRow {
-    /// The group's prefix, or the one key.
+    /// The group's prefix, or a single key.
     pub prefix: String,
-    /// Keys that are there now.
+    /// The number of live keys.
     pub keys: u32,
-    /// Revisions at which one of them was written; of those in one column the first.
+    /// Revisions of puts, at most one per column.
     pub puts: Vec<i64>,
-    /// Revisions at which one of them was deleted; of those in one column the first.
+    /// Revisions of deletes, at most one per column.
     pub deletes: Vec<i64>,
 }

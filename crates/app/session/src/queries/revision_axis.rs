@@ -1,4 +1,4 @@
-//! The revision axis: when the keys below a prefix were written, by the next word of their path.
+//! The revision axis: the revisions at which keys under a prefix changed, grouped by the next path segment.
 
 use mvcc::Store;
 use protocol::query::axis::{Axis, AxisRow, COLUMNS, ROWS};
@@ -13,7 +13,7 @@ struct Group {
     deletes: BTreeMap<i64, i64>,
 }
 
-/// The key up to the slash after `prefix`, or the whole key.
+/// Returns the key up to the first slash after `prefix` bytes, or the whole key.
 fn group_of(key: &[u8], prefix: usize) -> &[u8] {
     let rest = &key[prefix.min(key.len())..];
     let end = rest.iter().position(|b| *b == b'/').map_or(rest.len(), |i| i + 1);
@@ -23,7 +23,7 @@ fn group_of(key: &[u8], prefix: usize) -> &[u8] {
 pub(super) fn axis(s: &Store, prefix: &str) -> Axis {
     let range = crate::store::prefix_range(prefix);
     let last = s.revision();
-    let wide = (last / COLUMNS + 1).max(1);
+    let column_width = (last / COLUMNS + 1).max(1);
     let mut groups: BTreeMap<Vec<u8>, Group> = BTreeMap::new();
     for (key, index) in s.key_indexes(&range) {
         let group = groups.entry(group_of(key, prefix.len()).to_vec()).or_default();
@@ -32,7 +32,7 @@ pub(super) fn axis(s: &Store, prefix: &str) -> Axis {
             let Some(row) = s.row(*rev) else { continue };
             live = !row.tombstone;
             let marks = if row.tombstone { &mut group.deletes } else { &mut group.puts };
-            marks.entry(rev.main / wide).or_insert(rev.main);
+            marks.entry(rev.main / column_width).or_insert(rev.main);
             group.newest = group.newest.max(rev.main);
         }
         group.keys += u32::from(live);
@@ -56,7 +56,7 @@ mod tests {
     use super::group_of;
 
     #[test]
-    fn keys_group_by_the_next_word_of_their_path() {
+    fn keys_are_grouped_by_the_next_path_segment() {
         assert_eq!(group_of(b"/registry/pods/default/a", 10), b"/registry/pods/");
         assert_eq!(group_of(b"/registry/pods/default/a", 15), b"/registry/pods/default/");
         assert_eq!(group_of(b"/test/piyo", 6), b"/test/piyo");

@@ -173,9 +173,9 @@ fn stages_report_changes_and_origins() {
     let s = page.stage(Stage::Codec);
     let after = s.after.expect("bytes");
     assert_eq!((after.form, &after.data[..4]), (Form::Protobuf, b"k8s\0".as_slice()));
-    let total: u32 = s.stop.sample.iter().map(|(_, n)| n).sum();
+    let total: u32 = s.span.size_breakdown.iter().map(|(_, n)| n).sum();
     assert_eq!(total, after.total);
-    assert!(s.stop.sample.iter().any(|(o, n)| *o == Origin::Annotation && *n > 100));
+    assert!(s.span.size_breakdown.iter().any(|(o, n)| *o == Origin::Annotation && *n > 100));
 
     for (stage, side) in [(Stage::ClientTxn, 0), (Stage::Propose, 1), (Stage::Append, 1), (Stage::Mvcc, 1)] {
         let s = page.stage(stage);
@@ -213,13 +213,16 @@ fn reads_report_their_source_and_revision() {
     page.enter(1, "kubectl get configmaps");
     let c = cache(&mut page);
     let r = &c.reads[0];
-    assert_eq!((r.verb.as_str(), r.by.as_str(), r.rule), ("list", "watch cache", Rule::Latest));
+    assert_eq!(
+        (r.verb.as_str(), r.source, r.rule),
+        ("list", Some(trace::ReadSource::WatchCache), Rule::Latest)
+    );
     assert!(r.revision >= r.etcd && r.etcd.is_some(), "{r:?}");
     assert!(c.store.iter().any(|(key, _)| key == "/configmaps/default/color"), "{:?}", c.store);
 
     page.enter(1, "kubectl get configmap color");
     let r = cache(&mut page).reads.remove(0);
-    assert_eq!((r.verb.as_str(), r.by.as_str(), r.rule), ("get", "etcd", Rule::Quorum));
+    assert_eq!((r.verb.as_str(), r.source, r.rule), ("get", "etcd", Rule::Quorum));
 
     page.enter(1, "timeout 1 kubectl get configmaps -w; sleep 1");
     let gone = cache(&mut page).gone.remove(0);
