@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use protocol::query::{Form, Key, Keys, Path, Request, StageSpan, Step, Value};
+use protocol::query::{DecodeStage, Form, Key, Keys, Path, Request, StageSpan, Step, Value};
 use trace::Stage;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -313,15 +313,14 @@ fn own_bytes(props: &OwnProps) -> Html {
 fn steps(props: &Props, value: &Value) -> Html {
     let t = props.ui.t;
     let one = |s: &Step| {
-        let name = match s.stage.as_str() {
-            "input" => t.s("step.input"),
-            "row" => t.s("step.row"),
-            "transformer" => t.s("step.transformer"),
-            "codec" => t.s("step.codec"),
-            _ => t.s("step.decode"),
+        let (id, name) = match s.stage {
+            DecodeStage::Input => ("input", t.s("step.input")),
+            DecodeStage::Transformer => ("transformer", t.s("step.transformer")),
+            DecodeStage::Codec => ("codec", t.s("step.codec")),
+            DecodeStage::Decode => ("decode", t.s("step.decode")),
         };
         html! {
-            <li class={s.error.as_ref().map(|_| "bad")} data-step={s.stage.clone()}>
+            <li class={s.error.as_ref().map(|_| "bad")} data-step={id}>
                 <span class="lab">{ if s.error.is_some() { "✕ " } else { "✓ " } }{ name }</span>
                 <b class="mono" lang="en">{ &s.found }</b>
                 if let Some(why) = &s.error { <code lang="en">{ why }</code> } else { <span class="lab">{ t.f("bytes", &[("n", num(s.after))]) }</span> }
@@ -329,16 +328,13 @@ fn steps(props: &Props, value: &Value) -> Html {
         }
     };
     let failed = value.steps.iter().find(|s| s.error.is_some());
-    let hint = failed.and_then(|s| match s.stage.as_str() {
+    let hint = failed.and_then(|s| match s.stage {
         _ if s.missing > 0 => Some(t.f("hint.cut", &[("n", num(s.missing))])),
-        // What seal says of ciphertext that ends within a block.
-        "transformer" if s.error.as_ref().is_some_and(|e| e.contains("block size")) => {
-            Some(t.s("hint.blocks").into())
-        }
-        "transformer" => Some(t.s("hint.transformer").into()),
-        "codec" => Some(t.s("hint.codec").into()),
-        "input" => Some(t.s("hint.input").into()),
-        _ => None,
+        DecodeStage::Transformer if s.partial_block => Some(t.s("hint.blocks").into()),
+        DecodeStage::Transformer => Some(t.s("hint.transformer").into()),
+        DecodeStage::Codec => Some(t.s("hint.codec").into()),
+        DecodeStage::Input => Some(t.s("hint.input").into()),
+        DecodeStage::Decode => None,
     });
     html! {
         <>

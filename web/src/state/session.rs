@@ -264,6 +264,7 @@ impl Session {
             QueryResult::Metrics(metrics) => self.metrics = Some(Ptr::new(metrics)),
             QueryResult::Files(files) => self.files = Ptr::new(files),
             QueryResult::File(file) => (self.file, self.no_file) = (Some(Ptr::new(file)), None),
+            QueryResult::FileNotFound(path) => (self.file, self.no_file) = (None, Some(path)),
             QueryResult::Lesson(lesson) => self.lesson = Some(Ptr::new(*lesson)),
             QueryResult::NotFound { reason: why } => match id {
                 id::PATH => self.path = Ptr::default(),
@@ -274,10 +275,7 @@ impl Session {
                     self.value = None;
                     self.value_gone = Some(why);
                 }
-                id::FILE => {
-                    self.file = None;
-                    self.no_file = why.rsplit_once(": ").map(|(path, _)| path.to_string());
-                }
+
                 id::CACHE => self.cache = None,
                 _ => {}
             },

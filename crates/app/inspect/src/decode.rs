@@ -8,13 +8,13 @@ use apimachinery::codec;
 use apimachinery::json::Json;
 use bytes::Bytes;
 use encryption::{EncryptionConfiguration, Transformer, TransformerMap};
-use protocol::query::{Form, Layer, Step, Value};
+use protocol::query::{DecodeStage, Form, Layer, Step, Value};
 
-fn step(stage: &str, found: impl Into<String>, after: usize) -> Step {
-    Step { stage: stage.to_owned(), found: found.into(), after: after as u32, ..Step::default() }
+fn step(stage: DecodeStage, found: impl Into<String>, after: usize) -> Step {
+    Step { stage, found: found.into(), after: after as u32, ..Step::default() }
 }
 
-fn failed(stage: &str, found: impl Into<String>, error: impl Into<String>) -> Step {
+fn failed(stage: DecodeStage, found: impl Into<String>, error: impl Into<String>) -> Step {
     Step { error: Some(error.into()), ..step(stage, found, 0) }
 }
 
@@ -23,39 +23,51 @@ fn encryption_prefix(stored: &[u8]) -> String {
     if stored.starts_with(ENCRYPTED_PREFIX) { value_prefix(stored) } else { "identity".to_owned() }
 }
 
+/// Reports whether AES-CBC ciphertext ends within a block, ignoring a newline appended by etcdctl.
+fn has_partial_block(stored: &[u8]) -> bool {
+    let ciphertext =
+        stored.strip_prefix(b"k8s:enc:aescbc:v1:").and_then(|v| v.splitn(2, |b| *b == b':').nth(1));
+    ciphertext.is_some_and(|bytes| !matches!(bytes.chunks_exact(16).remainder(), b"" | b"\n"))
+}
+
 /// Returns the decoding steps for a stored value, given the result of decrypting it.
 pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<Step> {
     let mut out = Vec::new();
     let plain = match decrypted {
         Ok(plain) => plain,
         Err(error) => {
-            out.push(failed("transformer", encryption_prefix(stored), error));
+            let step = failed(DecodeStage::Transformer, encryption_prefix(stored), error);
+            out.push(Step { partial_block: has_partial_block(stored), ..step });
             return out;
         }
     };
-    out.push(step("transformer", encryption_prefix(stored), plain.len()));
+    out.push(step(DecodeStage::Transformer, encryption_prefix(stored), plain.len()));
     if plain.starts_with(PROTOBUF_PREFIX) {
         match codec::proto::decode(plain) {
             Ok((gvk, object)) => {
-                out.push(step("codec", "k8s\\0 runtime.Unknown", plain.len()));
+                out.push(step(DecodeStage::Codec, "k8s\\0 runtime.Unknown", plain.len()));
                 let text = codec::json::encode(&object).to_text();
-                out.push(step("decode", format!("{} {}", gvk.api_version(), gvk.kind), text.len()));
+                out.push(step(
+                    DecodeStage::Decode,
+                    format!("{} {}", gvk.api_version(), gvk.kind),
+                    text.len(),
+                ));
             }
-            Err(e) => out.push(failed("codec", "k8s\\0 runtime.Unknown", e.to_string())),
+            Err(e) => out.push(failed(DecodeStage::Codec, "k8s\\0 runtime.Unknown", e.to_string())),
         }
         return out;
     }
     match Json::parse(plain) {
         Ok(json) if json.as_obj().is_some() => {
-            out.push(step("codec", "JSON", plain.len()));
+            out.push(step(DecodeStage::Codec, "JSON", plain.len()));
             let kind = format!("{} {}", json.str_at("apiVersion"), json.str_at("kind"));
-            out.push(step("decode", kind, plain.len()));
+            out.push(step(DecodeStage::Decode, kind, plain.len()));
         }
         // Not written by Kubernetes.
         _ if core::str::from_utf8(plain).is_ok_and(|t| !t.contains('\0')) => {
-            out.push(step("codec", "text", plain.len()));
+            out.push(step(DecodeStage::Codec, "text", plain.len()));
         }
-        _ => out.push(failed("codec", "", "neither k8s\\0 nor JSON nor text")),
+        _ => out.push(failed(DecodeStage::Codec, "", "neither k8s\\0 nor JSON nor text")),
     }
     out
 }
@@ -95,13 +107,13 @@ pub fn decode_input(
     let pasted = match input_format::read(data, key) {
         Ok(p) => p,
         Err(error) => {
-            out.steps.push(failed("input", "", error));
+            out.steps.push(failed(DecodeStage::Input, "", error));
             return Some(out);
         }
     };
     let ParsedInput { form, position, key: found, mod_revision, value } = pasted;
     let form = position.map_or(form.to_owned(), |(at, all)| format!("{form}: kvs {at}/{all}"));
-    out.steps.push(step("input", form, value.len()));
+    out.steps.push(step(DecodeStage::Input, form, value.len()));
     let key = if key.is_empty() { found.unwrap_or_default() } else { key.as_bytes().to_vec() };
     out.title = String::from_utf8_lossy(&key).into_owned();
     out.revision = mod_revision;
@@ -112,7 +124,7 @@ pub fn decode_input(
         match read.and_then(|c| TransformerMap::build(&c)) {
             Ok(map) => Some(map),
             Err(e) => {
-                out.steps.push(failed("transformer", "EncryptionConfiguration", e.to_string()));
+                out.steps.push(failed(DecodeStage::Transformer, "EncryptionConfiguration", e.to_string()));
                 return Some(out);
             }
         }

@@ -14,7 +14,7 @@ mod value;
 pub use cluster::{Cluster, Entry, Link, Member, Process, RaftRole};
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{Held, Now, Outcome, Path, Request, StageDetail, StageSpan, Strip, StripSpan};
-pub use value::{Change, Field, Form, Layer, Mark, Origin, Part, Role, Step, Value};
+pub use value::{Change, DecodeStage, Field, Form, Layer, Mark, Origin, Part, Role, Step, Value};
 
 use serde::{Deserialize, Serialize};
 
@@ -130,6 +130,8 @@ pub enum QueryResult {
     NotFound {
         reason: String,
     },
+    /// The path of a [`Query::File`] that cannot be read.
+    FileNotFound(String),
 }
 
 /// A file or folder in the shell's file system.

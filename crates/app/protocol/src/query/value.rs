@@ -161,14 +161,30 @@ pub struct Value {
 /// What one stage of decoding found.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
-    /// `input`, `row`, `transformer`, `codec`, `decode`
-    pub stage: String,
+    /// The stage of the decoder.
+    pub stage: DecodeStage,
     /// `hexdump -C`, `k8s:enc:aescbc:v1:key1:`, `v1 Pod`, …
     pub found: String,
     /// Length of what it gave, bytes.
     pub after: u32,
     /// How many bytes the object goes on for after the end of what is there.
     pub missing: u32,
+    /// Whether AES-CBC ciphertext ends in the middle of a block.
+    pub partial_block: bool,
     /// Why it failed, in the original's words.
     pub error: Option<String>,
+}
+
+/// A stage of the value decoder.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DecodeStage {
+    /// Extracts the bytes from hex, base64 or a command's output.
+    #[default]
+    Input,
+    /// Decrypts the value.
+    Transformer,
+    /// Detects the encoding.
+    Codec,
+    /// Decodes the object.
+    Decode,
 }

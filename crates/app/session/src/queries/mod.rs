@@ -139,7 +139,7 @@ impl QueryContext<'_> {
             Query::Files { dir } => QueryResult::Files(files::list(world.files(), &home_path(dir))),
             Query::File { path } => match world.files().read(&home_path(path)) {
                 Ok(data) => QueryResult::File(File { path: path.clone(), data: data.to_vec() }),
-                Err(e) => QueryResult::NotFound { reason: format!("{path}: {e}") },
+                Err(_) => QueryResult::FileNotFound(path.clone()),
             },
             Query::Lesson { .. } => not_found(),
         }

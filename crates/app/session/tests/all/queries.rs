@@ -222,7 +222,7 @@ fn reads_report_their_source_and_revision() {
 
     page.enter(1, "kubectl get configmap color");
     let r = cache(&mut page).reads.remove(0);
-    assert_eq!((r.verb.as_str(), r.source, r.rule), ("get", "etcd", Rule::Quorum));
+    assert_eq!((r.verb.as_str(), r.source, r.rule), ("get", Some(trace::ReadSource::Etcd), Rule::Quorum));
 
     page.enter(1, "timeout 1 kubectl get configmaps -w; sleep 1");
     let gone = cache(&mut page).gone.remove(0);
@@ -266,7 +266,7 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     assert_eq!(found(&own("")), all);
     let v = own(&AESCBC.replace("key1", "key2"));
     assert_eq!(v.error.as_deref(), Some("no matching key was found for the provided AES transformer"));
-    assert_eq!(v.steps.last().map(|s| s.stage.as_str()), Some("transformer"));
+    assert_eq!(v.steps.last().map(|s| s.stage), Some(protocol::query::DecodeStage::Transformer));
     // A truncated dump is decoded partially.
     let head = own("").layers[1].data[..100].to_vec();
     page.session.handle(Command::View(View::SetDecoderInput { data: head.clone() }));
