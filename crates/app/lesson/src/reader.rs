@@ -199,7 +199,7 @@ impl<'a> Node<'a> {
             }
             Err(why) => {
                 if !source.is_empty() {
-                    self.report(why);
+                    self.report(why.to_string());
                 }
                 None
             }

@@ -14,7 +14,7 @@ pub mod expected;
 mod fork;
 mod hexdump;
 mod kinds;
-mod mask;
+pub mod mask;
 pub mod replay;
 pub mod scorecard;
 mod script;
