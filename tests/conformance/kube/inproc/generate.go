@@ -21,7 +21,7 @@ type testCase struct {
 	Changes []string `json:"changes"` // mutations applied to the base
 	Old     string   `json:"old,omitempty"`
 	Input   string   `json:"input"`
-	Outcome answer   `json:"outcome"`
+	Outcome response `json:"outcome"`
 }
 
 type base struct {
@@ -117,7 +117,7 @@ func generate(kinds map[schema.GroupKind]strategy, seed uint64, n int, basesFile
 		return err
 	}
 	r := rand.New(rand.NewPCG(seed, 36))
-	unsteady, refused := 0, 0
+	skipped, rejected := 0, 0
 	for i := 0; i < n; {
 		b := bases[r.IntN(len(bases))]
 		if strings.HasPrefix(b.name, "testdata") && r.IntN(4) > 0 {
@@ -149,20 +149,20 @@ func generate(kinds map[schema.GroupKind]strategy, seed uint64, n int, basesFile
 		if err != nil {
 			return err
 		}
-		steady := true
+		deterministic := true
 		for range 4 {
 			again, err := marshal(handle(&req))
 			if err != nil {
 				return err
 			}
-			steady = steady && string(again) == string(first)
+			deterministic = deterministic && string(again) == string(first)
 		}
-		if !steady || strings.Contains(string(first), "0xc0") {
-			unsteady++
+		if !deterministic || strings.Contains(string(first), "0xc0") {
+			skipped++
 			continue
 		}
 		if c.Outcome.Status != nil {
-			refused++
+			rejected++
 		}
 		line, err := marshal(c)
 		if err != nil {
@@ -173,6 +173,6 @@ func generate(kinds map[schema.GroupKind]strategy, seed uint64, n int, basesFile
 		}
 		i++
 	}
-	fmt.Fprintf(os.Stderr, "%d cases, %d of them rejected; %d skipped as nondeterministic\n", n, refused, unsteady)
+	fmt.Fprintf(os.Stderr, "%d cases, %d of them rejected; %d skipped as nondeterministic\n", n, rejected, skipped)
 	return z.Close()
 }

@@ -48,7 +48,7 @@ func run(args []string) error {
 		line, err := in.ReadBytes('\n')
 		if len(line) > 1 {
 			var req request
-			var resp answer
+			var resp response
 			if e := json.Unmarshal(line, &req); e != nil {
 				resp.Error = "request: " + e.Error()
 			} else {

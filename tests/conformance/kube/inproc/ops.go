@@ -57,7 +57,7 @@ type request struct {
 	NoOverwrite bool `json:"noOverwrite"` // for threeway: fail on conflicting changes
 }
 
-type answer struct {
+type response struct {
 	Object   json.RawMessage `json:"object_json,omitempty"`
 	Proto    []byte          `json:"proto_b64,omitempty"`
 	Warnings []string        `json:"warnings,omitempty"`
@@ -115,10 +115,10 @@ func (r *request) gvk() schema.GroupVersionKind {
 	return schema.GroupVersionKind{Group: r.Group, Version: r.Version, Kind: r.Kind}
 }
 
-func handle(r *request) (a answer) {
+func handle(r *request) (a response) {
 	defer func() {
 		if p := recover(); p != nil {
-			a = answer{Error: fmt.Sprint("panic: ", p)}
+			a = response{Error: fmt.Sprint("panic: ", p)}
 		}
 	}()
 	switch r.Op {
@@ -136,7 +136,7 @@ func handle(r *request) (a answer) {
 		return textOf(string(b), err)
 	}
 	if !legacyscheme.Scheme.Recognizes(r.gvk()) {
-		return answer{Error: "no kind " + r.gvk().String()}
+		return response{Error: "no kind " + r.gvk().String()}
 	}
 	var w warnings
 	ctx := warning.WithWarningRecorder(context.Background(), &w)
@@ -154,7 +154,7 @@ func handle(r *request) (a answer) {
 		case "table":
 			return table(obj)
 		default:
-			return answer{Error: "no operation " + r.Op}
+			return response{Error: "no operation " + r.Op}
 		}
 	}
 	a.Warnings = w
@@ -165,11 +165,11 @@ func handle(r *request) (a answer) {
 	return encode(r, obj, a)
 }
 
-func textOf(s string, err error) answer {
+func textOf(s string, err error) response {
 	if err != nil {
-		return answer{Error: err.Error()}
+		return response{Error: err.Error()}
 	}
-	return answer{Text: s}
+	return response{Text: s}
 }
 
 func marshal(v any) ([]byte, error) {
@@ -326,16 +326,16 @@ func update(ctx context.Context, r *request, obj, old runtime.Object) error {
 	return rest.BeforeUpdate(s, ctx, obj, old)
 }
 
-func encode(r *request, obj runtime.Object, a answer) answer {
+func encode(r *request, obj runtime.Object, a response) response {
 	gv := r.gvk().GroupVersion()
 	var b bytes.Buffer
 	if err := legacyscheme.Codecs.EncoderForVersion(serializer("application/json", false), gv).Encode(obj, &b); err != nil {
-		return answer{Error: err.Error()}
+		return response{Error: err.Error()}
 	}
 	a.Object = bytes.TrimSpace(b.Bytes())
 	var p bytes.Buffer
 	if err := legacyscheme.Codecs.EncoderForVersion(serializer("application/vnd.kubernetes.protobuf", false), gv).Encode(obj, &p); err != nil {
-		return answer{Error: err.Error()}
+		return response{Error: err.Error()}
 	}
 	a.Proto = p.Bytes()
 	return a
@@ -361,18 +361,18 @@ func patch(r *request) ([]byte, error) {
 	return nil, fmt.Errorf("no patch type %q (strategic, merge, json)", r.Type)
 }
 
-func table(obj runtime.Object) answer {
+func table(obj runtime.Object) response {
 	g := printers.NewTableGenerator().With(printersinternal.AddHandlers)
 	t, err := g.GenerateTable(obj, printers.GenerateOptions{Wide: true})
 	if err != nil {
-		return answer{Error: err.Error()}
+		return response{Error: err.Error()}
 	}
 	for i := range t.Rows {
 		t.Rows[i].Object = runtime.RawExtension{}
 	}
 	b, err := json.Marshal(t)
 	if err != nil {
-		return answer{Error: err.Error()}
+		return response{Error: err.Error()}
 	}
-	return answer{Object: b}
+	return response{Object: b}
 }

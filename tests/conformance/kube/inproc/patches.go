@@ -65,7 +65,7 @@ func generatePatches(seed uint64, n int, basesFile, out string) error {
 		return err
 	}
 	r := rand.New(rand.NewPCG(seed, 6902))
-	refused, unsteady := 0, 0
+	rejected, skipped := 0, 0
 	for i := 0; i < n; {
 		b := bases[r.IntN(len(bases))]
 		if strings.HasPrefix(b.name, "testdata") && r.IntN(6) > 0 {
@@ -119,17 +119,17 @@ func generatePatches(seed uint64, n int, basesFile, out string) error {
 			}
 		}
 		got := handle(&req)
-		steady := true
+		deterministic := true
 		for range 20 {
 			again := handle(&req)
-			steady = steady && again.Text == got.Text && again.Error == got.Error
+			deterministic = deterministic && again.Text == got.Text && again.Error == got.Error
 		}
-		if !steady || strings.Contains(got.Error, "0xc0") {
-			unsteady++
+		if !deterministic || strings.Contains(got.Error, "0xc0") {
+			skipped++
 			continue
 		}
 		if got.Error != "" {
-			refused++
+			rejected++
 		}
 		line, err := marshal(patchCase{req.Op, req.Type, gvkText(req.gvk()), req.Input, req.Patch, req.Original, req.Modified, req.Current, req.NoOverwrite, got.Text, got.Error})
 		if err != nil {
@@ -140,7 +140,7 @@ func generatePatches(seed uint64, n int, basesFile, out string) error {
 		}
 		i++
 	}
-	fmt.Fprintf(os.Stderr, "%d cases, %d of them rejected; %d skipped as nondeterministic\n", n, refused, unsteady)
+	fmt.Fprintf(os.Stderr, "%d cases, %d of them rejected; %d skipped as nondeterministic\n", n, rejected, skipped)
 	return z.Close()
 }
 
