@@ -65,7 +65,7 @@ enum State {
     Refused,
 }
 
-fn stops_of<'a>(path: &'a Path, stage: Stage) -> Vec<&'a StageSpan> {
+fn stops_of(path: &Path, stage: Stage) -> Vec<&StageSpan> {
     path.spans.iter().filter(|s| s.stage == stage).collect()
 }
 

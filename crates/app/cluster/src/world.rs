@@ -87,8 +87,9 @@ impl World {
             return Err(format!("{} members: a cluster here has 1, 3 or 5", config.members));
         }
         let members = u32::from(config.members);
-        let etcd_config =
-            ClusterConfig { members, ..ClusterConfig::default() }.with_flags(&config.etcd_flags)?;
+        let etcd_config = ClusterConfig { members, ..ClusterConfig::default() }
+            .with_flags(&config.etcd_flags)
+            .map_err(|e| e.to_string())?;
         let sim = Sim::new(config.seed);
         let fs = Fs::new();
         if let Some(saved) = saved {

@@ -4,7 +4,7 @@
 //! 2379, 22379, 32379, … and their peer ports are 2380, 22380, 32380, ….
 
 use crate::member::{EntryView, LogLine, Member, MemberStatus, Peer, Shared};
-use crate::metrics::Figures;
+use crate::metrics::MetricsSample;
 use crate::wal::Wal;
 use crate::{ClusterConfig, api, id};
 use bytes::Bytes;
@@ -130,7 +130,7 @@ impl Cluster {
     }
 
     /// Returns the configuration that the cluster was started with.
-    pub fn tuning(&self) -> &ClusterConfig {
+    pub fn config(&self) -> &ClusterConfig {
         &self.shared.config
     }
 
@@ -151,7 +151,7 @@ impl Cluster {
 
     /// Reads the hard state and the last `window` entries from a member's WAL. Works while the member is
     /// stopped.
-    pub fn on_disk(&self, index: usize, window: usize) -> Option<(HardState, Vec<EntryView>)> {
+    pub fn read_wal(&self, index: usize, window: usize) -> Option<(HardState, Vec<EntryView>)> {
         let contents = Wal::read(&self.shared.sim.disk(self.process(index).name())).ok()?;
         let skip = contents.entries.len().saturating_sub(window);
         Some((contents.hard_state, contents.entries[skip..].iter().map(EntryView::new).collect()))
@@ -237,7 +237,7 @@ impl Cluster {
     }
 
     /// Exports a running member's database as a bbolt file.
-    pub(crate) fn saved(&self, index: usize) -> Option<Bytes> {
+    pub(crate) fn export_database(&self, index: usize) -> Option<Bytes> {
         let member = self.shared.peer(index).running.borrow().clone()?;
         member.commit();
         let backend = member.backend.borrow();
@@ -250,7 +250,7 @@ impl Cluster {
     }
 
     /// Samples a running member's metrics for charts.
-    pub fn figures(&self, index: usize) -> Option<Figures> {
-        self.shared.peer(index).running.borrow().as_ref().map(|m| m.figures())
+    pub fn sample_metrics(&self, index: usize) -> Option<MetricsSample> {
+        self.shared.peer(index).running.borrow().as_ref().map(|m| m.sample_metrics())
     }
 }

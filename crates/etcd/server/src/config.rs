@@ -4,7 +4,7 @@ use core::time::Duration;
 
 /// Added to two election timeouts to obtain the request timeout.
 const REQUEST_MARGIN: Duration = Duration::from_secs(5);
-const MAX_ELECTION: Duration = Duration::from_secs(50);
+const MAX_ELECTION_MS: u128 = 50_000;
 
 /// Default of `--quota-backend-bytes`.
 pub const QUOTA_BACKEND_BYTES: u64 = 2_147_483_648;
@@ -43,6 +43,30 @@ pub struct ClusterConfig {
     pub max_request_bytes: u64,
 }
 
+/// An invalid flag or setting. Except for `NotModelled`, the messages are etcd's.
+#[derive(Debug, thiserror::Error)]
+#[allow(missing_docs)]
+pub enum ConfigError {
+    #[error("not modelled here: the flag --{0} of etcd")]
+    NotModelled(String),
+    #[error("flag provided but not defined: -{0}")]
+    UnknownFlag(String),
+    #[error("invalid value {value:?} for flag -{flag}: parse error")]
+    InvalidNumber { flag: String, value: String },
+    #[error("unknown auto-compaction-mode {0:?}")]
+    CompactionMode(String),
+    #[error("error parsing CompactionRetention: {0}")]
+    CompactionRetention(String),
+    #[error("--{0} must be >0 (set to 0ms)")]
+    Zero(&'static str),
+    #[error(
+        "--election-timeout[{election}ms] should be at least as 5 times as --heartbeat-interval[{heartbeat}ms]"
+    )]
+    ElectionTooShort { election: u128, heartbeat: u128 },
+    #[error("--election-timeout[{0}ms] is too long, and should be set less than {MAX_ELECTION_MS}ms")]
+    ElectionTooLong(u128),
+}
+
 impl Default for ClusterConfig {
     fn default() -> ClusterConfig {
         ClusterConfig {
@@ -62,25 +86,16 @@ impl Default for ClusterConfig {
 
 impl ClusterConfig {
     /// Validates the heartbeat interval and election timeout (etcd `Config.Validate`).
-    pub(crate) fn check(&self) -> Result<(), String> {
-        let [heartbeat, election] = [self.heartbeat, self.election].map(|d| d.as_millis());
-        for (name, value) in [("heartbeat-interval", heartbeat), ("election-timeout", election)] {
-            if value == 0 {
-                return Err(format!("--{name} must be >0 (set to 0ms)"));
+    pub(crate) fn validate(&self) -> Result<(), ConfigError> {
+        match [self.heartbeat, self.election].map(|d| d.as_millis()) {
+            [0, _] => Err(ConfigError::Zero("heartbeat-interval")),
+            [_, 0] => Err(ConfigError::Zero("election-timeout")),
+            [heartbeat, election] if 5 * heartbeat > election => {
+                Err(ConfigError::ElectionTooShort { election, heartbeat })
             }
+            [_, election] if election > MAX_ELECTION_MS => Err(ConfigError::ElectionTooLong(election)),
+            _ => Ok(()),
         }
-        if 5 * heartbeat > election {
-            return Err(format!(
-                "--election-timeout[{election}ms] should be at least as 5 times as --heartbeat-interval[{heartbeat}ms]"
-            ));
-        }
-        if self.election > MAX_ELECTION {
-            return Err(format!(
-                "--election-timeout[{election}ms] is too long, and should be set less than {}ms",
-                MAX_ELECTION.as_millis()
-            ));
-        }
-        Ok(())
     }
 
     /// Returns the election timeout in ticks.

@@ -1,6 +1,6 @@
 //! Parses the `etcd` flags that the simulation supports (etcd `server/config`, `server/embed`).
 
-use crate::{ClusterConfig, Retention};
+use crate::{ClusterConfig, ConfigError, Retention};
 use core::time::Duration;
 use gocompat::time::parse_std_duration;
 
@@ -42,7 +42,7 @@ watch-progress-notify-interval";
 impl ClusterConfig {
     /// Applies the flags of an etcd command line. A quota of 0 selects the default; a negative quota disables
     /// the limit.
-    pub fn with_flags(mut self, line: &str) -> Result<ClusterConfig, String> {
+    pub fn with_flags(mut self, line: &str) -> Result<ClusterConfig, ConfigError> {
         let mut words = line.split_whitespace();
         let (mut mode, mut keep) = ("periodic", "0");
         while let Some(word) = words.next() {
@@ -65,33 +65,33 @@ impl ClusterConfig {
                 "max-txn-ops" => self.max_txn_ops = number(name, value)?,
                 "max-request-bytes" => self.max_request_bytes = number(name, value)?,
                 "auto-compaction-mode" if matches!(value, "periodic" | "revision") => mode = value,
-                "auto-compaction-mode" => return Err(format!("unknown auto-compaction-mode {value:?}")),
+                "auto-compaction-mode" => return Err(ConfigError::CompactionMode(value.into())),
                 "auto-compaction-retention" => keep = value,
                 _ if KNOWN.split_whitespace().any(|known| known == name) => {
-                    return Err(format!("not modelled here: the flag --{name} of etcd"));
+                    return Err(ConfigError::NotModelled(name.into()));
                 }
-                _ => return Err(format!("flag provided but not defined: -{name}")),
+                _ => return Err(ConfigError::UnknownFlag(name.into())),
             }
         }
         self.retention = retention(mode, keep)?;
-        self.check()?;
+        self.validate()?;
         Ok(self)
     }
 }
 
-fn number<T: core::str::FromStr>(name: &str, value: &str) -> Result<T, String> {
-    value.parse().map_err(|_| format!("invalid value {value:?} for flag -{name}: parse error"))
+fn number<T: core::str::FromStr>(name: &str, value: &str) -> Result<T, ConfigError> {
+    value.parse().map_err(|_| ConfigError::InvalidNumber { flag: name.into(), value: value.into() })
 }
 
 /// Parses the retention (etcd `parseCompactionRetention`). A plain number means hours or revisions, depending
 /// on the mode.
-fn retention(mode: &str, text: &str) -> Result<Option<Retention>, String> {
+fn retention(mode: &str, text: &str) -> Result<Option<Retention>, ConfigError> {
     let number = text.parse::<i64>().ok().filter(|n| *n >= 0);
     let time = match number {
         Some(0) => return Ok(None),
         Some(n) if mode == "revision" => return Ok(Some(Retention::Revisions(n))),
         Some(hours) => Duration::from_secs(hours.unsigned_abs().saturating_mul(3600)),
-        None => parse_std_duration(text).map_err(|e| format!("error parsing CompactionRetention: {e}"))?,
+        None => parse_std_duration(text).map_err(|e| ConfigError::CompactionRetention(e.to_string()))?,
     };
     if time.is_zero() {
         return Ok(None);
@@ -107,9 +107,13 @@ fn retention(mode: &str, text: &str) -> Result<Option<Retention>, String> {
 mod tests {
     use super::*;
 
+    fn config(line: &str) -> Result<ClusterConfig, String> {
+        ClusterConfig::default().with_flags(line).map_err(|e| e.to_string())
+    }
+
     #[test]
     fn compaction_retention() {
-        let keep = |line: &str| ClusterConfig::default().with_flags(line).map(|c| c.retention);
+        let keep = |line: &str| config(line).map(|c| c.retention);
         assert_eq!(keep("--auto-compaction-retention=0"), Ok(None));
         assert_eq!(
             keep("--auto-compaction-retention=1"),
@@ -126,7 +130,7 @@ mod tests {
 
     #[test]
     fn quota() {
-        let quota = |line: &str| ClusterConfig::default().with_flags(line).map(|c| c.quota_backend_bytes);
+        let quota = |line: &str| config(line).map(|c| c.quota_backend_bytes);
         assert_eq!(quota("--quota-backend-bytes=4194304"), Ok(4_194_304));
         assert_eq!(quota("--quota-backend-bytes 0"), Ok(crate::QUOTA_BACKEND_BYTES));
         assert_eq!(quota("--quota-backend-bytes=-1"), Ok(u64::MAX));
@@ -139,7 +143,6 @@ mod tests {
 
     #[test]
     fn times_and_limits() {
-        let config = |line: &str| ClusterConfig::default().with_flags(line);
         let slow = config("--heartbeat-interval=500 --election-timeout=5000").unwrap();
         assert_eq!((slow.election_ticks(), slow.request_timeout()), (10, Duration::from_secs(15)));
         assert_eq!(slow.store().min_lease_ttl, 8);

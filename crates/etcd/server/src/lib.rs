@@ -29,7 +29,7 @@ mod standalone;
 pub mod wal;
 
 pub use cluster::{Cluster, UnknownPeerUrl};
-pub use config::{ClusterConfig, QUOTA_BACKEND_BYTES, Retention};
+pub use config::{ClusterConfig, ConfigError, QUOTA_BACKEND_BYTES, Retention};
 pub use member::{CLUSTER_VERSION, EntryView, FollowerView, LogLine, MemberStatus, VERSION};
-pub use snapshot::{SnapshotStatus, hash_of};
-pub use standalone::{Alone, Running};
+pub use snapshot::{SnapshotError, SnapshotStatus, hash_kv};
+pub use standalone::{StandaloneConfig, StandaloneMember};

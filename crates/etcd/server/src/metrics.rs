@@ -32,7 +32,7 @@ impl Counter {
 
 /// The metrics that the UI charts. Histograms are given as (sum in seconds, count).
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Figures {
+pub struct MetricsSample {
     /// `etcd_server_proposals_committed_total`
     pub committed: u64,
     /// `etcd_disk_wal_fsync_duration_seconds`

@@ -2,19 +2,37 @@
 
 use bytes::Bytes;
 use mvcc::backend::Backend;
-use mvcc::{BucketKey, KeyValueHash, Store, bolt};
+use mvcc::{Bucket, BucketKey, KeyValueHash, Store, Write, bolt};
 use prost::Message;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 use wire::mvccpb::KeyValue;
 
 const PAGE: u64 = 4096;
 
+/// An error loading or hashing a database file.
+#[derive(Debug, thiserror::Error)]
+pub enum SnapshotError {
+    /// The file is not a valid bbolt database.
+    #[error(transparent)]
+    Bolt(#[from] bolt::BoltError),
+    /// A key in the `key` bucket is not an encoded revision.
+    #[error("invalid revision in the key bucket")]
+    InvalidRowKey,
+    /// A value in the `key` bucket is not a `KeyValue` message.
+    #[error(transparent)]
+    InvalidRowValue(#[from] prost::DecodeError),
+    /// The requested revision is compacted or in the future.
+    #[error("{}", .0.message.trim_start_matches("etcdserver: "))]
+    Revision(wire::rpc::Status),
+}
+
 /// Computes the key-value hash of a database file up to `rev`, or up to the latest revision if `rev` is 0.
-pub fn hash_of(file: &Bytes, rev: i64) -> Result<KeyValueHash, String> {
+pub fn hash_kv(file: &Bytes, rev: i64) -> Result<KeyValueHash, SnapshotError> {
     let mut backend = Backend::new();
-    backend.commit(crate::standalone::rows(file)?);
+    backend.commit(restorable_rows(file)?);
     let store = Store::restore(mvcc::Config::default(), &backend);
-    store.hash_by_rev(rev).map(|h| h.0).map_err(|s| s.message.trim_start_matches("etcdserver: ").to_owned())
+    store.hash_by_rev(rev).map(|h| h.0).map_err(SnapshotError::Revision)
 }
 
 /// The output of `etcdutl snapshot status`.
@@ -34,7 +52,7 @@ pub struct SnapshotStatus {
 
 impl SnapshotStatus {
     /// Summarizes a snapshot file.
-    pub fn of(file: &Bytes) -> Result<SnapshotStatus, bolt::BoltError> {
+    pub fn read(file: &Bytes) -> Result<SnapshotStatus, bolt::BoltError> {
         if file.len() < PAGE as usize {
             return Err(bolt::BoltError::Invalid);
         }
@@ -62,4 +80,29 @@ impl SnapshotStatus {
         s.total_keys = keys.len() as u64;
         Ok(s)
     }
+}
+
+/// Reads the rows to restore from a database file. The old cluster's membership is omitted.
+pub(crate) fn restorable_rows(file: &Bytes) -> Result<Vec<Write>, SnapshotError> {
+    let mut out = Vec::new();
+    for (name, rows) in bolt::read(file)? {
+        let Some(bucket) = Bucket::ALL.into_iter().find(|b| b.name().as_bytes() == &name[..]) else {
+            continue;
+        };
+        for (k, v) in rows {
+            match bucket {
+                Bucket::Key => {
+                    let key = BucketKey::from_bytes(&k).ok_or(SnapshotError::InvalidRowKey)?;
+                    let value = KeyValue::decode(v)?;
+                    out.push(Write::Row(key, Rc::new(value)));
+                }
+                Bucket::Alarm | Bucket::Auth | Bucket::AuthRoles | Bucket::AuthUsers | Bucket::Lease => {
+                    out.push(Write::Put(bucket, k, v));
+                }
+                Bucket::Meta if k.ends_with(b"CompactRev") => out.push(Write::Put(bucket, k, v)),
+                _ => {}
+            }
+        }
+    }
+    Ok(out)
 }

@@ -2,7 +2,7 @@
 //!
 //! Only the database is stored there; the WAL and snapshot files are placeholders.
 
-use etcd_server::{Alone, Running};
+use etcd_server::{StandaloneConfig, StandaloneMember};
 use etcdctl::log::line;
 use shell::{Cmd, CommandResult, Fs};
 use sim::Duration;
@@ -38,12 +38,12 @@ const SWITCHES: [&str; 6] =
 struct DataDir {
     fs: Fs,
     path: String,
-    member: Running,
+    member: StandaloneMember,
 }
 
 impl Drop for DataDir {
     fn drop(&mut self) {
-        if let Some(database) = self.member.saved() {
+        if let Some(database) = self.member.export_database() {
             let _ = self.fs.write_all(&format!("{}/{DATABASE}", self.path), &database); // a full disk keeps the old file
         }
     }
@@ -88,12 +88,18 @@ pub(super) async fn etcd(cmd: Cmd) -> CommandResult {
     }
     let path = cmd.path(&dir);
     let saved = cmd.fs().read(&format!("{path}/{DATABASE}")).ok();
-    let start = Alone { name, client_url, peer_url, saved };
+    let start = StandaloneConfig { name, client_url, peer_url, database: saved };
     let member = match start.start(cmd.sim()) {
         Ok(m) => m,
         Err(why) => {
-            cmd.err(line(&cmd, "fatal", "etcdmain/etcd.go:183", "discovery failed", &[("error", &why)]))
-                .await?;
+            cmd.err(line(
+                &cmd,
+                "fatal",
+                "etcdmain/etcd.go:183",
+                "discovery failed",
+                &[("error", &why.to_string())],
+            ))
+            .await?;
             return Ok(1);
         }
     };

@@ -65,7 +65,7 @@ pub(super) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
     } else if !skip {
         return fail(GENERIC, "snapshot missing hash but --skip-hash-check=false".to_owned()).await;
     }
-    if etcd_server::SnapshotStatus::of(&database).is_err() {
+    if etcd_server::SnapshotStatus::read(&database).is_err() {
         return fail(GENERIC, "invalid database".to_owned()).await;
     }
     for (path, content) in [(DATABASE, &database[..]), (SNAPSHOT, name.as_bytes()), (WAL, name.as_bytes())] {
@@ -118,7 +118,7 @@ async fn hash(cmd: &Cmd) -> CommandResult {
     }
     let done = match (files.as_slice(), rev) {
         ([file], Ok(rev)) => match cmd.fs().read(&cmd.path(file)) {
-            Ok(bytes) => etcd_server::hash_of(&bytes, rev),
+            Ok(bytes) => etcd_server::hash_kv(&bytes, rev).map_err(|e| e.to_string()),
             Err(_) => Err(format!("stat {file}: no such file or directory")),
         },
         (_, Err(e)) => Err(format!("invalid argument for \"--rev\" flag: {e}")),
@@ -154,7 +154,7 @@ async fn status(cmd: &Cmd, file: Option<&String>) -> CommandResult {
         return Ok(BAD_ARGS);
     };
     let summary = match cmd.fs().read(&cmd.path(file)) {
-        Ok(bytes) => SnapshotStatus::of(&bytes).map_err(|e| e.to_string()),
+        Ok(bytes) => SnapshotStatus::read(&bytes).map_err(|e| e.to_string()),
         Err(_) => Err(format!("stat {file}: no such file or directory")),
     };
     let s = match summary {

@@ -34,7 +34,7 @@ fn entry(e: &etcd_server::EntryView) -> Entry {
 
 /// Reads the persisted Raft state of a stopped member.
 pub fn member_on_disk(world: &World, index: usize) -> Option<Member> {
-    let (state, log) = world.etcd().on_disk(index, MAX_LOG_ENTRIES as usize)?;
+    let (state, log) = world.etcd().read_wal(index, MAX_LOG_ENTRIES as usize)?;
     Some(Member {
         term: state.term,
         vote: state.vote,

@@ -3,7 +3,7 @@
 
 use apiserver::ApiServer;
 use cluster::World;
-use etcd_server::metrics::Figures;
+use etcd_server::metrics::MetricsSample;
 use protocol::query::metrics::{Line, Metrics, Series, SeriesKind};
 use sim::{Duration, Time};
 
@@ -15,7 +15,7 @@ type Total = (f64, f64);
 
 /// A label's name and value.
 type Label = (&'static str, &'static str);
-type Read = fn(&Figures) -> Total;
+type Read = fn(&MetricsSample) -> Total;
 
 /// The API server's metrics: name, kind and a label to exclude.
 const SERVER: [(&str, SeriesKind, Option<Label>); 8] = [
@@ -82,7 +82,7 @@ impl History {
             let sum = || (at, SERVER.map(|(name, _, without)| metrics.total(name, without)));
             Some(self.cached_totals.get_or_insert_with(sum).1)
         });
-        let of_member = |i| world.etcd().figures(i).map(|f| MEMBER.map(|(_, _, total)| total(&f)));
+        let of_member = |i| world.etcd().sample_metrics(i).map(|f| MEMBER.map(|(_, _, total)| total(&f)));
         self.samples.push(Sample {
             time: now,
             server,

@@ -60,7 +60,7 @@ pub(super) fn messages(world: &World, count: u16, heartbeats: bool) -> Messages 
 
 fn timers(world: &World) -> Vec<Timer> {
     let cluster = world.etcd();
-    let tick = world.etcd().tuning().heartbeat;
+    let tick = world.etcd().config().heartbeat;
     let time = |ticks: u32| (tick * ticks).as_nanos() as u64;
     let timer = |s: etcd_server::MemberStatus| {
         // A leader sends a heartbeat with every tick.

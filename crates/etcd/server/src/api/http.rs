@@ -3,7 +3,7 @@
 
 use super::{cluster, gateway, lease};
 use crate::member::{CLUSTER_VERSION, Member, VERSION};
-use crate::metrics::{BACKEND_COMMIT, Figures, WAL_FSYNC};
+use crate::metrics::{BACKEND_COMMIT, MetricsSample, WAL_FSYNC};
 use bytes::Bytes;
 use prost::Message;
 use sim::Conn;
@@ -286,8 +286,8 @@ pub(super) async fn post_to_leader(m: &Rc<Member>, path: &str, body: Vec<u8>) ->
 }
 
 impl Member {
-    pub(crate) fn figures(&self) -> Figures {
-        Figures {
+    pub(crate) fn sample_metrics(&self) -> MetricsSample {
+        MetricsSample {
             committed: self.raft.committed.get(),
             wal_fsync: self.registry.total(WAL_FSYNC, None),
             backend_commit: self.registry.total(BACKEND_COMMIT, None),
