@@ -24,7 +24,7 @@ solution: [[{hold: answer}, {release: response}, kubectl get namespace default]]
 also: [[kubectl get namespace kube-system]]
 refused:
 - {moves: [kubectl get namespaces], step: 1, goal: 1}
-- {moves: [etcdctl get /a], step: 1, goal: 2}
+- {moves: [etcdctl get /a], step: 1, goal: 1}
 - {moves: [{hold: answer}], step: 1, goal: 1}
 "#;
 
