@@ -41,7 +41,7 @@ pub(crate) async fn base64(cmd: Cmd) -> CommandResult {
             match STANDARD.decode(quad) {
                 Ok(bytes) => out.extend(bytes),
                 Err(_) => {
-                    // what of an unfinished group can be known
+                    // Decode as much of an incomplete group as possible.
                     bad = true;
                     let known: Vec<u8> = quad.iter().copied().take_while(|b| *b != b'=').collect();
                     let engine = base64::engine::GeneralPurpose::new(

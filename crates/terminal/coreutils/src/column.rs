@@ -69,7 +69,7 @@ pub(crate) async fn column(cmd: Cmd) -> CommandResult {
                     line += glue;
                 }
             }
-            // Cells that are missing leave no blanks behind.
+            // Missing cells produce no trailing blanks.
             if r.len() < columns && o.get('o').is_none() {
                 line.truncate(line.trim_end().len());
             }

@@ -21,7 +21,7 @@ pub(crate) const CP: &[Opt] = &[
     Opt::flag('T', "no-target-directory"),
 ];
 
-/// Sources and the target of `cp` and `mv`, or the message about what is missing.
+/// Splits the operands of `cp` and `mv` into sources and destination.
 pub(crate) fn split_operands(
     operands: &[String],
     into: Option<&str>,

@@ -48,7 +48,7 @@ pub(crate) async fn du(cmd: Cmd) -> CommandResult {
             status = 1;
             continue;
         }
-        // Every path with its own size; folders get the sum of what is below them.
+        // A directory's size includes its descendants.
         let mut all: Vec<(String, usize, u64, bool)> = Vec::new();
         let mut work = vec![(root.clone(), 0usize)];
         while let Some((path, depth)) = work.pop() {

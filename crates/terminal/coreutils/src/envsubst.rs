@@ -2,7 +2,7 @@
 
 use shell::{Cmd, CommandResult};
 
-/// `envsubst [FORMAT]`: `$NAME` and `${NAME}` of standard input by their values; with a format, only those it names.
+/// Substitutes `$NAME` and `${NAME}` in standard input. A FORMAT operand restricts the variables.
 pub(crate) async fn envsubst(cmd: Cmd) -> CommandResult {
     let input = cmd.io.stdin.read_all().await;
     let text = String::from_utf8_lossy(&input).into_owned();
@@ -21,7 +21,7 @@ pub(crate) async fn envsubst(cmd: Cmd) -> CommandResult {
     Ok(0)
 }
 
-/// Puts what `value` gives in the place of each variable; `None` leaves it as it was written.
+/// Replaces each variable for which `value` returns `Some`.
 fn variables(text: &str, mut value: impl FnMut(&str) -> Option<String>) -> String {
     let mut out = String::new();
     let mut rest = text;

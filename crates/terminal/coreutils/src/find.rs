@@ -149,7 +149,7 @@ pub(crate) async fn find(cmd: Cmd) -> CommandResult {
             status = 1;
             continue;
         }
-        // A folder before what is in it; with -delete after it.
+        // Pre-order traversal, or post-order with -delete.
         let mut found: Vec<(String, usize)> = Vec::new();
         let mut work = vec![(root.clone(), 0usize)];
         while let Some((path, depth)) = work.pop() {

@@ -11,7 +11,7 @@ enum Takes {
     Optional,
 }
 
-/// One option a program knows. A long name without a letter is known by that name only.
+/// An option definition. The short name is optional.
 #[derive(Clone, Copy)]
 pub(crate) struct Opt {
     letter: char,
@@ -137,12 +137,10 @@ impl Opts {
         Ok(opts)
     }
 
-    /// Whether an option was given.
     pub fn has(&self, letter: char) -> bool {
         self.given.iter().any(|(l, _, _)| *l == letter)
     }
 
-    /// Whether an option was given by its long name.
     pub fn has_long(&self, long: &str) -> bool {
         self.given.iter().any(|(_, l, _)| *l == long)
     }
@@ -163,7 +161,7 @@ impl Opts {
     }
 }
 
-/// Reads the options of a command, or ends it with the status GNU's program has then.
+/// Parses the options, or exits with the GNU program's usage status.
 macro_rules! opts {
     ($cmd:expr, $known:expr, $status:expr) => {
         match $crate::getopt::Opts::parse(&$cmd.args, $known) {

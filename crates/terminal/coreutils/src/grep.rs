@@ -75,7 +75,7 @@ fn word_char(b: u8) -> bool {
     b.is_ascii_alphanumeric() || b == b'_' || b >= 0x80
 }
 
-/// The next match; of one with look-around (see [`around`]), what is not looked at only.
+/// Finds the next match, excluding look-around context (see [`around`]).
 fn found(regex: &Regex, line: &[u8], from: usize) -> Option<(usize, usize)> {
     if !regex.capture_names().any(|n| n == Some(KEPT)) {
         return regex.find_at(line, from).map(|m| (m.start(), m.end()));
@@ -87,7 +87,7 @@ fn found(regex: &Regex, line: &[u8], from: usize) -> Option<(usize, usize)> {
 /// The group that holds the match proper.
 const KEPT: &str = "kept";
 
-/// `(?<=A)B(?=C)` and `A\KB` in a form the crate knows: A and C are matched too, and `found` leaves them out.
+/// Emulates `(?<=A)B(?=C)` and `A\KB` by matching everything and capturing B.
 fn around(pattern: &str) -> String {
     let mut before = "";
     let mut rest = pattern;
@@ -110,7 +110,7 @@ fn around(pattern: &str) -> String {
     format!("(?:{before})(?P<{KEPT}>{rest})(?:{after})")
 }
 
-/// Where the parenthesis that is open before `text` closes.
+/// Finds the parenthesis that closes the current group.
 fn closing(text: &str) -> Option<usize> {
     let (mut depth, mut escaped, mut set) = (0, false, false);
     for (i, c) in text.char_indices() {
@@ -185,7 +185,7 @@ impl Grep {
             binary |= !self.text
                 && self.end == b'\n'
                 && (line.contains(&0) || core::str::from_utf8(&line).is_err());
-            // After the last hit that counts come only the lines of its context.
+            // After the match limit, only trailing context is printed.
             let hit = hits < self.most && self.find(&line, 0).is_some() != self.invert;
             if hit {
                 hits += 1;
@@ -310,7 +310,7 @@ fn bracket(pattern: &str) -> usize {
     pattern.len() - rest.strip_prefix(']').unwrap_or(rest).len()
 }
 
-/// For grep `\t` is the letter t: only a few letters mean more behind a backslash.
+/// Unescapes letters with no special meaning: grep reads `\t` as `t`.
 fn plain_letters(pattern: &str) -> String {
     let mut out = String::new();
     let mut chars = pattern.chars();

@@ -21,7 +21,7 @@ pub(crate) fn count(text: &str) -> Option<u64> {
     })
 }
 
-/// `-5` as `-n 5`, `-c5` left alone.
+/// Rewrites the obsolete `-5` to `-n 5`.
 pub(crate) fn old_counts(args: &[String], plus: bool) -> Vec<String> {
     let mut out = Vec::new();
     for (i, a) in args.iter().enumerate() {

@@ -2,7 +2,7 @@
 
 use shell::{Cmd, CommandResult};
 
-/// The whole text: the terminal scrolls itself.
+/// Prints all input without paging; the terminal has scrollback.
 pub(crate) async fn less(cmd: Cmd) -> CommandResult {
     let files: Vec<String> = cmd.args.iter().filter(|a| !a.starts_with('-')).cloned().collect();
     let io = cmd.io.clone();

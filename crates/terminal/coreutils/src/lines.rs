@@ -22,7 +22,6 @@ pub(crate) async fn lines_of(cmd: &Cmd, file: &str) -> Result<Option<Vec<Vec<u8>
     }
 }
 
-/// The lines of all operands.
 pub(crate) async fn all_lines(cmd: &Cmd, files: &[String]) -> Result<(Vec<Vec<u8>>, i32), Exit> {
     let mut out = Vec::new();
     let mut status = 0;

@@ -2,7 +2,7 @@
 
 use shell::{Cmd, CommandResult};
 
-/// Runs the command that follows: the shell is root's already.
+/// Runs the command unchanged; the shell already runs as root.
 pub(crate) async fn sudo(cmd: Cmd) -> CommandResult {
     let words: Vec<String> =
         cmd.args.iter().skip_while(|a| matches!(a.as_str(), "-E" | "-n" | "-H" | "--")).cloned().collect();

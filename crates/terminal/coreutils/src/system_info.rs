@@ -51,7 +51,7 @@ pub(crate) async fn whoami(cmd: Cmd) -> CommandResult {
     Ok(0)
 }
 
-/// Letters of `uname` with what they print, in the order in which it prints them.
+/// The options of `uname` and their values, in output order.
 const SYSTEM: [(char, &str, &str); 8] = [
     ('s', "kernel-name", "Linux"),
     ('n', "nodename", "etcdscope"),

@@ -6,7 +6,6 @@ use crate::{open_or_report, report_error};
 use shell::{Cmd, CommandResult};
 use std::collections::VecDeque;
 
-/// Whether there is none of the files.
 fn none_exists(cmd: &Cmd, files: &[String]) -> bool {
     files.iter().all(|f| f != "-" && cmd.fs().stat(&cmd.path(f)).is_err())
 }

@@ -22,7 +22,7 @@ const TAR: &[Opt] = &[
     Opt::value('\0', "exclude"),
 ];
 
-/// The options; a first word without a dash is letters whose values follow it in order.
+/// Expands old-style options: a first argument without a dash, followed by its values.
 fn tar_options(args: &[String]) -> Vec<String> {
     let Some(first) = args.first().filter(|a| !a.starts_with('-')) else { return args.to_vec() };
     let (mut out, mut rest) = (Vec::new(), args[1..].iter().cloned());

@@ -101,7 +101,7 @@ fn errors_have_bash_texts_and_statuses() {
     assert_eq!(run("set -e; false; echo no"), (String::new(), 1));
     assert_eq!(run("echo ${x:?gone}; echo no").0, "bash: x: gone\n");
     assert_eq!(run("exit 7").1, 7);
-    // Only the rest of the line is lost, with the function that it is in.
+    // The error aborts the enclosing function and the rest of the line only.
     check("f() { echo $((1/0)); echo no; }\nf 2>/dev/null; echo no\necho $?", "1\n");
 }
 

@@ -81,7 +81,7 @@ pub(crate) async fn xargs(cmd: Cmd) -> CommandResult {
     let lines = number('L').and_then(|n| n.1.ok());
     let mut replace =
         o.get('I').or_else(|| o.get('i').map(|t| if t.is_empty() { "{}" } else { t })).map(str::to_owned);
-    // Of both, the last one holds; one word for each call is what -I does anyway.
+    // The last of -I and -n wins, except that -n 1 is compatible with -I.
     if replace.is_some() && most != usize::MAX {
         let last = o.given.iter().map(|g| g.0).rfind(|l| "nIi".contains(*l));
         let (a, b, ignored) = match last {

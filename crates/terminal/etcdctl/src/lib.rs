@@ -35,7 +35,7 @@ pub(crate) const INTERRUPTED: i32 = 5;
 /// Exit status of invalid arguments.
 pub const BAD_ARGS: i32 = 128;
 
-/// One call of etcdctl: what its commands need.
+/// The context of one etcdctl invocation.
 pub(crate) struct Call {
     pub(crate) cmd: Cmd,
     pub(crate) flags: Flags,
@@ -57,7 +57,7 @@ impl From<shell::Exit> for ExitError {
     }
 }
 
-/// A server's error as clientv3 words it: etcd's own texts alone, others with their code.
+/// Formats an error as clientv3 does: the gRPC code is omitted for etcd's own errors.
 pub(crate) fn error_text(s: &Status) -> String {
     let own = s.message.starts_with("etcdserver: ")
         || (s.code == Code::DeadlineExceeded && s.message == "context deadline exceeded");
@@ -84,7 +84,6 @@ impl Call {
         Ok(self.cmd.out(text).await?)
     }
 
-    /// Prints to standard error.
     pub(crate) async fn eprint(&self, text: String) -> Result<(), ExitError> {
         self.log.flush().await?;
         Ok(self.cmd.err(text).await?)
@@ -166,7 +165,7 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
         return Ok(0);
     }
     let (unknown, shadowed) = flags.environment(&cmd.env);
-    // `watch` has taken these away by then.
+    // Upstream `watch` unsets these before this check.
     let taken = |v: &str| ["ETCDCTL_WATCH_KEY=", "ETCDCTL_WATCH_RANGE_END="].iter().any(|n| v.starts_with(n));
     for variable in unknown.iter().filter(|v| name != "watch" || !taken(v)) {
         let more = [("environment-variable", variable.as_str())];
@@ -243,7 +242,7 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
     }
 }
 
-/// A client of these endpoints, in the user's name if there is one.
+/// Creates a client, authenticating if a user is given.
 async fn connect(
     cmd: &Cmd,
     flags: &Flags,

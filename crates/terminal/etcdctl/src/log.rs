@@ -18,7 +18,7 @@ fn literal(text: &str) -> String {
     String::from_utf8_lossy(&out).into_owned()
 }
 
-/// A line of a log in etcd's own form (zap's JSON encoder); `more` are its further members.
+/// Formats a log line as zap's JSON encoder does, with the extra fields `more`.
 pub(crate) fn record(
     sim: &Sim,
     level: &str,
@@ -40,13 +40,13 @@ pub(crate) fn record(
     )
 }
 
-/// The lines of one etcdctl. They wait until the command prints something or ends, which keeps their order.
+/// The client log. Lines are buffered until the command prints or exits, to preserve their order.
 pub(crate) struct Log {
     sim: Sim,
     io: Io,
     waiting: RefCell<String>,
     rng: Rng,
-    /// The port from which each member is called.
+    /// The source port of the connection to each member.
     ports: RefCell<BTreeMap<String, u64>>,
 }
 
@@ -61,13 +61,12 @@ impl Log {
         })
     }
 
-    /// Adds a line; `more` are its further members, in JSON.
+    /// Buffers a line with the extra JSON fields `more`.
     pub(crate) fn add(&self, level: &str, logger: &str, caller: &str, message: &str, more: &[(&str, Json)]) {
         let line = record(&self.sim, level, logger, caller, message, more);
         self.waiting.borrow_mut().push_str(&line);
     }
 
-    /// Prints the lines that wait.
     pub(crate) async fn flush(&self) -> Result<(), Exit> {
         let lines = self.waiting.take();
         if lines.is_empty() { Ok(()) } else { self.io.stderr.write(lines).await }

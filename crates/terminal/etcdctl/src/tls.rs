@@ -7,7 +7,7 @@ use crate::flags::Flags;
 use crate::{BAD_ARGS, ExitError};
 use shell::Cmd;
 
-/// Where the cluster keeps its certificates, the authority's first.
+/// Paths of the cluster's certificates, starting with the CA.
 const AUTHORITY: &str = "/etc/kubernetes/pki/etcd/ca.crt";
 const CERTIFICATES: [&str; 4] = [
     "/etc/kubernetes/pki/etcd/server",
@@ -20,7 +20,7 @@ const CERTIFICATES: [&str; 4] = [
 pub(crate) enum Transport {
     Plain,
     Secure,
-    /// The handshake fails, again and again.
+    /// Every handshake fails.
     Refused,
 }
 
@@ -69,7 +69,7 @@ impl Transport {
     /// Returns the address to dial, which is unreachable if the handshake would fail.
     pub(crate) fn address(self, endpoint: String) -> String {
         let (scheme, host) = endpoint.split_once("://").map_or(("", endpoint.as_str()), |(s, h)| (s, h));
-        // This machine: by name, or a port alone.
+        // `localhost` or a bare port means the local host.
         let local = host.strip_prefix("localhost").unwrap_or(host);
         let endpoint = match (local.starts_with(':'), scheme) {
             (false, _) => endpoint,

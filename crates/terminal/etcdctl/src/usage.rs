@@ -12,7 +12,7 @@ pub(crate) struct Found {
     pub(crate) args: Vec<String>,
 }
 
-/// The commands directly below `parent`, in the order of registration.
+/// Returns the subcommands of `parent` in registration order.
 pub(crate) fn below(parent: Option<&'static Command>) -> impl Iterator<Item = &'static Command> {
     COMMANDS.iter().filter(move |c| match (parent, c.path.rsplit_once(' ')) {
         (None, None) => true,
@@ -21,7 +21,6 @@ pub(crate) fn below(parent: Option<&'static Command>) -> impl Iterator<Item = &'
     })
 }
 
-/// Flags that `command` takes over from those above it.
 pub(crate) fn inherited(command: &Command) -> Vec<Spec> {
     let group = command.path.split_once(' ').and_then(|(g, _)| COMMANDS.iter().find(|c| c.path == g));
     let mut all: Vec<Spec> = group.map_or(&[][..], |g| g.flags).iter().chain(GLOBAL).copied().collect();
@@ -29,10 +28,7 @@ pub(crate) fn inherited(command: &Command) -> Vec<Spec> {
     all
 }
 
-/// The command that the words name: exact names first, then prefixes that fit only one.
-///
-/// # Errors
-/// The text about a word that is no command.
+/// Resolves a command by exact name, then by unique prefix. Fails with the unknown-command message.
 pub(crate) fn find(args: &[String]) -> Result<Found, String> {
     let mut found = Found { command: None, args: args.to_vec() };
     loop {
@@ -83,7 +79,7 @@ fn options(specs: &[Spec], name: &str) -> String {
     columns(&specs.iter().map(row).collect::<Vec<_>>())
 }
 
-/// The usage text of a request within a transaction, for which etcdctl has no words of its own.
+/// Returns the default usage text for a request inside a transaction.
 pub(crate) fn request(command: &Command) -> String {
     let mut specs = command.flags.to_vec();
     specs.push(HELP);

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 struct Eval<'a> {
     text: &'a [u8],
     at: usize,
-    /// Where the last thing that was read begins: messages name it.
+    /// Offset of the last token, for error messages.
     last: usize,
-    /// More than 0 where nothing happens: what `&&`, `||` and `?:` leave out is only read.
+    /// Nonzero inside a short-circuited operand, which is parsed but not evaluated.
     unused: u32,
     vars: &'a mut BTreeMap<String, i64>,
     named: &'a BTreeSet<String>,
@@ -61,25 +61,24 @@ impl Eval<'_> {
         self.text.get(self.at).copied()
     }
 
-    /// Passes a sign of `n` bytes.
     fn take(&mut self, n: usize) {
         self.last = self.at;
         self.at += n;
     }
 
-    /// A message about what comes next, or about the last thing if nothing does.
+    /// Formats an error at the next token, or at the last one if the input has ended.
     fn wrong(&mut self, what: &str) -> String {
         let from = if self.next().is_none() { self.last } else { self.at };
         self.about(from, what)
     }
 
-    /// A message about what begins at `from`.
+    /// Formats an error at offset `from`.
     fn about(&self, from: usize, what: &str) -> String {
         let (text, token) = (String::from_utf8_lossy(self.text), String::from_utf8_lossy(&self.text[from..]));
         format!("{text}: {what} (error token is \"{token}\")")
     }
 
-    /// Reads something that counts only if `used`.
+    /// Parses an operand, evaluating it only if `used`.
     fn only(&mut self, used: bool, read: impl FnOnce(&mut Self) -> Value) -> Value {
         self.unused += u32::from(!used);
         let v = read(self);
@@ -93,7 +92,7 @@ impl Eval<'_> {
         }
     }
 
-    /// `a, b`: the last one counts.
+    /// Evaluates the comma operator.
     fn list(&mut self) -> Value {
         let mut v = self.ternary()?;
         while self.next() == Some(b',') {
@@ -157,7 +156,7 @@ impl Eval<'_> {
             let b = match op {
                 "&&" => self.only(a != 0, |e| e.binary(level + 1))?,
                 "||" => self.only(a == 0, |e| e.binary(level + 1))?,
-                // From right to left; the others from left to right.
+                // Only `**` is right-associative.
                 "**" => self.deeper(|e| e.binary(level))?,
                 _ => self.binary(level + 1)?,
             };
@@ -233,14 +232,14 @@ impl Eval<'_> {
         })
     }
 
-    /// Whether `++` or `--` comes, and a name after it.
+    /// Reports whether a prefix `++` or `--` is next.
     fn steps(&self, sign: u8) -> bool {
         let rest = &self.text[self.at + 1..];
         let name = |n: &u8| n.is_ascii_alphabetic() || *n == b'_';
         rest.first() == Some(&sign) && rest[1..].trim_ascii_start().first().is_some_and(name)
     }
 
-    /// The longest text here of which every byte `belongs`.
+    /// Consumes bytes while `belongs` accepts them.
     fn word(&mut self, belongs: fn(u8) -> bool) -> String {
         self.last = self.at;
         while self.text.get(self.at).is_some_and(|c| belongs(*c)) {

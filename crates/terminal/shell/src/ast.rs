@@ -51,7 +51,7 @@ pub struct Word(pub Vec<Part>);
 /// A redirection.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Redirect {
-    /// The descriptor it is about, 0 to 9; -1 for `&>`.
+    /// File descriptor, 0 to 9; -1 for `&>`.
     pub fd: i32,
     /// One-line description.
     pub kind: RedirectKind,
@@ -130,7 +130,7 @@ pub struct CaseArm {
 pub enum ArmEnd {
     /// `;;`
     Leave,
-    /// `;&`: the next arm's commands too.
+    /// `;&`: falls through to the next arm.
     Fall,
     /// `;;&`: the next arms are tried.
     Try,
@@ -183,13 +183,13 @@ pub struct Pipeline {
 pub struct AndOr {
     /// The first pipeline, which always runs.
     pub first: Pipeline,
-    /// The rest, each with what joins it.
+    /// The remaining pipelines, each with its preceding operator.
     pub rest: Vec<(bool, Pipeline)>,
     /// `… &`
     pub background: bool,
-    /// As it was written, for `jobs`; only with `background`.
+    /// Source text for `jobs`; set only with `background`.
     pub text: String,
 }
 
-/// Commands one after the other.
+/// A sequence of commands.
 pub type List = Vec<AndOr>;

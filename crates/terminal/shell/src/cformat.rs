@@ -62,7 +62,7 @@ impl Spec {
         (s, i)
     }
 
-    /// Fills up to the width; zeros go after the sign.
+    /// Pads to the field width; zeros follow the sign.
     fn pad(&self, sign: &str, body: &str, zeros: bool) -> String {
         let len = sign.len() + body.chars().count();
         let fill = self.width.saturating_sub(len);
@@ -152,7 +152,7 @@ pub fn exponent(text: &str) -> String {
     format!("{m}e{sign}{digits:0>2}")
 }
 
-/// `%g`: the shorter of `%e` and `%f` with so many significant digits, without zeros at the end.
+/// Formats `%g` with `digits` significant digits.
 fn general(v: f64, digits: usize, keep: bool) -> String {
     let e = format!("{v:.*e}", digits - 1);
     let exp: i32 = e.split_once('e').and_then(|p| p.1.parse().ok()).unwrap_or(0);

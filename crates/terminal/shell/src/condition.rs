@@ -55,7 +55,6 @@ impl Shell {
         }
     }
 
-    /// Whether a variable, or the element of an array, is there.
     fn is_set(&self, name: &str) -> bool {
         let s = self.state();
         let (name, key) =
@@ -152,7 +151,7 @@ impl Shell {
         Ok(i32::from(!yes))
     }
 
-    /// `a || b && c`; what is not `wanted` is only read over.
+    /// Evaluates `a || b && c`. Only parses it unless `wanted`.
     fn alternatives<'a>(
         &'a self,
         words: &'a [Word],
@@ -276,7 +275,7 @@ impl Shell {
         Ok(yes != negate)
     }
 
-    /// Shows a comparison for `set -x`, and gives its words back expanded: that happens once.
+    /// Traces a comparison for `set -x`. Returns the expanded words so they are not expanded twice.
     async fn shown_term(&self, term: &[Word], negate: bool, io: &Io) -> Result<Vec<Word>, Flow> {
         let escapes = term.get(1).is_some_and(|w| ["=~", "==", "=", "!="].contains(&w.literal().as_str()));
         let mut text = String::from(if negate { "[[ !" } else { "[[" });

@@ -9,7 +9,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Why a path cannot be used, in the C library's words.
+/// A file system error, displayed as by `strerror`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FsError {
     /// `ENOENT`
@@ -18,7 +18,7 @@ pub enum FsError {
     /// `EISDIR`: a file is needed.
     #[error("Is a directory")]
     IsDirectory,
-    /// `ENOTDIR`: a folder is needed, also on the way to the last name.
+    /// `ENOTDIR`: a path component is not a directory.
     #[error("Not a directory")]
     NotDirectory,
     /// `EEXIST`
@@ -30,7 +30,7 @@ pub enum FsError {
     /// `EACCES`
     #[error("Permission denied")]
     Denied,
-    /// `ELOOP`: links that lead to each other.
+    /// `ELOOP`: a cycle of symbolic links.
     #[error("Too many levels of symbolic links")]
     Loop,
 }
@@ -40,7 +40,7 @@ enum Node {
     Dir {
         mtime: i64,
     },
-    /// A symbolic link: where it points, as it was written.
+    /// A symbolic link with its unresolved target.
     Link {
         to: String,
         mtime: i64,
@@ -55,7 +55,7 @@ enum Node {
 #[derive(Default)]
 struct Tree {
     nodes: BTreeMap<String, Node>,
-    /// Whether any of them was ever a link.
+    /// Whether a symbolic link was ever created.
     links: bool,
     changes: u64,
     clock: i64,

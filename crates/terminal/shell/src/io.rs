@@ -13,10 +13,10 @@ use std::rc::Rc;
 /// The stdio buffer size for files and pipes.
 pub(crate) const BLOCK: usize = 4096;
 
-/// Linux' default capacity of a pipe.
+/// The default pipe capacity on Linux.
 pub const PIPE_BYTES: usize = 65_536;
 
-/// A command ends here with this status: an error was already printed, or a pipe broke.
+/// An early exit with this status, after a reported error or a broken pipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Exit(pub i32);
 
@@ -80,7 +80,7 @@ enum Source {
 
 struct Reading {
     source: Source,
-    /// Read but given back, as the rest after a line.
+    /// Buffered bytes not yet consumed.
     rest: Bytes,
     /// Whether this is a regular file, with a known size.
     file: bool,
@@ -243,10 +243,9 @@ impl Input {
     }
 }
 
-/// Bytes from which on a file takes no more, as under `ulimit -f`: its writer ends by SIGXFSZ. Files are in memory.
+/// Maximum file size in bytes. Exceeding it raises SIGXFSZ, as under `ulimit -f`.
 const FILE_LIMIT: u64 = 32 << 20;
 
-/// Takes what is written.
 type Sink = Box<dyn Fn(&[u8])>;
 
 enum Target {

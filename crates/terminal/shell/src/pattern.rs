@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 /// A character of a word and whether it was quoted.
 pub type Char = (char, bool);
 
-/// `?(…)`, `*(…)`, `+(…)`, `@(…)`, `!(…)` at `at`: its alternatives, and where the pattern goes on.
+/// Parses an extglob group such as `@(a|b)`. Returns its alternatives and end offset.
 fn group(pattern: &[Char], at: usize) -> Option<(Vec<&[Char]>, usize)> {
     let (kind, quoted) = *pattern.get(at)?;
     if quoted || !"?*+@!".contains(kind) || pattern.get(at + 1) != Some(&('(', false)) {
@@ -30,7 +30,7 @@ fn group(pattern: &[Char], at: usize) -> Option<(Vec<&[Char]>, usize)> {
     None
 }
 
-/// Where in `text` a pattern with groups can end, if it begins at one of `from`.
+/// Returns the end offsets of all matches that start at an offset in `from`.
 fn ends(pattern: &[Char], text: &[char], from: &BTreeSet<usize>, depth: u32) -> BTreeSet<usize> {
     let mut now = from.clone();
     let mut p = 0;
@@ -134,7 +134,7 @@ pub fn matches(pattern: &[Char], text: &[char]) -> bool {
     pattern[p..].iter().all(|c| *c == ('*', false))
 }
 
-/// `[…]` at `at`: whether `c` is in it, and where the pattern goes on; `None` if the bracket does not close.
+/// Matches `c` against `[…]`. Returns the result and end offset, or `None` if it is unterminated.
 fn bracket(pattern: &[Char], at: usize, c: char) -> Option<(bool, usize)> {
     let mut i = at + 1;
     let negate = matches!(pattern.get(i), Some(('!' | '^', false)));

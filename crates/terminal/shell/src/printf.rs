@@ -104,7 +104,7 @@ pub(crate) fn echo(args: &[String]) -> Vec<u8> {
     out
 }
 
-/// A number as `printf` takes it (`0x…`, `0…`, `'c`), and whether all of it was one.
+/// Parses an integer (`0x…`, `0…`, `'c`) and reports whether the whole argument was valid.
 fn integer(a: &str) -> (i128, bool) {
     let t = a.trim_start();
     if let Some(c) = t.strip_prefix(['\'', '"']) {
@@ -124,7 +124,7 @@ fn integer(a: &str) -> (i128, bool) {
     (if negative { -v } else { v }, a.is_empty() || (n == digits.len() && n > 0))
 }
 
-/// bash's `%(FORMAT)T`: a time as a text; the arguments with `%s` and the text in its place. -1 and nothing are now.
+/// Rewrites `%(FORMAT)T` to `%s` with a formatted time. A missing argument or -1 means now.
 pub(crate) fn timed(args: &[String], now: i64) -> Vec<String> {
     let Some(format) = args.first().filter(|f| f.contains("%(")) else { return args.to_vec() };
     let mut out = args.to_vec();
@@ -191,7 +191,7 @@ pub fn printf(args: &[String]) -> Result<(Vec<u8>, Vec<String>), String> {
             let (spec, n) = Spec::read(&f[i + 1..], || next().map_or(0, |a| integer(&a).0 as i64));
             let start = i;
             i += 1 + n;
-            // C's length letters mean nothing here.
+            // C length modifiers are ignored.
             while f.get(i).is_some_and(|c| b"lhjzt".contains(c)) {
                 i += 1;
             }
@@ -252,7 +252,7 @@ pub fn printf(args: &[String]) -> Result<(Vec<u8>, Vec<String>), String> {
     }
 }
 
-/// `%q`: a word that the shell reads back.
+/// Quotes a word for reuse as shell input (`%q`).
 fn quoted(a: &str) -> String {
     if a.is_empty() {
         return "''".to_owned();

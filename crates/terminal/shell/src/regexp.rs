@@ -4,7 +4,7 @@
 
 use regex::bytes::{Regex, RegexBuilder};
 
-/// Which language a pattern is written in.
+/// A regular expression dialect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Syntax {
     /// BRE with GNU's `\+`, `\?`, `\|`.
@@ -13,7 +13,7 @@ pub enum Syntax {
     Extended,
     /// `grep -F`
     Fixed,
-    /// `grep -P`, as far as the crate's own syntax is Perl's.
+    /// The subset of `grep -P` that the `regex` crate supports.
     Perl,
 }
 
@@ -298,7 +298,7 @@ impl Translate {
                 self.at += 2 + name.chars().count() + 2;
                 if kind == ':' {
                     out.push_str(match name {
-                        // tables of letters are not built in: ASCII letters and everything from U+00AA on
+                        // Approximated without Unicode tables: ASCII letters and everything from U+00AA on.
                         "alpha" => "a-zA-Z\\x{aa}-\\x{10ffff}",
                         "digit" => "0-9",
                         "alnum" => "a-zA-Z0-9\\x{aa}-\\x{10ffff}",

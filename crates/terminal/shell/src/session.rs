@@ -14,16 +14,16 @@ use std::rc::Rc;
 pub enum SessionEvent {
     /// Standard output and standard error, in the order written.
     Output(Bytes),
-    /// It awaits a line.
+    /// The shell is waiting for input.
     Prompt {
         /// The prompt text: `~ $ ` or `> `.
         prompt: String,
-        /// The line goes on with a construct that is not finished.
+        /// Whether this is a continuation prompt.
         more: bool,
     },
     /// A command began.
     Busy(String),
-    /// It ended, with this status.
+    /// The command exited with this status.
     Ended(i32),
     /// The shell exited.
     Exit(i32),
@@ -124,7 +124,7 @@ impl Session {
             }
             p.push_str(line);
             p.push('\n');
-            // A body may have thousands of lines: only one that could end it is worth reading everything again.
+            // Here-documents can be long, so reparse only on a possible delimiter.
             let word = line.trim_start_matches('\t');
             let head = p.get(..self.before_body.get()).unwrap_or_default();
             if !head.is_empty() && !head.contains(word) {
@@ -180,7 +180,7 @@ impl Session {
                 me.line(line);
                 ahead = rest;
             }
-            // The rest waits for the command that has begun.
+            // The remaining input is queued while the command runs.
             if let Some(rest) = ahead.strip_suffix('\n') {
                 me.line(rest);
             }

@@ -11,7 +11,6 @@ use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::{Rc, Weak};
 
-/// Names and numbers.
 pub(crate) const SIGNALS: [(&str, i32); 9] = [
     ("HUP", 1),
     ("INT", 2),
@@ -57,7 +56,7 @@ fn wake(slot: &Cell<Option<Waker>>) {
 }
 
 impl Group {
-    /// Hears the signals from now on: until the result is dropped, the command decides itself when it ends.
+    /// Installs a handler. Signals do not terminate the command until the result is dropped.
     pub(crate) fn listen(&self) -> Rc<Signals> {
         let one =
             Rc::new(Signals { group: self.clone(), pending: RefCell::default(), waker: Cell::default() });

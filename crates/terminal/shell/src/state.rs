@@ -7,7 +7,7 @@ use crate::signal::Signals;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Elements of an array, by number or by name.
+/// An indexed or associative array.
 #[derive(Clone, Debug)]
 pub(crate) enum Elements {
     Indexed(BTreeMap<u64, String>),
@@ -23,7 +23,6 @@ impl Elements {
         }
     }
 
-    /// Keys in their order.
     pub(crate) fn keys(&self) -> Vec<String> {
         match self {
             Elements::Indexed(m) => m.keys().map(u64::to_string).collect(),
@@ -52,14 +51,14 @@ pub(crate) enum Fd {
 #[derive(Clone)]
 pub(crate) struct Function {
     pub(crate) body: Rc<Command>,
-    /// The body as it was written.
+    /// Source text of the body.
     pub(crate) text: Rc<str>,
-    /// Known to the shells that this one starts.
+    /// Inherited by child shells.
     pub(crate) exported: bool,
 }
 
 impl Function {
-    /// The text that defines it, in bash's layout.
+    /// Formats the definition as bash does.
     pub(crate) fn definition(&self, name: &str) -> String {
         crate::parse::definition(name, &self.text)
     }
@@ -76,7 +75,7 @@ pub(crate) struct State {
     /// `$0`, then `$1` …
     pub(crate) name: String,
     pub(crate) args: Vec<String>,
-    /// The line of the program that runs, for its errors; 0 at a prompt.
+    /// Current script line, for error messages; 0 at a prompt.
     pub(crate) line: u32,
     /// `$?`
     pub(crate) status: i32,
@@ -88,7 +87,7 @@ pub(crate) struct State {
     pub(crate) xtrace: bool,
     /// Nesting depth of `$(…)`.
     pub(crate) substitution_depth: usize,
-    /// `set -a`: what is set from now on is for programs too.
+    /// `set -a`: exports every variable that is assigned.
     pub(crate) allexport: bool,
     /// Commands are read, not run.
     pub(crate) noexec: bool,
@@ -106,16 +105,16 @@ pub(crate) struct State {
     /// Permanent redirections from `exec`.
     pub(crate) replaced: Vec<(Output, Output)>,
     pub(crate) stdin: Option<Input>,
-    /// Files of process substitutions that are open, and what reads those that are written.
+    /// Open process substitutions: the file and, for `>(…)`, its reader.
     pub(crate) substitutions: Vec<(String, Option<List>)>,
-    /// Names of the functions that run, the innermost last.
+    /// The function call stack, innermost last.
     pub(crate) functions_running: Vec<String>,
     pub(crate) directories: Vec<String>,
     pub(crate) nullglob: bool,
     pub(crate) noglob: bool,
-    /// Place within the word that `getopts` is at.
+    /// Offset of `getopts` within the current argument.
     pub(crate) getopts: usize,
-    /// A terminal: jobs are announced.
+    /// Enables job notifications.
     pub(crate) interactive: bool,
     /// Call depth of functions and scripts.
     pub(crate) calls: u32,
@@ -191,7 +190,6 @@ impl State {
         }
     }
 
-    /// Makes a variable an array of these values.
     pub(crate) fn set_array(&mut self, name: &str, values: impl IntoIterator<Item = String>) {
         let all = values.into_iter().enumerate().map(|(i, v)| (i as u64, v)).collect();
         self.vars.entry(name.to_owned()).or_default().array = Some(Elements::Indexed(all));

@@ -1,6 +1,6 @@
 //! Calendar arithmetic and `strftime`, for `printf` and `date`.
 
-/// A moment as a calendar shows it (UTC plus an offset).
+/// A calendar date and time at a UTC offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Civil {
     /// Gregorian year.

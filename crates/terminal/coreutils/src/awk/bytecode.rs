@@ -64,13 +64,13 @@ pub(super) enum I {
     Load(Target),
     Store(Target),
     Update(Op, Target),
-    /// Adds; leaves the new value, or the old one.
+    /// Increments or decrements, pushing the new or old value.
     Step {
         target: Target,
         by: f64,
         old: bool,
     },
-    /// The key or index on top, once more.
+    /// Duplicates the top of the stack.
     Dup,
     Pop,
     /// Joins keys with SUBSEP.

@@ -146,7 +146,7 @@ fn operand_expected(out: &[(Tok, u32)]) -> bool {
     }
 }
 
-/// A string's bytes and where it ends; `None` if it does not.
+/// Returns a string literal's bytes and end offset, or `None` if it is unterminated.
 fn string(c: &[u8], mut i: usize) -> Option<(Vec<u8>, usize)> {
     let mut s = Vec::new();
     loop {

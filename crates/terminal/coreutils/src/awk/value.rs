@@ -5,10 +5,9 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// Text of any bytes.
 pub(super) type Bytes = Rc<Vec<u8>>;
 
-/// Elements in the order of their keys: mawk goes through an array so.
+/// An associative array, iterated in key order.
 pub(super) type Array = Rc<RefCell<BTreeMap<Vec<u8>, Value>>>;
 
 #[derive(Clone, Debug, Default)]
@@ -52,7 +51,7 @@ pub(super) fn number_length(s: &[u8]) -> usize {
     end
 }
 
-/// The number that a text begins with.
+/// Parses the numeric prefix of `s`.
 pub(super) fn to_number(s: &[u8]) -> f64 {
     let s = s.trim_ascii_start();
     let n = number_length(s);
@@ -67,10 +66,10 @@ fn looks_numeric(s: &[u8]) -> bool {
     !s.is_empty() && number_length(s) == s.len()
 }
 
-/// The largest whole number of mawk, which is the awk of Debian.
+/// The largest integer in mawk.
 const WHOLE: f64 = i32::MAX as f64;
 
-/// A number as text: whole numbers in full, others by `format`.
+/// Formats integers exactly and other numbers with `format`.
 pub(super) fn number_text(n: f64, format: &[u8]) -> Vec<u8> {
     if n == n.trunc() && n.abs() <= WHOLE {
         return (n as i64).to_string().into_bytes();

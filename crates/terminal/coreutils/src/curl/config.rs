@@ -2,8 +2,8 @@
 
 use shell::Cmd;
 
-/// The words of the call behind those of `~/.curlrc` (unless `-q` comes first), with those of `-K` files in their places. The
-/// error is the name of a file that cannot be read.
+/// Prepends `~/.curlrc` (unless `-q` is first) to the arguments and expands `-K` files. Fails with the name
+/// of an unreadable file.
 pub(super) async fn words(cmd: &Cmd) -> Result<Vec<String>, String> {
     let mut out = Vec::new();
     if !matches!(cmd.args.first().map(String::as_str), Some("-q" | "--disable")) {

@@ -57,7 +57,7 @@ const OPTIONS: &[Opt] = &[
     Opt::flag('\0', "no-progress-meter"),
 ];
 
-/// The body given by `-d` and its relatives; `None` if there is none. The error is a message and a status.
+/// Builds the request body from the data options. Fails with an exit status and a message.
 async fn body(cmd: &Cmd, o: &Opts) -> Result<Option<Vec<u8>>, (i32, String)> {
     let mut out: Option<Vec<u8>> = None;
     for (_, long, value) in &o.given {
@@ -194,7 +194,7 @@ curl failed to verify the legitimacy of the server and therefore could not\n\
 establish a secure connection to it. To learn more about this situation and\n\
 how to fix it, please visit the web page mentioned above.\n";
 
-/// Writes curl's error unless it is silent; gives the status back.
+/// Prints the error unless silenced, and returns `status`.
 async fn report_error(cmd: &Cmd, o: &Opts, status: i32, text: &str) -> Result<i32, Exit> {
     if !o.has('s') || o.has('S') {
         cmd.err(format!("curl: ({status}) {text}\n")).await?;
@@ -224,7 +224,7 @@ impl Meter {
         Ok(meter)
     }
 
-    /// The last line: what came, how much was announced, what was sent.
+    /// Prints the final line of the progress meter.
     async fn end(&self, cmd: &Cmd, came: u64, announced: Option<u64>, sent: u64) -> Result<(), Exit> {
         if self.shown {
             cmd.err(self.line(cmd, came, announced, sent) + "\n").await?;
@@ -378,7 +378,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
         cmd.err(text + &verbose_lines('>', &request.encode())).await?;
     }
     let meter = Meter::begin(cmd, o).await?;
-    // A certificate is checked before anything is sent: connect, then look.
+    // Verify the certificate before sending the request.
     if url.https && !o.has('k') && o.long("cacert").is_none() {
         let reached = cmd.sim().net().connect(cmd.process(), client.addr()).await;
         if let Ok(conn) = reached {
@@ -468,7 +468,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
     loop {
         match stream.next().await {
             Ok(Some(part)) => {
-                // Data that does not come to the terminal is at least mentioned.
+                // Verbose mode logs a placeholder for redirected data.
                 if o.has('v') && size == 0 && !cmd.io.stdout.is_terminal() {
                     cmd.err(format!("{{ [{} bytes data]\n", part.len())).await?;
                 }

@@ -14,9 +14,9 @@ struct DateParts {
     date: Option<i64>,
     /// Seconds since midnight, and nanoseconds.
     time: Option<(i64, i64)>,
-    /// Seconds east of Greenwich.
+    /// UTC offset in seconds.
     zone: Option<i64>,
-    /// Which one, and how many of them from now.
+    /// The weekday and its ordinal relative to now.
     weekday: Option<(i64, i64)>,
     months: i64,
     seconds: i64,
@@ -42,7 +42,7 @@ pub(crate) fn parse(text: &str, now: i64, local: &Zone) -> Option<i64> {
 }
 
 impl DateParts {
-    /// Understands the first words; how many.
+    /// Parses one date item and returns the number of words consumed.
     fn take(&mut self, words: &[&str]) -> Option<usize> {
         let word = words[0];
         let next = words.get(1).copied().unwrap_or_default();
@@ -211,7 +211,7 @@ fn valid(year: i64, month: u32, day: u32) -> Option<i64> {
     (back.month == month && back.day == day).then_some(days)
 }
 
-/// `Z`, `UTC`, `+09:00`, `-0330`, `+1`: seconds east of Greenwich.
+/// Parses `Z`, `UTC`, `+09:00`, `-0330` or `+1` into a UTC offset in seconds.
 fn offset(zone: &str) -> Option<i64> {
     let Some(digits) = zone.strip_prefix(['+', '-']) else {
         return matches!(zone, "z" | "utc" | "gmt").then_some(0);

@@ -3,11 +3,11 @@
 use jiff::Timestamp;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 
-/// The clocks of a place or of a rule.
+/// An IANA time zone or a POSIX `TZ` rule.
 #[derive(Clone, Debug)]
 pub(crate) struct Zone {
     rules: TimeZone,
-    /// UTC by another name.
+    /// A custom abbreviation for UTC.
     name: Option<String>,
 }
 
@@ -16,7 +16,7 @@ impl Zone {
     /// that name.
     pub fn of(tz: Option<&String>) -> Zone {
         let tz = tz.map_or("", |t| t.strip_prefix(':').unwrap_or(t));
-        // A rule without its days has those of the United States.
+        // A rule without transition dates uses the US ones.
         let rules = TimeZoneDatabase::bundled()
             .get(tz)
             .or_else(|_| TimeZone::posix(tz))
@@ -33,14 +33,14 @@ impl Zone {
         Zone { rules: TimeZone::UTC, name: Some(name) }
     }
 
-    /// Offset, seconds east of Greenwich, and name at a moment.
+    /// Returns the UTC offset in seconds and the abbreviation at an instant.
     pub fn at(&self, nanos: i64) -> (i64, String) {
         let info = self.rules.to_offset_info(Timestamp::from_nanosecond(nanos.into()).unwrap_or_default());
         let name = self.name.clone().unwrap_or_else(|| info.abbreviation().to_owned());
         (info.offset().seconds().into(), name)
     }
 
-    /// The offset when clocks here show this.
+    /// Returns the UTC offset for a local time.
     pub fn here(&self, shown: i64) -> i64 {
         let shown = Timestamp::from_nanosecond(shown.into()).unwrap_or_default();
         let moment = self.rules.to_ambiguous_timestamp(TimeZone::UTC.to_datetime(shown)).compatible();

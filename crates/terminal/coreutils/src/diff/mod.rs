@@ -29,7 +29,7 @@ const OPTIONS: &[Opt] = &[
     Opt::flag('\0', "suppress-common-lines"),
 ];
 
-/// Lines of one side with their ends, and a number for each that is equal where the lines are.
+/// The lines of one input, with terminators. Equal lines share an ID.
 struct Side {
     lines: Vec<Vec<u8>>,
     ids: Vec<u32>,
@@ -164,7 +164,7 @@ async fn usage(cmd: &Cmd, text: &str) -> CommandResult {
 }
 
 pub(crate) async fn diff(cmd: Cmd) -> CommandResult {
-    // `-u0`: the number belongs to the letter.
+    // `-u0` has an attached context length.
     let count = |a: &str| -> Option<String> {
         let n = a.strip_prefix("-u")?;
         (!n.is_empty() && n.bytes().all(|b| b.is_ascii_digit())).then(|| format!("-U{n}"))
@@ -268,7 +268,7 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// The line before a file's differences in a folder.
+    /// Formats the per-file header of a directory comparison.
     fn header(&self, a: &str, b: &str) -> String {
         let quote = |s: &String| {
             if s.chars().all(|c| c.is_ascii_alphanumeric() || "-_./=:,+".contains(c)) {

@@ -21,7 +21,7 @@ impl Layout {
         Layout { half, right: if half > 0 { off } else { width }, out: Vec::new() }
     }
 
-    /// Goes on to a column.
+    /// Pads to column `to`.
     fn go(&mut self, mut from: usize, to: usize) -> usize {
         while from + TAB - from % TAB <= to {
             self.out.push(b'\t');
@@ -74,7 +74,7 @@ impl Layout {
     }
 }
 
-/// Both sides; `common`: also the lines that are in both.
+/// Formats two columns, including unchanged lines if `common`.
 pub(super) fn side_by_side(a: &Side, b: &Side, all: &[Change], width: usize, common: bool) -> Vec<u8> {
     let mut page = Layout::new(width);
     let (mut i, mut j) = (0, 0);

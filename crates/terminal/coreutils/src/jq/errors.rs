@@ -4,7 +4,7 @@ use super::parse::Parser;
 use jaq_core::compile::Undefined;
 use jaq_core::load;
 
-/// The text of an error of jaq's own in jq's words; others stay.
+/// Translates known jaq errors to jq's messages.
 pub(super) fn translate(text: &str) -> String {
     try_translate(text).unwrap_or_else(|| text.to_owned())
 }
@@ -22,13 +22,13 @@ fn try_translate(text: &str) -> Option<String> {
     })
 }
 
-/// The line (from 1) of a place in the program.
+/// Returns the 1-based line of `part` in `program`.
 fn line_of(program: &str, part: &str) -> usize {
     let at = (part.as_ptr() as usize).checked_sub(program.as_ptr() as usize).filter(|n| *n <= program.len());
     program.as_bytes()[..at.unwrap_or(0)].iter().filter(|b| **b == b'\n').count() + 1
 }
 
-/// A program that cannot be read.
+/// Formats a syntax error.
 pub(super) fn load(program: &str, error: &load::Error<&str>) -> String {
     let found = match error {
         load::Error::Io(_) => {
@@ -77,7 +77,7 @@ fn column_of(program: &str, found: &str) -> usize {
     if word.len() < body.len() { word.len() } else { body.len().saturating_sub(1) }
 }
 
-/// Names that mean nothing.
+/// Formats errors for undefined names.
 pub(super) fn undefined(program: &str, errors: &[&(&str, Undefined)]) -> String {
     let mut out = String::new();
     for (name, kind) in errors {

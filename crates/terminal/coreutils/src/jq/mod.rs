@@ -58,7 +58,7 @@ impl<'a> HasInputs<'a, Val> for Data<'a> {
     }
 }
 
-/// jaq's functions without those that look at the host or are not jq's, and ours in their place.
+/// Returns jaq's functions, replacing those that access the host or differ from jq.
 fn functions() -> impl Iterator<Item = Fun<Kind>> {
     const NOT: [&str; 7] =
         ["env", "now", "localtime", "strflocaltime", "debug_empty", "stderr_empty", "decode_base64"];
@@ -115,7 +115,7 @@ fn functions() -> impl Iterator<Item = Fun<Kind>> {
         .chain(jaq_std::input::funs().into_vec().into_iter().map(run))
 }
 
-/// Bytes as text. What cannot be is U+FFFD, and so is all that is left when a character's bytes are cut short by the end.
+/// Decodes UTF-8, replacing invalid sequences and a truncated tail with U+FFFD.
 fn lossy(bytes: &[u8]) -> String {
     let length = |first: u8| match first {
         0xc2..=0xdf => 2,
@@ -130,7 +130,7 @@ fn lossy(bytes: &[u8]) -> String {
     }
 }
 
-/// `@base64d` needs no padding and stops at the first of it.
+/// Decodes for `@base64d`: padding is optional and ends the input.
 fn base64(text: &str) -> Option<Vec<u8>> {
     use ::base64::Engine;
     let text = text.split('=').next()?;
@@ -155,7 +155,7 @@ fn from_json(text: &[u8]) -> Result<Val, String> {
 struct Position {
     file: RefCell<Option<String>>,
     line: Cell<u32>,
-    /// Lines of the standard input that were worked on before.
+    /// Lines of standard input already processed.
     before: Cell<u32>,
     failed: RefCell<Option<String>>,
 }
@@ -276,7 +276,7 @@ async fn program(
     mut files: Vec<(String, bytes::Bytes)>,
     mut more: bool,
 ) -> Result<i32, Exit> {
-    // `1 as $x | …`: the names of --arg and its kin are global.
+    // Variables from `--arg` and related options are global.
     let mut names: Vec<String> = args.named.iter().map(|n| format!("${}", n.0)).collect();
     let mut values: Vec<Val> = args.named.iter().map(|n| n.1.clone()).collect();
     let environment = object(cmd.env.iter().map(|(k, v)| (k.clone(), Val::from(v.clone()))));

@@ -20,7 +20,6 @@ enum State {
     Escape,
 }
 
-/// Reads values from a text.
 pub(super) struct Parser<'a> {
     data: &'a [u8],
     at: usize,
@@ -49,7 +48,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// The line ends read when the last value was complete: jq reads whole lines.
+    /// Counts newlines consumed through the last value; jq reads whole lines.
     pub(super) fn lines_read(&self) -> u32 {
         let end = self.data[self.at..]
             .iter()
@@ -159,7 +158,7 @@ impl<'a> Parser<'a> {
         if self.stack.is_empty() { self.next.take() } else { None }
     }
 
-    /// The next value; `None` at the end. After an error there is nothing more.
+    /// Returns the next value, or `None` at end of input or after an error.
     pub(super) fn next_value(&mut self) -> Option<Result<Val, String>> {
         if self.failed {
             return None;
@@ -220,7 +219,6 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// A number that JSON allows.
 fn number(t: &[u8]) -> Option<Val> {
     let text = std::str::from_utf8(t).ok()?;
     if text.contains(|c: char| !(c.is_ascii_digit() || "+-.eE".contains(c))) || text.starts_with('+') {

@@ -15,7 +15,6 @@ impl Style {
         Style { indent: String::new(), sort: false, ascii: false }
     }
 
-    /// `v` as JSON text.
     pub(super) fn text(&self, v: &Val) -> String {
         let mut out = String::new();
         self.value(v, 0, &mut out);
@@ -38,7 +37,7 @@ impl Style {
             Val::Str(s) => self.string(s, out),
             Val::Arr(a) if a.is_empty() => out.push_str("[]"),
             Val::Obj(o) if o.is_empty() => out.push_str("{}"),
-            // A program can nest deeper than any text that is read.
+            // Computed values can exceed the parser's depth limit.
             Val::Arr(_) | Val::Obj(_) if level > 1000 => out.push_str("\"<skipped: too deep>\""),
             Val::Arr(a) => {
                 out.push('[');

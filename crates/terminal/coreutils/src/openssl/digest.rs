@@ -19,7 +19,7 @@ fn of<D: Digest + EagerHash>(data: &[u8], key: Option<&[u8]>) -> Vec<u8> {
     }
 }
 
-/// A digest's name as it is shown, and the digest, with a key if there is one.
+/// Returns the algorithm's display name and the digest, or the HMAC if `key` is set.
 pub(super) fn digest(name: &str, data: &[u8], key: Option<&[u8]>) -> Option<(&'static str, Vec<u8>)> {
     Some(match name {
         "md5" => ("MD5", of::<md5::Md5>(data, key)),
@@ -32,7 +32,6 @@ pub(super) fn digest(name: &str, data: &[u8], key: Option<&[u8]>) -> Option<(&'s
     })
 }
 
-/// Hexadecimal digits with something between the bytes.
 pub(super) fn hex(bytes: &[u8], between: &str) -> String {
     bytes.iter().map(|b| format!("{b:02x}")).collect::<Vec<_>>().join(between)
 }

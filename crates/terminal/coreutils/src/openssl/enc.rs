@@ -94,7 +94,7 @@ pub(super) async fn enc(line: Line<'_>) -> RunResult {
     Ok(status)
 }
 
-/// Base64 as OpenSSL reads it: text in lines, the first of which must end soon.
+/// Decodes base64 as OpenSSL does, which limits the length of the first line.
 fn decoded(mut text: &[u8], one_line: bool) -> Vec<u8> {
     const FIRST: usize = 1024;
     while !one_line && !text.iter().take(FIRST).any(|b| *b == b'\n') {
@@ -112,7 +112,7 @@ fn decoded(mut text: &[u8], one_line: bool) -> Vec<u8> {
     GeneralPurpose::new(&alphabet::STANDARD, lenient).decode(text).unwrap_or_default()
 }
 
-/// Seals or opens `data` in place.
+/// Encrypts or decrypts `data` in place.
 async fn crypt(call: &Call<'_>, cipher: (&str, usize), data: &mut Vec<u8>, open: bool) -> RunResult {
     let (name, length) = cipher;
     let chained = !name.ends_with("ecb");
@@ -220,7 +220,7 @@ async fn crypt(call: &Call<'_>, cipher: (&str, usize), data: &mut Vec<u8>, open:
     Ok(status)
 }
 
-/// The older way from a password to a key: digests of digests, one round.
+/// Derives a key as `EVP_BytesToKey` does, with one iteration.
 fn from_password(md: &str, password: &[u8], salt: &[u8], length: usize) -> Result<Vec<u8>, OpensslError> {
     let mut out: Vec<u8> = Vec::new();
     let mut last = Vec::new();

@@ -7,7 +7,6 @@ use kube_client::keyutil::{PrivateKey, pem_blocks};
 use x509_cert::der::{Decode, Encode};
 use x509_cert::spki::SubjectPublicKeyInfoOwned;
 
-/// A PEM block.
 pub(super) fn pem(label: &str, der: &[u8]) -> String {
     let text = STANDARD.encode(der);
     let lines: String = text.as_bytes().chunks(64).map(|l| String::from_utf8_lossy(l) + "\n").collect();

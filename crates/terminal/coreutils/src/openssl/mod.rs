@@ -151,7 +151,6 @@ impl<'a> Call<'a> {
         self.given.iter().rev().find(|g| g.0 == option).map(|g| g.1)
     }
 
-    /// The value of an option as a number.
     fn number(&self, option: &str) -> Result<Option<u64>, OpensslError> {
         self.get(option).map(|text| self.parse(text)).transpose()
     }
@@ -196,7 +195,7 @@ impl<'a> Call<'a> {
         };
         read(&data).ok_or_else(|| {
             let file = file.unwrap_or("<stdin>");
-            // Of nothing at all its store does not complain.
+            // OpenSSL reports no store error for empty input.
             let why = if data.is_empty() {
                 String::new()
             } else {
@@ -206,7 +205,7 @@ impl<'a> Call<'a> {
         })
     }
 
-    /// Writes to the file that an option names, or to standard output. Others cannot read a secret file.
+    /// Writes to the option's file or to standard output. Secret files are readable only by their owner.
     async fn output(
         &self,
         option: &str,

@@ -29,7 +29,7 @@ fn escaped(value: &[u8]) -> String {
     value.iter().map(one).collect()
 }
 
-/// `CN = jane, O = dev`, or in another manner: `RFC2253`, `compat`, `multiline`.
+/// Formats a name as `CN = jane, O = dev`, or in the `RFC2253`, `compat` or `multiline` style.
 pub(super) fn show(name: &Name, style: &str) -> String {
     let attributes: Vec<(String, &str, String)> = name
         .iter()

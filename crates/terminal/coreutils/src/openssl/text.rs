@@ -34,7 +34,7 @@ fn algorithm(it: &AlgorithmIdentifierOwned) -> String {
     ALGORITHMS.iter().find(|a| a.0 == oid).map_or(oid.clone(), |a| a.1.to_owned())
 }
 
-/// Bytes in lines, so many blanks from the left.
+/// Formats an indented hex dump.
 fn dump(bytes: &[u8], indent: usize, width: usize) -> String {
     let lines: Vec<String> =
         bytes.chunks(width).map(|l| format!("{:indent$}{}", "", digest::hex(l, ":"))).collect();
@@ -80,7 +80,6 @@ pub(super) fn modulus(public: &SubjectPublicKeyInfoOwned) -> String {
     }
 }
 
-/// A public key, so many blanks from the left.
 pub(super) fn public_key(public: &SubjectPublicKeyInfoOwned, indent: usize) -> Result<String, OpensslError> {
     let tab = " ".repeat(indent);
     if let Some((n, e)) = rsa_parts(public) {
@@ -102,7 +101,6 @@ pub(super) fn public_key(public: &SubjectPublicKeyInfoOwned, indent: usize) -> R
     ))
 }
 
-/// A private key.
 pub(super) fn private_key(
     key: &PrivateKey,
     public: &SubjectPublicKeyInfoOwned,
@@ -133,7 +131,6 @@ fn signature(how: &AlgorithmIdentifierOwned, bytes: &[u8]) -> String {
     format!("    Signature Algorithm: {}\n    Signature Value:\n{}", algorithm(how), dump(bytes, 8, 18))
 }
 
-/// A certificate.
 pub(super) fn certificate(it: &Certificate) -> Result<String, OpensslError> {
     let of = it.tbs_certificate();
     let version = of.version() as u8;
@@ -163,7 +160,6 @@ fn requested(it: &CertReq) -> Extensions {
     requested.flat_map(|a| a.values.iter()).filter_map(|v| read(v.to_der().ok()?)).flatten().collect()
 }
 
-/// A request.
 pub(super) fn request(it: &CertReq) -> Result<String, OpensslError> {
     let mut text = "Certificate Request:\n    Data:\n        Version: 1 (0x0)\n".to_owned();
     text += &format!("        Subject: {}\n", name::show(&it.info.subject, ""));

@@ -3,7 +3,7 @@
 use shell::Input;
 use std::collections::VecDeque;
 
-/// Lines of several files, with one line looked ahead to know the last.
+/// Reads lines across files, with one line of lookahead to detect the last.
 pub(super) struct Lines {
     pub(super) inputs: VecDeque<Input>,
     pub(super) ahead: Option<Vec<u8>>,
@@ -25,7 +25,7 @@ impl Lines {
         }
     }
 
-    /// The next line without its end, and whether it had one.
+    /// Returns the next line without its terminator, and whether it had one.
     pub(super) async fn next(&mut self) -> Option<(Vec<u8>, bool)> {
         self.fetch().await;
         let mut line = self.ahead.take()?;

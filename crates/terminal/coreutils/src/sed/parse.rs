@@ -68,7 +68,7 @@ impl Reader<'_> {
                     out.push(c);
                 }
                 c if c == delimiter && !bracket => return Some(out),
-                // a bracket that never closes is a mistake of the pattern; its delimiter still ends it
+                // The delimiter still ends a pattern with an unterminated bracket.
                 c if c == delimiter && !self.chars[self.at..].contains(&']') => return Some(out),
                 c => out.push(c),
             }
@@ -397,7 +397,7 @@ fn replacement(text: &str) -> Vec<Part> {
     parts
 }
 
-/// GNU sed reads `\t` and `\n` before the pattern's own rules hold: `[ \t]` has a tab in it.
+/// Expands tab and newline escapes first, as GNU sed does, so `[ \t]` matches a tab.
 fn controls(source: &str) -> String {
     let mut out = String::new();
     let mut chars = source.chars();

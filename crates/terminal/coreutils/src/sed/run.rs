@@ -325,7 +325,7 @@ fn target(script: &Script, label: &str) -> usize {
     script.labels.iter().find(|(l, _)| l == label).map_or(script.steps.len(), |(_, at)| *at)
 }
 
-/// `l`: the line with what cannot be printed escaped, folded at 70 columns.
+/// Formats a line for `l`: escapes non-printing bytes and wraps at 70 columns.
 fn listed(line: &[u8]) -> String {
     let mut out = String::new();
     let mut width = 0;

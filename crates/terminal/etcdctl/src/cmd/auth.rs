@@ -49,7 +49,7 @@ macro_rules! shown {
     };
 }
 
-/// Exactly so many arguments, or the command's complaint.
+/// Returns exactly `N` arguments, or fails with the given message.
 fn arguments<'a, const N: usize>(call: &'a Call, complaint: &str) -> Result<&'a [String; N], ExitError> {
     call.args().try_into().map_err(|_| bad(complaint))
 }
@@ -250,7 +250,7 @@ const GRANT: &str =
     "role grant command requires role name, permission type, and key [endkey] as its argument";
 const REVOKE: &str = "role revoke-permission command requires role name and key [endkey] as its argument";
 
-/// Key and end of a permission, by the flags.
+/// Returns the key and range end of a permission.
 fn permission_range(call: &Call, args: &[String]) -> Result<(Bytes, Bytes), ExitError> {
     let (prefix, from_key) = (call.flags.on("prefix"), call.flags.on("from-key"));
     let open = Bytes::from_static(&[0]);

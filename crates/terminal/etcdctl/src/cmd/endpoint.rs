@@ -6,7 +6,7 @@ use crate::{Call, ExitError, GENERIC, RunResult, UNSUPPORTED, connect, error_tex
 use gocompat::strconv::quote_bytes;
 use wire::etcdserverpb::*;
 
-/// The endpoints a command addresses one by one: those given, or with `--cluster` those of all members.
+/// Returns the configured endpoints or, with `--cluster`, those of all members.
 pub(super) async fn endpoints(
     call: &Call,
     logger: &'static str,
@@ -34,7 +34,7 @@ pub(super) async fn endpoints(
     Ok(out)
 }
 
-/// Prints the same thing about several endpoints in each format.
+/// Prints per-endpoint results in the selected format.
 async fn report<T>(
     call: &Call,
     items: &[(String, T)],
@@ -169,7 +169,7 @@ pub(crate) async fn health(call: &Call) -> RunResult {
     let probes = endpoints(call, COMMAND).await?.into_iter().map(|(name, client)| async move {
         let start = call.cmd.sim().now();
         let mut error = String::new();
-        // A linearizable read needs a leader and a majority, whatever it finds.
+        // A linearizable read requires a leader and quorum, even if the key does not exist.
         match client.range(call.ctx, RangeRequest { key: "health".into(), ..RangeRequest::default() }).await {
             Err(e) if error_text(&e) != "etcdserver: permission denied" => error = error_text(&e),
             _ => {

@@ -24,7 +24,7 @@ pub(super) fn bytes(s: &str) -> Bytes {
     Bytes::copy_from_slice(s.as_bytes())
 }
 
-/// Key and end of `get` and `del`, by their flags.
+/// Returns the key and range end for `get` and `del`.
 pub(super) fn range(
     call_name: &str,
     args: &[String],

@@ -13,11 +13,11 @@ use wire::etcdserverpb::*;
 use wire::mvccpb::KeyValue;
 use wire::rpc::Status;
 
-/// Seconds that the lease of a candidate lives without renewal.
+/// TTL of a candidate's lease, in seconds.
 const ELECT_TTL: i64 = 60;
 const DELETE: i32 = 1;
 
-/// A key below a name that the session's lease holds.
+/// A key under the lock or election prefix, attached to the session's lease.
 struct QueuedKey<'a> {
     call: &'a Call,
     key: Bytes,
@@ -81,7 +81,7 @@ impl<'a> QueuedKey<'a> {
         Ok(held)
     }
 
-    /// The key just before this one in the queue, and the revision at which it was seen.
+    /// Returns the preceding key in the queue and the revision of the read.
     async fn before(&self, prefix: &Bytes) -> Result<Option<(Bytes, i64)>, Status> {
         let newest = by_age(prefix, SortOrder::Descend, self.created - 1);
         let r = self.call.client.range(self.call.ctx, newest).await?;
@@ -99,7 +99,6 @@ impl<'a> QueuedKey<'a> {
         }
     }
 
-    /// Gives the key back.
     async fn release(self) -> Result<(), Status> {
         let del = DeleteRangeRequest { key: self.key, ..Default::default() };
         self.call.client.delete_range(self.call.ctx, del).await.map(drop)
@@ -116,7 +115,7 @@ impl<'a> QueuedKey<'a> {
     }
 }
 
-/// A lease that is renewed as long as the returned future is polled; it ends when the lease is gone.
+/// Grants a lease. The returned future keeps it alive and completes when it expires.
 async fn session(call: &Call, ttl: i64) -> Result<(i64, impl Future<Output = ()>), ExitError> {
     let r = call.client.lease_grant(call.ctx, LeaseGrantRequest { ttl, id: 0 }).await?;
     let mut beats = call.client.lease_keep_alive(call.ctx, r.id);
@@ -198,7 +197,7 @@ pub(crate) async fn elect(call: &Call) -> RunResult {
     }
 }
 
-/// Prints every leader and every word of it.
+/// Prints each leader and its proposals.
 async fn observe(call: &Call, prefix: &Bytes) -> RunResult {
     let lost = || ExitError(GENERIC, "elect: observer lost".to_owned());
     loop {
@@ -236,7 +235,7 @@ async fn observe(call: &Call, prefix: &Bytes) -> RunResult {
     }
 }
 
-/// The first key that is put below a prefix from `revision` on.
+/// Waits for the first put in the range, starting at `revision`.
 async fn first_put(call: &Call, key: Bytes, range_end: Bytes, revision: i64) -> Option<KeyValue> {
     let options = WatchOptions { key, range_end, start_revision: revision, ..WatchOptions::default() };
     let mut watcher = call.client.watcher(call.ctx, options);

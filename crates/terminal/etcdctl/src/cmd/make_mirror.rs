@@ -64,7 +64,7 @@ pub(crate) async fn make(call: &Call) -> RunResult {
 }
 
 impl Mirror<'_> {
-    /// Prints how many were copied, every 30 s.
+    /// Prints the number of mirrored keys every 30 s.
     async fn tell(&self) -> Result<i32, ExitError> {
         loop {
             self.call.cmd.sim().sleep(Duration::from_secs(30)).await;
@@ -81,7 +81,7 @@ impl Mirror<'_> {
         PutRequest { key: self.renamed(&kv.key), value: kv.value.clone(), ..PutRequest::default() }
     }
 
-    /// Copies what is there; the revision of it.
+    /// Copies the existing keys and returns their revision.
     async fn base(&self) -> Result<i64, ExitError> {
         let client = &self.call.client;
         let look = if self.prefix.is_empty() { "foo" } else { self.prefix };
@@ -111,7 +111,7 @@ impl Mirror<'_> {
         }
     }
 
-    /// Repeats every change after a revision, each revision as one transaction.
+    /// Mirrors changes after a revision, one transaction per revision.
     async fn updates(&self, after: i64) -> RunResult {
         let key = if self.prefix.is_empty() { "\0" } else { self.prefix };
         let mut watcher = self.call.client.watcher(

@@ -22,31 +22,29 @@ use crate::flags::Spec;
 
 /// A command, or a group of them.
 pub(crate) struct Command {
-    /// Its words, joined by a blank.
+    /// The space-separated command path.
     pub(crate) path: &'static str,
     /// The usage line after `etcdctl`.
     pub(crate) usage: &'static str,
     /// One-line description.
     pub(crate) short: &'static str,
-    /// More than that, in lines; may be empty.
+    /// The long description; may be empty.
     pub(crate) long: &'static str,
     /// Its own flags, by name.
     pub(crate) flags: &'static [Spec],
 }
 
 impl Command {
-    /// The last word of its path.
     pub(crate) fn name(&self) -> &'static str {
         self.path.rsplit(' ').next().unwrap_or(self.path)
     }
 
-    /// Whether it is only a group of commands.
     pub(crate) fn is_group(&self) -> bool {
         GROUPS.contains(&self.path)
     }
 }
 
-/// Commands that only hold others.
+/// Commands that only have subcommands.
 const GROUPS: &[&str] =
     &["alarm", "auth", "check", "downgrade", "endpoint", "lease", "member", "role", "snapshot", "user"];
 

@@ -44,7 +44,7 @@ pub(crate) async fn txn(call: &Call) -> RunResult {
     Ok(0)
 }
 
-/// Lines up to an empty one, each looked at as it comes.
+/// Processes lines as they arrive, up to an empty line.
 async fn block(
     call: &Call,
     title: Option<&str>,
@@ -116,7 +116,7 @@ fn panicked(why: &str) -> ExitError {
     ExitError(2, format!("panic: {why}\n\ngoroutine 1 [running]:\n"))
 }
 
-/// A double-quoted Go string at the start of `s`; its bytes and the rest.
+/// Parses a leading double-quoted Go string. Returns its bytes and the remaining input.
 fn go_string(s: &str) -> Option<(Vec<u8>, &str)> {
     let body = s.strip_prefix('"')?;
     let mut out = Vec::new();
@@ -174,7 +174,7 @@ async fn parse_op(call: &Call, line: &str) -> Result<Op, ExitError> {
         return Err(invalid(format!("invalid txn request: {line}")));
     };
     let parsed = Flags::parse(&words[1..], own.flags).ok();
-    // A request has no flags but its own.
+    // Global flags are not accepted inside a transaction.
     let Some(mut flags) = parsed.filter(|f| GLOBAL.iter().all(|s| !f.was_given(s.name))) else {
         call.print(usage::request(own)).await?;
         return Err(invalid(format!("invalid txn request: {line}")));

@@ -18,7 +18,7 @@ use wire::mvccpb::Event;
 const DELETE: i32 = 1;
 const EXCLUSIVE: &str = "`range_end` and `--prefix` are mutually exclusive";
 
-/// Key and range end, and the command to run for each event.
+/// Parses the watch options and the command to run for each event.
 fn arguments(call: &Call, flags: &Flags) -> Result<(WatchOptions, Vec<String>), ExitError> {
     let args = &flags.parsed.args;
     let env = |n: &str| call.cmd.env.get(n).cloned().unwrap_or_default();

@@ -185,7 +185,7 @@ impl Shell {
         if let [option, signal] = args
             && option == "-l"
         {
-            // A number is named, a name numbered; a status above 128 is a signal too.
+            // Converts between names and numbers. Exit status 128 + N means signal N.
             let wanted = signal.parse::<i32>().ok().map(|n| if n > 128 { n - 128 } else { n });
             let found = match wanted {
                 Some(n) => SIGNALS.iter().find(|s| s.1 == n).map(|s| s.0.to_owned()),

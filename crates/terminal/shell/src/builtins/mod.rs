@@ -72,7 +72,7 @@ fn number(args: &[String]) -> u32 {
 }
 
 impl Shell {
-    /// Runs a builtin; `None` if `name` is none.
+    /// Runs a builtin. Returns `None` if `name` is not one.
     pub(crate) fn builtin<'a>(
         &'a self,
         name: &'a str,
@@ -244,7 +244,7 @@ impl Shell {
         }
     }
 
-    /// Runs a text in this shell.
+    /// Evaluates `text` in the current shell.
     async fn inline(&self, text: &str, io: &Io) -> Result<i32, Flow> {
         match self.run(text, io).await {
             (s, true) => Err(Flow::Exit(s)),
@@ -252,7 +252,7 @@ impl Shell {
         }
     }
 
-    /// Runs a file's text in this shell, with arguments of its own if there are any.
+    /// Sources a script. Non-empty `args` replace the positional parameters.
     async fn sourced(&self, text: &str, args: &[String], io: &Io) -> Result<i32, Flow> {
         if args.is_empty() {
             return self.inline(text, io).await;
@@ -344,7 +344,7 @@ impl Shell {
                     "allexport" => s.allexport = on,
                     "errexit" => s.errexit = on,
                     "xtrace" => s.xtrace = on,
-                    // A terminal goes on.
+                    // Interactive shells ignore `noexec`.
                     "noexec" => s.noexec = on && s.line > 0,
                     "nounset" => s.nounset = on,
                     "pipefail" => s.pipefail = on,

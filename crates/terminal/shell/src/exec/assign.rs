@@ -7,7 +7,6 @@ use crate::state::{Elements, Var};
 use std::collections::BTreeMap;
 
 impl Shell {
-    /// `name=value` in this shell.
     pub(super) async fn assign_one(&self, a: &Assign, io: &Io) -> Result<(), Flow> {
         if self.state().readonly(&a.name) {
             self.report_error(io, &format!("{}: readonly variable", a.name)).await;
@@ -89,7 +88,7 @@ impl Shell {
         Ok(())
     }
 
-    /// The key that an index means: a text for named arrays, else a number.
+    /// Evaluates a subscript: as a string for associative arrays, otherwise as a number.
     async fn key(&self, name: &str, index: &Word, io: &Io) -> Result<String, Flow> {
         let named = matches!(self.state().vars.get(name), Some(Var { array: Some(Elements::Named(_)), .. }));
         if named {

@@ -7,7 +7,7 @@ use crate::fs::Fs;
 use crate::io::{Exit, Io};
 use futures::future::{FutureExt, LocalBoxFuture};
 
-/// Linux starts no program with an argument of so many bytes (`MAX_ARG_STRLEN`, its final zero included).
+/// Linux's `MAX_ARG_STRLEN`, in bytes, including the terminating NUL.
 const LONGEST_ARGUMENT: usize = 131_072;
 
 /// Start-up times of large programs in milliseconds, during which controllers keep working.
@@ -18,7 +18,6 @@ const BUFFERED: [&str; 13] =
     ["awk", "cut", "egrep", "fgrep", "fold", "grep", "head", "jq", "nl", "rev", "sed", "tr", "uniq"];
 
 impl Shell {
-    /// Whether a name means a command.
     pub(crate) fn has_command(&self, name: &str) -> bool {
         self.state().functions.contains_key(name)
             || crate::builtins::NAMES.contains(&name)
@@ -62,7 +61,7 @@ impl Shell {
                     let stdout = if holds { io.stdout.buffered() } else { io.stdout.unbuffered() };
                     let io = Io { stdout: stdout.clone(), ..io.clone() };
                     let cmd = Cmd { name, args, env, cwd, io, shell: self.fork() };
-                    // A shell with traps goes on when its program ends.
+                    // A shell with traps outlives its foreground program.
                     let signals = self.state().signals.clone();
                     let ran = match signals {
                         Some(signals) => signals.or(self.run_process(cmd, *run)).await.unwrap_or(Ok(143)),
@@ -113,7 +112,7 @@ impl Shell {
         }
     }
 
-    /// The executable file of that name in the folders of `$PATH`.
+    /// Searches `$PATH` for an executable.
     fn in_path(&self, name: &str) -> Option<String> {
         let path = self.state().get("PATH").unwrap_or_default().to_owned();
         let files = path.split(':').map(|dir| Fs::resolve(&self.cwd(), &format!("{dir}/{name}")));

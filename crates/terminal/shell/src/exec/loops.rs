@@ -13,7 +13,7 @@ impl Shell {
         }
     }
 
-    /// Runs a loop's body once; whether the loop goes on.
+    /// Runs one iteration and returns whether to continue.
     async fn turn(&self, body: &List, io: &Io, tested: bool, status: &mut i32) -> Result<bool, Flow> {
         let ran = self.list(body, io, tested).await;
         *status = ran.unwrap_or(0); // `break` and `continue` succeed
@@ -63,7 +63,7 @@ impl Shell {
         Ok(status)
     }
 
-    /// `for ((first; condition; step))`, after the first.
+    /// Runs `for ((init; condition; step))`, with `init` already evaluated.
     pub(crate) async fn arith_loop(
         &self,
         condition: &Word,
@@ -81,7 +81,7 @@ impl Shell {
         Ok(status)
     }
 
-    /// Shows the items with numbers and runs the body with the one whose number is entered, until the input ends.
+    /// Prints a numbered menu and runs the body for each choice until end of input.
     pub(crate) async fn select_loop(
         &self,
         name: &str,

@@ -34,12 +34,11 @@ pub(crate) enum Flow {
     Exit(i32),
     /// The command could not run; its message was printed.
     Fail(i32),
-    /// A word had no value; its message was printed, and the rest of its line is not run.
+    /// An expansion failed. The error was printed and the rest of the line is skipped.
     Line(i32),
 }
 
 impl Flow {
-    /// The exit status of a shell that ends so.
     pub(crate) fn status(self) -> i32 {
         match self {
             Flow::Exit(s) | Flow::Return(s) | Flow::Fail(s) | Flow::Line(s) => s,
@@ -121,7 +120,7 @@ impl Shell {
         }
     }
 
-    /// One signal to this shell.
+    /// Handles a signal sent to this shell.
     pub(crate) async fn signalled(&self, signal: i32, io: &Io) -> Result<(), Flow> {
         let name = crate::signal::SIGNALS.iter().find(|s| s.1 == signal).map_or("", |s| s.0);
         let (trap, status) = {

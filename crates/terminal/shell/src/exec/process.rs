@@ -4,7 +4,7 @@ use super::Shell;
 use crate::signal::Group;
 use crate::{Cmd, CommandFn, CommandResult};
 
-/// Programs are numbered apart from jobs.
+/// The first process ID; jobs use a separate range.
 const FIRST: u32 = 20_001;
 
 /// A running program.
@@ -27,7 +27,7 @@ impl Drop for ProcessEntry<'_> {
 }
 
 impl Shell {
-    /// Runs a program that can be found meanwhile; one that a signal ends has status 143.
+    /// Runs a program with an entry in the process table. Termination by a signal gives status 143.
     pub(super) async fn run_process(&self, mut cmd: Cmd, run: CommandFn) -> CommandResult {
         let group = Group::default();
         cmd.shell.alone = group.clone();

@@ -14,7 +14,7 @@ pub(crate) struct Streams {
 }
 
 impl Shell {
-    /// `io` with what `exec` put in the place of its streams.
+    /// Applies the redirections made by `exec` to `io`.
     pub(crate) fn effective(&self, io: &Io) -> Io {
         let s = self.state();
         let mut io = io.clone();
@@ -128,7 +128,7 @@ impl Shell {
         })
     }
 
-    /// `exec` without a command: the streams stay.
+    /// Makes redirections permanent, for `exec` without a command.
     pub(crate) fn keep(&self, before: &Io, streams: Streams) {
         let before = self.effective(before);
         let mut s = self.state();
@@ -144,7 +144,7 @@ impl Shell {
         s.fds = streams.fds;
     }
 
-    /// Ends the process substitutions begun since there were `before`: runs what reads them, removes their files.
+    /// Closes process substitutions from index `before` on: runs their readers and removes their files.
     pub(crate) async fn close_substitutions(&self, before: usize, io: &Io) {
         let ended = {
             let mut s = self.state();

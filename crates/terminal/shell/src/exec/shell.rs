@@ -21,7 +21,6 @@ pub(crate) struct Shared {
     pub(super) next_pid: Cell<u32>,
     pub(crate) jobs: RefCell<Vec<Job>>,
     pub(super) programs: RefCell<Vec<ProcessInfo>>,
-    /// Lines that were entered in the terminal.
     pub(crate) history: RefCell<Vec<String>>,
 }
 
@@ -35,9 +34,9 @@ pub(crate) struct Job {
     pub(crate) task: sim::Task<i32>,
     pub(crate) group: Group,
     pub(crate) done: Rc<Cell<Option<i32>>>,
-    /// When a signal was sent that ends it.
+    /// When a fatal signal was sent.
     pub(crate) killed: Cell<Option<sim::Time>>,
-    /// As it was written.
+    /// Source text.
     pub(crate) text: String,
 }
 
@@ -47,7 +46,7 @@ impl Job {
         matches!(self.done.get(), Some(130 | 141 | 143))
     }
 
-    /// Whether a shell that looks now finds it ended: a program takes a while to die.
+    /// Reports whether the job has exited by `now`. Termination is not immediate.
     pub(crate) fn gone(&self, now: sim::Time) -> bool {
         self.done.get().is_some() && self.killed.get().is_none_or(|at| now.since(at) > EXIT_DELAY)
     }
@@ -59,9 +58,9 @@ pub struct Shell {
     state: Rc<RefCell<State>>,
     pub(crate) shared: Rc<Shared>,
     pid: u32,
-    /// Where its signals come from.
+    /// Receives signals sent to the process group.
     pub(crate) group: Group,
-    /// Signals to the program alone that it runs for.
+    /// Receives signals sent only to the program that started this shell.
     pub(super) alone: Group,
 }
 
@@ -176,7 +175,6 @@ impl Shell {
         self.state.borrow().status
     }
 
-    /// Prints a message of the shell itself.
     pub(crate) async fn report_error(&self, io: &Io, text: &str) {
         let (name, line) = {
             let s = self.state.borrow();

@@ -49,7 +49,7 @@ impl Shell {
             s.export(k, v);
         }
         let r = if name == "exec" {
-            // The program takes the shell's place.
+            // The program replaces the shell.
             match self
                 .invoke(
                     &argv.first().cloned().unwrap_or_default(),
@@ -78,7 +78,7 @@ impl Shell {
         self.show(&set.chain(argv.iter().map(|a| quoted(a))).collect::<Vec<_>>().join(" "), io).await;
     }
 
-    /// A line of `set -x`.
+    /// Prints a `set -x` trace line.
     pub(crate) async fn show(&self, text: &str, io: &Io) {
         if !self.state().xtrace {
             return;
@@ -98,7 +98,7 @@ impl Shell {
     }
 }
 
-/// A word as `set -x` shows it.
+/// Quotes a word for `set -x`.
 fn quoted(word: &str) -> String {
     let plain = |c: char| c.is_alphanumeric() || "_-+=:,./@%^~#".contains(c);
     if !word.is_empty() && !word.starts_with(['~', '#']) && word.chars().all(plain) {

@@ -8,7 +8,6 @@ use crate::state::{Elements, Var};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Shell {
-    /// The value of an arithmetic expression.
     pub(crate) async fn arith(&self, word: &Word, io: &Io) -> Result<i64, Flow> {
         self.arith_of("", word, io).await
     }
@@ -81,7 +80,6 @@ impl Shell {
     }
 }
 
-/// A variable's value as arithmetic sees it.
 fn integer(text: &str) -> i64 {
     let t = text.trim();
     let hex = t.strip_prefix("0x").map(|h| i64::from_str_radix(h, 16));

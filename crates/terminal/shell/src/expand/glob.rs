@@ -5,7 +5,7 @@ use crate::fs::Fs;
 use crate::pattern::{self, Char};
 
 impl Shell {
-    /// File names that match, or the field itself.
+    /// Returns the matching paths, or the field itself if none match.
     pub(super) fn glob(&self, field: Vec<Char>) -> Vec<String> {
         let plain: String = field.iter().map(|c| c.0).collect();
         if !pattern::is_pattern(&field) || self.state().noglob {

@@ -11,7 +11,7 @@ use crate::io::Io;
 use crate::pattern::Char;
 use futures::future::{FutureExt, LocalBoxFuture};
 
-/// Fields in the making: finished ones, and the one that grows.
+/// Accumulates fields during word expansion.
 #[derive(Default)]
 struct Fields {
     done: Vec<Vec<Char>>,
@@ -41,7 +41,7 @@ impl Fields {
 }
 
 impl Shell {
-    /// All fields that `words` become.
+    /// Expands `words` into fields.
     pub(crate) async fn fields(&self, words: &[Word], io: &Io) -> Result<Vec<String>, Flow> {
         let mut out = Vec::new();
         for w in words {
@@ -72,12 +72,12 @@ impl Shell {
         Ok(out)
     }
 
-    /// The one string that `word` becomes: no splitting, no file names (assignments, redirections, here-documents).
+    /// Expands `word` without field splitting or pathname expansion.
     pub(crate) async fn string(&self, word: &Word, io: &Io) -> Result<String, Flow> {
         Ok(self.chars(word, io).await?.into_iter().map(|c| c.0).collect())
     }
 
-    /// The value that an assignment gives: [`Shell::string`], with `~` also after colons.
+    /// Like [`Shell::string`], but also expands `~` after colons, as in assignments.
     pub(crate) async fn value(&self, word: &Word, io: &Io) -> Result<String, Flow> {
         let parts = word.0.iter().enumerate();
         let parts = parts.map(|(i, p)| match p {
@@ -129,7 +129,7 @@ impl Shell {
                         self.parts(inner, f, true, io).await?;
                     }
                     Part::Brace(words) => {
-                        // Only where braces are not expanded (quoted contexts): the text as it was.
+                        // Braces are literal in quoted contexts.
                         let texts: Vec<String> = words.iter().map(Word::literal).collect();
                         f.add(&format!("{{{}}}", texts.join(",")), quoted);
                     }
@@ -180,7 +180,7 @@ impl Shell {
     }
 }
 
-/// `~` at the start of the pieces between colons; of the first only if the text begins a value.
+/// Expands `~` after each colon, and at the start if `begins`.
 fn after_colons(text: &str, begins: bool, sh: &Shell) -> String {
     let home = sh.state().get("HOME").unwrap_or("/root").to_owned();
     let piece = |(i, piece): (usize, &str)| {
@@ -202,7 +202,7 @@ fn assigned(w: &Word) -> Option<&str> {
     (begins && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')).then_some(name)
 }
 
-/// `~` in a word that looks like an assignment, as in `export A=~/b:~/c`: where a value may hold it.
+/// Expands `~` in a word that looks like an assignment, as in `export A=~/b:~/c`.
 fn homes(w: &Word, sh: &Shell) -> Word {
     if assigned(w).is_none() {
         return w.clone();

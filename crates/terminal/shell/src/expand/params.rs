@@ -7,7 +7,7 @@ use crate::pattern::{self, Char};
 use crate::state::{Elements, Var};
 
 impl Shell {
-    /// The fields of a parameter of which there are many.
+    /// Expands a multi-valued parameter such as `$@`.
     pub(super) async fn elements(&self, p: &Param, io: &Io) -> Result<Vec<String>, Flow> {
         let all: Vec<String> = {
             let s = self.state();
@@ -45,7 +45,7 @@ impl Shell {
         Ok(all.into_iter().skip(start).take(count).collect())
     }
 
-    /// The element that `${name[index]}` names.
+    /// Looks up `${name[index]}`.
     async fn element(&self, name: &str, index: &Word, io: &Io) -> Result<Option<String>, Flow> {
         let named = matches!(self.state().vars.get(name), Some(Var { array: Some(Elements::Named(_)), .. }));
         let text = self.string(index, io).await?;
@@ -224,7 +224,7 @@ impl Shell {
         }
     }
 
-    /// A value after `#`, `%`, `/`, `^`, `,` or `@…`.
+    /// Applies the operator `#`, `%`, `/`, `^`, `,` or `@…`.
     async fn changed(&self, value: String, p: &Param, io: &Io) -> Result<String, Flow> {
         let text: Vec<char> = value.chars().collect();
         let pat = self.chars(&p.word, io).await?;

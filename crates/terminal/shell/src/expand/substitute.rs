@@ -28,7 +28,7 @@ impl Shell {
         path
     }
 
-    /// Runs a list in a subshell and takes its output, without the line ends at its end.
+    /// Runs a list in a subshell and returns its output without trailing newlines.
     pub(super) async fn substitute(&self, list: &crate::ast::List, io: &Io) -> Result<String, Flow> {
         if let Some(file) = only_reads(list) {
             return self.text_of(file, io).await;
@@ -67,7 +67,7 @@ impl Shell {
     }
 }
 
-/// The file of a list that is nothing but `< file`.
+/// Returns the file if the list consists only of `< file`.
 fn only_reads(list: &crate::ast::List) -> Option<&Word> {
     let [AndOr { first: Pipeline { negate: false, timed: None, commands }, rest, background: false, .. }] =
         list.as_slice()

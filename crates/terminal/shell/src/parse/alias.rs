@@ -11,7 +11,7 @@ pub(super) struct Replaced {
     name: String,
     /// Number of characters that follow it.
     behind: usize,
-    /// It ends with a blank: the word behind it may be an alias too.
+    /// The alias ends with a blank, so the next word is also subject to alias expansion.
     open: bool,
 }
 
@@ -21,12 +21,12 @@ impl Parser {
         self.chars.len() - self.at
     }
 
-    /// Whether the blanks since `left` ended the text of an alias that lets the next word be one.
+    /// Reports whether an alias with a trailing blank ended after offset `left`.
     pub(super) fn goes_on(&self, left: usize) -> bool {
         self.replaced.last().is_some_and(|r| r.open && left > r.behind && self.left() <= r.behind)
     }
 
-    /// Puts the texts of aliases in the place of the next word; none within its own text.
+    /// Expands aliases in the next word. An alias is not expanded within itself.
     pub(super) fn unalias(&mut self) {
         while !self.aliases.is_empty() {
             let name: String = self.chars[self.at..].iter().take_while(|c| is_word_char(**c)).collect();

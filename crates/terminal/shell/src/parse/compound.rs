@@ -113,14 +113,13 @@ impl Parser {
         Ok(CommandKind::For { name, words, head, body: self.do_done()? })
     }
 
-    /// A word and its text.
     pub(super) fn word_as_written(&mut self) -> Result<Option<(Word, String)>> {
         self.blanks();
         let start = self.at;
         Ok(self.word()?.map(|w| (w, self.chars[start..self.at].iter().collect())))
     }
 
-    /// `name in words;`, and how it is written.
+    /// Parses `name in words;` and also returns its source text.
     pub(super) fn loop_head(&mut self) -> Result<(String, Option<Vec<Word>>, String)> {
         self.blanks();
         let name = self.name();
@@ -188,7 +187,7 @@ impl Parser {
         }
     }
 
-    /// `name()` or `function name`, already eaten.
+    /// Consumes `name()` or `function name` and returns the name.
     pub(super) fn function_head(&mut self) -> Option<String> {
         let start = self.at;
         let keyword = self.at_end(&["function"]);

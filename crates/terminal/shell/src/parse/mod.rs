@@ -18,7 +18,7 @@ pub(crate) use unparse::definition;
 /// Maximum nesting depth of compound commands, quotes and substitutions.
 const DEPTH: u32 = 64;
 
-/// Why a text is no list of commands.
+/// An error from parsing shell input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParseError {
     /// The named construct is unterminated; an interactive shell prompts for more.
@@ -43,13 +43,13 @@ pub(crate) struct Parser {
     chars: Vec<char>,
     at: usize,
     depth: u32,
-    /// Of a program: a place and its line.
+    /// An offset and its line number; scripts only.
     lines: Option<(usize, u32)>,
-    /// Of here-documents without an end, each with its line.
+    /// Warnings about unterminated here-documents, with line numbers.
     pub(crate) warnings: Vec<(u32, String)>,
     aliases: Rc<Aliases>,
     replaced: Vec<alias::Replaced>,
-    /// Here-documents whose bodies come after this line: where to put them, their end, quoted, tabs stripped.
+    /// Here-documents awaiting a body: (destination, delimiter, quoted, strip tabs).
     pending: Vec<(Rc<RefCell<Word>>, String, bool, bool)>,
 }
 
@@ -67,12 +67,12 @@ impl Parser {
         }
     }
 
-    /// One of a program's text: its commands know their lines.
+    /// Creates a parser for a script, tracking line numbers.
     pub(crate) fn program(text: &str) -> Parser {
         Parser { lines: Some((0, 1)), ..Parser::new(text) }
     }
 
-    /// One of a text inside this one.
+    /// Creates a parser for nested source text.
     fn inner(&self, text: &str) -> Parser {
         Parser { depth: self.depth, aliases: self.aliases.clone(), ..Parser::new(text) }
     }
@@ -93,7 +93,7 @@ impl Parser {
         }
     }
 
-    /// The line that comes next, in a program.
+    /// Returns the current line number in a script.
     pub(crate) fn line(&mut self) -> u32 {
         let Some((from, line)) = self.lines else { return 0 };
         let (from, line) = if from <= self.at { (from, line) } else { (0, 1) };
@@ -133,7 +133,7 @@ impl Parser {
         r
     }
 
-    /// Spaces, continued lines and comments.
+    /// Skips blanks, line continuations and comments.
     fn blanks(&mut self) {
         loop {
             match self.peek() {
@@ -149,7 +149,7 @@ impl Parser {
         }
     }
 
-    /// A line end, with the here-documents that begin after it.
+    /// Consumes a newline and any pending here-document bodies.
     fn newline(&mut self) -> Result<bool> {
         if self.peek() != Some('\n') {
             return Ok(false);
@@ -199,7 +199,7 @@ impl Parser {
         }
     }
 
-    /// The reserved word or operator that comes next, if it is one that ends a list.
+    /// Reports whether the next token terminates a list.
     fn at_end(&self, ends: &[&str]) -> bool {
         ends.iter().any(|e| {
             self.looking_at(e) && {
@@ -226,7 +226,7 @@ impl Parser {
         self.items(ends, false)
     }
 
-    /// The commands up to one of `ends`, or up to the end of this line.
+    /// Parses commands up to one of `ends` or, if `line`, the end of the line.
     fn items(&mut self, ends: &[&str], line: bool) -> Result<List> {
         let mut list = Vec::new();
         loop {
@@ -262,7 +262,7 @@ impl Parser {
         Ok(list)
     }
 
-    /// A list that may not be empty, up to one of `ends`, which stays.
+    /// Parses a non-empty list without consuming its terminator.
     fn body(&mut self, ends: &[&str]) -> Result<List> {
         let list = self.list(ends)?;
         if self.peek().is_none() {

@@ -8,7 +8,7 @@ const STEP: usize = 4;
 /// Operators of redirections, longer ones first.
 const OPERATORS: [&str; 12] = ["&>>", "&>", "<<<", "<<-", "<<", "<&", "<>", "<", ">>", ">&", ">|", ">"];
 
-/// A function with this name and body.
+/// Formats a function definition.
 pub(crate) fn definition(name: &str, body: &str) -> String {
     let shown = Parser::new(body).function_shown(0).unwrap_or_else(|_| body.to_owned());
     format!("{name} () \n{shown}\n")

@@ -31,7 +31,7 @@ fn push(parts: &mut Vec<Part>, c: char) {
 }
 
 impl Parser {
-    /// The next word; `None` if an operator, a line end or the end comes next.
+    /// Parses a word. Returns `None` at an operator, a newline or end of input.
     pub(super) fn word(&mut self) -> Result<Option<Word>> {
         let mut parts = Vec::new();
         let start = self.at;
@@ -60,7 +60,7 @@ impl Parser {
                     let text = self.ansi_quote()?;
                     parts.push(Part::Quoted(text));
                 }
-                // A text for translation; there is none.
+                // `$"…"` is left untranslated.
                 '$' if self.peek_at(1) == Some('"') => self.at += 1,
                 '$' => self.dollar(&mut parts, false)?,
                 '`' => {
@@ -306,7 +306,7 @@ impl Parser {
             }
         }
         if !p.op.is_empty() {
-            // Patterns keep their single quotes' meaning also between double quotes; other words do not.
+            // Inside double quotes, single quotes still quote in patterns but not in other operands.
             let quoted = quoted && matches!(p.op.trim_start_matches(':'), "-" | "=" | "+" | "?");
             p.word = self.param_word(p.op.starts_with('/'), quoted)?;
             if p.op.starts_with('/') && self.eat("/") {
@@ -330,7 +330,7 @@ impl Parser {
         }
     }
 
-    /// The index of an element after its `[`; the `]` is eaten.
+    /// Parses a subscript after `[`, consuming the `]`.
     pub(super) fn index(&mut self) -> Result<Word> {
         let mut parts = Vec::new();
         let mut open = 0u32;
@@ -396,7 +396,7 @@ impl Parser {
         }
     }
 
-    /// The text of an arithmetic expression up to `end`, which is eaten.
+    /// Parses an arithmetic expression, consuming `end`.
     pub(super) fn arith_until(&mut self, end: &str) -> Result<Word> {
         let mut parts = Vec::new();
         let mut open = 0u32;
@@ -500,7 +500,7 @@ fn plain(name: String) -> Param {
 }
 
 impl Parser {
-    /// The commands of the whole text.
+    /// Parses the entire input.
     fn whole(&mut self) -> Result<crate::ast::List> {
         let list = self.deeper(|p| p.list(&[]))?;
         match self.peek() {

@@ -9,7 +9,7 @@ use shell::regexp::{self, Flags, Syntax};
 use std::rc::Rc;
 
 impl Compiler {
-    /// Keys up to `end`, joined.
+    /// Compiles subscripts up to `end`, joined with SUBSEP.
     pub(super) fn keys(&mut self, end: &str) -> R<()> {
         let (gt, no_in) = (core::mem::take(&mut self.no_gt), core::mem::take(&mut self.no_in));
         let mut n = 1;
@@ -31,7 +31,7 @@ impl Compiler {
         self.deeper(Compiler::assignment)
     }
 
-    /// The target that the code since `start` just loaded, with that last load taken away.
+    /// Turns the load emitted since `start` into an assignment target, removing the load.
     pub(super) fn target(&mut self, start: usize) -> Option<Target> {
         if self.here() <= start {
             return None;
@@ -132,7 +132,7 @@ impl Compiler {
         Ok(())
     }
 
-    /// The right side of `~`: a regular expression stays one.
+    /// Compiles the right side of `~`, where a regex literal is not an implicit match.
     pub(super) fn pattern(&mut self, parse: fn(&mut Compiler) -> R<()>) -> R<()> {
         let start = self.here();
         parse(self)?;

@@ -226,7 +226,7 @@ impl Compiler {
         self.emit(I::End)
     }
 
-    /// Joins parts: each one's `End` jumps to the next part. The first one's start.
+    /// Links the parts by turning each `End` into a jump. Returns the entry point.
     fn chain(&mut self, parts: &[(usize, usize)]) -> Option<usize> {
         for pair in parts.windows(2) {
             self.p.code[pair[0].1] = I::Jump(pair[1].0);

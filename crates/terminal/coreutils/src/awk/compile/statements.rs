@@ -22,7 +22,6 @@ impl Compiler {
         })
     }
 
-    /// The end of a simple statement.
     fn terminator(&mut self) -> R<()> {
         if self.is("}") || self.peek().is_none() || self.eat(";") || self.eat("\n") {
             Ok(())
@@ -267,7 +266,7 @@ impl Compiler {
         let ends =
             |c: &Compiler| matches!(c.peek(), None | Some(Tok::Op(";" | "\n" | "}" | ">" | ">>" | "|")));
         let outer = core::mem::replace(&mut self.no_gt, true);
-        // `print (a, b) > f`: a parenthesized list, if what follows its end is the end.
+        // In `print (a, b) > f`, the parentheses enclose the whole argument list.
         let grouped = self.is("(") && {
             let mut depth = 0;
             let mut i = self.at;

@@ -6,7 +6,7 @@ use crate::awk::value::Value;
 use shell::{Input, Io, pipe};
 
 impl<'a> Machine<'a> {
-    /// The next file of ARGV; assignments among them are done.
+    /// Opens the next file in ARGV, applying any assignments before it.
     async fn open_next(&mut self) -> R<bool> {
         loop {
             let argc = self.global(ARGC).number() as usize;

@@ -215,7 +215,7 @@ impl<'a> Machine<'a> {
         }
     }
 
-    /// Runs the whole program; its status.
+    /// Runs the program and returns its exit status.
     pub(super) async fn run(&mut self) -> R<i32> {
         self.code(self.p.begin).await?;
         if !self.exiting && (self.p.main.is_some() || self.p.end.is_some()) {
@@ -236,7 +236,7 @@ impl<'a> Machine<'a> {
         Ok(self.status)
     }
 
-    /// Writes what is left and waits for the commands that were written to.
+    /// Flushes output and waits for piped commands.
     pub(super) async fn finish(&mut self) -> Result<(), Exit> {
         let out = core::mem::take(&mut self.out);
         if !out.is_empty() {

@@ -29,7 +29,6 @@ impl<'a> Machine<'a> {
         status
     }
 
-    /// Runs a command of the shell in the background.
     pub(super) fn spawn(&self, line: &[u8], mut io: Io) -> sim::Task<i32> {
         io.stdout = io.stdout.unbuffered();
         let shell = self.cmd.shell.fork();

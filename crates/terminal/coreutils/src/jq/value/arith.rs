@@ -8,7 +8,7 @@ fn cannot(a: &Val, b: &Val, done: &str) -> R {
     fail(format!("{} ({}) and {} ({}) cannot be {done}", a.type_name(), a.short(), b.type_name(), b.short()))
 }
 
-/// A computation on two numbers; all of jq's are doubles.
+/// Applies `f` to two numbers as doubles, as jq does.
 fn numbers(a: &Val, b: &Val, f: fn(f64, f64) -> f64) -> Option<Val> {
     Some(Val::from(f(a.number()?, b.number()?)))
 }
@@ -59,7 +59,7 @@ impl Sub for Val {
     }
 }
 
-/// `{…} * {…}`: objects within objects are merged too.
+/// Merges objects recursively (`{…} * {…}`).
 fn merge(a: &mut Object, b: &Object, depth: u32) {
     for (k, v) in b {
         match (a.get_mut(k), v) {

@@ -16,10 +16,9 @@ use std::rc::Rc;
 
 /// An unseeded hasher, for determinism.
 type Hash = core::hash::BuildHasherDefault<std::hash::DefaultHasher>;
-/// Keys and values.
 pub(super) type Object = IndexMap<Rc<str>, Val, Hash>;
 
-/// The longest array or text that a program may make.
+/// Maximum length of an array or string.
 const LIMIT: usize = 1 << 26;
 
 #[derive(Clone, Debug, Default)]
@@ -53,7 +52,7 @@ impl Val {
         }
     }
 
-    /// As messages show it: at most 14 bytes.
+    /// Abbreviates the value to 14 bytes for error messages.
     fn short(&self) -> String {
         let text = Style::compact().text(self);
         if text.len() <= 14 {
@@ -210,7 +209,7 @@ impl Val {
         }
     }
 
-    /// Where a slice begins and ends in something so long.
+    /// Resolves slice bounds against `len`.
     fn bounds(len: usize, from: Option<&Val>, to: Option<&Val>) -> R<(usize, usize)> {
         let bound = |v: Option<&Val>, default: usize, up: bool| -> R<usize> {
             match v {
@@ -251,7 +250,7 @@ impl Val {
         }
     }
 
-    /// `delpaths`: the last path first, so that the others stay where they are.
+    /// Implements `delpaths`, in reverse order so that indices remain valid.
     pub(super) fn delete_paths(self, paths: Val) -> R {
         let Ok(mut paths) = paths.array() else {
             return fail("Paths must be specified as an array".to_owned());
@@ -352,7 +351,7 @@ impl From<usize> for Val {
 
 impl From<f64> for Val {
     fn from(f: f64) -> Val {
-        // Whole numbers are the same numbers.
+        // Normalize integral floats to integers.
         if f == f.trunc() && f.abs() < 9_007_199_254_740_992.0 && !(f == 0.0 && f.is_sign_negative()) {
             Val::Int(f as i64)
         } else {
