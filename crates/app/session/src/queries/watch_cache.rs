@@ -158,7 +158,7 @@ pub(super) fn cache(world: &World, name: &str) -> Option<Cache> {
         count: c.count as u32,
         events: c.events.iter().map(event).collect(),
         watchers: c.watchers.iter().map(watcher).collect(),
-        gone: c.gone.iter().map(watcher).collect(),
+        gone: c.closed_watchers.iter().map(watcher).collect(),
         reads,
     })
 }
