@@ -312,7 +312,7 @@ impl Call {
         let resp = f(ctx, req).await?;
         let mut frames = self.initial_headers();
         let message = encode_message(&resp);
-        let ctx = self.answer_stage(ctx, &message).await;
+        let ctx = self.response_stage(ctx, &message).await;
         frames.extend(Frame::data(self.stream, message, false));
         let end = Frame::Headers { stream: self.stream, headers: trailers(&Ok(()), false), end_stream: true };
         frames.push(end);
@@ -324,7 +324,7 @@ impl Call {
     }
 
     /// Records the response stage of a traced request.
-    async fn answer_stage(&self, ctx: Option<Ctx>, message: &Bytes) -> Option<Ctx> {
+    async fn response_stage(&self, ctx: Option<Ctx>, message: &Bytes) -> Option<Ctx> {
         let ctx = ctx?;
         let span = self.m.sim.stage(&ctx, trace::Stage::TxnResponse, self.m.name()).await;
         span.record_output(|| message.slice(PREFIX_LEN..));

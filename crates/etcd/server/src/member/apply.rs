@@ -69,8 +69,8 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
     if e.r#type == ENTRY_CONF_CHANGE {
         if let Ok(change) = ConfChange::decode(e.data.clone().unwrap_or_default()) {
             let outcome = conf_change::apply(m, &change, should_apply);
-            done(m, &e);
-            answer(m, change.id, outcome);
+            mark_applied(m, &e);
+            notify_waiter(m, change.id, outcome);
         }
         return;
     }
@@ -82,37 +82,37 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
             m.store.borrow_mut().lessor_mut().promote(m.nanos(), extend);
             m.lease_wake.notify();
         }
-        return done(m, &e);
+        return mark_applied(m, &e);
     }
     let Ok(req) = InternalRaftRequest::decode(e.data.clone().unwrap_or_default()) else {
         m.shared.log(m.index, "ERROR", format!("failed to unmarshal entry at index {}", e.index));
-        return done(m, &e);
+        return mark_applied(m, &e);
     };
     let id = req.header.as_ref().map_or(req.id, |h| h.id);
-    let followed = m.shared.followed(&e).map(|(_, ctx)| ctx);
-    let mine = m.wait.borrow().contains_key(&id);
-    match followed {
+    let traced = m.shared.traced(&e).map(|(_, ctx)| ctx);
+    let has_waiter = m.wait.borrow().contains_key(&id);
+    match traced {
         Some(ctx) => {
-            let span = enter(m, &ctx, Stage::Apply, mine).await;
+            let span = enter(m, &ctx, Stage::Apply, has_waiter).await;
             span.record_input(|| e.data.clone().unwrap_or_default());
             span.record(|| Attribute::Apply { index: e.index });
             let ctx = span.ctx();
             span.end();
-            let span = enter(m, &ctx, Stage::Mvcc, mine).await;
+            let span = enter(m, &ctx, Stage::Mvcc, has_waiter).await;
             let before = m.store.borrow().revision();
-            let outcome = execute(m, req, e.index, mine, should_apply);
-            note_outcome(m, &span, before, &outcome);
+            let outcome = execute(m, req, e.index, has_waiter, should_apply);
+            record_outcome(m, &span, before, &outcome);
             let ctx = span.ctx();
-            m.shared.note_revision(m.store.borrow().revision(), before, ctx);
+            m.shared.link_revision(m.store.borrow().revision(), before, ctx);
             span.end();
             m.db_spans.borrow_mut().push(m.sim.trace().stage_span(&ctx, Stage::DbPage, m.name()));
-            done(m, &e);
-            answer(m, id, outcome);
+            mark_applied(m, &e);
+            notify_waiter(m, id, outcome);
         }
         None => {
-            let outcome = execute(m, req, e.index, mine, should_apply);
-            done(m, &e);
-            answer(m, id, outcome);
+            let outcome = execute(m, req, e.index, has_waiter, should_apply);
+            mark_applied(m, &e);
+            notify_waiter(m, id, outcome);
         }
     }
     m.wake_watchers();
@@ -120,8 +120,8 @@ async fn apply_entry(m: &Rc<Member>, e: Entry) {
 
 /// Enters a traced stage. Stage latency and holds only apply on the member that serves the client; the others
 /// just yield, so that each stage is a separate event.
-async fn enter(m: &Rc<Member>, ctx: &sim::Ctx, stage: Stage, mine: bool) -> sim::Span {
-    if mine {
+async fn enter(m: &Rc<Member>, ctx: &sim::Ctx, stage: Stage, has_waiter: bool) -> sim::Span {
+    if has_waiter {
         return m.sim.stage(ctx, stage, m.name()).await;
     }
     let span = m.sim.trace().stage_span(ctx, stage, m.name());
@@ -129,7 +129,7 @@ async fn enter(m: &Rc<Member>, ctx: &sim::Ctx, stage: Stage, mine: bool) -> sim:
     span
 }
 
-fn note_outcome(m: &Member, span: &sim::Span, before: i64, outcome: &super::ApplyResult) {
+fn record_outcome(m: &Member, span: &sim::Span, before: i64, outcome: &super::ApplyResult) {
     let after = m.store.borrow().revision();
     let result = match outcome {
         Ok(_) if after == before => MvccResult::Unchanged,
@@ -151,12 +151,12 @@ fn note_outcome(m: &Member, span: &sim::Span, before: i64, outcome: &super::Appl
     }
 }
 
-fn done(m: &Member, e: &Entry) {
+fn mark_applied(m: &Member, e: &Entry) {
     m.raft.applied.set(e.index);
     m.raft.applied_term.set(e.term);
 }
 
-fn answer(m: &Member, id: u64, outcome: super::ApplyResult) {
+fn notify_waiter(m: &Member, id: u64, outcome: super::ApplyResult) {
     let waiter = m.wait.borrow_mut().remove(&id);
     if let Some(w) = waiter {
         let _ = w.send(outcome); // the caller may have given up
@@ -179,8 +179,8 @@ fn execute(
     let full = alarm_raised(m, AlarmType::NoSpace);
     let mut s = m.store.borrow_mut();
     let permitted = m.auth.borrow().check(&req, s.lessor());
-    if let Some(answer) = m.auth.borrow_mut().apply(s.batch_tx(), &req, index, m.sim.now(), &permitted) {
-        return answer.map(ApplyResponse::Auth);
+    if let Some(result) = m.auth.borrow_mut().apply(s.batch_tx(), &req, index, m.sim.now(), &permitted) {
+        return result.map(ApplyResponse::Auth);
     }
     let admit = |cost: u64| -> Result<(), Status> {
         if corrupt {

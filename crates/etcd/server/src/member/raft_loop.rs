@@ -139,9 +139,9 @@ async fn handle_ready(
         }
         let _ = apply.unbounded_send(Apply::Entries(rd.committed_entries)); // the apply loop lives as long as this one
     }
-    let leads = m.is_leader();
-    let append = begin_append(m, &rd.entries, leads);
-    if leads {
+    let is_leader = m.is_leader();
+    let append = begin_append(m, &rd.entries, is_leader);
+    if is_leader {
         begin_quorum(m, &rd.entries, quorum);
         send(m, core::mem::take(&mut rd.messages));
     }
@@ -173,7 +173,7 @@ async fn handle_ready(
         m.storage.apply_snapshot(snapshot);
     }
     m.storage.append(&rd.entries);
-    if !leads {
+    if !is_leader {
         send(m, rd.messages);
     }
     m.node.borrow_mut().advance();
@@ -187,14 +187,14 @@ async fn handle_ready(
 }
 
 /// Opens append spans for traced entries. The leader reuses the span opened by the proposer.
-fn begin_append(m: &Member, entries: &[Entry], leads: bool) -> Vec<(usize, Span)> {
+fn begin_append(m: &Member, entries: &[Entry], is_leader: bool) -> Vec<(usize, Span)> {
     let mut out = Vec::new();
     for (i, e) in entries.iter().enumerate() {
-        let Some((id, ctx)) = m.shared.followed(e) else { continue };
-        let waiting = if leads { m.shared.append_spans.borrow_mut().remove(&id) } else { None };
+        let Some((id, ctx)) = m.shared.traced(e) else { continue };
+        let waiting = if is_leader { m.shared.append_spans.borrow_mut().remove(&id) } else { None };
         let span = waiting.unwrap_or_else(|| m.sim.trace().stage_span(&ctx, Stage::Append, m.name()));
         span.record_input(|| e.data.clone().unwrap_or_default());
-        span.record(|| Attribute::Append { leader: leads, term: e.term, index: e.index });
+        span.record(|| Attribute::Append { leader: is_leader, term: e.term, index: e.index });
         out.push((i, span));
     }
     out
@@ -203,7 +203,7 @@ fn begin_append(m: &Member, entries: &[Entry], leads: bool) -> Vec<(usize, Span)
 /// Opens spans that end when a quorum has stored the entry.
 fn begin_quorum(m: &Member, entries: &[Entry], quorum: &mut BTreeMap<u64, Span>) {
     for e in entries {
-        if let Some((_, ctx)) = m.shared.followed(e) {
+        if let Some((_, ctx)) = m.shared.traced(e) {
             let span = m.sim.trace().stage_span(&ctx, Stage::Quorum, m.name());
             span.record(|| Attribute::Quorum { size: m.conf_state.borrow().voters.len() / 2 + 1 });
             quorum.insert(e.index, span);
@@ -223,7 +223,7 @@ fn send(m: &Member, messages: Vec<Message>) {
         let mut ctx: Option<Ctx> = None;
         if kind == MessageType::MsgApp {
             m.shared.cache_payloads(&msg.entries);
-            ctx = msg.entries.iter().rev().find_map(|e| m.shared.followed(e)).map(|(_, ctx)| ctx);
+            ctx = msg.entries.iter().rev().find_map(|e| m.shared.traced(e)).map(|(_, ctx)| ctx);
         }
         let msg = if kind == MessageType::MsgSnap { attach_snapshot(m, msg) } else { msg };
         let body: Bytes = msg.encode_to_vec().into();
@@ -294,7 +294,7 @@ impl Member {
 
 impl Shared {
     /// Returns the request ID and trace context of an entry, if it is traced.
-    pub(crate) fn followed(&self, e: &Entry) -> Option<(u64, Ctx)> {
+    pub(crate) fn traced(&self, e: &Entry) -> Option<(u64, Ctx)> {
         let trace = self.sim.trace();
         if trace.detail() == sim::Detail::Off {
             return None;

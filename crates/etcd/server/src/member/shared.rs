@@ -94,7 +94,7 @@ impl Shared {
     }
 
     /// Associates `revision` with a traced request, if the request advanced the store past `before`.
-    pub(crate) fn note_revision(&self, revision: i64, before: i64, ctx: Ctx) {
+    pub(crate) fn link_revision(&self, revision: i64, before: i64, ctx: Ctx) {
         if revision > before {
             let mut known = self.revisions.borrow_mut();
             known.entry(revision).or_insert(ctx);
