@@ -41,9 +41,9 @@ use crate::state::link::{Link, Slots, deal};
 use crate::state::prefs::Prefs;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::state::view::{Pane, Panel, View, ViewAction, ViewKind};
+use crate::subscriptions;
 use crate::texts::use_texts;
 use crate::ui::Ui;
-use crate::windows;
 
 /// Width and height of the window, px.
 fn size() -> (i32, i32) {
@@ -264,7 +264,7 @@ fn frame(props: &Props) -> Html {
     {
         let asked = use_mut_ref(Vec::new);
         let wanted = if session.ready {
-            windows::wanted(&session, &view, lesson::language(prefs.lang))
+            subscriptions::wanted(&session, &view, lesson::language(prefs.lang))
         } else {
             Vec::new()
         };
@@ -275,7 +275,7 @@ fn frame(props: &Props) -> Html {
             if let (true, Some(trace)) = (times != *restored, followed) {
                 host::view(protocol::View::Follow(Follow::Trace(trace)));
             }
-            windows::subscribe(if times == *restored { &old } else { &[] }, wanted);
+            subscriptions::subscribe(if times == *restored { &old } else { &[] }, wanted);
             asked.push((*restored, wanted.clone()));
         });
     }
@@ -409,10 +409,10 @@ fn frame(props: &Props) -> Html {
     // What was shown of another subject must not be shown while its own is on the way.
     {
         let ui = ui.clone();
-        let source = windows::source(&session, &view);
+        let source = subscriptions::source(&session, &view);
         // The same request, whether or not the engine still follows it.
         let subject = match source {
-            Some(Source::Request { span, .. }) => (None, windows::request(&session, &view), span),
+            Some(Source::Request { span, .. }) => (None, subscriptions::request(&session, &view), span),
             source => (source, None, None),
         };
         use_effect_with(subject, move |_| ui.session.dispatch(SessionAction::ForgetValue));

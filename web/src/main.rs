@@ -12,9 +12,9 @@ mod news;
 mod path;
 mod sentence;
 mod state;
+mod subscriptions;
 mod texts;
 mod ui;
-mod windows;
 
 use gloo::timers::callback::Timeout;
 use protocol::Config;

@@ -12,8 +12,8 @@ use yew::prelude::*;
 use crate::actions::step;
 use crate::i18n::duration;
 use crate::state::Ptr;
+use crate::subscriptions::STRIP;
 use crate::ui::Ui;
-use crate::windows::STRIP;
 
 const LEFT: f64 = 200.0;
 const LABELS: f64 = 184.0;
