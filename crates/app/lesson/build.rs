@@ -34,6 +34,8 @@ fn main() {
             files(&folder, &mut all);
         }
     }
+    // Rewording a trace message must not invalidate results.
+    all.retain(|path| !path.ends_with("trace/src/text.rs"));
     all.sort();
     let hash = all.iter().fold(0xcbf2_9ce4_8422_2325, |hash, path| {
         let name = path.strip_prefix(&crates).unwrap_or(path).to_string_lossy().replace('\\', "/");
