@@ -14,10 +14,7 @@ fn path() -> PathBuf {
     crate::folder().join("expected-differences.txt")
 }
 
-/// Reads the file: name → reason.
-///
-/// # Errors
-/// It cannot be read, or a line has no reason.
+/// Reads the reasons by script name. Fails on an I/O error or a line without a reason.
 pub fn load() -> Result<BTreeMap<String, String>, String> {
     let path = path();
     let text = std::fs::read_to_string(&path).map_err(|e| format!("{}: {e}", path.display()))?;
@@ -31,10 +28,7 @@ pub fn load() -> Result<BTreeMap<String, String>, String> {
     Ok(all)
 }
 
-/// Writes the file.
-///
-/// # Errors
-/// It cannot be written.
+/// Writes the list of expected differences.
 pub fn store(all: &BTreeMap<String, String>) -> Result<(), String> {
     let lines: String = all.iter().map(|(name, reason)| format!("{name}: {reason}\n")).collect();
     std::fs::write(path(), format!("{HEAD}{lines}")).map_err(|e| format!("{}: {e}", path().display()))

@@ -51,10 +51,7 @@ fn recorded() -> Result<BTreeMap<Name, Recorded>, String> {
     Ok(all)
 }
 
-/// The scorecard's part about kinds.
-///
-/// # Errors
-/// A recording cannot be read.
+/// Renders the scorecard's section on kinds. Fails if a recording cannot be read.
 pub fn table() -> Result<String, String> {
     let recorded = recorded()?;
     let mut rows: BTreeMap<Name, &catalog::Resource> = BTreeMap::new();

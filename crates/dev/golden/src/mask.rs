@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Rule {
-    /// The name of what it hides: values become `<name:N>`.
+    /// The placeholder name: values become `<name:N>`.
     pub name: String,
     /// The reason.
     pub why: String,
@@ -18,11 +18,11 @@ pub struct Rule {
     /// Whether values are left unnumbered, because even their equality varies.
     #[serde(default)]
     pub alike: bool,
-    /// What is masked: a regular expression, `^` and `$` at lines.
+    /// The regular expression to mask, in multi-line mode.
     pub pattern: String,
-    /// Texts in which something must be hidden.
+    /// Examples that the rule must mask.
     pub hides: Vec<String>,
-    /// Texts that must stay as they are.
+    /// Examples that the rule must leave unchanged.
     pub keeps: Vec<String>,
     #[serde(skip)]
     compiled: Option<Regex>,

@@ -18,7 +18,7 @@ pub struct Step {
 /// A recorded shell session.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Script {
-    /// The lines `#! key: value` at its head: the world it runs in.
+    /// The leading `#! key: value` lines, which configure the cluster.
     pub directives: BTreeMap<String, String>,
     /// Its commands, in order.
     pub steps: Vec<Step>,
@@ -42,10 +42,7 @@ impl Script {
     }
 }
 
-/// Reads a script.
-///
-/// # Errors
-/// The line that is not understood, and why.
+/// Parses a script. The error names the invalid line.
 pub fn parse(text: &str) -> Result<Script, String> {
     let mut script = Script::default();
     let lines: Vec<&str> = text.strip_suffix('\n').unwrap_or(text).split('\n').collect();

@@ -5,22 +5,19 @@ use crate::{folder, glob};
 /// A topic and the glob patterns of its scripts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Semantic {
-    /// As the scorecard prints it.
+    /// The title in the scorecard.
     pub name: String,
     patterns: Vec<String>,
 }
 
 impl Semantic {
-    /// Whether a script (`world/name`) is about it.
+    /// Returns whether a script (`world/name`) covers this topic.
     pub fn has(&self, script: &str) -> bool {
         self.patterns.iter().any(|p| glob(p.as_bytes(), script.as_bytes()))
     }
 }
 
-/// Reads the file.
-///
-/// # Errors
-/// It cannot be read, or a line has no patterns.
+/// Reads the topics. Fails on an I/O error or a line without patterns.
 pub fn load() -> Result<Vec<Semantic>, String> {
     let path = folder().join("semantics.txt");
     let text = std::fs::read_to_string(&path).map_err(|e| format!("{}: {e}", path.display()))?;

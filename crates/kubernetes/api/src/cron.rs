@@ -178,7 +178,7 @@ mod tests {
         assert_eq!(next("*/20 5 * * *"), "2026-01-01T05:00:00Z");
         assert_eq!(next("0 0 * * *"), "2026-01-02T00:00:00Z");
         assert_eq!(next("30 9 * * mon"), "2026-01-05T09:30:00Z");
-        // Day or weekday, when both are given.
+        // Either day or weekday may match when both are given.
         assert_eq!(next("0 0 13 * fri"), "2026-01-02T00:00:00Z");
         assert_eq!(next("0 0 29 2 *"), "2028-02-29T00:00:00Z");
         assert_eq!(next("0 0 31 2 *"), "never");

@@ -3,7 +3,7 @@
 const NAME_TOTAL_LENGTH_MAX: usize = 255;
 const DEFAULT_DOMAIN: &str = "docker.io";
 
-/// The parts of a reference but its domain.
+/// The parts of a reference, excluding the domain.
 struct Reference<'a> {
     path: &'a str,
     tag: &'a str,

@@ -45,7 +45,7 @@ pub struct EnabledControllers {
     pub ttl_after_finished: bool,
     /// Pod garbage collection.
     pub pod_gc: bool,
-    /// Replicas between the limits of HorizontalPodAutoscalers.
+    /// Keeps replicas within the bounds of HorizontalPodAutoscalers.
     pub autoscaler: bool,
     /// ResourceQuota usage.
     pub resource_quota: bool,
@@ -55,7 +55,7 @@ pub struct EnabledControllers {
     pub volumes: bool,
     /// Endpoints and EndpointSlices of Services.
     pub endpoints: bool,
-    /// Emptying of namespaces that are being deleted.
+    /// Deletes the contents of terminating namespaces.
     pub namespace: bool,
     /// Cascading deletion.
     pub garbage_collector: bool,

@@ -12,7 +12,7 @@ pub(super) const DATABASE: &str = "member/snap/db";
 pub(super) const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
 pub(super) const DEFAULT_PEER_URL: &str = "http://localhost:2380";
 
-/// `--name=value`, `--name value` and `-name value`, and what is no flag.
+/// Parses `--name=value`, `--name value`, `-name value` and positional arguments.
 pub(super) fn arguments(args: &[String]) -> (BTreeMap<String, String>, Vec<String>) {
     let (mut flags, mut rest) = (BTreeMap::new(), Vec::new());
     let mut it = args.iter().peekable();
@@ -49,7 +49,7 @@ impl Drop for DataDir {
     }
 }
 
-/// The port of an address that something listens at already.
+/// Checks whether the address's port is already in use.
 async fn is_in_use(cmd: &Cmd, address: &str) -> bool {
     let reached =
         cmd.sim().timeout(Duration::from_millis(20), cmd.sim().net().connect(cmd.process(), address)).await;

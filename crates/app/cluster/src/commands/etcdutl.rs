@@ -77,7 +77,7 @@ pub(super) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
     Ok(0)
 }
 
-/// `etcdutl`: snapshots that were saved.
+/// Runs `etcdutl`, which operates on snapshot files.
 pub(super) async fn etcdutl(cmd: Cmd) -> CommandResult {
     let mut words = cmd
         .args

@@ -158,20 +158,20 @@ pub struct Value {
     pub newer: Option<(Vec<u8>, i64)>,
 }
 
-/// What one stage of decoding found.
+/// The result of one decoding stage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
     /// The stage of the decoder.
     pub stage: DecodeStage,
     /// `hexdump -C`, `k8s:enc:aescbc:v1:key1:`, `v1 Pod`, …
     pub found: String,
-    /// Length of what it gave, bytes.
+    /// Output length in bytes.
     pub after: u32,
-    /// How many bytes the object goes on for after the end of what is there.
+    /// Bytes missing from a truncated object.
     pub missing: u32,
     /// Whether AES-CBC ciphertext ends in the middle of a block.
     pub partial_block: bool,
-    /// Why it failed, in the original's words.
+    /// Upstream's error message, if the stage failed.
     pub error: Option<String>,
 }
 

@@ -53,7 +53,7 @@ pub(super) fn update_replica_set(new: &Struct, old: &Struct, subresource: &str) 
     out
 }
 
-/// Options of a template from the old object's.
+/// Derives validation options from the old template.
 fn options(old: &Struct) -> Options {
     let template = old.struct_at("spec.template");
     Options::new(false, template.and_then(|t| t.struct_at("spec").map(|s| (s, t))))
@@ -63,7 +63,7 @@ fn int(s: &Struct, path: &str) -> i64 {
     s.int_at(path).unwrap_or(0)
 }
 
-/// The selector and the template it must fit.
+/// Validates the selector and that it matches the template.
 fn selector_and_template(out: &mut Errors, s: &Struct, opts: &Options) {
     let path = Path::new("spec");
     let p = path.child("selector");
@@ -199,7 +199,7 @@ fn rolling_update(out: &mut Errors, r: &Struct, path: &Path) {
     }
 }
 
-/// Counts that may not be below zero, nor above `replicas` as far as `limited` names them.
+/// Checks that counts are non-negative and that those in `limited` do not exceed `replicas`.
 fn status_counts(out: &mut Errors, s: &Struct, fields: &[&str], limited: &[&str]) {
     let path = Path::new("status");
     let of = |f: &str| int(s, &format!("status.{f}"));

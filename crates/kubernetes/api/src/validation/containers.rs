@@ -10,7 +10,7 @@ use apimachinery::meta::{is_valid_port_name, is_valid_port_num};
 use apimachinery::object::{Struct, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What the containers of one Pod share.
+/// Pod-level context for validating containers.
 pub(super) struct Pod<'a> {
     pub spec: &'a Struct,
     pub volumes: Sources<'a>,

@@ -12,7 +12,7 @@ fn is_core(s: &Struct) -> bool {
     s.ty().name == "core/v1.Event"
 }
 
-/// The field of core/v1 and of events.k8s.io/v1 that holds the same.
+/// Maps between equivalent core/v1 and events.k8s.io/v1 fields.
 fn field<'a>(s: &Struct, core: &'a str, events: &'a str) -> &'a str {
     if is_core(s) { core } else { events }
 }

@@ -27,7 +27,7 @@ pub(super) fn template(out: &mut Errors, t: &Struct, path: &Path, opts: &Options
     }
 }
 
-/// `ValidatePodSpec`; the Pod if it is not a template's.
+/// `ValidatePodSpec`. The Pod is absent when validating a template.
 pub(super) fn spec(out: &mut Errors, s: &Struct, pod: Option<&Struct>, path: &Path, opts: &Options) {
     let grace = s.int_at("terminationGracePeriodSeconds");
     if grace.is_none() {

@@ -88,7 +88,7 @@ fn qos(out: &mut Errors, new: &Struct, old: &Struct, path: &Path) {
     }
 }
 
-/// A container that ended stays so unless it may start again.
+/// Checks that terminated containers stay terminated unless restartable.
 fn state_transitions(out: &mut Errors, new: &Struct, old: &Struct, list: &str, of: &str, path: &Path) {
     let Some(spec) = old.struct_at("spec") else { return };
     let ephemeral = of == "ephemeralContainers";

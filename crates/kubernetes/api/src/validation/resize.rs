@@ -130,7 +130,7 @@ fn drop_cpu_and_memory(c: &mut Struct, old: &Struct) {
     take_cpu_and_memory(c, old);
 }
 
-/// CPU and memory become those of the old holder of `resources`.
+/// Copies CPU and memory from the old `resources`.
 fn take_cpu_and_memory(c: &mut Struct, old: &Struct) {
     for side in ["limits", "requests"] {
         let at = format!("resources.{side}");

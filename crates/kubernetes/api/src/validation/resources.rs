@@ -61,7 +61,7 @@ fn quoted(q: &Quantity) -> BadValue {
     BadValue::Raw(Json::Str(q.as_str().to_owned()).to_text())
 }
 
-/// `validateResourceName`; false if something was found.
+/// `validateResourceName`; returns false on error.
 pub(super) fn resource_name(out: &mut Errors, name: &str, path: &Path) -> bool {
     let named = |m: String| FieldError::invalid(path, super::util::named(name), m);
     let messages = is_qualified_name(name);
@@ -122,7 +122,7 @@ pub(super) fn container(
     claim_names(out, r, claims, &path.child("claims"));
 }
 
-/// The same of limits alone, as for `overhead`.
+/// Validates a bare list of limits, such as `overhead`.
 pub(super) fn limits(out: &mut Errors, limits: &ResourceList, path: &Path, opts: &Options) {
     requirements(out, limits, &ResourceList::new(), container_resource_name, path, opts);
 }

@@ -49,7 +49,7 @@ fn needs_health_check(s: &Struct) -> bool {
     kind(s) == "LoadBalancer" && s.str_at("spec.externalTrafficPolicy") == "Local"
 }
 
-/// A pointer to a text: nil shows as the text `null`.
+/// Formats a `*string`; nil prints as `null`.
 fn pointer(s: &Struct, at: &str) -> BadValue {
     BadValue::Str(if s.has(at) { s.str_at(at).to_owned() } else { "null".into() })
 }

@@ -69,7 +69,7 @@ pub struct Kubelet {
 }
 
 impl Kubelet {
-    /// Starts it in the client's process.
+    /// Starts the kubelet in the client's process.
     pub fn start(api: &Client, name: &str, index: u32, settings: Settings, images: Images) -> Rc<Kubelet> {
         let full = settings.profile == Profile::Full;
         let k = Rc::new(Kubelet {

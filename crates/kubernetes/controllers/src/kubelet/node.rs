@@ -10,7 +10,7 @@ use std::rc::Rc;
 const TICK: Duration = Duration::from_secs(10);
 /// `nodeStatusReportFrequency`.
 const REPORT: Duration = Duration::from_secs(300);
-/// A failed registration is tried again after this, doubled up to [`MAX_RETRY`].
+/// Initial registration backoff; doubles up to [`MAX_RETRY`].
 const RETRY: Duration = Duration::from_millis(100);
 const MAX_RETRY: Duration = Duration::from_secs(7);
 /// Delay between startup and the first Pod sync.

@@ -9,19 +9,19 @@ use kube_client::{RequestError, now_text, object, reference, resources};
 use sim::Duration;
 use std::rc::Rc;
 
-/// From seeing a Pod to its first status.
+/// Delay before a new Pod's first status update.
 const SYNC: Duration = Duration::from_millis(40);
-/// From there to its sandbox.
+/// Time to create the sandbox.
 const SANDBOX: Duration = Duration::from_millis(280);
-/// The same on a hollow node, which has reported the Pod as ready by then; kubemark's takes 200 to 450 ms.
+/// Time to create the sandbox on a hollow node (kubemark: 200 to 450 ms).
 const HOLLOW_SANDBOX: Duration = Duration::from_millis(200);
-/// From creating a container to seeing it run.
+/// Time to start a container.
 const START: Duration = Duration::from_millis(20);
 /// Default run time of an init container in the Full profile.
 const INIT: Duration = Duration::from_millis(900);
-/// From the signal to the end of a container.
+/// Time for a container to exit after the stop signal.
 const STOP: Duration = Duration::from_millis(20);
-/// From the last container's end until nothing of the Pod is left.
+/// Time to clean up a Pod after its last container exits.
 const CLEAN_UP: Duration = Duration::from_millis(150);
 /// Delay before retrying a failed status update.
 const RETRY: Duration = Duration::from_secs(10);
@@ -52,7 +52,7 @@ impl Kubelet {
             rt.host = self.node_address();
         }
         if fresh && !w.ending() {
-            // An interrupted start ends as a running Pod does.
+            // A Pod interrupted during startup terminates like a running one.
             let _ = self.bring_up(&w, &mut rt).await;
         }
         while !w.ending() {
@@ -128,7 +128,7 @@ impl Kubelet {
         Ok(())
     }
 
-    /// The container that ends next by itself, in how long, and with which exit code.
+    /// Returns the next container to exit, its remaining run time and its exit code.
     fn next_end(&self, w: &Worker, rt: &PodRuntime) -> Option<(usize, Duration, i64)> {
         let pod = w.pod();
         let now = self.api.sim().unix_nanos();
@@ -181,7 +181,7 @@ impl Kubelet {
             rt.init[i] = ContainerState::Running(from.clone());
             self.push(w, rt).await;
             if self.settings.profile == Profile::Hollow {
-                // Nothing on a fake runtime ends.
+                // Containers never exit on a fake runtime.
                 loop {
                     self.step(w, Duration::from_secs(86_400)).await?;
                 }

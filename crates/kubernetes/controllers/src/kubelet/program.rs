@@ -11,14 +11,13 @@ use sim::Duration;
 const WORK: Duration = Duration::from_millis(900);
 const ENDLESS: [&str; 5] = ["infinity", "tail -f", "while true", "while :", "daemon off"];
 
-/// How a program ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct End {
     pub after: Duration,
     pub code: i64,
 }
 
-/// The end of a container's program; `None` if it has none.
+/// Infers how the container's command exits; `None` if it runs forever.
 pub(super) fn end(pod: &Json, container: &Json) -> Option<End> {
     let policy = pod.str_at("spec.restartPolicy");
     let words: Vec<&str> = ["command", "args"]

@@ -36,7 +36,7 @@ pub struct PodRuntime {
     pub started: String,
     /// Whether it has its sandbox, and so its address.
     pub sandbox: bool,
-    /// Its address, or empty.
+    /// The Pod IP, or empty.
     pub address: String,
     /// The node's address, or empty.
     pub host: String,
@@ -115,7 +115,7 @@ impl PodRuntime {
         self.initialized() && self.containers.iter().all(|c| matches!(c, ContainerState::Running(_)))
     }
 
-    /// All of it was stopped, and one of its containers ended with an error.
+    /// Returns whether the Pod has stopped and a container exited with an error.
     fn failed(&self) -> bool {
         self.stopped
             && self.containers.iter().any(|c| matches!(c, ContainerState::Terminated(.., code) if *code != 0))

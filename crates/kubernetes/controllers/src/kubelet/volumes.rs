@@ -6,16 +6,15 @@ use apimachinery::json::Json;
 use kube_client::{Resource, reference, resources};
 use sim::Duration;
 
-/// Between the first two tries; it doubles up to [`LONGEST`].
 const FIRST: Duration = Duration::from_millis(500);
 const LONGEST: Duration = Duration::from_secs(122);
 
-/// Secrets and ConfigMaps that volumes cannot do without: the volume's name, the resource and the object's name.
+/// Returns the required Secrets and ConfigMaps as (volume, resource, name).
 fn needed(pod: &Json) -> Vec<(String, Resource, String)> {
     let mut all = Vec::new();
     for volume in pod.items_at("spec.volumes") {
         let name = volume.str_at("name");
-        // The token's own volume: its ConfigMap is made with every namespace.
+        // The token volume's ConfigMap is published in every namespace.
         if name.starts_with("kube-api-access-") {
             continue;
         }

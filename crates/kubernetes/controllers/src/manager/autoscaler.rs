@@ -48,7 +48,7 @@ pub(super) fn start(context: &Rc<Context>) {
 struct Reconciler<'a> {
     api: &'a Client,
     events: &'a CoreRecorder,
-    /// With the status as it will be.
+    /// A working copy with the new status.
     scaler: Json,
 }
 

@@ -10,7 +10,7 @@ use std::rc::Rc;
 /// An informer and the version that it must have seen.
 type PendingWrite = (Rc<Informer>, u64);
 
-/// By the owners' keys: informers and the versions that they must have seen.
+/// Writes that the informers have yet to observe, by owner key.
 #[derive(Default)]
 pub(super) struct ConsistencyStore(RefCell<BTreeMap<String, Vec<PendingWrite>>>);
 

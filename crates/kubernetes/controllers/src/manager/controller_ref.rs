@@ -7,7 +7,6 @@ use apimachinery::selector::labels::Selector;
 use kube_client::{Client, RequestError, Resource, object, owner_reference};
 use std::rc::Rc;
 
-/// The controller that claims.
 pub(super) struct Owner<'a> {
     pub api: &'a Client,
     pub object: &'a Json,

@@ -66,7 +66,7 @@ pub(super) fn start(context: &Rc<Context>) {
     });
 }
 
-/// A schedule on the clocks of its time zone.
+/// A schedule and its time zone.
 struct Clock {
     schedule: Schedule,
     zone: TimeZone,
@@ -115,11 +115,11 @@ fn zone(cron_job: &Json) -> Option<TimeZone> {
     }
 }
 
-/// What `mostRecentScheduleTime` finds.
+/// The result of `mostRecentScheduleTime`.
 struct MissedSchedules {
-    /// From when on times count.
+    /// Start of the interval searched.
     earliest: i64,
-    /// The last time that has come and was not served.
+    /// The most recent unmet schedule time.
     last: Option<i64>,
     count: i64,
 }
@@ -158,7 +158,7 @@ fn missed(
     Ok(MissedSchedules { earliest, last, count })
 }
 
-/// From now to the next time of the schedule (`nextScheduleTimeDuration`).
+/// Returns the time until the next run (`nextScheduleTimeDuration`).
 fn until_next(cron_job: &Json, now_nanos: i64, clock: &Clock) -> Duration {
     let now = now_nanos.div_euclid(1_000_000_000);
     let from = match missed(cron_job, now, clock, false) {
@@ -192,7 +192,7 @@ struct Reconciler<'a> {
     me: &'a Controller,
     api: &'a Client,
     events: &'a CoreRecorder,
-    /// With the status as it will be.
+    /// A working copy with the new status.
     cron_job: Json,
     changed: bool,
 }
@@ -231,7 +231,7 @@ impl Reconciler<'_> {
         next
     }
 
-    /// Finished Jobs beyond the limits go, oldest first.
+    /// Deletes finished Jobs beyond the history limits, oldest first.
     async fn clean_up(&mut self, jobs: &[Rc<Json>]) {
         for (how, limit) in [("Complete", "successfulJobsHistoryLimit"), ("Failed", "failedJobsHistoryLimit")]
         {

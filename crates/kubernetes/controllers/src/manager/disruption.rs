@@ -12,7 +12,7 @@ use sim::Duration;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// An evicted Pod counts as gone for so long, in seconds.
+/// Seconds for which an evicted Pod counts as disrupted.
 const DELETION_TIMEOUT: i64 = 2 * 60;
 
 struct Controller {
@@ -87,10 +87,8 @@ fn selects(budget: &Json, pod: &Json) -> bool {
 }
 
 impl Controller {
-    /// How many Pods their owners want together (`getExpectedScale`).
-    ///
-    /// # Errors
-    /// The name of a Pod whose owner has no scale.
+    /// Sums the owners' desired replicas (`getExpectedScale`). Fails with the name of a Pod whose owner has
+    /// no scale.
     fn scale(&self, pods: &[Rc<Json>]) -> Result<i64, String> {
         let mut owners: BTreeMap<String, i64> = BTreeMap::new();
         for pod in pods {

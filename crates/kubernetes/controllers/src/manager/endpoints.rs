@@ -14,7 +14,6 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// So many endpoints are in one slice.
 const PER_SLICE: usize = 100;
 const SERVICE_NAME: &str = "kubernetes.io/service-name";
 const MANAGED_BY: &str = "endpointslice.kubernetes.io/managed-by";
@@ -24,10 +23,10 @@ const HEADLESS: &str = "service.kubernetes.io/headless";
 /// Ports and the Pods that have them.
 type Groups = BTreeMap<String, (Json, Vec<Rc<Json>>)>;
 
-/// When a Service was made, and when each of its Pods was last ready or not.
+/// A Service's creation time and each Pod's last readiness transition.
 type Changes = (String, BTreeMap<String, String>);
 
-/// The changes of each Service as they were seen the time before (`TriggerTimeTracker`).
+/// Trigger times from each Service's previous sync (`TriggerTimeTracker`).
 #[derive(Default)]
 struct Triggers(RefCell<BTreeMap<String, Changes>>);
 
@@ -49,7 +48,7 @@ impl Triggers {
         else {
             return created;
         };
-        // Times of one form, to the second: as texts they are in order.
+        // These timestamps sort chronologically as strings.
         let changed = now.into_iter().filter(|(name, t)| pods_were.get(name).is_none_or(|was| t > was));
         let service = (created > service_was).then_some(created);
         changed.map(|(_, t)| t).chain(service).min().unwrap_or_default()
@@ -60,7 +59,7 @@ impl Triggers {
     }
 }
 
-/// Notes on an object when what it shows has changed.
+/// Updates the last-change-trigger-time annotation.
 fn triggered(object: &mut Json, time: &str) {
     const CHANGED: &str = "endpoints.kubernetes.io/last-change-trigger-time";
     let mut notes = object.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
@@ -98,7 +97,7 @@ pub(super) fn start(context: &Rc<Context>) {
                 }
             }
         });
-        // What someone deletes is made again.
+        // Deleted objects are recreated.
         let q = queue.clone();
         own.add_handler(move |change| {
             if let Change::Deleted(gone) = change {
@@ -172,7 +171,7 @@ fn target(pod: &Json, port: &Json) -> Option<i64> {
     }
 }
 
-/// The Pods of a Service, by the ports that they offer for it. Slices (`named`) have those without any too.
+/// Groups a Service's Pods by port set. Slices (`named`) include Pods without ports.
 fn groups(service: &Json, pods: &Informer, terminating: bool, named: bool) -> Groups {
     let mut out = Groups::new();
     for pod in pods.list_in(service.str_at("metadata.namespace")) {
@@ -302,7 +301,7 @@ async fn endpoints(
     .map(|_| ())
 }
 
-/// Writes the EndpointSlices of one Service; those of a deleted one go with it.
+/// Syncs a Service's EndpointSlices; those of a deleted Service are garbage-collected.
 async fn slices(
     api: &Client,
     own: &Informer,
@@ -349,7 +348,7 @@ async fn slices(
         label(SERVICE_NAME) == name && label(MANAGED_BY) == SLICE_CONTROLLER && !deleting(s)
     };
     let mut there: Vec<Rc<Json>> = own.list_in(namespace).into_iter().filter(mine).collect();
-    // A slice keeps its ports if it can; what is left over is used for other ones.
+    // Prefer a slice with the same ports, then reuse leftover slices.
     wanted.sort_by_key(|(ports, _)| !there.iter().any(|s| s.get("ports").unwrap_or(&Json::Null) == ports));
     for (ports, endpoints) in wanted {
         let same = there.iter().position(|s| s.get("ports").unwrap_or(&Json::Null) == &ports);
@@ -396,7 +395,7 @@ async fn slices(
     Ok(())
 }
 
-/// Waits, not for ever, until the informer shows a new slice, so that it is not made twice.
+/// Waits, with a timeout, for the informer to observe a new slice, to avoid duplicates.
 async fn seen(api: &Client, own: &Informer, made: &Json) {
     for _ in 0..100 {
         if own.get(&key_of(made)).is_some() {

@@ -14,7 +14,7 @@ struct Expected {
     since: Time,
 }
 
-/// Expectations by the owners' keys.
+/// Expectations by owner key.
 #[derive(Default)]
 pub(super) struct Expectations(RefCell<BTreeMap<String, Expected>>);
 

@@ -8,10 +8,10 @@ use std::rc::Rc;
 
 /// The label of Pods that names their revision's hash.
 pub(super) const REVISION_LABEL: &str = "controller-revision-hash";
-/// So much of the owner's name is in a revision's name.
+/// Maximum length of the owner's name within a revision name.
 const NAME_CHARS: usize = 223;
 
-/// The strategic merge patch that a revision keeps: it puts the owner's template back.
+/// Builds the strategic merge patch that restores the owner's template.
 pub(super) fn data(owner: &Json) -> Json {
     let mut template = owner.at("spec.template").cloned().unwrap_or_else(Json::obj);
     template.set_at("$patch", "replace");
@@ -30,7 +30,7 @@ pub(super) fn number(revision: &Json) -> i64 {
     revision.int_at("revision").unwrap_or(0)
 }
 
-/// The greatest number of all; 0 without any.
+/// Returns the highest revision number, or 0.
 pub(super) fn newest(revisions: &[Rc<Json>]) -> i64 {
     revisions.iter().map(|r| number(r)).max().unwrap_or(0)
 }
@@ -51,7 +51,6 @@ pub(super) fn hash(data: &Json, collisions: i64) -> String {
     safe_encode(&sum.to_string())
 }
 
-/// The name of an owner's revision.
 pub(super) fn name(owner: &Json, hash: &str) -> String {
     let prefix: String = owner.str_at("metadata.name").chars().take(NAME_CHARS).collect();
     format!("{prefix}-{hash}")
@@ -89,10 +88,7 @@ pub(super) fn revision(
     ])
 }
 
-/// Gives a revision another number.
-///
-/// # Errors
-/// Those of the update.
+/// Updates a ControllerRevision's revision number.
 pub(super) async fn renumber(
     api: &kube_client::Client,
     revision: &Json,

@@ -184,7 +184,7 @@ impl Manager {
             || everywhere(c.informer(resources::service_accounts()), "default");
         let roots = !self.switches.root_ca || everywhere(c.informer(resources::config_maps()), root_ca::NAME);
         let anything = self.switches.service_account || self.switches.root_ca;
-        // The server makes four namespaces.
+        // The API server creates four system namespaces.
         let roles = !self.switches.role_aggregation || role_aggregation::settled(c);
         accounts && roots && roles && (!anything || namespaces.list().len() >= 4)
     }

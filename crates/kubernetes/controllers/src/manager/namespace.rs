@@ -11,11 +11,11 @@ use std::rc::Rc;
 
 /// Delay that lets every API server observe the deletion.
 const GRACE: Duration = Duration::from_secs(5);
-/// How long something with finalizers may take.
+/// Estimated time for finalizers to complete.
 const FINALIZER_SECONDS: i64 = 15;
 const FINALIZER: &str = "kubernetes";
 
-/// Condition, reason and message when there is no trouble.
+/// Type, reason and message of each condition on success.
 const FINE: [(&str, &str, &str); 5] = [
     ("NamespaceDeletionDiscoveryFailure", "ResourcesDiscovered", "All resources successfully discovered"),
     (
@@ -58,16 +58,16 @@ pub(super) fn start(context: &Rc<Context>) {
     });
 }
 
-/// What is left of one resource.
+/// Remaining objects of one resource.
 #[derive(Default)]
 struct Left {
-    /// How many seconds it may take.
+    /// Estimated seconds until they are deleted.
     estimate: i64,
     count: usize,
     finalizers: BTreeMap<String, usize>,
 }
 
-/// What is left of all.
+/// Remaining objects of all resources.
 #[derive(Default)]
 struct Total {
     estimate: i64,
@@ -204,7 +204,7 @@ async fn delete_all(
     }
 }
 
-/// Writes the conditions if they changed; a failure to do so is no reason to stop.
+/// Writes changed conditions, ignoring errors.
 async fn report(api: &Client, ns: &mut Json, total: &Total, whole: bool) {
     let mut trouble: BTreeMap<&str, (&str, String)> = BTreeMap::new();
     if !total.failures.is_empty() {

@@ -13,7 +13,7 @@ pub(super) struct Owners {
     pub resource: Resource,
     pub all: Rc<Informer>,
     pub queue: WorkQueue,
-    /// How long changes of what they own are collected.
+    /// Period over which events of owned objects are batched.
     pub delay: Duration,
 }
 

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const PERIOD: Duration = Duration::from_secs(20);
-/// So long a Pod's node may be missing.
+/// How long a node must be missing before its Pods are deleted.
 const QUARANTINE: Duration = Duration::from_secs(40);
 /// `--terminated-pod-gc-threshold`
 const MAX_ENDED: usize = 12_500;
@@ -51,7 +51,7 @@ pub(super) fn start(context: &Rc<Context>) {
     });
 }
 
-/// Deleted before it had a node, and still there because of a finalizer.
+/// Returns whether the Pod is terminating and unscheduled.
 fn never_ran(pod: &Json) -> bool {
     deleting(pod) && pod.str_at("spec.nodeName").is_empty() && !terminal(pod)
 }

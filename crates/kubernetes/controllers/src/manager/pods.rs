@@ -14,27 +14,24 @@ pub(super) fn controller_of(obj: &Json) -> Option<&Json> {
     obj.items_at("metadata.ownerReferences").iter().find(|r| r.bool_at("controller") == Some(true))
 }
 
-/// Whether the owner controls the object.
 pub(super) fn controlled_by(obj: &Json, owner: &Json) -> bool {
     controller_of(obj).is_some_and(|r| r.str_at("uid") == owner.str_at("metadata.uid"))
 }
 
-/// The object is being deleted.
 pub(super) fn deleting(obj: &Json) -> bool {
     !obj.str_at("metadata.deletionTimestamp").is_empty()
 }
 
-/// `IsPodTerminal`: its containers ended for good.
+/// Returns whether the Pod has succeeded or failed (`IsPodTerminal`).
 pub(super) fn terminal(pod: &Json) -> bool {
     matches!(pod.str_at("status.phase"), "Succeeded" | "Failed")
 }
 
-/// Neither ended nor being deleted.
+/// Returns whether the Pod is neither terminal nor terminating.
 pub(super) fn active(pod: &Json) -> bool {
     !terminal(pod) && !deleting(pod)
 }
 
-/// The condition of that type.
 pub(super) fn condition<'a>(obj: &'a Json, kind: &str) -> Option<&'a Json> {
     obj.items_at("status.conditions").iter().find(|c| c.str_at("type") == kind)
 }
@@ -50,7 +47,7 @@ pub(super) fn seconds(text: &str) -> i64 {
     Time::parse(text).map_or(0, |t| t.unix_nanos() / 1_000_000_000)
 }
 
-/// Ready for at least that long.
+/// Returns whether the Pod has been ready for `minReadySeconds`.
 pub(super) fn available(pod: &Json, min_ready_seconds: i64, now_nanos: i64) -> bool {
     ready_since(pod)
         .is_some_and(|t| min_ready_seconds == 0 || (t + min_ready_seconds) * 1_000_000_000 < now_nanos)
@@ -135,7 +132,7 @@ impl PodControl {
         made
     }
 
-    /// Deletes a Pod of the owner's.
+    /// Deletes one of the owner's Pods.
     pub async fn delete(&self, name: &str, owner: &Json, resource: &Resource) -> Result<(), RequestError> {
         let about = reference(owner, &resource.api_version(), &resource.kind);
         let namespace = owner.str_at("metadata.namespace");
@@ -153,7 +150,7 @@ impl PodControl {
     }
 }
 
-/// The generated part of Pods' names: the owner's name and a hyphen, unless that is no valid beginning.
+/// Returns `generateName`: the owner's name, with a hyphen if that is a valid prefix.
 pub(super) fn pod_prefix(owner: &str) -> String {
     let prefix = format!("{owner}-");
     if apimachinery::meta::name_is_dns_subdomain(&prefix, true).is_empty() {
@@ -180,14 +177,14 @@ fn deletion_cost(pod: &Json) -> i64 {
     pod.str_at("metadata.annotations[\"controller.kubernetes.io/pod-deletion-cost\"]").parse().unwrap_or(0)
 }
 
-/// The age's power of two, by which Pods of about the same age count as equal.
+/// Returns log2 of the age, so that Pods of similar age rank equally.
 fn magnitude(now: i64, then: i64) -> i64 {
     let age = now - then * 1_000_000_000;
     if age > 0 { i64::from(age.ilog2()) } else { -1 }
 }
 
-/// Sorts Pods so that the first ones are the first to go (`ActivePodsWithRanks`): unscheduled, pending, not ready, cheap,
-/// crowded with related Pods on their node, young, often restarted.
+/// Sorts Pods in deletion order (`ActivePodsWithRanks`): unscheduled, pending, not ready, lower deletion
+/// cost, more colocated replicas, newer, more restarts.
 pub(super) fn sort_for_deletion(pods: &mut [Rc<Json>], related: &[Rc<Json>], now: i64) {
     let node = |p: &Json| p.str_at("spec.nodeName").to_owned();
     let mut crowd: BTreeMap<String, usize> = BTreeMap::new();

@@ -18,7 +18,7 @@ use kube_client::{
 use sim::Duration;
 use std::rc::Rc;
 
-/// So many Pods are made or deleted at once.
+/// Maximum Pod creations or deletions per sync.
 const BURST: usize = 500;
 
 struct Controller {

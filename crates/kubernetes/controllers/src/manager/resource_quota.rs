@@ -19,7 +19,7 @@ use std::rc::Rc;
 struct Controller {
     quotas: Rc<Informer>,
     queue: WorkQueue,
-    /// What the quotas count.
+    /// Tracks the resources that quotas count.
     counted: RefCell<BTreeMap<Resource, Rc<Informer>>>,
 }
 
@@ -34,7 +34,7 @@ pub(super) fn start(context: &Rc<Context>) {
             queue.add(&key_of(change.object()));
         }
     });
-    // Of these the sizes count, not only the number.
+    // Usage of these depends on their contents, not only their count.
     for r in [resources::pods(), resources::services(), resources::claims()] {
         me.follow(context.informer(r));
     }
@@ -50,7 +50,7 @@ pub(super) fn start(context: &Rc<Context>) {
     });
 }
 
-/// Whether a change sets something free that no admission saw.
+/// Returns whether a change releases quota without passing through admission.
 fn frees(change: &Change) -> bool {
     match change {
         Change::Added(_) => false,

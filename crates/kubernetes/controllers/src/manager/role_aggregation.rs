@@ -6,7 +6,6 @@ use apimachinery::selector::labels::Selector;
 use kube_client::{Informer, WorkQueue, object, resources};
 use std::rc::Rc;
 
-/// Whether a role's rules are those of others.
 fn aggregates(role: &Json) -> bool {
     role.get("aggregationRule").is_some_and(|r| !r.is_null())
 }
@@ -55,7 +54,7 @@ pub(super) fn settled(context: &Context) -> bool {
     !roles.is_empty() && roles.iter().all(|r| !aggregates(r) || !r.items_at("rules").is_empty())
 }
 
-/// The rules of the other roles that a role selects, by their names, each once.
+/// Returns the deduplicated rules of the selected roles, ordered by role name.
 fn selected(roles: &Informer, role: &Json) -> Vec<Json> {
     let name = role.str_at("metadata.name");
     let mut others = roles.list();

@@ -54,7 +54,7 @@ pub(super) fn start(context: &Rc<Context>) {
     });
 }
 
-/// The namespace is being emptied, or gone.
+/// Returns whether the namespace is terminating or deleted.
 pub(super) fn terminating(f: &kube_client::RequestError) -> bool {
     f.is_not_found() || f.is_namespace_terminating()
 }

@@ -18,7 +18,7 @@ struct Controller {
     pods: Rc<Informer>,
     nodes: Rc<Informer>,
     queue: WorkQueue,
-    /// Since when Pods only tolerate their node's taints for a time.
+    /// When each Pod's `tolerationSeconds` started.
     since: RefCell<BTreeMap<String, Time>>,
 }
 

@@ -36,7 +36,7 @@ pub(super) fn start(context: &Rc<Context>) {
     });
 }
 
-/// When a finished Job's time is over, in seconds since 1970.
+/// Returns when a finished Job's TTL expires, in Unix seconds.
 fn expires(job: &Json) -> Option<i64> {
     let ttl = job.int_at("spec.ttlSecondsAfterFinished").filter(|_| !deleting(job))?;
     Some(seconds(condition(job, outcome(job)?)?.str_at("lastTransitionTime")) + ttl)

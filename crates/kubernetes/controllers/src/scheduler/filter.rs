@@ -84,7 +84,7 @@ pub struct Rejection {
     pub victims: bool,
 }
 
-/// Why a Pod has no node.
+/// Why a Pod is unschedulable.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum FitError {
     /// There are no nodes.
@@ -182,7 +182,7 @@ pub fn fit_error(
         let help = histogram(&mut refusals.iter().flat_map(|r| match (r.resolvable, r.victims) {
             (false, _) => vec!["Preemption is not helpful for scheduling"],
             (true, false) => vec!["No preemption victims found for incoming pod"],
-            // Without them it does not fit either.
+            // The Pod does not fit even after preemption.
             (true, true) => r.reasons.iter().map(String::as_str).collect(),
         }));
         format!("0/{nodes} nodes are available: {help}.")

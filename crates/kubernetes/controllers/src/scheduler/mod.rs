@@ -42,13 +42,13 @@ pub struct Scheduler {
     nodes: Rc<Informer>,
     volumes: Volumes,
     queue: Rc<SchedulingQueue>,
-    /// Pods that were given a node here and are not yet seen with it.
+    /// Pods whose binding the informer has not yet observed.
     assumed: RefCell<BTreeMap<String, (Rc<Json>, String)>>,
     recorder: SeriesRecorder,
 }
 
 impl Scheduler {
-    /// Starts it in the client's process.
+    /// Starts the scheduler in the client's process.
     pub fn start(api: &Client, host: &str) -> Rc<Scheduler> {
         let queue = SchedulingQueue::new(api.process());
         let q = queue.clone();
@@ -113,7 +113,7 @@ impl Scheduler {
             _ if !responsible(pod) || !pod.items_at("spec.schedulingGates").is_empty() => {}
             Change::Added(_) => self.queue.add(&key, pod.int_at("spec.priority").unwrap_or(0)),
             Change::Updated(old, new) => {
-                // Its own status is no reason to try again.
+                // A status-only update does not trigger a retry.
                 if old.get("spec") != new.get("spec")
                     || old.at("metadata.labels") != new.at("metadata.labels")
                     || !self.queue.knows(&key)
@@ -272,7 +272,7 @@ impl Scheduler {
         // The Pod is retried even if this update fails.
         let _ = self.report_unschedulable(pod, &text).await;
         if let FitError::Preempts(_, p) = e {
-            // What could not be done is tried again with the Pod.
+            // Failures are retried on the Pod's next attempt.
             let _ = self.preempt(pod, p).await;
         }
     }
@@ -320,7 +320,7 @@ fn responsible(pod: &Json) -> bool {
     matches!(pod.str_at("spec.schedulerName"), "" | NAME) && pod.at("metadata.deletionTimestamp").is_none()
 }
 
-/// How long a Pod that failed waits at least: doubled per attempt from one second to ten.
+/// Returns the backoff, which doubles per attempt from one to ten seconds.
 fn backoff(attempts: u32) -> Duration {
     Duration::from_secs(1 << attempts.saturating_sub(1).min(4)).min(Duration::from_secs(10))
 }

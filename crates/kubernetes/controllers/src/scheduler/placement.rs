@@ -6,14 +6,14 @@ use apimachinery::selector::labels::Selector;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The label that every namespace has; of others the scheduler here knows nothing.
+/// The only namespace label that this scheduler models.
 const NAME: &str = "kubernetes.io/metadata.name";
 
 fn label<'a>(node: &'a NodeState, key: &str) -> Option<&'a str> {
     node.node().at("metadata.labels")?.get(key)?.as_str()
 }
 
-/// Whether a selector fits a Pod's labels; none fits nothing.
+/// Returns whether the selector matches the Pod; a missing selector matches nothing.
 fn fits(selector: Option<&Json>, pod: &Json) -> bool {
     let labels = pod.at("metadata.labels");
     Selector::from_json(selector).is_ok_and(|s| s.matches_with(|k| labels?.get(k)?.as_str()))
@@ -23,7 +23,7 @@ fn terms<'a>(pod: &'a Json, kind: &str) -> &'a [Json] {
     pod.items_at(&format!("spec.affinity.{kind}.requiredDuringSchedulingIgnoredDuringExecution"))
 }
 
-/// Whether a Pod's affinity term is about another Pod.
+/// Returns whether an affinity term matches another Pod.
 fn term_matches(term: &Json, owner: &Json, other: &Json) -> bool {
     let (own, namespace) = (owner.str_at("metadata.namespace"), other.str_at("metadata.namespace"));
     let named = term.items_at("namespaces");
@@ -37,7 +37,7 @@ fn term_matches(term: &Json, owner: &Json, other: &Json) -> bool {
     near && fits(term.get("labelSelector"), other)
 }
 
-/// A namespace selector by labels that are not known here.
+/// Detects a namespace selector on labels that are not modelled.
 pub fn not_modelled(pod: &Json) -> Option<String> {
     ["podAffinity", "podAntiAffinity"].iter().find_map(|kind| {
         let unknown = |t: &Json| {

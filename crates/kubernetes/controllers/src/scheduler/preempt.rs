@@ -21,7 +21,7 @@ fn priority(pod: &Json) -> i64 {
     pod.int_at("spec.priority").unwrap_or(0)
 }
 
-/// The node whose victims matter least. `fits` says whether a Pod fits a node, given all nodes and its place among them.
+/// Picks the node with the least important victims. `fits` filters a node, given all nodes and its index.
 pub fn choose(
     pod: &Json,
     nodes: &[NodeState],
@@ -44,7 +44,7 @@ pub fn choose(
         if lower.is_empty() || !without(&lower) {
             return None;
         }
-        // The most important may stay if the Pod fits all the same.
+        // Reprieve victims, most important first, while the Pod still fits.
         lower.sort_by(|a, b| {
             priority(b)
                 .cmp(&priority(a))

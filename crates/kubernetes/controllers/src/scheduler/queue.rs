@@ -7,13 +7,12 @@ use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A Pod that nothing fits is tried again after this even when nothing changed.
+/// Maximum time before an unschedulable Pod is retried.
 const FLUSH: Duration = Duration::from_secs(300);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Place {
     Active,
-    /// In the scheduler's hands.
     Trying,
     Backoff,
     Unschedulable,
@@ -24,11 +23,11 @@ struct Entry {
     priority: i64,
     queued: Time,
     attempts: u32,
-    /// When it may be tried again.
+    /// When the backoff expires.
     ready: Time,
     /// Distinguishes the timers of one Pod.
     turn: u64,
-    /// Something changed while it was tried.
+    /// Whether the cluster changed during the scheduling attempt.
     moved: bool,
 }
 
@@ -123,7 +122,7 @@ impl SchedulingQueue {
         }
     }
 
-    /// Tries it again after its delay.
+    /// Requeues the Pod after its backoff.
     pub fn retry_later(self: &Rc<Self>, key: &str) {
         self.wait(key, Place::Backoff);
     }

@@ -5,23 +5,22 @@ use apimachinery::json::Json;
 use kube_client::{Client, Informer, resources};
 use std::rc::Rc;
 
-/// What the scheduler knows about volumes.
+/// Informers for claims, volumes and storage classes.
 pub(super) struct Volumes {
     claims: Rc<Informer>,
     volumes: Rc<Informer>,
     classes: Rc<Informer>,
 }
 
-/// Why a Pod's volumes keep it from every node.
+/// Why a Pod's volumes make it unschedulable.
 pub(super) enum Unbound {
     /// Holds upstream's message.
     Refused(String),
-    /// It needs what is not modelled.
     NotModelled(&'static str),
 }
 
 impl Volumes {
-    /// Follows claims, volumes and classes, and calls the function when one of them changes.
+    /// Starts the informers, with a callback for every change.
     pub fn start(api: &Client, changed: impl Fn() + Clone + 'static) -> Volumes {
         let follow = |resource| {
             let informer = Informer::new(api, resource, "");
@@ -37,17 +36,14 @@ impl Volumes {
         }
     }
 
-    /// Waits until all were seen.
+    /// Waits for the informers to sync.
     pub async fn synced(&self) {
         for informer in [&self.claims, &self.volumes, &self.classes] {
             informer.synced().await;
         }
     }
 
-    /// The volumes of a Pod's claims.
-    ///
-    /// # Errors
-    /// A claim that is missing or has none.
+    /// Returns the volumes of a Pod's claims. Fails if a claim is missing or unbound.
     pub fn of(&self, pod: &Json) -> Result<Vec<Rc<Json>>, Unbound> {
         let mut bound = Vec::new();
         let mut waits = None;

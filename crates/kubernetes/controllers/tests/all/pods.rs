@@ -133,7 +133,7 @@ fn without_nodes_a_pod_stays_pending_and_says_why() {
     let pod = w.poll(path, |p| condition(p, "PodScheduled") == "False");
     assert_eq!(pod.str_at("status.conditions[0].reason"), "Unschedulable");
     assert_eq!(pod.str_at("status.conditions[0].message"), "no nodes available to schedule pods");
-    // It is tried again after a second, and then the event is another one, since the Pod has another version.
+    // The retry after a second emits a separate event, because the resourceVersion changed.
     w.sleep(1800);
     let list = w.get("/api/v1/namespaces/default/events");
     let failed: Vec<&str> = list

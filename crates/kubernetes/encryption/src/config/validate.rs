@@ -16,7 +16,7 @@ impl Errors {
         self.0.push(format!("{field}: Required value: {detail}"));
     }
 
-    /// `value` as the original prints it: strings quoted, other values as JSON.
+    /// `value` is formatted as upstream does: strings quoted, other values as JSON.
     fn invalid(&mut self, field: &str, value: Json, detail: &str) {
         let shown = match &value {
             Json::Str(s) => quote(s),

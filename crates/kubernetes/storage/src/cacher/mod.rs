@@ -285,7 +285,7 @@ impl Cacher {
         // Dropping a sender wakes its reader.
     }
 
-    /// Notes on a read's span how fresh the cache was for it.
+    /// Records the cache's freshness on a read's span.
     fn record(&self, ctx: Option<sim::Ctx>, attribute: Attribute) {
         if let Some(ctx) = ctx {
             self.env.sim.trace().record(ctx, attribute);

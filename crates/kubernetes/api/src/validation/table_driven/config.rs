@@ -1,4 +1,4 @@
-//! Roles, quotas, limits, volumes, priorities and definitions of custom resources.
+//! Validation of RBAC, quotas, LimitRanges, volumes, PriorityClasses and CRDs.
 
 use super::super::util::{all, named, non_negative_quantity, one_of, required_one_of};
 use super::super::{Errors, claim as claims, resources};
@@ -93,7 +93,7 @@ pub(super) fn binding_update(out: &mut Errors, new: &Struct, old: &Struct) {
 }
 
 const MOST: i64 = 1_000_000_000;
-/// Names and values of the classes that the server makes.
+/// Names and values of the system PriorityClasses.
 const SYSTEM: [(&str, i64); 2] =
     [("system-node-critical", 2_000_001_000), ("system-cluster-critical", 2_000_000_000)];
 

@@ -188,7 +188,7 @@ fn name_rule(name: &str) -> NameFn {
     }
 }
 
-/// Goes into a struct or into the structs of a list.
+/// Descends into a struct or a list of structs.
 fn each(out: &mut Errors, s: &Struct, field: &str, path: &Path) {
     if let Some(inner) = s.struct_at(field) {
         return part(out, inner, path);
@@ -260,7 +260,7 @@ fn single(out: &mut Errors, s: &Struct, field: &str, check: &str, arg: &str, pat
     }
 }
 
-/// An object that has a version was stored before.
+/// Returns whether the object has a resourceVersion.
 fn is_stored(s: &Struct) -> bool {
     !s.resource_version().is_empty()
 }

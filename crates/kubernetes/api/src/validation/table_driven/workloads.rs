@@ -19,12 +19,11 @@ fn int(s: &Struct, path: &str) -> i64 {
     s.int_at(path).unwrap_or(0)
 }
 
-/// A selector that selects everything.
 fn is_everything(s: &Struct) -> bool {
     s.str_map_at("matchLabels").is_empty() && s.list_at("matchExpressions").is_empty()
 }
 
-/// The template of Pods that always restart.
+/// Validates a template that requires `restartPolicy: Always`.
 fn always_template(out: &mut Errors, t: &Struct, path: &Path, kind: &str) {
     let opts = Options::new(false, None);
     podspec::template(out, t, path, &opts);
@@ -53,7 +52,7 @@ fn labels_of_template(out: &mut Errors, s: &Struct, selector: &Selector) {
     }
 }
 
-/// The template at a path; an empty one if nothing of it was given.
+/// Returns the template at a path, or an empty one.
 fn template_at(s: &Struct, path: &str) -> Struct {
     let none = || Struct::named("core/v1.PodTemplateSpec").expect("a type of the schema");
     s.struct_at(path).cloned().unwrap_or_else(none)
@@ -193,7 +192,7 @@ pub(super) fn stateful_set(out: &mut Errors, s: &Struct, _: &Path) {
     }
 }
 
-/// The template with the volumes that the claims of the set become.
+/// Returns the template with a volume for each volume claim template.
 fn with_claims(s: &Struct) -> Struct {
     let mut t = template_at(s, "spec.template");
     t.remove_at("spec.subdomain");
@@ -369,7 +368,6 @@ pub(super) fn schedule(out: &mut Errors, s: &Struct, path: &Path) {
     }
 }
 
-/// Names of time zones.
 static ZONES: &str = include_str!("../../../data/timezones.txt");
 
 pub(super) fn time_zone(out: &mut Errors, s: &Struct, path: &Path) {

@@ -8,13 +8,13 @@ use kube_client::{RequestError, key_of};
 use sim::{Duration, Time};
 use std::rc::Rc;
 
-/// So many Pods are made or deleted at once.
+/// Maximum Pod creations or deletions per sync.
 const BURST: usize = 250;
-/// How long the second failed Pod of a node stays; doubled for each further one.
+/// Initial backoff for deleting a node's failed Pods; doubles with each failure.
 const FIRST_BACKOFF: Duration = Duration::from_secs(1);
 const MAX_BACKOFF: Duration = Duration::from_secs(15 * 60);
 
-/// When a node's failed Pod was last deleted, and how long the next one stays.
+/// A node's last deletion of a failed Pod and its current backoff.
 pub(super) struct Backoff {
     since: Time,
     delay: Duration,
@@ -27,7 +27,7 @@ impl Reconciler<'_> {
         for node in &self.nodes {
             self.node(node, &pods, hash, &mut create, &mut delete);
         }
-        // Pods for nodes that are gone, which no node will ever take.
+        // Unscheduled Pods whose target node no longer exists.
         let gone = pods.iter().filter(|(n, _)| !self.nodes.iter().any(|o| o.str_at("metadata.name") == *n));
         delete.extend(gone.flat_map(|(_, p)| p).filter(|p| p.str_at("spec.nodeName").is_empty()).cloned());
         self.sync_nodes(create, delete, hash).await
@@ -88,7 +88,7 @@ impl Reconciler<'_> {
         if running.len() <= 1 {
             return;
         }
-        // An old and a new one may run side by side until the new one is there for good.
+        // With surge, the old Pod runs until the new one is available.
         let (new, old): (Vec<_>, Vec<_>) = running.into_iter().partition(|p| revisions::label(p) == hash);
         delete.extend(new.iter().skip(1).chain(old.iter().skip(1)).map(|p| (*p).clone()));
         if let (Some(new), Some(old)) = (new.first(), old.first()) {
@@ -117,7 +117,7 @@ impl Reconciler<'_> {
         false
     }
 
-    /// Makes Pods for nodes and deletes others.
+    /// Creates and deletes daemon Pods.
     pub(super) async fn sync_nodes(
         &self,
         mut create: Vec<String>,

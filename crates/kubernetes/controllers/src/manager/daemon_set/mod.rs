@@ -26,7 +26,7 @@ struct Controller {
     revisions: Rc<Informer>,
     expectations: Expectations,
     written: ConsistencyStore,
-    /// How long a failed Pod stays, by set and node.
+    /// Failed-Pod backoff by DaemonSet and node.
     backoff: RefCell<BTreeMap<String, manage::Backoff>>,
 }
 
@@ -51,7 +51,7 @@ pub(super) fn start(context: &Rc<Context>) {
     });
     let c = me.clone();
     me.revisions.add_handler(move |change| {
-        // One that is new was made by this controller.
+        // New objects were created by this controller.
         if !matches!(change, Change::Added(r) if controller_of(r).is_some()) {
             c.sets.wake(change);
         }
@@ -95,7 +95,7 @@ struct Reconciler<'a> {
 }
 
 impl Controller {
-    /// Wakes the sets that a node's new labels and taints concern (`syncNodeUpdate`).
+    /// Enqueues the DaemonSets affected by a node's new labels or taints (`syncNodeUpdate`).
     fn node_changed(&self, node: &Json) {
         for set in self.sets.all.list() {
             let (start, stay) = nodes::should_run(&set, node);
@@ -137,7 +137,7 @@ impl Controller {
             reconciler.event(false, "SelectingAll", text);
             return Ok(());
         }
-        // Of a set that is being deleted the revisions may be gone already.
+        // A terminating DaemonSet's revisions may already be deleted.
         if deleting(&set) {
             return Ok(());
         }
@@ -161,7 +161,7 @@ impl Controller {
     }
 }
 
-/// Pods by the node that they are on, or are to be on.
+/// Pods by assigned or target node.
 type ByNode = BTreeMap<String, Vec<Rc<Json>>>;
 
 impl Reconciler<'_> {

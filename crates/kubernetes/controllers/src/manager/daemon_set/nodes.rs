@@ -10,7 +10,7 @@ use std::rc::Rc;
 const AFFINITY: &str = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution";
 const GENERATION: &str = "metadata.annotations[\"deprecated.daemonset.template.generation\"]";
 
-/// Taints that daemons live with; the last one only on the host's network.
+/// Taints that daemon Pods tolerate; the last only with `hostNetwork`.
 const TOLERATED: [(&str, &str); 7] = [
     ("node.kubernetes.io/not-ready", "NoExecute"),
     ("node.kubernetes.io/unreachable", "NoExecute"),
@@ -40,12 +40,12 @@ fn tolerant(set: &Json) -> Json {
     template
 }
 
-/// The template's number, which older clients count by.
+/// Returns the deprecated template generation.
 pub(super) fn generation(set: &Json) -> Option<i64> {
     set.str_at(GENERATION).parse().ok()
 }
 
-/// The template of the set's Pods of a revision (`CreatePodTemplate`).
+/// Builds the Pod template for a revision (`CreatePodTemplate`).
 pub(super) fn template(set: &Json, hash: &str) -> Json {
     let mut template = tolerant(set);
     if let Some(n) = generation(set) {
@@ -55,7 +55,7 @@ pub(super) fn template(set: &Json, hash: &str) -> Json {
     template
 }
 
-/// The template for one node: the scheduler binds its Pod there or nowhere.
+/// Pins the template to one node with node affinity.
 pub(super) fn bound_to(template: &Json, node: &str) -> Json {
     let mut template = template.clone();
     let name = object([
@@ -68,7 +68,7 @@ pub(super) fn bound_to(template: &Json, node: &str) -> Json {
     template
 }
 
-/// The node of a Pod, also before it is scheduled.
+/// Returns the Pod's assigned or target node.
 pub(super) fn target(pod: &Json) -> Option<&str> {
     match pod.str_at("spec.nodeName") {
         "" => {

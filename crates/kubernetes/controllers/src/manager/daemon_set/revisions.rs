@@ -9,7 +9,6 @@ use kube_client::{RequestError, key_of, resources, split_key};
 use sim::Duration;
 use std::rc::Rc;
 
-/// A status that lost a race is written again so often.
 const STATUS_RETRIES: u32 = 1;
 
 /// The hash of a Pod's or revision's template.
@@ -17,14 +16,14 @@ pub(super) fn label(o: &Json) -> &str {
     o.at("metadata.labels").and_then(|l| l.get(REVISION_LABEL)).and_then(Json::as_str).unwrap_or("")
 }
 
-/// Whether a Pod is of the present template.
+/// Returns whether the Pod uses the current template.
 pub(super) fn updated(set: &Json, pod: &Json, hash: &str) -> bool {
     let of = nodes::generation(set).map(|n| n.to_string());
     label(pod) == hash || of.is_some_and(|n| pod.str_at("metadata.labels.pod-template-generation") == n)
 }
 
 impl Reconciler<'_> {
-    /// The hash of the present template's revision, which is made if need be, and the other revisions (`constructHistory`).
+    /// Ensures the current revision exists; returns its hash and the old revisions (`constructHistory`).
     pub(super) async fn revisions(&self) -> Result<(String, Vec<Rc<Json>>), RequestError> {
         let resource = resources::controller_revisions();
         let near = self.me.revisions.list_in(split_key(self.key).0);
@@ -47,7 +46,7 @@ impl Reconciler<'_> {
         Ok((hash, old))
     }
 
-    /// Two revisions of one template become one (`dedupCurHistories`).
+    /// Merges a duplicate of the current revision (`dedupCurHistories`).
     async fn unite(&self, twin: &Json, hash: &str) -> Result<(), RequestError> {
         let api = &self.control.api;
         for pod in self.pods(true).await?.into_values().flatten().filter(|p| label(p) != hash) {
@@ -94,7 +93,7 @@ impl Reconciler<'_> {
         }
     }
 
-    /// Revisions beyond the limit go, unless a Pod is of them (`cleanupHistory`).
+    /// Deletes unused revisions beyond the history limit (`cleanupHistory`).
     pub(super) async fn clean_up(&self, mut old: Vec<Rc<Json>>) -> Result<(), RequestError> {
         let limit = self.set.int_at("spec.revisionHistoryLimit").and_then(|n| usize::try_from(n).ok());
         let too_many = old.len().saturating_sub(limit.unwrap_or(usize::MAX));

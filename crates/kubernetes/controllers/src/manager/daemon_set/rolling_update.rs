@@ -10,7 +10,7 @@ use std::rc::Rc;
 type Pair<'a> = (Option<&'a Rc<Json>>, Option<&'a Rc<Json>>);
 
 impl Reconciler<'_> {
-    /// How many nodes of so many may have a second Pod.
+    /// Resolves `maxSurge` against the node count.
     pub(super) fn surge(&self, nodes: i64) -> i64 {
         scaled(self.set.at("spec.updateStrategy.rollingUpdate.maxSurge"), nodes, true)
     }
@@ -50,7 +50,7 @@ impl Reconciler<'_> {
                             candidates.push(old.clone());
                         }
                     }
-                    // `manage` makes or deletes what is missing or too much.
+                    // `manage` handles missing and excess Pods.
                     _ => missing += 1,
                 }
             }
@@ -85,7 +85,7 @@ impl Reconciler<'_> {
                 (true, true) => {}
             }
         }
-        // A Pod that no longer belongs where it is goes when enough others are there.
+        // A misscheduled Pod is deleted once enough others are available.
         delete.extend(strays.into_iter().take(usize::try_from(there - desired).unwrap_or(0)));
         create.extend(candidates.into_iter().take(usize::try_from(surge - surging).unwrap_or(0)));
         self.sync_nodes(create, delete, hash).await

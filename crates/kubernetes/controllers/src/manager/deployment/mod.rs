@@ -19,7 +19,7 @@ use kube_client::{
 use sim::Duration;
 use std::rc::Rc;
 
-/// A Deployment that fails so often in a row waits for its next change.
+/// Consecutive failures after which a Deployment is dropped from the queue.
 const MAX_RETRIES: u32 = 15;
 
 struct Controller {
@@ -69,7 +69,7 @@ pub(super) fn start(context: &Rc<Context>) {
 }
 
 impl Controller {
-    /// A Deployment that recreates its Pods goes on when the last one is gone.
+    /// Enqueues a Recreate Deployment once its last Pod is deleted.
     fn pod_deleted(&self, pod: &Json) {
         let Some(r) = controller_of(pod).filter(|r| r.str_at("kind") == "ReplicaSet") else { return };
         let key = format!("{}/{}", pod.str_at("metadata.namespace"), r.str_at("name"));
@@ -103,7 +103,7 @@ impl Sync<'_> {
         self.events.event(about, normal, reason, message);
     }
 
-    /// Writes the status, and annotations that changed with it; goes on with what the server made of it.
+    /// Writes the status and changed annotations, and keeps the server's response.
     async fn write_status(&mut self) -> Result<(), RequestError> {
         self.d = self.api.update(&self.me.deployments.resource, &self.d, "status").await?;
         Ok(())
@@ -150,7 +150,7 @@ impl Sync<'_> {
             .any(|s| sets::count_annotation(s, sets::DESIRED_REPLICAS).is_some_and(|n| n != want)))
     }
 
-    /// Pods of old sets that have not ended.
+    /// Returns whether old ReplicaSets still have non-terminal Pods.
     fn old_pods_run(&self, new: Option<&Rc<Json>>, old: &Sets) -> bool {
         let namespace = split_key(&key_of(&self.d)).0.to_owned();
         sets::sum(old, "status.replicas") > 0

@@ -48,7 +48,7 @@ impl Sync<'_> {
         self.d.set_at("status.conditions", conditions);
     }
 
-    /// A paused Deployment's progress is unknown, so that it cannot be late when it goes on.
+    /// Sets Progressing to Unknown while paused, so that resuming does not exceed the deadline.
     pub(super) async fn check_paused(&mut self) -> Result<(), RequestError> {
         let reason = condition(&self.d, "Progressing").map_or("", |c| c.str_at("reason"));
         let was = reason == "DeploymentPaused";
@@ -70,7 +70,7 @@ impl Sync<'_> {
         let count = |n: i64| if n == 0 { Json::Null } else { n.into() };
         let ready_now = sum(all, "status.availableReplicas");
         let total: i64 = all.iter().map(|s| wanted(s)).sum();
-        // A set that its controller has seen says how many of its Pods are ending.
+        // A ReplicaSet reports terminating replicas once its controller has synced it.
         let seen = |s: &Json| s.int_at("status.observedGeneration").unwrap_or(0) != 0;
         let known = all.iter().all(|s| !seen(s) || s.int_at("status.terminatingReplicas").is_some());
         let mut conditions = d.items_at("status.conditions").to_vec();
@@ -120,7 +120,7 @@ impl Sync<'_> {
         self.replace_status(status).await.map(|_| ())
     }
 
-    /// With progress, its deadline, and the sets' failures (`syncRolloutStatus`).
+    /// Updates the status, including Progressing and ReplicaFailure (`syncRolloutStatus`).
     pub(super) async fn sync_rollout(
         &mut self,
         all: &Sets,
@@ -216,7 +216,7 @@ impl Sync<'_> {
         }
     }
 
-    /// Old sets beyond the history's limit go (`cleanupDeployment`).
+    /// Deletes old ReplicaSets beyond the history limit (`cleanupDeployment`).
     pub(super) async fn clean_up(&self, old: &Sets) -> Result<(), RequestError> {
         let limit = self.d.int_at("spec.revisionHistoryLimit").filter(|n| *n != i64::from(i32::MAX));
         let Some(limit) = limit.and_then(|n| usize::try_from(n).ok()) else { return Ok(()) };

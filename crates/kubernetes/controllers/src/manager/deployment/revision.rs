@@ -20,11 +20,11 @@ const OWN: [&str; 6] = [
     MAX_REPLICAS,
     "deprecated.deployment.rollback.to",
 ];
-/// So many characters of former revisions are kept.
+/// Maximum length of the revision history annotation.
 const HISTORY_CHARS: usize = 2000;
 const MAX_NAME: usize = 253;
 
-/// Copies the Deployment's annotations and counts the set's revision up; whether that changed anything.
+/// Copies the Deployment's annotations and bumps the revision. Returns whether anything changed.
 fn annotate(d: &Json, set: &mut Json, new_revision: i64) -> bool {
     let mut changed = false;
     for (name, value) in strings(d, "metadata.annotations") {
@@ -42,7 +42,7 @@ fn annotate(d: &Json, set: &mut Json, new_revision: i64) -> bool {
     }
     set.set_at(&path, new_revision.to_string());
     if !old.is_empty() {
-        // A rollback to this set: its former revisions stay known.
+        // On rollback, record the ReplicaSet's previous revision.
         let path = annotation(REVISION_HISTORY);
         let mut history: Vec<String> =
             set.str_at(&path).split(',').filter(|r| !r.is_empty()).map(str::to_owned).collect();
@@ -55,7 +55,7 @@ fn annotate(d: &Json, set: &mut Json, new_revision: i64) -> bool {
     true
 }
 
-/// Notes on a set how many Pods the Deployment wants, and how many it may have.
+/// Sets the desired-replicas and max-replicas annotations.
 pub(super) fn annotate_replicas(d: &Json, set: &mut Json) -> bool {
     let wanted = [(DESIRED_REPLICAS, wanted(d)), (MAX_REPLICAS, wanted(d) + max_surge(d))];
     let mut changed = false;
@@ -70,7 +70,7 @@ pub(super) fn annotate_replicas(d: &Json, set: &mut Json) -> bool {
 }
 
 impl Sync<'_> {
-    /// The set of the Deployment's template, and the others (`getAllReplicaSetsAndSyncRevision`).
+    /// Returns the new and old ReplicaSets (`getAllReplicaSetsAndSyncRevision`).
     pub(super) async fn revisions(
         &mut self,
         list: &Sets,
@@ -89,7 +89,7 @@ impl Sync<'_> {
         Ok((new, list))
     }
 
-    /// Brings the present new set up to date.
+    /// Updates the existing new ReplicaSet.
     async fn renew(&mut self, set: Rc<Json>, next: i64) -> Result<Rc<Json>, RequestError> {
         let mut copy = (*set).clone();
         let annotated = annotate(&self.d, &mut copy, next);

@@ -16,7 +16,7 @@ fn available(set: &Json) -> i64 {
 }
 
 impl Sync<'_> {
-    /// Gives a set that many replicas; whether that was a change. Without `force` an equal number changes no annotation.
+    /// Scales a ReplicaSet and returns whether its size changed. `force` updates annotations regardless.
     async fn resize(&self, set: &Rc<Json>, to: i64, force: bool) -> Result<(bool, Rc<Json>), RequestError> {
         let from = wanted(set);
         let mut copy = (**set).clone();
@@ -87,7 +87,7 @@ impl Sync<'_> {
         taken > 0
     }
 
-    /// The old Pods go first, then come the new ones.
+    /// Scales the old ReplicaSets to zero, then scales up the new one.
     pub(super) async fn recreate(&mut self, list: &Sets) -> Result<(), RequestError> {
         let (mut new, mut old) = self.revisions(list, false).await?;
         let mut moved = false;
@@ -111,7 +111,7 @@ impl Sync<'_> {
         self.sync_rollout(&sets, new.as_ref()).await
     }
 
-    /// Another number of replicas, or a pause: nothing rolls out.
+    /// Scales a resized or paused Deployment without advancing the rollout.
     pub(super) async fn scale_only(&mut self, list: &Sets) -> Result<(), RequestError> {
         let (new, old) = self.revisions(list, false).await?;
         self.scale(new.as_ref(), &old).await?;

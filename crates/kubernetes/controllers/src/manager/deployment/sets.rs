@@ -21,7 +21,6 @@ pub(super) fn annotation(name: &str) -> String {
     format!("metadata.annotations[\"{name}\"]")
 }
 
-/// An annotation that holds a number.
 pub(super) fn count_annotation(set: &Json, name: &str) -> Option<i64> {
     set.str_at(&annotation(name)).parse::<u32>().ok().map(i64::from).filter(|n| *n <= i64::from(i32::MAX))
 }
@@ -31,17 +30,17 @@ pub(super) fn revision(set: &Json) -> i64 {
     set.str_at(&annotation(REVISION)).parse().unwrap_or(0)
 }
 
-/// The old ones and the new one.
+/// Returns the old ReplicaSets and the new one.
 pub(super) fn all(old: &Sets, new: Option<&Rc<Json>>) -> Sets {
     old.iter().chain(new).cloned().collect()
 }
 
-/// Those that want Pods.
+/// Returns the ReplicaSets with desired replicas.
 pub(super) fn active(sets: &Sets) -> Sets {
     sets.iter().filter(|s| wanted(s) > 0).cloned().collect()
 }
 
-/// The sum of a number in all of them.
+/// Sums an integer field over ReplicaSets.
 pub(super) fn sum(sets: &Sets, path: &str) -> i64 {
     sets.iter().filter_map(|s| s.int_at(path)).sum()
 }
@@ -51,7 +50,7 @@ pub(super) fn age(set: &Json) -> (i64, String) {
     (seconds(set.str_at("metadata.creationTimestamp")), set.str_at("metadata.name").to_owned())
 }
 
-/// A template without the label of its hash.
+/// Returns the template without its hash label.
 fn bare(template: &Json) -> Json {
     let mut t = template.clone();
     t.remove_at(&format!("metadata.labels[\"{TEMPLATE_HASH}\"]"));
@@ -61,13 +60,13 @@ fn bare(template: &Json) -> Json {
     t
 }
 
-/// Whether the set's Pods are those of the Deployment's template.
+/// Returns whether the templates match, ignoring the hash label.
 pub(super) fn same_template(d: &Json, set: &Json) -> bool {
     let of = |o: &Json| o.at("spec.template").map(bare);
     of(d) == of(set)
 }
 
-/// How many Pods there may be too many and too few during a rolling update (`ResolveFenceposts`).
+/// Resolves `maxSurge` and `maxUnavailable` (`ResolveFenceposts`).
 fn fenceposts(d: &Json) -> (i64, i64) {
     let total = wanted(d);
     let surge = scaled(d.at("spec.strategy.rollingUpdate.maxSurge"), total, true);
@@ -117,7 +116,7 @@ pub(super) fn proportion(d: &Json, set: &Json, to_add: i64, added: i64) -> i64 {
     if to_add > 0 { fraction.min(allowed) } else { fraction.max(allowed) }
 }
 
-/// The status says that all Pods are new, there and available, and no others.
+/// Returns whether all replicas are updated and available and no old ones remain.
 pub(super) fn complete(d: &Json, status: &Json) -> bool {
     let want = wanted(d);
     let count = |f: &str| status.int_at(f).unwrap_or(0);
@@ -125,7 +124,7 @@ pub(super) fn complete(d: &Json, status: &Json) -> bool {
         && count("observedGeneration") >= d.int_at("metadata.generation").unwrap_or(0)
 }
 
-/// There is a deadline for progress.
+/// Returns the progress deadline, if any.
 pub(super) fn deadline(d: &Json) -> Option<i64> {
     d.int_at("spec.progressDeadlineSeconds").filter(|s| *s != i64::from(i32::MAX))
 }

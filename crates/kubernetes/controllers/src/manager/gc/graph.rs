@@ -10,7 +10,7 @@ pub(super) const FOREGROUND: &str = "foregroundDeletion";
 /// Finalizer that waits for dependents to be orphaned.
 pub(super) const ORPHAN: &str = "orphan";
 
-/// What is known of an object.
+/// An object in the ownership graph.
 #[derive(Clone, Debug)]
 pub(super) struct Node {
     pub resource: Resource,
@@ -24,12 +24,12 @@ pub(super) struct Node {
     orphans: bool,
 }
 
-/// What is to be done after a change.
+/// Work to enqueue after a graph change.
 #[derive(Default)]
 pub(super) struct Todo {
-    /// Uids of objects that may have to go.
+    /// UIDs of deletion candidates.
     pub delete: BTreeSet<String>,
-    /// The uid of an owner whose dependents are to forget it.
+    /// The UID of an owner whose dependents must be orphaned.
     pub orphan: Option<String>,
 }
 
@@ -43,7 +43,7 @@ fn has_finalizer(obj: &Json, name: &str) -> bool {
     obj.items_at("metadata.finalizers").iter().any(|f| f.as_str() == Some(name))
 }
 
-/// The reference makes its owner wait.
+/// Returns whether the reference sets `blockOwnerDeletion`.
 pub(super) fn blocks(reference: &Json) -> bool {
     reference.bool_at("blockOwnerDeletion") == Some(true)
 }
@@ -53,12 +53,12 @@ impl Graph {
         self.nodes.get(uid)
     }
 
-    /// Uids of what names the object as an owner.
+    /// Returns the UIDs of the object's dependents.
     pub fn dependents(&self, uid: &str) -> Vec<String> {
         self.dependents.get(uid).into_iter().flatten().cloned().collect()
     }
 
-    /// Those of them that it waits for.
+    /// Returns the dependents that block the object's deletion.
     pub fn blocking(&self, uid: &str) -> Vec<String> {
         let blocking = |d: &String| {
             let owners = self.nodes.get(d).map(|n| n.owners.as_slice()).unwrap_or_default();
@@ -67,7 +67,7 @@ impl Graph {
         self.dependents(uid).into_iter().filter(blocking).collect()
     }
 
-    /// An object is there, or changed.
+    /// Records an added or updated object.
     pub fn observe(&mut self, resource: &Resource, obj: &Json) -> Todo {
         let mut todo = Todo::default();
         let uid = obj.str_at("metadata.uid").to_owned();
@@ -125,7 +125,7 @@ impl Graph {
         }
     }
 
-    /// An object is gone.
+    /// Records a deletion.
     pub fn remove(&mut self, uid: &str) -> Todo {
         let mut todo = Todo::default();
         let Some(node) = self.nodes.remove(uid) else { return todo };

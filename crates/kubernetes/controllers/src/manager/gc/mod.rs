@@ -86,7 +86,7 @@ fn precise(uid: &str, version: Option<&str>, policy: &str) -> Json {
 }
 
 impl Collector {
-    /// Follows every resource that the server has now.
+    /// Monitors every discovered resource.
     async fn follow(self: &Rc<Collector>, context: &Context, api: &Client) -> Result<(), RequestError> {
         let all = api.discover().await?;
         *self.kinds.borrow_mut() = all
@@ -185,7 +185,7 @@ impl Collector {
         let version = latest.str_at("metadata.resourceVersion");
         match api.delete(resource, ns, name, precise(uid, Some(version), policy)).await {
             Err(f) if f.is_not_found() => Ok(()),
-            // It changed meanwhile; that matters only if its owners did.
+            // A conflict matters only if the owner references changed.
             Err(f) if f.is_conflict() => match api.get(resource, ns, name).await {
                 Err(f) if f.is_not_found() => Ok(()),
                 Ok(live)
@@ -203,7 +203,7 @@ impl Collector {
         }
     }
 
-    /// Whether an owner is there (`None`: it is not) and waits for its dependents.
+    /// Returns whether the owner is waiting for its dependents; `None` if it does not exist.
     async fn owner(
         &self,
         api: &Client,
@@ -253,7 +253,7 @@ impl Collector {
         }
     }
 
-    /// An owner that is deleted with orphans: its dependents forget it, then it goes.
+    /// Orphans an owner's dependents, then removes its finalizer.
     async fn orphan(&self, api: &Client, uid: &str) -> Result<(), RequestError> {
         let Some(node) = self.graph.borrow().get(uid).cloned() else { return Ok(()) };
         let dependents = self.graph.borrow().dependents(uid);
@@ -267,7 +267,6 @@ impl Collector {
         self.remove_finalizer(api, &node, ORPHAN).await
     }
 
-    /// Removes references to owners.
     async fn disown(
         &self,
         api: &Client,
@@ -283,7 +282,7 @@ impl Collector {
         .await
     }
 
-    /// Makes its references block no owner any more.
+    /// Clears `blockOwnerDeletion` on the object's owner references.
     async fn unblock(&self, api: &Client, node: &Node, uid: &str) -> Result<(), RequestError> {
         let freed = |r: &Json| {
             let mut r = r.clone();

@@ -5,7 +5,7 @@ use apimachinery::json::Json;
 use sim::Duration;
 use std::rc::Rc;
 
-/// After the first failure; doubled for each further one.
+/// Initial backoff; doubles with each failure.
 const BASE: Duration = Duration::from_secs(10);
 const MAX: Duration = Duration::from_secs(10 * 60);
 
@@ -13,11 +13,11 @@ const MAX: Duration = Duration::from_secs(10 * 60);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Backoff {
     pub failures: i64,
-    /// When the last one was, in seconds since 1970.
+    /// Time of the last failure, in Unix seconds.
     pub last: i64,
 }
 
-/// When a Pod's containers ended, or it was found not to be ready, or was deleted; in seconds since 1970.
+/// Returns when the Pod terminated, became unready or was deleted, in Unix seconds.
 pub(super) fn finished(pod: &Json) -> i64 {
     let sidecars: Vec<&str> = pod
         .items_at("spec.initContainers")
@@ -45,7 +45,7 @@ pub(super) fn finished(pod: &Json) -> i64 {
 }
 
 impl Backoff {
-    /// With Pods that ended since.
+    /// Accounts for newly finished Pods.
     pub fn with(self, succeeded: &[Rc<Json>], failed: &[Rc<Json>]) -> Backoff {
         let last = |pods: &[Rc<Json>]| pods.iter().map(|p| finished(p)).max();
         let count = |n: usize| i64::try_from(n).unwrap_or(i64::MAX);
@@ -59,7 +59,7 @@ impl Backoff {
         }
     }
 
-    /// How long is left, at this time in nanoseconds since 1970.
+    /// Returns the remaining backoff at the given Unix time in nanoseconds.
     pub fn left(self, now: i64) -> Duration {
         if self.failures == 0 {
             return Duration::ZERO;

@@ -9,7 +9,7 @@ pub(super) const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 pub(super) struct Indexes(Vec<(i64, i64)>);
 
 impl Indexes {
-    /// Those below the number of completions; what cannot be read is left out.
+    /// Parses the indexes below the completion count, skipping malformed ranges.
     pub fn parse(text: &str, completions: i64) -> Indexes {
         let range = |part: &str| {
             let (first, last) = part.split_once('-').unwrap_or((part, part));
@@ -40,7 +40,7 @@ impl Indexes {
         Indexes::of(self.0.iter().chain(&other.0).copied().collect())
     }
 
-    /// How many are in both.
+    /// Returns the size of the intersection.
     pub fn common(&self, other: &Indexes) -> i64 {
         let pairs = self.0.iter().flat_map(|a| other.0.iter().map(move |b| (a, b)));
         pairs.map(|(a, b)| (a.1.min(b.1) - a.0.max(b.0) + 1).max(0)).sum()
@@ -55,7 +55,7 @@ impl Indexes {
         self.0.iter().map(|(first, last)| last - first + 1).sum()
     }
 
-    /// The first ones below `completions` that are not here.
+    /// Returns the lowest indexes below `completions` that are not in the set.
     pub fn missing(&self, completions: i64) -> impl Iterator<Item = i64> {
         (0..completions).filter(|i| !self.has(*i))
     }
@@ -80,7 +80,6 @@ pub(super) fn index(pod: &Json) -> Option<i64> {
     annotation(pod, INDEX).parse().ok().filter(|i| *i >= 0)
 }
 
-/// An annotation, or nothing.
 pub(super) fn annotation<'a>(pod: &'a Json, name: &str) -> &'a str {
     pod.at("metadata.annotations").and_then(|a| a.get(name)).and_then(Json::as_str).unwrap_or("")
 }

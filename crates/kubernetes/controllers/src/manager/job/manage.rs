@@ -12,10 +12,10 @@ use sim::Duration;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// So many Pods are made or deleted at once.
+/// Maximum Pod creations or deletions per sync.
 const BURST: usize = 500;
 const INDEX_VARIABLE: &str = "JOB_COMPLETION_INDEX";
-/// Longest generated name's fixed part.
+/// Maximum length of `generateName`.
 const MAX_PREFIX: usize = 58;
 
 fn annotation(name: &str) -> String {
@@ -23,7 +23,8 @@ fn annotation(name: &str) -> String {
 }
 
 impl Reconciler<'_> {
-    /// Deletes Pods; those that need not be counted lose their finalizer. How many are going, and the first failure.
+    /// Deletes Pods, removing the finalizer from those that need no counting. Returns the number deleted and
+    /// the first error.
     pub(super) async fn delete(
         &mut self,
         pods: &[Rc<Json>],
@@ -53,7 +54,7 @@ impl Reconciler<'_> {
         (deleted, results.into_iter().find(Result::is_err).unwrap_or(Ok(())))
     }
 
-    /// Pods without a valid index, several of one index, then those that are worth least (`activePodsForRemoval`).
+    /// Picks Pods with invalid or duplicate indexes, then the lowest ranked (`activePodsForRemoval`).
     fn superfluous(&self, at_least: usize) -> Vec<Rc<Json>> {
         let now = self.control.api.sim().unix_nanos();
         let mut left = self.active.clone();
@@ -61,7 +62,7 @@ impl Reconciler<'_> {
         let mut gone = Vec::new();
         if self.indexed() {
             let mut seen = BTreeSet::new();
-            // The best one of an index, which is the last, stays.
+            // Keep the last, highest-ranked Pod of each index.
             left = left
                 .into_iter()
                 .rev()
@@ -80,7 +81,7 @@ impl Reconciler<'_> {
         gone
     }
 
-    /// Makes or deletes Pods. How many run then.
+    /// Creates or deletes Pods and returns the active count.
     pub(super) async fn manage(&mut self) -> Result<i64, RequestError> {
         let running = count(self.active.len());
         let parallelism = self.spec("parallelism").unwrap_or(1);
@@ -126,7 +127,7 @@ impl Reconciler<'_> {
         self.create(templates).await.map(|made| running + made)
     }
 
-    /// How long an index waits after the failures of its Pods.
+    /// Returns the remaining backoff of an index.
     fn index_wait(&self, i: i64, now: i64) -> Duration {
         self.kept.get(&i).map_or(Duration::ZERO, |p| {
             let failures = counted(p, FAILURES) + counted(p, IGNORED_FAILURES) + 1;
@@ -153,7 +154,7 @@ impl Reconciler<'_> {
         template
     }
 
-    /// The template of an index, and the beginning of its Pods' names.
+    /// Returns the Pod template and name prefix for an index.
     fn indexed_template(&self, i: i64) -> (Json, String) {
         let mut template = self.template();
         let field = object([("fieldPath", format!("metadata.labels['{INDEX}']").into())]);

@@ -27,7 +27,7 @@ use std::rc::Rc;
 
 /// The finalizer of Pods that were not counted yet.
 const TRACKING: &str = "batch.kubernetes.io/job-tracking";
-/// Changes of Pods are collected for so long.
+/// Period over which Pod events are batched.
 const BATCH: Duration = Duration::from_secs(1);
 
 struct Controller {
@@ -145,7 +145,7 @@ impl Controller {
         }
     }
 
-    /// Unless a Job that is not finished owns the Pod now.
+    /// Removes the tracking finalizer unless an unfinished Job owns the Pod.
     async fn release_orphan(&self, api: &Client, key: &str) -> Result<(), RequestError> {
         let Some(pod) = self.pods.get(key) else { return Ok(()) };
         if self.jobs.of(&pod).is_some_and(|j| outcome(&j).is_none()) {

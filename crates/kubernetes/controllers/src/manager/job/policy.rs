@@ -3,7 +3,7 @@
 use super::indexes::Indexes;
 use apimachinery::json::Json;
 
-/// What the first rule that matches a failed Pod says.
+/// The action of the first rule that matches a failed Pod.
 pub(super) struct Verdict {
     /// Why the whole Job fails.
     pub fails_job: Option<String>,
@@ -13,7 +13,7 @@ pub(super) struct Verdict {
     pub counts: bool,
 }
 
-/// Without a policy, or a rule that matches, a failure counts.
+/// Applies the Pod failure policy. A failure that matches no rule is counted.
 pub(super) fn judge(job: &Json, pod: &Json) -> Verdict {
     let mut verdict = Verdict { fails_job: None, fails_index: false, counts: true };
     let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
@@ -46,7 +46,7 @@ pub(super) fn judge(job: &Json, pod: &Json) -> Verdict {
     verdict
 }
 
-/// The container whose exit code is as wanted.
+/// Returns the container whose exit code matches the requirement.
 fn ended<'a>(pod: &'a Json, wanted: &Json) -> Option<&'a Json> {
     let all =
         pod.items_at("status.containerStatuses").iter().chain(pod.items_at("status.initContainerStatuses"));
@@ -58,7 +58,7 @@ fn ended<'a>(pod: &'a Json, wanted: &Json) -> Option<&'a Json> {
     })
 }
 
-/// The rule of the Job's success policy that the succeeded indexes fulfil, in words.
+/// Returns the message for the success policy rule that is met, if any.
 pub(super) fn succeeded(job: &Json, done: &Indexes) -> Option<String> {
     let completions = job.int_at("spec.completions").unwrap_or(0);
     let rules = job.items_at("spec.successPolicy.rules");

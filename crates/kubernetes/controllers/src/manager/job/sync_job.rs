@@ -32,14 +32,14 @@ pub(super) struct Reconciler<'a> {
     pub failed: i64,
     /// Pods whose finalizer is gone, though the informer still shows it.
     pub released: BTreeSet<String>,
-    /// Pods that the status counts by their uids: succeeded and failed.
+    /// UIDs in `uncountedTerminatedPods`: succeeded and failed.
     pub uncounted: [BTreeSet<String>; 2],
     pub backoff: Backoff,
     /// Succeeded indexes before and after this sync.
     pub done: [Indexes; 2],
-    /// Failed indexes, with a limit for each of them.
+    /// Failed indexes, when `backoffLimitPerIndex` is set.
     pub failed_indexes: Option<Indexes>,
-    /// Failed Pods that stay until their index has another one, which takes over their counts.
+    /// Failed Pods retained until a replacement inherits their failure counts.
     pub kept: BTreeMap<i64, Rc<Json>>,
     /// The condition that ends the Job.
     pub end: Option<Json>,
@@ -53,7 +53,7 @@ pub(super) fn count(n: usize) -> i64 {
     i64::try_from(n).unwrap_or(i64::MAX)
 }
 
-/// A number in a Pod's annotation; 0 for what is none.
+/// Parses a count annotation; 0 if missing or invalid.
 pub(super) fn counted(pod: &Json, name: &str) -> i64 {
     annotation(pod, name).parse::<i32>().ok().filter(|n| *n >= 0).map_or(0, i64::from)
 }
@@ -134,7 +134,7 @@ impl<'a> Reconciler<'a> {
         self.job.bool_at("spec.suspend") == Some(true)
     }
 
-    /// A Pod's index, if the Job has it.
+    /// Returns the Pod's completion index, if in range.
     pub fn index(&self, pod: &Json) -> Option<i64> {
         index(pod).filter(|i| *i < self.spec("completions").unwrap_or(0))
     }
@@ -153,7 +153,7 @@ impl<'a> Reconciler<'a> {
         }
     }
 
-    /// Still to be counted: it has the finalizer.
+    /// Returns whether the Pod still has the tracking finalizer.
     pub fn open(&self, pod: &Json) -> bool {
         tracked(pod) && !self.released.contains(uid(pod))
     }
@@ -188,7 +188,7 @@ impl<'a> Reconciler<'a> {
         ])
     }
 
-    /// Sets a condition unless it is as it was; one that was never there cannot become false.
+    /// Sets a condition if it changed. A missing condition is not added as False.
     pub fn put(&mut self, new: &Json) -> bool {
         let mut all = self.job.items_at("status.conditions").to_vec();
         match all.iter_mut().find(|c| c.str_at("type") == new.str_at("type")) {
@@ -246,7 +246,7 @@ impl<'a> Reconciler<'a> {
         self.pods.iter().filter(live).map(restarts).sum::<i64>() >= limit.max(1)
     }
 
-    /// Counts by index, and what they decide.
+    /// Updates per-index results and the resulting finishing condition.
     fn judge_indexes(&mut self) {
         let completions = self.spec("completions").unwrap_or(0);
         let before = Indexes::parse(self.job.str_at("status.completedIndexes"), completions);

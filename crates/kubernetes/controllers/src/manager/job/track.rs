@@ -48,7 +48,7 @@ impl Reconciler<'_> {
         changed
     }
 
-    /// A failed Pod stays until its index has another one.
+    /// A failed Pod keeps its finalizer until its index has a replacement.
     fn can_release(&self, pod: &Json, failed: bool) -> bool {
         deleting(&self.job)
             || self.end.is_some()
@@ -152,7 +152,7 @@ impl Reconciler<'_> {
         changed
     }
 
-    /// The interim condition is written before any Pod can go; the final one follows.
+    /// Records the interim condition before any Pod is removed; the final one follows.
     fn announce_end(&mut self) -> bool {
         let Some(interim) = self.end.clone() else { return false };
         let last = match interim.str_at("type") {
@@ -198,7 +198,7 @@ impl Reconciler<'_> {
         failed
     }
 
-    /// Every Pod was counted, and none is still ending.
+    /// Returns whether all Pods are counted and none is terminating.
     fn settled(&self) -> bool {
         self.terminating <= 0 && self.uncounted(0).is_empty() && self.uncounted(1).is_empty()
     }

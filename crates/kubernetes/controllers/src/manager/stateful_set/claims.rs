@@ -8,7 +8,7 @@ use kube_client::{RequestError, Resource, owner_reference, resources};
 
 const RETENTION: &str = "spec.persistentVolumeClaimRetentionPolicy";
 
-/// Names of volumes and of their claims for the Pod of that number.
+/// Returns the volume and claim names for an ordinal.
 pub(super) fn names(set: &Json, n: i64) -> impl Iterator<Item = (&str, String)> {
     set.items_at("spec.volumeClaimTemplates").iter().map(move |t| {
         let name = t.str_at("metadata.name");
@@ -16,7 +16,7 @@ pub(super) fn names(set: &Json, n: i64) -> impl Iterator<Item = (&str, String)> 
     })
 }
 
-/// The claim of a template for the Pod of that number.
+/// Builds the claim for an ordinal from a template.
 fn make(set: &Json, template: &Json, name: &str) -> Json {
     let mut claim = template.clone();
     let mut labels = template.at("metadata.labels").and_then(Json::as_obj).cloned().unwrap_or_default();
@@ -43,7 +43,7 @@ fn deletes(set: &Json, when: &str) -> bool {
 
 /// The result of checking a claim's owner references.
 struct Owned {
-    /// The owners that it should have, if it has others.
+    /// The desired owner references, if they differ.
     change: Option<Vec<Json>>,
     /// Another controller owns it, so the set's policy cannot hold.
     conflict: bool,
@@ -79,7 +79,7 @@ fn owners(claim: &Json, set: &Json, pod: &Json, resource: &Resource) -> Owned {
 }
 
 impl Update<'_> {
-    /// Whether no claim of the Pod's needs other owners.
+    /// Returns whether the owners of the Pod's claims match the retention policy.
     pub(super) fn claims_match(&self, pod: &Json) -> bool {
         self.claims_of(pod).all(|c| owners(&c, self.set, pod, self.resource()).change.is_none())
     }
@@ -90,7 +90,7 @@ impl Update<'_> {
             .filter_map(move |(_, name)| self.me.claims.get(&format!("{namespace}/{name}")))
     }
 
-    /// A claim still belongs to a former Pod of that name, with which it goes.
+    /// Returns whether a claim is still owned by an earlier Pod of the same name.
     pub(super) fn claim_is_stale(&self, pod: &Json) -> bool {
         let pods = resources::pods();
         deletes(self.set, "whenScaled")
@@ -122,7 +122,6 @@ impl Update<'_> {
         Ok(())
     }
 
-    /// Makes the Pod's claims that are missing.
     pub(super) async fn make_claims(&self, pod: &Json) -> Result<(), RequestError> {
         let namespace = self.set.str_at("metadata.namespace");
         let mut wrong = Vec::new();

@@ -9,14 +9,14 @@ use kube_client::{Resource, object};
 const POD_NAME: &str = "metadata.labels[\"statefulset.kubernetes.io/pod-name\"]";
 const POD_INDEX: &str = "metadata.labels[\"apps.kubernetes.io/pod-index\"]";
 
-/// The set that a Pod's name begins with, and its number.
+/// Splits a Pod name into StatefulSet name and ordinal.
 pub(super) fn parent_and_ordinal(pod: &Json) -> Option<(&str, i64)> {
     let (parent, digits) = pod.str_at("metadata.name").rsplit_once('-')?;
     let digits = Some(digits).filter(|d| !d.is_empty() && d.bytes().all(|b| b.is_ascii_digit()))?;
     digits.parse::<i32>().ok().map(|n| (parent, i64::from(n)))
 }
 
-/// A Pod's number; -1 without one.
+/// Returns the Pod's ordinal, or -1.
 pub(super) fn ordinal(pod: &Json) -> i64 {
     parent_and_ordinal(pod).map_or(-1, |p| p.1)
 }
@@ -26,22 +26,20 @@ pub(super) fn start(set: &Json) -> i64 {
     set.int_at("spec.ordinals.start").unwrap_or(0)
 }
 
-/// How many Pods the set wants.
 pub(super) fn wanted(set: &Json) -> i64 {
     set.int_at("spec.replicas").unwrap_or(1)
 }
 
-/// Whether the set wants a Pod of that number.
+/// Returns whether the ordinal is in the StatefulSet's range.
 pub(super) fn in_range(set: &Json, pod: &Json) -> bool {
     (start(set)..start(set) + wanted(set)).contains(&ordinal(pod))
 }
 
-/// The revision that a Pod was made of.
 pub(super) fn revision(pod: &Json) -> &str {
     pod.at("metadata.labels").and_then(|l| l.get(REVISION_LABEL)).and_then(Json::as_str).unwrap_or("")
 }
 
-/// Whether name, labels and volumes are as they must be.
+/// Returns whether the Pod's identity and storage match the StatefulSet.
 pub(super) fn matches(set: &Json, pod: &Json) -> bool {
     let name = pod.str_at("metadata.name");
     let volumes = pod.items_at("spec.volumes");

@@ -16,7 +16,7 @@ pub(super) struct Revisions {
 }
 
 impl Update<'_> {
-    /// Finds or makes the revision of the set's template (`getStatefulSetRevisions`). They are sorted.
+    /// Finds or creates the update revision in the sorted history (`getStatefulSetRevisions`).
     pub(super) async fn revisions(&self, all: &[Rc<Json>]) -> Result<Revisions, RequestError> {
         let mut collisions = self.set.int_at("status.collisionCount").unwrap_or(0);
         let data = history::data(self.set);
@@ -24,7 +24,7 @@ impl Update<'_> {
         let same = |r: &&Rc<Json>| r.get("data") == Some(&data);
         let update = match all.iter().rfind(same) {
             Some(r) if all.last().is_some_and(|last| same(&last)) => r.clone(),
-            // Back to an older template: its revision is the newest again.
+            // On rollback, the matching revision becomes the newest.
             Some(r) => history::renumber(self.api, r, next).await?,
             None => self.snapshot(data, next, &mut collisions).await?,
         };
@@ -59,7 +59,7 @@ impl Update<'_> {
         }
     }
 
-    /// Deletes the oldest of those that no Pod is of, beyond the limit (`truncateHistory`).
+    /// Deletes the oldest unused revisions beyond the limit (`truncateHistory`).
     pub(super) async fn truncate(
         &self,
         all: &[Rc<Json>],

@@ -12,7 +12,6 @@ use kube_client::{
 };
 use std::rc::Rc;
 
-/// A status that lost a race is written again so often.
 const STATUS_RETRIES: u32 = 5;
 
 pub(super) struct Update<'a> {
@@ -66,7 +65,7 @@ impl Update<'_> {
         available(pod, self.set.int_at("spec.minReadySeconds").unwrap_or(0), self.now)
     }
 
-    /// Does what is next, and gives the status that it wrote.
+    /// Reconciles the StatefulSet and returns the status written.
     pub(super) async fn run(&self, all: Vec<Rc<Json>>, pods: &[Rc<Json>]) -> Result<Json, RequestError> {
         let revisions = self.revisions(&all).await?;
         let mut status = Json::Null;
@@ -99,7 +98,7 @@ impl Update<'_> {
         ])
     }
 
-    /// The revision that a missing Pod is made of (`newVersionedStatefulSetPod`).
+    /// Builds a missing Pod from the appropriate revision (`newVersionedStatefulSetPod`).
     fn make(&self, revisions: &Revisions, n: i64) -> Json {
         let before = match self.set.int_at("spec.updateStrategy.rollingUpdate.partition") {
             Some(partition) => partition,
@@ -215,7 +214,7 @@ impl Update<'_> {
         made.map(|_| ())
     }
 
-    /// One Pod that the set wants (`processReplica`); whether those after it have to wait.
+    /// Reconciles one replica and returns whether later ones must wait (`processReplica`).
     async fn replica(&self, pod: &Rc<Json>, ordered: bool) -> Result<bool, RequestError> {
         if matches!(pod.str_at("status.phase"), "Failed" | "Succeeded") {
             if !deleting(pod) {

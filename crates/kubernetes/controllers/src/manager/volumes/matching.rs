@@ -16,7 +16,7 @@ pub(super) fn class(o: &Json) -> &str {
     }
 }
 
-/// Whether the volume says that it is the claim's, perhaps only by name.
+/// Returns whether the volume is bound or pre-bound to the claim.
 pub(super) fn belongs(volume: &Json, claim: &Json) -> bool {
     let at = |path: &str| volume.str_at(&format!("spec.claimRef.{path}"));
     !at("name").is_empty()
@@ -33,7 +33,7 @@ fn capacity(volume: &Json) -> i64 {
     size(volume, "spec.capacity.storage")
 }
 
-/// Why a volume cannot be the claim's.
+/// Returns why the volume does not satisfy the claim.
 pub(super) fn mismatch(volume: &Json, claim: &Json) -> Option<String> {
     let mode = |o: &Json| match o.str_at("spec.volumeMode") {
         "" => "Filesystem".to_owned(),
@@ -59,8 +59,8 @@ pub(super) fn mismatch(volume: &Json, claim: &Json) -> Option<String> {
     }
 }
 
-/// The volume that is meant for the claim, else the smallest available one with the fewest access modes. A claim that waits for
-/// a Pod only gets one that is meant for it.
+/// Returns the pre-bound volume, else the smallest available one with the fewest access modes. A
+/// WaitForFirstConsumer claim only matches a pre-bound volume.
 pub(super) fn best(volumes: &[Rc<Json>], claim: &Json, waits: bool) -> Option<Rc<Json>> {
     let selector = claim.at("spec.selector").map(|s| Selector::from_json(Some(s)));
     let fits = |v: &&Rc<Json>| mismatch(v, claim).is_none();

@@ -99,7 +99,7 @@ struct Reconciler<'a> {
     me: &'a Binder,
     api: &'a Client,
     events: &'a CoreRecorder,
-    /// Whose worker this is: it waits for its own writes only.
+    /// Identifies the worker, which waits only for its own writes.
     owner: &'static str,
 }
 
@@ -176,7 +176,7 @@ impl Reconciler<'_> {
             name if name == volume.str_at("metadata.name") => {
                 self.volume_phase(volume, "Bound").await?;
             }
-            // The claim has another one: this binding did not come about.
+            // The claim is bound to another volume.
             _ if !volume.str_at(BY_CONTROLLER).is_empty() => {
                 let mut free = volume.clone();
                 free.remove_at("spec.claimRef");
@@ -275,7 +275,7 @@ impl Reconciler<'_> {
         Ok(())
     }
 
-    /// By this annotation a provisioner knows its claims.
+    /// Sets the annotation by which a provisioner finds its claims.
     async fn name_provisioner(&self, claim: &Json, provisioner: &str) -> Result<(), RequestError> {
         if PROVISIONER.iter().all(|path| claim.str_at(path) == provisioner) {
             return Ok(());
