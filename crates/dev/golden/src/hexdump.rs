@@ -11,7 +11,7 @@ fn compiled(pattern: &str) -> Regex {
 static LINE: LazyLock<Regex> = LazyLock::new(|| {
     compiled(r"^\t?([0-9a-f]{8})  ((?:[0-9a-f]{2} ){1,8}) ?((?:[0-9a-f]{2} ){0,8}) *\|.{1,16}\|$")
 });
-static SEALED: LazyLock<Regex> = LazyLock::new(|| compiled("k8s:enc:[a-z0-9]+:v[12]:[^:]{1,32}:"));
+static ENCRYPTED_PREFIX: LazyLock<Regex> = LazyLock::new(|| compiled("k8s:enc:[a-z0-9]+:v[12]:[^:]{1,32}:"));
 static RFC3339: LazyLock<Regex> =
     LazyLock::new(|| compiled(r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?Z"));
 
@@ -77,7 +77,7 @@ fn write_row(out: &mut String, offset: usize, row: &[u8]) {
 
 /// Masks the bytes of one dump in place.
 pub(crate) fn hide(data: &mut [u8]) {
-    let encrypted = SEALED.find(data).map(|m| m.end());
+    let encrypted = ENCRYPTED_PREFIX.find(data).map(|m| m.end());
     let (d, rest) = data.split_at_mut(encrypted.unwrap_or(data.len()));
     rest.fill(0xff);
     for i in 0..d.len().saturating_sub(2) {

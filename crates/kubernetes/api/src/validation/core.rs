@@ -10,7 +10,7 @@ use apimachinery::object::{Struct, Value};
 /// `MaxSecretSize`, also of ConfigMaps: 1 MiB of values.
 const MAX_SIZE: usize = 1024 * 1024;
 
-const FROZEN: &str = "field is immutable when `immutable` is set";
+const IMMUTABLE_MESSAGE: &str = "field is immutable when `immutable` is set";
 
 /// `ValidateNamespace`
 pub(super) fn create_namespace(s: &Struct) -> Errors {
@@ -107,12 +107,12 @@ fn frozen(out: &mut Errors, new: &Struct, old: &Struct, fields: &[&str]) {
         return;
     }
     if new.bool_at("immutable") != Some(true) {
-        out.push(FieldError::forbidden(&Path::new("immutable"), FROZEN));
+        out.push(FieldError::forbidden(&Path::new("immutable"), IMMUTABLE_MESSAGE));
     }
     for f in fields {
         let map = |s: &Struct| s.map_at(f).cloned().unwrap_or_default();
         if map(new) != map(old) {
-            out.push(FieldError::forbidden(&Path::new(f), FROZEN));
+            out.push(FieldError::forbidden(&Path::new(f), IMMUTABLE_MESSAGE));
         }
     }
 }

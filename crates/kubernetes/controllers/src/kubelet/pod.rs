@@ -53,7 +53,7 @@ impl Kubelet {
         }
         if fresh && !w.ending() {
             // A Pod interrupted during startup terminates like a running one.
-            let _ = self.bring_up(&w, &mut rt).await;
+            let _ = self.start_pod(&w, &mut rt).await;
         }
         while !w.ending() {
             let next = if self.full() { self.next_end(&w, &rt) } else { None };
@@ -85,7 +85,7 @@ impl Kubelet {
             }
             self.push(&w, &rt).await;
         }
-        self.bring_down(&w, &mut rt).await;
+        self.stop_pod(&w, &mut rt).await;
     }
 
     /// Handles spec changes until the Pod terminates.
@@ -163,7 +163,7 @@ impl Kubelet {
         }
     }
 
-    async fn bring_up(&self, w: &Worker, rt: &mut PodRuntime) -> Result<(), Interrupted> {
+    async fn start_pod(&self, w: &Worker, rt: &mut PodRuntime) -> Result<(), Interrupted> {
         self.step(w, SYNC).await?;
         self.push(w, rt).await;
         self.mount(w).await?;
@@ -249,7 +249,7 @@ impl Kubelet {
         self.event(pod, c, list, true, "Started", "Container started");
     }
 
-    async fn bring_down(&self, w: &Worker, rt: &mut PodRuntime) {
+    async fn stop_pod(&self, w: &Worker, rt: &mut PodRuntime) {
         let pod = w.pod();
         if !w.gone.get() {
             self.push(w, rt).await;

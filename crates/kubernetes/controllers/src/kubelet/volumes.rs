@@ -6,8 +6,8 @@ use apimachinery::json::Json;
 use kube_client::{Resource, reference, resources};
 use sim::Duration;
 
-const FIRST: Duration = Duration::from_millis(500);
-const LONGEST: Duration = Duration::from_secs(122);
+const INITIAL_BACKOFF: Duration = Duration::from_millis(500);
+const MAX_BACKOFF: Duration = Duration::from_secs(122);
 
 /// Returns the required Secrets and ConfigMaps as (volume, resource, name).
 fn needed(pod: &Json) -> Vec<(String, Resource, String)> {
@@ -36,7 +36,7 @@ fn needed(pod: &Json) -> Vec<(String, Resource, String)> {
 impl Kubelet {
     /// Waits for all volume sources, reporting missing ones.
     pub(super) async fn mount(&self, w: &Worker) -> Result<(), Interrupted> {
-        let mut wait = FIRST;
+        let mut wait = INITIAL_BACKOFF;
         while let Some((volume, kind, name)) = self.missing(&w.pod()).await {
             if let Some(recorder) = &self.recorder {
                 let text =
@@ -44,7 +44,7 @@ impl Kubelet {
                 recorder.event(reference(&w.pod(), "v1", "Pod"), false, "FailedMount", &text);
             }
             self.step(w, wait).await?;
-            wait = (wait * 2).min(LONGEST);
+            wait = (wait * 2).min(MAX_BACKOFF);
         }
         Ok(())
     }

@@ -20,7 +20,7 @@ const SCHEDULED: &str = "metadata.annotations[\"batch.kubernetes.io/cronjob-sche
 /// Added to requeue delays to allow for clock skew.
 const DELTA: Duration = Duration::from_millis(100);
 /// Number of missed schedules that triggers a warning.
-const MANY: i64 = 100;
+const MANY_MISSED: i64 = 100;
 
 struct Controller {
     cron_jobs: Owners,
@@ -124,7 +124,7 @@ struct MissedSchedules {
     count: i64,
 }
 
-const NO_TIMES: &str = "time difference between two schedules is less than 1 second";
+const INTERVAL_TOO_SHORT: &str = "time difference between two schedules is less than 1 second";
 
 fn missed(
     cron_job: &Json,
@@ -139,18 +139,18 @@ fn missed(
     if let Some(deadline) = cron_job.int_at("spec.startingDeadlineSeconds").filter(|_| with_deadline) {
         earliest = earliest.max(now - deadline);
     }
-    let first = clock.next(earliest).ok_or(NO_TIMES)?;
-    let second = clock.next(first).ok_or(NO_TIMES)?;
+    let first = clock.next(earliest).ok_or(INTERVAL_TOO_SHORT)?;
+    let second = clock.next(first).ok_or(INTERVAL_TOO_SHORT)?;
     if now < first {
         return Ok(MissedSchedules { earliest, last: None, count: 0 });
     }
     if now < second {
         return Ok(MissedSchedules { earliest, last: Some(first), count: 0 });
     }
-    let apart = second - first;
-    let count = (now - first) / apart + 1;
+    let spread_score = second - first;
+    let count = (now - first) / spread_score + 1;
     let mut last = None;
-    let mut at = first + (count - 2) * apart;
+    let mut at = first + (count - 2) * spread_score;
     while let Some(t) = clock.next(at).filter(|t| *t <= now) {
         last = Some(t);
         at = t;
@@ -342,7 +342,7 @@ impl Reconciler<'_> {
                 return Ok(None);
             }
         };
-        if due.count > MANY && due.last.is_some() {
+        if due.count > MANY_MISSED && due.last.is_some() {
             let text = "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew";
             self.event(false, "TooManyMissedTimes", text);
         }

@@ -14,7 +14,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-const PER_SLICE: usize = 100;
+const MAX_PER_SLICE: usize = 100;
 const SERVICE_NAME: &str = "kubernetes.io/service-name";
 const MANAGED_BY: &str = "endpointslice.kubernetes.io/managed-by";
 const SLICE_CONTROLLER: &str = "endpointslice-controller.k8s.io";
@@ -335,7 +335,7 @@ async fn slices(
     let mut wanted: Vec<(Json, Json)> = Vec::new();
     for (ports, pods) in groups(&service, pods, true, true).into_values() {
         let ports = if ports.as_arr().is_none_or(Vec::is_empty) { Json::Null } else { ports };
-        for part in pods.chunks(PER_SLICE) {
+        for part in pods.chunks(MAX_PER_SLICE) {
             wanted.push((ports.clone(), part.iter().map(endpoint).collect()));
         }
     }

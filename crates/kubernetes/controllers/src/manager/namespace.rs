@@ -16,7 +16,7 @@ const FINALIZER_SECONDS: i64 = 15;
 const FINALIZER: &str = "kubernetes";
 
 /// Type, reason and message of each condition on success.
-const FINE: [(&str, &str, &str); 5] = [
+const OK_CONDITIONS: [(&str, &str, &str); 5] = [
     ("NamespaceDeletionDiscoveryFailure", "ResourcesDiscovered", "All resources successfully discovered"),
     (
         "NamespaceDeletionGroupVersionParsingFailure",
@@ -60,7 +60,7 @@ pub(super) fn start(context: &Rc<Context>) {
 
 /// Remaining objects of one resource.
 #[derive(Default)]
-struct Left {
+struct Remaining {
     /// Estimated seconds until they are deleted.
     estimate: i64,
     count: usize,
@@ -126,7 +126,7 @@ async fn empty(api: &Client, name: &str) -> Result<i64, RequestError> {
 }
 
 impl Total {
-    fn add(&mut self, of: &ApiResource, left: Result<Left, (Left, RequestError)>) {
+    fn add(&mut self, of: &ApiResource, left: Result<Remaining, (Remaining, RequestError)>) {
         let left = left.unwrap_or_else(|(left, f)| {
             self.failures.push(f);
             left
@@ -146,12 +146,12 @@ async fn delete_all(
     api: &Client,
     what: &ApiResource,
     namespace: &Json,
-) -> Result<Left, (Left, RequestError)> {
+) -> Result<Remaining, (Remaining, RequestError)> {
     let (resource, ns) = (&what.resource, namespace.str_at("metadata.name"));
-    let mut left = Left::default();
+    let mut left = Remaining::default();
     let refused = |f: &RequestError| f.code == 404 || f.code == 405;
     if resource.group.is_empty() && resource.plural == "pods" {
-        let pods = api.list(resource, ns).await.map_err(|f| (Left::default(), f))?;
+        let pods = api.list(resource, ns).await.map_err(|f| (Remaining::default(), f))?;
         let grace = |p: &Json| p.int_at("spec.terminationGracePeriodSeconds").unwrap_or(0);
         let longest = pods.items_at("items").iter().filter(|p| !terminal(p)).map(grace).max().unwrap_or(0);
         let since =
@@ -175,7 +175,7 @@ async fn delete_all(
         other => other,
     };
     if each {
-        let there = list().await.map_err(|f| (Left::default(), f))?;
+        let there = list().await.map_err(|f| (Remaining::default(), f))?;
         for item in there.items_at("items") {
             match api.delete(resource, ns, item.str_at("metadata.name"), background()).await {
                 Err(f) if !refused(&f) => return Err((left, f)),
@@ -193,8 +193,8 @@ async fn delete_all(
         *left.finalizers.entry(finalizer.to_owned()).or_default() += 1;
     }
     match (left.count, left.estimate) {
-        (0, _) => Ok(Left::default()),
-        (_, 0) if !left.finalizers.is_empty() => Ok(Left { estimate: FINALIZER_SECONDS, ..left }),
+        (0, _) => Ok(Remaining::default()),
+        (_, 0) if !left.finalizers.is_empty() => Ok(Remaining { estimate: FINALIZER_SECONDS, ..left }),
         (_, 0) => {
             let gvr = format!("{}/{}, Resource={}", resource.group, resource.version, resource.plural);
             let message = format!("unexpected items still remain in namespace: {ns} for gvr: {gvr}");
@@ -233,7 +233,7 @@ async fn report(api: &Client, ns: &mut Json, total: &Total, whole: bool) {
     let now = now_text(api.sim());
     let mut conditions = ns.items_at("status.conditions").to_vec();
     let mut changed = false;
-    for (kind, reason, message) in FINE {
+    for (kind, reason, message) in OK_CONDITIONS {
         let (status, reason, message) = match trouble.remove(kind) {
             Some((reason, text)) => ("True", reason, text),
             None => ("False", reason, message.to_owned()),

@@ -16,7 +16,7 @@ const PERIOD: Duration = Duration::from_secs(20);
 /// How long a node must be missing before its Pods are deleted.
 const QUARANTINE: Duration = Duration::from_secs(40);
 /// `--terminated-pod-gc-threshold`
-const MAX_ENDED: usize = 12_500;
+const MAX_TERMINATED: usize = 12_500;
 
 struct Collector {
     pods: Rc<Informer>,
@@ -73,7 +73,7 @@ impl Collector {
         let o = change.object();
         let work = match change {
             Change::Deleted(_) => o.at("spec.containers").is_none(), // a node
-            _ => never_ran(o) || self.lost(o) || terminal(o) && self.pods.list().len() > MAX_ENDED,
+            _ => never_ran(o) || self.lost(o) || terminal(o) && self.pods.list().len() > MAX_TERMINATED,
         };
         if work {
             self.schedule_collection();
@@ -83,7 +83,7 @@ impl Collector {
     async fn collect(&self, api: &Client) -> Result<(), RequestError> {
         let pods = self.pods.list();
         let mut ended: Vec<&Rc<Json>> = pods.iter().filter(|p| terminal(p)).collect();
-        let too_many = ended.len().saturating_sub(MAX_ENDED);
+        let too_many = ended.len().saturating_sub(MAX_TERMINATED);
         if too_many > 0 {
             ended.sort_by_cached_key(|p| {
                 let created = seconds(p.str_at("metadata.creationTimestamp"));

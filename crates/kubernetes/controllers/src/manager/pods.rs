@@ -108,11 +108,11 @@ impl PodControl {
         generate: &str,
     ) -> Result<Json, RequestError> {
         let pod = from_template(template, owner, resource, generate);
-        self.create_whole(&pod, owner, resource).await
+        self.create_pod(&pod, owner, resource).await
     }
 
     /// Creates the given Pod and records an event.
-    pub async fn create_whole(
+    pub async fn create_pod(
         &self,
         pod: &Json,
         owner: &Json,

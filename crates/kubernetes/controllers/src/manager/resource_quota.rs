@@ -19,7 +19,7 @@ use std::rc::Rc;
 struct Controller {
     quotas: Rc<Informer>,
     queue: WorkQueue,
-    /// Tracks the resources that quotas count.
+    /// Informers for the resources that quotas count.
     counted: RefCell<BTreeMap<Resource, Rc<Informer>>>,
 }
 
@@ -51,7 +51,7 @@ pub(super) fn start(context: &Rc<Context>) {
 }
 
 /// Returns whether a change releases quota without passing through admission.
-fn frees(change: &Change) -> bool {
+fn releases_quota(change: &Change) -> bool {
     match change {
         Change::Added(_) => false,
         Change::Deleted(_) => true,
@@ -66,7 +66,7 @@ impl Controller {
     fn follow(self: &Rc<Controller>, informer: Rc<Informer>) {
         let me = Rc::downgrade(self);
         informer.add_handler(move |change| {
-            if let Some(me) = me.upgrade().filter(|_| frees(change)) {
+            if let Some(me) = me.upgrade().filter(|_| releases_quota(change)) {
                 let namespace = change.object().str_at("metadata.namespace");
                 me.quotas.list_in(namespace).iter().for_each(|q| me.queue.add(&key_of(q)));
             }

@@ -116,7 +116,7 @@ impl Scheduler {
                 // A status-only update does not trigger a retry.
                 if old.get("spec") != new.get("spec")
                     || old.at("metadata.labels") != new.at("metadata.labels")
-                    || !self.queue.knows(&key)
+                    || !self.queue.is_queued(&key)
                 {
                     self.queue.add(&key, pod.int_at("spec.priority").unwrap_or(0));
                 }
@@ -214,7 +214,8 @@ impl Scheduler {
             match rejection(&nodes, node) {
                 Some(rejection) => refusals.push(rejection),
                 None => {
-                    let s = score(pod, &requests, node) + SPREAD_WEIGHT * placement::apart(pod, &nodes, node);
+                    let s = score(pod, &requests, node)
+                        + SPREAD_WEIGHT * placement::spread_score(pod, &nodes, node);
                     if best.as_ref().is_none_or(|(b, _)| s > *b) {
                         best = Some((s, node.name().to_owned()));
                     }

@@ -52,7 +52,7 @@ pub fn not_modelled(pod: &Json) -> Option<String> {
 }
 
 /// Scores a node from 0 to 100 by the default topology spread of the Pod's siblings.
-pub fn apart(pod: &Json, all: &[NodeState], node: &NodeState) -> i64 {
+pub fn spread_score(pod: &Json, all: &[NodeState], node: &NodeState) -> i64 {
     let owner = |p: &Json| {
         let mut owners = p.items_at("metadata.ownerReferences").iter();
         let spread =
@@ -69,10 +69,10 @@ pub fn apart(pod: &Json, all: &[NodeState], node: &NodeState) -> i64 {
 
 /// Returns why these plugins reject a node, and whether preemption could help.
 pub fn rejection(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static str, bool)> {
-    uneven(pod, all, node).or_else(|| unwanted(pod, all, node))
+    spread_violation(pod, all, node).or_else(|| affinity_violation(pod, all, node))
 }
 
-fn uneven(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static str, bool)> {
+fn spread_violation(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static str, bool)> {
     let constraints = pod.items_at("spec.topologySpreadConstraints").iter();
     let hard: Vec<&Json> =
         constraints.filter(|c| c.str_at("whenUnsatisfiable") != "ScheduleAnyway").collect();
@@ -107,7 +107,7 @@ fn uneven(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static s
     None
 }
 
-fn unwanted(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static str, bool)> {
+fn affinity_violation(pod: &Json, all: &[NodeState], node: &NodeState) -> Option<(&'static str, bool)> {
     let same = |s: &NodeState, term: &Json| {
         let here = label(node, term.str_at("topologyKey"));
         here.is_some() && label(s, term.str_at("topologyKey")) == here

@@ -11,15 +11,15 @@ use std::rc::Rc;
 const FLUSH: Duration = Duration::from_secs(300);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Place {
+enum QueueState {
     Active,
-    Trying,
+    InFlight,
     Backoff,
     Unschedulable,
 }
 
 struct Entry {
-    place: Place,
+    place: QueueState,
     priority: i64,
     queued: Time,
     attempts: u32,
@@ -62,7 +62,7 @@ impl SchedulingQueue {
     }
 
     /// Whether a Pod is in the queue.
-    pub fn knows(&self, key: &str) -> bool {
+    pub fn is_queued(&self, key: &str) -> bool {
         self.entries.borrow().contains_key(key)
     }
 
@@ -73,7 +73,7 @@ impl SchedulingQueue {
         {
             let mut entries = self.entries.borrow_mut();
             let e = entries.entry(key.to_owned()).or_insert(Entry {
-                place: Place::Unschedulable,
+                place: QueueState::Unschedulable,
                 priority,
                 queued: now,
                 attempts: 0,
@@ -83,14 +83,14 @@ impl SchedulingQueue {
             });
             e.priority = priority;
             match e.place {
-                Place::Active => return,
-                Place::Trying => {
+                QueueState::Active => return,
+                QueueState::InFlight => {
                     e.moved = true;
                     return;
                 }
-                Place::Backoff | Place::Unschedulable => {}
+                QueueState::Backoff | QueueState::Unschedulable => {}
             }
-            e.place = Place::Active;
+            e.place = QueueState::Active;
             e.turn = turn;
             self.active.borrow_mut().insert((-priority, e.queued, turn, key.to_owned()));
         }
@@ -103,7 +103,7 @@ impl SchedulingQueue {
             let first = self.active.borrow_mut().pop_first();
             if let Some((_, _, _, key)) = first {
                 if let Some(e) = self.entries.borrow_mut().get_mut(&key) {
-                    e.place = Place::Trying;
+                    e.place = QueueState::InFlight;
                     e.attempts += 1;
                     e.moved = false;
                     e.ready = Time(self.now().0 + nanos(backoff(e.attempts)));
@@ -124,13 +124,13 @@ impl SchedulingQueue {
 
     /// Requeues the Pod after its backoff.
     pub fn retry_later(self: &Rc<Self>, key: &str) {
-        self.wait(key, Place::Backoff);
+        self.wait(key, QueueState::Backoff);
     }
 
     /// Parks a Pod until the cluster changes.
     pub fn unschedulable(self: &Rc<Self>, key: &str) {
         let moved = self.entries.borrow().get(key).is_some_and(|e| e.moved);
-        self.wait(key, if moved { Place::Backoff } else { Place::Unschedulable });
+        self.wait(key, if moved { QueueState::Backoff } else { QueueState::Unschedulable });
     }
 
     /// Retries all unschedulable Pods.
@@ -140,28 +140,28 @@ impl SchedulingQueue {
         let mut later = Vec::new();
         for (key, e) in self.entries.borrow_mut().iter_mut() {
             match e.place {
-                Place::Trying => e.moved = true,
-                Place::Unschedulable if e.ready <= now => due.push((key.clone(), e.priority)),
-                Place::Unschedulable => later.push(key.clone()),
-                Place::Active | Place::Backoff => {}
+                QueueState::InFlight => e.moved = true,
+                QueueState::Unschedulable if e.ready <= now => due.push((key.clone(), e.priority)),
+                QueueState::Unschedulable => later.push(key.clone()),
+                QueueState::Active | QueueState::Backoff => {}
             }
         }
         for (key, priority) in due {
             self.add(&key, priority);
         }
         for key in later {
-            self.wait(&key, Place::Backoff);
+            self.wait(&key, QueueState::Backoff);
         }
     }
 
-    fn wait(self: &Rc<Self>, key: &str, place: Place) {
+    fn wait(self: &Rc<Self>, key: &str, place: QueueState) {
         let turn = self.turn();
         let at = {
             let mut entries = self.entries.borrow_mut();
             let Some(e) = entries.get_mut(key) else { return };
             e.place = place;
             e.turn = turn;
-            if place == Place::Backoff { e.ready } else { Time(self.now().0 + nanos(FLUSH)) }
+            if place == QueueState::Backoff { e.ready } else { Time(self.now().0 + nanos(FLUSH)) }
         };
         let (me, key) = (self.clone(), key.to_owned());
         self.process.spawn(async move {

@@ -13,7 +13,7 @@ fn condition<'a>(obj: &'a Json, kind: &str) -> &'a str {
 }
 
 #[test]
-fn a_fresh_cluster_has_what_every_namespace_gets() {
+fn namespaces_get_default_objects() {
     let w = World::new(Config::default());
     for ns in ["default", "kube-system", "kube-public", "kube-node-lease"] {
         w.get(&format!("/api/v1/namespaces/{ns}/serviceaccounts/default"));
@@ -35,7 +35,7 @@ fn a_fresh_cluster_has_what_every_namespace_gets() {
 }
 
 #[test]
-fn a_deleted_default_account_comes_back() {
+fn default_service_account_is_recreated() {
     let w = World::new(Config { nodes: 0, ..Config::default() });
     let path = "/api/v1/namespaces/default/serviceaccounts/default";
     let old = w.get(path);
@@ -46,7 +46,7 @@ fn a_deleted_default_account_comes_back() {
 }
 
 #[test]
-fn a_pod_comes_to_life_and_goes() {
+fn pod_lifecycle() {
     let w = World::new(Config::default());
     w.pod("a", r#""containers":[{"name":"a","image":"nginx"}],"terminationGracePeriodSeconds":30"#);
     let path = "/api/v1/namespaces/default/pods/a";
@@ -126,7 +126,7 @@ fn with_a_runtime_there_are_events_and_init_containers_end() {
 }
 
 #[test]
-fn without_nodes_a_pod_stays_pending_and_says_why() {
+fn pod_is_unschedulable_without_nodes() {
     let w = World::new(Config { nodes: 0, ..Config::default() });
     w.pod("a", r#""containers":[{"name":"a","image":"nginx"}]"#);
     let path = "/api/v1/namespaces/default/pods/a";
@@ -176,7 +176,7 @@ fn a_kubelet_that_crashes_finds_its_pods_again() {
 }
 
 #[test]
-fn what_an_idle_hour_costs() {
+fn idle_cluster_load() {
     let cost = |config: Config| {
         let w = World::new(config);
         w.sleep(60_000);

@@ -40,7 +40,7 @@ fn messages(w: &World, reason: &str) -> Vec<String> {
 }
 
 #[test]
-fn a_deployment_rolls_out_rolls_on_and_scales() {
+fn deployment_rolls_out_updates_and_scales() {
     let w = World::new(Config::default());
     w.post(DEPLOYMENTS, &deployment("nginx", 3, ""));
     let path = format!("{DEPLOYMENTS}/web");
@@ -109,7 +109,7 @@ fn recreate_waits_for_the_old_pods() {
 }
 
 #[test]
-fn owners_are_deleted_after_or_before_or_without_their_own() {
+fn deletion_propagation_policies() {
     let w = World::new(Config { nodes: 0, ..Config::default() });
     let path = format!("{DEPLOYMENTS}/web");
     w.post(DEPLOYMENTS, &deployment("nginx", 1, ""));
@@ -129,7 +129,7 @@ fn owners_are_deleted_after_or_before_or_without_their_own() {
 }
 
 #[test]
-fn a_namespace_is_emptied_before_it_goes() {
+fn namespace_contents_are_deleted_first() {
     let w = World::new(Config { nodes: 0, ..Config::default() });
     w.post("/api/v1/namespaces", r#"{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"team"}}"#);
     let maps = "/api/v1/namespaces/team/configmaps";
@@ -153,7 +153,7 @@ fn a_namespace_is_emptied_before_it_goes() {
 }
 
 #[test]
-fn a_job_is_done_when_its_programs_ended_and_goes_when_its_time_is_over() {
+fn job_completes_and_is_deleted_after_its_ttl() {
     let w = World::new(Config { kubelet: Profile::Full, ..Config::default() });
     let jobs = "/apis/batch/v1/namespaces/default/jobs";
     let job = |name: &str, command: &str| {
@@ -181,7 +181,7 @@ fn a_job_is_done_when_its_programs_ended_and_goes_when_its_time_is_over() {
 }
 
 #[test]
-fn a_pod_of_a_node_that_is_gone_is_collected() {
+fn orphaned_pod_is_collected() {
     let w = World::new(Config { nodes: 0, ..Config::default() });
     w.pod("lost", r#""nodeName":"nowhere","containers":[{"name":"c","image":"nginx"}]"#);
     w.sleep(30_000);

@@ -74,7 +74,7 @@ fn int_or_percent_is_valid(out: &mut Errors, v: Option<&Value>, path: &Path) {
     }
 }
 
-fn at_most_all(out: &mut Errors, v: Option<&Value>, path: &Path) {
+fn at_most_100_percent(out: &mut Errors, v: Option<&Value>, path: &Path) {
     if percent(v).is_some_and(|n| n > 100) {
         out.push(FieldError::invalid(path, int_or_percent(v), "must not be greater than 100%"));
     }
@@ -97,7 +97,7 @@ pub(super) fn daemon_set(out: &mut Errors, s: &Struct, _: &Path) {
     match s.str_at("spec.updateStrategy.type") {
         "OnDelete" => {}
         "RollingUpdate" => match s.struct_at("spec.updateStrategy.rollingUpdate") {
-            Some(r) => rolling_daemons(out, r, &p.child("rollingUpdate")),
+            Some(r) => daemon_set_rolling_update(out, r, &p.child("rollingUpdate")),
             None => out.push(FieldError::required(&p.child("rollingUpdate"), "")),
         },
         _ => {
@@ -108,13 +108,13 @@ pub(super) fn daemon_set(out: &mut Errors, s: &Struct, _: &Path) {
     non_negative(out, int(s, "spec.revisionHistoryLimit"), &path.child("revisionHistoryLimit"));
 }
 
-fn rolling_daemons(out: &mut Errors, r: &Struct, path: &Path) {
+fn daemon_set_rolling_update(out: &mut Errors, r: &Struct, path: &Path) {
     let (unavailable, surge) = (r.at("maxUnavailable"), r.at("maxSurge"));
     let (pu, ps) = (path.child("maxUnavailable"), path.child("maxSurge"));
     int_or_percent_is_valid(out, unavailable, &pu);
     int_or_percent_is_valid(out, surge, &ps);
-    at_most_all(out, unavailable, &pu);
-    at_most_all(out, surge, &ps);
+    at_most_100_percent(out, unavailable, &pu);
+    at_most_100_percent(out, surge, &ps);
     match (amount(unavailable) != 0, amount(surge) != 0) {
         (true, true) => {
             let m = "may not be set when maxUnavailable is non-zero";
@@ -502,6 +502,6 @@ pub(super) fn budget(out: &mut Errors, s: &Struct, path: &Path) {
     }
     for f in ["minAvailable", "maxUnavailable"].iter().filter(|f| s.has(f)) {
         int_or_percent_is_valid(out, s.at(f), &path.child(f));
-        at_most_all(out, s.at(f), &path.child(f));
+        at_most_100_percent(out, s.at(f), &path.child(f));
     }
 }

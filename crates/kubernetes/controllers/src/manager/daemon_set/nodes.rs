@@ -22,7 +22,7 @@ const TOLERATED: [(&str, &str); 7] = [
 ];
 
 /// The set's template with tolerations (`AddOrUpdateDaemonPodTolerations`).
-fn tolerant(set: &Json) -> Json {
+fn with_tolerations(set: &Json) -> Json {
     let mut template = set.at("spec.template").cloned().unwrap_or_default();
     let mut all = template.items_at("spec.tolerations").to_vec();
     let host = template.bool_at("spec.hostNetwork") == Some(true);
@@ -47,7 +47,7 @@ pub(super) fn generation(set: &Json) -> Option<i64> {
 
 /// Builds the Pod template for a revision (`CreatePodTemplate`).
 pub(super) fn template(set: &Json, hash: &str) -> Json {
-    let mut template = tolerant(set);
+    let mut template = with_tolerations(set);
     if let Some(n) = generation(set) {
         template.set_at("metadata.labels.pod-template-generation", n.to_string());
     }
@@ -87,7 +87,7 @@ pub(super) fn target(pod: &Json) -> Option<&str> {
 
 /// Whether a daemon should start on a node, and whether one that runs there may stay (`NodeShouldRunDaemonPod`).
 pub(super) fn should_run(set: &Json, node: &Json) -> (bool, bool) {
-    let pod = tolerant(set);
+    let pod = with_tolerations(set);
     let wanted = pod.str_at("spec.nodeName");
     if !(wanted.is_empty() || wanted == node.str_at("metadata.name")) || !matches_node(&pod, node) {
         return (false, false);

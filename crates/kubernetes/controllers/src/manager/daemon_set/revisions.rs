@@ -38,7 +38,7 @@ impl Reconciler<'_> {
         };
         let hash = label(&newest).to_owned();
         for twin in present {
-            self.unite(&twin, &hash).await?;
+            self.dedup_revision(&twin, &hash).await?;
         }
         if number(&newest) < next {
             history::renumber(&self.control.api, &newest, next).await?;
@@ -47,7 +47,7 @@ impl Reconciler<'_> {
     }
 
     /// Merges a duplicate of the current revision (`dedupCurHistories`).
-    async fn unite(&self, twin: &Json, hash: &str) -> Result<(), RequestError> {
+    async fn dedup_revision(&self, twin: &Json, hash: &str) -> Result<(), RequestError> {
         let api = &self.control.api;
         for pod in self.pods(true).await?.into_values().flatten().filter(|p| label(p) != hash) {
             let mut patch = Json::obj();

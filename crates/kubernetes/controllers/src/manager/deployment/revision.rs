@@ -12,7 +12,7 @@ use kube_client::{RequestError, object, owner_reference};
 use std::rc::Rc;
 
 /// Annotations that a ReplicaSet does not get from its Deployment.
-const OWN: [&str; 6] = [
+const SKIPPED_ANNOTATIONS: [&str; 6] = [
     "kubectl.kubernetes.io/last-applied-configuration",
     REVISION,
     REVISION_HISTORY,
@@ -29,7 +29,9 @@ fn annotate(d: &Json, set: &mut Json, new_revision: i64) -> bool {
     let mut changed = false;
     for (name, value) in strings(d, "metadata.annotations") {
         let path = annotation(&name);
-        if !OWN.contains(&name.as_str()) && set.at(&path).and_then(Json::as_str) != Some(value.as_str()) {
+        if !SKIPPED_ANNOTATIONS.contains(&name.as_str())
+            && set.at(&path).and_then(Json::as_str) != Some(value.as_str())
+        {
             set.set_at(&path, value);
             changed = true;
         }

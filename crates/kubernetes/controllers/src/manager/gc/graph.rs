@@ -26,7 +26,7 @@ pub(super) struct Node {
 
 /// Work to enqueue after a graph change.
 #[derive(Default)]
-pub(super) struct Todo {
+pub(super) struct PendingWork {
     /// UIDs of deletion candidates.
     pub delete: BTreeSet<String>,
     /// The UID of an owner whose dependents must be orphaned.
@@ -68,8 +68,8 @@ impl Graph {
     }
 
     /// Records an added or updated object.
-    pub fn observe(&mut self, resource: &Resource, obj: &Json) -> Todo {
-        let mut todo = Todo::default();
+    pub fn observe(&mut self, resource: &Resource, obj: &Json) -> PendingWork {
+        let mut todo = PendingWork::default();
         let uid = obj.str_at("metadata.uid").to_owned();
         let owners = obj.items_at("metadata.ownerReferences").to_vec();
         let gone = deleting(obj);
@@ -126,8 +126,8 @@ impl Graph {
     }
 
     /// Records a deletion.
-    pub fn remove(&mut self, uid: &str) -> Todo {
-        let mut todo = Todo::default();
+    pub fn remove(&mut self, uid: &str) -> PendingWork {
+        let mut todo = PendingWork::default();
         let Some(node) = self.nodes.remove(uid) else { return todo };
         todo.delete.extend(self.dependents(uid));
         for r in &node.owners {

@@ -7,7 +7,7 @@ mod graph;
 
 use super::{Context, spawn};
 use apimachinery::json::Json;
-use graph::{FOREGROUND, Graph, Node, ORPHAN, Todo, blocks};
+use graph::{FOREGROUND, Graph, Node, ORPHAN, PendingWork, blocks};
 use kube_client::{
     Change, Client, CoreRecorder, Informer, RequestError, Resource, WorkQueue, object, resources,
 };
@@ -77,7 +77,7 @@ fn remote(node: &Node) -> (&Resource, &str, &str) {
     (&node.resource, &node.namespace, &node.name)
 }
 
-fn precise(uid: &str, version: Option<&str>, policy: &str) -> Json {
+fn preconditioned_delete(uid: &str, version: Option<&str>, policy: &str) -> Json {
     let version = version.map_or(Json::Null, Json::from);
     object([
         ("preconditions", object([("uid", uid.into()), ("resourceVersion", version)])),
@@ -124,7 +124,7 @@ impl Collector {
         self.queue(todo);
     }
 
-    fn queue(&self, todo: Todo) {
+    fn queue(&self, todo: PendingWork) {
         todo.delete.iter().for_each(|uid| self.delete.add(uid));
         todo.orphan.iter().for_each(|uid| self.orphan.add(uid));
     }
@@ -166,7 +166,7 @@ impl Collector {
         }
         if solid > 0 {
             dangling.extend(waiting);
-            return self.disown(api, &node, uid, &dangling).await;
+            return self.remove_owner_refs(api, &node, uid, &dangling).await;
         }
         let dependents = self.graph.borrow().dependents(uid);
         let has = |f: &str| latest.items_at("metadata.finalizers").iter().any(|x| x.as_str() == Some(f));
@@ -183,7 +183,7 @@ impl Collector {
             "Background"
         };
         let version = latest.str_at("metadata.resourceVersion");
-        match api.delete(resource, ns, name, precise(uid, Some(version), policy)).await {
+        match api.delete(resource, ns, name, preconditioned_delete(uid, Some(version), policy)).await {
             Err(f) if f.is_not_found() => Ok(()),
             // A conflict matters only if the owner references changed.
             Err(f) if f.is_conflict() => match api.get(resource, ns, name).await {
@@ -192,7 +192,7 @@ impl Collector {
                     if live.str_at("metadata.uid") == uid
                         && live.items_at("metadata.ownerReferences") == owners =>
                 {
-                    match api.delete(resource, ns, name, precise(uid, None, policy)).await {
+                    match api.delete(resource, ns, name, preconditioned_delete(uid, None, policy)).await {
                         Err(f) if !f.is_not_found() => Err(f),
                         _ => Ok(()),
                     }
@@ -259,7 +259,7 @@ impl Collector {
         let dependents = self.graph.borrow().dependents(uid);
         for d in dependents {
             let Some(dependent) = self.graph.borrow().get(&d).cloned() else { continue };
-            match self.disown(api, &dependent, &d, &[uid]).await {
+            match self.remove_owner_refs(api, &dependent, &d, &[uid]).await {
                 Err(f) if !f.is_not_found() => return Err(f),
                 _ => {}
             }
@@ -267,7 +267,7 @@ impl Collector {
         self.remove_finalizer(api, &node, ORPHAN).await
     }
 
-    async fn disown(
+    async fn remove_owner_refs(
         &self,
         api: &Client,
         node: &Node,

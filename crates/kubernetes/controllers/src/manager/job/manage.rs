@@ -1,7 +1,7 @@
 //! Creates and deletes Pods to match a Job's parallelism (`manageJob`).
 
 use super::indexes::{INDEX, Indexes, index};
-use super::policy::judge;
+use super::policy::evaluate;
 use super::sync_job::{FAILURES, IGNORED_FAILURES, Reconciler, count, counted};
 use super::{TRACKING, backoff::Backoff, release};
 use crate::manager::pods::{deleting, pod_prefix, ready_since, sort_for_deletion, terminal};
@@ -55,7 +55,7 @@ impl Reconciler<'_> {
     }
 
     /// Picks Pods with invalid or duplicate indexes, then the lowest ranked (`activePodsForRemoval`).
-    fn superfluous(&self, at_least: usize) -> Vec<Rc<Json>> {
+    fn pods_for_removal(&self, at_least: usize) -> Vec<Rc<Json>> {
         let now = self.control.api.sim().unix_nanos();
         let mut left = self.active.clone();
         sort_for_deletion(&mut left, &[], now);
@@ -91,7 +91,7 @@ impl Reconciler<'_> {
             None => parallelism,
             Some(n) => (n - self.succeeded).clamp(0, parallelism),
         };
-        let mut gone = self.superfluous(usize::try_from(running - wanted).unwrap_or(0));
+        let mut gone = self.pods_for_removal(usize::try_from(running - wanted).unwrap_or(0));
         gone.truncate(BURST);
         if self.suspended() || !gone.is_empty() {
             let keys = gone.iter().map(|p| key_of(p)).collect();
@@ -180,7 +180,7 @@ impl Reconciler<'_> {
         if self.spec("backoffLimitPerIndex").is_some() {
             let [mut failures, mut ignored] = [0, 0];
             if let Some(pod) = self.kept.get(&i) {
-                let counts = judge(&self.job, pod).counts;
+                let counts = evaluate(&self.job, pod).counts;
                 failures = counted(pod, FAILURES) + i64::from(counts);
                 ignored = counted(pod, IGNORED_FAILURES) + i64::from(!counts);
             }

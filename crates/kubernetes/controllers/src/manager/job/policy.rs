@@ -14,7 +14,7 @@ pub(super) struct Verdict {
 }
 
 /// Applies the Pod failure policy. A failure that matches no rule is counted.
-pub(super) fn judge(job: &Json, pod: &Json) -> Verdict {
+pub(super) fn evaluate(job: &Json, pod: &Json) -> Verdict {
     let mut verdict = Verdict { fails_job: None, fails_index: false, counts: true };
     let (ns, name) = (pod.str_at("metadata.namespace"), pod.str_at("metadata.name"));
     for (i, rule) in job.items_at("spec.podFailurePolicy.rules").iter().enumerate() {

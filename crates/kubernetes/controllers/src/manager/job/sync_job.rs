@@ -2,7 +2,7 @@
 
 use super::backoff::Backoff;
 use super::indexes::{Indexes, annotation, index};
-use super::policy::{self, judge};
+use super::policy::{self, evaluate};
 use super::{Controller, TRACKING, tracked};
 use crate::manager::controller_ref::Owner;
 use crate::manager::pods::{
@@ -110,7 +110,7 @@ impl<'a> Reconciler<'a> {
         };
         let succeeded = reconciler.news(0, |p| p.str_at("status.phase") == "Succeeded");
         let failed = reconciler.news(1, |p| reconciler.pod_failed(p));
-        let counting = count(failed.iter().filter(|p| judge(&reconciler.job, p).counts).count());
+        let counting = count(failed.iter().filter(|p| evaluate(&reconciler.job, p).counts).count());
         reconciler.succeeded =
             reconciler.status("succeeded") + count(succeeded.len() + reconciler.uncounted[0].len());
         reconciler.failed = reconciler.status("failed") + counting + count(reconciler.uncounted[1].len());
@@ -207,7 +207,7 @@ impl<'a> Reconciler<'a> {
     }
 
     /// Determines the finishing condition from the status, failure policy, backoff limit and deadline.
-    fn judge(&self) -> Option<Json> {
+    fn evaluate(&self) -> Option<Json> {
         if let Some(met) = holds(&self.job, "SuccessCriteriaMet") {
             return Some(met.clone());
         }
@@ -215,7 +215,7 @@ impl<'a> Reconciler<'a> {
             return Some(self.condition("Failed", "True", target.str_at("reason"), target.str_at("message")));
         }
         let failed = self.pods.iter().filter(|p| self.pod_failed(p));
-        if let Some(why) = failed.filter_map(|p| judge(&self.job, p).fails_job).next() {
+        if let Some(why) = failed.filter_map(|p| evaluate(&self.job, p).fails_job).next() {
             return self.failure("PodFailurePolicy", &why);
         }
         let limit = self.spec("backoffLimit").unwrap_or(6);
@@ -247,7 +247,7 @@ impl<'a> Reconciler<'a> {
     }
 
     /// Updates per-index results and the resulting finishing condition.
-    fn judge_indexes(&mut self) {
+    fn evaluate_indexes(&mut self) {
         let completions = self.spec("completions").unwrap_or(0);
         let before = Indexes::parse(self.job.str_at("status.completedIndexes"), completions);
         let ended = self.pods.iter().filter(|p| p.str_at("status.phase") == "Succeeded" && tracked(p));
@@ -257,7 +257,7 @@ impl<'a> Reconciler<'a> {
         if let Some(limit) = self.spec("backoffLimitPerIndex") {
             let before = Indexes::parse(self.job.str_at("status.failedIndexes"), completions);
             let given_up = |p: &&Rc<Json>| {
-                let verdict = judge(&self.job, p);
+                let verdict = evaluate(&self.job, p);
                 tracked(p)
                     && self.pod_failed(p)
                     && (verdict.fails_index || verdict.counts && counted(p, FAILURES) >= limit)
@@ -306,9 +306,9 @@ impl<'a> Reconciler<'a> {
         if self.job.at("status.startTime").is_none() && !self.suspended() {
             self.job.set_at("status.startTime", self.now());
         }
-        self.end = self.judge();
+        self.end = self.evaluate();
         if self.indexed() {
-            self.judge_indexes();
+            self.evaluate_indexes();
         }
         let mut running = count(self.active.len());
         let mut changed = false;

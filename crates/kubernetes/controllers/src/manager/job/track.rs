@@ -2,7 +2,7 @@
 //! remove its finalizer, then replace the UID with a counter increment.
 
 use super::indexes::index;
-use super::policy::judge;
+use super::policy::evaluate;
 use super::release;
 use super::sync_job::{Reconciler, count, uid};
 use crate::manager::pods::deleting;
@@ -90,7 +90,7 @@ impl Reconciler<'_> {
             } else if (failed || ends_badly)
                 && valid
                 && !self.uncounted[1].contains(uid(pod))
-                && judge(&self.job, pod).counts
+                && evaluate(&self.job, pod).counts
             {
                 lists[1].push(uid(pod).into());
                 changed = true;
@@ -104,7 +104,7 @@ impl Reconciler<'_> {
         self.set_uncounted(0, succeeded);
         self.set_uncounted(1, failed);
         changed |= self.write_indexes(indexes);
-        changed |= self.announce_end();
+        changed |= self.set_interim_condition();
         if changed {
             self.flush().await?;
             self.me.backoff.borrow_mut().insert(self.key.to_owned(), self.backoff);
@@ -153,7 +153,7 @@ impl Reconciler<'_> {
     }
 
     /// Records the interim condition before any Pod is removed; the final one follows.
-    fn announce_end(&mut self) -> bool {
+    fn set_interim_condition(&mut self) -> bool {
         let Some(interim) = self.end.clone() else { return false };
         let last = match interim.str_at("type") {
             "FailureTarget" => "Failed",

@@ -122,7 +122,7 @@ impl Update<'_> {
         Ok(())
     }
 
-    pub(super) async fn make_claims(&self, pod: &Json) -> Result<(), RequestError> {
+    pub(super) async fn create_claims(&self, pod: &Json) -> Result<(), RequestError> {
         let namespace = self.set.str_at("metadata.namespace");
         let mut wrong = Vec::new();
         let templates = self.set.items_at("spec.volumeClaimTemplates");

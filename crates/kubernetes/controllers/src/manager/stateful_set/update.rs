@@ -196,7 +196,7 @@ impl Update<'_> {
     }
 
     async fn create(&self, pod: &Json) -> Result<(), RequestError> {
-        if let Err(f) = self.make_claims(pod).await {
+        if let Err(f) = self.create_claims(pod).await {
             self.record_event("Create", pod, Some(&f));
             return Err(f);
         }
@@ -232,7 +232,7 @@ impl Update<'_> {
             }
         }
         if pod.str_at("status.phase") == "Pending" {
-            self.make_claims(pod).await?;
+            self.create_claims(pod).await?;
             self.own_claims(pod).await?;
         }
         if ordered && (deleting(pod) || !running_and_ready(pod) || !self.available(pod)) {
@@ -244,7 +244,7 @@ impl Update<'_> {
         let mut copy = (**pod).clone();
         identity::renew(self.set, &mut copy, ordinal(pod));
         let updated = async {
-            self.make_claims(pod).await?;
+            self.create_claims(pod).await?;
             self.own_claims(pod).await?;
             self.api.update(&resources::pods(), &copy, "").await
         };
