@@ -147,10 +147,10 @@ fn missed(
     if now < second {
         return Ok(MissedSchedules { earliest, last: Some(first), count: 0 });
     }
-    let spread_score = second - first;
-    let count = (now - first) / spread_score + 1;
+    let interval = second - first;
+    let count = (now - first) / interval + 1;
     let mut last = None;
-    let mut at = first + (count - 2) * spread_score;
+    let mut at = first + (count - 2) * interval;
     while let Some(t) = clock.next(at).filter(|t| *t <= now) {
         last = Some(t);
         at = t;
