@@ -7,7 +7,6 @@ use apimachinery::json::Json;
 use gocompat::strconv::quote;
 use shell::Exit;
 
-/// One error.
 #[derive(Clone, Debug)]
 pub(crate) enum KubectlError {
     /// A Status from the server, or one derived from another error response.
@@ -16,16 +15,15 @@ pub(crate) enum KubectlError {
     Url { verb: String, url: String, error: String },
     /// `error: text`
     Text(String),
-    /// Printed as it is, alone and among others.
+    /// Always printed verbatim.
     Raw(String),
-    /// `error: text`, after what was printed before it went wrong.
+    /// Partial output, followed by `error: text`.
     Printed(String, String),
     /// The output is closed; nothing is printed.
     Closed(i32),
 }
 
 impl KubectlError {
-    /// An error of this program's own.
     pub(crate) fn text(t: impl Into<String>) -> KubectlError {
         KubectlError::Text(t.into())
     }
@@ -45,7 +43,7 @@ impl KubectlError {
         }
     }
 
-    /// `error when creating "x.yaml": …`; a Status stays one.
+    /// Adds a prefix such as `error when creating "x.yaml": `. A Status remains a Status.
     pub(crate) fn sourced(self, verb: &str, source: &str) -> KubectlError {
         if source.is_empty() {
             return self;
@@ -126,7 +124,7 @@ impl From<KubectlError> for ExitError {
     }
 }
 
-/// The end of a command that met these errors.
+/// Converts the collected errors to the command's result.
 pub(crate) fn done(mut errors: Vec<KubectlError>) -> RunResult {
     match errors.len() {
         0 => Ok(0),

@@ -24,12 +24,11 @@ const AGENT: &str = "kubectl/v1.36.2 (linux/amd64) kubernetes/$Format";
 pub(crate) const TABLE: &str = "application/json;as=Table;v=v1;g=meta.k8s.io,\
     application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json";
 
-/// A connection to the server a kubeconfig file names.
+/// An API server client configured from a kubeconfig.
 #[derive(Clone)]
 pub(crate) struct Http {
     pub(crate) client: HttpClient,
     sim: sim::Sim,
-    /// The server's address with its scheme.
     url: String,
     /// A configuration error, reported at the first request.
     broken: Option<(i32, String)>,
@@ -37,16 +36,15 @@ pub(crate) struct Http {
     pub(crate) log: Log,
     /// Whether a token is sent.
     token: bool,
-    /// Whether the server's certificate is believed, which only its own authority has signed.
+    /// Whether the server's self-signed certificate is trusted.
     trusts: bool,
     /// `--request-timeout`
     timeout: Option<sim::Duration>,
-    /// When the stream that is read now is given up.
+    /// Deadline of the current stream.
     until: Cell<Option<sim::Time>>,
     warned: Rc<RefCell<BTreeSet<String>>>,
 }
 
-/// Host and port of a URL without a path.
 fn host(url: &str) -> &str {
     url.split_once("://").map_or(url, |s| s.1)
 }
@@ -183,7 +181,7 @@ impl Http {
         (span.ctx(), req)
     }
 
-    /// Says what is wrong with the configuration.
+    /// Returns the deferred configuration error, if any.
     pub(crate) fn usable(&self) -> Result<(), ExitError> {
         match &self.broken {
             Some((status, text)) => Err(ExitError(*status, text.clone())),
@@ -191,7 +189,6 @@ impl Http {
         }
     }
 
-    /// The server's address with its scheme.
     pub(crate) fn url(&self) -> &str {
         &self.url
     }
@@ -215,7 +212,7 @@ impl Http {
         KubectlError::Url { verb: verb.to_owned(), url: format!("{}{}", self.url, req.target), error }
     }
 
-    /// Looks at the server's certificate before anything is sent.
+    /// Verifies the server's certificate before a request is sent.
     async fn verify(&self, req: &Request) -> Result<(), KubectlError> {
         if self.trusts {
             return Ok(());
@@ -252,7 +249,7 @@ impl Http {
             if !name.eq_ignore_ascii_case("warning") {
                 continue;
             }
-            // `299 - "text"`, the text quoted as HTTP quotes it.
+            // The format is `299 - "text"`, with an HTTP quoted-string.
             let Some(text) = value.splitn(3, ' ').nth(2).and_then(|t| t.strip_prefix('"')) else { continue };
             let mut out = String::new();
             let mut chars = text.chars();
@@ -309,7 +306,7 @@ impl Http {
         Err(refused(&req, &stream.head.with_body(body), None))
     }
 
-    /// Sends an object, or a patch, and gives the object that came of it.
+    /// Sends an object or patch and returns the resulting object.
     pub(crate) async fn put(
         &self,
         method: &str,
@@ -351,7 +348,7 @@ impl Http {
         Ok(s)
     }
 
-    /// The next part of a stream; `None` at its end, and when `--request-timeout` has passed since it began.
+    /// Reads the next chunk. Returns `None` when the stream ends or `--request-timeout` expires.
     pub(crate) async fn part(&self, s: &mut ResponseStream) -> Result<Option<bytes::Bytes>, ExitError> {
         let next = match self.until.get() {
             None => s.next().await,
@@ -372,12 +369,11 @@ impl Http {
         }
     }
 
-    /// GET of a path.
     pub(crate) async fn get(&self, target: &str) -> Result<Result<Json, Json>, ExitError> {
         self.json(Request::new("GET", target).with_header("Accept", "application/json"), "").await
     }
 
-    /// A request with a JSON body.
+    /// Sends a request with a JSON body.
     pub(crate) async fn write(
         &self,
         method: &str,
@@ -422,7 +418,7 @@ fn refused(req: &Request, response: &Response, about: Option<&Info>) -> KubectlE
     KubectlError::Status(s.to_value())
 }
 
-/// A Status as kubectl's `CheckErr` words it; `doing` is `error when creating "x.yaml": ` or empty.
+/// Formats a Status like kubectl's `CheckErr`. `doing` is `error when creating "x.yaml": ` or empty.
 pub(crate) fn status_text(status: &Json, doing: &str) -> String {
     let (reason, message) = match status {
         Json::Str(s) => ("", s.as_str()),
@@ -445,7 +441,7 @@ pub(crate) fn status_text(status: &Json, doing: &str) -> String {
                 lines.push(l);
             }
         }
-        // Every cause is a line: after one that ends with a line's end comes an empty one.
+        // Each cause gets a newline, even if it already ends with one.
         return match lines.as_slice() {
             [] => head,
             [one] => format!("{head}: {one}\n"),

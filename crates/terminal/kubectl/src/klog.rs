@@ -9,7 +9,6 @@ use wire::http::{Request, Response};
 /// Maximum body length at `-v 8`.
 const SHOWN: usize = 1024;
 
-/// Where the log goes, and how much of it.
 #[derive(Clone)]
 pub(crate) struct Log {
     out: Output,
@@ -21,7 +20,7 @@ pub(crate) struct Log {
 }
 
 impl Log {
-    /// The log of a call; its first line names the configuration.
+    /// Creates a logger whose first line reports the loaded kubeconfig.
     pub(crate) fn new(cmd: &Cmd, level: i64, files: &[String]) -> Log {
         let there = files.iter().find(|f| cmd.fs().stat(&cmd.path(f)).is_ok());
         let first = there.map(|f| format!("Config loaded from file:  {f}"));
@@ -34,7 +33,7 @@ impl Log {
         }
     }
 
-    /// A line on standard error.
+    /// Writes a line to standard error.
     pub(crate) async fn line(&self, text: &str) -> Result<(), KubectlError> {
         Ok(self.out.line(text).await?)
     }
@@ -110,7 +109,7 @@ impl Log {
         Ok(())
     }
 
-    /// Keeps the Status of a refusal, in case the command ends with it.
+    /// Saves an error response, to be logged if the command fails.
     pub(crate) fn refusal(&self, response: &Response) {
         if self.level < 4 {
             return;
@@ -124,7 +123,7 @@ impl Log {
         *self.refused.borrow_mut() = Some(text);
     }
 
-    /// From `-v 4` on, the Status that a command ends with.
+    /// Logs the saved error response (`-v 4` and above).
     pub(crate) async fn refused(&self) -> Result<(), KubectlError> {
         let text = self.refused.borrow_mut().take();
         match text {
@@ -139,7 +138,7 @@ fn place(body: &[u8]) -> &'static str {
     if body.starts_with(b"k8s\0") { "type.go:165" } else { "helper.go:246" }
 }
 
-/// A body as klog writes a value: a dump for bytes, quoted on one line, set off on several.
+/// Formats a body like klog: a hex dump if binary, quoted if one line, otherwise an indented block.
 fn body(b: &[u8]) -> String {
     let text = match core::str::from_utf8(b) {
         Ok(t) if !b.starts_with(b"k8s\0") => t.to_owned(),

@@ -64,13 +64,13 @@ impl From<Exit> for ExitError {
 
 pub(crate) type RunResult = Result<i32, ExitError>;
 
-/// One call.
+/// The context of a kubectl invocation.
 pub(crate) struct Call {
     pub(crate) cmd: Cmd,
     pub(crate) command: &'static Command,
     pub(crate) flags: Flags,
     pub(crate) http: Http,
-    /// `-n`, or the context's.
+    /// The namespace from `-n` or the current context.
     pub(crate) namespace: String,
 }
 

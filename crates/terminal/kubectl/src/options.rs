@@ -15,14 +15,13 @@ pub(crate) enum DryRun {
     None,
     /// Nothing is sent.
     Client,
-    /// The server does all but storing.
+    /// The server processes the request without persisting it.
     Server,
 }
 
-/// Where the manifest is kept.
 pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-/// Flags of commands that create objects from arguments, besides their own.
+/// Flags shared by the `create` generators.
 pub(crate) const CREATE: [Flag; 8] = [
     ("allow-missing-template-keys", ' ', FlagType::Bool),
     ("dry-run", ' ', FlagType::Optional("unchanged")),
@@ -46,7 +45,7 @@ impl DryRun {
 }
 
 impl Call {
-    /// `--dry-run`, with the warnings for its older forms.
+    /// Parses `--dry-run`, warning about deprecated values.
     pub(crate) async fn dry_run_mode(&self) -> Result<DryRun, KubectlError> {
         let old = "can be replaced with --dry-run=client.";
         match self.flags.get("dry-run") {
@@ -90,7 +89,7 @@ impl Call {
         }
     }
 
-    /// The query of a request that writes. `validation` is empty where it is not sent.
+    /// Builds the query parameters of a write. An empty `validation` is omitted.
     pub(crate) fn write_query<'a>(
         &'a self,
         manager: &'a str,
@@ -118,7 +117,7 @@ impl Call {
         .await
     }
 
-    /// Prints a text; of one that could not be finished what there is.
+    /// Prints rendered output. On failure, prints any partial output and returns the error.
     pub(crate) async fn show(&self, text: Result<String, KubectlError>) -> Result<(), KubectlError> {
         let (text, end) = match text {
             Ok(t) => (t, Ok(())),
@@ -129,7 +128,7 @@ impl Call {
         end
     }
 
-    /// Reads a file whose content is data, not a manifest; the error is as Go words it.
+    /// Reads a data file, or standard input for `-`. Errors use Go's wording.
     pub(crate) async fn read_data(&self, file: &str) -> Result<bytes::Bytes, String> {
         if file == "-" {
             return Ok(self.cmd.io.stdin.read_all().await.into());
@@ -151,7 +150,7 @@ pub(crate) fn shown(info: &Info, object: &Json) -> String {
     format!("{ty}/{}", object.str_at("metadata.name"))
 }
 
-/// The manifest without what it was applied as before; `annotate`: with itself as annotation.
+/// Strips the last-applied annotation and, if `annotate`, regenerates it.
 pub(crate) fn modified(object: &Json, annotate: bool) -> Json {
     let mut bare = object.clone();
     let annotations = bare.at("metadata.annotations").and_then(Json::as_obj).is_some();
@@ -170,7 +169,7 @@ pub(crate) fn modified(object: &Json, annotate: bool) -> Json {
     bare
 }
 
-/// The manifest with itself, compact and ended by a line end, as annotation.
+/// Returns the manifest with its compact JSON and a newline as the last-applied annotation.
 pub(crate) fn with_last_applied(object: &Json) -> Json {
     modified(object, true)
 }
@@ -194,7 +193,7 @@ pub(crate) async fn print_result(
 /// Pairs to set, and keys to remove.
 pub(crate) type Pairs = (Vec<(String, String)>, Vec<String>);
 
-/// `key=value` arguments and, where they may be, keys to remove (`key-`).
+/// Parses `key=value` arguments and, if `removes`, `key-` removals.
 pub(crate) fn pairs(values: &[String], what: &str, removes: bool) -> Result<Pairs, KubectlError> {
     let (mut set, mut remove, mut invalid) = (Vec::new(), Vec::new(), Vec::new());
     for v in values {

@@ -53,7 +53,7 @@ fn filters_slices_and_unions() {
     assert_eq!(print("{.items[5].n}").unwrap_err(), "array index out of bounds: index 5, length 3");
     assert_eq!(print("{.items[").unwrap_err(), "unterminated array");
     assert_eq!(print("{end}").unwrap_err(), "not in range, nothing to end");
-    // A range that is not ended is followed by its own body.
+    // The body of an unterminated range is evaluated after the range.
     assert_eq!(print("{range .none[*]}x").unwrap(), "x");
     let deep = "[?(".repeat(100_000);
     assert!(Template::parse(&format!("{{{deep}")).is_err());

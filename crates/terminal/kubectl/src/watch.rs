@@ -19,7 +19,7 @@ impl Call {
 }
 
 impl Events {
-    /// The next event (`{"type":…,"object":…}`); `None` when the server ended the watch.
+    /// Returns the next watch event, or `None` when the server closes the watch.
     pub(crate) async fn next(&mut self, call: &Call) -> Result<Option<Json>, ExitError> {
         loop {
             if let Some(end) = self.buf.iter().position(|b| *b == b'\n') {

@@ -36,7 +36,7 @@ const ORDER: &[&str] = &[
     "categories",
 ];
 
-/// The resources of aggregated discovery, each in the version that its group prefers, as `APIResource`s.
+/// Converts aggregated discovery to `APIResource`s, each in its group's preferred version.
 fn preferred(lists: &[Json]) -> Vec<Json> {
     let mut out: Vec<Json> = Vec::new();
     for group in lists.iter().flat_map(|l| l.items_at("items")) {
@@ -44,7 +44,7 @@ fn preferred(lists: &[Json]) -> Vec<Json> {
         for version in group.items_at("versions") {
             for r in version.items_at("resources") {
                 let plural = r.str_at("resource");
-                // The first version of a group is the one it prefers.
+                // A group lists its preferred version first.
                 if r.items_at("verbs").is_empty()
                     || out.iter().any(|o| o.str_at("group") == name && o.str_at("name") == plural)
                 {

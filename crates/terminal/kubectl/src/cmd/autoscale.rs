@@ -83,7 +83,7 @@ pub(crate) async fn autoscale(call: &Call) -> RunResult {
     done(errors)
 }
 
-/// A target: a share of what is requested, or an amount; a number alone is one of `unit`.
+/// Parses a utilization percentage or a quantity. A bare number is in `unit`.
 fn target(text: &str, resource: &str, unit: &str) -> Result<Json, KubectlError> {
     let text = text.trim();
     let mut t = Json::obj();

@@ -1,4 +1,4 @@
-//! `kubectl certificate approve` and `deny`: a condition of a certificate signing request.
+//! `kubectl certificate approve` and `deny`: add a condition to a CertificateSigningRequest.
 
 use crate::errors::{KubectlError, done};
 use crate::options::{DryRun, shown};

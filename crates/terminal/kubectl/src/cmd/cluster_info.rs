@@ -47,7 +47,7 @@ pub(crate) async fn cluster_info(call: &Call) -> RunResult {
     done(errors)
 }
 
-/// Where a service can be reached: its load balancer, or through the server's proxy.
+/// Returns a Service's load balancer URLs, or else its API server proxy URL.
 fn link(service: &Json, url: &str) -> String {
     let ports = service.items_at("spec.ports");
     if let Some(ingress) = service.items_at("status.loadBalancer.ingress").first() {

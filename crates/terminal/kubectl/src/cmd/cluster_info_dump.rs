@@ -14,7 +14,7 @@ pub(crate) const FLAGS: &[Flag] = &[
     ("pod-running-timeout", ' ', FlagType::Duration),
 ];
 
-/// File and path of each list of a namespace.
+/// Output file name and API path of each namespaced resource.
 const LISTS: [(&str, &str); 7] = [
     ("events", "/api/v1/namespaces/{}/events"),
     ("replication-controllers", "/api/v1/namespaces/{}/replicationcontrollers"),

@@ -23,7 +23,7 @@ pub(crate) async fn uncordon(call: &Call) -> RunResult {
     mark(call, &nodes, dry, false).await
 }
 
-/// The nodes that are named or selected.
+/// Resolves the nodes given by name or selector.
 pub(super) async fn nodes(call: &Call) -> Result<(Vec<Info>, DryRun), ExitError> {
     let flags = &call.flags;
     let selector = flags.get("selector");

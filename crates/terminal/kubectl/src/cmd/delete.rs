@@ -34,7 +34,7 @@ pub(crate) const FLAGS: &[Flag] = &[
 
 /// Deletion options.
 pub(crate) struct Delete {
-    /// Seconds; `None`: the object's own.
+    /// Grace period in seconds; `None` uses the object's default.
     pub(crate) grace: Option<i64>,
     pub(crate) policy: &'static str,
     pub(crate) force: bool,
@@ -163,13 +163,13 @@ impl Delete {
         self.all(call, Found { infos: listed.into_iter().map(Ok).collect(), single: false }).await
     }
 
-    /// Deletes what was found and waits for it to go.
+    /// Deletes the objects and waits for their removal.
     pub(crate) async fn all(&self, call: &Call, found: Found) -> RunResult {
         let mut errors = Vec::new();
         let (mut count, mut gone) = (0, Vec::new());
         let mut warn_scope =
             call.flags.get("namespace").is_some_and(|n| !n.is_empty()) && !call.flags.on("all-namespaces");
-        // A kind is listed when its turn comes: what deleting the one before has taken along is gone by then.
+        // List each kind lazily, so that objects removed by an earlier cascading deletion are skipped.
         for info in found.infos {
             let one = Found { infos: vec![info], single: false };
             for info in self.listed(call, one, &mut errors).await {
@@ -208,7 +208,7 @@ impl Delete {
         Ok(0)
     }
 
-    /// The objects found, lists taken apart.
+    /// Expands lists into their items.
     async fn listed(&self, call: &Call, found: Found, errors: &mut Vec<KubectlError>) -> Vec<Info> {
         let mut out = Vec::new();
         for info in found.infos {
@@ -229,7 +229,7 @@ impl Delete {
         out
     }
 
-    /// Deletes one object; its uid.
+    /// Deletes an object and returns its UID.
     async fn one(&self, call: &Call, info: &Info) -> Result<String, KubectlError> {
         if let Some(p) = bad_name(&info.name) {
             return Err(p);

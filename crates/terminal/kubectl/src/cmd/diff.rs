@@ -59,7 +59,7 @@ async fn compare(call: &Call) -> RunResult {
     ended
 }
 
-/// Writes both sides of every object.
+/// Writes the live and merged version of each object.
 async fn all(call: &Call, folders: &[String; 2]) -> Result<(), ExitError> {
     let found = match Builder::of(call).find(call).await {
         Ok(f) => f.infos,
@@ -105,7 +105,7 @@ fn file_name(info: &Info) -> String {
     format!("{}{dot}{}.{}.{}.{}", r.group, r.version, r.kind, info.namespace, info.name)
 }
 
-/// Hides a Secret's values, but not which of them change.
+/// Masks a Secret's values while still showing which ones change.
 fn mask([live, merged]: &mut [Option<Json>; 2]) {
     let data = |o: &Option<Json>| o.as_ref().and_then(|o| o.get("data")).and_then(Json::as_obj).cloned();
     let (before, after) = (data(live), data(merged));
@@ -127,7 +127,7 @@ fn mask([live, merged]: &mut [Option<Json>; 2]) {
     }
 }
 
-/// Runs the program that compares the folders.
+/// Runs `diff` or `KUBECTL_EXTERNAL_DIFF` on the two directories.
 async fn external(call: &Call, folders: &[String; 2]) -> RunResult {
     let mut words: Vec<String> = match call.cmd.env.get("KUBECTL_EXTERNAL_DIFF").filter(|d| !d.is_empty()) {
         None => ["diff", "-u", "-N"].map(str::to_owned).to_vec(),
@@ -142,7 +142,7 @@ async fn external(call: &Call, folders: &[String; 2]) -> RunResult {
         }
     };
     let program = words.remove(0);
-    // Here options come first; with a program of one's own they come last.
+    // Options precede the directories for the default program and follow them for a custom one.
     let own = call.cmd.env.get("KUBECTL_EXTERNAL_DIFF").is_some_and(|d| !d.is_empty());
     let args =
         if own { [folders.as_slice(), &words].concat() } else { [&words, folders.as_slice()].concat() };

@@ -61,7 +61,6 @@ pub(crate) async fn drain(call: &Call) -> RunResult {
     done(errors)
 }
 
-/// Errors as one text.
 fn together(errors: &[KubectlError]) -> String {
     apimachinery::errors::aggregate(errors.iter().map(KubectlError::message))
 }
@@ -69,13 +68,13 @@ fn together(errors: &[KubectlError]) -> String {
 enum PodAction {
     Leave,
     Evict,
-    /// Left or evicted, and a warning.
+    /// Whether to evict the Pod, and a warning.
     Warn(bool, String),
-    /// Nothing can be done before this is settled.
+    /// An error that blocks the drain.
     Refuse(String),
 }
 
-/// Several texts about Pods: each once, with the Pods it is about.
+/// Groups Pods by message.
 fn about(texts: Vec<(String, &Json)>) -> Vec<String> {
     let mut out: Vec<(String, Vec<String>)> = Vec::new();
     for (text, pod) in texts {
@@ -88,7 +87,7 @@ fn about(texts: Vec<(String, &Json)>) -> Vec<String> {
     out.into_iter().map(|(text, pods)| format!("{text}: {}", pods.join(", "))).collect()
 }
 
-/// The Pods of a node that are to go, and warnings about them.
+/// Returns the Pods to evict from a node, and any warnings.
 async fn pods(call: &Call, node: &str) -> Result<(Vec<Json>, Vec<String>), KubectlError> {
     let fields = format!("spec.nodeName={node}");
     let selector = call.flags.get("pod-selector").unwrap_or("");
@@ -167,7 +166,7 @@ async fn pod_action(call: &Call, p: &Json) -> Result<PodAction, KubectlError> {
     })
 }
 
-/// Whether a Pod has been ending for longer than is waited for.
+/// Returns whether a Pod has been terminating for longer than `--skip-wait-for-delete-timeout`.
 fn stuck(call: &Call, p: &Json) -> bool {
     let most = call.flags.int("skip-wait-for-delete-timeout").unwrap_or(0);
     let since = crate::printers::age::time(p, "metadata.deletionTimestamp");

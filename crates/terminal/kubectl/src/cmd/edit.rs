@@ -33,9 +33,9 @@ pub(crate) const FLAGS: &[Flag] = &[
 
 #[derive(Clone, Copy, PartialEq)]
 enum Mode {
-    /// Objects of the server: patched.
+    /// Patches live objects.
     Normal,
-    /// Objects of files: created.
+    /// Creates objects from files.
     Create,
     /// Edits the last-applied annotation.
     LastApplied,
@@ -72,7 +72,7 @@ pub(crate) async fn last(call: &Call) -> RunResult {
     EditSession::new(call, Mode::LastApplied)?.run(infos).await
 }
 
-/// `kubectl create --edit`: each object in an editor of its own.
+/// Runs `kubectl create --edit`, opening the editor once per object.
 pub(crate) async fn before_create(call: &Call) -> RunResult {
     let found = match Builder::of(call).find(call).await {
         Ok(f) => f.infos,
@@ -87,7 +87,7 @@ pub(crate) async fn before_create(call: &Call) -> RunResult {
     Ok(0)
 }
 
-/// The objects named by arguments or files, as the server has them.
+/// Fetches the objects named by arguments or files.
 async fn found(call: &Call) -> Result<Vec<Info>, ExitError> {
     let mut builder = Builder::of(call);
     builder.allow_empty_selector = true;
@@ -106,12 +106,10 @@ async fn found(call: &Call) -> Result<Vec<Info>, ExitError> {
     Ok(infos)
 }
 
-/// The objects of an edited text.
 async fn read(call: &Call, text: &[u8]) -> Result<Vec<Info>, KubectlError> {
     Builder::default().stream(call, text, "edited-file").await.into_iter().collect()
 }
 
-/// Without lines that are comments.
 fn without_comments(text: &str) -> String {
     let comment = |l: &&str| l.trim().starts_with('#') && !l.trim().starts_with("#!");
     text.split_inclusive('\n').filter(|l| !comment(l)).collect()
@@ -123,7 +121,7 @@ fn content(text: &str) -> Vec<u8> {
         .map_or_else(|_| without_comments(text).into_bytes(), |v| v.to_vec())
 }
 
-/// Lines after the first of a reason are comments too.
+/// Prefixes continuation lines with `# `.
 fn commented(text: &str) -> String {
     let mut out = String::new();
     let mut rest = text.chars().peekable();
@@ -136,7 +134,7 @@ fn commented(text: &str) -> String {
     out
 }
 
-/// Why the text has to be edited again: a headline and its causes.
+/// A summary and its causes, shown when the editor reopens.
 type Reason = (String, Vec<String>);
 
 /// The outcome of one round of editing.
@@ -150,7 +148,7 @@ struct Results {
 }
 
 impl Results {
-    /// Notes an error of the server, and words it.
+    /// Records a server error and returns its message.
     fn add(&mut self, p: &KubectlError, info: &Info) -> String {
         let r = &info.resource;
         let group = if r.group.is_empty() { String::new() } else { format!(".{}", r.group) };
@@ -195,7 +193,7 @@ impl<'a> EditSession<'a> {
         Ok(EditSession { call, mode, form, json: output == "json", validation: call.validation()? })
     }
 
-    /// The text of the objects as it is first shown.
+    /// Renders the initial editor content.
     fn text(&self, infos: &[Info]) -> String {
         let bare = |i: &Info| {
             let mut o = i.object.clone();
@@ -234,7 +232,7 @@ impl<'a> EditSession<'a> {
         out
     }
 
-    /// Lets the editor change a text; what it left, and the file it was in.
+    /// Runs the editor and returns the edited text and the temporary file's path.
     async fn launch(&self, text: &str) -> Result<(String, String), ExitError> {
         let cmd = &self.call.cmd;
         let number = cmd.sim().rng("kubectl-edit").below(1 << 32);
@@ -261,7 +259,7 @@ impl<'a> EditSession<'a> {
         Ok((String::from_utf8_lossy(&edited).into_owned(), file))
     }
 
-    /// An error, after saying where the changes are.
+    /// Reports where the changes were saved, then returns `e`.
     async fn preserved(&self, e: impl Into<ExitError>, file: &str) -> ExitError {
         if !file.is_empty() && self.call.cmd.fs().stat(file).is_ok() {
             let text = format!("A copy of your changes has been stored to {}", quote(file));
@@ -277,7 +275,7 @@ impl<'a> EditSession<'a> {
         let original = self.text(&infos);
         let (mut results, mut edited, mut again) = (Results::default(), String::new(), false);
         loop {
-            // An editor that is a command may change the text for ever.
+            // Yield, because a scripted editor can keep this loop running forever.
             self.call.cmd.sim().sleep(shell::TURN).await;
             let body = if again { without_comments(&edited) } else { original.clone() };
             let text = self.header(&results.reasons) + &body;
@@ -292,7 +290,7 @@ impl<'a> EditSession<'a> {
                 return Err(self.preserved(e, &file).await);
             }
             if !results.file.is_empty() {
-                // It may be gone already.
+                // The file may already have been removed.
                 let _ = fs.remove(&results.file);
             }
             results = Results { file: file.clone(), ..Results::default() };
@@ -341,7 +339,7 @@ impl<'a> EditSession<'a> {
         }
     }
 
-    /// Why a text is not even sent.
+    /// Returns the client-side validation error, if any.
     fn invalid(&self, edited: &str) -> Option<KubectlError> {
         if self.validation == "Ignore" {
             return None;

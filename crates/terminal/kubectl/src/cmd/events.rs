@@ -23,7 +23,7 @@ pub(crate) const FLAGS: &[Flag] = &[
     ("watch", 'w', FlagType::Bool),
 ];
 
-/// The field selector of `--for`.
+/// Builds the field selector for `--for`.
 async fn about(call: &Call, of: &str) -> Result<String, KubectlError> {
     let (word, name) = match of.split('/').collect::<Vec<_>>().as_slice() {
         [_] => return Err(KubectlError::text("--for must be in resource/name form")),
@@ -42,7 +42,7 @@ async fn about(call: &Call, of: &str) -> Result<String, KubectlError> {
     Ok(format!("involvedObject.kind={kind},involvedObject.apiVersion={version},involvedObject.name={name}"))
 }
 
-/// Prints rows as they come, under one header.
+/// Prints events incrementally under a single header.
 struct Printer {
     form: Option<ObjectPrinter>,
     tabs: TabWriter,

@@ -15,7 +15,6 @@ pub(crate) const FLAGS: &[Flag] = &[
     ("recursive", 'R', FlagType::Bool),
 ];
 
-/// Levels of fields that are followed.
 const DEEPEST: usize = 100;
 
 /// `kubectl explain`
@@ -76,7 +75,7 @@ pub(crate) async fn explain(call: &Call) -> RunResult {
     Ok(0)
 }
 
-/// The fields of `a.b.c`; a dot can be escaped.
+/// Splits a field path at unescaped dots.
 fn fields(text: &str) -> Result<Vec<String>, ExitError> {
     if text.contains(['[', '*', '?', '(', '"', '\'', '{', '}']) {
         return Err(ExitError::error("invalid jsonpath syntax, first node must be field node"));
@@ -122,7 +121,7 @@ async fn resource(call: &Call, word: &str, grouped: bool) -> Result<(Resource, V
     Ok((first, path))
 }
 
-/// The document of a group's version.
+/// Fetches the OpenAPI v3 document for the resource's group version.
 async fn document(call: &Call, r: &Resource) -> Result<Json, KubectlError> {
     let get = |to: String| {
         let req = Request::new("GET", to).with_header("Accept", "application/json");
@@ -140,14 +139,13 @@ async fn document(call: &Call, r: &Resource) -> Result<Json, KubectlError> {
     }
 }
 
-/// A document and how it is shown.
 struct Explainer<'a> {
     document: &'a Json,
     recursive: bool,
     built_in: bool,
 }
 
-/// A schema's members of several kinds, none of which is a mere `true`.
+/// Returns `additionalProperties` if it is a schema rather than a boolean.
 fn additional(s: &Json) -> Option<&Json> {
     s.get("additionalProperties").filter(|a| a.as_bool().is_none())
 }
@@ -184,7 +182,7 @@ impl<'a> Explainer<'a> {
         (at.unwrap_or(s), to)
     }
 
-    /// A field's description and fields, or nothing when there is no such field.
+    /// Renders the field at `path`, or an empty string if it does not exist.
     fn output(&self, schema: &'a Json, path: &[&str], seen: &[&str]) -> String {
         let (s, to) = self.resolve(schema);
         let Some((first, rest)) = path.split_first() else { return self.described(s) };
@@ -319,7 +317,7 @@ impl<'a> Explainer<'a> {
     }
 }
 
-/// `Pod` of `#/components/schemas/io.k8s.api.core.v1.Pod`
+/// Extracts `Pod` from `#/components/schemas/io.k8s.api.core.v1.Pod`.
 fn last(to: &str) -> String {
     match to.rsplit(['/', '.']).next() {
         None | Some("") => "Object".into(),
@@ -327,7 +325,7 @@ fn last(to: &str) -> String {
     }
 }
 
-/// A value of an enumeration.
+/// Formats an enum value.
 fn shown(v: &Json) -> String {
     match v.as_str() {
         Some("") => "\"\"".into(),
@@ -346,13 +344,13 @@ fn links(docs: &Json, space: usize) -> String {
     out
 }
 
-/// Blanks before every line, also empty ones.
+/// Indents every line, including empty ones.
 fn indent(n: usize, text: &str) -> String {
     let pad = " ".repeat(n);
     format!("{pad}{}", text.replace('\n', &format!("\n{pad}")))
 }
 
-/// Breaks lines between words so that they are no longer than `width`, if no word is.
+/// Wraps lines at `width` without splitting words.
 fn wrap(width: usize, text: &str) -> String {
     let mut lines = Vec::new();
     for mut rest in text.split('\n') {

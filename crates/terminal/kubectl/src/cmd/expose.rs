@@ -38,7 +38,6 @@ pub(crate) const FLAGS: &[Flag] = &[
     ("type", ' ', FlagType::String),
 ];
 
-/// The longest name a Service gets from what it exposes.
 const LONGEST_NAME: usize = 63;
 
 pub(crate) async fn expose(call: &Call) -> RunResult {
@@ -47,7 +46,7 @@ pub(crate) async fn expose(call: &Call) -> RunResult {
     if let Some(f) = &mut form {
         f.typed = dry == DryRun::Client;
     }
-    // Here `--selector` is the Service's.
+    // `--selector` sets the Service's selector; it does not filter the objects.
     let mut builder = Builder::of(call);
     builder.selector = None;
     let found = match builder.find(call).await {
@@ -80,7 +79,7 @@ async fn one(
     call.print(form, &object, &shown(&made, &object), "exposed", dry).await
 }
 
-/// The labels that select the Pods of an object.
+/// Returns the object's Pod selector.
 fn selector(info: &Info) -> Result<Map, KubectlError> {
     let o = &info.object;
     let map = |path: &str| o.at(path).and_then(Json::as_obj).cloned().unwrap_or_default();
@@ -113,7 +112,7 @@ fn selector(info: &Info) -> Result<Map, KubectlError> {
     )))
 }
 
-/// The ports of an object with their protocols.
+/// Returns the object's ports and their protocols.
 fn ports(info: &Info) -> Vec<(i64, Vec<String>)> {
     let (owners, field): (Vec<&Json>, &str) = match info.resource.kind.as_str() {
         "Service" => (info.object.get("spec").into_iter().collect(), "port"),

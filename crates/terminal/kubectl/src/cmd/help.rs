@@ -69,7 +69,6 @@ fn flags(specs: &[Flag]) -> String {
     out
 }
 
-/// The help of a command.
 pub(crate) fn text(command: &Command) -> String {
     let path = command.path();
     let root = command.name.is_empty();

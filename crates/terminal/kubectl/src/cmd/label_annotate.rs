@@ -56,7 +56,7 @@ impl MetadataChange {
         if self.labels { "labels" } else { "annotations" }
     }
 
-    /// Splits arguments into resources and changes: after the first change all are changes.
+    /// Splits arguments into resources and changes. Resources must come first.
     fn split(&self, args: &[String]) -> Result<(Vec<String>, Vec<String>), KubectlError> {
         let (mut resources, mut changes) = (Vec::new(), Vec::new());
         for a in args {

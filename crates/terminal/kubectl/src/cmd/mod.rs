@@ -52,21 +52,19 @@ use futures::future::LocalBoxFuture;
 use gocompat::pflag::Flag;
 use strsim::levenshtein;
 
-/// One command.
 pub(crate) struct Command {
     /// Path and aliases.
     pub(crate) name: &'static str,
     /// One-line description.
     pub(crate) about: &'static str,
-    /// Its own flags.
+    /// Command-specific flags.
     pub(crate) flags: &'static [Flag],
     pub(crate) run: Run,
 }
 
 pub(crate) enum Run {
-    /// Runs.
     Do(for<'a> fn(&'a Call) -> LocalBoxFuture<'a, RunResult>),
-    /// Only has commands below it.
+    /// Only has subcommands.
     Group,
     /// Not modelled here.
     Missing,
@@ -199,7 +197,6 @@ pub(crate) const COMMANDS: &[Command] = &[
     row!("wait", "Wait until a condition holds", wait::FLAGS, wait::wait),
 ];
 
-/// `kubectl` itself.
 pub(crate) const ROOT: Command = group("", "kubectl controls a Kubernetes cluster");
 
 impl Command {
@@ -209,13 +206,12 @@ impl Command {
         if name.is_empty() { "kubectl".into() } else { format!("kubectl {name}") }
     }
 
-    /// The last word of its path.
+    /// Returns the last word of the command path.
     pub(crate) fn word(&self) -> &'static str {
         let name = self.name.split('|').next().unwrap_or_default();
         name.rsplit(' ').next().unwrap_or_default()
     }
 
-    /// The commands right below it.
     pub(crate) fn children(&self) -> impl Iterator<Item = &'static Command> {
         let path = self.name.split('|').next().unwrap_or_default();
         COMMANDS.iter().filter(move |c| match c.name.rsplit_once(' ') {
@@ -229,7 +225,7 @@ impl Command {
     }
 }
 
-/// The command that `args` name, and the rest of them.
+/// Returns the command that `args` select and the remaining arguments.
 pub(crate) fn find(args: &[String]) -> (&'static Command, Vec<String>) {
     let (mut at, mut args) = (&ROOT, args.to_vec());
     while let Some(i) = flag_set(at.flags).first_positional(&args) {
@@ -240,12 +236,12 @@ pub(crate) fn find(args: &[String]) -> (&'static Command, Vec<String>) {
     (at, args)
 }
 
-/// The first word after `kubectl`, which is no command.
+/// Returns the argument to report as an unknown command.
 pub(crate) fn unknown(args: &[String]) -> Option<&str> {
     flag_set(ROOT.flags).first_positional(args).map(|i| args[i].as_str())
 }
 
-/// The suggestions after `unknown command`: names at most two edits away, or that the word begins.
+/// Suggests commands that are within two edits of `word` or start with it.
 pub(crate) fn similar(word: &str) -> Vec<&'static str> {
     let lower = word.to_lowercase();
     let near = |c: &&Command| {

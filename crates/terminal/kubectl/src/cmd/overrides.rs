@@ -10,7 +10,7 @@ use apimachinery::json::{Json, Map};
 use apimachinery::patch::{PatchError, PatchType};
 use gocompat::strconv::quote;
 
-/// An object with all that its Go type prints, and nothing else.
+/// Round-trips an object through its Go type, dropping unknown fields.
 pub(crate) fn typed(object: &Json) -> Result<Json, KubectlError> {
     let gvk = Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"));
     let (s, _) = apimachinery::codec::json::decode(&gvk, object, FieldValidation::Ignore)
@@ -56,12 +56,12 @@ pub(crate) fn parse_labels(text: &str) -> Result<Map, KubectlError> {
     Ok(out)
 }
 
-/// Go's conversion to `int32`, which keeps the lower bits.
+/// Truncates like Go's `int32(n)`.
 pub(crate) fn int32(n: i64) -> i64 {
     (n << 32) >> 32
 }
 
-/// Creates an object, or gives what would be sent. Also gives where it lives.
+/// Creates an object and returns it with its `Info`. A client dry run sends nothing.
 pub(crate) async fn create(
     call: &Call,
     mut object: Json,

@@ -7,6 +7,6 @@ pub(crate) const PLUGINS: &[Flag] = &[("name-only", ' ', FlagType::Bool)];
 
 /// `kubectl plugin list`
 pub(crate) async fn plugins(_: &Call) -> RunResult {
-    // Programs cannot be installed here.
+    // Plugins cannot be installed in the simulation.
     Err(ExitError::error("unable to find any kubectl plugins in your PATH"))
 }

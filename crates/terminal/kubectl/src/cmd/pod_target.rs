@@ -16,7 +16,7 @@ pub(super) const STDIN: Flag = ("stdin", 'i', FlagType::Bool);
 pub(super) const TTY: Flag = ("tty", 't', FlagType::Bool);
 pub(super) const QUIET: Flag = ("quiet", 'q', FlagType::Bool);
 
-/// Seconds that a Pod is waited for.
+/// Parses `--pod-running-timeout`; `default` is in seconds.
 pub(super) fn timeout(call: &Call, default: u64) -> Result<Duration, ExitError> {
     let Some(t) = call.flags.get("pod-running-timeout") else { return Ok(Duration::from_secs(default)) };
     match gocompat::time::parse_duration(t).ok().and_then(|t| u64::try_from(t).ok()).filter(|t| *t > 0) {
@@ -91,7 +91,7 @@ pub(super) async fn pod(call: &Call, of: Info, timeout: Duration) -> Result<Json
     }
 }
 
-/// The container of `-c`, the one an annotation names, or the first.
+/// Selects the container from `-c`, else the default-container annotation, else the first one.
 pub(super) async fn container(call: &Call, p: &Json, wanted: &str) -> Result<String, ExitError> {
     let groups = [("containers", ""), ("ephemeralContainers", " (ephem)"), ("initContainers", " (init)")];
     let each = || {

@@ -31,7 +31,7 @@ pub(crate) const FLAGS: &[Flag] = &[
     ("unix-socket", 'u', FlagType::NotModelled),
 ];
 
-/// First of the ports that the system gives away.
+/// Start of the ephemeral port range.
 const EPHEMERAL: u64 = 32_768;
 const EPHEMERAL_END: u64 = 60_999;
 
@@ -73,7 +73,7 @@ impl Filter {
     }
 }
 
-/// `localhost` of `localhost:8001`.
+/// Strips the port from a Host header.
 fn host_only(header: &str) -> &str {
     match header.rsplit_once(':') {
         Some((host, port))
@@ -95,7 +95,7 @@ pub(crate) async fn proxy(call: &Call) -> RunResult {
     }
     let address = call.flags.get("address").unwrap_or("127.0.0.1");
     let net = call.cmd.sim().net();
-    // One host: whatever the address, its clients come by the loopback address.
+    // The simulation has a single host, so clients always connect over loopback.
     let local = |port: u64| format!("127.0.0.1:{port}");
     let port = match u64::try_from(port) {
         Ok(0) => {
@@ -127,7 +127,7 @@ pub(crate) async fn proxy(call: &Call) -> RunResult {
     }
 }
 
-/// One connection: requests one after the other.
+/// Serves the requests of a connection sequentially.
 async fn serve(http: &Http, filter: Option<&Filter>, prefix: &str, conn: Conn) {
     let mut parser = Parser::requests(Limits { body: 64 << 20, ..Limits::default() });
     let (mut partial, mut ctx) = (None, None);
@@ -163,7 +163,6 @@ fn text(status: u16, body: &str) -> Response {
         .with_body(format!("{body}\n"))
 }
 
-/// Header fields that belong to one connection only.
 const HOP_BY_HOP: &[&str] = &[
     "connection",
     "proxy-connection",
@@ -177,7 +176,7 @@ const HOP_BY_HOP: &[&str] = &[
     "content-length",
 ];
 
-/// Passes one request on; `None` when a side went away.
+/// Forwards a request. Returns `None` if either side disconnects.
 async fn pass(
     http: &Http,
     filter: Option<&Filter>,

@@ -116,7 +116,7 @@ async fn put(
     call.print(form, &info.object, &name, "replaced", dry).await
 }
 
-/// `--force`: deletes all, waits until they are gone, creates all.
+/// Implements `--force`: deletes the objects, waits for their removal and recreates them.
 async fn again(
     call: &Call,
     infos: Vec<Result<Info, KubectlError>>,

@@ -139,7 +139,6 @@ fn check(call: &Call, stdin: bool, attach: bool) -> Result<(), ExitError> {
     Ok(())
 }
 
-/// `--env A=b`, each once or more.
 fn env(call: &Call) -> Result<Vec<Json>, KubectlError> {
     let one = |e: &str| match e.split_once('=') {
         Some((name, value)) if !name.is_empty() && apimachinery::meta::is_env_var_name(name).is_empty() => {
@@ -155,7 +154,6 @@ fn env(call: &Call) -> Result<Vec<Json>, KubectlError> {
     call.flags.all("env").into_iter().map(one).collect()
 }
 
-/// `--annotations a=b`, each once or more.
 fn annotations(call: &Call) -> Result<Map, KubectlError> {
     let (mut out, mut bad) = (Map::new(), Vec::new());
     for a in call.flags.all("annotations") {
@@ -220,7 +218,7 @@ fn pod(call: &Call) -> Result<Json, KubectlError> {
     typed(&o)
 }
 
-/// The Service of `--expose`.
+/// Builds the Service for `--expose`.
 fn expose(call: &Call) -> Result<Json, KubectlError> {
     let flags = &call.flags;
     let port = int32(atoi(flags.get("port").unwrap_or("")).map_err(KubectlError::text)?);

@@ -75,7 +75,7 @@ pub(crate) async fn scale(call: &Call) -> RunResult {
     Ok(0)
 }
 
-/// Changes the size; conflicts are tried again each second for five minutes.
+/// Sets the replica count, retrying conflicts every second for five minutes.
 async fn scaled(
     call: &Call,
     path: &str,
@@ -117,7 +117,7 @@ async fn scaled(
     }
 }
 
-/// Until the controllers have followed.
+/// Waits until the status reports the desired replica count.
 async fn synced(call: &Call, path: &str, name: &str, replicas: i64, timeout: i64) -> Result<(), ExitError> {
     let deadline = call.cmd.sim().now() + Duration::from_nanos(u64::try_from(timeout).unwrap_or(0));
     loop {
@@ -155,7 +155,6 @@ impl DryRun {
 }
 
 impl Call {
-    /// The value of `--dry-run`.
     pub(crate) fn dry_run(&self) -> Result<DryRun, ExitError> {
         match self.flags.get("dry-run") {
             None | Some("none" | "false") => Ok(DryRun::None),

@@ -24,7 +24,7 @@ pub(crate) const FLAGS: &[Flag] = &[
     ("validate", ' ', FlagType::Optional("strict")),
 ];
 
-/// A taint as it is written; an empty effect means any.
+/// A taint argument. An empty effect matches any effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Taint {
     key: String,
@@ -33,7 +33,7 @@ struct Taint {
 }
 
 impl Taint {
-    /// `key=value:effect`, `key:effect`, or `key` to remove all of it.
+    /// Parses `key=value:effect`, `key:effect` or, for removal, `key`.
     fn parse(text: &str) -> Result<Taint, String> {
         let wrong = || format!("invalid taint spec: {text}");
         let (pair, effect) = match text.split(':').collect::<Vec<_>>().as_slice() {
@@ -170,7 +170,7 @@ pub(crate) async fn taint(call: &Call) -> RunResult {
     done(errors)
 }
 
-/// The taints a node will have, and what that is called.
+/// Returns the node's new taints and the operation name to print.
 fn change(
     node: &str,
     old: &[Json],

@@ -1,7 +1,6 @@
-//! `kubectl wait`: until objects are created, deleted, have a condition, or a JSONPath gives a value.
+//! `kubectl wait`: waits for creation, deletion, a condition or a JSONPath value.
 //!
-//! Each object in turn: GET, then for each `--for` a list and a watch of this one object until it holds. One deadline is for
-//! all of it.
+//! Objects are handled sequentially under one deadline: a GET, then a list and watch for each `--for`.
 
 use crate::http::status_text;
 use crate::resource::select::{Info, Select, Selection, joined};
@@ -36,7 +35,7 @@ enum WaitCondition {
     Path { template: Template, value: String },
 }
 
-/// `a==b=c` gives `a==b` and `c`: a single `=` separates.
+/// Splits at single `=` signs: `a==b=c` becomes `a==b` and `c`.
 fn split(input: &str) -> Vec<String> {
     let (mut out, mut now) = (Vec::new(), String::new());
     let mut chars = input.chars().peekable();
@@ -53,7 +52,7 @@ fn split(input: &str) -> Vec<String> {
     out
 }
 
-/// A path with or without braces and the first dot, in braces.
+/// Normalizes a JSONPath whose braces and leading dot are optional.
 pub(crate) fn relaxed(path: &str) -> Result<String, ExitError> {
     if path.is_empty() {
         return Ok(String::new());
@@ -110,7 +109,7 @@ fn parse(condition: &str) -> Result<WaitCondition, ExitError> {
 }
 
 impl WaitCondition {
-    /// Whether it holds for an object that exists.
+    /// Returns whether an existing object satisfies the condition.
     fn holds(&self, object: &Json) -> Result<bool, ExitError> {
         match self {
             WaitCondition::Create => Ok(true),
@@ -265,7 +264,7 @@ async fn one(
     }
 }
 
-/// Lists and watches one object until the condition holds; the object then (`None`: it is gone).
+/// Lists and watches an object until the condition holds. Returns it, or `None` if it was deleted.
 async fn watch(call: &Call, info: Info, until: &WaitCondition) -> Result<Option<Json>, ExitError> {
     let base = target(&info.r, Some(&info.namespace), None);
     let only = format!("fieldSelector={}", escape(&format!("metadata.name={}", info.name)));

@@ -11,24 +11,23 @@ pub(crate) enum Shape {
     Bool,
     /// Base64 in files.
     Bytes,
-    /// Lists and what is only carried along.
+    /// Lists and other values that are passed through unchanged.
     Other,
-    /// A map of texts.
+    /// A map of strings.
     Texts,
     Struct(&'static [Field]),
-    /// Entries by name; in files a list of `name` and this key.
+    /// A map by name, serialized as a list of objects with `name` and this key.
     Named(&'static str, &'static [Field]),
 }
 
-/// A field.
 #[derive(Debug, PartialEq)]
 pub(crate) struct Field {
     /// In `config set`.
     pub(crate) name: &'static str,
-    /// In files.
+    /// Name in kubeconfig files.
     pub(crate) file: &'static str,
     pub(crate) shape: Shape,
-    /// Written though it is empty.
+    /// Whether the field is written even when empty.
     pub(crate) kept: bool,
 }
 
@@ -86,7 +85,7 @@ const CONTEXT: &[Field] = &[
     field("extensions", Shape::Other),
 ];
 const PREFERENCES: &[Field] = &[field("colors", Shape::Bool), field("extensions", Shape::Other)];
-/// A whole file.
+/// Top-level fields.
 pub(crate) const CONFIG: &[Field] = &[
     field("kind", Shape::Text),
     field("apiVersion", Shape::Text),
@@ -116,7 +115,7 @@ fn empty(v: &Json) -> bool {
     }
 }
 
-/// A struct as it is written: known fields, without those that are empty and may be left out. `inward`: as it is read.
+/// Converts a struct to the file format, or from it if `inward`. Drops unknown and empty optional fields.
 pub(crate) fn converted(v: &Json, fields: &[Field], inward: bool) -> Json {
     let mut out = Json::obj();
     let Some(m) = out.as_obj_mut() else { return out };
@@ -181,8 +180,7 @@ pub(crate) const ORDER: &[&str] = &[
     "extension",
 ];
 
-/// The first field whose value has another type than it may have, in the words of `encoding/json`. `owner` is the struct's
-/// name, `path` what leads to it.
+/// Reports the first type mismatch like `encoding/json`. `owner` is the struct's name, `path` its path.
 pub(crate) fn mismatch(v: &Json, fields: &[Field], owner: &str, path: &str) -> Result<(), String> {
     for f in fields {
         let Some(value) = v.get(f.file).filter(|v| !v.is_null()) else { continue };

@@ -13,10 +13,10 @@ use fields::{CONFIG, Shape, converted, mismatch};
 use gocompat::pflag::Flags;
 use shell::Cmd;
 
-/// The key under which an entry keeps the name of its file.
+/// Internal key that records the file an entry came from.
 pub(crate) const ORIGIN: &str = "-";
 
-/// Entries that name files, and the fields that do.
+/// Sections and fields that contain file paths.
 const PATHS: [(&str, &str); 4] = [
     ("clusters", "certificate-authority"),
     ("users", "client-certificate"),
@@ -24,7 +24,6 @@ const PATHS: [(&str, &str); 4] = [
     ("users", "tokenFile"),
 ];
 
-/// The merged configuration.
 pub(crate) struct KubeConfig {
     /// The merged configuration.
     pub(crate) all: Json,
@@ -32,12 +31,11 @@ pub(crate) struct KubeConfig {
     files: Vec<String>,
 }
 
-/// Standard base64.
 pub(crate) fn base64(data: &[u8]) -> String {
     base64::engine::general_purpose::STANDARD.encode(data)
 }
 
-/// The files in the order that counts: `--kubeconfig`, or those of `$KUBECONFIG`, or `~/.kube/config`.
+/// Returns the files in precedence order: `--kubeconfig`, else `$KUBECONFIG`, else `~/.kube/config`.
 pub(crate) fn files(cmd: &Cmd, flags: &Flags) -> Vec<String> {
     if let Some(f) = flags.get("kubeconfig").filter(|f| !f.is_empty()) {
         return vec![f.to_owned()];
@@ -59,7 +57,7 @@ pub(crate) fn files(cmd: &Cmd, flags: &Flags) -> Vec<String> {
     }
 }
 
-/// The names of a section's entries, sorted.
+/// Returns a section's entry names, sorted.
 pub(crate) fn names(all: &Json, section: &str) -> Vec<String> {
     all.get(section).and_then(Json::as_obj).map(|m| m.keys().cloned().collect()).unwrap_or_default()
 }
@@ -72,7 +70,7 @@ fn folder(file: &str) -> &str {
     }
 }
 
-/// A file's content with its entries by name.
+/// Converts a parsed file to the internal format, with entries keyed by name.
 fn from_file(file: &Json, origin: &str) -> Json {
     let mut out = converted(file, CONFIG, true);
     for f in CONFIG {
@@ -131,8 +129,7 @@ pub(crate) fn alone(cmd: &Cmd, flags: &Flags) -> Result<Json, ExitError> {
 }
 
 impl KubeConfig {
-    /// Reads the files. Of each name, and of the current context, the first file's counts; files that are not there are
-    /// left out unless `--kubeconfig` names them.
+    /// Merges the files; the first definition wins. A missing file is an error only with `--kubeconfig`.
     pub(crate) fn read(cmd: &Cmd, flags: &Flags) -> Result<KubeConfig, ExitError> {
         let files = files(cmd, flags);
         if flags.get("kubeconfig").is_some_and(|f| !f.is_empty())
@@ -175,12 +172,12 @@ impl KubeConfig {
         Ok(KubeConfig { before: all.clone(), all, files })
     }
 
-    /// One cluster, user or context.
+    /// Looks up a cluster, user or context.
     pub(crate) fn entry(&self, section: &str, name: &str) -> Option<&Json> {
         self.all.get(section)?.get(name)
     }
 
-    /// Where new entries go: the first file that exists, or the last of those that could.
+    /// Returns the file for new entries: the first that exists, or else the last.
     pub(crate) fn default_file(&self, cmd: &Cmd) -> String {
         let there = self.files.iter().find(|f| cmd.fs().stat(&cmd.path(f)).is_ok());
         there.or(self.files.last()).cloned().unwrap_or_default()
@@ -241,7 +238,7 @@ impl KubeConfig {
     }
 }
 
-/// Changes the paths of files that entries name; the second argument is the kubeconfig the entry came from.
+/// Rewrites each file path with `change(path, origin)`.
 fn each_path(all: &mut Json, change: &dyn Fn(&str, &str) -> String) {
     for (section, field) in PATHS {
         let Some(entries) = all.get_mut(section).and_then(Json::as_obj_mut) else { continue };

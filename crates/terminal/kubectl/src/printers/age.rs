@@ -4,7 +4,7 @@ use apimachinery::duration::human;
 use apimachinery::json::Json;
 use apimachinery::time::Time;
 
-/// The age of a time in an object; `now`: nanoseconds of Unix time.
+/// Formats the age of the timestamp at `path`. `now` is in Unix nanoseconds.
 pub(crate) fn since(now: i64, o: &Json, path: &str) -> String {
     match time(o, path) {
         Some(t) => human((now - t) / 1_000_000_000),
@@ -12,13 +12,13 @@ pub(crate) fn since(now: i64, o: &Json, path: &str) -> String {
     }
 }
 
-/// A time in an object, nanoseconds of Unix time.
+/// Parses the timestamp at `path` to Unix nanoseconds.
 pub(crate) fn time(o: &Json, path: &str) -> Option<i64> {
     let text = o.str_at(path);
     Time::parse_micro(text).or_else(|_| Time::parse(text)).ok().map(|t| t.unix_nanos())
 }
 
-/// When an event was seen: once, or last and how often since when.
+/// Formats an event's age, with its count and time span if it repeated.
 pub(crate) fn seen(now: i64, e: &Json) -> String {
     let new = !e.str_at("eventTime").is_empty();
     let first = since(now, e, if new { "eventTime" } else { "firstTimestamp" });

@@ -6,7 +6,6 @@ use apimachinery::jsonpath::{Template, go_print};
 use gocompat::tabwriter::TabWriter;
 use std::cell::{Cell, RefCell};
 
-/// Columns of one's own.
 pub(crate) struct Columns {
     /// Names and paths. An invalid path is reported after the header.
     columns: Vec<(String, Result<Template, String>)>,
@@ -16,7 +15,7 @@ pub(crate) struct Columns {
     widths: RefCell<Option<TabWriter>>,
 }
 
-/// `metadata.name`, `.metadata.name`, `{metadata.name}` or `{.metadata.name}` as `{.metadata.name}`.
+/// Normalizes `metadata.name`, `.metadata.name` or `{metadata.name}` to `{.metadata.name}`.
 pub(crate) fn relaxed(path: &str) -> Result<String, KubectlError> {
     if path.is_empty() {
         return Ok(String::new());
@@ -56,7 +55,7 @@ impl Columns {
         })
     }
 
-    /// Two lines of words: headers, paths.
+    /// Parses a line of headers followed by a line of paths.
     pub(crate) fn parse_file(text: &str) -> Result<Columns, KubectlError> {
         let mut lines = text.lines();
         let mut words = |what: &str| match lines.next() {
@@ -82,12 +81,12 @@ impl Columns {
         })
     }
 
-    /// From here on, columns keep their widths.
+    /// Preserves column widths across subsequent calls.
     pub(crate) fn align(&self) {
         self.widths.borrow_mut().get_or_insert_with(TabWriter::table);
     }
 
-    /// The rows of an object, or of a list's items.
+    /// Renders a row for the object, or for each item of a list.
     pub(crate) fn text(&self, object: &Json) -> Result<String, KubectlError> {
         let one = [object.clone()];
         let objects = object.get("items").and_then(Json::as_arr).map_or(&one[..], Vec::as_slice);

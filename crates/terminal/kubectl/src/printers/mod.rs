@@ -43,7 +43,7 @@ const ALL: &str = "custom-columns,custom-columns-file,go-template,go-template-fi
 const OBJECTS: &str = "go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,\
     templatefile,yaml";
 
-/// Forms that `--template` gives the template of.
+/// Output formats that accept `--template`.
 const TEMPLATES: [&str; 7] = [
     "go-template",
     "go-template-file",
@@ -55,7 +55,7 @@ const TEMPLATES: [&str; 7] = [
 ];
 
 impl ObjectPrinter {
-    /// `None`: a table.
+    /// Parses an output format. Returns `None` for table output.
     pub(crate) fn parse(output: &str) -> Result<Option<ObjectPrinter>, ExitError> {
         Ok(ObjectPrinter::kind(output, ALL, false, &|f| Err(KubectlError::missing(format!("-o {f}"))))?
             .map(|kind| ObjectPrinter { kind, managed: false, printed: Cell::new(false), typed: false }))
@@ -73,7 +73,7 @@ impl ObjectPrinter {
 
     fn of(call: &Call, allowed: &str) -> Result<Option<ObjectPrinter>, KubectlError> {
         let output = call.flags.get("output").unwrap_or("");
-        // --template alone means a Go template; with -o it is that form's template.
+        // Without -o, --template implies go-template.
         let given = call.flags.get("template").filter(|t| !t.is_empty());
         let output = match (output, given) {
             (o, None) => o.to_owned(),
@@ -109,7 +109,7 @@ impl ObjectPrinter {
         read: &dyn Fn(&str) -> Result<String, KubectlError>,
     ) -> Result<Option<Kind>, KubectlError> {
         let (form, rest) = output.split_once('=').unwrap_or((output, ""));
-        // These forms take no value, and may be written in capitals.
+        // These formats take no argument and are case-insensitive.
         let lower = output.to_lowercase();
         let bare = ["json", "yaml", "kyaml", "name"];
         let form = bare.into_iter().find(|f| *f == lower).unwrap_or(form);
@@ -173,8 +173,7 @@ impl ObjectPrinter {
         }))
     }
 
-    /// `-o name`
-    /// Lets columns of one's own keep their widths from here on; whether there are any.
+    /// Preserves custom column widths across subsequent calls. Returns `false` for other formats.
     pub(crate) fn align(&self) -> bool {
         if let Kind::Columns(c) = &self.kind {
             c.align();
@@ -186,7 +185,7 @@ impl ObjectPrinter {
         matches!(self.kind, Kind::Name)
     }
 
-    /// The text of one object or list; `name` is `configmap/x`.
+    /// Renders an object or list. `name` has the form `configmap/x`.
     pub(crate) fn text(&self, object: &Json, name: &str) -> String {
         self.try_text(object, name).unwrap_or_else(|p| format!("{}\n", p.alone()))
     }
@@ -236,7 +235,7 @@ impl ObjectPrinter {
     }
 }
 
-/// An object with its fields in the order of its type, as Go prints a struct.
+/// Serializes an object as compact JSON in Go struct field order.
 pub(crate) fn compact(o: &Json) -> Option<String> {
     let gvk = Gvk::from_api_version(o.str_at("apiVersion"), o.str_at("kind"));
     let (s, _) = apimachinery::codec::json::decode(&gvk, o, FieldValidation::Ignore).ok()?;
@@ -249,7 +248,7 @@ fn ordered(o: &Json) -> Option<String> {
     Some(String::from_utf8_lossy(&text).trim_end().to_owned())
 }
 
-/// The compact text of a value whose objects have their fields in this order; others come after, sorted.
+/// Serializes compact JSON with the fields in `order` first and the rest sorted.
 pub(crate) fn in_order(v: &Json, order: &[&str]) -> String {
     match v {
         Json::Arr(a) => format!("[{}]", a.iter().map(|v| in_order(v, order)).collect::<Vec<_>>().join(",")),

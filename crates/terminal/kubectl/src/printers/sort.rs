@@ -1,4 +1,4 @@
-//! `--sort-by`: objects, or the rows of a table, in the order of the value a path finds.
+//! `--sort-by`: sorts objects or table rows by a JSONPath value.
 
 use super::custom_columns::relaxed;
 use crate::errors::KubectlError;
@@ -7,7 +7,7 @@ use apimachinery::jsonpath::Template;
 use apimachinery::quantity::Quantity;
 use gocompat::strconv::quote;
 
-/// Sorts `items` by what `path` finds in the object `of` gives for each.
+/// Sorts `items` by the value at `path` in `of(item)`.
 pub(crate) fn sort<T>(items: &mut [T], path: &str, of: impl Fn(&T) -> Json) -> Result<(), KubectlError> {
     let path = relaxed(path).unwrap_or_else(|_| path.to_owned());
     let t = Template::parse(&path).map_err(KubectlError::Text)?;

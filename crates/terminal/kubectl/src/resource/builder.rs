@@ -20,7 +20,7 @@ pub(crate) struct Builder {
     pub(crate) all: bool,
     /// `-A`
     pub(crate) everywhere: bool,
-    /// A type alone means all of it.
+    /// Whether a type without names selects all its objects.
     pub(crate) allow_empty_selector: bool,
     /// `-w`
     pub(crate) single_type: bool,
@@ -30,7 +30,7 @@ pub(crate) struct Builder {
     pub(crate) files: Vec<String>,
     /// `-R`
     pub(crate) recursive: bool,
-    /// Whether objects of files are checked before they are used.
+    /// Whether to validate objects read from files.
     pub(crate) validate: bool,
     /// Use objects as they are in the files, without discovery.
     pub(crate) local: bool,
@@ -42,10 +42,10 @@ pub(crate) struct Builder {
 #[derive(Clone, Debug)]
 pub(crate) struct Info {
     pub(crate) resource: Resource,
-    /// Empty: cluster-wide, or all namespaces.
+    /// Empty for cluster-scoped resources and for all namespaces.
     pub(crate) namespace: String,
     pub(crate) name: String,
-    /// A list: what `query` selects.
+    /// Whether this is a list selected by `query`.
     pub(crate) list: bool,
     pub(crate) query: Vec<(&'static str, String)>,
     pub(crate) subresource: String,
@@ -69,7 +69,7 @@ const NOTHING: &str = "You must provide one or more resources by argument or fil
     include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
 
 impl Info {
-    /// The path of the object, or of the list with its query and more of it.
+    /// Returns the request path and query, with the extra parameters `more`.
     pub(crate) fn target(&self, more: &[(&str, &str)]) -> String {
         let ns = Some(self.namespace.as_str()).filter(|n| !n.is_empty());
         let mut to = target(&self.resource, ns, (!self.list).then_some(self.name.as_str()));
@@ -83,13 +83,13 @@ impl Info {
         with_query(to, &mut q)
     }
 
-    /// The path objects of this type are created at.
+    /// Returns the collection path, used to create objects.
     pub(crate) fn collection(&self, more: &[(&str, &str)]) -> String {
         let ns = Some(self.namespace.as_str()).filter(|n| !n.is_empty());
         with_query(target(&self.resource, ns, None), &mut more.to_vec())
     }
 
-    /// As error texts show an object to be patched.
+    /// Identifies the object in patch error messages.
     pub(crate) fn describe(&self) -> String {
         let r = &self.resource;
         format!(
@@ -101,7 +101,7 @@ impl Info {
         )
     }
 
-    /// The server's words for a list that cannot be had.
+    /// Adds the resource and selectors to a BadRequest or NotFound list error.
     fn unable(&self, p: KubectlError) -> KubectlError {
         let KubectlError::Status(mut s) = p else { return p };
         if !matches!(s.str_at("reason"), "BadRequest" | "NotFound") {
@@ -125,7 +125,7 @@ impl Info {
     }
 }
 
-/// Adds a query in the order of its keys.
+/// Appends the non-empty query parameters, sorted by key.
 pub(crate) fn with_query(to: String, q: &mut Vec<(&str, &str)>) -> String {
     q.retain(|p| !p.1.is_empty());
     q.sort_unstable();
@@ -231,7 +231,7 @@ impl Builder {
         Ok(infos)
     }
 
-    /// The objects of a text that is no file.
+    /// Decodes the objects of an in-memory manifest.
     pub(crate) async fn stream(
         &self,
         call: &Call,
@@ -249,7 +249,7 @@ impl Builder {
         infos
     }
 
-    /// The objects of a document, itself or its `items`.
+    /// Appends the document's object, or its `items` if it is a list.
     async fn flatten(&self, call: &Call, d: Document, infos: &mut Vec<Result<Info, KubectlError>>) {
         if d.object.items_at("items").is_empty() && d.object.get("items").and_then(Json::as_arr).is_none() {
             return infos.push(self.info(call, d, true).await);
@@ -486,7 +486,7 @@ fn split_arguments(args: &[String]) -> Result<Split, KubectlError> {
     })
 }
 
-/// Why the client sends no request for a name.
+/// Returns an error if `name` is not a valid path segment.
 pub(crate) fn bad_name(name: &str) -> Option<KubectlError> {
     if name.is_empty() {
         return Some(KubectlError::text("resource name may not be empty"));
@@ -497,7 +497,6 @@ pub(crate) fn bad_name(name: &str) -> Option<KubectlError> {
 }
 
 impl Call {
-    /// The object of an info.
     pub(crate) async fn get_object(&self, info: &Info) -> Result<Json, KubectlError> {
         self.get_as(info, "application/json", &[]).await
     }
@@ -533,7 +532,6 @@ impl Call {
         got
     }
 
-    /// The pages of a list.
     pub(crate) async fn get_pages(
         &self,
         info: &Info,
@@ -556,7 +554,7 @@ impl Call {
         }
     }
 
-    /// The infos with their objects read from the server: lists become their items. With `latest` those of files too.
+    /// Fetches the objects and expands lists. Objects from files are fetched only if `latest` is set.
     pub(crate) async fn objects(
         &self,
         found: Vec<Result<Info, KubectlError>>,

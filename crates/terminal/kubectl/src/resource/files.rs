@@ -8,7 +8,7 @@ use kube_client::transport::HttpClient;
 use kube_client::url::Url;
 use wire::http::Request;
 
-/// One object of a file.
+/// An object decoded from a manifest.
 #[derive(Clone, Debug)]
 pub(crate) struct Document {
     pub(crate) object: Json,
@@ -23,7 +23,7 @@ pub(crate) fn is_url(file: &str) -> bool {
 const EXTENSIONS: [&str; 3] = [".json", ".yaml", ".yml"];
 
 impl Call {
-    /// The files that `-f` names: themselves, those of a folder, those a pattern fits.
+    /// Expands the files, directories and glob patterns of `-f`.
     pub(crate) fn sources(
         &self,
         named: &[String],
@@ -80,7 +80,7 @@ impl Call {
         }
         let mut names = self.cmd.fs().list(&full).unwrap_or_default();
         names.sort();
-        // Below a folder paths are clean, as Go joins them.
+        // Clean the path, as Go's `filepath.Join` does.
         let parts =
             path.split('/').enumerate().filter(|(i, p)| *i == 0 && *p != "." || !["", "."].contains(p));
         let clean: Vec<&str> = parts.map(|p| p.1).collect();
@@ -90,7 +90,7 @@ impl Call {
         }
     }
 
-    /// Files that fit a pattern in its last part.
+    /// Expands wildcards in the last path component.
     fn glob(&self, pattern: &str) -> Vec<String> {
         let (folder, last) = pattern.rsplit_once('/').map_or((None, pattern), |(f, l)| (Some(f), l));
         if !last.contains(['*', '?', '[']) {
@@ -191,7 +191,7 @@ impl Call {
     }
 }
 
-/// Why a value has no type that validation could go by.
+/// Returns the validation error for a missing or invalid `apiVersion` or `kind`.
 pub(crate) fn type_error(object: &Json) -> Option<String> {
     if object.as_obj().is_none() {
         return Some("invalid object to validate".into());
@@ -216,7 +216,7 @@ pub(crate) fn type_error(object: &Json) -> Option<String> {
     }
 }
 
-/// Why an object cannot be decoded: its kind is missing, or its metadata has values of wrong types.
+/// Returns the decoding error for a missing kind or mistyped metadata.
 pub(crate) fn decode_error(object: &Json) -> Option<String> {
     let kind = match object {
         Json::Obj(_) => "",
@@ -271,7 +271,7 @@ pub(crate) fn decode_error(object: &Json) -> Option<String> {
             "ownerReferences" if v.as_arr().is_none() => wrong(v, k, "[]v1.OwnerReference"),
             "managedFields" if v.as_arr().is_none() => wrong(v, k, "[]v1.ManagedFieldsEntry"),
             "creationTimestamp" | "deletionTimestamp" => match v {
-                // A time that is none ends the decoding at once.
+                // An invalid timestamp aborts decoding immediately.
                 Json::Str(s) => {
                     if let Err(e) = apimachinery::time::Time::parse(s) {
                         return Some(e);

@@ -23,11 +23,10 @@ const AGGREGATED: &str = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGrou
 /// Cache lifetime in nanoseconds.
 const CACHE_TTL: i64 = 6 * 3600 * 1_000_000_000;
 
-/// One object of a file.
+/// An object decoded from a manifest.
 pub(crate) struct Item {
-    /// The object.
     pub(crate) object: Json,
-    /// Where it was read from, as error texts name it.
+    /// Source name for error messages.
     pub(crate) source: String,
 }
 
@@ -37,12 +36,12 @@ pub(crate) fn type_name(r: &Resource) -> String {
     if r.group.is_empty() { kind } else { format!("{kind}.{}", r.group) }
 }
 
-/// Go's form of group, version and resource: `apps/v1, Resource=deployments`.
+/// Formats a GroupVersionResource: `apps/v1, Resource=deployments`.
 pub(crate) fn gvr_text(r: &Resource) -> String {
     format!("{}/{}, Resource={}", r.group, r.version, r.resource)
 }
 
-/// The path of a resource, or of one object.
+/// Returns the API path of a collection or object.
 pub(crate) fn target(r: &Resource, namespace: Option<&str>, name: Option<&str>) -> String {
     let mut t = if r.group.is_empty() {
         format!("/api/{}", r.version)
@@ -59,7 +58,7 @@ pub(crate) fn target(r: &Resource, namespace: Option<&str>, name: Option<&str>) 
     t
 }
 
-/// The resources of an aggregated discovery document.
+/// Extracts the resources from an aggregated discovery document.
 fn discovered(list: &Json) -> Vec<Resource> {
     let words =
         |r: &Json, k: &str| r.items_at(k).iter().filter_map(Json::as_str).map(str::to_owned).collect();
@@ -112,7 +111,7 @@ impl Call {
         format!("{base}/discovery/{host}/servergroups.json")
     }
 
-    /// The remembered resources that are not built in; `None` when nothing, or nothing fresh, is remembered.
+    /// Reads custom resources from the discovery cache. Returns `None` if it is missing or expired.
     fn remembered(&self) -> Option<Vec<Resource>> {
         let text = self.cmd.fs().read(&self.cache_file()).ok()?;
         let kept = Json::parse(&text).ok()?;
@@ -184,7 +183,7 @@ impl Call {
         Ok(Vec::new())
     }
 
-    /// The type a word means.
+    /// Resolves a resource type argument.
     pub(crate) async fn map_word(&self, word: &str) -> Result<Resource, KubectlError> {
         let known = self.discovery(5).await?;
         if let Some(r) = catalog::lookup(word) {
@@ -225,7 +224,7 @@ impl Call {
         if all.is_empty() { vec![word.to_owned()] } else { all }
     }
 
-    /// The type of a file's object; `top`: it is no item of a list.
+    /// Maps a document's kind to a resource. `top` is false for list items.
     pub(crate) async fn map_kind(&self, d: &Document, top: bool) -> Result<Resource, KubectlError> {
         let (version, kind) = (d.object.str_at("apiVersion"), d.object.str_at("kind"));
         let gvk = Gvk::from_api_version(version, kind);
@@ -238,7 +237,7 @@ impl Call {
         if let Some(r) = catalog::by_kind(&gvk).filter(|r| r.enabled) {
             return Ok(r.clone());
         }
-        // A kind in small letters is found too; the server then refuses it.
+        // A lowercase kind also matches, although the server then rejects it.
         let small = |r: &Resource| {
             let found = r.gvk();
             found.kind.to_lowercase() == gvk.kind && found.api_version() == gvk.api_version()
@@ -279,18 +278,16 @@ impl Call {
         }
     }
 
-    /// The resource an argument names.
     pub(crate) async fn resource(&self, word: &str) -> Result<Resource, ExitError> {
         Ok(self.map_word(word).await?)
     }
 
-    /// The resource of an object from a file.
     pub(crate) async fn mapping(&self, item: &Item) -> Result<Resource, ExitError> {
         let d = Document { object: item.object.clone(), source: item.source.clone(), text: String::new() };
         Ok(self.map_kind(&d, true).await?)
     }
 
-    /// The objects of `-f`; directories give their `.json`, `.yaml` and `.yml` files.
+    /// Reads the objects of `-f`, including the `.json`, `.yaml` and `.yml` files of directories.
     pub(crate) async fn items(&self) -> Result<Vec<Item>, ExitError> {
         let named: Vec<String> =
             self.flags.all("filename").iter().flat_map(|f| f.split(',')).map(str::to_owned).collect();
@@ -319,7 +316,7 @@ impl Call {
         Ok(out)
     }
 
-    /// The namespace of an object from a file: its own, `-n`, or the context's; they must not differ.
+    /// Returns the object's namespace, defaulting to the current one. Fails if it conflicts with `-n`.
     pub(crate) fn namespace_of(&self, item: &Item) -> Result<String, ExitError> {
         let own = item.object.str_at("metadata.namespace");
         match self.flags.get("namespace") {
@@ -332,7 +329,7 @@ impl Call {
         }
     }
 
-    /// Resource arguments: `pods`, `pods a b`, `pod/a svc/b`, `pods,svc`; a type with `None` means all of it.
+    /// Parses `pods`, `pods a b`, `pod/a svc/b` or `pods,svc`. A `None` name selects all objects.
     pub(crate) async fn arguments(
         &self,
         args: &[String],

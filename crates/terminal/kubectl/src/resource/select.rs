@@ -6,7 +6,7 @@ use crate::{Call, ExitError};
 use apimachinery::catalog::Resource;
 use apimachinery::json::Json;
 
-/// One object, and where it lives.
+/// An object with its resource, namespace and name.
 #[derive(Clone, Debug)]
 pub(crate) struct Info {
     pub(crate) r: Resource,
@@ -18,7 +18,6 @@ pub(crate) struct Info {
 }
 
 impl Info {
-    /// Its path.
     pub(crate) fn path(&self) -> String {
         target(&self.r, Some(&self.namespace), Some(&self.name))
     }
@@ -30,7 +29,6 @@ impl Info {
 
 /// A selection that has not been fetched yet.
 pub(crate) enum Selection {
-    /// One object.
     One(Info),
     /// All objects of a type that match the flags.
     All(Resource),
@@ -39,7 +37,7 @@ pub(crate) enum Selection {
 /// Options for interpreting a command's arguments.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Select {
-    /// A type alone means all its objects.
+    /// Whether a type without names selects all its objects.
     pub(crate) types_alone: bool,
 }
 
@@ -111,7 +109,6 @@ impl Call {
         self.flags.get("selector").filter(|s| !s.is_empty())
     }
 
-    /// Fetches one object.
     pub(crate) async fn fetch(&self, mut info: Info) -> Result<Info, ExitError> {
         info.object = self.http.get(&info.path()).await?.map_err(|s| ExitError(1, status_text(&s, "")))?;
         Ok(info)
@@ -127,7 +124,7 @@ impl Call {
         self.list_of(r, namespace, &query.join("&")).await
     }
 
-    /// Lists with a query of one's own; follows the pages.
+    /// Lists the objects that match `query`, following continue tokens.
     pub(crate) async fn list_of(
         &self,
         r: &Resource,
@@ -158,7 +155,7 @@ impl Call {
         }
     }
 
-    /// The objects that the arguments and flags name, as the server has them, and what could not be had.
+    /// Fetches the objects selected by arguments and flags, collecting errors separately.
     pub(crate) async fn infos(
         &self,
         args: &[String],

@@ -127,7 +127,7 @@ pub(crate) async fn apply(call: &Call) -> RunResult {
     Ok(0)
 }
 
-/// Refuses flags that contradict each other, and what is not modelled.
+/// Rejects conflicting and unsupported flags.
 fn check(call: &Call, dry: DryRun) -> Result<(), ExitError> {
     let on = |f: &str| call.flags.on(f);
     let selector = call.flags.get("selector").is_some_and(|s| !s.is_empty());
@@ -182,7 +182,7 @@ fn without_nulls(v: &mut Json) {
     }
 }
 
-/// A patch, or the text of what cannot be computed.
+/// A patch and its content type.
 type ComputedPatch = Result<(Json, &'static str), KubectlError>;
 
 impl Apply<'_> {
@@ -295,7 +295,7 @@ impl Apply<'_> {
         })
     }
 
-    /// Patches, again after conflicts; the patch (null: there is none) and what came of it.
+    /// Patches the object, retrying on conflict. Returns the patch (null if none) and the result.
     async fn patch(&self, info: &Info, mut live: Json, wanted: &Json) -> (Json, Result<Json, KubectlError>) {
         let mut attempt = 0;
         loop {

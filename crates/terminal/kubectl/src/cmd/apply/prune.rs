@@ -7,7 +7,7 @@ use crate::resource::builder::Info;
 use apimachinery::catalog::{self, Gvk, Resource};
 use apimachinery::json::Json;
 
-/// Looked for in every namespace that the files touch, in this order.
+/// Namespaced kinds that are pruned by default, in order.
 const NAMESPACED: [(&str, &str); 14] = [
     ("v1", "ConfigMap"),
     ("v1", "Endpoints"),
@@ -31,7 +31,7 @@ const DEPRECATED: &str = "Deprecated: kubectl apply will no longer prune non-nam
     the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target \
     explicitly in the --prune-allowlist flag.";
 
-/// The types of `--prune-allowlist`, each `group/version/kind`.
+/// Parses the `group/version/kind` values of `--prune-allowlist`.
 pub(super) fn allowed(list: &[String]) -> Result<Vec<Resource>, KubectlError> {
     let one = |text: &String| {
         let parts: Vec<&str> = text.split('/').collect();
@@ -50,7 +50,7 @@ pub(super) fn allowed(list: &[String]) -> Result<Vec<Resource>, KubectlError> {
 }
 
 impl Apply<'_> {
-    /// Deletes what `applied` no longer has.
+    /// Deletes previously applied objects that are not in `applied`.
     pub(super) async fn prune(&self, applied: &[Info]) -> Result<(), KubectlError> {
         let call = self.call;
         let list = call.comma_list("prune-allowlist");

@@ -8,7 +8,7 @@ use apimachinery::json::Json;
 use apimachinery::managedfields::{PathElement, Set};
 
 const MANAGER: &str = "kubectl";
-/// Keeps the annotation of `kubectl apply` without `--server-side`.
+/// Field manager that owns the last-applied annotation.
 const ANNOTATION_MANAGER: &str = "kubectl-last-applied";
 const CONTENT: &str = "application/apply-patch+yaml";
 const RETRIES: u32 = 5;
@@ -27,7 +27,7 @@ are the ways you can resolve this warning:
 See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts";
 
 impl Apply<'_> {
-    /// Sends the manifest; the object as the server has it then.
+    /// Sends an apply patch and returns the resulting object.
     async fn send(
         &self,
         info: &Info,
@@ -62,7 +62,7 @@ impl Apply<'_> {
         } else {
             match self.migrate_ownership(info).await {
                 Ok(false) => {}
-                // Fields that the manifest has lost since can go only now.
+                // Apply again: fields dropped from the manifest can only be removed after the migration.
                 Ok(true) => match self.send_apply_patch(&Info { object: manifest, ..info.clone() }).await {
                     Ok(o) => info.object = o,
                     Err(p) => {
@@ -92,7 +92,7 @@ impl Apply<'_> {
         self.call.flags.get("field-manager").filter(|m| !m.is_empty()).unwrap_or(MANAGER)
     }
 
-    /// Gives the annotation a manager of its own, so that it stays.
+    /// Preserves the last-applied annotation by assigning it to a dedicated field manager.
     async fn keep_annotation(&self, info: &mut Info) -> Result<(), KubectlError> {
         let Some(text) = last_applied(&info.object).filter(|_| self.manager() == MANAGER) else {
             return Ok(());
@@ -151,7 +151,7 @@ impl Apply<'_> {
     }
 }
 
-/// Managers that own the annotation by this operation.
+/// Returns the managers that own the last-applied annotation through `operation`.
 fn owners(object: &Json, operation: &str) -> Vec<String> {
     let path = ["metadata", "annotations", LAST_APPLIED].map(|n| PathElement::Field(n.to_owned()));
     let mut wanted = Set::default();
@@ -171,7 +171,7 @@ fn fields(entry: &Json) -> Set {
     entry.get("fieldsV1").and_then(Set::from_json).unwrap_or_default()
 }
 
-/// The entries with those of `old`, an updating manager, given to `new`, an applying one.
+/// Transfers the fields of the Update manager `old` to the Apply manager `new`.
 fn upgraded(mut list: Vec<Json>, old: &str, new: &str) -> Vec<Json> {
     let is = |e: &Json, manager: &str, operation: &str| {
         e.str_at("manager") == manager

@@ -16,7 +16,7 @@ pub(crate) const CAN_I: &[Flag] = &[
     ("subresource", ' ', FlagType::String),
 ];
 
-/// Verbs of resources, and of URLs, that are no surprise.
+/// Known resource verbs.
 const VERBS: [&str; 16] = [
     "get",
     "list",
@@ -144,7 +144,7 @@ pub(crate) async fn can_i(call: &Call) -> RunResult {
     Ok(i32::from(!allowed))
 }
 
-/// One rule as it is printed: resource with its group, URLs, names, verbs.
+/// A row of `--list` output.
 #[derive(Clone, Default)]
 struct Rule {
     verbs: Vec<String>,
@@ -180,7 +180,7 @@ impl Rule {
     }
 }
 
-/// The rules broken down to one resource and name each, with their verbs together; URLs keep one verb a line.
+/// Merges verbs per resource and name. Non-resource URLs keep one rule per verb.
 fn compact(status: &Json) -> Vec<Rule> {
     let strings = |r: &Json, k: &str| -> Vec<String> {
         r.items_at(k).iter().filter_map(Json::as_str).map(str::to_owned).collect()

@@ -25,7 +25,7 @@ pub(crate) const FLAGS: &[Flag] = &[
 #[derive(Default)]
 struct Plan {
     object: Json,
-    /// `create`, `update`, `recreate`; empty: nothing.
+    /// `create`, `update`, `recreate`, or empty if unchanged.
     operation: &'static str,
     missing: Vec<Json>,
     extra: Vec<Json>,
@@ -37,7 +37,7 @@ fn strings<'a>(rule: &'a Json, field: &str) -> Vec<&'a str> {
     rule.items_at(field).iter().filter_map(Json::as_str).collect()
 }
 
-/// Rules with one group, resource, verb and name each.
+/// Splits a rule into rules with a single group, resource, verb and name.
 fn broken_down(rule: &Json) -> Vec<Json> {
     let one = |pairs: &[(&str, &str)]| -> Json {
         pairs.iter().map(|(k, v)| ((*k).to_owned(), Json::from(vec![Json::from(*v)]))).collect()
@@ -63,7 +63,7 @@ fn broken_down(rule: &Json) -> Vec<Json> {
     out
 }
 
-/// Whether a rule allows what a broken down one does.
+/// Returns whether `rule` grants everything that `part` does.
 fn covers(rule: &Json, part: &Json) -> bool {
     let all = |field: &str| {
         let own = strings(rule, field);
@@ -98,7 +98,7 @@ fn without(list: &[Json], other: &[Json]) -> Vec<Json> {
     out
 }
 
-/// Labels and annotations of the live object and those of the file that it lacks.
+/// Adds missing labels and annotations to `live` and returns whether it changed.
 fn merged(live: &mut Json, wanted: &Json) -> bool {
     let mut changed = false;
     for path in ["metadata.annotations", "metadata.labels"] {
@@ -113,7 +113,7 @@ fn merged(live: &mut Json, wanted: &Json) -> bool {
     changed
 }
 
-/// `remove`: what the file does not have goes.
+/// Computes the changes. With `remove`, rules or subjects absent from the manifest are dropped.
 fn plan(wanted: &Json, live: Option<Json>, remove: bool) -> Plan {
     let binding = wanted.str_at("kind").ends_with("Binding");
     let field = if binding { "subjects" } else { "rules" };
@@ -152,7 +152,7 @@ fn plan(wanted: &Json, live: Option<Json>, remove: bool) -> Plan {
     Plan { object, operation, missing, extra, protected }
 }
 
-/// A rule or a subject as Go prints the struct.
+/// Formats a rule or subject like Go's `%+v`.
 fn go_struct(item: &Json, binding: bool) -> String {
     if binding {
         let at = |f: &str| item.str_at(f);

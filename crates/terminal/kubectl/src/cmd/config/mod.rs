@@ -26,12 +26,11 @@ pub(crate) const GET_CONTEXTS: &[Flag] =
 pub(crate) const NONE: &[Flag] = &[];
 
 impl Call {
-    /// The kubeconfig as commands that change it read it.
     fn kubeconfig(&self) -> Result<KubeConfig, ExitError> {
         KubeConfig::load(&self.cmd, &self.flags)
     }
 
-    /// The help of the command, and an error after it.
+    /// Prints the command's help and returns `text` as an error.
     async fn with_help(&self, text: String) -> ExitError {
         match self.cmd.out(super::help::text(self.command)).await {
             Ok(()) => ExitError::error(text),
@@ -57,7 +56,7 @@ pub(crate) async fn view(call: &Call) -> RunResult {
     if !flags.bool_or("merge", true) && !explicit {
         return Err(ExitError::error("if merge==false a precise file must be specified"));
     }
-    // One file alone is shown as it is written, paths and all.
+    // Without merging, relative paths are left unresolved.
     let mut config = match explicit && !flags.on("merge") {
         true => kubeconfig::alone(&call.cmd, flags)?,
         false => call.kubeconfig()?.all,
@@ -86,7 +85,7 @@ pub(crate) async fn view(call: &Call) -> RunResult {
     Ok(0)
 }
 
-/// Only what the current context needs.
+/// Removes the entries that the current context does not use.
 fn minify(config: &mut Json) -> Result<(), String> {
     let current = config.str_at("current-context").to_owned();
     if current.is_empty() {
@@ -110,7 +109,7 @@ fn minify(config: &mut Json) -> Result<(), String> {
     Ok(())
 }
 
-/// Files that entries name become their data.
+/// Inlines referenced certificate and key files.
 fn flatten(call: &Call, config: &mut Json) -> Result<(), ExitError> {
     for (section, fields) in
         [("users", &["client-certificate", "client-key"][..]), ("clusters", &["certificate-authority"][..])]
@@ -139,7 +138,7 @@ fn flatten(call: &Call, config: &mut Json) -> Result<(), ExitError> {
     Ok(())
 }
 
-/// Hides what is secret, and data that is long.
+/// Masks credentials and certificate data.
 fn redact(config: &mut Json) {
     for (section, field, shown) in [
         ("users", "client-key-data", "DATA+OMITTED"),
@@ -316,7 +315,7 @@ pub(crate) async fn rename_context(call: &Call) -> RunResult {
     Ok(0)
 }
 
-/// An entry without what only this program knows of it.
+/// Returns the entry without the internal `ORIGIN` key.
 pub(crate) fn bare(entry: &Json) -> Json {
     let mut e = entry.clone();
     if let Some(m) = e.as_obj_mut() {

@@ -1,5 +1,5 @@
-//! `kubectl config set` and `unset`: one property by its path. A name within a path may hold dots: it ends where a field of
-//! its entry begins.
+//! `kubectl config set` and `unset`: change a property by path. An entry name may contain dots; it ends at
+//! the first known field name.
 
 use crate::kubeconfig::base64;
 use crate::kubeconfig::fields::{CONFIG, Field, Shape};

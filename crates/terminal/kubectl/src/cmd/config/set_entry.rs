@@ -38,7 +38,6 @@ pub(crate) const CREDENTIALS: &[Flag] = &[
     ("username", ' ', FlagType::String),
 ];
 
-/// An entry that is being changed.
 struct Entry(Map);
 
 impl Entry {
@@ -49,7 +48,7 @@ impl Entry {
         }
     }
 
-    /// Sets a field, or removes it when there is nothing to set.
+    /// Sets a field, or removes it if the value is empty, null or false.
     fn put(&mut self, field: &str, value: impl Into<Json>) {
         let value = value.into();
         if matches!(&value, Json::Str(s) if s.is_empty()) || matches!(value, Json::Null | Json::Bool(false)) {
@@ -59,14 +58,14 @@ impl Entry {
         }
     }
 
-    /// Sets a field to a flag that is given.
+    /// Copies a flag's value to a field if the flag is set.
     fn flag(&mut self, call: &Call, field: &str, flag: &str) {
         if let Some(v) = call.flags.get(flag) {
             self.put(field, v);
         }
     }
 
-    /// A flag that names a file: its path, or with `--embed-certs` its content.
+    /// Stores a file flag as a path, or as the file's content with `--embed-certs`.
     fn file(&mut self, call: &Call, field: &str) {
         let Some(path) = call.flags.get(field) else { return };
         let data = format!("{field}-data");
@@ -116,7 +115,7 @@ pub(crate) async fn context(call: &Call) -> RunResult {
     Ok(0)
 }
 
-/// Whether the files to embed are there.
+/// Checks that the files to embed exist.
 fn check_embedded(call: &Call, flags: &[&str]) -> Result<(), ExitError> {
     if !call.flags.on("embed-certs") {
         return Ok(());

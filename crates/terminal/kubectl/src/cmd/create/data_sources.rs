@@ -10,7 +10,7 @@ use sha2::Digest;
 /// The entries of a config map or a secret.
 #[derive(Default)]
 pub(super) struct Data {
-    /// The config map's name; `None`: a secret.
+    /// The ConfigMap's name, or `None` for a Secret.
     pub(super) config_map: Option<String>,
     pub(super) data: Map,
     pub(super) binary: Map,
@@ -58,7 +58,7 @@ impl Data {
         Ok(())
     }
 
-    /// `--from-file`, `--from-literal` and `--from-env-file`
+    /// Adds the entries of `--from-file`, `--from-literal` and `--from-env-file`.
     pub(super) async fn fill(&mut self, call: &Call) -> Result<(), KubectlError> {
         let (env, files, literals) =
             (call.comma_list("from-env-file"), call.comma_list("from-file"), call.flags.all("from-literal"));
@@ -126,7 +126,7 @@ impl Data {
             names.sort();
             for n in names {
                 let path = format!("{full}/{n}");
-                // Of a folder only what is a file itself.
+                // Only the regular files of a directory are included.
                 if let Ok(content) = call.cmd.fs().read(&path)
                     && !call.cmd.fs().is_dir(&path)
                     && call.cmd.fs().read_link(&path).is_none()
@@ -141,7 +141,7 @@ impl Data {
     }
 }
 
-/// `--append-hash`: the name ends with a hash of what the object holds.
+/// Appends a content hash to the name if `--append-hash` is set.
 pub(super) fn append_hash(call: &Call, o: &mut Json) {
     if !call.flags.on("append-hash") {
         return;
@@ -160,7 +160,7 @@ pub(super) fn append_hash(call: &Call, o: &mut Json) {
     o.set_at("metadata.name", format!("{name}-{}", short_hash(&seen)));
 }
 
-/// Ten letters of a hash that spell nothing, for the end of a name.
+/// Returns a ten-character hash suffix, encoded so that it cannot form words.
 pub(crate) fn short_hash(seen: &Json) -> String {
     let digest = sha2::Sha256::digest(seen.to_vec());
     let hex: String = digest.iter().map(|b| format!("{b:02x}")).collect();

@@ -19,7 +19,7 @@ pub(crate) async fn deployment(call: &Call) -> RunResult {
     let labels = || Json::from_iter([("app", Json::from(name))]);
     let mut containers = Vec::new();
     for (i, image) in images.iter().enumerate() {
-        // The image's last part, without tag and digest.
+        // Use the image's base name, without tag or digest.
         let base = image.rsplit('/').next().unwrap_or(image);
         let base = base.split(['@', ':']).next().unwrap_or(base);
         let mut c = container(&base.to_lowercase().replace('_', "-"), image);

@@ -13,7 +13,7 @@ use wire::http::Request;
 
 pub(crate) const PLAIN: &[Flag] = flags!();
 
-/// The flags of a generator: those of all and its own.
+/// Combines a generator's flags with the common `create` flags.
 macro_rules! flags {
     ($($own:expr),* $(,)?) => {{
         const OWN: &[Flag] = &[$($own),*];
@@ -31,12 +31,11 @@ macro_rules! flags {
 }
 pub(crate) use flags;
 
-/// A value of its own.
+/// Declares a string flag without a shorthand.
 pub(crate) const fn value(name: &'static str) -> Flag {
     (name, ' ', FlagType::String)
 }
 
-/// An object of a type with a name.
 pub(crate) fn object(api_version: &str, kind: &str, name: &str) -> Json {
     let mut o = Json::obj();
     o.set_at("apiVersion", api_version);
@@ -46,7 +45,7 @@ pub(crate) fn object(api_version: &str, kind: &str, name: &str) -> Json {
 }
 
 impl Call {
-    /// The one NAME of the arguments before `--`.
+    /// Returns the single NAME argument before `--`.
     pub(crate) fn name_argument(&self) -> Result<&str, crate::ExitError> {
         let n = self.flags.dash.unwrap_or(self.flags.args.len());
         match self.flags.args.first() {
@@ -56,7 +55,7 @@ impl Call {
         }
     }
 
-    /// The values of a flag that is a list: repeated, or separated by commas.
+    /// Returns the values of a repeated or comma-separated flag.
     pub(crate) fn comma_list(&self, flag: &str) -> Vec<String> {
         self.flags
             .all(flag)
@@ -67,7 +66,7 @@ impl Call {
             .collect()
     }
 
-    /// Flags that must be set.
+    /// Fails unless all of `flags` are set.
     pub(crate) fn required(&self, flags: &[&str]) -> Result<(), KubectlError> {
         let missing: Vec<String> =
             flags.iter().filter(|f| self.flags.get(f).is_none()).map(|f| format!("\"{f}\"")).collect();
@@ -93,7 +92,7 @@ pub(crate) async fn finish(call: &Call, mut object: Json, failed: &str) -> RunRe
         object.set_at("metadata.namespace", call.namespace.as_str());
     }
     if call.flags.on("save-config") {
-        // As the typed clients print it.
+        // Typed clients serialize fields in struct order.
         let text = format!("{}\n", crate::printers::compact(&object).unwrap_or_else(|| object.to_text()));
         let mut own = object.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
         own.insert(LAST_APPLIED.to_owned(), text.into());
@@ -124,7 +123,7 @@ pub(crate) async fn finish(call: &Call, mut object: Json, failed: &str) -> RunRe
     Ok(0)
 }
 
-/// POST in protobuf, as the typed clients do.
+/// POSTs the object as protobuf, like a typed client.
 pub(crate) async fn send(
     call: &Call,
     about: Option<&Info>,

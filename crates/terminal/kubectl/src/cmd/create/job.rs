@@ -9,7 +9,7 @@ use gocompat::pflag::Flag;
 
 pub(crate) const JOB: &[Flag] = flags!(value("from"), value("image"));
 
-/// The words after `--`, or all after the name.
+/// Returns the container command: all arguments after the name.
 pub(super) fn command(call: &Call) -> Vec<Json> {
     call.flags.args.iter().skip(1).map(Json::from).collect()
 }

@@ -107,7 +107,7 @@ async fn one(
     call.print(form, &info.object, &name, "created", dry).await
 }
 
-/// `--raw`: a body of one's own to a path of one's own.
+/// Sends a request to the `--raw` path, with the body from `-f`.
 pub(crate) async fn send_raw(call: &Call, method: &str, raw: &str) -> RunResult {
     check_raw(raw, call.flags.get("output").unwrap_or(""), false)?;
     let files = call.flags.all("filename");

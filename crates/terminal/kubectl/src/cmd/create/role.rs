@@ -44,7 +44,7 @@ fn unique(list: Vec<String>) -> Vec<String> {
     out
 }
 
-/// One rule for each API group that the resources belong to.
+/// Builds one rule per API group.
 async fn rules(call: &Call, verbs: &[String]) -> Result<Vec<Json>, KubectlError> {
     let names = unique(call.flags.all("resource-name").into_iter().map(str::to_owned).collect());
     let list = |l: &[String]| l.iter().map(Json::from).collect::<Vec<_>>();

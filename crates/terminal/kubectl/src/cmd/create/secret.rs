@@ -25,7 +25,6 @@ pub(crate) const REGISTRY: &[Flag] = flags!(
     value("from-file"),
 );
 
-/// Creates a secret of a type.
 async fn secret(call: &Call, name: &str, ty: &str, data: Map) -> RunResult {
     let mut o = object("v1", "Secret", name);
     if !ty.is_empty() {

@@ -6,16 +6,15 @@ use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use apimachinery::time::{Time, civil};
 
-/// Longer lines of annotations are cut.
 const LONGEST: usize = 140;
 
-/// Go's `s[:n]`, at the character before if it would cut one.
+/// Truncates to at most `n` bytes at a character boundary.
 pub(crate) fn cut(s: &str, n: usize) -> &str {
     &s[..(0..=n.min(s.len())).rev().find(|i| s.is_char_boundary(*i)).unwrap_or(0)]
 }
 
 impl PrefixWriter {
-    /// `key: value` for each annotation but the manifest; long ones and those of several lines below their key.
+    /// Writes all annotations except last-applied. Long and multi-line values go below their key.
     pub(crate) fn annotations(&mut self, title: &str, annotations: Option<&Json>) {
         put!(self, 0, "{title}:\t");
         let all = annotations.and_then(Json::as_obj).into_iter().flatten();
@@ -41,25 +40,22 @@ impl PrefixWriter {
         }
     }
 
-    /// Name, namespace, labels and annotations.
+    /// Writes name, namespace, labels and annotations.
     pub(crate) fn head(&mut self, o: &Json) {
         self.name(o);
         self.marks(o);
     }
 
-    /// Name and namespace.
     pub(crate) fn name(&mut self, o: &Json) {
         self.row(0, "Name", o.str_at("metadata.name"));
         self.row(0, "Namespace", o.str_at("metadata.namespace"));
     }
 
-    /// Labels and annotations.
     pub(crate) fn marks(&mut self, o: &Json) {
         self.labels("Labels", o.at("metadata.labels"));
         self.annotations("Annotations", o.at("metadata.annotations"));
     }
 
-    /// The conditions of a workload: type, status, reason.
     pub(crate) fn conditions(&mut self, o: &Json) {
         let all = o.items_at("status.conditions");
         if all.is_empty() {
@@ -79,7 +75,7 @@ impl PrefixWriter {
         }
     }
 
-    /// Tolerations, in the order of their keys.
+    /// Writes tolerations sorted by key.
     pub(crate) fn tolerations(&mut self, title: &str, tolerations: &[Json]) {
         let mut all: Vec<&Json> = tolerations.iter().collect();
         all.sort_by_key(|t| t.str_at("key"));
@@ -104,12 +100,12 @@ impl PrefixWriter {
     }
 }
 
-/// The owner that controls an object.
+/// Returns the controller owner reference.
 pub(crate) fn controller(o: &Json) -> Option<&Json> {
     o.items_at("metadata.ownerReferences").iter().find(|r| r.bool_at("controller") == Some(true))
 }
 
-/// Go's RFC1123Z: `Tue, 01 Dec 2026 03:18:07 +0000`; no time is the year 1.
+/// Formats a timestamp as RFC1123Z. A missing one prints as Go's zero time.
 pub(crate) fn date(o: &Json, path: &str) -> String {
     const DAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
     const MONTHS: [&str; 12] =
@@ -122,27 +118,23 @@ pub(crate) fn date(o: &Json, path: &str) -> String {
     format!("{}, {d:02} {month} {y:04} {h:02}:{mi:02}:{s:02} +0000", DAYS[day])
 }
 
-/// A text, or `<none>`.
 pub(crate) fn or_none(s: &str) -> &str {
     or(s, "<none>")
 }
 
-/// A text, or another.
 pub(crate) fn or<'a>(s: &'a str, other: &'a str) -> &'a str {
     if s.is_empty() { other } else { s }
 }
 
-/// Texts of an array, joined.
 pub(crate) fn joined(o: &Json, path: &str, between: &str) -> String {
     o.items_at(path).iter().map(|v| v.as_str().unwrap_or_default()).collect::<Vec<_>>().join(between)
 }
 
-/// A number, 0 when there is none.
 pub(crate) fn int(o: &Json, path: &str) -> i64 {
     o.int_at(path).unwrap_or(0)
 }
 
-/// A number or a text as it is written.
+/// Formats a value without quotes; null is empty.
 pub(crate) fn plain(v: Option<&Json>) -> String {
     match v {
         None | Some(Json::Null) => String::new(),
@@ -156,12 +148,11 @@ pub(crate) fn truth(b: bool) -> &'static str {
     if b { "True" } else { "False" }
 }
 
-/// `a=b,c=d`, or `<none>`.
+/// Formats labels as `a=b,c=d`, or `<none>`.
 pub(crate) fn label_text(map: Option<&Json>) -> String {
     or_none(&super::prefix_writer::pairs(map).join(",")).to_owned()
 }
 
-/// A label selector as text, or `<none>`.
 pub(crate) fn selector_text(s: Option<&Json>) -> String {
     match Selector::from_json(s) {
         Ok(s) => or_none(&s.to_string()).to_owned(),

@@ -9,7 +9,7 @@ use apimachinery::jsonpath::go_print;
 use apimachinery::quantity::Quantity;
 use gocompat::strconv::quote;
 
-/// Describes containers; `pod`: whose status and fields are known.
+/// Describes containers. `pod` is `None` for a template.
 pub(crate) fn containers(
     w: &mut PrefixWriter,
     title: &str,
@@ -75,7 +75,6 @@ fn basics(w: &mut PrefixWriter, c: &Json, status: Option<&Json>) {
     }
 }
 
-/// Limits and requests.
 pub(crate) fn resources(w: &mut PrefixWriter, r: &Json, level: usize) {
     for (title, field) in [("Limits", "limits"), ("Requests", "requests")] {
         let Some(all) = r.get(field).and_then(Json::as_obj).filter(|m| !m.is_empty()) else { continue };
@@ -137,7 +136,7 @@ fn probe(p: &Json) -> String {
     format!("unknown {how}")
 }
 
-/// A path as Go's URLs print it.
+/// Escapes a path like Go's `URL.String`.
 fn url_path(path: &str) -> String {
     let slash = if path.is_empty() || path.starts_with('/') { "" } else { "/" };
     let mut out = slash.to_owned();
@@ -202,7 +201,7 @@ fn environment(w: &mut PrefixWriter, c: &Json, pod: Option<&Json>) {
     }
 }
 
-/// A field of the Pod itself, as far as the client knows it: it converts no other labels.
+/// Resolves a `fieldRef`. The client supports only name and namespace.
 fn pod_field(pod: &Json, f: &Json) -> String {
     let known = Gvk::from_api_version(f.str_at("apiVersion"), "Pod") == Gvk::new("", "v1", "Pod");
     match f.str_at("fieldPath") {

@@ -8,7 +8,7 @@ use apimachinery::codec::base64_decode;
 use apimachinery::json::Json;
 use apimachinery::quantity::{Format, Quantity};
 
-/// The length of a value in base64.
+/// Returns the decoded length of a base64 value.
 fn size(v: &Json) -> usize {
     base64_decode(v.as_str().unwrap_or_default().as_bytes()).map_or(0, |b| b.len())
 }
@@ -107,7 +107,6 @@ pub(crate) async fn namespace(a: &Describer<'_>) -> Result<String, KubectlError>
     Ok(w.finish())
 }
 
-/// Conditions with their times and messages.
 pub(crate) fn conditions(w: &mut PrefixWriter, o: &Json) {
     if o.items_at("status.conditions").is_empty() {
         return;
@@ -193,7 +192,7 @@ pub(crate) async fn quota(a: &Describer<'_>) -> Result<String, KubectlError> {
     Ok(w.finish())
 }
 
-/// An amount written in the way of another.
+/// Formats `used` in the quantity format of `hard`.
 fn alike(used: &str, hard: &str) -> String {
     let (Ok(u), Ok(h)) = (Quantity::parse(used), Quantity::parse(hard)) else { return used.to_owned() };
     let (uf, hf): (Format, Format) = (u.amount().format, h.amount().format);

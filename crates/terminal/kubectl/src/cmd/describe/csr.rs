@@ -8,7 +8,7 @@ use apimachinery::codec::base64_decode;
 use apimachinery::duration::human;
 use kube_client::keyutil::{elements, inner};
 
-/// Names of the subject in the order they are shown, with the last byte of their identifier (2.5.4.n).
+/// Subject attributes in display order, with the last arc of their OID (2.5.4.n).
 const NAMES: [(&str, u8); 9] = [
     ("Common Name", 3),
     ("Serial Number", 5),
@@ -21,7 +21,7 @@ const NAMES: [(&str, u8); 9] = [
     ("PostalCode", 17),
 ];
 
-/// Other names by their tag in the extension.
+/// Subject alternative name types and their DER tags.
 const OTHERS: [(&str, u8); 4] =
     [("DNS Names", 0x82), ("Email Addresses", 0x81), ("URIs", 0x86), ("IP Addresses", 0x87)];
 
@@ -33,14 +33,13 @@ fn shown(tag: u8, value: &[u8]) -> String {
     }
 }
 
-/// One name with all its values, below each other.
 fn names(w: &mut PrefixWriter, title: &str, values: &[String]) {
     if !values.is_empty() {
         put!(w, 0, "\t{title}:\t{}\n", values.join("\n\t\t"));
     }
 }
 
-/// Describes the content of a request; `false` when it is none.
+/// Describes a DER certificate request. Returns `false` if it is malformed.
 fn content(w: &mut PrefixWriter, der: &[u8]) -> bool {
     let info = elements(inner(inner(der)));
     let [(2, _), (0x30, subject), (0x30, _), attributes @ ..] = info.as_slice() else { return false };

@@ -7,7 +7,7 @@ use crate::printers::age::{seen, since, time};
 use apimachinery::json::Json;
 
 impl Describer<'_> {
-    /// The events about an object, unless they are not wanted.
+    /// Lists the object's events, unless `--show-events` is off.
     pub(crate) async fn events(&self, o: &Json) -> Option<Vec<Json>> {
         self.events_about(o, o.str_at("kind"), o.str_at("metadata.uid")).await
     }
@@ -40,7 +40,7 @@ impl Describer<'_> {
         since(self.now(), o, path)
     }
 
-    /// Writes events, the last seen last.
+    /// Writes events sorted by `lastTimestamp`.
     pub(crate) fn put_events(&self, w: &mut PrefixWriter, events: Option<Vec<Json>>) {
         let Some(mut events) = events else { return };
         if events.is_empty() {

@@ -7,7 +7,6 @@ use apimachinery::json::{Json, Map};
 use apimachinery::jsonpath::go_print;
 
 const SHOWN: [&str; 5] = ["managedFields", "name", "namespace", "labels", "annotations"];
-/// Levels of nesting that are shown; the server refuses deeper objects.
 const DEEPEST: usize = 200;
 
 pub(crate) async fn generic(a: &Describer<'_>) -> Result<String, KubectlError> {
@@ -22,7 +21,7 @@ pub(crate) async fn generic(a: &Describer<'_>) -> Result<String, KubectlError> {
     Ok(w.finish())
 }
 
-/// `skip`: leave out what the head shows.
+/// Writes fields recursively. `skip` omits those already in the header.
 fn content(w: &mut PrefixWriter, level: usize, fields: &Map, skip: bool) {
     if level > DEEPEST {
         return;
@@ -48,8 +47,7 @@ fn content(w: &mut PrefixWriter, level: usize, fields: &Map, skip: bool) {
     }
 }
 
-/// The words of a name in camel case: runs of one class of letters, an upper case run giving its last letter to the
-/// lower case one after it.
+/// Splits a camel-case name into words: `HTTPServer` becomes `HTTP` and `Server`.
 fn words(name: &str) -> Vec<String> {
     let class = |c: char| {
         if c.is_lowercase() {

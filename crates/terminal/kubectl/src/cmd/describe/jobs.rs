@@ -17,7 +17,7 @@ fn selector(s: Option<&Json>) -> String {
     }
 }
 
-/// Completed indexes, cut at a comma when there are many.
+/// Truncates a long list of completed indexes at a comma.
 fn indexes(all: &str) -> String {
     match all.get(50..).and_then(|rest| rest.find(',')) {
         _ if all.is_empty() => "<none>".into(),

@@ -41,12 +41,11 @@ pub(crate) const FLAGS: &[Flag] = &[
     ("show-events", ' ', FlagType::Bool),
 ];
 
-/// One object to describe.
 pub(crate) struct Describer<'a> {
     call: &'a Call,
     info: &'a Info,
     show_events: bool,
-    /// The most items of one list request.
+    /// Page size of list requests.
     chunk: i64,
 }
 
@@ -98,7 +97,7 @@ impl Describer<'_> {
         text.await
     }
 
-    /// The object, read again by the typed client.
+    /// Fetches the object again, as upstream's typed client does.
     async fn object(&self) -> Result<Json, KubectlError> {
         let i = self.info;
         self.get(
@@ -112,14 +111,14 @@ impl Describer<'_> {
         .await
     }
 
-    /// GET by a typed client.
+    /// Sends a GET that prefers protobuf, like a typed client.
     async fn get(&self, to: &str, about: Option<&Info>) -> Result<Json, KubectlError> {
         let req = Request::new("GET", to)
             .with_header("Accept", "application/vnd.kubernetes.protobuf,application/json");
         self.call.http.call(req, "", about).await
     }
 
-    /// All objects of a resource (`apps/v1/replicasets`) in a namespace, in pages.
+    /// Lists a resource (`apps/v1/replicasets`) in a namespace, with pagination.
     async fn list(
         &self,
         resource: &str,
@@ -210,7 +209,7 @@ pub(crate) async fn describe(call: &Call) -> RunResult {
     done(errors)
 }
 
-/// A name that is not there is the beginning of names.
+/// Describes the objects whose names start with `prefix`, when no name matches exactly.
 async fn by_prefix(
     call: &Call,
     word: &str,
@@ -238,7 +237,7 @@ async fn by_prefix(
     if any { Ok(0) } else { Err(missing.into()) }
 }
 
-/// A Pod template as `rollout` shows it: with the tabs that a description aligns.
+/// Describes a Pod template for `rollout`, leaving tabs unexpanded.
 pub(crate) fn template_text(template: Option<&Json>) -> String {
     let mut sheet = prefix_writer::PrefixWriter::default();
     pod::template(&mut sheet, template);

@@ -7,7 +7,7 @@ use super::service::endpoints;
 use crate::errors::KubectlError;
 use apimachinery::json::Json;
 
-/// `web:80 (10.0.0.1:8080)`: a backend and where its endpoints are.
+/// Formats a backend and its endpoints: `web:80 (10.0.0.1:8080)`.
 async fn backend(a: &Describer<'_>, namespace: &str, b: &Json) -> String {
     if let Some(r) = b.get("resource") {
         let group = r.get("apiGroup").map_or("<none>".into(), |g| plain(Some(g)));
@@ -102,7 +102,7 @@ pub(crate) async fn ingress_class(a: &Describer<'_>) -> Result<String, KubectlEr
     a.simple(write).await
 }
 
-/// One direction of a NetworkPolicy.
+/// Field names and labels for NetworkPolicy ingress or egress.
 struct Direction {
     rules: &'static str,
     peers: &'static str,
@@ -170,7 +170,7 @@ pub(crate) async fn network_policy(a: &Describer<'_>) -> Result<String, KubectlE
     let o = a.object().await?;
     let mut w = PrefixWriter::default();
     w.name(&o);
-    // Go's own form of a time: `2026-12-01 03:18:07 +0000 UTC`.
+    // Go's default time format: `2026-12-01 03:18:07 +0000 UTC`.
     let created = o.str_at("metadata.creationTimestamp").replace('T', " ").replace('Z', " +0000 UTC");
     w.row(0, "Created on", created);
     w.marks(&o);

@@ -65,7 +65,6 @@ pub(crate) async fn node(a: &Describer<'_>) -> Result<String, KubectlError> {
     Ok(w.finish())
 }
 
-/// The roles that labels give a node.
 fn roles(o: &Json) -> String {
     let mut roles: Vec<&str> = Vec::new();
     for (k, v) in o.at("metadata.labels").and_then(Json::as_obj).into_iter().flatten() {
@@ -153,12 +152,12 @@ fn resource_slices(w: &mut PrefixWriter, slices: &[Json]) {
     }
 }
 
-/// A share in percent as Go's conversion to an integer gives it: of nothing it is the smallest number.
+/// Returns a truncated percentage, or `i64::MIN` if `whole` is 0, like Go's float conversion.
 fn percent(part: i64, whole: i64) -> i64 {
     if whole == 0 { i64::MIN } else { (part as f64 / whole as f64 * 100.0) as i64 }
 }
 
-/// Amount and share of a resource.
+/// Returns a resource's quantity and its percentage of `all`.
 fn share(list: &ResourceList, all: &ResourceList, name: &str) -> (String, i64) {
     let zero = Quantity::from_canonical("0".into());
     let (have, whole) = (list.get(name).unwrap_or(&zero), all.get(name).unwrap_or(&zero));

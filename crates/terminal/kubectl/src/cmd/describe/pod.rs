@@ -1,4 +1,4 @@
-//! Descriptions of Pods and of templates for them.
+//! Descriptions of Pods and Pod templates.
 
 use super::Describer;
 use super::common::{date, int, selector_text};
@@ -144,7 +144,6 @@ fn group(w: &mut PrefixWriter, spec: &Json, space: &str) {
     }
 }
 
-/// The template of a workload.
 pub(crate) fn template(w: &mut PrefixWriter, t: Option<&Json>) {
     w.write(0, "Pod Template:\n");
     let Some(t) = t else { return w.write(1, "<unset>") };

@@ -38,7 +38,7 @@ pub(crate) async fn priority_class(a: &Describer<'_>) -> Result<String, KubectlE
     a.simple(write).await
 }
 
-/// A current value of a metric, or `<unknown>`.
+/// Formats a metric's current value, or `<unknown>`.
 fn now(current: Option<&Json>, path: &str) -> String {
     current.map_or("<unknown>".into(), |c| c.at(path).map_or("0".into(), |v| plain(Some(v))))
 }

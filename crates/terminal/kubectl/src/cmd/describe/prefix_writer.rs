@@ -38,7 +38,6 @@ impl PrefixWriter {
         }
     }
 
-    /// Ends a line.
     pub(crate) fn line(&mut self, text: &str) {
         put!(self, 0, "{text}\n");
     }

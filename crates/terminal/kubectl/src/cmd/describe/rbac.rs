@@ -5,7 +5,7 @@ use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
 use apimachinery::json::Json;
 
-/// A rule taken apart and put together again.
+/// A row of the PolicyRule table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Rule {
     group: Option<String>,
@@ -40,7 +40,7 @@ impl Rule {
     }
 }
 
-/// One rule for each resource and name, with all its verbs; URLs stay apart by verb.
+/// Merges verbs per resource and name. Non-resource URLs keep one rule per verb.
 fn rules(o: &Json) -> Vec<Rule> {
     let texts = |r: &Json, f: &str| -> Vec<String> {
         r.items_at(f).iter().filter_map(Json::as_str).map(str::to_owned).collect()

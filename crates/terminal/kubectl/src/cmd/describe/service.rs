@@ -7,18 +7,16 @@ use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
 use apimachinery::json::Json;
 
-/// Endpoints that are named; more are counted.
 const NAMED: usize = 3;
 
 impl Describer<'_> {
-    /// The slices of a Service's endpoints.
     pub(crate) async fn slices(&self, namespace: &str, service: &str) -> Result<Vec<Json>, KubectlError> {
         let query = [("labelSelector", format!("kubernetes.io/service-name={service}"))];
         self.list("discovery.k8s.io/v1/endpointslices", namespace, &query).await
     }
 }
 
-/// `10.0.0.1:80,10.0.0.2:80`: where the endpoints of a port are.
+/// Formats the endpoints of a port: `10.0.0.1:80,10.0.0.2:80`.
 pub(crate) fn endpoints(slices: &[Json], port: &str) -> String {
     let (mut list, mut more, mut count): (Vec<String>, bool, usize) = (Vec::new(), false, 0);
     for s in slices {

@@ -7,7 +7,7 @@ use super::volumes::source;
 use crate::errors::KubectlError;
 use apimachinery::json::Json;
 
-/// The storage class of a volume or a claim: the old annotation, or the field.
+/// Returns the storage class; the beta annotation takes precedence over the field.
 pub(crate) fn class(o: &Json) -> &str {
     let old = o.at("metadata.annotations").and_then(|a| a.get("volume.beta.kubernetes.io/storage-class"));
     old.and_then(Json::as_str).unwrap_or(o.str_at("spec.storageClassName"))
@@ -36,7 +36,7 @@ fn status(a: &Describer<'_>, o: &Json) -> String {
     o.str_at("status.phase").to_owned()
 }
 
-/// A claim, or a template for claims, which has no status.
+/// Describes a PersistentVolumeClaim. `status` is `None` for a claim template.
 pub(crate) fn claim(w: &mut PrefixWriter, o: &Json, status: Option<String>) {
     w.row(0, "StorageClass", class(o));
     let full = status.is_some();

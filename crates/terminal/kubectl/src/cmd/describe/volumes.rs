@@ -12,19 +12,19 @@ enum FieldFormat {
     Text,
     Number,
     Switch,
-    /// A text, or `<none>` when it is not set.
+    /// A string, or `<none>` if unset.
     Maybe,
-    /// Texts, separated by commas.
+    /// Comma-separated strings.
     Texts,
     /// Go's `[a b]`.
     List,
     /// Go's `map[a:b]`.
     Map,
-    /// Where a secret is.
+    /// A Secret reference.
     Secret,
 }
 
-/// A source: its field, what it is, and its rows.
+/// A volume source's field name, description and rows.
 type Source = (&'static str, &'static str, &'static [(&'static str, &'static str, FieldFormat)]);
 
 const FS: (&str, &str, FieldFormat) = ("FSType:", "fsType", Text);
@@ -97,7 +97,7 @@ const SCALEIO_HEAD: [(&str, &str, FieldFormat); 6] = [
     ("VolumeName:", "volumeName", Text),
 ];
 
-/// Sources of Pods that PersistentVolumes have in another form.
+/// Pod volume sources that differ from their PersistentVolume counterparts.
 #[rustfmt::skip]
 const OF_PODS: &[Source] = &[
     ("glusterfs", GLUSTERFS, &[("EndpointsName:", "endpoints", Text), ("Path:", "path", Text), READ_ONLY]),
@@ -141,7 +141,7 @@ fn shown(source: &Json, path: &str, show: FieldFormat) -> String {
     }
 }
 
-/// `a=b` of a CSI volume's attributes, cut when they are long.
+/// Writes CSI volume attributes as `a=b`, truncating long ones.
 fn attributes(w: &mut PrefixWriter, map: Option<&Json>) {
     w.write(2, "VolumeAttributes:\t");
     let all = pairs(map);
@@ -158,7 +158,7 @@ fn attributes(w: &mut PrefixWriter, map: Option<&Json>) {
     }
 }
 
-/// The source of a volume (`persistent`: of a PersistentVolume's spec).
+/// Describes the source of a Pod volume or, if `persistent`, of a PersistentVolume.
 pub(crate) fn source(w: &mut PrefixWriter, volume: &Json, persistent: bool) {
     let other = if persistent { OF_PERSISTENT } else { OF_PODS };
     if let Some((field, about, rows)) = SOURCES.iter().chain(other).find(|s| volume.get(s.0).is_some()) {
@@ -221,7 +221,7 @@ pub(crate) fn source(w: &mut PrefixWriter, volume: &Json, persistent: bool) {
     }
 }
 
-/// The volumes of a Pod, or of a template (`space` is its indentation).
+/// Describes the volumes of a Pod spec, indented by `space`.
 pub(crate) fn volumes(w: &mut PrefixWriter, spec: &Json, space: &str) {
     let all = spec.items_at("volumes");
     if all.is_empty() {

@@ -10,7 +10,7 @@ use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 
 impl Describer<'_> {
-    /// `1 Running / 0 Waiting / 0 Succeeded / 0 Failed`: the Pods that a workload controls.
+    /// Counts a workload's Pods by phase: `1 Running / 0 Waiting / 0 Succeeded / 0 Failed`.
     async fn pods(&self, o: &Json, selector: &str) -> Result<String, KubectlError> {
         let query = [("labelSelector", selector.to_owned())];
         let pods = self.list("/v1/pods", o.str_at("metadata.namespace"), &query).await?;
@@ -33,7 +33,7 @@ fn selector(o: &Json) -> Result<String, KubectlError> {
     Selector::from_json(o.at("spec.selector")).map(|s| s.to_string()).map_err(KubectlError::text)
 }
 
-/// The ReplicaSets of a Deployment: the old ones, and the one with its template.
+/// Returns a Deployment's old and new ReplicaSets.
 async fn replica_sets(a: &Describer<'_>, o: &Json) -> Option<(Vec<Json>, Vec<Json>)> {
     let query = [("labelSelector", selector(o).ok()?)];
     let mut all = a.list("apps/v1/replicasets", o.str_at("metadata.namespace"), &query).await.ok()?;

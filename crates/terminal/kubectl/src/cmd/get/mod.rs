@@ -110,7 +110,7 @@ pub(crate) async fn get(call: &Call) -> RunResult {
     }
 }
 
-/// Whether `--raw` is a path that other flags leave alone.
+/// Validates `--raw` and rejects flags that conflict with it.
 pub(crate) fn check_raw(raw: &str, output: &str, filtered: bool) -> Result<(), ExitError> {
     if filtered {
         return Err(ExitError::error(
@@ -168,7 +168,7 @@ async fn tables(call: &Call, found: Found) -> RunResult {
             Ok((i, pages)) => tables.extend(pages.into_iter().map(|p| (i.clone(), p))),
             Err(p) if ignore && p.is("NotFound") => {}
             Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
-            // Errors of files come as a list of their own, which is printed without a prefix.
+            // Upstream nests file errors in an aggregate, which prints without a prefix.
             Err(KubectlError::Text(t)) if files => errors.push(KubectlError::Raw(t)),
             Err(p) => errors.push(p),
         }
@@ -245,7 +245,6 @@ fn names_and_ages(call: &Call, page: &Json) -> Json {
     ])
 }
 
-/// Whether an object is a list.
 fn is_list(o: &Json) -> bool {
     o.get("items").and_then(Json::as_arr).is_some()
 }

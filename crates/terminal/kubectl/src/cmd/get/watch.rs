@@ -16,7 +16,7 @@ struct Printer {
     table: TablePrinter,
     tabs: TabWriter,
     events: bool,
-    /// Whether rows are printed, or only columns remembered.
+    /// Whether to print rows; if false, only the columns are recorded.
     output: bool,
     info: Info,
 }
@@ -51,7 +51,7 @@ pub(crate) async fn watch(call: &Call, mut found: Found) -> RunResult {
     }
     let info = found.infos.remove(0)?;
     check_name(&info)?;
-    // Of several objects the first is watched, but all have to be there.
+    // Only the first object is watched, but all must exist.
     for other in found.infos {
         call.get_object(&other?).await?;
     }
@@ -100,7 +100,7 @@ pub(crate) async fn watch(call: &Call, mut found: Found) -> RunResult {
             Err(e) if e.is("NotFound") && call.flags.on("ignore-not-found") => return Ok(0),
             Err(e) => return Err(e.into()),
         }
-        // The watch of one object begins with an event that it is there.
+        // Skip the synthetic ADDED event that starts a single-object watch.
         p.output = false;
     }
     let only = format!("metadata.name={}", info.name);

@@ -6,10 +6,10 @@ use apimachinery::json::{Json, Map};
 use base64::Engine;
 use gocompat::strconv::quote;
 
-/// Longest line of the base64 in a generated Secret.
+/// Base64 line width in a generated Secret.
 const LINE: usize = 70;
 
-/// The value of a generator's own option, or of `generatorOptions`.
+/// Returns whether an option is enabled on the generator or in `generatorOptions`.
 fn option(own: &Json, global: &Json, name: &str) -> bool {
     [own, global].iter().any(|o| o.bool_at(name) == Some(true))
 }
@@ -19,7 +19,7 @@ fn unquoted(v: &str) -> &str {
     if quoted('"') || quoted('\'') { &v[1..v.len() - 1] } else { v }
 }
 
-/// The pairs of env files, literals and files, in this order.
+/// Loads key-value pairs from env files, literals and files, in that order.
 fn pairs(folder: &Kustomization<'_>, spec: &Json) -> Result<Vec<(String, Vec<u8>)>, BuildError> {
     let texts =
         |f: &str| spec.items_at(f).iter().filter_map(Json::as_str).map(str::to_owned).collect::<Vec<_>>();
@@ -63,7 +63,7 @@ fn lines(text: &str) -> String {
     text.as_bytes().chunks(LINE).map(|c| format!("{}\n", String::from_utf8_lossy(c))).collect()
 }
 
-/// One generated object.
+/// Generates a ConfigMap or Secret.
 fn one(folder: &Kustomization<'_>, spec: &Json, global: &Json, secret: bool) -> Result<Res, BuildError> {
     let kind = if secret { "Secret" } else { "ConfigMap" };
     let name = spec.str_at("name");
@@ -159,7 +159,7 @@ pub(super) fn run(folder: &Kustomization<'_>, file: &Json, all: &mut Vec<Res>) -
     Ok(())
 }
 
-/// The end of a generated object's name: ten letters of a hash over what it holds.
+/// Returns the content hash used as a generated object's name suffix.
 pub(super) fn hash(o: &Json) -> String {
     let mut seen = Json::obj();
     let text = |f: &str| o.get(f).cloned().unwrap_or_else(|| "".into());

@@ -23,7 +23,7 @@ pub(crate) const FLAGS: &[Flag] = &[
 ];
 
 const FILES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
-/// Deepest nesting of folders.
+/// Maximum nesting depth of kustomizations.
 const DEPTH: u32 = 32;
 /// Supported fields, followed by those that are not modelled.
 const KNOWN: [&str; 24] = [
@@ -65,7 +65,7 @@ const MISSING: [&str; 11] = [
     "validators",
     "vars",
 ];
-/// Fields that have a newer name.
+/// Deprecated fields and their replacements.
 const OLD: [(&str, &str); 5] = [
     ("bases", "resources"),
     ("commonLabels", "labels"),
@@ -73,7 +73,7 @@ const OLD: [(&str, &str); 5] = [
     ("patchesJson6902", "patches"),
     ("patchesStrategicMerge", "patches"),
 ];
-/// Kinds that come first, and last.
+/// Kinds that sort first in the output.
 const FIRST: [&str; 22] = [
     "Namespace",
     "ResourceQuota",
@@ -100,15 +100,14 @@ const FIRST: [&str; 22] = [
 ];
 const LAST: [&str; 2] = ["MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"];
 
-/// Why a kustomization cannot be built.
 type BuildError = String;
 
-/// One object on its way.
+/// A resource being transformed.
 struct Res {
     object: Json,
-    /// All names it has had, the first first.
+    /// Name history, oldest first.
     names: Vec<String>,
-    /// Its name will end in a hash.
+    /// Whether the name gets a hash suffix.
     hashed: bool,
 }
 
@@ -159,10 +158,9 @@ impl Res {
     }
 }
 
-/// A folder with a kustomization.
 struct Kustomization<'a> {
     call: &'a Call,
-    /// Its absolute path.
+    /// Absolute path of the directory.
     path: String,
 }
 
@@ -183,7 +181,7 @@ impl Kustomization<'_> {
         })
     }
 
-    /// The kustomization file.
+    /// Loads and validates the kustomization file.
     fn file(&self, notes: &mut Vec<String>) -> Result<Json, BuildError> {
         let found: Vec<&str> = FILES.into_iter().filter(|f| self.read(f).is_ok()).collect();
         let name = match found.as_slice() {
@@ -207,7 +205,7 @@ impl Kustomization<'_> {
                 return Err(format!("invalid Kustomization: json: unknown field {}", quote(field)));
             }
         }
-        // A tag like 1.20 without quotes is a number.
+        // An unquoted tag such as 1.20 parses as a number.
         for image in file.items_at("images") {
             for field in ["name", "newName", "newTag", "digest", "tagSuffix"] {
                 let found = match image.get(field) {
@@ -262,7 +260,7 @@ impl Kustomization<'_> {
         Ok(all)
     }
 
-    /// The objects of a file, or of another folder.
+    /// Loads the resources of a file or a nested kustomization.
     fn resource(&self, path: &str, depth: u32, notes: &mut Vec<String>) -> Result<Vec<Res>, BuildError> {
         if path.starts_with("http://") || path.starts_with("https://") || path.starts_with("github.com/") {
             return Err(format!("not modelled here: the remote resource {path}"));

@@ -16,7 +16,7 @@ const PODS: [(&str, &str); 8] = [
 ];
 const CRON_JOB: (&str, &str) = ("CronJob", "spec/jobTemplate/spec/template/spec");
 
-/// Fields of a Pod's specification that name an object of a kind.
+/// References in a Pod spec: target kind and field path.
 const IN_PODS: [(&str, &str); 15] = [
     ("ConfigMap", "volumes/configMap/name"),
     ("ConfigMap", "volumes/projected/sources/configMap/name"),
@@ -35,7 +35,7 @@ const IN_PODS: [(&str, &str); 15] = [
     ("PersistentVolumeClaim", "volumes/persistentVolumeClaim/claimName"),
 ];
 
-/// Kind, field, kind that the field names.
+/// Other references: referrer kind, field path and target kind.
 const OTHERS: [(&str, &str, &str); 24] = [
     ("HorizontalPodAutoscaler", "spec/scaleTargetRef/name", "Deployment"),
     ("HorizontalPodAutoscaler", "spec/scaleTargetRef/name", "StatefulSet"),
@@ -78,12 +78,12 @@ pub(super) fn each(v: &mut Json, path: &[&str], f: &mut dyn FnMut(&mut Json)) {
     }
 }
 
-/// The specification of Pods in an object.
+/// Returns the path of the Pod spec in a kind.
 pub(super) fn pods_of(kind: &str) -> Option<&'static str> {
     PODS.iter().chain([&CRON_JOB]).find(|p| p.0 == kind).map(|p| p.1)
 }
 
-/// Gives every reference the name that its object has now.
+/// Updates references to renamed objects.
 pub(super) fn follow(all: &mut [Res]) {
     let known: Vec<(String, String, Vec<String>, String)> = all
         .iter()

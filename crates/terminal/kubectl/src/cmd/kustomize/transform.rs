@@ -8,7 +8,7 @@ use apimachinery::patch::PatchType;
 use apimachinery::selector::labels::Selector;
 use gocompat::strconv::quote;
 
-/// Kinds that keep their names.
+/// Kinds exempt from name prefixes and suffixes.
 const UNNAMED: [&str; 3] = ["CustomResourceDefinition", "APIService", "Namespace"];
 const SCALED: [&str; 4] = ["Deployment", "ReplicationController", "ReplicaSet", "StatefulSet"];
 
@@ -92,7 +92,7 @@ fn template_fields(kind: &str, field: &str) -> Vec<String> {
     out
 }
 
-/// Adds pairs to a map; `create`: also where there is none.
+/// Adds `pairs` to the map at `path`, creating it if `create` is set.
 fn extend(o: &mut Json, path: &str, pairs: &Map, create: bool) {
     let steps: Vec<&str> = path.split('/').collect();
     let Some((last, above)) = steps.split_last() else { return };
@@ -133,7 +133,7 @@ fn mark(all: &mut [Res], pairs: Option<&Json>, selectors: bool, templates: bool)
         if !selectors {
             continue;
         }
-        // An ExternalName service selects nothing, but gets its labels all the same.
+        // Even an ExternalName Service gets a selector.
         let (path, create) = match kind.as_str() {
             "Service" | "ReplicationController" => ("spec/selector", true),
             "Deployment" | "ReplicaSet" | "DaemonSet" | "StatefulSet" => ("spec/selector/matchLabels", true),
@@ -180,7 +180,7 @@ fn replicas(all: &mut [Res], wanted: &Json) -> Result<(), BuildError> {
     Err(format!("resource with name {name} does not match a config with the following GVK [{kinds}]"))
 }
 
-/// Name, tag and digest of an image.
+/// Splits an image reference into name, tag and digest.
 fn split_image(image: &str) -> (&str, &str, &str) {
     let (rest, digest) = image.split_once('@').unwrap_or((image, ""));
     let path = rest.rfind('/').map_or(0, |at| at + 1);
@@ -190,7 +190,7 @@ fn split_image(image: &str) -> (&str, &str, &str) {
     }
 }
 
-/// Every image of containers, wherever they are.
+/// Rewrites matching container images at any depth.
 fn images(v: &mut Json, wanted: &Json) {
     match v {
         Json::Arr(items) => items.iter_mut().for_each(|i| images(i, wanted)),
@@ -269,7 +269,7 @@ fn patches(folder: &Kustomization<'_>, list: &[Json], all: &mut Vec<Res>) -> Res
     Ok(())
 }
 
-/// Whether a target, whose fields are patterns, takes an object.
+/// Returns whether a resource matches a patch target, whose fields are regular expressions.
 fn targeted(r: &Res, target: &Json) -> Result<bool, BuildError> {
     let g = gvk(&r.object);
     let fits = |field: &str, values: &[&str]| -> Result<bool, BuildError> {
@@ -299,7 +299,7 @@ fn targeted(r: &Res, target: &Json) -> Result<bool, BuildError> {
     Ok(true)
 }
 
-/// Applies a patch text: operations of JSON patch, or parts of objects.
+/// Applies a JSON patch or a strategic merge patch.
 fn patch(all: &mut Vec<Res>, text: &str, target: Option<&Json>, source: &str) -> Result<(), BuildError> {
     let (documents, error) = apimachinery::yaml::decode_stream(text.as_bytes());
     if error.is_some() {
@@ -341,7 +341,7 @@ fn patch(all: &mut Vec<Res>, text: &str, target: Option<&Json>, source: &str) ->
     Ok(())
 }
 
-/// A strategic merge patch; kind and name stay. `$patch: delete` takes the whole object away.
+/// Applies a strategic merge patch, preserving kind and name. `$patch: delete` removes the object.
 fn merge(r: &mut Res, patch: &Json) -> Result<(), BuildError> {
     if patch.str_at("$patch") == "delete" {
         r.object = Json::Null;

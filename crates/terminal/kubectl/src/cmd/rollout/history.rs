@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 const REVISION: &str = "deployment.kubernetes.io/revision";
 const CAUSE: &str = "kubernetes.io/change-cause";
 const HASH: &str = "pod-template-hash";
-/// Annotations that a Deployment keeps when it goes back.
+/// Deployment annotations that a rollback leaves unchanged.
 const CACHE_TTL: [&str; 6] = [
     LAST_APPLIED,
     REVISION,
@@ -25,7 +25,7 @@ const CACHE_TTL: [&str; 6] = [
 
 /// A workload's revisions and the objects that store them.
 struct History {
-    /// Whether ReplicaSets keep it, else ControllerRevisions.
+    /// Whether revisions are stored in ReplicaSets rather than ControllerRevisions.
     sets: bool,
     revisions: BTreeMap<i64, Json>,
 }
@@ -35,7 +35,7 @@ fn annotation<'a>(o: &'a Json, name: &str) -> &'a str {
 }
 
 impl History {
-    /// The revisions that the workload controls; `what` is what the command needs them for.
+    /// Lists the workload's revisions. `what` names the operation in errors.
     async fn of(call: &Call, info: &Info, what: &str) -> Result<History, KubectlError> {
         let (group, kind) = (info.resource.group.as_str(), info.resource.kind.as_str());
         let resource = match (group, kind) {
@@ -84,7 +84,7 @@ impl History {
         Ok(History { sets: resource == "replicasets", revisions })
     }
 
-    /// The workload as it was: what keeps the revision, or the workload with the revision's template.
+    /// Returns the revision's ReplicaSet, or the workload with the ControllerRevision applied.
     fn object(&self, info: &Info, kept: &Json) -> Result<Json, KubectlError> {
         if self.sets {
             return Ok(kept.clone());
@@ -156,7 +156,7 @@ async fn show(
     call.print(None, &info.object, &shown(info, &info.object), &format!("{with}\n{text}"), DryRun::None).await
 }
 
-/// The Pod template of a revision in words; a ReplicaSet's change cause is among its annotations.
+/// Describes a revision's Pod template, adding a ReplicaSet's change cause as an annotation.
 fn template_text(o: &Json) -> String {
     let mut t = o.at("spec.template").cloned().unwrap_or_default();
     let cause = annotation(o, CAUSE);
@@ -258,7 +258,7 @@ async fn go_back(
     call.print(form, &info.object, &name, "rolled back", dry).await
 }
 
-/// The Pod template without the label that its ReplicaSet added.
+/// Returns the Pod template without the `pod-template-hash` label.
 fn without_hash(o: &Json) -> Json {
     let mut t = o.at("spec.template").cloned().unwrap_or_default();
     if let Some(l) = t.at_mut("metadata.labels").and_then(Json::as_obj_mut) {

@@ -30,7 +30,7 @@ fn variable(name: &str, value: &str) -> Json {
     v
 }
 
-/// Variables to set, and names to remove.
+/// Parses `specs` into variables to set and names to remove.
 async fn given(call: &Call, specs: &[String]) -> Result<(Vec<Json>, Vec<String>), ExitError> {
     let (mut set, mut remove) = (Vec::new(), Vec::new());
     for s in specs {
@@ -61,7 +61,7 @@ async fn given(call: &Call, specs: &[String]) -> Result<(Vec<Json>, Vec<String>)
     Ok((set, remove))
 }
 
-/// Variables that refer to the keys of a ConfigMap or Secret.
+/// Builds variables that reference the keys of a ConfigMap or Secret.
 async fn from(call: &Call, source: &str) -> Result<Vec<Json>, ExitError> {
     let keys = call.comma_list("keys");
     let mut out = Vec::new();
@@ -90,7 +90,7 @@ async fn from(call: &Call, source: &str) -> Result<Vec<Json>, ExitError> {
     Ok(out)
 }
 
-/// The variables of a container after a change: new ones take the place of old ones of their name.
+/// Applies additions and removals. Existing variables are replaced in place.
 fn updated(old: &[Json], set: &[Json], remove: &[String]) -> Vec<Json> {
     let name = |v: &Json| v.str_at("name").to_owned();
     let mut covered = remove.to_vec();
@@ -116,7 +116,7 @@ fn updated(old: &[Json], set: &[Json], remove: &[String]) -> Vec<Json> {
     out
 }
 
-/// Where the value of a variable comes from, in words.
+/// Describes a `valueFrom` source.
 fn reference(from: &Json) -> String {
     let at = |f: &str| from.str_at(f).to_owned();
     if from.get("configMapKeyRef").is_some() {
@@ -136,7 +136,7 @@ fn reference(from: &Json) -> String {
     "invalid valueFrom".into()
 }
 
-/// A field of an object as a variable has it.
+/// Resolves a `fieldRef` path.
 fn field(object: &Json, path: &str) -> Result<String, String> {
     let map = |path: &str| object.at(path).and_then(Json::as_obj).cloned().unwrap_or_default();
     let text = |v: &Json| v.as_str().unwrap_or("").to_owned();
@@ -178,7 +178,7 @@ fn amount(container: &Json, of: &Json) -> Result<String, String> {
     Ok((has / divisor + i64::from(has % divisor > 0)).to_string())
 }
 
-/// `--resolve`: the value that a variable refers to, or why it cannot be had.
+/// Resolves a `valueFrom` source for `--resolve`.
 async fn resolved(call: &Call, from: &Json, object: &Json, container: &Json) -> Result<String, String> {
     if let Some(f) = from.get("fieldRef") {
         return field(object, f.str_at("fieldPath"));

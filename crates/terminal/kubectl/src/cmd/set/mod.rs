@@ -15,7 +15,7 @@ use crate::{Call, ExitError, RunResult};
 use apimachinery::json::Json;
 use gocompat::pflag::{Flag, FlagType};
 
-/// The flags of one of these commands: those of all and its own.
+/// Combines a subcommand's flags with the common `set` flags.
 macro_rules! flags {
     ($($own:expr),* $(,)?) => {
         &[
@@ -52,9 +52,9 @@ struct Setting<'a> {
     call: &'a Call,
     form: Option<ObjectPrinter>,
     dry: DryRun,
-    /// Nothing is sent.
+    /// `--local`: changes are not sent to the server.
     local: bool,
-    /// Says also of objects that stay as they are that they were set.
+    /// Whether unchanged objects are also reported as updated.
     unchanged_too: bool,
     infos: Vec<Info>,
 }
@@ -86,7 +86,7 @@ impl<'a> Setting<'a> {
         Ok(Setting { call, form, dry, local, unchanged_too: false, infos })
     }
 
-    /// Refuses flags that contradict each other.
+    /// Rejects conflicting flags.
     fn check(&self) -> Result<(), KubectlError> {
         let selects = self.call.flags.get("selector").is_some_and(|s| !s.is_empty());
         if self.local && self.dry == DryRun::Server {
@@ -100,7 +100,7 @@ impl<'a> Setting<'a> {
         Ok(())
     }
 
-    /// Changes each object; `failed` begins the text of a refusal.
+    /// Applies `change` to each object. `failed` prefixes server errors.
     async fn run(
         self,
         what: &str,
@@ -157,7 +157,7 @@ impl<'a> Setting<'a> {
     }
 }
 
-/// Resources, and what follows them from the first `key=value` (or `key-`) on.
+/// Splits arguments at the first `key=value` or `key-`.
 fn split_pairs(args: &[String], what: &str) -> Result<(Vec<String>, Vec<String>), KubectlError> {
     let pair = |s: &String| s.contains('=') && !s.starts_with('=') || s.len() > 1 && s.ends_with('-');
     let first = args.iter().position(pair).unwrap_or(args.len());
@@ -170,7 +170,6 @@ fn split_pairs(args: &[String], what: &str) -> Result<(Vec<String>, Vec<String>)
     Ok((resources.to_vec(), rest.to_vec()))
 }
 
-/// The Pod's specification in an object.
 fn pod_spec(o: &mut Json) -> Result<&mut Json, String> {
     let kind = o.str_at("kind").to_owned();
     let path = match kind.as_str() {
@@ -185,7 +184,7 @@ fn pod_spec(o: &mut Json) -> Result<&mut Json, String> {
     found.ok_or_else(|| format!("the object is not a pod or does not have a pod template: *v1.{kind}"))
 }
 
-/// The containers whose names fit a pattern with `*`, then the init containers.
+/// Returns the containers, then the init containers, whose names match a `*` pattern.
 fn containers<'a>(spec: &'a mut Json, pattern: &str) -> Vec<&'a mut Json> {
     let pattern: Vec<(char, bool)> = pattern.chars().map(|c| (c, c != '*')).collect();
     let Some(m) = spec.as_obj_mut() else { return Vec::new() };

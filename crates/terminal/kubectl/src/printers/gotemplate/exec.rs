@@ -12,14 +12,13 @@ use std::borrow::Cow;
 const DEPTH: u32 = 100;
 const STEPS: u32 = 2_000_000;
 
-/// A value while a template runs.
 #[derive(Clone, Debug)]
 pub(super) enum Value<'a> {
-    /// There is none: a missing key, or nil itself.
+    /// A missing key or untyped nil.
     Invalid,
-    /// Of its own type.
+    /// A value of a concrete type.
     Plain(Cow<'a, Json>),
-    /// In an `interface{}`, perhaps nil: an element of a map or list.
+    /// A map or list element, wrapped in a possibly nil `interface{}`.
     Boxed(Cow<'a, Json>),
 }
 
@@ -37,7 +36,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// Out of its `interface{}`.
+    /// Unwraps an `interface{}`.
     pub(super) fn plain(self) -> Value<'a> {
         match self {
             Value::Boxed(j) if j.is_null() => Value::Invalid,
@@ -46,18 +45,18 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// Its type as Go prints it.
+    /// Returns the Go type name.
     pub(super) fn type_name(&self) -> &'static str {
         match self {
             Value::Invalid => "<nil>",
-            // Numbers of objects are int64, those of the template int.
+            // Integers from objects are int64; template literals are int.
             Value::Plain(Cow::Owned(Json::Int(_))) => "int",
             Value::Plain(j) => type_name(j),
             Value::Boxed(_) => "interface {}",
         }
     }
 
-    /// An element of a list or map that this borrows from or owns.
+    /// Looks up a list or map element, borrowing it if possible.
     pub(super) fn element(&self, find: impl for<'j> Fn(&'j Json) -> Option<&'j Json>) -> Option<Value<'a>> {
         match self {
             Value::Invalid => None,
@@ -68,7 +67,6 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// Whether `if` takes it for true.
     pub(super) fn truth(&self) -> bool {
         match self.inner() {
             None => false,
@@ -83,7 +81,6 @@ impl<'a> Value<'a> {
     }
 }
 
-/// The name of a decoded value's type.
 pub(super) fn type_name(j: &Json) -> &'static str {
     match j {
         Json::Null => "<nil>",
@@ -96,7 +93,6 @@ pub(super) fn type_name(j: &Json) -> &'static str {
     }
 }
 
-/// Why walking stops.
 enum Stop {
     Break,
     Continue,
@@ -107,12 +103,12 @@ type ExecResult<T> = Result<T, Stop>;
 
 struct Run<'a> {
     trees: &'a Trees,
-    /// The template that runs.
+    /// Name of the executing template.
     name: &'a str,
     strict: bool,
     out: String,
     vars: Vec<(&'a str, Value<'a>)>,
-    /// The piece that an error is about.
+    /// The current node, for error messages.
     at: Option<&'a Node>,
     text: &'a str,
     depth: u32,
@@ -297,7 +293,7 @@ impl<'a> Run<'a> {
         Ok(value)
     }
 
-    /// `last` is what the command before it in the pipeline gave.
+    /// Evaluates a command. `last` is the result of the previous command in the pipeline.
     fn command(
         &mut self,
         dot: &Value<'a>,
@@ -411,7 +407,7 @@ impl<'a> Run<'a> {
             values.push(self.fits(name, args.len(), l, None)?);
         }
         let called = match values.first().cloned().map(Value::plain) {
-            // No value of an object is a function.
+            // JSON values are never callable.
             Some(Value::Invalid) if name == "call" => Err("call of nil".into()),
             Some(f) if name == "call" => {
                 let shown = args.first().map_or_else(|| printed(&f), Node::shown);
@@ -425,7 +421,7 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// Whether a value can be an argument that has to be a string.
+    /// Type-checks the arguments that must be strings.
     fn fits(&self, name: &str, at: usize, value: Value<'a>, node: Option<&Node>) -> ExecResult<Value<'a>> {
         if !(name == "printf" && at == 0 || name == "base64decode") {
             return Ok(value);
@@ -447,7 +443,7 @@ impl<'a> Run<'a> {
     }
 }
 
-/// A value as an action prints it.
+/// Formats the result of an action.
 pub(super) fn printed(v: &Value) -> String {
     match v {
         Value::Invalid => "<no value>".into(),

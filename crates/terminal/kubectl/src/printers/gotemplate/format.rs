@@ -11,7 +11,7 @@ fn shown(v: &Value) -> String {
     v.inner().map_or_else(|| "<nil>".to_owned(), go_value)
 }
 
-/// Operands with a space between two of which neither is a string.
+/// Go's `fmt.Sprint`: adds a space between operands when neither is a string.
 pub(super) fn sprint(args: &[Value]) -> String {
     let (mut out, mut before) = (String::new(), true);
     for (i, a) in args.iter().enumerate() {
@@ -25,7 +25,6 @@ pub(super) fn sprint(args: &[Value]) -> String {
     out
 }
 
-/// Operands with spaces between them, and a line end.
 pub(super) fn sprintln(args: &[Value]) -> String {
     args.iter().map(shown).collect::<Vec<_>>().join(" ") + "\n"
 }

@@ -1,4 +1,4 @@
-//! The functions of templates: Go's own, and `exists` and `base64decode` that kubectl adds.
+//! Template functions: Go's built-ins, plus kubectl's `exists` and `base64decode`.
 
 use super::exec::{Value, printed};
 use super::format::{sprint, sprintf, sprintln};
@@ -8,7 +8,6 @@ use base64::Engine;
 use std::borrow::Cow;
 use std::cmp::Ordering;
 
-/// All of them.
 pub(super) const FUNCTIONS: [&str; 21] = [
     "and",
     "base64decode",
@@ -45,7 +44,7 @@ pub(super) fn arity(name: &str) -> (usize, Option<usize>) {
 
 type CallResult<'a> = Result<Value<'a>, String>;
 
-/// Calls a function with as many arguments as it takes.
+/// Calls a function. The caller has checked the argument count.
 pub(super) fn call<'a>(name: &str, mut args: Vec<Value<'a>>) -> CallResult<'a> {
     match name {
         "print" => Ok(Value::of(sprint(&args))),
@@ -110,7 +109,7 @@ pub(super) fn call<'a>(name: &str, mut args: Vec<Value<'a>>) -> CallResult<'a> {
     }
 }
 
-/// The text of the arguments of an escaping function.
+/// Converts the arguments of an escaping function to a string.
 fn text(args: &[Value]) -> String {
     match args {
         [one] => match one.inner() {
@@ -186,7 +185,7 @@ fn less(a: &Value, b: &Value) -> Result<bool, String> {
     order.map(|o| o == Ordering::Less).ok_or_else(|| "invalid type for comparison".into())
 }
 
-/// A place in a list of `len`; `end`: just after it is one too.
+/// Converts a value to an index in `0..=len`.
 fn place(index: &Value, len: usize) -> Result<usize, String> {
     match index.inner() {
         Some(Json::Int(i)) => {
@@ -256,7 +255,7 @@ fn slice(mut args: Vec<Value>) -> CallResult {
     })
 }
 
-/// Whether there is something at the end of these keys and places.
+/// Returns whether a path of keys and indexes exists.
 fn exists(mut args: Vec<Value>) -> bool {
     let mut item = args.remove(0);
     for i in args {

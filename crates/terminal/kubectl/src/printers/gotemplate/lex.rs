@@ -15,7 +15,7 @@ pub(super) enum Kind {
     Pipe,
     LeftParen,
     RightParen,
-    /// Another printable character.
+    /// Any other printable character.
     Char,
     CharConstant,
     Number,
@@ -30,18 +30,18 @@ pub(super) enum Kind {
     Keyword,
 }
 
-/// One word.
+/// A token.
 #[derive(Clone, Debug)]
 pub(super) struct Item {
     pub(super) kind: Kind,
-    /// Where it begins, in bytes.
+    /// Byte offset in the source.
     pub(super) pos: usize,
     pub(super) text: String,
     pub(super) line: usize,
 }
 
 impl Item {
-    /// As error texts show it.
+    /// Formats the token for error messages.
     pub(super) fn shown(&self) -> String {
         match self.kind {
             Kind::Eof => "EOF".into(),
@@ -70,7 +70,7 @@ pub(super) struct Lexer<'a> {
     start_line: usize,
     inside: bool,
     parens: i32,
-    /// An error was given: nothing follows.
+    /// Set after an error; only EOF follows.
     ended: bool,
 }
 
@@ -120,7 +120,7 @@ impl<'a> Lexer<'a> {
         }
     }
 
-    /// Leaves out what was read.
+    /// Discards the pending input.
     fn ignore(&mut self) {
         self.start_line += self.input[self.start..self.pos].matches('\n').count();
         self.start = self.pos;
@@ -138,7 +138,7 @@ impl<'a> Lexer<'a> {
         Item { kind: Kind::Error, pos: self.start, text: text.into(), line: self.start_line }
     }
 
-    /// The next word.
+    /// Returns the next token.
     pub(super) fn item(&mut self) -> Item {
         if self.ended {
             return Item { kind: Kind::Eof, pos: 0, text: "EOF".into(), line: self.start_line };
@@ -196,7 +196,7 @@ impl<'a> Lexer<'a> {
         None
     }
 
-    /// Whether the action ends here, and whether the space after it goes.
+    /// At a closing delimiter, returns whether it has a trim marker.
     fn right_delim(&self) -> Option<bool> {
         let rest = self.rest();
         if rest.starts_with(SPACES) && rest[1..].starts_with("-}}") {
@@ -302,7 +302,7 @@ impl<'a> Lexer<'a> {
         }
     }
 
-    /// `.name` and `$name`; `alone` without a name.
+    /// Scans `.name` or `$name`. Emits `alone` for a bare `.` or `$`.
     fn name(&mut self, kind: Kind, alone: Kind) -> Item {
         if self.at_terminator() {
             return self.emit(alone);

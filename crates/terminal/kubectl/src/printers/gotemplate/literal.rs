@@ -3,7 +3,7 @@
 use super::parse::NodeKind;
 use gocompat::strconv::quote;
 
-/// A number's value: whole, or with a fraction or an exponent.
+/// Parses an integer or floating-point literal.
 pub(super) fn number(text: &str) -> Result<NodeKind, String> {
     let plain = text.replace('_', "").to_lowercase();
     let (sign, digits) = match plain.strip_prefix('-') {

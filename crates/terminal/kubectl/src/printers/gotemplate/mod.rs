@@ -20,7 +20,7 @@ use apimachinery::patch::go_value;
 use gocompat::strconv::quote;
 pub(crate) use raw::bytes;
 
-/// A template, read.
+/// A parsed template.
 #[derive(Clone, Debug)]
 pub(crate) struct Template {
     text: String,
@@ -37,7 +37,7 @@ pub(crate) struct ExecError {
 }
 
 impl Template {
-    /// Reads a template; the error is Go's.
+    /// Parses a template. Errors match Go's.
     pub(crate) fn parse(text: &str) -> Result<Template, String> {
         Ok(Template { trees: parse::parse(text)?, text: text.to_owned(), strict: false })
     }
@@ -47,7 +47,6 @@ impl Template {
         Template { strict, ..self }
     }
 
-    /// Applies it to an object.
     pub(crate) fn execute(&self, object: &Json) -> Result<String, ExecError> {
         exec::run(&self.trees, &self.text, object, self.strict)
     }

@@ -1,4 +1,4 @@
-//! Go templates as a tree. Upstream: `text/template/parse`, whose error texts these are.
+//! Go template parser. Error messages match upstream's `text/template/parse`.
 
 use super::funcs::FUNCTIONS;
 use super::lex::{Item, Kind, Lexer};
@@ -9,10 +9,9 @@ use std::collections::BTreeMap;
 /// Maximum nesting depth of parentheses and blocks.
 const DEPTH: usize = 200;
 
-/// One piece of a template.
 #[derive(Clone, Debug)]
 pub(super) struct Node {
-    /// Where it begins, in bytes.
+    /// Byte offset in the source.
     pub(super) pos: usize,
     pub(super) what: NodeKind,
 }
@@ -26,7 +25,7 @@ pub(super) enum NodeKind {
     /// `if`, `with` or `range`: pipeline, body, else.
     Control(&'static str, Box<Node>, Vec<Node>, Option<Vec<Node>>),
     Template(String, Option<Box<Node>>),
-    /// Declared variables, whether they are only assigned, commands.
+    /// Variables, whether they are assigned rather than declared, and commands.
     Pipe(Vec<String>, bool, Vec<Node>),
     Command(Vec<Node>),
     Field(Vec<String>),
@@ -46,7 +45,7 @@ fn list(l: &[Node]) -> String {
 }
 
 impl Node {
-    /// As error texts show it.
+    /// Formats the node for error messages.
     pub(super) fn shown(&self) -> String {
         match &self.what {
             NodeKind::Text(t) => t.clone(),
@@ -89,21 +88,20 @@ impl Node {
     }
 }
 
-/// A template's parts by name; the main one's is `output`.
+/// Parse trees by template name. The main template is `output`.
 pub(super) type Trees = BTreeMap<String, Vec<Node>>;
 
 /// The terminator of a node list.
 enum End {
     End,
-    /// The word after `else` if it is `if` or `with`.
     Else,
 }
 
 struct Parser<'a> {
     lexer: Lexer<'a>,
-    /// Words that were read too early, the next one last.
+    /// Stack of lookahead tokens.
     back: Vec<Item>,
-    /// The line of the last word read from the text.
+    /// Line of the last token scanned.
     line: usize,
     vars: Vec<String>,
     trees: Trees,
@@ -114,7 +112,6 @@ struct Parser<'a> {
 
 type ParseResult<T> = Result<T, String>;
 
-/// Reads a template.
 pub(super) fn parse(text: &str) -> ParseResult<Trees> {
     let mut p = Parser {
         lexer: Lexer::new(text),
@@ -251,7 +248,7 @@ impl Parser<'_> {
         self.named(name, "define clause")
     }
 
-    /// Pieces up to `end` or `else`.
+    /// Parses nodes up to `end` or `else`.
     fn items(&mut self) -> ParseResult<(Vec<Node>, End)> {
         if self.depth >= DEPTH {
             return self.fail("max expression depth exceeded");

@@ -3,7 +3,7 @@
 
 const FIRST: u32 = 0x10_ff00;
 
-/// Bytes as a text that remembers them.
+/// Encodes arbitrary bytes as a string, mapping invalid UTF-8 to reserved characters.
 pub(super) fn text(bytes: &[u8]) -> String {
     let mut out = String::new();
     for chunk in bytes.utf8_chunks() {
@@ -13,7 +13,7 @@ pub(super) fn text(bytes: &[u8]) -> String {
     out
 }
 
-/// The bytes of such a text.
+/// Reverses `text`.
 pub(crate) fn bytes(text: &str) -> Vec<u8> {
     let mut out = Vec::with_capacity(text.len());
     for c in text.chars() {
