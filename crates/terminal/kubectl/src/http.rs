@@ -280,7 +280,7 @@ impl Http {
             return parse_body(&response);
         }
         let problem = refused(&req, &response, about);
-        self.log.refusal(&response);
+        self.log.save_error(&response);
         Err(problem)
     }
 

@@ -7,7 +7,7 @@ use shell::{Cmd, Output};
 use wire::http::{Request, Response};
 
 /// Maximum body length at `-v 8`.
-const SHOWN: usize = 1024;
+const MAX_BODY_LEN: usize = 1024;
 
 #[derive(Clone)]
 pub(crate) struct Log {
@@ -110,7 +110,7 @@ impl Log {
     }
 
     /// Saves an error response, to be logged if the command fails.
-    pub(crate) fn refusal(&self, response: &Response) {
+    pub(crate) fn save_error(&self, response: &Response) {
         if self.level < 4 {
             return;
         }
@@ -144,7 +144,7 @@ fn body(b: &[u8]) -> String {
         Ok(t) if !b.starts_with(b"k8s\0") => t.to_owned(),
         _ => dump(b),
     };
-    let text = match text.char_indices().nth(SHOWN) {
+    let text = match text.char_indices().nth(MAX_BODY_LEN) {
         Some((at, _)) => format!("{} [truncated {} chars]", &text[..at], text.len() - at),
         None => text,
     };

@@ -67,11 +67,11 @@ fn looks_numeric(s: &[u8]) -> bool {
 }
 
 /// The largest integer in mawk.
-const WHOLE: f64 = i32::MAX as f64;
+const MAX_INT: f64 = i32::MAX as f64;
 
 /// Formats integers exactly and other numbers with `format`.
 pub(super) fn number_text(n: f64, format: &[u8]) -> Vec<u8> {
-    if n == n.trunc() && n.abs() <= WHOLE {
+    if n == n.trunc() && n.abs() <= MAX_INT {
         return (n as i64).to_string().into_bytes();
     }
     if !n.is_finite() {
@@ -164,7 +164,7 @@ pub(super) fn sprintf(format: &[u8], args: &[Value], convfmt: &[u8]) -> Vec<u8> 
             b'd' | b'i' => {
                 let f = v.number();
                 if f.is_finite() {
-                    out.extend_from_slice(spec.signed(f.clamp(-WHOLE, WHOLE).trunc() as i128).as_bytes());
+                    out.extend_from_slice(spec.signed(f.clamp(-MAX_INT, MAX_INT).trunc() as i128).as_bytes());
                 } else {
                     out.extend_from_slice(spec.float(b'f', f).as_bytes());
                 }

@@ -54,18 +54,18 @@ pub(crate) async fn make(call: &Call) -> RunResult {
         dest_prefix: if start <= 0 && !nowhere && dest_prefix.is_empty() { prefix } else { dest_prefix },
         total: Cell::new(0),
     };
-    let telling = mirror.tell();
+    let reporting = mirror.report_progress();
     let copying = async {
         let from = if start > 0 { start } else { mirror.base().await? };
         mirror.updates(from).await
     };
-    futures::pin_mut!(telling, copying);
-    futures::future::select(copying, telling).await.factor_first().0
+    futures::pin_mut!(reporting, copying);
+    futures::future::select(copying, reporting).await.factor_first().0
 }
 
 impl Mirror<'_> {
     /// Prints the number of mirrored keys every 30 s.
-    async fn tell(&self) -> Result<i32, ExitError> {
+    async fn report_progress(&self) -> Result<i32, ExitError> {
         loop {
             self.call.cmd.sim().sleep(Duration::from_secs(30)).await;
             self.call.print(format!("{}\n", self.total.get())).await?;

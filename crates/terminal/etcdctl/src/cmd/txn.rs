@@ -23,15 +23,15 @@ pub(crate) async fn txn(call: &Call) -> RunResult {
     if !call.args().is_empty() {
         return Err(ExitError(crate::BAD_ARGS, "txn command does not accept argument".to_owned()));
     }
-    let ask = call.flags.on("interactive");
+    let interactive = call.flags.on("interactive");
     let mut compare = Vec::new();
-    for line in block(call, ask.then_some("compares:"), |line| parse_compare(line).map(drop)).await? {
+    for line in block(call, interactive.then_some("compares:"), |line| parse_compare(line).map(drop)).await? {
         compare.push(parse_compare(&line)?);
     }
     let mut lists = Vec::new();
     for title in ["success requests (get, put, del):", "failure requests (get, put, del):"] {
         let mut ops = Vec::new();
-        for line in block(call, ask.then_some(title), |_| Ok(())).await? {
+        for line in block(call, interactive.then_some(title), |_| Ok(())).await? {
             ops.push(parse_op(call, &line).await?);
         }
         lists.push(ops);

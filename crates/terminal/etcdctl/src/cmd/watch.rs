@@ -99,8 +99,8 @@ async fn interactive(call: &Call) -> RunResult {
                         .map_err(|ExitError(_, text)| ExitError(BAD_ARGS, text))?;
                     match arguments(call, &flags) {
                         Ok((options, exec)) => {
-                            let (ask, progress) = mpsc::unbounded();
-                            requested.push(ask);
+                            let (progress_tx, progress) = mpsc::unbounded();
+                            requested.push(progress_tx);
                             let watch = async move { follow(call, options, &exec, progress).await };
                             let _ = start.unbounded_send(watch.boxed_local()); // the other half lives as long
                         }

@@ -25,15 +25,15 @@ const RETRIES: u32 = 10;
 
 /// `kubectl certificate approve`
 pub(crate) async fn approve(call: &Call) -> RunResult {
-    judge(call, "Approved", "Denied").await
+    add_condition(call, "Approved", "Denied").await
 }
 
 /// `kubectl certificate deny`
 pub(crate) async fn deny(call: &Call) -> RunResult {
-    judge(call, "Denied", "Approved").await
+    add_condition(call, "Denied", "Approved").await
 }
 
-async fn judge(call: &Call, verdict: &str, other: &str) -> RunResult {
+async fn add_condition(call: &Call, verdict: &str, other: &str) -> RunResult {
     let names = &call.flags.args;
     if names.is_empty() && call.flags.get("filename").is_none() {
         return Err(ExitError::error("one or more CSRs must be specified as <name> or -f <filename>"));

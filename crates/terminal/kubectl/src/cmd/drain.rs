@@ -45,7 +45,7 @@ pub(crate) async fn drain(call: &Call) -> RunResult {
                 return Err(why.remove(0).into());
             }
             Err(all) => {
-                let (name, why) = (quote(&n.name), together(&all));
+                let (name, why) = (quote(&n.name), join_errors(&all));
                 call.note(format!(
                     "error: unable to drain node {name} due to error: {why}, continuing command..."
                 ))
@@ -61,7 +61,7 @@ pub(crate) async fn drain(call: &Call) -> RunResult {
     done(errors)
 }
 
-fn together(errors: &[KubectlError]) -> String {
+fn join_errors(errors: &[KubectlError]) -> String {
     apimachinery::errors::aggregate(errors.iter().map(KubectlError::message))
 }
 
@@ -197,7 +197,7 @@ async fn empty(call: &Call, node: &str, dry: DryRun) -> Result<(), Vec<KubectlEr
     let left = self::pods(call, node).await.map(|p| p.0).unwrap_or_default();
     if !left.is_empty() {
         let names: Vec<String> = left.iter().map(|p| format!("pod/{}", p.str_at("metadata.name"))).collect();
-        let (node, why) = (quote(node), together(&errors));
+        let (node, why) = (quote(node), join_errors(&errors));
         let text = format!(
             "There are pending pods in node {node} when an error occurred: {why}\n{}",
             names.join("\n")

@@ -15,7 +15,7 @@ pub(crate) const FLAGS: &[Flag] = &[
     ("recursive", 'R', FlagType::Bool),
 ];
 
-const DEEPEST: usize = 100;
+const MAX_DEPTH: usize = 100;
 
 /// `kubectl explain`
 pub(crate) async fn explain(call: &Call) -> RunResult {
@@ -186,7 +186,7 @@ impl<'a> Explainer<'a> {
     fn output(&self, schema: &'a Json, path: &[&str], seen: &[&str]) -> String {
         let (s, to) = self.resolve(schema);
         let Some((first, rest)) = path.split_first() else { return self.described(s) };
-        if !to.is_empty() && seen.contains(&to) || seen.len() > DEEPEST {
+        if !to.is_empty() && seen.contains(&to) || seen.len() > MAX_DEPTH {
             return String::new();
         }
         if let Some(next) = s.get("properties").and_then(|p| p.get(first)) {
@@ -235,14 +235,14 @@ impl<'a> Explainer<'a> {
         if !s.str_at("description").is_empty() {
             *out += &format!("{}\n", s.str_at("description"));
         }
-        for p in parts(s).filter(|_| depth < DEEPEST) {
+        for p in parts(s).filter(|_| depth < MAX_DEPTH) {
             self.description(p, depth + 1, out);
         }
     }
 
     fn fields(&self, schema: &'a Json, level: usize, seen: &[&'a str], out: &mut String) {
         let (s, to) = self.resolve(schema);
-        if !to.is_empty() && seen.contains(&to) || seen.len() > DEEPEST {
+        if !to.is_empty() && seen.contains(&to) || seen.len() > MAX_DEPTH {
             return;
         }
         let seen: Vec<&str> = seen.iter().copied().chain([to]).collect();
@@ -288,7 +288,7 @@ impl<'a> Explainer<'a> {
     /// `string`, `[]Container`, `map[string]string`
     fn type_of(&self, s: &'a Json) -> String {
         let (mut s, mut before) = (s, String::new());
-        for _ in 0..DEEPEST {
+        for _ in 0..MAX_DEPTH {
             if let Some(i) = s.get("items") {
                 before += "[]";
                 s = i;

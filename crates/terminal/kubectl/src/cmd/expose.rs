@@ -38,7 +38,7 @@ pub(crate) const FLAGS: &[Flag] = &[
     ("type", ' ', FlagType::String),
 ];
 
-const LONGEST_NAME: usize = 63;
+const MAX_NAME_LEN: usize = 63;
 
 pub(crate) async fn expose(call: &Call) -> RunResult {
     let dry = call.dry_run_mode().await?;
@@ -156,7 +156,7 @@ fn service(call: &Call, info: &Info) -> Result<Json, KubectlError> {
         l => parse_labels(l)?,
     };
     let name = match get("name") {
-        "" => info.name.chars().take(LONGEST_NAME).collect(),
+        "" => info.name.chars().take(MAX_NAME_LEN).collect(),
         n => n.to_owned(),
     };
     let mut o = object("v1", "Service", &name);

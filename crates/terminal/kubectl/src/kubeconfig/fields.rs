@@ -22,7 +22,7 @@ pub(crate) enum Shape {
 
 #[derive(Debug, PartialEq)]
 pub(crate) struct Field {
-    /// In `config set`.
+    /// Name in `config set`.
     pub(crate) name: &'static str,
     /// Name in kubeconfig files.
     pub(crate) file: &'static str,

@@ -65,7 +65,7 @@ pub(crate) struct Found {
     pub(crate) single: bool,
 }
 
-const NOTHING: &str = "You must provide one or more resources by argument or filename.\nExample resource specifications \
+const NO_RESOURCE_SPECIFIED: &str = "You must provide one or more resources by argument or filename.\nExample resource specifications \
     include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
 
 impl Info {
@@ -337,7 +337,7 @@ impl Builder {
             })
         };
         match split {
-            Split::Types(t) if t.is_empty() && !selecting => Err(KubectlError::text(NOTHING)),
+            Split::Types(t) if t.is_empty() && !selecting => Err(KubectlError::text(NO_RESOURCE_SPECIFIED)),
             Split::Types(t) if t.is_empty() => {
                 Err(KubectlError::text("at least one resource must be specified to use a selector"))
             }
@@ -520,8 +520,8 @@ impl Call {
         let req = Request::new("GET", info.target(more)).with_header("Accept", accept);
         let got = self.http.call(req, "", Some(info)).await;
         // NotFound may mean that the namespace is missing.
-        let asks = !matches!(info.namespace.as_str(), "" | "default");
-        if asks && got.as_ref().is_err_and(|p| p.is("NotFound")) {
+        let check_namespace = !matches!(info.namespace.as_str(), "" | "default");
+        if check_namespace && got.as_ref().is_err_and(|p| p.is("NotFound")) {
             let to = format!("/api/v1/namespaces/{}", escape(&info.namespace));
             let req = Request::new("GET", to).with_header("Accept", accept);
             match self.http.call(req, "", None).await {

@@ -112,7 +112,7 @@ impl Call {
     }
 
     /// Reads custom resources from the discovery cache. Returns `None` if it is missing or expired.
-    fn remembered(&self) -> Option<Vec<Resource>> {
+    fn cached_resources(&self) -> Option<Vec<Resource>> {
         let text = self.cmd.fs().read(&self.cache_file()).ok()?;
         let kept = Json::parse(&text).ok()?;
         let age = self.cmd.sim().unix_nanos().checked_sub(kept.int_at("time")?)?;
@@ -162,7 +162,7 @@ impl Call {
 
     /// Ensures that discovery is cached, logging a failure once per upstream attempt.
     pub(crate) async fn discovery(&self, tries: u32) -> Result<Vec<Resource>, KubectlError> {
-        if let Some(r) = self.remembered() {
+        if let Some(r) = self.cached_resources() {
             return Ok(r);
         }
         self.http.usable()?;
@@ -212,7 +212,7 @@ impl Call {
     /// Expands a category such as `all`.
     pub(crate) fn expand_category(&self, word: &str) -> Vec<String> {
         let mut known: Vec<Resource> = catalog::enabled().cloned().collect();
-        known.extend(self.remembered().unwrap_or_default());
+        known.extend(self.cached_resources().unwrap_or_default());
         let mut all: Vec<String> = Vec::new();
         for r in known.iter().filter(|r| r.categories.iter().any(|c| c == word)) {
             let w =
@@ -265,7 +265,7 @@ impl Call {
 
     /// Checks that the validation schema is available. Contacts the server only if discovery is not cached.
     pub(crate) async fn download_schema(&self) -> Option<String> {
-        if self.remembered().is_some() {
+        if self.cached_resources().is_some() {
             return None;
         }
         match self.discover().await {

@@ -8,7 +8,7 @@ use crate::io::{Exit, Io};
 use futures::future::{FutureExt, LocalBoxFuture};
 
 /// Linux's `MAX_ARG_STRLEN`, in bytes, including the terminating NUL.
-const LONGEST_ARGUMENT: usize = 131_072;
+const MAX_ARG_STRLEN: usize = 131_072;
 
 /// Start-up times of large programs in milliseconds, during which controllers keep working.
 const STARTUP_MS: [(&str, u64); 3] = [("etcdctl", 8), ("etcdutl", 8), ("kubectl", 90)];
@@ -44,7 +44,7 @@ impl Shell {
                 return self.script(name, args, io).await;
             }
             match self.shared.commands.get(base_name(name)) {
-                Some(_) if args.iter().any(|a| a.len() >= LONGEST_ARGUMENT) => {
+                Some(_) if args.iter().any(|a| a.len() >= MAX_ARG_STRLEN) => {
                     let text = format!("{}: Argument list too long", program_path(base_name(name)));
                     self.report_error(io, &text).await;
                     Ok(126)

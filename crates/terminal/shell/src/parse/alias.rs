@@ -22,7 +22,7 @@ impl Parser {
     }
 
     /// Reports whether an alias with a trailing blank ended after offset `left`.
-    pub(super) fn goes_on(&self, left: usize) -> bool {
+    pub(super) fn follows_blank_alias(&self, left: usize) -> bool {
         self.replaced.last().is_some_and(|r| r.open && left > r.behind && self.left() <= r.behind)
     }
 

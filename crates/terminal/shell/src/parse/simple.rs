@@ -10,7 +10,7 @@ impl Parser {
         loop {
             let left = self.left();
             self.blanks();
-            if words.is_empty() || self.goes_on(left) {
+            if words.is_empty() || self.follows_blank_alias(left) {
                 self.unalias();
             }
             if let Some(r) = self.redirect()? {

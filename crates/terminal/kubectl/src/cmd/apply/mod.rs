@@ -47,7 +47,7 @@ pub(crate) const FLAGS: &[Flag] = &[
 const MANAGER: &str = "kubectl-client-side-apply";
 /// Patch retries after a conflict: in total, and without back-off.
 const RETRIES: u32 = 5;
-const AT_ONCE: u32 = 1;
+const RETRIES_BEFORE_BACKOFF: u32 = 1;
 
 /// Options shared by all objects of an invocation.
 pub(super) struct Apply<'a> {
@@ -316,7 +316,7 @@ impl Apply<'_> {
                 Ok(new) => return (patch, Ok(new)),
                 Err(p) if p.is("Conflict") && attempt < RETRIES => {
                     attempt += 1;
-                    if attempt > AT_ONCE {
+                    if attempt > RETRIES_BEFORE_BACKOFF {
                         self.call.cmd.sim().sleep(sim::Duration::from_secs(1)).await;
                     }
                     live = match self.call.get_object(info).await {

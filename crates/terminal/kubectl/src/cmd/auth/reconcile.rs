@@ -38,7 +38,7 @@ fn strings<'a>(rule: &'a Json, field: &str) -> Vec<&'a str> {
 }
 
 /// Splits a rule into rules with a single group, resource, verb and name.
-fn broken_down(rule: &Json) -> Vec<Json> {
+fn break_down_rule(rule: &Json) -> Vec<Json> {
     let one = |pairs: &[(&str, &str)]| -> Json {
         pairs.iter().map(|(k, v)| ((*k).to_owned(), Json::from(vec![Json::from(*v)]))).collect()
     };
@@ -85,7 +85,7 @@ fn covers(rule: &Json, part: &Json) -> bool {
 
 /// Returns the rules of `wanted` that `have` does not cover.
 fn uncovered(have: &[Json], wanted: &[Json]) -> Vec<Json> {
-    wanted.iter().flat_map(broken_down).filter(|part| !have.iter().any(|r| covers(r, part))).collect()
+    wanted.iter().flat_map(break_down_rule).filter(|part| !have.iter().any(|r| covers(r, part))).collect()
 }
 
 fn without(list: &[Json], other: &[Json]) -> Vec<Json> {

@@ -6,7 +6,7 @@ use apimachinery::json::Json;
 use apimachinery::selector::labels::Selector;
 use apimachinery::time::{Time, civil};
 
-const LONGEST: usize = 140;
+const MAX_ANNOTATION_LEN: usize = 140;
 
 /// Truncates to at most `n` bytes at a character boundary.
 pub(crate) fn cut(s: &str, n: usize) -> &str {
@@ -25,13 +25,17 @@ impl PrefixWriter {
             }
             let v = v.as_str().unwrap_or_default();
             let v = v.strip_suffix('\n').unwrap_or(v);
-            if v.len() + k.len() + 2 <= LONGEST && !v.contains('\n') {
+            if v.len() + k.len() + 2 <= MAX_ANNOTATION_LEN && !v.contains('\n') {
                 put!(self, 0, "{k}: {v}\n");
                 continue;
             }
             put!(self, 0, "{k}:\n");
             for l in v.split('\n') {
-                let (l, more) = if l.len() > LONGEST - 2 { (cut(l, LONGEST - 2), "...") } else { (l, "") };
+                let (l, more) = if l.len() > MAX_ANNOTATION_LEN - 2 {
+                    (cut(l, MAX_ANNOTATION_LEN - 2), "...")
+                } else {
+                    (l, "")
+                };
                 put!(self, 0, "\t  {l}{more}\n");
             }
         }
@@ -43,7 +47,7 @@ impl PrefixWriter {
     /// Writes name, namespace, labels and annotations.
     pub(crate) fn head(&mut self, o: &Json) {
         self.name(o);
-        self.marks(o);
+        self.labels_and_annotations(o);
     }
 
     pub(crate) fn name(&mut self, o: &Json) {
@@ -51,7 +55,7 @@ impl PrefixWriter {
         self.row(0, "Namespace", o.str_at("metadata.namespace"));
     }
 
-    pub(crate) fn marks(&mut self, o: &Json) {
+    pub(crate) fn labels_and_annotations(&mut self, o: &Json) {
         self.labels("Labels", o.at("metadata.labels"));
         self.annotations("Annotations", o.at("metadata.annotations"));
     }

@@ -74,7 +74,7 @@ pub(crate) async fn namespace(a: &Describer<'_>) -> Result<String, KubectlError>
     let ranges = a.list("/v1/limitranges", name, &[]).await?;
     let mut w = PrefixWriter::default();
     w.row(0, "Name", name);
-    w.marks(&o);
+    w.labels_and_annotations(&o);
     w.row(0, "Status", o.str_at("status.phase"));
     conditions(&mut w, &o);
     w.write(0, "\n");
@@ -187,13 +187,13 @@ pub(crate) async fn quota(a: &Describer<'_>) -> Result<String, KubectlError> {
     for (k, hard) in entries(&o, "status.hard") {
         let hard = hard.as_str().unwrap_or("0");
         let used = o.at("status.used").and_then(|u| u.get(k)).and_then(Json::as_str).unwrap_or("0");
-        put!(w, 0, "{k}\t{}\t{hard}\n", alike(used, hard));
+        put!(w, 0, "{k}\t{}\t{hard}\n", format_like(used, hard));
     }
     Ok(w.finish())
 }
 
 /// Formats `used` in the quantity format of `hard`.
-fn alike(used: &str, hard: &str) -> String {
+fn format_like(used: &str, hard: &str) -> String {
     let (Ok(u), Ok(h)) = (Quantity::parse(used), Quantity::parse(hard)) else { return used.to_owned() };
     let (uf, hf): (Format, Format) = (u.amount().format, h.amount().format);
     if uf == hf { used.to_owned() } else { Quantity::from_int(u.value(), hf).as_str().to_owned() }

@@ -6,8 +6,8 @@ use crate::errors::KubectlError;
 use apimachinery::json::{Json, Map};
 use apimachinery::jsonpath::go_print;
 
-const SHOWN: [&str; 5] = ["managedFields", "name", "namespace", "labels", "annotations"];
-const DEEPEST: usize = 200;
+const HEADER_FIELDS: [&str; 5] = ["managedFields", "name", "namespace", "labels", "annotations"];
+const MAX_DEPTH: usize = 200;
 
 pub(crate) async fn generic(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.call.get_plain(a.info).await?;
@@ -23,10 +23,10 @@ pub(crate) async fn generic(a: &Describer<'_>) -> Result<String, KubectlError> {
 
 /// Writes fields recursively. `skip` omits those already in the header.
 fn content(w: &mut PrefixWriter, level: usize, fields: &Map, skip: bool) {
-    if level > DEEPEST {
+    if level > MAX_DEPTH {
         return;
     }
-    for (field, value) in fields.iter().filter(|f| !skip || !SHOWN.contains(&f.0.as_str())) {
+    for (field, value) in fields.iter().filter(|f| !skip || !HEADER_FIELDS.contains(&f.0.as_str())) {
         let title = title(field);
         match value {
             Json::Obj(m) => {

@@ -31,7 +31,7 @@ pub(crate) async fn job(a: &Describer<'_>) -> Result<String, KubectlError> {
         let value = |path: &str| o.at(path).map(|v| plain(Some(v)));
         w.name(o);
         w.row(0, "Selector", selector(o.at("spec.selector")));
-        w.marks(o);
+        w.labels_and_annotations(o);
         w.controller(o);
         w.some(0, "Parallelism", value("spec.parallelism"));
         w.row(0, "Completions", value("spec.completions").unwrap_or("<unset>".into()));

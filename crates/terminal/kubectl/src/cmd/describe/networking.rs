@@ -90,7 +90,7 @@ pub(crate) async fn ingress(a: &Describer<'_>) -> Result<String, KubectlError> {
 pub(crate) async fn ingress_class(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
-        w.marks(o);
+        w.labels_and_annotations(o);
         w.row(0, "Controller", o.str_at("spec.controller"));
         if let Some(p) = o.at("spec.parameters") {
             w.write(0, "Parameters:\n");
@@ -173,7 +173,7 @@ pub(crate) async fn network_policy(a: &Describer<'_>) -> Result<String, KubectlE
     // Go's default time format: `2026-12-01 03:18:07 +0000 UTC`.
     let created = o.str_at("metadata.creationTimestamp").replace('T', " ").replace('Z', " +0000 UTC");
     w.row(0, "Created on", created);
-    w.marks(&o);
+    w.labels_and_annotations(&o);
     w.write(0, "Spec:\n");
     w.write(1, "PodSelector: ");
     match selector_text(o.at("spec.podSelector")).as_str() {

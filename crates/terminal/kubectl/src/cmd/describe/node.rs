@@ -83,7 +83,7 @@ fn roles(o: &Json) -> String {
 fn head(w: &mut PrefixWriter, o: &Json, lease: Result<Json, KubectlError>) {
     w.row(0, "Name", o.str_at("metadata.name"));
     w.row(0, "Roles", or(&roles(o), "<none>"));
-    w.marks(o);
+    w.labels_and_annotations(o);
     w.row(0, "CreationTimestamp", date(o, "metadata.creationTimestamp"));
     let mut taints: Vec<&Json> = o.items_at("spec.taints").iter().collect();
     taints.sort_by_key(|t| format!("{},{}", t.str_at("effect"), t.str_at("key")));
@@ -131,7 +131,7 @@ fn head(w: &mut PrefixWriter, o: &Json, lease: Result<Json, KubectlError>) {
 }
 
 fn resource_slices(w: &mut PrefixWriter, slices: &[Json]) {
-    const MOST: usize = 10;
+    const MAX_LISTED: usize = 10;
     let mut pools: BTreeMap<(&str, &str), (usize, usize)> = BTreeMap::new();
     for s in slices {
         let n = pools.entry((s.str_at("spec.driver"), s.str_at("spec.pool.name"))).or_default();
@@ -144,11 +144,11 @@ fn resource_slices(w: &mut PrefixWriter, slices: &[Json]) {
     w.write(0, "Node-Local ResourceSlices:\n");
     w.write(1, "Driver\tPool\tSlices\tDevices\n");
     w.write(1, "------\t----\t------\t-------\n");
-    for ((driver, pool), (slices, devices)) in pools.iter().take(MOST) {
+    for ((driver, pool), (slices, devices)) in pools.iter().take(MAX_LISTED) {
         put!(w, 1, "{driver}\t{pool}\t{slices}\t{devices}\n");
     }
-    if pools.len() > MOST {
-        put!(w, 1, "...and {} more pools\n", pools.len() - MOST);
+    if pools.len() > MAX_LISTED {
+        put!(w, 1, "...and {} more pools\n", pools.len() - MAX_LISTED);
     }
 }
 

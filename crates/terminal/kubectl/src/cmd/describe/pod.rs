@@ -72,7 +72,7 @@ fn head(a: &Describer<'_>, w: &mut PrefixWriter, o: &Json) {
         Some(n) => w.row(0, "Node", format!("{n}/{}", o.str_at("status.hostIP"))),
     }
     w.some(0, "Start Time", some("status.startTime").map(|_| date(o, "status.startTime")));
-    w.marks(o);
+    w.labels_and_annotations(o);
     let phase = o.str_at("status.phase");
     if some("metadata.deletionTimestamp").is_some() && !matches!(phase, "Failed" | "Succeeded") {
         let since = a.since(o, "metadata.deletionTimestamp");

@@ -93,7 +93,7 @@ pub(crate) async fn role(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let mut w = PrefixWriter::default();
     w.row(0, "Name", o.str_at("metadata.name"));
-    w.marks(&o);
+    w.labels_and_annotations(&o);
     w.write(0, "PolicyRule:\n");
     w.write(1, "Resources\tNon-Resource URLs\tResource Names\tVerbs\n");
     w.write(1, "---------\t-----------------\t--------------\t-----\n");
@@ -108,7 +108,7 @@ pub(crate) async fn binding(a: &Describer<'_>) -> Result<String, KubectlError> {
     let o = a.object().await?;
     let mut w = PrefixWriter::default();
     w.row(0, "Name", o.str_at("metadata.name"));
-    w.marks(&o);
+    w.labels_and_annotations(&o);
     w.write(0, "Role:\n");
     w.row(1, "Kind", o.str_at("roleRef.kind"));
     w.row(1, "Name", o.str_at("roleRef.name"));

@@ -7,7 +7,7 @@ use super::prefix_writer::{PrefixWriter, put};
 use crate::errors::KubectlError;
 use apimachinery::json::Json;
 
-const NAMED: usize = 3;
+const MAX_LISTED_ENDPOINTS: usize = 3;
 
 impl Describer<'_> {
     pub(crate) async fn slices(&self, namespace: &str, service: &str) -> Result<Vec<Json>, KubectlError> {
@@ -27,7 +27,7 @@ pub(crate) fn endpoints(slices: &[Json], port: &str) -> String {
                 continue;
             }
             for e in s.items_at("endpoints") {
-                more |= list.len() == NAMED;
+                more |= list.len() == MAX_LISTED_ENDPOINTS;
                 if e.bool_at("conditions.ready") == Some(false) {
                     continue;
                 }
@@ -47,7 +47,7 @@ pub(crate) fn endpoints(slices: &[Json], port: &str) -> String {
     let text = list.join(",");
     match (slices.is_empty(), more) {
         (true, _) => "<none>".into(),
-        (_, true) => format!("{text} + {} more...", count.saturating_sub(NAMED)),
+        (_, true) => format!("{text} + {} more...", count.saturating_sub(MAX_LISTED_ENDPOINTS)),
         _ => text,
     }
 }
@@ -160,7 +160,7 @@ pub(crate) async fn endpoint_slice(a: &Describer<'_>) -> Result<String, KubectlE
 pub(crate) async fn service_cidr(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
-        w.marks(o);
+        w.labels_and_annotations(o);
         w.row(0, "CIDRs", joined(o, "spec.cidrs", ", "));
         if !o.items_at("status.conditions").is_empty() {
             w.write(0, "Status:\n");
@@ -173,7 +173,7 @@ pub(crate) async fn service_cidr(a: &Describer<'_>) -> Result<String, KubectlErr
 pub(crate) async fn ip_address(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
-        w.marks(o);
+        w.labels_and_annotations(o);
         if let Some(p) = o.at("spec.parentRef") {
             w.write(0, "Parent Reference:\n");
             for title in ["Group", "Resource", "Namespace", "Name"] {

@@ -42,7 +42,7 @@ pub(crate) fn claim(w: &mut PrefixWriter, o: &Json, status: Option<String>) {
     let full = status.is_some();
     w.some(0, "Status", status);
     w.row(0, "Volume", o.str_at("spec.volumeName"));
-    w.marks(o);
+    w.labels_and_annotations(o);
     if full {
         w.row(0, "Finalizers", finalizers(o));
     }
@@ -103,7 +103,7 @@ pub(crate) async fn persistent_volume_claim(a: &Describer<'_>) -> Result<String,
 pub(crate) async fn persistent_volume(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
-        w.marks(o);
+        w.labels_and_annotations(o);
         w.row(0, "Finalizers", finalizers(o));
         w.row(0, "StorageClass", class(o));
         w.row(0, "Status", status(a, o));
@@ -195,7 +195,7 @@ pub(crate) async fn volume_attributes_class(a: &Describer<'_>) -> Result<String,
 pub(crate) async fn csi_node(a: &Describer<'_>) -> Result<String, KubectlError> {
     let write = |w: &mut PrefixWriter, o: &Json| {
         w.row(0, "Name", o.str_at("metadata.name"));
-        w.marks(o);
+        w.labels_and_annotations(o);
         w.row(0, "CreationTimestamp", date(o, "metadata.creationTimestamp"));
         w.write(0, "Spec:\n");
         if o.at("spec.drivers").and_then(Json::as_arr).is_some() {

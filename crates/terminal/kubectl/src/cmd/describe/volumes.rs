@@ -99,7 +99,7 @@ const SCALEIO_HEAD: [(&str, &str, FieldFormat); 6] = [
 
 /// Pod volume sources that differ from their PersistentVolume counterparts.
 #[rustfmt::skip]
-const OF_PODS: &[Source] = &[
+const POD_SOURCES: &[Source] = &[
     ("glusterfs", GLUSTERFS, &[("EndpointsName:", "endpoints", Text), ("Path:", "path", Text), READ_ONLY]),
     ("scaleIO", SCALEIO, &[SCALEIO_HEAD[0], SCALEIO_HEAD[1], SCALEIO_HEAD[2], SCALEIO_HEAD[3], SCALEIO_HEAD[4],
         SCALEIO_HEAD[5], FS, READ_ONLY]),
@@ -108,7 +108,7 @@ const OF_PODS: &[Source] = &[
 
 /// The sources of PersistentVolumes.
 #[rustfmt::skip]
-const OF_PERSISTENT: &[Source] = &[
+const PV_SOURCES: &[Source] = &[
     ("glusterfs", GLUSTERFS, &[("EndpointsName:", "endpoints", Text),
         ("EndpointsNamespace:", "endpointsNamespace", Maybe), ("Path:", "path", Text), READ_ONLY]),
     ("scaleIO", SCALEIO, &[SCALEIO_HEAD[0], SCALEIO_HEAD[1], SCALEIO_HEAD[2], SCALEIO_HEAD[3], SCALEIO_HEAD[4],
@@ -160,7 +160,7 @@ fn attributes(w: &mut PrefixWriter, map: Option<&Json>) {
 
 /// Describes the source of a Pod volume or, if `persistent`, of a PersistentVolume.
 pub(crate) fn source(w: &mut PrefixWriter, volume: &Json, persistent: bool) {
-    let other = if persistent { OF_PERSISTENT } else { OF_PODS };
+    let other = if persistent { PV_SOURCES } else { POD_SOURCES };
     if let Some((field, about, rows)) = SOURCES.iter().chain(other).find(|s| volume.get(s.0).is_some()) {
         let source = &volume.at(field).cloned().unwrap_or_default();
         w.row(2, "Type", about);

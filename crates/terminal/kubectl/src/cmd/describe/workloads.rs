@@ -74,7 +74,7 @@ pub(crate) async fn deployment(a: &Describer<'_>) -> Result<String, KubectlError
     let mut w = PrefixWriter::default();
     w.name(&o);
     w.row(0, "CreationTimestamp", date(&o, "metadata.creationTimestamp"));
-    w.marks(&o);
+    w.labels_and_annotations(&o);
     w.row(0, "Selector", selector(&o)?);
     let n = |f: &str| int(&o, f);
     let replicas = format!(
@@ -125,7 +125,7 @@ async fn replicas(
     let mut w = PrefixWriter::default();
     w.name(o);
     w.row(0, "Selector", selector);
-    w.marks(o);
+    w.labels_and_annotations(o);
     if o.str_at("kind") == "ReplicaSet" {
         w.controller(o);
     }
@@ -146,7 +146,7 @@ pub(crate) async fn stateful_set(a: &Describer<'_>) -> Result<String, KubectlErr
     w.name(&o);
     w.row(0, "CreationTimestamp", date(&o, "metadata.creationTimestamp"));
     w.row(0, "Selector", selector(&o)?);
-    w.marks(&o);
+    w.labels_and_annotations(&o);
     w.row(
         0,
         "Replicas",
@@ -189,7 +189,7 @@ pub(crate) async fn daemon_set(a: &Describer<'_>) -> Result<String, KubectlError
     w.name(&o);
     w.row(0, "Selector", selector(&o)?);
     w.row(0, "Node-Selector", label_text(o.at("spec.template.spec.nodeSelector")));
-    w.marks(&o);
+    w.labels_and_annotations(&o);
     for (title, field) in [
         ("Desired Number of Nodes Scheduled", "desiredNumberScheduled"),
         ("Current Number of Nodes Scheduled", "currentNumberScheduled"),

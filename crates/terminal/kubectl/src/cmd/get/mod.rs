@@ -46,7 +46,7 @@ pub(crate) const FLAGS: &[Flag] = &[
 ];
 
 /// The error when no resource is specified.
-pub(crate) const NOTHING: &str = "You must specify the type of resource to get. Use \"kubectl api-resources\" for a complete \
+pub(crate) const NO_RESOURCE_SPECIFIED: &str = "You must specify the type of resource to get. Use \"kubectl api-resources\" for a complete \
     list of supported resources.\n";
 
 pub(crate) async fn get(call: &Call) -> RunResult {
@@ -72,7 +72,7 @@ pub(crate) async fn get(call: &Call) -> RunResult {
             && flags.get("filename").is_none()
             && flags.get("kustomize").is_none()
         {
-            call.note(NOTHING).await?;
+            call.note(NO_RESOURCE_SPECIFIED).await?;
             return Err(call.usage(
                 "Required resource not specified.\nUse \"kubectl explain <resource>\" for a detailed description of that \
                  resource (e.g. kubectl explain pods).",

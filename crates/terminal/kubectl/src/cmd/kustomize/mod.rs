@@ -66,7 +66,7 @@ const MISSING: [&str; 11] = [
     "vars",
 ];
 /// Deprecated fields and their replacements.
-const OLD: [(&str, &str); 5] = [
+const DEPRECATED_FIELDS: [(&str, &str); 5] = [
     ("bases", "resources"),
     ("commonLabels", "labels"),
     ("imageTags", "images"),
@@ -220,7 +220,7 @@ impl Kustomization<'_> {
                 ));
             }
         }
-        for (old, new) in OLD.iter().filter(|o| fields.contains_key(o.0)) {
+        for (old, new) in DEPRECATED_FIELDS.iter().filter(|o| fields.contains_key(o.0)) {
             notes.push(format!(
                 "# Warning: '{old}' is deprecated. Please use '{new}' instead. Run 'kustomize edit fix' to update your \
                  Kustomization automatically."

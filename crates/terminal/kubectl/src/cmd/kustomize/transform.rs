@@ -9,7 +9,7 @@ use apimachinery::selector::labels::Selector;
 use gocompat::strconv::quote;
 
 /// Kinds exempt from name prefixes and suffixes.
-const UNNAMED: [&str; 3] = ["CustomResourceDefinition", "APIService", "Namespace"];
+const FIXED_NAME_KINDS: [&str; 3] = ["CustomResourceDefinition", "APIService", "Namespace"];
 const SCALED: [&str; 4] = ["Deployment", "ReplicationController", "ReplicaSet", "StatefulSet"];
 
 fn gvk(o: &Json) -> Gvk {
@@ -29,7 +29,7 @@ pub(super) fn run(folder: &Kustomization<'_>, file: &Json, all: &mut Vec<Res>) -
     }
     let (prefix, suffix) = (file.str_at("namePrefix"), file.str_at("nameSuffix"));
     if !prefix.is_empty() || !suffix.is_empty() {
-        for r in all.iter_mut().filter(|r| !UNNAMED.contains(&r.kind())) {
+        for r in all.iter_mut().filter(|r| !FIXED_NAME_KINDS.contains(&r.kind())) {
             let name = format!("{prefix}{}{suffix}", r.name());
             r.rename(&name);
         }
@@ -238,7 +238,7 @@ fn image(old: &str, wanted: &Json) -> Option<String> {
 }
 
 /// Validates an entry of `patches`.
-fn misused(patch: &Json, why: &str) -> BuildError {
+fn patch_error(patch: &Json, why: &str) -> BuildError {
     format!(
         "trouble configuring builtin PatchTransformer with config: `\n{}`: {why}",
         apimachinery::yaml::from_json(patch)
@@ -250,7 +250,7 @@ fn patches(folder: &Kustomization<'_>, list: &[Json], all: &mut Vec<Res>) -> Res
         let (path, inline) = (p.str_at("path"), p.str_at("patch").trim());
         let (text, source) = match (path, inline) {
             ("", "") => {
-                return Err(misused(
+                return Err(patch_error(
                     p,
                     &format!("must specify one of patch and path in\n{}", apimachinery::yaml::from_json(p)),
                 ));
@@ -259,7 +259,7 @@ fn patches(folder: &Kustomization<'_>, list: &[Json], all: &mut Vec<Res>) -> Res
             (path, _) => {
                 let data = folder.read(path);
                 let data = data.map_err(|e| {
-                    misused(p, &format!("failed to get the patch file from path({path}): {e}"))
+                    patch_error(p, &format!("failed to get the patch file from path({path}): {e}"))
                 })?;
                 (String::from_utf8_lossy(&data).into_owned(), format!("[path: {}]", quote(path)))
             }

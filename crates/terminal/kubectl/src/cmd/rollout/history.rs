@@ -14,7 +14,7 @@ const REVISION: &str = "deployment.kubernetes.io/revision";
 const CAUSE: &str = "kubernetes.io/change-cause";
 const HASH: &str = "pod-template-hash";
 /// Deployment annotations that a rollback leaves unchanged.
-const CACHE_TTL: [&str; 6] = [
+const PRESERVED_ANNOTATIONS: [&str; 6] = [
     LAST_APPLIED,
     REVISION,
     "deployment.kubernetes.io/revision-history",
@@ -177,7 +177,7 @@ pub(crate) async fn undo(call: &Call) -> RunResult {
     for info in found {
         let back = match info {
             Err(p) => Err(p),
-            Ok(i) => go_back(call, &i, form.as_ref(), dry).await,
+            Ok(i) => roll_back(call, &i, form.as_ref(), dry).await,
         };
         match back {
             Err(p @ KubectlError::Closed(_)) => return Err(p.into()),
@@ -187,7 +187,7 @@ pub(crate) async fn undo(call: &Call) -> RunResult {
     done(errors)
 }
 
-async fn go_back(
+async fn roll_back(
     call: &Call,
     info: &Info,
     form: Option<&ObjectPrinter>,
@@ -238,8 +238,9 @@ async fn go_back(
     let (content, patch) = if past.sets {
         let own = info.object.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
         let then = kept.at("metadata.annotations").and_then(Json::as_obj).cloned().unwrap_or_default();
-        let mut all: Map = own.into_iter().filter(|(k, _)| CACHE_TTL.contains(&k.as_str())).collect();
-        all.extend(then.into_iter().filter(|(k, _)| !CACHE_TTL.contains(&k.as_str())));
+        let mut all: Map =
+            own.into_iter().filter(|(k, _)| PRESERVED_ANNOTATIONS.contains(&k.as_str())).collect();
+        all.extend(then.into_iter().filter(|(k, _)| !PRESERVED_ANNOTATIONS.contains(&k.as_str())));
         let replace = |path: &str, value: Json| {
             Json::from_iter([("op", Json::from("replace")), ("path", path.into()), ("value", value)])
         };
