@@ -247,7 +247,8 @@ fn reads_report_their_source_and_revision() {
 fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
     let mut page = page_with_configmap(Some(AESCBC));
     page.enter(1, "etcdctl get /registry/configmaps/default/color -w json > color.json");
-    let json = page.session.world().files().read("/root/color.json").expect("written").to_vec();
+    let json =
+        page.session.world().files().read(&cluster::home_path("color.json")).expect("written").to_vec();
     page.session.handle(Command::View(View::SetDecoderInput { data: json }));
     let mut own = |config: &str| {
         let source = Source::DecoderInput { number: 1, key: String::new(), config: config.to_owned() };
