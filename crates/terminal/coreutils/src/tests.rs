@@ -246,7 +246,7 @@ fn missing_programs_name_an_alternative() {
 #[test]
 fn openssl_generation_points_to_the_sample_pair() {
     for command in ["genrsa", "genpkey", "ecparam", "req -x509", "req -new", "x509 -req"] {
-        let hint = "use the sample pair ~/tls.crt and ~/tls.key";
+        let hint = "use ~/tls.{crt,key} in the browser, or /etc/kubernetes/pki/etcd/server.{crt,key}";
         let expected = format!("openssl: not modelled here: openssl {command} ({hint})\n");
         assert_eq!(run(&format!("openssl {command} -out x")), (expected, 1));
     }

@@ -50,8 +50,8 @@ impl From<x509_cert::der::Error> for OpensslError {
 
 /// Reports a command that would generate a key, a signing request or a certificate.
 fn no_generation(command: &str) -> OpensslError {
-    format!("openssl: not modelled here: openssl {command} (use the sample pair ~/tls.crt and ~/tls.key)")
-        .into()
+    let hint = "use ~/tls.{crt,key} in the browser, or /etc/kubernetes/pki/etcd/server.{crt,key}";
+    format!("openssl: not modelled here: openssl {command} ({hint})").into()
 }
 
 type RunResult = Result<i32, OpensslError>;
