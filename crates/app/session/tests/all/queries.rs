@@ -107,13 +107,13 @@ fn a_request_is_shown_as_it_was_at_each_stage() {
             other => panic!("{other:?}"),
         }
     };
-    let sealed = "k8s:enc:aescbc:v1:key1:";
+    let ciphertext = "k8s:enc:aescbc:v1:key1:";
     assert_eq!(layers(Stage::Http), ["HTTP/2"]);
     assert_eq!(layers(Stage::Mutate), ["YAML", "JSON"]);
     assert_eq!(layers(Stage::Codec), ["YAML", "v1.ConfigMap"]);
-    assert_eq!(layers(Stage::Transformer), ["YAML", "v1.ConfigMap", sealed]);
-    assert_eq!(layers(Stage::ClientTxn), ["YAML", "v1.ConfigMap", sealed, "etcdserverpb.TxnRequest"]);
-    assert_eq!(layers(Stage::Mvcc), ["YAML", "v1.ConfigMap", sealed, "mvccpb.KeyValue"]);
+    assert_eq!(layers(Stage::Transformer), ["YAML", "v1.ConfigMap", ciphertext]);
+    assert_eq!(layers(Stage::ClientTxn), ["YAML", "v1.ConfigMap", ciphertext, "etcdserverpb.TxnRequest"]);
+    assert_eq!(layers(Stage::Mvcc), ["YAML", "v1.ConfigMap", ciphertext, "mvccpb.KeyValue"]);
     assert_eq!(layers(Stage::Response), ["YAML", "JSON"]);
 }
 
@@ -140,11 +140,11 @@ fn in_ciphertext_a_field_is_the_blocks_that_hold_it() {
     assert_eq!(v.error, None);
     let forms: Vec<Form> = v.layers.iter().map(|l| l.form).collect();
     assert_eq!(forms, [Form::Yaml, Form::Protobuf, Form::Stored, Form::Message]);
-    let sealed = &v.layers[2];
-    assert_eq!(sealed.name, "k8s:enc:aescbc:v1:key1:");
-    assert_eq!(sealed.data[..23], *b"k8s:enc:aescbc:v1:key1:");
-    assert_eq!((sealed.block, sealed.block_start), (16, 23 + 16));
-    let names: Vec<&str> = sealed.parts.iter().map(|p| p.name.as_str()).collect();
+    let ciphertext = &v.layers[2];
+    assert_eq!(ciphertext.name, "k8s:enc:aescbc:v1:key1:");
+    assert_eq!(ciphertext.data[..23], *b"k8s:enc:aescbc:v1:key1:");
+    assert_eq!((ciphertext.block, ciphertext.block_start), (16, 23 + 16));
+    let names: Vec<&str> = ciphertext.parts.iter().map(|p| p.name.as_str()).collect();
     assert_eq!(names, ["prefix", "key", "iv", "ciphertext"]);
     // These blocks cover the field's protobuf bytes, including the tag.
     let field = v.fields.iter().position(|f| f.path == "data.color").expect("the field") as u32;
@@ -159,7 +159,7 @@ fn in_ciphertext_a_field_is_the_blocks_that_hold_it() {
     let start = mine(plain, Role::Tag)[0].0;
     let end = mine(plain, Role::Value)[0].1;
     let block = |byte: u32| 39 + byte / 16 * 16;
-    assert_eq!(mine(sealed, Role::Covers), [(block(start), block(end - 1) + 16)]);
+    assert_eq!(mine(ciphertext, Role::Covers), [(block(start), block(end - 1) + 16)]);
 }
 
 #[test]
