@@ -24,7 +24,7 @@ for (const dark of [false, true]) {
       await page.waitForFunction(() => !document.querySelector("#primary").disabled);
     }
     await page.keyboard.press("f");
-    found.push(...(await violations(page, dark)).map((v) => `${"pipeline at a station"}: ${v}`));
+    found.push(...(await violations(page, dark)).map((v) => `${"pipeline at a stage"}: ${v}`));
     await page.locator(".lowerhead .seg button").nth(1).click();
     found.push(...(await violations(page, dark)).map((v) => `${"bytes in the inspector"}: ${v}`));
     await page.locator("[data-view=keyspace]").click();

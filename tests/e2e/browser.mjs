@@ -87,18 +87,18 @@ export async function write(page, n, name, text) {
 // The stages of a write, up to the Raft proposal.
 export const PATH = ["kubectl", "http", "authn", "authz", "decode", "default", "mutate", "strategy", "validate", "admit", "storage", "convert", "codec", "transformer", "client-txn", "propose"];
 
-export const current = (page) => page.evaluate(() => document.querySelector(".st.cur,.rd.cur")?.dataset.station ?? null);
+export const current = (page) => page.evaluate(() => document.querySelector(".st.cur,.rd.cur")?.dataset.stage ?? null);
 
 // Waits until the followed request is at a stage.
-export const at = (page, station) =>
-  page.waitForFunction((s) => document.querySelector(".st.cur,.rd.cur")?.dataset.station === s, station, { timeout: 20_000 });
+export const at = (page, stage) =>
+  page.waitForFunction((s) => document.querySelector(".st.cur,.rd.cur")?.dataset.stage === s, stage, { timeout: 20_000 });
 
 const event = (page) => page.evaluate(() => Number(document.querySelector(".app").dataset.event));
 
 // Steps with `press` until the followed request is at a stage.
-export async function stepTo(page, station, press) {
-  await stepUntil(page, async () => (await current(page)) === station, press);
-  if ((await current(page)) !== station) throw new Error(`at ${await current(page)}, not at ${station}`);
+export async function stepTo(page, stage, press) {
+  await stepUntil(page, async () => (await current(page)) === stage, press);
+  if ((await current(page)) !== stage) throw new Error(`at ${await current(page)}, not at ${stage}`);
 }
 
 // Steps with `press` until the condition holds, at most 60 times.

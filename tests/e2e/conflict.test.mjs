@@ -54,9 +54,9 @@ test("a replace conflicts and a patch is retried", async () => {
   await page.waitForFunction(() => /^0[2-9]:/.test(document.querySelector(".clock .t").textContent));
   await page.selectOption("select.speed", "1000");
   assert.equal(await page.textContent(".cell.just p"), "PUT configmaps/cm ended with 409 Conflict");
-  for (const station of ["decode", "strategy"]) {
-    await page.click(`.rows .st[data-stage=${station}]`);
-    await page.waitForSelector(`.station h2:text-is("${station}")`);
+  for (const stage of ["decode", "strategy"]) {
+    await page.click(`.rows .st[data-stage=${stage}]`);
+    await page.waitForSelector(`.station h2:text-is("${stage}")`);
   }
 
   // A patch held at the same stage is retried on top of the other write.

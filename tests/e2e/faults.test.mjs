@@ -7,13 +7,13 @@ import { at, close, enter, open, soon, stepTo, terminal } from "./browser.mjs";
 
 after(close);
 
-for (const station of ["client-txn", "propose", "append", "quorum", "commit", "apply"]) {
-  test(`the leader dies at ${station}`, async () => {
+for (const stage of ["client-txn", "propose", "append", "quorum", "commit", "apply"]) {
+  test(`the leader dies at ${stage}`, async () => {
     const { page, context, errors } = await open();
     await page.waitForFunction(() => document.querySelectorAll(".tbl tr").length > 3);
     await page.click("#primary");
     await at(page, "kubectl");
-    await stepTo(page, station, () => page.click("#primary"));
+    await stepTo(page, stage, () => page.click("#primary"));
     const leader = (await page.textContent('[data-do="crash-leader"]')).match(/m\d/)[0];
     await page.click('[data-do="crash-leader"]');
     await page.locator('.transport [data-do="run"]').click();

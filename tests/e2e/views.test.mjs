@@ -188,8 +188,8 @@ test("system: the size breakdown matches the stage's output", async () => {
   const { page, context, errors } = await open({ view: "" });
   await page.waitForSelector(".sysbody");
   assert.equal(await page.getAttribute('.transport [data-do="first"][disabled]', "title"), "Back one station: No request is followed");
-  const station = () => page.evaluate(() => document.querySelector(".sst.cur")?.dataset.at);
-  for (let i = 0, was; i < 20 && (was = await station()) !== "codec"; i++) {
+  const stage = () => page.evaluate(() => document.querySelector(".sst.cur")?.dataset.at);
+  for (let i = 0, was; i < 20 && (was = await stage()) !== "codec"; i++) {
     await page.click("#primary");
     const on = (was) => document.querySelector(".sst.cur")?.dataset.at !== was && !document.querySelector("#primary").disabled;
     await page.waitForFunction(on, was);

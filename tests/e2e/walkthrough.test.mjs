@@ -26,10 +26,10 @@ test("by mouse", async () => {
   await at(page, "kubectl");
 
   // Step forward through the stages, then back.
-  for (const station of PATH.slice(1, 14)) await stepTo(page, station, next);
-  for (const station of PATH.slice(8, 13).reverse()) {
+  for (const stage of PATH.slice(1, 14)) await stepTo(page, stage, next);
+  for (const stage of PATH.slice(8, 13).reverse()) {
     await page.click('.transport [data-do="first"]');
-    await at(page, station);
+    await at(page, stage);
   }
   await soon(async () => assert.match(await page.textContent('[data-cell="now"] .lab'), /Looking back/));
   await clean(page, "looking back");
@@ -108,7 +108,7 @@ test("by keyboard", async () => {
   await page.waitForFunction(() => document.querySelectorAll(".tbl tr").length > 3);
   await press("Control+Enter");
   await at(page, "kubectl");
-  for (const station of PATH.slice(1, 14)) await stepTo(page, station, () => press("ArrowRight"));
+  for (const stage of PATH.slice(1, 14)) await stepTo(page, stage, () => press("ArrowRight"));
   await press("ArrowLeft");
   await at(page, "codec");
   await press("End");
