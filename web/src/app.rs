@@ -11,24 +11,16 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use crate::actions::{apply, edit, lesson, step};
-use crate::components::bytes::BytesView;
-use crate::components::cache::{self, CacheView};
-use crate::components::consensus::Consensus;
 use crate::components::editor;
-use crate::components::encryption::EncryptionView;
 use crate::components::glossary::{Glossary, use_glossary};
 use crate::components::inspector::Inspector;
-use crate::components::keyspace::Keyspace;
 use crate::components::lesson::LessonPanel;
-use crate::components::metrics::MetricsView;
 use crate::components::notice;
 use crate::components::nowbar::{NowBar, StepRow, clock};
 use crate::components::palette::Palette;
 use crate::components::panels::{Rail, SidePanel};
-use crate::components::pipeline::Pipeline;
 use crate::components::spans::SpanTable;
 use crate::components::strip::TraceStrip;
-use crate::components::system::System;
 use crate::components::terminals::{self, Terminals};
 use crate::components::top::{More, Tabs, TopBar};
 use crate::host;
@@ -44,6 +36,14 @@ use crate::state::view::{Pane, Panel, View, ViewAction, ViewKind};
 use crate::subscriptions;
 use crate::texts::use_texts;
 use crate::ui::Ui;
+use crate::views::bytes::BytesView;
+use crate::views::encryption::EncryptionView;
+use crate::views::keys::Keyspace;
+use crate::views::metrics::MetricsView;
+use crate::views::overview::pipeline::Pipeline;
+use crate::views::overview::system::System;
+use crate::views::raft::Consensus;
+use crate::views::watch_cache::{self, CacheView};
 
 /// Width and height of the window, px.
 fn size() -> (i32, i32) {
@@ -521,7 +521,7 @@ fn view_kind(ui: &Ui, session: &Session, view: &View, (width, height): (i32, i32
                 value={session.value.clone()} gone={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.carried} room={width - if width < 720 { 104 } else { 216 } - if width >= 1280 && view.panel.is_some() { 380 } else { 0 }} rows={(((height - 300) / 20).clamp(6, 60)) as usize} readable={view.readable} />
         },
         ViewKind::Cache => {
-            html! { <CacheView ui={ui.clone()} now={session.ran.now} cache={session.cache.clone()} name={view.cache.clone()} table={view.table} held={cache::held(&session.now)} paused={!session.going()} /> }
+            html! { <CacheView ui={ui.clone()} now={session.ran.now} cache={session.cache.clone()} name={view.cache.clone()} table={view.table} held={watch_cache::held(&session.now)} paused={!session.going()} /> }
         }
         ViewKind::Encryption => {
             html! { <EncryptionView ui={ui.clone()} seals={session.seals.clone()} draft={view.seal.clone()} paused={!session.going()} /> }

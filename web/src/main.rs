@@ -15,6 +15,7 @@ mod state;
 mod subscriptions;
 mod texts;
 mod ui;
+mod views;
 
 use gloo::timers::callback::Timeout;
 use protocol::Config;

@@ -70,8 +70,8 @@ pub fn election(t: T, c: &Cluster) -> Option<(String, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::components::story::sentence;
     use crate::i18n::Lang;
+    use crate::views::overview::story::sentence;
     use protocol::query::Process;
 
     fn cluster(roles: [RaftRole; 3], term: u64) -> Cluster {

@@ -6,10 +6,10 @@ use protocol::view::View as Ask;
 use protocol::{SubscriptionId, TraceId};
 use trace::Stage;
 
-use crate::components::keyspace::COUNT;
 use crate::host;
 use crate::state::session::{Session, id};
 use crate::state::view::{Panel, Subject, View, ViewKind};
+use crate::views::keys::COUNT;
 
 /// Virtual time that the strip shows when no request is followed.
 pub const STRIP: u64 = 12_000_000_000;

@@ -4,12 +4,12 @@
 use protocol::Run;
 
 use super::{ask, edit};
-use crate::components::pipeline::named;
 use crate::components::terminals;
 use crate::host;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::Doc;
 use crate::ui::Ui;
+use crate::views::overview::pipeline::named;
 
 fn command(doc: &Doc) -> String {
     let name = doc.path.strip_prefix("~/").unwrap_or(&doc.path);

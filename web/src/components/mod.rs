@@ -1,44 +1,20 @@
-//! The parts of the page, one file each.
+//! The frame and the components that several views share.
 
-pub mod axis;
-pub mod blocks;
-pub mod breakpoints;
-pub mod bytes;
-pub mod cache;
-mod cells;
-pub mod changes;
-pub mod consensus;
+pub mod cells;
 pub mod editor;
-pub mod encryption;
-pub mod follows;
 pub mod glossary;
 pub mod help;
 pub mod hex;
-pub mod icicle;
 pub mod inspector;
-pub mod keyspace;
 pub mod lesson;
-pub mod links;
-pub mod members;
-pub mod metrics;
 pub mod notice;
 pub mod nowbar;
 pub mod palette;
 pub mod panels;
-pub mod pipeline;
-pub mod reads;
-pub mod ring;
-pub mod ruler;
-pub mod sample;
-mod sight;
-pub mod spacetime;
+pub mod sight;
 pub mod spans;
 pub mod splitter;
-pub mod stage;
-pub mod start;
-pub mod story;
 pub mod strip;
-pub mod system;
 pub mod terminals;
 pub mod text;
 pub mod top;

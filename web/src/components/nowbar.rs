@@ -4,8 +4,6 @@ use protocol::Mode;
 use trace::{ClusterEvent, Stage};
 use yew::prelude::*;
 
-use super::pipeline::named;
-use super::story;
 use crate::actions::{apply, hold, step};
 use crate::decision;
 use crate::i18n::{T, num};
@@ -14,6 +12,8 @@ use crate::sentence;
 use crate::state::session::Session;
 use crate::state::view::View;
 use crate::ui::{Ui, icon};
+use crate::views::overview::pipeline::named;
+use crate::views::overview::story;
 
 /// What the primary button does now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

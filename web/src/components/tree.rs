@@ -7,11 +7,11 @@ use std::rc::Rc;
 use protocol::query::{Field, Form, Origin, Role, Value};
 use yew::prelude::*;
 
-use super::icicle::label;
 use super::sight::use_sight;
 use crate::state::Ptr;
 use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
 use crate::ui::Ui;
+use crate::views::bytes::icicle::label;
 
 /// The class that carries an origin's muted tint and texture.
 pub fn origin_class(origin: Origin) -> &'static str {

@@ -1,18 +1,20 @@
 //! The keys in byte order with their revisions, and the life of the chosen one. Only the rows in sight are requested.
 
+mod axis;
+
 use std::rc::Rc;
 
 use protocol::query::axis::Axis;
 use protocol::query::{Change, Key, KeyRow, Keys, Origin, Value};
 use yew::prelude::*;
 
-use super::axis::AxisView;
-use super::changes::changes;
+use self::axis::AxisView;
 use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::link::{FieldHighlight, use_highlight};
 use crate::state::view::ViewAction;
 use crate::ui::{Ui, key_text};
+use crate::views::overview::changes::changes;
 
 /// Height of a row, px.
 const ROW: i32 = 24;

@@ -7,13 +7,13 @@ use protocol::query::{Cluster, Member, Now, Origin, Path, RaftRole, Request, Sta
 use trace::Stage;
 use yew::prelude::*;
 
-use super::glossary::Prose;
 use super::pipeline::named;
 use super::sample;
 use super::stage::StagePanel;
 use super::start::role_key;
-use super::tree::{origin_class, origin_key};
 use crate::actions::step;
+use crate::components::glossary::Prose;
+use crate::components::tree::{origin_class, origin_key};
 use crate::i18n::num;
 use crate::path::{Group, WRITE};
 use crate::state::Ptr;

@@ -1,15 +1,18 @@
 //! The watch cache of a resource: its ring with the watchers' tracks, its store, and beside it how reads were served.
 
+mod reads;
+mod ring;
+
 use protocol::Input;
 use protocol::query::Now;
 use protocol::query::cache::{Cache, CacheWatcher, Closed};
 use trace::Stage;
 use yew::prelude::*;
 
-use super::glossary::Prose;
-use super::reads::Reads;
-use super::ring::{self, TRACKS};
+use self::reads::Reads;
+use self::ring::TRACKS;
 use crate::actions::ask;
+use crate::components::glossary::Prose;
 use crate::host;
 use crate::i18n::{duration, num};
 use crate::state::Ptr;

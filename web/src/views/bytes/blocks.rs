@@ -4,9 +4,9 @@
 use protocol::query::{Layer, Value};
 use yew::prelude::*;
 
-use super::cells::{Cells, Look, field_at, first_byte, letters, looks, pointed};
 use super::icicle::inner;
-use super::sight::use_sight;
+use crate::components::cells::{Cells, Look, field_at, first_byte, letters, looks, pointed};
+use crate::components::sight::use_sight;
 use crate::state::Ptr;
 use crate::state::link::{LinkAction, use_highlight};
 use crate::ui::Ui;

@@ -3,7 +3,7 @@
 use protocol::query::Change;
 use yew::prelude::*;
 
-use super::tree::{origin_class, origin_key};
+use crate::components::tree::{origin_class, origin_key};
 use crate::i18n::num;
 use crate::state::link::{FieldHighlight, LinkAction};
 use crate::ui::Ui;

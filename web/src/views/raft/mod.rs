@@ -1,19 +1,22 @@
 //! Members as rows, their logs aligned by index, their timers; what each has committed and applied; processes that can be
 //! stopped, with what follows.
 
+mod follows;
+mod links;
+mod spacetime;
+
 use protocol::query::net::{Messages, Timer};
 use protocol::query::{Cluster, Member, RaftRole};
 use protocol::{Fault, Input};
 use yew::prelude::*;
 
-use super::follows;
-use super::links::links;
-use super::spacetime::SpaceTime;
-use super::start::role_key;
+use self::links::links;
+use self::spacetime::SpaceTime;
 use crate::host;
 use crate::i18n::{T, num};
 use crate::state::Ptr;
 use crate::ui::{Twin, Ui};
+use crate::views::overview::start::role_key;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

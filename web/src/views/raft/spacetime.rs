@@ -6,7 +6,7 @@ use protocol::query::Cluster;
 use protocol::query::net::{Delivery, Message, Messages};
 use yew::prelude::*;
 
-use super::consensus::fault;
+use super::fault;
 use crate::actions::step;
 use crate::i18n::{T, duration, num};
 use crate::state::Ptr;

@@ -1,6 +1,9 @@
 //! Bytes: a stored value, a request's payload or bytes of one's own, decoded stage by stage; every layer on one scale; the
 //! ciphertext beside what it hides.
 
+mod blocks;
+pub mod icicle;
+
 use std::rc::Rc;
 
 use protocol::query::{DecodeStage, Form, Key, Keys, Path, Request, StageSpan, Step, Value};
@@ -8,12 +11,12 @@ use trace::Stage;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::blocks::Blocks;
-use super::hex::{Hex, LayerRef};
-use super::icicle::Icicle;
-use super::inspector::{Footer, absent, fields, layer, readable};
-use super::text::Text;
-use super::tree::{Tree, count};
+use self::blocks::Blocks;
+use self::icicle::Icicle;
+use crate::components::hex::{Hex, LayerRef};
+use crate::components::inspector::{Footer, absent, fields, layer, readable};
+use crate::components::text::Text;
+use crate::components::tree::{Tree, count};
 
 use crate::host;
 use crate::i18n::num;

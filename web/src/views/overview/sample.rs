@@ -4,7 +4,7 @@
 use protocol::query::{Origin, Path, StageSpan};
 use yew::prelude::*;
 
-use super::tree::{origin_class, origin_key};
+use crate::components::tree::{origin_class, origin_key};
 use crate::i18n::{T, num};
 
 /// Width of the longest bar, px.

@@ -3,7 +3,7 @@
 use protocol::query::{Form, Layer, Role, Value};
 use yew::prelude::*;
 
-use super::tree::origin_class;
+use crate::components::tree::origin_class;
 use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::link::{FieldHighlight, LinkAction, use_highlight};

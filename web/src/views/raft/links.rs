@@ -5,9 +5,9 @@ use protocol::query::{Cluster, Link};
 use protocol::{Fault, Input};
 use yew::prelude::*;
 
-use super::consensus::fault;
+use super::fault;
 use super::follows;
-use super::glossary::Prose;
+use crate::components::glossary::Prose;
 use crate::host;
 use crate::i18n::{T, duration};
 use crate::ui::Ui;

@@ -3,8 +3,8 @@
 use protocol::query::{Cluster, RaftRole};
 use yew::prelude::*;
 
-use super::glossary::Prose;
 use crate::actions::open;
+use crate::components::glossary::Prose;
 use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::view::{Panel, ViewAction};

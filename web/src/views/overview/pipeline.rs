@@ -10,11 +10,11 @@ use trace::Stage;
 use yew::prelude::*;
 
 use super::breakpoints::Breakpoints;
-use super::glossary::Prose;
 use super::sample;
 use super::stage::StagePanel;
 use super::start::Start;
 use crate::actions::{hold, step};
+use crate::components::glossary::Prose;
 use crate::decision;
 use crate::host;
 use crate::i18n::num;

@@ -6,12 +6,12 @@ use protocol::query::{Cluster, Field, Form, Layer, Path, StageDetail, StageSpan}
 use yew::prelude::*;
 
 use super::changes::changes;
-use super::glossary::Prose;
-use super::hex::{Hex, LayerRef};
 use super::members::members;
 use super::ruler::ruler;
 use super::story::story;
-use super::text::Text;
+use crate::components::glossary::Prose;
+use crate::components::hex::{Hex, LayerRef};
+use crate::components::text::Text;
 use crate::decision;
 use crate::i18n::{duration, num};
 use crate::path;
