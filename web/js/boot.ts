@@ -4,88 +4,36 @@
 // engine runs, the glossary and the service worker.
 
 import type { Editor, EditorHooks } from "./editor";
+import { type Message, type Request, errorMessage } from "./messages";
 import type { Term, TermHooks } from "./term";
+import { WorkerClient, afterFrame } from "./worker-client";
 
 type Href = HTMLLinkElement | null;
 const link = (id: string, fallback: string): string =>
   (document.getElementById(id) as Href)?.href ?? new URL(fallback, document.baseURI).href;
 
-let worker: Worker | undefined;
-type Message = [kind: string, bytes: Uint8Array, text: string];
-let onMessage: ((...message: Message) => void) | undefined;
-let messages: Message[] = [];
-let drawing = false;
-
-// Delivers queued messages at most once per frame, and acknowledges them after painting, so that updates never pile up ahead of user
-// input. A hidden page gets no animation frames and uses a timer.
-function deliver() {
-  if (drawing || !onMessage || messages.length === 0) return;
-  const now = messages;
-  messages = [];
-  drawing = true;
-  for (const message of now) onMessage(...message);
-  const responses = now.filter(([kind]) => ["began", "again", "restored", "events"].includes(kind)).length;
-  const drawn = () => {
-    drawing = false;
-    if (responses > 0) worker!.postMessage({ kind: "seen", number: responses, text: String(pace()) });
-    deliver();
-  };
-  document.hidden ? setTimeout(drawn) : afterFrame(drawn);
-}
-// The interval between background updates, in ms, is longer for a hidden page or with reduced motion.
-const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-const pace = () => (document.hidden ? 1000 : reducedMotion.matches ? 250 : 0);
-const afterFrame = (work: () => void) => requestAnimationFrame(() => setTimeout(work));
-
-// Commands sent in one task are marked as a batch, so that their responses are rendered together.
-const batch: { kind: string; bytes: ArrayBuffer; number: number }[] = [];
-const send = () => batch.splice(0).forEach((m, i, all) => worker!.postMessage({ ...m, more: all[i + 1]?.kind === "command" }, [m.bytes]));
-
-function startWorker(): Worker {
-  const w = new Worker(link("worker-js", "parts/worker.js"), { type: "module" });
-  w.onmessage = (e: MessageEvent) => {
-    const { kind, bytes, text, more } = e.data as { kind: string; bytes?: ArrayBuffer; text?: string; more?: boolean };
-    messages.push([kind, new Uint8Array(bytes ?? new ArrayBuffer(0)), text ?? ""]);
-    if (kind === "began" || kind === "again") engineStarted();
-    if (!more) deliver();
-  };
-  w.onerror = (e) => {
-    // An event without a message means that the worker's script did not load.
-    messages.push([e.message ? "broken" : "outdated", new Uint8Array(), e.message ?? ""]);
-    deliver();
-  };
-  return w;
-}
+const worker = new WorkerClient(link("worker-js", "parts/worker.js"));
 
 // Reports a failed dynamic import. After a deployment the host may no longer have the file.
 const lazy = <T>(part: Promise<T>): Promise<T> =>
   part.catch((why) => {
-    messages.push(["outdated", new Uint8Array(), why instanceof Error ? why.message : String(why)]);
-    deliver();
+    worker.receive({ type: "notice", kind: "script-unavailable", detail: errorMessage(why) });
     throw why;
   });
 
 const terms = lazy(import("./term"));
 // Nonessential downloads wait until a second after the engine has started.
-let engineStarted = () => {};
-const settled = new Promise<void>((done) => (engineStarted = done)).then(() => new Promise((done) => setTimeout(done, 1000)));
+const settled = worker.started.then(() => new Promise((done) => setTimeout(done, 1000)));
 // Only `cargo xtask build` emits this link and the service worker; Trunk does not.
 const pageJs = document.getElementById("page-js") as Href;
 const offline = pageJs !== null && "serviceWorker" in navigator;
 
 const api = {
   // Messages from and to worker.ts.
-  listen(f: (kind: string, bytes: Uint8Array, text: string) => void) {
-    onMessage = f;
-    deliver();
-  },
-  post(kind: string, bytes: Uint8Array, number: number) {
-    if (batch.push({ kind, bytes: bytes.slice().buffer, number }) === 1) queueMicrotask(send);
-  },
-  // A fresh cluster is neither loaded from nor saved to browser storage.
-  start(config: Uint8Array, version: number, fresh: boolean) {
-    const copy = config.slice();
-    worker!.postMessage({ kind: "boot", bytes: copy.buffer, number: version, text: fresh ? "fresh" : "", other: api.param("world") ?? undefined, offline });
+  listen: (listener: (message: Message) => void) => worker.listen(listener),
+  post: (request: Request) => worker.post(request),
+  start(boot: Uint8Array, persistent: boolean) {
+    worker.post({ type: "start", boot: boot.slice(), persistent, link: api.param("world") ?? undefined, offline });
   },
   // Reads a parameter from the URL's fragment or query.
   param(name: string): string | null {
@@ -201,10 +149,8 @@ const api = {
 export type Api = typeof api;
 (globalThis as unknown as { etcdscope: Api }).etcdscope = api;
 
-worker = startWorker();
-
 // Release the storage lock promptly: after a reload, the next page waits for it.
-addEventListener("pagehide", (e) => e.persisted || worker?.terminate());
+addEventListener("pagehide", (e) => e.persisted || worker.terminate());
 
 // Reload when a share or lesson link is pasted into the address bar. URLs written by the page always name a view.
 addEventListener("hashchange", () => {

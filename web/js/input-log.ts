@@ -1,9 +1,11 @@
 // The input log, which together with the boot message reproduces a cluster. It is divided into runs: a page reload restarts every
 // process from disk and resets the event counter.
 
+import type { Bytes } from "./messages";
+
 export interface LoggedInput {
   event: bigint;
-  bytes: Uint8Array;
+  bytes: Bytes;
 }
 
 export interface Run {
@@ -30,7 +32,7 @@ export function encodeLog(past: Run[], inputs: LoggedInput[]): Uint8Array {
 }
 
 // Decodes the response to `Op::Open` (crates/app/protocol/src/host.rs).
-export function decodeLog(data: Uint8Array): { boot: Uint8Array; runs: Run[] } {
+export function decodeLog(data: Uint8Array): { boot: Bytes; runs: Run[] } {
   const view = new DataView(data.buffer, data.byteOffset);
   const boot = data.slice(4, 4 + view.getUint32(0, true));
   const runs: Run[] = [];

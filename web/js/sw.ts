@@ -7,7 +7,7 @@ export {};
 // Defined by `cargo xtask build`: the hashed files in dist/.
 declare const ASSETS: string[];
 const FILES = [...ASSETS, "./"];
-// download.ts adds the engine to this cache.
+// worker/download.ts adds the engine to this cache.
 const CACHE = "etcdscope";
 
 self.addEventListener("install", (e) => {

@@ -3,15 +3,14 @@
 use std::cell::RefCell;
 
 use gloo::events::{EventListener, EventListenerOptions};
+use protocol::Run;
 use protocol::query::{Cluster, RaftRole, Source};
 use protocol::samples::SAMPLES;
 use protocol::view::Follow;
-use protocol::{Event, Run};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use crate::actions::{apply, edit, lesson, step};
-use crate::components::editor;
 use crate::components::glossary::{Glossary, use_glossary};
 use crate::components::inspector::Inspector;
 use crate::components::lesson::LessonPanel;
@@ -27,11 +26,12 @@ use crate::host;
 use crate::i18n::T;
 use crate::keys::Keys;
 use crate::layout;
+use crate::receive;
 use crate::state::Ptr;
 use crate::state::address;
 use crate::state::link::{Link, Slots, deal};
 use crate::state::prefs::Prefs;
-use crate::state::session::{Notice, Session, SessionAction};
+use crate::state::session::{Session, SessionAction};
 use crate::state::view::{Pane, Panel, View, ViewAction, ViewKind};
 use crate::subscriptions;
 use crate::texts::use_texts;
@@ -49,106 +49,6 @@ use crate::views::watch_cache::{self, CacheView};
 fn size() -> (i32, i32) {
     let px = |v: Result<JsValue, JsValue>| v.ok().and_then(|v| v.as_f64()).unwrap_or(1000.0) as i32;
     web_sys::window().map_or((1440, 900), |w| (px(w.inner_width()), px(w.inner_height())))
-}
-
-/// One message of the worker. `own`: the person's own world is shown, as it is now.
-fn receive(session: &UseReducerDispatcher<Session>, own: bool, kind: &str, bytes: &[u8], text: &str) {
-    let notice = |key| {
-        terminals::hold(false);
-        session.dispatch(SessionAction::Notice(Notice { key, text: text.to_string() }));
-    };
-    if own && matches!(kind, "another" | "restored") {
-        terminals::keep();
-    }
-    match kind {
-        "restoring" => session.dispatch(SessionAction::Restoring),
-        "another" => {
-            terminals::hold(true);
-            session.dispatch(SessionAction::Heard("notice.refused"));
-            session.dispatch(SessionAction::Another);
-        }
-        "began" | "again" | "restored" | "events" => {
-            let mut numbers = text.split(' ').filter_map(|n| n.parse::<u64>().ok());
-            let (newest, seq, at) =
-                (numbers.next().unwrap_or(0), numbers.next().unwrap_or(0), numbers.next());
-            let answer = protocol::host::split(bytes)
-                .and_then(|(ran, body)| Ok((ran, protocol::decode::<Vec<Event>>(body)?)));
-            match answer {
-                Ok((ran, events)) => {
-                    match kind {
-                        "began" | "again" => terminals::begin(),
-                        "restored" => terminals::restore(seq, ran.event < newest),
-                        _ => {}
-                    }
-                    for event in &events {
-                        terminals::deliver(seq, event);
-                        editor::deliver(event);
-                    }
-                    session.dispatch(SessionAction::Answer {
-                        ran,
-                        at: at.unwrap_or(ran.event),
-                        newest,
-                        restored: kind != "events",
-                        began: matches!(kind, "began" | "again"),
-                        again: kind == "again",
-                        events,
-                    });
-                }
-                Err(why) => {
-                    session.dispatch(SessionAction::Notice(Notice { key: "notice.broken", text: why }))
-                }
-            }
-        }
-        "saved" => {
-            if let Ok(revision) = text.parse() {
-                session.dispatch(SessionAction::Saved(revision));
-            }
-        }
-        "loaded" => {
-            terminals::recall();
-            session.dispatch(SessionAction::Heard("notice.replaced"));
-            if let Ok(revision) = text.parse() {
-                session.dispatch(SessionAction::Loaded(revision));
-            }
-        }
-        "file" => host::download("world.etcdscope", bytes),
-        "link" => {
-            let link = format!("{}#world={text}", host::place());
-            host::then(host::copy(&link), |_| {});
-            session.dispatch(SessionAction::Linked(Some(link)));
-        }
-        "unlinked" => session.dispatch(SessionAction::Linked(None)),
-        "lesson" => lesson::share(session.clone(), bytes),
-        "forked" => {
-            let left =
-                text.split_once(' ').and_then(|(end, typed)| Some((end.parse().ok()?, typed.to_string())));
-            session.dispatch(SessionAction::Left(left));
-        }
-        "result" => host::download(text, bytes),
-        "progress" => host::download("etcdscope-lessons.json", bytes),
-        "reached" => session.dispatch(SessionAction::Reached(lesson::reached(text))),
-        "progressed" => session.dispatch(SessionAction::Progressed(text.parse().unwrap_or(0))),
-        "anew" => notice("notice.anew"),
-        "unread" => notice("notice.unread"),
-        "crash" => notice("notice.crash"),
-        "damaged" => notice("notice.damaged"),
-        "elsewhere" => {
-            session.dispatch(SessionAction::Elsewhere);
-            notice("notice.elsewhere");
-        }
-        "guest" => session.dispatch(SessionAction::Guest),
-        "unsaved" => notice("notice.unsaved"),
-        "replaced" => notice("notice.replaced"),
-        "older" => notice("notice.older"),
-        "outdated" => notice("notice.outdated"),
-        "broken" => notice("notice.broken"),
-        "cut" => notice("notice.cut"),
-        "foreign" => notice("notice.foreign"),
-        "download-progress" => session.dispatch(SessionAction::DownloadProgress(text.parse().unwrap_or(0))),
-        "download-failed" => session.dispatch(SessionAction::DownloadFailed(text.into())),
-        "refused" => notice("notice.refused"),
-        _ => {}
-    }
 }
 
 /// Owns the highlighted field, outside of the frame: a pointer that moves concerns only the parts that draw fields.
@@ -196,14 +96,7 @@ fn frame(props: &Props) -> Html {
         let (dispatch, size, view) = (session.dispatcher(), size.clone(), view.dispatcher());
         use_effect_with((), move |_| {
             let own = shown.clone();
-            let handler = Closure::<dyn FnMut(String, Vec<u8>, String)>::new(
-                move |kind: String, bytes: Vec<u8>, text: String| {
-                    let own = *own.borrow();
-                    receive(&dispatch, own, &kind, &bytes, &text);
-                },
-            );
-            host::listen(&handler);
-            handler.forget();
+            receive::listen(dispatch, move || *own.borrow());
             let window = gloo::utils::window();
             let leaving = move |_: &web_sys::Event| {
                 if *shown.borrow() {

@@ -10,6 +10,7 @@ mod keys;
 mod layout;
 mod news;
 mod path;
+mod receive;
 mod sentence;
 mod state;
 mod subscriptions;
@@ -29,7 +30,7 @@ fn main() {
     // The memory grows once, not page by page: each time a browser thinks of collecting garbage, in the middle of a frame.
     drop(std::hint::black_box(Vec::<u8>::with_capacity(HEAP)));
     let boot = protocol::encode(&Boot { config: Config::page(), ..Boot::default() });
-    host::start(&boot, protocol::VERSION, state::address::embedded());
+    host::start(&boot, !state::address::embedded());
     // The world begins while the page is drawn: the browser gives a new worker its messages between this thread's tasks.
     Timeout::new(0, draw).forget();
 }

@@ -4,9 +4,10 @@ use js_sys::Array;
 use protocol::host::Boot;
 use protocol::lesson::{Lang as Language, Step};
 use protocol::{View as Ask, view::Breakpoint};
+use serde_bytes::Bytes;
 use yew::UseReducerDispatcher;
 
-use crate::host;
+use crate::host::{self, messages::Request};
 use crate::i18n::Lang;
 use crate::state::link::LinkAction;
 use crate::state::session::{Notice, Session, SessionAction};
@@ -42,7 +43,8 @@ pub fn begin(text: &str) {
 }
 
 fn start(text: &str, linked: bool) {
-    host::lesson(&protocol::encode(&Boot { lesson: Some(text.to_string()), ..Boot::default() }), linked);
+    let boot = protocol::encode(&Boot { lesson: Some(text.to_string()), ..Boot::default() });
+    host::post(Request::StartLesson { boot: Bytes::new(&boot), keep_running: linked });
 }
 
 /// The text of the lesson that follows this one, if one does.
@@ -124,28 +126,10 @@ pub fn pick() {
 pub fn import() {
     host::then(host::pick(), |file| {
         if !file.is_null() {
-            host::progressed(&js_sys::Uint8Array::new(&file).to_vec());
+            let bytes = js_sys::Uint8Array::new(&file).to_vec();
+            host::post(Request::ImportProgress { bytes: Bytes::new(&bytes) });
         }
     });
-}
-
-/// How far a lesson was played in this browser.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reached {
-    pub id: String,
-    /// Steps that have ended, and all.
-    pub done: u16,
-    pub steps: u16,
-}
-
-/// The worker's list: a lesson a line.
-pub fn reached(text: &str) -> Vec<Reached> {
-    let line = |line: &str| {
-        let mut words = line.split(' ');
-        let id = words.next()?.to_string();
-        Some(Reached { id, done: words.next()?.parse().ok()?, steps: words.next()?.parse().ok()? })
-    };
-    text.lines().filter_map(line).collect()
 }
 
 /// A view by the name that lessons give it.

@@ -1,25 +1,28 @@
-//! The world as a whole: a new one, a file of it, one from a file.
+//! Resets, exports and imports the cluster.
 
 use protocol::Config;
 use protocol::host::Boot;
+use serde_bytes::Bytes;
 
-use crate::host;
+use crate::host::{self, messages::Request};
 
-/// Begins a new world with this configuration; the saved one is forgotten.
+/// Starts a new cluster with this configuration.
 pub fn reset(config: Config) {
-    host::reset(&protocol::encode(&Boot { config, ..Boot::default() }));
+    let boot = protocol::encode(&Boot { config, ..Boot::default() });
+    host::post(Request::Reset { boot: Bytes::new(&boot) });
 }
 
-/// Gives the world as a file.
+/// Downloads the cluster as a file.
 pub fn export() {
-    host::export();
+    host::post(Request::ExportCluster);
 }
 
-/// Requests a file and goes on with its world.
+/// Lets the user choose a file, and continues with the cluster in it.
 pub fn import() {
-    host::then(host::pick(), |value| {
-        if !value.is_null() {
-            host::import(&js_sys::Uint8Array::new(&value).to_vec());
+    host::then(host::pick(), |file| {
+        if !file.is_null() {
+            let bytes = js_sys::Uint8Array::new(&file).to_vec();
+            host::post(Request::ImportCluster { bytes: Bytes::new(&bytes) });
         }
     });
 }

@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use super::glossary::{Glossary, next_term};
 use super::terminals;
-use crate::actions::lesson::{self, Reached};
-use crate::host;
+use crate::actions::lesson;
+use crate::host::{self, messages::LessonProgress};
 use crate::i18n::T;
 use crate::keys::reveal;
 use crate::state::Ptr;
@@ -24,7 +24,7 @@ pub struct Props {
     /// What the lessons say of themselves, in their order.
     pub list: Ptr<Vec<(u32, Result<LessonSummary, String>)>>,
     /// How far each was played, and how many a file of progress had that was just read.
-    pub reached: Ptr<Vec<Reached>>,
+    pub reached: Ptr<Vec<LessonProgress>>,
     pub taken: Option<u32>,
     pub view: UseReducerHandle<View>,
     /// Terminal 1 awaits a line.
@@ -318,7 +318,7 @@ struct ListProps {
     ui: Ui,
     world: u32,
     list: Ptr<Vec<(u32, Result<LessonSummary, String>)>>,
-    reached: Ptr<Vec<Reached>>,
+    reached: Ptr<Vec<LessonProgress>>,
     taken: Option<u32>,
 }
 

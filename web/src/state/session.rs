@@ -9,7 +9,7 @@ use yew::Reducible;
 
 use super::Ptr;
 use super::link::{Slots, deal};
-use crate::actions::lesson::Reached;
+use crate::host::messages::LessonProgress;
 use crate::news;
 
 /// The windows of the page. One number each: a view that shows another thing subscribes its window again.
@@ -148,7 +148,7 @@ pub struct Session {
     /// What lessons say of themselves, by the number they were requested with.
     pub lessons: Ptr<Vec<(u32, Result<lesson::LessonSummary, String>)>>,
     /// How far lessons were played in this browser.
-    pub reached: Ptr<Vec<Reached>>,
+    pub reached: Ptr<Vec<LessonProgress>>,
     /// How many lessons a file of progress had that was just read.
     pub taken: Option<u32>,
     pub edit: Option<EditRequest>,
@@ -312,7 +312,7 @@ pub enum SessionAction {
     Heard(&'static str),
     /// A link to this world, or that there can be none.
     Linked(Option<String>),
-    Reached(Vec<Reached>),
+    Reached(Vec<LessonProgress>),
     /// A file of progress was read, with so many lessons in it.
     Progressed(u32),
     EditTaken,

@@ -23,7 +23,8 @@ const RESTRICTED: [(&str, &[&str]); 5] = [
 const PAGE: [&str; 3] = ["web", "app/protocol", "base/trace"];
 
 /// Third-party crates that need a browser. Only `web` may use them.
-const BROWSER: [&str; 6] = ["yew", "web-sys", "js-sys", "wasm-bindgen", "wasm-bindgen-futures", "gloo"];
+const BROWSER: [&str; 7] =
+    ["yew", "web-sys", "js-sys", "wasm-bindgen", "wasm-bindgen-futures", "gloo", "serde-wasm-bindgen"];
 
 /// The dependencies of each crate, excluding dev-dependencies. A workspace crate is named by its directory
 /// (`etcd/raft`, `web`), any other by its package.

@@ -1,5 +1,6 @@
 // Lesson progress, stored as one result file per lesson. A result contains every input, so the lesson can be resumed from it.
 
+import type { Bytes, LessonProgress } from "../messages";
 import { update } from "./storage";
 
 // As crates/app/lesson/src/result.rs writes it.
@@ -18,24 +19,25 @@ export type Progress = Record<string, Result>;
 const FORMAT = "etcdscope progress";
 const VERSION = 1;
 const KEY = "lessons";
+// The page counts steps in 16 bits.
+const MAX_STEPS = 0xffff;
 
-const reached = (r?: Result) => (r ? r.claims.filter((c) => c.done).length : -1);
-export const finished = (r: Result) => reached(r) === r.claims.length;
+const completedSteps = (r?: Result) => (r ? r.claims.filter((c) => c.done).length : -1);
+export const finished = (r: Result) => completedSteps(r) === r.claims.length;
 
-// Stores results that have more completed steps than the stored ones. With `playing`, a tie also replaces the stored result.
-export const keep = (results: Result[], playing: boolean): Promise<Progress> =>
+// Stores results that have more completed steps than the stored ones, and returns all progress.
+export const merge = (results: Result[], { replaceTies = false } = {}): Promise<Progress> =>
   update<Progress>(KEY, (all = {}) => {
-    const further = results.filter((r) => reached(r) + (playing ? 1 : 0) > reached(all[r.lesson.id]));
+    const further = results.filter((r) => completedSteps(r) + (replaceTies ? 1 : 0) > completedSteps(all[r.lesson.id]));
     return { ...all, ...Object.fromEntries(further.map((r) => [r.lesson.id, r])) };
   });
 
-// Formats one line per lesson for the page: ID, completed steps, total steps.
-export const summary = (all: Progress): string =>
-  Object.entries(all)
-    .map(([id, r]) => `${id} ${reached(r)} ${r.claims.length}`)
-    .join("\n");
+export const load = () => merge([]);
 
-export const toFile = (all: Progress): Uint8Array =>
+export const summary = (all: Progress): LessonProgress[] =>
+  Object.entries(all).map(([id, r]) => ({ id, done: completedSteps(r), steps: r.claims.length }));
+
+export const toFile = (all: Progress): Bytes =>
   new TextEncoder().encode(JSON.stringify({ format: FORMAT, version: VERSION, lessons: Object.values(all) }, undefined, 1) + "\n");
 
 // Parses a progress file or a single result. Throws if it is malformed.
@@ -50,6 +52,7 @@ export function fromFile(bytes: Uint8Array): Result[] {
     Array.isArray(r.inputs) &&
     Array.isArray(r.claims) &&
     r.claims.length > 0 &&
+    r.claims.length <= MAX_STEPS &&
     r.claims.every((c) => typeof c?.done === "boolean");
   if (!Array.isArray(lessons) || !lessons.every(isValid)) throw new Error(String(file?.format ?? ""));
   return lessons;

@@ -1,6 +1,9 @@
 // Wraps an instance of the engine module. crates/app/protocol/src/host.rs defines the request and response formats.
 
+import type { Bytes } from "../messages";
+
 export const OP = { boot: 0, command: 1, run: 2, save: 3, result: 4, link: 5, open: 6 } as const;
+// Length in bytes of a response header.
 export const HEAD = 40;
 
 interface Exports {
@@ -13,7 +16,7 @@ interface Exports {
 }
 
 export interface Head {
-  mode: "paused" | "going" | "fast";
+  mode: "paused" | "real-time" | "fast";
   speed: number;
   dirty: boolean;
   pendingOutput: boolean;
@@ -30,6 +33,11 @@ export class EngineError extends Error {}
 export class EnginePanic extends Error {}
 
 const NEVER = 0xffff_ffff_ffff_ffffn;
+// A virtual time after every event.
+export const FOREVER = NEVER - 1n;
+
+// Returns the event index in a response's header.
+export const eventOf = (response: Bytes) => new DataView(response.buffer, response.byteOffset).getBigUint64(8, true);
 
 export class Engine {
   readonly memory: WebAssembly.Memory;
@@ -42,8 +50,8 @@ export class Engine {
   }
 
   // Sends a request and returns a copy of the response.
-  call(op: number, body: Uint8Array): Uint8Array {
-    let response: Uint8Array;
+  call(op: number, body: Uint8Array): Bytes {
+    let response: Bytes;
     try {
       const ptr = this.x.alloc(body.length + 1);
       const into = new Uint8Array(this.memory.buffer, ptr, body.length + 1);
@@ -63,7 +71,12 @@ export class Engine {
     return response;
   }
 
-  run(max: bigint, until: bigint, passStops: boolean, keepEvents: boolean): Uint8Array {
+  // Sends a request and returns the response without its header.
+  query(op: number, body: Uint8Array): Bytes {
+    return this.call(op, body).slice(HEAD);
+  }
+
+  run(max: bigint, until: bigint, { passStops = false, keepEvents = false }): Bytes {
     const body = new Uint8Array(17);
     const view = new DataView(body.buffer);
     view.setBigUint64(0, max, true);
@@ -73,7 +86,7 @@ export class Engine {
   }
 
   // Returns the serialized persistent state.
-  saved(): Uint8Array {
+  saved(): Bytes {
     const pieces: Uint8Array[] = [];
     do pieces.push(this.call(OP.save, new Uint8Array()).subarray(HEAD));
     while (pieces.at(-1)!.length > 0);
@@ -86,15 +99,15 @@ export class Engine {
     return all;
   }
 
-  read(response: Uint8Array) {
+  private read(response: Bytes) {
     const view = new DataView(response.buffer, response.byteOffset, HEAD);
     const next = view.getBigUint64(24, true);
     this.head = {
-      mode: response[0] === 0 ? "paused" : response[0] === 1 ? "going" : "fast",
+      mode: response[0] === 0 ? "paused" : response[0] === 1 ? "real-time" : "fast",
       dirty: (response[1] & 1) === 1,
       pendingOutput: (response[1] & 2) === 2,
       speed: view.getUint32(4, true),
-      event: view.getBigUint64(8, true),
+      event: eventOf(response),
       now: view.getBigUint64(16, true),
       next: next === NEVER ? undefined : next,
       revision: view.getBigUint64(32, true),

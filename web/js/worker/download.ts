@@ -4,7 +4,9 @@
 declare const ENGINE_FILE: string;
 declare const ENGINE_SIZE: number;
 
-export const ENGINE_URL = new URL(ENGINE_FILE, import.meta.url).href;
+const ENGINE_URL = new URL(ENGINE_FILE, import.meta.url).href;
+// Identifies this build. An input log is valid only for the build that wrote it.
+export const BUILD = ENGINE_URL;
 const REPORT_INTERVAL_MS = 100;
 
 interface Options {

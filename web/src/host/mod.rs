@@ -1,27 +1,35 @@
-//! The page's hands: what boot.ts puts into `globalThis.etcdscope`.
+//! Bindings to the browser services that `web/js/boot.ts` exposes as `globalThis.etcdscope`.
+
+pub mod messages;
 
 use js_sys::{Array, Function, Object, Promise, Reflect};
 use protocol::{Command, Input, Run, View};
+use serde_bytes::Bytes;
 use wasm_bindgen::prelude::*;
+
+use messages::{Message, NoticeKind, Request};
 
 #[wasm_bindgen]
 extern "C" {
+    #[wasm_bindgen(js_namespace = console, js_name = error)]
+    fn log_error(error: &JsValue);
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = listen)]
+    fn set_listener(listener: &Closure<dyn FnMut(JsValue)>);
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = post)]
+    fn post_value(request: JsValue);
+    /// Starts the first cluster. Only a `persistent` one is loaded from and saved to browser storage.
     #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn listen(handler: &Closure<dyn FnMut(String, Vec<u8>, String)>);
-    #[wasm_bindgen(js_namespace = etcdscope)]
-    fn post(kind: &str, bytes: &[u8], number: f64);
-    #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn start(boot: &[u8], version: u32, fresh: bool);
-    /// A value of the page's address, from its query or its fragment.
+    pub fn start(boot: &[u8], persistent: bool);
+    /// Reads a parameter from the URL's fragment or query.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn param(name: &str) -> Option<String>;
-    /// The page's address without query and fragment.
+    /// Returns the page's URL without its query and fragment.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn place() -> String;
-    /// Puts pairs of names and values into the address's fragment.
+    /// Writes `[name, value]` pairs to the URL's fragment.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn address(pairs: &Array);
-    /// The glossary of a language: objects with `id`, `term`, `text`.
+    /// Loads a language's glossary, as objects with `id`, `term` and `text`.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn glossary(lang: &str) -> Promise;
     #[wasm_bindgen(js_namespace = etcdscope, js_name = term)]
@@ -32,23 +40,24 @@ extern "C" {
     pub fn download(name: &str, bytes: &[u8]);
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pick() -> Promise;
-    /// The first file of a drop, or null.
+    /// Resolves to the contents of the first dropped file, or null.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn dropped(event: &JsValue) -> Promise;
-    /// The text that is being pasted.
+    /// Returns the text of a paste event.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pasted(event: &JsValue) -> Vec<u8>;
-    /// The texts of the lessons that come with the page.
+    /// Loads the texts of the built-in lessons.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn lessons() -> Promise;
-    /// A text for an address, and back; null if it is damaged.
+    /// Compresses text for a URL.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pack(text: &str) -> Promise;
+    /// Reverses [`pack`]. Resolves to null if the input is damaged.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn unpack(packed: &str) -> Promise;
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn reload();
-    /// Random bytes of the browser, in base64.
+    /// Returns `count` cryptographically random bytes, in base64.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn random(count: u32) -> String;
     #[wasm_bindgen(js_namespace = etcdscope)]
@@ -111,14 +120,25 @@ extern "C" {
     pub fn dispose_editor(this: &Editor);
 }
 
-/// Restarts a failed download of the engine.
-pub fn retry_download() {
-    post("retry-download", &[], 0.0);
+/// Calls `handler` with every message from the worker, for the lifetime of the page.
+pub fn listen(handler: impl Fn(Message) + 'static) {
+    let listener = Closure::new(move |value| {
+        let malformed =
+            |e: serde_wasm_bindgen::Error| Message::Notice { kind: NoticeKind::Fatal, detail: e.to_string() };
+        handler(serde_wasm_bindgen::from_value(value).unwrap_or_else(malformed));
+    });
+    set_listener(&listener);
+    listener.forget();
+}
+
+/// Sends a request to the worker.
+pub fn post(request: Request) {
+    post_value(serde_wasm_bindgen::to_value(&request).expect("event numbers and revisions are below 2^53"));
 }
 
 /// Sends a command to the engine.
 pub fn send(command: Command) {
-    post("command", &protocol::encode(&command), 0.0);
+    post(Request::Command { bytes: Bytes::new(&protocol::encode(&command)) });
 }
 
 pub fn input(input: Input) {
@@ -133,83 +153,53 @@ pub fn run(run: Run) {
     send(Command::Run(run));
 }
 
-/// Puts the world back to an event that has happened.
+/// See [`Request::Rewind`].
 pub fn back(event: u64) {
-    post("back", &[], event as f64);
+    post(Request::Rewind { event });
 }
 
-/// Puts the world back to where a revision was the newest.
+/// See [`Request::RewindToRevision`].
 pub fn revision(revision: i64) {
-    post("revision", &[], revision as f64);
+    post(Request::RewindToRevision { revision });
 }
 
-/// Goes to the future that was left when an input was given in the past.
+pub fn retry_download() {
+    post(Request::RetryDownload);
+}
+
 pub fn reopen() {
-    post("reopen", &[], 0.0);
+    post(Request::SwitchTimeline);
 }
 
-/// Begins a new world; the old one is kept until another one is replaced.
-pub fn reset(boot: &[u8]) {
-    post("reset", boot, 0.0);
-}
-
-/// Brings back the world that a new one has replaced.
 pub fn before() {
-    post("before", &[], 0.0);
+    post(Request::RestoreBackup);
 }
 
-/// Begins a lesson in a world of its own, beside the one that is kept; one from a link only when it does not run already.
-pub fn lesson(boot: &[u8], linked: bool) {
-    post("lesson", boot, f64::from(u8::from(linked)));
-}
-
-/// Ends a lesson or a link's world: back to the person's own.
 pub fn leave() {
-    post("leave", &[], 0.0);
+    post(Request::LeaveGuest);
 }
 
-/// Asks how far each lesson was played; it comes as a message of kind `reached`.
 pub fn reached() {
-    post("reached", &[], 0.0);
+    post(Request::LoadProgress);
 }
 
-/// Requests that as a file, with everything entered; it comes as a message of kind `progress`.
 pub fn progress() {
-    post("progress", &[], 0.0);
+    post(Request::ExportProgress);
 }
 
-/// Takes over from such a file what is further than here; the reply is `progressed` or `unread`.
-pub fn progressed(bytes: &[u8]) {
-    post("progressed", bytes, 0.0);
+pub fn result(learner: &str) {
+    post(Request::ExportResult { learner });
 }
 
-/// Requests the lesson's result as a file, under the learner's name; it comes as a message of kind `result`.
-pub fn result(name: &str) {
-    post("result", name.as_bytes(), 0.0);
-}
-
-/// Undoes a lesson's step: back to an event, with that many inputs.
 pub fn undo(event: u64, inputs: u32) {
-    post("back", &inputs.to_le_bytes(), event as f64);
+    post(Request::Undo { event, inputs });
 }
 
-/// Requests a link to the world; it comes as a message of kind `link`, or `unlinked` if there can be none. For a lesson comes
-/// `lesson`, the message it began with.
 pub fn share() {
-    post("share", &[], 0.0);
+    post(Request::Share);
 }
 
-/// Requests the world as a file; it comes as a message of kind `file`.
-pub fn export() {
-    post("export", &[], 0.0);
-}
-
-/// Goes on with the world of a file.
-pub fn import(bytes: &[u8]) {
-    post("import", bytes, 0.0);
-}
-
-/// An object of named functions and values, as the scripts' `open` functions want it.
+/// Builds the object of callbacks and options that [`open_term`] and [`open_editor`] take.
 pub struct Hooks(Object);
 
 impl Hooks {
@@ -231,20 +221,12 @@ impl Hooks {
     }
 }
 
-/// Waits for a promise and hands its value on; a refusal is shown in the console, where a developer looks.
+/// Calls `done` with the value of a promise. A rejection is logged to the console.
 pub fn then(promise: Promise, done: impl FnOnce(JsValue) + 'static) {
     wasm_bindgen_futures::spawn_local(async move {
         match wasm_bindgen_futures::JsFuture::from(promise).await {
             Ok(value) => done(value),
-            Err(why) => {
-                let console =
-                    Reflect::get(&js_sys::global(), &"console".into()).unwrap_or(JsValue::UNDEFINED);
-                if let Ok(error) =
-                    Reflect::get(&console, &"error".into()).and_then(|f| f.dyn_into::<Function>())
-                {
-                    let _ = error.call1(&console, &why);
-                }
-            }
+            Err(error) => log_error(&error),
         }
     });
 }

@@ -1,9 +1,10 @@
 // Persists the engine's saved state (disks, shell files, configuration) and the input log in IndexedDB.
 
-import type { Run } from "./input-log";
+import type { Run } from "../input-log";
+import type { Bytes } from "../messages";
 
 export interface Saved {
-  blob: Uint8Array;
+  blob: Bytes;
   revision: string;
   // Valid only for `build`; absent for an imported cluster.
   build: string;
@@ -82,19 +83,21 @@ export async function update<T>(key: string, change: (old?: T) => T): Promise<T>
 export const load = (): Promise<Saved | undefined> => run("readonly", (s) => s.get("saved"));
 export const save = (saved: Saved): Promise<unknown> => run("readwrite", (s) => s.put(saved, "saved"));
 // Moves the saved cluster to a backup slot.
-export const replace = (): Promise<unknown> =>
+export const moveToBackup = (): Promise<unknown> =>
   run("readwrite", (s) => {
     const old = s.get("saved");
     old.onsuccess = () => (old.result && s.put(old.result, "before"), s.delete("saved"));
     return old;
   });
-export const before = (): Promise<Saved | undefined> => run("readonly", (s) => s.get("before"));
+export const loadBackup = (): Promise<Saved | undefined> => run("readonly", (s) => s.get("before"));
+
+export type GuestKind = "lesson" | "link";
 
 // A running cluster of a lesson or share link: its boot message and inputs.
 export interface Guest {
   build: string;
-  kind: "lesson" | "link";
-  boot: Uint8Array;
+  kind: GuestKind;
+  boot: Bytes;
   past?: Run[];
   run: Run;
 }

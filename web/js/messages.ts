@@ -1,0 +1,83 @@
+// The messages between the page and the worker. web/src/host/messages.rs declares the same types in Rust and documents them.
+
+export type Bytes = Uint8Array<ArrayBuffer>;
+
+// Sent by the page. boot.ts sets `more`, and is the only sender of `start` and `acknowledge`.
+export type Request =
+  // `more`: another command of the same batch follows.
+  | { type: "command"; bytes: Bytes; more?: boolean }
+  | { type: "retry-download" }
+  | { type: "rewind"; event: number }
+  | { type: "rewind-to-revision"; revision: number }
+  | { type: "undo"; event: number; inputs: number }
+  | { type: "switch-timeline" }
+  | { type: "reset"; boot: Bytes }
+  | { type: "restore-backup" }
+  | { type: "import-cluster"; bytes: Bytes }
+  | { type: "export-cluster" }
+  | { type: "share" }
+  | { type: "start-lesson"; boot: Bytes; keepRunning: boolean }
+  | { type: "leave-guest" }
+  | { type: "export-result"; learner: string }
+  | { type: "load-progress" }
+  | { type: "export-progress" }
+  | { type: "import-progress"; bytes: Bytes }
+  | ({ type: "start" } & StartOptions)
+  // The page has painted `count` responses and wants background updates at most every `interval` ms.
+  | { type: "acknowledge"; count: number; interval: number };
+
+export interface StartOptions {
+  // The boot message of a new cluster.
+  boot: Bytes;
+  // Whether to load from and save to browser storage.
+  persistent: boolean;
+  // The payload of a share link.
+  link?: string;
+  // Whether a service worker will cache the page.
+  offline: boolean;
+}
+
+// Sent to the page.
+export type Message =
+  // `more`: another response of the same batch follows, and they should be rendered together.
+  | { type: "response"; bytes: Bytes; cause: Cause; newest: number; sequence: number; replayedAt?: number; more: boolean }
+  | { type: "download-progress"; percent: number }
+  | { type: "download-failed"; error: string }
+  | { type: "restoring" }
+  | { type: "switching" }
+  | { type: "guest" }
+  | { type: "saved"; revision: number }
+  | { type: "loaded"; revision: number }
+  | { type: "forked"; end: number; firstLine: string }
+  | { type: "file"; name: string; bytes: Bytes }
+  | { type: "share-link"; payload: string }
+  | { type: "share-lesson"; boot: Bytes }
+  | { type: "share-unavailable" }
+  | { type: "progress"; lessons: LessonProgress[] }
+  | { type: "progress-imported"; count: number }
+  | { type: "notice"; kind: NoticeKind; detail: string };
+
+export type Cause = "update" | "started" | "replaying" | "rewound";
+
+export interface LessonProgress {
+  id: string;
+  done: number;
+  steps: number;
+}
+
+export type NoticeKind =
+  | "rejected"
+  | "crashed"
+  | "fatal"
+  | "script-unavailable"
+  | "storage-locked"
+  | "save-failed"
+  | "saved-cluster-damaged"
+  | "cluster-replaced"
+  | "revision-unavailable"
+  | "link-damaged"
+  | "link-incompatible"
+  | "lesson-restarted"
+  | "progress-unreadable";
+
+export const errorMessage = (error: unknown) => (error instanceof Error ? error.message : String(error));

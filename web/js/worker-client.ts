@@ -1,0 +1,76 @@
+// The page's end of the connection to the worker. It batches requests and paces the delivery of messages.
+
+import type { Message, Request } from "./messages";
+
+export const afterFrame = (work: () => void) => requestAnimationFrame(() => setTimeout(work));
+
+// The interval between background updates, in ms, is longer for a hidden page or with reduced motion.
+const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+const updateInterval = () => (document.hidden ? 1000 : reducedMotion.matches ? 250 : 0);
+
+export class WorkerClient {
+  // Resolves when the first cluster has started.
+  readonly started: Promise<void>;
+  private readonly worker: Worker;
+  private readonly requests: Request[] = [];
+  private readonly messages: Message[] = [];
+  private listener: ((message: Message) => void) | undefined;
+  private painting = false;
+
+  constructor(url: string) {
+    this.worker = new Worker(url, { type: "module" });
+    this.started = new Promise((resolve) => {
+      this.worker.onmessage = ({ data: message }: MessageEvent<Message>) => {
+        if (message.type === "response") resolve();
+        this.receive(message);
+      };
+    });
+    // An event without a message means that the worker's script did not load.
+    this.worker.onerror = (e) => this.receive({ type: "notice", kind: e.message ? "fatal" : "script-unavailable", detail: e.message ?? "" });
+  }
+
+  listen(listener: (message: Message) => void) {
+    this.listener = listener;
+    this.deliver();
+  }
+
+  // Sends a request. Commands sent in one task are marked as a batch, so that their responses are rendered together.
+  post(request: Request) {
+    if (this.requests.push(request) === 1) queueMicrotask(() => this.flush());
+  }
+
+  // Queues a message for the page.
+  receive(message: Message) {
+    this.messages.push(message);
+    if (!(message.type === "response" && message.more)) this.deliver();
+  }
+
+  terminate() {
+    this.worker.terminate();
+  }
+
+  private flush() {
+    const batch = this.requests.splice(0);
+    for (const [i, request] of batch.entries()) {
+      if (request.type === "command") request.more = batch[i + 1]?.type === "command";
+      this.worker.postMessage(request, "bytes" in request ? [request.bytes.buffer] : []);
+    }
+  }
+
+  // Delivers queued messages at most once per frame, and acknowledges them after painting, so that updates never pile up ahead of
+  // user input. A hidden page gets no animation frames and uses a timer.
+  private deliver() {
+    if (this.painting || !this.listener || this.messages.length === 0) return;
+    const messages = this.messages.splice(0);
+    this.painting = true;
+    for (const message of messages) this.listener(message);
+    const count = messages.filter((message) => message.type === "response").length;
+    const painted = () => {
+      this.painting = false;
+      if (count > 0) this.post({ type: "acknowledge", count, interval: updateInterval() });
+      this.deliver();
+    };
+    if (document.hidden) setTimeout(painted);
+    else afterFrame(painted);
+  }
+}

@@ -1,0 +1,111 @@
+// Decides when to save the running cluster. The user's own cluster is saved as its disks. A guest is saved as its inputs and restored
+// by replay, so that it can still be rewound, graded and shared.
+
+import { errorMessage } from "../messages";
+import { BUILD } from "./download";
+import { saveProgress } from "./lessons";
+import type { Outbox } from "./outbox";
+import * as storage from "./storage";
+import type { Timeline } from "./timeline";
+
+export interface RunningCluster {
+  readonly timeline: Timeline;
+  // Undefined while the user's own cluster runs.
+  readonly guest: storage.GuestKind | undefined;
+  // Runs `work`, reporting an engine error and recovering from a panic.
+  guarded(work: () => void): void;
+}
+
+// Minimum time between saves, and the same for a large cluster or an idle guest.
+const INTERVAL_MS = 250;
+const SLOW_INTERVAL_MS = 750;
+// Terminal output waits at most this long for a save, and not at all if the saved state is larger than this.
+const OUTPUT_TIMEOUT_MS = 2000;
+const LARGE_BYTES = 6e6;
+
+export class Saver {
+  private unsaved = false;
+  // The position of the last save in the current timeline.
+  private saved = { event: 0n, truncations: 0 };
+  private last = { at: 0, costMs: 0, bytes: 0 };
+  private timer = 0;
+  private inProgress: Promise<void> | undefined;
+  private readonly reportedErrors = new Set<string>();
+
+  constructor(
+    private readonly cluster: RunningCluster,
+    private readonly outbox: Outbox,
+    // Whether this tab may write the saved cluster.
+    private readonly hasLock: boolean,
+  ) {}
+
+  // Forgets the previous timeline's position.
+  start() {
+    this.saved = { event: 0n, truncations: 0 };
+  }
+
+  markUnsaved(unsaved = true) {
+    this.unsaved = unsaved;
+  }
+
+  // Saves any changes, now or after a delay that keeps saving to 5% of the time (up to 20% if saves would otherwise lag).
+  saveSoon() {
+    if (!this.needsSave() || this.inProgress) return;
+    const { at, costMs } = this.last;
+    const waitMs = at + Math.max(INTERVAL_MS, Math.min(20 * costMs, SLOW_INTERVAL_MS), 5 * costMs) - performance.now();
+    if (waitMs <= 0) return this.save();
+    this.timer ||= setTimeout(() => {
+      this.timer = 0;
+      this.cluster.guarded(() => this.saveSoon());
+    }, waitMs);
+  }
+
+  saveNow() {
+    if (this.needsSave()) this.save();
+  }
+
+  // Holds terminal output until the state is saved, so that an acknowledged write survives an immediate reload.
+  saveBeforeOutput() {
+    const { timeline, guest } = this.cluster;
+    if (!timeline.head.pendingOutput || guest || this.last.bytes > LARGE_BYTES || !timeline.hasUserInput) return;
+    this.saveNow();
+    if (this.inProgress) this.outbox.holdUntil(Promise.race([this.inProgress, new Promise((resolve) => setTimeout(resolve, OUTPUT_TIMEOUT_MS))]));
+  }
+
+  private needsSave(): boolean {
+    const { timeline, guest } = this.cluster;
+    const { event, mode, dirty } = timeline.head;
+    const guestMoved = event !== this.saved.event && (mode === "paused" || performance.now() - this.last.at > SLOW_INTERVAL_MS);
+    this.unsaved ||= timeline.truncations !== this.saved.truncations || (guest ? guestMoved : dirty);
+    return this.unsaved && (this.hasLock || guest === "lesson") && !timeline.inPast;
+  }
+
+  private save() {
+    const { timeline, guest } = this.cluster;
+    const { earlierRuns, truncations } = timeline;
+    const start = performance.now();
+    const [run, revision] = [timeline.run(), Number(timeline.head.revision)];
+    const blob = guest ? undefined : timeline.engine.saved();
+    this.last = { at: performance.now(), costMs: performance.now() - start, bytes: blob?.length ?? 0 };
+    this.saved = { event: run.end, truncations };
+    this.unsaved = false;
+    if (guest === "lesson") void saveProgress(this.outbox, timeline);
+    if (!this.hasLock) return;
+    const written = blob
+      ? storage.save({ build: BUILD, blob, revision: String(revision), runs: earlierRuns && [...earlierRuns, run] })
+      : storage.saveGuest({ build: BUILD, kind: guest!, boot: timeline.boot, past: earlierRuns, run });
+    const finished: Promise<void> = written
+      .then(() => this.outbox.post({ type: "saved", revision }), (error) => this.reportOnce(errorMessage(error)))
+      .finally(() => {
+        if (this.inProgress === finished) this.inProgress = undefined;
+        // Save changes made in the meantime, even if the simulation has since paused.
+        this.cluster.guarded(() => this.saveSoon());
+      });
+    this.inProgress = finished;
+  }
+
+  private reportOnce(error: string) {
+    if (!this.reportedErrors.has(error)) this.outbox.notice("save-failed", error);
+    this.reportedErrors.add(error);
+  }
+}

@@ -1,0 +1,266 @@
+// The history of one running cluster: its engine instance, input log and checkpoints.
+//
+// The simulation is deterministic, so a position (an event index and a number of applied inputs) identifies a state. Going back restores
+// the nearest earlier checkpoint and replays the log from there. An input in the past forks the timeline; the abandoned branch is kept
+// until the next fork.
+
+import type { LoggedInput, Run } from "../input-log";
+import type { Bytes, Cause } from "../messages";
+import { Checkpoints } from "./checkpoints";
+import { PAUSE, isFollow, isInput, isTerminalLine, isTerminalSetup, terminalLine } from "./commands";
+import { Engine, FOREVER, HEAD, OP, eventOf } from "./engine";
+import type { Outbox } from "./outbox";
+
+export interface Position {
+  event: bigint;
+  inputs: number;
+}
+
+const ALL_INPUTS = Number.MAX_SAFE_INTEGER;
+// The number of events that can be replayed within a frame or two.
+const SHORT_REPLAY = 5000n;
+
+const min = (a: bigint, b: bigint) => (a < b ? a : b);
+
+export class Timeline {
+  engine: Engine;
+  readonly checkpoints = new Checkpoints();
+  // The number of logged inputs that have been applied.
+  applied = 0;
+  // Incremented whenever history is discarded, which makes the saved state obsolete.
+  truncations = 0;
+  private log: LoggedInput[] = [];
+  // The furthest event reached.
+  private newest: bigint;
+  // The last position of each revision created in this run.
+  private revisions: (Position & { revision: bigint })[] = [];
+  private abandoned: Run | undefined;
+  // The last command that selected a request to follow. It is not an input, so a rewind has to repeat it.
+  private lastFollow: (Position & { command: Bytes }) | undefined;
+
+  // Boots a cluster, and sends its first response if there is a `cause`. Throws if the engine rejects the boot message.
+  constructor(
+    private readonly module: WebAssembly.Module,
+    private readonly outbox: Outbox,
+    readonly boot: Bytes,
+    // The runs before the last page load; undefined if the cluster cannot be reproduced from its inputs.
+    readonly earlierRuns: Run[] | undefined,
+    cause?: Cause,
+  ) {
+    this.engine = new Engine(module);
+    const response = this.engine.call(OP.boot, boot);
+    this.newest = this.head.event;
+    this.recordRevision();
+    if (cause) outbox.response(response, cause, this.newest);
+  }
+
+  get head() {
+    return this.engine.head;
+  }
+
+  get inPast(): boolean {
+    return this.head.event < this.newest;
+  }
+
+  // Whether the user has entered anything.
+  get hasUserInput(): boolean {
+    return !this.log.every((input) => isTerminalSetup(input.bytes));
+  }
+
+  // Returns this run up to the current position.
+  run(): Run {
+    return { inputs: this.log.slice(0, this.applied), end: this.head.event };
+  }
+
+  send(response: Bytes) {
+    this.outbox.response(response, "update", this.newest);
+  }
+
+  // Executes a command and returns the response. An input is logged, and forks the timeline if the cluster is in the past.
+  execute(command: Bytes): Bytes {
+    if (isInput(command)) {
+      const hasLaterInputs = this.applied < this.log.length;
+      if (hasLaterInputs || this.inPast) {
+        const hasLaterRevisions = this.head.revision < (this.revisions.at(-1)?.revision ?? 0n);
+        if (hasLaterInputs || (isTerminalLine(command) && hasLaterRevisions)) this.abandon(this.applied);
+        this.truncate();
+      }
+      this.applied = this.log.push({ event: this.head.event, bytes: command });
+    }
+    const response = this.engine.call(OP.command, command);
+    if (isFollow(command)) this.lastFollow = { command, event: this.head.event, inputs: this.applied };
+    return response;
+  }
+
+  // Applies the next logged input if it is due. Otherwise runs at most `max` events, none later than virtual time `until`.
+  advance(max: bigint, until: bigint, flags: { passStops?: boolean; keepEvents?: boolean }): Bytes {
+    const next = this.log[this.applied];
+    if (next && next.event <= this.head.event) {
+      this.applied++;
+      return this.engine.call(OP.command, next.bytes);
+    }
+    if (next) max = min(max, next.event - this.head.event);
+    else if (this.inPast) max = min(max, this.newest - this.head.event);
+    const response = this.engine.run(max, until, flags);
+    if (this.head.event > this.newest) this.newest = this.head.event;
+    this.recordRevision();
+    return response;
+  }
+
+  checkpoint() {
+    this.checkpoints.take(this.engine.memory, this.head.event, this.applied, this.outbox.sequence);
+  }
+
+  // Moves to an event, after the inputs that entered at it, and pauses.
+  rewind(event: bigint) {
+    this.moveTo({ event, inputs: ALL_INPUTS });
+  }
+
+  // Moves to the last position at which `revision` was current. Only revisions created during this run have one.
+  rewindToRevision(revision: bigint) {
+    const next = this.revisions.findIndex((r) => r.revision > revision);
+    const position = next < 0 ? this.revisions.at(-1) : this.revisions[next - 1];
+    if (position) this.moveTo(position, { revision });
+    else this.outbox.notice("revision-unavailable");
+  }
+
+  // Moves to a position and discards what followed.
+  undo(position: Position) {
+    this.moveTo(position);
+    this.truncate();
+    this.send(this.engine.run(0n, 0n, { passStops: true }));
+  }
+
+  // Swaps the current and the abandoned branch, and moves to the end of the latter. Returns false if there is none.
+  switchBranch(): boolean {
+    if (!this.abandoned) return false;
+    const { inputs, end } = this.abandoned;
+    const differs = this.log.findIndex((input, i) => input !== inputs[i]);
+    const shared = differs < 0 ? this.log.length : differs;
+    const fork = min(this.log[shared]?.event ?? this.newest, inputs[shared]?.event ?? end);
+    this.abandon(shared);
+    this.forgetAfter({ event: fork, inputs: shared });
+    [this.log, this.newest] = [inputs, end];
+    this.moveTo({ event: end, inputs: ALL_INPUTS }, { newInstance: true });
+    return true;
+  }
+
+  // Replays a run in a cluster that has just booted, and sends its output to the page.
+  replayRun(run: Run) {
+    [this.log, this.newest] = [run.inputs, run.end];
+    this.rewind(run.end);
+  }
+
+  // Replays a run in a cluster that has just booted, without output, and returns the saved state at its end.
+  savedStateAfter(run: Run): Bytes {
+    [this.log, this.newest] = [run.inputs, run.end];
+    this.replay({ event: run.end, inputs: ALL_INPUTS }, []);
+    return this.engine.saved();
+  }
+
+  // Recovers from a panic: returns to before the last input or, if there is none, to the last checkpoint.
+  dropLastInput() {
+    const inputs = Math.max(0, this.applied - 1);
+    const event = this.log[inputs]?.event ?? this.checkpoints.list.at(-1)?.event ?? 0n;
+    this.log.length = this.applied = inputs;
+    // A trap leaves the instance's stack pointer invalid.
+    this.moveTo({ event, inputs }, { newInstance: true });
+    this.truncate();
+  }
+
+  // Records the last position at which the current revision is the newest, before any input that leads to the next one.
+  private recordRevision() {
+    const { event, revision } = this.head;
+    const last = this.revisions.at(-1);
+    if (last && event <= last.event) return;
+    if (last?.revision !== revision) this.revisions.push({ revision, event, inputs: this.applied });
+    else if (this.log.slice(last.inputs, this.applied).every((input) => isTerminalSetup(input.bytes))) {
+      [last.event, last.inputs] = [event, this.applied];
+    }
+  }
+
+  // Discards the history after the current position.
+  private truncate() {
+    this.truncations++;
+    this.log.length = this.applied;
+    this.newest = this.head.event;
+    this.forgetAfter({ event: this.newest, inputs: this.applied });
+  }
+
+  private forgetAfter({ event, inputs }: Position) {
+    this.revisions = this.revisions.filter((r) => r.event <= event);
+    this.checkpoints.cut(event, inputs);
+    if (this.lastFollow && this.lastFollow.event > event) this.lastFollow = undefined;
+  }
+
+  // Keeps the current branch as the abandoned one. Its first `shared` inputs are common to both.
+  private abandon(shared: number) {
+    this.abandoned = { inputs: [...this.log], end: this.newest };
+    const line = this.log.slice(shared).find((input) => isTerminalLine(input.bytes));
+    this.outbox.post({ type: "forked", end: Number(this.newest), firstLine: line ? terminalLine(line.bytes) : "" });
+  }
+
+  // Moves to a position, then on until `revision` exists, and pauses. Sends the new state, followed by the replayed responses.
+  private moveTo(target: Position, { newInstance = false, revision = 0n } = {}) {
+    const responses: Bytes[] = [];
+    const backwards = newInstance || target.event < this.head.event || target.inputs < this.applied;
+    const sequence = backwards ? this.restoreBefore(target, newInstance, responses) : this.outbox.sequence;
+    const follow = this.lastFollow;
+    if (follow && follow.event <= target.event && follow.inputs <= target.inputs && (follow.event > this.head.event || follow.inputs > this.applied)) {
+      this.replayWithCheckpoint(follow, responses);
+      responses.push(this.engine.call(OP.command, follow.command));
+    }
+    this.replayWithCheckpoint(target, responses);
+    while (this.head.revision < revision && this.inPast) {
+      const applied = this.applied;
+      const response = this.advance(1n, FOREVER, { passStops: true, keepEvents: true });
+      if (this.applied > applied) responses.push(response);
+    }
+    responses.push(this.engine.call(OP.command, PAUSE));
+    const state = this.engine.run(0n, 0n, { passStops: true });
+    // Give every replayed response the final header, so that the page shows only the final position.
+    const header = state.slice(0, HEAD);
+    this.outbox.response(state, "rewound", this.newest, { sequence });
+    for (const response of responses) {
+      const replayedAt = Number(eventOf(response));
+      response.set(header);
+      this.outbox.response(response, "update", this.newest, { replayedAt });
+    }
+  }
+
+  // Restores the last checkpoint up to `target`, or boots again. Returns the number of the last response sent before that state.
+  private restoreBefore(target: Position, newInstance: boolean, responses: Bytes[]): number {
+    this.checkpoints.cut(target.event, target.inputs);
+    const checkpoint = this.checkpoints.list.at(-1);
+    if (!checkpoint || newInstance) this.engine = new Engine(this.module);
+    this.applied = checkpoint?.inputs ?? 0;
+    if (!checkpoint) {
+      responses.push(this.engine.call(OP.boot, this.boot));
+      return 0;
+    }
+    this.checkpoints.restore(this.engine.memory);
+    // Read the restored header.
+    this.engine.run(0n, 0n, { passStops: true, keepEvents: true });
+    return checkpoint.seq;
+  }
+
+  // During a long replay, takes a checkpoint just before the target, because the user is likely to step around it.
+  private replayWithCheckpoint(target: Position, responses: Bytes[]) {
+    if (target.event - this.head.event > 4n * SHORT_REPLAY) {
+      this.replay({ event: target.event - SHORT_REPLAY, inputs: target.inputs }, responses);
+      this.checkpoints.take(this.engine.memory, this.head.event, this.applied, this.outbox.sequence + responses.length);
+    }
+    this.replay(target, responses);
+  }
+
+  // Replays the log up to `target` and appends the engine's responses.
+  private replay(target: Position, responses: Bytes[]) {
+    for (;;) {
+      const [event, applied] = [this.head.event, this.applied];
+      const inputIsDue = applied < target.inputs && applied < this.log.length && this.log[applied].event <= target.event;
+      if (event >= target.event && !inputIsDue) return;
+      responses.push(this.advance(target.event - event, FOREVER, { passStops: true }));
+      if (this.head.event === event && this.applied === applied) return;
+    }
+  }
+}
