@@ -11,6 +11,8 @@ use crate::{browser, dist, tidy};
 pub enum Part {
     Fmt,
     Tidy,
+    /// Type checking of `web/js`
+    Types,
     Clippy,
     /// Unit, integration and documentation tests; includes `golden`
     Unit,
@@ -28,12 +30,12 @@ const ALL_BUT_XTASK: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 /// Runs `parts`, or everything if it is empty.
 pub fn test(parts: &[Part]) -> Result {
     use Part::*;
-    let parts = if parts.is_empty() { &[Fmt, Tidy, Clippy, Unit, Wasm, E2e] } else { parts };
+    let parts = if parts.is_empty() { &[Fmt, Tidy, Types, Clippy, Unit, Wasm, E2e] } else { parts };
     let run_selected = |group: &[Part]| {
         let mut selected = group.iter().filter(|part| parts.contains(part));
         selected.try_for_each(|part| step(&format!("test {part:?}").to_lowercase(), || run_part(*part)))
     };
-    run_selected(&[Fmt, Tidy])?;
+    run_selected(&[Fmt, Tidy, Types])?;
     // Neither group keeps all cores busy on its own.
     thread::scope(|scope| {
         let browser_tests = scope.spawn(|| {
@@ -51,6 +53,10 @@ fn run_part(part: Part) -> Result {
     match part {
         Part::Fmt => run(&mut cargo(&["fmt", "--all", "--check"])),
         Part::Tidy => tidy::tidy(),
+        Part::Types => {
+            dist::install_npm_packages()?;
+            run(&mut sh::cmd("node", &["node_modules/typescript/bin/tsc", "--project", "web/js"]))
+        }
         Part::Clippy => {
             run(&mut cargo(&["clippy", "--workspace", "--all-targets", "-q", "--", "-Dwarnings"]))
         }

@@ -1,0 +1,5 @@
+// esbuild imports YAML files as text.
+declare module "*.yaml" {
+  const text: string;
+  export default text;
+}
