@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { violations } from "./axe.mjs";
-import { close, open } from "./browser.mjs";
+import { close, menu, open, showTab, showView } from "./browser.mjs";
 
 after(close);
 
@@ -25,30 +25,37 @@ for (const dark of [false, true]) {
     }
     await page.keyboard.press("f");
     found.push(...(await violations(page, dark)).map((v) => `${"pipeline at a stage"}: ${v}`));
-    await page.locator(".lowerhead .seg button").nth(1).click();
+    await showTab(page, "detail");
+    found.push(...(await violations(page, dark, ".dock")).map((v) => `fields: ${v}`));
+    await page.locator(".inspector .seg button").last().click();
+    await page.click('[data-do="timeline"]');
     found.push(...(await violations(page, dark)).map((v) => `${"bytes in the inspector"}: ${v}`));
-    await page.locator("[data-view=keyspace]").click();
+    await page.locator("[data-view=keys]").click();
     await page.fill(".prefix", "/registry/pods/default/");
     await page.locator(".kr[role=row]").first().click();
     await page.waitForSelector(".hist");
     found.push(...(await violations(page, dark)).map((v) => `${"keyspace"}: ${v}`));
-    await page.locator("[data-view=consensus]").click();
+    await page.locator("[data-view=raft]").click();
     found.push(...(await violations(page, dark)).map((v) => `${"consensus"}: ${v}`));
-    for (const view of ["system", "bytes", "cache", "encryption", "metrics"]) {
+    for (const view of ["bytes", "cache", "encryption", "metrics"]) {
       await page.click(`[data-view=${view}]`);
       await page.waitForTimeout(300);
-      found.push(...(await violations(page, dark, "#region-stage")).map((v) => `${view}: ${v}`));
+      found.push(...(await violations(page, dark, ".main, .dock, .timeline")).map((v) => `${view}: ${v}`));
       await page.keyboard.press("t");
-      found.push(...(await violations(page, dark, "#region-stage")).map((v) => `${view} as a table: ${v}`));
+      found.push(...(await violations(page, dark, ".main, .dock, .timeline")).map((v) => `${view} as a table: ${v}`));
       await page.keyboard.press("t");
     }
-    for (const panel of ["lesson", "files", "configuration", "world"]) {
-      await page.click(`.rail [data-panel="${panel}"]`);
-      if (panel === "lesson") await page.waitForSelector("[data-lesson]");
-      found.push(...(await violations(page, dark, ".side")).map((v) => `panel ${panel}: ${v}`));
+    for (const panel of ["lessons", "cluster"]) {
+      await page.click(`[data-panel="${panel}"]`);
+      if (panel === "lessons") await page.waitForSelector("[data-lesson]");
+      found.push(...(await violations(page, dark, ".sheet")).map((v) => `panel ${panel}: ${v}`));
     }
-    await page.keyboard.press("?");
-    found.push(...(await violations(page, dark, ".side")).map((v) => `help: ${v}`));
+    for (const panel of ["files", "help"]) {
+      await menu(page, panel);
+      found.push(...(await violations(page, dark, ".sheet")).map((v) => `panel ${panel}: ${v}`));
+    }
+    await page.click('[data-menu="open"]');
+    found.push(...(await violations(page, dark, ".top")).map((v) => `menu: ${v}`));
     assert.deepEqual(found, []);
     assert.deepEqual(errors, []);
     await context.close();
@@ -59,9 +66,13 @@ test("phone", async () => {
   const { page, context, errors } = await open({ width: 390, height: 844 });
   const found = [];
   found.push(...(await violations(page)).map((v) => `${"first visit"}: ${v}`));
-  for (const i of [1, 2, 3, 4]) {
-    await page.locator(".tabs button").nth(i).click();
-    found.push(...(await violations(page)).map((v) => `${`tab ${i}`}: ${v}`));
+  for (const view of ["bytes", "keys"]) {
+    await showView(page, view);
+    found.push(...(await violations(page)).map((v) => `${view}: ${v}`));
+  }
+  for (const tab of ["terminal-1", "editor", "detail"]) {
+    await showTab(page, tab);
+    found.push(...(await violations(page)).map((v) => `${tab}: ${v}`));
   }
   assert.deepEqual(found, []);
   // Nothing is wider than the screen.
@@ -72,17 +83,17 @@ test("phone", async () => {
 
 test("a window at a zoom of 200 %", async () => {
   // Japanese has the widest names.
-  const { page, context, errors } = await open({ width: 720, height: 450, locale: "ja-JP", view: "" });
+  const { page, context, errors } = await open({ width: 720, height: 450, locale: "ja-JP" });
   const cut = () =>
     page.evaluate(() =>
-      [...document.querySelectorAll(".top *, .now *")].filter((e) => e.offsetParent && e.getBoundingClientRect().right > innerWidth).map((e) => e.outerHTML.slice(0, 80)),
+      [...document.querySelectorAll(".top *, .transport-slot *")].filter((e) => e.offsetParent && e.getBoundingClientRect().right > innerWidth).map((e) => e.outerHTML.slice(0, 80)),
     );
   assert.deepEqual(await cut(), []);
   await page.locator("#primary").waitFor();
-  await page.click('[data-do="inspector"]');
+  await showTab(page, "editor");
   await page.locator(".cm").waitFor();
   assert.deepEqual(await violations(page), []);
-  await page.click('[data-do="terminals"]');
+  await showTab(page, "terminal-1");
   await page.locator('[data-term="1"]').waitFor();
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(errors, []);

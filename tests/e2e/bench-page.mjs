@@ -10,7 +10,7 @@ const browser = await launch();
 
 // Opens the page and waits until it has fully loaded.
 async function settled() {
-  const { page } = await open({ view: null, motion: "no-preference" });
+  const { page } = await open({ motion: "no-preference" });
   await page.waitForSelector(".cm-content");
   await terminal(page, 2, /\$/);
   return page;
@@ -64,17 +64,16 @@ async function middle(locator) {
 }
 
 // For each view, a selector that matches once its data has arrived.
-const VIEWS = { bytes: ".blocks .b", keyspace: ".kr[role=row]", consensus: ".cons .le", cache: ".wc svg", encryption: ".enc table", metrics: ".wc svg", system: ".scache", pipeline: ".hexbox .b" };
+const VIEWS = { bytes: ".blocks .b", keys: ".kr[role=row]", raft: ".cons .le", cache: ".wc svg", encryption: ".enc table", metrics: ".wc svg", overview: ".hexbox .b" };
 
 // Switches views and hovers over fields in the most expensive case, an encrypted Pod.
 async function interaction() {
   const page = await settled();
-  await page.click('.rail [data-panel="configuration"]');
-  await page.click('[data-do="encrypt"]');
-  await page.waitForSelector(".side .facts:has-text('aescbc')");
-  await page.click(".side .ph button");
+  await page.click("[data-view=encryption]");
+  await page.click('[data-do="seal-on"]');
+  await page.waitForSelector('.conf:has-text("aescbc")');
   await run(page, "until kubectl get ns default; do sleep 1; done");
-  await page.click("[data-view=pipeline]");
+  await page.click("[data-view=overview]");
   await page.click("#primary");
   await at(page, "kubectl");
   await stepTo(page, "transformer", () => page.click("#primary"));
@@ -96,20 +95,20 @@ async function interaction() {
     row(`${view}: hover to highlight in all panes, median, ms`, median(times), 16);
     row(`  ${view}: the slowest of ${times.length}, ms`, Math.max(...times));
   }
-  await point("Pipeline", ".cm-content .u", ".tr.hot");
+  await point("Overview", ".cm-content .u", ".cm-content .hot");
   await page.click("[data-view=bytes]");
   await page.locator(".by > .ph .seg button").nth(1).click();
-  await page.waitForSelector('.bytree [data-f$="containerPort"]');
-  await point("Bytes", ".bytree .yl .u", ".yl.hot");
+  await page.waitForSelector('.inspector [data-f$="containerPort"]');
+  await point("Bytes", ".inspector .yl .u", ".yl.hot");
 
-  await page.click("[data-view=pipeline]");
+  await page.click("[data-view=overview]");
   const times = [];
   for (const [view, whole] of Object.entries(VIEWS)) {
     const place = await middle(page.locator(`[data-view=${view}]`));
     await page.waitForTimeout(300);
     times.push(await shown(page, "click", [`[data-view=${view}][aria-current]`, whole], () => page.mouse.click(...place)));
   }
-  row("switching views, slowest of 8, ms", Math.max(...times), 100);
+  row("switching views, slowest of 7, ms", Math.max(...times), 100);
   await page.context().close();
 }
 
@@ -147,7 +146,7 @@ async function scrolling() {
   await page.selectOption("select.speed", "1000000");
   await run(page, String.raw`for i in $(seq 391); do printf "\n$(printf "put /k/$i-%s v\n" $(seq 128))\n\n\n" | etcdctl txn >/dev/null; done`);
   await page.selectOption("select.speed", "1000");
-  await page.click("[data-view=keyspace]");
+  await page.click("[data-view=keys]");
   await page.fill("input.prefix", "/k/");
   const grid = await page.waitForSelector('.ks [role=grid][aria-rowcount="50048"]');
   const scroll = async (grid) => {

@@ -24,7 +24,7 @@ export async function close() {
 
 // Opens the page and collects its console and network errors in `errors`. Motion is reduced by default, because software rendering
 // competes with the engine for CPU. `offline` enables the service worker.
-export async function open({ width = 1440, height = 900, dark = false, locale = "en-US", path = "", motion = "reduce", context, worker, offline = false, view = "pipeline" } = {}) {
+export async function open({ width = 1440, height = 900, dark = false, locale = "en-US", path = "", motion = "reduce", context, worker, offline = false, view } = {}) {
   // Chromium can crash when a context with a busy service worker closes, so use a separate browser.
   const b = await (offline ? launchSeparate() : launch());
   context ??= await b.newContext({ viewport: { width, height }, colorScheme: dark ? "dark" : "light", reducedMotion: motion, locale, serviceWorkers: offline ? "allow" : "block", permissions: ["clipboard-read", "clipboard-write"] });
@@ -38,9 +38,24 @@ export async function open({ width = 1440, height = 900, dark = false, locale = 
   page.on("request", (r) => !r.url().startsWith(PAGE) && !/^(data|blob):/.test(r.url()) && errors.push(`request to another host: ${r.url()}`));
   await page.goto(PAGE + path);
   await page.waitForSelector('.app[data-ready="true"]');
-  // The page opens on System, but most tests use Pipeline.
-  if (view && width >= 720) await page.click(`[data-view=${view}]`);
+  if (view) await showView(page, view);
   return { page, context, errors };
+}
+
+// Selects a view in the top bar.
+export const showView = (page, name) => (page.viewportSize().width < 720 ? page.selectOption(".view-select", name) : page.click(`[data-view=${name}]`));
+
+// Chooses an item of the top bar's menu.
+export async function menu(page, item) {
+  await page.click('[data-menu="open"]');
+  await page.click(`[data-menu="${item}"]`);
+}
+
+// Shows a tab of the dock: "editor", "detail" or "terminal-N".
+export async function showTab(page, name) {
+  const shown = page.locator(`.dock:not(.closed) [data-tab="${name}"][aria-selected="true"]`);
+  if ((await shown.count()) === 0) await page.click(`[data-tab="${name}"]`);
+  await shown.waitFor();
 }
 
 // Waits until the terminal's text matches.
@@ -67,6 +82,7 @@ export async function soon(check, timeout = 30_000) {
 
 // Pastes a command into a terminal and enters it.
 export async function enter(page, n, line) {
+  await showTab(page, `terminal-${n}`);
   const field = page.locator(`[data-term="${n}"] textarea`);
   await field.focus();
   await field.evaluate((field, line) => {

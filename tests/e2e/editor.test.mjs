@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { close, enter, open, soon, terminal, write } from "./browser.mjs";
+import { close, enter, menu, open, soon, terminal, write } from "./browser.mjs";
 
 after(close);
 
@@ -43,8 +43,8 @@ test("undo never restores another file's text", async () => {
   await text.click();
   await page.keyboard.press("Control+End");
   await page.keyboard.type("# typed");
-  await page.click('.rail [data-panel="files"]');
-  await page.locator(".side button", { hasText: "web.yaml" }).first().click();
+  await menu(page, "files");
+  await page.locator(".sheet button", { hasText: "web.yaml" }).first().click();
   await soon(async () => assert.match(await text.textContent(), /kind: Deployment/));
   const shown = await text.textContent();
   await text.click();
@@ -64,8 +64,8 @@ test("the simulation keeps running after invalid YAML and after a plain apply", 
   await page.keyboard.press("Control+Enter");
   await terminal(page, 1, /error[^]*\$$/);
   await runs();
-  await page.click('.rail [data-panel="files"]');
-  await page.locator(".side button", { hasText: "color.yaml" }).first().click();
+  await menu(page, "files");
+  await page.locator(".sheet button", { hasText: "color.yaml" }).first().click();
   await soon(async () => assert.match(await page.textContent(".cm-content"), /name: color/));
   await page.click('[data-do="apply"]');
   await terminal(page, 1, /configmap\/color created/);
@@ -80,13 +80,14 @@ for (const [width, height] of [[1440, 900], [390, 844]]) {
     const { page, context, errors } = await open({ width, height, view: "bytes" });
     await page.locator("body").press("l");
     await page.waitForSelector("[data-lesson]");
-    if (width < 720) await page.locator(".tabs button").nth(3).click();
+    // On a phone the panel covers the dock.
+    if (width < 720) await page.click('[data-do="close-panel"]');
     await enter(page, 1, "echo a: 1 > a.yaml; vi a.yaml; echo $? done");
     await page.locator(".cm").getByText("a: 1").click();
     await page.locator('[data-do="save"]').click();
-    if (width < 720) await page.locator('[data-pane="terminal"]').waitFor();
+    await page.locator('[data-term="1"]').waitFor();
     await terminal(page, 1, /0 done/);
-    await soon(async () => assert.equal(await page.locator(".insp").isVisible(), false, "its place is given back"));
+    await soon(async () => assert.equal(await page.locator(".cm").isVisible(), false, "the previous tab is restored"));
     assert.deepEqual(errors, []);
     await context.close();
   });

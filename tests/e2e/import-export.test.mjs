@@ -16,7 +16,7 @@ test("a cluster can be exported and imported", async () => {
   const { page, context, errors } = await open();
   await enter(page, 1, "etcdctl put /kept yes; echo text > note.txt");
   await terminal(page, 1, /OK/);
-  await page.locator('.rail [data-panel="world"]').click();
+  await page.locator('[data-panel="cluster"]').click();
   const [download] = await Promise.all([page.waitForEvent("download"), page.click('[data-do="export"]')]);
   const file = await readFile(await download.path());
 

@@ -7,7 +7,7 @@ test("a step without goals opens its stage and continues with one click", async 
   const { page, context } = await begin(LESSONS[0], "en-US");
   // Pause as a reader would, because traces are eventually evicted.
   await page.selectOption("select.speed", "1000");
-  const progress = (n) => page.waitForSelector(`.lesson progress[value="${n}"]`);
+  const progress = (n) => page.waitForSelector(`.lesson-progress[aria-valuenow="${n}"]`);
   for (const move of LESSONS[0].solution[0]) await play(page, move, false);
   await page.click('.lesson [data-do="on"]');
   await progress(2);

@@ -58,14 +58,14 @@ export async function play(page, move, keys) {
     await enter(page, move.terminal ?? 1, move.line);
     if (move.wait !== false) await idle(page, move.terminal ?? 1);
   } else if ("fault" in move) {
-    await press(page, "[data-view=consensus]", keys);
+    await press(page, "[data-view=raft]", keys);
     const member = move.member === "leader" ? await page.locator('.mem[data-role="leader"]').getAttribute("data-member") : move.member;
     await press(page, `[data-do="${move.fault}-${member}"]`, keys);
   } else if ("encryption" in move) {
     await press(page, "[data-view=encryption]", keys);
     await page.waitForSelector('[data-do="seal-on"],[data-do="seal-edit"]');
     if (await page.locator('[data-do="seal-edit"][aria-pressed="false"]').count()) await press(page, '[data-do="seal-edit"]', keys);
-    await page.locator('.enc [data-do="config"]').fill(move.encryption);
+    await page.locator('.configuration [data-do="config"]').fill(move.encryption);
     await press(page, '[data-do="seal-on"],[data-do="seal-use"]', keys);
   } else if ("sleep" in move) {
     const until = (await time(page)) + Number.parseFloat(move.sleep);
@@ -74,7 +74,7 @@ export async function play(page, move, keys) {
 }
 
 export async function begin(lesson, locale, keys) {
-  const opened = await open({ locale, view: "" });
+  const opened = await open({ locale });
   await opened.page.locator("body").press("l");
   await choose(opened.page, lesson, keys);
   return opened;
@@ -82,7 +82,7 @@ export async function begin(lesson, locale, keys) {
 
 async function choose(page, lesson, keys) {
   await press(page, `[data-lesson="${lesson.id}"]`, keys);
-  await page.waitForSelector(".lesson progress");
+  await page.waitForSelector(".lesson-progress");
   await terminal(page, 1, /\$/);
   await hasten(page);
 }
@@ -95,7 +95,7 @@ async function hasten(page) {
 
 async function leave(page, keys) {
   await press(page, '.lesson [data-do="leave"]', keys);
-  await page.waitForSelector(".lesson .lessons button");
+  await page.waitForSelector(".lessons button");
 }
 
 // Returns the moves of a wrong answer for the step that rejects it. Its earlier moves match the solution.
@@ -108,7 +108,7 @@ function own(lesson, { step, moves }) {
 async function refused(page, lesson, wrong, keys) {
   for (const move of own(lesson, wrong)) await play(page, move, keys);
   await readOn(page, keys);
-  await page.waitForSelector(`.lesson progress[value="${wrong.step}"]`);
+  await page.waitForSelector(`.lesson-progress[aria-valuenow="${wrong.step}"]`);
   const goal = page.locator(".lesson .goals li").nth(wrong.goal - 1);
   await soon(async () => assert.equal(await goal.getAttribute("data-met"), "false"));
 }

@@ -48,7 +48,7 @@ test("an action taken during the download runs when the engine has started", asy
   const { page, nextResponse } = await visit(t);
   await page.locator(".cm-content").fill("# saved early");
   await page.click('[data-do="save"]');
-  await page.click('.rail [data-panel="world"]');
+  await page.click('[data-panel="cluster"]');
   await page.click('[data-do="export"]');
   const download = page.waitForEvent("download");
   // Some hosts do not know the media type of wasm.

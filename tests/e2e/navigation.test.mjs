@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { violations } from "./axe.mjs";
-import { close, current, enter, launch, open, soon, terminal } from "./browser.mjs";
+import { close, current, enter, launch, menu, open, soon, terminal } from "./browser.mjs";
 
 before(launch);
 after(close);
 
 test("the palette finds and runs an action", async () => {
-  const { page, context, errors } = await open({ view: "" });
-  await page.click('[data-do="palette"]');
+  const { page, context, errors } = await open();
+  await menu(page, "palette");
   const found = async (words) => {
     await page.fill(".palette input", words);
     return page.locator(".palette li span").allInnerTexts();
@@ -41,7 +41,7 @@ test("opening a terminal does not affect the others", async () => {
   const { page, context, errors } = await open();
   await enter(page, 2, "echo still here");
   await terminal(page, 2, /\nstill here\n/);
-  await page.click('.terms [data-do="new-terminal"]');
+  await page.click('[data-do="new-terminal"]');
   await terminal(page, 3, /\$/);
   await terminal(page, 2, /\nstill here\n/);
   assert.deepEqual(errors, []);
@@ -57,8 +57,8 @@ test("a term opens its glossary entry in the current language", async () => {
 });
 
 test("a URL opens a view at a key and a revision", async () => {
-  const { page, context } = await open({ view: "", path: "#view=keyspace&key=%2Fregistry%2Fnamespaces%2Fdefault&lang=ja" });
-  await page.waitForSelector('.views [data-view="keyspace"][aria-current]');
+  const { page, context } = await open({ path: "#view=keyspace&key=%2Fregistry%2Fnamespaces%2Fdefault&lang=ja" });
+  await page.waitForSelector('.views [data-view="keys"][aria-current]');
   await soon(async () => assert.equal(await page.evaluate(() => document.documentElement.lang), "ja"));
   // The list scrolls to the key.
   await page.waitForFunction(() => {
@@ -70,8 +70,8 @@ test("a URL opens a view at a key and a revision", async () => {
 });
 
 test("a malicious URL has no effect", async () => {
-  const { page, context, errors } = await open({ view: "", path: "?lang=%3Cscript%3E&theme=x#view=%22%3E%3Cimg&key=%00%ff&at=-3&world=AAAA" });
-  await page.waitForSelector('.views [data-view="system"][aria-current]');
+  const { page, context, errors } = await open({ path: "?lang=%3Cscript%3E&theme=x#view=%22%3E%3Cimg&key=%00%ff&at=-3&world=AAAA" });
+  await page.waitForSelector('.views [data-view="overview"][aria-current]');
   await page.waitForSelector(".notice");
   assert.deepEqual(errors, []);
   await context.close();
@@ -82,7 +82,7 @@ const saved = (page) =>
   page.waitForFunction(() => Number(document.querySelector(".app").dataset.saved) >= Number(document.querySelector(".app").dataset.revision));
 
 test("a share link replays a cluster across reloads and preserves the recipient's own", async () => {
-  const first = await open({ view: "" });
+  const first = await open();
   await terminal(first.page, 1, /\$/);
   await enter(first.page, 1, "kubectl create cm before --from-literal=a=1");
   await terminal(first.page, 1, /configmap\/before created/);
@@ -91,12 +91,12 @@ test("a share link replays a cluster across reloads and preserves the recipient'
   await terminal(first.page, 1, /\$$/);
   await enter(first.page, 1, "kubectl create cm linked --from-literal=a=1");
   await terminal(first.page, 1, /configmap\/linked created/);
-  await first.page.click(".tool.world");
+  await first.page.click('[data-panel="cluster"]');
   await first.page.click('[data-do="share"]');
   const link = await first.page.locator("[data-link]").getAttribute("data-link");
   await first.context.close();
 
-  const second = await open({ view: "" });
+  const second = await open();
   await terminal(second.page, 1, /\$/);
   await enter(second.page, 1, "echo mine > note; kubectl create cm mine");
   await terminal(second.page, 1, /configmap\/mine created/);
@@ -116,10 +116,10 @@ test("a share link replays a cluster across reloads and preserves the recipient'
 });
 
 test("an embedded figure shows one view and saves nothing", async () => {
-  const { page, context, errors } = await open({ view: "", path: "?embed=consensus&theme=dark", width: 900, height: 600 });
+  const { page, context, errors } = await open({ path: "?embed=consensus&theme=dark", width: 900, height: 600 });
   await page.waitForSelector(".cons");
   assert.equal(await page.locator(".top").isVisible(), false);
-  assert.equal(await page.locator(".terms").isVisible(), false);
+  assert.equal(await page.locator(".dock").isVisible(), false);
   assert.equal(await page.evaluate(() => document.documentElement.dataset.theme), "dark");
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(errors, []);
@@ -142,7 +142,7 @@ test("a breakpoint stops only matching requests", async () => {
 });
 
 test("writes succeed over a lossy link", async () => {
-  const { page, context } = await open({ view: "consensus" });
+  const { page, context } = await open({ view: "raft" });
   const loses = page.locator("select[aria-label^='Messages lost from m1 to m2']");
   await loses.selectOption("700");
   await enter(page, 1, "for i in 1 2 3 4 5; do etcdctl put /k $i; done");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { close, enter, launch, open, soon, terminal } from "./browser.mjs";
+import { close, enter, launch, menu, open, soon, terminal } from "./browser.mjs";
 
 after(close);
 
@@ -86,15 +86,15 @@ test("editor drafts survive a reload that opens another file", async () => {
     await page.waitForFunction((words) => Object.values(localStorage).some((kept) => kept.includes(words)), words);
   };
   await type("# first");
-  await page.click('.rail [data-panel="files"]');
-  await page.locator(".side button", { hasText: "web.yaml" }).first().click();
+  await menu(page, "files");
+  await page.locator(".sheet button", { hasText: "web.yaml" }).first().click();
   await soon(async () => assert.match(await text.textContent(), /kind: Deployment/));
   await type("# second");
   await page.goto(new URL("?open=color.yaml", page.url()).href);
   await soon(async () => assert.match(await text.textContent(), /name: color/));
-  await page.click('.rail [data-panel="files"]');
+  await menu(page, "files");
   for (const [name, typed] of [["web.yaml", /# second/], ["dnsutils.yaml", /# first/]]) {
-    await page.locator(".side button", { hasText: name }).first().click();
+    await page.locator(".sheet button", { hasText: name }).first().click();
     await soon(async () => assert.match(await text.textContent(), typed));
   }
   assert.deepEqual(errors, []);
@@ -107,7 +107,7 @@ test("input typed before the prompt is buffered", async () => {
   let come;
   const there = new Promise((resolve) => (come = resolve));
   await context.route(/\/term-[^/]*\.js/, (route) => there.then(() => route.continue()));
-  const { page, errors } = await open({ context, view: "" });
+  const { page, errors } = await open({ context });
   const type = async (line) => {
     await page.keyboard.type(line);
     await page.keyboard.press("Enter");
@@ -117,7 +117,7 @@ test("input typed before the prompt is buffered", async () => {
   come();
   await terminal(page, 1, /^the 1st world/m);
   // Type while the cluster is being replaced.
-  await page.click('.rail [data-panel="world"]');
+  await page.click('[data-panel="cluster"]');
   await page.click('[data-do="reset"]');
   await page.locator('[data-term="1"] textarea').focus();
   await type("echo the $((1 + 1))nd world");
@@ -128,7 +128,7 @@ test("input typed before the prompt is buffered", async () => {
 
 test("an acknowledged write and the lesson list survive an immediate reload", async () => {
   const { page, context, errors } = await open();
-  await page.click('.rail [data-panel="lesson"]');
+  await page.click('[data-panel="lessons"]');
   await page.waitForSelector("[data-lesson]");
   // The second write falls within the minimum interval between saves.
   await enter(page, 1, "etcdctl put /a 1 >/dev/null; sleep 0.05; etcdctl put /a kept");

@@ -7,7 +7,7 @@ import { close, enter, open, soon, terminal } from "./browser.mjs";
 
 after(close);
 
-const at = (page, step) => soon(async () => assert.equal(await page.locator(".lesson progress").getAttribute("value"), step));
+const at = (page, step) => soon(async () => assert.equal(await page.locator(".lesson-progress").getAttribute("aria-valuenow"), step));
 const list = async (page) => {
   await page.locator("body").press("l");
   await page.waitForSelector('[data-lesson="revisions"]');
@@ -20,7 +20,7 @@ const read = async (page, buffer) => {
 };
 
 test("a lesson resumes in the same and in another browser", async () => {
-  const first = await open({ view: "" });
+  const first = await open();
   let { page } = first;
   await list(page);
   await page.click('[data-lesson="revisions"]');
@@ -36,7 +36,7 @@ test("a lesson resumes in the same and in another browser", async () => {
   assert.deepEqual(first.errors, []);
   await first.context.close();
 
-  const second = await open({ view: "" });
+  const second = await open();
   page = second.page;
   await list(page);
   await read(page, file.subarray(0, file.length >> 1));
@@ -53,7 +53,7 @@ test("a lesson resumes in the same and in another browser", async () => {
 
   // The cluster's state is restored.
   await page.click('[data-lesson="revisions"]');
-  await page.waitForFunction(() => document.querySelector(".lesson progress")?.getAttribute("value") === "2");
+  await page.waitForFunction(() => document.querySelector(".lesson-progress")?.getAttribute("aria-valuenow") === "2");
   await enter(page, 1, "etcdctl get /test/piyo --print-value-only");
   await terminal(page, 1, /\n4\n/);
   assert.deepEqual(second.errors, []);
@@ -61,10 +61,10 @@ test("a lesson resumes in the same and in another browser", async () => {
 });
 
 test("an answer given while controllers run survives leaving and resuming", async () => {
-  const { page, context, errors } = await open({ view: "" });
+  const { page, context, errors } = await open();
   await list(page);
   await page.click('[data-lesson="conflict"]');
-  await page.waitForSelector(".lesson progress");
+  await page.waitForSelector(".lesson-progress");
   await terminal(page, 1, /\$/);
   await enter(page, 1, "kubectl apply -f cm.yaml && kubectl get cm cm -o yaml | tee a.yaml > b.yaml");
   await page.click('.lesson [data-do="on"]');
@@ -73,6 +73,22 @@ test("an answer given while controllers run survives leaving and resuming", asyn
   await page.click('[data-do="leave"]');
   await page.click('[data-lesson="conflict"]');
   await page.waitForSelector('.lesson .opt[data-option="2"][aria-pressed="true"]');
+  await at(page, "2");
+  assert.deepEqual(errors, []);
+  await context.close();
+});
+
+test("a reload stays at a completed step until the learner continues", async () => {
+  const { page, context, errors } = await open({ width: 1366, height: 650, path: "#lesson=revisions" });
+  await at(page, "1");
+  await page.click('.lesson .opt[data-option="2"]');
+  await enter(page, 1, "for key in piyo piyo2 piyo3 piyo; do etcdctl put /test/$key $((n += 1)); done");
+  await page.waitForSelector('.lesson [data-do="on"]:enabled');
+  await terminal(page, 1, /(OK\s+){4}.*\$$/);
+  await page.reload();
+  await page.waitForSelector('.lesson [data-do="on"]:enabled');
+  await at(page, "1");
+  await page.click('.lesson [data-do="on"]');
   await at(page, "2");
   assert.deepEqual(errors, []);
   await context.close();

@@ -16,7 +16,7 @@ const slide = (page, to) =>
   }, to);
 
 test("every view shows the past, and an abandoned timeline can be reopened", async () => {
-  const { page, context, errors } = await open({ view: "keyspace" });
+  const { page, context, errors } = await open({ view: "keys" });
   await terminal(page, 1, /\$/);
   const before = await revision(page);
   await enter(page, 1, "kubectl create cm first; kubectl create cm second");
@@ -26,13 +26,13 @@ test("every view shows the past, and an abandoned timeline can be reopened", asy
   await soon(async () => assert.equal(await revision(page), before));
   await soon(async () => assert.match(await page.textContent('[data-cell="now"] .lab'), /Looking back/));
   await soon(async () => assert.ok(Number(await page.getAttribute("#revision", "max")) >= now));
-  await page.click("[data-view=consensus]");
+  await page.click("[data-view=raft]");
   await soon(async () => assert.match(await page.locator(".mem .after").first().innerText(), new RegExp(`\\b${before}\\b`)));
   await page.click("#primary");
   await soon(async () => assert.ok((await revision(page)) >= now));
 
   // Fork the timeline before the two writes.
-  await page.click("[data-view=keyspace]");
+  await page.click("[data-view=keys]");
   await slide(page, before);
   await soon(async () => assert.equal(await revision(page), before));
   await enter(page, 1, "kubectl create cm other");
@@ -47,9 +47,9 @@ test("every view shows the past, and an abandoned timeline can be reopened", asy
 });
 
 test("a link opens a built-in or custom lesson", async () => {
-  const { page, context } = await open({ view: "", path: "#lesson=revisions" });
-  await page.waitForSelector(".lesson .acts");
-  await page.click(".tool.world");
+  const { page, context } = await open({ path: "#lesson=revisions" });
+  await page.waitForSelector(".lesson-foot");
+  await page.click('[data-panel="cluster"]');
   await page.click('[data-do="share"]');
   const link = () => page.getAttribute("[data-link]", "data-link", { timeout: 1000 });
   await soon(async () => assert.match(await link(), /#lesson=revisions$/));
@@ -58,14 +58,14 @@ test("a link opens a built-in or custom lesson", async () => {
   await page.goto("about:blank");
   await page.goto(`${place}#pack=${packed}`);
   await soon(async () => assert.match(page.url(), /lesson=mine/));
-  await page.click(".tool.world");
+  await page.click('[data-panel="cluster"]');
   await page.click('[data-do="share"]');
   await soon(async () => assert.equal((await link()).split("#")[1], `pack=${packed}`));
   await context.close();
 });
 
 test("held messages and network links can be controlled by keyboard", async () => {
-  const { page, context } = await open({ view: "consensus" });
+  const { page, context } = await open({ view: "raft" });
   const cut = page.locator(".cons tr [data-do=link]").first();
   await cut.focus();
   await page.keyboard.press("k");
@@ -87,12 +87,12 @@ test("a browser failure is reported once, with a remedy", async () => {
       throw new Error("no room");
     };
   };
-  const { page } = await open({ context, worker: full, view: "" });
+  const { page } = await open({ context, worker: full });
   await page.click('.notice:has-text("no room") button:has-text("Save world file") ~ button');
   await enter(page, 1, "kubectl create cm more");
   await terminal(page, 1, /configmap\/more created/);
   assert.equal(await page.locator(".notice").count(), 0);
-  await page.click('.rail [data-panel="lesson"]');
+  await page.click('[data-panel="lessons"]');
   await page.waitForSelector('.notice button:has-text("Reload the page")');
   await context.close();
 });

@@ -39,12 +39,12 @@ const STATES = [
   ["system-paused", async (page) => {
     await page.keyboard.press("Escape");
     await page.locator("body").press("Control+Enter");
-    await view(page, "pipeline");
+    await view(page, "overview");
     await stepTo(page, "codec", () => page.locator("body").press("ArrowRight"));
-    await view(page, "system");
+    await view(page, "overview");
   }],
   ["pipeline-transformer", async (page) => {
-    await view(page, "pipeline");
+    await view(page, "overview");
     await stepTo(page, "transformer", () => page.locator("body").press("ArrowRight"));
     for (const _ of [1, 2, 3]) await page.locator("body").press("f");
   }],
@@ -55,18 +55,18 @@ const STATES = [
   ["bytes", async (page) => {
     await page.locator("body").press("End");
     await press(page, '.transport [data-do="run"]');
-    await view(page, "keyspace");
+    await view(page, "keys");
     await page.fill("input.prefix", "/registry/pods/");
     await page.click(".kr:has-text('dnsutils')");
     await page.waitForSelector(".hist :text('status.phase')");
     await page.fill("input.prefix", "/registry/");
     await view(page, "bytes");
   }],
-  ["keyspace", (page) => view(page, "keyspace")],
+  ["keyspace", (page) => view(page, "keys")],
   ["keyspace-table", (page) => page.locator("body").press("t")],
   ["consensus", async (page) => {
     await page.locator("body").press("t");
-    await view(page, "consensus");
+    await view(page, "raft");
   }],
   ["consensus-leader-down", async (page) => {
     await page.evaluate(() => document.querySelector('.mem[data-role="leader"] [data-do^="crash-"]').click());
@@ -83,9 +83,9 @@ const STATES = [
   ["refused", async (page) => {
     await type(page, "kubectl create ns Bad_Name");
     await terminal(page, 1, /Invalid value/);
-    await view(page, "pipeline");
+    await view(page, "overview");
   }],
-  ["system-typed", (page) => view(page, "system")],
+  ["system-typed", (page) => view(page, "overview")],
   ["bytes-encrypted", async (page) => {
     await type(page, "kubectl create secret generic db --from-literal=password=piyo");
     await terminal(page, 1, /db created/);
@@ -97,7 +97,7 @@ const STATES = [
   ["keyspace-thousands", async (page) => {
     const all = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
     await type(page, String.raw`for i in $(seq 20); do printf "\n$(printf "put /k/$i/%s v\n" $(seq 100))\n\n\n" | etcdctl --endpoints ${all} txn >/dev/null; done`);
-    await view(page, "keyspace");
+    await view(page, "keys");
     await page.fill("input.prefix", "/k/");
     await page.waitForSelector('[aria-rowcount="2000"]');
   }],
@@ -110,10 +110,10 @@ const STATES = [
     await press(page, '[data-do="taller"]');
     await press(page, '[data-do="save"]');
     await terminal(page, 1, /Edit cancelled/);
-    await view(page, "system");
-    await press(page, '.rail [data-panel="lesson"]');
+    await view(page, "overview");
+    await press(page, '[data-panel="lessons"]');
     await page.locator("[data-lesson]").nth(1).click();
-    await page.waitForSelector(".lesson progress");
+    await page.waitForSelector(".lesson-progress");
   }],
 ];
 
@@ -123,7 +123,7 @@ for (const [width, height] of SIZES) {
   for (const locale of LANGUAGES) {
     for (const dark of [false, true]) {
       const name = `${width}-${locale.slice(0, 2)}-${dark ? "dark" : "light"}`;
-      const { page, context, errors } = await open({ width, height, locale, dark, view: "" });
+      const { page, context, errors } = await open({ width, height, locale, dark });
       await page.waitForTimeout(1000);
       for (const [state, go] of STATES) {
         try {

@@ -1,12 +1,11 @@
-// The views other than Pipeline must agree with what commands in the terminal report.
+// The views other than Overview must agree with what commands in the terminal report.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { close, enter, open, soon, terminal } from "./browser.mjs";
+import { close, enter, menu, open, showView, soon, terminal } from "./browser.mjs";
 
 after(close);
 
-const view = (page, name) => page.click(`[data-view=${name}]`);
 // Resumes the simulation if it is paused.
 const run = async (page) => {
   const button = page.locator('.transport [data-do="run"]');
@@ -22,7 +21,7 @@ const seen = (page, selector, pattern, timeout = 30_000) =>
 
 test("watch cache: lists with different resourceVersions, and a 410", async () => {
   const { page, context, errors } = await open();
-  await view(page, "cache");
+  await showView(page, "cache");
   await page.waitForSelector(".ring");
   await page.selectOption(".wc select.pick", "namespaces");
   await seen(page, ".storetext", /kube-public/);
@@ -39,18 +38,18 @@ test("watch cache: lists with different resourceVersions, and a 410", async () =
 
   // Without resourceVersion, the cache first gets the current revision from etcd. With 0, it responds immediately.
   await ask.nth(0).click();
-  await seen(page, ".answers .facts", /The watch cache of namespaces\. etcd was asked for one number/);
+  await seen(page, ".read-detail .facts", /The watch cache of namespaces\. etcd was asked for one number/);
   await ask.nth(1).click();
-  await seen(page, ".answers .facts", /As the cache stood/);
+  await seen(page, ".read-detail .facts", /As the cache stood/);
 
   // A future revision and one evicted from the ring return upstream's errors.
   await ask.nth(4).click();
-  await seen(page, ".answers .err", /Too large resource version: 999999, current: \d+/);
+  await seen(page, ".read-detail .err", /Too large resource version: 999999, current: \d+/);
   await page.click('[data-do="restart-server"]');
   await page.waitForSelector(".ask tr:last-child .btn:not([disabled])", { timeout: 30_000 });
   await ask.nth(5).click();
-  await seen(page, ".answers .err", /too old resource version: \d+ \(\d+\)/);
-  const oldest = (await text(page, ".answers .err code")).match(/\((\d+)\)/)[1];
+  await seen(page, ".read-detail .err", /too old resource version: \d+ \(\d+\)/);
+  const oldest = (await text(page, ".read-detail .err code")).match(/\((\d+)\)/)[1];
   await soon(async () => assert.match(await text(page, ".wc .ph"), new RegExp(`a watch may start at ${oldest}`)));
 
   // The table has an event for each filled slot of the ring.
@@ -66,7 +65,7 @@ test("watch cache: lists with different resourceVersions, and a 410", async () =
 });
 
 test("the status bar reports a leader crash, the election and the new leader", async () => {
-  const { page, context, errors } = await open({ view: "consensus" });
+  const { page, context, errors } = await open({ view: "raft" });
   const leader = await page.locator('.mem[data-role="leader"]').getAttribute("data-member");
   const asks = seen(page, '[data-cell="now"]', /asks (for votes|whether)|No member leads/);
   // Slowly: an election takes a second.
@@ -85,7 +84,7 @@ test("the status bar reports a leader crash, the election and the new leader", a
 
 test("encryption: enable, rewrite all objects, rotate the key", async () => {
   const { page, context, errors } = await open();
-  await view(page, "encryption");
+  await showView(page, "encryption");
   // The effect is previewed first.
   await seen(page, '[data-do="seal-draft"] tr', /secrets\s+k8s:enc:aescbc:v1:key1:/);
   await page.click('[data-do="seal-on"]');
@@ -125,14 +124,14 @@ const hex = Buffer.from(value).toString("hex");
 
 test("bytes: a pasted value stage by stage, and the stage that fails", async () => {
   const { page, context, errors } = await open();
-  await view(page, "bytes");
+  await showView(page, "bytes");
   await page.locator(".by .seg button").nth(2).click();
   const paste = page.locator('[data-do="paste"]');
   await paste.fill(hex);
   await seen(page, '[data-step="decode"]', /v1 ConfigMap/);
   await soon(async () => assert.match(await text(page, '[data-step="input"]'), new RegExp(`hex\\s+${value.length} bytes`)));
   // The field's bytes light up in the grid when its row in the tree is chosen.
-  await page.locator('.bytree [data-f="data.color"]').last().click();
+  await page.locator('.inspector [data-f="data.color"]').last().click();
   const hot = () => page.evaluate(() => [...document.querySelectorAll(".blocks .b.hot:not(.t)")].flatMap((run) => run.textContent.split(" ")).map((hex) => String.fromCharCode(parseInt(hex, 16))).join(""));
   await soon(async () => assert.equal(await hot(), "teal"));
 
@@ -142,7 +141,7 @@ test("bytes: a pasted value stage by stage, and the stage that fails", async () 
   await paste.fill(hex.slice(0, -4));
   await seen(page, '[data-step="decode"].bad', /v1 ConfigMap\s+unexpected EOF/);
   await seen(page, ".by p", /goes on for 2 more bytes/);
-  await seen(page, ".bytree", /color: te\b/);
+  await seen(page, ".inspector", /color: te\b/);
   // Encrypted with an unknown key.
   await paste.fill(Buffer.from("k8s:enc:aescbc:v1:other:0123456789abcdef0123456789abcdef").toString("hex"));
   await seen(page, '[data-step="transformer"].bad', /identity transformer tried to read encrypted data/);
@@ -155,7 +154,7 @@ test("bytes: the last write is shown at each stage", async () => {
   await enter(page, 1, "kubectl create configmap color --from-literal=color=teal");
   await terminal(page, 1, /created/);
   // Nothing is followed and no key was chosen.
-  await view(page, "bytes");
+  await showView(page, "bytes");
   await seen(page, ".icicle", /walpb\.Record/);
   const stations = page.locator('[data-do="station"]');
   await stations.selectOption({ label: "codec" });
@@ -177,36 +176,15 @@ test("bytes: the page survives a 5 MB paste", async () => {
   });
   await seen(page, '[data-step="input"]', /base64\s+3,750,0\d\d bytes/);
   await soon(async () => assert.equal(await page.locator('[data-do="paste"]').inputValue(), ""));
-  await view(page, "system");
-  await view(page, "bytes");
+  await showView(page, "overview");
+  await showView(page, "bytes");
   await seen(page, '[data-step="input"]', /base64/);
   assert.deepEqual(errors, []);
   await context.close();
 });
 
-test("system: the size breakdown matches the stage's output", async () => {
-  const { page, context, errors } = await open({ view: "" });
-  await page.waitForSelector(".sysbody");
-  assert.equal(await page.getAttribute('.transport [data-do="first"][disabled]', "title"), "Back one station: No request is followed");
-  const stage = () => page.evaluate(() => document.querySelector(".sst.cur")?.dataset.at);
-  for (let i = 0, was; i < 20 && (was = await stage()) !== "codec"; i++) {
-    await page.click("#primary");
-    const on = (was) => document.querySelector(".sst.cur")?.dataset.at !== was && !document.querySelector("#primary").disabled;
-    await page.waitForFunction(on, was);
-  }
-  const sample = await page.locator('li:has([data-at="codec"]) .col .lab').innerText();
-  await soon(async () => assert.match(await text(page, '[data-cell="now"]'), new RegExp(`The object becomes ${sample} bytes`)));
-  await page.click('[data-at="codec"]');
-  await soon(async () => assert.equal(await page.locator(".lens h2").innerText(), "codec"));
-  await page.keyboard.press("Escape");
-  await page.keyboard.press("t");
-  await seen(page, ".sys tr", new RegExp(`^codec\\s+kube-apiserver\\s+\\S+\\s+${sample}\\s`));
-  assert.deepEqual(errors, []);
-  await context.close();
-});
-
-test("consensus: a write waits for a held message", async () => {
-  const { page, context, errors } = await open({ view: "consensus" });
+test("raft: a write waits for a held message", async () => {
+  const { page, context, errors } = await open({ view: "raft" });
   await page.waitForSelector("[data-hold]");
   const leader = await page.locator('.mem[data-role="leader"]').getAttribute("aria-label");
   const others = ["m1", "m2", "m3"].filter((m) => m !== leader);
@@ -228,8 +206,8 @@ test("consensus: a write waits for a held message", async () => {
   await context.close();
 });
 
-test("keyspace: the slider reads the past", async () => {
-  const { page, context, errors } = await open({ view: "keyspace" });
+test("keys: the slider reads the past", async () => {
+  const { page, context, errors } = await open({ view: "keys" });
   await run(page);
   await enter(page, 1, "etcdctl put /demo one; etcdctl put /demo three");
   await terminal(page, 1, /OK\s+OK/);
@@ -250,7 +228,7 @@ test("keyspace: the slider reads the past", async () => {
     slider.value = "2";
     slider.dispatchEvent(new Event("input", { bubbles: true }));
   });
-  await seen(page, ".insp", /etcdserver: mvcc: required revision has been compacted/);
+  await seen(page, ".detail", /etcdserver: mvcc: required revision has been compacted/);
   await page.locator("#revision").press("Escape");
   await seen(page, ".kr[role=row]", /\/demo\s+\d+\s+\d+\s+2\s+5/);
   assert.deepEqual(errors, []);
@@ -262,22 +240,25 @@ test("metrics: the view matches /metrics", async () => {
   await run(page);
   await seen(page, ".multiple", /etcd_mvcc_db_total_size_in_bytes[\s\S]*m1\s+\d+\skB/);
   await soon(async () => assert.equal(await page.locator(".multiple").count(), 12));
-  await page.keyboard.press("t");
+  // The definition's command prints the metric.
+  await page.click('.multiple:has-text("etcd_mvcc_db_total_size_in_bytes") button');
+  await seen(page, ".detail", /grep \^etcd_mvcc_db_total_size_in_bytes/);
+  await enter(page, 1, await page.locator(".detail code").last().innerText());
+  await terminal(page, 1, /\netcd_mvcc_db_total_size_in_bytes \d/);
+  await page.locator("#region-main").press("t");
   await seen(page, "tr", /apiserver_longrunning_requests\s+kube-apiserver\s+[1-9]\d*/);
-  await page.click('.tools [title^="Theme"]');
+  await menu(page, "theme");
   assert.equal(await page.evaluate(() => document.documentElement.dataset.theme), "dark");
   assert.deepEqual(errors, []);
   await context.close();
 });
 
-test("a typed command can be traced in System and Bytes", async () => {
-  const { page, context, errors } = await open({ view: "" });
+test("a typed command can be traced in Bytes", async () => {
+  const { page, context, errors } = await open();
   await enter(page, 1, "kubectl run dnsutils --image=agnhost");
-  await page.waitForSelector('.styped:has-text("POST")');
-  await page.click('[data-do="typed"]');
-  await page.waitForSelector('.sst.done[data-at="codec"]');
+  await terminal(page, 1, /pod\/dnsutils created/);
 
-  await view(page, "bytes");
+  await showView(page, "bytes");
   await page.click(".by > .ph .seg button");
   const key = page.locator(".by input.prefix");
   await key.fill("/registry/pods/");
@@ -288,19 +269,19 @@ test("a typed command can be traced in System and Bytes", async () => {
   // The image field is initially scrolled out of view.
   const image = "61 67 6e 68 6f 73 74";
   const marked = () => page.locator(".blocks .b.hot:not(.t)").allTextContents();
-  await page.waitForSelector('.bytree [data-f="status.podIP"]');
-  await page.hover('.bytree [data-f="spec.containers[0].image"]');
+  await page.waitForSelector('.inspector [data-f="status.podIP"]');
+  await page.hover('.inspector [data-f="spec.containers[0].image"]');
   await soon(async () => assert.equal((await marked()).join(" "), image));
   // From the last of its bytes back to the field.
   const { x, y, width } = await page.locator(".blocks .b.hot").last().boundingBox();
   await page.mouse.click(x + width - 5, y + 10);
-  await page.waitForSelector('.bytree .foot:has-text("spec.containers[0].image")');
+  await page.waitForSelector('.inspector .foot:has-text("spec.containers[0].image")');
   // Arrow keys continue from there.
   await page.keyboard.press("ArrowLeft");
   await page.waitForSelector('.b.cur:text-is("73")');
 
   // Changing the prefix resets the scroll position.
-  await view(page, "keyspace");
+  await showView(page, "keys");
   await page.locator(".ks [role=grid]:has(.kr)").press("End");
   await page.waitForSelector('.kr:has-text("/services/specs/")');
   await page.fill("input.prefix", "/registry/clusterroles/");

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { violations } from "./axe.mjs";
-import { PATH, at, close, enter, hot, open, soon, stepTo, terminal } from "./browser.mjs";
+import { PATH, at, close, enter, hot, open, showView, soon, stepTo, terminal } from "./browser.mjs";
 
 after(close);
 
@@ -53,10 +53,10 @@ test("by mouse", async () => {
   await terminal(page, 1, /pod\/dnsutils created/);
 
   // Encryption on; the next write is ciphertext, and the field is found in it: whole blocks of 16 bytes.
-  await page.locator('.rail [data-panel="configuration"]').click();
-  await page.click('[data-do="encrypt"]');
-  await page.waitForFunction(() => /aescbc/.test(document.querySelector(".side .facts")?.textContent ?? ""), undefined, { timeout: 30_000 });
-  await page.locator(".side .ph button").click();
+  await showView(page, "encryption");
+  await page.click('[data-do="seal-on"]');
+  await page.waitForSelector('.conf:has-text("aescbc")');
+  await showView(page, "overview");
   await page.locator('.transport [data-do="pause"]').click();
   await enter(page, 2, "kubectl label pod dnsutils tier=debug");
   await page.waitForFunction(() => /Follow the command/.test(document.querySelector("#primary").textContent));
@@ -141,13 +141,13 @@ test("by keyboard", async () => {
   await until('.transport [data-do="run"]');
   await press("Enter");
   await terminal(page, 1, /pod\/dnsutils created/);
-  await until(".rail button", "F6");
-  await until('.rail [data-panel="configuration"]');
+  await press("6");
+  await page.waitForSelector('[data-do="seal-on"]');
+  await until('[data-tab="detail"]', "F6");
+  await until('[data-do="seal-on"]');
   await press("Enter");
-  await until('[data-do="encrypt"]');
-  await press("Enter");
-  await page.waitForFunction(() => /aescbc/.test(document.querySelector(".side .facts")?.textContent ?? ""), undefined, { timeout: 30_000 });
-  await press("Escape");
+  await page.waitForSelector('.conf:has-text("aescbc")');
+  await press("1");
 
   // Follow a command typed while paused to the ciphertext.
   await until(".transport button", "F6");

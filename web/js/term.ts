@@ -10,7 +10,6 @@ export interface TermHooks {
   line(text: string): void;
   interrupt(): void;
   eof(): void;
-  resize(cols: number, rows: number): void;
   // Requests completions at byte offset `at`; the response arrives through `Term.completions`.
   complete(line: string, at: number): void;
   // Esc and F6 leave the terminal.
@@ -75,9 +74,10 @@ function theme(): ITheme {
 const utf8 = new TextEncoder();
 
 export function open(host: HTMLElement, hooks: TermHooks): Term {
+  const fontSize = () => Number.parseFloat(getComputedStyle(host).fontSize);
   const term = new Terminal({
     fontFamily: css("--mono"),
-    fontSize: 12,
+    fontSize: fontSize(),
     lineHeight: 1.2,
     cursorBlink: false,
     convertEol: true,
@@ -467,6 +467,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       if (host.clientWidth < 40 || host.clientHeight < 20) return;
       // Stay scrolled to the bottom.
       const { viewportY, baseY } = term.buffer.active;
+      term.options.fontSize = fontSize();
       fitter.fit();
       if (viewportY >= baseY) term.scrollToBottom();
     },
@@ -502,7 +503,15 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
       term.dispose();
     },
   };
-  term.onResize(({ cols, rows }) => hooks.resize(cols, rows));
+  // The screen is at least 80 columns wide, so a narrower pane scrolls sideways to follow the cursor.
+  term.onCursorMove(() => {
+    const { cursorX, cursorY } = term.buffer.active;
+    // A note covers the half of the screen that the cursor is not in.
+    host.classList.toggle("cursor-low", cursorY > term.rows / 2);
+    const pane = host.parentElement!;
+    const x = ((cursorX + 6) / term.cols) * host.clientWidth;
+    pane.scrollLeft = editing ? Math.max(0, x - pane.clientWidth) : 0;
+  });
   const watching = new ResizeObserver(() => api.fit());
   watching.observe(host);
   api.fit();

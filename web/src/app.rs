@@ -1,55 +1,44 @@
-//! The frame: who owns which state, how the engine's messages reach them, and which part is where.
+//! The root component. It owns the page's state and arranges the frame.
 
 use std::cell::RefCell;
 
 use gloo::events::{EventListener, EventListenerOptions};
 use protocol::Run;
-use protocol::query::{Cluster, RaftRole, Source};
+use protocol::query::Source;
 use protocol::samples::SAMPLES;
 use protocol::view::Follow;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use crate::actions::{apply, edit, lesson, step};
+use crate::components::dock::Dock;
 use crate::components::glossary::{Glossary, use_glossary};
-use crate::components::inspector::Inspector;
-use crate::components::lesson::LessonPanel;
+use crate::components::lesson::{LessonList, LessonPanel};
+use crate::components::main_area::MainArea;
 use crate::components::notice;
-use crate::components::nowbar::{NowBar, StepRow, clock};
+use crate::components::nowbar::NowBar;
 use crate::components::palette::Palette;
-use crate::components::panels::{Rail, SidePanel};
-use crate::components::spans::SpanTable;
-use crate::components::strip::TraceStrip;
-use crate::components::terminals::{self, Terminals};
-use crate::components::top::{More, Tabs, TopBar};
+use crate::components::panels::Sheet;
+use crate::components::presenter::Presenter;
+use crate::components::size::use_window_size;
+use crate::components::terminals;
+use crate::components::timeline::Timeline;
+use crate::components::top_bar::TopBar;
 use crate::host;
 use crate::i18n::T;
 use crate::keys::Keys;
-use crate::layout;
+use crate::layout::{Layout, Mode};
 use crate::receive;
 use crate::state::Ptr;
 use crate::state::address;
+use crate::state::frame;
 use crate::state::link::{Link, Slots, deal};
 use crate::state::prefs::Prefs;
 use crate::state::session::{Session, SessionAction};
-use crate::state::view::{Pane, Panel, View, ViewAction, ViewKind};
+use crate::state::view::{Panel, View, ViewAction, ViewKind};
 use crate::subscriptions;
 use crate::texts::use_texts;
 use crate::ui::Ui;
-use crate::views::bytes::BytesView;
-use crate::views::encryption::EncryptionView;
-use crate::views::keys::Keyspace;
-use crate::views::metrics::MetricsView;
-use crate::views::overview::pipeline::Pipeline;
-use crate::views::overview::system::System;
-use crate::views::raft::Consensus;
-use crate::views::watch_cache::{self, CacheView};
-
-/// Width and height of the window, px.
-fn size() -> (i32, i32) {
-    let px = |v: Result<JsValue, JsValue>| v.ok().and_then(|v| v.as_f64()).unwrap_or(1000.0) as i32;
-    web_sys::window().map_or((1440, 900), |w| (px(w.inner_width()), px(w.inner_height())))
-}
 
 /// Owns the highlighted field, outside of the frame: a pointer that moves concerns only the parts that draw fields.
 #[component(App)]
@@ -75,11 +64,10 @@ fn frame(props: &Props) -> Html {
     let view = use_reducer_eq(move || {
         let kept = edit::kept().filter(|_| !address::embedded());
         let view = kept.unwrap_or_else(|| View::new(&format!("~/{name}"), text));
-        // Where the screen is narrow the machine is the vertical line of its stages.
-        let view_kind = if self::size().0 < 720 { ViewKind::Pipeline } else { view.view_kind };
-        address::read(View { view_kind, ..view })
+        address::read(View { frame: frame::Frame::load(), ..view })
     });
-    let size = use_state(size);
+    let window = use_window_size();
+    frame::use_saved_sizes(&view.frame);
     let t = T(prefs.lang);
     let glossary = use_glossary(prefs.lang.tag());
     let embedded = use_memo((), |()| address::embedded());
@@ -91,9 +79,9 @@ fn frame(props: &Props) -> Html {
     let shown = use_mut_ref(|| false);
     *shown.borrow_mut() =
         own && session.ready && !session.another && !session.guest && !session.looking_back();
-    // The worker's messages, the window's size, the system's theme: for as long as the page lives.
+    // The worker's messages and browser navigation: for as long as the page lives.
     {
-        let (dispatch, size, view) = (session.dispatcher(), size.clone(), view.dispatcher());
+        let (dispatch, view) = (session.dispatcher(), view.dispatcher());
         use_effect_with((), move |_| {
             let own = shown.clone();
             receive::listen(dispatch, move || *own.borrow());
@@ -104,7 +92,6 @@ fn frame(props: &Props) -> Html {
                 }
             };
             EventListener::new(&window, "pagehide", leaving).forget();
-            EventListener::new(&window, "resize", move |_| size.set(self::size())).forget();
             let back = move |_: &web_sys::Event| {
                 if let Some(view_kind) = address::named() {
                     view.dispatch(ViewAction::Show(view_kind));
@@ -251,24 +238,30 @@ fn frame(props: &Props) -> Html {
         });
     }
     use_texts(&ui, &session, &view, own);
-    // A lesson that begins shows its panel.
+    // Starting a lesson closes the list of lessons, and leaving one opens it again.
     {
         let view = view.dispatcher();
-        let id = session.lesson.as_ref().filter(|l| !l.done).map(|l| l.about.id.clone());
-        use_effect_with(id, move |id| {
-            if id.is_some() {
-                view.dispatch(ViewAction::Panel(Some(Panel::Lesson)));
+        let previous = use_mut_ref(|| None);
+        use_effect_with(session.lesson.as_ref().map(|lesson| lesson.about.id.clone()), move |id| {
+            match (previous.replace(id.clone()), id) {
+                (_, Some(_)) => view.dispatch(ViewAction::Panel(None)),
+                (Some(_), None) => {
+                    view.dispatch(ViewAction::LessonStep(None));
+                    view.dispatch(ViewAction::Panel(Some(Panel::Lessons)));
+                }
+                (None, None) => {}
             }
         });
     }
     // A lesson's step about a stage shows it on the request that was made for it.
     {
         let about = session.lesson.as_ref().and_then(|l| l.steps.last()?.view.clone());
-        let wants = about.is_some_and(|s| s.view == "pipeline" && s.stage.is_some());
+        let wants = about
+            .is_some_and(|s| ViewKind::from_id(&s.view) == Some(ViewKind::Overview) && s.stage.is_some());
         let newest =
             session.requests.iter().find(|r| r.client == trace::Client::Kubectl && r.write).map(|r| r.trace);
         let idle = session.now.trace.is_none() || session.now.ended.is_some();
-        let free = idle && view.view_kind == ViewKind::Pipeline;
+        let free = idle && view.view_kind == ViewKind::Overview;
         let ui = ui.clone();
         let followed = session.now.trace;
         use_effect_with(newest.filter(|_| wants && free), move |trace| {
@@ -319,110 +312,38 @@ fn frame(props: &Props) -> Html {
         .clone()
         .filter(|own| !own.keys().eq(session.slots.keys()))
         .unwrap_or_else(|| session.slots.clone());
-    let (width, height) = *size;
-    // Between a phone and a window the terminals are a view of their own.
-    let narrow = (720..1024).contains(&width);
-    let terminals = if narrow { 0 } else { layout::terminal_height(&view, width, height) };
-    let seen =
-        if width < 720 { view.pane == Pane::Inspector } else { view.drawer || !layout::drawn(&view, width) };
-    let wide = if width < 720 { 8 } else { 16 };
-    // The bar above has a clock where the one beside the controls has no room.
-    let main = if width < 720 { clock(session.ran.now).0 } else { String::new() };
-    let pane = match view.pane {
-        Pane::Main => "stage",
-        Pane::Inspector => "inspector",
-        Pane::Terminal => "terminal",
-        Pane::More => "more",
+    let mode = match &session.lesson {
+        _ if embedded => Mode::Embed,
+        Some(_) => Mode::Lesson,
+        None => Mode::Normal,
     };
+    let layout = Layout::new(window, mode, &view.frame);
+    let command = |id| session.terms.iter().find(|term| term.id == id).and_then(|term| term.busy.clone());
     html! {
         <ContextProvider<Glossary> context={glossary}><ContextProvider<Ptr<Slots>> context={slots}>
-            <div class={classes!("app", embedded.then_some("embed"), view.drawer.then_some("drawer"), view.panel.is_some().then_some("side-open"), view.panel.is_some_and(|p| p != Panel::Files).then_some("folded"), view.view_kind.wide().then_some("wide"), view.table.then_some("tabled"), session.looking_back().then_some("past"))}
-                style={format!("--terms:{terminals}px")} data-pane={pane} data-event={session.ran.event.to_string()} data-ready={session.ready.to_string()}
+            <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"))} style={layout.style()}
+                data-event={session.ran.event.to_string()} data-ready={session.ready.to_string()}
                 data-revision={session.ran.revision.to_string()} data-saved={session.saved.map(|r| r.to_string())}>
-                <TopBar ui={ui.clone()} view_kind={view.view_kind} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()}
-                    lesson={session.lesson.is_some()} encrypted={!session.cluster.encryption.is_empty()} saved={session.saved} clock={main} terminal={narrow.then(|| view.pane == Pane::Terminal)} />
-                <NowBar ui={ui.clone()} session={session.clone()} view={view.clone()} />
-                if view.table {
-                    <SpanTable ui={ui.clone()} strip={session.strip.clone()} following={session.now.trace.is_some()} current={session.now.now.as_ref().map(|stop| stop.span)} />
-                } else { <TraceStrip ui={ui.clone()} strip={session.strip.clone()} {width} low={height < 760} past={session.looking_back()} even={view.even}
-                    following={session.now.trace.is_some()} event={session.ran.event} members={session.cluster.members.len()}
-                    current={session.now.now.as_ref().map(|stop| stop.span)} /> }
+                if layout.presenting {
+                    <Presenter ui={ui.clone()} command={command(view.frame.terminal)} />
+                } else if !embedded {
+                    <TopBar ui={ui.clone()} view_kind={view.view_kind} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()} saved={session.saved} narrow={layout.narrow} />
+                }
                 { notice::notices(&ui, &session) }
-                <main class="body" inert={session.restoring}>
-                    <Rail ui={ui.clone()} panel={view.panel} drawer={layout::drawn(&view, width).then_some(view.drawer)} />
-                    if let Some(panel) = view.panel {
-                        <SidePanel ui={ui.clone()} {panel} files={session.files.clone()} folder={view.folder.clone()} cluster={session.cluster.clone()} mode={session.ran.mode} word={view.word.clone()} link={session.link.clone()} lesson={lesson_panel(&ui, &session, &view)} />
-                    }
-                    <section class="stage" id="region-stage" tabindex="-1" aria-label={t.s(view.view_kind.key())}><h2 class="vh">{ t.s(view.view_kind.key()) }</h2>{ view_kind(&ui, &session, &view, (width, height - terminals)) }</section>
-                    <Inspector ui={ui.clone()} {seen} view={view.clone()} text={session.text.clone()} value={session.value.clone()}
-                        gone={session.value_gone.clone()} diagnostics={session.diagnostics.clone()} ready={session.ready} paused={session.paused()} rows={layout::inspector_rows(height - terminals)} {wide} />
-                </main>
-                <Terminals ui={ui.clone()} asked={view.asked.iter().filter_map(|d| Some(d.effect?.1)).collect::<Vec<_>>()} open={view.terms.clone()} terms={session.terms.clone()} paused={session.paused()}
-                    height={terminals} split={view.split} speed={view.speed} restoring={session.restoring} unreached={unreached(&session.cluster)} />
-                <StepRow ui={ui.clone()} session={session.clone()} view={view.clone()} />
-                <Tabs ui={ui.clone()} view={view.clone()} />
-                if view.pane == Pane::More { <More ui={ui.clone()} view={view.clone()} /> }
+                if let Some(panel) = view.panel {
+                    <Sheet ui={ui.clone()} {panel} files={session.files.clone()} folder={view.folder.clone()} word={view.word.clone()} link={session.link.clone()}
+                        lessons={html! { <LessonList ui={ui.clone()} world={session.began} list={session.lessons.clone()} reached={session.reached.clone()} taken={session.taken} /> }} />
+                }
+                if let Some(lesson) = session.lesson.clone() {
+                    <LessonPanel ui={ui.clone()} {lesson} reading={view.lesson_step.clone()} view_kind={view.view_kind} terminal_idle={!session.busy(1)} />
+                }
+                <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} detail={layout.inline_detail() && view.view_kind.needs_detail()} />
+                if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.table} even={view.even} /> }
+                <div class="transport-slot" id="region-transport"><NowBar ui={ui.clone()} session={session.clone()} view={view.clone()} /></div>
+                <Dock ui={ui.clone()} session={session.clone()} view={view.clone()} layout={layout.clone()} />
                 if view.palette { <Palette ui={ui.clone()} session={session.clone()} view={view.clone()} prefs={prefs.clone()} keys={pressed} /> }
-                if embedded { <footer class="whole"><h1 class="vh">{ t.s(view.view_kind.key()) }</h1><a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a></footer> }
+                if embedded { <footer class="embed-footer"><h1 class="vh">{ t.s(view.view_kind.key()) }</h1><a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a></footer> }
             </div>
         </ContextProvider<Ptr<Slots>>></ContextProvider<Glossary>>
     }
-}
-
-/// etcdctl connects to the first member unless it is given another one.
-fn unreached(cluster: &Cluster) -> bool {
-    let first = cluster.members.iter().find(|m| m.name == "m1");
-    cluster.members.len() > 1 && first.is_some_and(|m| m.role == RaftRole::Stopped)
-}
-
-fn view_kind(ui: &Ui, session: &Session, view: &View, (width, height): (i32, i32)) -> Html {
-    let beside = layout::beside(view, width);
-    let wide = if width < 720 { 8 } else { 16 };
-    // Beside rail, inspector and an open panel; as in 35-views.css the path is above the stage where that is little.
-    let across = width - beside - if width < 720 { 0 } else { 44 };
-    let narrow = across < 880;
-    let room = across - 32 - if narrow { 0 } else { 424 };
-    // The bars above take theirs; the terminals have theirs already.
-    let tall = height - if height < 676 { 44 + 64 + 24 } else { 44 + 64 + 64 };
-    let tall = if narrow { tall / 2 } else { tall };
-    // Rail, member names, inspector and an open panel take their room first.
-    let taken = beside + if width < 720 { 32 } else { 308 };
-    let cells = ((width - taken) / 77).clamp(2, 40) as u64;
-    match view.view_kind {
-        ViewKind::Pipeline => html! {
-            <Pipeline ui={ui.clone()} path={session.path.clone()} now={session.now.clone()} stage={session.stage.clone()}
-                requests={session.requests.clone()} cluster={session.cluster.clone()} chosen={view.span} past={session.looking_back()} {wide} {narrow} room={(room, tall)} ahead={view.ahead} speed={view.speed} breakpoints={view.breakpoints.clone()} asker={view.asker} reads={view.reads} loaded={session.loaded} />
-        },
-        ViewKind::Keyspace => html! {
-            <Keyspace ui={ui.clone()} keys={session.keys.clone()} life={session.key.clone()} chosen={view.key.clone()}
-                revision={view.revision} prefix={view.prefix.clone()} groups={view.groups.clone()} value={session.value.clone()} axis={session.axis.clone()} at={view.at}
-                latest={session.latest as i64} now={session.looking_back().then_some(session.newest)} table={view.table} rows={((height - 280) / 24).clamp(8, 100) as u32} />
-        },
-        ViewKind::Consensus => {
-            html! { <Consensus ui={ui.clone()} cluster={session.cluster.clone()} {cells} messages={session.messages.clone()} election={session.election()} heartbeats={view.heartbeats} table={view.table}
-            width={width - if width < 720 { 0 } else { 44 } - beside} /> }
-        }
-        ViewKind::Metrics => {
-            html! { <MetricsView ui={ui.clone()} metrics={session.metrics.clone()} table={view.table} /> }
-        }
-        ViewKind::System => html! {
-            <System ui={ui.clone()} typed={session.typed.clone()} cluster={session.cluster.clone()} path={session.path.clone()} now={session.now.clone()} cache={session.cache.clone()}
-                chosen={view.span} stage={session.stage.clone()} table={view.table} past={session.looking_back()} room={(width - 44 - beside - 130 - 280, height - 500)} />
-        },
-        ViewKind::Bytes => html! {
-            <BytesView ui={ui.clone()} subject={view.subject} own={view.own.clone()} key_name={view.key.clone()} typing={view.typing.clone()} offered={session.offered.clone()} revision={view.revision} life={session.key.clone()}
-                value={session.value.clone()} gone={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.carried} room={width - if width < 720 { 104 } else { 216 } - if width >= 1280 && view.panel.is_some() { 380 } else { 0 }} rows={(((height - 300) / 20).clamp(6, 60)) as usize} readable={view.readable} />
-        },
-        ViewKind::Cache => {
-            html! { <CacheView ui={ui.clone()} now={session.ran.now} cache={session.cache.clone()} name={view.cache.clone()} table={view.table} held={watch_cache::held(&session.now)} paused={!session.going()} /> }
-        }
-        ViewKind::Encryption => {
-            html! { <EncryptionView ui={ui.clone()} seals={session.seals.clone()} draft={view.seal.clone()} paused={!session.going()} /> }
-        }
-    }
-}
-
-fn lesson_panel(ui: &Ui, session: &Session, view: &UseReducerHandle<View>) -> Html {
-    let free = session.terms.iter().all(|t| t.id != 1 || t.busy.is_none());
-    html! { <LessonPanel ui={ui.clone()} world={session.began} lesson={session.lesson.clone()} list={session.lessons.clone()} reached={session.reached.clone()} taken={session.taken} view={view.clone()} {free} /> }
 }

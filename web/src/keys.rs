@@ -9,12 +9,13 @@ use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::UseReducerHandle;
 
 use crate::actions::step;
-use crate::components::{inspector, nowbar, terminals};
+use crate::components::{field_footer, nowbar, terminals};
 use crate::host;
 use crate::state::Ptr;
+use crate::state::frame::{FrameAction, Tab};
 use crate::state::link::{Link, LinkAction, parent, related};
 use crate::state::session::Session;
-use crate::state::view::{Pane, Panel, View, ViewAction, ViewKind};
+use crate::state::view::{Panel, View, ViewAction, ViewKind};
 use crate::ui::Ui;
 
 /// What the keys act on.
@@ -69,7 +70,7 @@ impl Keys {
             return;
         }
         if command && e.key() == "`" {
-            let terms = &self.view.terms;
+            let terms = &self.view.frame.terminals;
             self.terminal(terms.iter().position(|n| within(e, &format!("[data-term='{n}']"))));
             e.prevent_default();
             return;
@@ -92,11 +93,15 @@ impl Keys {
         }
     }
 
-    /// Unpins; then shows the current stage again; then returns to now, also where Keyspace alone reads an old revision; then
-    /// closes the panel.
+    /// Does the first that applies: closes the panel, leaves presenter mode, unpins the field, deselects the stage, returns to the
+    /// present.
     pub fn escape(&self) {
-        let stored = matches!(self.view.view_kind, ViewKind::Keyspace | ViewKind::Bytes);
-        if self.hot().is_some() {
+        let stored = matches!(self.view.view_kind, ViewKind::Keys | ViewKind::Bytes);
+        if self.view.panel.is_some() {
+            self.ui.view.dispatch(ViewAction::Panel(None));
+        } else if self.view.frame.presenting {
+            self.ui.frame(FrameAction::Present(false));
+        } else if self.hot().is_some() {
             self.ui.link.dispatch(LinkAction::Pin(None));
         } else if self.view.span.is_some() || self.view.ahead.is_some() {
             self.ui.view.dispatch(ViewAction::Span(None));
@@ -104,15 +109,17 @@ impl Keys {
             step::return_to_now(&self.ui, &self.session);
         } else if stored && (self.view.at.is_some() || self.view.revision.is_some()) {
             self.ui.view.dispatch(ViewAction::At(None));
-        } else if self.view.panel.is_some() {
-            self.ui.view.dispatch(ViewAction::Panel(None));
         }
     }
 
     /// Does what a key without Ctrl means; false when it means nothing now.
     pub fn press(&self, key: &str, shift: bool) -> bool {
         let (ui, s) = (&self.ui, &*self.session);
+        let frame = &self.view.frame;
         match key {
+            // Presentation clickers send these keys.
+            "PageDown" if frame.presenting => nowbar::press(ui, s, &self.view),
+            "PageUp" if frame.presenting => return self.press("ArrowLeft", false),
             // There is no time yet that could be moved.
             "ArrowRight" | "ArrowLeft" | "." | "," | " " | "Home" | "End" if !s.ready || s.another => {
                 return false;
@@ -124,14 +131,14 @@ impl Keys {
             " " => step::toggle_run(s, &self.view),
             "Home" => step::first(ui, s),
             "End" => step::return_to_now(ui, s),
-            "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" => {
+            "1" | "2" | "3" | "4" | "5" | "6" | "7" => {
                 let at = usize::from(key.as_bytes()[0] - b'1');
                 let Some(view_kind) = ViewKind::ALL.get(at) else { return false };
                 ui.view.dispatch(ViewAction::Show(*view_kind));
             }
             "`" => self.terminal(None),
             "[" | "]" => self.group(key == "]"),
-            "g" | "G" => return focus("#region-stage input.prefix"),
+            "g" | "G" => return focus("#region-main input.prefix"),
             "d" | "D" => return message("deliver"),
             "x" | "X" => return message("drop"),
             "u" | "U" => return message("duplicate"),
@@ -144,19 +151,24 @@ impl Keys {
             }
             "\\" => ui.view.dispatch(ViewAction::Even),
             "t" | "T" => ui.view.dispatch(ViewAction::Table(!self.view.table)),
-            "l" | "L" => ui.view.dispatch(ViewAction::TogglePanel(Panel::Lesson)),
-            "y" | "Y" => ui.view.dispatch(ViewAction::Drawer),
+            "l" | "L" => ui.view.dispatch(ViewAction::TogglePanel(Panel::Lessons)),
+            "y" | "Y" => {
+                let editing = find(".editor-pane:not([hidden])").is_some();
+                ui.frame(FrameAction::Show(if editing { Tab::Detail } else { Tab::Editor }));
+            }
+            "p" | "P" => ui.frame(FrameAction::Present(!frame.presenting)),
             "?" => ui.view.dispatch(ViewAction::TogglePanel(Panel::Help)),
             _ => return false,
         }
         true
     }
 
-    /// The first terminal, or the one after that which has the focus.
+    /// Focuses the selected terminal, or the one after position `at`.
     pub fn terminal(&self, at: Option<usize>) {
-        let terms = &self.view.terms;
-        self.ui.view.dispatch(ViewAction::Pane(Pane::Terminal));
-        terminals::focus(terms[at.map_or(0, |at| (at + 1) % terms.len())]);
+        let frame = &self.view.frame;
+        let id = at.map_or(frame.terminal, |at| frame.terminals[(at + 1) % frame.terminals.len()]);
+        self.ui.frame(FrameAction::Show(Tab::Terminal(id)));
+        terminals::focus(id);
     }
 
     /// Pins what the highlighted field is a part of, or its first part.
@@ -176,7 +188,7 @@ impl Keys {
     /// Pins the next field the person wrote.
     fn field(&self, by: i32) {
         let subject = self.session.value.as_ref().or(self.session.text.as_ref());
-        let next = subject.and_then(|v| inspector::neighbour(v, self.hot().as_deref(), by));
+        let next = subject.and_then(|v| field_footer::neighbour(v, self.hot().as_deref(), by));
         if let Some(next) = next {
             self.ui.link.dispatch(LinkAction::Pin(Some(next.into())));
         }
@@ -196,7 +208,7 @@ fn find(selector: &str) -> Option<HtmlElement> {
 }
 
 /// Puts the focus into a field; false when it is not there.
-fn focus(selector: &str) -> bool {
+pub fn focus(selector: &str) -> bool {
     find(selector).is_some_and(|field| field.focus().is_ok())
 }
 
@@ -223,8 +235,15 @@ pub fn reveal(selector: &str) {
     }
 }
 
-const REGIONS: [&str; 6] =
-    ["region-now", "region-trace", "region-rail", "region-stage", "region-inspector", "region-terminals"];
+const REGIONS: [&str; 7] = [
+    "region-top",
+    "region-lesson",
+    "region-main",
+    "region-timeline",
+    "region-transport",
+    "region-panel",
+    "region-terminals",
+];
 
 /// F6: puts the focus into the next region that is in sight.
 pub fn next_region(forward: bool) {
@@ -246,15 +265,18 @@ pub fn next_region(forward: bool) {
         if region.offset_width() == 0 {
             continue;
         }
-        let stop =
-            "button:not([disabled]):not([tabindex='-1']),[tabindex='0'],textarea,input,select,.cm-content";
-        match region.query_selector(stop).ok().flatten().and_then(|e| e.dyn_into::<HtmlElement>().ok()) {
-            Some(first) => {
-                let _ = first.focus();
-            }
-            None => {
-                let _ = region.focus();
-            }
+        let stops = match REGIONS[at] {
+            "region-terminals" => "textarea",
+            _ => "button:enabled:not([tabindex='-1']),[tabindex='0'],textarea,input,select,.cm-content",
+        };
+        // A hidden element does not take the focus.
+        let focused = |stops| {
+            let Ok(all) = region.query_selector_all(stops) else { return false };
+            let mut all = (0..all.length()).filter_map(|i| all.item(i)?.dyn_into::<HtmlElement>().ok());
+            all.any(|stop| stop.focus().is_ok() && document.active_element().is_some_and(|a| a == *stop))
+        };
+        if !focused(stops) && !focused("[aria-selected=true]") {
+            let _ = region.focus();
         }
         return;
     }

@@ -1,36 +1,134 @@
-//! How much room the parts of the frame have, as the styles give it to them.
+//! Chooses the arrangement of the frame for a window size. `20-frame.css` turns it into a grid.
+//!
+//! The dock holds the editor, the view's detail panel and the terminals. It is a column beside the main area if there is room, and
+//! otherwise a drawer below it.
 
-use crate::state::view::{Panel, View};
+use std::ops::RangeInclusive;
 
-/// Rows of bytes that the inspector's lower half has room for, below the bars and above the terminals.
-pub fn inspector_rows(height: i32) -> usize {
-    let below_bars = height - 172 - 52;
-    ((below_bars * 44 / 100 - 64) / 20).clamp(4, 60) as usize
+use yew::{Classes, classes};
+
+use crate::state::frame::Frame;
+
+/// From this window width the type is larger, and a lesson has room beside the side column.
+const LARGE: i32 = 1680;
+/// Below this width the columns beside the main area shrink.
+const LAPTOP: i32 = 1366;
+/// Below this width there is no side column.
+const SIDE_COLUMN: i32 = 1280;
+/// Below this width a lesson is above the main area.
+const NARROW: i32 = 950;
+/// The main area and transport that presenter mode scales to the screen.
+const SLIDE: (f64, f64) = (950.0, 635.0);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mode {
+    Normal,
+    Lesson,
+    /// One view in another site's iframe.
+    Embed,
 }
 
-/// Height of the terminals, px: what a person has chosen, else what the window has room for.
-pub fn terminal_height(view: &View, width: i32, height: i32) -> i32 {
-    match view.terminals {
-        0 if height < 760 => 84,
-        0 if width >= 1680 => 144,
-        0 => 112,
-        chosen => chosen.min(height / 2),
+#[derive(Clone, Debug, PartialEq)]
+pub struct Layout {
+    /// The dock is a side column, not a drawer.
+    pub side_column: bool,
+    pub narrow: bool,
+    pub presenting: bool,
+    pub mode: Mode,
+    /// Sizes in px, with the ranges of their splitters.
+    pub side_width: i32,
+    pub side_range: RangeInclusive<i32>,
+    pub terminal_height: i32,
+    pub terminal_range: RangeInclusive<i32>,
+    lesson_width: i32,
+    /// Magnification in presenter mode.
+    zoom: f64,
+}
+
+impl Layout {
+    pub fn new((width, height): (i32, i32), mode: Mode, frame: &Frame) -> Layout {
+        let (large, narrow, lesson) = (width >= LARGE, width < NARROW, mode == Mode::Lesson);
+        let fits = width >= if lesson { LARGE } else { SIDE_COLUMN };
+        let side_column = fits && mode != Mode::Embed && !frame.presenting;
+        let column = if width >= LAPTOP { 416 } else { 330 };
+        let lesson_width = if lesson && !narrow && !frame.presenting { column } else { 0 };
+
+        let side_range = 330..=(width - lesson_width - 480).max(330);
+        let side_width = match (frame.widened, large) {
+            (true, true) => 820,
+            (true, false) => 724,
+            (false, true) => frame.side_width.unwrap_or(560),
+            (false, false) => frame.side_width.unwrap_or(column),
+        };
+        // The defaults are the tab bar plus 22, 12 or, under a lesson on a phone, 5 rows.
+        let terminal_height = frame.terminal_height.unwrap_or(match (side_column, large) {
+            (true, true) if height >= 900 => 534,
+            (_, true) => 316,
+            (true, false) => 292,
+            (false, false) if lesson && narrow => 152,
+            (false, false) => 274,
+        });
+        let terminal_range = 120..=(height - 220).max(120);
+        let clamp = |value: i32, range: &RangeInclusive<i32>| value.clamp(*range.start(), *range.end());
+        Layout {
+            side_column,
+            narrow,
+            presenting: frame.presenting,
+            mode,
+            side_width: clamp(side_width, &side_range),
+            terminal_height: clamp(terminal_height, &terminal_range),
+            side_range,
+            terminal_range,
+            lesson_width,
+            zoom: (f64::from(width) / SLIDE.0).min(f64::from(height) / SLIDE.1).max(1.0),
+        }
+    }
+
+    /// Whether a detail panel that its view needs is part of the main area instead of the dock.
+    pub fn inline_detail(&self) -> bool {
+        self.mode == Mode::Embed || !(self.side_column || self.narrow || self.presenting)
+    }
+
+    pub fn classes(&self) -> Classes {
+        classes!(
+            if self.side_column { "with-column" } else { "with-drawer" },
+            self.narrow.then_some("narrow"),
+            self.presenting.then_some("presenting"),
+            (self.mode == Mode::Embed).then_some("embed"),
+        )
+    }
+
+    /// Returns the sizes as CSS variables.
+    pub fn style(&self) -> String {
+        format!(
+            "--lesson-width:{}px;--side-width:{}px;--terminal-height:{}px;--zoom:{:.2}",
+            self.lesson_width, self.side_width, self.terminal_height, self.zoom
+        )
     }
 }
 
-/// The inspector has no place of its own beside the stage: it is a drawer.
-pub fn drawn(view: &View, width: i32) -> bool {
-    let least = match view.panel {
-        None => 1280,
-        Some(Panel::Files) => 1400,
-        Some(_) => 1680,
-    };
-    view.view_kind.wide() || width < least
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-/// Inspector and open panel, px: what the stage does not have. Beside a panel that is read the inspector is folded.
-pub fn beside(view: &View, width: i32) -> i32 {
-    let folded = view.panel.is_some_and(|p| p != Panel::Files) && width < 1680 && !view.drawer;
-    let inspector = if width < 1280 || folded { 0 } else { 440 };
-    inspector + if width >= 1280 && view.panel.is_some() { 380 } else { 0 }
+    #[test]
+    fn the_side_column_needs_room() {
+        let side = |width, mode| {
+            let layout = Layout::new((width, 800), mode, &Frame::default());
+            layout.side_column.then_some(layout.side_width)
+        };
+        assert_eq!(
+            [1920, 1366, 1280, 1279].map(|w| side(w, Mode::Normal)),
+            [Some(560), Some(416), Some(330), None]
+        );
+        assert_eq!([1920, 1366].map(|w| side(w, Mode::Lesson)), [Some(560), None]);
+        assert_eq!(side(1920, Mode::Embed), None);
+    }
+
+    #[test]
+    fn remembered_sizes_leave_room_for_the_main_area() {
+        let frame = Frame { side_width: Some(2000), terminal_height: Some(900), ..Frame::default() };
+        let layout = Layout::new((1366, 650), Mode::Normal, &frame);
+        assert_eq!((layout.side_width, layout.terminal_height), (886, 430));
+    }
 }

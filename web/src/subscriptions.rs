@@ -27,7 +27,7 @@ pub fn request(s: &Session, v: &View) -> Option<TraceId> {
 /// Where the value comes from that bytes, tree and inspector show.
 pub fn source(s: &Session, v: &View) -> Option<Source> {
     let stored =
-        v.view_kind == ViewKind::Keyspace || v.view_kind == ViewKind::Bytes && v.subject == Subject::Stored;
+        v.view_kind == ViewKind::Keys || v.view_kind == ViewKind::Bytes && v.subject == Subject::Stored;
     match &v.key {
         Some(key) if stored => Some(Source::Stored { key: key.to_vec(), revision: v.revision }),
         _ if v.view_kind == ViewKind::Bytes && v.subject == Subject::Own => {
@@ -58,12 +58,14 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
     let trace = if bytes { request } else { past(s) };
     let mut list = vec![
         (id::NOW, Query::Now),
-        (id::STRIP, Query::Strip { span: STRIP }),
         (id::CLUSTER, Query::Cluster),
         (id::LESSON, Query::Lesson { lang }),
         (id::TEXT, Query::Value { source: Source::Text { text: v.doc.text.to_string() }, at: 0, len: BYTES }),
     ];
-    if v.view_kind == ViewKind::Pipeline {
+    if v.frame.timeline {
+        list.push((id::STRIP, Query::Strip { span: STRIP }));
+    }
+    if v.view_kind == ViewKind::Overview {
         list.push((id::REQUESTS, Query::Requests { count: 12, writes: !v.reads, by: v.asker }));
     }
     if bytes && v.subject == Subject::Request {
@@ -75,9 +77,6 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
             Query::Keys { prefix, first: 0, count: 50, at: v.at, find: None, open: None },
         ));
     }
-    if v.view_kind == ViewKind::System {
-        list.push((id::TYPED, Query::Requests { count: 1, writes: false, by: ClientFilter::Users }));
-    }
     if request.is_some() {
         list.push((id::PATH, Query::Path { trace }));
         // A request that was refused is explained by the stage that refused it, whatever still went on behind it.
@@ -88,7 +87,7 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
             .or_else(|| ends(|stop| stop.stage == Stage::Response));
         let current = why.or(s.now.now.as_ref()).or(s.path.spans.last());
         let span = v.span.or(current.map(|stop| stop.span));
-        let open = v.view_kind == ViewKind::Pipeline || v.view_kind == ViewKind::System && v.span.is_some();
+        let open = v.view_kind == ViewKind::Overview;
         if let (Some(span), true) = (span, open) {
             list.push((id::STAGE, Query::Stage { trace, span, at: 0, len: BYTES }));
         }
@@ -108,13 +107,12 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
             list.push((id::ENCRYPTION, Query::Encryption { draft }));
         }
         ViewKind::Metrics => list.push((id::METRICS, Query::Metrics)),
-        ViewKind::System => list.push((id::CACHE, Query::Cache { name: "pods".into() })),
-        ViewKind::Consensus => {
+        ViewKind::Raft => {
             list.push((id::MESSAGES, Query::Messages { count: MESSAGES, heartbeats: v.heartbeats }));
         }
         _ => {}
     }
-    if v.view_kind == ViewKind::Keyspace {
+    if v.view_kind == ViewKind::Keys {
         list.push((
             id::KEYS,
             Query::Keys {
@@ -158,11 +156,11 @@ mod tests {
 
     #[test]
     fn a_hidden_view_asks_for_nothing() {
-        let view = View { view_kind: ViewKind::Pipeline, ..View::new("~/a.yaml", "kind: Pod\n") };
+        let view = View { view_kind: ViewKind::Overview, ..View::new("~/a.yaml", "kind: Pod\n") };
         let ids: Vec<u32> = wanted(&Session::default(), &view, Lang::En).iter().map(|(id, _)| id.0).collect();
-        assert_eq!(ids, [1, 2, 9, 18, 12, 3, 11]);
-        let keys = View { view_kind: ViewKind::Keyspace, key: Some(b"/a".as_slice().into()), ..view };
+        assert_eq!(ids, [1, 9, 18, 12, 3, 11]);
+        let keys = View { view_kind: ViewKind::Keys, key: Some(b"/a".as_slice().into()), ..view };
         let ids: Vec<u32> = wanted(&Session::default(), &keys, Lang::En).iter().map(|(id, _)| id.0).collect();
-        assert_eq!(ids, [1, 2, 9, 18, 12, 7, 8, 6, 16, 11]);
+        assert_eq!(ids, [1, 9, 18, 12, 7, 8, 6, 16, 11]);
     }
 }

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::i18n::T;
+use crate::state::frame::FrameAction;
 use crate::state::link::Link;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
@@ -16,6 +17,18 @@ pub struct Ui {
     pub session: UseReducerDispatcher<Session>,
 }
 
+impl Ui {
+    pub fn frame(&self, action: FrameAction) {
+        self.view.dispatch(ViewAction::Frame(action));
+    }
+
+    /// Returns a click handler that changes the frame.
+    pub fn on_frame(&self, action: FrameAction) -> Callback<MouseEvent> {
+        let ui = self.clone();
+        Callback::from(move |_| ui.frame(action))
+    }
+}
+
 /// The icons: 16 × 16, one line 1.5 wide.
 pub fn icon(name: &str) -> Html {
     let d = match name {
@@ -25,21 +38,14 @@ pub fn icon(name: &str) -> Html {
         "pause" => "M5 3v10M11 3v10",
         "forward" => "M5 3l6 5-6 5z",
         "last" => "M13 3v10M3 3l6 5-6 5z",
-        "files" => "M4 2h5l3 3v9H4zM9 2v3h3",
-        "lesson" => {
-            "M8 4C6.5 3 4.5 2.7 2.5 3v9.5c2-.3 4 0 5.5 1 1.5-1 3.5-1.3 5.5-1V3c-2-.3-4 0-5.5 1zM8 4v9.5"
-        }
-        "configuration" => {
-            "M2 5h6M12 5h2M2 11h2M8 11h6M8.2 5a1.8 1.8 0 1 0 3.6 0 1.8 1.8 0 1 0-3.6 0M4.2 11a1.8 1.8 0 1 0 3.6 0 1.8 1.8 0 1 0-3.6 0"
-        }
-        "inspector" => "M2 3h12v10H2zM9.5 3v10M11.5 6h1M11.5 8.5h1",
-        "world" => "M2 5l6-3 6 3-6 3zM2 8l6 3 6-3M2 11l6 3 6-3",
+        "down" => "M4.5 6.5 8 10l3.5-3.5",
+        "up" => "M4.5 9.5 8 6l3.5 3.5",
+        "plus" => "M8 3.5v9M3.5 8h9",
         "light" => {
             "M8 1v1.5M8 13.5V15M1 8h1.5M13.5 8H15M3 3l1 1M12 12l1 1M3 13l1-1M12 4l1-1M5 8a3 3 0 1 0 6 0 3 3 0 1 0-6 0"
         }
         "cross" => "M4 4l8 8M12 4l-8 8",
         "check" => "M3 8.5 6.5 12 13 4.5",
-        "find" => "M2.5 7a4.5 4.5 0 1 0 9 0 4.5 4.5 0 1 0-9 0M10.5 10.5 14 14",
         "lock" => "M4 7h8v6H4zM5.5 7V5a2.5 2.5 0 0 1 5 0v2",
         _ => "",
     };

@@ -2,13 +2,14 @@
 
 use js_sys::Array;
 use protocol::host::Boot;
-use protocol::lesson::{Lang as Language, Step};
+use protocol::lesson::{Lang as Language, Step, ViewSelection};
 use protocol::{View as Ask, view::Breakpoint};
 use serde_bytes::Bytes;
 use yew::UseReducerDispatcher;
 
 use crate::host::{self, messages::Request};
 use crate::i18n::Lang;
+use crate::state::frame::{FrameAction, Tab};
 use crate::state::link::LinkAction;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::state::view::{ViewAction, ViewKind};
@@ -132,11 +133,6 @@ pub fn import() {
     });
 }
 
-/// A view by the name that lessons give it.
-pub fn view_kind(name: &str) -> Option<ViewKind> {
-    ViewKind::ALL.into_iter().find(|s| s.key().strip_prefix("view.") == Some(name))
-}
-
 /// Brings the page to what a step is about, and sets its breakpoint.
 pub fn show(ui: &Ui, step: &Step) {
     let stop = step.stop.iter().map(|s| Breakpoint {
@@ -146,11 +142,16 @@ pub fn show(ui: &Ui, step: &Step) {
         resource: s.resource.clone(),
     });
     ui.view.dispatch(ViewAction::Breakpoints(stop.collect()));
-    // Where no command is offered, the file that is opened is one to edit.
-    let edits = step.command.is_empty() && step.view.as_ref().is_some_and(|s| !s.open.is_empty());
-    ui.view.dispatch(ViewAction::Lend(edits));
     ui.view.dispatch(ViewAction::LessonStage(step.view.as_ref().and_then(|s| s.stage)));
-    let Some(place) = &step.view else { return };
+    if let Some(place) = &step.view {
+        select(ui, place);
+    }
+    // A step that opens a file and offers no command is about editing that file.
+    let edits = step.command.is_empty() && step.view.as_ref().is_some_and(|place| !place.open.is_empty());
+    ui.frame(FrameAction::Show(if edits { Tab::Editor } else { Tab::Terminal(1) }));
+}
+
+fn select(ui: &Ui, place: &ViewSelection) {
     if !place.key.is_empty() {
         ui.view.dispatch(ViewAction::Key(Some(place.key.as_bytes().into())));
         ui.view.dispatch(ViewAction::Revision(place.revision));
@@ -161,7 +162,7 @@ pub fn show(ui: &Ui, step: &Step) {
     if !place.open.is_empty() {
         ui.view.dispatch(ViewAction::Opening(Some(place.open.clone())));
     }
-    if let Some(view_kind) = view_kind(&place.view) {
+    if let Some(view_kind) = ViewKind::from_id(&place.view) {
         ui.view.dispatch(ViewAction::Show(view_kind));
     }
     if !place.field.is_empty() {

@@ -7,7 +7,7 @@ use crate::state::view::{Panel, ViewAction};
 use crate::ui::Ui;
 
 /// Keys and the locale key of what they do, as crate::keys handles them.
-pub const KEYS: [(&str, &str); 28] = [
+pub const KEYS: [(&str, &str); 29] = [
     ("→", "key.next"),
     ("←", "key.previous"),
     (".", "key.event"),
@@ -18,7 +18,7 @@ pub const KEYS: [(&str, &str); 28] = [
     ("Home", "key.first"),
     ("End", "key.last"),
     ("Esc", "key.escape"),
-    ("1 … 8", "key.views"),
+    ("1 … 7", "key.views"),
     ("`", "key.terminal"),
     ("Ctrl `", "key.terminal.next"),
     ("F", "key.field"),
@@ -33,7 +33,8 @@ pub const KEYS: [(&str, &str); 28] = [
     ("D X U", "key.message"),
     ("K", "key.link"),
     ("L", "lesson.title"),
-    ("Y", "key.inspector"),
+    ("Y", "key.panel"),
+    ("P", "present.start"),
     ("F6", "key.region"),
     ("?", "key.help"),
 ];
@@ -42,7 +43,7 @@ pub const KEYS: [(&str, &str); 28] = [
 pub fn help(ui: &Ui) -> Html {
     let t = ui.t;
     let view = ui.view.clone();
-    let words = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Words))));
+    let words = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Glossary))));
     html! {
         <>
             <p><Prose ui={ui.clone()} text={t.s("help.text")} /></p>

@@ -9,6 +9,7 @@ use crate::decision;
 use crate::i18n::{T, num};
 use crate::news;
 use crate::sentence;
+use crate::state::frame::FrameAction;
 use crate::state::session::Session;
 use crate::state::view::View;
 use crate::ui::{Ui, icon};
@@ -266,7 +267,7 @@ pub fn now_bar(props: &Props) -> Html {
         Primary::Busy | Primary::Loading | Primary::Unserved
     );
     html! {
-        <section class="now" id="region-now" aria-label={t.s("now.region")}>
+        <section class="now" aria-label={t.s("now.region")}>
             { transport(props) }
             <div class="clock">
                 <div class="t">{ main }<span>{ "\u{202f}" }{ us }</span></div>
@@ -281,6 +282,8 @@ pub fn now_bar(props: &Props) -> Html {
             <div class="cell nxt"><div class="lab">{ t.s("next.label") }</div><p>{ next_sentence(t, s, props.view.doc.is_script()) }</p></div>
             <div class="prim">
                 <button class="btn primary" onclick={act} disabled={idle} id="primary">{ text }if !key.is_empty() { <kbd aria-hidden="true">{ key }</kbd> }</button>
+                <button class="tool" data-do="timeline" aria-label={t.s("timeline.title")} title={t.s("timeline.title")} aria-expanded={props.view.frame.timeline.to_string()}
+                    onclick={props.ui.on_frame(FrameAction::ToggleTimeline)}>{ icon(if props.view.frame.timeline { "down" } else { "up" }) }</button>
             </div>
         </section>
     }
@@ -339,39 +342,6 @@ fn transport(props: &Props) -> Html {
             { button("forward", t.s("transport.forward"), |ui, _, _| step::next_event(ui), !s.ready) }
             { button("last", t.s("transport.last"), |ui, _, _| step::next_stage(ui), !s.ready) }
         </div>
-    }
-}
-
-/// The row at thumb height on a phone.
-#[component(StepRow)]
-pub fn step_row(props: &Props) -> Html {
-    let t = props.ui.t;
-    let s = &*props.session;
-    let (text, _) = button(t, s, props.view.doc.is_script());
-    let (first, none) = first(t, s);
-    let begin = s.ran.event <= s.first || !s.ready;
-    let act = {
-        let (ui, session, view) = (props.ui.clone(), props.session.clone(), props.view.clone());
-        Callback::from(move |_: MouseEvent| press(&ui, &session, &view))
-    };
-    let call = |f: fn(&Ui, &Session, &View)| {
-        let (ui, session, view) = (props.ui.clone(), props.session.clone(), props.view.clone());
-        Callback::from(move |_: MouseEvent| f(&ui, &session, &view))
-    };
-    let idle = matches!(
-        primary(s, props.view.doc.is_script()),
-        Primary::Busy | Primary::Loading | Primary::Unserved
-    );
-    let running = !s.paused();
-    html! {
-        <section class="steps" aria-label={t.s("transport.label")}>
-            <button class="btn" disabled={none} aria-label={first} onclick={call(|ui, s, _| step::previous_stage(ui, s))}>{ icon("first") }</button>
-            <button class="btn" disabled={begin} aria-label={t.s("transport.back")} onclick={call(|ui, s, _| step::previous_event(ui, s))}>{ icon("back") }</button>
-            <button class="btn primary" disabled={idle} onclick={act}>{ text }</button>
-            <button class="btn" disabled={!s.ready} aria-label={t.s("transport.forward")} onclick={call(|ui, _, _| step::next_event(ui))}>{ icon("forward") }</button>
-            <button class="btn" disabled={!s.ready} aria-label={if running { t.s("transport.pause") } else { t.s("transport.run") }}
-                onclick={call(|_, s, v| step::toggle_run(s, v))}>{ icon(if running { "pause" } else { "run" }) }</button>
-        </section>
     }
 }
 

@@ -10,6 +10,7 @@ use crate::components::nowbar;
 use crate::host;
 use crate::i18n::{Lang, T, num};
 use crate::keys::{self, Keys, reveal};
+use crate::state::frame::FrameAction;
 use crate::state::link::use_highlight;
 use crate::state::prefs::{Prefs, PrefsAction, Theme};
 use crate::state::session::Session;
@@ -26,7 +27,7 @@ pub struct Props {
 }
 
 /// Keys as they are written and as they are pressed, with Shift or without, and what they do.
-const PRESSED: [(&str, &str, bool, &str); 18] = [
+const PRESSED: [(&str, &str, bool, &str); 19] = [
     ("→", "ArrowRight", false, "key.next"),
     ("←", "ArrowLeft", false, "key.previous"),
     (".", ".", false, "key.event"),
@@ -44,7 +45,8 @@ const PRESSED: [(&str, &str, bool, &str); 18] = [
     ("[", "[", false, "palette.out"),
     ("]", "]", false, "palette.into"),
     ("G", "g", false, "key.go"),
-    ("Y", "y", false, "key.inspector"),
+    ("Y", "y", false, "key.panel"),
+    ("P", "p", false, "present.start"),
 ];
 
 /// The keys of buttons.
@@ -77,7 +79,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     }
     for (at, view_kind) in ViewKind::ALL.into_iter().enumerate() {
         let view = props.ui.view.clone();
-        let key = ["1", "2", "3", "4", "5", "6", "7", "8"][at];
+        let key = ["1", "2", "3", "4", "5", "6", "7"][at];
         let name = t.f("palette.view", &[("view", t.s(view_kind.key()).to_string())]);
         add(name, key, Box::new(move || view.dispatch(ViewAction::Show(view_kind))));
     }
@@ -101,9 +103,8 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     });
     let panels = [
         (Panel::Files, "panel.files", ""),
-        (Panel::Configuration, "panel.configuration", ""),
-        (Panel::World, "world.title", ""),
-        (Panel::Words, "words.title", ""),
+        (Panel::Cluster, "world.title", ""),
+        (Panel::Glossary, "words.title", ""),
         (Panel::Help, "help.title", "?"),
     ];
     for (panel, name, key) in panels {
@@ -126,7 +127,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         false => add(t.s("encryption.off").to_string(), "", Box::new(move || encrypt::turn(None, paused))),
     }
     add(t.s("cache.restart").to_string(), "", Box::new(move || ask::restart_server(paused)));
-    add(t.s("terminal.new").to_string(), "", view(|| ViewAction::NewTerm));
+    add(t.s("terminal.new").to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
     add(t.s("lesson.file").to_string(), "", Box::new(lesson::pick));
     if props.session.lesson.is_some() {
         add(t.s("lesson.leave").to_string(), "", Box::new(host::leave));
@@ -156,7 +157,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
         name: t.s("lesson.title").to_string(),
         find: words("find.learn"),
         key: "L",
-        act: Box::new(move || lessons.dispatch(ViewAction::Panel(Some(Panel::Lesson)))),
+        act: Box::new(move || lessons.dispatch(ViewAction::Panel(Some(Panel::Lessons)))),
     });
     let mut add = |find: &str, name: String, act: Box<dyn Fn()>| {
         all.push(Action { name, find: words(find), key: "", act });
@@ -164,7 +165,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
     let panel = |then: fn()| {
         let view = props.ui.view.clone();
         Box::new(move || {
-            view.dispatch(ViewAction::Panel(Some(Panel::World)));
+            view.dispatch(ViewAction::Panel(Some(Panel::Cluster)));
             then();
         })
     };
@@ -173,7 +174,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
     add("find.import", t.s("world.import").to_string(), Box::new(world::import));
     // What forgets this world is pressed where it says so.
     add("find.reset", t.s("world.reset").to_string(), panel(|| {}));
-    let place = format!("{}?embed={}", host::place(), props.view.view_kind.key().trim_start_matches("view."));
+    let place = format!("{}?embed={}", host::place(), props.view.view_kind.id());
     let code = format!("<iframe src=\"{place}\" width=\"900\" height=\"600\"></iframe>");
     add(
         "find.embed",
@@ -211,7 +212,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
         let name = format!("{}: {}", t.s("fault.lead"), m.name);
         add("find.lead", name, Box::new(move || host::input(Input::Fault(fault.clone()))));
     }
-    // Both directions of a link at once; one alone is cut in Consensus.
+    // Both directions of a link at once; one alone is cut in the Raft view.
     for l in cluster.links.iter().filter(|l| l.from < l.to) {
         let (from, to, both) = (l.from.clone(), l.to.clone(), true);
         let back = cluster.links.iter().any(|b| b.from == l.to && b.to == l.from && b.cut);
@@ -241,13 +242,11 @@ struct Button {
 /// What can be pressed on the screen. Of several with the same words none is taken: nobody could tell them apart here.
 fn buttons() -> Vec<Button> {
     let document = web_sys::window().and_then(|w| w.document());
-    let all = document.and_then(|d| {
-        d.query_selector_all("button.btn:enabled,button[data-do]:enabled:not([data-do=palette])").ok()
-    });
+    let all = document.and_then(|d| d.query_selector_all("button.btn:enabled,button[data-do]:enabled").ok());
     let said = |e: &web_sys::Element| e.get_attribute("aria-label");
     let read = |at| {
         let element: web_sys::HtmlElement = all.as_ref()?.item(at)?.dyn_into().ok()?;
-        let apart = element.closest("#region-now,.steps").ok()?.is_some() || element.offset_width() == 0;
+        let apart = element.closest("#region-transport,.top").ok()?.is_some() || element.offset_width() == 0;
         let place = element.parent_element().and_then(|e| e.closest("[aria-label]").ok()?);
         let name = said(&element).or_else(|| element.text_content())?;
         let what = element.get_attribute("data-do");

@@ -1,50 +1,18 @@
-//! The rail at the left and the panel it opens: files, configuration, the world, help.
+//! The panels that open over the main area: lessons, files, cluster, help and glossary.
 
-use protocol::query::{Cluster, FileEntry};
-use protocol::{Config, Mode};
+use protocol::Config;
+use protocol::query::FileEntry;
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::glossary::{Prose, Words};
 use super::help;
-use crate::actions::{encrypt, open, world};
+use crate::actions::{open, world};
 use crate::host;
 use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::view::{Panel, ViewAction};
-use crate::ui::{Ui, icon, typed};
-
-#[derive(Properties, PartialEq)]
-pub struct RailProps {
-    pub ui: Ui,
-    pub panel: Option<Panel>,
-    /// The inspector is a drawer, and whether it is open.
-    pub drawer: Option<bool>,
-}
-
-#[component(Rail)]
-pub fn rail(props: &RailProps) -> Html {
-    let t = props.ui.t;
-    let button = |panel: Panel, name: &'static str, label: &'static str| {
-        let view = props.ui.view.clone();
-        html! {
-            <button type="button" data-panel={name} aria-label={label} title={label} aria-pressed={(props.panel == Some(panel)).to_string()}
-                onclick={Callback::from(move |_| view.dispatch(ViewAction::TogglePanel(panel)))}>{ icon(name) }</button>
-        }
-    };
-    html! {
-        <nav class="rail" id="region-rail" aria-label={t.s("rail.label")}>
-            { button(Panel::Lesson, "lesson", t.s("lesson.title")) }
-            { button(Panel::Files, "files", t.s("panel.files")) }
-            { button(Panel::Configuration, "configuration", t.s("panel.configuration")) }
-            { button(Panel::World, "world", t.s("world.title")) }
-            if let Some(open) = props.drawer {
-                <span class="sp" />
-                <button type="button" data-do="inspector" aria-label={t.s("inspector.label")} title={format!("{} (Y)", t.s("inspector.label"))} aria-pressed={open.to_string()}
-                    onclick={let view = props.ui.view.clone(); Callback::from(move |_| view.dispatch(ViewAction::Drawer))}>{ icon("inspector") }</button>
-            }
-        </nav>
-    }
-}
+use crate::ui::{Ui, icon};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -52,38 +20,43 @@ pub struct Props {
     pub panel: Panel,
     pub files: Ptr<Vec<FileEntry>>,
     pub folder: String,
-    pub cluster: Ptr<Cluster>,
-    pub mode: Mode,
     pub word: Option<String>,
     pub link: Option<Option<String>>,
-    /// The lesson panel, which needs more than the others.
-    pub lesson: Html,
+    /// The list of lessons.
+    pub lessons: Html,
 }
 
-#[component(SidePanel)]
-pub fn side_panel(props: &Props) -> Html {
+#[component(Sheet)]
+pub fn sheet(props: &Props) -> Html {
+    // The panel takes the focus, and returns it on closing unless it has moved elsewhere.
+    use_effect_with(props.panel, |_| {
+        let active = || gloo::utils::document().active_element();
+        let opener = active().and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok());
+        crate::keys::focus(".sheet");
+        move || {
+            let unfocused =
+                active().is_none_or(|element| element.matches("body,.sheet,.sheet *") == Ok(true));
+            let _ = opener.filter(|_| unfocused).map(|opener| opener.focus());
+        }
+    });
     let t = props.ui.t;
     let view = props.ui.view.clone();
     let close = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(None)));
     let (title, body) = match props.panel {
-        Panel::Lesson => (t.s("lesson.title"), props.lesson.clone()),
+        Panel::Lessons => (t.s("lesson.title"), props.lessons.clone()),
         Panel::Files => (t.s("panel.files"), files(props)),
-        Panel::Configuration => (
-            t.s("panel.configuration"),
-            html! { <Configuration ui={props.ui.clone()} cluster={props.cluster.clone()} mode={props.mode} /> },
-        ),
-        Panel::World => {
+        Panel::Cluster => {
             (t.s("world.title"), html! { <World ui={props.ui.clone()} link={props.link.clone()} /> })
         }
         Panel::Help => (t.s("help.title"), help::help(&props.ui)),
-        Panel::Words => {
+        Panel::Glossary => {
             (t.s("words.title"), html! { <Words ui={props.ui.clone()} word={props.word.clone()} /> })
         }
     };
     html! {
-        <section class="side" aria-label={title}>
+        <section class="sheet" role="dialog" aria-label={title} tabindex="-1">
             <div class="ph"><h2>{ title }</h2><span class="sp" />
-                <button class="tool sm" aria-label={t.s("panel.close")} onclick={close}>{ icon("cross") }</button></div>
+                <button class="tool" data-do="close-panel" aria-label={t.s("panel.close")} onclick={close}>{ icon("cross") }</button></div>
             <div class="scroll fill pad" tabindex="0" role="group" aria-label={title}>{ body }</div>
         </section>
     }
@@ -135,48 +108,6 @@ fn files(props: &Props) -> Html {
                     }) }
                 </ul>
             }
-        </>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct ConfigurationProps {
-    ui: Ui,
-    cluster: Ptr<Cluster>,
-    mode: Mode,
-}
-
-#[component(Configuration)]
-fn configuration(props: &ConfigurationProps) -> Html {
-    let t = props.ui.t;
-    let text = use_state(|| encrypt::FIRST.to_string());
-    let on = !props.cluster.encryption.is_empty();
-    let paused = props.mode == Mode::Paused;
-    let typed = {
-        let text = text.clone();
-        Callback::from(move |e: InputEvent| text.set(typed(&e)))
-    };
-    let turn_on = {
-        let text = text.clone();
-        Callback::from(move |_: MouseEvent| encrypt::turn(Some((*text).clone()), paused))
-    };
-    let turn_off = Callback::from(move |_: MouseEvent| encrypt::turn(None, paused));
-    html! {
-        <>
-            <h3>{ t.s("encryption.title") }</h3>
-            <p><Prose ui={props.ui.clone()} text={t.s("encryption.text")} /></p>
-            <dl class="facts">
-                { for props.cluster.encryption.iter().map(|(resource, provider)| html! {
-                    <div><dt lang="en">{ resource }</dt><dd lang="en">{ provider }</dd></div>
-                }) }
-                if !on { <div><dt>{ t.s("encryption.everything") }</dt><dd>{ t.s("encryption.plain") }</dd></div> }
-            </dl>
-            <textarea class="mono area" rows="14" spellcheck="false" lang="en" aria-label={t.s("encryption.config")} value={(*text).clone()} oninput={typed} />
-            <div class="row gap">
-                <button class="btn" onclick={turn_on} data-do="encrypt">{ if on { t.s("encryption.change") } else { t.s("encryption.on") } }</button>
-                if on { <button class="btn" onclick={turn_off} data-do="plain">{ t.s("encryption.off") }</button> }
-            </div>
-            <p class="lab">{ t.s("encryption.restart") }</p>
         </>
     }
 }

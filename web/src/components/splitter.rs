@@ -1,57 +1,57 @@
-//! A line between two parts that can be dragged, or moved with the arrow keys.
+//! A draggable edge that resizes the pane to its right or below it. The arrow keys also move it.
 
-use wasm_bindgen::JsCast;
+use std::ops::RangeInclusive;
+
+use web_sys::Element;
 use yew::prelude::*;
 
-/// Px (or per cent) that an arrow key moves it.
+/// Distance per key press, in px.
 const STEP: i32 = 20;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub label: AttrValue,
-    /// Between columns; else between rows.
+    /// Separates columns instead of rows.
     #[prop_or_default]
-    pub upright: bool,
-    /// Where it is, and the ends of its way.
-    pub now: i32,
-    pub min: i32,
-    pub max: i32,
-    /// A place in the window, px, that the pointer has dragged it to.
-    pub drag: Callback<(i32, i32)>,
-    /// A place that the keys have moved it to.
-    pub step: Callback<i32>,
+    pub vertical: bool,
+    /// The pane's size in px.
+    pub value: i32,
+    pub range: RangeInclusive<i32>,
+    pub onchange: Callback<i32>,
 }
 
 #[component(Splitter)]
 pub fn splitter(props: &Props) -> Html {
-    let down = Callback::from(|e: PointerEvent| {
-        if let Some(target) = e.target_dyn_into::<web_sys::Element>() {
-            // Without a capture the drag ends at the line's edge; nothing else depends on it.
-            let _ = target.set_pointer_capture(e.pointer_id());
-        }
-        e.prevent_default();
+    let Props { vertical, value, .. } = *props;
+    let (min, max) = props.range.clone().into_inner();
+    let resize = props.onchange.reform(move |size: i32| size.clamp(min, max));
+    let position = move |e: &PointerEvent| if vertical { e.client_x() } else { e.client_y() };
+    // The position of the pane's opposite edge during a drag.
+    let anchor = use_mut_ref(|| 0);
+    let onpointerdown = {
+        let anchor = anchor.clone();
+        Callback::from(move |e: PointerEvent| {
+            anchor.replace(position(&e) + value);
+            let _ = e.target_unchecked_into::<Element>().set_pointer_capture(e.pointer_id());
+            e.prevent_default();
+        })
+    };
+    let onpointermove = resize.filter_reform(move |e: PointerEvent| {
+        let dragging = e.target_unchecked_into::<Element>().has_pointer_capture(e.pointer_id());
+        dragging.then(|| *anchor.borrow() - position(&e))
     });
-    let drag = props.drag.clone();
-    let moved = Callback::from(move |e: PointerEvent| {
-        let held = e.target().and_then(|t| t.dyn_into::<web_sys::Element>().ok());
-        if held.is_some_and(|t| t.has_pointer_capture(e.pointer_id())) {
-            drag.emit((e.client_x(), e.client_y()));
-        }
-    });
-    let (step, now, upright) = (props.step.clone(), props.now, props.upright);
-    let keys = Callback::from(move |e: KeyboardEvent| {
-        let by = match (e.key().as_str(), upright) {
-            ("ArrowUp", false) | ("ArrowRight", true) => STEP,
-            ("ArrowDown", false) | ("ArrowLeft", true) => -STEP,
-            _ => return,
+    let onkeydown = resize.filter_reform(move |e: KeyboardEvent| {
+        let change = match (e.key().as_str(), vertical) {
+            ("ArrowUp", false) | ("ArrowLeft", true) => STEP,
+            ("ArrowDown", false) | ("ArrowRight", true) => -STEP,
+            _ => return None,
         };
         e.prevent_default();
-        step.emit(now + by);
+        Some(value + change)
     });
     html! {
-        <div class={classes!("split", props.upright.then_some("upright"))} role="separator" tabindex="0" aria-label={props.label.clone()}
-            aria-orientation={if props.upright { "vertical" } else { "horizontal" }} aria-valuenow={props.now.to_string()}
-            aria-valuemin={props.min.to_string()} aria-valuemax={props.max.to_string()}
-            onpointerdown={down} onpointermove={moved} onkeydown={keys} />
+        <div class="splitter" role="separator" tabindex="0" aria-label={props.label.clone()} aria-orientation={if vertical { "vertical" } else { "horizontal" }}
+            aria-valuenow={value.to_string()} aria-valuemin={min.to_string()} aria-valuemax={max.to_string()}
+            {onpointerdown} onpointermove={move |e| _ = onpointermove.emit(e)} onkeydown={move |e| _ = onkeydown.emit(e)} />
     }
 }

@@ -1,12 +1,11 @@
-//! What the page's address says of the first screen, and how it follows what is open: `?embed=consensus&lang=ko&theme=dark`
-//! from whoever links or embeds, `#view=keyspace&key=%2Fregistry…` from here. Values that mean nothing are passed over.
+//! Reads the initial state from the URL and writes the current state back to it, as in `?embed=raft&lang=ko&theme=dark` or
+//! `#view=keys&key=%2Fregistry…`. Invalid values are ignored.
 
 use std::rc::Rc;
 
 use trace::Stage;
 use yew::Reducible;
 
-use crate::actions::lesson::view_kind;
 use crate::actions::open;
 use crate::host;
 use crate::path;
@@ -16,7 +15,7 @@ use crate::ui::key_text;
 
 /// The view that the address names.
 pub fn named() -> Option<ViewKind> {
-    host::param("view").and_then(|name| view_kind(&name))
+    host::param("view").and_then(|name| ViewKind::from_id(&name))
 }
 
 /// Whether this page is a figure in another one.
@@ -27,9 +26,18 @@ pub fn embedded() -> bool {
 /// The first screen as the address wants it.
 pub fn read(view: View) -> View {
     let mut v = view;
-    if let Some(view_kind) = host::param("view").or(host::param("embed")).and_then(|name| view_kind(&name)) {
+    if let Some(view_kind) =
+        host::param("view").or(host::param("embed")).and_then(|name| ViewKind::from_id(&name))
+    {
         v.view_kind = view_kind;
     }
+    // The configuration used to have a panel of its own.
+    if host::param("panel").as_deref() == Some("configuration") {
+        v.view_kind = ViewKind::Encryption;
+    }
+    v.frame.follow_view(v.view_kind);
+    let step = host::param("step").and_then(|n| n.parse::<usize>().ok()?.checked_sub(1));
+    v.lesson_step = host::param("lesson").zip(step);
     // What was typed into it stays.
     if let Some(path) = host::param("open").map(|name| format!("~/{name}")).filter(|path| *path != v.doc.path)
     {
@@ -64,8 +72,8 @@ pub fn read(view: View) -> View {
 
 /// What the address says of what is open, as names and values.
 pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
-    let mut out = vec![("view", v.view_kind.key().trim_start_matches("view.").to_string())];
-    let stored = matches!(v.view_kind, ViewKind::Keyspace | ViewKind::Bytes);
+    let mut out = vec![("view", v.view_kind.id().to_string())];
+    let stored = matches!(v.view_kind, ViewKind::Keys | ViewKind::Bytes);
     // A key that is no text cannot appear in an address.
     if let Some(key) = v.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key) {
         out.push(("key", key_text(key)));
@@ -87,15 +95,14 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
         out.push(("source", v.subject.name().to_string()));
     }
     let chosen = s.path.spans.iter().find(|stop| Some(stop.span) == v.span).map(|stop| stop.stage);
-    if let Some(stage) =
-        v.ahead.or(chosen).filter(|_| matches!(v.view_kind, ViewKind::System | ViewKind::Pipeline))
-    {
+    if let Some(stage) = v.ahead.or(chosen).filter(|_| v.view_kind == ViewKind::Overview) {
         out.push(("stage", stage.id().to_owned()));
     }
     if let Some((name, panel)) = Panel::NAMES.into_iter().find(|(_, panel)| v.panel == Some(*panel)) {
         out.push(("panel", name.to_string()));
-        out.extend(v.word.clone().filter(|_| panel == Panel::Words).map(|word| ("word", word)));
+        out.extend(v.word.clone().filter(|_| panel == Panel::Glossary).map(|word| ("word", word)));
     }
+    out.extend(v.lesson_step.as_ref().map(|(_, index)| ("step", (index + 1).to_string())));
     match &s.lesson {
         Some(lesson) => out.push(("lesson", lesson.about.id.clone())),
         // The first one is open anyway.
@@ -113,11 +120,11 @@ mod tests {
 
     #[test]
     fn an_address_says_what_is_open() {
-        let view = View { view_kind: ViewKind::Keyspace, at: Some(7), ..View::new("~/a.yaml", "") };
+        let view = View { view_kind: ViewKind::Keys, at: Some(7), ..View::new("~/a.yaml", "") };
         let keyed = View { key: Some(b"/registry/pods/a".as_slice().into()), ..view.clone() };
         assert_eq!(
             write(&view, &Session::default()),
-            [("view", "keyspace".to_string()), ("at", "7".to_string())]
+            [("view", "keys".to_string()), ("at", "7".to_string())]
         );
         assert_eq!(write(&keyed, &Session::default())[1], ("key", "/registry/pods/a".to_string()));
         let older = View { revision: Some(5), ..view.clone() };
@@ -136,7 +143,5 @@ mod tests {
         };
         let said = [("view", "bytes"), ("source", "request"), ("panel", "files"), ("open", "web.yaml")];
         assert_eq!(write(&opened, &Session::default()), said.map(|(name, value)| (name, value.to_string())));
-        assert_eq!(view_kind("cache"), Some(ViewKind::Cache));
-        assert_eq!(view_kind("<script>"), None);
     }
 }

@@ -2,11 +2,13 @@
 //! and selected, `prefs` language and theme, `link` the field under the pointer or pinned.
 
 pub mod address;
+pub mod frame;
 pub mod link;
 pub mod prefs;
 pub mod session;
 pub mod subject;
 pub mod view;
+pub mod view_kind;
 
 use std::ops::Deref;
 use std::rc::Rc;

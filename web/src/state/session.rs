@@ -34,7 +34,6 @@ pub mod id {
     pub const METRICS: SubscriptionId = SubscriptionId(17);
     pub const LESSON: SubscriptionId = SubscriptionId(18);
     pub const OFFERED: SubscriptionId = SubscriptionId(19);
-    pub const TYPED: SubscriptionId = SubscriptionId(20);
 }
 
 /// A terminal as the engine left it.
@@ -109,8 +108,6 @@ pub struct Session {
     pub keys: Ptr<query::Keys>,
     /// Keys that begin as the one that is being typed.
     pub offered: Ptr<query::Keys>,
-    /// The last request of a command in a terminal.
-    pub typed: Option<Ptr<query::Request>>,
     pub key: Option<Ptr<query::Key>>,
     pub value: Option<Ptr<query::Value>>,
     pub value_gone: Option<String>,
@@ -233,7 +230,6 @@ impl Session {
                 self.now = Ptr::new(*now);
             }
             QueryResult::Strip(strip) => self.strip = Ptr::new(strip),
-            QueryResult::Requests(mut list) if id == id::TYPED => self.typed = list.pop().map(Ptr::new),
             QueryResult::Requests(list) => self.requests = Ptr::new(list),
             QueryResult::Path(path) => self.path = Ptr::new(path),
             QueryResult::Stage(stage) => self.stage = Some(Ptr::new(*stage)),

@@ -9,105 +9,28 @@ use protocol::view::Breakpoint;
 use trace::Stage;
 use yew::Reducible;
 
+pub use super::frame::Panel;
+use super::frame::{Frame, FrameAction, Tab};
 pub use super::subject::{Carried, Own, Subject};
+pub use super::view_kind::ViewKind;
 
-/// The views of the stage.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum ViewKind {
-    #[default]
-    System,
-    Pipeline,
-    Bytes,
-    Keyspace,
-    Consensus,
-    Cache,
-    Encryption,
-    Metrics,
-}
-
-impl ViewKind {
-    pub const ALL: [ViewKind; 8] = [
-        ViewKind::System,
-        ViewKind::Pipeline,
-        ViewKind::Bytes,
-        ViewKind::Keyspace,
-        ViewKind::Consensus,
-        ViewKind::Cache,
-        ViewKind::Encryption,
-        ViewKind::Metrics,
-    ];
-
-    /// The key of its name; what follows the dot names it in the page (`data-view`).
-    pub fn key(self) -> &'static str {
-        match self {
-            ViewKind::Pipeline => "view.pipeline",
-            ViewKind::Keyspace => "view.keyspace",
-            ViewKind::Consensus => "view.consensus",
-            ViewKind::Bytes => "view.bytes",
-            ViewKind::Cache => "view.cache",
-            ViewKind::Encryption => "view.encryption",
-            ViewKind::System => "view.system",
-            ViewKind::Metrics => "view.metrics",
-        }
-    }
-
-    /// Whether it takes the inspector's room too.
-    pub fn wide(self) -> bool {
-        match self {
-            ViewKind::System | ViewKind::Pipeline | ViewKind::Keyspace | ViewKind::Consensus => false,
-            ViewKind::Bytes | ViewKind::Cache | ViewKind::Encryption | ViewKind::Metrics => true,
-        }
-    }
-}
-
-/// The panel between rail and stage.
+/// How the detail panel shows a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Panel {
-    Lesson,
-    Files,
-    Configuration,
-    World,
-    Help,
-    /// The glossary.
-    Words,
-}
-
-impl Panel {
-    /// What an address calls it.
-    pub const NAMES: [(&str, Panel); 6] = [
-        ("lesson", Panel::Lesson),
-        ("files", Panel::Files),
-        ("configuration", Panel::Configuration),
-        ("world", Panel::World),
-        ("help", Panel::Help),
-        ("words", Panel::Words),
-    ];
-}
-
-/// Which part fills a narrow screen.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Pane {
-    #[default]
-    Main,
-    Inspector,
-    Terminal,
-    More,
-}
-
-/// What the upper half of the inspector shows.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Upper {
-    #[default]
-    Manifest,
-    Value,
-}
-
-/// What its lower half shows.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Lower {
-    #[default]
+pub enum ValueFormat {
+    Text,
     Tree,
     Bytes,
+}
+
+impl ValueFormat {
+    /// Returns the locale key of the format's name.
+    pub fn key(self) -> &'static str {
+        match self {
+            ValueFormat::Text => "bytes.text",
+            ValueFormat::Tree => "inspector.tree",
+            ValueFormat::Bytes => "inspector.bytes",
+        }
+    }
 }
 
 /// The text in the editor.
@@ -135,15 +58,15 @@ impl Doc {
 pub struct View {
     pub view_kind: ViewKind,
     pub panel: Option<Panel>,
-    pub pane: Pane,
-    /// The inspector, where it is a drawer.
-    pub drawer: bool,
-    /// It was opened for a text that is to be edited, and closes after it.
-    pub lent: bool,
-    pub upper: Upper,
-    pub lower: Lower,
-    /// Which layer of the value the bytes show.
-    pub layer: usize,
+    pub frame: Frame,
+    /// `None` selects the view's default.
+    pub value_format: Option<ValueFormat>,
+    /// The selected etcd member, read (by its trace) and metric.
+    pub member: Option<String>,
+    pub read: Option<u64>,
+    pub metric: usize,
+    /// The lesson and the index of the step being read. The engine may already be at a later step.
+    pub lesson_step: Option<(String, usize)>,
     /// A stage chosen by hand; else the current one.
     pub span: Option<SpanId>,
     /// A stage that has not run, chosen by hand.
@@ -163,10 +86,6 @@ pub struct View {
     /// Whose requests are listed, and whether reads are among them.
     pub asker: ClientFilter,
     pub reads: bool,
-    pub terms: Vec<u32>,
-    /// Height of the terminals, px, and the first one's share of the width, per cent.
-    pub terminals: i32,
-    pub split: i32,
     pub doc: Doc,
     /// Texts that were typed and not saved when another was opened, by their paths.
     pub drafts: BTreeMap<String, Rc<str>>,
@@ -197,8 +116,6 @@ pub struct View {
     pub breakpoints: Vec<Breakpoint>,
     /// The encryption configuration that is being written.
     pub seal: Option<Rc<str>>,
-    /// Bytes shows the value as text, not as a tree.
-    pub readable: bool,
     /// The command palette is open.
     pub palette: bool,
 }
@@ -208,12 +125,12 @@ impl View {
         View {
             view_kind: ViewKind::default(),
             panel: None,
-            pane: Pane::default(),
-            drawer: false,
-            lent: false,
-            upper: Upper::default(),
-            lower: Lower::default(),
-            layer: 0,
+            frame: Frame::default(),
+            value_format: None,
+            member: None,
+            read: None,
+            metric: 0,
+            lesson_step: None,
             span: None,
             ahead: None,
             lesson_stage: None,
@@ -226,9 +143,6 @@ impl View {
             groups: None,
             asker: ClientFilter::default(),
             reads: false,
-            terms: vec![1, 2],
-            terminals: 0,
-            split: 58,
             doc: Doc { path: path.into(), text: text.into(), version: 0, effect: None, edited: false },
             drafts: BTreeMap::new(),
             parked: None,
@@ -247,7 +161,6 @@ impl View {
             word: None,
             breakpoints: Vec::new(),
             seal: None,
-            readable: true,
             palette: false,
         }
     }
@@ -257,13 +170,12 @@ pub enum ViewAction {
     Show(ViewKind),
     Panel(Option<Panel>),
     TogglePanel(Panel),
-    Pane(Pane),
-    Drawer,
-    /// Shows the editor, whatever is in its place; or gives the place back.
-    Lend(bool),
-    Upper(Upper),
-    Lower(Lower),
-    Layer(usize),
+    Frame(FrameAction),
+    ValueFormat(ValueFormat),
+    Member(String),
+    Read(Option<u64>),
+    Metric(usize),
+    LessonStep(Option<(String, usize)>),
     Span(Option<SpanId>),
     Ahead(Stage),
     LessonStage(Option<Stage>),
@@ -279,12 +191,6 @@ pub enum ViewAction {
     Group(Vec<u8>),
     ClientFilter(ClientFilter),
     Reads(bool),
-    NewTerm,
-    CloseTerm(u32),
-    /// Another height of the terminals, px.
-    Terminals(i32),
-    /// Another width of the first terminal, per cent.
-    Split(i32),
     /// The editor's own text.
     Text(Rc<str>),
     /// The text was written to its file.
@@ -318,7 +224,6 @@ pub enum ViewAction {
     Word(String),
     Breakpoints(Vec<Breakpoint>),
     Seal(Option<Rc<str>>),
-    Readable(bool),
     Palette(bool),
     /// Nothing of the world before can be selected any more.
     NewWorld,
@@ -327,14 +232,21 @@ pub enum ViewAction {
 }
 
 impl View {
-    fn lend(&mut self, open: bool) {
-        if open && !self.drawer {
-            (self.drawer, self.lent) = (true, true);
-        } else if !open && self.lent {
-            (self.drawer, self.lent) = (false, false);
+    fn show(&mut self, kind: ViewKind) {
+        // A document that a command waits for stays visible.
+        if self.doc.effect.is_none() {
+            self.frame.follow_view(kind);
         }
-        if open {
-            self.upper = Upper::Manifest;
+        self.view_kind = kind;
+    }
+
+    /// Returns from the editor to the terminal after a command has stopped waiting for its document.
+    fn finish_editing(&mut self) {
+        let terminal = self.doc.effect.map(|(_, terminal)| terminal);
+        self.take_back();
+        if let (Some(terminal), None) = (terminal, self.doc.effect) {
+            self.frame.follow_view(self.view_kind);
+            self.frame.apply(FrameAction::Select(Tab::Terminal(terminal)));
         }
     }
 
@@ -380,14 +292,7 @@ impl Reducible for View {
                 if view_kind == ViewKind::Bytes && v.view_kind != view_kind && v.span.is_some() {
                     v.carried = Carried { trace: None, span: v.span };
                 }
-                let before = core::mem::replace(&mut v.view_kind, view_kind);
-                v.pane = Pane::Main;
-                // Beside the keys is the chosen key's value, elsewhere the manifest.
-                if view_kind == ViewKind::Keyspace && v.key.is_some() {
-                    v.upper = Upper::Value;
-                } else if before == ViewKind::Keyspace {
-                    v.upper = Upper::Manifest;
-                }
+                v.show(view_kind);
                 if view_kind == ViewKind::Bytes && v.subject == Subject::Stored && v.key.is_none() {
                     v.subject = Subject::Request;
                 }
@@ -396,12 +301,21 @@ impl Reducible for View {
             ViewAction::TogglePanel(panel) => {
                 v.panel = if v.panel == Some(panel) { None } else { Some(panel) }
             }
-            ViewAction::Pane(pane) => v.pane = pane,
-            ViewAction::Drawer => (v.drawer, v.lent) = (!v.drawer, false),
-            ViewAction::Lend(open) => v.lend(open),
-            ViewAction::Upper(upper) => v.upper = upper,
-            ViewAction::Lower(lower) => v.lower = lower,
-            ViewAction::Layer(layer) => v.layer = layer,
+            ViewAction::Frame(action) => v.frame.apply(action),
+            ViewAction::ValueFormat(format) => v.value_format = Some(format),
+            ViewAction::Member(name) => {
+                v.member = Some(name);
+                v.frame.apply(FrameAction::Show(Tab::Detail));
+            }
+            ViewAction::Read(trace) => {
+                v.read = trace;
+                v.frame.side_tab = Tab::Detail;
+            }
+            ViewAction::Metric(index) => {
+                v.metric = index;
+                v.frame.apply(FrameAction::Show(Tab::Detail));
+            }
+            ViewAction::LessonStep(step) => v.lesson_step = step,
             ViewAction::Span(span) => {
                 v.span = span;
                 v.carried.span = None;
@@ -419,7 +333,7 @@ impl Reducible for View {
                 v.key = key;
                 v.typing = None;
                 v.revision = v.at;
-                v.upper = Upper::Value;
+                v.frame.side_tab = Tab::Detail;
                 v.show_key();
             }
             ViewAction::Typing(text) => v.typing = Some(text),
@@ -439,19 +353,6 @@ impl Reducible for View {
             }
             ViewAction::ClientFilter(asker) => v.asker = asker,
             ViewAction::Reads(reads) => v.reads = reads,
-            ViewAction::NewTerm => {
-                let next = v.terms.iter().max().copied().unwrap_or(0) + 1;
-                if v.terms.len() < 4 {
-                    v.terms.push(next);
-                }
-            }
-            ViewAction::CloseTerm(term) => {
-                if v.terms.len() > 1 {
-                    v.terms.retain(|t| *t != term);
-                }
-            }
-            ViewAction::Terminals(height) => v.terminals = height.clamp(84, 400),
-            ViewAction::Split(share) => v.split = share.clamp(20, 80),
             ViewAction::Text(text) => {
                 v.doc.edited |= v.doc.text != text;
                 v.doc.text = text;
@@ -485,24 +386,17 @@ impl Reducible for View {
                 let (version, edited) = (v.doc.version + 1, draft.is_some());
                 let doc = Doc { path, text: draft.unwrap_or(text), version, effect, edited };
                 v.replace(doc);
-                v.upper = Upper::Manifest;
-                // A command waits: it must be seen for what.
-                if effect.is_some() {
-                    v.lend(true);
-                    v.pane = Pane::Inspector;
+                // A requested file has shown the editor already.
+                if effect.is_some() || v.opening.is_none() {
+                    v.frame.apply(FrameAction::Show(Tab::Editor));
                 }
             }
-            ViewAction::EffectDone => {
-                v.take_back();
-                v.lend(false);
-                v.pane = Pane::Terminal;
-            }
+            ViewAction::EffectDone => v.finish_editing(),
             ViewAction::Idle(terms) => {
                 let ended = |d: &Doc| d.effect.is_some_and(|(_, term)| terms.contains(&term));
                 v.asked.retain(|d| !ended(d));
                 if ended(&v.doc) {
-                    v.take_back();
-                    v.lend(false);
+                    v.finish_editing();
                 }
             }
             ViewAction::Asked(term) => {
@@ -513,14 +407,15 @@ impl Reducible for View {
                         v.drafts.insert(v.doc.path.clone(), v.doc.text.clone());
                     }
                     v.replace(Doc { version: v.doc.version + 1, ..doc });
-                    v.upper = Upper::Manifest;
-                    v.lend(true);
-                    v.pane = Pane::Inspector;
                 }
+                v.frame.apply(FrameAction::Show(Tab::Editor));
             }
             ViewAction::Folder(folder) => v.folder = folder,
             // One file has one name here: below the home folder it begins with `~`.
             ViewAction::Opening(path) => {
+                if path.is_some() {
+                    v.frame.apply(FrameAction::Show(Tab::Editor));
+                }
                 v.opening =
                     path.map(|path| match path.strip_prefix("/root").filter(|rest| rest.starts_with('/')) {
                         Some(rest) => format!("~{rest}"),
@@ -540,11 +435,10 @@ impl Reducible for View {
             ViewAction::Own(own) => v.own = own,
             ViewAction::Word(word) => {
                 v.word = Some(word);
-                v.panel = Some(Panel::Words);
+                v.panel = Some(Panel::Glossary);
             }
             ViewAction::Breakpoints(list) => v.breakpoints = list,
             ViewAction::Seal(text) => v.seal = text,
-            ViewAction::Readable(readable) => v.readable = readable,
             ViewAction::Palette(open) => v.palette = open,
             ViewAction::NewWorld => {
                 v.carried = Carried::default();
@@ -556,6 +450,8 @@ impl Reducible for View {
                 v.first_key = 0;
                 v.opening = None;
                 v.seal = None;
+                v.member = None;
+                v.read = None;
                 v.asked.clear();
                 v.take_back();
                 v.breakpoints.clear();
@@ -564,10 +460,7 @@ impl Reducible for View {
                 v.carried = Carried::default();
                 v.span = None;
                 v.ahead = None;
-                if v.view_kind != ViewKind::System {
-                    v.view_kind = ViewKind::Pipeline;
-                }
-                v.pane = Pane::Main;
+                v.show(ViewKind::Overview);
             }
         }
         if v == *self { self } else { v.into() }

@@ -1,4 +1,4 @@
-//! The views, one module per tab.
+//! The views, one module per tab. Each has content for the main area and for a detail panel.
 
 pub mod bytes;
 pub mod encryption;
@@ -7,3 +7,120 @@ pub mod metrics;
 pub mod overview;
 pub mod raft;
 pub mod watch_cache;
+
+use protocol::query::Value;
+use yew::prelude::*;
+
+use self::bytes::BytesView;
+use self::encryption::{Configuration, EncryptionView};
+use self::keys::Keyspace;
+use self::metrics::{Definition, MetricsView};
+use self::overview::pipeline::Pipeline;
+use self::raft::{MemberDetail, RaftView};
+use self::watch_cache::{CacheView, ReadDetail};
+use crate::components::inspector::{Inspector, absent};
+use crate::components::size::Size;
+use crate::state::Ptr;
+use crate::state::session::Session;
+use crate::state::view::{ValueFormat, View, ViewKind};
+use crate::ui::Ui;
+
+/// Renders the current view for a main area of the given size.
+pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
+    let (ui, table, paused) = (ui.clone(), view.table, !session.going());
+    match view.view_kind {
+        ViewKind::Overview => {
+            let narrow = size.width < 880;
+            let room =
+                if narrow { (size.width - 32, size.height / 2) } else { (size.width - 456, size.height) };
+            html! {
+                <Pipeline {ui} path={session.path.clone()} now={session.now.clone()} stage={session.stage.clone()}
+                    requests={session.requests.clone()} cluster={session.cluster.clone()} chosen={view.span} past={session.looking_back()} wide={8} {narrow} {room} ahead={view.ahead} speed={view.speed} breakpoints={view.breakpoints.clone()} asker={view.asker} reads={view.reads} loaded={session.loaded} />
+            }
+        }
+        ViewKind::Bytes => html! {
+            <BytesView {ui} subject={view.subject} own={view.own.clone()} key_name={view.key.clone()} typing={view.typing.clone()} offered={session.offered.clone()} revision={view.revision} life={session.key.clone()}
+                value={session.value.clone()} gone={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.carried} {size} />
+        },
+        ViewKind::Keys => html! {
+            <Keyspace {ui} keys={session.keys.clone()} life={session.key.clone()} chosen={view.key.clone()}
+                revision={view.revision} prefix={view.prefix.clone()} groups={view.groups.clone()} value={session.value.clone()} axis={session.axis.clone()} at={view.at}
+                latest={session.latest as i64} now={session.looking_back().then_some(session.newest)} {table} rows={(size.height / 24).max(8) as u32} />
+        },
+        ViewKind::Raft => html! {
+            <RaftView {ui} cluster={session.cluster.clone()} messages={session.messages.clone()} election={session.election()} heartbeats={view.heartbeats}
+                selected={view.member.clone()} {table} width={size.width} />
+        },
+        ViewKind::Cache => html! {
+            <CacheView {ui} now={session.ran.now} cache={session.cache.clone()} name={view.cache.clone()} read={view.read} {table} held={watch_cache::held(&session.now)} {paused} />
+        },
+        ViewKind::Encryption => {
+            html! { <EncryptionView {ui} encryption={session.seals.clone()} draft={view.seal.clone()} {paused} {size} /> }
+        }
+        ViewKind::Metrics => {
+            html! { <MetricsView {ui} metrics={session.metrics.clone()} selected={view.metric} {table} /> }
+        }
+    }
+}
+
+/// Returns the locale key of the title of a view's detail panel.
+pub fn detail_title(kind: ViewKind) -> &'static str {
+    match kind {
+        ViewKind::Overview | ViewKind::Bytes => "detail.fields",
+        ViewKind::Keys => "detail.value",
+        ViewKind::Raft => "detail.member",
+        ViewKind::Cache => "detail.read",
+        ViewKind::Encryption => "detail.configuration",
+        ViewKind::Metrics => "detail.metric",
+    }
+}
+
+/// Renders the current view's detail panel.
+pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
+    use ValueFormat::{Bytes, Text, Tree};
+    let (t, ui) = (ui.t, ui.clone());
+    let inspector = |value: Option<Ptr<Value>>, formats: &'static [ValueFormat]| {
+        value.map(
+            |value| html! { <Inspector ui={ui.clone()} {value} {formats} selected={view.value_format} /> },
+        )
+    };
+    let message = |text: &str| html! { <p class="pad ink2">{ text }</p> };
+    let empty = || message(t.s("inspector.empty"));
+    match view.view_kind {
+        ViewKind::Overview => inspector(manifest_value(session), &[Tree, Text, Bytes]).unwrap_or_else(empty),
+        ViewKind::Bytes => inspector(session.value.clone(), &[Text, Tree]).unwrap_or_else(empty),
+        ViewKind::Keys if view.key.is_none() => message(t.s("detail.value.none")),
+        ViewKind::Keys => inspector(session.value.clone(), &[Text, Tree, Bytes]).unwrap_or_else(|| {
+            match session.value_gone.as_deref() {
+                Some("") => message(&absent(t, view.revision)),
+                Some(error) => html! { <p class="err"><code lang="en">{ error }</code></p> },
+                None => Html::default(),
+            }
+        }),
+        ViewKind::Raft => {
+            html! { <MemberDetail {ui} cluster={session.cluster.clone()} selected={view.member.clone()} /> }
+        }
+        ViewKind::Cache => html! { <ReadDetail {ui} cache={session.cache.clone()} selected={view.read} /> },
+        ViewKind::Encryption => {
+            html! { <Configuration {ui} encryption={session.seals.clone()} draft={view.seal.clone()} paused={!session.going()} /> }
+        }
+        ViewKind::Metrics => {
+            html! { <Definition {ui} metrics={session.metrics.clone()} selected={view.metric} /> }
+        }
+    }
+}
+
+/// Returns the editor's object as it is sent or stored, or only its parsed text if the current value is another object.
+pub fn manifest_value(session: &Session) -> Option<Ptr<Value>> {
+    let field = |value: &Value, path: &str| {
+        value.fields.iter().find(|f| f.path == path).map(|f| f.value.trim_matches('"').to_string())
+    };
+    let differ = |a: &Value, b: &Value| {
+        ["kind", "metadata.name"]
+            .iter()
+            .any(|path| field(a, path).zip(field(b, path)).is_some_and(|(a, b)| a != b))
+    };
+    let same =
+        session.value.as_ref().filter(|value| !session.text.as_ref().is_some_and(|text| differ(text, value)));
+    same.or(session.text.as_ref()).cloned()
+}

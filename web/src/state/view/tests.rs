@@ -28,13 +28,17 @@ fn what_was_typed_is_there_again() {
 }
 
 #[test]
-fn a_command_that_waits_for_a_text_has_the_editor_in_sight() {
+fn a_command_that_waits_for_a_document_shows_the_editor() {
     let act = |v: View, action| (*Rc::new(v).reduce(action)).clone();
-    let reads = View { panel: Some(Panel::Lesson), upper: Upper::Value, ..View::new("~/a.yaml", "mine") };
+    let reads = act(View::new("~/a.yaml", "mine"), ViewAction::Show(ViewKind::Keys));
     let waits = act(reads, ViewAction::Open("/tmp/edit.yaml".into(), "a: 1".into(), Some((1, 1))));
-    assert!(waits.drawer && waits.upper == Upper::Manifest && waits.pane == Pane::Inspector);
+    assert!(
+        waits.frame.drawer_open
+            && waits.frame.side_tab == Tab::Editor
+            && waits.frame.drawer_tab == Tab::Editor
+    );
     let done = act(waits, ViewAction::EffectDone);
-    assert!(!done.drawer && done.panel == Some(Panel::Lesson));
+    assert!(done.frame.side_tab == Tab::Detail && done.frame.drawer_tab == Tab::Terminal(1));
     assert_eq!((done.doc.path.as_str(), &*done.doc.text), ("~/a.yaml", "mine"));
 }
 

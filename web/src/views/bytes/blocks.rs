@@ -12,7 +12,16 @@ use crate::state::link::{LinkAction, use_highlight};
 use crate::ui::Ui;
 
 const ROW: i32 = 20;
-const WIDE: usize = 16;
+
+/// Returns the width in characters that rows of `wide` bytes need, including the margins. It mirrors `.blocks` in the style sheet.
+pub fn columns(wide: usize, encrypted: bool) -> i32 {
+    match (wide, encrypted) {
+        (16, true) => 111,
+        (16, false) => 76,
+        (_, true) => 72,
+        (_, false) => 43,
+    }
+}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -25,6 +34,8 @@ pub struct Props {
     pub heads: [&'static str; 2],
     /// Rows that may be in sight.
     pub rows: usize,
+    /// Bytes per row: 16, or 8 where those do not fit.
+    pub wide: usize,
 }
 
 #[component(Blocks)]
@@ -33,13 +44,13 @@ pub fn blocks(props: &Props) -> Html {
     let top = use_state_eq(|| 0usize);
     let cursor = use_state(|| None::<usize>);
     let hot = use_highlight();
-    let v = &props.value;
+    let (v, wide) = (&props.value, props.wide);
     let show = {
         let node = node.clone();
         move |byte: usize| {
             let Some(element) = node.cast::<web_sys::Element>() else { return };
             let rows = element.client_height() / ROW;
-            let (row, first) = ((byte / WIDE) as i32, element.scroll_top() / ROW);
+            let (row, first) = ((byte / wide) as i32, element.scroll_top() / ROW);
             if row < first || row >= first + rows - 1 {
                 element.set_scroll_top((row - (rows / 3).min(2)).max(0) * ROW);
             }
@@ -62,14 +73,14 @@ pub fn blocks(props: &Props) -> Html {
     let sealed_len = sealed
         .and_then(|l| l.parts.iter().find(|p| p.name == "ciphertext"))
         .map_or(0, |p| (p.end - p.start) as usize);
-    let total = len.max(sealed_len).div_ceil(WIDE);
+    let total = len.max(sealed_len).div_ceil(wide);
     let first = (*top).min(total.saturating_sub(1));
     let last = (first + props.rows + 2).min(total);
-    let owned = looks(layer, &v.fields, &hot, (first * WIDE).min(len), (last * WIDE).min(len));
+    let owned = looks(layer, &v.fields, &hot, (first * wide).min(len), (last * wide).min(len));
     let shift = sealed.map_or(0, |l| inner(l) as usize);
     let hidden = sealed.map(|l| {
         let mut looks =
-            looks(l, &v.fields, &hot, shift + first * WIDE, (shift + last * WIDE).min(shift + sealed_len));
+            looks(l, &v.fields, &hot, shift + first * wide, (shift + last * wide).min(shift + sealed_len));
         looks.iter_mut().for_each(|look| look.origin = None);
         looks
     });
@@ -83,7 +94,7 @@ pub fn blocks(props: &Props) -> Html {
     };
     let onkeydown = {
         let (cursor, link, value, plain, page) =
-            (cursor.clone(), props.ui.link.clone(), v.clone(), props.plain, props.rows * WIDE);
+            (cursor.clone(), props.ui.link.clone(), v.clone(), props.plain, props.rows * wide);
         Callback::from(move |e: KeyboardEvent| {
             if e.alt_key() || e.ctrl_key() || e.meta_key() {
                 return;
@@ -93,8 +104,8 @@ pub fn blocks(props: &Props) -> Html {
             let next = match e.key().as_str() {
                 "ArrowRight" => here + usize::from(cursor.is_some()),
                 "ArrowLeft" => here.saturating_sub(1),
-                "ArrowDown" => here + WIDE,
-                "ArrowUp" => here.checked_sub(WIDE).unwrap_or(here),
+                "ArrowDown" => here + wide,
+                "ArrowUp" => here.checked_sub(wide).unwrap_or(here),
                 "PageDown" => here + page,
                 "PageUp" => here.saturating_sub(page),
                 "Home" => 0,
@@ -137,10 +148,10 @@ pub fn blocks(props: &Props) -> Html {
     let active = cursor.map(|byte| AttrValue::from(format!("x{byte}")));
     let t = props.ui.t;
     html! {
-        <div class="blocks">
+        <div class={classes!("blocks", (sealed.is_some() && wide == 16).then_some("dense"))} style={format!("--bytes:{wide}")}>
             <div class="hx head" aria-hidden="true">
-                if let Some(l) = sealed { <span class="off">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span><span class="half">{ t.s(props.heads[0]) }</span> }
-                <span class="half">{ if sealed.is_some() { t.s("bytes.plain") } else { t.s(props.heads[1]) } }</span><span>{ t.s("layer.text") }</span>
+                if let Some(l) = sealed { <span class="off"><span class="lab">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span></span><span class="half"><span class="lab cut">{ t.s(props.heads[0]) }</span></span> }
+                <span class="off" /><span class="half"><span class="lab cut">{ t.s(if sealed.is_some() { "bytes.plain" } else { props.heads[1] }) }</span></span><span class="asc"><span class="lab">{ t.s("layer.text") }</span></span>
             </div>
             if let Some(l) = sealed { { for l.parts.iter().filter(|p| (p.end as usize) <= shift || p.name == "tag").map(|p| part(l, &p.name, p.start as usize, p.end as usize)) } }
             <div class="scroll" ref={node} style={format!("--all:{}px", total.max(1) as i32 * ROW)} {onscroll} {onkeydown} {onmousemove} {onclick} tabindex="0" role="grid"
@@ -148,16 +159,16 @@ pub fn blocks(props: &Props) -> Html {
                 <div class="hex" role="presentation" style={format!("height:{}px;padding-top:{}px", total as i32 * ROW, first as i32 * ROW)}>
                     { for (first..last).map(|row| {
                         // Padding may fill a last row of its own.
-                        let from = row * WIDE;
-                        let mine = stretch(&owned, from - first * WIDE);
+                        let from = row * wide;
+                        let mine = stretch(&owned, from - first * wide, wide);
                         html! {
                             <div class="hx" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
                                 if let (Some(l), Some(cells)) = (sealed, &hidden) {
-                                    <span class="off" role="gridcell">{ if l.block > 0 { row.to_string() } else { format!("{:04x}", shift + from) } }</span>
-                                    <span class="half" role="presentation"><Cells looks={stretch(cells, from - first * WIDE).to_vec()} from={shift + from} sealed=true /></span>
+                                    <span class="off" role="gridcell">{ if l.block > 0 { (from / usize::from(l.block)).to_string() } else { format!("{:04x}", shift + from) } }</span>
+                                    <span class="half" role="presentation"><Cells looks={stretch(cells, from - first * wide, wide).to_vec()} from={shift + from} sealed=true /></span>
                                 }
                                 <span class="off" role="rowheader">{ format!("{from:04x}") }</span>
-                                <span class="half" role="presentation"><Cells looks={mine.to_vec()} {from} cursor={cursor.filter(|at| at / WIDE == row).zip(active.clone())} /></span>
+                                <span class="half" role="presentation"><Cells looks={mine.to_vec()} {from} cursor={cursor.filter(|at| at / wide == row).zip(active.clone())} /></span>
                                 { letters(mine) }
                             </div>
                         }
@@ -170,8 +181,8 @@ pub fn blocks(props: &Props) -> Html {
 }
 
 /// The cells of a row.
-fn stretch(cells: &[Look], from: usize) -> &[Look] {
-    &cells[from.min(cells.len())..(from + WIDE).min(cells.len())]
+fn stretch(cells: &[Look], from: usize, wide: usize) -> &[Look] {
+    &cells[from.min(cells.len())..(from + wide).min(cells.len())]
 }
 
 /// What comes before the ciphertext, in one row each.

@@ -3,6 +3,7 @@
 use protocol::query::{Form, Layer, Role, Value};
 use yew::prelude::*;
 
+use crate::components::size::Size;
 use crate::components::tree::origin_class;
 use crate::i18n::num;
 use crate::state::Ptr;
@@ -118,26 +119,29 @@ pub fn rows(value: &Value) -> (u32, Vec<Row>) {
 pub struct Props {
     pub ui: Ui,
     pub value: Ptr<Value>,
-    /// Room for the scale, px.
-    pub width: i32,
+    /// The size of the main area.
+    pub size: Size,
 }
 
 #[component(Icicle)]
 pub fn icicle(props: &Props) -> Html {
-    let Props { ui, value, width } = props;
+    let Props { ui, value, size } = props;
+    let label_width = (size.width / 6).min(150);
+    // The rest is padding, the gap after the label and a scrollbar.
+    let width = size.width - label_width - 52;
     let laid = use_memo(value.clone(), |value| rows(value));
     let hot = use_highlight();
     let (total @ 1.., rows) = &*laid else { return Html::default() };
-    let scale = f64::from(*width) / f64::from(*total);
+    let scale = f64::from(width) / f64::from(*total);
     // Below a pixel and a half nothing can be distinguished, nor pointed at.
     let seen = |b: &&Block| f64::from(b.end - b.start) * scale >= 1.5;
     html! {
         <div class="icicle" aria-hidden="true">
             { for rows.iter().map(|row| html! {
-                <div class="ir"><span class="lab cut" lang="en" title={row.name.clone()}>{ &row.name }</span>
+                <div class="ir"><span class="lab cut" lang="en" title={row.name.clone()} style={format!("width:{label_width}px")}>{ &row.name }</span>
                     <span class="ib" style={format!("width:{width}px")}>{ for row.blocks.iter().filter(seen).map(|b| {
                         let hot = hot.among(b.field.iter().map(|i| &*value.fields[*i as usize].path));
-                        html! { <BlockView ui={ui.clone()} {hot} value={value.clone()} block={b.clone()} {scale} /> }
+                        html! { <BlockView ui={ui.clone()} {hot} value={value.clone()} block={b.clone()} {scale} font={size.font} /> }
                     }) }</span></div>
             }) }
         </div>
@@ -152,16 +156,17 @@ struct BlockProps {
     block: Block,
     /// Pixels of a byte.
     scale: f64,
+    font: i32,
 }
 
 #[component(BlockView)]
-fn block_view(BlockProps { ui, hot, value, block: b, scale }: &BlockProps) -> Html {
+fn block_view(BlockProps { ui, hot, value, block: b, scale, font }: &BlockProps) -> Html {
     let wide = f64::from(b.end - b.start) * scale;
     let style = format!("left:{:.1}px;width:{:.1}px", f64::from(b.start) * scale, wide);
     let size = num(b.end - b.start);
     let label = [format!("{} {size}", b.name), b.name.clone()]
         .into_iter()
-        .find(|l| l.len() as f64 * 6.4 + 8.0 < wide);
+        .find(|l| l.len() as f64 * f64::from(*font) * 0.5 + 8.0 < wide);
     let title = format!("{} {:x}–{:x}, {size}", b.name, b.start, b.end.saturating_sub(1));
     let Some(field) = b.field.and_then(|i| value.fields.get(i as usize)).filter(|f| !f.path.is_empty())
     else {

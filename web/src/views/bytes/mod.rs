@@ -1,28 +1,28 @@
-//! Bytes: a stored value, a request's payload or bytes of one's own, decoded stage by stage; every layer on one scale; the
-//! ciphertext beside what it hides.
+//! Bytes: a stored value, a request's payload or pasted bytes, shown as decoding steps, as layers on one scale and as hex.
 
 mod blocks;
 pub mod icicle;
+mod paste;
 
 use std::rc::Rc;
 
 use protocol::query::{DecodeStage, Form, Key, Keys, Path, Request, StageSpan, Step, Value};
 use trace::Stage;
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use self::blocks::Blocks;
 use self::icicle::Icicle;
+use self::paste::OwnBytes;
 use crate::components::hex::{Hex, LayerRef};
-use crate::components::inspector::{Footer, absent, fields, layer, readable};
-use crate::components::text::Text;
-use crate::components::tree::{Tree, count};
-
-use crate::host;
+use crate::components::inspector::{absent, fields, layer};
+use crate::components::size::Size;
 use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::view::{Carried, Own, Subject, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui, key_text, typed};
+
+/// Below this height in px, the layers and the hex do not fit together.
+const SHORT: i32 = 440;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -42,11 +42,7 @@ pub struct Props {
     /// The newest writes.
     pub requests: Ptr<Vec<Request>>,
     pub carried: Carried,
-    /// Room for the scale, px, and for rows of bytes.
-    pub room: i32,
-    pub rows: usize,
-    /// The value as text beside its bytes, instead of the tree of its fields.
-    pub readable: bool,
+    pub size: Size,
 }
 
 #[component(BytesView)]
@@ -68,6 +64,16 @@ pub fn bytes_view(props: &Props) -> Html {
             view.dispatch(ViewAction::Carried(Carried { trace: *trace, span: None }));
         }
     });
+    // A short main area shows either the hex or the layers.
+    let short = props.size.height < SHORT;
+    let show_layers = use_state(|| false);
+    let failed =
+        props.value.as_ref().is_some_and(|value| value.steps.iter().any(|step| step.error.is_some()));
+    let sections: Vec<AttrValue> = vec![t.s("bytes.hex").into(), t.s("bytes.layers").into()];
+    let choose_section = {
+        let show_layers = show_layers.setter();
+        Callback::from(move |i| show_layers.set(i == 1))
+    };
     html! {
         <div class="by">
             <div class="ph">
@@ -77,12 +83,13 @@ pub fn bytes_view(props: &Props) -> Html {
                     Subject::Request => request(props),
                     Subject::Own => html! { <span class="lab cut">{ t.s("own.private") }</span> },
                 } }
+                if short && props.value.is_some() { <Seg label={t.s("view.section")} options={sections} chosen={usize::from(*show_layers)} choose={choose_section} /> }
             </div>
             if props.subject == Subject::Own { <OwnBytes ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} /> }
             if let Some(value) = &props.value {
-                { steps(props, value) }
-                <Icicle ui={props.ui.clone()} value={value.clone()} width={props.room} />
-                { layers(props, value) }
+                if !short || *show_layers || failed { { steps(props, value) } }
+                if !short || *show_layers { <Icicle ui={props.ui.clone()} value={value.clone()} size={props.size} /> }
+                if !short || !*show_layers { { hex(props, value) } }
             } else if let Some(why) = props.gone.as_ref().filter(|why| !why.is_empty()) {
                 <p class="err"><code lang="en">{ why }</code></p>
             } else if props.gone.is_some() && props.subject == Subject::Stored {
@@ -102,7 +109,7 @@ fn choose_one(props: &Props) -> Html {
     }
     let written = props.path.spans.iter().find_map(|s| s.attributes.key()).filter(|key| key.starts_with('/'));
     let view = props.ui.view.clone();
-    let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Keyspace)));
+    let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Keys)));
     html! {
         <div class="pad ink2"><p>{ t.s("bytes.choose") }</p>
             <div class="row gap wrap">
@@ -111,7 +118,7 @@ fn choose_one(props: &Props) -> Html {
                     let choose = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Key(Some(chosen.clone()))));
                     html! { <button class="btn sm mono" lang="en" data-do="written" onclick={choose}>{ key.to_string() }</button> }
                 }) }
-                <button class="btn sm" onclick={open}>{ t.s("view.keyspace") }</button>
+                <button class="btn sm" onclick={open}>{ t.s("view.keys") }</button>
             </div></div>
     }
 }
@@ -221,97 +228,6 @@ fn stored(props: &Props) -> Html {
     }
 }
 
-/// The longest text that is in the field itself, bytes: a browser lays all of it out at every key.
-const WRITTEN: usize = 64 * 1024;
-
-#[derive(Properties, PartialEq)]
-struct OwnProps {
-    ui: Ui,
-    own: Rc<Own>,
-    /// Something is shown below: leave it room.
-    small: bool,
-}
-
-/// Paste, drop or choose a file; the key and the configuration where they are needed.
-#[component(OwnBytes)]
-fn own_bytes(props: &OwnProps) -> Html {
-    let t = props.ui.t;
-    let set = {
-        let (view, own) = (props.ui.view.clone(), props.own.clone());
-        move |f: &dyn Fn(&mut Own)| {
-            let mut next = (*own).clone();
-            f(&mut next);
-            view.dispatch(ViewAction::Own(next.into()));
-        }
-    };
-    let bring = {
-        let set = set.clone();
-        move |data: Rc<[u8]>| set(&|o| (o.data, o.number) = (data.clone(), o.number + 1))
-    };
-    let write = {
-        let bring = bring.clone();
-        Callback::from(move |e: InputEvent| bring(typed(&e).as_bytes().into()))
-    };
-    // What is too long to be written out never gets into the field.
-    let paste = {
-        let bring = bring.clone();
-        Callback::from(move |e: Event| {
-            let data = host::pasted(&e);
-            if data.len() > WRITTEN {
-                e.prevent_default();
-                bring(data.into());
-            }
-        })
-    };
-    let key = {
-        let set = set.clone();
-        Callback::from(move |e: InputEvent| {
-            let text = typed(&e);
-            set(&|o| o.key = text.clone());
-        })
-    };
-    let config = {
-        let set = set.clone();
-        Callback::from(move |e: InputEvent| {
-            let text = typed(&e);
-            set(&|o| o.config = text.clone());
-        })
-    };
-    let take = move |value: wasm_bindgen::JsValue| {
-        if let Ok(array) = value.dyn_into::<js_sys::Uint8Array>() {
-            bring(array.to_vec().into());
-        }
-    };
-    let drop = {
-        let take = take.clone();
-        Callback::from(move |e: DragEvent| {
-            e.prevent_default();
-            host::then(host::dropped(&e), take.clone());
-        })
-    };
-    let over = Callback::from(|e: DragEvent| e.prevent_default());
-    let pick = Callback::from(move |_: MouseEvent| host::then(host::pick(), take.clone()));
-    // What is long or no text is not written into the field; its length is beside it.
-    let short = Some(&*props.own.data).filter(|d| d.len() <= WRITTEN);
-    let text = short
-        .and_then(|d| std::str::from_utf8(d).ok())
-        .filter(|t| !t.contains('\0'))
-        .unwrap_or_default()
-        .to_string();
-    let file = text.is_empty() && !props.own.data.is_empty();
-    html! {
-        <div class={classes!("own", props.small.then_some("small"))} ondrop={drop} ondragover={over}>
-            <label><span class="lab">{ t.s("own.bytes") }{ if file { format!(" · {}", t.f("own.file", &[("n", num(props.own.data.len() as u64))])) } else { String::new() } }</span>
-                <textarea class="mono area" data-do="paste" lang="en" spellcheck="false" value={text} oninput={write} onpaste={paste} placeholder={"00000000  6b 38 73 00 …  |k8s.…|"} /></label>
-            <div class="more">
-                <button class="btn sm" onclick={pick}>{ t.s("own.open") }</button>
-                <label><span class="lab">{ t.s("own.key") }</span><input class="mono" lang="en" spellcheck="false" value={props.own.key.clone()} oninput={key} placeholder={"/registry/secrets/default/…"} /></label>
-                <label><span class="lab">{ t.s("own.config") }</span><textarea class="mono area" data-do="config" lang="en" spellcheck="false" value={props.own.config.clone()} oninput={config} placeholder={"kind: EncryptionConfiguration"} /></label>
-            </div>
-        </div>
-    }
-}
-
 /// What each stage found; the one that failed says why.
 fn steps(props: &Props, value: &Value) -> Html {
     let t = props.ui.t;
@@ -360,10 +276,7 @@ fn heads(props: &Props) -> [&'static str; 2] {
     }
 }
 
-/// With less room, px, ciphertext is above its plaintext, eight bytes a row.
-const NARROW: i32 = 480;
-
-fn layers(props: &Props, value: &Ptr<Value>) -> Html {
+fn hex(props: &Props, value: &Ptr<Value>) -> Html {
     let t = props.ui.t;
     let at = |form: Form| value.layers.iter().position(|l| l.form == form);
     let sealed = at(Form::Stored);
@@ -377,9 +290,6 @@ fn layers(props: &Props, value: &Ptr<Value>) -> Html {
             n => (n - 1, None),
         },
     };
-    let (yours, added) = count(value);
-    let view = props.ui.view.clone();
-    let text = Callback::from(move |i| view.dispatch(ViewAction::Readable(i == 0)));
     let [hidden, open] = heads(props);
     let alone = |index, head| {
         html! {
@@ -387,24 +297,13 @@ fn layers(props: &Props, value: &Ptr<Value>) -> Html {
                 <Hex<Value> ui={props.ui.clone()} at={LayerRef { window: value.clone(), fields, layer, index }} label={t.s(head)} rows={if sealed.is_some() { 5 } else { 10 }} wide={8} /></div>
         }
     };
-    html! {
-        <div class="bybody">
-            if props.room < NARROW {
-                { for sealed.map(|index| alone(index, hidden)) }
-                { alone(plain, if sealed.is_some() { "bytes.plain" } else { open }) }
-            } else {
-                <div class="scroll bycol"><Blocks ui={props.ui.clone()} value={value.clone()} {plain} {sealed} heads={[hidden, open]} rows={props.rows} /></div>
-            }
-            <div class="bytree">
-                <div class="ph"><b>{ t.s("inspector.below") }</b><span class="lab cut">{ t.f("tree.count", &[("yours", num(yours)), ("added", num(added))]) }</span><span class="sp" />
-                    if readable(value).is_some() { <Seg label={t.s("inspector.tree")} options={vec![t.s("bytes.text").into(), t.s("inspector.tree").into()]} chosen={usize::from(!props.readable)} choose={text} /> }</div>
-                if let (true, Some(index)) = (props.readable, readable(value)) {
-                    <Text<Value> ui={props.ui.clone()} at={LayerRef { window: value.clone(), fields, layer, index }} label={value.title.clone()} numbers={true} />
-                } else {
-                    <Tree ui={props.ui.clone()} rows={props.rows} value={value.clone()} />
-                }
-                <Footer ui={props.ui.clone()} subject={Some(value.clone())} />
-            </div>
-        </div>
+    let columns = props.size.columns();
+    match [16, 8].into_iter().find(|&wide| blocks::columns(wide, sealed.is_some()) <= columns) {
+        Some(wide) => html! {
+            <Blocks ui={props.ui.clone()} value={value.clone()} {plain} {sealed} heads={[hidden, open]} rows={(props.size.height / 20) as usize} {wide} />
+        },
+        None => {
+            html! { <>{ for sealed.map(|index| alone(index, hidden)) }{ alone(plain, if sealed.is_some() { "bytes.plain" } else { open }) }</> }
+        }
     }
 }

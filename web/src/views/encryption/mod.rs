@@ -1,139 +1,111 @@
-//! Encryption at rest: the active configuration beside what each provider writes and reads, how the stored values begin, and
-//! a key rotation in its four steps, done for real.
+//! Encryption at rest: how the stored values are encrypted, what each provider writes and reads, and a guided key rotation.
+
+mod configuration;
+mod rotation;
 
 use std::rc::Rc;
 
-use protocol::query::encryption::{
-    Encryption, EncryptionRule, Rotation, RotationStep, SECRET, StoredState, StoredValues,
-};
+use protocol::query::encryption::{Encryption, EncryptionRule, StoredState, StoredValues};
 use yew::prelude::*;
 
-use crate::actions::{ask, encrypt};
+pub use self::configuration::Configuration;
+use crate::actions::encrypt;
+use crate::components::size::Size;
 use crate::i18n::num;
 use crate::state::Ptr;
+use crate::state::frame::{FrameAction, Tab};
 use crate::state::view::{ViewAction, ViewKind};
-use crate::ui::{Ui, icon, key_text, typed};
+use crate::ui::{Seg, Ui, key_text};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub seals: Option<Ptr<Encryption>>,
-    /// The configuration that is being written.
+    pub encryption: Option<Ptr<Encryption>>,
+    /// The configuration being edited.
     pub draft: Option<Rc<str>>,
     pub paused: bool,
+    pub size: Size,
 }
 
 #[component(EncryptionView)]
-pub fn encryption(props: &Props) -> Html {
+pub fn encryption_view(props: &Props) -> Html {
     let t = props.ui.t;
-    let set = {
-        let view = props.ui.view.clone();
-        move |text: Option<&str>| view.dispatch(ViewAction::Seal(text.map(Rc::from)))
-    };
-    // What is in force now is no draft any more; where there is none, one is there to begin with.
-    {
-        let set = set.clone();
-        use_effect_with(props.seals.as_ref().map(|e| e.text.clone()), move |text| match text.as_deref() {
-            Some("") => set(Some(encrypt::FIRST)),
-            Some(_) => set(None),
-            None => {}
-        });
+    let section = use_state(|| 0);
+    // A new configuration ends the edit. Without any, the draft starts as an example.
+    let view = props.ui.view.clone();
+    use_effect_with(props.encryption.as_ref().map(|e| e.text.clone()), move |text| {
+        if let Some(text) = text {
+            view.dispatch(ViewAction::Seal(text.is_empty().then(|| encrypt::FIRST.into())));
+        }
+    });
+    let Some(e) = &props.encryption else { return Html::default() };
+    let mut sections = vec![
+        (t.s("seal.stored"), stored_values(props, e)),
+        (t.s("encryption.providers"), providers(props, e)),
+    ];
+    if !e.rotation.is_empty() {
+        sections.push((t.s("encryption.rotation"), rotation::steps(&props.ui, e, props.paused)));
     }
-    let Some(e) = &props.seals else { return Html::default() };
-    let paused = props.paused;
-    let edit = {
-        let (set, text) = (set.clone(), props.draft.is_none().then(|| e.text.clone()));
-        Callback::from(move |_: MouseEvent| set(text.as_deref()))
-    };
-    let typing = {
-        let set = set.clone();
-        Callback::from(move |e: InputEvent| set(Some(&typed(&e))))
-    };
-    let turn = |config: Option<Rc<str>>| {
-        Callback::from(move |_: MouseEvent| {
-            encrypt::turn(config.as_deref().map(str::to_string), paused);
-        })
-    };
-    let take = turn(props.draft.clone());
+    // A small main area shows one section at a time.
+    let tabbed = props.size.height < 440 || props.size.width < 800;
+    let chosen = usize::min(*section, sections.len() - 1);
+    let options: Vec<AttrValue> = sections.iter().map(|(title, _)| AttrValue::from(*title)).collect();
+    let mut shown = sections.into_iter().enumerate().filter(|(i, _)| !tabbed || *i == chosen).map(
+        |(_, (title, content))| {
+            html! { <div class="sec"><h3 class={tabbed.then_some("vh")}>{ title }</h3>{ content }</div> }
+        },
+    );
     html! {
         <div class="enc">
-            <section class="kcol" aria-label={t.s("encryption.config")}>
-                <div class="ph"><b lang="en">{ "EncryptionConfiguration" }</b><code class="cut lab" lang="en">{ &e.path }</code><span class="sp" />
-                    if !e.text.is_empty() { <button class="btn sm" data-do="seal-edit" aria-pressed={props.draft.is_some().to_string()} onclick={edit}>{ t.s("seal.edit") }</button> }</div>
-                if !e.error.is_empty() { <p class="err"><b>{ t.s("seal.down") }</b><br /><code lang="en">{ &e.error }</code></p> }
-                if e.text.is_empty() {
-                    <div class="pad"><p>{ t.s("seal.none") }</p>
-                        <textarea class="mono area" data-do="config" rows="14" spellcheck="false" lang="en" aria-label={t.s("encryption.config")}
-                            value={props.draft.as_deref().unwrap_or_default().to_string()} oninput={typing} />
-                        <button class="btn" data-do="seal-on" onclick={take}>{ t.s("encryption.on") }</button>
-                        <p class="lab">{ t.s("encryption.restart") }{ " " }{ t.s("encryption.text") }</p></div>
-                } else if let Some(text) = &props.draft {
-                    <div class="pad draft"><textarea class="mono area" data-do="config" spellcheck="false" lang="en" aria-label={t.s("encryption.config")} value={text.to_string()} oninput={typing} />
-                        <div class="row gap"><button class="btn" data-do="seal-use" onclick={take}>{ t.s("encryption.change") }</button>
-                            <button class="btn" data-do="seal-off" onclick={turn(None)}>{ t.s("encryption.off") }</button></div>
-                        <p class="lab">{ t.s("encryption.restart") }</p></div>
-                } else {
-                    <div class="scroll fill conf mono" tabindex="0" role="group" aria-label={t.s("encryption.config")} lang="en">{ for lines(props, e) }</div>
-                }
-            </section>
-            <section class="scroll kcol" tabindex="0" aria-label={t.s("seal.data")}>
-                if let Some(draft) = e.draft.as_ref().filter(|_| props.draft.as_deref() != Some(&e.text)) {
-                    <div class="sec wide" data-do="seal-draft" aria-live="polite"><h3>{ t.s("seal.draft") }</h3>
-                        { match draft {
-                            Ok(list) => html! { <>{ rules(props, list) }
-                                if e.lost > 0 { <p class="bad">{ "✕ " }{ t.f("rotate.remove.breaks", &[("n", num(e.lost))]) }</p> }</> },
-                            Err(why) => html! { <p class="err"><code lang="en">{ why }</code></p> },
-                        } }</div>
-                }
-                <div class="sec wide"><h3>{ t.s("seal.providers") }</h3>{ rules(props, &e.rules) }</div>
-                <div class="sec wide"><h3>{ t.s("seal.stored") }</h3>
-                    <table class="tbl stored"><thead><tr><th>{ t.s("cache.resource") }</th><th>{ t.s("history.begins") }</th><th class="r">{ t.s("seal.values") }</th><th>{ t.s("start.state") }</th></tr></thead>
-                        <tbody>{ for e.stored.iter().map(|s| stored(props, s)) }</tbody></table>
-                    <p class="lab">{ t.s("seal.keys") }</p>
-                </div>
-                if !e.rotation.is_empty() {
-                    <div class="sec wide"><h3>{ t.s("seal.rotation") }</h3>
-                        <ol class="plain rot">{ for e.rotation.iter().enumerate().map(|(i, s)| step(props, e, i + 1, s)) }</ol></div>
-                }
-            </section>
+            <div class="ph">
+                <span class="summary">{ summary(props, e) }</span>
+                <button class="btn sm open-detail" onclick={props.ui.on_frame(FrameAction::Show(Tab::Detail))}>{ t.s("detail.configuration") }</button>
+                if tabbed { <Seg label={t.s("view.section")} {options} {chosen} choose={move |i| section.set(i)} /> }
+            </div>
+            if !e.error.is_empty() { <p class="err"><b>{ t.s("seal.down") }</b><br /><code lang="en">{ &e.error }</code></p> }
+            <div class="enc-sections scroll" tabindex="0" role="group" aria-label={t.s("seal.data")}>
+                <div>{ for shown.by_ref().take(2) }</div>{ for shown }
+            </div>
         </div>
     }
 }
 
-/// The file's lines, each key and provider with what it does.
-fn lines(props: &Props, e: &Encryption) -> Vec<Html> {
+/// Names the resources whose new writes are encrypted.
+fn summary(props: &Props, e: &Encryption) -> String {
+    let encrypts = |rule: &&EncryptionRule| rule.prefixes.first().is_some_and(|prefix| !prefix.is_empty());
+    let resources: Vec<&str> = e.rules.iter().filter(encrypts).map(|rule| rule.resource.as_str()).collect();
+    match resources.is_empty() {
+        true => props.ui.t.s("encryption.summary.off").into(),
+        false => props.ui.t.f("encryption.summary.on", &[("resources", resources.join(", "))]),
+    }
+}
+
+fn stored_values(props: &Props, e: &Encryption) -> Html {
     let t = props.ui.t;
-    let (mut provider, mut first, mut inside) = (String::new(), true, false);
-    let line = |(n, text): (usize, &str)| {
-        let word = text.trim_start().trim_start_matches("- ").split(':').next().unwrap_or_default();
-        let mut note = None;
-        match word {
-            "providers" => (first, inside) = (true, true),
-            "resources" => inside = false,
-            "aescbc" | "aesgcm" | "secretbox" | "identity" if inside => {
-                provider = word.to_string();
-                if word == "identity" {
-                    note = Some((first, String::new()));
-                    first = false;
-                }
+    html! {
+        <>
+            <table class="tbl stored"><thead><tr><th>{ t.s("cache.resource") }</th><th>{ t.s("seal.prefix") }</th><th class="r">{ t.s("seal.values") }</th><th>{ t.s("start.state") }</th></tr></thead>
+                <tbody>{ for e.stored.iter().map(|s| stored(props, s)) }</tbody></table>
+            <p class="lab">{ t.s("seal.keys") }</p>
+        </>
+    }
+}
+
+/// Lists the active providers, and those of the draft if it differs.
+fn providers(props: &Props, e: &Encryption) -> Html {
+    let t = props.ui.t;
+    html! {
+        <>
+            { rules(props, &e.rules) }
+            if let Some(draft) = e.draft.as_ref().filter(|_| props.draft.as_deref() != Some(&e.text)) {
+                <div class="preview" data-do="seal-draft" aria-live="polite"><h4>{ t.s("seal.draft") }</h4>
+                    { match draft {
+                        Ok(list) => rules(props, list),
+                        Err(why) => html! { <p class="err"><code lang="en">{ why }</code></p> },
+                    } }</div>
             }
-            "name" if inside && !provider.is_empty() => {
-                let name = text.split_once(':').map_or("", |(_, n)| n.trim().trim_matches(['"', '\'']));
-                note = Some((first, format!("k8s:enc:{provider}:v1:{name}:")));
-                first = false;
-            }
-            _ => {}
-        }
-        html! {
-            <div class="cl" key={n}><span class="g" aria-hidden="true">{ n + 1 }</span><span class="tx">{ text.to_string() }</span>
-                if let Some((writes, prefix)) = note {
-                    <span class={classes!("does", writes.then_some("strong"))} lang={t.0.tag()}>{ if writes { t.s("seal.does.write") } else { t.s("seal.does.read") } }{ " " }
-                        <code lang="en">{ if prefix.is_empty() { "k8s\\0".to_string() } else { prefix } }</code></span>
-                }
-            </div>
-        }
-    };
-    e.text.lines().enumerate().map(line).collect()
+        </>
+    }
 }
 
 fn begins(t: crate::i18n::T, prefix: &str) -> Html {
@@ -175,7 +147,7 @@ fn stored(props: &Props, s: &StoredValues) -> Html {
     let (view, key) = (props.ui.view.clone(), s.key.clone());
     let open = Callback::from(move |_: MouseEvent| {
         view.dispatch(ViewAction::Key(Some(key.as_slice().into())));
-        view.dispatch(ViewAction::Show(ViewKind::Keyspace));
+        view.dispatch(ViewAction::Show(ViewKind::Keys));
     });
     html! {
         <tr><td lang="en">if s.resource.is_empty() { <span lang={t.0.tag()}>{ t.s("encryption.rest") }</span> } else { <b>{ &s.resource }</b> }</td>
@@ -183,46 +155,5 @@ fn stored(props: &Props, s: &StoredValues) -> Html {
             <td class="r">if s.key.is_empty() { { num(s.count) } } else { <button class="l" title={key_text(&s.key)} aria-label={t.f("seal.open", &[("n", num(s.count)), ("key", key_text(&s.key))])} onclick={open}>{ num(s.count) }</button> }</td>
             <td class="wrap"><span class={class}>{ mark }{ t.f(word, &[]) }</span>
                 if !s.error.is_empty() { <br /><code class="bad" lang="en">{ &s.error }</code> }</td></tr>
-    }
-}
-
-fn step(props: &Props, e: &Encryption, n: usize, s: &RotationStep) -> Html {
-    let t = props.ui.t;
-    let args = [("key", s.key.clone()), ("n", num(s.values))];
-    let (what, after) = match s.kind {
-        Rotation::Add => ("rotate.add", "rotate.add.after"),
-        Rotation::Promote => ("rotate.promote", "rotate.promote.after"),
-        Rotation::Rewrite => ("rotate.rewrite", "rotate.rewrite.after"),
-        Rotation::Remove if s.values > 0 => ("rotate.remove", "rotate.remove.breaks"),
-        Rotation::Remove => ("rotate.remove", "rotate.remove.after"),
-    };
-    let breaks = s.kind == Rotation::Remove && s.values > 0;
-    let (config, paused) = (s.config.clone(), props.paused);
-    let mut names: Vec<&str> =
-        e.stored.iter().filter(|s| s.state == StoredState::Stale).map(|s| s.resource.as_str()).collect();
-    names.dedup();
-    // `replace` also rewrites what `apply` compares with, and then no Pod can be applied again.
-    let command = match names.contains(&"pods") {
-        true => format!(
-            "kubectl annotate {} --all --all-namespaces --overwrite rewritten=$(date +%s)",
-            names.join(",")
-        ),
-        false => format!("kubectl get {} --all-namespaces -o json | kubectl replace -f -", names.join(",")),
-    };
-    let shown = (s.kind == Rotation::Rewrite && s.possible).then(|| command.clone());
-    let go = Callback::from(move |_: MouseEvent| {
-        if config.is_empty() {
-            ask::run(&command, paused);
-        } else {
-            encrypt::turn(Some(config.replace(SECRET, &encrypt::secret())), paused);
-        }
-    });
-    html! {
-        <li class={classes!(s.next.then_some("next"), (!s.possible).then_some("off"))} aria-current={s.next.then_some("step")}>
-            <span class="num">{ n }</span>
-            <span class="what"><b>{ t.f(what, &args) }</b><span class={classes!("lab", breaks.then_some("bad"))}>{ if breaks { "✕ " } else { "" } }{ t.f(after, &args) }</span>
-                if let Some(command) = shown { <code class="lab" lang="en">{ command }</code> }</span>
-            <button class="btn sm" disabled={!s.possible} data-do={what} onclick={go}>if s.next { { icon("forward") } }{ t.s("rotate.do") }</button>
-        </li>
     }
 }

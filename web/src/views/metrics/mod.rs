@@ -1,10 +1,14 @@
 //! Metrics as small multiples: each on its own scale over the same virtual time; no gauges.
 
+mod definition;
+
 use protocol::query::metrics::{Line, Metrics, Series, SeriesKind};
 use yew::prelude::*;
 
+pub use self::definition::Definition;
 use crate::i18n::{T, duration, num};
 use crate::state::Ptr;
+use crate::state::view::ViewAction;
 use crate::ui::{Twin, Ui};
 
 const WIDTH: f32 = 300.0;
@@ -14,6 +18,8 @@ const HEIGHT: f32 = 64.0;
 pub struct Props {
     pub ui: Ui,
     pub metrics: Option<Ptr<Metrics>>,
+    /// The index of the metric shown in the detail panel.
+    pub selected: usize,
     pub table: bool,
 }
 
@@ -65,19 +71,20 @@ pub fn metrics_view(props: &Props) -> Html {
     let (first, end) = (m.times.first().copied().unwrap_or(0), m.times.last().copied().unwrap_or(0));
     html! {
         <div class="wc">
-            <div class="ph"><span class="cut">{ t.f("metrics.span", &[("from", duration(first)), ("to", duration(end))]) }</span><span class="sp" /><Twin ui={props.ui.clone()} table={props.table} /></div>
+            <div class="ph"><span class="summary">{ t.f("metrics.span", &[("from", duration(first)), ("to", duration(end))]) }</span><Twin ui={props.ui.clone()} table={props.table} /></div>
             <div class="scroll fill" tabindex="0" role="group" aria-label={t.s("view.metrics")}>
-                if props.table { { table(t, m) } } else { <div class="multiples">{ for m.series.iter().map(|s| chart(t, m, s)) }</div> }
+                if props.table { { table(t, m) } } else { <div class="multiples">{ for (0..m.series.len()).map(|index| chart(props, m, index)) }</div> }
             </div>
         </div>
     }
 }
 
-fn chart(t: T, m: &Metrics, s: &Series) -> Html {
+fn chart(props: &Props, m: &Metrics, index: usize) -> Html {
+    let (t, view, s) = (props.ui.t, props.ui.view.clone(), &m.series[index]);
     let most = highest(s);
     html! {
         <figure class="multiple">
-            <figcaption><b>{ t.f(&format!("metric.{}", s.name), &[]) }</b><code class="lab" lang="en">{ &s.name }</code></figcaption>
+            <figcaption><button class="strong" aria-pressed={(index == props.selected).to_string()} onclick={move |_| view.dispatch(ViewAction::Metric(index))}>{ t.f(&format!("metric.{}", s.name), &[]) }</button><code class="lab" lang="en">{ &s.name }</code></figcaption>
             <span class="lab most">{ text(t, s.kind, most) }</span>
             <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none" aria-hidden="true">
                 <path class="base" d={format!("M0 {}H{WIDTH}", HEIGHT - 0.5)} />

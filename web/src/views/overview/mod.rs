@@ -9,4 +9,3 @@ pub mod sample;
 pub mod stage;
 pub mod start;
 pub mod story;
-pub mod system;

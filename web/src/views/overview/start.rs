@@ -7,7 +7,7 @@ use crate::actions::open;
 use crate::components::glossary::Prose;
 use crate::i18n::num;
 use crate::state::Ptr;
-use crate::state::view::{Panel, ViewAction};
+use crate::state::view::{ViewAction, ViewKind};
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -32,7 +32,7 @@ pub fn start(props: &Props) -> Html {
     let t = props.ui.t;
     let view = props.ui.view.clone();
     let configure =
-        Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(Some(Panel::Configuration))));
+        Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Encryption)));
     html! {
         <div class="station scroll" tabindex="0" role="group" aria-label={t.s("start.label")}>
             <div class="intro">

@@ -3,6 +3,7 @@
 
 mod follows;
 mod links;
+mod member;
 mod spacetime;
 
 use protocol::query::net::{Messages, Timer};
@@ -11,19 +12,24 @@ use protocol::{Fault, Input};
 use yew::prelude::*;
 
 use self::links::links;
+pub use self::member::MemberDetail;
 use self::spacetime::SpaceTime;
 use crate::host;
 use crate::i18n::{T, num};
 use crate::state::Ptr;
+use crate::state::view::ViewAction;
 use crate::ui::{Twin, Ui};
 use crate::views::overview::start::role_key;
+
+/// Width of a log entry, in px.
+const LOG_CELL: i32 = 88;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
     pub cluster: Ptr<Cluster>,
-    /// How many log cells have room.
-    pub cells: u64,
+    /// The member shown in the detail panel.
+    pub selected: Option<String>,
     pub messages: Ptr<Messages>,
     /// The event at which the last leader was elected.
     pub election: Option<u64>,
@@ -44,19 +50,21 @@ fn role_mark(role: RaftRole) -> &'static str {
     }
 }
 
-#[component(Consensus)]
-pub fn consensus(props: &Props) -> Html {
+#[component(RaftView)]
+pub fn raft_view(props: &Props) -> Html {
     let t = props.ui.t;
     let c = &props.cluster;
     let newest = c.members.iter().map(|m| m.last_index).max().unwrap_or(0);
-    let oldest = newest.saturating_sub(props.cells - 1);
+    // On a wide screen the logs are beside the members' names.
+    let room = props.width - if props.width < 720 { 44 } else { 330 };
+    let oldest = newest.saturating_sub((room / LOG_CELL).clamp(2, 40) as u64 - 1);
     html! {
-        <div class="cons scroll" tabindex="0" role="group" aria-label={t.s("view.consensus")}>
+        <div class="cons scroll" tabindex="0" role="group" aria-label={t.s("view.raft")}>
             <div class="ph"><h2>{ t.f("world.members", &[("n", c.members.len().to_string())]) }</h2>
                 <span class="lab">{ t.f("cluster.quorum", &[("n", (c.members.len() / 2 + 1).to_string())]) }</span>
                 <span class="sp" /><Twin ui={props.ui.clone()} table={props.table} /></div>
             if props.table { { tables(props, oldest, newest) } } else { { for c.members.iter().map(|m| member(props, m, oldest, newest)) } }
-            <SpaceTime ui={props.ui.clone()} cluster={c.clone()} messages={props.messages.clone()} election={props.election} heartbeats={props.heartbeats} table={props.table} width={f64::from((props.width - 56).max(300))} />
+            <SpaceTime ui={props.ui.clone()} cluster={c.clone()} messages={props.messages.clone()} election={props.election} heartbeats={props.heartbeats} table={props.table} width={f64::from((props.width - 44).max(300))} />
             { links(&props.ui, c, &props.messages) }
             { processes(props) }
         </div>
@@ -133,12 +141,14 @@ fn timed(props: &Props, m: &Member) -> Option<(String, bool)> {
 fn member(props: &Props, m: &Member, oldest: u64, newest: u64) -> Html {
     let t = props.ui.t;
     let stopped = m.role == RaftRole::Stopped;
+    let selected =
+        member::shown(&props.cluster, props.selected.as_deref()).is_some_and(|shown| shown.id == m.id);
+    let (view, name) = (props.ui.view.clone(), m.name.clone());
     html! {
         <section class="mem" aria-label={m.name.clone()} data-member={m.name.clone()} data-role={role_key(m.role).trim_start_matches("role.")}>
             <div class="id">
-                <div class="nm"><span class="role" aria-hidden="true">{ role_mark(m.role) }</span><span lang="en">{ &m.name }</span>
+                <div class="nm"><span class="role" aria-hidden="true">{ role_mark(m.role) }</span><button class="l" lang="en" aria-pressed={selected.to_string()} onclick={move |_| view.dispatch(ViewAction::Member(name.clone()))}>{ &m.name }</button>
                     <span class="ink2 plainw">{ role(props, m) }</span></div>
-                <div class="mono dimtext">{ format!("{:x}", m.id) }</div>
                 <div class="lab">{ t.f("cluster.term", &[("term", m.term.to_string()), ("vote", vote(&props.cluster, m).to_string())]) }</div>
                 if let Some((text, late)) = timed(props, m) { <div class={classes!("lab", late.then_some("warn"))}>{ text }</div> }
                 { acts(props, m) }

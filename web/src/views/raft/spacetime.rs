@@ -22,7 +22,7 @@ const SHORT: f64 = 0.45;
 const FLAT: f64 = 1.6;
 const STEEP: f64 = 0.3;
 /// Width of a letter, px.
-const LETTER: f64 = 6.2;
+const LETTER: f64 = 6.8;
 /// Held messages that are listed, oldest first.
 const HELD: usize = 6;
 const TOP: f64 = 18.0;

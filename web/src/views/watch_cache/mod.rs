@@ -9,6 +9,7 @@ use protocol::query::cache::{Cache, CacheWatcher, Closed};
 use trace::Stage;
 use yew::prelude::*;
 
+pub use self::reads::ReadDetail;
 use self::reads::Reads;
 use self::ring::TRACKS;
 use crate::actions::ask;
@@ -25,7 +26,8 @@ pub struct Props {
     pub cache: Option<Ptr<Cache>>,
     /// The resource that is requested.
     pub name: String,
-    /// The table instead of the drawing.
+    /// The trace of the selected read.
+    pub read: Option<u64>,
     /// Virtual time, ns.
     pub now: u64,
     pub table: bool,
@@ -75,14 +77,17 @@ pub fn cache_view(props: &Props) -> Html {
                         <option value={r.name.clone()} selected={r.name == c.name}>{ format!("{} ({})", r.name, r.objects) }</option>
                     }) }
                 </select>
-                <span class="cut">{ window_text(props, c) }</span><span class="sp" />
+                <span class="summary">{ window_text(props, c) }</span>
                 <button class="btn sm" data-do="hold-reflector" aria-pressed={props.held.to_string()} onclick={hold}>{ t.s("cache.hold") }</button>
                 <button class="btn sm" data-do="restart-server" onclick={Callback::from(move |_| ask::restart_server(paused))}>{ t.s("cache.restart") }</button>
                 <Twin ui={props.ui.clone()} table={props.table} />
             </div>
             <div class="wcbody">
                 if props.table { { table(props, c) } } else { { drawing(props, c, at, &choose) } }
-                <Reads ui={props.ui.clone()} cache={c.clone()} paused={props.paused} />
+                <div class="scroll cache-clients" tabindex="0" role="group" aria-label={t.s("reads.label")}>
+                    <Reads ui={props.ui.clone()} cache={c.clone()} selected={props.read} paused={props.paused} />
+                    if !props.table { { watchers(props, c) } }
+                </div>
             </div>
         </div>
     }
@@ -132,36 +137,40 @@ fn drawing(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
     let shown = c.store.iter().take(3);
     html! {
         <section class="scroll ringside" aria-label={t.s("cache.drawing")}>
-            <ol class="plain watchers" aria-label={t.s("cache.watchers")}>
-                <li class="lab">{ t.f("cache.watching", &[("n", num(c.watchers.len() as u64))]) }<br />
-                    { t.f("cache.reflector", &[("loaded", num(c.loaded)), ("etcd", num(c.etcd))]) }</li>
-                { for c.watchers.iter().take(TRACKS).map(|w| watcher(props, c, w)) }
-                if c.watchers.len() > TRACKS {
-                    <li class="lab">{ t.f("cache.more", &[("n", num((c.watchers.len() - TRACKS) as u64))]) }</li>
-                }
-                { for c.gone.iter().map(|w| watcher(props, c, w)) }
-            </ol>
-            <div class="ringbox">
-                <div class="ringhold" tabindex="0" role="slider" aria-label={t.s("cache.ring")} aria-valuemin="0" aria-valuemax={last.to_string()}
-                    aria-valuenow={at.unwrap_or(last).to_string()} aria-valuetext={said.clone()} {onkeydown}>
-                    { ring::ring(t, c, at, choose) }
-                    <div class="storetext">
-                        <b>{ t.f("cache.store", &[("n", num(c.objects))]) }</b>
-                        { for shown.map(|(key, revision)| html! {
-                            <span class="so mono" lang="en" title={key.clone()}><span class="cut">{ key.rsplit('/').next().unwrap_or(key).to_string() }</span>{ *revision }</span>
-                        }) }
-                        if c.objects > 3 { <span class="lab">{ t.f("cache.more", &[("n", num(c.objects - 3))]) }</span> }
-                        <span class="lab" lang="en">{ "resourceVersion " }<b>{ c.revision }</b></span>
-                    </div>
+            <div class="ringhold" tabindex="0" role="slider" aria-label={t.s("cache.ring")} aria-valuemin="0" aria-valuemax={last.to_string()}
+                aria-valuenow={at.unwrap_or(last).to_string()} aria-valuetext={said.clone()} {onkeydown}>
+                { ring::ring(t, c, at, choose) }
+                <div class="storetext">
+                    <b>{ t.f("cache.store", &[("n", num(c.objects))]) }</b>
+                    { for shown.map(|(key, revision)| html! {
+                        <span class="so mono" lang="en" title={key.clone()}><span class="cut">{ key.rsplit('/').next().unwrap_or(key).to_string() }</span>{ *revision }</span>
+                    }) }
+                    if c.objects > 3 { <span class="lab">{ t.f("cache.more", &[("n", num(c.objects - 3))]) }</span> }
+                    <span class="lab" lang="en">{ "resourceVersion " }<b>{ c.revision }</b></span>
                 </div>
-                <p class="evline mono">{ said }</p>
-                <p class="legend">
-                    <span><i class="lg added" /><span lang="en">{ "ADDED" }</span></span><span><i class="lg modified" /><span lang="en">{ "MODIFIED" }</span></span>
-                    <span><i class="lg deleted" /><span lang="en">{ "DELETED" }</span></span><span><i class="lg free" />{ t.s("cache.free") }</span>
-                </p>
-                <p class="lab"><Prose ui={props.ui.clone()} text={t.s("cache.full")} /></p>
             </div>
+            <p class="evline mono">{ said }</p>
+            <p class="legend">
+                <span><i class="lg added" /><span lang="en">{ "ADDED" }</span></span><span><i class="lg modified" /><span lang="en">{ "MODIFIED" }</span></span>
+                <span><i class="lg deleted" /><span lang="en">{ "DELETED" }</span></span><span><i class="lg free" />{ t.s("cache.free") }</span>
+            </p>
+            <p class="lab"><Prose ui={props.ui.clone()} text={t.s("cache.full")} /></p>
         </section>
+    }
+}
+
+fn watchers(props: &Props, c: &Cache) -> Html {
+    let t = props.ui.t;
+    html! {
+        <ol class="sec watchers" aria-label={t.s("cache.watchers")}>
+            <li class="lab">{ t.f("cache.watching", &[("n", num(c.watchers.len() as u64))]) }<br />
+                { t.f("cache.reflector", &[("loaded", num(c.loaded)), ("etcd", num(c.etcd))]) }</li>
+            { for c.watchers.iter().take(TRACKS).map(|w| watcher(props, c, w)) }
+            if c.watchers.len() > TRACKS {
+                <li class="lab">{ t.f("cache.more", &[("n", num((c.watchers.len() - TRACKS) as u64))]) }</li>
+            }
+            { for c.gone.iter().map(|w| watcher(props, c, w)) }
+        </ol>
     }
 }
 

@@ -5,14 +5,17 @@ use trace::ReadSource;
 use yew::prelude::*;
 
 use crate::actions::ask;
-use crate::i18n::num;
+use crate::i18n::{T, num};
 use crate::state::Ptr;
+use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
     pub cache: Ptr<Cache>,
+    /// The trace of the selected read. `None` follows the latest.
+    pub selected: Option<u64>,
     pub paused: bool,
 }
 
@@ -45,32 +48,51 @@ fn source(r: &Read) -> &'static str {
 pub fn reads(props: &Props) -> Html {
     let t = props.ui.t;
     let c = &props.cache;
-    let chosen = use_state(|| None::<u64>);
     // The questions stay the same while others write, so that their responses stay beside them.
     let exact = *use_memo((c.name.clone(), c.revision > 0), |_| c.revision.max(1));
-    let read = chosen.and_then(|id| c.reads.iter().find(|r| r.trace == id)).or(c.reads.first());
+    let read = shown(c, props.selected);
     html! {
-        <section class="answers scroll" tabindex="0" aria-label={t.s("reads.label")}>
-            if let Some(r) = read { { answer(props, r) } } else { <p class="pad ink2">{ t.s("reads.none") }</p> }
+        <>
             { others(props, exact) }
             if c.reads.len() > 1 {
                 <div class="sec wide"><h3>{ t.s("reads.title") }</h3>
                     <ul class="plain">{ for c.reads.iter().map(|r| {
-                        let (chosen, id) = (chosen.clone(), r.trace);
+                        let (view, id) = (props.ui.view.clone(), r.trace);
                         let on = read.is_some_and(|x| x.trace == id);
                         html! {
-                            <li><button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} onclick={Callback::from(move |_| chosen.set(Some(id)))}>
+                            <li><button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} onclick={Callback::from(move |_| view.dispatch(ViewAction::Read(Some(id))))}>
                                 <span lang="en">{ &r.client }</span><code class="cut" lang="en">{ format!("{} {}", r.verb, r.target) }</code>
                                 <span class="lab" lang="en">{ if r.code >= 400 { r.code.to_string() } else { r.source.map(|source| source.to_string()).unwrap_or_default() } }</span></button></li>
                         }
                     }) }</ul></div>
             }
-        </section>
+        </>
     }
 }
 
-fn fresh(props: &Props, r: &Read) -> String {
-    let t = props.ui.t;
+fn shown(cache: &Cache, selected: Option<u64>) -> Option<&Read> {
+    cache.reads.iter().find(|read| Some(read.trace) == selected).or(cache.reads.first())
+}
+
+#[derive(Properties, PartialEq)]
+pub struct DetailProps {
+    pub ui: Ui,
+    pub cache: Option<Ptr<Cache>>,
+    pub selected: Option<u64>,
+}
+
+/// The view's detail panel: how the selected read was served.
+#[component(ReadDetail)]
+pub fn read_detail(DetailProps { ui, cache, selected }: &DetailProps) -> Html {
+    let read = cache.as_ref().and_then(|cache| Some(response(ui.t, cache, shown(cache, *selected)?)));
+    html! {
+        <div class="read-detail scroll pad" tabindex="0" role="group" aria-label={ui.t.s("detail.read")} aria-live="polite">
+            if let Some(read) = read { { read } } else { <p class="ink2">{ ui.t.s("reads.none") }</p> }
+        </div>
+    }
+}
+
+fn fresh(t: T, r: &Read) -> String {
     let n = |n: Option<u64>| n.map(num).unwrap_or_default();
     match (r.rule, r.etcd, r.cache_revision) {
         (Rule::Latest, Some(_), Some(_)) if !r.waited.is_empty() => t.f(
@@ -86,20 +108,17 @@ fn fresh(props: &Props, r: &Read) -> String {
     }
 }
 
-fn answer(props: &Props, r: &Read) -> Html {
-    let t = props.ui.t;
+fn response(t: T, cache: &Cache, r: &Read) -> Html {
     let refused = r.code >= 400;
     let by = match r.source {
         Some(ReadSource::Etcd) => t.s("by.etcd").to_string(),
         None => t.s("by.nobody").to_string(),
-        Some(ReadSource::WatchCache) if r.etcd.is_some() => {
-            t.f("by.asked", &[("name", props.cache.name.clone())])
-        }
-        Some(ReadSource::WatchCache) => t.f("by.cache", &[("name", props.cache.name.clone())]),
+        Some(ReadSource::WatchCache) if r.etcd.is_some() => t.f("by.asked", &[("name", cache.name.clone())]),
+        Some(ReadSource::WatchCache) => t.f("by.cache", &[("name", cache.name.clone())]),
     };
     let verb = if r.verb == "watch" { "WATCH" } else { "GET" };
     html! {
-        <div class="sec wide" aria-live="polite">
+        <div>
             <h3 class="asked"><code lang="en">{ format!("{verb} {}", r.target) }</code></h3>
             <p class="lab"><span lang="en">{ &r.client }</span>
                 if r.code > 0 { { " · " }<span class={classes!("tag", refused.then_some("bad"))}>{ if refused { "✕ " } else { "" } }{ r.code }</span> }
@@ -107,13 +126,13 @@ fn answer(props: &Props, r: &Read) -> Html {
             </p>
             if !r.error.is_empty() {
                 <p class="err"><code lang="en">{ &r.error }</code></p>
-                if matches!(r.code, 410 | 504) { <p>{ if r.code == 410 { t.f("refused.410", &[("oldest", num(props.cache.oldest))]) } else { t.s("refused.504").to_string() } }</p> }
+                if matches!(r.code, 410 | 504) { <p>{ if r.code == 410 { t.f("refused.410", &[("oldest", num(cache.oldest))]) } else { t.s("refused.504").to_string() } }</p> }
             }
             <dl class="facts">
                 if !refused || r.source.is_some() { <div><dt>{ t.s("reads.by") }</dt><dd>{ by }</dd></div> }
                 if !refused && r.source.is_some() {
                     <div><dt>{ t.s("reads.from") }</dt><dd>{ t.f(source(r), &[]) }</dd></div>
-                    <div><dt>{ t.s("reads.fresh") }</dt><dd>{ fresh(props, r) }</dd></div>
+                    <div><dt>{ t.s("reads.fresh") }</dt><dd>{ fresh(t, r) }</dd></div>
                 }
                 <div><dt>{ t.s("reads.why") }</dt><dd>{ t.f(why(r.rule), &[]) }</dd></div>
             </dl>
@@ -151,7 +170,11 @@ fn others(props: &Props, exact: u64) -> Html {
                     let paused = props.paused;
                     let off = none_old && rule == "rule.old";
                     let (name, rule) = if off { ("watch".to_string(), "rule.old.none") } else { (name, rule) };
-                    let click = Callback::from(move |_: MouseEvent| ask::raw(&target, paused));
+                    let view = props.ui.view.clone();
+                    let click = Callback::from(move |_: MouseEvent| {
+                        view.dispatch(ViewAction::Read(None));
+                        ask::raw(&target, paused);
+                    });
                     html! {
                         <tr><td class="mono" lang="en">{ name.clone() }</td><td class="wrap">{ t.f(rule, &[]) }</td>
                             <td class="r">{ got.map(|r| if r.code >= 400 { format!("✕ {}", r.code) } else { r.revision.map(num).unwrap_or_default() }).unwrap_or_default() }</td>

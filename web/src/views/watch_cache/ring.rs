@@ -7,12 +7,12 @@ use yew::prelude::*;
 use crate::i18n::T;
 
 /// Side of the square it is drawn in, px.
-pub const SIZE: f64 = 472.0;
+pub const SIZE: f64 = 420.0;
 const MIDDLE: f64 = SIZE / 2.0;
-const OUTER: f64 = 190.0;
-const INNER: f64 = 164.0;
+const OUTER: f64 = 164.0;
+const INNER: f64 = 146.0;
 /// Radius of the store's circle.
-const STORE: f64 = 92.0;
+const STORE: f64 = 72.0;
 /// Tracks that have room; the table has all.
 pub const TRACKS: usize = 5;
 /// A ring with more slots is drawn with this many stretches of several slots.

@@ -15,16 +15,14 @@ use crate::state::Ptr;
 use crate::subscriptions::STRIP;
 use crate::ui::Ui;
 
-const LEFT: f64 = 200.0;
-const LABELS: f64 = 184.0;
+const LEFT: f64 = 124.0;
+const LABELS: f64 = 112.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
     pub strip: Ptr<Strip>,
     pub width: i32,
-    /// Only the axis and the cursor: on a low screen.
-    pub low: bool,
     pub past: bool,
     pub even: bool,
     pub following: bool,
@@ -63,7 +61,7 @@ fn tick(range: u64) -> u64 {
 pub fn trace_strip(props: &Props) -> Html {
     let t = props.ui.t;
     let strip = &props.strip;
-    let width = f64::from(props.width.max(400));
+    let width = f64::from(props.width.max(320));
     let now_x = LEFT + (width - LEFT) * if props.following { 0.62 } else { 0.82 };
     let still = props.following || props.even;
     let elapsed = if still { strip.now.saturating_sub(strip.start).max(1) } else { STRIP };
@@ -101,7 +99,7 @@ pub fn trace_strip(props: &Props) -> Html {
     let open = Callback::from(move |e: MouseEvent| {
         let span = e.target_dyn_into::<web_sys::Element>().and_then(|at| at.closest("[data-past]").ok()?);
         let event = span.and_then(|span| span.get_attribute("data-past")?.parse().ok());
-        let ago = (now_x - f64::from(e.client_x())) / (now_x - LEFT) * elapsed as f64;
+        let ago = (now_x - pointer_x(&e)) / (now_x - LEFT) * elapsed as f64;
         if let Some(event) = event.or_else(|| under(&shown, shown.now.saturating_sub(ago as u64))) {
             step::to(&ui, event);
         }
@@ -110,45 +108,49 @@ pub fn trace_strip(props: &Props) -> Html {
     let starts = starts(strip, &members);
     // Room for the sentence right of now, px.
     let said = if props.past { 360.0 } else { 220.0 };
-    let label_y = if props.low { "16" } else { "60" };
     html! {
-        <section class="trace" id="region-trace" aria-label={t.s("strip.region")} tabindex="-1">
-            <svg width={width.to_string()} height="64" role="img" aria-label={t.f("strip.label", &[("n", strip.spans.len().to_string())])}>
-                <defs>
-                    <pattern id="nyet" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                        <line x1="0" y1="0" x2="0" y2="6" stroke="var(--line)" stroke-width="1.5" />
-                    </pattern>
-                </defs>
-                <line x1={LABELS.to_string()} x2={LABELS.to_string()} y1="0" y2="64" stroke="var(--line)" />
-                if !props.low {
-                    <text x="12" y="14" lang="en">{ "kubectl" }</text>
-                    <text x="12" y="28" lang="en">{ "kube-apiserver" }</text>
-                    <text x="12" y="47" lang="en">{ members.join(" ") }</text>
-                }
-                <rect x={now_x.to_string()} y="0" width={(width - now_x).to_string()} height="64" fill="url(#nyet)" />
-                <svg x={LEFT.to_string()} width={(width - LEFT).to_string()} height="64"><g onclick={open}>
-                    <path d={lines} stroke="var(--line)" />
-                    <g>{ for ticks.into_iter().filter(|at| (x(*at) - (now_x - LEFT)).abs() > 50.0).map(|at| {
-                        let since = at - strip.start;
-                        let label = match (props.following, since) {
-                            (true, 0) => "+0".to_string(),
-                            (true, _) => format!("+{}", duration(since)),
-                            _ => duration(at),
-                        };
-                        html! { <text key={at.to_string()} x={(x(at) + 4.0).to_string()} y={label_y}>{ label }</text> }
-                    }) }</g>
-                    if !props.low && still { { for strip.spans.iter().map(|s| span(props, s, &members, &starts, &x)) } }
-                    if !props.low && !still { { passing(strip, &members, &starts, &x) } }
-                </g></svg>
-                <path d={format!("M{} 0h10l-5 6z", now_x - 5.0)} fill={if props.past { "var(--ink)" } else { "var(--now)" }} />
-                <line x1={now_x.to_string()} x2={now_x.to_string()} y1="0" y2="64" stroke={if props.past { "var(--ink)" } else { "var(--now)" }} stroke-width="1.5" />
-                <text class={if props.past { "strong ink" } else { "strong now" }} x={(now_x + 8.0).to_string()} y={if props.low { "16" } else { "14" }}>{ since }</text>
-                if width - now_x > said && !props.low {
-                    <text x={(now_x + 8.0).to_string()} y="30">{ if props.past { t.s("strip.past") } else { t.s("strip.future") } }</text>
-                }
-            </svg>
-        </section>
+        <svg width={width.to_string()} height="64" role="img" aria-label={t.f("strip.label", &[("n", strip.spans.len().to_string())])}>
+            <defs>
+                <pattern id="nyet" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                    <line x1="0" y1="0" x2="0" y2="6" stroke="var(--line)" stroke-width="1.5" />
+                </pattern>
+            </defs>
+            <line x1={LABELS.to_string()} x2={LABELS.to_string()} y1="0" y2="64" stroke="var(--line)" />
+            <text x="12" y="14" lang="en">{ "kubectl" }</text>
+            <text x="12" y="28" lang="en">{ "kube-apiserver" }</text>
+            <text x="12" y="47" lang="en">{ members.join(" ") }</text>
+            <rect x={now_x.to_string()} y="0" width={(width - now_x).to_string()} height="64" fill="url(#nyet)" />
+            <svg x={LEFT.to_string()} width={(width - LEFT).to_string()} height="64"><g onclick={open}>
+                <path d={lines} stroke="var(--line)" />
+                <g>{ for ticks.into_iter().filter(|at| (x(*at) - (now_x - LEFT)).abs() > 50.0).map(|at| {
+                    let since = at - strip.start;
+                    let label = match (props.following, since) {
+                        (true, 0) => "+0".to_string(),
+                        (true, _) => format!("+{}", duration(since)),
+                        _ => duration(at),
+                    };
+                    html! { <text key={at.to_string()} x={(x(at) + 4.0).to_string()} y="61">{ label }</text> }
+                }) }</g>
+                if still { { for strip.spans.iter().map(|s| span(props, s, &members, &starts, &x)) } }
+                if !still { { passing(strip, &members, &starts, &x) } }
+            </g></svg>
+            <path d={format!("M{} 0h10l-5 6z", now_x - 5.0)} fill={if props.past { "var(--ink)" } else { "var(--now)" }} />
+            <line x1={now_x.to_string()} x2={now_x.to_string()} y1="0" y2="64" stroke={if props.past { "var(--ink)" } else { "var(--now)" }} stroke-width="1.5" />
+            <text class={if props.past { "strong ink" } else { "strong now" }} x={(now_x + 8.0).to_string()} y="14">{ since }</text>
+            if width - now_x > said {
+                <text x={(now_x + 8.0).to_string()} y="30">{ if props.past { t.s("strip.past") } else { t.s("strip.future") } }</text>
+            }
+        </svg>
     }
+}
+
+/// Returns the pointer's distance from the left edge of the timeline, in the drawing's pixels.
+fn pointer_x(e: &MouseEvent) -> f64 {
+    let timeline = e.target_dyn_into::<web_sys::Element>().and_then(|at| at.closest(".timeline").ok()?);
+    timeline.map_or(0.0, |timeline| {
+        let rect = timeline.get_bounding_client_rect();
+        (f64::from(e.client_x()) - rect.left()) * f64::from(timeline.client_width()) / rect.width()
+    })
 }
 
 /// When spans begin, by lane: a label ends where the next span covers it.
@@ -193,7 +195,7 @@ fn fits(
 ) -> bool {
     let next = starts.get(starts.partition_point(|k| *k <= (top as u32, s.start)));
     let free = next.filter(|(lane, _)| *lane == top as u32).map_or(f64::MAX, |(_, at)| x(*at));
-    high > 8.0 && !s.waiting && wide.min(free - left) > 10.0 + name.len() as f64 * 6.4
+    high > 8.0 && !s.waiting && wide.min(free - left) > 10.0 + name.len() as f64 * 7.0
 }
 
 fn span(

@@ -36,7 +36,7 @@ pub fn span_table(props: &Props) -> Html {
     let view = props.ui.view.clone();
     let drawing = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Table(false)));
     html! {
-        <section class="trace scroll" id="region-trace" aria-label={t.s("strip.region")} tabindex="-1">
+        <>
             <table class="tbl spans"><thead><tr><th>{ t.s("start.process") }</th><th>{ t.s(if props.following { "strip.station" } else { "strip.request" }) }</th><th class="r">{ t.s("strip.begins") }</th><th class="r">{ t.s("strip.took") }</th><th class="r"><button class="l" onclick={drawing}>{ t.s("twin.drawing") }</button></th></tr></thead>
                 <tbody>{ for spans.iter().take(ROWS).map(|s| {
                     let (event, ui) = (s.event, props.ui.clone());
@@ -49,6 +49,6 @@ pub fn span_table(props: &Props) -> Html {
                     }
                 }) }</tbody></table>
             if spans.len() > ROWS { <p class="lab padx">{ t.f("cache.more", &[("n", num((spans.len() - ROWS) as u64))]) }</p> }
-        </section>
+        </>
     }
 }

@@ -1,0 +1,144 @@
+//! The dock: the editor, the view's detail panel and the terminals.
+//!
+//! As a side column it shows a panel above a terminal, each with its own tabs. As a drawer it shows one of them. The editor and the
+//! terminals stay mounted in both forms, so they keep their history.
+
+use protocol::Input;
+use protocol::query::RaftRole;
+use yew::prelude::*;
+
+use super::editor_pane::EditorPane;
+use super::splitter::Splitter;
+use super::tabs::{TabItem, TabList};
+use super::terminals::{self, TerminalPane};
+use crate::layout::Layout;
+use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
+use crate::state::session::Session;
+use crate::state::view::View;
+use crate::ui::{Ui, icon};
+use crate::{host, keys, views};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub session: UseReducerHandle<Session>,
+    pub view: UseReducerHandle<View>,
+    pub layout: Layout,
+}
+
+#[component(Dock)]
+pub fn dock(props: &Props) -> Html {
+    let Props { ui, session, view, layout } = props;
+    let (t, frame, column) = (ui.t, &view.frame, layout.side_column);
+    let has_detail = !(layout.inline_detail() && view.view_kind.needs_detail());
+    let terminal = Tab::Terminal(frame.terminal);
+    let front = if frame.drawer_tab == Tab::Detail && !has_detail { terminal } else { frame.drawer_tab };
+    let visible = |tab| {
+        if column { tab == frame.side_tab || tab == terminal } else { frame.drawer_open && tab == front }
+    };
+
+    use_effect_with((), {
+        let ui = ui.clone();
+        move |()| terminals::on_command(move |id| ui.frame(FrameAction::Select(Tab::Terminal(id))))
+    });
+    // In the drawer, `kubectl edit` swaps the terminal for the editor and back, so the focus has to follow.
+    let editing = use_mut_ref(|| None);
+    use_effect_with(view.doc.effect.map(|(_, id)| id), move |now| match (editing.replace(*now), now) {
+        (_, Some(_)) if !column => _ = keys::focus(".cm-content"),
+        (Some(id), None) if !column => terminals::focus(id),
+        _ => {}
+    });
+
+    let detail_title = t.s(views::detail_title(view.view_kind));
+    let file = view.doc.path.rsplit('/').next().unwrap_or_default();
+    let editor = TabItem {
+        tab: Tab::Editor,
+        title: if column { file } else { t.s("editor.title") }.into(),
+        badge: view.doc.edited.then(|| t.s("editor.unsaved")),
+    };
+    let detail = TabItem { tab: Tab::Detail, title: detail_title.into(), badge: None };
+    let panels: Vec<TabItem> = [editor].into_iter().chain(has_detail.then_some(detail)).collect();
+    let mut tabs: Vec<TabItem> = (frame.terminals.iter())
+        .map(|&id| TabItem {
+            tab: Tab::Terminal(id),
+            title: t.f("terminal.name", &[("n", id.to_string())]),
+            badge: session.busy(id).then(|| t.s("terminal.busy")),
+        })
+        .collect();
+    if !column {
+        tabs.extend(panels.iter().cloned());
+    }
+    let waiting =
+        |id| view.asked.iter().chain([&view.doc]).any(|doc| doc.effect.is_some_and(|(_, of)| of == id));
+    let shown_in_editor = |id| visible(Tab::Editor) && view.doc.effect.is_some_and(|(_, of)| of == id);
+    let members = &session.cluster.members;
+    let endpoint_down =
+        members.len() > 1 && members.iter().any(|m| m.name == "m1" && m.role == RaftRole::Stopped);
+    html! {
+        <aside class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))} aria-label={t.s("dock.label")} inert={session.restoring}>
+            if column { { width_splitter(props) } }
+            <div class="dock-panels" id="region-panel">
+                if column { <div class="tab-bar"><TabList ui={ui.clone()} label={t.s("dock.panels")} items={panels} selected={frame.side_tab} /></div> }
+                <EditorPane ui={ui.clone()} doc={view.doc.clone()} text={session.text.clone()} value={views::manifest_value(session)} diagnostics={session.diagnostics.clone()}
+                    ready={session.ready} paused={session.paused()} visible={visible(Tab::Editor)} />
+                if visible(Tab::Detail) { <div class="detail" role="tabpanel" aria-label={detail_title}>{ views::detail(ui, session, view) }</div> }
+            </div>
+            <div class="dock-terminals" id="region-terminals">
+                if column || frame.drawer_open { { height_splitter(props) } }
+                <div class="tab-bar">
+                    <TabList ui={ui.clone()} label={t.s(if column { "terminals" } else { "dock.label" })} items={tabs} selected={if column { terminal } else { front }} />
+                    { buttons(props, visible(terminal)) }
+                </div>
+                <div class="terminals">
+                    { for frame.terminals.iter().map(|&id| html! {
+                        <TerminalPane key={id} ui={ui.clone()} {id} visible={visible(Tab::Terminal(id))} busy={session.busy(id)} paused={session.paused()}
+                            waits_for_editor={waiting(id) && !shown_in_editor(id)} {endpoint_down} speed={view.speed} />
+                    }) }
+                </div>
+            </div>
+        </aside>
+    }
+}
+
+fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Html {
+    let (t, frame) = (ui.t, &view.frame);
+    let id = frame.terminal;
+    let close = {
+        let ui = ui.clone();
+        Callback::from(move |_| {
+            host::input(Input::TermClose { term: id });
+            ui.frame(FrameAction::CloseTerminal(id));
+        })
+    };
+    let close_label = t.f("terminal.close", &[("n", id.to_string())]);
+    html! {
+        <>
+            if frame.terminals.len() < MAX_TERMINALS {
+                <button class="tool" data-do="new-terminal" aria-label={t.s("terminal.new")} title={t.s("terminal.new")} onclick={ui.on_frame(FrameAction::NewTerminal)}>{ icon("plus") }</button>
+            }
+            // Lessons and actions type into the first two.
+            if id > 2 && terminal_visible {
+                <button class="tool" data-do="close-terminal" aria-label={close_label.clone()} title={close_label} onclick={close}>{ icon("cross") }</button>
+            }
+            <span class="sp" />
+            if layout.side_column {
+                <button class="tool" data-do="widen" aria-pressed={frame.widened.to_string()} onclick={ui.on_frame(FrameAction::ToggleWiden)}>{ t.s("terminal.widen") }</button>
+            } else {
+                <button class="tool" data-do="drawer" aria-label={t.s("dock.label")} aria-expanded={frame.drawer_open.to_string()}
+                    onclick={ui.on_frame(FrameAction::Drawer(!frame.drawer_open))}>{ icon(if frame.drawer_open { "down" } else { "up" }) }</button>
+            }
+        </>
+    }
+}
+
+fn width_splitter(Props { ui, layout, .. }: &Props) -> Html {
+    let resize = ui.clone();
+    let onchange = Callback::from(move |width| resize.frame(FrameAction::SideWidth(width)));
+    html! { <Splitter label={ui.t.s("dock.width")} vertical=true value={layout.side_width} range={layout.side_range.clone()} {onchange} /> }
+}
+
+fn height_splitter(Props { ui, layout, .. }: &Props) -> Html {
+    let resize = ui.clone();
+    let onchange = Callback::from(move |height| resize.frame(FrameAction::TerminalHeight(height)));
+    html! { <Splitter label={ui.t.s("terminal.height")} value={layout.terminal_height} range={layout.terminal_range.clone()} {onchange} /> }
+}

@@ -1,0 +1,126 @@
+//! Describes the highlighted field: its path, type, byte range and origin. Its buttons step through the fields on a touch screen.
+
+use protocol::query::{Field, Role, Value};
+use yew::prelude::*;
+
+use super::tree::{encoded, origin_key};
+use crate::state::Ptr;
+use crate::state::link::{LinkAction, use_highlight};
+use crate::ui::{Ui, icon};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub value: Option<Ptr<Value>>,
+}
+
+#[component(FieldFooter)]
+pub fn field_footer(props: &Props) -> Html {
+    let t = props.ui.t;
+    let hot = use_highlight();
+    let path = hot.link.hot().cloned();
+    let field = path.as_ref().and_then(|p| props.value.as_ref()?.fields.iter().position(|f| f.path == **p));
+    let step = |by: i32| {
+        let (link, value, path) = (props.ui.link.clone(), props.value.clone(), path.clone());
+        Callback::from(move |_: MouseEvent| {
+            if let Some(next) = value.as_ref().and_then(|v| neighbour(v, path.as_deref(), by)) {
+                link.dispatch(LinkAction::Pin(Some(next.into())));
+            }
+        })
+    };
+    let (hue, pattern) = path.as_ref().map_or((0, 0), |p| hot.look(p));
+    html! {
+        <div class="foot" aria-live="polite">
+            <div class="row">
+                if let Some(path) = &path {
+                    <span class={classes!("mono", "cut", "strong", "u", "hot")} data-h={(hue > 0).then(|| hue.to_string())} data-p={(hue > 0).then(|| pattern.to_string())} lang="en">{ path.to_string() }</span>
+                } else {
+                    <span class="ink2 keyhint">{ t.s("footer.none") }</span><span class="ink2 touchhint">{ t.s("footer.touch") }</span>
+                }
+                <span class="sp" />
+                if hot.link.pinned.is_some() { <span class="lab keyhint">{ t.s("footer.pinned") }</span><span class="lab touchhint">{ t.s("footer.pinned.touch") }</span> }
+                <button class="tool sm" aria-label={t.s("footer.previous")} onclick={step(-1)} data-do="field-back">{ icon("back") }</button>
+                <button class="tool sm" aria-label={t.s("footer.next")} onclick={step(1)} data-do="field-next">{ icon("forward") }</button>
+            </div>
+            <div class="lab cut" data-cell="field">{ field.and_then(|i| props.value.as_ref().map(|v| describe(props, v, i))).unwrap_or_else(|| "\u{a0}".into()) }</div>
+        </div>
+    }
+}
+
+/// Returns the next or previous leaf among those the user wrote, or among all leaves if there are none.
+pub fn neighbour(value: &Value, path: Option<&str>, by: i32) -> Option<String> {
+    let yours: Vec<&Field> =
+        value.fields.iter().filter(|f| f.leaf && f.origin == protocol::query::Origin::User).collect();
+    let list: Vec<&Field> =
+        if yours.is_empty() { value.fields.iter().filter(|f| f.leaf).collect() } else { yours };
+    let count = i32::try_from(list.len()).ok().filter(|n| *n > 0)?;
+    let at = path.and_then(|p| list.iter().position(|f| f.path == p));
+    let next = match at {
+        Some(at) => (at as i32 + by).rem_euclid(count),
+        None if by < 0 => count - 1,
+        None => 0,
+    };
+    list.get(next as usize).map(|f| f.path.clone())
+}
+
+/// Describes a field in one line.
+fn describe(props: &Props, value: &Value, index: usize) -> String {
+    let t = props.ui.t;
+    let field = &value.fields[index];
+    // The parts of the envelope have no path, so their ranges cannot be looked up.
+    if field.path.is_empty() {
+        return t.s(origin_key(field.origin)).to_string();
+    }
+    let mut parts = Vec::new();
+    if field.number > 0 {
+        parts.push(t.f("footer.number", &[("kind", field.kind.clone()), ("n", field.number.to_string())]));
+    } else if !field.kind.is_empty() {
+        parts.push(field.kind.clone());
+    }
+    if let Some(layer) = encoded(value) {
+        let mine = || {
+            layer
+                .marks
+                .iter()
+                .filter(|m| m.field as usize == index && matches!(m.role, Role::Value | Role::Tag))
+        };
+        if let (Some(a), Some(b)) = (mine().map(|m| m.start).min(), mine().map(|m| m.end).max()) {
+            parts.push(t.f("footer.range", &[("n", (b - a).to_string()), ("from", format!("{a:x}"))]));
+        }
+    }
+    if let Some(stored) = value.layers.iter().find(|l| l.block > 0) {
+        let mine = || stored.marks.iter().filter(|m| m.field as usize == index && m.role == Role::Covers);
+        if let (Some(a), Some(b)) = (mine().map(|m| m.start).min(), mine().map(|m| m.end).max()) {
+            let block =
+                |byte: u32| (byte.saturating_sub(stored.block_start) / u32::from(stored.block)).to_string();
+            parts.push(t.f("footer.blocks", &[("from", block(a)), ("to", block(b.saturating_sub(1)))]));
+        }
+    }
+    parts.push(t.s(origin_key(field.origin)).to_string());
+    parts.join(" · ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::query::Origin;
+
+    #[test]
+    fn neighbours_are_the_leaves_the_user_wrote() {
+        let field = |path: &str, leaf, origin| Field { path: path.into(), leaf, origin, ..Field::default() };
+        let value = Value {
+            fields: vec![
+                field("kind", true, Origin::User),
+                field("spec", false, Origin::User),
+                field("spec.dnsPolicy", true, Origin::Defaults),
+                field("spec.image", true, Origin::User),
+            ],
+            ..Value::default()
+        };
+        assert_eq!(neighbour(&value, None, 1).as_deref(), Some("kind"));
+        assert_eq!(neighbour(&value, Some("kind"), 1).as_deref(), Some("spec.image"));
+        assert_eq!(neighbour(&value, Some("spec.image"), 1).as_deref(), Some("kind"));
+        assert_eq!(neighbour(&value, None, -1).as_deref(), Some("spec.image"));
+        assert_eq!(neighbour(&Value::default(), None, 1), None);
+    }
+}

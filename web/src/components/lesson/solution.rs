@@ -1,0 +1,40 @@
+//! Renders the inputs of a step's solution.
+
+use protocol::{Fault, Input};
+use yew::prelude::*;
+
+use crate::i18n::T;
+
+/// Renders a command as typed, and any other input as the path to its button.
+pub fn input(t: T, input: &Input) -> Html {
+    let code = |text: &str| html! { <code lang="en" class="cmd">{ text.trim_end() }</code> };
+    let leader =
+        |name: &str| if name == "leader" { t.s("role.leader").to_string() } else { name.to_string() };
+    let fault = |target: String, key| format!("{} › {target} › {}", t.s("view.raft"), t.s(key));
+    let (place, text) = match input {
+        Input::TermLine { term: 1, line } => (String::new(), code(line)),
+        Input::TermLine { term, line } => (t.f("terminal.name", &[("n", term.to_string())]), code(line)),
+        Input::TermInterrupt { term } => (t.f("terminal.name", &[("n", term.to_string())]), code("^C")),
+        Input::WriteFile { path, data } => (path.clone(), code(&String::from_utf8_lossy(data))),
+        Input::Encryption { config: Some(config) } => (t.s("view.encryption").to_string(), code(config)),
+        Input::Encryption { config: None } => {
+            (format!("{} › {}", t.s("view.encryption"), t.s("encryption.off")), Html::default())
+        }
+        Input::Fault(f) => {
+            let place = match f {
+                Fault::Crash { process } => fault(leader(process), "fault.crash"),
+                Fault::Restart { process } => fault(leader(process), "fault.restart"),
+                Fault::Pause { process } => fault(leader(process), "fault.pause"),
+                Fault::Resume { process } => fault(leader(process), "fault.resume"),
+                Fault::Cut { from, to, .. } => fault(format!("{from} → {to}"), "fault.cut"),
+                Fault::Heal { from, to, .. } => fault(format!("{from} → {to}"), "fault.heal"),
+                _ => return Html::default(),
+            };
+            (place, Html::default())
+        }
+        Input::Hold { stage, .. } => (t.f("hold.hold", &[("station", stage.name().into())]), Html::default()),
+        Input::Release { stage, .. } => (format!("{}: {}", stage.id(), t.s("hold.release")), Html::default()),
+        _ => return Html::default(),
+    };
+    html! { <li>if !place.is_empty() { <span>{ place }</span> }{ text }</li> }
+}

@@ -1,0 +1,34 @@
+//! The main area. It measures itself and renders the current view at that size.
+
+use yew::prelude::*;
+
+use super::size::use_size;
+use crate::state::session::Session;
+use crate::state::view::View;
+use crate::ui::Ui;
+use crate::views;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub session: UseReducerHandle<Session>,
+    pub view: UseReducerHandle<View>,
+    /// Shows the view's detail panel here instead of in the dock.
+    pub detail: bool,
+}
+
+#[component(MainArea)]
+pub fn main_area(Props { ui, session, view, detail }: &Props) -> Html {
+    let node = use_node_ref();
+    let size = use_size(&node);
+    let (t, kind) = (ui.t, view.view_kind);
+    html! {
+        <main class="main" inert={session.restoring}>
+            <section class="view" id="region-main" ref={node} tabindex="-1" aria-label={t.s(kind.key())}>
+                <h2 class="vh">{ t.s(kind.key()) }</h2>
+                if let Some(size) = size { { views::main(ui, session, view, size) } }
+            </section>
+            if *detail { <section class="detail" aria-label={t.s(views::detail_title(kind))}>{ views::detail(ui, session, view) }</section> }
+        </main>
+    }
+}

@@ -1,0 +1,111 @@
+//! The top bar's menu.
+
+use gloo::events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlSelectElement, Node};
+use yew::prelude::*;
+
+use crate::i18n::{Lang, T, num};
+use crate::keys::move_focus;
+use crate::state::frame::FrameAction;
+use crate::state::prefs::{Prefs, PrefsAction};
+use crate::state::view::{Panel, ViewAction};
+use crate::ui::{Ui, icon};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub prefs: UseReducerHandle<Prefs>,
+    pub saved: Option<u64>,
+    /// Includes the items for which a narrow top bar has no room.
+    pub narrow: bool,
+}
+
+#[component(Menu)]
+pub fn menu(props: &Props) -> Html {
+    let t = props.ui.t;
+    let open = use_state_eq(|| false);
+    let (root, button) = (use_node_ref(), use_node_ref());
+    // A click or the focus outside the menu closes it.
+    use_effect_with(*open, {
+        let (root, setter) = (root.clone(), open.setter());
+        move |open| {
+            let dismiss = move |e: &Event| {
+                let target = e.target().and_then(|target| target.dyn_into::<Node>().ok());
+                setter.set(root.get().is_some_and(|root| root.contains(target.as_ref())));
+            };
+            let listen = |event| EventListener::new(&gloo::utils::document(), event, dismiss.clone());
+            let listeners = open.then(|| ["pointerdown", "focusin"].map(listen));
+            move || drop(listeners)
+        }
+    });
+    let close = {
+        let (button, open) = (button.clone(), open.setter());
+        Callback::from(move |()| {
+            let _ = button.cast::<HtmlElement>().map(|button| button.focus());
+            open.set(false);
+        })
+    };
+    let onkeydown = {
+        let (close, open) = (close.clone(), *open);
+        move |e: KeyboardEvent| {
+            match e.key().as_str() {
+                "Escape" if open => close.emit(()),
+                "ArrowDown" if move_focus(&e, ".menu button", 1) => {}
+                "ArrowUp" if move_focus(&e, ".menu button", -1) => {}
+                _ => return,
+            }
+            e.prevent_default();
+        }
+    };
+    let item = |name: &'static str,
+                title: &'static str,
+                shortcut: Option<&'static str>,
+                action: fn() -> ViewAction| {
+        let (close, view) = (close.clone(), props.ui.view.clone());
+        let onclick = move |_| {
+            close.emit(());
+            view.dispatch(action());
+        };
+        html! { <li><button data-menu={name} {onclick}>{ title }if let Some(shortcut) = shortcut { <kbd>{ shortcut }</kbd> }</button></li> }
+    };
+    let theme = t.f("theme.label", &[("name", t.f(&format!("theme.{}", props.prefs.theme.name()), &[]))]);
+    let (prefs, toggle) = (props.prefs.dispatcher(), open.clone());
+    html! {
+        <div class="menu" ref={root} {onkeydown}>
+            <button class="tool" ref={button} data-menu="open" aria-expanded={open.to_string()} onclick={move |_| toggle.set(!*toggle)}>{ t.s("menu.title") }{ icon("down") }</button>
+            if *open {
+                <ul class="menu-items">
+                    { item("palette", t.s("palette.title"), Some("Ctrl K"), || ViewAction::Palette(true)) }
+                    { item("files", t.s("panel.files"), None, || ViewAction::Panel(Some(Panel::Files))) }
+                    if props.narrow {
+                        { item("cluster", t.s("world.title"), None, || ViewAction::Panel(Some(Panel::Cluster))) }
+                        { item("present", t.s("present.start"), None, || ViewAction::Frame(FrameAction::Present(true))) }
+                    }
+                    { item("glossary", t.s("words.title"), None, || ViewAction::Panel(Some(Panel::Glossary))) }
+                    { item("help", t.s("help.title"), Some("?"), || ViewAction::Panel(Some(Panel::Help))) }
+                    <li><button data-menu="theme" onclick={move |_| prefs.dispatch(PrefsAction::Other)}>{ theme }{ icon("light") }</button></li>
+                    if props.narrow { <li>{ language_select(t, &props.prefs) }</li> }
+                    if let Some(revision) = props.saved { <li class="lab">{ t.f("saved", &[("revision", num(revision))]) }</li> }
+                </ul>
+            }
+        </div>
+    }
+}
+
+pub fn language_select(t: T, prefs: &UseReducerHandle<Prefs>) -> Html {
+    let dispatcher = prefs.dispatcher();
+    let onchange = move |e: Event| {
+        if let Some(lang) = Lang::from_tag(&e.target_unchecked_into::<HtmlSelectElement>().value()) {
+            dispatcher.dispatch(PrefsAction::Lang(lang));
+        }
+    };
+    html! {
+        <span class="language">
+            <select class="tool lang" aria-label={t.s("language")} {onchange}>
+                { for Lang::ALL.into_iter().map(|lang| html! { <option value={lang.tag()} lang={lang.tag()} selected={lang == prefs.lang}>{ lang.own_name() }</option> }) }
+            </select>
+            { icon("down") }
+        </span>
+    }
+}

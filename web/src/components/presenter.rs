@@ -1,0 +1,50 @@
+//! Presenter mode: full screen, with the last command as a caption.
+
+use gloo::events::EventListener;
+use gloo::utils::{document, document_element};
+use yew::prelude::*;
+
+use crate::state::frame::FrameAction;
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    /// The command running in the selected terminal.
+    pub command: Option<String>,
+}
+
+/// Keeps the page in full screen while it is mounted. If the browser refuses, presenter mode fills the window instead.
+#[component(Presenter)]
+pub fn presenter(props: &Props) -> Html {
+    let (ui, t) = (props.ui.clone(), props.ui.t);
+    use_effect_with((), move |()| {
+        let _ = document_element().request_fullscreen();
+        crate::keys::focus("#region-main");
+        // In full screen the browser handles Esc itself.
+        let listener = EventListener::new(&document(), "fullscreenchange", move |_| {
+            if document().fullscreen_element().is_none() {
+                ui.frame(FrameAction::Present(false));
+            }
+        });
+        move || {
+            drop(listener);
+            if document().fullscreen_element().is_some() {
+                document().exit_fullscreen();
+            }
+        }
+    });
+    let last = use_mut_ref(|| None);
+    if props.command.is_some() {
+        last.replace(props.command.clone());
+    }
+    let command = last.borrow().clone();
+    html! {
+        <header class="caption">
+            <h1 class="vh" lang="en">{ "etcdscope" }</h1>
+            if let Some(command) = command { <code class="cut" lang="en">{ "$ " }{ command }</code> } else { <span class="lab cut">{ t.s("present.hint") }</span> }
+            <span class="sp" />
+            <button class="tool sm" data-do="stop-presenting" onclick={props.ui.on_frame(FrameAction::Present(false))}>{ t.s("present.stop") }</button>
+        </header>
+    }
+}

@@ -1,0 +1,67 @@
+//! Hooks that measure the window and elements.
+
+use gloo::events::EventListener;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, ResizeObserver};
+use yew::prelude::*;
+
+/// The inner size of an element and the size of its font, in px.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Size {
+    pub width: i32,
+    pub height: i32,
+    pub font: i32,
+}
+
+impl Size {
+    fn of(element: &Element) -> Size {
+        let style = gloo::utils::window().get_computed_style(element).ok().flatten();
+        let font =
+            style.and_then(|s| s.get_property_value("font-size").ok()?.trim_end_matches("px").parse().ok());
+        Size { width: element.client_width(), height: element.client_height(), font: font.unwrap_or(14) }
+    }
+
+    /// Returns how many monospace characters fit across. A character is 0.6 em wide.
+    pub fn columns(self) -> i32 {
+        self.width * 10 / (self.font * 6).max(1)
+    }
+}
+
+/// Tracks the size of an element, which must exist for as long as the component does. It is `None` during the first render.
+#[hook]
+pub fn use_size(node: &NodeRef) -> Option<Size> {
+    let size = use_state_eq(|| None);
+    let setter = size.setter();
+    use_effect_with(node.clone(), move |node| {
+        let observed = node.cast::<Element>().and_then(|element| {
+            setter.set(Some(Size::of(&element)));
+            let target = element.clone();
+            let resized = Closure::<dyn FnMut()>::new(move || setter.set(Some(Size::of(&target))));
+            let observer = ResizeObserver::new(resized.as_ref().unchecked_ref()).ok()?;
+            observer.observe(&element);
+            Some((observer, resized))
+        });
+        move || observed.into_iter().for_each(|(observer, _)| observer.disconnect())
+    });
+    *size
+}
+
+/// Returns the window's width and height in px.
+fn window_size() -> (i32, i32) {
+    let px = |value: Result<JsValue, JsValue>| value.ok().and_then(|v| v.as_f64()).unwrap_or(0.0) as i32;
+    let window = gloo::utils::window();
+    (px(window.inner_width()), px(window.inner_height()))
+}
+
+/// Tracks [`window_size`].
+#[hook]
+pub fn use_window_size() -> (i32, i32) {
+    let size = use_state_eq(window_size);
+    let setter = size.setter();
+    use_effect_with((), move |()| {
+        let listener =
+            EventListener::new(&gloo::utils::window(), "resize", move |_| setter.set(window_size()));
+        move || drop(listener)
+    });
+    *size
+}

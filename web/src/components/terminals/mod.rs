@@ -1,0 +1,279 @@
+//! The terminals. Engine output goes straight to xterm.js without passing through the page's state.
+
+mod pane;
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+
+use js_sys::{Array, JSON};
+use protocol::{Event, Input, Run, TermId};
+use wasm_bindgen::prelude::*;
+use yew::Callback;
+
+pub use self::pane::TerminalPane;
+use crate::host::{self, Term};
+use crate::state::frame::FrameAction;
+use crate::ui::Ui;
+
+thread_local! {
+    static BEGUN: Cell<bool> = const { Cell::new(false) };
+    static ON_COMMAND: RefCell<Callback<TermId>> = RefCell::default();
+    static TERMS: RefCell<BTreeMap<TermId, Slot>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+/// How many messages of a terminal are kept for going back.
+const KEPT: usize = 4000;
+
+/// What is done with a terminal, once.
+type Deed = Box<dyn FnOnce(&Term)>;
+
+/// A terminal and what came for it, each with the number of the response it came in: when the world goes back, the screen
+/// does too.
+#[derive(Default)]
+struct Slot {
+    term: Option<Term>,
+    /// What it showed when the page was left.
+    before: String,
+    record: Vec<(u64, Event)>,
+    /// The commands that run in it, as they were typed.
+    running: Vec<String>,
+    /// What is done as soon as there is a prompt.
+    waiting: Option<Deed>,
+    ready: bool,
+}
+
+/// Gives an event of response `seq` to its terminal.
+pub fn deliver(seq: u64, event: &Event) {
+    let id = match event {
+        Event::Term { term, .. }
+        | Event::Prompt { term, .. }
+        | Event::Busy { term, .. }
+        | Event::Running { term, .. }
+        | Event::Clear { term } => *term,
+        Event::Completions { list, from, .. } => {
+            // Responses carry no terminal: the one that asked has the focus.
+            let words: Array = list.iter().map(|s| JsValue::from_str(&s.text)).collect();
+            let asked = ASKED.with(|a| *a.borrow());
+            let term = TERMS.with(|terms| terms.borrow().get(&asked).and_then(|slot| slot.term.clone()));
+            if let Some(term) = term {
+                term.completions(*from, &words);
+            }
+            return;
+        }
+        _ => return,
+    };
+    let term = TERMS.with(|terms| {
+        let mut terms = terms.borrow_mut();
+        let slot = terms.entry(id).or_default();
+        if let Event::Prompt { .. } = event {
+            slot.ready = true;
+        }
+        if let Event::Busy { .. } = event {
+            slot.ready = false;
+        }
+        if let Event::Running { commands, .. } = event {
+            slot.running.clone_from(commands);
+        }
+        slot.record.push((seq, event.clone()));
+        if slot.record.len() > KEPT {
+            slot.record.drain(..KEPT / 4);
+        }
+        slot.term.clone()
+    });
+    if let Some(term) = term {
+        show(&term, event);
+        flush(id);
+    }
+}
+
+thread_local! {
+    static ASKED: RefCell<TermId> = const { RefCell::new(1) };
+}
+
+fn show(term: &Term, event: &Event) {
+    match event {
+        Event::Term { data, .. } => term.write(&String::from_utf8_lossy(data)),
+        Event::Prompt { prompt, more, .. } => term.prompt(prompt, *more),
+        Event::Busy { command, .. } => term.busy(command),
+        Event::Clear { .. } => term.clear(),
+        _ => {}
+    }
+}
+
+/// Types a command into a terminal and enters it, when (or as soon as) the terminal awaits one; then lets time run.
+pub fn run_line(id: TermId, line: &str, run: Option<Run>) {
+    let line = format!("{line}\n");
+    at_prompt(id, move |term| {
+        term.type_text(&line);
+        if let Some(run) = run {
+            host::run(run);
+        }
+    });
+}
+
+/// Does something with a terminal when (or as soon as) it awaits a line.
+pub fn at_prompt(id: TermId, work: impl FnOnce(&Term) + 'static) {
+    TERMS.with(|terms| terms.borrow_mut().entry(id).or_default().waiting = Some(Box::new(work)));
+    flush(id);
+    ON_COMMAND.with(|listener| listener.borrow().clone()).emit(id);
+}
+
+/// Sets the function to call when the page types a command into a terminal.
+pub fn on_command(listener: impl Fn(TermId) + 'static) {
+    ON_COMMAND.set(listener.into());
+}
+
+/// A terminal whose command has ended; when all are busy, another one is opened.
+pub fn free(ui: &Ui) -> TermId {
+    let busy = |slot: &Slot| !slot.ready && !slot.record.is_empty();
+    let open: Vec<(TermId, bool)> = TERMS.with(|terms| {
+        let terms = terms.borrow();
+        terms.iter().filter(|(_, slot)| slot.term.is_some()).map(|(id, slot)| (*id, busy(slot))).collect()
+    });
+    match (open.iter().find(|(_, busy)| !busy), open.last()) {
+        (None, Some((last, _))) => {
+            ui.frame(FrameAction::NewTerminal);
+            last + 1
+        }
+        (free, _) => free.map_or(1, |(id, _)| *id),
+    }
+}
+
+fn flush(id: TermId) {
+    let ready = TERMS.with(|terms| {
+        let mut terms = terms.borrow_mut();
+        let slot = terms.entry(id).or_default();
+        match (&slot.term, slot.ready, slot.waiting.is_some()) {
+            (Some(term), true, true) => {
+                slot.ready = false;
+                slot.waiting.take().map(|work| (term.clone(), work))
+            }
+            _ => None,
+        }
+    });
+    if let Some((term, work)) = ready {
+        work(&term);
+    }
+}
+
+/// Puts the cursor into a terminal.
+pub fn focus(id: TermId) {
+    let term = TERMS.with(|terms| terms.borrow().get(&id).and_then(|slot| slot.term.clone()));
+    if let Some(term) = term {
+        term.focus_term();
+    }
+}
+
+/// The theme has changed.
+pub fn retheme() {
+    let all: Vec<Term> =
+        TERMS.with(|terms| terms.borrow().values().filter_map(|slot| slot.term.clone()).collect());
+    for term in all {
+        term.theme();
+    }
+}
+
+/// The world was put to where it was after response `seq`: the screens show what they showed then. What waits for a prompt was not meant
+/// for the past.
+pub fn restore(seq: u64, past: bool) {
+    show_again(seq, past, false);
+}
+
+fn show_again(seq: u64, past: bool, keep: bool) {
+    let all: Vec<(Term, String, Vec<Event>)> = TERMS.with(|terms| {
+        let mut terms = terms.borrow_mut();
+        terms
+            .values_mut()
+            .filter_map(|slot| {
+                slot.record.retain(|(at, _)| *at <= seq);
+                slot.waiting = slot.waiting.take().filter(|_| !past);
+                slot.ready = matches!(
+                    slot.record
+                        .iter()
+                        .rev()
+                        .find(|(_, e)| matches!(e, Event::Prompt { .. } | Event::Busy { .. })),
+                    Some((_, Event::Prompt { .. }))
+                );
+                slot.running = slot
+                    .record
+                    .iter()
+                    .rev()
+                    .find_map(|(_, e)| match e {
+                        Event::Running { commands, .. } => Some(commands.clone()),
+                        _ => None,
+                    })
+                    .unwrap_or_default();
+                let events = slot.record.iter().map(|(_, event)| event.clone()).collect();
+                slot.term.clone().map(|term| (term, slot.before.clone(), events))
+            })
+            .collect()
+    });
+    for (term, before, events) in all {
+        term.reset(keep);
+        if !before.is_empty() {
+            term.recall(&before);
+        }
+        for event in &events {
+            show(&term, event);
+        }
+    }
+}
+
+/// Another world was requested: lines wait for it; or it will not come.
+pub fn hold(on: bool) {
+    TERMS
+        .with(|terms| terms.borrow().values().filter_map(|slot| slot.term.as_ref()).for_each(|t| t.hold(on)));
+}
+
+/// Keeps what the terminals show, for the next visit to this world.
+pub fn keep() {
+    let rows: Array = TERMS.with(|terms| {
+        let terms = terms.borrow();
+        let kept = terms.iter().filter_map(|(id, slot)| {
+            let running: Array = slot.running.iter().map(|command| JsValue::from_str(command)).collect();
+            Some((*id, slot.term.as_ref()?.kept(&running)))
+        });
+        kept.map(|(id, kept)| Array::of2(&id.into(), &kept.into())).collect()
+    });
+    if let Ok(rows) = JSON::stringify(&rows) {
+        host::set_pref("terminals", &String::from(rows));
+    }
+}
+
+/// The person's own world is there again, and so is what its terminals showed.
+pub fn recall() {
+    let rows = host::pref("terminals").and_then(|rows| JSON::parse(&rows).ok()?.dyn_into::<Array>().ok());
+    for row in rows.unwrap_or_default().iter().filter_map(|row| row.dyn_into::<Array>().ok()) {
+        let (Some(id), Some(kept)) = (row.get(0).as_f64(), row.get(1).as_string()) else { continue };
+        TERMS.with(|terms| {
+            let mut terms = terms.borrow_mut();
+            let slot = terms.entry(id as TermId).or_default();
+            if let Some(term) = &slot.term {
+                term.recall(&kept);
+            }
+            slot.before = kept;
+        });
+    }
+}
+
+/// A world begins: its terminals are opened in it.
+pub fn begin() {
+    TERMS.with(|terms| terms.borrow_mut().values_mut().for_each(|slot| slot.before.clear()));
+    // What is typed while it comes is meant for it.
+    show_again(0, true, true);
+    let open: Vec<TermId> = TERMS
+        .with(|terms| terms.borrow().iter().filter(|(_, s)| s.term.is_some()).map(|(id, _)| *id).collect());
+    BEGUN.with(|begun| begun.set(true));
+    for id in open {
+        open_in_world(id);
+    }
+}
+
+fn open_in_world(id: TermId) {
+    if !BEGUN.with(|begun| begun.get()) {
+        return;
+    }
+    let term = TERMS.with(|terms| terms.borrow().get(&id).and_then(|slot| slot.term.clone()));
+    let (cols, rows) = term.map_or((80, 24), |term| (term.cols(), term.rows()));
+    host::input(Input::TermOpen { term: id, cols, rows });
+}

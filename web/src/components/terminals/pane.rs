@@ -1,0 +1,134 @@
+//! One terminal tab: the xterm.js screen, and a note when its command cannot proceed.
+
+use protocol::{Input, Run, TermId, View as Ask};
+use wasm_bindgen::prelude::*;
+use yew::prelude::*;
+
+use super::{ASKED, TERMS, flush, open_in_world};
+use crate::host::{self, Hooks, Term};
+use crate::state::view::ViewAction;
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub id: TermId,
+    pub visible: bool,
+    /// A command is running.
+    pub busy: bool,
+    pub paused: bool,
+    /// The command waits for a document that the editor is not showing.
+    pub waits_for_editor: bool,
+    /// etcdctl's default endpoint is stopped, but the cluster has other members.
+    pub endpoint_down: bool,
+    /// The speed to resume at, in thousandths of real time.
+    pub speed: u32,
+}
+
+#[component(TerminalPane)]
+pub fn terminal_pane(props: &Props) -> Html {
+    let (t, id) = (props.ui.t, props.id);
+    let name = t.f("terminal.name", &[("n", id.to_string())]);
+    html! {
+        <div class={classes!("terminal", (!props.visible).then_some("inactive"))} role="tabpanel" aria-label={name.clone()}>
+            <div class="terminal-scroll"><Screen ui={props.ui.clone()} {id} label={name} /></div>
+            if let Some(note) = note(props) { { note } }
+        </div>
+    }
+}
+
+fn note(props: &Props) -> Option<Html> {
+    let Props { id, speed, .. } = *props;
+    let (t, view) = (props.ui.t, props.ui.view.clone());
+    let content = match props.busy {
+        true if props.waits_for_editor => html! {
+            <button class="l" data-do="asked" onclick={move |_| view.dispatch(ViewAction::Asked(id))}>{ t.s("terminal.asked") }</button>
+        },
+        true if props.paused => html! {
+            <>{ t.s("terminal.paused") }{ " " }<button class="l" data-do="run-terminal" onclick={move |_| host::run(Run::Go { speed })}>{ t.s("terminal.resume") }</button></>
+        },
+        false if props.endpoint_down => t.s("terminal.unreached").into(),
+        _ => return None,
+    };
+    Some(html! { <p class={classes!("terminal-note", props.busy.then_some("waiting"))}>{ content }</p> })
+}
+
+#[derive(Properties, PartialEq)]
+struct ScreenProps {
+    ui: Ui,
+    id: TermId,
+    label: AttrValue,
+}
+
+/// The closures a terminal calls; they live as long as it does.
+struct Closures {
+    _line: Closure<dyn FnMut(String)>,
+    _interrupt: Closure<dyn FnMut()>,
+    _eof: Closure<dyn FnMut()>,
+    _complete: Closure<dyn FnMut(String, u32)>,
+    _leave: Closure<dyn FnMut(bool)>,
+}
+
+#[component(Screen)]
+fn screen(props: &ScreenProps) -> Html {
+    let node = use_node_ref();
+    let closures = use_mut_ref(|| None::<Closures>);
+    let (printed, ended) = (props.ui.t.s("terminal.printed"), props.ui.t.s("terminal.ended"));
+    {
+        let (node, id, label) = (node.clone(), props.id, props.label.clone());
+        use_effect_with((), move |_| {
+            let line = Closure::<dyn FnMut(String)>::new(move |line| {
+                TERMS.with(|terms| terms.borrow_mut().entry(id).or_default().ready = false);
+                host::input(Input::TermLine { term: id, line });
+            });
+            let interrupt =
+                Closure::<dyn FnMut()>::new(move || host::input(Input::TermInterrupt { term: id }));
+            let eof = Closure::<dyn FnMut()>::new(move || host::input(Input::TermEof { term: id }));
+            let complete = Closure::<dyn FnMut(String, u32)>::new(move |line: String, at: u32| {
+                ASKED.with(|asked| *asked.borrow_mut() = id);
+                host::view(Ask::Complete { request_id: id, term: id, line, at });
+            });
+            let leave = Closure::<dyn FnMut(bool)>::new(crate::keys::next_region);
+            if let Some(element) = node.cast::<web_sys::HtmlElement>() {
+                let hooks = Hooks::new()
+                    .function("line", line.as_ref().unchecked_ref())
+                    .function("interrupt", interrupt.as_ref().unchecked_ref())
+                    .function("eof", eof.as_ref().unchecked_ref())
+                    .function("complete", complete.as_ref().unchecked_ref())
+                    .function("leave", leave.as_ref().unchecked_ref())
+                    .value("label", label.as_str())
+                    .value("printed", printed)
+                    .value("ended", ended)
+                    .js();
+                host::then(host::open_term(&element, &hooks), move |term| {
+                    let term: Term = term.unchecked_into();
+                    TERMS.with(|terms| {
+                        let mut terms = terms.borrow_mut();
+                        let slot = terms.entry(id).or_default();
+                        if !slot.before.is_empty() {
+                            term.recall(&slot.before);
+                        }
+                        slot.term = Some(term);
+                    });
+                    open_in_world(id);
+                    flush(id);
+                });
+            }
+            *closures.borrow_mut() = Some(Closures {
+                _line: line,
+                _interrupt: interrupt,
+                _eof: eof,
+                _complete: complete,
+                _leave: leave,
+            });
+            move || {
+                let slot = TERMS.with(|terms| terms.borrow_mut().remove(&id));
+                if let Some(term) = slot.and_then(|slot| slot.term) {
+                    term.dispose_term();
+                }
+                drop(closures.borrow_mut().take());
+            }
+        });
+    }
+    html! { <div class="xt" ref={node} data-term={props.id.to_string()} /> }
+}

@@ -1,0 +1,85 @@
+//! The top bar: the views, Lessons, Cluster, Present, the language and the menu.
+
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::menu::{Menu, language_select};
+use crate::state::frame::FrameAction;
+use crate::state::prefs::Prefs;
+use crate::state::view::{Panel, ViewAction, ViewKind};
+use crate::ui::{Ui, icon, mark};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub view_kind: ViewKind,
+    pub panel: Option<Panel>,
+    pub prefs: UseReducerHandle<Prefs>,
+    /// The number of etcd members, or 0 before the engine has started.
+    pub members: usize,
+    /// The last revision saved in the browser.
+    pub saved: Option<u64>,
+    /// Cluster, Present and the language are in the menu.
+    pub narrow: bool,
+}
+
+#[component(TopBar)]
+pub fn top_bar(props: &Props) -> Html {
+    let Props { ui, narrow, .. } = props;
+    let t = ui.t;
+    let panel_button = |panel: Panel, name: &'static str, content: Html| {
+        let view = ui.view.clone();
+        html! {
+            <button class="tool" data-panel={name} aria-haspopup="dialog" aria-expanded={(props.panel == Some(panel)).to_string()}
+                onclick={move |_| view.dispatch(ViewAction::TogglePanel(panel))}>{ content }</button>
+        }
+    };
+    let members = (props.members > 0).then(|| t.f("world.members", &[("n", props.members.to_string())]));
+    let cluster = html! {
+        <><span>{ t.s("world.title") }if let Some(members) = members { <span class="member-count">{ ": " }{ members }</span> }</span>{ icon("down") }</>
+    };
+    html! {
+        <header class="top" id="region-top">
+            <h1 class="brand">{ mark() }<span lang="en">{ "etcdscope" }</span></h1>
+            { views(props) }
+            <div class="tools">
+                { panel_button(Panel::Lessons, "lessons", t.s("lesson.title").into()) }
+                if !narrow {
+                    <span class="vsep" />
+                    { panel_button(Panel::Cluster, "cluster", cluster) }
+                    <button class="tool" data-do="present" onclick={ui.on_frame(FrameAction::Present(true))}>{ t.s("present.start") }</button>
+                    { language_select(t, &props.prefs) }
+                }
+                <Menu ui={ui.clone()} prefs={props.prefs.clone()} saved={props.saved} {narrow} />
+            </div>
+        </header>
+    }
+}
+
+/// The views as tabs and as a select. The style sheet shows the one that fits.
+fn views(props: &Props) -> Html {
+    let (t, view) = (props.ui.t, props.ui.view.clone());
+    let onchange = move |e: Event| {
+        if let Some(kind) = ViewKind::from_id(&e.target_unchecked_into::<HtmlSelectElement>().value()) {
+            view.dispatch(ViewAction::Show(kind));
+        }
+    };
+    html! {
+        <nav class="views" aria-label={t.s("views.label")}>
+            { for ViewKind::ALL.into_iter().map(|kind| {
+                let view = props.ui.view.clone();
+                html! {
+                    <button type="button" class="tab" aria-current={(kind == props.view_kind).then_some("page")} data-view={kind.id()}
+                        onclick={move |_| view.dispatch(ViewAction::Show(kind))}>{ t.s(kind.key()) }</button>
+                }
+            }) }
+            <select class="view-select" aria-label={t.s("views.label")} {onchange}>
+                // A browser ignores the `selected` attribute of an option that the user has picked, so the key replaces the element.
+                { for ViewKind::ALL.into_iter().map(|kind| {
+                    let selected = kind == props.view_kind;
+                    html! { <option key={format!("{}-{selected}", kind.id())} value={kind.id()} {selected}>{ t.s(kind.key()) }</option> }
+                }) }
+            </select>
+        </nav>
+    }
+}
