@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { at, close, enter, open, soon, stepTo, stepUntil, terminal, write } from "./browser.mjs";
+import { at, close, enter, open, showTab, soon, stepTo, stepUntil, terminal, write } from "./browser.mjs";
 
 after(close);
 
@@ -92,6 +92,7 @@ test("two commands can wait for the editor at once", async () => {
   await type("dish");
   await enter(page, 2, "kubectl edit cm cm");
   // The first command's document stays available next to its terminal.
+  await showTab(page, "terminal-1");
   await page.waitForSelector('[data-do="asked"]');
   await type("der");
   await save.click();
