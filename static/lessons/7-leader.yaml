@@ -46,9 +46,9 @@ steps:
       ko: "중지된 멤버: {members.size()}개 중 {members.filter(m, m.role == \"stopped\").size()}개."
       ja: "停止しているメンバーの数: {members.filter(m, m.role == \"stopped\").size()}/{members.size()}。"
   hints:
-  - en: The Consensus view has a row for each member.
-    ko: "‘합의’ 보기에는 멤버마다 한 줄이 있습니다."
-    ja: 「合意」ビューには、メンバーごとに1行があります。
+  - en: The Raft view has a row for each member.
+    ko: "Raft 보기에는 멤버마다 한 줄이 있습니다."
+    ja: Raftビューには、メンバーごとに1行があります。
   - en: A follower will do. The leader has its turn later.
     ko: 팔로워를 고릅니다. 리더의 차례는 나중에 옵니다.
     ja: フォロワーを選びます。リーダーの番はあとで来ます。
@@ -174,9 +174,9 @@ steps:
   - en: An election takes a second or two of virtual time, so time must run.
     ko: 리더 선출에는 가상 시간으로 1~2초가 걸립니다. 시간이 흘러야 합니다.
     ja: リーダー選出には、仮想時間で1〜2秒かかります。時間を進める必要があります。
-  - en: In the Consensus view, crash {was.leader}, restart the member that you stopped first, and let time run.
-    ko: "‘합의’ 보기에서 {was.leader} 멤버를 강제 종료하고, 처음에 중지한 멤버를 재시작한 뒤 시간을 진행합니다."
-    ja: 「合意」ビューで{was.leader}をクラッシュさせ、最初に停止したメンバーを再起動して、時間を進めます。
+  - en: In the Raft view, crash {was.leader}, restart the member that you stopped first, and let time run.
+    ko: "Raft 보기에서 {was.leader} 멤버를 강제 종료하고, 처음에 중지한 멤버를 재시작한 뒤 시간을 진행합니다."
+    ja: Raftビューで{was.leader}をクラッシュさせ、最初に停止したメンバーを再起動して、時間を進めます。
 # 4: the write is still there
 - text:
     en: "{leader} is the leader now. Ask kubectl for `dnsutils`."
@@ -311,9 +311,9 @@ steps:
   - en: The members keep their disks and catch up by themselves.
     ko: 멤버의 디스크는 그대로입니다. 재시작하면 스스로 따라잡습니다.
     ja: メンバーのディスクは残っています。再起動すると、自分で追いつきます。
-  - en: In the Consensus view, press Restart beside both of them.
-    ko: "‘합의’ 보기에서 두 멤버의 ‘재시작’ 버튼을 누릅니다."
-    ja: 「合意」ビューで、2つのメンバーの「再起動する」を押します。
+  - en: In the Raft view, press Restart beside both of them.
+    ko: "Raft 보기에서 두 멤버의 ‘재시작’ 버튼을 누릅니다."
+    ja: Raftビューで、2つのメンバーの「再起動する」を押します。
   - en: "Restart both, wait for a leader, then `kubectl get configmaps`"
     ko: "둘 다 재시작하고 리더가 선출되면 `kubectl get configmaps`"
     ja: "どちらも再起動し、リーダーが決まったら`kubectl get configmaps`"
