@@ -42,6 +42,18 @@ test("on a laptop the terminal has 12 rows and 80 columns, and the splitters are
   await context.close();
 });
 
+test("the side panel shows the object of the followed request", async () => {
+  const { page, context, errors } = await open(LAPTOP);
+  await terminal(page, 1, /\$/);
+  await page.locator("#region-main").press("Space");
+  await enter(page, 1, "kubectl create configmap other --from-literal=color=teal");
+  await page.waitForSelector('#primary:has-text("Follow")');
+  await page.click("#primary");
+  await page.waitForSelector('.detail [data-f="data.color"]');
+  assert.deepEqual(errors, []);
+  await context.close();
+});
+
 test("presenter mode magnifies the view and hides the dock until it is requested", async () => {
   const { page, context, errors } = await open({ width: 1920, height: 1080, view: "keys" });
   await terminal(page, 1, /\$/);

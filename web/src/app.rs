@@ -318,14 +318,13 @@ fn frame(props: &Props) -> Html {
         None => Mode::Normal,
     };
     let layout = Layout::new(window, mode, &view.frame);
-    let command = |id| session.terms.iter().find(|term| term.id == id).and_then(|term| term.busy.clone());
     html! {
         <ContextProvider<Glossary> context={glossary}><ContextProvider<Ptr<Slots>> context={slots}>
             <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"))} style={layout.style()}
                 data-event={session.ran.event.to_string()} data-ready={session.ready.to_string()}
                 data-revision={session.ran.revision.to_string()} data-saved={session.saved.map(|r| r.to_string())}>
                 if layout.presenting {
-                    <Presenter ui={ui.clone()} command={command(view.frame.terminal)} />
+                    <Presenter ui={ui.clone()} command={terminals::last_command(view.frame.terminal)} />
                 } else if !embedded {
                     <TopBar ui={ui.clone()} view_kind={view.view_kind} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()} saved={session.saved} narrow={layout.narrow} />
                 }

@@ -153,7 +153,7 @@ impl Keys {
             "t" | "T" => ui.view.dispatch(ViewAction::Table(!self.view.table)),
             "l" | "L" => ui.view.dispatch(ViewAction::TogglePanel(Panel::Lessons)),
             "y" | "Y" => {
-                let editing = find(".editor-pane:not([hidden])").is_some();
+                let editing = exists(".editor-pane:not([hidden])");
                 ui.frame(FrameAction::Show(if editing { Tab::Detail } else { Tab::Editor }));
             }
             "p" | "P" => ui.frame(FrameAction::Present(!frame.presenting)),
@@ -205,6 +205,10 @@ fn copy(session: &Session, path: &str, with_path: bool) {
 
 fn find(selector: &str) -> Option<HtmlElement> {
     document()?.query_selector(selector).ok().flatten()?.dyn_into().ok()
+}
+
+pub fn exists(selector: &str) -> bool {
+    find(selector).is_some()
 }
 
 /// Puts the focus into a field; false when it is not there.

@@ -14,7 +14,7 @@ use super::terminals::{self, TerminalPane};
 use crate::layout::Layout;
 use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::state::session::Session;
-use crate::state::view::View;
+use crate::state::view::{View, ViewKind};
 use crate::ui::{Ui, icon};
 use crate::{host, keys, views};
 
@@ -49,19 +49,33 @@ pub fn dock(props: &Props) -> Html {
         _ => {}
     });
 
+    // The editor's manifest would be misleading beside a request for another object, so that object is shown instead.
+    let other_object = view.view_kind == ViewKind::Overview && views::is_other_object(session);
+    use_effect_with(other_object.then_some(session.path.request.trace), {
+        let (ui, in_use) = (ui.clone(), view.doc.edited || view.doc.effect.is_some());
+        move |request| {
+            if request.is_some() && column && !in_use && !keys::exists(".editor-pane:focus-within") {
+                ui.frame(FrameAction::Select(Tab::Detail));
+            }
+        }
+    });
+
     let detail_title = t.s(views::detail_title(view.view_kind));
     let file = view.doc.path.rsplit('/').next().unwrap_or_default();
     let editor = TabItem {
         tab: Tab::Editor,
         title: if column { file } else { t.s("editor.title") }.into(),
+        abbreviation: None,
         badge: view.doc.edited.then(|| t.s("editor.unsaved")),
     };
-    let detail = TabItem { tab: Tab::Detail, title: detail_title.into(), badge: None };
+    let detail = TabItem { tab: Tab::Detail, title: detail_title.into(), abbreviation: None, badge: None };
     let panels: Vec<TabItem> = [editor].into_iter().chain(has_detail.then_some(detail)).collect();
+    let crowded = layout.narrow || column && (frame.terminals.len() > 2 || layout.side_width < 400);
     let mut tabs: Vec<TabItem> = (frame.terminals.iter())
         .map(|&id| TabItem {
             tab: Tab::Terminal(id),
             title: t.f("terminal.name", &[("n", id.to_string())]),
+            abbreviation: (crowded && id > 1).then(|| id.to_string()),
             badge: session.busy(id).then(|| t.s("terminal.busy")),
         })
         .collect();
@@ -79,7 +93,7 @@ pub fn dock(props: &Props) -> Html {
             if column { { width_splitter(props) } }
             <div class="dock-panels" id="region-panel">
                 if column { <div class="tab-bar"><TabList ui={ui.clone()} label={t.s("dock.panels")} items={panels} selected={frame.side_tab} /></div> }
-                <EditorPane ui={ui.clone()} doc={view.doc.clone()} text={session.text.clone()} value={views::manifest_value(session)} diagnostics={session.diagnostics.clone()}
+                <EditorPane ui={ui.clone()} doc={view.doc.clone()} text={session.text.clone()} value={session.value.clone().filter(|_| !views::is_other_object(session)).or_else(|| session.text.clone())} diagnostics={session.diagnostics.clone()}
                     ready={session.ready} paused={session.paused()} visible={visible(Tab::Editor)} />
                 if visible(Tab::Detail) { <div class="detail" role="tabpanel" aria-label={detail_title}>{ views::detail(ui, session, view) }</div> }
             </div>

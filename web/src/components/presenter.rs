@@ -10,7 +10,7 @@ use crate::ui::Ui;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    /// The command running in the selected terminal.
+    /// The last command of the selected terminal.
     pub command: Option<String>,
 }
 
@@ -34,15 +34,10 @@ pub fn presenter(props: &Props) -> Html {
             }
         }
     });
-    let last = use_mut_ref(|| None);
-    if props.command.is_some() {
-        last.replace(props.command.clone());
-    }
-    let command = last.borrow().clone();
     html! {
         <header class="caption">
             <h1 class="vh" lang="en">{ "etcdscope" }</h1>
-            if let Some(command) = command { <code class="cut" lang="en">{ "$ " }{ command }</code> } else { <span class="lab cut">{ t.s("present.hint") }</span> }
+            if let Some(command) = &props.command { <code class="cut" lang="en">{ "$ " }{ command }</code> } else { <span class="lab cut">{ t.s("present.hint") }</span> }
             <span class="sp" />
             <button class="tool sm" data-do="stop-presenting" onclick={props.ui.on_frame(FrameAction::Present(false))}>{ t.s("present.stop") }</button>
         </header>

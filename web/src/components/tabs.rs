@@ -10,6 +10,8 @@ use crate::ui::Ui;
 pub struct TabItem {
     pub tab: Tab,
     pub title: String,
+    /// Shown instead of the title when the tabs are crowded.
+    pub abbreviation: Option<String>,
     /// A state that is drawn as a dot after the title, such as a running command.
     pub badge: Option<&'static str>,
 }
@@ -60,7 +62,11 @@ pub fn tab_list(props: &Props) -> Html {
                 html! {
                     <button type="button" class="tab" role="tab" key={name(item.tab)} data-tab={name(item.tab)} aria-selected={selected.to_string()}
                         tabindex={if selected { "0" } else { "-1" }} onclick={props.ui.on_frame(FrameAction::Show(item.tab))}>
-                        <span class="cut">{ &item.title }</span>
+                        if let Some(abbreviation) = &item.abbreviation {
+                            <span aria-hidden="true">{ abbreviation }</span><span class="vh">{ &item.title }</span>
+                        } else {
+                            <span class="cut">{ &item.title }</span>
+                        }
                         if let Some(badge) = item.badge { <span class="badge" role="img" aria-label={badge} title={badge} /> }
                     </button>
                 }

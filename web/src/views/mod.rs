@@ -52,7 +52,7 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
                 selected={view.member.clone()} {table} width={size.width} />
         },
         ViewKind::Cache => html! {
-            <CacheView {ui} now={session.ran.now} cache={session.cache.clone()} name={view.cache.clone()} read={view.read} {table} held={watch_cache::held(&session.now)} {paused} />
+            <CacheView {ui} now={session.ran.now} cache={session.cache.clone()} name={view.cache.clone()} {table} held={watch_cache::held(&session.now)} {paused} />
         },
         ViewKind::Encryption => {
             html! { <EncryptionView {ui} encryption={session.seals.clone()} draft={view.seal.clone()} {paused} {size} /> }
@@ -87,7 +87,11 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
     let message = |text: &str| html! { <p class="pad ink2">{ text }</p> };
     let empty = || message(t.s("inspector.empty"));
     match view.view_kind {
-        ViewKind::Overview => inspector(manifest_value(session), &[Tree, Text, Bytes]).unwrap_or_else(empty),
+        ViewKind::Overview => inspector(
+            session.value.clone().or_else(|| session.text.clone()),
+            if is_other_object(session) { &[Text, Tree, Bytes] } else { &[Tree, Text, Bytes] },
+        )
+        .unwrap_or_else(empty),
         ViewKind::Bytes => inspector(session.value.clone(), &[Text, Tree]).unwrap_or_else(empty),
         ViewKind::Keys if view.key.is_none() => message(t.s("detail.value.none")),
         ViewKind::Keys => inspector(session.value.clone(), &[Text, Tree, Bytes]).unwrap_or_else(|| {
@@ -110,17 +114,13 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
     }
 }
 
-/// Returns the editor's object as it is sent or stored, or only its parsed text if the current value is another object.
-pub fn manifest_value(session: &Session) -> Option<Ptr<Value>> {
+/// Whether the current value and the editor's text are different objects, judging by kind and name.
+pub fn is_other_object(session: &Session) -> bool {
     let field = |value: &Value, path: &str| {
         value.fields.iter().find(|f| f.path == path).map(|f| f.value.trim_matches('"').to_string())
     };
-    let differ = |a: &Value, b: &Value| {
-        ["kind", "metadata.name"]
-            .iter()
-            .any(|path| field(a, path).zip(field(b, path)).is_some_and(|(a, b)| a != b))
-    };
-    let same =
-        session.value.as_ref().filter(|value| !session.text.as_ref().is_some_and(|text| differ(text, value)));
-    same.or(session.text.as_ref()).cloned()
+    let Some((value, text)) = session.value.as_ref().zip(session.text.as_ref()) else { return false };
+    ["kind", "metadata.name"]
+        .iter()
+        .any(|path| field(value, path).zip(field(text, path)).is_some_and(|(a, b)| a != b))
 }

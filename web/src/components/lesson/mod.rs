@@ -210,7 +210,7 @@ fn footer(Props { ui, lesson, .. }: &Props, step: &Step, index: usize) -> Html {
         <div class="lesson-foot">
             if index > 0 { <button class="btn" data-do="before" onclick={go_to(index - 1)}>{ t.s("lesson.before") }</button> }
             if !current || index > 0 { <button class="btn" data-do="again" onclick={restart}>{ t.s("lesson.again") }</button> }
-            <span class="sp" />
+            <span class="lab sp">if current && step.goals.iter().any(|goal| !goal.met) { { t.s("lesson.goal.unmet") } }</span>
             if completed || current {
                 <button class="btn strong" data-do="on" disabled={!(completed || step.may_continue && answered)} onclick={next}>{ t.s("lesson.on") }</button>
             }

@@ -156,6 +156,16 @@ fn flush(id: TermId) {
     }
 }
 
+/// Returns the last command entered in a terminal.
+pub fn last_command(id: TermId) -> Option<String> {
+    TERMS.with_borrow(|terms| {
+        terms.get(&id)?.record.iter().rev().find_map(|(_, event)| match event {
+            Event::Busy { command, .. } => Some(command.clone()),
+            _ => None,
+        })
+    })
+}
+
 /// Puts the cursor into a terminal.
 pub fn focus(id: TermId) {
     let term = TERMS.with(|terms| terms.borrow().get(&id).and_then(|slot| slot.term.clone()));

@@ -148,7 +148,7 @@ pub fn blocks(props: &Props) -> Html {
     let active = cursor.map(|byte| AttrValue::from(format!("x{byte}")));
     let t = props.ui.t;
     html! {
-        <div class={classes!("blocks", (sealed.is_some() && wide == 16).then_some("dense"))} style={format!("--bytes:{wide}")}>
+        <div class={classes!("blocks", (sealed.is_some() && wide == 16).then_some("paired"))} style={format!("--bytes:{wide}")}>
             <div class="hx head" aria-hidden="true">
                 if let Some(l) = sealed { <span class="off"><span class="lab">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span></span><span class="half"><span class="lab cut">{ t.s(props.heads[0]) }</span></span> }
                 <span class="off" /><span class="half"><span class="lab cut">{ t.s(if sealed.is_some() { "bytes.plain" } else { props.heads[1] }) }</span></span><span class="asc"><span class="lab">{ t.s("layer.text") }</span></span>

@@ -9,8 +9,8 @@ use protocol::query::cache::{Cache, CacheWatcher, Closed};
 use trace::Stage;
 use yew::prelude::*;
 
+use self::reads::Experiments;
 pub use self::reads::ReadDetail;
-use self::reads::Reads;
 use self::ring::TRACKS;
 use crate::actions::ask;
 use crate::components::glossary::Prose;
@@ -26,8 +26,6 @@ pub struct Props {
     pub cache: Option<Ptr<Cache>>,
     /// The resource that is requested.
     pub name: String,
-    /// The trace of the selected read.
-    pub read: Option<u64>,
     /// Virtual time, ns.
     pub now: u64,
     pub table: bool,
@@ -78,15 +76,17 @@ pub fn cache_view(props: &Props) -> Html {
                     }) }
                 </select>
                 <span class="summary">{ window_text(props, c) }</span>
-                <button class="btn sm" data-do="hold-reflector" aria-pressed={props.held.to_string()} onclick={hold}>{ t.s("cache.hold") }</button>
-                <button class="btn sm" data-do="restart-server" onclick={Callback::from(move |_| ask::restart_server(paused))}>{ t.s("cache.restart") }</button>
                 <Twin ui={props.ui.clone()} table={props.table} />
             </div>
             <div class="wcbody">
                 if props.table { { table(props, c) } } else { { drawing(props, c, at, &choose) } }
                 <div class="scroll cache-clients" tabindex="0" role="group" aria-label={t.s("reads.label")}>
-                    <Reads ui={props.ui.clone()} cache={c.clone()} selected={props.read} paused={props.paused} />
                     if !props.table { { watchers(props, c) } }
+                    <Experiments ui={props.ui.clone()} cache={c.clone()} paused={props.paused} />
+                    <div class="sec row wrap">
+                        <button class="btn sm" data-do="hold-reflector" aria-pressed={props.held.to_string()} onclick={hold}>{ t.s("cache.hold") }</button>
+                        <button class="btn sm" data-do="restart-server" onclick={Callback::from(move |_| ask::restart_server(paused))}>{ t.s("cache.restart") }</button>
+                    </div>
                 </div>
             </div>
         </div>

@@ -14,8 +14,6 @@ use crate::ui::Ui;
 pub struct Props {
     pub ui: Ui,
     pub cache: Ptr<Cache>,
-    /// The trace of the selected read. `None` follows the latest.
-    pub selected: Option<u64>,
     pub paused: bool,
 }
 
@@ -44,29 +42,25 @@ fn source(r: &Read) -> &'static str {
     }
 }
 
-#[component(Reads)]
-pub fn reads(props: &Props) -> Html {
-    let t = props.ui.t;
+#[component(Experiments)]
+pub fn experiments(props: &Props) -> Html {
     let c = &props.cache;
-    // The questions stay the same while others write, so that their responses stay beside them.
+    // The requests stay the same during later writes, so that their responses stay beside them.
     let exact = *use_memo((c.name.clone(), c.revision > 0), |_| c.revision.max(1));
-    let read = shown(c, props.selected);
+    others(props, exact)
+}
+
+fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
     html! {
-        <>
-            { others(props, exact) }
-            if c.reads.len() > 1 {
-                <div class="sec wide"><h3>{ t.s("reads.title") }</h3>
-                    <ul class="plain">{ for c.reads.iter().map(|r| {
-                        let (view, id) = (props.ui.view.clone(), r.trace);
-                        let on = read.is_some_and(|x| x.trace == id);
-                        html! {
-                            <li><button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} onclick={Callback::from(move |_| view.dispatch(ViewAction::Read(Some(id))))}>
-                                <span lang="en">{ &r.client }</span><code class="cut" lang="en">{ format!("{} {}", r.verb, r.target) }</code>
-                                <span class="lab" lang="en">{ if r.code >= 400 { r.code.to_string() } else { r.source.map(|source| source.to_string()).unwrap_or_default() } }</span></button></li>
-                        }
-                    }) }</ul></div>
-            }
-        </>
+        <div class="recent-reads"><h4>{ ui.t.s("reads.title") }</h4>
+            <ul class="plain">{ for cache.reads.iter().map(|r| {
+                let (view, trace, on) = (ui.view.clone(), r.trace, r.trace == selected);
+                html! {
+                    <li><button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} onclick={move |_| view.dispatch(ViewAction::Read(Some(trace)))}>
+                        <code class="cut" lang="en">{ format!("{} {}", r.verb, r.target) }</code><span class="lab cut" lang="en">{ &r.client }</span>
+                        <span class="lab" lang="en">{ if r.code >= 400 { r.code.to_string() } else { r.source.map(|source| source.to_string()).unwrap_or_default() } }</span></button></li>
+                }
+            }) }</ul></div>
     }
 }
 
@@ -78,16 +72,27 @@ fn shown(cache: &Cache, selected: Option<u64>) -> Option<&Read> {
 pub struct DetailProps {
     pub ui: Ui,
     pub cache: Option<Ptr<Cache>>,
+    /// The trace of the selected read. `None` follows the latest.
     pub selected: Option<u64>,
 }
 
 /// The view's detail panel: how the selected read was served.
 #[component(ReadDetail)]
 pub fn read_detail(DetailProps { ui, cache, selected }: &DetailProps) -> Html {
-    let read = cache.as_ref().and_then(|cache| Some(response(ui.t, cache, shown(cache, *selected)?)));
+    let read = cache.as_ref().and_then(|cache| Some((cache, shown(cache, *selected)?)));
+    // The list is below the response, so selecting from it scrolls back up.
+    let pane = use_node_ref();
+    use_effect_with((*selected, pane.clone()), |(_, pane)| {
+        pane.cast::<web_sys::Element>().into_iter().for_each(|pane| pane.set_scroll_top(0))
+    });
     html! {
-        <div class="read-detail scroll pad" tabindex="0" role="group" aria-label={ui.t.s("detail.read")} aria-live="polite">
-            if let Some(read) = read { { read } } else { <p class="ink2">{ ui.t.s("reads.none") }</p> }
+        <div class="read-detail scroll pad" ref={pane} tabindex="0" role="group" aria-label={ui.t.s("detail.read")}>
+            if let Some((cache, read)) = read {
+                { response(ui.t, cache, read) }
+                if cache.reads.len() > 1 { { recent(ui, cache, read.trace) } }
+            } else {
+                <p class="ink2">{ ui.t.s("reads.none") }</p>
+            }
         </div>
     }
 }
@@ -118,7 +123,7 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
     };
     let verb = if r.verb == "watch" { "WATCH" } else { "GET" };
     html! {
-        <div>
+        <div aria-live="polite">
             <h3 class="asked"><code lang="en">{ format!("{verb} {}", r.target) }</code></h3>
             <p class="lab"><span lang="en">{ &r.client }</span>
                 if r.code > 0 { { " · " }<span class={classes!("tag", refused.then_some("bad"))}>{ if refused { "✕ " } else { "" } }{ r.code }</span> }

@@ -12,7 +12,7 @@ const MIDDLE: f64 = SIZE / 2.0;
 const OUTER: f64 = 164.0;
 const INNER: f64 = 146.0;
 /// Radius of the store's circle.
-const STORE: f64 = 72.0;
+const STORE: f64 = 68.0;
 /// Tracks that have room; the table has all.
 pub const TRACKS: usize = 5;
 /// A ring with more slots is drawn with this many stretches of several slots.
@@ -108,7 +108,7 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
             }) }
             <circle class="store" cx={MIDDLE.to_string()} cy={MIDDLE.to_string()} r={STORE.to_string()} />
             { mark(0.0, "mk") }{ mark(end, "mk now") }
-            { label("", t.f("cache.start", &[("n", c.start.to_string())]), (MIDDLE - INNER + 4.0, MIDDLE + 16.0), "start") }
+            { label("", t.f("cache.start", &[("n", c.start.to_string())]), (MIDDLE - INNER + 5.0, MIDDLE + 26.0), "start") }
             { label("now", t.f("cache.end", &[("n", (c.start + u64::from(c.count)).to_string())]), (ex, ey - 18.0), anchor) }
         </svg>
     }
