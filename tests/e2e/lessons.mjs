@@ -95,6 +95,7 @@ async function hasten(page) {
 
 async function leave(page, keys) {
   await press(page, '.lesson [data-do="leave"]', keys);
+  await page.waitForSelector(".lesson", { state: "detached" });
   await page.waitForSelector(".lessons button");
 }
 

@@ -4,6 +4,7 @@ mod actions;
 mod app;
 mod components;
 mod decision;
+mod effects;
 mod host;
 mod i18n;
 mod keys;

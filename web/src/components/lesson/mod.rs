@@ -20,7 +20,7 @@ use crate::host;
 use crate::i18n::T;
 use crate::keys::reveal;
 use crate::state::Ptr;
-use crate::state::view::{ViewAction, ViewKind};
+use crate::state::view::{Panel, ViewAction, ViewKind};
 use crate::ui::{Ui, icon};
 
 #[derive(Properties, PartialEq)]
@@ -74,12 +74,17 @@ pub fn lesson_panel(props: &Props) -> Html {
     let unanswered = step.predict.as_ref().is_some_and(|p| p.answer.is_none());
     let all_met = step.goals.iter().all(|goal| goal.met);
     let command = step.command.clone();
+    let view = ui.view.clone();
+    let exit = move |_| {
+        host::leave();
+        view.dispatch(ViewAction::Panel(Some(Panel::Lessons)));
+    };
     html! {
         <section class="lesson" id="region-lesson" aria-label={t.s("lesson.running")}>
             <div class="lesson-head">
                 <h2>{ render(&lesson.about.title) }</h2>
                 <span class="dimtext nowrap">{ t.f("lesson.at", &[("n", number.to_string()), ("all", lesson.about.steps.to_string())]) }</span>
-                <button class="tool" data-do="leave" onclick={|_| host::leave()}>{ t.s("lesson.exit") }</button>
+                <button class="tool" data-do="leave" onclick={exit}>{ t.s("lesson.exit") }</button>
             </div>
             <div class="lesson-body scroll" ref={body} tabindex="0" role="group" aria-label={t.s("lesson.step")}>
                 { progress(t, number, lesson.about.steps) }

@@ -1,0 +1,51 @@
+//! Reacts to a cluster starting, rewinding or pausing.
+
+use protocol::Run;
+use yew::prelude::*;
+
+use crate::actions::{apply, step};
+use crate::host;
+use crate::state::session::{Session, SessionAction};
+use crate::state::view::{View, ViewAction};
+use crate::ui::Ui;
+
+#[hook]
+pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
+    // A cluster runs from the start. Only the first one keeps the selection, which came from the URL.
+    let dispatcher = ui.view.clone();
+    use_effect_with(session.began, move |began| {
+        if *began > 0 {
+            host::run(Run::Go { speed: 1000 });
+        }
+        if *began > 1 {
+            dispatcher.dispatch(ViewAction::NewWorld);
+        }
+    });
+    // Without an API server there are no keys under `/registry/`.
+    let dispatcher = ui.view.clone();
+    use_effect_with((session.began, session.served()), move |(_, served)| {
+        dispatcher.dispatch(ViewAction::Prefix(if *served { "/registry/" } else { "" }.into()));
+    });
+    // Once the whole cluster is rewound to the revision being read, that revision is the latest.
+    let (dispatcher, reached) = (ui.view.clone(), view.at == Some(session.ran.revision as i64));
+    use_effect_with(session.restored, move |_| {
+        if reached {
+            dispatcher.dispatch(ViewAction::At(None));
+        }
+    });
+}
+
+/// Resumes a cluster that was paused to follow a command, if the command sends no request to follow.
+#[hook]
+pub fn use_resume(ui: &Ui, session: &Session, view: &UseReducerHandle<View>) {
+    let (ui, view) = (ui.clone(), view.clone());
+    use_effect_with(apply::fruitless(session), move |fruitless| {
+        if fruitless.is_some() {
+            ui.session.dispatch(SessionAction::Await(None));
+        }
+        if *fruitless == Some(true) {
+            ui.session.dispatch(SessionAction::Follow(None));
+            step::let_go(&ui, &view);
+        }
+    });
+}

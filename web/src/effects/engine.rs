@@ -1,0 +1,56 @@
+//! Sends the engine what it needs to know of the page's state. A rewind restores the engine's memory, so everything is sent again
+//! after one.
+
+use protocol::lesson::Lang;
+use protocol::query::Source;
+use protocol::view::{Follow, View as Command};
+use yew::prelude::*;
+
+use crate::actions::edit;
+use crate::state::session::{Session, SessionAction};
+use crate::state::view::View;
+use crate::ui::Ui;
+use crate::{host, subscriptions};
+
+/// Sends the pasted bytes, the breakpoints and the editor's text.
+#[hook]
+pub fn use_inputs(session: &Session, view: &View) {
+    let own = view.own.clone();
+    use_effect_with((session.restored, own.number), move |(_, number)| {
+        if *number > 0 {
+            host::view(Command::SetDecoderInput { data: own.data.to_vec() });
+        }
+    });
+    use_effect_with((session.restored, view.breakpoints.clone()), |(_, breakpoints)| {
+        host::view(Command::Breakpoints(breakpoints.clone()));
+    });
+    use_effect_with((session.restored, session.ready, view.doc.text.clone()), |(restored, ready, text)| {
+        if *ready {
+            edit::check(*restored, text);
+        }
+    });
+}
+
+/// Subscribes to the queries that the visible components need.
+#[hook]
+pub fn use_subscriptions(ui: &Ui, session: &Session, view: &View, lang: Lang) {
+    let previous = use_mut_ref(|| (0, Vec::new()));
+    let wanted = if session.ready { subscriptions::wanted(session, view, lang) } else { Vec::new() };
+    let followed = session.followed;
+    use_effect_with((session.restored, wanted), move |(restored, wanted)| {
+        let (before, active) = previous.replace((*restored, wanted.clone()));
+        let lost = before != *restored;
+        if let Some(trace) = followed.filter(|_| lost) {
+            host::view(Command::Follow(Follow::Trace(trace)));
+        }
+        subscriptions::subscribe(if lost { &[] } else { &active }, wanted);
+    });
+    // Drop the previous value while that of a new source is on its way. A request is the same source whether or not the engine
+    // still follows it.
+    let source = match subscriptions::source(session, view) {
+        Some(Source::Request { span, .. }) => (None, subscriptions::request(session, view), span),
+        source => (source, None, None),
+    };
+    let dispatcher = ui.session.clone();
+    use_effect_with(source, move |_| dispatcher.dispatch(SessionAction::ForgetValue));
+}
