@@ -30,7 +30,7 @@ pub fn register(c: &mut Commands) {
 pub const GENERIC: i32 = 1;
 pub(crate) const CONNECTION: i32 = 2;
 pub(crate) const INVALID_INPUT: i32 = 3;
-pub(crate) const UNSUPPORTED: i32 = 4;
+pub const UNSUPPORTED: i32 = 4;
 pub(crate) const INTERRUPTED: i32 = 5;
 /// Exit status of invalid arguments.
 pub const BAD_ARGS: i32 = 128;

@@ -12,13 +12,12 @@ pub(super) const DATABASE: &str = "member/snap/db";
 pub(super) const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
 pub(super) const DEFAULT_PEER_URL: &str = "http://localhost:2380";
 
-/// Parses `--name=value`, `--name value`, `-name value` and positional arguments.
-pub(super) fn arguments(args: &[String]) -> (BTreeMap<String, String>, Vec<String>) {
-    let (mut flags, mut rest) = (BTreeMap::new(), Vec::new());
+/// Parses flags as Go's `flag` package does, which etcd uses instead of pflag: one dash is the same as two.
+fn parse_flags(args: &[String]) -> BTreeMap<String, String> {
+    let mut flags = BTreeMap::new();
     let mut it = args.iter().peekable();
     while let Some(a) = it.next() {
         let Some(name) = a.strip_prefix("--").or(a.strip_prefix('-')).filter(|n| !n.is_empty()) else {
-            rest.push(a.clone());
             continue;
         };
         let (name, value) = match name.split_once('=') {
@@ -28,11 +27,10 @@ pub(super) fn arguments(args: &[String]) -> (BTreeMap<String, String>, Vec<Strin
         };
         flags.insert(name.to_owned(), value);
     }
-    (flags, rest)
+    flags
 }
 
-const SWITCHES: [&str; 6] =
-    ["skip-hash-check", "mark-compacted", "version", "help", "h", "force-new-cluster"];
+const SWITCHES: [&str; 4] = ["version", "help", "h", "force-new-cluster"];
 
 /// Writes the database back into its folder when the program ends, however it ends.
 struct DataDir {
@@ -62,7 +60,7 @@ async fn is_in_use(cmd: &Cmd, address: &str) -> bool {
 
 /// `etcd`
 pub(super) async fn etcd(cmd: Cmd) -> CommandResult {
-    let (flags, _) = arguments(&cmd.args);
+    let flags = parse_flags(&cmd.args);
     if flags.contains_key("version") {
         let text = "etcd Version: 3.6.14\nGit SHA: Not provided (use ./build instead of go build)\nGo Version: go1.25\n\
                     Go OS/Arch: linux/amd64\n";

@@ -1,30 +1,78 @@
-//! `etcdutl`.
+//! `etcdutl`, which operates on snapshot files.
 
-use super::etcd::{DATABASE, DEFAULT_PEER_URL, WAL, arguments};
+use super::etcd::{DATABASE, DEFAULT_PEER_URL, WAL};
 use etcd_server::SnapshotStatus;
 use etcdctl::log::line;
-use etcdctl::{BAD_ARGS, GENERIC, printer};
+use etcdctl::{BAD_ARGS, GENERIC, UNSUPPORTED, printer};
+use gocompat::pflag::{Flag, FlagSet, FlagType, Flags};
 use sha2::{Digest, Sha256};
 use shell::{Cmd, CommandResult};
 
 const SNAPSHOT: &str = "member/snap/0000000000000001-0000000000000001.snap";
 
-/// Bytes as Go prints them.
+const GLOBAL: &[Flag] = &[("write-out", 'w', FlagType::String), ("help", 'h', FlagType::NotModelledBool)];
+const HASHKV: &[Flag] = &[("rev", ' ', FlagType::Int)];
+const RESTORE: &[Flag] = &[
+    ("bump-revision", ' ', FlagType::Int),
+    ("data-dir", ' ', FlagType::String),
+    ("initial-advertise-peer-urls", ' ', FlagType::String),
+    ("initial-cluster", ' ', FlagType::String),
+    ("initial-cluster-token", ' ', FlagType::String),
+    ("initial-memory-map-size", ' ', FlagType::Int),
+    ("mark-compacted", ' ', FlagType::Bool),
+    ("name", ' ', FlagType::String),
+    ("skip-hash-check", ' ', FlagType::Bool),
+    ("wal-dir", ' ', FlagType::NotModelled),
+];
+
+pub(super) async fn etcdutl(cmd: Cmd) -> CommandResult {
+    let mut args = cmd.args.clone();
+    let mut subcommand = || {
+        let at = FlagSet { global: GLOBAL, ..FlagSet::default() }.first_positional(&args);
+        at.map(|at| args.remove(at)).unwrap_or_default()
+    };
+    let mut name = subcommand();
+    if name == "snapshot" {
+        name = format!("snapshot {}", subcommand());
+    }
+    let local = match name.as_str() {
+        "version" | "snapshot status" => &[],
+        "snapshot restore" => RESTORE,
+        "hashkv" => HASHKV,
+        _ => return fail(&cmd, GENERIC, format!("not modelled here: etcdutl {}", cmd.args.join(" "))).await,
+    };
+    let flags = match (FlagSet { local, global: GLOBAL, normalize: false }).parse(&args) {
+        Ok(flags) => flags,
+        Err(error) => return fail(&cmd, GENERIC, error).await,
+    };
+    match name.as_str() {
+        "snapshot status" => status(&cmd, &flags).await,
+        "snapshot restore" => restore(&cmd, &flags).await,
+        "hashkv" => hash(&cmd, &flags).await,
+        _ => cmd.out("etcdutl version: 3.6.14\nAPI version: 3.6\n").await.map(|()| 0),
+    }
+}
+
+async fn fail(cmd: &Cmd, status: i32, message: String) -> CommandResult {
+    cmd.err(format!("Error: {message}\n")).await?;
+    Ok(status)
+}
+
+/// Formats bytes as Go's `%v` does.
 fn bytes(b: &[u8]) -> String {
     format!("{b:?}").replace(',', "")
 }
 
 /// `etcdutl snapshot restore`
-pub(super) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
-    let (flags, rest) = arguments(args);
-    let fail = async |status: i32, text: String| -> CommandResult {
-        cmd.err(format!("Error: {text}\n")).await?;
-        Ok(status)
-    };
-    let [file] = rest.as_slice() else {
+async fn restore(cmd: &Cmd, flags: &Flags) -> CommandResult {
+    let fail = async |status: i32, message: String| fail(cmd, status, message).await;
+    let [file] = flags.args.as_slice() else {
         return fail(BAD_ARGS, "snapshot restore requires exactly one argument".to_owned()).await;
     };
-    let get = |name: &str, default: &str| flags.get(name).cloned().unwrap_or_else(|| default.to_owned());
+    if flags.on("mark-compacted") || flags.int("bump-revision").is_some_and(|n| n != 0) {
+        cmd.err("Warning: not modelled here: --bump-revision and --mark-compacted\n").await?;
+    }
+    let get = |name: &str, default: &str| flags.get(name).unwrap_or(default).to_owned();
     let name = get("name", "default");
     let cluster = get("initial-cluster", &format!("{name}={DEFAULT_PEER_URL}"));
     let Some((_, url)) = cluster.split(',').filter_map(|m| m.split_once('=')).find(|m| m.0 == name) else {
@@ -54,7 +102,7 @@ pub(super) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
     let Ok(saved) = cmd.fs().read(&cmd.path(file)) else {
         return fail(GENERIC, format!("open {file}: no such file or directory")).await;
     };
-    let skip = flags.get("skip-hash-check").is_some_and(|v| v == "true");
+    let skip = flags.on("skip-hash-check");
     let mut database = saved.clone();
     if saved.len() % 512 == 32 {
         database = saved.slice(..saved.len() - 32);
@@ -77,115 +125,71 @@ pub(super) async fn restore(cmd: &Cmd, args: &[String]) -> CommandResult {
     Ok(0)
 }
 
-/// Runs `etcdutl`, which operates on snapshot files.
-pub(super) async fn etcdutl(cmd: Cmd) -> CommandResult {
-    let mut words = cmd
-        .args
-        .iter()
-        .filter(|a| !a.starts_with('-') && !["json", "table", "simple", "fields"].contains(&a.as_str()));
-    let what = (words.next().map(String::as_str), words.next().map(String::as_str));
-    match what {
-        (Some("version"), None) => {
-            cmd.out("etcdutl version: 3.6.14\nAPI version: 3.6\n").await?;
-            Ok(0)
-        }
-        (Some("snapshot"), Some("restore")) => {
-            let at = cmd.args.iter().position(|a| a == "restore").unwrap_or(0);
-            restore(&cmd, &cmd.args[at + 1..]).await
-        }
-        (Some("snapshot"), Some("status")) => status(&cmd, words.next()).await,
-        (Some("hashkv"), _) => hash(&cmd).await,
-        _ => {
-            let line = cmd.args.join(" ");
-            cmd.err(format!("Error: not modelled here: etcdutl {line}\n")).await?;
-            Ok(GENERIC)
-        }
-    }
-}
-
 /// `etcdutl hashkv`
-async fn hash(cmd: &Cmd) -> CommandResult {
-    let (mut rev, mut form, mut files) = (Ok(0), "simple", Vec::new());
-    let mut args = cmd.args.iter().filter(|a| *a != "hashkv");
-    while let Some(a) = args.next() {
-        let (flag, attached) = a.split_once('=').map_or((a.as_str(), None), |(f, v)| (f, Some(v)));
-        let mut value = || attached.or_else(|| args.next().map(String::as_str)).unwrap_or_default();
-        match flag {
-            "--rev" => rev = value().parse::<i64>(),
-            "-w" | "--write-out" => form = value(),
-            _ => files.push(a),
-        }
-    }
-    let done = match (files.as_slice(), rev) {
-        ([file], Ok(rev)) => match cmd.fs().read(&cmd.path(file)) {
-            Ok(bytes) => etcd_server::hash_kv(&bytes, rev).map_err(|e| e.to_string()),
-            Err(_) => Err(format!("stat {file}: no such file or directory")),
-        },
-        (_, Err(e)) => Err(format!("invalid argument for \"--rev\" flag: {e}")),
-        (files, _) => Err(format!("accepts 1 arg(s), received {}", files.len())),
+async fn hash(cmd: &Cmd, flags: &Flags) -> CommandResult {
+    let [file] = flags.args.as_slice() else {
+        return fail(cmd, GENERIC, format!("accepts 1 arg(s), received {}", flags.args.len())).await;
     };
-    let h = match done {
-        Ok(h) => h,
-        Err(e) => {
-            cmd.err(format!("Error: {e}\n")).await?;
-            return Ok(GENERIC);
-        }
-    };
+    let revision = flags.int("rev").unwrap_or(0);
+    let h =
+        match read(cmd, file).and_then(|db| etcd_server::hash_kv(&db, revision).map_err(|e| e.to_string())) {
+            Ok(h) => h,
+            Err(error) => return fail(cmd, GENERIC, error).await,
+        };
     let row = [h.hash.to_string(), h.revision.to_string(), h.compact_revision.to_string()];
-    let text = match form {
-        "json" => {
-            let [hash, rev, compact] = row;
-            format!("{{\"hash\":{hash},\"hashRevision\":{rev},\"compactRevision\":{compact}}}\n")
-        }
-        "fields" => {
-            let [hash, rev, compact] = row;
-            format!("\"Hash\" : {hash}\n\"Hash revision\" : {rev}\n\"Compact revision\" : {compact}\n")
-        }
-        "table" => printer::table(&["HASH", "HASH REVISION", "COMPACT REVISION"], &[row.to_vec()]),
-        _ => row.join(", ") + "\n",
-    };
-    cmd.out(text).await?;
-    Ok(0)
+    let [hash, rev, compact] = &row;
+    let json = format!("{{\"hash\":{hash},\"hashRevision\":{rev},\"compactRevision\":{compact}}}\n");
+    let fields = format!("\"Hash\" : {hash}\n\"Hash revision\" : {rev}\n\"Compact revision\" : {compact}\n");
+    print(cmd, flags, &["HASH", "HASH REVISION", "COMPACT REVISION"], &row, json, fields).await
 }
 
-async fn status(cmd: &Cmd, file: Option<&String>) -> CommandResult {
-    let Some(file) = file else {
-        cmd.err("Error: snapshot status requires exactly one argument\n").await?;
-        return Ok(BAD_ARGS);
+/// `etcdutl snapshot status`
+async fn status(cmd: &Cmd, flags: &Flags) -> CommandResult {
+    let [file] = flags.args.as_slice() else {
+        return fail(cmd, BAD_ARGS, "snapshot status requires exactly one argument".to_owned()).await;
     };
-    let summary = match cmd.fs().read(&cmd.path(file)) {
-        Ok(bytes) => SnapshotStatus::read(&bytes).map_err(|e| e.to_string()),
-        Err(_) => Err(format!("stat {file}: no such file or directory")),
-    };
-    let s = match summary {
+    let s = match read(cmd, file).and_then(|db| SnapshotStatus::read(&db).map_err(|e| e.to_string())) {
         Ok(s) => s,
-        Err(e) => {
-            cmd.err(format!("Error: {e}\n")).await?;
-            return Ok(GENERIC);
-        }
+        Err(error) => return fail(cmd, GENERIC, error).await,
     };
-    let given = |name: &str| cmd.args.iter().any(|a| a == name || a.ends_with(&format!("={name}")));
-    let row = vec![
+    let row = [
         format!("{:x}", s.hash),
         s.revision.to_string(),
         s.total_keys.to_string(),
         printer::human(s.total_size as i64),
         s.version.clone(),
     ];
-    let text = if given("json") {
-        format!(
-            "{{\"hash\":{},\"revision\":{},\"totalKey\":{},\"totalSize\":{},\"version\":\"{}\"}}\n",
-            s.hash, s.revision, s.total_keys, s.total_size, s.version
-        )
-    } else if given("fields") {
-        format!(
-            "\"Hash\" : {}\n\"Revision\" : {}\n\"Keys\" : {}\n\"Size\" : {}\n\"Version\" : {}\n",
-            s.hash, s.revision, s.total_keys, s.total_size, s.version
-        )
-    } else if given("table") {
-        printer::table(&["HASH", "REVISION", "TOTAL KEYS", "TOTAL SIZE", "VERSION"], &[row])
-    } else {
-        row.join(", ") + "\n"
+    let json = format!(
+        "{{\"hash\":{},\"revision\":{},\"totalKey\":{},\"totalSize\":{},\"version\":\"{}\"}}\n",
+        s.hash, s.revision, s.total_keys, s.total_size, s.version
+    );
+    let fields = format!(
+        "\"Hash\" : {}\n\"Revision\" : {}\n\"Keys\" : {}\n\"Size\" : {}\n\"Version\" : {}\n",
+        s.hash, s.revision, s.total_keys, s.total_size, s.version
+    );
+    print(cmd, flags, &["HASH", "REVISION", "TOTAL KEYS", "TOTAL SIZE", "VERSION"], &row, json, fields).await
+}
+
+fn read(cmd: &Cmd, file: &str) -> Result<bytes::Bytes, String> {
+    cmd.fs().read(&cmd.path(file)).map_err(|_| format!("stat {file}: no such file or directory"))
+}
+
+/// Prints a result in the format that `--write-out` selects.
+async fn print(
+    cmd: &Cmd,
+    flags: &Flags,
+    header: &[&str],
+    row: &[String],
+    json: String,
+    fields: String,
+) -> CommandResult {
+    let text = match flags.get("write-out").unwrap_or("simple") {
+        "simple" => row.join(", ") + "\n",
+        "json" => json,
+        "fields" => fields,
+        "table" => printer::table(header, &[row.to_vec()]),
+        "protobuf" => return fail(cmd, GENERIC, "not modelled here: --write-out=protobuf".to_owned()).await,
+        _ => return fail(cmd, UNSUPPORTED, "unsupported output format".to_owned()).await,
     };
     cmd.out(text).await?;
     Ok(0)
