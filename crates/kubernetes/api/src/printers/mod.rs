@@ -199,29 +199,10 @@ pub(crate) fn labels_text(map: Option<&Json>) -> String {
 
 /// Formats a label selector, or `<none>`.
 pub(crate) fn selector_text(selector: Option<&Json>) -> String {
-    let Some(s) = selector else { return "<none>".to_owned() };
-    let mut parts: Vec<(String, String)> = s
-        .get("matchLabels")
-        .and_then(Json::as_obj)
-        .into_iter()
-        .flatten()
-        .map(|(k, v)| (k.clone(), format!("{k}={}", v.as_str().unwrap_or(""))))
-        .collect();
-    for e in s.items_at("matchExpressions") {
-        let key = e.str_at("key");
-        let mut values: Vec<&str> = e.items_at("values").iter().filter_map(Json::as_str).collect();
-        values.sort_unstable();
-        let text = match e.str_at("operator") {
-            "In" => format!("{key} in ({})", values.join(",")),
-            "NotIn" => format!("{key} notin ({})", values.join(",")),
-            "Exists" => key.to_owned(),
-            "DoesNotExist" => format!("!{key}"),
-            _ => return "<error>".to_owned(),
-        };
-        parts.push((key.to_owned(), text));
+    match apimachinery::selector::labels::Selector::from_json(selector) {
+        Ok(selector) => none_if_empty(&selector.to_string()),
+        Err(_) => "<error>".to_owned(),
     }
-    parts.sort();
-    none_if_empty(&parts.into_iter().map(|(_, t)| t).collect::<Vec<_>>().join(","))
 }
 
 /// Returns names and images of containers, each joined by commas.

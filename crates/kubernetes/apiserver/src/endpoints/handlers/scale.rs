@@ -11,7 +11,7 @@ use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use apimachinery::patch::PatchType;
-use std::collections::BTreeMap;
+use apimachinery::selector::labels::Selector;
 use storage::Object;
 use wire::http::Response;
 
@@ -35,24 +35,15 @@ fn paths(scope: &Scope) -> Paths {
 }
 
 fn selector_text(obj: &Object) -> String {
-    let labels: BTreeMap<String, String> = match obj.typed() {
-        Some(s) if s.ty().name.ends_with("ReplicationController") => s.str_map_at("spec.selector"),
-        Some(s) => s.str_map_at("spec.selector.matchLabels"),
-        None => BTreeMap::new(),
-    };
-    let mut parts: Vec<String> = labels.iter().map(|(k, v)| format!("{k}={v}")).collect();
-    for e in obj.typed().into_iter().flat_map(|s| s.structs_at("spec.selector.matchExpressions")) {
-        let values: Vec<&str> = e.strs_at("values").collect();
-        let key = e.str_at("key");
-        parts.push(match e.str_at("operator") {
-            "In" => format!("{key} in ({})", values.join(",")),
-            "NotIn" => format!("{key} notin ({})", values.join(",")),
-            "Exists" => key.to_owned(),
-            _ => format!("!{key}"),
-        });
+    match obj.typed() {
+        Some(s) if s.ty().name.ends_with("ReplicationController") => {
+            Selector::from_set(&s.str_map_at("spec.selector")).to_string()
+        }
+        Some(s) => {
+            Selector::from_label_selector(s.struct_at("spec.selector")).unwrap_or_default().to_string()
+        }
+        None => String::new(),
     }
-    parts.sort();
-    parts.join(",")
 }
 
 fn scale_of(scope: &Scope, obj: &Object) -> Object {
