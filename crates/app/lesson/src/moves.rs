@@ -47,16 +47,9 @@ const KINDS: [&str; 9] =
 /// Maximum duration of a sleep, in seconds.
 const MAX_SLEEP: u64 = 3600;
 
-/// Parses a whole number of `ms`, `s` or `m` into nanoseconds.
+/// Parses a Go duration into nanoseconds.
 fn duration(text: &str) -> Option<u64> {
-    let digits = text.find(|c: char| !c.is_ascii_digit())?;
-    let unit = match &text[digits..] {
-        "ms" => 1_000_000,
-        "s" => 1_000_000_000,
-        "m" => 60_000_000_000,
-        _ => return None,
-    };
-    let nanos = text[..digits].parse::<u64>().ok()?.checked_mul(unit)?;
+    let nanos = u64::try_from(gocompat::time::parse_duration(text).ok()?).ok()?;
     (nanos <= MAX_SLEEP * 1_000_000_000).then_some(nanos)
 }
 
