@@ -1,6 +1,7 @@
 //! Storage errors and their conversion to API statuses (`storage/errors`).
 
 use apimachinery::errors::ApiError;
+use encryption::TransformError;
 use wire::rpc::{Code, Status, errors as etcd};
 
 /// The failure of a storage operation. It displays as upstream's error does.
@@ -38,7 +39,15 @@ pub enum StorageError {
     ResourceVersionSetOnCreate,
     /// The stored value could not be decrypted.
     #[error("{0}")]
-    Transform(String),
+    Transform(TransformError),
+    /// The value of one key in a list could not be decrypted.
+    #[error("unable to transform key {key:?}: {source}")]
+    TransformKey {
+        /// The etcd key.
+        key: String,
+        /// The cause.
+        source: TransformError,
+    },
     /// The plaintext could not be decoded.
     #[error("{0}")]
     Decode(String),
@@ -104,7 +113,9 @@ impl StorageError {
             StorageError::KeyExists { .. } | StorageError::InvalidObject { .. } => {
                 ApiError::conflict(group, resource, name, &self.to_string())
             }
-            StorageError::Transform(message) => ApiError::internal(&message),
+            StorageError::Transform(_) | StorageError::TransformKey { .. } => {
+                ApiError::internal(&self.to_string())
+            }
             StorageError::Etcd(s) if matches!(s.code, Code::DeadlineExceeded | Code::Canceled) => {
                 ApiError::timeout(
                     "request did not complete within requested timeout - context deadline exceeded",

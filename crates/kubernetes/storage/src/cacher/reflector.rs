@@ -58,7 +58,7 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
     let revision = loop {
         let page = store.get_list(None, &options).await.map_err(|e| {
             let text = match e {
-                StorageError::Transform(message) => message,
+                e @ StorageError::TransformKey { .. } => e.to_string(),
                 e => store.api_error(e, Operation::List, "").message,
             };
             format!("failed to list *core.{kind}: {text}")

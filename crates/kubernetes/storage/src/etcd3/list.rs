@@ -168,10 +168,10 @@ impl Store {
                 }
                 last_key = kv.key.clone();
                 let state = self.decrypt_and_decode(kv).map_err(|e| match e {
-                    StorageError::Transform(text) => StorageError::Transform(format!(
-                        "unable to transform key {:?}: {text}",
-                        String::from_utf8_lossy(&kv.key)
-                    )),
+                    StorageError::Transform(source) => StorageError::TransformKey {
+                        key: String::from_utf8_lossy(&kv.key).into_owned(),
+                        source,
+                    },
                     e => e,
                 })?;
                 evaluated += 1;

@@ -51,7 +51,7 @@ impl Store {
         let (data, stale) = if transformer.is_chain() || kv.value.starts_with(b"k8s:enc:") {
             let decrypted = transformer.transform_from_storage(&kv.value, &kv.key);
             self.record_transformations(&decrypted.operations);
-            let (plain, stale) = decrypted.result.map_err(|e| StorageError::Transform(e.to_string()))?;
+            let (plain, stale) = decrypted.result.map_err(StorageError::Transform)?;
             (if kv.value == plain { kv.value.clone() } else { plain.into() }, stale)
         } else {
             (kv.value.clone(), false)
