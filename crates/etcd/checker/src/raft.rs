@@ -122,7 +122,13 @@ mod tests {
     fn member(id: u64, role: StateRole, term: u64, log: &[(u64, u64)], commit: u64) -> MemberStatus {
         let log: Vec<EntryView> = log
             .iter()
-            .map(|(index, term)| EntryView { index: *index, term: *term, bytes: 0, summary: String::new() })
+            .map(|(index, term)| EntryView {
+                index: *index,
+                term: *term,
+                bytes: 0,
+                summary: String::new(),
+                key: None,
+            })
             .collect();
         MemberStatus {
             name: format!("m{id}"),

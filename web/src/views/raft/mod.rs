@@ -7,7 +7,7 @@ mod member;
 mod spacetime;
 
 use protocol::query::net::{Messages, Timer};
-use protocol::query::{Cluster, Member, RaftRole};
+use protocol::query::{Cluster, Entry, Member, RaftRole};
 use protocol::{Fault, Input};
 use yew::prelude::*;
 
@@ -168,9 +168,9 @@ fn member(props: &Props, m: &Member, oldest: u64, newest: u64) -> Html {
                         Some(_) => "",
                     };
                     html! {
-                        <div {class} role="listitem" title={entry.map(|e| e.what.clone())}>
+                        <div {class} role="listitem" title={entry.map(|e| e.summary.clone())}>
                             <b>{ index }</b>
-                            <span lang="en">{ entry.map(|e| short(&e.what)).unwrap_or_default() }</span>
+                            <span lang="en">{ entry.map(short).unwrap_or_default() }</span>
                             <span class="vh">{ state }</span>
                         </div>
                     }
@@ -206,19 +206,18 @@ fn tables(props: &Props, oldest: u64, newest: u64) -> Html {
             <section class="sec wide"><h3>{ t.s("cluster.logs") }</h3>
                 <table class="tbl"><thead><tr><th class="r">{ t.s("cluster.index") }</th><th>{ t.s("cluster.entry") }</th>{ for c.members.iter().map(|m| html! { <th lang="en">{ &m.name }</th> }) }</tr></thead>
                     <tbody>{ for (oldest.max(1)..=newest).rev().map(|index| html! {
-                        <tr><td class="r">{ index }</td><td class="wrap" lang="en">{ entry(index).map(|e| e.what.clone()) }</td>{ for c.members.iter().map(|m| html! { <td>{ state(m, index) }</td> }) }</tr>
+                        <tr><td class="r">{ index }</td><td class="wrap" lang="en">{ entry(index).map(|e| e.summary.clone()) }</td>{ for c.members.iter().map(|m| html! { <td>{ state(m, index) }</td> }) }</tr>
                     }) }</tbody></table>
             </section>
         </>
     }
 }
 
-/// What fits a log cell: the resource of a key, else the first word.
-fn short(what: &str) -> String {
-    if let Some((_, key)) = what.split_once("/registry/") {
-        return key.split('/').next().unwrap_or(key).chars().take(11).collect();
-    }
-    what.split(' ').next().unwrap_or(what).chars().take(11).collect()
+/// Returns the label of a log cell: the resource of the entry's key, or the start of its key or summary.
+fn short(entry: &Entry) -> String {
+    let key = entry.key.as_deref();
+    let resource = key.and_then(|key| key.strip_prefix("/registry/")?.split('/').next());
+    resource.or(key).unwrap_or(&entry.summary).chars().take(11).collect()
 }
 
 fn processes(props: &Props) -> Html {
@@ -262,9 +261,12 @@ mod tests {
 
     #[test]
     fn a_log_cell_names_the_resource() {
-        assert_eq!(short("txn /registry/pods/default/dnsutils"), "pods");
-        assert_eq!(short("lease grant"), "lease");
-        assert_eq!(short("txn /registry/apiregistration.k8s.io/apiservices/v1."), "apiregistra");
+        let label = |key: Option<&str>| {
+            short(&Entry { summary: "lease grant 7".into(), key: key.map(Into::into), ..Entry::default() })
+        };
+        assert_eq!(label(Some("/registry/pods/default/dnsutils")), "pods");
+        assert_eq!(label(None), "lease grant");
+        assert_eq!(label(Some("/registry/apiregistration.k8s.io/apiservices/v1.")), "apiregistra");
     }
 
     #[test]

@@ -66,7 +66,9 @@ pub struct Entry {
     /// The term of the leader that appended it.
     pub term: u64,
     /// `txn /registry/pods/default/dnsutils`, `lease grant`, `empty`, …
-    pub what: String,
+    pub summary: String,
+    /// The first key that the entry changes, if any.
+    pub key: Option<String>,
     /// Payload, bytes.
     pub size: u32,
 }

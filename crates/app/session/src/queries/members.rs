@@ -29,7 +29,13 @@ fn writing_providers(server: &apiserver::ApiServer) -> Vec<(String, String)> {
 }
 
 fn entry(e: &etcd_server::EntryView) -> Entry {
-    Entry { index: e.index, term: e.term, what: e.summary.clone(), size: e.bytes as u32 }
+    Entry {
+        index: e.index,
+        term: e.term,
+        summary: e.summary.clone(),
+        key: e.key.clone(),
+        size: e.bytes as u32,
+    }
 }
 
 /// Reads the persisted Raft state of a stopped member.

@@ -81,6 +81,8 @@ pub struct EntryView {
     pub bytes: u64,
     /// A short description for display.
     pub summary: String,
+    /// The first key that the entry changes, if any.
+    pub key: Option<String>,
 }
 
 impl Member {
@@ -132,6 +134,7 @@ impl Member {
 impl EntryView {
     /// Summarizes an entry.
     pub fn new(e: &Entry) -> EntryView {
+        let mut key = None;
         let summary = if e.r#type == ENTRY_CONF_CHANGE {
             match ConfChange::decode(e.payload()) {
                 Ok(c) => format!("conf change: member {:x}", c.node_id),
@@ -140,10 +143,26 @@ impl EntryView {
         } else if e.payload().is_empty() {
             "empty".into()
         } else {
-            InternalRaftRequest::decode(e.payload()).map_or_else(|_| "malformed".into(), |r| summary(&r))
+            InternalRaftRequest::decode(e.payload()).map_or_else(
+                |_| "malformed".into(),
+                |r| {
+                    key = first_key(&r).map(|key| String::from_utf8_lossy(key).into_owned());
+                    summary(&r)
+                },
+            )
         };
-        EntryView { index: e.index, term: e.term, bytes: e.payload().len() as u64, summary }
+        EntryView { index: e.index, term: e.term, bytes: e.payload().len() as u64, summary, key }
     }
+}
+
+fn first_key(r: &InternalRaftRequest) -> Option<&[u8]> {
+    let in_txn = || match r.txn.as_ref()?.success.first()?.request.as_ref()? {
+        request_op::Request::RequestPut(put) => Some(&put.key),
+        request_op::Request::RequestDeleteRange(delete) => Some(&delete.key),
+        _ => None,
+    };
+    let key = r.put.as_ref().map(|put| &put.key).or(r.delete_range.as_ref().map(|delete| &delete.key));
+    key.or_else(in_txn).map(|key| &key[..])
 }
 
 fn summary(r: &InternalRaftRequest) -> String {
