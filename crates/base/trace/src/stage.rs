@@ -3,7 +3,7 @@
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
 
 macro_rules! stages {
-    ($($(#[$meta:meta])* $stage:ident = $id:literal, $name:literal;)*) => {
+    ($($(#[$meta:meta])* $stage:ident = $id:literal;)*) => {
         /// A step of the request pipeline at which a request can be stepped, held or stopped by a breakpoint.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Stage {
@@ -20,13 +20,6 @@ macro_rules! stages {
                     $(Stage::$stage => $id,)*
                 }
             }
-
-            /// Returns the display name, which is also the exported span name. It is not translated.
-            pub fn name(self) -> &'static str {
-                match self {
-                    $(Stage::$stage => $name,)*
-                }
-            }
         }
     };
 }
@@ -34,61 +27,61 @@ macro_rules! stages {
 stages! {
     /// kubectl builds the request.
     #[default]
-    Kubectl = "kubectl", "kubectl";
+    Kubectl = "kubectl";
     /// The API server parses the method and URL.
-    Http = "http", "HTTP";
+    Http = "http";
     /// Authenticates the request; a failure returns 401.
-    Authn = "authn", "authn";
+    Authn = "authn";
     /// Authorizes the request; a denial returns 403.
-    Authz = "authz", "authz";
+    Authz = "authz";
     /// Decodes the body, or applies the patch, to produce an object of the requested version.
-    Decode = "decode", "decode";
+    Decode = "decode";
     /// Sets omitted fields to their defaults.
-    Default = "default", "default";
+    Default = "default";
     /// Runs the mutating admission plugins.
-    Mutate = "mutate", "mutate";
+    Mutate = "mutate";
     /// Sets the server-owned fields: uid, generation, status.
-    Strategy = "strategy", "strategy";
+    Strategy = "strategy";
     /// Validates the object; a failure returns 422.
-    Validate = "validate", "validate";
+    Validate = "validate";
     /// Runs the validating admission plugins.
-    Admit = "admit", "admit";
+    Admit = "admit";
     /// Calls `storage.Interface` with the object's key.
-    Storage = "storage", "storage";
+    Storage = "storage";
     /// Converts the object to its storage version.
-    Convert = "convert", "convert";
+    Convert = "convert";
     /// Serializes the object.
-    Codec = "codec", "codec";
+    Codec = "codec";
     /// Encrypts the bytes, if encryption is configured for the resource.
-    Transformer = "transformer", "transformer";
+    Transformer = "transformer";
     /// The API server sends a transaction to etcd.
-    ClientTxn = "client-txn", "client txn";
+    ClientTxn = "client-txn";
     /// The member proposes the request as a Raft entry.
-    Propose = "propose", "propose";
+    Propose = "propose";
     /// A member appends the entry to its WAL.
-    Append = "append", "append";
+    Append = "append";
     /// The leader waits until a quorum has appended the entry.
-    Quorum = "quorum", "quorum";
+    Quorum = "quorum";
     /// The member's commit index reaches the entry.
-    Commit = "commit", "commit";
+    Commit = "commit";
     /// A member applies the entry.
-    Apply = "apply", "apply";
+    Apply = "apply";
     /// The MVCC store executes the request.
-    Mvcc = "mvcc", "mvcc";
+    Mvcc = "mvcc";
     /// A backend commit writes the revision to the database file.
-    DbPage = "db-page", "db page";
+    DbPage = "db-page";
     /// etcd responds to its client.
-    TxnResponse = "txn-response", "txn response";
+    TxnResponse = "txn-response";
     /// The API server responds to its client.
-    Response = "response", "response";
+    Response = "response";
     /// etcd sends the watch event and the API server receives it.
-    EtcdWatch = "etcd-watch", "etcd watch";
+    EtcdWatch = "etcd-watch";
     /// The reflector receives the decoded event.
-    Reflector = "reflector", "reflector";
+    Reflector = "reflector";
     /// The watch cache adds the event to its ring buffer and its store.
-    WatchCache = "watch-cache", "watch cache";
+    WatchCache = "watch-cache";
     /// The API server sends the event to a watching client.
-    Watcher = "watcher", "watcher";
+    Watcher = "watcher";
 }
 
 impl Stage {

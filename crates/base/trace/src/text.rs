@@ -3,10 +3,25 @@
 //! No behaviour depends on this wording, but external tools that read the export may.
 
 use crate::{
-    AdmissionResult, Attribute, Attributes, AuthMethod, MvccResult, PatchType, ReadSource, Request,
+    AdmissionResult, Attribute, Attributes, AuthMethod, MvccResult, PatchType, ReadSource, Request, Stage,
     StorageOp, StorageResult, StrategyStep,
 };
 use core::fmt::{self, Display};
+
+impl Stage {
+    /// Returns the display name, which is also the exported span name. It is not translated.
+    pub fn name(self) -> &'static str {
+        match self {
+            Stage::Http => "HTTP",
+            Stage::ClientTxn => "client txn",
+            Stage::DbPage => "db page",
+            Stage::TxnResponse => "txn response",
+            Stage::EtcdWatch => "etcd watch",
+            Stage::WatchCache => "watch cache",
+            other => other.id(),
+        }
+    }
+}
 
 /// The values that a span has for one attribute key.
 #[derive(Debug)]
