@@ -48,6 +48,6 @@ mod tests {
             assert!(field.is_empty() || t.field(field).is_some(), "no field {ty}.{field}");
         }
         let pod = schema().by_name("core/v1.Pod").unwrap();
-        assert_eq!(super::of_field(pod, "spec"), Some("What is wanted."));
+        assert_eq!(super::of_field(pod, "spec"), Some("The desired state."));
     }
 }

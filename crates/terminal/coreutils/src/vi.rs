@@ -7,7 +7,7 @@ pub(crate) async fn editor(cmd: Cmd) -> CommandResult {
         return cmd.fail(1, "a file is needed").await;
     };
     if !cmd.host().has_editor() {
-        return cmd.fail(1, "not modelled here: an editor where nobody can type").await;
+        return cmd.fail(1, "not modelled here: an editor without an interactive terminal").await;
     }
     let path = cmd.path(&file);
     let old = cmd.fs().read(&path).unwrap_or_default();

@@ -77,7 +77,9 @@ impl Shell {
             [a] => Ok(!a.is_empty()),
             ["!", _] | ["!", _, _] => Ok(!self.test(&args[1..])?),
             [op, a] => self.unary(op, a).ok_or_else(|| format!("{op}: unary operator expected")),
-            [a, op, b] if self.binary(a, op, b).is_some() => self.binary(a, op, b).expect("just asked"),
+            [a, op, b] if self.binary(a, op, b).is_some() => {
+                self.binary(a, op, b).expect("checked by the guard")
+            }
             ["(", a, ")"] => Ok(!a.is_empty()),
             [a, "-a", b] => Ok(!a.is_empty() && !b.is_empty()),
             [a, "-o", b] => Ok(!a.is_empty() || !b.is_empty()),
@@ -122,7 +124,7 @@ impl Shell {
         let rest = s.get(*at..).unwrap_or_default();
         let (found, read) = match rest {
             [a, op, b, ..] if self.binary(a, op, b).is_some() => {
-                (self.binary(a, op, b).expect("just asked")?, 3)
+                (self.binary(a, op, b).expect("checked by the guard")?, 3)
             }
             ["(", ..] => {
                 *at += 1;

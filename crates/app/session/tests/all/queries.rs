@@ -286,14 +286,14 @@ fn stored_values_are_classified_by_staleness() {
     let mut page = page_with_configmap(None);
     page.input(Input::Encryption { config: Some(AESCBC.to_owned()) });
     page.enter(1, "sleep 20");
-    let asked = Query::Encryption { draft: Some(AESCBC.replace("key1", "key2")) };
-    let encryption = |page: &mut Page| match page.query(asked.clone()) {
+    let query = Query::Encryption { draft: Some(AESCBC.replace("key1", "key2")) };
+    let encryption = |page: &mut Page| match page.query(query.clone()) {
         QueryResult::Encryption(e) => *e,
         other => panic!("{other:?}"),
     };
     let e = encryption(&mut page);
     assert_eq!(e.rules[0].prefixes, ["k8s:enc:aescbc:v1:key1:", ""]);
-    let draft = e.draft.clone().expect("a draft was asked about").expect("it is valid");
+    let draft = e.draft.clone().expect("the query has a draft").expect("it is valid");
     assert_eq!(draft[0].prefixes, ["k8s:enc:aescbc:v1:key2:", ""]);
     let of = |e: &protocol::query::encryption::Encryption| {
         e.stored
@@ -322,7 +322,7 @@ fn a_request_is_stepped_through_to_its_end() {
         let next = now.next.take();
         now = page.now();
         let stage = now.now.clone().map(|s| s.stage);
-        assert!(next.is_none() || next == stage, "{next:?} was told, {stage:?} came");
+        assert!(next.is_none() || next == stage, "predicted {next:?}, reached {stage:?}");
         passed.extend(stage);
     }
     let quorum = passed.iter().position(|s| *s == Stage::Quorum).expect("a majority");
@@ -361,9 +361,9 @@ fn revisions_list_changed_fields() {
         "kubectl label cm color example.com/tier=a b=c; etcdctl del /registry/configmaps/default/color",
     );
     let QueryResult::Key(key) = page.query(Query::Key { key: color.into() }) else { panic!("no key") };
-    let told: Vec<_> = key.writes.iter().map(|w| (w.client.as_str(), w.fields.as_str())).collect();
+    let reported: Vec<_> = key.writes.iter().map(|w| (w.client.as_str(), w.fields.as_str())).collect();
     assert_eq!(
-        told,
+        reported,
         [("etcdctl", ""), ("kubectl", "metadata.labels"), ("kubectl", "data.color"), ("kubectl", "")]
     );
 }
@@ -385,17 +385,17 @@ fn a_member_that_cannot_be_reached_does_not_lead() {
         page.input(input);
     }
     page.session.handle(Command::Run(Run::UntilIdle { limit: 60_000_000_000 }));
-    let mut told = Vec::new();
+    let mut reported = Vec::new();
     while page.session.progress().mode != Mode::Paused {
         page.session.run(1000, u64::MAX, false);
-        told.extend(
+        reported.extend(
             page.session
                 .take_events()
                 .into_iter()
                 .filter(|e| matches!(e, Event::LeaderTransferFailed { .. })),
         );
     }
-    assert_eq!(told, [Event::LeaderTransferFailed { process }]);
+    assert_eq!(reported, [Event::LeaderTransferFailed { process }]);
 }
 
 #[test]

@@ -225,32 +225,32 @@ impl Meter {
     }
 
     /// Prints the final line of the progress meter.
-    async fn end(&self, cmd: &Cmd, came: u64, announced: Option<u64>, sent: u64) -> Result<(), Exit> {
+    async fn end(&self, cmd: &Cmd, received: u64, announced: Option<u64>, sent: u64) -> Result<(), Exit> {
         if self.shown {
-            cmd.err(self.line(cmd, came, announced, sent) + "\n").await?;
+            cmd.err(self.line(cmd, received, announced, sent) + "\n").await?;
         }
         Ok(())
     }
 
-    fn line(&self, cmd: &Cmd, came: u64, announced: Option<u64>, sent: u64) -> String {
+    fn line(&self, cmd: &Cmd, received: u64, announced: Option<u64>, sent: u64) -> String {
         let seconds = cmd.sim().now().since(self.started).as_secs_f64().max(1e-6);
         let speed = |n: u64| short((n as f64 / seconds) as u64);
         let percent = |n: u64, of: u64| (n * 100).checked_div(of).unwrap_or(0);
-        let all = percent(came + sent, came + sent);
+        let all = percent(received + sent, received + sent);
         let spent = match seconds as u64 {
             0 => "--:--:--".to_owned(),
             s => format!("{}:{:02}:{:02}", s / 3600, s / 60 % 60, s % 60),
         };
         format!(
             "\r{all:3} {:>5}  {:3} {:>5}  {:3} {:>5}  {:>5}  {:>5} --:--:-- {spent:>8} --:--:-- {:>5}",
-            short(came + sent),
-            percent(came, announced.unwrap_or(0)),
-            short(came),
+            short(received + sent),
+            percent(received, announced.unwrap_or(0)),
+            short(received),
             percent(sent, sent),
             short(sent),
-            speed(came),
+            speed(received),
             speed(sent),
-            speed(came + sent),
+            speed(received + sent),
         )
     }
 }
