@@ -47,7 +47,7 @@ pub fn save_and_follow(ui: &Ui, doc: &Doc) {
 pub fn follow(ui: &Ui, term: u32) {
     ui.view.dispatch(ViewAction::FollowNew);
     ui.session.dispatch(SessionAction::Follow(None));
-    host::view(Ask::Follow(Follow::NextWrite(term)));
+    host::view(Ask::Follow(Follow::NextCommand(term)));
 }
 
 /// What is kept of all texts together, bytes; browsers give a page about 5 MB for all it keeps.

@@ -177,6 +177,21 @@ impl World {
         self.fs.write_all(&home_path(path), data).map_err(|e| e.to_string())
     }
 
+    /// Removes a file. The error is the text of the errno.
+    pub fn remove_file(&self, path: &str) -> Result<(), String> {
+        let path = home_path(path);
+        self.fs.read(&path).and_then(|_| self.fs.remove(&path)).map_err(|e| e.to_string())
+    }
+
+    /// Renames a file, unless the target exists. The error is the text of the errno.
+    pub fn rename_file(&self, from: &str, to: &str) -> Result<(), String> {
+        let (from, to) = (home_path(from), home_path(to));
+        if self.fs.lstat(&to).is_ok() {
+            return Err(shell::FsError::Exists.to_string());
+        }
+        self.fs.read(&from).and_then(|_| self.fs.rename(&from, &to)).map_err(|e| e.to_string())
+    }
+
     /// Returns the simulator.
     pub fn sim(&self) -> &Sim {
         &self.sim

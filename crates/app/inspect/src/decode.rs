@@ -136,7 +136,7 @@ pub fn decode_input(
             return Ok(b.clone());
         }
         transformer(&map, &key, b)
-            .transform_from_storage(b, &key)
+            .decrypt_locally(b, &key)
             .result
             .map(|(p, _)| p.into())
             .map_err(|e| e.to_string())

@@ -136,6 +136,10 @@ pub enum Input {
     },
     /// An action in the running lesson.
     Lesson(lesson::LessonAction),
+    /// Removes a file. A directory is rejected.
+    RemoveFile { path: String },
+    /// Renames a file, unless `to` exists.
+    RenameFile { from: String, to: String },
 }
 
 /// A fault to inject or clear. Processes are identified by name (`m1`, `kube-apiserver`), and held messages
@@ -181,13 +185,15 @@ pub enum Run {
     Fast,
     /// Processes one event, then pauses.
     StepEvent,
-    /// Pauses at the next stage of the followed request (or of any request, if none is followed), at its end,
-    /// or after 60 virtual seconds.
+    /// Pauses at the next step of the followed request (or the next stage of any request, if none is followed), at
+    /// its end, or after a virtual minute without progress.
     StepStage,
     /// Pauses when the followed request reaches a stage.
     UntilStage { stage: Stage },
     /// Pauses when no terminal is running a command, or after `limit` nanoseconds.
     UntilIdle { limit: u64 },
+    /// Runs like [`Run::StepStage`] until [`query::Steps::landing`] has a result for these arguments.
+    UntilStep { index: usize, stride: query::Stride },
 }
 
 /// A message from the engine to the page. A response repeats the `request_id` of its [`View`] command.

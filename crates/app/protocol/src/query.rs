@@ -9,11 +9,13 @@ mod keys;
 pub mod metrics;
 pub mod net;
 mod path;
+mod steps;
 mod value;
 
 pub use cluster::{Cluster, Entry, Link, Member, Process, RaftRole};
 pub use keys::{Key, KeyRow, Keys, Write};
-pub use path::{Held, Now, Outcome, Path, Request, StageDetail, StageSpan, Strip, StripSpan};
+pub use path::{Held, Now, Outcome, Path, Request, StageDetail, StageSpan, Strip, StripSpan, WatchEvent};
+pub use steps::{RequestStep, Steps, Stride};
 pub use value::{Change, DecodeStage, Field, Form, Layer, Mark, Origin, Part, Role, Step, Value};
 
 use serde::{Deserialize, Serialize};

@@ -37,8 +37,8 @@ pub enum Follow {
     Nothing,
     /// A specific request.
     Trace(TraceId),
-    /// The next write from this terminal, or the command's last request if it does not write.
-    NextWrite(TermId),
+    /// The main request of the next command in this terminal, or its last request if it sends only auxiliary ones.
+    NextCommand(TermId),
 }
 
 /// Pauses the simulation when a matching request completes a stage.

@@ -24,6 +24,7 @@ mod script;
 mod session;
 pub mod share_link;
 mod stepper;
+mod steps;
 mod store;
 mod subscriptions;
 mod terminals;

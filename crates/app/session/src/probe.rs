@@ -75,7 +75,7 @@ pub struct RequestSummary {
 
 fn summarize(t: &TraceRecord) -> RequestSummary {
     let (info, outcome) = (info(t), outcome(t).unwrap_or_default());
-    let mut storage = t.spans_of(Stage::Storage).rev();
+    let mut routes = t.spans_of(Stage::Route).rev();
     RequestSummary {
         trace: t.id.0,
         client: t.client.clone(),
@@ -86,7 +86,7 @@ fn summarize(t: &TraceRecord) -> RequestSummary {
         code: outcome.code,
         reason: outcome.reason,
         stages: t.spans.iter().filter(|span| span.passed).filter_map(|span| span.stage).collect(),
-        source: storage.find_map(|span| find!(span.attributes, Attribute::Served { source, .. } => *source)),
+        source: routes.find_map(|span| find!(span.attributes, Attribute::Served { source, .. } => *source)),
         ended: !t.is_open(),
     }
 }
@@ -246,7 +246,7 @@ fn text(bytes: &[u8]) -> String {
 fn object(r: &apiserver::registry::Registry, kv: &KeyValue) -> Result<Json, String> {
     let transformer = r.storage.store.transformer();
     let plain: Bytes = if transformer.is_chain() || kv.value.starts_with(inspect::ENCRYPTED_PREFIX) {
-        transformer.transform_from_storage(&kv.value, &kv.key).result.map_err(|e| e.to_string())?.0.into()
+        transformer.decrypt_locally(&kv.value, &kv.key).result.map_err(|e| e.to_string())?.0.into()
     } else {
         kv.value.clone()
     };

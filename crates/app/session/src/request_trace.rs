@@ -3,6 +3,8 @@
 use protocol::query::Outcome;
 use sim::TraceRecord;
 use trace::{Attribute, RequestInfo, Stage, StorageResult, find};
+use wire::Message;
+use wire::mvccpb::KeyValue;
 
 /// Returns the parsed URL, once the request has passed the API server's HTTP stage.
 pub fn info(t: &TraceRecord) -> Option<&RequestInfo> {
@@ -24,7 +26,17 @@ pub fn renews_lease(t: &TraceRecord) -> bool {
         && t.request.target().contains("/leases/")
 }
 
-/// Returns the status of the API server's response, once there is one.
+/// Reports whether kubectl sent the request only to support its command.
+pub fn is_auxiliary(t: &TraceRecord) -> bool {
+    t.spans.first().is_some_and(|span| span.attributes.0.contains(&Attribute::Auxiliary))
+}
+
+/// Reports whether the request was served and names no resource, like `/apis` and `/version`.
+pub fn is_discovery(t: &TraceRecord) -> bool {
+    is_auxiliary(t) && info(t).is_some_and(|info| info.resource.is_empty())
+}
+
+/// Returns the status of the response, or the error with which the client gave up.
 pub fn outcome(t: &TraceRecord) -> Option<Outcome> {
     let reason_phrase = |code| match code {
         200 => "OK",
@@ -32,11 +44,16 @@ pub fn outcome(t: &TraceRecord) -> Option<Outcome> {
         202 => "Accepted",
         _ => "",
     };
-    let (code, reason, message) = find!(t.spans_of(Stage::Response).next_back()?.attributes,
-        Attribute::Response { code, .. } => (*code, reason_phrase(*code), ""),
-        Attribute::ErrorResponse { code, reason, message } => (*code, &**reason, &**message),
-    )?;
-    Some(Outcome { code, reason: reason.to_owned(), message: message.to_owned() })
+    let response = t.spans_of(Stage::Response).next_back().and_then(|span| {
+        find!(span.attributes,
+            Attribute::Response { code, .. } => (*code, reason_phrase(*code), "", false),
+            Attribute::ErrorResponse { code, reason, message } => (*code, &**reason, &**message, true),
+            Attribute::EtcdResponse { code, message, .. } => (0, &**code, &**message, !message.is_empty()),
+        )
+    });
+    let connection_error = || Some((0, "", t.spans_of(Stage::Kubectl).next()?.attributes.error()?, true));
+    let (code, reason, message, failed) = response.or_else(connection_error)?;
+    Some(Outcome { code, reason: reason.to_owned(), message: message.to_owned(), failed })
 }
 
 /// Returns the key and revision that the request's last storage operation wrote.
@@ -45,4 +62,28 @@ pub fn written(t: &TraceRecord) -> Option<(&str, i64)> {
     let revision =
         find!(attributes, Attribute::StorageResult(StorageResult::Written { revision }) => *revision);
     attributes.key().zip(revision)
+}
+
+/// Returns the first backend row of the last revision that the request created.
+pub fn written_row(t: &TraceRecord) -> Option<KeyValue> {
+    let row = t.spans_of(Stage::Mvcc).rev().find_map(|span| span.output())?;
+    KeyValue::decode(row.clone()).ok()
+}
+
+/// Returns a command that reads what a successful write stored.
+pub fn read_back(t: &TraceRecord) -> Option<String> {
+    outcome(t).filter(|outcome| !outcome.failed)?;
+    let quote = |word: &str| match word.chars().all(|c| c.is_ascii_alphanumeric() || "/._-:".contains(c)) {
+        true => word.to_owned(),
+        false => format!("'{}'", word.replace('\'', r"'\''")),
+    };
+    // A tombstone has no version.
+    let row = written_row(t).filter(|row| row.version > 0)?;
+    let Some(info) = info(t) else {
+        return Some(format!("etcdctl get {}", quote(std::str::from_utf8(&row.key).ok()?)));
+    };
+    let key = t.spans_of(Stage::Storage).next_back()?.attributes.key_parts()?;
+    let resource = crate::queries::watch_cache::qualified(&info.group, &info.resource);
+    let namespace = key.namespace.filter(|name| *name != "default").map(|name| format!(" -n {name}"));
+    Some(format!("kubectl get {resource} {}{} -o yaml", quote(key.name?), namespace.unwrap_or_default()))
 }

@@ -30,6 +30,8 @@ pub struct Session {
     evictor: TraceEvictor,
     metrics: metrics::History,
     span_cache: SpanCache,
+    /// The newest trace when the last command was entered.
+    before_last_command: Option<TraceId>,
     /// User-supplied input for the value decoder.
     decoder_input: Vec<u8>,
 }
@@ -54,6 +56,7 @@ impl Session {
             evictor: TraceEvictor::default(),
             metrics: metrics::History::default(),
             span_cache: SpanCache::default(),
+            before_last_command: None,
             decoder_input: Vec::new(),
         })
     }
@@ -92,7 +95,12 @@ impl Session {
         match input {
             Input::TermOpen { term, .. } => self.terminals.open(term, &self.world, self.outbox.clone()),
             Input::TermResize { .. } => {} // No command depends on the terminal size.
-            Input::TermLine { term, line } => self.terminals.with_shell(term, |s| s.line(&line)),
+            Input::TermLine { term, line } => {
+                if !self.terminals.is_busy(term) {
+                    self.before_last_command = Some(self.world.sim().trace().newest());
+                }
+                self.terminals.with_shell(term, |s| s.line(&line));
+            }
             Input::TermInterrupt { term } => self.terminals.with_shell(term, |s| s.interrupt()),
             Input::TermEof { term } => self.terminals.with_shell(term, |s| s.end_of_input()),
             Input::TermClose { term } => self.terminals.close(term),
@@ -100,6 +108,16 @@ impl Session {
             Input::WriteFile { path, data } => {
                 if let Err(reason) = self.world.write_file(&path, &data) {
                     self.outbox.reject(&path, &reason);
+                }
+            }
+            Input::RemoveFile { path } => {
+                if let Err(reason) = self.world.remove_file(&path) {
+                    self.outbox.reject(&path, &reason);
+                }
+            }
+            Input::RenameFile { from, to } => {
+                if let Err(reason) = self.world.rename_file(&from, &to) {
+                    self.outbox.reject(&from, &reason);
                 }
             }
             Input::Encryption { config } => {
@@ -185,7 +203,7 @@ impl Session {
             self.subscriptions.invalidate();
             self.metrics.sample_if_due(&self.world);
             self.evictor.evict_if_due(&sim, self.stepper.followed());
-            self.stepper.find_next_write(&sim);
+            self.stepper.find_command_request(&sim);
             observe(self);
             if !pass_stops {
                 self.stepper.pause_if_done(&sim, &self.terminals);
@@ -218,7 +236,7 @@ impl Session {
                 world: &self.world,
                 followed: self.stepper.followed(),
                 mode: self.stepper.mode(),
-
+                before_last_command: self.before_last_command,
                 span_cache: &self.span_cache,
             },
             crashed_members: &self.faults.crashed_members,

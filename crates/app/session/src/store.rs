@@ -59,9 +59,5 @@ pub fn decrypt_with(server: &apiserver::ApiServer, key: &[u8], stored: &Bytes) -
     if !transformer.is_chain() && !stored.starts_with(inspect::ENCRYPTED_PREFIX) {
         return Ok(stored.clone());
     }
-    transformer
-        .transform_from_storage(stored, key)
-        .result
-        .map(|(plain, _)| plain.into())
-        .map_err(|e| e.to_string())
+    transformer.decrypt_locally(stored, key).result.map(|(plain, _)| plain.into()).map_err(|e| e.to_string())
 }

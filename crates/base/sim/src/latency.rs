@@ -19,9 +19,16 @@ pub(crate) const FSYNC: Duration = Duration::from_millis(1);
 pub(crate) fn of_stage(stage: Stage) -> Duration {
     Duration::from_nanos(match stage {
         Stage::Kubectl => 90_000,
+        Stage::Etcdctl => 0,
         Stage::Http => 40_000,
         Stage::Authn => 12_000,
         Stage::Authz => 15_000,
+        Stage::Route => 10_000,
+        Stage::CacheWait | Stage::ReadIndex => 0,
+        Stage::CacheRead => 2_000,
+        Stage::Range => 28_000,
+        Stage::Decrypt => 8_000,
+        Stage::Deserialize => 12_000,
         Stage::Decode => 60_000,
         Stage::Default => 20_000,
         Stage::Mutate => 70_000,
@@ -41,7 +48,7 @@ pub(crate) fn of_stage(stage: Stage) -> Duration {
         Stage::TxnResponse => 10_000,
         Stage::Response => 45_000,
         Stage::EtcdWatch => 15_000,
-        Stage::Reflector => 30_000,
+        Stage::Reflector => 10_000,
         Stage::WatchCache => 12_000,
         Stage::Watcher => 20_000,
     })

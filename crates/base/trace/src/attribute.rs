@@ -4,6 +4,7 @@
 
 #![allow(missing_docs, reason = "fields and plain variants have upstream's names")]
 
+use crate::{CachePart, ProviderAttempt, RangeRead, ReadSource, RouteReason};
 use core::time::Duration;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
@@ -22,6 +23,12 @@ pub enum Attribute {
     /// Any stage: the operation failed with this message.
     Failed(String),
 
+    /// The kubectl stage: the request only supports the command, like discovery or the get before an apply.
+    Auxiliary,
+    /// `method` is the gRPC method's path.
+    Etcdctl {
+        method: Name,
+    },
     Http(Box<RequestInfo>),
     /// `subject_header` names the header that replaces a TLS client certificate.
     Authn {
@@ -57,7 +64,14 @@ pub enum Attribute {
     Warning(String),
 
     Storage(StorageOp),
+    /// The lengths in bytes of the first two parts of the key; see [`Attributes::key_parts`].
+    KeyLayout {
+        path_prefix: usize,
+        resource_prefix: usize,
+    },
     StorageResult(StorageResult),
+
+    Route(RouteReason),
     /// A read was served. Only a list has `items`; a watch has no `resource_version`.
     Served {
         source: ReadSource,
@@ -66,10 +80,44 @@ pub enum Attribute {
     },
     /// The revision that etcd reported for a consistent read from the watch cache.
     EtcdRevision(u64),
-    /// The watch cache's revision before the read waited for it to catch up.
-    CacheRevision(u64),
-    CacheWait(Duration),
-    /// The watch cache could not start a watch.
+    /// The cache was at `revision` when the read started to wait for `required`.
+    CacheWait {
+        revision: u64,
+        required: u64,
+    },
+    CacheWaited(Duration),
+    /// `examined` objects or events were tested against the selectors, and `returned` matched.
+    CacheRead {
+        part: CachePart,
+        revision: u64,
+        examined: usize,
+        returned: usize,
+    },
+    /// `quorum` members, including the leader, must acknowledge a heartbeat.
+    ReadIndex {
+        leader: bool,
+        quorum: usize,
+    },
+    /// The leader confirmed this commit index, and the member has applied it.
+    ReadIndexConfirmed {
+        index: u64,
+    },
+    Range(Box<RangeRead>),
+    /// `values` were read, of which `stale` were not written by the first provider and key. `key` and `providers`
+    /// describe the sample: the value that failed, or else the first.
+    Decrypt {
+        values: usize,
+        stale: usize,
+        key: String,
+        providers: Vec<ProviderAttempt>,
+    },
+    /// `values` were decoded. The other fields describe the sample: the value that failed, or else the first.
+    Deserialize {
+        values: usize,
+        media_type: Name,
+        mod_revision: i64,
+    },
+    /// A watch could not start. `code` is an HTTP status code, or 0 for an etcd watch.
     WatchFailed {
         code: u16,
         message: String,
@@ -112,6 +160,8 @@ pub enum Attribute {
     QuorumReached {
         index: u64,
     },
+    /// The leader stepped down before a quorum had appended the entry.
+    LeadershipLost,
     /// `index` is the new commit index, which can be beyond the request's entry.
     Commit {
         index: u64,
@@ -145,10 +195,24 @@ pub enum Attribute {
         reason: Name,
         message: String,
     },
+    /// etcdctl received a response. `code` is the name of the gRPC status code; `message` is empty on success.
+    EtcdResponse {
+        method: Name,
+        code: Name,
+        message: String,
+    },
 
+    /// The watcher receives the changes from `start_revision` on.
+    EtcdWatchCreated {
+        key: String,
+        range_end: String,
+        start_revision: i64,
+    },
+    /// `watch_trace` is the trace that created the watcher; `None` for the API server's watches.
     EtcdWatchSent {
         watch_id: i64,
         revision: i64,
+        watch_trace: Option<u64>,
     },
     EtcdWatchReceived {
         revision: i64,
@@ -157,14 +221,17 @@ pub enum Attribute {
     Reflector {
         resource_prefix: String,
     },
+    /// `receivers` of the cache's `watchers` select the event.
     WatchCache {
         resource_version: u64,
         watchers: usize,
+        receivers: usize,
     },
-    /// `event_type` is as on the wire: `ADDED`, `MODIFIED`, `DELETED` or `BOOKMARK`.
+    /// `event_type` is as on the wire: `ADDED`, `MODIFIED`, `DELETED` or `BOOKMARK`. `watch_trace` is the trace of the watch request.
     Watcher {
         event_type: Name,
         client: String,
+        watch_trace: Option<u64>,
     },
 }
 
@@ -247,8 +314,8 @@ pub enum StrategyStep {
 /// A call of `storage.Interface`. A write succeeds only if the key's mod_revision is still `expected_revision`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum StorageOp {
-    Get,
-    GetList,
+    Get { key: String },
+    GetList { key: String },
     Watch { key: String },
     Create { key: String },
     GuaranteedUpdate { key: String, attempt: u32, expected_revision: i64 },
@@ -268,13 +335,6 @@ pub enum StorageResult {
     Unchanged,
     /// The attempt started from an outdated cached object; the write is retried.
     StaleCache,
-}
-
-/// The component that served a read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ReadSource {
-    WatchCache,
-    Etcd,
 }
 
 /// The purpose of a transaction that the API server sends.
@@ -299,10 +359,6 @@ impl TxnKind {
 /// The effect of a request on the MVCC store.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum MvccResult {
-    /// A range request matched `count` keys.
-    Read {
-        count: i64,
-    },
     /// The request created no revision.
     Unchanged,
     /// A transaction created a revision.
@@ -345,12 +401,12 @@ impl Attributes {
         )
     }
 
-    /// Returns the key that the storage stage writes or watches.
+    /// Returns the key or key prefix of a storage or route stage.
     pub fn key(&self) -> Option<&str> {
         use StorageOp::{Create, Delete, Get, GetList, GuaranteedUpdate, Watch};
         match find!(self, Attribute::Storage(op) => op)? {
-            Watch { key } | Create { key } | GuaranteedUpdate { key, .. } | Delete { key, .. } => Some(key),
-            Get | GetList => None,
+            Get { key } | GetList { key } | Watch { key } | Create { key } => Some(key),
+            GuaranteedUpdate { key, .. } | Delete { key, .. } => Some(key),
         }
     }
 

@@ -13,15 +13,23 @@
 
 mod attribute;
 mod cluster_event;
+mod key;
+mod phase;
+mod read;
 mod request;
 mod stage;
 mod text;
 
 pub use attribute::{
-    AdmissionResult, Attribute, Attributes, AuthMethod, FieldValidation, MvccResult, PatchType, ReadSource,
-    RequestInfo, StorageOp, StorageResult, StrategyStep, TxnKind,
+    AdmissionResult, Attribute, Attributes, AuthMethod, FieldValidation, MvccResult, PatchType, RequestInfo,
+    StorageOp, StorageResult, StrategyStep, TxnKind,
 };
 pub use cluster_event::{ClusterEvent, ClusterEventKind};
+pub use key::KeyParts;
+pub use phase::Phase;
+pub use read::{
+    CachePart, KeyHistory, KeyRevision, ProviderAttempt, ProviderResult, RangeRead, ReadSource, RouteReason,
+};
 pub use request::{Client, Request};
 pub use stage::Stage;
 pub use text::Row;

@@ -11,7 +11,7 @@ macro_rules! stages {
         }
 
         impl Stage {
-            /// All stages in pipeline order: the write, the response, then the watch event.
+            /// All stages: the request, the read, the write, the response, then the watch event.
             pub const ALL: &[Stage] = &[$(Stage::$stage),*];
 
             /// Returns the stable identifier used in lessons, saved files, URLs and locale keys.
@@ -28,12 +28,28 @@ stages! {
     /// kubectl builds the request.
     #[default]
     Kubectl = "kubectl";
+    /// etcdctl builds the gRPC request.
+    Etcdctl = "etcdctl";
     /// The API server parses the method and URL.
     Http = "http";
     /// Authenticates the request; a failure returns 401.
     Authn = "authn";
     /// Authorizes the request; a denial returns 403.
     Authz = "authz";
+    /// Builds the key or range of a read, and chooses between the watch cache and etcd.
+    Route = "route";
+    /// Waits until the watch cache has reached the required revision.
+    CacheWait = "cache-wait";
+    /// Reads decoded objects from the watch cache.
+    CacheRead = "cache-read";
+    /// The leader confirms its commit index with a heartbeat quorum, and the member waits until it has applied it.
+    ReadIndex = "read-index";
+    /// The MVCC store finds each key's revision in the key index and reads its row from the backend.
+    Range = "range";
+    /// Decrypts stored values with the provider that matches their prefix.
+    Decrypt = "decrypt";
+    /// Decodes stored values and sets each object's resourceVersion from its mod_revision.
+    Deserialize = "deserialize";
     /// Decodes the body, or applies the patch, to produce an object of the requested version.
     Decode = "decode";
     /// Sets omitted fields to their defaults.
@@ -46,7 +62,7 @@ stages! {
     Validate = "validate";
     /// Runs the validating admission plugins.
     Admit = "admit";
-    /// Calls `storage.Interface` with the object's key.
+    /// Starts a write to the object's key.
     Storage = "storage";
     /// Converts the object to its storage version.
     Convert = "convert";
@@ -72,9 +88,9 @@ stages! {
     DbPage = "db-page";
     /// etcd responds to its client.
     TxnResponse = "txn-response";
-    /// The API server responds to its client.
+    /// The API server responds to its client, or etcdctl receives its response.
     Response = "response";
-    /// etcd sends the watch event and the API server receives it.
+    /// etcd creates a watcher or sends it an event, or the API server receives the event.
     EtcdWatch = "etcd-watch";
     /// The reflector receives the decoded event.
     Reflector = "reflector";

@@ -3,8 +3,8 @@
 //! No behaviour depends on this wording, but external tools that read the export may.
 
 use crate::{
-    AdmissionResult, Attribute, Attributes, AuthMethod, MvccResult, PatchType, ReadSource, Request, Stage,
-    StorageOp, StorageResult, StrategyStep,
+    AdmissionResult, Attribute, Attributes, AuthMethod, MvccResult, PatchType, ProviderResult, RangeRead,
+    ReadSource, Request, RouteReason, Stage, StorageOp, StorageResult, StrategyStep,
 };
 use core::fmt::{self, Display};
 
@@ -13,6 +13,9 @@ impl Stage {
     pub fn name(self) -> &'static str {
         match self {
             Stage::Http => "HTTP",
+            Stage::CacheWait => "cache wait",
+            Stage::CacheRead => "cache read",
+            Stage::ReadIndex => "read index",
             Stage::ClientTxn => "client txn",
             Stage::DbPage => "db page",
             Stage::TxnResponse => "txn response",
@@ -78,6 +81,8 @@ impl Rows {
             A::Attempt(attempt) => self.export("attempt", attempt),
             A::Rejected(message) => self.export("refused", message),
             A::Failed(message) => self.export("error", message),
+            A::Auxiliary => self.export("auxiliary", &true),
+            A::Etcdctl { method } => self.add("method", method),
             A::Http(info) => self
                 .add("verb", &info.verb)
                 .non_empty("query", &info.query)
@@ -112,6 +117,8 @@ impl Rows {
             A::Validate { errors } => self.export("errors", errors),
             A::Warning(warning) => self.add("warning", warning),
             A::Storage(op) => self.storage(op),
+            A::KeyLayout { .. } => self,
+            A::Route(reason) => self.add("route", &reason.source()).export("reason", reason),
             A::StorageResult(result) => match result {
                 StorageResult::Written { revision } => self.add("resourceVersion", revision),
                 StorageResult::KeyExists => self.add("result", &"the key exists"),
@@ -124,9 +131,31 @@ impl Rows {
                 .optional("items", *items)
                 .optional("resourceVersion", *resource_version),
             A::EtcdRevision(revision) => self.add("etcd revision", revision),
-            A::CacheRevision(revision) => self.add("cache revision", revision),
-            A::CacheWait(duration) => self.add("waited", &format_args!("{duration:?}")),
-            A::WatchFailed { code, message } => self.add("status", code).export("error", message),
+            A::CacheWait { revision, required } => {
+                self.add("cache revision", revision).add("required revision", required)
+            }
+            A::CacheWaited(duration) => self.add("waited", &format_args!("{duration:?}")),
+            A::CacheRead { part, revision, examined, returned } => self
+                .add("from", &format_args!("{part:?}"))
+                .add("revision", revision)
+                .add("examined", examined)
+                .add("returned", returned),
+            A::ReadIndex { leader, quorum } => {
+                self.add("role", &if *leader { "leader" } else { "follower" }).add("quorum", quorum)
+            }
+            A::ReadIndexConfirmed { index } => self.add("index", index),
+            A::Range(range) => self.range(range),
+            A::Decrypt { values, stale, key, providers } => {
+                let used = providers.iter().find(|p| p.result == ProviderResult::Succeeded);
+                let used = used.map(|p| if p.prefix.is_empty() { "identity" } else { &p.prefix });
+                self.add("key", key).optional("transformer", used).add("values", values).add("stale", stale)
+            }
+            A::Deserialize { values, media_type, mod_revision } => {
+                self.add("mediaType", media_type).add("mod_revision", mod_revision).add("values", values)
+            }
+            A::WatchFailed { code, message } => {
+                self.optional("status", (*code != 0).then_some(code)).export("error", message)
+            }
             A::Convert { storage_version, converted } => self
                 .add("storageVersion", storage_version)
                 .add("conversion", &if *converted { "other version" } else { "same version" }),
@@ -148,6 +177,7 @@ impl Rows {
             A::WalWritten { file } => self.add("file", file),
             A::Quorum { size } => self.add("needs", size),
             A::QuorumReached { index } | A::Apply { index } => self.add("index", index),
+            A::LeadershipLost => self.export("error", &"leadership lost"),
             A::Commit { index } => self.add("commit", index),
             A::Mvcc { revision, result } => self.mvcc(revision, result),
             A::DbPage { file, consistent_index } => {
@@ -161,17 +191,24 @@ impl Rows {
             A::ErrorResponse { code, reason, message } => {
                 self.add("status", code).add("reason", reason).export("message", message)
             }
-            A::EtcdWatchSent { watch_id, revision } => {
+            A::EtcdResponse { method, code, message } => {
+                self.add("method", method).add("status", code).non_empty("message", message)
+            }
+            A::EtcdWatchCreated { key, range_end, start_revision } => {
+                self.add("key", key).non_empty("range_end", range_end).add("start revision", start_revision)
+            }
+            A::EtcdWatchSent { watch_id, revision, .. } => {
                 self.add("watch id", watch_id).add("revision", revision)
             }
             A::EtcdWatchReceived { revision, key } => self.add("revision", revision).add("key", key),
             A::Reflector { resource_prefix } => {
                 self.add("reflector", &format_args!("storage/cacher.go:{resource_prefix}"))
             }
-            A::WatchCache { resource_version, watchers } => {
-                self.add("resourceVersion", resource_version).add("watchers", watchers)
-            }
-            A::Watcher { event_type, client } => self.add("type", event_type).add("client", client),
+            A::WatchCache { resource_version, watchers, receivers } => self
+                .add("resourceVersion", resource_version)
+                .add("watchers", watchers)
+                .add("receivers", receivers),
+            A::Watcher { event_type, client, .. } => self.add("type", event_type).add("client", client),
         }
     }
 
@@ -197,7 +234,7 @@ impl Rows {
     fn storage(&mut self, op: &StorageOp) -> &mut Rows {
         self.add("operation", op);
         match op {
-            StorageOp::Get | StorageOp::GetList => self,
+            StorageOp::Get { key } | StorageOp::GetList { key } => self.add("key", key),
             StorageOp::Watch { key } | StorageOp::Create { key } => self.add("key", key),
             StorageOp::GuaranteedUpdate { key, attempt, expected_revision } => self
                 .add("key", key)
@@ -209,9 +246,18 @@ impl Rows {
         }
     }
 
+    fn range(&mut self, range: &RangeRead) -> &mut Rows {
+        self.add("key", &range.key)
+            .non_empty("range_end", &range.range_end)
+            .add("consistency", &if range.serializable { "serializable" } else { "linearizable" })
+            .add("revision", &range.read_revision)
+            .add("count", &range.count)
+            .add("returned", &range.returned)
+            .optional("mod_revision", range.index.as_ref().and_then(|index| index.chosen))
+    }
+
     fn mvcc(&mut self, revision: &i64, result: &MvccResult) -> &mut Rows {
         match result {
-            MvccResult::Read { count } => self.add("count", count).add("revision", revision),
             MvccResult::Unchanged => self.add("revision", revision).add("changed", &"nothing"),
             MvccResult::Txn { succeeded } => self.add("revision", revision).add("succeeded", succeeded),
             MvccResult::Written => self.add("revision", revision),
@@ -255,11 +301,17 @@ impl Display for ReadSource {
     }
 }
 
+impl Display for RouteReason {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Debug::fmt(self, f)
+    }
+}
+
 impl Display for StorageOp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            StorageOp::Get => "Get",
-            StorageOp::GetList => "GetList",
+            StorageOp::Get { .. } => "Get",
+            StorageOp::GetList { .. } => "GetList",
             StorageOp::Watch { .. } => "Watch",
             StorageOp::Create { .. } => "Create",
             StorageOp::GuaranteedUpdate { .. } => "GuaranteedUpdate",

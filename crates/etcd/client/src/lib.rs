@@ -19,12 +19,14 @@ mod lease;
 mod retry;
 mod rpc;
 mod stream;
+mod traced_call;
 mod urls;
 mod watch;
 
 pub use lease::KeepAlive;
 pub use retry::{FailedAttempt, RetryPolicy};
 pub use stream::Stream;
+pub use traced_call::TracedCall;
 pub use urls::{UrlError, parse_urls};
 pub use watch::{Watch, WatchOptions, Watcher};
 
@@ -47,6 +49,7 @@ pub struct Client {
     timeout: Option<Duration>,
     metadata: Rc<[(String, String)]>,
     on_failure: Option<Rc<dyn Fn(FailedAttempt)>>,
+    client_stages: bool,
 }
 
 impl Client {
@@ -58,6 +61,7 @@ impl Client {
             timeout: None,
             metadata: Rc::new([]),
             on_failure: None,
+            client_stages: false,
         }
     }
 
@@ -104,6 +108,22 @@ impl Client {
 
     /// Makes a unary call with the client's timeout and the given retry policy.
     async fn unary<Req: prost::Message, Resp: prost::Message + Default>(
+        &self,
+        ctx: Option<Ctx>,
+        path: &'static str,
+        policy: RetryPolicy,
+        req: Req,
+    ) -> Result<Resp, Status> {
+        let traced = self.trace_call(ctx, path, &req).await;
+        let result =
+            self.call_with_timeout(traced.as_ref().map(TracedCall::ctx).or(ctx), path, policy, req).await;
+        if let Some(traced) = traced {
+            traced.finish(result.as_ref()).await;
+        }
+        result
+    }
+
+    async fn call_with_timeout<Req: prost::Message, Resp: prost::Message + Default>(
         &self,
         ctx: Option<Ctx>,
         path: &'static str,

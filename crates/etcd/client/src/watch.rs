@@ -120,7 +120,8 @@ impl Watcher {
         }
     }
 
-    fn create_request(&self) -> WatchCreateRequest {
+    /// Returns the request that creates or resumes the watch.
+    pub fn create_request(&self) -> WatchCreateRequest {
         let mut filters = Vec::new();
         if self.options.no_put {
             filters.push(FilterType::NoPut as i32);

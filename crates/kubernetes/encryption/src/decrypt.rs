@@ -8,15 +8,15 @@ use crate::operation::{Direction::FromStorage, Operation};
 use crate::provider::Provider;
 use std::rc::Rc;
 
-/// The plaintext, and whether the stored value is stale.
-type DecryptResult = Result<(Vec<u8>, bool), TransformError>;
+/// The plaintext, and the position of the key that read it among all keys of all providers.
+type DecryptResult = Result<(Vec<u8>, usize), TransformError>;
 
 /// Returns `data` unchanged, unless it is encrypted.
 pub(crate) fn read_plaintext(data: &[u8]) -> DecryptResult {
     if data.starts_with(b"k8s:enc:") {
         return Err(TransformError::UnexpectedCiphertext);
     }
-    Ok((data.to_vec(), false))
+    Ok((data.to_vec(), 0))
 }
 
 /// Decrypts with the first provider that matches and succeeds, appending each attempt to `operations`.
@@ -40,7 +40,10 @@ pub(crate) fn try_providers(
         };
         operations.push(Operation::new(FromStorage, label, result.is_ok()));
         match result {
-            Ok((plaintext, stale)) => return Ok((plaintext, stale || i != 0)),
+            Ok((plaintext, key)) => {
+                let earlier_keys: usize = providers[..i].iter().map(|provider| provider.key_count()).sum();
+                return Ok((plaintext, earlier_keys + key));
+            }
             Err(error) => errors.push(error),
         }
     }
@@ -60,7 +63,7 @@ fn try_keys(
         let result = cipher.decrypt(payload, aad);
         operations.push(Operation::new(FromStorage, name.as_str(), result.is_ok()));
         match result {
-            Ok(plaintext) => return Ok((plaintext, i != 0)),
+            Ok(plaintext) => return Ok((plaintext, i)),
             Err(error) => errors.push(error),
         }
     }

@@ -18,6 +18,7 @@
 //! ```
 //! use encryption::{EncryptionConfiguration, TransformerMap};
 //!
+//! # futures::FutureExt::now_or_never(async {
 //! let with_keys = |keys: &str| {
 //!     let yaml = format!(
 //!         "apiVersion: apiserver.config.k8s.io/v1\n\
@@ -31,16 +32,17 @@
 //! let new = "{name: new, secret: ZmVkY2JhOTg3NjU0MzIxMA==}";
 //! let etcd_key = b"/registry/secrets/default/s1";
 //!
-//! let stored = with_keys(old).transform_to_storage(b"hello", etcd_key, &mut |nonce| nonce.fill(7)).data;
+//! let stored = with_keys(old).transform_to_storage(b"hello", etcd_key, &mut |nonce| nonce.fill(7)).await.data;
 //! assert!(stored.starts_with(b"k8s:enc:aesgcm:v1:old:"));
 //!
 //! // With a new first key, the value is still readable, but stale.
 //! let rotated = with_keys(&format!("{new}, {old}"));
-//! let (plaintext, stale) = rotated.transform_from_storage(&stored, etcd_key).result.unwrap();
+//! let (plaintext, stale) = rotated.transform_from_storage(&stored, etcd_key).await.result.unwrap();
 //! assert!(plaintext == b"hello" && stale);
 //!
 //! // Removing the old key before the value is rewritten makes it unreadable.
-//! assert!(with_keys(new).transform_from_storage(&stored, etcd_key).result.is_err());
+//! assert!(with_keys(new).transform_from_storage(&stored, etcd_key).await.result.is_err());
+//! # }).unwrap();
 //! ```
 //!
 //! The caller supplies nonces and IVs, which keeps the simulation deterministic. [`layout()`] splits a stored

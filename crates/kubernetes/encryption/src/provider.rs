@@ -14,3 +14,13 @@ pub(crate) enum Provider {
         family: &'static str,
     },
 }
+
+impl Provider {
+    /// Returns the number of keys; `identity` counts as one.
+    pub(crate) fn key_count(&self) -> usize {
+        match self {
+            Provider::Identity => 1,
+            Provider::Keyed { keys, .. } => keys.len(),
+        }
+    }
+}

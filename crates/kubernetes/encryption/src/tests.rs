@@ -52,11 +52,15 @@ fn identity() -> String {
 
 /// Encrypts with a fixed IV or nonce, taken from the start of `nonce`.
 fn encrypt(t: &Transformer, plain: &[u8], nonce: &[u8]) -> Vec<u8> {
-    t.transform_to_storage(plain, AAD, &mut |out| out.copy_from_slice(&nonce[..out.len()])).data
+    futures::FutureExt::now_or_never(
+        t.transform_to_storage(plain, AAD, &mut |out| out.copy_from_slice(&nonce[..out.len()])),
+    )
+    .unwrap()
+    .data
 }
 
 fn decrypt(t: &Transformer, data: &[u8]) -> Result<(Vec<u8>, bool), String> {
-    t.transform_from_storage(data, AAD).result.map_err(|e| e.to_string())
+    t.decrypt_locally(data, AAD).result.map_err(|e| e.to_string())
 }
 
 #[test]
@@ -125,7 +129,7 @@ fn key_rotation_within_one_provider() {
     let two = chain(&[provider("secretbox", &[("key2", 40), ("key1", 0)])]);
     let stored = encrypt(&one, PLAIN, &[3; 24]);
     assert_eq!(decrypt(&two, &stored), Ok((PLAIN.to_vec(), true)));
-    let decrypted = two.transform_from_storage(&stored, AAD);
+    let decrypted = two.decrypt_locally(&stored, AAD);
     let labels: Vec<(&str, bool)> = decrypted.operations.iter().map(|o| (o.prefix.as_str(), o.ok)).collect();
     assert_eq!(labels, [("key1:", true), ("k8s:enc:secretbox:v1:", true)]);
     assert!(encrypt(&two, PLAIN, &[3; 24]).starts_with(b"k8s:enc:secretbox:v1:key2:"));
@@ -188,8 +192,7 @@ fn a_wrong_cbc_key_gives_invalid_padding() {
 fn gcm_is_bound_to_its_key_in_etcd_cbc_is_not() {
     for (kind, bound) in [("aesgcm", true), ("aescbc", false), ("secretbox", false)] {
         let t = chain(&[provider(kind, &[("key1", 0)])]);
-        let moved =
-            t.transform_from_storage(&encrypt(&t, PLAIN, &[6; 24]), b"/registry/secrets/demo/s2").result;
+        let moved = t.decrypt_locally(&encrypt(&t, PLAIN, &[6; 24]), b"/registry/secrets/demo/s2").result;
         assert_eq!(moved.is_err(), bound, "{kind}");
     }
 }

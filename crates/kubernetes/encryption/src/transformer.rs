@@ -20,11 +20,15 @@ pub struct EncryptOutput {
 pub struct DecryptOutput {
     /// The plaintext, and whether the value is stale: not written by the first provider and key.
     pub result: Result<(Vec<u8>, bool), TransformError>,
+    /// The position in [`Transformer::prefixes`] of the key that read the value.
+    pub key_index: Option<usize>,
     /// The operations to count in the metrics, including failed attempts.
     pub operations: Vec<Operation>,
 }
 
 /// Encrypts and decrypts the values of one resource. Clones share the keys.
+///
+/// The transformations are async because upstream allows a provider to call another process.
 #[derive(Clone)]
 pub struct Transformer {
     providers: Rc<[Rc<Provider>]>,
@@ -65,7 +69,12 @@ impl Transformer {
     }
 
     /// Encrypts with the first key of the first provider. `aad` is the full etcd key.
-    pub fn transform_to_storage(&self, plaintext: &[u8], aad: &[u8], random: Random<'_>) -> EncryptOutput {
+    pub async fn transform_to_storage(
+        &self,
+        plaintext: &[u8],
+        aad: &[u8],
+        random: Random<'_>,
+    ) -> EncryptOutput {
         let operation = |prefix: &str| Operation::new(Direction::ToStorage, prefix, true);
         let (data, operations) = match self.providers.first().map(Rc::as_ref) {
             None => (plaintext.to_vec(), Vec::new()),
@@ -81,13 +90,23 @@ impl Transformer {
     }
 
     /// Decrypts with the provider and key named by the value's prefix. `aad` is the full etcd key.
-    pub fn transform_from_storage(&self, data: &[u8], aad: &[u8]) -> DecryptOutput {
+    pub async fn transform_from_storage(&self, data: &[u8], aad: &[u8]) -> DecryptOutput {
+        self.decrypt_locally(data, aad)
+    }
+
+    /// Decrypts with the keys in memory. It sends no request, so views can use it without affecting the cluster.
+    pub fn decrypt_locally(&self, data: &[u8], aad: &[u8]) -> DecryptOutput {
         let mut operations = Vec::new();
         let result = if self.is_chain() {
             decrypt::try_providers(&self.providers, data, aad, &mut operations)
         } else {
             decrypt::read_plaintext(data)
         };
-        DecryptOutput { result, operations }
+        let key_index = result.as_ref().ok().map(|(_, index)| *index);
+        DecryptOutput {
+            result: result.map(|(plaintext, index)| (plaintext, index != 0)),
+            key_index,
+            operations,
+        }
     }
 }

@@ -8,14 +8,15 @@
 //! | exactly N, or a continue token | | the cache if its ring buffer reaches back to N, otherwise etcd |
 
 use crate::cacher::{CacheListOptions, CacheWatch, Cacher};
+use crate::env::OptionalSpan;
 use crate::error::Operation;
 use crate::etcd3::{FilteredWatch, RangeOptions, ReadAt, Store};
 use crate::interface::{ListOptions, ListResult, WatchEvent, WatchOptions};
 use crate::object::Object;
 use apimachinery::errors::ApiError;
-use sim::Ctx;
+use sim::{Ctx, Span};
 use std::rc::Rc;
-use trace::ReadSource;
+use trace::{Attribute, ReadSource, RouteReason, Stage, StorageOp};
 
 /// The storage of one resource: an etcd3 store, optionally with a watch cache in front of it.
 pub struct CacheDelegator {
@@ -54,7 +55,18 @@ impl CacheDelegator {
         self.cacher.as_ref().filter(|c| c.ready())?.peek(key)
     }
 
-    /// Reads the object at `key`, and reports where it was read from.
+    /// Like [`CacheDelegator::cached`], as the route and cache read stages of a write. A miss has no stages, because
+    /// the store then routes the read to etcd.
+    pub async fn cached_for_write(&self, ctx: Option<Ctx>, key: &str) -> Option<Rc<Object>> {
+        self.cached(key)?;
+        let span = self.store.env.stage(ctx, Stage::Route).await;
+        self.store.record_route(&span, RouteReason::CachedObject, || StorageOp::Get {
+            key: self.store.etcd_key(key),
+        });
+        self.cacher.as_ref()?.get(span.inside(ctx), key).await
+    }
+
+    /// Reads the object at `key`.
     ///
     /// # Errors
     /// 404 if it does not exist, 400 for a malformed `resource_version`, 504 for one in the future.
@@ -63,65 +75,117 @@ impl CacheDelegator {
         ctx: Option<Ctx>,
         key: &str,
         resource_version: &str,
-    ) -> Result<(Rc<Object>, ReadSource), ApiError> {
+    ) -> Result<Rc<Object>, ApiError> {
         let name = key.rsplit('/').next().unwrap_or(key);
-        let not_found = || ApiError::not_found(&self.store.group, &self.store.resource, name);
         let rv = crate::etcd3::parse_resource_version(resource_version)?;
-        if !resource_version.is_empty()
-            && let Some(cacher) = self.cacher.as_ref().filter(|c| c.ready())
-        {
+        let span = self.store.env.stage(ctx, Stage::Route).await;
+        let ctx = span.inside(ctx);
+        let reason = match &self.cacher {
+            None => RouteReason::NoCache,
+            Some(_) if resource_version.is_empty() => RouteReason::ConsistentGet,
+            Some(cacher) if !cacher.ready() => RouteReason::CacheNotReady,
+            Some(_) if rv == 0 => RouteReason::AnyVersion,
+            Some(_) => RouteReason::NotOlderThan(rv),
+        };
+        self.store.record_route(&span, reason, || StorageOp::Get { key: self.store.etcd_key(key) });
+        let cacher = self.cacher_for(reason);
+        let found = if let Some(cacher) = cacher {
             cacher.wait_until_fresh(ctx, rv).await?;
-            let found = cacher.peek(key);
-            return found.map(|o| (o, ReadSource::WatchCache)).ok_or_else(not_found);
-        }
-        let found =
-            self.store.get(ctx, key).await.map_err(|e| self.store.api_error(e, Operation::Get, name))?;
-        let object = found.ok_or_else(not_found)?;
-        if rv > object.resource_version() {
+            cacher.get(ctx, key).await
+        } else {
+            self.store
+                .get_routed(ctx, key)
+                .await
+                .map_err(|e| self.store.api_error(e, Operation::Get, name))?
+        };
+        let object =
+            found.ok_or_else(|| ApiError::not_found(&self.store.group, &self.store.resource, name))?;
+        if cacher.is_none() && rv > object.resource_version() {
             let current = self.store.current_revision(ctx).await.unwrap_or(0).unsigned_abs();
             if rv > current {
                 return Err(ApiError::too_large_resource_version(rv, current, 0));
             }
         }
-        Ok((object, ReadSource::Etcd))
+        record_served(&span, reason, None, Some(object.resource_version()));
+        Ok(object)
     }
 
-    /// Reads one page of a list, and reports where it was read from.
+    /// Reads one page of a list.
     ///
     /// # Errors
     /// 429 while the cache is initializing, unless the list has a limit and no selectors. See also
     /// [`RangeOptions::resolve`] and [`Store::get_list`].
-    pub async fn list(
-        &self,
-        ctx: Option<Ctx>,
-        options: &ListOptions<'_>,
-    ) -> Result<(ListResult, ReadSource), ApiError> {
-        let range = RangeOptions::resolve(options, &self.store.etcd_key(&options.key))?;
-        if let Some(result) = self.list_cached(ctx, options, &range).await? {
-            return Ok((result, ReadSource::WatchCache));
+    pub async fn list(&self, ctx: Option<Ctx>, options: &ListOptions<'_>) -> Result<ListResult, ApiError> {
+        let key = self.store.etcd_key(&options.key);
+        let range = RangeOptions::resolve(options, &key)?;
+        let mut fallback = None;
+        loop {
+            let span = self.store.env.stage(ctx, Stage::Route).await;
+            let ctx = span.inside(ctx);
+            let route = fallback.map_or_else(|| self.route_list(options, &range), Ok);
+            let reason = route.inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))?;
+            self.store.record_route(&span, reason, || StorageOp::GetList { key: key.clone() });
+            let list = match self.cacher_for(reason) {
+                Some(cacher) => self.list_cached(ctx, cacher, reason, options, &range).await?,
+                None => Some(
+                    self.store
+                        .get_list(ctx, &range)
+                        .await
+                        .map_err(|e| self.store.api_error(e, Operation::List, ""))?,
+                ),
+            };
+            if let Some(list) = list {
+                record_served(&span, reason, Some(list.items.len()), Some(list.revision.unsigned_abs()));
+                return Ok(list);
+            }
+            fallback = Some(match reason {
+                RouteReason::Snapshot(rv) => RouteReason::NoSnapshot(rv),
+                _ => RouteReason::CacheTimeout,
+            });
         }
-
-        let result = self.store.get_list(ctx, &range).await;
-        result.map(|r| (r, ReadSource::Etcd)).map_err(|e| self.store.api_error(e, Operation::List, ""))
     }
 
-    /// Lists from the cache. Returns `None` if the list has to be read from etcd.
+    fn route_list(&self, options: &ListOptions<'_>, range: &RangeOptions) -> Result<RouteReason, ApiError> {
+        let Some(cacher) = &self.cacher else { return Ok(RouteReason::NoCache) };
+        if let Some(e) = cacher.not_ready() {
+            let cheap = options.limit > 0 && options.predicate.is_empty();
+            return if cheap { Ok(RouteReason::CacheNotReady) } else { Err(e) };
+        }
+        let token_latest = range.from.as_ref().is_some_and(|t| t.revision < 0);
+        Ok(match range.at {
+            ReadAt::Exact(rv) if range.recursive && cacher.can_list_at(rv) => RouteReason::Snapshot(rv),
+            ReadAt::Exact(rv) => RouteReason::NoSnapshot(rv),
+            ReadAt::NotOlderThan(rv) => RouteReason::NotOlderThan(rv),
+            ReadAt::Latest if options.resource_version == "0" && !token_latest => RouteReason::AnyVersion,
+            ReadAt::Latest => RouteReason::ConsistentList,
+        })
+    }
+
+    fn cacher_for(&self, reason: RouteReason) -> Option<&Rc<Cacher>> {
+        self.cacher.as_ref().filter(|_| reason.source() == ReadSource::WatchCache)
+    }
+
+    /// Lists from the cache. Returns `None` if the list has to be read from etcd after all.
     async fn list_cached(
         &self,
         ctx: Option<Ctx>,
+        cacher: &Cacher,
+        reason: RouteReason,
         options: &ListOptions<'_>,
         range: &RangeOptions,
     ) -> Result<Option<ListResult>, ApiError> {
-        let Some(cacher) = &self.cacher else { return Ok(None) };
-
-        if let Some(e) = cacher.not_ready() {
-            if options.limit > 0 && options.predicate.is_empty() {
-                return Ok(None);
+        match reason {
+            RouteReason::Snapshot(rv) if rv > cacher.resource_version() => {
+                cacher.wait_until_fresh(ctx, rv).await?
             }
-            return Err(e);
+            RouteReason::NotOlderThan(rv) => cacher.wait_until_fresh(ctx, rv).await?,
+            RouteReason::ConsistentList => match cacher.wait_until_consistent(ctx).await {
+                Err(e) if e.code == 504 => return Ok(None),
+                result => result?,
+            },
+            _ => {}
         }
-        let token_latest = range.from.as_ref().is_some_and(|t| t.revision < 0);
-        let mut list = CacheListOptions {
+        let list = CacheListOptions {
             key: range.key.clone(),
             recursive: range.recursive,
             limit: if options.resource_version == "0" && range.from.is_none() { 0 } else { options.limit },
@@ -129,30 +193,20 @@ impl CacheDelegator {
                 .from
                 .as_ref()
                 .map(|t| t.from_key.strip_prefix(&self.store.path_prefix).unwrap_or(&t.from_key).to_owned()),
-            exact: None,
+            exact: if let RouteReason::Snapshot(rv) = reason { Some(rv) } else { None },
             predicate: options.predicate.clone(),
         };
-        match range.at {
-            ReadAt::Exact(_) if !range.recursive => return Ok(None),
-            ReadAt::Exact(rv) => {
-                if rv > cacher.resource_version() {
-                    cacher.wait_until_fresh(ctx, rv).await?;
-                }
-                list.exact = Some(rv);
-            }
-            ReadAt::NotOlderThan(rv) => cacher.wait_until_fresh(ctx, rv).await?,
-            ReadAt::Latest if options.resource_version == "0" && !token_latest => {}
-            ReadAt::Latest => match cacher.wait_until_consistent(ctx).await {
-                Ok(()) => {}
-                Err(e) if e.code == 504 => return Ok(None),
-                Err(e) => return Err(e),
-            },
-        }
-        Ok(cacher.list(&list))
+        Ok(cacher.list(ctx, &list).await)
     }
 
     /// Starts a watch, on the cache if the resource has one. See [`Cacher::watch`] for the errors.
     pub async fn watch(&self, options: WatchOptions) -> Result<Watch, ApiError> {
+        let span = self.store.env.stage(options.ctx, Stage::Route).await;
+        let reason = if self.cacher.is_some() { RouteReason::Watch } else { RouteReason::NoCache };
+        self.store
+            .record_route(&span, reason, || StorageOp::Watch { key: self.store.etcd_key(&options.key) });
+        record_served(&span, reason, None, None);
+        let options = WatchOptions { ctx: span.inside(options.ctx), ..options };
         if let Some(cacher) = &self.cacher {
             return cacher.watch(options).await.map(Watch::Cache);
         }
@@ -160,4 +214,13 @@ impl CacheDelegator {
             self.store.watch(options).await.map_err(|e| self.store.api_error(e, Operation::List, ""))?;
         Ok(Watch::Etcd(Box::new(watch)))
     }
+}
+
+fn record_served(
+    span: &Option<Span>,
+    reason: RouteReason,
+    items: Option<usize>,
+    resource_version: Option<u64>,
+) {
+    span.record(|| Attribute::Served { source: reason.source(), items, resource_version });
 }

@@ -201,7 +201,7 @@ async fn run(cmd: Cmd, log: Rc<Log>) -> RunResult {
     let (command, operands) = line.split_once(' ').unwrap_or_default();
     let request = trace::Request::etcdctl(command, operands.trim_end());
     let ctx = Some(cmd.sim().trace().begin(request, trace::Client::Etcdctl));
-    let call = Call { cmd, flags, client, user, ctx, log };
+    let call = Call { cmd, flags, client: client.with_client_stages(), user, ctx, log };
     match name {
         "put" => cmd::put::put(&call).await,
         "get" => cmd::get::get(&call).await,

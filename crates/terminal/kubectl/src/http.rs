@@ -11,11 +11,11 @@ use apimachinery::json::Json;
 use gocompat::pflag::Flags;
 use kube_client::transport::{ClientError, HttpClient, ResponseStream};
 use shell::Cmd;
-use sim::Ctx;
+use sim::Span;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use trace::Stage;
+use trace::{Attribute, Stage};
 use wire::http::{Request, Response};
 
 const AGENT: &str = "kubectl/v1.36.2 (linux/amd64) kubernetes/$Format";
@@ -43,6 +43,33 @@ pub(crate) struct Http {
     /// Deadline of the current stream.
     until: Cell<Option<sim::Time>>,
     warned: Rc<RefCell<BTreeSet<String>>>,
+    purpose: Purpose,
+}
+
+/// The kind of request that a command exists to send. The trace marks its other requests as auxiliary.
+#[derive(Clone, Copy)]
+pub(crate) enum Purpose {
+    Read,
+    Watch,
+    Write,
+}
+
+impl Purpose {
+    fn is_served_by(self, req: &Request) -> bool {
+        // Discovery stops at the version: /api/v1, /apis/apps/v1.
+        let depth = req.path().matches('/').count();
+        let discovery = depth <= if req.path().starts_with("/apis") { 3 } else { 2 };
+        match self {
+            Purpose::Read => !discovery,
+            Purpose::Watch => req.query().split('&').any(|parameter| parameter == "watch=true"),
+            Purpose::Write => req.method != "GET",
+        }
+    }
+}
+
+/// Ends the kubectl span, recording a transport error.
+fn end<T>(span: Span, result: Result<T, ClientError>) -> Result<T, ClientError> {
+    result.inspect_err(|error| span.record(|| Attribute::Failed(error.to_string())))
 }
 
 fn host(url: &str) -> &str {
@@ -64,7 +91,7 @@ fn with_timeout(target: &str, timeout: sim::Duration) -> String {
 impl Http {
     /// Builds a client from kubeconfig and flags, and returns it with the context's namespace. Configuration
     /// errors are deferred to the first request.
-    pub(crate) fn open(cmd: &Cmd, flags: &Flags) -> (Http, String) {
+    pub(crate) fn open(cmd: &Cmd, flags: &Flags, purpose: Purpose) -> (Http, String) {
         let (config, mut broken) = match KubeConfig::read(cmd, flags) {
             Ok(c) => (c.all, None),
             Err(ExitError(status, text)) => (Json::obj(), Some((status, text))),
@@ -163,11 +190,13 @@ impl Http {
             trusts,
             until: Cell::default(),
             warned: Rc::default(),
+            purpose,
         };
         (http, namespace)
     }
 
-    async fn begin(&self, req: Request, manifest: &str) -> (Ctx, Request) {
+    /// Runs the kubectl stage. Its span stays open while the caller waits for the response.
+    async fn begin(&self, req: Request, manifest: &str) -> (Span, Request) {
         let mut req = req.with_header("User-Agent", AGENT);
         req.version = self.client.version();
         if let Some(t) = self.timeout {
@@ -178,7 +207,11 @@ impl Http {
         let span = self.sim.stage(&ctx, Stage::Kubectl, "kubectl").await;
         span.record_input(|| Vec::from(manifest));
         span.record_output(|| req.encode());
-        (span.ctx(), req)
+        if !self.purpose.is_served_by(&req) {
+            span.record(|| Attribute::Auxiliary);
+        }
+        span.pass();
+        (span, req)
     }
 
     /// Returns the deferred configuration error, if any.
@@ -228,11 +261,12 @@ impl Http {
     /// Sends a request and reads the response, whatever its status.
     pub(crate) async fn send(&self, req: Request, manifest: &str) -> Result<Response, KubectlError> {
         self.usable()?;
-        let (ctx, req) = self.begin(req, manifest).await;
+        let (span, req) = self.begin(req, manifest).await;
         self.log.request(&req, &self.url, self.token).await?;
         self.verify(&req).await?;
         let start = self.sim.unix_nanos();
-        let response = self.client.request(Some(ctx), req.clone()).await.map_err(|e| self.lost(&req, &e))?;
+        let response = self.client.request(Some(span.ctx()), req.clone()).await;
+        let response = end(span, response).map_err(|e| self.lost(&req, &e))?;
         self.log.response(&req, &self.url, &response, self.sim.unix_nanos() - start).await?;
         self.warn(&response.headers).await?;
         Ok(response)
@@ -337,12 +371,13 @@ impl Http {
     /// Sends a request with a streamed response.
     pub(crate) async fn stream(&self, req: Request) -> Result<ResponseStream, ExitError> {
         self.usable()?;
-        let (ctx, req) = self.begin(req, "").await;
+        let (span, req) = self.begin(req, "").await;
         self.log.request(&req, &self.url, self.token).await?;
         self.verify(&req).await?;
         let start = self.sim.unix_nanos();
         self.until.set(self.timeout.map(|p| self.sim.now() + p));
-        let s = self.client.stream(Some(ctx), req.clone()).await.map_err(|e| self.lost(&req, &e))?;
+        let s = self.client.stream(Some(span.ctx()), req.clone()).await;
+        let s = end(span, s).map_err(|e| self.lost(&req, &e))?;
         let head = s.head.clone().with_body("");
         self.log.response(&req, &self.url, &head, self.sim.unix_nanos() - start).await?;
         Ok(s)

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use trace::{Attributes, Client, ClusterEvent, Stage};
 
+use super::Steps;
 use super::value::{Change, Field, Layer, Origin};
 use crate::{SpanId, TraceId};
 
@@ -21,6 +22,8 @@ pub struct Now {
     pub back: Option<u64>,
     /// The response, once all stages have ended.
     pub ended: Option<Outcome>,
+    /// The main request of the command that was entered last, once it has been sent.
+    pub typed: Option<TraceId>,
     /// The number of requests in flight.
     pub open: u32,
     /// The store's current revision.
@@ -74,12 +77,14 @@ pub struct StageSpan {
 /// The status of a response.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Outcome {
-    /// The HTTP status code.
+    /// The HTTP status code; 0 for a gRPC response, or if the connection failed.
     pub code: u16,
-    /// The reason of a failure `Status`, or the HTTP reason phrase on success.
+    /// The reason of a failure `Status`, the HTTP reason phrase on success, or the name of the gRPC status code.
     pub reason: String,
-    /// The message of a failure `Status`; empty on success.
+    /// The error message; empty on success.
     pub message: String,
+    /// Whether the request failed.
+    pub failed: bool,
 }
 
 /// The trace strip: one lane of bars for each process.
@@ -146,12 +151,29 @@ pub struct Path {
     pub request: Request,
     /// The spans in start order. A stage has one for each attempt, member or watcher.
     pub spans: Vec<StageSpan>,
+    /// The spans to step through.
+    pub steps: Steps,
+    /// For a watch: the latest events that it received, oldest first.
+    pub watch_events: Vec<WatchEvent>,
+    /// The key that the request wrote, and the revision.
+    pub written: Option<(String, i64)>,
+    /// A command that reads back what the request wrote.
+    pub read_back: Option<String>,
     /// The faults and elections during the request, oldest first.
     pub cluster_events: Vec<ClusterEvent>,
     /// The number of acknowledged writes by all clients; counted only if there are cluster events.
     pub acknowledged_writes: u32,
     /// The number of acknowledged writes that the cluster still has.
     pub retained_writes: u32,
+}
+
+/// An event of a watch. Its stages are in the trace of the write that caused it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct WatchEvent {
+    /// The write.
+    pub request: Request,
+    /// The span that sent the event to this watch.
+    pub span: SpanId,
 }
 
 /// A stage's span with its payloads.

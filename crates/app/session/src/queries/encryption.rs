@@ -39,7 +39,7 @@ fn state(t: &Transformer, stored_prefix: &str, key: &[u8], value: &[u8]) -> (Sto
     if !t.is_chain() && !stored_prefix.starts_with("k8s:enc:") {
         return (StoredState::Current, String::new());
     }
-    match t.transform_from_storage(value, key).result {
+    match t.decrypt_locally(value, key).result {
         Err(e) => (StoredState::Unreadable, e.to_string()),
         Ok((_, true)) => (StoredState::Stale, String::new()),
         Ok((_, false)) => (StoredState::Current, String::new()),

@@ -4,7 +4,7 @@ use apimachinery::json::Json;
 use inspect::provenance::{Provenance, differences};
 use protocol::query::{Change, Origin};
 use sim::{SpanRecord, TraceRecord};
-use trace::Stage;
+use trace::{Attribute, Stage, find};
 
 /// Returns the origin of the fields that a stage sets.
 fn origin_of(stage: Stage) -> Option<Origin> {
@@ -41,7 +41,9 @@ pub(super) fn of_trace(t: &TraceRecord) -> Provenance {
         if after.first() == Some(&b'{') && stage != Stage::Response && stage != Stage::ClientTxn {
             last = Some(after.clone());
         }
-        let Some(origin) = origin_of(stage).filter(|_| before != after) else { continue };
+        let patched = t.client.is_user() && find!(s.attributes, Attribute::Patch(_) => ()).is_some();
+        let origin = if patched { Some(Origin::User) } else { origin_of(stage) };
+        let Some(origin) = origin.filter(|_| before != after) else { continue };
         out.mark_changed(before, after, origin);
     }
     if let Some(json) = last.and_then(|b| Json::parse(&b).ok()) {

@@ -2,18 +2,22 @@
 
 use super::payload::{self, Format};
 use super::{cluster_events, provenance, trace_strip};
-use crate::request_trace::{outcome, renews_lease};
+use crate::request_trace::{is_auxiliary, is_discovery, outcome, read_back, renews_lease, written_row};
+use crate::steps;
 use cluster::World;
 use inspect::layers::{self, Fields};
 use inspect::provenance::Provenance;
-use protocol::query::{ClientFilter, Held, Now, Origin, Path, Request, StageDetail, StageSpan, Strip};
+use protocol::query::{
+    ClientFilter, Held, Now, Origin, Path, Request, RequestStep, StageDetail, StageSpan, Strip, WatchEvent,
+};
 use sim::{Duration, SpanId, SpanRecord, TraceId, TraceRecord};
 use std::cell::{LazyCell, RefCell};
 use std::collections::BTreeMap;
 use std::ops::Deref;
-use trace::Stage;
+use trace::{Attribute, Stage, StorageOp, find};
 
 const MAX_CACHED_SPANS: usize = 2000;
+const MAX_WATCH_EVENTS: usize = 8;
 
 /// While the simulation runs, a followed request is shown for this long after it ends.
 const FOLLOW_TIMEOUT: Duration = Duration::from_secs(30);
@@ -32,11 +36,13 @@ pub struct RequestQueries<'a> {
     pub world: &'a World,
     pub followed: Option<TraceId>,
     pub mode: protocol::Mode,
+    /// The newest trace when the last command was entered.
+    pub before_last_command: Option<TraceId>,
     pub span_cache: &'a SpanCache,
 }
 
 impl RequestQueries<'_> {
-    /// Lists requests, newest first. Lease renewals are omitted because they would crowd out everything else.
+    /// Lists requests, newest first. Lease renewals and discovery are omitted because they would crowd out everything else.
     pub fn requests(&self, count: u16, writes_only: bool, clients: ClientFilter) -> Vec<Request> {
         let recorder = self.world.sim().trace();
         let waiting = recorder.waiting();
@@ -46,7 +52,11 @@ impl RequestQueries<'_> {
                 ClientFilter::Users => t.client.is_user(),
                 ClientFilter::Components => !t.client.is_user(),
             };
-            client_matches && (!writes_only || t.request.is_write()) && !renews_lease(t)
+            client_matches
+                && (!writes_only || t.request.is_write())
+                && !renews_lease(t)
+                && !is_discovery(t)
+                && !t.spans.is_empty()
         };
         recorder.scan(TraceId(0), |all| {
             all.rev().filter(matches).take(usize::from(count)).map(|t| request_row(t, &waiting)).collect()
@@ -61,26 +71,69 @@ impl RequestQueries<'_> {
         let (acknowledged_writes, retained_writes) =
             if cluster_events.is_empty() { (0, 0) } else { cluster_events::count_writes(self.world) };
         let request = request_row(&t, &self.world.sim().trace().waiting());
-        Some(Path { request, spans, cluster_events, acknowledged_writes, retained_writes })
+        let written =
+            written_row(&t).map(|row| (String::from_utf8_lossy(&row.key).into_owned(), row.mod_revision));
+        Some(Path {
+            request,
+            spans,
+            steps: steps::of(&t, self.world.sim().now()),
+            watch_events: self.watch_events(&t),
+            written,
+            read_back: read_back(&t),
+            cluster_events,
+            acknowledged_writes,
+            retained_writes,
+        })
     }
 
     pub fn now(&self) -> Now {
         let mut now = Now { revision: self.world.revision(), holds: self.holds(), ..Now::default() };
         self.world.sim().trace().for_each(|t| now.open += u32::from(t.is_open()));
+        now.typed = self.typed_request().map(|trace| trace.0);
         let Some(t) = self.still_followed() else { return now };
-        let mut passed: Vec<_> = t.spans.iter().filter(|span| span.stage.is_some() && span.passed).collect();
-        passed.sort_by_key(|span| span.end_event);
-        let (current, previous) = (passed.pop(), passed.pop());
+        let steps = steps::of(&t, self.world.sim().now());
         let origins = LazyCell::new(|| provenance::of_trace(&t));
+        let mut latest = steps.passed.iter().rev();
+        let (current, previous) = (latest.next(), latest.next());
+        let span = |step: &RequestStep| self.stage_span(&t, t.span(SpanId(step.span))?, &origins);
         now.trace = Some(t.id.0);
-        now.now = current.and_then(|span| self.stage_span(&t, span, &origins));
-        now.last = previous.and_then(|span| self.stage_span(&t, span, &origins));
-        now.back = previous.map(|span| span.end_event);
-        now.next = current.and_then(|span| next_stage(&t, span));
-        if t.spans.iter().all(|span| span.stage.is_none() || span.end.is_some()) {
-            now.ended = outcome(&t);
-        }
+        now.now = current.and_then(span);
+        now.last = previous.and_then(span);
+        now.back = previous.map(|step| step.event);
+        now.next = steps.next.map(|(stage, _)| stage);
+        now.ended = steps.finished.then(|| outcome(&t).unwrap_or_default());
         now
+    }
+
+    /// Returns the last main request since the last command was entered, or else the last auxiliary one.
+    fn typed_request(&self) -> Option<TraceId> {
+        let (recorder, after) = (self.world.sim().trace(), self.before_last_command?);
+        let last = |wanted: fn(&TraceRecord) -> bool| {
+            let sent =
+                |t: &&TraceRecord| t.client.is_user() && t.spans.first().is_some_and(|span| span.passed);
+            recorder.scan(after, |all| all.rev().filter(sent).find(|t| wanted(t)).map(|t| t.id))
+        };
+        last(|t| !is_auxiliary(t)).or_else(|| last(|t| outcome(t).is_some() && !is_discovery(t)))
+    }
+
+    /// Returns the latest events that were sent to a watch.
+    fn watch_events(&self, watch: &TraceRecord) -> Vec<WatchEvent> {
+        let watches = |span: &SpanRecord| find!(span.attributes, Attribute::Storage(StorageOp::Watch { .. }) | Attribute::EtcdWatchCreated { .. } => ());
+        if watch.spans.iter().find_map(watches).is_none() {
+            return Vec::new();
+        }
+        let sent_here = |span: &&SpanRecord| {
+            let to = find!(span.attributes, Attribute::Watcher { watch_trace, .. } | Attribute::EtcdWatchSent { watch_trace, .. } => *watch_trace);
+            to == Some(Some(watch.id.0))
+        };
+        let event = |t: &TraceRecord| {
+            Some(WatchEvent { span: t.spans.iter().find(sent_here)?.id.0, request: request_row(t, &[]) })
+        };
+        let recorder = self.world.sim().trace();
+        let mut events: Vec<_> =
+            recorder.scan(TraceId(0), |all| all.rev().filter_map(event).take(MAX_WATCH_EVENTS).collect());
+        events.reverse();
+        events
     }
 
     pub fn strip(&self, duration: u64) -> Strip {
@@ -92,11 +145,12 @@ impl RequestQueries<'_> {
         let t = self.trace_or_followed(trace)?;
         let span = t.spans.iter().find(|s| s.id == SpanId(span))?;
         let origins = LazyCell::new(|| provenance::of_trace(&t));
-        let value = payload::value_at(&t, span.id);
+        let value = payload::value_at(&t, span);
+        let source = payload::source(&t, span);
         let mut fields = Fields::default();
         let mut layer = |bytes: Option<&bytes::Bytes>, is_output: bool| {
             let bytes = bytes.filter(|bytes| !bytes.is_empty())?;
-            Some(match Format::of(span, is_output) {
+            Some(match Format::of(source, is_output) {
                 Format::Manifest if !bytes.starts_with(b"{") => {
                     layers::text_layer(bytes, &mut fields, &origins)
                 }
@@ -107,8 +161,8 @@ impl RequestQueries<'_> {
             })
         };
         Some(StageDetail {
-            after: layer(span.output(), true),
-            before: layer(span.input(), false),
+            after: layer(source.output(), true),
+            before: layer(source.input(), false),
             span: self.stage_span(&t, span, &origins)?,
             changes: provenance::changes(span, &origins),
             fields: fields.into_list(),
@@ -168,28 +222,12 @@ impl RequestQueries<'_> {
             end: span.end.map(|end| end.0),
             passed: span.passed,
             attributes: span.attributes.clone(),
-            request: (stage == Stage::Kubectl).then(|| t.request.clone()),
+            request: matches!(stage, Stage::Kubectl | Stage::Etcdctl).then(|| t.request.clone()),
             before: span.input().map(|bytes| bytes.len() as u32),
             after: span.output().map(|bytes| bytes.len() as u32),
             changed_fields: stats.changed_fields,
             size_breakdown: stats.size_breakdown,
         })
-    }
-}
-
-/// Predicts the stage after `current`. Returns `None` between the leader's apply and the response, while the
-/// followers, the response and the watch events proceed concurrently.
-fn next_stage(t: &TraceRecord, current: &SpanRecord) -> Option<Stage> {
-    let passed = |stage| t.spans_of(stage).any(|span| span.passed);
-    let pending = t.spans.iter().rev().filter(|s| !s.passed && s.end.is_none()).find_map(|s| s.stage);
-    if passed(Stage::Response) {
-        pending
-    } else if passed(Stage::Quorum) {
-        [Stage::Commit, Stage::Apply, Stage::Mvcc].into_iter().find(|s| !passed(*s) && !passed(Stage::Mvcc))
-    } else if current.attributes.error().is_some() {
-        Some(Stage::Response)
-    } else {
-        pending.or_else(|| Stage::ALL.iter().copied().find(|stage| Some(*stage) > current.stage))
     }
 }
 

@@ -74,8 +74,8 @@ pub(super) fn request_value(
     let spans = &t.spans[..at.map_or(t.spans.len(), |at| at + 1)];
     let newer = newer(world, &t);
     let mut value = Value { title: t.request.to_string(), newer, ..Value::default() };
-    let (mut known, mut entry) = carried(spans);
-    if let Some((bytes, name, all)) = at.and_then(|at| payload::primary(&t.spans[at])) {
+    let (mut known, mut entry) = carried(&t, spans);
+    if let Some((bytes, name, all)) = at.and_then(|at| payload::primary(payload::source(&t, &t.spans[at]))) {
         let bytes = Some(bytes);
         if all {
             (known, entry) = (ValueBytes { plain: bytes, stored: None }, None);
@@ -109,20 +109,22 @@ fn newer(world: &World, t: &TraceRecord) -> Option<(Vec<u8>, i64)> {
 }
 
 /// Returns the value produced by these spans and the latest message that contains it.
-fn carried(spans: &[sim::SpanRecord]) -> (ValueBytes, Option<(Bytes, &'static str)>) {
+fn carried(t: &TraceRecord, spans: &[sim::SpanRecord]) -> (ValueBytes, Option<(Bytes, &'static str)>) {
     let wrote = |stage: Stage| {
         let is = |s: &&sim::SpanRecord| s.stage == Some(stage);
         spans.iter().rev().filter(is).find_map(|s| s.output().cloned())
     };
-    let object = [Stage::Strategy, Stage::Mutate, Stage::Default, Stage::Decode]
+    let object = [Stage::Strategy, Stage::Mutate, Stage::Default, Stage::Decode, Stage::CacheRead]
         .into_iter()
         .find_map(wrote)
         .filter(|b| b.starts_with(b"{"));
-    let known = ValueBytes {
-        plain: wrote(Stage::Codec).or(object),
-        stored: wrote(Stage::Transformer).or_else(|| wrote(Stage::Codec)),
-    };
+    // A write carries its own value, rather than one that it read.
+    let written = spans.iter().any(|s| s.stage == Some(Stage::Codec));
+    let own =
+        spans.iter().rev().filter(|s| !written || matches!(s.stage, Some(Stage::Codec | Stage::Transformer)));
+    let value = own.filter(|_| written || object.is_none()).find_map(|s| payload::value_of(t, s));
+    let known = value.unwrap_or(ValueBytes { plain: object, stored: None });
     let entry = wrote(Stage::Append).map(|b| (b, "walpb.Record"));
     let entry = entry.or_else(|| wrote(Stage::Propose).map(|b| (b, "etcdserverpb.InternalRaftRequest")));
-    (known, entry)
+    (known, entry.or_else(|| wrote(Stage::Range).filter(|_| !written).map(|b| (b, "mvccpb.KeyValue"))))
 }

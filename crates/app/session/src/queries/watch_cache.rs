@@ -6,7 +6,7 @@ use protocol::query::cache::{Cache, CacheEvent, CacheRow, CacheWatcher, Change, 
 use sim::{TraceId, TraceRecord};
 use storage::EventType;
 use storage::cacher::CacheView;
-use trace::{Attribute, ReadSource, Stage, find};
+use trace::Attribute;
 
 const MAX_OBJECTS: usize = 12;
 const MAX_READS: usize = 12;
@@ -55,25 +55,20 @@ fn read(t: &TraceRecord, group: &str, resource: &str) -> Option<Read> {
         target,
         ..Read::default()
     };
-    if let Some(span) = t.spans_of(Stage::Storage).next() {
-        let attributes = &span.attributes;
-        out.source = find!(attributes, Attribute::Served { source, .. } => *source);
-        out.items = find!(attributes, Attribute::Served { items: Some(items), .. } => *items as u32);
-        out.revision = find!(attributes, Attribute::Served { resource_version: Some(rv), .. } => *rv);
-        out.etcd = find!(attributes, Attribute::EtcdRevision(revision) => *revision);
-        out.cache_revision = find!(attributes, Attribute::CacheRevision(revision) => *revision);
-        out.waited = find!(attributes, Attribute::CacheWait(wait) => format!("{wait:?}")).unwrap_or_default();
-        out.error = attributes.error().unwrap_or_default().to_owned();
-        out.code = find!(attributes, Attribute::WatchFailed { code, .. } => *code).unwrap_or(0);
-    }
     if let Some(outcome) = outcome(t) {
-        out.code = outcome.code;
-        if out.code >= 400 {
-            out.error = outcome.message;
-        }
-        // A get without resourceVersion always reads from etcd, also when the object is missing.
-        if out.code == 404 && out.rule == Rule::Quorum {
-            out.source = Some(ReadSource::Etcd);
+        (out.code, out.error) = (outcome.code, outcome.message);
+    }
+    for attribute in t.spans.iter().flat_map(|span| &span.attributes.0) {
+        match attribute {
+            Attribute::Route(reason) => out.source = Some(reason.source()),
+            Attribute::Served { items, resource_version, .. } => {
+                (out.items, out.revision) = (items.map(|items| items as u32), *resource_version);
+            }
+            Attribute::EtcdRevision(revision) => out.etcd = Some(*revision),
+            Attribute::CacheWait { revision, .. } => out.cache_revision = Some(*revision),
+            Attribute::CacheWaited(wait) => out.waited = format!("{wait:?}"),
+            Attribute::WatchFailed { code, message } => (out.code, out.error) = (*code, message.clone()),
+            _ => {}
         }
     }
     Some(out)

@@ -109,9 +109,9 @@ impl Page {
         }
     }
 
-    /// Follows the terminal's next write.
+    /// Follows the main request of the terminal's next command.
     pub fn follow(&mut self, term: TermId) {
-        self.session.handle(Command::View(View::Follow(Follow::NextWrite(term))));
+        self.session.handle(Command::View(View::Follow(Follow::NextCommand(term))));
     }
 
     pub fn fault(&mut self, fault: Fault) {

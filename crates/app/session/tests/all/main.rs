@@ -4,4 +4,5 @@ mod common;
 mod leader_crash;
 mod queries;
 mod script;
+mod stepping;
 mod write_conflict;

@@ -1,7 +1,7 @@
 //! Query results after commands, steps and faults.
 
 use crate::common::Page;
-use protocol::query::{Form, Now, Origin, Query, QueryResult, Role, Source, StageDetail, Value};
+use protocol::query::{Form, Origin, Query, QueryResult, Role, Source, StageDetail, Value};
 use protocol::{Command, Config, Event, Fault, Input, Mode, Run, View};
 use trace::Stage;
 
@@ -26,11 +26,6 @@ resources:
 ";
 
 impl Page {
-    fn now(&mut self) -> Now {
-        let QueryResult::Now(now) = self.query(Query::Now) else { panic!("unexpected result") };
-        *now
-    }
-
     fn stored(&mut self, key: &str) -> Value {
         let source = Source::Stored { key: key.as_bytes().to_vec(), revision: None };
         match self.query(Query::Value { source, at: 0, len: 65_536 }) {
@@ -310,38 +305,22 @@ fn stored_values_are_classified_by_staleness() {
 }
 
 #[test]
-fn a_request_is_stepped_through_to_its_end() {
-    let mut page = Page::new(Config::default(), 1);
-    page.idle(5);
-    page.follow(1);
-    page.input(Input::TermLine { term: 1, line: "kubectl create ns a".to_owned() });
-    let mut passed = Vec::new();
-    let mut now = Now::default();
-    while now.ended.is_none() && passed.len() < 60 {
-        page.run(Run::StepStage);
-        let next = now.next.take();
-        now = page.now();
-        let stage = now.now.clone().map(|s| s.stage);
-        assert!(next.is_none() || next == stage, "predicted {next:?}, reached {stage:?}");
-        passed.extend(stage);
-    }
-    let quorum = passed.iter().position(|s| *s == Stage::Quorum).expect("a majority");
-    assert_eq!(passed[quorum + 1..quorum + 4], [Stage::Commit, Stage::Apply, Stage::Mvcc]);
-    // A backend commit is a stage of every request that it includes.
-    assert_eq!(passed[passed.len() - 4..], [Stage::Response, Stage::DbPage, Stage::DbPage, Stage::DbPage]);
-    assert_eq!((now.ended.map(|e| e.code), now.next), (Some(201), None));
-    // Other requests do not extend the step's timeout.
-    let ended = page.session.progress().now;
-    page.input(Input::TermLine { term: 1, line: "kubectl get ns".to_owned() });
-    page.session.handle(Command::Run(Run::StepStage));
-    page.session.run(100_000, u64::MAX, false);
-    assert_eq!(page.session.progress().mode, Mode::Paused);
-    assert!(page.session.progress().now - ended < 500_000_000, "{} ns", page.session.progress().now - ended);
-    // A watch command is followed although it never writes.
-    page.follow(1);
-    page.input(Input::TermLine { term: 1, line: "kubectl get ns -w".to_owned() });
-    page.run(Run::StepStage);
-    assert_eq!(page.now().now.map(|s| s.stage), Some(Stage::Http));
+fn files_are_renamed_and_removed() {
+    let mut page = Page::bare(1, 1);
+    page.enter(1, "echo a > a; echo b > b; mkdir d");
+    let mut error = |input| {
+        page.input(input);
+        page.session.take_events().into_iter().find_map(|event| match event {
+            Event::Rejected { reason, .. } => Some(reason),
+            _ => None,
+        })
+    };
+    let rename = |from: &str, to: &str| Input::RenameFile { from: from.into(), to: to.into() };
+    assert_eq!(error(rename("~/a", "~/b")).as_deref(), Some("File exists"));
+    assert_eq!(error(Input::RemoveFile { path: "~/d".into() }).as_deref(), Some("Is a directory"));
+    assert_eq!(error(Input::RemoveFile { path: "~/b".into() }), None);
+    assert_eq!(error(rename("~/a", "~/b")), None);
+    assert_eq!(page.enter(1, "ls -d a b d 2>/dev/null; cat b"), "b\nd\na\n");
 }
 
 #[test]

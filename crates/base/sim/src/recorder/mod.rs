@@ -129,7 +129,7 @@ impl Trace {
     }
 
     fn open(&self, ctx: &Ctx, name: &'static str, stage: Option<Stage>, process: &str) -> Span {
-        let start = self.0.now();
+        let (start, start_event) = (self.0.now(), self.0.event());
         let id = self.with(|t| {
             t.last_span_id += 1;
             let id = SpanId(t.last_span_id);
@@ -145,6 +145,7 @@ impl Trace {
                     process,
                     start,
                     end: None,
+                    start_event,
                     end_event: 0,
                     passed: false,
                     attributes: Attributes::default(),
@@ -212,6 +213,11 @@ impl Trace {
     /// Returns a copy of a trace, unless it has been evicted.
     pub fn get(&self, id: TraceId) -> Option<TraceRecord> {
         self.with(|t| t.get(id).cloned())
+    }
+
+    /// Calls `f` with a trace, unless it has been evicted. `f` must not use the recorder.
+    pub fn inspect<T>(&self, id: TraceId, f: impl FnOnce(&TraceRecord) -> T) -> Option<T> {
+        self.with(|t| t.get(id).map(f))
     }
 
     /// Calls `f` with each retained trace, oldest first. `f` must not use the recorder.

@@ -40,6 +40,8 @@ pub struct SpanRecord {
     pub start: Time,
     /// The end time; `None` while the span is open.
     pub end: Option<Time>,
+    /// The index of the simulation event in which the span was opened.
+    pub start_event: u64,
     /// The index of the simulation event in which the stage was passed; 0 until then.
     pub end_event: u64,
     /// Set by [`super::Span::pass`], or when the span ends other than by a crash.
@@ -104,6 +106,11 @@ impl TraceRecord {
     /// Returns the spans of one stage in start order.
     pub fn spans_of(&self, stage: Stage) -> impl DoubleEndedIterator<Item = &SpanRecord> {
         self.spans.iter().filter(move |span| span.stage == Some(stage))
+    }
+
+    /// Returns a span of this trace.
+    pub fn span(&self, id: SpanId) -> Option<&SpanRecord> {
+        self.spans.get(self.spans.binary_search_by_key(&id, |span| span.id).ok()?)
     }
 
     pub(super) fn span_mut(&mut self, id: SpanId) -> Option<&mut SpanRecord> {

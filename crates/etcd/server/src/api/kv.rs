@@ -4,7 +4,6 @@ use crate::auth::AuthInfo;
 use crate::member::{ApplyResponse, Member, put_cost, txn_cost};
 use sim::Ctx;
 use std::rc::Rc;
-use trace::{Attribute, MvccResult, Stage};
 use wire::etcdserverpb::*;
 use wire::rpc::{Code, Status};
 
@@ -25,22 +24,7 @@ pub(super) async fn range(
     r: RangeRequest,
 ) -> Result<RangeResponse, Status> {
     mvcc::validate::range_request(&r)?;
-    if !r.serializable {
-        let span = ctx.map(|c| m.sim.trace().span(&c, "read index", m.name()));
-        m.linearizable_read().await?;
-        drop(span);
-    }
-    let current = m.auth.borrow().at_current_revision(caller);
-    m.auth.borrow().may_read(&current, &r.key, &r.range_end)?;
-    let span = match &ctx {
-        Some(c) => Some(m.sim.stage(c, Stage::Mvcc, m.name()).await),
-        None => None,
-    };
-    let mut resp = m.store.borrow_mut().range(&r)?;
-    if let Some(s) = span {
-        let revision = resp.header.map_or(0, |h| h.revision);
-        s.record(|| Attribute::Mvcc { revision, result: MvccResult::Read { count: resp.count } });
-    }
+    let mut resp = super::range::range(m, caller, ctx, &r).await?;
     fill_header(m, &mut resp.header);
     Ok(resp)
 }
@@ -85,12 +69,7 @@ pub(super) async fn txn(
     m.check_quota(txn_cost(&r)).await?;
     mvcc::validate::txn_request(&r, m.shared.config.max_txn_ops)?;
     let mut resp = if mvcc::txn::is_readonly(&r) {
-        if !mvcc::txn::is_serializable(&r) {
-            m.linearizable_read().await?;
-        }
-        let current = m.auth.borrow().at_current_revision(caller);
-        m.auth.borrow().may_txn(&current, &r, m.store.borrow().lessor())?;
-        m.store.borrow_mut().txn(&r)?
+        super::range::read_only_txn(m, caller, ctx, &r).await?
     } else {
         let req = InternalRaftRequest { txn: Some(r), ..Default::default() };
         let ApplyResponse::Txn(resp) = m.raft_request_as(caller, ctx, req).await? else {

@@ -9,6 +9,7 @@ mod http;
 mod kv;
 mod lease;
 mod maintenance;
+mod range;
 mod watch;
 
 use crate::member::{Member, Shared};
@@ -323,9 +324,12 @@ impl Call {
         Ok(())
     }
 
-    /// Records the response stage of a traced request.
+    /// Records the response stage of a traced request. The range stage includes its response.
     async fn response_stage(&self, ctx: Option<Ctx>, message: &Bytes) -> Option<Ctx> {
         let ctx = ctx?;
+        if self.path == "/etcdserverpb.KV/Range" {
+            return Some(ctx);
+        }
         let span = self.m.sim.stage(&ctx, trace::Stage::TxnResponse, self.m.name()).await;
         span.record_output(|| message.slice(PREFIX_LEN..));
         span.record(|| Attribute::TxnResponse { method: self.path.clone() });

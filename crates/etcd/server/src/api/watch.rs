@@ -10,7 +10,7 @@ use std::rc::Rc;
 use trace::{Attribute, Stage};
 use wire::etcdserverpb::watch_request::RequestUnion;
 use wire::etcdserverpb::{WatchRequest, WatchResponse};
-use wire::rpc::Status;
+use wire::rpc::{Status, errors};
 
 /// Interval between progress notifications to idle watchers, before up to 10% of jitter.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(600);
@@ -41,10 +41,11 @@ pub(super) async fn serve(call: &mut Call) -> Result<(), Status> {
     let mut progress_at = m.sim.now() + interval;
     let mut seen = 0;
     let mut open = true;
+    let mut watch_trace = None;
     loop {
         let responses = m.store.borrow_mut().take_watch_responses(stream.id, &m.member_header());
         for r in responses {
-            let ctx = stage(call, &r).await;
+            let ctx = stage(call, &r, watch_trace).await;
             call.send(&r, ctx);
         }
         let next = {
@@ -57,20 +58,25 @@ pub(super) async fn serve(call: &mut Call) -> Result<(), Status> {
             .fuse();
             futures::pin_mut!(more, tick, request);
             futures::select_biased! {
-                r = request => Next::Request(r?.map(|(req, _)| req)),
+                r = request => Next::Request(r?),
                 n = more => Next::Responses(n),
                 () = tick => Next::Progress,
             }
         };
         match next {
             Next::Request(None) => open = false, // the server keeps sending after the client has half-closed
-            Next::Request(Some(req)) => match authorize(call, &req).await? {
-                Some(rejection) => call.send(&rejection, None),
-                None => {
+            Next::Request(Some((req, ctx))) => {
+                watch_trace = ctx.map(|ctx| ctx.trace.0);
+                let span = create_stage(call, &req, ctx).await;
+                if let Some(rejection) = authorize(call, &req).await? {
+                    let message = rejection.cancel_reason.clone();
+                    span.inspect(|span| span.record(|| Attribute::WatchFailed { code: 0, message }));
+                    call.send(&rejection, None);
+                } else {
                     m.store.borrow_mut().watch_request(id, &req);
                     m.sync_wake.notify();
                 }
-            },
+            }
             Next::Responses(n) => seen = n,
             Next::Progress => {
                 m.store.borrow_mut().progress_tick(id);
@@ -81,7 +87,7 @@ pub(super) async fn serve(call: &mut Call) -> Result<(), Status> {
 }
 
 enum Next {
-    Request(Option<WatchRequest>),
+    Request(Option<(WatchRequest, Option<Ctx>)>),
     Responses(u64),
     Progress,
 }
@@ -106,8 +112,27 @@ async fn authorize(call: &Call, req: &WatchRequest) -> Result<Option<WatchRespon
     }))
 }
 
+/// Enters the watch stage of a traced create request.
+async fn create_stage(call: &Call, req: &WatchRequest, ctx: Option<Ctx>) -> Option<sim::Span> {
+    let m = &call.m;
+    let Some(RequestUnion::CreateRequest(r)) = &req.request_union else { return None };
+    let span = m.sim.stage(&ctx?, Stage::EtcdWatch, m.name()).await;
+    let store = m.store.borrow();
+    let start_revision = if r.start_revision == 0 { store.revision() + 1 } else { r.start_revision };
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    span.record(|| Attribute::EtcdWatchCreated {
+        key: text(&r.key),
+        range_end: text(&r.range_end),
+        start_revision,
+    });
+    if start_revision < store.compact_revision() {
+        span.record(|| Attribute::WatchFailed { code: 0, message: errors::COMPACTED.text.into() });
+    }
+    Some(span)
+}
+
 /// Records the watch stage of each traced write in a response, and returns the context of the last one.
-async fn stage(call: &Call, r: &WatchResponse) -> Option<Ctx> {
+async fn stage(call: &Call, r: &WatchResponse, watch_trace: Option<u64>) -> Option<Ctx> {
     let m = &call.m;
     let mut last = None;
     let mut revision = 0;
@@ -119,7 +144,7 @@ async fn stage(call: &Call, r: &WatchResponse) -> Option<Ctx> {
         revision = kv.mod_revision;
         let Some(ctx) = m.shared.revision_ctx(revision) else { continue };
         let span = m.sim.stage(&ctx, Stage::EtcdWatch, m.name()).await;
-        span.record(|| Attribute::EtcdWatchSent { watch_id: r.watch_id, revision });
+        span.record(|| Attribute::EtcdWatchSent { watch_id: r.watch_id, revision, watch_trace });
         span.record_output(|| prost::Message::encode_to_vec(e));
         last = Some(span.ctx());
     }

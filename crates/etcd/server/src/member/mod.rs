@@ -250,6 +250,10 @@ impl Member {
         self.membership.borrow().members.get(&self.id).is_some_and(|m| m.is_learner)
     }
 
+    pub(crate) fn quorum_size(&self) -> usize {
+        self.conf_state.borrow().voters.len() / 2 + 1
+    }
+
     pub(crate) fn is_leader(&self) -> bool {
         self.raft.role.get() == StateRole::Leader
     }

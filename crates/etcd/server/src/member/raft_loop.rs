@@ -114,7 +114,9 @@ async fn handle_ready(
                 begin_quorum(m, &left, quorum);
             }
         } else {
-            quorum.clear();
+            for span in core::mem::take(quorum).into_values() {
+                span.record(|| Attribute::LeadershipLost);
+            }
             m.store.borrow_mut().lessor_mut().demote();
         }
         if new_leader {
@@ -205,7 +207,7 @@ fn begin_quorum(m: &Member, entries: &[Entry], quorum: &mut BTreeMap<u64, Span>)
     for e in entries {
         if let Some((_, ctx)) = m.shared.traced(e) {
             let span = m.sim.trace().stage_span(&ctx, Stage::Quorum, m.name());
-            span.record(|| Attribute::Quorum { size: m.conf_state.borrow().voters.len() / 2 + 1 });
+            span.record(|| Attribute::Quorum { size: m.quorum_size() });
             quorum.insert(e.index, span);
         }
     }

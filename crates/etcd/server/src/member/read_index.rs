@@ -19,7 +19,7 @@ use wire::rpc::{Status, errors};
 /// Delay before a ReadIndex request without a response is resent.
 const RETRY_INTERVAL: Duration = Duration::from_millis(500);
 
-type Waiter = oneshot::Sender<Result<(), Status>>;
+type Waiter = oneshot::Sender<Result<u64, Status>>;
 
 /// Reads waiting for the next round, and the read indexes confirmed by the leader.
 #[derive(Default)]
@@ -38,11 +38,11 @@ impl ReadState {
 }
 
 impl Member {
-    /// Waits until this member has applied every entry committed before the call.
+    /// Waits until this member has applied every entry committed before the call, and returns the read index.
     ///
     /// # Errors
     /// The leader changed or the request timed out.
-    pub(crate) async fn linearizable_read(&self) -> Result<(), Status> {
+    pub(crate) async fn linearizable_read(&self) -> Result<u64, Status> {
         let (tx, rx) = oneshot::channel();
         self.read.waiting.borrow_mut().push(tx);
         self.read.requested.notify();
@@ -61,7 +61,7 @@ pub(super) async fn read_loop(m: Rc<Member>) {
         let result = match current_index(&m).await {
             Ok(index) => {
                 m.raft.apply.until(|| m.raft.applied.get() >= index).await;
-                Ok(())
+                Ok(index)
             }
             Err(s) => Err(s),
         };

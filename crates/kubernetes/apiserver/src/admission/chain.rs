@@ -33,6 +33,7 @@ impl Chain {
     ) -> Result<(), ApiError> {
         let (env, lister) = (&self.env, &*self.lister);
         let span = env.stage(ctx, Stage::Mutate).await;
+        let ctx = span.inside(ctx);
         span.record(|| Attribute::Attempt(attempt));
         span.record_input_object(obj);
         let mut before = span.is_some().then(|| obj.clone());
@@ -80,6 +81,7 @@ impl Chain {
     ) -> Result<(), ApiError> {
         let (env, lister) = (&self.env, &*self.lister);
         let span = env.stage(ctx, Stage::Admit).await;
+        let ctx = span.inside(ctx);
         if let Some(obj) = obj.or(old) {
             span.record_input_object(obj);
         }

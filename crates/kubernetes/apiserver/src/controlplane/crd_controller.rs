@@ -11,7 +11,7 @@ use apimachinery::json::Json;
 use apimachinery::time::Time;
 use std::rc::Rc;
 use std::time::Duration;
-use storage::etcd3::RangeOptions;
+use storage::etcd3::{RangeOptions, Received};
 use storage::{EventType, ListResult, Object};
 
 const GROUP: &str = "apiextensions.k8s.io";
@@ -27,11 +27,12 @@ pub(crate) async fn run(client: Rc<LoopbackClient>) {
                 sync(&client, obj, true).await;
             }
             let mut watch = registry.storage.store.watch_raw(&root, true, revision, false);
-            while let Ok(e) = watch.next().await {
+            while let Ok(received) = watch.next().await {
+                let Received::Event(event, _) = received else { continue };
+                let Ok(e) = registry.storage.store.decode_event(None, *event).await else { break };
                 let Some(obj) = &e.object else { continue };
                 match e.kind {
                     EventType::Deleted => client.registries.set_crd(obj.name(), None),
-                    EventType::Bookmark => {}
                     _ => sync(&client, obj, false).await,
                 }
             }
@@ -150,13 +151,13 @@ async fn cleanup(client: &LoopbackClient, obj: &Rc<Object>) {
     let Some(registry) = client.registries.get(GROUP, "customresourcedefinitions") else { return };
     let gvk = Gvk::new(GROUP, "v1", "CustomResourceDefinition");
     let now = Time::from_unix(client.env.unix_seconds()).to_rfc3339();
-    if let Ok((current, _)) = registry.get(None, "", obj.name(), "").await {
+    if let Ok(current) = registry.get(None, "", obj.name(), "").await {
         let mut next = current.to_json();
         let text = "removed all instances";
         set_condition(&mut next, &now, "Terminating", "False", "InstanceDeletionCompleted", text);
         write_status(client, &current, &next).await;
     }
-    if let Ok((current, _)) = registry.get(None, "", obj.name(), "").await {
+    if let Ok(current) = registry.get(None, "", obj.name(), "").await {
         let mut last = (*current).clone();
         last.set_strs(
             "metadata.finalizers",

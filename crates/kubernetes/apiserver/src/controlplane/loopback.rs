@@ -72,7 +72,7 @@ impl LoopbackClient {
         let (gvk, s) = typed(&json).ok_or_else(|| ApiError::internal("no schema"))?;
         let (ns, name) = (s.namespace().to_owned(), s.name().to_owned());
         match registry.get(None, &ns, &name, "").await {
-            Ok((found, _)) => Ok((*found).clone()),
+            Ok(found) => Ok((*found).clone()),
             Err(e) if e.code == 404 => self.create(&registry, &gvk, Object::Typed(s), MANAGER).await,
             Err(e) => Err(e),
         }

@@ -139,7 +139,7 @@ impl Registry {
     ) -> Result<Object, ApiError> {
         let info = &self.info;
         let key = self.key(namespace, name)?;
-        let cached = self.storage.cached(&key);
+        let cached = self.storage.cached_for_write(ctx, &key).await;
         let validate = async |old: Rc<Object>| {
             hooks
                 .admission

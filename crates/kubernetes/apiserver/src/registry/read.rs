@@ -6,7 +6,6 @@ use apimachinery::errors::ApiError;
 use sim::Ctx;
 use std::rc::Rc;
 use storage::{ListOptions, ListResult, Object, SelectionPredicate};
-use trace::ReadSource;
 
 /// Parses the resourceVersion of a watch. As upstream, a malformed one is a 500.
 pub fn parse_watch_version(text: &str) -> Result<u64, ApiError> {
@@ -18,14 +17,14 @@ pub fn parse_watch_version(text: &str) -> Result<u64, ApiError> {
 }
 
 impl Registry {
-    /// Reads the object `name`, at least as new as `resource_version`, and reports where it was read from.
+    /// Reads the object `name`, at least as new as `resource_version`.
     pub async fn get(
         &self,
         ctx: Option<Ctx>,
         namespace: &str,
         name: &str,
         resource_version: &str,
-    ) -> Result<(Rc<Object>, ReadSource), ApiError> {
+    ) -> Result<Rc<Object>, ApiError> {
         self.storage.get(ctx, &self.key(namespace, name)?, resource_version).await
     }
 
@@ -36,7 +35,7 @@ impl Registry {
         namespace: &str,
         query: &ListQuery,
         predicate: SelectionPredicate,
-    ) -> Result<(ListResult, ReadSource), ApiError> {
+    ) -> Result<ListResult, ApiError> {
         let (key, recursive) = self.key_range(namespace, &predicate);
         let options = ListOptions {
             key,

@@ -58,7 +58,7 @@ impl Registry {
         let options = UpdateOptions {
             ignore_not_found: params.allow_create,
             preconditions: Preconditions { uid: params.uid.clone(), resource_version: None },
-            cached: self.storage.cached(&key),
+            cached: self.storage.cached_for_write(params.ctx, &key).await,
         };
         let created = Cell::new(false);
         let deleted: Cell<Option<Object>> = Cell::new(None);

@@ -8,7 +8,7 @@ use crate::selection_predicate::SelectionPredicate;
 use apimachinery::errors::ApiError;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use trace::Attribute;
+use trace::{Attribute, CachePart, Stage};
 
 /// Options of a list from the cache.
 #[derive(Clone, Debug)]
@@ -27,13 +27,20 @@ pub struct CacheListOptions {
 }
 
 impl Cacher {
+    /// Returns whether the ring buffer reaches back to `revision`.
+    pub(crate) fn can_list_at(&self, revision: u64) -> bool {
+        let state = self.state.borrow();
+        revision >= state.resource_version || revision + 1 >= state.ring.oldest(state.list_resource_version)
+    }
+
     /// Returns one page, or `None` if the ring buffer does not reach back to the requested revision.
-    pub(crate) fn list(&self, options: &CacheListOptions) -> Option<ListResult> {
+    pub(crate) async fn list(&self, ctx: Option<sim::Ctx>, options: &CacheListOptions) -> Option<ListResult> {
+        let span = self.env.stage(ctx, Stage::CacheRead).await;
         let state = self.state.borrow();
         let past: BTreeMap<Rc<str>, Rc<CachedObject>>;
         let (objects, revision) = match options.exact {
             Some(rv) if rv < state.resource_version => {
-                if rv + 1 < state.ring.oldest(state.list_resource_version) {
+                if !self.can_list_at(rv) {
                     return None;
                 }
                 let mut objects = state.objects.clone();
@@ -82,6 +89,8 @@ impl Cacher {
         }
         drop(state);
         out.items = selected.iter().map(|c| self.object(c)).collect();
+        let part = if options.exact.is_some() { CachePart::Snapshot } else { CachePart::Store };
+        super::record_read(&span, part, revision, (fetched, out.items.len()), out.items.first());
         let m = &self.env.metrics;
         let mut indexed = self.labels();
         indexed.insert(1, ("index", String::new()));
@@ -101,7 +110,9 @@ impl Cacher {
             .current_revision(ctx)
             .await
             .map_err(|e| self.store.api_error(e, Operation::List, ""))?;
-        self.record(ctx, Attribute::EtcdRevision(current.unsigned_abs()));
+        if let Some(ctx) = ctx {
+            self.env.sim.trace().record(ctx, Attribute::EtcdRevision(current.unsigned_abs()));
+        }
         let fresh = self.wait_until_fresh(ctx, current.unsigned_abs()).await;
         let mut labels = self.labels();
         labels.push(("success", fresh.is_ok().to_string()));

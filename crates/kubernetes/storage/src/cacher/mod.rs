@@ -22,7 +22,7 @@ pub(crate) use list::CacheListOptions;
 pub use view::{CacheView, RingEventView, WatcherView};
 pub use watcher::{CacheWatch, CloseReason};
 
-use crate::env::Env;
+use crate::env::{Env, OptionalSpan};
 use crate::etcd3::{RawEvent, Store};
 use crate::interface::EventType;
 use crate::object::Object;
@@ -38,7 +38,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::ops::Bound;
 use std::rc::Rc;
 use std::time::Duration;
-use trace::Attribute;
+use trace::{Attribute, CachePart, Stage};
 use watcher::WatcherState;
 
 /// How long a read waits for the cache to reach a resourceVersion.
@@ -89,6 +89,20 @@ pub struct Cacher {
     next_watcher: Cell<u64>,
     dispatched: Cell<u64>,
     stopped: Cell<bool>,
+}
+
+/// Records the result of a cache read stage: the numbers of objects examined and returned, and the first of them.
+fn record_read(
+    span: &Option<sim::Span>,
+    part: CachePart,
+    revision: u64,
+    (examined, returned): (usize, usize),
+    sample: Option<&Rc<Object>>,
+) {
+    span.record(|| Attribute::CacheRead { part, revision, examined, returned });
+    if let Some(sample) = sample {
+        span.record_output_object(sample);
+    }
 }
 
 fn keys_from(key: &str) -> (Bound<&str>, Bound<&str>) {
@@ -212,6 +226,15 @@ impl Cacher {
         found.map(|c| self.object(&c))
     }
 
+    /// Like [`Cacher::peek`], as the cache read stage of a request.
+    pub async fn get(&self, ctx: Option<sim::Ctx>, key: &str) -> Option<Rc<Object>> {
+        let span = self.env.stage(ctx, Stage::CacheRead).await;
+        let found = self.peek(key);
+        let count = usize::from(found.is_some());
+        record_read(&span, CachePart::Store, self.resource_version(), (count, count), found.as_ref());
+        found
+    }
+
     /// Returns the possibly stale objects under `prefix`, without waiting.
     pub fn peek_all(&self, prefix: &str) -> Vec<Rc<Object>> {
         let found: Vec<Rc<CachedObject>> = {
@@ -285,20 +308,14 @@ impl Cacher {
         // Dropping a sender wakes its reader.
     }
 
-    /// Records the cache's freshness on a read's span.
-    fn record(&self, ctx: Option<sim::Ctx>, attribute: Attribute) {
-        if let Some(ctx) = ctx {
-            self.env.sim.trace().record(ctx, attribute);
-        }
-    }
-
     /// Waits until the cache has reached the revision `wanted`.
     ///
     /// # Errors
     /// 504 "Too large resource version" after three seconds.
     pub async fn wait_until_fresh(&self, ctx: Option<sim::Ctx>, wanted: u64) -> Result<(), ApiError> {
+        let span = self.env.stage(ctx.filter(|_| wanted > 0), Stage::CacheWait).await;
         let start = self.env.sim.now();
-        self.record(ctx, Attribute::CacheRevision(self.resource_version()));
+        span.record(|| Attribute::CacheWait { revision: self.resource_version(), required: wanted });
         let deadline = start + FRESH_TIMEOUT;
         let result = loop {
             let current = self.resource_version();
@@ -322,12 +339,12 @@ impl Cacher {
         };
         let took = self.env.sim.now().since(start);
         if !took.is_zero() {
-            self.record(ctx, Attribute::CacheWait(took));
+            span.record(|| Attribute::CacheWaited(took));
         }
         if wanted > 0 {
             self.env.metrics.observe_duration("apiserver_watch_cache_read_wait_seconds", self.labels(), took);
         }
-        result
+        result.inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))
     }
 
     fn terminate_all(&self) {

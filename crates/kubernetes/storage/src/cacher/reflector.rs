@@ -5,8 +5,7 @@ use super::{CachedObject, Cacher, PROGRESS_PERIOD, RingEvent};
 use crate::continue_token;
 use crate::env::OptionalSpan;
 use crate::error::{Operation, StorageError};
-use crate::etcd3::{RangeOptions, RawEvent, RawWatch, ReadAt};
-use crate::interface::EventType;
+use crate::etcd3::{RangeOptions, RawEvent, RawWatch, ReadAt, Received};
 use apimachinery::errors::ApiError;
 use futures::channel::mpsc;
 use futures::{FutureExt, SinkExt, StreamExt, select_biased};
@@ -25,12 +24,14 @@ pub(super) async fn run(
     mut progress: mpsc::UnboundedReceiver<()>,
 ) {
     while !cacher.stopped.get() {
-        match list_and_replace(&cacher).await {
-            Ok(mut watch) => process_events(&cacher, &mut watch, &mut incoming, &mut progress).await,
-            Err(text) => {
-                let mut state = cacher.state.borrow_mut();
-                state.last_error = text;
+        let result = match list_and_replace(&cacher).await {
+            Ok(mut watch) => {
+                process_events(&cacher, &mut watch, &mut incoming, &mut progress).await.map_err(|e| e.message)
             }
+            Err(text) => Err(text),
+        };
+        if let Err(text) = result {
+            cacher.state.borrow_mut().last_error = text;
         }
         if cacher.stopped.get() {
             return;
@@ -101,16 +102,16 @@ async fn process_events(
     watch: &mut RawWatch,
     incoming: &mut mpsc::Sender<Incoming>,
     progress: &mut mpsc::UnboundedReceiver<()>,
-) {
+) -> Result<(), ApiError> {
     let sim = cacher.env.sim.clone();
     // After an idle period this is in the past, so the next progress request is sent immediately.
     let mut due = sim.now() + PROGRESS_PERIOD;
     loop {
         if cacher.stopped.get() {
-            return;
+            return Ok(());
         }
         enum Next {
-            Event(Box<Result<RawEvent, ApiError>>),
+            Received(Result<Received, ApiError>),
             RequestProgress,
         }
         let next = {
@@ -126,7 +127,7 @@ async fn process_events(
             let tick = tick.fuse();
             futures::pin_mut!(event, tick);
             select_biased! {
-                e = event => Next::Event(Box::new(e)),
+                e = event => Next::Received(e),
                 () = tick => Next::RequestProgress,
             }
         };
@@ -137,39 +138,35 @@ async fn process_events(
                     watch.request_progress();
                 }
             }
-            Next::Event(e) => match *e {
-                Ok(e) if e.kind == EventType::Bookmark => {
-                    cacher.env.metrics.inc("etcd_bookmark_total", cacher.labels());
-                    cacher.advance_resource_version(e.revision.unsigned_abs());
+            Next::Received(Ok(Received::Progress(revision))) => {
+                cacher.env.metrics.inc("etcd_bookmark_total", cacher.labels());
+                cacher.advance_resource_version(revision.unsigned_abs());
+            }
+            Next::Received(Ok(Received::Event(event, ctx))) => {
+                let event = add_event(cacher, &cacher.store.decode_event(ctx, *event).await?).await;
+                if incoming.send(event).await.is_err() {
+                    return Ok(());
                 }
-                Ok(e) => {
-                    let span = cacher.env.stage(e.ctx, Stage::EtcdWatch).await;
-                    span.record(|| Attribute::EtcdWatchReceived { revision: e.revision, key: e.key.clone() });
-                    drop(span);
-                    let span = cacher.env.stage(e.ctx, Stage::Reflector).await;
-                    span.record(|| Attribute::Reflector {
-                        resource_prefix: cacher.store.resource_prefix.clone(),
-                    });
-                    if let Some(object) = &e.object {
-                        span.record_output_object(object);
-                    }
-                    drop(span);
-                    let span = cacher.env.stage(e.ctx, Stage::WatchCache).await;
-                    let event = cacher.apply(&e);
-                    span.record(|| Attribute::WatchCache {
-                        resource_version: event.revision,
-                        watchers: cacher.watchers.borrow().len(),
-                    });
-                    drop(span);
-                    if incoming.send(event).await.is_err() {
-                        return;
-                    }
-                }
-                Err(e) => {
-                    cacher.state.borrow_mut().last_error = e.message;
-                    return;
-                }
-            },
+            }
+            Next::Received(Err(e)) => return Err(e),
         }
     }
+}
+
+/// Runs the reflector and watch cache stages of an event.
+async fn add_event(cacher: &Cacher, e: &RawEvent) -> Incoming {
+    let span = cacher.env.stage(e.ctx, Stage::Reflector).await;
+    span.record(|| Attribute::Reflector { resource_prefix: cacher.store.resource_prefix.clone() });
+    if let Some(object) = &e.object {
+        span.record_output_object(object);
+    }
+    drop(span);
+    let span = cacher.env.stage(e.ctx, Stage::WatchCache).await;
+    let event = cacher.apply(e);
+    span.record(|| {
+        let watchers = cacher.watchers.borrow();
+        let receivers = watchers.values().filter(|watcher| watcher.selects(&event)).count();
+        Attribute::WatchCache { resource_version: event.revision, watchers: watchers.len(), receivers }
+    });
+    event
 }

@@ -1,7 +1,8 @@
 //! A client's watch on the cache: initial events, a bounded queue, filtering and bookmarks
 //! (`cache_watcher.go`).
 
-use super::{CachedObject, Cacher, RingEvent};
+use super::{CachedObject, Cacher, RingEvent, record_read};
+use crate::env::OptionalSpan;
 use crate::error::Operation;
 use crate::interface::{EventType, WatchEvent, WatchOptions};
 use crate::selection_predicate::SelectionPredicate;
@@ -12,6 +13,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use std::task::{Poll, Waker};
 use std::time::Duration;
+use trace::{Attribute, CachePart, Stage};
 
 const BOOKMARK_PERIOD: Duration = Duration::from_secs(60);
 const BOOKMARK_BEFORE_DEADLINE: Duration = Duration::from_secs(2);
@@ -41,8 +43,7 @@ pub(super) struct WatcherState {
     /// The revision up to which events have been dequeued.
     pub(super) read: Cell<u64>,
     pub(super) client: (String, String),
-    pub(super) labels: String,
-    pub(super) fields: String,
+    pub(super) predicate: SelectionPredicate,
     reader: RefCell<Option<Waker>>,
     writer: RefCell<Option<Waker>>,
 }
@@ -61,6 +62,12 @@ impl WatcherState {
                 };
                 has(&e.object) || has(&e.previous)
             })
+    }
+
+    /// Returns whether the client will receive the event.
+    pub(super) fn selects(&self, e: &RingEvent) -> bool {
+        self.is_in_scope(e)
+            && e.object.iter().chain(&e.previous).any(|c| self.predicate.matches(&c.attributes))
     }
 
     /// Enqueues an event. Returns false if the queue is full.
@@ -123,7 +130,6 @@ fn wake(slot: &RefCell<Option<Waker>>) {
 pub struct CacheWatch {
     cacher: Rc<Cacher>,
     state: Rc<WatcherState>,
-    predicate: SelectionPredicate,
     initial: VecDeque<WatchEvent>,
     revision: u64,
     bookmarks: bool,
@@ -143,7 +149,7 @@ impl Cacher {
         if start.send_initial_events == Some(false) && wanted == 0 {
             let current = self
                 .store
-                .current_revision(None)
+                .current_revision(start.ctx)
                 .await
                 .map_err(|e| self.store.api_error(e, Operation::List, ""))?;
             wanted = current.unsigned_abs();
@@ -151,13 +157,17 @@ impl Cacher {
         }
         let initial_events = start.send_initial_events == Some(true) || (wanted == 0 && !from_current);
         if initial_events && start.send_initial_events == Some(true) && wanted == 0 {
-            let current = self.store.current_revision(None).await;
+            let current = self.store.current_revision(start.ctx).await;
             wanted = current.map_or(0, i64::unsigned_abs);
         }
         if initial_events && wanted > 0 {
             self.wait_until_fresh(start.ctx, wanted).await?;
         }
-        if let Some(e) = self.not_ready() {
+        let span = self.env.stage(start.ctx, Stage::CacheRead).await;
+        let failed = |e: &ApiError| {
+            span.record(|| Attribute::WatchFailed { code: e.code, message: e.message.clone() })
+        };
+        if let Some(e) = self.not_ready().inspect(failed) {
             return Err(e);
         }
         let trigger = self.trigger(&start.predicate);
@@ -175,12 +185,16 @@ impl Cacher {
             sent: Cell::new(0),
             read: Cell::new(0),
             client: start.client.clone(),
-            labels: start.predicate.labels.to_string(),
-            fields: start.predicate.fields.to_string(),
+            predicate: start.predicate.clone(),
             reader: RefCell::default(),
             writer: RefCell::default(),
         });
-        let (initial, revision) = self.interval(&start, initial_events, wanted, &state)?;
+        let (initial, revision) =
+            self.interval(&start, initial_events, wanted, &state).inspect_err(failed)?;
+        let part = if initial_events { CachePart::Store } else { CachePart::RingBuffer };
+        let returned = initial.iter().filter(|e| e.object.is_some()).count();
+        let sample = initial.front().and_then(|e| e.object.as_ref());
+        record_read(&span, part, revision, (returned, returned), sample);
         state.read.set(revision);
         self.watchers.borrow_mut().insert(id, state.clone());
         self.env.metrics.add("apiserver_init_events_total", self.labels(), initial.len() as f64);
@@ -188,7 +202,6 @@ impl Cacher {
         Ok(CacheWatch {
             cacher: self.clone(),
             state,
-            predicate: start.predicate,
             initial,
             revision,
             bookmarks: start.bookmarks,
@@ -321,7 +334,7 @@ impl CacheWatch {
                     }
                     self.revision = e.revision;
                     self.state.read.set(e.revision);
-                    if let Some(c) = self.cacher.select(&e, &self.predicate) {
+                    if let Some(c) = self.cacher.select(&e, &self.state.predicate) {
                         self.state.sent.set(self.state.sent.get() + 1);
                         return Some(c);
                     }

@@ -24,8 +24,7 @@ impl Store {
         }
         let etcd_key = self.prepare_key(key)?;
         let span = self.env.stage(ctx, Stage::Storage).await;
-        span.record(|| Attribute::Storage(StorageOp::Create { key: etcd_key.clone() }));
-        span.pass();
+        self.record_operation(&span, || StorageOp::Create { key: etcd_key.clone() });
         let inner = span.inside(ctx);
         let data = self.serialize(inner, obj).await;
         let lease = self.leases.get(&self.env, &self.client, inner, ttl).await?;

@@ -7,7 +7,7 @@ use crate::interface::Preconditions;
 use crate::object::Object;
 use sim::Ctx;
 use std::rc::Rc;
-use trace::{Attribute, Stage, StorageOp, StorageResult, TxnKind};
+use trace::{Attribute, RouteReason, Stage, StorageOp, StorageResult, TxnKind};
 
 impl Store {
     /// Deletes the object at `key` and returns its last state, with the revision of the deletion. It starts
@@ -30,7 +30,7 @@ impl Store {
                 let revision = i64::try_from(obj.resource_version()).unwrap_or(0);
                 ObjectState { object: Some(obj), revision, ..ObjectState::absent() }
             }
-            None => self.read_existing(ctx, &etcd_key, true).await?,
+            None => self.read_existing(ctx, &etcd_key, true, RouteReason::CurrentObject).await?,
         };
         loop {
             let Some(obj) = state.object.clone() else {
@@ -45,7 +45,7 @@ impl Store {
                     return Err(e);
                 }
                 let cached_revision = state.revision;
-                state = self.read_existing(ctx, &etcd_key, true).await?;
+                state = self.read_existing(ctx, &etcd_key, true, RouteReason::ConfirmCached).await?;
                 is_current = true;
                 if state.revision == cached_revision {
                     return Err(e);
@@ -53,13 +53,10 @@ impl Store {
                 continue;
             }
             let span = self.env.stage(ctx, Stage::Storage).await;
-            span.record(|| {
-                Attribute::Storage(StorageOp::Delete {
-                    key: etcd_key.clone(),
-                    expected_revision: state.revision,
-                })
+            self.record_operation(&span, || StorageOp::Delete {
+                key: etcd_key.clone(),
+                expected_revision: state.revision,
             });
-            span.pass();
             let req = txn::delete(&etcd_key.clone().into_bytes().into(), state.revision);
             let resp = self.transact(span.inside(ctx), TxnKind::Delete, req).await?;
             if resp.succeeded {
@@ -71,7 +68,7 @@ impl Store {
             }
             span.record(|| Attribute::StorageResult(StorageResult::Conflict));
             state = match txn::current_kv(&resp) {
-                Some(kv) => self.decrypt_and_decode(&kv)?,
+                Some(kv) => self.read_value(span.inside(ctx), &kv).await?,
                 None => return Err(StorageError::KeyNotFound { key: etcd_key }),
             };
             is_current = true;

@@ -1,6 +1,6 @@
 //! A client's watch on a resource that has no watch cache: each client gets its own etcd watch.
 
-use super::{RangeOptions, RawWatch, ReadAt, Store};
+use super::{RangeOptions, RawWatch, ReadAt, Received, Store};
 use crate::error::StorageError;
 use crate::interface::{EventType, WatchEvent, WatchOptions};
 use crate::object::Object;
@@ -50,7 +50,11 @@ impl FilteredWatch {
         loop {
             let left = self.options.deadline.since(sim.now());
             let e = match sim.timeout(left, self.watch.next()).await {
-                Ok(Ok(e)) => e,
+                Ok(Ok(Received::Progress(_))) => continue,
+                Ok(Ok(Received::Event(event, ctx))) => match self.store.decode_event(ctx, *event).await {
+                    Ok(e) => e,
+                    Err(e) => return Some(Err(e)),
+                },
                 Ok(Err(e)) => return Some(Err(e)),
                 Err(_) => return None,
             };

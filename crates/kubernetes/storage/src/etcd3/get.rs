@@ -2,11 +2,13 @@
 
 use super::txn::prefix_end;
 use super::{ObjectState, Store};
+use crate::env::OptionalSpan;
 use crate::error::StorageError;
 use crate::object::Object;
 use bytes::Bytes;
 use sim::Ctx;
 use std::rc::Rc;
+use trace::{RouteReason, Stage, StorageOp};
 use wire::etcdserverpb::RangeRequest;
 
 impl Store {
@@ -16,7 +18,16 @@ impl Store {
     /// Fails if the key is invalid, the request fails, or the value cannot be decrypted or decoded.
     pub async fn get(&self, ctx: Option<Ctx>, key: &str) -> Result<Option<Rc<Object>>, StorageError> {
         let etcd_key = self.prepare_key(key)?;
-        Ok(self.read(ctx, &etcd_key).await?.object)
+        Ok(self.read_existing(ctx, &etcd_key, false, RouteReason::CurrentObject).await?.object)
+    }
+
+    /// Like [`Store::get`], for a caller that has run the route stage.
+    pub(crate) async fn get_routed(
+        &self,
+        ctx: Option<Ctx>,
+        key: &str,
+    ) -> Result<Option<Rc<Object>>, StorageError> {
+        Ok(self.read(ctx, &self.prepare_key(key)?).await?.object)
     }
 
     /// Returns etcd's current revision, from the response header for a key that never exists.
@@ -51,18 +62,22 @@ impl Store {
         let result = self.client.range(ctx, req).await;
         self.record_request("get", start, &result);
         match result?.kvs.first() {
-            Some(kv) => self.decrypt_and_decode(kv),
+            Some(kv) => self.read_value(ctx, kv).await,
             None => Ok(ObjectState::absent()),
         }
     }
 
+    /// Runs the route stage and reads one etcd key. A missing key is an error if it `must_exist`.
     pub(super) async fn read_existing(
         &self,
         ctx: Option<Ctx>,
         etcd_key: &str,
         must_exist: bool,
+        reason: RouteReason,
     ) -> Result<ObjectState, StorageError> {
-        let state = self.read(ctx, etcd_key).await?;
+        let span = self.env.stage(ctx, Stage::Route).await;
+        self.record_route(&span, reason, || StorageOp::Get { key: etcd_key.to_owned() });
+        let state = self.read(span.inside(ctx), etcd_key).await?;
         if state.object.is_none() && must_exist {
             return Err(StorageError::KeyNotFound { key: etcd_key.to_owned() });
         }

@@ -19,7 +19,7 @@ use crate::interface::{UpdateOptions, UpdatedObject};
 use crate::object::Object;
 use sim::Ctx;
 use std::rc::Rc;
-use trace::{Attribute, Stage, StorageOp, StorageResult, TxnKind};
+use trace::{Attribute, RouteReason, Stage, StorageOp, StorageResult, TxnKind};
 
 impl Store {
     async fn initial_state(
@@ -34,7 +34,7 @@ impl Store {
             let data = self.codec.encode(&self.codec.to_storage_version(&obj)).into();
             return Ok((ObjectState { object: Some(obj), revision, data, stale: false }, false));
         }
-        let state = self.read_existing(ctx, etcd_key, must_exist).await?;
+        let state = self.read_existing(ctx, etcd_key, must_exist, RouteReason::CurrentObject).await?;
         Ok((state, true))
     }
 
@@ -65,7 +65,7 @@ impl Store {
                 if is_current {
                     return Err(e);
                 }
-                state = self.read_existing(ctx, &etcd_key, must_exist).await?;
+                state = self.read_existing(ctx, &etcd_key, must_exist, RouteReason::ConfirmCached).await?;
                 is_current = true;
                 continue;
             }
@@ -75,7 +75,8 @@ impl Store {
                 Err(e) => {
                     // The cached object may be stale: retry if etcd has a newer one.
                     let cached_revision = state.revision;
-                    state = self.read_existing(ctx, &etcd_key, must_exist).await?;
+                    state =
+                        self.read_existing(ctx, &etcd_key, must_exist, RouteReason::ConfirmCached).await?;
                     is_current = true;
                     if state.revision == cached_revision {
                         return Err(e);
@@ -84,19 +85,17 @@ impl Store {
                 }
             };
             let span = self.env.stage(ctx, Stage::Storage).await;
-            span.record(|| {
-                Attribute::Storage(StorageOp::GuaranteedUpdate {
-                    key: etcd_key.clone(),
-                    attempt,
-                    expected_revision: state.revision,
-                })
+            self.record_operation(&span, || StorageOp::GuaranteedUpdate {
+                key: etcd_key.clone(),
+                attempt,
+                expected_revision: state.revision,
             });
-            span.pass();
             let inner = span.inside(ctx);
             let data = self.serialize(inner, &updated.object).await;
             if !state.stale && data == state.data {
                 if !is_current {
-                    state = self.read_existing(inner, &etcd_key, must_exist).await?;
+                    state =
+                        self.read_existing(inner, &etcd_key, must_exist, RouteReason::ConfirmCached).await?;
                     is_current = true;
                     if data != state.data {
                         span.record(|| Attribute::StorageResult(StorageResult::StaleCache));
@@ -119,7 +118,7 @@ impl Store {
             }
             span.record(|| Attribute::StorageResult(StorageResult::Conflict));
             state = match txn::current_kv(&resp) {
-                Some(kv) => self.decrypt_and_decode(&kv)?,
+                Some(kv) => self.read_value(span.inside(ctx), &kv).await?,
                 None if must_exist => return Err(StorageError::KeyNotFound { key: etcd_key }),
                 None => ObjectState::absent(),
             };

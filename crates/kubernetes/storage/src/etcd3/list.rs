@@ -1,7 +1,7 @@
 //! GetList: reads a key range in pages at one revision, and filters the decoded objects.
 
-use super::Store;
 use super::txn::prefix_end;
+use super::{ObjectState, Store};
 use crate::continue_token;
 use crate::error::StorageError;
 use crate::interface::{ListOptions, ListResult, ResourceVersionMatch};
@@ -9,7 +9,9 @@ use crate::selection_predicate::SelectionPredicate;
 use apimachinery::errors::ApiError;
 use bytes::Bytes;
 use sim::Ctx;
+use std::ops::ControlFlow;
 use wire::etcdserverpb::RangeRequest;
+use wire::mvccpb::KeyValue;
 
 /// The revision that a list reads at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -159,29 +161,23 @@ impl Store {
             more = resp.more;
             count = resp.count;
             fetched += resp.kvs.len();
-            let mut truncated = false;
-            for kv in &resp.kvs {
-                if options.limit > 0 && out.items.len() as i64 >= options.limit {
-                    more = true;
-                    truncated = true;
-                    break;
-                }
+            let mut unread = resp.kvs.len();
+            let full = |out: &ListResult| options.limit > 0 && out.items.len() as i64 >= options.limit;
+            let select = |kv: &KeyValue, state: ObjectState| {
                 last_key = kv.key.clone();
-                let state = self.decrypt_and_decode(kv).map_err(|e| match e {
-                    StorageError::Transform(source) => StorageError::TransformKey {
-                        key: String::from_utf8_lossy(&kv.key).into_owned(),
-                        source,
-                    },
-                    e => e,
-                })?;
+                unread -= 1;
                 evaluated += 1;
-                if let Some(obj) = state.object
-                    && self.matches(&options.predicate, &obj)
-                {
-                    out.items.push(obj);
+                out.items.extend(state.object.filter(|obj| self.matches(&options.predicate, obj)));
+                if full(&out) { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
+            };
+            self.read_values(ctx, &resp.kvs, select).await.map_err(|(kv, e)| match e {
+                StorageError::Transform(source) => {
+                    StorageError::TransformKey { key: String::from_utf8_lossy(&kv.key).into_owned(), source }
                 }
-            }
-            if !more || truncated || options.limit == 0 || out.items.len() as i64 >= options.limit {
+                e => e,
+            })?;
+            more |= unread > 0;
+            if !more || options.limit == 0 || full(&out) {
                 break;
             }
             page = (page * 2).min(MAX_PAGE);

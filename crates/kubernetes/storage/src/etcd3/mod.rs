@@ -4,14 +4,15 @@
 
 mod compact;
 mod create;
+mod decode;
 mod delete;
+mod encode;
 mod filtered_watch;
 mod get;
 mod guaranteed_update;
 mod lease_manager;
 mod list;
 mod txn;
-mod value;
 mod watch;
 
 pub use compact::run_compactor;
@@ -19,7 +20,7 @@ pub use filtered_watch::FilteredWatch;
 pub use lease_manager::LeaseManager;
 pub(crate) use list::parse_resource_version;
 pub use list::{RangeOptions, ReadAt};
-pub use watch::{RawEvent, RawWatch};
+pub use watch::{RawEvent, RawWatch, Received};
 
 use crate::codec::Codec;
 use crate::env::{Env, OptionalSpan};
@@ -31,10 +32,10 @@ use bytes::Bytes;
 use encryption::TransformerMap;
 use etcd_client::Client;
 use metrics::Labels;
-use sim::{Ctx, Time};
+use sim::{Ctx, Span, Time};
 use std::cell::RefCell;
 use std::rc::Rc;
-use trace::{Attribute, Stage, TxnKind};
+use trace::{Attribute, RouteReason, Stage, StorageOp, TxnKind};
 use wire::etcdserverpb::{TxnRequest, TxnResponse};
 use wire::rpc::Status;
 
@@ -112,6 +113,27 @@ impl Store {
             return other(format!("invalid key: {key:?} lacks resource prefix: {:?}", self.resource_prefix));
         }
         Ok(self.etcd_key(key))
+    }
+
+    /// Records the operation and key of a storage or route stage, and passes the stage.
+    pub(crate) fn record_operation(&self, span: &Option<Span>, op: impl FnOnce() -> StorageOp) {
+        span.record(|| Attribute::Storage(op()));
+        span.record(|| Attribute::KeyLayout {
+            path_prefix: self.path_prefix.len(),
+            resource_prefix: self.resource_prefix.len(),
+        });
+        span.pass();
+    }
+
+    /// Records the decision of a route stage, and passes the stage.
+    pub(crate) fn record_route(
+        &self,
+        span: &Option<Span>,
+        reason: RouteReason,
+        op: impl FnOnce() -> StorageOp,
+    ) {
+        span.record(|| Attribute::Route(reason));
+        self.record_operation(span, op);
     }
 
     /// Converts the failure of `op` on the object `name` to an API status.

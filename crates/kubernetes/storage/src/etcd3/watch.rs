@@ -2,6 +2,7 @@
 
 use super::txn::prefix_end;
 use super::{ObjectState, Store};
+use crate::env::OptionalSpan;
 use crate::error::{Operation, etcd_error_message};
 use crate::interface::EventType;
 use crate::object::Object;
@@ -10,7 +11,9 @@ use bytes::Bytes;
 use etcd_client::Watcher;
 use sim::Ctx;
 use std::collections::VecDeque;
+use std::ops::ControlFlow;
 use std::rc::Rc;
+use trace::{Attribute, Stage};
 use wire::mvccpb::Event;
 use wire::mvccpb::event::EventType as Kind;
 
@@ -27,10 +30,18 @@ pub struct RawEvent {
     pub data: Bytes,
     /// The object before the event.
     pub previous: Option<Rc<Object>>,
-    /// mod_revision, or the revision of a bookmark.
+    /// The revision of the change.
     pub revision: i64,
     /// The trace of the write that caused the event.
     pub ctx: Option<Ctx>,
+}
+
+/// A message from an etcd watch.
+pub enum Received {
+    /// An event to pass to [`Store::decode_event`], with the trace of the write that caused it.
+    Event(Box<Event>, Option<Ctx>),
+    /// A progress notification: all events up to this revision have been received.
+    Progress(i64),
 }
 
 /// An open watch on a prefix or a key.
@@ -75,18 +86,18 @@ impl RawWatch {
         self.watcher.request_progress();
     }
 
-    /// Waits for the next event, in revision order.
+    /// Waits for the next event, in revision order. This method is cancellation safe.
     ///
     /// # Errors
     /// Any error ends the watch: 410 if its revision was compacted, otherwise 500.
-    pub async fn next(&mut self) -> Result<RawEvent, ApiError> {
+    pub async fn next(&mut self) -> Result<Received, ApiError> {
         loop {
             if let Some(e) = self.pending.pop_front() {
                 self.store
                     .env
                     .metrics
                     .inc("apiserver_storage_events_received_total", self.store.metric_labels());
-                return self.event(&e);
+                return Ok(Received::Event(Box::new(e), self.ctx));
             }
             let resp = match self.watcher.recv().await {
                 Some(Ok(r)) => r,
@@ -101,52 +112,53 @@ impl RawWatch {
             }
             self.ctx = self.watcher.last_ctx();
             if resp.events.is_empty() {
-                let revision = resp.header.map_or(0, |h| h.revision);
-                return Ok(RawEvent {
-                    kind: EventType::Bookmark,
-                    key: String::new(),
-                    object: None,
-                    data: Bytes::new(),
-                    previous: None,
-                    revision,
-                    ctx: None,
-                });
+                return Ok(Received::Progress(resp.header.map_or(0, |h| h.revision)));
             }
             self.pending.extend(resp.events);
         }
     }
+}
 
-    fn event(&self, e: &Event) -> Result<RawEvent, ApiError> {
-        let Some(kv) = &e.kv else {
+impl Store {
+    /// Decrypts and decodes the new and the previous value of an event.
+    ///
+    /// # Errors
+    /// 500 if a value is missing or unreadable, which ends the watch.
+    pub async fn decode_event(&self, ctx: Option<Ctx>, e: Event) -> Result<RawEvent, ApiError> {
+        let Some(kv) = e.kv else {
             return Err(ApiError::internal("etcd event received with no key"));
         };
         let etcd_key = String::from_utf8_lossy(&kv.key).into_owned();
-        let key = etcd_key.strip_prefix(&self.store.path_prefix).unwrap_or(&etcd_key).to_owned();
+        let key = etcd_key.strip_prefix(&self.path_prefix).unwrap_or(&etcd_key).to_owned();
+        let revision = kv.mod_revision;
+        let span = self.env.stage(ctx, Stage::EtcdWatch).await;
+        span.record(|| Attribute::EtcdWatchReceived { revision, key: key.clone() });
+        drop(span);
         let deleted = e.r#type == Kind::Delete as i32;
-        let created = !deleted && kv.create_revision == kv.mod_revision;
-        let decode = |kv: &wire::mvccpb::KeyValue| -> Result<ObjectState, ApiError> {
-            self.store.decrypt_and_decode(kv).map_err(|e| e.interpret(Operation::Get, "", "", ""))
-        };
+        let created = !deleted && kv.create_revision == revision;
         if !created && e.prev_kv.is_none() {
             let kind = if deleted { "DELETE" } else { "PUT" };
             return Err(ApiError::internal(&format!(
-                "etcd event received with PrevKv=nil (key={etcd_key:?}, modRevision={}, type={kind})",
-                kv.mod_revision
+                "etcd event received with PrevKv=nil (key={etcd_key:?}, modRevision={revision}, type={kind})"
             )));
         }
-        let previous = match &e.prev_kv {
-            Some(p) if !created => decode(p)?,
-            _ => ObjectState::absent(),
+        let kvs: Vec<_> =
+            [Some(kv).filter(|_| !deleted), e.prev_kv.filter(|_| !created)].into_iter().flatten().collect();
+        let (mut current, mut previous) = (ObjectState::absent(), ObjectState::absent());
+        let keep = |kv: &wire::mvccpb::KeyValue, state| {
+            *(if kv.mod_revision == revision { &mut current } else { &mut previous }) = state;
+            ControlFlow::Continue(())
         };
+        self.read_values(ctx, &kvs, keep).await.map_err(|(_, e)| e.interpret(Operation::Get, "", "", ""))?;
         let ObjectState { object, data, .. } = if deleted {
             let last = previous.object.as_ref().map(|p| {
                 let mut last = (**p).clone();
-                last.set_resource_version(kv.mod_revision);
+                last.set_resource_version(revision);
                 Rc::new(last)
             });
             ObjectState { object: last, ..previous.clone() }
         } else {
-            decode(kv)?
+            current
         };
         let kind = match (deleted, created) {
             (true, _) => EventType::Deleted,
@@ -154,6 +166,6 @@ impl RawWatch {
             _ => EventType::Modified,
         };
         let previous = previous.object;
-        Ok(RawEvent { kind, key, object, data, previous, revision: kv.mod_revision, ctx: self.ctx })
+        Ok(RawEvent { kind, key, object, data, previous, revision, ctx })
     }
 }

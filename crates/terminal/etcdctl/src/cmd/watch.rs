@@ -137,7 +137,9 @@ async fn follow(
     exec: &[String],
     mut progress: mpsc::UnboundedReceiver<()>,
 ) -> Result<(), ExitError> {
-    let mut watcher = call.client.watcher(call.ctx, options);
+    let mut watcher = call.client.watcher(call.ctx, WatchOptions { created_notify: true, ..options });
+    let mut traced =
+        call.client.trace_call(call.ctx, "/etcdserverpb.Watch/Watch", &watcher.create_request()).await;
     loop {
         let next = {
             let mut next = core::pin::pin!(watcher.recv().fuse());
@@ -146,6 +148,11 @@ async fn follow(
                 _ = progress.select_next_some() => None,
             }
         };
+        if let Some(Some(result)) = &next
+            && let Some(traced) = traced.take()
+        {
+            traced.finish(result.as_ref()).await;
+        }
         let r = match next {
             None => {
                 watcher.request_progress();

@@ -31,7 +31,9 @@ impl UpdatedObjectInfo for Apply<'_> {
         let span = call.deps.env.stage(call.ctx, Stage::Decode).await;
         span.record(|| Attribute::Attempt(attempt));
         span.record(|| Attribute::Patch(trace::PatchType::Apply));
-        span.record_input(|| call.req.body.clone());
+        if let Some(old) = existing {
+            span.record_input_object(&super::patch::in_request_version(scope, old));
+        }
         let obj = self.merged(existing);
         match &obj {
             Ok(o) => span.record_output_object(o),

@@ -83,7 +83,7 @@ pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError
     let options = options(call)?;
     let query = ListQuery::parse(&call.query, false)?;
     let selectors = call.selectors(scope, &query)?;
-    let (list, _) = scope.registry.list(call.ctx, &call.info.namespace, &query, selectors).await?;
+    let list = scope.registry.list(call.ctx, &call.info.namespace, &query, selectors).await?;
     let mut deleted = Vec::new();
     for obj in &list.items {
         let name = obj.name().to_owned();

@@ -63,7 +63,7 @@ impl UpdatedObjectInfo for Patch<'_> {
                 PatchType::Strategic => trace::PatchType::Strategic,
             })
         });
-        span.record_input(|| self.call.req.body.clone());
+        span.record_input_object(&in_request_version(self.scope, old));
         let patched = apply(self.scope, self.kind, self.body, old).and_then(|mut json| {
             if self.kind == PatchType::Strategic {
                 // Upstream converts the result to the request's type, ignoring its apiVersion and kind.
@@ -120,7 +120,7 @@ fn apply(scope: &Scope, kind: PatchType, body: &Json, old: &Object) -> Result<Js
     apimachinery::patch::apply(kind, &scope.gvk, &current.to_json(), body).map_err(patch_error)
 }
 
-fn in_request_version(scope: &Scope, old: &Object) -> Object {
+pub(super) fn in_request_version(scope: &Scope, old: &Object) -> Object {
     match old {
         Object::Typed(s) => Object::Typed(conversion::to_version(s.clone(), &scope.gvk)),
         Object::Custom(j) => {

@@ -131,7 +131,7 @@ pub async fn scale(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     if call.info.verb == "get" {
         let version = call.query.text("resourceVersion");
-        let (obj, _) = scope.registry.get(call.ctx, ns, name, version).await?;
+        let obj = scope.registry.get(call.ctx, ns, name, version).await?;
         return response::object(call, &scale_scope, output, 200, &scale_of(scope, &obj)).await;
     }
     let options = WriteOptions::parse(&call.query, "UpdateOptions")?;

@@ -138,7 +138,7 @@ async fn evict(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     };
     delete.dry_run |= options.dry_run;
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
-    let (pod, _) = scope.registry.get(call.ctx, ns, name, "").await?;
+    let pod = scope.registry.get(call.ctx, ns, name, "").await?;
     let labels = pod.labels();
     for pdb in call.deps.registries.list("policy", "poddisruptionbudgets", ns) {
         let Some(s) = pdb.typed() else { continue };

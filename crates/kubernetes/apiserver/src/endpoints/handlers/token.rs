@@ -68,7 +68,7 @@ pub(super) async fn token(call: &Call, scope: &Scope) -> Result<Response, ApiErr
     let output = call.output(scope)?;
     let (request, options) = subresource_body(call, scope).await?;
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
-    let (account, _) = scope.registry.get(call.ctx, ns, name, "").await?;
+    let account = scope.registry.get(call.ctx, ns, name, "").await?;
     let Object::Typed(mut result) = request else {
         return Err(ApiError::bad_request("expected a TokenRequest"));
     };

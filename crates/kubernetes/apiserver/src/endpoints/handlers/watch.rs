@@ -11,7 +11,7 @@ use metrics::Labels;
 use sim::Conn;
 use std::time::Duration;
 use storage::{EventType, MediaType, OptionalSpan, Watch, WatchOptions};
-use trace::{Attribute, ReadSource, Stage, StorageOp};
+use trace::{Attribute, Stage};
 use wire::http::{LAST_CHUNK, Response, chunk};
 
 pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, ApiError> {
@@ -52,7 +52,7 @@ pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, Api
         client: (conn.peer().to_owned(), call.manager("")),
         ctx: call.ctx,
     };
-    let started = start(call, scope, options).await;
+    let started = registry.storage.watch(options).await;
     let media = match output.media {
         MediaType::Protobuf => "application/vnd.kubernetes.protobuf;stream=watch",
         _ => "application/json",
@@ -60,7 +60,12 @@ pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, Api
     let mut head = Response::new(200).with_header("Content-Type", media);
     response::common_headers(call, &mut head);
     head.version = call.req.version;
-    let sent = conn.send(head.encode_chunked_head(), call.ctx).await;
+    let span = env.stage(call.ctx, Stage::Response).await;
+    let head = head.encode_chunked_head();
+    span.record(|| Attribute::Response { code: 200, content_type: Some(media.into()) });
+    span.record_output(|| head.clone());
+    drop(span);
+    let sent = conn.send(head, call.ctx).await;
     let result = match (sent, started) {
         (Err(_), _) => Ok(()),
         (Ok(()), Err(e)) => send_error(call, conn, output, &e).await,
@@ -80,27 +85,6 @@ fn long_running_labels(call: &Call) -> Labels {
         ("version", call.info.version.clone()),
         ("resource", call.info.resource.clone()),
     ]
-}
-
-async fn start(call: &Call, scope: &Scope, options: WatchOptions) -> Result<Watch, ApiError> {
-    let registry = &scope.registry;
-    let span = call.deps.env.stage(call.ctx, Stage::Storage).await;
-    span.record(|| Attribute::Storage(StorageOp::Watch { key: options.key.clone() }));
-    if registry.storage.cacher.is_some() {
-        span.record(|| Attribute::Served {
-            source: ReadSource::WatchCache,
-            items: None,
-            resource_version: None,
-        });
-
-        let result = registry.storage.watch(WatchOptions { ctx: span.inside(call.ctx), ..options }).await;
-        if let Err(e) = &result {
-            span.record(|| Attribute::WatchFailed { code: e.code, message: e.message.clone() });
-        }
-        return result;
-    }
-    span.record(|| Attribute::Served { source: ReadSource::Etcd, items: None, resource_version: None });
-    registry.storage.watch(WatchOptions { ctx: call.ctx, ..options }).await
 }
 
 async fn stream_events(
@@ -133,6 +117,7 @@ async fn stream_events(
         span.record(|| Attribute::Watcher {
             event_type: response::event_name(event.kind).into(),
             client: conn.peer().to_owned(),
+            watch_trace: call.ctx.map(|ctx| ctx.trace.0),
         });
         span.record_output(|| body.clone());
         let ctx = span.inside(event.ctx);

@@ -1,15 +1,12 @@
-//! Turns an object into a stored value and back: conversion, serialization and encryption.
+//! Turns an object into a stored value: conversion, serialization and encryption.
 
-use super::{ObjectState, Store};
+use super::Store;
 use crate::env::OptionalSpan;
-use crate::error::StorageError;
 use crate::object::Object;
 use bytes::Bytes;
 use encryption::{Direction, Operation as Transformation};
 use sim::Ctx;
-use std::rc::Rc;
 use trace::{Attribute, Stage};
-use wire::mvccpb::KeyValue;
 
 impl Store {
     /// Converts `obj` to the storage version and encodes it.
@@ -37,7 +34,8 @@ impl Store {
         span.record_input(|| data.clone());
         let transformer = self.transformer();
         let rng = self.env.rng("iv");
-        let encrypted = transformer.transform_to_storage(data, key.as_bytes(), &mut |out| rng.fill(out));
+        let encrypted =
+            transformer.transform_to_storage(data, key.as_bytes(), &mut |out| rng.fill(out)).await;
         self.record_transformations(&encrypted.operations);
         span.record(|| Attribute::Transformer { prefix: transformer.write_prefix(), key: key.to_owned() });
         let out: Bytes = if encrypted.data == *data { data.clone() } else { encrypted.data.into() };
@@ -45,36 +43,7 @@ impl Store {
         out
     }
 
-    /// Decrypts and decodes a stored value.
-    pub(super) fn decrypt_and_decode(&self, kv: &KeyValue) -> Result<ObjectState, StorageError> {
-        let transformer = self.transformer();
-        let (data, stale) = if transformer.is_chain() || kv.value.starts_with(b"k8s:enc:") {
-            let decrypted = transformer.transform_from_storage(&kv.value, &kv.key);
-            self.record_transformations(&decrypted.operations);
-            let (plain, stale) = decrypted.result.map_err(StorageError::Transform)?;
-            (if kv.value == plain { kv.value.clone() } else { plain.into() }, stale)
-        } else {
-            (kv.value.clone(), false)
-        };
-        let object = self.decode(&data, kv.mod_revision)?;
-        Ok(ObjectState { object: Some(Rc::new(object)), revision: kv.mod_revision, data, stale })
-    }
-
-    /// Decodes an object and sets its resourceVersion to `revision`.
-    pub(super) fn decode(&self, data: &[u8], revision: i64) -> Result<Object, StorageError> {
-        match self.codec.decode(data) {
-            Ok(mut object) => {
-                object.set_resource_version(revision);
-                Ok(object)
-            }
-            Err(text) => {
-                self.env.metrics.inc("apiserver_storage_decode_errors_total", self.metric_labels());
-                Err(StorageError::Decode(text))
-            }
-        }
-    }
-
-    fn record_transformations(&self, operations: &[Transformation]) {
+    pub(super) fn record_transformations(&self, operations: &[Transformation]) {
         let resource = apimachinery::errors::qualified(&self.group, &self.resource);
         for s in operations {
             let direction = match s.direction {
@@ -96,7 +65,7 @@ impl Store {
 }
 
 /// Detects the media type from the first bytes.
-fn media_type(data: &[u8]) -> &'static str {
+pub(super) fn media_type(data: &[u8]) -> &'static str {
     if data.starts_with(b"k8s\0") {
         "application/vnd.kubernetes.protobuf"
     } else if data.first() == Some(&b'{') {

@@ -1,0 +1,113 @@
+//! The sequence of steps through a request, and how a cursor moves along it.
+
+use serde::{Deserialize, Serialize};
+use trace::{Phase, Stage};
+
+use crate::SpanId;
+
+/// The stages of a request in reading order: up to the response, then one watch event, then the backend commit.
+/// Followers' repetitions of a stage are left out.
+///
+/// The list grows at its end while the request runs, so an index identifies a step.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Steps {
+    /// The steps so far.
+    pub passed: Vec<RequestStep>,
+    /// The step that follows them unless a fault intervenes; `None` at the end, or while a response is in transit.
+    pub next: Option<(Stage, Phase)>,
+    /// Whether no further step is expected.
+    pub finished: bool,
+    /// The index of the step that made the request fail.
+    pub failure: Option<usize>,
+}
+
+/// One stage of a request.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RequestStep {
+    /// The stage's span.
+    pub span: SpanId,
+    /// The stage.
+    pub stage: Stage,
+    /// The phase that it is part of.
+    pub phase: Phase,
+    /// The index of the simulation event to rewind to for this step.
+    pub event: u64,
+    /// Whether the stage failed or never finished. The request may still succeed by retrying.
+    pub failed: bool,
+}
+
+/// How far one press of Next or Back moves.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Stride {
+    /// To the last step of a phase.
+    #[default]
+    Phase,
+    /// To the adjacent step.
+    Stage,
+}
+
+impl Steps {
+    /// Returns the stage and phase of the step at `index`, which may be the next one to be passed.
+    pub fn at(&self, index: usize) -> Option<(Stage, Phase)> {
+        let passed = self.passed.get(index).map(|step| (step.stage, step.phase));
+        passed.or(self.next.filter(|_| index == self.passed.len()))
+    }
+
+    /// Returns the step on which a move that includes step `index` ends, or `None` if the simulation has to run first.
+    /// A move by phase ends early at a failed step.
+    pub fn landing(&self, index: usize, stride: Stride) -> Option<usize> {
+        let phase = self.passed.get(index)?.phase;
+        let ends_move = |i: &usize| match self.at(i + 1) {
+            Some((_, next)) => stride == Stride::Stage || next != phase || self.passed[*i].failed,
+            None => self.finished,
+        };
+        (index..self.passed.len()).find(ends_move)
+    }
+
+    /// Returns the step that Back moves to from step `index`.
+    pub fn previous(&self, index: usize, stride: Stride) -> Option<usize> {
+        let phase = self.passed.get(index)?.phase;
+        self.passed[..index]
+            .iter()
+            .rposition(|step| stride == Stride::Stage || step.phase != phase || step.failed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use Phase::{Admission, Key, Request};
+
+    fn steps(phases: &[Phase], next: Option<Phase>) -> Steps {
+        let passed =
+            phases.iter().map(|phase| RequestStep { phase: *phase, ..RequestStep::default() }).collect();
+        Steps { passed, next: next.map(|phase| (Stage::Admit, phase)), ..Steps::default() }
+    }
+
+    #[test]
+    fn a_move_by_phase_ends_on_its_last_step() {
+        let s = steps(&[Request, Request, Admission, Admission], Some(Key));
+        assert_eq!(
+            [0, 1, 2, 3, 4].map(|i| s.landing(i, Stride::Phase)),
+            [Some(1), Some(1), Some(3), Some(3), None]
+        );
+        assert_eq!(s.landing(2, Stride::Stage), Some(2));
+        assert_eq!([Stride::Phase, Stride::Stage].map(|stride| s.previous(3, stride)), [Some(1), Some(2)]);
+        assert_eq!(s.previous(1, Stride::Phase), None);
+    }
+
+    #[test]
+    fn an_incomplete_phase_has_no_landing() {
+        assert_eq!(steps(&[Request, Admission], Some(Admission)).landing(1, Stride::Phase), None);
+        let last = steps(&[Request, Admission], None);
+        assert_eq!(last.landing(1, Stride::Stage), None);
+        assert_eq!(Steps { finished: true, ..last }.landing(1, Stride::Phase), Some(1));
+    }
+
+    #[test]
+    fn a_failed_step_ends_a_move() {
+        let mut s = steps(&[Admission, Admission, Admission], Some(Key));
+        s.passed[1].failed = true;
+        assert_eq!(s.landing(0, Stride::Phase), Some(1));
+    }
+}

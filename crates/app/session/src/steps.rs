@@ -1,0 +1,316 @@
+//! Arranges the spans of a trace into [`Steps`], and predicts the next one.
+//!
+//! A trace is a tree, and its branches run concurrently. Stepping follows one path through it:
+//!
+//! ```text
+//! client ─ … ─ propose ─ append ─ quorum ─ commit ─ apply ─ mvcc ─ txn response ─ response    1. the main line
+//!                           └─ the followers' append, apply, mvcc   │                            (left out)
+//!                                                                   ├─ etcd watch ─ … ─ watcher  2. one watch event
+//!                                                                   └─ db page                   3. the backend commit
+//! ```
+//!
+//! A stage's span opens in the event in which the previous stage of its process passes, so the next step is usually an
+//! open span. It has to be predicted only while a request crosses the network. While a response does, it is unknown.
+
+use crate::request_trace::outcome;
+use protocol::query::{RequestStep, Steps};
+use sim::{Duration, SpanId, SpanRecord, Time, TraceRecord};
+use std::collections::BTreeMap;
+use trace::{Attribute, MvccResult, Phase, Stage, find};
+use wire::Message;
+use wire::etcdserverpb::{RangeRequest, TxnRequest};
+
+/// A message that has not arrived after this long is no longer expected.
+const IN_TRANSIT: Duration = Duration::from_millis(100);
+
+/// The stages of one Raft proposal, in order.
+const PROPOSAL: [Stage; 6] =
+    [Stage::Propose, Stage::Append, Stage::Quorum, Stage::Commit, Stage::Apply, Stage::Mvcc];
+
+/// Returns the steps of a request at the virtual time `now`.
+pub fn of(t: &TraceRecord, now: Time) -> Steps {
+    let mut line = main_line(t);
+    let last = line.last().copied();
+    let open = t.spans.iter().any(|span| is_main(t, span) && span.end.is_none());
+    let mut next = next_on_main_line(t, last, open, now);
+    let responded = last.is_some_and(|span| span.stage == Some(Stage::Response));
+    let over = next.is_none() && last.is_some() && (responded || !open);
+
+    let mut steps = Steps::default();
+    for (i, span) in line.iter().enumerate() {
+        let stage = stage_of(span);
+        // A step that ends with a response to the API server includes its arrival, so that the next one is known.
+        let arrival =
+            || t.spans.iter().find(|s| s.start_event >= span.end_event && s.id > span.id && is_main(t, s));
+        let event = match stage {
+            _ if !span.passed => line.get(i + 1).map_or(span.start_event, |response| response.start_event),
+            Stage::Range | Stage::TxnResponse => arrival().map_or(span.end_event, |s| s.start_event),
+            _ => span.end_event,
+        };
+        let phase = phase(stage, &line[..i], steps.passed.last().map(|step| step.phase));
+        steps.passed.push(RequestStep { span: span.id.0, stage, phase, event, failed: has_failed(span) });
+    }
+    steps.failure = failure(t, &line);
+    steps.next = next.map(|stage| (stage, phase(stage, &line, steps.passed.last().map(|step| step.phase))));
+    if over {
+        let proposal = line.iter().rev().find(|span| span.stage == Some(Stage::Propose)).map(|span| span.id);
+        (line, next) = after_response(t, proposal, now);
+        let phase = |stage| if stage == Stage::DbPage { Phase::Store } else { Phase::Notify };
+        steps.passed.extend(line.iter().map(|span| {
+            let stage = stage_of(span);
+            RequestStep {
+                span: span.id.0,
+                stage,
+                phase: phase(stage),
+                event: span.end_event,
+                failed: has_failed(span),
+            }
+        }));
+        steps.next = next.map(|stage| (stage, phase(stage)));
+        steps.finished = next.is_none();
+    }
+    steps
+}
+
+fn stage_of(span: &SpanRecord) -> Stage {
+    span.stage.expect("steps are stages")
+}
+
+fn parent<'a>(t: &'a TraceRecord, span: &SpanRecord) -> Option<&'a SpanRecord> {
+    t.span(span.parent?)
+}
+
+/// Returns the propose span that a span descends from, or the span itself if it is one.
+fn proposal_of(t: &TraceRecord, span: &SpanRecord) -> Option<SpanId> {
+    let mut ancestors = std::iter::successors(Some(span), |span| parent(t, span));
+    ancestors.find(|span| span.stage == Some(Stage::Propose)).map(|span| span.id)
+}
+
+/// Reports whether a span is a stage on the way to the response. That excludes the later effects of a write, and the
+/// reads and writes of other keys that admission makes, such as allocating a Service's IP address.
+fn is_main(t: &TraceRecord, span: &SpanRecord) -> bool {
+    let Some(stage) = span.stage else { return false };
+    let mut ancestors = std::iter::successors(parent(t, span), |span| parent(t, span));
+    !ancestors.any(|ancestor| match ancestor.stage {
+        Some(Stage::Mutate | Stage::Strategy | Stage::Admit) => true,
+        Some(Stage::Propose) => !PROPOSAL.contains(&stage),
+        _ => false,
+    })
+}
+
+/// Reports whether a stage recorded an error, or ended without its result.
+fn has_failed(span: &SpanRecord) -> bool {
+    let attributes = &span.attributes;
+    let complete = match span.stage {
+        Some(Stage::ReadIndex) => find!(attributes, Attribute::ReadIndexConfirmed { .. } => ()).is_some(),
+        Some(Stage::Quorum) => find!(attributes, Attribute::QuorumReached { .. } => ()).is_some(),
+        Some(Stage::Validate) => find!(attributes, Attribute::Validate { errors: 1.. } => ()).is_none(),
+        Some(Stage::Authz) => find!(attributes, Attribute::Authz { allowed: false, .. } => ()).is_none(),
+        _ => true,
+    };
+    !span.passed || !complete || attributes.error().is_some()
+}
+
+/// Returns the passed stages up to the response, in the order in which they passed.
+fn main_line(t: &TraceRecord) -> Vec<&SpanRecord> {
+    let mut passed: Vec<_> = t.spans.iter().filter(|span| span.passed && is_main(t, span)).collect();
+    passed.sort_by_key(|span| span.end_event);
+    let mut line: Vec<&SpanRecord> = Vec::new();
+    // The furthest stage of each proposal. Whichever member gets further first provides the step.
+    let mut progress: BTreeMap<Option<SpanId>, Stage> = BTreeMap::new();
+    for span in passed {
+        let (stage, previous) = (stage_of(span), line.last().copied());
+        if PROPOSAL.contains(&stage) {
+            let proposal = proposal_of(t, span);
+            if progress.get(&proposal).is_some_and(|furthest| *furthest >= stage) {
+                continue;
+            }
+            if !has_failed(span) {
+                progress.insert(proposal, stage);
+            }
+        }
+        // The client retries a failed ReadIndex until its deadline.
+        if has_failed(span) && previous.is_some_and(|p| p.stage == span.stage && has_failed(p)) {
+            continue;
+        }
+        if stage == Stage::Response
+            && previous.is_some_and(|previous| !has_failed(previous) || is_caller(previous))
+        {
+            line.extend(abandoned(t, span, previous));
+        }
+        line.push(span);
+    }
+    line
+}
+
+/// Reports whether a span stays open while it waits for etcd.
+fn is_caller(span: &SpanRecord) -> bool {
+    matches!(span.stage, Some(Stage::Etcdctl | Stage::ClientTxn | Stage::Route))
+}
+
+/// Returns the stage after `last` that was still waiting, or had been interrupted, when the server gave up.
+fn abandoned<'a>(
+    t: &'a TraceRecord,
+    response: &SpanRecord,
+    last: Option<&SpanRecord>,
+) -> Option<&'a SpanRecord> {
+    find!(response.attributes, Attribute::ErrorResponse { .. } => (), Attribute::EtcdResponse { .. } => ())?;
+    let last = last?;
+    let expected = PROPOSAL.iter().skip_while(|stage| Some(**stage) != last.stage).nth(1);
+    let follows = |span: &SpanRecord| match expected {
+        Some(stage) => span.stage == Some(*stage) && proposal_of(t, span) == proposal_of(t, last),
+        None => span.id > last.id && !PROPOSAL.contains(&stage_of(span)),
+    };
+    t.spans.iter().find(|span| !span.passed && span.id < response.id && is_main(t, span) && follows(span))
+}
+
+/// Predicts the stage after `last`. `open` is whether any stage of the main line is still open.
+fn next_on_main_line(t: &TraceRecord, last: Option<&SpanRecord>, open: bool, now: Time) -> Option<Stage> {
+    let is_next = |span: &&SpanRecord| {
+        let replicating = span.stage.is_some_and(|stage| PROPOSAL[1..].contains(&stage));
+        !span.passed
+            && span.end.is_none()
+            && last.is_none_or(|last| span.id > last.id)
+            && !replicating
+            && is_main(t, span)
+    };
+    if let Some(span) = t.spans.iter().rfind(is_next) {
+        return span.stage;
+    }
+    let last = last?;
+    let waiting = last.end.is_none();
+    match stage_of(last) {
+        Stage::Kubectl if waiting => Some(Stage::Http),
+        Stage::Etcdctl if waiting => first_etcd_stage(last),
+        Stage::Route if waiting => Some(Stage::ReadIndex),
+        Stage::ClientTxn if waiting => Some(Stage::Propose),
+        Stage::ReadIndex | Stage::Quorum if has_failed(last) => open.then_some(Stage::Response),
+        Stage::Mvcc => {
+            let caller = t.span(proposal_of(t, last)?).and_then(|propose| parent(t, propose));
+            let waiting = caller.is_none_or(|caller| caller.end.is_none()) && !has_failed(last);
+            waiting.then_some(Stage::TxnResponse)
+        }
+        stage if open || is_recent(last, now) => PROPOSAL.into_iter().skip_while(|s| *s != stage).nth(1),
+        _ => None,
+    }
+}
+
+fn is_recent(span: &SpanRecord, now: Time) -> bool {
+    span.end.is_none_or(|end| now < end + IN_TRANSIT)
+}
+
+/// Returns the first stage that etcd runs for etcdctl's request.
+fn first_etcd_stage(etcdctl: &SpanRecord) -> Option<Stage> {
+    let method = find!(etcdctl.attributes, Attribute::Etcdctl { method } => method.rsplit('/').next())??;
+    let request = etcdctl.output().cloned().unwrap_or_default();
+    let read = |serializable| if serializable { Stage::Range } else { Stage::ReadIndex };
+    Some(match method {
+        "Range" => read(RangeRequest::decode(request).ok()?.serializable),
+        "Txn" => match TxnRequest::decode(request).ok()? {
+            txn if mvcc::txn::is_readonly(&txn) => read(mvcc::txn::is_serializable(&txn)),
+            _ => Stage::Propose,
+        },
+        "Put" | "DeleteRange" | "Compact" | "LeaseGrant" | "LeaseRevoke" => Stage::Propose,
+        "Watch" => Stage::EtcdWatch,
+        _ => Stage::TxnResponse,
+    })
+}
+
+/// Returns the phase of a stage on the main line, given the steps before it.
+fn phase(stage: Stage, earlier: &[&SpanRecord], previous: Option<Phase>) -> Phase {
+    let result =
+        |span: &&SpanRecord| find!(span.attributes, Attribute::Mvcc { result, .. } => result.clone());
+    let wrote = || {
+        matches!(earlier.iter().rev().find_map(result), Some(MvccResult::Txn { .. } | MvccResult::Written))
+    };
+    match stage {
+        Stage::Kubectl | Stage::Etcdctl | Stage::Http | Stage::Authn | Stage::Authz => Phase::Request,
+        // A patch is applied after the read, once per attempt.
+        Stage::Decode | Stage::Default if previous == Some(Phase::Request) => Phase::Request,
+        Stage::Decode | Stage::Default | Stage::Mutate | Stage::Strategy | Stage::Validate | Stage::Admit => {
+            Phase::Admission
+        }
+        Stage::Route => Phase::Route,
+        Stage::CacheWait | Stage::CacheRead => Phase::Cache,
+        Stage::ReadIndex => Phase::ReadIndex,
+        Stage::Range => Phase::Range,
+        Stage::Decrypt => Phase::Decrypt,
+        Stage::Deserialize => Phase::Decode,
+        Stage::Storage => Phase::Key,
+        Stage::Convert | Stage::Codec => Phase::Encode,
+        Stage::Transformer => Phase::Encrypt,
+        Stage::ClientTxn | Stage::Propose | Stage::Append | Stage::Quorum | Stage::Commit => Phase::Replicate,
+        Stage::Apply | Stage::Mvcc | Stage::DbPage => Phase::Store,
+        Stage::TxnResponse if previous == Some(Phase::Store) && !wrote() => Phase::Store,
+        Stage::TxnResponse | Stage::Response if wrote() => Phase::Notify,
+        Stage::TxnResponse | Stage::Response => Phase::Respond,
+        Stage::EtcdWatch | Stage::Reflector | Stage::WatchCache | Stage::Watcher => Phase::Notify,
+    }
+}
+
+/// Returns the position of the step that explains why a request failed.
+fn failure(t: &TraceRecord, line: &[&SpanRecord]) -> Option<usize> {
+    let Some(outcome) = outcome(t).filter(|outcome| outcome.failed) else {
+        // A watch reports its failure in the stream, after a successful response.
+        return line
+            .iter()
+            .position(|span| find!(span.attributes, Attribute::WatchFailed { .. } => ()).is_some());
+    };
+    let explains = |span: &&SpanRecord| {
+        let by_code = find!(span.attributes,
+            Attribute::Range(range) => range.returned == 0 && outcome.code == 404,
+            Attribute::CacheRead { returned, .. } => *returned == 0 && outcome.code == 404,
+            Attribute::Mvcc { result, .. } => *result == MvccResult::Unchanged && outcome.reason == "AlreadyExists",
+        );
+        has_failed(span) || by_code == Some(true)
+    };
+    line.iter().rposition(explains).or(line.len().checked_sub(1))
+}
+
+/// Returns the steps that follow the response to a proposal, and the stage that is still expected.
+fn after_response(t: &TraceRecord, proposal: Option<SpanId>, now: Time) -> (Vec<&SpanRecord>, Option<Stage>) {
+    let caused =
+        |stage| t.spans_of(stage).filter(move |span| proposal.is_some() && proposal_of(t, span) == proposal);
+    let (mut line, next) = watch_event(t, caused(Stage::EtcdWatch).collect(), now);
+    if next.is_some() {
+        return (line, next);
+    }
+    let committed = caused(Stage::DbPage).filter(|span| span.passed).min_by_key(|span| span.end_event);
+    line.extend(committed);
+    let pending = committed.is_none() && caused(Stage::DbPage).any(|span| span.end.is_none());
+    (line, pending.then_some(Stage::DbPage))
+}
+
+/// Follows a write's event from etcd to the first client, through the API server if that watches the key.
+fn watch_event<'a>(
+    t: &'a TraceRecord,
+    spans: Vec<&'a SpanRecord>,
+    now: Time,
+) -> (Vec<&'a SpanRecord>, Option<Stage>) {
+    let to_api_server = |span: &SpanRecord| find!(span.attributes, Attribute::EtcdWatchSent { watch_trace, .. } => watch_trace.is_none());
+    let sent = spans.iter().find(|span| to_api_server(span) == Some(true));
+    let Some(&sent) = sent.or(spans.iter().find(|span| to_api_server(span).is_some())) else {
+        return (Vec::new(), spans.iter().any(|span| span.end.is_none()).then_some(Stage::EtcdWatch));
+    };
+    let mut line = vec![sent];
+    for stage in [Stage::Decrypt, Stage::Deserialize, Stage::Reflector, Stage::WatchCache, Stage::Watcher] {
+        let mut spans = t.spans_of(stage).filter(|span| span.parent == Some(sent.id)).peekable();
+        let pending = spans.peek().is_some_and(|span| span.end.is_none());
+        if let Some(span) = spans.filter(|span| span.passed).min_by_key(|span| span.end_event) {
+            line.push(span);
+            continue;
+        }
+        let last = line[line.len() - 1];
+        let in_transit = match stage {
+            Stage::Decrypt => to_api_server(sent) == Some(true),
+            Stage::Watcher => {
+                find!(last.attributes, Attribute::WatchCache { receivers: 1.., .. } => ()).is_some()
+            }
+            _ => false,
+        };
+        if pending || in_transit && is_recent(last, now) {
+            return (line, Some(stage));
+        }
+    }
+    (line, None)
+}

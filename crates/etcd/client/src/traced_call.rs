@@ -1,0 +1,57 @@
+//! The client's own stages of a call, for programs such as etcdctl whose requests start here.
+
+use crate::Client;
+use prost::Message;
+use sim::{Ctx, Span};
+use trace::{Attribute, Stage};
+use wire::rpc::Status;
+
+/// A call that has been recorded and has no response yet. Dropping it records that the client gave up.
+pub struct TracedCall {
+    client: Client,
+    method: &'static str,
+    span: Span,
+}
+
+impl Client {
+    /// Returns a client that records an etcdctl stage and a response stage for each traced unary call.
+    pub fn with_client_stages(&self) -> Client {
+        Client { client_stages: true, ..self.clone() }
+    }
+
+    /// Records the etcdctl stage of a call to `method`. Returns `None` if client stages are off or there is no trace.
+    pub async fn trace_call(
+        &self,
+        ctx: Option<Ctx>,
+        method: &'static str,
+        request: &impl Message,
+    ) -> Option<TracedCall> {
+        let ctx = ctx.filter(|_| self.client_stages)?;
+        let span = self.sim().stage(&ctx, Stage::Etcdctl, "etcdctl").await;
+        span.record(|| Attribute::Etcdctl { method: method.into() });
+        span.record_output(|| request.encode_to_vec());
+        span.pass();
+        Some(TracedCall { client: self.clone(), method, span })
+    }
+}
+
+impl TracedCall {
+    /// Returns the context to send with the request.
+    pub fn ctx(&self) -> Ctx {
+        self.span.ctx()
+    }
+
+    /// Records the response stage.
+    pub async fn finish(self, result: Result<&impl Message, &Status>) {
+        let span = self.client.sim().stage(&self.ctx(), Stage::Response, "etcdctl").await;
+        let (code, message) = result.err().map_or(("OK", ""), |status| (status.code.name(), &status.message));
+        span.record(|| Attribute::EtcdResponse {
+            method: self.method.into(),
+            code: code.into(),
+            message: message.into(),
+        });
+        if let Ok(response) = result {
+            span.record_output(|| response.encode_to_vec());
+        }
+    }
+}

@@ -1,0 +1,126 @@
+//! Serves reads: ReadIndex unless the request is serializable, then the MVCC store (etcd
+//! `server/etcdserver/v3_server.go`, `Range` and the read-only branch of `Txn`).
+
+use crate::auth::AuthInfo;
+use crate::member::Member;
+use mvcc::{KeyIndex, Store};
+use prost::Message;
+use sim::{Ctx, Span};
+use trace::{Attribute, KeyHistory, KeyRevision, RangeRead, Stage};
+use wire::etcdserverpb::{RangeRequest, RangeResponse, TxnRequest, TxnResponse};
+use wire::rpc::Status;
+
+/// A trace keeps this many of a key's revisions on each side of the one that was read.
+const TRACED_REVISIONS: usize = 6;
+
+/// Reads a key or a range.
+///
+/// # Errors
+/// ReadIndex fails, permission is denied, or the revision is compacted or in the future.
+pub(super) async fn range(
+    m: &Member,
+    caller: &AuthInfo,
+    ctx: Option<Ctx>,
+    r: &RangeRequest,
+) -> Result<RangeResponse, Status> {
+    let span = begin_read(m, ctx, r.serializable).await?;
+    let current = m.auth.borrow().at_current_revision(caller);
+    let permitted = m.auth.borrow().may_read(&current, &r.key, &r.range_end);
+    let result = permitted.and_then(|()| m.store.borrow_mut().range(r));
+    if let Some(span) = span {
+        span.record_input(|| r.encode_to_vec());
+        span.record(|| Attribute::Range(Box::new(describe(&m.store.borrow(), r, result.as_ref().ok()))));
+        match result.as_ref().map(|response| response.kvs.first()) {
+            Ok(Some(first)) => span.record_output(|| first.encode_to_vec()),
+            Ok(None) => {}
+            Err(status) => span.record(|| Attribute::Failed(status.message.clone())),
+        }
+    }
+    result
+}
+
+/// Runs a transaction that has no writes. Fails like [`range`].
+pub(super) async fn read_only_txn(
+    m: &Member,
+    caller: &AuthInfo,
+    ctx: Option<Ctx>,
+    r: &TxnRequest,
+) -> Result<TxnResponse, Status> {
+    let span = begin_read(m, ctx, mvcc::txn::is_serializable(r)).await?;
+    let current = m.auth.borrow().at_current_revision(caller);
+    let permitted = m.auth.borrow().may_txn(&current, r, m.store.borrow().lessor());
+    let result = permitted.and_then(|()| m.store.borrow_mut().txn(r));
+    if let Some(span) = span {
+        span.record(|| match &result {
+            Ok(txn) => {
+                Attribute::TxnResult { succeeded: txn.succeeded, revision: m.store.borrow().revision() }
+            }
+            Err(status) => Attribute::Failed(status.message.clone()),
+        });
+    }
+    result
+}
+
+/// Runs ReadIndex unless the read is `serializable`, then enters the range stage.
+async fn begin_read(m: &Member, ctx: Option<Ctx>, serializable: bool) -> Result<Option<Span>, Status> {
+    let Some(ctx) = ctx else {
+        if !serializable {
+            m.linearizable_read().await?;
+        }
+        return Ok(None);
+    };
+    if !serializable {
+        let span = m.sim.stage(&ctx, Stage::ReadIndex, m.name()).await;
+        span.record(|| Attribute::ReadIndex { leader: m.is_leader(), quorum: m.quorum_size() });
+        let result = m.linearizable_read().await;
+        span.record(|| match &result {
+            Ok(index) => Attribute::ReadIndexConfirmed { index: *index },
+            Err(status) => Attribute::Failed(status.message.clone()),
+        });
+        result?;
+    }
+    Ok(Some(m.sim.stage(&ctx, Stage::Range, m.name()).await))
+}
+
+/// Describes a request for the trace. `response` is `None` if it failed.
+fn describe(store: &Store, r: &RangeRequest, response: Option<&RangeResponse>) -> RangeRead {
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    let read_revision = if r.revision > 0 { r.revision } else { store.revision() };
+    let key = response.and_then(|response| response.kvs.first()).map_or(&r.key, |kv| &kv.key);
+    let index = store.key_index(key).map(|index| KeyHistory {
+        key: text(key),
+        chosen: response.and(index.put_at(read_revision)).map(|revision| revision.main),
+        ..history(index, read_revision)
+    });
+    RangeRead {
+        key: text(&r.key),
+        range_end: text(&r.range_end),
+        serializable: r.serializable,
+        read_revision,
+        store_revision: store.revision(),
+        count: response.map_or(0, |response| response.count),
+        returned: response.map_or(0, |response| response.kvs.len()),
+        index,
+    }
+}
+
+/// Returns the revisions of a key around `at`.
+fn history(index: &KeyIndex, at: i64) -> KeyHistory {
+    let generations = index.generations();
+    let total: usize = generations.iter().map(|g| g.revs.len()).sum();
+    let visible: usize = generations.iter().map(|g| g.revs.partition_point(|r| r.main <= at)).sum();
+    let (start, end) = (visible.saturating_sub(TRACED_REVISIONS), total.min(visible + TRACED_REVISIONS));
+    let all = generations.iter().enumerate().flat_map(|(i, g)| {
+        let closed = i + 1 < generations.len();
+        g.revs.iter().map(move |r| KeyRevision {
+            generation: i + 1,
+            revision: r.main,
+            tombstone: closed && g.revs.last() == Some(r),
+        })
+    });
+    KeyHistory {
+        revisions: all.take(end).skip(start).collect(),
+        omitted: (start, total - end),
+        ..KeyHistory::default()
+    }
+}
