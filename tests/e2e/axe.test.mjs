@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { violations } from "./axe.mjs";
-import { close, menu, open, showTab, showView } from "./browser.mjs";
+import { close, menu, open, showTab, showView, stepTo, withOptions } from "./browser.mjs";
 
 after(close);
 
@@ -14,15 +14,11 @@ for (const dark of [false, true]) {
     const found = [];
     await page.waitForSelector(".kr, .tbl td");
     found.push(...(await violations(page, dark)).map((v) => `${"first visit"}: ${v}`));
-    await page.click("#primary");
-    await page.waitForSelector(".st.cur");
-    // Step through an etcd write up to its revision.
-    for (let i = 0; i < 40 && (await page.locator('.st.cur[data-stage="mvcc"]').count()) === 0; i++) {
-      const before = await page.getAttribute(".app", "data-event");
-      await page.click("#primary");
-      await page.waitForFunction((e) => document.querySelector(".app").dataset.event !== e, before);
-      await page.waitForFunction(() => !document.querySelector("#primary").disabled);
-    }
+    await stepTo(page, "storage");
+    found.push(...(await violations(page, dark, ".main")).map((v) => `key: ${v}`));
+    await stepTo(page, "mvcc");
+    await page.click('.phase[data-phase="store"]');
+    await withOptions(page, async () => found.push(...(await violations(page, dark, ".transport")).map((v) => `options: ${v}`)));
     await page.keyboard.press("f");
     found.push(...(await violations(page, dark)).map((v) => `${"pipeline at a stage"}: ${v}`));
     await showTab(page, "detail");

@@ -2,7 +2,7 @@
 // selects parts.
 
 import { readFileSync } from "node:fs";
-import { at, close, enter, launch, open, stepTo, terminal } from "./browser.mjs";
+import { at, clock, close, enter, launch, open, speed, step, terminal } from "./browser.mjs";
 
 const row = (name, value, goal = "") => console.log(`${name}\t${Number(value.toPrecision(3))}\t${goal}`);
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
@@ -74,9 +74,17 @@ async function interaction() {
   await page.waitForSelector('.conf:has-text("aescbc")');
   await run(page, "until kubectl get ns default; do sleep 1; done");
   await page.click("[data-view=overview]");
-  await page.click("#primary");
-  await at(page, "kubectl");
-  await stepTo(page, "transformer", () => page.click("#primary"));
+  await page.click('.transport [data-do="pause"]');
+  await enter(page, 1, "kubectl apply -f dnsutils.yaml");
+  await page.waitForSelector('#primary:has-text("Follow")');
+  await step(page);
+  const steps = [];
+  for (const stage of ["admit", "storage", "codec", "transformer"]) {
+    const place = await middle(page.locator("#primary"));
+    await page.waitForTimeout(300);
+    steps.push(await shown(page, "click", [`.overview[data-stage=${stage}] .payload[data-stage]`], () => page.mouse.click(...place)));
+  }
+  row("Overview: one phase forward, median, ms", median(steps), 100);
 
   async function point(view, fields, beside) {
     const times = [];
@@ -115,7 +123,7 @@ async function interaction() {
 // Creates 5,000 objects at full speed, first undisturbed and then while typing.
 async function load() {
   const page = await settled();
-  await page.selectOption("select.speed", "1000000");
+  await speed(page, "1000000");
   async function begin(name) {
     await run(page, String.raw`printf -- '---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}-%s}}\n' $(seq 5000) > many.yaml`);
     await enter(page, 1, "kubectl create -f many.yaml");
@@ -143,9 +151,9 @@ async function load() {
 // Scrolls through 50,000 keys, one page per frame.
 async function scrolling() {
   const page = await settled();
-  await page.selectOption("select.speed", "1000000");
+  await speed(page, "1000000");
   await run(page, String.raw`for i in $(seq 391); do printf "\n$(printf "put /k/$i-%s v\n" $(seq 128))\n\n\n" | etcdctl txn >/dev/null; done`);
-  await page.selectOption("select.speed", "1000");
+  await speed(page, "1000");
   await page.click("[data-view=keys]");
   await page.fill("input.prefix", "/k/");
   const grid = await page.waitForSelector('.ks [role=grid][aria-rowcount="50048"]');
@@ -163,7 +171,7 @@ async function scrolling() {
 async function memory() {
   if (process.platform !== "linux") return;
   const page = await settled();
-  await page.selectOption("select.speed", "1000000");
+  await speed(page, "1000000");
   const after = async (seconds) => {
     await run(page, `sleep ${seconds}`);
     await page.click('.transport [data-do="pause"]');

@@ -103,13 +103,37 @@ export async function write(page, n, name, text) {
 // The stages of a write, up to the Raft proposal.
 export const PATH = ["kubectl", "http", "authn", "authz", "decode", "default", "mutate", "strategy", "validate", "admit", "storage", "convert", "codec", "transformer", "client-txn", "propose"];
 
-export const current = (page) => page.evaluate(() => document.querySelector(".st.cur,.rd.cur")?.dataset.stage ?? null);
+export const current = (page) => page.evaluate(() => document.querySelector(".overview")?.dataset.stage ?? null);
 
 // Waits until the followed request is at a stage.
-export const at = (page, stage) =>
-  page.waitForFunction((s) => document.querySelector(".st.cur,.rd.cur")?.dataset.stage === s, stage, { timeout: 20_000 });
+export const at = (page, stage) => page.waitForSelector(`.overview[data-stage="${stage}"]`, { timeout: 20_000 });
 
-const event = (page) => page.evaluate(() => Number(document.querySelector(".app").dataset.event));
+// Opens the stepping options for the duration of `work`.
+export async function withOptions(page, work) {
+  await page.click('[data-do="options"]');
+  await work();
+  await page.click('[data-do="options"]');
+}
+
+// Sets the speed of virtual time, in thousandths of real time.
+export const speed = (page, value) => withOptions(page, () => page.selectOption("select.speed", value));
+
+// Makes Next and Back move by one stage instead of one phase.
+export const byStage = (page) => withOptions(page, () => page.locator(".popover .seg button").last().click());
+
+// Returns the virtual time in seconds.
+export const clock = (page) => page.evaluate(() => Number(document.querySelector(".app").dataset.now) / 1e9);
+
+// Presses a control, and waits until the followed request is at another step and the cluster has paused.
+export async function step(page, press = () => page.click("#primary")) {
+  const before = await page.getAttribute(".overview", "data-step");
+  await press();
+  await page.waitForFunction(
+    (before) => ![before, undefined].includes(document.querySelector(".overview").dataset.step) && document.querySelector("#primary").ariaDisabled === "false",
+    before,
+    { timeout: 20_000 },
+  );
+}
 
 // Steps with `press` until the followed request is at a stage.
 export async function stepTo(page, stage, press) {
@@ -119,18 +143,13 @@ export async function stepTo(page, stage, press) {
 
 // Steps with `press` until the condition holds, at most 60 times.
 export async function stepUntil(page, holds, press) {
-  for (let i = 0; i < 60 && !(await holds()); i++) {
-    const before = await event(page);
-    await press();
-    await page.waitForFunction((e) => Number(document.querySelector(".app").dataset.event) !== e, before, { timeout: 20_000 });
-    await page.waitForFunction(() => !document.querySelector("#primary").disabled, undefined, { timeout: 20_000 });
-  }
+  for (let i = 0; i < 60 && !(await holds()); i++) await step(page, press);
 }
 
 // Returns the highlighted bytes of a hex grid: their text without tag bytes, and their count with them.
 export const hot = (page, label) =>
   page.evaluate((label) => {
-    const grid = [...document.querySelectorAll(".station .hexbox")].find((g) => g.getAttribute("aria-label").startsWith(label));
+    const grid = [...document.querySelectorAll(".payload .hexbox")].find((g) => g.getAttribute("aria-label").startsWith(label));
     const cells = [...(grid?.querySelectorAll(".b.hot") ?? [])];
     const own = cells.filter((c) => !c.classList.contains("t"));
     const bytes = (runs) => runs.flatMap((run) => run.textContent.split(" ")).map((hex) => parseInt(hex, 16));

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { at, close, enter, open, showTab, soon, stepTo, stepUntil, terminal, write } from "./browser.mjs";
+import { at, clock, close, enter, open, showTab, soon, speed, step, stepTo, stepUntil, terminal, write } from "./browser.mjs";
 
 after(close);
 
@@ -16,7 +16,6 @@ data:
 `;
 const CONFLICT = 'Error from server (Conflict): error when replacing "q.yaml": Operation cannot be fulfilled on configmaps "cm": the object has been modified; please apply your changes to the latest version and try again';
 
-const next = (page) => () => page.click("#primary");
 const pause = (page) => page.locator('.transport [data-do="pause"]').click();
 
 // Enters a command while paused, steps to its transaction and holds it there.
@@ -24,11 +23,10 @@ async function hold(page, line) {
   await pause(page);
   await enter(page, 1, line);
   await page.waitForFunction(() => /Follow the command/.test(document.querySelector("#primary").textContent));
-  await next(page)();
-  await at(page, "kubectl");
-  await stepTo(page, "transformer", next(page));
+  await step(page);
+  await stepTo(page, "transformer");
   await page.click('[data-do="hold"]');
-  await page.waitForFunction(() => /Held/.test(document.querySelector('[data-cell="now"] .lab').textContent));
+  await page.waitForFunction(() => /Held/.test(document.querySelector('[data-cell="now"]').textContent));
 }
 
 test("a replace conflicts and a patch is retried", async () => {
@@ -43,32 +41,32 @@ test("a replace conflicts and a patch is retried", async () => {
   await terminal(page, 2, /configmap\/cm labeled/);
   await soon(async () => assert.match(await page.textContent('[data-cell="held"]'), /PUT .*\/configmaps\/cm/));
   // Once released, it fails.
-  await stepUntil(page, () => page.evaluate(() => /Ended with an error/.test(document.querySelector(".cell.bad")?.textContent ?? "")), next(page));
-  await page.waitForFunction(() => /409 Conflict: Operation cannot be fulfilled/.test(document.querySelector('[data-cell="now"]').textContent));
-  await next(page)();
+  await stepUntil(page, async () => (await page.locator(".status.bad").count()) > 0);
+  assert.match(await page.textContent('[data-cell="now"]'), /Conflict: the request has resourceVersion \d+, but the object is at \d+/);
+  await step(page);
+  assert.match(await page.textContent('[data-cell="now"]'), /409 Conflict/);
+  await page.click('#primary:has-text("Resume")');
   const shown = await terminal(page, 1, /please apply your changes to the latest version and try again\n~ \$$/);
   assert.ok(shown.replaceAll("\n", "").includes(CONFLICT), shown);
 
   // The finished request can still be inspected later.
-  await page.selectOption("select.speed", "100000");
-  await page.waitForFunction(() => /^0[2-9]:/.test(document.querySelector(".clock .t").textContent));
-  await page.selectOption("select.speed", "1000");
-  assert.equal(await page.textContent(".cell.just p"), "PUT configmaps/cm ended with 409 Conflict");
-  for (const stage of ["decode", "strategy"]) {
-    await page.click(`.rows .st[data-stage=${stage}]`);
-    await page.waitForSelector(`.station h2:text-is("${stage}")`);
+  await speed(page, "100000");
+  await soon(async () => assert.ok((await clock(page)) > 120));
+  await speed(page, "1000");
+  for (const [phase, stage] of [["request", "decode"], ["admission", "strategy"]]) {
+    await page.click(`.phase[data-phase=${phase}]`);
+    await page.click(`.stages [data-stage=${stage}]`);
+    await page.waitForSelector(`.payload[data-stage=${stage}]`);
   }
 
   // A patch held at the same stage is retried on top of the other write.
   await hold(page, "kubectl annotate cm cm note=mine");
   await enter(page, 2, "kubectl label cm cm tier=two --overwrite");
   await terminal(page, 2, /labeled[^]*labeled/);
-  await stepTo(page, "response", next(page));
-  await page.locator(".rows .st[data-stage=storage]").click();
-  await page.waitForFunction(() => /attempt 1attempt 2/.test(document.querySelector(".station .head .seg")?.textContent ?? ""));
-  await soon(async () => assert.equal(await page.textContent(".rows .st[data-stage=storage] .o"), "attempt 2"));
-  await page.locator(".station .head .seg button").first().click();
-  await page.waitForFunction(() => /another write came first/.test(document.querySelector(".decided").textContent));
+  await stepUntil(page, async () => (await page.getAttribute(".overview", "data-phase")) === "notify");
+  await page.click(".phase[data-phase=key]");
+  await page.click('.payload .seg button:text-is("Attempt 1")');
+  await page.waitForSelector('.payload .result:has-text("Attempt 1 failed: the key was modified")');
   await page.locator('.transport [data-do="run"]').click();
   await terminal(page, 1, /configmap\/cm annotated/);
   await enter(page, 1, "kubectl get cm cm -o jsonpath='{.metadata.labels.tier} {.metadata.annotations.note}'; echo");
@@ -116,7 +114,7 @@ test("kubectl edit opens the page's editor", async () => {
   await page.keyboard.type("dish");
   await page.click('[data-do="save-follow"]');
   await at(page, "kubectl");
-  await soon(async () => assert.match(await page.textContent(".decided"), /^kubectl sends PATCH .*\/configmaps\/cm$/));
+  await soon(async () => assert.match(await page.textContent(".payload .result"), /^kubectl sends PATCH .*\/configmaps\/cm$/));
   await page.locator('.transport [data-do="run"]').click();
   await terminal(page, 1, /configmap\/cm edited/);
   await enter(page, 1, "kubectl get cm cm -o jsonpath='{.data.color}'; echo");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { close, enter, menu, open, soon, terminal, write } from "./browser.mjs";
+import { clock, close, enter, menu, open, soon, terminal, write } from "./browser.mjs";
 
 after(close);
 
@@ -57,7 +57,7 @@ test("undo never restores another file's text", async () => {
 test("the simulation keeps running after invalid YAML and after a plain apply", async () => {
   const { page, context, errors } = await open();
   await terminal(page, 1, /\$$/);
-  const runs = () => soon(async () => assert.equal(await page.textContent(".clock .lab"), "virtual time, running"));
+  const runs = () => page.waitForSelector('.clock[data-do="pause"]');
   await page.locator(".cm-content").click();
   await page.keyboard.press("Control+a");
   await page.keyboard.type("kind: [");
@@ -70,7 +70,7 @@ test("the simulation keeps running after invalid YAML and after a plain apply", 
   await page.click('[data-do="apply"]');
   await terminal(page, 1, /configmap\/color created/);
   await runs();
-  assert.equal(await page.textContent(".cell.just p"), "No request is followed");
+  await soon(async () => assert.match(await page.textContent('[data-cell="now"]'), /request to create configmaps/));
   assert.deepEqual(errors, []);
   await context.close();
 });

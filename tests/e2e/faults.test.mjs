@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { at, close, enter, open, soon, stepTo, terminal } from "./browser.mjs";
+import { at, byStage, close, enter, open, soon, stepTo, terminal } from "./browser.mjs";
 
 after(close);
 
@@ -11,14 +11,13 @@ for (const stage of ["client-txn", "propose", "append", "quorum", "commit", "app
   test(`the leader dies at ${stage}`, async () => {
     const { page, context, errors } = await open();
     await page.waitForFunction(() => document.querySelectorAll(".tbl tr").length > 3);
-    await page.click("#primary");
-    await at(page, "kubectl");
-    await stepTo(page, stage, () => page.click("#primary"));
+    await byStage(page);
+    await stepTo(page, stage);
     const leader = (await page.textContent('[data-do="crash-leader"]')).match(/m\d/)[0];
     await page.click('[data-do="crash-leader"]');
     await page.locator('.transport [data-do="run"]').click();
     const shown = await terminal(page, 1, /pod\/dnsutils created|Error from server|error: /, 60_000);
-    await page.waitForFunction(() => /leads from term \d+ on/.test(document.querySelector('[data-cell="story"]')?.textContent ?? ""), undefined, { timeout: 60_000 });
+    await page.waitForFunction(() => /is the leader of term \d+/.test(document.querySelector('[data-cell="story"]')?.textContent ?? ""), undefined, { timeout: 60_000 });
     await soon(async () => {
       assert.match(await page.textContent('[data-cell="story"]'), new RegExp(`${leader} has crashed`));
       assert.match(await page.textContent('[data-cell="kept"]'), /^✓ /);

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { parse } from "yaml";
-import { close, enter, launch, open, soon, terminal } from "./browser.mjs";
+import { clock, close, enter, launch, open, soon, speed, step, terminal, withOptions } from "./browser.mjs";
 
 const DIR = new URL("../../static/lessons/", import.meta.url);
 export const LESSONS = await Promise.all(
@@ -14,12 +14,6 @@ export const LESSONS = await Promise.all(
 
 before(launch);
 after(close);
-
-const time = (page) =>
-  page.evaluate(() => {
-    const [minutes, seconds] = document.querySelector(".clock .t").textContent.split(" ")[0].split(":").slice(-2);
-    return Number(minutes) * 60 + Number.parseFloat(seconds);
-  });
 
 // Activates a button by mouse or keyboard.
 async function press(page, selector, keys, timeout = 30_000) {
@@ -68,8 +62,8 @@ export async function play(page, move, keys) {
     await page.locator('.configuration [data-do="config"]').fill(move.encryption);
     await press(page, '[data-do="seal-on"],[data-do="seal-use"]', keys);
   } else if ("sleep" in move) {
-    const until = (await time(page)) + Number.parseFloat(move.sleep);
-    while ((await time(page)) < until) await page.evaluate(() => new Promise(requestAnimationFrame));
+    const until = (await clock(page)) + Number.parseFloat(move.sleep);
+    while ((await clock(page)) < until) await page.evaluate(() => new Promise(requestAnimationFrame));
   } else throw new Error(`no way to do ${JSON.stringify(move)} in the page`);
 }
 
@@ -89,8 +83,9 @@ async function choose(page, lesson, keys) {
 
 // There is no need to wait in real time.
 async function hasten(page) {
-  await page.selectOption("select.speed", "1000");
-  await page.selectOption("select.speed", "10000");
+  await withOptions(page, async () => {
+    for (const value of ["1000", "10000"]) await page.selectOption("select.speed", value);
+  });
 }
 
 async function leave(page, keys) {

@@ -24,7 +24,7 @@ test("every view shows the past, and an abandoned timeline can be reopened", asy
   const now = await revision(page);
   await slide(page, before);
   await soon(async () => assert.equal(await revision(page), before));
-  await soon(async () => assert.match(await page.textContent('[data-cell="now"] .lab'), /Looking back/));
+  await soon(async () => assert.match(await page.textContent('[data-cell="now"] b'), /Looking back/));
   await soon(async () => assert.ok(Number(await page.getAttribute("#revision", "max")) >= now));
   await page.click("[data-view=raft]");
   await soon(async () => assert.match(await page.locator(".mem .after").first().innerText(), new RegExp(`\\b${before}\\b`)));

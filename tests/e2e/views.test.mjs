@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { close, enter, menu, open, showView, soon, terminal } from "./browser.mjs";
+import { close, enter, menu, open, showView, soon, speed, step, terminal } from "./browser.mjs";
 
 after(close);
 
@@ -67,14 +67,14 @@ test("watch cache: lists with different resourceVersions, and a 410", async () =
 test("the status bar reports a leader crash, the election and the new leader", async () => {
   const { page, context, errors } = await open({ view: "raft" });
   const leader = await page.locator('.mem[data-role="leader"]').getAttribute("data-member");
-  const asks = seen(page, '[data-cell="now"]', /asks (for votes|whether)|No member leads/);
+  const asks = seen(page, '[data-cell="now"]', /requests votes|There is no leader/);
   // Slowly: an election takes a second.
-  await page.selectOption("select.speed", "100");
+  await speed(page, "100");
   await page.click(`[data-do="crash-${leader}"]`);
-  await seen(page, ".cell.just", new RegExp(`${leader} has crashed`));
+  await seen(page, '[data-cell="now"]', new RegExp(`${leader} has crashed`));
   await asks;
-  await page.selectOption("select.speed", "1000");
-  await seen(page, ".cell.just", /m\d leads from term \d+ on/);
+  await speed(page, "1000");
+  await seen(page, '[data-cell="now"]', /m\d is the leader of term \d+/);
   // The election can be revisited.
   await page.click('[data-do="election"]');
   await soon(async () => assert.match(await page.textContent(".space"), /Vote/));
@@ -190,7 +190,7 @@ test("raft: a write waits for a held message", async () => {
   const others = ["m1", "m2", "m3"].filter((m) => m !== leader);
   for (const m of others) await page.selectOption(`[data-hold="${leader}-${m}"]`, "MsgApp");
   // Slowly, so that the messages are delivered before etcdctl gives up.
-  await page.selectOption("select.speed", "100");
+  await speed(page, "100");
   await enter(page, 1, "etcdctl put /held yes");
   await run(page);
   await seen(page, ".heldmsg", /MsgApp · term \d+ · entr/);

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { violations } from "./axe.mjs";
-import { PATH, at, close, enter, hot, open, showView, soon, stepTo, terminal } from "./browser.mjs";
+import { PATH, at, byStage, close, enter, hot, open, showView, soon, stepTo, terminal } from "./browser.mjs";
 
 after(close);
 
@@ -22,23 +22,24 @@ test("by mouse", async () => {
   const { page, context, errors } = await open({ motion: "no-preference", offline: true });
   await page.waitForFunction(() => document.querySelectorAll(".tbl tr").length > 3);
   const next = () => page.click("#primary");
+  await byStage(page);
   await next();
   await at(page, "kubectl");
 
   // Step forward through the stages, then back.
   for (const stage of PATH.slice(1, 14)) await stepTo(page, stage, next);
   for (const stage of PATH.slice(8, 13).reverse()) {
-    await page.click('.transport [data-do="first"]');
+    await page.click('.transport [data-do="back"]');
     await at(page, stage);
   }
-  await soon(async () => assert.match(await page.textContent('[data-cell="now"] .lab'), /Looking back/));
+  await soon(async () => assert.match(await page.textContent('[data-cell="now"] b'), /Looking back/));
   await clean(page, "looking back");
-  await next(); // Return to now
+  await page.keyboard.press("End");
   await at(page, "transformer");
 
   // Hovering over a field highlights exactly its bytes.
-  await page.locator(".rows .st[data-stage=codec]").click();
-  await page.waitForSelector(".hexbox");
+  await page.click(".phase[data-phase=encode]");
+  await page.waitForSelector(".payload[data-stage=codec] .hexbox");
   const image = page.locator(".cm-content [data-h]", { hasText: "agnhost" }).first();
   await image.hover();
   await page.waitForFunction(() => document.querySelector(".foot .mono")?.textContent === "spec.containers[0].image");
@@ -63,7 +64,7 @@ test("by mouse", async () => {
   await next();
   await at(page, "kubectl");
   await stepTo(page, "transformer", next);
-  await page.waitForFunction(() => /^aescbc with key1 turns [\d,]+ bytes into [\d,]+$/.test(document.querySelector(".decided")?.textContent));
+  await page.waitForFunction(() => /encrypts [\d,]+ bytes to [\d,]+ with aescbc and key1$/.test(document.querySelector(".payload .result")?.textContent));
   await image.click();
   await soon(async () => {
     assert.equal((await hot(page, "Before")).text, IMAGE);
@@ -106,6 +107,11 @@ test("by keyboard", async () => {
     throw new Error(`${key} never reaches ${selector}`);
   };
   await page.waitForFunction(() => document.querySelectorAll(".tbl tr").length > 3);
+  await until('[data-do="options"]');
+  await press("Enter");
+  await press("Tab");
+  await press("ArrowRight");
+  await press("Escape");
   await press("Control+Enter");
   await at(page, "kubectl");
   for (const stage of PATH.slice(1, 14)) await stepTo(page, stage, () => press("ArrowRight"));
@@ -127,7 +133,7 @@ test("by keyboard", async () => {
   await press("Escape");
 
   // The same bytes with the byte cursor: a grid is one tab stop, arrows move in it, Enter pins.
-  await until(".station .hexbox");
+  await until(".payload .hexbox");
   await press("ArrowRight");
   for (let i = 0; i < 12; i++) await press("ArrowRight");
   await soon(async () => assert.ok(await page.evaluate(() => document.activeElement.getAttribute("aria-activedescendant"))));

@@ -11,7 +11,6 @@ use crate::components::glossary::{Glossary, use_glossary};
 use crate::components::lesson::{LessonList, LessonPanel};
 use crate::components::main_area::MainArea;
 use crate::components::notice;
-use crate::components::nowbar::NowBar;
 use crate::components::palette::Palette;
 use crate::components::panels::Sheet;
 use crate::components::presenter::Presenter;
@@ -19,6 +18,7 @@ use crate::components::size::use_window_size;
 use crate::components::terminals;
 use crate::components::timeline::Timeline;
 use crate::components::top_bar::TopBar;
+use crate::components::transport::Transport;
 use crate::effects;
 use crate::i18n::T;
 use crate::keys::Keys;
@@ -80,10 +80,9 @@ fn frame(props: &Props) -> Html {
     effects::engine::use_subscriptions(&ui, &session, &view, lesson::language(prefs.lang));
     effects::engine::use_inputs(&session, &view);
     effects::cluster::use_lifecycle(&ui, &session, &view);
-    effects::cluster::use_resume(&ui, &session, &view);
+    effects::following::use_following(&ui, &session, &view);
     use_texts(&ui, &session, &view, own);
     effects::lesson::use_lifecycle(&ui, &session);
-    effects::lesson::use_stage(&ui, &session, &view);
 
     // Bytes can show another object than the editor does, and then colours that object's fields.
     let dealt = use_memo((view.view_kind == ViewKind::Bytes, session.value.clone()), |(own, value)| {
@@ -102,7 +101,7 @@ fn frame(props: &Props) -> Html {
     html! {
         <ContextProvider<Glossary> context={glossary}><ContextProvider<Ptr<Slots>> context={slots}>
             <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"))} style={layout.style()}
-                data-event={session.ran.event.to_string()} data-ready={session.ready.to_string()}
+                data-now={session.ran.now.to_string()} data-event={session.ran.event.to_string()} data-ready={session.ready.to_string()}
                 data-revision={session.ran.revision.to_string()} data-saved={session.saved.map(|r| r.to_string())}>
                 if layout.presenting {
                     <Presenter ui={ui.clone()} command={terminals::last_command(view.frame.terminal)} />
@@ -119,7 +118,7 @@ fn frame(props: &Props) -> Html {
                 }
                 <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} detail={layout.inline_detail() && view.view_kind.needs_detail()} />
                 if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.table} even={view.even} /> }
-                <div class="transport-slot" id="region-transport"><NowBar ui={ui.clone()} session={session.clone()} view={view.clone()} /></div>
+                <div class="transport-slot" id="region-transport"><Transport ui={ui.clone()} session={session.clone()} view={view.clone()} /></div>
                 <Dock ui={ui.clone()} session={session.clone()} view={view.clone()} layout={layout.clone()} />
                 if view.palette { <Palette ui={ui.clone()} session={session.clone()} view={view.clone()} prefs={prefs.clone()} {keys} /> }
                 if embedded { <footer class="embed-footer"><h1 class="vh">{ t.s(view.view_kind.key()) }</h1><a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a></footer> }

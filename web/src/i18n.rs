@@ -143,16 +143,4 @@ mod tests {
         assert_eq!(duration(1_214_000), "1.2\u{a0}ms");
         assert_eq!(duration(3_500_000_000), "3.5\u{a0}s");
     }
-
-    #[test]
-    fn every_language_has_the_stages() {
-        for lang in Lang::ALL {
-            for stage in trace::Stage::ALL {
-                for kind in ["did", "say", "next", "gloss"] {
-                    let key = format!("{kind}.{}", stage.id());
-                    assert!(T(lang).get(&key).is_some(), "{lang:?} {key}");
-                }
-            }
-        }
-    }
 }

@@ -9,12 +9,13 @@ use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::UseReducerHandle;
 
 use crate::actions::step;
-use crate::components::{field_footer, nowbar, terminals};
+use crate::components::{field_footer, terminals, transport::primary};
 use crate::host;
 use crate::state::Ptr;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::link::{Link, LinkAction, parent, related};
 use crate::state::session::Session;
+use crate::state::stepper::Position;
 use crate::state::view::{Panel, View, ViewAction, ViewKind};
 use crate::ui::Ui;
 
@@ -57,7 +58,8 @@ impl Keys {
         let command = e.ctrl_key() || e.meta_key();
         // The editor leaves this one to the page, and only keeps its own line break away.
         if e.key() == "Enter" && command && !e.is_composing() {
-            nowbar::press(&self.ui, &self.session, &self.view);
+            let press = if within(e, ".cm-editor") { primary::press_in_editor } else { primary::press };
+            press(&self.ui, &self.session, &self.view);
             e.prevent_default();
             return;
         }
@@ -103,8 +105,11 @@ impl Keys {
             self.ui.frame(FrameAction::Present(false));
         } else if self.hot().is_some() {
             self.ui.link.dispatch(LinkAction::Pin(None));
-        } else if self.view.span.is_some() || self.view.ahead.is_some() {
-            self.ui.view.dispatch(ViewAction::Span(None));
+        } else if matches!(
+            self.view.stepper.position(&self.session.path),
+            Position::Span(_) | Position::Stage(_)
+        ) {
+            step::show(&self.ui, &self.session, Position::Latest);
         } else if self.session.looking_back() {
             step::return_to_now(&self.ui, &self.session);
         } else if stored && (self.view.at.is_some() || self.view.revision.is_some()) {
@@ -118,17 +123,17 @@ impl Keys {
         let frame = &self.view.frame;
         match key {
             // Presentation clickers send these keys.
-            "PageDown" if frame.presenting => nowbar::press(ui, s, &self.view),
+            "PageDown" if frame.presenting => primary::press(ui, s, &self.view),
             "PageUp" if frame.presenting => return self.press("ArrowLeft", false),
             // There is no time yet that could be moved.
             "ArrowRight" | "ArrowLeft" | "." | "," | " " | "Home" | "End" if !s.ready || s.another => {
                 return false;
             }
-            "ArrowRight" => step::next_stage(ui),
-            "ArrowLeft" => step::previous_stage(ui, s),
+            "ArrowRight" => step::next(ui, s, &self.view),
+            "ArrowLeft" => step::back(ui, s, &self.view),
             "." => step::next_event(ui),
             "," => step::previous_event(ui, s),
-            " " => step::toggle_run(s, &self.view),
+            " " => step::toggle_run(ui, s, &self.view),
             "Home" => step::first(ui, s),
             "End" => step::return_to_now(ui, s),
             "1" | "2" | "3" | "4" | "5" | "6" | "7" => {

@@ -3,16 +3,14 @@
 mod actions;
 mod app;
 mod components;
-mod decision;
 mod effects;
+mod explain;
 mod host;
 mod i18n;
 mod keys;
 mod layout;
 mod news;
-mod path;
 mod receive;
-mod sentence;
 mod state;
 mod subscriptions;
 mod texts;

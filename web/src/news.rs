@@ -71,7 +71,7 @@ pub fn election(t: T, c: &Cluster) -> Option<(String, String)> {
 mod tests {
     use super::*;
     use crate::i18n::Lang;
-    use crate::views::overview::story::sentence;
+    use crate::views::overview::cluster_events::sentence;
     use protocol::query::Process;
 
     fn cluster(roles: [RaftRole; 3], term: u64) -> Cluster {
@@ -99,9 +99,9 @@ mod tests {
         assert_eq!(event(&calm, &calm), None);
         assert_eq!(event(&calm, &killed).as_deref(), Some("m1 has crashed"));
         assert_eq!(event(&killed, &asks), None);
-        assert_eq!(event(&asks, &led).as_deref(), Some("m2 leads from term 3 on"));
+        assert_eq!(event(&asks, &led).as_deref(), Some("m2 is the leader of term 3"));
         assert_eq!(election(t, &calm), None);
-        assert_eq!(election(t, &asks).unwrap().0, "m2 asks for votes in term 3");
+        assert_eq!(election(t, &asks).unwrap().0, "m2 requests votes for term 3");
         assert_eq!(
             election(t, &cluster([Stopped, Follower, Stopped], 2)).unwrap().1,
             "Start a member again: 2 of 3 must run"

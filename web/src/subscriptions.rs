@@ -1,10 +1,9 @@
 //! Which windows the page wants open, from what is shown; and the subscribing that follows.
 
 use protocol::lesson::Lang;
-use protocol::query::{ClientFilter, Query, Source, StageSpan};
+use protocol::query::{ClientFilter, Query, Source};
 use protocol::view::View as Ask;
 use protocol::{SubscriptionId, TraceId};
-use trace::Stage;
 
 use crate::host;
 use crate::state::session::{Session, id};
@@ -66,7 +65,11 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         list.push((id::STRIP, Query::Strip { span: STRIP }));
     }
     if v.view_kind == ViewKind::Overview {
-        list.push((id::REQUESTS, Query::Requests { count: 12, writes: !v.reads, by: v.asker }));
+        list.push((id::REQUESTS, Query::Requests { count: 12, writes: false, by: ClientFilter::Users }));
+        list.push((
+            id::COMPONENT_WRITES,
+            Query::Requests { count: 8, writes: true, by: ClientFilter::Components },
+        ));
     }
     if bytes && v.subject == Subject::Request {
         list.push((id::REQUESTS, Query::Requests { count: 12, writes: true, by: ClientFilter::All }));
@@ -79,17 +82,8 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
     }
     if request.is_some() {
         list.push((id::PATH, Query::Path { trace }));
-        // A request that was refused is explained by the stage that refused it, whatever still went on behind it.
-        let refused = s.outcome().is_some_and(|end| end.code >= 400);
-        let ends =
-            |wanted: fn(&StageSpan) -> bool| s.path.spans.iter().rev().find(|stop| refused && wanted(stop));
-        let why = ends(|stop| stop.attributes.error().is_some())
-            .or_else(|| ends(|stop| stop.stage == Stage::Response));
-        let current = why.or(s.now.now.as_ref()).or(s.path.spans.last());
-        let span = v.span.or(current.map(|stop| stop.span));
-        let open = v.view_kind == ViewKind::Overview;
-        if let (Some(span), true) = (span, open) {
-            list.push((id::STAGE, Query::Stage { trace, span, at: 0, len: BYTES }));
+        if let Some(span) = v.stepper.cursor(&s.path).span.filter(|_| v.view_kind == ViewKind::Overview) {
+            list.push((id::STAGE, Query::Stage { trace: s.trace(), span, at: 0, len: BYTES }));
         }
     }
     if let Some(source) = source(s, v) {
@@ -158,7 +152,7 @@ mod tests {
     fn a_hidden_view_asks_for_nothing() {
         let view = View { view_kind: ViewKind::Overview, ..View::new("~/a.yaml", "kind: Pod\n") };
         let ids: Vec<u32> = wanted(&Session::default(), &view, Lang::En).iter().map(|(id, _)| id.0).collect();
-        assert_eq!(ids, [1, 9, 18, 12, 3, 11]);
+        assert_eq!(ids, [1, 9, 18, 12, 3, 20, 11]);
         let keys = View { view_kind: ViewKind::Keys, key: Some(b"/a".as_slice().into()), ..view };
         let ids: Vec<u32> = wanted(&Session::default(), &keys, Lang::En).iter().map(|(id, _)| id.0).collect();
         assert_eq!(ids, [1, 9, 18, 12, 7, 8, 6, 16, 11]);

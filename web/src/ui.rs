@@ -6,6 +6,7 @@ use crate::i18n::T;
 use crate::state::frame::FrameAction;
 use crate::state::link::Link;
 use crate::state::session::Session;
+use crate::state::stepper::StepperAction;
 use crate::state::view::{View, ViewAction};
 
 /// Handed down as one property; equal as long as the language is.
@@ -20,6 +21,10 @@ pub struct Ui {
 impl Ui {
     pub fn frame(&self, action: FrameAction) {
         self.view.dispatch(ViewAction::Frame(action));
+    }
+
+    pub fn stepper(&self, action: StepperAction) {
+        self.view.dispatch(ViewAction::Stepper(action));
     }
 
     /// Returns a click handler that changes the frame.
@@ -38,6 +43,8 @@ pub fn icon(name: &str) -> Html {
         "pause" => "M5 3v10M11 3v10",
         "forward" => "M5 3l6 5-6 5z",
         "last" => "M13 3v10M3 3l6 5-6 5z",
+        "left" => "M10 3.5 5.5 8l4.5 4.5",
+        "right" => "M6 3.5 10.5 8 6 12.5",
         "down" => "M4.5 6.5 8 10l3.5-3.5",
         "up" => "M4.5 9.5 8 6l3.5 3.5",
         "plus" => "M8 3.5v9M3.5 8h9",

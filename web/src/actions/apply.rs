@@ -1,15 +1,14 @@
-//! Apply: save the text and type `kubectl apply -f` (for a script, `source`) into a terminal; and, for who wants to follow, stop at
-//! every stage of the write it causes.
+//! Saves the editor's text and types `kubectl apply -f` (for a script, `source`) into a terminal.
 
 use protocol::Run;
+use protocol::query::Stride;
 
-use super::{ask, edit};
+use super::{ask, edit, step};
 use crate::components::terminals;
 use crate::host;
 use crate::state::session::{Session, SessionAction};
-use crate::state::view::Doc;
+use crate::state::view::{Doc, View};
 use crate::ui::Ui;
-use crate::views::overview::pipeline::named;
 
 fn command(doc: &Doc) -> String {
     let name = doc.path.strip_prefix("~/").unwrap_or(&doc.path);
@@ -22,34 +21,40 @@ pub fn apply(ui: &Ui, doc: &Doc, paused: bool) {
     ask::run_in(terminals::free(ui), &command(doc), paused);
 }
 
-/// `runs`: time runs now. It goes on when nothing is requested the object, as with a text that is no YAML.
-pub fn apply_and_follow(ui: &Ui, doc: &Doc, runs: bool) {
-    edit::write(ui, doc);
-    let (term, line) = (terminals::free(ui), format!("{}\n", command(doc)));
-    let ui = ui.clone();
-    // A command that runs there already is not the one to follow.
+/// Applies the editor's text and pauses at the start of the write.
+pub fn apply_and_follow(ui: &Ui, session: &Session, view: &View) {
+    edit::write(ui, &view.doc);
+    run_and_follow(ui, session, view, &command(&view.doc));
+}
+
+/// Types a command into an idle terminal and pauses at the start of its request.
+pub fn run_and_follow(ui: &Ui, session: &Session, view: &View, command: &str) {
+    let (term, line) = (terminals::free(ui), format!("{command}\n"));
+    let (ui, running, stride) = (ui.clone(), !session.paused(), view.stepper.stride);
     terminals::at_prompt(term, move |screen| {
-        edit::follow(&ui, term);
-        ui.session.dispatch(SessionAction::Await(runs.then_some(term)));
+        let run = pause_for_command(&ui, term, stride, running);
         screen.type_text(&line);
-        host::run(Run::StepStage);
+        host::run(run);
     });
 }
 
-/// Whether the command that was to be followed came to nothing; `None` as long as that is not known, or nothing is awaited.
-pub fn fruitless(s: &Session) -> Option<bool> {
-    let id = s.awaits.filter(|_| s.paused())?;
-    let busy = s.busy(id);
-    let known = s.now.trace.is_none() || s.now.trace == Some(s.path.request.trace);
-    // Before it reads a manifest kubectl asks what there is; that is about no object.
-    let object = s.now.trace.is_some() && !named(&s.path.request.target).starts_with('/');
-    known.then_some(!busy && !object)
+/// Pauses before a command is entered, and returns the run that follows it. If the cluster was `running`, it resumes
+/// should the command send no request.
+pub fn pause_for_command(ui: &Ui, term: u32, stride: Stride, running: bool) -> Run {
+    host::run(Run::Pause);
+    ui.session.dispatch(SessionAction::Await(running.then_some((term, false))));
+    step::follow_next_command(ui, term, stride)
 }
 
-/// Follows a command that was typed while time stood still, from its first stage on.
-pub fn follow_command(ui: &Ui, term: u32) {
-    edit::follow(ui, term);
-    host::run(Run::StepStage);
+/// Returns whether the awaited command sent a request, or `None` until that is known.
+pub fn sent_request(s: &Session) -> Option<bool> {
+    let (term, started) = s.awaits?;
+    (started && s.paused()).then(|| s.now.trace.is_some() || s.busy(term))
+}
+
+/// Follows a command that was entered while the cluster was paused.
+pub fn follow_command(ui: &Ui, term: u32, stride: Stride) {
+    host::run(step::follow_next_command(ui, term, stride));
 }
 
 /// A file name as one word of the shell.

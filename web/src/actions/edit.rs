@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use js_sys::{Array, JSON};
-use protocol::view::{Follow, View as Ask};
-use protocol::{Input, Run};
+use protocol::Input;
+use protocol::query::Stride;
+use protocol::view::View as Ask;
 use wasm_bindgen::JsCast;
 
 use crate::host;
-use crate::state::session::SessionAction;
 use crate::state::view::{Doc, View, ViewAction};
 use crate::ui::Ui;
 
@@ -38,16 +38,9 @@ pub fn write(ui: &Ui, doc: &Doc) {
 /// Completes `kubectl edit` and follows the write that it sends then, stage by stage.
 pub fn save_and_follow(ui: &Ui, doc: &Doc) {
     let Some((_, term)) = doc.effect else { return };
-    follow(ui, term);
+    let run = super::step::follow_next_command(ui, term, Stride::Stage);
     save(ui, doc);
-    host::run(Run::StepStage);
-}
-
-/// From now on the next write of this terminal's command is followed.
-pub fn follow(ui: &Ui, term: u32) {
-    ui.view.dispatch(ViewAction::FollowNew);
-    ui.session.dispatch(SessionAction::Follow(None));
-    host::view(Ask::Follow(Follow::NextCommand(term)));
+    host::run(run);
 }
 
 /// What is kept of all texts together, bytes; browsers give a page about 5 MB for all it keeps.

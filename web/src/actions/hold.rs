@@ -1,47 +1,45 @@
-//! Holding a request at a stage while the world goes on, and letting it go: how a conflict is made by hand.
+//! Holds a request before a stage while the cluster keeps running, for example to provoke a conflict.
 
-use protocol::query::{Held, Now};
+use protocol::query::{Held, Now, Steps};
 use protocol::{Input, Run};
-use trace::Stage;
+use trace::{Phase, Stage};
 
 use crate::host;
-use crate::path;
-use crate::ui::Ui;
 
-use super::step;
-
-/// The last stage at which holding one request holds nobody else: behind it a member works for everyone.
-const LAST: Stage = Stage::Propose;
-
-/// Where the followed request can be held: before its next stage, unless it is held already or has ended.
-pub fn place(now: &Now) -> Option<(u64, Stage)> {
-    let next = now.next.filter(|_| now.ended.is_none() && held(now).is_none())?;
-    let behind = path::number(next)? > path::number(LAST)?;
-    now.trace.filter(|_| !behind).map(|trace| (trace, next))
+/// Returns the next stage if holding the request there blocks no other. Raft and the watch cache serve all requests.
+pub fn next_holdable(steps: &Steps) -> Option<Stage> {
+    let shared = |(stage, phase): &(Stage, Phase)| {
+        matches!(phase, Phase::Store | Phase::Notify)
+            || matches!(stage, Stage::Append | Stage::Quorum | Stage::Commit)
+    };
+    steps.next.filter(|next| !shared(next)).map(|(stage, _)| stage)
 }
 
-/// The hold at which the followed request waits.
+/// Returns the hold on the followed request.
 pub fn held(now: &Now) -> Option<&Held> {
     now.holds.iter().find(|h| h.trace.is_some() && h.trace == now.trace)
 }
 
-/// The request waits before a stage, and the world goes on.
+/// Holds a request and resumes the cluster.
 pub fn begin(trace: u64, stage: Stage, speed: u32) {
     host::input(Input::Hold { trace: Some(trace), stage });
     host::run(Run::Go { speed });
 }
 
-/// Ends a hold.
+/// Removes a hold.
 pub fn release(held: &Held) {
     host::input(Input::Release { trace: held.trace, stage: held.stage });
 }
 
-/// Ends the hold of the followed request and stops at its next stage.
-pub fn release_and_step(ui: &Ui, now: &Now) {
-    if let Some(held) = held(now) {
-        release(held);
-    }
-    step::next_stage(ui);
+/// Pauses the cluster, so that the released request can be stepped, and removes a hold.
+pub fn pause_and_release(held: &Held) {
+    host::run(Run::Pause);
+    release(held);
+}
+
+/// Crashes a process.
+pub fn crash(process: &str) {
+    host::input(Input::Fault(protocol::Fault::Crash { process: process.into() }));
 }
 
 #[cfg(test)]
@@ -49,13 +47,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_request_is_held_where_it_holds_nobody_else() {
-        let at = |next| Now { trace: Some(7), next: Some(next), ..Now::default() };
-        assert_eq!(place(&at(Stage::ClientTxn)), Some((7, Stage::ClientTxn)));
-        assert_eq!(place(&at(Stage::Propose)), Some((7, Stage::Propose)));
-        assert_eq!(place(&at(Stage::Apply)), None);
-        let hold = Held { trace: Some(7), stage: Stage::Codec, waiting: vec![] };
-        let now = Now { holds: vec![hold], ..at(Stage::Codec) };
-        assert!(held(&now).is_some() && place(&now).is_none());
+    fn shared_stages_cannot_be_held() {
+        let holdable =
+            |stage, phase| next_holdable(&Steps { next: Some((stage, phase)), ..Steps::default() });
+        assert_eq!(holdable(Stage::Propose, Phase::Replicate), Some(Stage::Propose));
+        assert_eq!(holdable(Stage::Decrypt, Phase::Decrypt), Some(Stage::Decrypt));
+        assert_eq!(holdable(Stage::Decrypt, Phase::Notify), None);
+        assert_eq!(holdable(Stage::Quorum, Phase::Replicate), None);
     }
 }

@@ -12,6 +12,7 @@ use crate::i18n::Lang;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::link::LinkAction;
 use crate::state::session::{Notice, Session, SessionAction};
+use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{ViewAction, ViewKind};
 use crate::ui::Ui;
 
@@ -142,7 +143,8 @@ pub fn show(ui: &Ui, step: &Step) {
         resource: s.resource.clone(),
     });
     ui.view.dispatch(ViewAction::Breakpoints(stop.collect()));
-    ui.view.dispatch(ViewAction::LessonStage(step.view.as_ref().and_then(|s| s.stage)));
+    let stage = step.view.as_ref().and_then(|view| view.stage);
+    ui.stepper(StepperAction::Go(None, stage.map_or(Position::Latest, Position::Stage)));
     if let Some(place) = &step.view {
         select(ui, place);
     }

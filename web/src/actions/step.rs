@@ -1,43 +1,117 @@
-//! Going on, stopping, and going back.
+//! Moves through the followed request, and runs, pauses and rewinds the cluster.
 
+use protocol::query::Stride;
 use protocol::view::Follow;
-use protocol::{Run, View as Ask};
+use protocol::{Run, TraceId, View as ViewCommand};
 use trace::Stage;
 
 use crate::host;
 use crate::state::session::{Session, SessionAction};
+use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
-/// Speeds a person can choose, times 1000, with how they are written.
+/// The selectable speeds of virtual time, in thousandths of real time, with their labels.
 pub const SPEEDS: [(u32, &str); 6] =
     [(10, "×0.01"), (100, "×0.1"), (1_000, "×1"), (10_000, "×10"), (100_000, "×100"), (1_000_000, "×1000")];
 
-pub fn toggle_run(session: &Session, view: &View) {
-    if session.paused() { host::run(Run::Go { speed: view.speed }) } else { host::run(Run::Pause) }
+/// Selects a position in the followed request.
+pub fn show(ui: &Ui, session: &Session, position: Position) {
+    ui.stepper(StepperAction::Go(session.trace(), position));
 }
 
-/// Another speed, at once when time runs.
+fn show_latest(ui: &Ui) {
+    ui.stepper(StepperAction::Go(None, Position::Latest));
+}
+
+/// Moves forward by one phase or stage. The cluster runs only if the request has not got that far.
+pub fn next(ui: &Ui, session: &Session, view: &View) {
+    let (steps, stride) = (&session.path.steps, view.stepper.stride);
+    let Some(step) = view.stepper.cursor(&session.path).step else {
+        show_latest(ui);
+        return host::run(Run::StepStage);
+    };
+    let index = step + 1;
+    if steps.finished && index == steps.passed.len() {
+        return;
+    }
+    show(ui, session, Position::Move(index, stride));
+    if steps.landing(index, stride).is_none() {
+        host::run(Run::UntilStep { index, stride });
+    }
+}
+
+/// Returns the step that Back moves to.
+pub fn previous_step(session: &Session, view: &View) -> Option<usize> {
+    session.path.steps.previous(view.stepper.cursor(&session.path).step?, view.stepper.stride)
+}
+
+/// Moves back by one phase or stage.
+pub fn back(ui: &Ui, session: &Session, view: &View) {
+    if let Some(index) = previous_step(session, view) {
+        back_to(ui, session, index, view.stepper.stride);
+    }
+}
+
+/// Moves to the first step.
+pub fn first(ui: &Ui, session: &Session) {
+    back_to(ui, session, 0, Stride::Stage);
+}
+
+/// Moves to an earlier step. The cluster is rewound with it if it is paused in the middle of the request.
+fn back_to(ui: &Ui, session: &Session, index: usize, stride: Stride) {
+    let steps = &session.path.steps;
+    show(ui, session, Position::Move(index, stride));
+    // A watch event can pass its stages before the response, although they are later steps.
+    let event = steps.passed.iter().take(index + 1).map(|step| step.event).max();
+    if let Some(event) =
+        event.filter(|event| session.paused() && !steps.finished && *event < session.ran.event)
+    {
+        rewind(ui, event);
+    }
+}
+
+/// Runs until the followed request passes a stage, or ends without it.
+pub fn until(stage: Stage) {
+    host::run(Run::UntilStage { stage });
+}
+
+/// Starts or stops Play. At the end of a request it starts over.
+pub fn toggle_play(ui: &Ui, session: &Session, view: &View) {
+    let (steps, playing) = (&session.path.steps, view.stepper.playing);
+    if !playing
+        && steps.finished
+        && view.stepper.cursor(&session.path).step == steps.passed.len().checked_sub(1)
+    {
+        show(ui, session, Position::Move(0, view.stepper.stride));
+    }
+    ui.stepper(StepperAction::Play(!playing));
+}
+
+/// Pauses or resumes the cluster.
+pub fn toggle_run(ui: &Ui, session: &Session, view: &View) {
+    if session.paused() { resume(ui, session, view) } else { host::run(Run::Pause) }
+}
+
+/// Resumes the cluster. A request that is still running is shown at its newest step from then on.
+pub fn resume(ui: &Ui, session: &Session, view: &View) {
+    if !session.path.steps.finished {
+        show_latest(ui);
+        ui.stepper(StepperAction::Play(false));
+    }
+    host::run(Run::Go { speed: view.speed });
+}
+
+/// Sets the speed of virtual time.
 pub fn speed(ui: &Ui, session: &Session, speed: u32) {
     ui.view.dispatch(ViewAction::Speed(speed));
-    if !session.paused() && !session.stepping() {
+    if session.going() {
         host::run(Run::Go { speed });
     }
 }
 
-/// Until the followed request enters a stage that is ahead.
-pub fn until(ui: &Ui, stage: Stage) {
-    ui.view.dispatch(ViewAction::Span(None));
-    host::run(Run::UntilStage { stage });
-}
-
-pub fn next_stage(ui: &Ui) {
-    ui.view.dispatch(ViewAction::Span(None));
-    host::run(Run::StepStage);
-}
-
 pub fn next_event(ui: &Ui) {
-    ui.view.dispatch(ViewAction::Span(None));
+    show_latest(ui);
     host::run(Run::StepEvent);
 }
 
@@ -45,77 +119,42 @@ pub fn previous_event(ui: &Ui, session: &Session) {
     to(ui, session.towards.unwrap_or(session.ran.event).saturating_sub(1));
 }
 
-/// When the stage before the current one was entered.
-pub fn before(session: &Session) -> Option<u64> {
-    let here = session.towards.unwrap_or(session.ran.event);
-    // Several stages may have been passed in one event.
-    let earlier = |event: &u64| (1..here).contains(event);
-    let before = session.path.spans.iter().map(|stop| stop.event).filter(earlier).max();
-    session.now.back.filter(earlier).or(before)
-}
-
-/// To the entering of the stage before the current one.
-pub fn previous_stage(ui: &Ui, session: &Session) {
-    if let Some(event) = before(session) {
-        to(ui, event);
-    }
-}
-
-/// Where the followed request began.
-pub fn first(ui: &Ui, session: &Session) {
-    if let Some(stop) = session.path.spans.first() {
-        to(ui, stop.event);
-    }
-}
-
-/// To where a revision was the newest. Keyspace reads it until the world is there, and alone where the world began later.
+/// Rewinds to when `revision` was the newest. Until then, or if the history does not reach it, only Keys shows it.
 pub fn to_revision(ui: &Ui, revision: i64) {
-    ui.view.dispatch(ViewAction::Span(None));
+    show_latest(ui);
     ui.view.dispatch(ViewAction::At(Some(revision)));
     ui.session.dispatch(SessionAction::Moving(None));
     host::revision(revision);
 }
 
-/// The furthest event that has happened.
+/// Moves to the furthest event that has run.
 pub fn return_to_now(ui: &Ui, session: &Session) {
     to(ui, session.newest);
 }
 
-/// To any event that has happened.
+/// Moves the cluster to an event that has run.
 pub fn to(ui: &Ui, event: u64) {
-    ui.view.dispatch(ViewAction::Span(None));
+    show_latest(ui);
+    rewind(ui, event);
+}
+
+fn rewind(ui: &Ui, event: u64) {
     ui.view.dispatch(ViewAction::At(None));
     ui.session.dispatch(SessionAction::Moving(Some(event)));
     host::back(event);
 }
 
-/// Lets time pass. What the request did can still be looked at.
-pub fn let_go(ui: &Ui, view: &View) {
-    ui.view.dispatch(ViewAction::Span(None));
-    ui.session.dispatch(SessionAction::LetGo);
-    host::view(Ask::Follow(Follow::Nothing));
-    host::run(Run::Go { speed: view.speed });
-}
-
-/// Looks at another request; stepping is about it from now on.
-pub fn follow(ui: &Ui, trace: u64) {
-    ui.view.dispatch(ViewAction::FollowNew);
+/// Follows a request from its first step, without pausing the cluster.
+pub fn follow(ui: &Ui, trace: TraceId) {
+    ui.stepper(StepperAction::Begin(Some(trace)));
     ui.session.dispatch(SessionAction::Follow(Some(trace)));
-    host::view(Ask::Follow(Follow::Trace(trace)));
+    host::view(ViewCommand::Follow(Follow::Trace(trace)));
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::state::Ptr;
-    use protocol::query::{Path, StageSpan};
-
-    #[test]
-    fn a_second_step_back_counts_before_the_first_is_done() {
-        let spans = [10, 20, 30].map(|event| StageSpan { event, ..StageSpan::default() }).into();
-        let mut session = Session { path: Ptr::new(Path { spans, ..Path::default() }), ..Session::default() };
-        session.ran.event = 30;
-        session.towards = before(&session);
-        assert_eq!((session.towards, before(&session)), (Some(20), Some(10)));
-    }
+/// Prepares to follow the next command of a terminal, and returns the run that stops at its first phase or stage.
+pub fn follow_next_command(ui: &Ui, term: u32, stride: Stride) -> Run {
+    ui.view.dispatch(ViewAction::FollowNew);
+    ui.session.dispatch(SessionAction::Follow(None));
+    host::view(ViewCommand::Follow(Follow::NextCommand(term)));
+    Run::UntilStep { index: 0, stride }
 }

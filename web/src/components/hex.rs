@@ -11,7 +11,7 @@ use crate::state::link::{LinkAction, use_highlight};
 use crate::ui::Ui;
 
 /// Height of a row, px: larger where fingers are and eight bytes make a row.
-fn row_height(wide: usize) -> i32 {
+pub fn row_height(wide: usize) -> i32 {
     if wide == 8 { 24 } else { 20 }
 }
 
@@ -57,6 +57,9 @@ pub struct Props<W: 'static> {
     /// The bytes as text beside them, where there is room.
     #[prop_or(true)]
     pub text: bool,
+    /// The offset to scroll to at first.
+    #[prop_or_default]
+    pub open_at: Option<usize>,
 }
 
 impl<W> PartialEq for Props<W> {
@@ -82,6 +85,14 @@ pub fn hex<W: 'static>(props: &Props<W>) -> Html {
     let wide = props.wide;
     let high = row_height(wide);
 
+    let first_row = layer
+        .zip(props.open_at)
+        .map(|(layer, byte)| (byte.saturating_sub(layer.at as usize) + shift(layer, wide)) / wide);
+    use_effect_with((node.clone(), first_row), move |(node, row)| {
+        if let Some((element, row)) = node.cast::<web_sys::Element>().zip(*row) {
+            element.set_scroll_top(row.saturating_sub(1) as i32 * high);
+        }
+    });
     {
         let (at, rows) = (props.at.clone(), props.rows);
         use_sight(&node, props.at.clone(), move |element, path| {

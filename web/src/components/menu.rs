@@ -1,10 +1,9 @@
 //! The top bar's menu.
 
-use gloo::events::EventListener;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlSelectElement, Node};
+use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use super::popover::use_popover;
 use crate::i18n::{Lang, T, num};
 use crate::keys::move_focus;
 use crate::state::frame::FrameAction;
@@ -24,21 +23,8 @@ pub struct Props {
 #[component(Menu)]
 pub fn menu(props: &Props) -> Html {
     let t = props.ui.t;
-    let open = use_state_eq(|| false);
     let (root, button) = (use_node_ref(), use_node_ref());
-    // A click or the focus outside the menu closes it.
-    use_effect_with(*open, {
-        let (root, setter) = (root.clone(), open.setter());
-        move |open| {
-            let dismiss = move |e: &Event| {
-                let target = e.target().and_then(|target| target.dyn_into::<Node>().ok());
-                setter.set(root.get().is_some_and(|root| root.contains(target.as_ref())));
-            };
-            let listen = |event| EventListener::new(&gloo::utils::document(), event, dismiss.clone());
-            let listeners = open.then(|| ["pointerdown", "focusin"].map(listen));
-            move || drop(listeners)
-        }
-    });
+    let open = use_popover(&root);
     let close = {
         let (button, open) = (button.clone(), open.setter());
         Callback::from(move |()| {

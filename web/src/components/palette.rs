@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::actions::{ask, encrypt, lesson, open, step, world};
-use crate::components::nowbar;
+use crate::components::transport::primary;
 use crate::host;
 use crate::i18n::{Lang, T, num};
 use crate::keys::{self, Keys, reveal};
@@ -74,8 +74,8 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     };
     {
         let (ui, session, view) = (props.ui.clone(), props.session.clone(), props.view.clone());
-        let (name, _) = nowbar::button(t, &props.session, props.view.doc.is_script());
-        add(name, "Ctrl ⏎", Box::new(move || nowbar::press(&ui, &session, &view)));
+        let name = primary::label(t, &props.session, &props.view);
+        add(name, "Ctrl ⏎", Box::new(move || primary::press(&ui, &session, &view)));
     }
     for (at, view_kind) in ViewKind::ALL.into_iter().enumerate() {
         let view = props.ui.view.clone();

@@ -1,11 +1,10 @@
-//! Reacts to a cluster starting, rewinding or pausing.
+//! Reacts to a cluster starting or rewinding.
 
 use protocol::Run;
 use yew::prelude::*;
 
-use crate::actions::{apply, step};
 use crate::host;
-use crate::state::session::{Session, SessionAction};
+use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
@@ -31,21 +30,6 @@ pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
     use_effect_with(session.restored, move |_| {
         if reached {
             dispatcher.dispatch(ViewAction::At(None));
-        }
-    });
-}
-
-/// Resumes a cluster that was paused to follow a command, if the command sends no request to follow.
-#[hook]
-pub fn use_resume(ui: &Ui, session: &Session, view: &UseReducerHandle<View>) {
-    let (ui, view) = (ui.clone(), view.clone());
-    use_effect_with(apply::fruitless(session), move |fruitless| {
-        if fruitless.is_some() {
-            ui.session.dispatch(SessionAction::Await(None));
-        }
-        if *fruitless == Some(true) {
-            ui.session.dispatch(SessionAction::Follow(None));
-            step::let_go(&ui, &view);
         }
     });
 }

@@ -3,4 +3,5 @@
 pub mod browser;
 pub mod cluster;
 pub mod engine;
+pub mod following;
 pub mod lesson;

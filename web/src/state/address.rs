@@ -8,8 +8,8 @@ use yew::Reducible;
 
 use crate::actions::open;
 use crate::host;
-use crate::path;
 use crate::state::session::Session;
+use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::key_text;
 
@@ -61,12 +61,11 @@ pub fn read(view: View) -> View {
     v.panel =
         Panel::NAMES.into_iter().find(|(name, _)| panel.as_deref() == Some(name)).map(|(_, panel)| panel);
     v.word = host::param("word");
-    // What the stage is, and what it did as soon as a request has passed it.
-    v.lesson_stage = host::param("stage")
-        .or_else(|| host::param("station"))
-        .and_then(|id| Stage::from_id(&id))
-        .filter(|stage| path::number(*stage).is_some());
-    v.ahead = v.lesson_stage;
+    if let Some(stage) =
+        host::param("stage").or_else(|| host::param("station")).and_then(|id| Stage::from_id(&id))
+    {
+        v.stepper.apply(StepperAction::Go(None, Position::Stage(stage)));
+    }
     v
 }
 
@@ -94,8 +93,12 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     if v.view_kind == ViewKind::Bytes && v.subject != Subject::default() {
         out.push(("source", v.subject.name().to_string()));
     }
-    let chosen = s.path.spans.iter().find(|stop| Some(stop.span) == v.span).map(|stop| stop.stage);
-    if let Some(stage) = v.ahead.or(chosen).filter(|_| v.view_kind == ViewKind::Overview) {
+    let stage = match v.stepper.position(&s.path) {
+        Position::Stage(stage) => Some(stage),
+        Position::Span(span) => s.path.span(span).map(|span| span.stage),
+        Position::Latest | Position::Move(..) => None,
+    };
+    if let Some(stage) = stage.filter(|_| v.view_kind == ViewKind::Overview) {
         out.push(("stage", stage.id().to_owned()));
     }
     if let Some((name, panel)) = Panel::NAMES.into_iter().find(|(_, panel)| v.panel == Some(*panel)) {

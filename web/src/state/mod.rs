@@ -6,6 +6,7 @@ pub mod frame;
 pub mod link;
 pub mod prefs;
 pub mod session;
+pub mod stepper;
 pub mod subject;
 pub mod view;
 pub mod view_kind;

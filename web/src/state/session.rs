@@ -33,6 +33,7 @@ pub mod id {
     pub const AXIS: SubscriptionId = SubscriptionId(16);
     pub const METRICS: SubscriptionId = SubscriptionId(17);
     pub const LESSON: SubscriptionId = SubscriptionId(18);
+    pub const COMPONENT_WRITES: SubscriptionId = SubscriptionId(20);
     pub const OFFERED: SubscriptionId = SubscriptionId(19);
 }
 
@@ -97,12 +98,12 @@ pub struct Session {
     pub now: Ptr<query::Now>,
     /// The request that is looked at, also when it ended long ago. It is sent to the engine again when its memory was put back.
     pub followed: Option<TraceId>,
-    /// It was chosen by hand: what the engine still says of another one is from before.
-    pub chosen: bool,
-    /// The terminal whose write time is paused for; it goes on if there is none.
-    pub awaits: Option<TermId>,
+    /// The terminal for whose command the cluster was paused, and whether the command has been entered.
+    pub awaits: Option<(TermId, bool)>,
     pub strip: Ptr<query::Strip>,
     pub requests: Ptr<Vec<query::Request>>,
+    /// The latest writes of controllers and other components.
+    pub component_writes: Ptr<Vec<query::Request>>,
     pub path: Ptr<query::Path>,
     pub stage: Option<Ptr<query::StageDetail>>,
     pub keys: Ptr<query::Keys>,
@@ -189,10 +190,9 @@ impl Session {
         self.ran.mode == Mode::Fast
     }
 
-    /// How the followed request ended, if it has.
-    pub fn outcome(&self) -> Option<&query::Outcome> {
-        let over = self.now.trace.is_none() && self.followed == Some(self.path.request.trace);
-        self.now.ended.as_ref().or(self.path.request.outcome.as_ref().filter(|_| over))
+    /// Returns the request that `path` describes.
+    pub fn trace(&self) -> Option<TraceId> {
+        Some(self.path.request.trace).filter(|trace| *trace != 0)
     }
 
     /// A terminal whose command was entered while time stood still, with that command.
@@ -226,10 +226,13 @@ impl Session {
     fn set_result(&mut self, id: SubscriptionId, result: QueryResult) {
         match result {
             QueryResult::Now(now) => {
-                self.followed = now.trace.filter(|_| !self.chosen).or(self.followed);
+                self.followed = now.trace.or(self.followed);
                 self.now = Ptr::new(*now);
             }
             QueryResult::Strip(strip) => self.strip = Ptr::new(strip),
+            QueryResult::Requests(list) if id == id::COMPONENT_WRITES => {
+                self.component_writes = Ptr::new(list)
+            }
             QueryResult::Requests(list) => self.requests = Ptr::new(list),
             QueryResult::Path(path) => self.path = Ptr::new(path),
             QueryResult::Stage(stage) => self.stage = Some(Ptr::new(*stage)),
@@ -314,9 +317,7 @@ pub enum SessionAction {
     EditTaken,
     /// Another request will be followed, or none.
     Follow(Option<TraceId>),
-    /// The engine follows none any more; the last one is still looked at.
-    LetGo,
-    Await(Option<TermId>),
+    Await(Option<(TermId, bool)>),
     /// The value shown so far is no longer the one requested.
     ForgetValue,
     ForgetFile,
@@ -360,6 +361,8 @@ impl Reducible for Session {
                     match event {
                         Event::Prompt { term, .. } => s.term(term).busy = None,
                         Event::Busy { term, command } => {
+                            s.awaits =
+                                s.awaits.map(|(awaited, entered)| (awaited, entered || awaited == term));
                             let term = s.term(term);
                             (term.busy, term.since) = (Some(command), at);
                         }
@@ -409,12 +412,11 @@ impl Reducible for Session {
             SessionAction::Progressed(lessons) => s.taken = Some(lessons),
             SessionAction::EditTaken => s.edit = None,
             SessionAction::Follow(trace) => {
-                (s.followed, s.chosen) = (trace, trace.is_some());
+                s.followed = trace;
                 if trace.is_none() {
                     (s.path, s.stage) = (Ptr::default(), None);
                 }
             }
-            SessionAction::LetGo => s.chosen = false,
             SessionAction::Await(write) => s.awaits = write,
             SessionAction::ForgetValue => {
                 s.value = None;

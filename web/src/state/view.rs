@@ -3,14 +3,12 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use protocol::SpanId;
-use protocol::query::ClientFilter;
 use protocol::view::Breakpoint;
-use trace::Stage;
 use yew::Reducible;
 
 pub use super::frame::Panel;
 use super::frame::{Frame, FrameAction, Tab};
+use super::stepper::{Position, Stepper, StepperAction};
 pub use super::subject::{Carried, Own, Subject};
 pub use super::view_kind::ViewKind;
 
@@ -67,12 +65,7 @@ pub struct View {
     pub metric: usize,
     /// The lesson and the index of the step being read. The engine may already be at a later step.
     pub lesson_step: Option<(String, usize)>,
-    /// A stage chosen by hand; else the current one.
-    pub span: Option<SpanId>,
-    /// A stage that has not run, chosen by hand.
-    pub ahead: Option<Stage>,
-    /// A stage that a lesson speaks of: opened as soon as the followed request has passed it.
-    pub lesson_stage: Option<Stage>,
+    pub stepper: Stepper,
     /// How fast time runs, times 1000.
     pub speed: u32,
     pub prefix: String,
@@ -83,9 +76,6 @@ pub struct View {
     pub first_key: u32,
     /// Keys are grouped by their paths, and these groups are open.
     pub groups: Option<Vec<Vec<u8>>>,
-    /// Whose requests are listed, and whether reads are among them.
-    pub asker: ClientFilter,
-    pub reads: bool,
     pub doc: Doc,
     /// Texts that were typed and not saved when another was opened, by their paths.
     pub drafts: BTreeMap<String, Rc<str>>,
@@ -131,9 +121,7 @@ impl View {
             read: None,
             metric: 0,
             lesson_step: None,
-            span: None,
-            ahead: None,
-            lesson_stage: None,
+            stepper: Stepper::default(),
             speed: 1000,
             prefix: "/registry/".into(),
             key: None,
@@ -141,8 +129,6 @@ impl View {
             first_key: 0,
             typing: None,
             groups: None,
-            asker: ClientFilter::default(),
-            reads: false,
             doc: Doc { path: path.into(), text: text.into(), version: 0, effect: None, edited: false },
             drafts: BTreeMap::new(),
             parked: None,
@@ -176,9 +162,7 @@ pub enum ViewAction {
     Read(Option<u64>),
     Metric(usize),
     LessonStep(Option<(String, usize)>),
-    Span(Option<SpanId>),
-    Ahead(Stage),
-    LessonStage(Option<Stage>),
+    Stepper(StepperAction),
     Speed(u32),
     Prefix(String),
     Typing(String),
@@ -189,8 +173,6 @@ pub enum ViewAction {
     Grouped(bool),
     /// Opens or closes a group of keys.
     Group(Vec<u8>),
-    ClientFilter(ClientFilter),
-    Reads(bool),
     /// The editor's own text.
     Text(Rc<str>),
     /// The text was written to its file.
@@ -288,10 +270,6 @@ impl Reducible for View {
         let mut v = (*self).clone();
         match action {
             ViewAction::Show(view_kind) => {
-                // The stage that was looked at is the one whose bytes are wanted.
-                if view_kind == ViewKind::Bytes && v.view_kind != view_kind && v.span.is_some() {
-                    v.carried = Carried { trace: None, span: v.span };
-                }
                 v.show(view_kind);
                 if view_kind == ViewKind::Bytes && v.subject == Subject::Stored && v.key.is_none() {
                     v.subject = Subject::Request;
@@ -316,14 +294,12 @@ impl Reducible for View {
                 v.frame.apply(FrameAction::Show(Tab::Detail));
             }
             ViewAction::LessonStep(step) => v.lesson_step = step,
-            ViewAction::Span(span) => {
-                v.span = span;
-                v.carried.span = None;
-                v.ahead = None;
-                v.lesson_stage = None;
+            ViewAction::Stepper(action) => {
+                if matches!(action, StepperAction::Go(..) | StepperAction::Begin(_)) {
+                    v.carried.span = None;
+                }
+                v.stepper.apply(action);
             }
-            ViewAction::Ahead(stage) => v.ahead = Some(stage),
-            ViewAction::LessonStage(stage) => v.lesson_stage = stage,
             ViewAction::Speed(speed) => v.speed = speed,
             ViewAction::Prefix(prefix) => {
                 v.prefix = prefix;
@@ -351,8 +327,6 @@ impl Reducible for View {
                     None => open.push(group),
                 }
             }
-            ViewAction::ClientFilter(asker) => v.asker = asker,
-            ViewAction::Reads(reads) => v.reads = reads,
             ViewAction::Text(text) => {
                 v.doc.edited |= v.doc.text != text;
                 v.doc.text = text;
@@ -442,8 +416,7 @@ impl Reducible for View {
             ViewAction::Palette(open) => v.palette = open,
             ViewAction::NewWorld => {
                 v.carried = Carried::default();
-                v.span = None;
-                v.ahead = None;
+                v.stepper.apply(StepperAction::Go(None, Position::Latest));
                 v.key = None;
                 v.revision = None;
                 v.at = None;
@@ -458,8 +431,7 @@ impl Reducible for View {
             }
             ViewAction::FollowNew => {
                 v.carried = Carried::default();
-                v.span = None;
-                v.ahead = None;
+                v.stepper.apply(StepperAction::Go(None, Position::Move(0, v.stepper.stride)));
                 v.show(ViewKind::Overview);
             }
         }

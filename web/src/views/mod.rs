@@ -15,7 +15,7 @@ use self::bytes::BytesView;
 use self::encryption::{Configuration, EncryptionView};
 use self::keys::Keyspace;
 use self::metrics::{Definition, MetricsView};
-use self::overview::pipeline::Pipeline;
+use self::overview::{Overview, Scene};
 use self::raft::{MemberDetail, RaftView};
 use self::watch_cache::{CacheView, ReadDetail};
 use crate::components::inspector::{Inspector, absent};
@@ -30,12 +30,17 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
     let (ui, table, paused) = (ui.clone(), view.table, !session.going());
     match view.view_kind {
         ViewKind::Overview => {
-            let narrow = size.width < 880;
-            let room =
-                if narrow { (size.width - 32, size.height / 2) } else { (size.width - 456, size.height) };
+            let live = session.trace().is_some() && !session.path.steps.finished && !session.looking_back();
+            let scene = Scene {
+                ui,
+                path: session.path.clone(),
+                cluster: session.cluster.clone(),
+                stepper: view.stepper.clone(),
+                live,
+                speed: view.speed,
+            };
             html! {
-                <Pipeline {ui} path={session.path.clone()} now={session.now.clone()} stage={session.stage.clone()}
-                    requests={session.requests.clone()} cluster={session.cluster.clone()} chosen={view.span} past={session.looking_back()} wide={8} {narrow} {room} ahead={view.ahead} speed={view.speed} breakpoints={view.breakpoints.clone()} asker={view.asker} reads={view.reads} loaded={session.loaded} />
+                <Overview {scene} detail={session.stage.clone()} user_requests={session.requests.clone()} component_writes={session.component_writes.clone()} holds={session.now.holds.clone()} {size} />
             }
         }
         ViewKind::Bytes => html! {

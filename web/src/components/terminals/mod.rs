@@ -15,7 +15,10 @@ use crate::host::{self, Term};
 use crate::state::frame::FrameAction;
 use crate::ui::Ui;
 
+type BeforeCommand = yew::Callback<(TermId, String), Option<Run>>;
+
 thread_local! {
+    static BEFORE_COMMAND: RefCell<Option<BeforeCommand>> = RefCell::default();
     static BEGUN: Cell<bool> = const { Cell::new(false) };
     static ON_COMMAND: RefCell<Callback<TermId>> = RefCell::default();
     static TERMS: RefCell<BTreeMap<TermId, Slot>> = const { RefCell::new(BTreeMap::new()) };
@@ -121,6 +124,19 @@ pub fn at_prompt(id: TermId, work: impl FnOnce(&Term) + 'static) {
 /// Sets the function to call when the page types a command into a terminal.
 pub fn on_command(listener: impl Fn(TermId) + 'static) {
     ON_COMMAND.set(listener.into());
+}
+
+/// Sets the function to call with a terminal and a line before the line is entered. It may return a run to start after it.
+pub fn before_command(listener: impl Fn((TermId, String)) -> Option<Run> + 'static) {
+    BEFORE_COMMAND.set(Some(listener.into()));
+}
+
+/// Sends a line that was typed into a terminal.
+fn enter(term: TermId, line: String) {
+    let listener = BEFORE_COMMAND.with(|listener| listener.borrow().clone());
+    let run = listener.and_then(|listener| listener.emit((term, line.clone())));
+    host::input(protocol::Input::TermLine { term, line });
+    run.into_iter().for_each(host::run);
 }
 
 /// A terminal whose command has ended; when all are busy, another one is opened.

@@ -79,7 +79,7 @@ fn screen(props: &ScreenProps) -> Html {
         use_effect_with((), move |_| {
             let line = Closure::<dyn FnMut(String)>::new(move |line| {
                 TERMS.with(|terms| terms.borrow_mut().entry(id).or_default().ready = false);
-                host::input(Input::TermLine { term: id, line });
+                super::enter(id, line);
             });
             let interrupt =
                 Closure::<dyn FnMut()>::new(move || host::input(Input::TermInterrupt { term: id }));

@@ -15,7 +15,7 @@ fn passed(path: &Path, member: &str, stages: &[Stage]) -> Option<u64> {
 
 /// The log entry's index, once a member has given it one.
 fn index(path: &Path) -> Option<u64> {
-    path.spans.iter().find_map(crate::decision::entry_index)
+    path.spans.iter().find_map(crate::explain::entry_index)
 }
 
 /// A row a member; members that have not got it yet say so.

@@ -1,4 +1,4 @@
-//! What the stage says before a request is followed: a whole cluster is running, and what it is made of.
+//! The introduction and the list of processes, shown until a request is followed.
 
 use protocol::query::{Cluster, RaftRole};
 use yew::prelude::*;
@@ -34,7 +34,7 @@ pub fn start(props: &Props) -> Html {
     let configure =
         Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Show(ViewKind::Encryption)));
     html! {
-        <div class="station scroll" tabindex="0" role="group" aria-label={t.s("start.label")}>
+        <div class="start scroll" tabindex="0" role="group" aria-label={t.s("start.label")}>
             <div class="intro">
                 <h2>{ t.s("start.title") }</h2>
                 <p><Prose ui={props.ui.clone()} text={t.s("start.text")} /></p>

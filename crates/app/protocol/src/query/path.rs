@@ -167,6 +167,13 @@ pub struct Path {
     pub retained_writes: u32,
 }
 
+impl Path {
+    /// Returns the span with this ID.
+    pub fn span(&self, id: SpanId) -> Option<&StageSpan> {
+        self.spans.iter().find(|span| span.span == id)
+    }
+}
+
 /// An event of a watch. Its stages are in the trace of the write that caused it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct WatchEvent {

@@ -1,5 +1,4 @@
-//! What happened to the cluster while a request was under way, and that no acknowledged write was lost. It is beside the
-//! request's own path, since it says why a command ended as it did.
+//! The faults and elections during a request, and whether any acknowledged write was lost.
 
 use protocol::query::Path;
 use trace::{ClusterEvent, ClusterEventKind};
@@ -24,8 +23,8 @@ pub fn sentence(t: T, h: &ClusterEvent) -> String {
     t.f(key, &values)
 }
 
-/// Nothing in a quiet time.
-pub fn story(t: T, path: &Path) -> Html {
+/// Lists the events, if there are any.
+pub fn cluster_events(t: T, path: &Path) -> Html {
     if path.cluster_events.is_empty() {
         return Html::default();
     }
@@ -64,6 +63,6 @@ mod tests {
             kind: ClusterEventKind::BecameLeader(3),
             log_line: String::new(),
         };
-        assert_eq!(sentence(T(Lang::En), &h), "m2 leads from term 3 on");
+        assert_eq!(sentence(T(Lang::En), &h), "m2 is the leader of term 3");
     }
 }

@@ -1,14 +1,14 @@
-//! Breakpoints: time stops when a request that matches has passed a stage, and that request is followed.
+//! Breakpoints, which pause the cluster and follow the request when a matching one passes a stage.
 
 use protocol::view::Breakpoint;
 use trace::Stage;
 use yew::prelude::*;
 
-use crate::path::{READ, WRITE};
 use crate::state::view::ViewAction;
 use crate::ui::{Ui, icon, typed};
 
-const VERBS: [&str; 6] = ["", "GET", "POST", "PUT", "PATCH", "DELETE"];
+/// HTTP methods and etcdctl commands. The empty string matches any.
+const VERBS: [&str; 10] = ["", "GET", "POST", "PUT", "PATCH", "DELETE", "get", "put", "del", "txn"];
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -16,28 +16,23 @@ pub struct Props {
     pub list: Vec<Breakpoint>,
 }
 
-/// A breakpoint in the words of a request: `PUT configmaps`.
+/// Describes the requests that a breakpoint matches, such as `PUT configmaps`.
 fn requests(b: &Breakpoint, any: &str) -> String {
     let words: Vec<&str> =
         [b.verb.as_str(), b.resource.as_str()].into_iter().filter(|w| !w.is_empty()).collect();
     if words.is_empty() { any.to_string() } else { words.join(" ") }
 }
 
-/// The breakpoints in force, folded to one line, and a way to set another.
+/// Lists the breakpoints, with a form to add one.
 #[component(Breakpoints)]
 pub fn breakpoints(props: &Props) -> Html {
     let t = props.ui.t;
-    let open = use_state(|| false);
     let next = use_state(|| Breakpoint {
         stage: Stage::Storage,
         trace: None,
         verb: String::new(),
         resource: String::new(),
     });
-    let toggle = {
-        let open = open.clone();
-        Callback::from(move |_: MouseEvent| open.set(!*open))
-    };
     let change = |f: fn(&mut Breakpoint, String)| {
         let next = next.clone();
         move |value: String| {
@@ -59,29 +54,23 @@ pub fn breakpoints(props: &Props) -> Html {
     if !more.contains(&next) {
         more.push((*next).clone());
     }
-    // Down to the disk, then back up.
-    let stages = WRITE.iter().map(|(s, _)| s).chain(READ.iter().rev().map(|(s, _)| s));
     html! {
-        <section class="reqs stops" aria-label={t.s("break.title")}>
-            <button type="button" class="ph" aria-expanded={open.to_string()} onclick={toggle}>
-                <span class="tw" aria-hidden="true">{ if *open { "▾" } else { "▸" } }</span>
-                <b>{ t.s("break.title") }</b><span class="lab">{ props.list.len() }</span></button>
-            if *open {
-                <ul class="plain">{ for props.list.iter().enumerate().map(|(i, b)| {
+        <section class="breakpoints" aria-label={t.s("break.title")}>
+            <h3>{ t.s("break.title") }</h3>
+            <ul class="plain">{ for props.list.iter().enumerate().map(|(i, b)| {
                     let mut rest = props.list.clone();
                     rest.remove(i);
-                    html! { <li class="row padx"><b lang="en">{ b.stage.name() }</b><span class="mono" lang="en">{ requests(b, t.s("break.any")) }</span><span class="sp" />
+                    html! { <li class="row wrap"><b lang="en">{ b.stage.name() }</b><span class="mono" lang="en">{ requests(b, t.s("break.any")) }</span><span class="sp" />
                         <button class="tool sm" aria-label={t.s("break.remove")} onclick={set(rest)}>{ icon("cross") }</button></li> }
-                }) }</ul>
-                <div class="row padx">
-                    <select class="sm" aria-label={t.s("break.station")} onchange={Callback::from(move |e: Event| stage(select(&e)))}>
-                        { for stages.map(|s| html! { <option value={s.id()} selected={next.stage == *s}>{ s.name() }</option> }) }</select>
+            }) }</ul>
+            <div class="row wrap">
+                    <select class="sm" aria-label={t.s("break.stage")} onchange={Callback::from(move |e: Event| stage(select(&e)))}>
+                        { for Stage::ALL.iter().map(|s| html! { <option value={s.id()} selected={next.stage == *s}>{ s.name() }</option> }) }</select>
                     <select class="sm" aria-label={t.s("break.verb")} onchange={Callback::from(move |e: Event| verb(select(&e)))}>
                         { for VERBS.iter().map(|v| html! { <option value={*v} selected={next.verb == *v}>{ if v.is_empty() { t.s("break.any") } else { *v } }</option> }) }</select>
                     <input class="find sm mono" lang="en" spellcheck="false" aria-label={t.s("break.resource")} placeholder={"configmaps"} value={next.resource.clone()}
                         oninput={Callback::from(move |e: InputEvent| resource(typed(&e)))} />
                     <button class="btn sm" data-do="break" onclick={set(more)}>{ t.s("break.set") }</button></div>
-            }
         </section>
     }
 }

@@ -1,0 +1,138 @@
+//! The transport bar: Back, Play and Next for the followed request, the status line, and the cluster's clock.
+
+mod breakpoints;
+pub mod primary;
+mod status;
+
+use protocol::query::Stride;
+use web_sys::{HtmlElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use self::breakpoints::Breakpoints;
+use self::primary::Primary;
+use self::status::Tone;
+use super::popover::use_popover;
+use crate::actions::step;
+use crate::state::frame::FrameAction;
+use crate::state::session::Session;
+use crate::state::stepper::StepperAction;
+use crate::state::view::View;
+use crate::ui::{Seg, Ui, icon};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub session: UseReducerHandle<Session>,
+    pub view: UseReducerHandle<View>,
+}
+
+impl Props {
+    fn on_click(&self, action: fn(&Ui, &Session, &View)) -> Callback<MouseEvent> {
+        let (ui, session, view) = (self.ui.clone(), self.session.clone(), self.view.clone());
+        Callback::from(move |_| action(&ui, &session, &view))
+    }
+}
+
+/// Formats virtual nanoseconds as `00:13`, with hours if there are any, and returns the fraction separately.
+fn clock(ns: u64) -> (String, String) {
+    let s = ns / 1_000_000_000;
+    let hours = if s >= 3600 { format!("{}:", s / 3600) } else { String::new() };
+    (format!("{hours}{:02}:{:02}", s / 60 % 60, s % 60), format!(".{:06}", ns / 1_000 % 1_000_000))
+}
+
+#[component(Transport)]
+pub fn transport(props: &Props) -> Html {
+    let (t, s, v) = (props.ui.t, &*props.session, &*props.view);
+    let (action, status) = (Primary::of(s, v), status::status(t, s, v));
+    let (playing, running) = (v.stepper.playing, !s.paused());
+    let tone = match status.tone {
+        Tone::Present => None,
+        Tone::Past => Some("past"),
+        Tone::Failure => Some("bad"),
+    };
+    let toggle = t.s(if running { "clock.pause" } else { "do.resume" });
+    html! {
+        <section class="transport" aria-label={t.s("transport.label")}>
+            <button class="btn" data-do="back" disabled={step::previous_step(s, v).is_none()} onclick={props.on_click(step::back)}>
+                { icon("left") }<span>{ t.s("transport.back") }</span></button>
+            <button class="btn" data-do="play" disabled={s.path.steps.passed.is_empty()} onclick={props.on_click(step::toggle_play)}>
+                { icon(if playing { "pause" } else { "run" }) }<span>{ t.s(if playing { "transport.pause" } else { "transport.play" }) }</span></button>
+            // Not `disabled` during a step, which would take the keyboard focus away.
+            <button class="btn primary" id="primary" disabled={action.is_disabled() && action != Primary::Busy} aria-disabled={action.is_disabled().to_string()} onclick={props.on_click(primary::press)}>
+                { primary::label(t, s, v) }if matches!(action, Primary::Next(_)) { { icon("right") } }</button>
+            <div class={classes!("status", tone)} data-cell="now" aria-live={if s.trace().is_some() { "polite" } else { "off" }}>
+                <p title={status.text.clone()}>if !status.label.is_empty() { <b>{ status.label }</b>{ " " } }<span>{ status.text }</span></p>
+                if !s.ready && s.download_error.is_none() { <progress max="100" value={s.download_percent.to_string()} aria-label={t.s("now.loading")} /> }
+                if s.moving { <p class="late">{ t.s("now.rewinding") }</p> }
+            </div>
+            <button class="tool clock" data-do={if running { "pause" } else { "run" }} title={toggle} disabled={!s.ready} onclick={props.on_click(step::toggle_run)}>
+                { icon(if running { "pause" } else { "run" }) }<span class="vh">{ toggle }</span><span class="mono time">{ clock(s.ran.now).0 }</span></button>
+            <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
+            <button class="tool" data-do="timeline" aria-expanded={v.frame.timeline.to_string()} onclick={props.ui.on_frame(FrameAction::ToggleTimeline)}>
+                <span>{ t.s("timeline.title") }</span>{ icon(if v.frame.timeline { "down" } else { "up" }) }</button>
+        </section>
+    }
+}
+
+/// The stepping options, the speed of virtual time and the breakpoints.
+#[component(Options)]
+fn options(props: &Props) -> Html {
+    let (t, s, v) = (props.ui.t, &*props.session, &*props.view);
+    let (root, button) = (use_node_ref(), use_node_ref());
+    let open = use_popover(&root);
+    let strides = [(Stride::Phase, "stride.phase"), (Stride::Stage, "stride.stage")];
+    let chosen = usize::from(v.stepper.stride == Stride::Stage);
+    let ui = props.ui.clone();
+    let choose = Callback::from(move |i: usize| ui.stepper(StepperAction::Stride(strides[i].0)));
+    let (ui, session) = (props.ui.clone(), props.session.clone());
+    let set_speed = move |e: Event| {
+        if let Ok(speed) = e.target_unchecked_into::<HtmlSelectElement>().value().parse() {
+            step::speed(&ui, &session, speed);
+        }
+    };
+    let onkeydown = {
+        let (open, button) = (open.clone(), button.clone());
+        move |e: KeyboardEvent| {
+            if e.key() == "Escape" && *open {
+                e.prevent_default();
+                open.set(false);
+                let _ = button.cast::<HtmlElement>().map(|button| button.focus());
+            }
+        }
+    };
+    let toggle = open.clone();
+    let (time, fraction) = clock(s.ran.now);
+    html! {
+        <div class="step-options" ref={root} {onkeydown}>
+            <button class="tool" ref={button} data-do="options" aria-expanded={open.to_string()} onclick={move |_| toggle.set(!*toggle)}>
+                <span>{ t.s(strides[chosen].1) }</span>{ icon("up") }</button>
+            if *open {
+                <div class="popover">
+                    <div class="row"><span>{ t.s("stride.label") }</span><span class="sp" />
+                        <Seg label={t.s("stride.label")} options={strides.map(|(_, key)| AttrValue::from(t.s(key))).to_vec()} {chosen} {choose} /></div>
+                    <label class="row"><input type="checkbox" data-do="step-commands" checked={v.stepper.step_commands}
+                        onclick={props.on_click(|ui, _, v| ui.stepper(StepperAction::StepCommands(!v.stepper.step_commands)))} />{ t.s("stride.commands") }</label>
+                    <label class="row"><span>{ t.s("clock.speed") }</span><span class="sp" />
+                        <select class="speed" onchange={set_speed}>
+                            { for step::SPEEDS.iter().map(|(speed, name)| html! { <option value={speed.to_string()} selected={*speed == v.speed}>{ *name }</option> }) }
+                        </select></label>
+                    <div class="row"><span>{ t.s("clock.time") }</span><span class="mono">{ time }{ fraction }</span><span class="sp" />
+                        <button class="btn sm" data-do="previous-event" aria-label={t.s("transport.event.back")} title={t.s("transport.event.back")} disabled={s.ran.event <= s.first}
+                            onclick={props.on_click(|ui, s, _| step::previous_event(ui, s))}>{ icon("left") }</button>
+                        <button class="btn sm" data-do="next-event" aria-label={t.s("transport.event.forward")} title={t.s("transport.event.forward")} disabled={!s.ready}
+                            onclick={props.on_click(|ui, _, _| step::next_event(ui))}>{ icon("right") }</button></div>
+                    <Breakpoints ui={props.ui.clone()} list={v.breakpoints.clone()} />
+                </div>
+            }
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_clock_has_microseconds_and_optional_hours() {
+        assert_eq!(super::clock(13_080_414_000), ("00:13".into(), ".080414".into()));
+        assert_eq!(super::clock(3_661_000_000_000).0, "1:01:01");
+    }
+}

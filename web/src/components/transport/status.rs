@@ -1,0 +1,125 @@
+//! The status line: the current step, or else the state of the cluster.
+
+use crate::actions::hold;
+use crate::explain;
+use crate::i18n::{T, num};
+use crate::news;
+use crate::state::session::Session;
+use crate::state::view::View;
+use crate::views::overview::{cluster_events, phases};
+
+/// How long a fault or an election is reported, in virtual nanoseconds.
+const RECENT: u64 = 10_000_000_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tone {
+    Present,
+    Past,
+    Failure,
+}
+
+pub struct Status {
+    /// Empty if the text needs none.
+    pub label: String,
+    pub text: String,
+    pub tone: Tone,
+}
+
+pub fn status(t: T, s: &Session, v: &View) -> Status {
+    let plain = |text: String| Status { label: String::new(), text, tone: Tone::Present };
+    if s.download_error.is_some() {
+        return Status { tone: Tone::Failure, ..plain(t.s("now.unloaded").into()) };
+    }
+    if !s.ready || s.another {
+        let key = if s.restoring {
+            "now.restoring"
+        } else if s.ready {
+            "now.another"
+        } else {
+            "now.loading"
+        };
+        return plain(t.s(key).into());
+    }
+    let step = step(t, s, v);
+    if s.looking_back() {
+        let election = news::led(&s.cluster, s.ran.now).filter(|_| s.election() == Some(s.ran.event));
+        let text = election.map(|event| cluster_events::sentence(t, &event)).or(step.map(|step| step.text));
+        return Status {
+            label: t.s("now.past").into(),
+            text: text.unwrap_or_else(|| idle(t, s)),
+            tone: Tone::Past,
+        };
+    }
+    if let Some(held) = hold::held(&s.now) {
+        let text = t.f("now.held.text", &[("stage", held.stage.name().into())]);
+        return Status { label: t.s("now.held").into(), ..plain(text) };
+    }
+    match (step, fault(t, s)) {
+        (Some(step), _) if s.paused() && !s.path.steps.finished => step,
+        (_, Some(fault)) => plain(fault),
+        (Some(step), None) => step,
+        (None, None) => plain(idle(t, s)),
+    }
+}
+
+fn step(t: T, s: &Session, v: &View) -> Option<Status> {
+    let (path, cursor) = (&s.path, v.stepper.cursor(&s.path));
+    let (index, span) = (cursor.step?, path.span(cursor.span?)?);
+    let step = path.steps.passed[index];
+    let text = explain::sentence(t, path, span);
+    if step.failed || path.steps.failure == Some(index) {
+        return Some(Status { label: t.s("now.failed").into(), text, tone: Tone::Failure });
+    }
+    let all = phases::of(path, step.phase);
+    let place = all.iter().position(|phase| *phase == phases::box_of(&all, step.phase));
+    let label = place.map(|i| t.f("now.place", &[("n", (i + 1).to_string()), ("of", all.len().to_string())]));
+    Some(Status { label: label.unwrap_or_default(), text, tone: Tone::Present })
+}
+
+/// Describes a recent fault or election, and an election in progress.
+fn fault(t: T, s: &Session) -> Option<String> {
+    let request_start = s.path.request.start;
+    let recent = s
+        .news
+        .as_ref()
+        .filter(|event| event.time >= request_start && s.ran.now.saturating_sub(event.time) < RECENT);
+    let election = news::election(t, &s.cluster).map(|(state, _)| state);
+    let parts: Vec<_> =
+        recent.map(|event| cluster_events::sentence(t, event)).into_iter().chain(election).collect();
+    (!parts.is_empty()).then(|| parts.join(" · "))
+}
+
+fn idle(t: T, s: &Session) -> String {
+    let revision = ("revision", num(s.now.revision.max(s.ran.revision)));
+    match s.cluster.processes.iter().find(|p| !p.alive || p.paused) {
+        Some(down) => t.f(
+            if down.alive { "now.suspended" } else { "now.down" },
+            &[("process", down.name.clone()), revision],
+        ),
+        None if !s.served() => t.f("now.etcd", &[revision]),
+        None => t.f(if s.paused() { "now.paused" } else { "now.running" }, &[revision]),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::i18n::Lang;
+    use crate::state::Ptr;
+    use protocol::query::{Cluster, Process};
+
+    #[test]
+    fn a_stopped_process_is_reported() {
+        let text = |alive| {
+            let processes = vec![Process { name: "kube-apiserver".into(), alive, ..Process::default() }];
+            let session = Session {
+                ready: true,
+                cluster: Ptr::new(Cluster { processes, ..Cluster::default() }),
+                ..Session::default()
+            };
+            status(T(Lang::En), &session, &View::new("~/a.yaml", "")).text
+        };
+        assert_eq!(text(true), "The cluster is paused at revision 0");
+        assert_eq!(text(false), "kube-apiserver is not running. etcd is at revision 0");
+    }
+}

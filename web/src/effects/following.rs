@@ -1,0 +1,115 @@
+//! Decides which request is followed, and drives Play.
+
+use gloo::timers::callback::Timeout;
+use protocol::Run;
+use protocol::query::Stride;
+use yew::prelude::*;
+
+use crate::actions::{apply, hold, step};
+use crate::components::terminals;
+use crate::host;
+use crate::state::session::{Session, SessionAction};
+use crate::state::stepper::{Position, StepperAction};
+use crate::state::view::View;
+use crate::ui::Ui;
+
+/// A command's request is followed once no other has replaced it for this long, in ms.
+const SETTLE: u32 = 100;
+/// How long Play shows a phase and a stage, in ms.
+const PLAY_PHASE: u32 = 3000;
+const PLAY_STAGE: u32 = 1500;
+
+/// The programs whose commands "Step commands" pauses.
+const CLIENTS: [&str; 3] = ["kubectl", "etcdctl", "curl"];
+
+#[hook]
+pub fn use_following(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
+    use_typed_commands(ui, session, view);
+    use_step_commands(ui, session, view);
+    use_play(ui, session, view);
+}
+
+/// Follows the request of each typed command, unless another request is being stepped or held.
+#[hook]
+fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
+    let in_progress = session.trace().is_some() && !session.path.steps.finished;
+    let occupied = session.stepping()
+        || session.looking_back()
+        || in_progress && (session.paused() || hold::held(&session.now).is_some());
+    // A lesson step that names a stage is about the write of an earlier step, whatever has been read since.
+    let about_write =
+        session.lesson.is_some() && matches!(view.stepper.position(&session.path), Position::Stage(_));
+    let last_write = session.requests.iter().find(|r| r.write && r.client.is_user()).map(|r| r.trace);
+    let wanted = if about_write { last_write } else { session.now.typed };
+    let handled = use_mut_ref(|| None);
+    let (ui, shown, stepping) = (ui.clone(), session.followed, session.stepping());
+    use_effect_with(
+        (session.began, wanted, occupied, stepping),
+        move |&(cluster, wanted, occupied, stepping)| {
+            let request = Some((cluster, wanted));
+            if wanted == shown || occupied && !stepping {
+                handled.replace(request);
+            }
+            let new = wanted.filter(|_| !occupied && *handled.borrow() != request);
+            let timer = new.map(|trace| {
+                Timeout::new(SETTLE, move || {
+                    handled.replace(request);
+                    step::follow(&ui, trace);
+                })
+            });
+            move || drop(timer)
+        },
+    );
+}
+
+/// Pauses at the start of each typed command while "Step commands" is on.
+#[hook]
+fn use_step_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
+    let options = view.stepper.step_commands.then_some((view.stepper.stride, !session.paused()));
+    use_effect_with((ui.clone(), options), |(ui, options)| {
+        let (ui, options) = (ui.clone(), *options);
+        terminals::before_command(move |(term, line): (u32, String)| {
+            let (stride, running) = options.filter(|_| CLIENTS.iter().any(|client| line.contains(client)))?;
+            Some(apply::pause_for_command(&ui, term, stride, running))
+        });
+    });
+    let (ui, speed) = (ui.clone(), view.speed);
+    use_effect_with(apply::sent_request(session), move |sent| {
+        if let Some(sent) = sent {
+            ui.session.dispatch(SessionAction::Await(None));
+            if !sent {
+                host::run(Run::Go { speed });
+            }
+        }
+    });
+}
+
+/// Presses Next at reading speed, and stops at the end of the request or at its failure.
+#[hook]
+fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
+    let (steps, at) = (&session.path.steps, view.stepper.cursor(&session.path).step);
+    let at_end = steps.finished && at == steps.passed.len().checked_sub(1);
+    let done = at_end || at.is_none() || hold::held(&session.now).is_some();
+    let state = (view.stepper.playing, session.stepping(), at, done);
+    let latest = use_mut_ref(|| None);
+    latest.replace(Some((session.clone(), view.clone())));
+    let (ui, stride) = (ui.clone(), view.stepper.stride);
+    use_effect_with(state, move |&(playing, stepping, _, done)| {
+        if playing && done && !stepping {
+            ui.stepper(StepperAction::Play(false));
+        }
+        let delay = if stride == Stride::Phase { PLAY_PHASE } else { PLAY_STAGE };
+        let timer = (playing && !done && !stepping).then(|| {
+            Timeout::new(delay, move || {
+                let Some((session, view)) = latest.borrow().clone() else { return };
+                let steps = &session.path.steps;
+                let next = view.stepper.cursor(&session.path).step.map_or(0, |step| step + 1);
+                if steps.failure.is_some() && steps.landing(next, stride) == steps.failure {
+                    ui.stepper(StepperAction::Play(false));
+                }
+                step::next(&ui, &session, &view);
+            })
+        });
+        move || drop(timer)
+    });
+}

@@ -1,0 +1,101 @@
+//! A stage's input and output, as text or as bytes.
+
+use protocol::query::{Field, Form, Layer, Origin, Role, StageDetail, StageSpan};
+use yew::prelude::*;
+
+use super::ruler::ruler;
+use crate::components::hex::{Hex, LayerRef};
+use crate::components::size::Size;
+use crate::components::text::Text;
+use crate::components::tree::{origin_class, origin_key};
+use crate::i18n::{T, num};
+use crate::state::Ptr;
+use crate::state::link::FieldHighlight;
+use crate::ui::Ui;
+
+/// The width of a pane with 16 bytes per row, in px.
+const WIDE_PANE: i32 = 660;
+
+fn side(detail: &StageDetail, index: usize) -> Option<&Layer> {
+    if index == 0 { detail.before.as_ref() } else { detail.after.as_ref() }
+}
+
+fn is_text(layer: &Layer) -> bool {
+    matches!(layer.form, Form::Yaml | Form::Json | Form::Http | Form::Text)
+}
+
+/// Returns the offset of the bytes that a learner is likely to recognize: data, or else their longest value.
+fn recognizable(layer: &Layer, fields: &[Field]) -> Option<usize> {
+    let rank = |field: &Field| {
+        (
+            field.path.starts_with("data."),
+            field.origin == Origin::User,
+            field.path == "metadata.name" || field.origin == Origin::User,
+            field.value.len(),
+        )
+    };
+    let values = layer.marks.iter().filter(|mark| matches!(mark.role, Role::Value | Role::Covers));
+    let leaves =
+        values.filter_map(|mark| Some((mark, fields.get(mark.field as usize).filter(|field| field.leaf)?)));
+    let (mark, field) = leaves.max_by_key(|(_, field)| rank(field))?;
+    (rank(field).0 || rank(field).2).then_some(mark.start as usize)
+}
+
+/// Renders the input and the output, or only one of them if they are equal. `size` is the space for both.
+pub fn layers(ui: &Ui, hot: &FieldHighlight, detail: &Ptr<StageDetail>, size: Size) -> Html {
+    let t = ui.t;
+    let same = detail
+        .before
+        .as_ref()
+        .zip(detail.after.as_ref())
+        .is_some_and(|(a, b)| a.data == b.data && a.total == b.total);
+    let shown: Vec<_> =
+        (usize::from(same)..2).filter_map(|index| Some((index, side(detail, index)?))).collect();
+    let wide = if size.width / shown.len().max(1) as i32 >= WIDE_PANE { 16 } else { 8 };
+    let pane = |&(index, layer): &(usize, &Layer)| {
+        let title = t.s(if shown.len() == 1 {
+            "payload.single"
+        } else if index == 0 {
+            "payload.before"
+        } else {
+            "payload.after"
+        });
+        let at = LayerRef { window: detail.clone(), fields: |detail| &detail.fields, layer: side, index };
+        let label = format!("{title}, {}", layer.name);
+        let rows = ((size.height - 24) / crate::components::hex::row_height(wide)).clamp(4, 40) as usize;
+        html! {
+            <section class="pane">
+                <div class="row"><h3>{ title }</h3><span class="lab mono cut" lang="en">{ &layer.name }</span><span class="lab nowrap">{ t.f("bytes", &[("n", num(layer.total))]) }</span></div>
+                if is_text(layer) {
+                    <Text<StageDetail> ui={ui.clone()} {at} {label} numbers={false} />
+                } else {
+                    <Hex<StageDetail> ui={ui.clone()} {at} {label} {rows} {wide} open_at={recognizable(layer, &detail.fields)} />
+                }
+            </section>
+        }
+    };
+    let bytes = shown.len() == 2 && shown.iter().all(|(_, layer)| !is_text(layer));
+    html! { <>
+        { for shown.iter().map(pane) }
+        if bytes { <div class="full">{ ruler(t, hot, &detail.fields, detail.before.as_ref(), detail.after.as_ref(), f64::from(size.width.clamp(200, 640) - 16)) }</div> }
+    </> }
+}
+
+/// Lists the fields of the etcd messages among the payloads.
+pub fn message_fields(detail: &StageDetail) -> Html {
+    let rows = detail.before.iter().chain(&detail.after).flat_map(|layer| &layer.rows);
+    html! { <dl class="message" lang="en">{ for rows.map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl> }
+}
+
+/// Renders the output's size by the origin of its bytes, as a bar and a list.
+pub fn size_breakdown(t: T, span: &StageSpan) -> Html {
+    let parts = || span.size_breakdown.iter().filter(|(_, n)| *n > 0);
+    html! { if parts().next().is_some() {
+        <div class="size-breakdown">
+            <div class="size-bar" aria-hidden="true">{ for parts().map(|(origin, n)| html! { <i class={origin_class(*origin)} style={format!("flex-grow:{n}")} /> }) }</div>
+            <ul aria-label={t.s("payload.sizes")}>{ for parts().map(|(origin, n)| html! {
+                <li><span class={classes!("swatch", origin_class(*origin))} aria-hidden="true" />{ t.s(origin_key(*origin)) }{ " " }<span class="dimtext">{ t.f("bytes", &[("n", num(*n))]) }</span></li>
+            }) }</ul>
+        </div>
+    } }
+}

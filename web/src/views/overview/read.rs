@@ -1,0 +1,66 @@
+//! The details of the read stages: the key index, the providers that were tried, and a watch's events.
+
+use protocol::query::WatchEvent;
+use trace::{KeyHistory, ProviderAttempt, ProviderResult};
+use yew::prelude::*;
+
+use super::following::title;
+use crate::actions::step;
+use crate::explain::provider;
+use crate::i18n::{T, num};
+use crate::state::stepper::{Position, StepperAction};
+use crate::ui::Ui;
+
+/// Renders a key's revisions by generation, marking the one that the read chose.
+pub fn key_index(t: T, index: &KeyHistory) -> Html {
+    let omitted = |n: usize| {
+        (n > 0).then(|| html! { <p class="lab">{ t.f("index.omitted", &[("n", num(n as u64))]) }</p> })
+    };
+    html! {
+        <div class="key-index">
+            <h3>{ t.s("index.title") }</h3><code lang="en">{ &index.key }</code>
+            { omitted(index.omitted.0) }
+            { for index.revisions.chunk_by(|a, b| a.generation == b.generation).map(|generation| html! {
+                <div class="row wrap"><span class="lab">{ t.f("index.generation", &[("n", generation[0].generation.to_string())]) }</span>
+                    { for generation.iter().map(|r| {
+                        let chosen = index.chosen == Some(r.revision) && !r.tombstone;
+                        let note = if chosen { Some("index.chosen") } else { r.tombstone.then_some("index.tombstone") };
+                        html! { <span class={classes!("revision", chosen.then_some("chosen"), r.tombstone.then_some("tombstone"))}>{ r.revision }if let Some(note) = note { { " " }<small>{ t.s(note) }</small> }</span> }
+                    }) }
+                </div>
+            }) }
+            { omitted(index.omitted.1) }
+        </div>
+    }
+}
+
+/// Renders the configured providers and keys in order, with what each did.
+pub fn providers(t: T, attempts: &[ProviderAttempt]) -> Html {
+    let row = |(i, attempt): (usize, &ProviderAttempt)| {
+        let (class, key) = match attempt.result {
+            ProviderResult::NoMatch => (None, "providers.no-match"),
+            ProviderResult::Failed => (Some("failed"), "providers.failed"),
+            ProviderResult::Succeeded => (Some("used"), "providers.match"),
+            ProviderResult::NotTried => (None, "providers.not-tried"),
+        };
+        let name = provider(&attempt.prefix).map_or("identity", |(name, _)| name);
+        html! {
+            <li {class}><div class="row"><b lang="en">{ format!("{} {name}", i + 1) }</b><span class="sp" /><span>{ t.s(key) }</span></div>
+                <code lang="en">{ &attempt.prefix }</code></li>
+        }
+    };
+    html! { <div class="providers"><p class="lab">{ t.s("providers.title") }</p><ol>{ for attempts.iter().enumerate().map(row) }</ol></div> }
+}
+
+/// Lists the events of a watch. A click follows the write that caused one, at the stage that sent it.
+pub fn watch_events(ui: &Ui, events: &[WatchEvent]) -> Html {
+    let row = |event: &WatchEvent| {
+        let (ui, trace, span) = (ui.clone(), event.request.trace, event.span);
+        let onclick = move |_| {
+            step::follow(&ui, trace);
+            ui.stepper(StepperAction::Go(Some(trace), Position::Span(span)));
+        };
+        html! { <li><button class="l" lang="en" {onclick}>{ title(&event.request) }</button></li> }
+    };
+    html! { if !events.is_empty() { <div class="watch-events"><h3>{ ui.t.s("payload.events") }</h3><ol>{ for events.iter().map(row) }</ol></div> } }
+}
