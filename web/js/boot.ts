@@ -4,6 +4,7 @@
 // engine runs, the glossary and the service worker.
 
 import type { Editor, EditorHooks } from "./editor";
+import * as files from "./files";
 import { type Message, type Request, errorMessage } from "./messages";
 import type { Term, TermHooks } from "./term";
 import { WorkerClient, afterFrame } from "./worker-client";
@@ -101,28 +102,7 @@ const api = {
       .then((bytes) => new TextDecoder().decode(bytes))
       .catch(() => null),
   reload: () => location.reload(),
-  // Files.
-  download(name: string, bytes: Uint8Array) {
-    const url = URL.createObjectURL(new Blob([bytes.slice()], { type: "application/octet-stream" }));
-    const a = Object.assign(document.createElement("a"), { href: url, download: name });
-    a.click();
-    setTimeout(() => URL.revokeObjectURL(url), 10_000);
-  },
-  pick(): Promise<Uint8Array | null> {
-    return new Promise((resolve) => {
-      const input = Object.assign(document.createElement("input"), { type: "file" });
-      input.onchange = async () => {
-        const file = input.files?.[0];
-        resolve(file ? new Uint8Array(await file.arrayBuffer()) : null);
-      };
-      input.oncancel = () => resolve(null);
-      input.click();
-    });
-  },
-  async dropped(event: DragEvent): Promise<Uint8Array | null> {
-    const file = event.dataTransfer?.files[0];
-    return file ? new Uint8Array(await file.arrayBuffer()) : null;
-  },
+  ...files,
   pasted: (event: ClipboardEvent) => new TextEncoder().encode(event.clipboardData?.getData("text")),
   random(count: number): string {
     return btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(count))));

@@ -26,6 +26,7 @@ export interface EditorHooks {
 export interface Editor {
   text(): string;
   set(text: string): void;
+  setLabel(label: string): void;
   // [line, column, endLine, endColumn, message] …, counted from 1.
   diagnose(list: [number, number, number, number, string][]): void;
   // [start, end, field, hue, pattern, hot] …, in UTF-8 bytes.
@@ -106,6 +107,7 @@ const hang = EditorView.decorations.compute(["doc"], (state) => {
 });
 
 export function open(host: HTMLElement, text: string, hooks: EditorHooks): Editor {
+  let { label } = hooks;
   let answer: ((r: CompletionResult | null) => void) | undefined;
   const fieldAt = (target: EventTarget | null): number => {
     const el = (target as HTMLElement | null)?.closest?.("[data-f]") as HTMLElement | null;
@@ -135,7 +137,7 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
     autocompletion({ override: [source], icons: false }),
     marks,
     hooks.wrap ? [EditorView.lineWrapping, hang] : [],
-    EditorView.contentAttributes.of({ "aria-label": hooks.label, tabindex: "0" }),
+    EditorView.contentAttributes.of(() => ({ "aria-label": label, tabindex: "0" })),
     keymap.of([
       { key: "Mod-s", run: () => (hooks.save(), true) },
       // Ctrl-Enter belongs to the page.
@@ -175,6 +177,11 @@ export function open(host: HTMLElement, text: string, hooks: EditorHooks): Edito
       if (text === view.state.doc.toString()) return;
       // Reset the undo history, so that undo never restores the previous document.
       view.setState(EditorState.create({ doc: text, extensions }));
+    },
+    setLabel(text) {
+      label = text;
+      // An empty transaction updates the attributes.
+      view.dispatch({});
     },
     diagnose(list) {
       const doc = view.state.doc;

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::actions::{edit, lesson};
 use crate::components::dock::Dock;
+use crate::components::files::{FileDialog, FileList};
 use crate::components::glossary::{Glossary, use_glossary};
 use crate::components::lesson::{LessonList, LessonPanel};
 use crate::components::main_area::MainArea;
@@ -110,7 +111,8 @@ fn frame(props: &Props) -> Html {
                 }
                 { notice::notices(&ui, &session) }
                 if let Some(panel) = view.panel {
-                    <Sheet ui={ui.clone()} {panel} files={session.files.clone()} folder={view.folder.clone()} word={view.word.clone()} link={session.link.clone()}
+                    <Sheet ui={ui.clone()} {panel} word={view.word.clone()} link={session.link.clone()}
+                        files={html! { <FileList ui={ui.clone()} view={view.clone()} entries={session.files.clone()} /> }}
                         lessons={html! { <LessonList ui={ui.clone()} world={session.began} list={session.lessons.clone()} reached={session.reached.clone()} taken={session.taken} /> }} />
                 }
                 if let Some(lesson) = session.lesson.clone() {
@@ -120,6 +122,7 @@ fn frame(props: &Props) -> Html {
                 if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.table} even={view.even} /> }
                 <div class="transport-slot" id="region-transport"><Transport ui={ui.clone()} session={session.clone()} view={view.clone()} /></div>
                 <Dock ui={ui.clone()} session={session.clone()} view={view.clone()} layout={layout.clone()} />
+                <FileDialog ui={ui.clone()} session={session.clone()} view={view.clone()} />
                 if view.palette { <Palette ui={ui.clone()} session={session.clone()} view={view.clone()} prefs={prefs.clone()} {keys} /> }
                 if embedded { <footer class="embed-footer"><h1 class="vh">{ t.s(view.view_kind.key()) }</h1><a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a></footer> }
             </div>

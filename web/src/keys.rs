@@ -55,6 +55,9 @@ impl Keys {
 
     /// Handles a key that nobody else wanted.
     pub fn handle(&self, e: &KeyboardEvent) {
+        if within(e, "dialog[open]") {
+            return;
+        }
         let command = e.ctrl_key() || e.meta_key();
         // The editor leaves this one to the page, and only keeps its own line break away.
         if e.key() == "Enter" && command && !e.is_composing() {

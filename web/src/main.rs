@@ -5,6 +5,7 @@ mod app;
 mod components;
 mod effects;
 mod explain;
+mod file_rules;
 mod host;
 mod i18n;
 mod keys;

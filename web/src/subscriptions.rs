@@ -7,7 +7,7 @@ use protocol::{SubscriptionId, TraceId};
 
 use crate::host;
 use crate::state::session::{Session, id};
-use crate::state::view::{Panel, Subject, View, ViewKind};
+use crate::state::view::{Subject, View, ViewKind};
 use crate::views::keys::COUNT;
 
 /// Virtual time that the strip shows when no request is followed.
@@ -120,8 +120,11 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         ));
         list.push((id::AXIS, Query::Axis { prefix: v.prefix.clone() }));
     }
-    if v.panel == Some(Panel::Files) {
-        list.push((id::FILES, Query::Files { dir: v.folder.clone() }));
+    if let Some(folder) = v.listed_folder() {
+        list.push((id::FILES, Query::Files { dir: folder.into() }));
+    }
+    if let Some(path) = &v.files.download {
+        list.push((id::DOWNLOAD, Query::File { path: path.clone() }));
     }
     // The editor's own file too: a command may write it.
     if let Some(path) = v.opening.as_ref().or(v.doc.effect.is_none().then_some(&v.doc.path)) {

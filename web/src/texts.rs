@@ -1,16 +1,18 @@
-//! What the editor holds: texts that commands hand over, files that are opened, and the own text beside a lesson's.
+//! Synchronizes the editor with the cluster: its files, the commands that wait for an edit, and lessons.
 
 use yew::prelude::*;
 
-use crate::actions::{edit, open};
+use crate::actions::{edit, files, open};
+use crate::file_rules;
+use crate::state::files::Prompt;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
-/// Keeps the editor in step with the world; `own`: what is typed is kept over a reload.
+/// With `own`, the user's own cluster is running and unsaved text is stored for the next visit.
 #[hook]
 pub fn use_texts(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>, own: bool) {
-    // `kubectl edit` hands its text over; a file that was requested is opened.
+    // Open the document of a command such as `kubectl edit`.
     {
         let (ui, session) = (ui.clone(), session.clone());
         let request = session.edit.clone().filter(|_| !session.looking_back());
@@ -26,7 +28,7 @@ pub fn use_texts(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducer
             ui.session.dispatch(SessionAction::EditTaken);
         });
     }
-    // A command that has ended waits for no text; what waits in the past is none of the present's business.
+    // Close the documents of commands that have ended, unless the cluster is showing the past.
     {
         let asked = view.asked.iter().chain([&view.doc]).filter_map(|d| d.effect);
         let idle: Vec<u32> = asked.map(|(_, term)| term).filter(|term| !session.busy(*term)).collect();
@@ -37,45 +39,23 @@ pub fn use_texts(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducer
             }
         });
     }
-    {
+    // Open the requested file, and show what commands write to the open one.
+    use_effect_with((session.file.clone(), session.no_file.clone(), view.opening.clone()), {
         let ui = ui.clone();
-        use_effect_with(
-            (session.file.clone(), session.no_file.clone(), view.opening.clone()),
-            move |(file, none, opening)| {
-                let Some(path) = opening else {
-                    if let Some(file) = file {
-                        let text = String::from_utf8_lossy(&file.data);
-                        ui.view.dispatch(ViewAction::Changed(file.path.clone(), text.into()));
-                    }
-                    return;
-                };
-                let text = match file {
-                    Some(file) if file.path == *path => {
-                        Some(String::from_utf8_lossy(&file.data).into_owned())
-                    }
-                    // What comes with the page is there for everybody, until it is saved.
-                    _ if none.as_ref().is_some_and(|none| none == path) => {
-                        let sample = open::sample(path).map(str::to_owned);
-                        if sample.is_none() {
-                            ui.view.dispatch(ViewAction::Opening(None));
-                            ui.session.dispatch(SessionAction::Notice(Notice {
-                                key: "notice.nofile",
-                                text: path.clone(),
-                            }));
-                        }
-                        sample
-                    }
-                    _ => None,
-                };
-                if let Some(text) = text {
-                    ui.view.dispatch(ViewAction::Open(path.clone(), text.into(), None));
-                    ui.view.dispatch(ViewAction::Opening(None));
-                    ui.session.dispatch(SessionAction::ForgetFile);
+        move |(file, missing, opening)| match (opening, file) {
+            (Some(path), Some(file)) if file.path == *path => finish_opening(&ui, path, Some(&file.data)),
+            (Some(path), _) if missing.as_ref() == Some(path) => {
+                finish_opening(&ui, path, open::sample(path).map(str::as_bytes))
+            }
+            (None, Some(file)) => {
+                if let Ok(text) = file_rules::text(&file.data) {
+                    ui.view.dispatch(ViewAction::Changed(file.path.clone(), text.into()));
                 }
-            },
-        );
-    }
-    // Whoever leaves a lesson finds the own text again.
+            }
+            _ => {}
+        }
+    });
+    // Put the user's documents aside during a lesson.
     {
         let dispatch = view.dispatcher();
         let was = use_mut_ref(|| false);
@@ -87,7 +67,7 @@ pub fn use_texts(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducer
             }
         });
     }
-    // A reload finds it as it was. This comes after the effect above: what a lesson left in the editor is not the own text.
+    // This effect must follow the one above, so that a lesson's text is never stored as the user's.
     {
         use_effect_with((own, view.doc.clone(), view.drafts.clone()), |(own, doc, drafts)| {
             if *own {
@@ -95,4 +75,19 @@ pub fn use_texts(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducer
             }
         });
     }
+}
+
+/// Shows a requested file in the editor, or reports why it cannot be opened.
+fn finish_opening(ui: &Ui, path: &str, contents: Option<&[u8]>) {
+    match contents.map(file_rules::text) {
+        Some(Ok(text)) => ui.view.dispatch(ViewAction::Open(path.into(), text.into(), None)),
+        Some(Err(error)) => {
+            files::prompt(ui, Prompt::CannotOpen { name: file_rules::file_name(path).into(), error })
+        }
+        None => {
+            ui.session.dispatch(SessionAction::Notice(Notice { key: "notice.nofile", text: path.into() }))
+        }
+    }
+    ui.view.dispatch(ViewAction::Opening(None));
+    ui.session.dispatch(SessionAction::ForgetFile);
 }

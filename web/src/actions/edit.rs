@@ -1,4 +1,4 @@
-//! The editor's text: checked while it is typed, saved as a file, or given to the command that requested it.
+//! Checks and saves the editor's text, and keeps unsaved text across page loads.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -6,7 +6,6 @@ use std::rc::Rc;
 use js_sys::{Array, JSON};
 use protocol::Input;
 use protocol::query::Stride;
-use protocol::view::View as Ask;
 use wasm_bindgen::JsCast;
 
 use crate::host;
@@ -15,10 +14,15 @@ use crate::ui::Ui;
 
 /// Requests diagnostics.
 pub fn check(request_id: u32, text: &str) {
-    host::view(Ask::Check { request_id, text: text.to_string() });
+    host::view(protocol::View::Check { request_id, text: text.to_string() });
 }
 
-/// Ctrl-S: writes the file, or completes `kubectl edit`.
+/// Requests completions at a byte offset.
+pub fn suggest(text: String, at: u32) {
+    host::view(protocol::View::Suggest { request_id: 0, text, at });
+}
+
+/// Writes the file, or completes `kubectl edit`.
 pub fn save(ui: &Ui, doc: &Doc) {
     match doc.effect {
         Some((effect, _)) => {
@@ -35,7 +39,7 @@ pub fn write(ui: &Ui, doc: &Doc) {
     ui.view.dispatch(ViewAction::Written);
 }
 
-/// Completes `kubectl edit` and follows the write that it sends then, stage by stage.
+/// Completes `kubectl edit` and follows the resulting write.
 pub fn save_and_follow(ui: &Ui, doc: &Doc) {
     let Some((_, term)) = doc.effect else { return };
     let run = super::step::follow_next_command(ui, term, Stride::Stage);
@@ -43,20 +47,20 @@ pub fn save_and_follow(ui: &Ui, doc: &Doc) {
     host::run(run);
 }
 
-/// What is kept of all texts together, bytes; browsers give a page about 5 MB for all it keeps.
-const KEPT: usize = 1 << 20;
+/// The size limit of all stored texts, in bytes. Browsers allow about 5 MB of local storage.
+const MAX_STORED: usize = 1 << 20;
 
-/// Keeps the editor's text for the next visit, and what was typed into others and not saved. Text edited for a command is not kept: the
-/// command ends with its world.
+/// Stores the open document and the drafts for the next visit. A document that a command is waiting for is not
+/// stored, because a reload ends the command.
 pub fn keep(doc: &Doc, drafts: &BTreeMap<String, Rc<str>>) {
     if doc.effect.is_some() {
         return;
     }
-    let mut room = KEPT;
+    let mut remaining = MAX_STORED;
     let rows: Array = [(&doc.path, &doc.text, doc.edited)]
         .into_iter()
         .chain(drafts.iter().map(|(path, text)| (path, text, true)))
-        .filter(|(_, text, _)| room.checked_sub(text.len()).map(|left| room = left).is_some())
+        .filter(|(_, text, _)| remaining.checked_sub(text.len()).map(|left| remaining = left).is_some())
         .map(|(path, text, edited)| Array::of3(&path.as_str().into(), &(&**text).into(), &edited.into()))
         .collect();
     if let Ok(rows) = JSON::stringify(&rows) {
@@ -64,7 +68,7 @@ pub fn keep(doc: &Doc, drafts: &BTreeMap<String, Rc<str>>) {
     }
 }
 
-/// The view with the texts that [`keep`] kept.
+/// Returns the initial view with the texts that [`keep`] stored.
 pub fn kept() -> Option<View> {
     let rows: Array = JSON::parse(&host::pref("texts")?).ok()?.dyn_into().ok()?;
     let mut texts = rows.iter().filter_map(|row| {
@@ -78,8 +82,9 @@ pub fn kept() -> Option<View> {
     Some(view)
 }
 
-/// Closes without saving: the command goes on as after an editor that changed nothing.
-pub fn give_up(ui: &Ui, effect: u64) {
+/// Closes a document without saving. The waiting command continues as if nothing was changed.
+pub fn cancel(ui: &Ui, doc: &Doc) {
+    let Some((effect, _)) = doc.effect else { return };
     host::input(Input::Edited { effect, text: None });
     ui.view.dispatch(ViewAction::EffectDone);
 }

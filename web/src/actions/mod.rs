@@ -4,6 +4,7 @@ pub mod apply;
 pub mod ask;
 pub mod edit;
 pub mod encrypt;
+pub mod files;
 pub mod hold;
 pub mod lesson;
 pub mod open;

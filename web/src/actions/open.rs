@@ -1,12 +1,12 @@
-//! Opening a text in the editor.
+//! The built-in sample files.
 
 use protocol::samples::SAMPLES;
 
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
-/// What is worth seeing in each of [`SAMPLES`]: the key of a sentence.
-const ABOUT: [&str; SAMPLES.len()] = [
+/// The locale key of each sample's description, in the order of [`SAMPLES`].
+const DESCRIPTIONS: [&str; SAMPLES.len()] = [
     "manifest.dnsutils",
     "manifest.web",
     "manifest.secret",
@@ -16,18 +16,18 @@ const ABOUT: [&str; SAMPLES.len()] = [
     "script.txn",
 ];
 
-/// The manifests and scripts that come with the page: file name, and what is worth seeing in it.
+/// Returns each sample's file name and the locale key of its description.
 pub fn ready() -> impl Iterator<Item = (&'static str, &'static str)> {
-    SAMPLES.iter().zip(ABOUT).map(|((name, _), about)| (*name, about))
+    SAMPLES.iter().zip(DESCRIPTIONS).map(|((name, _), description)| (*name, description))
 }
 
-/// The text that comes with the page under this path.
+/// Returns the original text of the sample at `path`.
 pub fn sample(path: &str) -> Option<&'static str> {
     let name = path.strip_prefix("~/")?;
-    SAMPLES.iter().find(|(n, _)| *n == name).map(|(_, text)| *text)
+    SAMPLES.iter().find(|(sample, _)| *sample == name).map(|(_, text)| *text)
 }
 
-/// Opens one of them; a file that was saved under its name comes first.
+/// Opens a file of the home directory, or the sample of that name if there is none.
 pub fn open(ui: &Ui, name: &str) {
     ui.view.dispatch(ViewAction::Opening(Some(format!("~/{name}"))));
 }

@@ -8,6 +8,7 @@ use protocol::query::RaftRole;
 use yew::prelude::*;
 
 use super::editor_pane::EditorPane;
+use super::files::FileButtons;
 use super::splitter::Splitter;
 use super::tabs::{TabItem, TabList};
 use super::terminals::{self, TerminalPane};
@@ -88,13 +89,14 @@ pub fn dock(props: &Props) -> Html {
     let members = &session.cluster.members;
     let endpoint_down =
         members.len() > 1 && members.iter().any(|m| m.name == "m1" && m.role == RaftRole::Stopped);
+    let file_buttons = visible(Tab::Editor).then(|| html! { <FileButtons ui={ui.clone()} doc={view.doc.clone()} ready={session.ready} paused={session.paused()} /> });
     html! {
         <aside class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))} aria-label={t.s("dock.label")} inert={session.restoring}>
             if column { { width_splitter(props) } }
             <div class="dock-panels" id="region-panel">
-                if column { <div class="tab-bar"><TabList ui={ui.clone()} label={t.s("dock.panels")} items={panels} selected={frame.side_tab} /></div> }
+                if column { <div class="tab-bar"><TabList ui={ui.clone()} label={t.s("dock.panels")} items={panels} selected={frame.side_tab} />{ file_buttons.clone() }</div> }
                 <EditorPane ui={ui.clone()} doc={view.doc.clone()} text={session.text.clone()} value={session.value.clone().filter(|_| !views::is_other_object(session)).or_else(|| session.text.clone())} diagnostics={session.diagnostics.clone()}
-                    ready={session.ready} paused={session.paused()} visible={visible(Tab::Editor)} />
+                    buttons={file_buttons.filter(|_| !column)} visible={visible(Tab::Editor)} />
                 if visible(Tab::Detail) { <div class="detail" role="tabpanel" aria-label={detail_title}>{ views::detail(ui, session, view) }</div> }
             </div>
             <div class="dock-terminals" id="region-terminals">

@@ -1,15 +1,15 @@
-//! The manifest editor: CodeMirror, told what is wrong by the engine's own decoder and which text is which field.
+//! The editor: CodeMirror, with diagnostics, completions and field highlights from the engine.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use js_sys::Array;
 use protocol::query::{Form, Value};
-use protocol::{Diagnostic, Event, View as Ask};
+use protocol::{Diagnostic, Event};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-use crate::actions::{apply, edit};
+use crate::actions::edit;
 use crate::host::{self, Editor, Hooks};
 use crate::state::Ptr;
 use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
@@ -20,7 +20,7 @@ thread_local! {
     static OPEN: RefCell<Option<Editor>> = const { RefCell::new(None) };
 }
 
-/// Gives the engine's response to the editor that asked.
+/// Passes the engine's completions to the editor.
 pub fn deliver(event: &Event) {
     if let Event::Suggestions { from, list, .. } = event {
         let words: Array =
@@ -39,11 +39,12 @@ pub struct Props {
     pub text: Option<Ptr<Value>>,
     pub diagnostics: Ptr<Vec<Diagnostic>>,
     pub label: AttrValue,
-    /// Out of sight its marks wait.
+    /// Whether the editor is visible. Highlights are updated only then.
     pub seen: bool,
 }
 
-struct Held {
+/// Keeps the callbacks alive while CodeMirror uses them.
+struct Callbacks {
     _changed: Closure<dyn FnMut(String)>,
     _save: Closure<dyn FnMut()>,
     _over: Closure<dyn FnMut(i32)>,
@@ -57,8 +58,8 @@ struct Held {
 pub fn manifest_editor(props: &Props) -> Html {
     let node = use_node_ref();
     let editor = use_state(|| None::<Editor>);
-    let held = use_mut_ref(|| None::<Held>);
-    // What the closures look at: always the newest.
+    let callbacks = use_mut_ref(|| None::<Callbacks>);
+    // The callbacks read the current document and fields through these cells.
     let doc = use_mut_ref(|| props.doc.clone());
     *doc.borrow_mut() = props.doc.clone();
     let fields = use_mut_ref(Vec::<Rc<str>>::new);
@@ -91,9 +92,7 @@ pub fn manifest_editor(props: &Props) -> Html {
                 }
             });
             let leave = Closure::<dyn FnMut(bool)>::new(crate::keys::next_region);
-            let suggest = Closure::<dyn FnMut(String, u32)>::new(move |text: String, at: u32| {
-                host::view(Ask::Suggest { request_id: 0, text, at });
-            });
+            let suggest = Closure::<dyn FnMut(String, u32)>::new(edit::suggest);
             if let Some(element) = node.cast::<web_sys::HtmlElement>() {
                 let hooks = Hooks::new()
                     .function("changed", changed.as_ref().unchecked_ref())
@@ -113,7 +112,7 @@ pub fn manifest_editor(props: &Props) -> Html {
                     editor.set(Some(opened));
                 });
             }
-            *held.borrow_mut() = Some(Held {
+            *callbacks.borrow_mut() = Some(Callbacks {
                 _changed: changed,
                 _save: save,
                 _over: over,
@@ -126,17 +125,25 @@ pub fn manifest_editor(props: &Props) -> Html {
                 if let Some(editor) = OPEN.with(|open| open.borrow_mut().take()) {
                     editor.dispose_editor();
                 }
-                drop(held.borrow_mut().take());
+                drop(callbacks.borrow_mut().take());
             }
         });
     }
 
-    // A text from elsewhere.
+    // Another document was opened, or a command changed this one.
     use_effect_with((props.doc.version, (*editor).is_some()), {
         let (editor, text) = (editor.clone(), props.doc.text.clone());
         move |_| {
             if let Some(editor) = &*editor {
                 editor.set(&text);
+            }
+        }
+    });
+    use_effect_with((props.label.clone(), (*editor).is_some()), {
+        let editor = editor.clone();
+        move |(label, _)| {
+            if let Some(editor) = &*editor {
+                editor.set_label(label);
             }
         }
     });
@@ -148,13 +155,13 @@ pub fn manifest_editor(props: &Props) -> Html {
             }
         }
     });
-    let hot = use_highlight();
-    let hot = props.seen.then_some(hot);
-    use_effect_with((props.text.clone(), hot.clone(), (*editor).is_some()), {
+    let highlight = use_highlight();
+    let highlight = props.seen.then_some(highlight);
+    use_effect_with((props.text.clone(), highlight.clone(), (*editor).is_some()), {
         let (editor, text) = (editor.clone(), props.text.clone());
         move |_| {
-            if let (Some(editor), Some(text), Some(hot)) = (&*editor, &text, &hot) {
-                editor.mark(&marks(text, hot));
+            if let (Some(editor), Some(text), Some(highlight)) = (&*editor, &text, &highlight) {
+                editor.mark(&marks(text, highlight));
             }
         }
     });
@@ -174,18 +181,15 @@ fn diagnostics(list: &[Diagnostic]) -> Array {
         .collect()
 }
 
-fn marks(value: &Value, hot: &FieldHighlight) -> Array {
+fn marks(value: &Value, highlight: &FieldHighlight) -> Array {
     let Some(layer) = value.layers.iter().find(|l| matches!(l.form, Form::Yaml | Form::Json)) else {
         return Array::new();
     };
     let rows = Array::new();
     for mark in layer.marks.iter().filter(|m| m.role == protocol::query::Role::Value) {
         let Some(field) = value.fields.get(mark.field as usize).filter(|f| f.leaf) else { continue };
-        let (hue, pattern) = hot.look(&field.path);
-        let level = match (hot.is(&field.path), hot.link.pinned.is_some()) {
-            (false, _) => 0,
-            (true, _) => 2,
-        };
+        let (hue, pattern) = highlight.look(&field.path);
+        let level = if highlight.is(&field.path) { 2 } else { 0 };
         let row = Array::new();
         for n in [mark.start, mark.end, mark.field, u32::from(hue), u32::from(pattern), level] {
             row.push(&n.into());
@@ -193,44 +197,4 @@ fn marks(value: &Value, hot: &FieldHighlight) -> Array {
         rows.push(&row);
     }
     rows
-}
-
-/// The bar under the editor: save, apply, or the response that `kubectl edit` waits for.
-#[derive(Properties, PartialEq)]
-pub struct BarProps {
-    pub ui: Ui,
-    pub doc: Doc,
-    pub ready: bool,
-    pub paused: bool,
-}
-
-#[component(EditorBar)]
-pub fn editor_bar(props: &BarProps) -> Html {
-    let t = props.ui.t;
-    let (ui, doc) = (props.ui.clone(), props.doc.clone());
-    match props.doc.effect {
-        Some((effect, term)) => {
-            let (ui2, save, follow) = (ui.clone(), (ui.clone(), doc.clone()), (ui.clone(), doc.clone()));
-            html! {
-                <div class="bar asked">
-                    <span class="lab">{ t.f("editor.waits", &[("n", term.to_string())]) }</span>
-                    <span class="sp" />
-                    <button class="btn sm" onclick={Callback::from(move |_| edit::give_up(&ui2, effect))}>{ t.s("editor.close") }</button>
-                    <button class="btn sm" data-do="save" onclick={Callback::from(move |_| edit::save(&save.0, &save.1))}>{ t.s("editor.save") }</button>
-                    <button class="btn sm" data-do="save-follow" onclick={Callback::from(move |_| edit::save_and_follow(&follow.0, &follow.1))}>{ t.s("editor.follow") }</button>
-                </div>
-            }
-        }
-        None => {
-            let (save, script, paused) = ((ui.clone(), doc.clone()), doc.is_script(), props.paused);
-            html! {
-                <div class="bar">
-                    <span class="lab keyhint">{ t.s("editor.hint") }</span>
-                    <span class="sp" />
-                    <button class="btn sm" data-do="save" onclick={Callback::from(move |_| edit::save(&save.0, &save.1))}>{ t.s("editor.save") }</button>
-                    <button class="btn sm" data-do="apply" disabled={!props.ready} onclick={Callback::from(move |_| apply::apply(&ui, &doc, paused))}>{ t.s(if script { "editor.run" } else { "editor.apply" }) }</button>
-                </div>
-            }
-        }
-    }
 }

@@ -4,7 +4,8 @@ use protocol::Diagnostic;
 use protocol::query::Value;
 use yew::prelude::*;
 
-use super::editor::{EditorBar, ManifestEditor};
+use super::editor::ManifestEditor;
+use super::editor_bar::editor_bar;
 use super::field_footer::FieldFooter;
 use crate::state::Ptr;
 use crate::state::view::Doc;
@@ -22,8 +23,8 @@ pub struct Props {
     /// The same object as it is sent or stored, or else the parsed text.
     pub value: Option<Ptr<Value>>,
     pub diagnostics: Ptr<Vec<Diagnostic>>,
-    pub ready: bool,
-    pub paused: bool,
+    /// The file buttons, unless they are in the tab bar.
+    pub buttons: Option<Html>,
     pub visible: bool,
 }
 
@@ -33,10 +34,11 @@ pub fn editor_pane(props: &Props) -> Html {
     let name = doc.path.strip_prefix("~/").unwrap_or(&doc.path).to_string();
     html! {
         <div class="editor-pane" role="tabpanel" aria-label={ui.t.s("editor.title")} hidden={!props.visible}>
+            if let Some(buttons) = &props.buttons { <div class="editor-head"><b class="cut" lang="en">{ &name }</b>{ buttons.clone() }</div> }
             <ManifestEditor ui={ui.clone()} doc={doc.clone()} text={props.text.clone()} diagnostics={props.diagnostics.clone()} label={name} seen={props.visible} />
             { problems(props) }
             if props.visible { <FieldFooter ui={ui.clone()} value={props.value.clone()} /> }
-            <EditorBar ui={ui.clone()} doc={doc.clone()} ready={props.ready} paused={props.paused} />
+            { editor_bar(ui, doc) }
         </div>
     }
 }

@@ -3,8 +3,10 @@
 pub mod cells;
 pub mod dock;
 pub mod editor;
+pub mod editor_bar;
 pub mod editor_pane;
 pub mod field_footer;
+pub mod files;
 pub mod glossary;
 pub mod help;
 pub mod hex;

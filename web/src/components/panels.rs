@@ -1,16 +1,14 @@
 //! The panels that open over the main area: lessons, files, cluster, help and glossary.
 
 use protocol::Config;
-use protocol::query::FileEntry;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::glossary::{Prose, Words};
 use super::help;
-use crate::actions::{open, world};
+use crate::actions::world;
 use crate::host;
 use crate::i18n::num;
-use crate::state::Ptr;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
 
@@ -18,8 +16,7 @@ use crate::ui::{Ui, icon};
 pub struct Props {
     pub ui: Ui,
     pub panel: Panel,
-    pub files: Ptr<Vec<FileEntry>>,
-    pub folder: String,
+    pub files: Html,
     pub word: Option<String>,
     pub link: Option<Option<String>>,
     /// The list of lessons.
@@ -44,7 +41,7 @@ pub fn sheet(props: &Props) -> Html {
     let close = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Panel(None)));
     let (title, body) = match props.panel {
         Panel::Lessons => (t.s("lesson.title"), props.lessons.clone()),
-        Panel::Files => (t.s("panel.files"), files(props)),
+        Panel::Files => (t.s("panel.files"), props.files.clone()),
         Panel::Cluster => {
             (t.s("world.title"), html! { <World ui={props.ui.clone()} link={props.link.clone()} /> })
         }
@@ -59,56 +56,6 @@ pub fn sheet(props: &Props) -> Html {
                 <button class="tool" data-do="close-panel" aria-label={t.s("panel.close")} onclick={close}>{ icon("cross") }</button></div>
             <div class="scroll fill pad" tabindex="0" role="group" aria-label={title}>{ body }</div>
         </section>
-    }
-}
-
-fn files(props: &Props) -> Html {
-    let t = props.ui.t;
-    let up = props.folder.rsplit_once('/').map(|(up, _)| if up.is_empty() { "/" } else { up }.to_string());
-    let go = |folder: String| {
-        let view = props.ui.view.clone();
-        Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Folder(folder.clone())))
-    };
-    // The world of a lesson or a link may be without them.
-    let home = props.folder == "~";
-    let there = |name: &str| props.files.iter().any(|f| f.path.rsplit('/').next() == Some(name));
-    let lacks: Vec<_> = open::ready().filter(|(name, _)| home && !there(name)).collect();
-    html! {
-        <>
-            <div class="row wrap">
-                <code lang="en">{ &props.folder }</code><span class="sp" />
-                <button class="l" onclick={go("~".into())}>{ t.s("files.home") }</button>
-                <button class="l" onclick={go("/etc/kubernetes".into())} lang="en">{ "/etc/kubernetes" }</button>
-                if let Some(up) = up { <button class="l" onclick={go(up)}>{ t.s("files.up") }</button> }
-            </div>
-            <ul class="plain list">
-                { for props.files.iter().map(|f| {
-                    let name = f.path.rsplit('/').next().unwrap_or(&f.path).to_string();
-                    let click = if f.dir { go(f.path.clone()) } else {
-                        let (view, path) = (props.ui.view.clone(), f.path.clone());
-                        Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Opening(Some(path.clone()))))
-                    };
-                    let about = match open::ready().find(|(ready, _)| home && *ready == name) {
-                        Some((_, about)) => t.f(about, &[]),
-                        None => t.f("bytes", &[("n", num(f.size))]),
-                    };
-                    html! {
-                        <li class="row"><button class="l mono" lang="en" onclick={click}>{ name }{ if f.dir { "/" } else { "" } }</button><span class="sp" />
-                            if !f.dir { <span class="lab">{ about }</span> }</li>
-                    }
-                }) }
-            </ul>
-            if !lacks.is_empty() {
-                <h3>{ t.s("start.other") }</h3>
-                <ul class="plain list">
-                    { for lacks.into_iter().map(|(name, key)| {
-                        let ui = props.ui.clone();
-                        html! { <li class="row"><button class="l mono" lang="en" onclick={Callback::from(move |_| open::open(&ui, name))}>{ name }</button>
-                            <span class="sp" /><span class="lab">{ t.f(key, &[]) }</span></li> }
-                    }) }
-                </ul>
-            }
-        </>
     }
 }
 

@@ -1,5 +1,6 @@
 //! Bindings to the browser services that `web/js/boot.ts` exposes as `globalThis.etcdscope`.
 
+pub mod files;
 pub mod messages;
 
 use js_sys::{Array, Function, Object, Promise, Reflect};
@@ -108,6 +109,8 @@ extern "C" {
     pub fn text(this: &Editor) -> String;
     #[wasm_bindgen(method)]
     pub fn set(this: &Editor, text: &str);
+    #[wasm_bindgen(method, js_name = setLabel)]
+    pub fn set_label(this: &Editor, label: &str);
     #[wasm_bindgen(method)]
     pub fn diagnose(this: &Editor, list: &Array);
     #[wasm_bindgen(method)]

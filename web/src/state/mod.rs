@@ -2,6 +2,7 @@
 //! and selected, `prefs` language and theme, `link` the field under the pointer or pinned.
 
 pub mod address;
+pub mod files;
 pub mod frame;
 pub mod link;
 pub mod prefs;

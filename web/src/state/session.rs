@@ -26,6 +26,7 @@ pub mod id {
     pub const CLUSTER: SubscriptionId = SubscriptionId(9);
     pub const FILES: SubscriptionId = SubscriptionId(10);
     pub const FILE: SubscriptionId = SubscriptionId(11);
+    pub const DOWNLOAD: SubscriptionId = SubscriptionId(40);
     pub const TEXT: SubscriptionId = SubscriptionId(12);
     pub const CACHE: SubscriptionId = SubscriptionId(13);
     pub const ENCRYPTION: SubscriptionId = SubscriptionId(14);
@@ -124,7 +125,10 @@ pub struct Session {
     pub messages: Ptr<query::net::Messages>,
     pub axis: Ptr<query::axis::Axis>,
     pub metrics: Option<Ptr<query::metrics::Metrics>>,
-    pub files: Ptr<Vec<query::FileEntry>>,
+    /// The entries of the listed folder, once they have arrived.
+    pub files: Option<Ptr<Vec<query::FileEntry>>>,
+    /// The last file read for a download, or the path that could not be read.
+    pub download: Option<Ptr<Result<query::File, String>>>,
     pub file: Option<Ptr<query::File>>,
     /// The path that was requested and has no file.
     pub no_file: Option<String>,
@@ -261,7 +265,11 @@ impl Session {
             QueryResult::Messages(messages) => self.messages = Ptr::new(messages),
             QueryResult::Axis(axis) => self.axis = Ptr::new(axis),
             QueryResult::Metrics(metrics) => self.metrics = Some(Ptr::new(metrics)),
-            QueryResult::Files(files) => self.files = Ptr::new(files),
+            QueryResult::Files(files) => self.files = Some(Ptr::new(files)),
+            QueryResult::File(file) if id == id::DOWNLOAD => self.download = Some(Ptr::new(Ok(file))),
+            QueryResult::FileNotFound(path) if id == id::DOWNLOAD => {
+                self.download = Some(Ptr::new(Err(path)))
+            }
             QueryResult::File(file) => (self.file, self.no_file) = (Some(Ptr::new(file)), None),
             QueryResult::FileNotFound(path) => (self.file, self.no_file) = (None, Some(path)),
             QueryResult::Lesson(lesson) => self.lesson = Some(Ptr::new(*lesson)),
@@ -321,6 +329,7 @@ pub enum SessionAction {
     /// The value shown so far is no longer the one requested.
     ForgetValue,
     ForgetFile,
+    ForgetListing,
     Elsewhere,
     Guest,
     Left(Option<(u64, String)>),
@@ -422,6 +431,7 @@ impl Reducible for Session {
                 s.value = None;
                 s.value_gone = None;
             }
+            SessionAction::ForgetListing => s.files = None,
             SessionAction::ForgetFile => (s.file, s.no_file) = (None, None),
             SessionAction::Elsewhere => s.elsewhere = true,
             SessionAction::Guest => s.guest = true,

@@ -6,11 +6,13 @@ use std::rc::Rc;
 use protocol::view::Breakpoint;
 use yew::Reducible;
 
+use super::files::{Files, FilesAction};
 pub use super::frame::Panel;
 use super::frame::{Frame, FrameAction, Tab};
 use super::stepper::{Position, Stepper, StepperAction};
 pub use super::subject::{Carried, Own, Subject};
 pub use super::view_kind::ViewKind;
+use crate::file_rules::abbreviate;
 
 /// How the detail panel shows a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,6 +48,11 @@ pub struct Doc {
 }
 
 impl Doc {
+    /// Whether this is the file at `path`, rather than a document that a command is waiting for.
+    pub fn is_file(&self, path: &str) -> bool {
+        self.effect.is_none() && self.path == path
+    }
+
     /// A script is run; anything else is a manifest, which is applied.
     pub fn is_script(&self) -> bool {
         self.path.ends_with(".sh")
@@ -85,7 +92,7 @@ pub struct View {
     pub aside: Option<Doc>,
     /// Texts that other commands wait for.
     pub asked: Vec<Doc>,
-    pub folder: String,
+    pub files: Files,
     pub opening: Option<String>,
     /// Equal steps instead of linear time in the strip.
     pub even: bool,
@@ -134,7 +141,7 @@ impl View {
             parked: None,
             aside: None,
             asked: Vec::new(),
-            folder: "~".into(),
+            files: Files::default(),
             opening: None,
             even: false,
             table: false,
@@ -191,7 +198,7 @@ pub enum ViewAction {
     Idle(Vec<u32>),
     /// Shows the text that this terminal's command waits for.
     Asked(u32),
-    Folder(String),
+    Files(FilesAction),
     Opening(Option<String>),
     Even,
     Table(bool),
@@ -384,17 +391,12 @@ impl Reducible for View {
                 }
                 v.frame.apply(FrameAction::Show(Tab::Editor));
             }
-            ViewAction::Folder(folder) => v.folder = folder,
-            // One file has one name here: below the home folder it begins with `~`.
+            ViewAction::Files(action) => v.apply_files(action),
             ViewAction::Opening(path) => {
                 if path.is_some() {
                     v.frame.apply(FrameAction::Show(Tab::Editor));
                 }
-                v.opening =
-                    path.map(|path| match path.strip_prefix("/root").filter(|rest| rest.starts_with('/')) {
-                        Some(rest) => format!("~{rest}"),
-                        None => path,
-                    });
+                v.opening = path.as_deref().map(abbreviate);
             }
             ViewAction::Even => v.even = !v.even,
             ViewAction::Table(table) => v.table = table,

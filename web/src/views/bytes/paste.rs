@@ -88,7 +88,7 @@ pub fn own_bytes(props: &Props) -> Html {
         .to_string();
     let file = text.is_empty() && !props.own.data.is_empty();
     html! {
-        <div class={classes!("own", props.small.then_some("small"))} ondrop={drop} ondragover={over}>
+        <div class={classes!("own", props.small.then_some("small"))} data-dropzone="" ondrop={drop} ondragover={over}>
             <label><span class="lab">{ t.s("own.bytes") }{ if file { format!(" · {}", t.f("own.file", &[("n", num(props.own.data.len() as u64))])) } else { String::new() } }</span>
                 <textarea class="mono area" data-do="paste" lang="en" spellcheck="false" value={text} oninput={write} onpaste={paste} placeholder={"00000000  6b 38 73 00 …  |k8s.…|"} /></label>
             <div class="more">

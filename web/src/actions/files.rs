@@ -1,0 +1,105 @@
+//! Creates, imports, renames, deletes and downloads the files of the terminals.
+
+use gloo::timers::callback::Timeout;
+use protocol::Input;
+use protocol::query::File;
+
+use crate::file_rules::{self, MAX_BYTES, OpenError};
+use crate::host::{self, files::Upload};
+use crate::keys;
+use crate::state::files::{FilesAction, Prompt};
+use crate::state::view::{View, ViewAction};
+use crate::ui::Ui;
+
+fn dispatch(ui: &Ui, action: FilesAction) {
+    ui.view.dispatch(ViewAction::Files(action));
+}
+
+/// Moves the focus after the dialog has closed and returned it.
+fn focus_later(selector: &'static str) {
+    Timeout::new(0, move || _ = keys::focus(selector)).forget();
+}
+
+pub fn browse(ui: &Ui, folder: &str) {
+    dispatch(ui, FilesAction::Browse(folder.into()));
+}
+
+pub fn prompt(ui: &Ui, prompt: Prompt) {
+    dispatch(ui, FilesAction::Prompt(Some(prompt)));
+}
+
+pub fn close_prompt(ui: &Ui) {
+    dispatch(ui, FilesAction::Prompt(None));
+}
+
+/// Opens a file from the list in the editor.
+pub fn open(ui: &Ui, path: &str) {
+    ui.view.dispatch(ViewAction::Opening(Some(path.into())));
+    ui.view.dispatch(ViewAction::Panel(None));
+}
+
+/// Writes a file, replacing any other at that path, and opens it in the editor.
+pub fn create(ui: &Ui, path: &str, text: &str) {
+    host::input(Input::WriteFile { path: path.into(), data: text.into() });
+    dispatch(ui, FilesAction::Discard(path.into()));
+    ui.view.dispatch(ViewAction::Open(path.into(), text.into(), None));
+    ui.view.dispatch(ViewAction::Panel(None));
+    close_prompt(ui);
+    focus_later(".cm-content");
+}
+
+pub fn rename(ui: &Ui, from: &str, to: &str) {
+    host::input(Input::RenameFile { from: from.into(), to: to.into() });
+    dispatch(ui, FilesAction::Renamed { from: from.into(), to: to.into() });
+    close_prompt(ui);
+    focus_later(".file-list");
+}
+
+pub fn delete(ui: &Ui, path: &str) {
+    host::input(Input::RemoveFile { path: path.into() });
+    dispatch(ui, FilesAction::Discard(path.into()));
+    close_prompt(ui);
+    focus_later(".file-list");
+}
+
+/// Downloads a file, with its unsaved changes. Without any, requests its contents for [`finish_download`].
+pub fn download(ui: &Ui, view: &View, path: &str) {
+    match view.unsaved_text(path) {
+        Some(text) => host::download(file_rules::file_name(path), text.as_bytes()),
+        None => dispatch(ui, FilesAction::Download(Some(path.into()))),
+    }
+}
+
+pub fn finish_download(ui: &Ui, file: &Result<File, String>) {
+    match file {
+        Ok(file) => host::download(file_rules::file_name(&file.path), &file.data),
+        Err(path) => prompt(ui, Prompt::CannotOpen { name: path.clone(), error: OpenError::Unreadable }),
+    }
+    dispatch(ui, FilesAction::Download(None));
+}
+
+/// Lets the user choose a file on their computer, and imports it.
+pub fn choose_upload(ui: &Ui) {
+    let ui = ui.clone();
+    host::files::choose(MAX_BYTES, move |upload| import(&ui, upload));
+}
+
+/// Imports every file that is dropped on the page from now on.
+pub fn accept_drops(ui: &Ui) {
+    let ui = ui.clone();
+    host::files::on_drop(MAX_BYTES, move |upload| import(&ui, upload));
+}
+
+fn import(ui: &Ui, upload: Upload) {
+    let (name, text) = match upload {
+        Upload::File { name, bytes } => (name, file_rules::uploaded_text(&bytes)),
+        Upload::TooLarge { name } => (name, Err(OpenError::TooLarge)),
+        Upload::Folder { name } => (name, Err(OpenError::Folder)),
+        Upload::Unreadable { name } => (name, Err(OpenError::Unreadable)),
+        Upload::Several => (String::new(), Err(OpenError::Several)),
+    };
+    match text {
+        Ok(text) => prompt(ui, Prompt::Import { name, text: text.into() }),
+        Err(error) => prompt(ui, Prompt::CannotOpen { name, error }),
+    }
+}

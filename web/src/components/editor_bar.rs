@@ -1,0 +1,26 @@
+//! The bar below a document that a command such as `kubectl edit` is waiting for.
+
+use yew::prelude::*;
+
+use crate::actions::edit;
+use crate::state::view::Doc;
+use crate::ui::Ui;
+
+/// Returns nothing for an ordinary file.
+pub fn editor_bar(ui: &Ui, doc: &Doc) -> Html {
+    let Some((_, terminal)) = doc.effect else { return Html::default() };
+    let t = ui.t;
+    let on = |action: fn(&Ui, &Doc)| {
+        let (ui, doc) = (ui.clone(), doc.clone());
+        move |_| action(&ui, &doc)
+    };
+    html! {
+        <div class="bar asked">
+            <span class="lab">{ t.f("editor.waits", &[("n", terminal.to_string())]) }</span>
+            <span class="sp" />
+            <button class="btn sm" onclick={on(edit::cancel)}>{ t.s("editor.close") }</button>
+            <button class="btn sm" data-do="save" onclick={on(edit::save)}>{ t.s("editor.save") }</button>
+            <button class="btn sm" data-do="save-follow" onclick={on(edit::save_and_follow)}>{ t.s("editor.follow") }</button>
+        </div>
+    }
+}

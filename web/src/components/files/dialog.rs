@@ -1,0 +1,150 @@
+//! The modal dialog for a [`Prompt`]. It is always mounted, so it also accepts drops and completes downloads.
+
+use web_sys::HtmlDialogElement;
+use yew::prelude::*;
+
+use super::name_form::NameForm;
+use crate::actions::files;
+use crate::file_rules::{HOME, MAX_MIB, OpenError, Taken, check_name, file_name, join, unused_name};
+use crate::state::files::Prompt;
+use crate::state::session::{Session, SessionAction};
+use crate::state::view::View;
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub session: UseReducerHandle<Session>,
+    pub view: UseReducerHandle<View>,
+}
+
+#[component(FileDialog)]
+pub fn file_dialog(Props { ui, session, view }: &Props) -> Html {
+    use_effect_with((), {
+        let ui = ui.clone();
+        move |()| files::accept_drops(&ui)
+    });
+    // Names must not be checked against an old listing.
+    use_effect_with(view.listed_folder().map(str::to_owned), {
+        let session = session.dispatcher();
+        move |_| move || session.dispatch(SessionAction::ForgetListing)
+    });
+    use_effect_with(session.download.clone(), {
+        let (ui, requested) = (ui.clone(), view.files.download.is_some());
+        move |file| {
+            if let Some(file) = file.as_ref().filter(|_| requested) {
+                files::finish_download(&ui, file);
+            }
+        }
+    });
+
+    let folder = view.listed_folder().unwrap_or(HOME);
+    let taken = session.files.as_ref().map(|entries| view.taken_names(entries));
+    let importable = match (&view.files.prompt, &taken) {
+        (Some(Prompt::Import { name, text }), Some(taken)) if check_name(name, taken).is_ok() => {
+            Some((join(folder, name), text.clone()))
+        }
+        _ => None,
+    };
+    let content = view
+        .files
+        .prompt
+        .as_ref()
+        .filter(|_| importable.is_none())
+        .and_then(|prompt| content(ui, prompt, folder, taken));
+    use_effect_with(importable, {
+        let ui = ui.clone();
+        move |importable| {
+            if let Some((path, text)) = importable {
+                files::create(&ui, path, text);
+            }
+        }
+    });
+
+    let node = use_node_ref();
+    use_effect_with((node.clone(), content.is_some()), |(node, open)| {
+        match node.cast::<HtmlDialogElement>() {
+            Some(dialog) if *open => _ = dialog.show_modal(),
+            Some(dialog) => dialog.close(),
+            None => {}
+        }
+    });
+    let ui = ui.clone();
+    html! {
+        <dialog class="file-dialog" ref={node} aria-labelledby="file-title" aria-describedby="file-message" oncancel={move |_| files::close_prompt(&ui)}>
+            if let Some((title, body)) = content { <h2 id="file-title">{ title }</h2>{ body } }
+        </dialog>
+    }
+}
+
+/// Returns the dialog's title and body, or `None` while the names in `folder` are needed but not yet known.
+fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) -> Option<(String, Html)> {
+    let t = ui.t;
+    let named = |key, name: &str| t.f(key, &[("name", name.into())]);
+    let oncancel = {
+        let ui = ui.clone();
+        Callback::from(move |_| files::close_prompt(&ui))
+    };
+    let (ui, folder) = (ui.clone(), folder.to_owned());
+    Some(match prompt.clone() {
+        Prompt::New => {
+            let (initial, taken) = (unused_name(taken.as_ref()?), taken?);
+            let onsubmit = move |name: String| files::create(&ui, &join(&folder, &name), "");
+            (
+                t.s("files.new.title").into(),
+                html! { <NameForm key="new" {t} {initial} {taken} submit_label={t.s("files.create")} {onsubmit} {oncancel} /> },
+            )
+        }
+        Prompt::Import { name, text } => {
+            let onsubmit = move |name: String| files::create(&ui, &join(&folder, &name), &text);
+            let form = html! { <NameForm key={name.clone()} {t} initial={name.clone()} taken={taken?} submit_label={t.s("files.open")} can_replace=true {onsubmit} {oncancel} /> };
+            (named("files.open.title", &name), form)
+        }
+        Prompt::Rename { path } => {
+            let (initial, mut taken) = (file_name(&path).to_owned(), taken?);
+            taken.retain(|taken| taken.name != initial);
+            let title = named("files.rename.label", &initial);
+            let onsubmit = move |name: String| match join(&folder, &name) {
+                to if to == path => files::close_prompt(&ui),
+                to => files::rename(&ui, &path, &to),
+            };
+            (
+                title,
+                html! { <NameForm key="rename" {t} {initial} {taken} submit_label={t.s("files.rename")} {onsubmit} {oncancel} /> },
+            )
+        }
+        Prompt::Delete { path } => {
+            let title = named("files.delete.label", file_name(&path));
+            let body = html! {
+                <>
+                    <p id="file-message">{ t.s("files.delete.text") }</p>
+                    <div class="dialog-buttons">
+                        <button class="btn" onclick={oncancel}>{ t.s("files.cancel") }</button>
+                        <button class="btn strong" onclick={move |_| files::delete(&ui, &path)}>{ t.s("files.delete") }</button>
+                    </div>
+                </>
+            };
+            (title, body)
+        }
+        Prompt::CannotOpen { name, error } => {
+            let body = html! {
+                <>
+                    <p id="file-message">{ t.f(error_key(error), &[("name", name), ("limit", MAX_MIB.to_string())]) }</p>
+                    <div class="dialog-buttons"><button class="btn strong" onclick={oncancel}>{ t.s("panel.close") }</button></div>
+                </>
+            };
+            (t.s("files.error.title").into(), body)
+        }
+    })
+}
+
+fn error_key(error: OpenError) -> &'static str {
+    match error {
+        OpenError::Binary => "files.error.binary",
+        OpenError::Empty => "files.error.empty",
+        OpenError::TooLarge => "files.error.large",
+        OpenError::Folder => "files.error.folder",
+        OpenError::Unreadable => "files.error.unreadable",
+        OpenError::Several => "files.error.several",
+    }
+}

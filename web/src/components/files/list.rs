@@ -1,0 +1,106 @@
+//! The file list: one folder of the terminals' file system.
+
+use protocol::query::FileEntry;
+use yew::prelude::*;
+
+use crate::actions::{files, open};
+use crate::file_rules::{HOME, abbreviate, file_name, join, parent};
+use crate::i18n::num;
+use crate::state::Ptr;
+use crate::state::files::Prompt;
+use crate::state::view::View;
+use crate::ui::{Ui, icon};
+
+/// Holds the static Pod manifests and the EncryptionConfiguration.
+const CONTROL_PLANE: &str = "/etc/kubernetes";
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub view: UseReducerHandle<View>,
+    /// `None` until the folder has been listed.
+    pub entries: Option<Ptr<Vec<FileEntry>>>,
+}
+
+impl Props {
+    /// Returns a click handler that acts on a path.
+    fn on(&self, path: &str, action: fn(&Ui, &View, &str)) -> Callback<MouseEvent> {
+        let (ui, view, path) = (self.ui.clone(), self.view.clone(), path.to_owned());
+        Callback::from(move |_| action(&ui, &view, &path))
+    }
+}
+
+#[component(FileList)]
+pub fn file_list(props: &Props) -> Html {
+    let (t, folder) = (props.ui.t, &props.view.files.folder);
+    let browse = |folder| props.on(folder, |ui, _, folder| files::browse(ui, folder));
+    html! {
+        <div class="file-list" role="group" aria-label={folder.clone()} tabindex="-1">
+            <div class="row wrap">
+                <button class="btn" data-do="upload" onclick={props.on(folder, |ui, _, _| files::choose_upload(ui))}>{ t.s("files.upload") }</button>
+                <button class="btn" data-do="new-file" onclick={props.on(folder, |ui, _, _| files::prompt(ui, Prompt::New))}>{ t.s("files.new.title") }</button>
+            </div>
+            <p class="lab">{ t.s("files.drop") }</p>
+            <div class="row wrap">
+                <h3 class="mono" lang="en">{ folder }</h3><span class="sp" />
+                <button class="l" onclick={browse(HOME)}>{ t.s("files.home") }</button>
+                <button class="l" onclick={browse(CONTROL_PLANE)} lang="en">{ CONTROL_PLANE }</button>
+                if let Some(parent) = parent(folder) { <button class="l" onclick={browse(parent)}>{ t.s("files.up") }</button> }
+            </div>
+            if let Some(entries) = &props.entries {
+                if entries.is_empty() { <p>{ t.s("files.empty") }</p> } else { <ul class="plain">{ for entries.iter().map(|entry| row(props, entry)) }</ul> }
+                if folder == HOME { { missing_samples(props, entries) } }
+            }
+        </div>
+    }
+}
+
+fn row(props: &Props, entry: &FileEntry) -> Html {
+    let (t, path) = (props.ui.t, abbreviate(&entry.path));
+    let name = file_name(&path);
+    if entry.dir {
+        let onclick = props.on(&path, |ui, _, folder| files::browse(ui, folder));
+        return html! { <li key={name}><button class="file-name" {onclick}><code lang="en">{ name }{ "/" }</code></button></li> };
+    }
+    let description = match open::ready().find(|(sample, _)| path == join(HOME, sample)) {
+        _ if props.view.unsaved_text(&path).is_some() => t.s("editor.unsaved").into(),
+        Some((_, description)) => t.f(description, &[]),
+        None => t.f("bytes", &[("n", num(entry.size))]),
+    };
+    let tool = |id: &'static str, key, action| {
+        let label = t.f(key, &[("name", name.into())]);
+        html! { <button class="tool" data-do={id} aria-label={label.clone()} title={label} onclick={props.on(&path, action)}>{ icon(id) }</button> }
+    };
+    html! {
+        <li key={name}>
+            { open_button(props, &path, description) }
+            { tool("rename", "files.rename.label", |ui, _, path| files::prompt(ui, Prompt::Rename { path: path.into() })) }
+            { tool("download", "files.download.label", files::download) }
+            { tool("delete", "files.delete.label", |ui, _, path| files::prompt(ui, Prompt::Delete { path: path.into() })) }
+        </li>
+    }
+}
+
+fn open_button(props: &Props, path: &str, description: String) -> Html {
+    html! {
+        <button class="file-name" aria-current={props.view.doc.is_file(path).then_some("true")} onclick={props.on(path, |ui, _, path| files::open(ui, path))}>
+            <code lang="en">{ file_name(path) }</code>{ " " }<span class="lab">{ description }</span>
+        </button>
+    }
+}
+
+/// Offers the samples that were deleted, or that a lesson's cluster never had.
+fn missing_samples(props: &Props, entries: &[FileEntry]) -> Html {
+    let t = props.ui.t;
+    let missing: Vec<_> = open::ready()
+        .filter(|(name, _)| entries.iter().all(|entry| file_name(&entry.path) != *name))
+        .collect();
+    html! {
+        if !missing.is_empty() {
+            <h3>{ t.s("files.samples") }</h3>
+            <ul class="plain">
+                { for missing.into_iter().map(|(name, description)| html! { <li>{ open_button(props, &join(HOME, name), t.f(description, &[])) }</li> }) }
+            </ul>
+        }
+    }
+}

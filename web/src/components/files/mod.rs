@@ -1,0 +1,10 @@
+//! File management: the editor's buttons, the file list, and the dialog for operations that need an answer.
+
+mod buttons;
+mod dialog;
+mod list;
+mod name_form;
+
+pub use buttons::FileButtons;
+pub use dialog::FileDialog;
+pub use list::FileList;

@@ -1,0 +1,56 @@
+//! Files from the user's computer. `web/js/files.ts` reads them.
+
+use js_sys::Promise;
+use serde::Deserialize;
+use serde_bytes::ByteBuf;
+use wasm_bindgen::prelude::*;
+
+/// What the user chose or dropped.
+#[derive(Debug, Deserialize)]
+#[serde(tag = "type", rename_all = "kebab-case")]
+pub enum Upload {
+    File {
+        name: String,
+        bytes: ByteBuf,
+    },
+    /// A file above the size limit. It was not read.
+    TooLarge {
+        name: String,
+    },
+    Folder {
+        name: String,
+    },
+    Unreadable {
+        name: String,
+    },
+    /// More than one file.
+    Several,
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = chooseUpload)]
+    fn choose_upload(limit: usize) -> Promise;
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = onFileDrop)]
+    fn on_file_drop(limit: usize, handler: &Closure<dyn FnMut(JsValue)>);
+}
+
+fn decode(value: JsValue) -> Upload {
+    serde_wasm_bindgen::from_value(value).expect("files.ts declares the same type")
+}
+
+/// Shows the file chooser, and calls `done` unless it is cancelled. `limit` is in bytes.
+pub fn choose(limit: usize, done: impl FnOnce(Upload) + 'static) {
+    super::then(choose_upload(limit), |value| {
+        if !value.is_null() {
+            done(decode(value));
+        }
+    });
+}
+
+/// Calls `handler` for every file dropped on the page, for the lifetime of the page. `limit` is in bytes.
+pub fn on_drop(limit: usize, handler: impl Fn(Upload) + 'static) {
+    let listener = Closure::new(move |value| handler(decode(value)));
+    on_file_drop(limit, &listener);
+    listener.forget();
+}

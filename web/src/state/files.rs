@@ -1,0 +1,150 @@
+//! State of the file list and of the dialog that creates, imports, renames and deletes files.
+
+use std::rc::Rc;
+
+use protocol::query::FileEntry;
+
+use super::view::{Panel, View};
+use crate::file_rules::{HOME, OpenError, Taken, abbreviate, file_name, parent};
+
+/// A file operation that is waiting for the user.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Prompt {
+    New,
+    /// A file from the user's computer. The dialog appears only if its name cannot be used.
+    Import {
+        name: String,
+        text: Rc<str>,
+    },
+    Rename {
+        path: String,
+    },
+    Delete {
+        path: String,
+    },
+    CannotOpen {
+        name: String,
+        error: OpenError,
+    },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Files {
+    /// The folder in the file list.
+    pub folder: String,
+    pub prompt: Option<Prompt>,
+    /// The path of a file that is being read for a download.
+    pub download: Option<String>,
+}
+
+impl Default for Files {
+    fn default() -> Self {
+        Files { folder: HOME.into(), prompt: None, download: None }
+    }
+}
+
+pub enum FilesAction {
+    Browse(String),
+    Prompt(Option<Prompt>),
+    Download(Option<String>),
+    /// A file was deleted or replaced, so its unsaved changes are dropped. The editor keeps showing its text.
+    Discard(String),
+    Renamed {
+        from: String,
+        to: String,
+    },
+}
+
+impl View {
+    pub(super) fn apply_files(&mut self, action: FilesAction) {
+        match action {
+            FilesAction::Browse(folder) => self.files.folder = abbreviate(&folder),
+            FilesAction::Prompt(prompt) => self.files.prompt = prompt,
+            FilesAction::Download(path) => self.files.download = path,
+            FilesAction::Discard(path) => {
+                self.drafts.remove(&path);
+                for doc in self.aside.iter_mut().chain([&mut self.doc]).filter(|doc| doc.is_file(&path)) {
+                    doc.edited = false;
+                }
+            }
+            FilesAction::Renamed { from, to } => {
+                self.drafts.remove(&to);
+                if let Some(draft) = self.drafts.remove(&from) {
+                    self.drafts.insert(to.clone(), draft);
+                }
+                for doc in self.aside.iter_mut().chain([&mut self.doc]).filter(|doc| doc.is_file(&from)) {
+                    doc.path.clone_from(&to);
+                }
+            }
+        }
+    }
+
+    /// Returns the folder to list, which also receives new files: the file list's if it is open, or else the
+    /// home directory while there is a prompt.
+    pub fn listed_folder(&self) -> Option<&str> {
+        match self.panel {
+            Some(Panel::Files) => Some(&self.files.folder),
+            _ => self.files.prompt.as_ref().map(|_| HOME),
+        }
+    }
+
+    /// Returns the names in the listed folder. The editor's unsaved text counts even if its file is missing.
+    pub fn taken_names(&self, entries: &[FileEntry]) -> Vec<Taken> {
+        let unsaved = self.doc.edited && parent(&self.doc.path) == self.listed_folder();
+        (entries.iter().map(|entry| (&entry.path, entry.dir)))
+            .chain(unsaved.then_some((&self.doc.path, false)))
+            .map(|(path, is_folder)| Taken { name: file_name(path).into(), is_folder })
+            .collect()
+    }
+
+    /// Returns the unsaved text of a file.
+    pub fn unsaved_text(&self, path: &str) -> Option<&Rc<str>> {
+        let open = Some(&self.doc).filter(|doc| doc.is_file(path) && doc.edited);
+        open.map(|doc| &doc.text).or(self.drafts.get(path))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// `~/a.yaml` is open and edited, and `~/b.yaml` has a draft.
+    fn edited() -> View {
+        let mut view = View::new("~/a.yaml", "a");
+        view.doc.edited = true;
+        view.drafts.insert("~/b.yaml".into(), "b".into());
+        view
+    }
+
+    #[test]
+    fn unsaved_text_follows_a_rename() {
+        let mut view = edited();
+        view.apply_files(FilesAction::Renamed { from: "~/a.yaml".into(), to: "~/c.yaml".into() });
+        view.apply_files(FilesAction::Renamed { from: "~/b.yaml".into(), to: "~/d.yaml".into() });
+        let unsaved = ["~/a.yaml", "~/b.yaml", "~/c.yaml", "~/d.yaml"]
+            .map(|path| view.unsaved_text(path).map(|text| &**text));
+        assert_eq!(unsaved, [None, None, Some("a"), Some("b")]);
+    }
+
+    #[test]
+    fn deleting_drops_the_draft_but_keeps_the_text_on_screen() {
+        let mut view = edited();
+        view.apply_files(FilesAction::Discard("~/b.yaml".into()));
+        assert!(view.drafts.is_empty() && view.doc.edited);
+        view.apply_files(FilesAction::Discard("~/a.yaml".into()));
+        assert_eq!((&*view.doc.text, view.doc.edited), ("a", false));
+    }
+
+    #[test]
+    fn new_files_go_to_the_visible_folder_or_home() {
+        let mut view = edited();
+        view.apply_files(FilesAction::Browse("/etc".into()));
+        assert_eq!(view.listed_folder(), None);
+        view.apply_files(FilesAction::Prompt(Some(Prompt::New)));
+        assert_eq!(view.listed_folder(), Some("~"));
+        assert_eq!(view.taken_names(&[]), [Taken { name: "a.yaml".into(), is_folder: false }]);
+        view.panel = Some(Panel::Files);
+        assert_eq!(view.listed_folder(), Some("/etc"));
+        assert_eq!(view.taken_names(&[]), []);
+    }
+}
