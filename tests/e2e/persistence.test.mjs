@@ -92,8 +92,8 @@ test("editor drafts survive a reload that opens another file", async () => {
   await type("# second");
   await page.goto(new URL("?open=color.yaml", page.url()).href);
   await soon(async () => assert.match(await text.textContent(), /name: color/));
-  await menu(page, "files");
   for (const [name, typed] of [["web.yaml", /# second/], ["dnsutils.yaml", /# first/]]) {
+    await menu(page, "files");
     await page.locator(".sheet button", { hasText: name }).first().click();
     await soon(async () => assert.match(await text.textContent(), typed));
   }
