@@ -1,11 +1,11 @@
 format: 1
 id: conflict
-title: {en: "A conflict, made by hand", ko: 손으로 만드는 충돌, ja: 自分で起こす競合}
+title: {en: Reproduce an update conflict, ko: 충돌 직접 재현하기, ja: 更新の競合を再現する}
 minutes: 12
 question:
-  en: When two people change different fields of one object at the same time, whose change stays?
-  ko: 두 사람이 한 오브젝트의 서로 다른 필드를 동시에 고치면 누구의 변경이 남을까요?
-  ja: 2人が1つのオブジェクトの別々のフィールドを同時に変えると、誰の変更が残るでしょうか。
+  en: Two users change different fields of the same object at the same time. Whose change is kept?
+  ko: 두 사용자가 같은 오브젝트의 서로 다른 필드를 동시에 수정하면 누구의 변경이 남을까요?
+  ja: 2人のユーザーが同じオブジェクトの別々のフィールドを同時に変更すると、どちらの変更が残るでしょうか。
 world: {}
 files:
   "~/cm.yaml": |
@@ -26,43 +26,47 @@ steps:
 # 1: two copies
 - text:
     en: >-
-      The ConfigMap `cm` holds a `color` and a `size`. Two people, A and B, want to change it.
-      Create it from `cm.yaml`, then save what is stored as `a.yaml` and as `b.yaml`.
+      The ConfigMap `cm` has a `color` and a `size`. Two users, A and B, want to change it.
+      Create it from `cm.yaml`, then save the live object as both `a.yaml` and `b.yaml`.
     ko: >-
-      컨피그맵 `cm`에는 `color`, `size` 값이 있습니다. A와 B 두 사람이 이것을 고치려고 합니다.
-      `cm.yaml` 파일로 컨피그맵을 만듭니다. 저장된 내용은 `a.yaml`, `b.yaml` 파일로 내려받습니다.
-    ja: >-
-      ConfigMap`cm`には`color`と`size`があり、AさんとBさんの2人がこれを変えようとしています。`cm.yaml`から作成し、保存された内容を`a.yaml`と`b.yaml`に書き出します。
+      `cm` 컨피그맵에는 `color`, `size` 값이 있고, 사용자 A와 B가 이를 수정하려고 합니다.
+      `cm.yaml` 파일로 컨피그맵을 생성한 다음, 클러스터에서 조회한 오브젝트를 `a.yaml`, `b.yaml` 파일에 저장하세요.
+    ja: ConfigMap`cm`には`color`と`size`があり、AさんとBさんがこれを変更しようとしています。`cm.yaml`から作成し、クラスターから取得したオブジェクトを`a.yaml`と`b.yaml`に保存してください。
   stage: {view: pipeline, open: ~/cm.yaml}
   type: kubectl apply -f cm.yaml && kubectl get cm cm -o yaml | tee a.yaml > b.yaml
   goals:
   - text:
-      en: "`cm` created"
-      ko: "컨피그맵 `cm` 생성"
-      ja: "`cm`の作成"
+      en: Create `cm`
+      ko: "`cm` 컨피그맵 생성"
+      ja: "`cm`を作成する"
     cel: object("configmaps", "default", "cm") != null
     unmet:
-      en: "There is no ConfigMap `cm` in namespace `default`."
+      en: The `default` namespace has no ConfigMap `cm`.
       ko: "`default` 네임스페이스에 `cm` 컨피그맵이 없습니다."
-      ja: "名前空間`default`にConfigMap`cm`がありません。"
+      ja: 名前空間`default`にConfigMap`cm`がありません。
   - text:
-      en: "`cm` read back from kube-apiserver"
-      ko: "kube-apiserver에서 `cm` 읽기"
-      ja: "kube-apiserverからの`cm`の読み込み"
+      en: Read `cm` from kube-apiserver
+      ko: kube-apiserver에서 `cm` 컨피그맵 조회
+      ja: kube-apiserverから`cm`を取得する
     cel: requests.exists(r, r.verb == "GET" && r.resource == "configmaps" && r.name == "cm" && r.code == 200)
     unmet:
-      en: "A copy of `cm.yaml` is not enough: it does not say which state it shows."
-      ko: "`cm.yaml` 파일을 복사한 것으로는 부족합니다. 어느 시점의 상태인지 적혀 있지 않기 때문입니다."
-      ja: "`cm.yaml`をコピーするだけでは足りません。どの時点の状態なのかが書かれていないためです。"
+      en: Copying `cm.yaml` is not enough, because it has no `resourceVersion`.
+      ko: "`cm.yaml` 파일에는 `resourceVersion` 필드가 없으므로 복사하는 것만으로는 부족합니다."
+      ja: "`cm.yaml`には`resourceVersion`がないため、コピーするだけでは不十分です。"
   after:
-    en: "Both copies carry `resourceVersion` {object(\"configmaps\", \"default\", \"cm\").metadata.resourceVersion}: the state that A and B have seen."
-    ko: "두 파일에는 모두 `resourceVersion`: {object(\"configmaps\", \"default\", \"cm\").metadata.resourceVersion} 줄이 있습니다. A와 B가 본 상태의 번호입니다."
-    ja: "どちらのファイルにも`resourceVersion`: {object(\"configmaps\", \"default\", \"cm\").metadata.resourceVersion}とあります。AさんとBさんが見た状態の番号です。"
+    en: >-
+      The object that you read has `resourceVersion` {object("configmaps", "default", "cm").metadata.resourceVersion}.
+      It identifies the version that A and B start from.
+    ko: >-
+      조회한 오브젝트의 `resourceVersion` 값은 {object("configmaps", "default", "cm").metadata.resourceVersion}입니다.
+      A와 B는 모두 이 버전을 기준으로 수정합니다.
+    ja: >-
+      取得したオブジェクトの`resourceVersion`は{object("configmaps", "default", "cm").metadata.resourceVersion}です。AさんもBさんも、このバージョンを基に変更します。
   hints:
-  - en: "The copies must come from the cluster."
-    ko: 복사본은 클러스터에서 받아야 합니다.
-    ja: コピーは、クラスターから取得します。
-  - en: "`kubectl get -o yaml` prints the stored object, and `>` sends it to a file."
+  - en: Get both copies from the cluster.
+    ko: 두 사본 모두 클러스터에서 가져오세요.
+    ja: どちらのコピーもクラスターから取得してください。
+  - en: "`kubectl get -o yaml` prints the live object, and `>` redirects the output to a file."
     ko: "`kubectl get -o yaml` 명령은 저장된 오브젝트를 출력하고, `>` 기호는 출력을 파일로 보냅니다."
     ja: "`kubectl get -o yaml`は保存されたオブジェクトを出力し、`>`はそれをファイルに送ります。"
   - en: "`kubectl apply -f cm.yaml`, then `kubectl get cm cm -o yaml | tee a.yaml > b.yaml`"
@@ -71,23 +75,22 @@ steps:
 # 2: the conflict
 - text:
     en: >-
-      Play both people. A changes `color` in `a.yaml`, B changes `size` in `b.yaml`.
-      Then A runs `kubectl replace -f a.yaml`, and after that B does the same with `b.yaml`.
+      Act as both users.
+      Change `color` in `a.yaml` for A, and `size` in `b.yaml` for B. Then run `kubectl replace -f a.yaml`, followed by `kubectl replace -f b.yaml`.
     ko: >-
-      두 사람의 역할을 모두 맡습니다. A는 `a.yaml` 파일의 `color`, B는 `b.yaml` 파일의 `size` 값을 고칩니다.
-      A가 먼저 `kubectl replace -f a.yaml` 명령을 실행합니다. 이어서 B가 `b.yaml` 파일로 똑같이 합니다.
-    ja: >-
-      2人の役を順に演じます。Aさんは`a.yaml`の`color`を、Bさんは`b.yaml`の`size`を変えます。まずAさんが`kubectl replace -f a.yaml`を実行し、続いてBさんが`b.yaml`で同じことをします。
+      두 사용자의 역할을 모두 해 보세요. A는 `a.yaml` 파일의 `color` 값을, B는 `b.yaml` 파일의 `size` 값을 수정합니다.
+      그다음 `kubectl replace -f a.yaml`, `kubectl replace -f b.yaml` 명령을 차례로 실행하세요.
+    ja: 2人の操作を順に行います。Aさんとして`a.yaml`の`color`を、Bさんとして`b.yaml`の`size`を変更してください。次に、`kubectl replace -f a.yaml`、`kubectl replace -f b.yaml`の順に実行してください。
   stage: {view: pipeline}
   predict:
     question:
-      en: What does B get?
+      en: Which response does B get?
       ko: B는 어떤 응답을 받을까요?
       ja: Bさんは、どんな応答を受け取るでしょうか。
     options:
-    - en: No answer until A's lock is released
+    - en: No response until A's lock is released
       ko: A의 잠금이 풀릴 때까지 응답이 오지 않음
-      ja: Aさんのロックが外れるまで、応答が来ない
+      ja: Aさんのロックが解除されるまで応答がない
     - en: "200: both changes are stored"
       ko: "200: 두 변경이 모두 저장됨"
       ja: "200: 両方の変更が保存される"
@@ -95,53 +98,50 @@ steps:
       ko: "200: A의 변경이 사라짐"
       ja: "200: Aさんの変更が失われる"
     - en: "409 Conflict: nothing is written"
-      ko: "409 Conflict: 아무것도 쓰이지 않음"
+      ko: "409 Conflict: 아무것도 저장되지 않음"
       ja: "409 Conflict: 何も書き込まれない"
     right: 4
     why:
       en: >-
-        The `resourceVersion` in B's file is that of the state before A's change.
-        kube-apiserver compares this one number, not the fields.
+        B's file has the `resourceVersion` from before A's update.
+        kube-apiserver compares only that value, not individual fields.
       ko: >-
-        B의 파일에 적힌 `resourceVersion` 번호는 A가 고치기 전 상태의 것입니다.
-        kube-apiserver는 필드가 아니라 이 번호 하나를 비교합니다.
-      ja: >-
-        Bさんのファイルの`resourceVersion`は、Aさんが変える前の状態のものです。kube-apiserverが比べるのは、フィールドではなく、この番号1つです。
+        B의 파일에는 A가 수정하기 전의 `resourceVersion` 값이 들어 있습니다.
+        kube-apiserver는 개별 필드가 아니라 이 값만 비교합니다.
+      ja: Bさんのファイルには、Aさんが更新する前の`resourceVersion`が入っています。kube-apiserverは個々のフィールドではなく、この値だけを比較します。
   remember:
     color: object("configmaps", "default", "cm").data.color
     size: object("configmaps", "default", "cm").data.size
   goals:
   - text:
-      en: "A's `color` stored"
-      ko: "A의 `color` 값 저장"
-      ja: "Aさんの`color`を保存"
+      en: Store A's `color`
+      ko: A의 `color` 값 저장
+      ja: Aさんの`color`を保存する
     cel: object("configmaps", "default", "cm").data.color != was.color
     unmet:
       en: "`color` is still `{was.color}`."
       ko: "`color` 값이 아직 `{was.color}`입니다."
       ja: "`color`はまだ`{was.color}`です。"
   - text:
-      en: "B's request, made from the older copy, answered"
-      ko: "예전 복사본으로 보낸 B의 요청에 응답이 옴"
-      ja: "古いコピーから送ったBさんのリクエストに応答が届く"
+      en: Send B's update from the earlier copy
+      ko: 이전 사본으로 B의 업데이트 전송
+      ja: 古いコピーからBさんの更新を送る
     cel: requests.exists(r, r.resource == "configmaps" && r.name == "cm" && r.code == 409 && r.reason == "Conflict")
     unmet:
-      en: "No request has come from an outdated copy. `b.yaml` must still be the copy saved before A's change."
-      ko: "오래된 복사본으로 보낸 요청이 없습니다. `b.yaml` 파일은 A가 고치기 전에 내려받은 것이어야 합니다."
-      ja: "古くなったコピーからのリクエストがありません。`b.yaml`は、Aさんの変更より前に書き出したものを使います。"
+      en: No request has used an outdated copy. `b.yaml` must be the copy that you saved before A's update.
+      ko: 오래된 사본으로 보낸 요청이 없습니다. `b.yaml` 파일은 A가 수정하기 전에 저장한 사본이어야 합니다.
+      ja: 古いコピーを使ったリクエストがありません。`b.yaml`には、Aさんの更新より前に保存したコピーを使ってください。
   after:
     en: >-
-      `Operation cannot be fulfilled on configmaps "cm": the object has been modified; please apply your changes to the latest version and try again`:
-      kube-apiserver refuses a copy that is not the latest, whatever was changed in it.
+      kube-apiserver rejects an update with an outdated `resourceVersion`, whichever fields it changes: `Operation cannot be fulfilled on configmaps "cm": the object has been modified; please apply your changes to the latest version and try again`
     ko: >-
-      `Operation cannot be fulfilled on configmaps "cm": the object has been modified; please apply your changes to the latest version and try again`:
-      무엇을 고쳤든, kube-apiserver는 최신이 아닌 복사본을 거부합니다.
+      어떤 필드를 수정했든 `resourceVersion` 값이 오래되었으면 kube-apiserver는 업데이트를 거부합니다: `Operation cannot be fulfilled on configmaps "cm": the object has been modified; please apply your changes to the latest version and try again`
     ja: >-
-      `Operation cannot be fulfilled on configmaps "cm": the object has been modified; please apply your changes to the latest version and try again`: kube-apiserverは、どこを変えたかにかかわらず、最新ではないコピーを拒否します。
+      どのフィールドを変更したかにかかわらず、`resourceVersion`が古い更新をkube-apiserverは拒否します: `Operation cannot be fulfilled on configmaps "cm": the object has been modified; please apply your changes to the latest version and try again`
   hints:
-  - en: "Change one value in each file, and leave every other line as it is."
-    ko: 파일마다 값 하나만 고치고, 나머지 줄은 그대로 둡니다.
-    ja: ファイルごとに値を1つだけ変え、ほかの行には触れません。
+  - en: Change only one value in each file.
+    ko: 파일마다 값을 하나만 수정하세요.
+    ja: 各ファイルで値を1個だけ変更してください。
   - en: "`sed -i 's/color: teal/color: plum/' a.yaml` changes A's color without an editor."
     ko: "`sed -i 's/color: teal/color: plum/' a.yaml` 명령으로 편집기 없이 A의 색을 바꿀 수 있습니다."
     ja: "`sed -i 's/color: teal/color: plum/' a.yaml`で、エディターを使わずにAさんの色を変えられます。"
@@ -153,80 +153,79 @@ steps:
       그다음 `kubectl replace -f a.yaml`, `kubectl replace -f b.yaml`
     ja: >-
       `sed -i 's/color: teal/color: plum/' a.yaml`、`sed -i 's/size: "3"/size: "5"/' b.yaml`、続けて`kubectl replace -f a.yaml`、`kubectl replace -f b.yaml`
-# 3: where it was refused
+# 3: the stage that rejected it
 - text:
     en: >-
-      B's request came as far as `strategy`. There kube-apiserver saw that the stored `resourceVersion` is not the file's.
-      It read the object from etcd once more to be sure, and answered.
-      No lock was taken, and nothing reached `client txn`.
+      B's request failed at the `strategy` stage, because its `resourceVersion` differs from the current one.
+      kube-apiserver read the object from etcd to rule out a stale cache, then responded with 409. It took no lock and sent no write to etcd.
     ko: >-
-      B의 요청은 `strategy` 단계까지 갔습니다. 거기서 저장된 `resourceVersion` 값이 파일과 다르다는 것이 드러났습니다.
-      kube-apiserver는 etcd에서 오브젝트를 한 번 더 읽어 확인하고 응답했습니다.
-      잠금은 없었고, `client txn` 단계에는 아무것도 가지 않았습니다.
-    ja: >-
-      Bさんのリクエストは、段階`strategy`まで進みました。そこでkube-apiserverは、保存された`resourceVersion`がファイルと違うことを見つけました。念のためetcdから読み直し、そのうえで応答しました。ロックは使われず、`client txn`には何も届いていません。
-  stage: {view: pipeline, station: strategy}
-# 4: the way out
+      B의 요청은 `resourceVersion` 값이 현재 값과 달라 `strategy` 단계에서 실패했습니다.
+      kube-apiserver는 캐시가 오래된 것이 아닌지 etcd에서 오브젝트를 읽어 확인한 뒤 409 응답을 보냈습니다.
+      잠금은 사용하지 않았고, etcd에 쓰기 요청도 보내지 않았습니다.
+    ja: Bさんのリクエストは、`resourceVersion`が現在の値と異なるため、`strategy`ステージで失敗しました。kube-apiserverは、キャッシュが古い可能性を除くためにetcdからオブジェクトを読み込み、そのうえで409を返しました。ロックは取得せず、etcdへの書き込みも行っていません。
+  stage: {view: pipeline, stage: strategy}
+# 4: read again and retry
 - text:
-    en: Bring B's change in, and keep A's.
-    ko: A의 변경은 지키면서 B의 변경을 저장합니다.
-    ja: Aさんの変更を残したまま、Bさんの変更を保存します。
+    en: Store B's change without losing A's.
+    ko: A의 변경을 유지하면서 B의 변경을 저장해 보세요.
+    ja: Aさんの変更を残したまま、Bさんの変更を保存してください。
   stage: {view: pipeline}
   remember:
     colorA: object("configmaps", "default", "cm").data.color
     sizeA: object("configmaps", "default", "cm").data.size
   goals:
   - text:
-      en: "B's `size` stored beside A's `color`"
-      ko: "A의 `color` 값과 B의 `size` 값이 함께 저장됨"
-      ja: "Aさんの`color`とBさんの`size`がそろって保存されている"
+      en: Store B's `size` and keep A's `color`
+      ko: A의 `color` 값을 유지하고 B의 `size` 값 저장
+      ja: Aさんの`color`を残してBさんの`size`を保存する
     cel: >-
       object("configmaps", "default", "cm").data.size != was.sizeA
       && object("configmaps", "default", "cm").data.color == was.colorA
     unmet:
       en: >-
-        Stored are `color` `{object("configmaps", "default", "cm").data.color}` and `size` `{object("configmaps", "default", "cm").data.size}`.
-        A's color is `{was.colorA}`, and the size must be a new one.
+        `color` is `{object("configmaps", "default", "cm").data.color}` and `size` is `{object("configmaps", "default", "cm").data.size}`.
+        `color` must be `{was.colorA}`, and `size` must have a new value.
       ko: >-
-        지금 저장된 값은 `color`: `{object("configmaps", "default", "cm").data.color}`, `size`: `{object("configmaps", "default", "cm").data.size}`입니다.
-        `color` 값은 A의 `{was.colorA}` 그대로이고 `size` 값은 새것이어야 합니다.
+        현재 값은 `color`: `{object("configmaps", "default", "cm").data.color}`, `size`: `{object("configmaps", "default", "cm").data.size}`입니다.
+        `color` 값은 `{was.colorA}` 그대로 두고 `size` 값만 바꾸세요.
       ja: >-
-        いま保存されているのは、`color`が`{object("configmaps", "default", "cm").data.color}`、`size`が`{object("configmaps", "default", "cm").data.size}`です。`color`はAさんの`{was.colorA}`のまま、`size`は新しい値にします。
+        現在、`color`は`{object("configmaps", "default", "cm").data.color}`、`size`は`{object("configmaps", "default", "cm").data.size}`です。`color`は`{was.colorA}`のまま、`size`を新しい値にしてください。
   after:
-    en: "This is *optimistic concurrency*: nothing is locked, and after a 409 you read, change and send again."
-    ko: "이것이 *낙관적 동시성 제어*(optimistic concurrency)입니다. 잠그지 않는 대신, 409 응답을 받으면 다시 읽고 고쳐서 보냅니다."
-    ja: "これが*楽観的並行性制御*(optimistic concurrency)です。ロックしない代わりに、409を受け取ったら、読み直し、変更し直して送ります。"
+    en: >-
+      This is *optimistic concurrency*. Nothing is locked.
+      After a 409, the client reads the object again, reapplies its change and retries.
+    ko: >-
+      이것이 *낙관적 동시성 제어*(optimistic concurrency)입니다.
+      잠금을 사용하지 않는 대신, 409 응답을 받은 클라이언트가 오브젝트를 다시 읽고 수정해 재시도합니다.
+    ja: これが*楽観的並行性制御*(optimistic concurrency)です。ロックを使わない代わりに、409を受け取ったクライアントがオブジェクトを取得し直し、変更を加えて再試行します。
   hints:
-  - en: "B's file is outdated; taking the number out of it would not make its `color` new."
-    ko: "B의 파일은 오래되었습니다. 번호를 지운다고 그 안의 `color` 값이 최신이 되지는 않습니다."
-    ja: "Bさんのファイルは古くなっています。番号を消しても、中の`color`は新しくなりません。"
-  - en: "Save the stored object as `b.yaml` once more, and change `size` there."
-    ko: "저장된 오브젝트를 `b.yaml` 파일로 다시 내려받고, 거기서 `size` 값을 고칩니다."
-    ja: "保存されたオブジェクトをもう一度`b.yaml`に書き出し、そこで`size`を変えます。"
+  - en: B's file still has the old `color`. Removing `resourceVersion` from it would overwrite A's change.
+    ko: B의 파일에는 이전 `color` 값이 남아 있습니다. `resourceVersion` 필드만 지우면 A의 변경을 덮어쓰게 됩니다.
+    ja: Bさんのファイルには古い`color`が残っています。`resourceVersion`を削除するだけでは、Aさんの変更を上書きしてしまいます。
+  - en: Save the live object as `b.yaml` again, and change `size` in the new copy.
+    ko: 현재 오브젝트를 `b.yaml` 파일에 다시 저장하고 `size` 값을 수정하세요.
+    ja: 現在のオブジェクトを`b.yaml`に保存し直してから、`size`を変更してください。
   - en: "`kubectl get cm cm -o yaml > b.yaml`, `sed -i 's/size: \"3\"/size: \"5\"/' b.yaml`, `kubectl replace -f b.yaml`"
     ko: "`kubectl get cm cm -o yaml > b.yaml`, `sed -i 's/size: \"3\"/size: \"5\"/' b.yaml`, `kubectl replace -f b.yaml`"
     ja: "`kubectl get cm cm -o yaml > b.yaml`、`sed -i 's/size: \"3\"/size: \"5\"/' b.yaml`、`kubectl replace -f b.yaml`"
 # 5: a lost update
 - text:
-    en: >-
-      A third person still has `cm.yaml`, the file from the beginning.
-      It has no `resourceVersion`. Run `kubectl replace -f cm.yaml`.
+    en: A third user still has the original `cm.yaml`, which has no `resourceVersion`. Run `kubectl replace -f cm.yaml`.
     ko: >-
-      세 번째 사람에게는 맨 처음의 `cm.yaml` 파일이 있습니다.
-      이 파일에는 `resourceVersion` 줄이 없습니다. `kubectl replace -f cm.yaml` 명령을 실행합니다.
-    ja: >-
-      3人目の手元には、最初の`cm.yaml`があります。このファイルに`resourceVersion`はありません。`kubectl replace -f cm.yaml`を実行します。
+      세 번째 사용자는 `resourceVersion` 필드가 없는 처음의 `cm.yaml` 파일을 가지고 있습니다.
+      `kubectl replace -f cm.yaml` 명령을 실행해 보세요.
+    ja: 3人目のユーザーは、`resourceVersion`のない最初の`cm.yaml`を持っています。`kubectl replace -f cm.yaml`を実行してください。
   stage: {view: pipeline, open: ~/cm.yaml}
   predict:
     question:
-      en: What happens to the changes of A and B?
+      en: What happens to A's and B's changes?
       ko: A와 B의 변경은 어떻게 될까요?
       ja: AさんとBさんの変更はどうなるでしょうか。
     options:
-    - en: "They stay: 409 Conflict"
+    - en: "They are kept: 409 Conflict"
       ko: "남음: 409 Conflict"
       ja: "残る: 409 Conflict"
-    - en: "They stay: the file is merged into the object"
+    - en: "They are kept: the file is merged into the object"
       ko: "남음: 파일이 오브젝트에 병합됨"
       ja: "残る: ファイルがオブジェクトにマージされる"
     - en: "Both are lost: 200"
@@ -235,35 +234,35 @@ steps:
     right: 3
     why:
       en: >-
-        The file names no state. kubectl therefore asks for the latest `resourceVersion` and writes it into its PUT.
-        The comparison succeeds, and the file takes the place of whatever is stored.
+        The file has no `resourceVersion`, so kubectl fetches the current one and adds it to the PUT. The check passes, and the file replaces the stored object.
       ko: >-
-        파일에 번호가 없으면 kubectl은 최신 `resourceVersion` 번호를 물어보고 PUT에 적어 보냅니다.
-        그래서 비교는 일치하고, 무엇이 저장되어 있든 파일의 내용으로 바뀝니다.
-      ja: >-
-        ファイルに番号がなければ、kubectlは最新の`resourceVersion`を尋ね、PUTに書き込んで送ります。そのため比較は一致し、保存されている内容はファイルの内容に置き換わります。
+        파일에 `resourceVersion` 필드가 없으면 kubectl은 현재 값을 조회해 PUT 요청에 넣습니다.
+        그래서 검사를 통과하고, 저장된 오브젝트가 파일의 내용으로 교체됩니다.
+      ja: ファイルに`resourceVersion`がない場合、kubectlは現在の値を取得してPUTに含めます。そのためチェックを通過し、保存済みのオブジェクトがファイルの内容に置き換わります。
   type: kubectl replace -f cm.yaml
   goals:
   - text:
-      en: The third person's request answered
-      ko: 세 번째 사람의 요청에 응답이 옴
-      ja: 3人目のリクエストに応答が届く
+      en: Send the original `cm.yaml`
+      ko: 처음의 `cm.yaml` 파일 전송
+      ja: 最初の`cm.yaml`を送る
     cel: >-
       object("configmaps", "default", "cm").data.color == was.color
       && object("configmaps", "default", "cm").data.size == was.size
     unmet:
-      en: "`cm.yaml`, unchanged, has not been sent with `kubectl replace` yet."
-      ko: "아직 `kubectl replace` 명령으로 `cm.yaml` 파일을 처음 그대로 보내지 않았습니다."
-      ja: "まだ、最初のままの`cm.yaml`を`kubectl replace`で送っていません。"
+      en: You have not run `kubectl replace` with the unchanged `cm.yaml` yet.
+      ko: 아직 `kubectl replace` 명령으로 `cm.yaml` 파일을 처음 그대로 보내지 않았습니다.
+      ja: 変更していない`cm.yaml`で、`kubectl replace`をまだ実行していません。
   after:
-    en: "`resourceVersion` in the file is the only guard: without it the last PUT wins, and no warning is given."
-    ko: "파일 안의 `resourceVersion` 줄이 유일한 안전장치입니다. 이 줄이 없으면 마지막 PUT만 남고, 경고도 없습니다."
-    ja: "ファイルの中の`resourceVersion`が唯一の歯止めです。これがなければ最後のPUTだけが残り、警告も出ません。"
+    en: Only the `resourceVersion` in the file protects against a lost update. Without it, the last PUT wins, with no warning.
+    ko: >-
+      갱신 손실을 막아 주는 것은 파일의 `resourceVersion` 필드뿐입니다.
+      이 필드가 없으면 경고 없이 마지막 PUT 요청의 내용만 남습니다.
+    ja: 更新の消失を防ぐのは、ファイル内の`resourceVersion`だけです。これがないと、警告なしに最後のPUTの内容だけが残ります。
   hints:
-  - en: The file must be as it was at the start.
-    ko: 파일은 처음 그대로여야 합니다.
-    ja: ファイルは、最初のままのものを使います。
-  - en: "`kubectl create` refuses what exists; `kubectl replace` sends a PUT."
+  - en: Do not edit `cm.yaml`.
+    ko: "`cm.yaml` 파일은 수정하지 마세요."
+    ja: "`cm.yaml`は編集しないでください。"
+  - en: "`kubectl create` fails if the object exists. `kubectl replace` sends a PUT."
     ko: "`kubectl create` 명령은 이미 있는 오브젝트에는 실패합니다. `kubectl replace` 명령은 PUT을 보냅니다."
     ja: "`kubectl create`は、すでにあるオブジェクトでは失敗します。`kubectl replace`はPUTを送ります。"
   - en: "`kubectl replace -f cm.yaml`"
@@ -272,54 +271,55 @@ steps:
 # 6: patches
 - text:
     en: >-
-      A PATCH says only what to change. `color.yaml` and `size.yaml` hold one value each.
-      Send both with `kubectl patch cm cm --patch-file`, A's first and then B's. There is no need to read in between.
+      A PATCH contains only the fields to change. `color.yaml` and `size.yaml` each set one value.
+      Send both with `kubectl patch cm cm --patch-file`. You do not need to read the object in between.
     ko: >-
-      PATCH에는 바꿀 것만 적습니다. `color.yaml`, `size.yaml` 파일에는 값이 하나씩 있습니다.
-      `kubectl patch cm cm --patch-file` 명령으로 A가 고친 내용과 B가 고친 내용을 차례로 보냅니다.
-      중간에 새로 내려받을 필요는 없습니다.
-    ja: >-
-      PATCHには、変えるところだけを書きます。`color.yaml`と`size.yaml`には、値が1つずつ入っています。`kubectl patch cm cm --patch-file`で、Aさんの分、Bさんの分を続けて送ります。途中でファイルを取り直す必要はありません。
+      PATCH 요청에는 변경할 필드만 담습니다. `color.yaml`, `size.yaml` 파일은 값을 하나씩 지정합니다.
+      `kubectl patch cm cm --patch-file` 명령으로 두 파일을 차례로 보내 보세요.
+      중간에 오브젝트를 다시 조회할 필요는 없습니다.
+    ja: PATCHには、変更するフィールドだけを含めます。`color.yaml`と`size.yaml`は、値を1個ずつ指定しています。`kubectl patch cm cm --patch-file`で両方を順に送ってください。途中でオブジェクトを取得し直す必要はありません。
   stage: {view: pipeline}
   remember:
     patches: requests.filter(r, r.verb == "PATCH" && r.name == "cm" && r.code == 200).size()
   goals:
   - text:
-      en: Two PATCH requests accepted
+      en: Send two successful PATCH requests
       ko: PATCH 요청 2건 성공
-      ja: PATCHが2件成功
+      ja: PATCHを2件成功させる
     cel: requests.filter(r, r.verb == "PATCH" && r.name == "cm" && r.code == 200).size() >= was.patches + 2
     unmet:
       en: "Accepted so far: {requests.filter(r, r.verb == \"PATCH\" && r.name == \"cm\" && r.code == 200).size() - was.patches}."
       ko: "지금까지 성공한 요청: {requests.filter(r, r.verb == \"PATCH\" && r.name == \"cm\" && r.code == 200).size() - was.patches}건."
       ja: "これまでに成功したリクエスト: {requests.filter(r, r.verb == \"PATCH\" && r.name == \"cm\" && r.code == 200).size() - was.patches}件。"
   - text:
-      en: "New `color` and new `size` both stored"
-      ko: "새 `color` 값과 새 `size` 값이 모두 저장됨"
-      ja: "新しい`color`と新しい`size`がどちらも保存されている"
+      en: Store both a new `color` and a new `size`
+      ko: 새 `color` 값과 새 `size` 값 모두 저장
+      ja: 新しい`color`と`size`を両方保存する
     cel: >-
       object("configmaps", "default", "cm").data.color != was.color
       && object("configmaps", "default", "cm").data.size != was.size
     unmet:
-      en: "`color` is `{object(\"configmaps\", \"default\", \"cm\").data.color}`, `size` is `{object(\"configmaps\", \"default\", \"cm\").data.size}`."
-      ko: "지금은 `color`: `{object(\"configmaps\", \"default\", \"cm\").data.color}`, `size`: `{object(\"configmaps\", \"default\", \"cm\").data.size}`입니다."
-      ja: "いまは、`color`が`{object(\"configmaps\", \"default\", \"cm\").data.color}`、`size`が`{object(\"configmaps\", \"default\", \"cm\").data.size}`です。"
+      en: >-
+        `color` is `{object("configmaps", "default", "cm").data.color}` and `size` is `{object("configmaps", "default", "cm").data.size}`.
+      ko: >-
+        지금은 `color`: `{object("configmaps", "default", "cm").data.color}`, `size`: `{object("configmaps", "default", "cm").data.size}`입니다.
+      ja: >-
+        現在、`color`は`{object("configmaps", "default", "cm").data.color}`、`size`は`{object("configmaps", "default", "cm").data.size}`です。
   after:
     en: >-
-      kube-apiserver applies a PATCH to the latest object, and repeats that by itself if the object moves meanwhile.
-      Changes to different fields both stay.
+      kube-apiserver applies a patch to the current object, and retries if another write happens first.
+      Changes to different fields are both kept.
     ko: >-
-      kube-apiserver는 PATCH를 최신 오브젝트에 적용합니다. 그사이 오브젝트가 바뀌면 스스로 다시 적용합니다.
-      그래서 서로 다른 필드의 변경은 모두 남습니다.
-    ja: >-
-      kube-apiserverは、PATCHを最新のオブジェクトに適用し、その間に変わっていれば自分で適用し直します。そのため、別々のフィールドの変更はどちらも残ります。
+      kube-apiserver는 패치를 현재 오브젝트에 적용하고, 다른 쓰기가 먼저 일어나면 재시도합니다.
+      그래서 서로 다른 필드의 변경은 모두 유지됩니다.
+    ja: kube-apiserverはパッチを現在のオブジェクトに適用し、別の書き込みが先に行われた場合は再試行します。そのため、別々のフィールドへの変更はどちらも残ります。
   hints:
-  - en: Neither file names a state, so none can be outdated.
-    ko: 두 파일에는 상태의 번호가 없으므로 오래될 일도 없습니다.
-    ja: どちらのファイルにも状態の番号がないため、古くなることもありません。
-  - en: "`--patch-file` takes the name of the file."
-    ko: "`--patch-file` 플래그에 파일 이름을 적습니다."
-    ja: "`--patch-file`に、ファイル名を渡します。"
+  - en: Neither patch has a `resourceVersion`, so neither can be outdated.
+    ko: 두 패치에는 `resourceVersion` 필드가 없으므로 충돌하지 않습니다.
+    ja: どちらのパッチにも`resourceVersion`がないため、競合しません。
+  - en: Give `--patch-file` the file name.
+    ko: "`--patch-file` 플래그에 파일 이름을 지정하세요."
+    ja: "`--patch-file`にファイル名を指定してください。"
   - en: "`kubectl patch cm cm --patch-file color.yaml`, then the same with `size.yaml`"
     ko: "`kubectl patch cm cm --patch-file color.yaml`, 그다음 `size.yaml` 파일로 한 번 더"
     ja: "`kubectl patch cm cm --patch-file color.yaml`、続けて`size.yaml`でもう一度"
@@ -340,7 +340,7 @@ solution:
 - - kubectl patch cm cm --patch-file color.yaml
   - kubectl patch cm cm --patch-file size.yaml
 also:
-# JSON copies, apply with an outdated copy, a patch as the way out, patches written on the line
+# JSON copies, apply with an outdated copy, a patch instead of a retry, inline patches
 - - kubectl create -f cm.yaml
   - kubectl get configmap cm -o json | tee a.yaml > b.yaml
   - answer: 2
@@ -355,7 +355,7 @@ also:
   - "kubectl patch cm cm -p 'data: {color: red}'"
   - "kubectl patch cm cm --type json -p '[{\"op\":\"replace\",\"path\":\"/data/size\",\"value\":\"4\"}]'"
 refused:
-# copies of the first file: no state is named in them
+# copies of the manifest have no resourceVersion
 - moves:
   - kubectl create -f cm.yaml
   - cp cm.yaml a.yaml
@@ -373,7 +373,7 @@ refused:
   - kubectl replace -f b.yaml
   step: 2
   goal: 2
-# the number taken out of B's file: A's change is lost
+# removing resourceVersion from B's file loses A's change
 - moves:
   - kubectl create -f cm.yaml
   - kubectl get cm cm -o yaml | tee a.yaml > b.yaml
@@ -387,7 +387,7 @@ refused:
   - kubectl replace -f b.yaml
   step: 4
   goal: 1
-# by force: the object is deleted and made again from the old copy
+# --force deletes the object and recreates it from the old copy
 - moves:
   - kubectl create -f cm.yaml
   - kubectl get cm cm -o yaml | tee a.yaml > b.yaml
@@ -400,7 +400,7 @@ refused:
   - kubectl replace --force -f b.yaml
   step: 4
   goal: 1
-# a file with one value is no object for replace
+# replace needs a whole object, not a patch
 - moves:
   - kubectl create -f cm.yaml
   - kubectl get cm cm -o yaml | tee a.yaml > b.yaml
