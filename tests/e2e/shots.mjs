@@ -1,23 +1,16 @@
-// `cargo xtask shots`: one contact sheet per state of the page, in both themes, three sizes and three languages. ONLY=system,bytes
+// `cargo xtask shots`: one contact sheet per state of the page, in both themes, four sizes and three languages. ONLY=first,bytes
 // selects states.
 
 import { mkdir, readdir, readFile } from "node:fs/promises";
-import { at, close, enter, launch, open, stepTo, terminal } from "./browser.mjs";
+import { at, close, enter, launch, menu, open, showTab, showView, stepTo, terminal } from "./browser.mjs";
 
 const DIR = process.env.SHOTS ?? "target/shots";
-const SIZES = [[1440, 900], [1024, 768], [390, 844]];
+const SIZES = [[1366, 650], [1920, 1080], [1024, 768], [390, 844]];
 const LANGUAGES = ["en-US", "ko-KR", "ja-JP"];
 const only = process.env.ONLY?.split(",");
 
-const view = (page, name) => page.evaluate((name) => document.querySelector(`.views [data-view="${name}"]`).click(), name);
 const press = (page, selector) => page.evaluate((selector) => document.querySelector(selector)?.click(), selector);
 const settle = (page) => page.waitForTimeout(350);
-
-// On a phone the terminal is a pane of its own.
-async function type(page, line) {
-  if (page.viewportSize().width < 720) await page.locator(".tabs button").nth(3).click();
-  await enter(page, 1, line);
-}
 
 // The states, in the order in which one cluster reaches them.
 const STATES = [
@@ -27,91 +20,88 @@ const STATES = [
     await page.waitForSelector("[data-lesson]");
   }],
   ["glossary", async (page) => {
-    await press(page, ".side .ph button");
-    await page.locator("body").press("?");
-    await press(page, ".side .pad button.l");
+    await menu(page, "glossary");
     await page.waitForSelector(".words dt");
   }],
   ["palette", async (page) => {
-    await press(page, ".side .ph button");
+    await press(page, '[data-do="close-panel"]');
     await page.locator("body").press("Control+k");
   }],
-  ["system-paused", async (page) => {
+  ["overview-codec", async (page) => {
     await page.keyboard.press("Escape");
     await page.locator("body").press("Control+Enter");
-    await view(page, "overview");
+    await showView(page, "overview");
     await stepTo(page, "codec", () => page.locator("body").press("ArrowRight"));
-    await view(page, "overview");
   }],
-  ["pipeline-transformer", async (page) => {
-    await view(page, "overview");
+  ["overview-transformer", async (page) => {
+    await showView(page, "overview");
     await stepTo(page, "transformer", () => page.locator("body").press("ArrowRight"));
     for (const _ of [1, 2, 3]) await page.locator("body").press("f");
   }],
-  ["pipeline-back", async (page) => {
+  ["overview-back", async (page) => {
     await page.locator("body").press("ArrowLeft");
     await at(page, "codec");
   }],
   ["bytes", async (page) => {
     await page.locator("body").press("End");
     await press(page, '.transport [data-do="run"]');
-    await view(page, "keys");
+    await showView(page, "keys");
     await page.fill("input.prefix", "/registry/pods/");
     await page.click(".kr:has-text('dnsutils')");
     await page.waitForSelector(".hist :text('status.phase')");
     await page.fill("input.prefix", "/registry/");
-    await view(page, "bytes");
+    await showView(page, "bytes");
   }],
-  ["keyspace", (page) => view(page, "keys")],
-  ["keyspace-table", (page) => page.locator("body").press("t")],
-  ["consensus", async (page) => {
+  ["keys", (page) => showView(page, "keys")],
+  ["keys-table", (page) => page.locator("#region-main").press("t")],
+  ["raft", async (page) => {
     await page.locator("body").press("t");
-    await view(page, "raft");
+    await showView(page, "raft");
   }],
-  ["consensus-leader-down", async (page) => {
+  ["raft-leader-down", async (page) => {
     await page.evaluate(() => document.querySelector('.mem[data-role="leader"] [data-do^="crash-"]').click());
     await page.waitForSelector('.mem[data-role="stopped"]');
   }],
-  ["cache", (page) => view(page, "cache")],
+  ["cache", (page) => showView(page, "cache")],
   ["encryption", async (page) => {
-    await view(page, "encryption");
+    await showView(page, "encryption");
+    await showTab(page, "detail");
     await page.waitForSelector('[data-do="seal-on"]');
     await press(page, '[data-do="seal-on"]');
     await page.waitForSelector('[data-do="seal-edit"]', { timeout: 30_000 });
   }],
-  ["metrics", (page) => view(page, "metrics")],
+  ["metrics", (page) => showView(page, "metrics")],
   ["refused", async (page) => {
-    await type(page, "kubectl create ns Bad_Name");
+    await enter(page, 1, "kubectl create ns Bad_Name");
     await terminal(page, 1, /Invalid value/);
-    await view(page, "overview");
+    await showView(page, "overview");
   }],
-  ["system-typed", (page) => view(page, "overview")],
   ["bytes-encrypted", async (page) => {
-    await type(page, "kubectl create secret generic db --from-literal=password=piyo");
+    await enter(page, 1, "kubectl create secret generic db --from-literal=password=piyo");
     await terminal(page, 1, /db created/);
-    await view(page, "bytes");
+    await showView(page, "bytes");
     await page.fill("input.prefix", "/registry/secrets/default/db");
     await page.keyboard.press("Enter");
     await page.waitForSelector(".crumbs :text('Secret')");
   }],
-  ["keyspace-thousands", async (page) => {
+  ["keys-thousands", async (page) => {
     const all = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
-    await type(page, String.raw`for i in $(seq 20); do printf "\n$(printf "put /k/$i/%s v\n" $(seq 100))\n\n\n" | etcdctl --endpoints ${all} txn >/dev/null; done`);
-    await view(page, "keys");
+    await enter(page, 1, String.raw`for i in $(seq 20); do printf "\n$(printf "put /k/$i/%s v\n" $(seq 100))\n\n\n" | etcdctl --endpoints ${all} txn >/dev/null; done`);
+    await showView(page, "keys");
     await page.fill("input.prefix", "/k/");
     await page.waitForSelector('[aria-rowcount="2000"]');
   }],
   ["edit", async (page) => {
-    await press(page, '[data-do="taller"]');
-    await type(page, "kubectl edit configmap kube-root-ca.crt");
+    await enter(page, 1, "kubectl edit configmap kube-root-ca.crt");
     await page.waitForSelector('[data-do="save-follow"]');
   }],
+  ["presenter", (page) => page.locator("#region-main").press("p")],
   ["lesson", async (page) => {
-    await press(page, '[data-do="taller"]');
+    await page.locator("#region-main").press("p");
     await press(page, '[data-do="save"]');
     await terminal(page, 1, /Edit cancelled/);
-    await view(page, "overview");
-    await press(page, '[data-panel="lessons"]');
+    await showView(page, "overview");
+    await page.click('[data-panel="lessons"]');
     await page.locator("[data-lesson]").nth(1).click();
     await page.waitForSelector(".lesson-progress");
   }],
