@@ -115,22 +115,26 @@ pub fn lesson_panel(props: &Props) -> Html {
     }
 }
 
-/// Scrolls to a hint, the solution or the takeaway when it appears in the step being read.
+/// Scrolls to what the learner has just unlocked in the step being read.
 #[hook]
 fn use_reveal_additions(index: usize, step: Option<&Step>) {
-    let now = step.map(|step| (index, step.hints.len(), !step.solution.is_empty(), !step.after.is_empty()));
+    // Counts with the elements that they add, from least to most important.
+    let additions = step.map(|step| {
+        [
+            (usize::from(step.predict.as_ref().is_some_and(|p| p.answer.is_some())), ".lesson .goals"),
+            (step.hints.len(), ".lesson .hint-buttons"),
+            (step.hints.len(), ".lesson .hints li:last-child"),
+            (step.solution.len(), ".lesson .solution"),
+            (step.after.len(), ".lesson .takeaway"),
+        ]
+    });
     let previous = use_mut_ref(|| None);
-    use_effect_with(now, move |now| {
-        let Some((before, now)) = previous.replace(*now).zip(*now).filter(|(a, b)| a.0 == b.0) else {
-            return;
-        };
-        if now.3 && !before.3 {
-            reveal(".lesson .takeaway");
-        } else if now.2 && !before.2 {
-            reveal(".lesson .solution");
-        } else if now.1 > before.1 {
-            reveal(".lesson .hint-buttons");
-            reveal(".lesson .hints li:last-child");
+    use_effect_with(additions.map(|additions| (index, additions)), move |now| {
+        if let Some(((_, before), (_, now))) = previous.replace(*now).zip(*now).filter(|(a, b)| a.0 == b.0) {
+            now.into_iter()
+                .zip(before)
+                .filter(|(now, before)| now.0 > before.0)
+                .for_each(|((_, selector), _)| reveal(selector));
         }
     });
 }

@@ -46,8 +46,8 @@ pub fn encryption_view(props: &Props) -> Html {
     if !e.rotation.is_empty() {
         sections.push((t.s("encryption.rotation"), rotation::steps(&props.ui, e, props.paused)));
     }
-    // A small main area shows one section at a time.
-    let tabbed = props.size.height < 440 || props.size.width < 800;
+    // A short main area shows one section at a time.
+    let tabbed = props.size.height < 440;
     let chosen = usize::min(*section, sections.len() - 1);
     let options: Vec<AttrValue> = sections.iter().map(|(title, _)| AttrValue::from(*title)).collect();
     let mut shown = sections.into_iter().enumerate().filter(|(i, _)| !tabbed || *i == chosen).map(

@@ -76,6 +76,8 @@ pub fn cache_view(props: &Props) -> Html {
                     }) }
                 </select>
                 <span class="summary">{ window_text(props, c) }</span>
+                <button class="btn sm" data-do="hold-reflector" aria-pressed={props.held.to_string()} onclick={hold}>{ t.s("cache.hold") }</button>
+                <button class="btn sm" data-do="restart-server" onclick={Callback::from(move |_| ask::restart_server(paused))}>{ t.s("cache.restart") }</button>
                 <Twin ui={props.ui.clone()} table={props.table} />
             </div>
             <div class="wcbody">
@@ -83,10 +85,6 @@ pub fn cache_view(props: &Props) -> Html {
                 <div class="scroll cache-clients" tabindex="0" role="group" aria-label={t.s("reads.label")}>
                     if !props.table { { watchers(props, c) } }
                     <Experiments ui={props.ui.clone()} cache={c.clone()} paused={props.paused} />
-                    <div class="sec row wrap">
-                        <button class="btn sm" data-do="hold-reflector" aria-pressed={props.held.to_string()} onclick={hold}>{ t.s("cache.hold") }</button>
-                        <button class="btn sm" data-do="restart-server" onclick={Callback::from(move |_| ask::restart_server(paused))}>{ t.s("cache.restart") }</button>
-                    </div>
                 </div>
             </div>
         </div>
@@ -149,7 +147,7 @@ fn drawing(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
                     <span class="lab" lang="en">{ "resourceVersion " }<b>{ c.revision }</b></span>
                 </div>
             </div>
-            <p class="evline mono">{ said }</p>
+            <p class="evline">{ said }</p>
             <p class="legend">
                 <span><i class="lg added" /><span lang="en">{ "ADDED" }</span></span><span><i class="lg modified" /><span lang="en">{ "MODIFIED" }</span></span>
                 <span><i class="lg deleted" /><span lang="en">{ "DELETED" }</span></span><span><i class="lg free" />{ t.s("cache.free") }</span>

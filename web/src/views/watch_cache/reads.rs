@@ -1,7 +1,7 @@
 //! How a list, get or watch was served: by whom, from what, how fresh, why; and the same list, requested differently.
 
 use protocol::query::cache::{Cache, Read, Rule};
-use trace::ReadSource;
+use trace::{Client, ReadSource};
 use yew::prelude::*;
 
 use crate::actions::ask;
@@ -64,8 +64,10 @@ fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
     }
 }
 
+/// Returns the selected read, or else the user's latest, or else the latest of any client.
 fn shown(cache: &Cache, selected: Option<u64>) -> Option<&Read> {
-    cache.reads.iter().find(|read| Some(read.trace) == selected).or(cache.reads.first())
+    let by_user = || cache.reads.iter().find(|read| read.client == Client::Kubectl.name());
+    cache.reads.iter().find(|read| Some(read.trace) == selected).or_else(by_user).or(cache.reads.first())
 }
 
 #[derive(Properties, PartialEq)]
