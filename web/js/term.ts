@@ -239,6 +239,8 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   term.attachCustomKeyEventHandler((e) => {
     if (e.isComposing) return true;
     if (e.key === "F6") {
+      // Otherwise the page would move the focus a second time.
+      e.preventDefault();
       if (e.type === "keydown") hooks.leave(!e.shiftKey);
       return false;
     }
