@@ -1,5 +1,4 @@
-//! The keyboard: one map for the whole page. A key that the focused widget uses itself never gets here, nor does a letter
-//! while someone types or an input method composes.
+//! Keyboard shortcuts. Keys that the focused widget uses are left to it, as are letters typed into a field or an input method.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -19,7 +18,7 @@ use crate::state::stepper::Position;
 use crate::state::view::{Panel, View, ViewAction, ViewKind};
 use crate::ui::Ui;
 
-/// What the keys act on.
+/// The state that shortcuts act on.
 #[derive(Clone, PartialEq)]
 pub struct Keys {
     pub ui: Ui,
@@ -32,18 +31,18 @@ fn document() -> Option<web_sys::Document> {
     web_sys::window()?.document()
 }
 
-/// Is the focused element inside one that matches?
+/// Whether the event's target is inside an element that matches `selector`.
 fn within(e: &KeyboardEvent, selector: &str) -> bool {
     let Some(target) = e.target().and_then(|t| t.dyn_into::<Element>().ok()) else { return false };
     target.closest(selector).ok().flatten().is_some()
 }
 
-/// Does the focused element take letters?
+/// Whether the focused element accepts text.
 fn typing(e: &KeyboardEvent) -> bool {
     within(e, "input,textarea,select,.xterm,.cm-editor")
 }
 
-/// Does the focused element take Space and Enter?
+/// Whether Space and Enter activate the focused element.
 fn pressing(e: &KeyboardEvent) -> bool {
     within(e, "button,a,summary")
 }
@@ -53,13 +52,13 @@ impl Keys {
         self.link.borrow().hot().cloned()
     }
 
-    /// Handles a key that nobody else wanted.
+    /// Handles a key press that no widget has consumed.
     pub fn handle(&self, e: &KeyboardEvent) {
         if within(e, "dialog[open]") {
             return;
         }
         let command = e.ctrl_key() || e.meta_key();
-        // The editor leaves this one to the page, and only keeps its own line break away.
+        // The editor prevents the default line break, but leaves the shortcut to the page.
         if e.key() == "Enter" && command && !e.is_composing() {
             let press = if within(e, ".cm-editor") { primary::press_in_editor } else { primary::press };
             press(&self.ui, &self.session, &self.view);
@@ -85,7 +84,7 @@ impl Keys {
             e.prevent_default();
             return;
         }
-        // A terminal's Escape is the program's; an editor's lets go of the field it pinned.
+        // A terminal handles Escape itself.
         if e.key() == "Escape" && !within(e, ".xterm") {
             self.escape();
             return;
@@ -120,7 +119,7 @@ impl Keys {
         }
     }
 
-    /// Does what a key without Ctrl means; false when it means nothing now.
+    /// Runs the shortcut of a key without Ctrl. Returns false if there is none in the current state.
     pub fn press(&self, key: &str, shift: bool) -> bool {
         let (ui, s) = (&self.ui, &*self.session);
         let frame = &self.view.frame;
@@ -128,7 +127,7 @@ impl Keys {
             // Presentation clickers send these keys.
             "PageDown" if frame.presenting => primary::press(ui, s, &self.view),
             "PageUp" if frame.presenting => return self.press("ArrowLeft", false),
-            // There is no time yet that could be moved.
+            // The cluster has not started.
             "ArrowRight" | "ArrowLeft" | "." | "," | " " | "Home" | "End" if !s.ready || s.another => {
                 return false;
             }
@@ -179,7 +178,7 @@ impl Keys {
         terminals::focus(id);
     }
 
-    /// Pins what the highlighted field is a part of, or its first part.
+    /// Pins the highlighted field's parent or its first child.
     fn group(&self, into: bool) {
         let (Some(hot), Some(value)) =
             (&self.hot(), self.session.value.as_ref().or(self.session.text.as_ref()))
@@ -193,7 +192,7 @@ impl Keys {
         }
     }
 
-    /// Pins the next field the person wrote.
+    /// Pins the next or previous field that the user wrote.
     fn field(&self, by: i32) {
         let subject = self.session.value.as_ref().or(self.session.text.as_ref());
         let next = subject.and_then(|v| field_footer::neighbour(v, self.hot().as_deref(), by));
@@ -203,7 +202,7 @@ impl Keys {
     }
 }
 
-/// Copies a field's value, or its path too.
+/// Copies a field's value, optionally with its path.
 fn copy(session: &Session, path: &str, with_path: bool) {
     let subject = session.value.as_ref().or(session.text.as_ref());
     let Some(field) = subject.and_then(|v| v.fields.iter().find(|f| f.path == path)) else { return };
@@ -219,12 +218,12 @@ pub fn exists(selector: &str) -> bool {
     find(selector).is_some()
 }
 
-/// Puts the focus into a field; false when it is not there.
+/// Focuses an element. Returns false if it does not exist.
 pub fn focus(selector: &str) -> bool {
     find(selector).is_some_and(|field| field.focus().is_ok())
 }
 
-/// Presses a button; false when it is not there.
+/// Clicks a button. Returns false if it does not exist.
 fn press(selector: &str) -> bool {
     find(selector).is_some_and(|button| {
         button.click();
@@ -232,13 +231,13 @@ fn press(selector: &str) -> bool {
     })
 }
 
-/// Decides about the held message that has the focus, else about the first one.
+/// Delivers, drops or duplicates the focused held message, or else the first.
 fn message(choice: &str) -> bool {
     press(&format!(".heldmsg:focus-within [data-do={choice}]"))
         || press(&format!(".heldmsg [data-do={choice}]"))
 }
 
-/// Scrolls an element into sight, if it is there and is not, with all that it is in.
+/// Scrolls an element into view if it exists.
 pub fn reveal(selector: &str) {
     if let Some(element) = document().and_then(|d| d.query_selector(selector).ok().flatten()) {
         let options = web_sys::ScrollIntoViewOptions::new();
@@ -257,7 +256,7 @@ const REGIONS: [&str; 7] = [
     "region-terminals",
 ];
 
-/// F6: puts the focus into the next region that is in sight.
+/// Focuses the next or previous visible region.
 pub fn next_region(forward: bool) {
     let Some(document) = document() else { return };
     let active = document.active_element();
@@ -294,7 +293,7 @@ pub fn next_region(forward: bool) {
     }
 }
 
-/// Moves the focus among elements that match, by a step; true when it moved.
+/// Moves the focus `by` positions among the elements that match. Returns whether it moved.
 pub fn move_focus(e: &KeyboardEvent, selector: &str, by: i32) -> bool {
     let Some(here) = e.target().and_then(|t| t.dyn_into::<Element>().ok()) else { return false };
     let Some(document) = document() else { return false };

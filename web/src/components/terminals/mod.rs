@@ -19,33 +19,32 @@ type BeforeCommand = yew::Callback<(TermId, String), Option<Run>>;
 
 thread_local! {
     static BEFORE_COMMAND: RefCell<Option<BeforeCommand>> = RefCell::default();
-    static BEGUN: Cell<bool> = const { Cell::new(false) };
+    static STARTED: Cell<bool> = const { Cell::new(false) };
     static ON_COMMAND: RefCell<Callback<TermId>> = RefCell::default();
+    static COMPLETING: Cell<TermId> = const { Cell::new(1) };
     static TERMS: RefCell<BTreeMap<TermId, Slot>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// How many messages of a terminal are kept for going back.
-const KEPT: usize = 4000;
+/// How many events per terminal are kept for rewinding.
+const MAX_EVENTS: usize = 4000;
 
-/// What is done with a terminal, once.
-type Deed = Box<dyn FnOnce(&Term)>;
+/// An action that waits for a prompt.
+type PendingAction = Box<dyn FnOnce(&Term)>;
 
-/// A terminal and what came for it, each with the number of the response it came in: when the world goes back, the screen
-/// does too.
+/// A terminal and its events. Each event has the sequence number of its response, so that a rewind can redraw the screen.
 #[derive(Default)]
 struct Slot {
     term: Option<Term>,
-    /// What it showed when the page was left.
+    /// The screen saved by an earlier visit.
     before: String,
     record: Vec<(u64, Event)>,
-    /// The commands that run in it, as they were typed.
+    /// The running commands, as typed.
     running: Vec<String>,
-    /// What is done as soon as there is a prompt.
-    waiting: Option<Deed>,
+    waiting: Option<PendingAction>,
     ready: bool,
 }
 
-/// Gives an event of response `seq` to its terminal.
+/// Records an event of response `seq` and writes it to its terminal.
 pub fn deliver(seq: u64, event: &Event) {
     let id = match event {
         Event::Term { term, .. }
@@ -54,10 +53,10 @@ pub fn deliver(seq: u64, event: &Event) {
         | Event::Running { term, .. }
         | Event::Clear { term } => *term,
         Event::Completions { list, from, .. } => {
-            // Responses carry no terminal: the one that asked has the focus.
+            // The response does not name a terminal, so it goes to the last one that requested completions.
             let words: Array = list.iter().map(|s| JsValue::from_str(&s.text)).collect();
-            let asked = ASKED.with(|a| *a.borrow());
-            let term = TERMS.with(|terms| terms.borrow().get(&asked).and_then(|slot| slot.term.clone()));
+            let id = COMPLETING.get();
+            let term = TERMS.with(|terms| terms.borrow().get(&id).and_then(|slot| slot.term.clone()));
             if let Some(term) = term {
                 term.completions(*from, &words);
             }
@@ -78,8 +77,8 @@ pub fn deliver(seq: u64, event: &Event) {
             slot.running.clone_from(commands);
         }
         slot.record.push((seq, event.clone()));
-        if slot.record.len() > KEPT {
-            slot.record.drain(..KEPT / 4);
+        if slot.record.len() > MAX_EVENTS {
+            slot.record.drain(..MAX_EVENTS / 4);
         }
         slot.term.clone()
     });
@@ -87,10 +86,6 @@ pub fn deliver(seq: u64, event: &Event) {
         show(&term, event);
         flush(id);
     }
-}
-
-thread_local! {
-    static ASKED: RefCell<TermId> = const { RefCell::new(1) };
 }
 
 fn show(term: &Term, event: &Event) {
@@ -103,7 +98,7 @@ fn show(term: &Term, event: &Event) {
     }
 }
 
-/// Types a command into a terminal and enters it, when (or as soon as) the terminal awaits one; then lets time run.
+/// Enters a command at the next prompt, then sends `run`.
 pub fn run_line(id: TermId, line: &str, run: Option<Run>) {
     let line = format!("{line}\n");
     at_prompt(id, move |term| {
@@ -114,7 +109,7 @@ pub fn run_line(id: TermId, line: &str, run: Option<Run>) {
     });
 }
 
-/// Does something with a terminal when (or as soon as) it awaits a line.
+/// Calls `work` as soon as the terminal is at its prompt.
 pub fn at_prompt(id: TermId, work: impl FnOnce(&Term) + 'static) {
     TERMS.with(|terms| terms.borrow_mut().entry(id).or_default().waiting = Some(Box::new(work)));
     flush(id);
@@ -139,7 +134,7 @@ fn enter(term: TermId, line: String) {
     run.into_iter().for_each(host::run);
 }
 
-/// A terminal whose command has ended; when all are busy, another one is opened.
+/// Returns an idle terminal, opening another if all are busy.
 pub fn free(ui: &Ui) -> TermId {
     let busy = |slot: &Slot| !slot.ready && !slot.record.is_empty();
     let open: Vec<(TermId, bool)> = TERMS.with(|terms| {
@@ -182,7 +177,7 @@ pub fn last_command(id: TermId) -> Option<String> {
     })
 }
 
-/// Puts the cursor into a terminal.
+/// Focuses a terminal.
 pub fn focus(id: TermId) {
     let term = TERMS.with(|terms| terms.borrow().get(&id).and_then(|slot| slot.term.clone()));
     if let Some(term) = term {
@@ -190,7 +185,7 @@ pub fn focus(id: TermId) {
     }
 }
 
-/// The theme has changed.
+/// Applies the current theme.
 pub fn retheme() {
     let all: Vec<Term> =
         TERMS.with(|terms| terms.borrow().values().filter_map(|slot| slot.term.clone()).collect());
@@ -199,13 +194,12 @@ pub fn retheme() {
     }
 }
 
-/// The world was put to where it was after response `seq`: the screens show what they showed then. What waits for a prompt was not meant
-/// for the past.
+/// Redraws the screens as they were after response `seq`. If that is in the `past`, pending actions are dropped.
 pub fn restore(seq: u64, past: bool) {
-    show_again(seq, past, false);
+    redraw(seq, past, false);
 }
 
-fn show_again(seq: u64, past: bool, keep: bool) {
+fn redraw(seq: u64, past: bool, keep: bool) {
     let all: Vec<(Term, String, Vec<Event>)> = TERMS.with(|terms| {
         let mut terms = terms.borrow_mut();
         terms
@@ -245,13 +239,13 @@ fn show_again(seq: u64, past: bool, keep: bool) {
     }
 }
 
-/// Another world was requested: lines wait for it; or it will not come.
+/// Buffers typed lines while the cluster is being replaced, or stops doing so.
 pub fn hold(on: bool) {
     TERMS
         .with(|terms| terms.borrow().values().filter_map(|slot| slot.term.as_ref()).for_each(|t| t.hold(on)));
 }
 
-/// Keeps what the terminals show, for the next visit to this world.
+/// Saves the screens for the next visit.
 pub fn keep() {
     let rows: Array = TERMS.with(|terms| {
         let terms = terms.borrow();
@@ -266,7 +260,7 @@ pub fn keep() {
     }
 }
 
-/// The person's own world is there again, and so is what its terminals showed.
+/// Restores the screens saved by [`keep`].
 pub fn recall() {
     let rows = host::pref("terminals").and_then(|rows| JSON::parse(&rows).ok()?.dyn_into::<Array>().ok());
     for row in rows.unwrap_or_default().iter().filter_map(|row| row.dyn_into::<Array>().ok()) {
@@ -282,21 +276,21 @@ pub fn recall() {
     }
 }
 
-/// A world begins: its terminals are opened in it.
+/// Opens the terminals in a cluster that has just started.
 pub fn begin() {
     TERMS.with(|terms| terms.borrow_mut().values_mut().for_each(|slot| slot.before.clear()));
-    // What is typed while it comes is meant for it.
-    show_again(0, true, true);
+    // Keep what was typed while it started.
+    redraw(0, true, true);
     let open: Vec<TermId> = TERMS
         .with(|terms| terms.borrow().iter().filter(|(_, s)| s.term.is_some()).map(|(id, _)| *id).collect());
-    BEGUN.with(|begun| begun.set(true));
+    STARTED.set(true);
     for id in open {
-        open_in_world(id);
+        open_shell(id);
     }
 }
 
-fn open_in_world(id: TermId) {
-    if !BEGUN.with(|begun| begun.get()) {
+fn open_shell(id: TermId) {
+    if !STARTED.get() {
         return;
     }
     let term = TERMS.with(|terms| terms.borrow().get(&id).and_then(|slot| slot.term.clone()));

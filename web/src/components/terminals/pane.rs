@@ -4,7 +4,7 @@ use protocol::{Input, Run, TermId, View as Ask};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-use super::{ASKED, TERMS, flush, open_in_world};
+use super::{COMPLETING, TERMS, flush, open_shell};
 use crate::host::{self, Hooks, Term};
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
@@ -85,7 +85,7 @@ fn screen(props: &ScreenProps) -> Html {
                 Closure::<dyn FnMut()>::new(move || host::input(Input::TermInterrupt { term: id }));
             let eof = Closure::<dyn FnMut()>::new(move || host::input(Input::TermEof { term: id }));
             let complete = Closure::<dyn FnMut(String, u32)>::new(move |line: String, at: u32| {
-                ASKED.with(|asked| *asked.borrow_mut() = id);
+                COMPLETING.set(id);
                 host::view(Ask::Complete { request_id: id, term: id, line, at });
             });
             let leave = Closure::<dyn FnMut(bool)>::new(crate::keys::next_region);
@@ -110,7 +110,7 @@ fn screen(props: &ScreenProps) -> Html {
                         }
                         slot.term = Some(term);
                     });
-                    open_in_world(id);
+                    open_shell(id);
                     flush(id);
                 });
             }

@@ -1,4 +1,4 @@
-//! The trace strip as a table: the same spans, newest first. Choosing one goes to its stage.
+//! The timeline's spans as a table, newest first. Selecting one goes to its stage.
 
 use protocol::query::{Strip, StripSpan};
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use crate::state::Ptr;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 
-/// Rows, at most: the strip of a whole world may have thousands of spans.
+/// The maximum number of rows. A busy cluster has thousands of spans.
 const ROWS: usize = 100;
 
 #[derive(Properties, PartialEq)]
@@ -25,7 +25,7 @@ pub struct Props {
 #[component(SpanTable)]
 pub fn span_table(props: &Props) -> Html {
     let (t, strip) = (props.ui.t, &props.strip);
-    // Counted as the drawing counts: from the request, or from the world's beginning.
+    // As in the drawing, times count from the start of the request or of the cluster.
     let begins = |s: &StripSpan| match props.following {
         true => format!("+{}\u{a0}µs", num(s.start.saturating_sub(strip.start) / 1_000)),
         false => duration(s.start),

@@ -1,8 +1,5 @@
-//! The trace strip: spans over virtual time, a lane for the clients, one for the API server, a thin one a member. What is
-//! right of now is hatched: it has not run. A click goes to a span's stage.
-//!
-//! While no request is followed time moves on under the cursor: spans of one colour are one path then, since each element that moves
-//! costs the browser more than what it shows.
+//! Draws spans over virtual time, with lanes for the clients, the API server and each etcd member. The future is hatched. Clicking a
+//! span goes to its stage. While no request is followed the spans scroll, so those of one colour are merged into a single path.
 
 use core::fmt::Write as _;
 

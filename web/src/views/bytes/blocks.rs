@@ -1,5 +1,5 @@
-//! Ciphertext beside the plaintext it hides, sixteen bytes a row: in AES-CBC one row is one block. Arrows move a cursor over
-//! the plaintext, Enter pins the field under it.
+//! A hex grid with the ciphertext beside its plaintext. With 16 bytes per row, a row is one AES-CBC block. The arrow keys move a
+//! cursor over the plaintext, and Enter pins the field under it.
 
 use protocol::query::{Layer, Value};
 use yew::prelude::*;
@@ -27,12 +27,12 @@ pub fn columns(wide: usize, encrypted: bool) -> i32 {
 pub struct Props {
     pub ui: Ui,
     pub value: Ptr<Value>,
-    /// Index of the readable bytes, and of the encrypted ones if there are any.
+    /// Indexes of the plaintext layer and of the ciphertext layer.
     pub plain: usize,
     pub sealed: Option<usize>,
-    /// Locale keys of what is above them: the encrypted bytes, and the readable ones where no others are.
+    /// Locale keys of the headings: for the ciphertext, and for a value that is not encrypted.
     pub heads: [&'static str; 2],
-    /// Rows that may be in sight.
+    /// The maximum number of visible rows.
     pub rows: usize,
     /// Bytes per row: 16, or 8 where those do not fit.
     pub wide: usize,
@@ -70,17 +70,17 @@ pub fn blocks(props: &Props) -> Html {
     let Some(layer) = v.layers.get(props.plain) else { return Html::default() };
     let sealed = props.sealed.and_then(|i| v.layers.get(i));
     let len = layer.data.len();
-    let sealed_len = sealed
+    let cipher_len = sealed
         .and_then(|l| l.parts.iter().find(|p| p.name == "ciphertext"))
         .map_or(0, |p| (p.end - p.start) as usize);
-    let total = len.max(sealed_len).div_ceil(wide);
+    let total = len.max(cipher_len).div_ceil(wide);
     let first = (*top).min(total.saturating_sub(1));
     let last = (first + props.rows + 2).min(total);
     let owned = looks(layer, &v.fields, &hot, (first * wide).min(len), (last * wide).min(len));
     let shift = sealed.map_or(0, |l| inner(l) as usize);
     let hidden = sealed.map(|l| {
         let mut looks =
-            looks(l, &v.fields, &hot, shift + first * wide, (shift + last * wide).min(shift + sealed_len));
+            looks(l, &v.fields, &hot, shift + first * wide, (shift + last * wide).min(shift + cipher_len));
         looks.iter_mut().for_each(|look| look.origin = None);
         looks
     });
@@ -185,7 +185,7 @@ fn stretch(cells: &[Look], from: usize, wide: usize) -> &[Look] {
     &cells[from.min(cells.len())..(from + wide).min(cells.len())]
 }
 
-/// What comes before the ciphertext, in one row each.
+/// Renders a part of the value outside the ciphertext, such as its prefix or IV.
 fn part(l: &Layer, name: &str, start: usize, end: usize) -> Html {
     let data = l.data.get(start..end.min(l.data.len())).unwrap_or_default();
     let text = if matches!(name, "prefix" | "key") {
