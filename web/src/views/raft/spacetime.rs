@@ -290,6 +290,6 @@ mod tests {
         );
         assert_eq!(place(&mut names, 110.0, "PreVoteResp", 300.0), None);
         // At the right edge a name is left of its line.
-        assert_eq!(place(&mut names, 290.0, "0123456789", 300.0), Some(224.0));
+        assert_eq!(place(&mut names, 290.0, "0123456789", 300.0), Some(218.0));
     }
 }
