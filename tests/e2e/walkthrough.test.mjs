@@ -133,7 +133,7 @@ test("by keyboard", async () => {
   await press("Escape");
 
   // The same bytes with the byte cursor: a grid is one tab stop, arrows move in it, Enter pins.
-  await until(".payload .hexbox");
+  await until(".payload .hexbox", "Shift+Tab");
   await press("ArrowRight");
   for (let i = 0; i < 12; i++) await press("ArrowRight");
   await soon(async () => assert.ok(await page.evaluate(() => document.activeElement.getAttribute("aria-activedescendant"))));
