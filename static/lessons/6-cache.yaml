@@ -1,9 +1,9 @@
 format: 1
 id: cache
-title: {en: Lists and watches from the cache, ko: 캐시가 답하는 목록과 워치, ja: キャッシュが応答するリストとWatch}
+title: {en: Lists and watches from the cache, ko: 캐시가 처리하는 목록 조회와 워치, ja: キャッシュが処理するリストとWatch}
 minutes: 13
 question:
-  en: "`kubectl get pods` is answered from a cache. Can the list be out of date?"
+  en: "`kubectl get pods` is served from a cache. Can the list be stale?"
   ko: "`kubectl get pods` 명령에는 캐시가 응답합니다. 오래된 목록이 나올 수 있을까요?"
   ja: "`kubectl get pods`に応答するのはキャッシュです。リストが古いことはあるでしょうか。"
 world: {nodes: 1}
@@ -25,297 +25,318 @@ steps:
 # 1: a list
 - text:
     en: >-
-      kube-apiserver keeps a *watch cache* for almost every resource, with all its objects in memory.
-      Create the Pod of `dnsutils.yaml` and list the Pods.
+      For almost every resource, kube-apiserver keeps all objects in memory, in a *watch cache*. Create the Pod in `dnsutils.yaml`, then list the Pods.
     ko: >-
-      kube-apiserver는 리소스 대부분에 *워치 캐시*(watch cache)를 두고, 모든 오브젝트를 메모리에 담아 둡니다.
-      `dnsutils.yaml` 파일의 파드를 만들고 파드 목록을 봅니다.
-    ja: >-
-      kube-apiserverは、ほとんどのリソースに*Watchキャッシュ*(watch cache)を持ち、すべてのオブジェクトをメモリに置いています。`dnsutils.yaml`のPodを作成し、Podのリストを表示します。
+      kube-apiserver는 거의 모든 리소스의 오브젝트를 메모리의 *워치 캐시*(watch cache)에 보관합니다.
+      `dnsutils.yaml` 파일로 파드를 생성한 다음 파드 목록을 조회해 보세요.
+    ja: kube-apiserverは、ほぼすべてのリソースのオブジェクトを、メモリ上の*Watchキャッシュ*(watch cache)に保持しています。`dnsutils.yaml`のPodを作成してから、Podのリストを取得してください。
   stage: {view: cache, cache: pods}
   predict:
     question:
-      en: "`kubectl get pods` asks for a list and names no `resourceVersion`. Who reads the Pods in Kubernetes 1.36, and how fresh is the answer?"
-      ko: "`kubectl get pods` 명령은 `resourceVersion` 값을 주지 않고 목록을 요청합니다. 쿠버네티스 1.36에서는 누가 파드를 읽고, 응답은 얼마나 최신일까요?"
-      ja: "`kubectl get pods`は、`resourceVersion`を指定せずにリストを要求します。Kubernetes 1.36では、誰がPodを読み、応答はどのくらい新しいでしょうか。"
+      en: >-
+        `kubectl get pods` sends a list request without a `resourceVersion`.
+        In Kubernetes 1.36, where do the Pods come from, and how recent are they?
+      ko: >-
+        `kubectl get pods` 명령은 `resourceVersion` 값 없이 목록을 요청합니다.
+        쿠버네티스 1.36에서는 파드를 어디에서 읽고, 결과는 얼마나 최신일까요?
+      ja: "`kubectl get pods`は、`resourceVersion`を指定せずにリストを要求します。Kubernetes 1.36では、Podはどこから読み込まれ、結果はどのくらい新しいでしょうか。"
     options:
-    - en: "etcd; the latest"
-      ko: etcd가 읽음, 최신
-      ja: etcdが読む。最新
-    - en: "The watch cache, at once; perhaps old"
-      ko: 워치 캐시가 바로 읽음, 오래되었을 수 있음
-      ja: Watchキャッシュがすぐに読む。古いことがある
-    - en: "The watch cache, once it has reached the revision that etcd names; the latest"
-      ko: etcd가 알려 준 리비전까지 따라간 뒤 워치 캐시가 읽음, 최신
-      ja: Watchキャッシュが、etcdの示すリビジョンに追いついてから読む。最新
-    - en: "The watch cache, from its last 100 events; the newest changes only"
-      ko: 워치 캐시가 최근 워치 이벤트 100건에서 읽음, 최근에 바뀐 것만
-      ja: Watchキャッシュが、直近のWatchイベント100件から読む。最近の変更だけ
+    - en: "From etcd: up to date"
+      ko: "etcd에서 읽음: 최신"
+      ja: "etcdから: 最新"
+    - en: "From the watch cache, immediately: possibly stale"
+      ko: "워치 캐시에서 즉시 읽음: 오래되었을 수 있음"
+      ja: "Watchキャッシュから即座に: 古い可能性がある"
+    - en: "From the watch cache, once it reaches etcd's current revision: up to date"
+      ko: "워치 캐시가 etcd의 현재 리비전에 도달한 뒤 읽음: 최신"
+      ja: "etcdの現在のリビジョンに追いついたWatchキャッシュから: 最新"
+    - en: "From the cache's last 100 events: recent changes only"
+      ko: "최근 워치 이벤트 100건에서 읽음: 최근 변경만 포함"
+      ja: "直近のWatchイベント100件から: 最近の変更のみ"
     right: 3
     why:
       en: >-
-        kube-apiserver asks etcd for one number, its current revision. The cache answers as soon as it has got that far.
-        If that takes more than 3 s, etcd reads the Pods instead.
+        kube-apiserver requests only the current revision from etcd, and serves the list once the cache has reached it.
+        If that takes more than 3 seconds, it reads the Pods from etcd instead.
       ko: >-
-        kube-apiserver는 etcd에 현재 리비전 번호만 묻고, 워치 캐시가 거기까지 따라가면 응답합니다.
-        3초 안에 따라가지 못하면 etcd에서 파드를 읽습니다.
-      ja: >-
-        kube-apiserverがetcdに尋ねるのは、現在のリビジョンだけです。Watchキャッシュは、そこまで追いつくと応答します。3秒以内に追いつかなければ、代わりにetcdからPodを読みます。
+        kube-apiserver는 etcd에서 현재 리비전만 조회하고, 워치 캐시가 그 리비전에 도달하면 응답합니다.
+        3초 안에 도달하지 못하면 etcd에서 파드를 읽습니다.
+      ja: kube-apiserverはetcdから現在のリビジョンだけを取得し、Watchキャッシュがそこに追いつくと応答します。3秒以内に追いつかない場合は、etcdからPodを読み込みます。
   type: kubectl get pods
   goals:
   - text:
-      en: "`dnsutils` created"
+      en: Create `dnsutils`
       ko: "`dnsutils` 파드 생성"
-      ja: "`dnsutils`の作成"
+      ja: "`dnsutils`を作成する"
     cel: object("pods", "default", "dnsutils") != null
     unmet:
-      en: "Namespace `default` has no Pod `dnsutils`."
+      en: The `default` namespace has no Pod `dnsutils`.
       ko: "`default` 네임스페이스에 `dnsutils` 파드가 없습니다."
-      ja: "名前空間`default`にPod`dnsutils`がありません。"
+      ja: 名前空間`default`にPod`dnsutils`がありません。
   - text:
-      en: The latest list of Pods, answered by the watch cache
-      ko: 워치 캐시가 응답한 최신 파드 목록
-      ja: Watchキャッシュが応答した、最新のPodのリスト
+      en: List Pods without a `resourceVersion`
+      ko: "`resourceVersion` 값 없이 파드 목록 조회"
+      ja: "`resourceVersion`を指定せずにPodのリストを取得する"
     cel: >-
       requests.exists(r, r.verb == "GET" && r.resource == "pods" && r.name == "" && r.code == 200
-      && r.answered_by == "cache" && !r.target.contains("resourceVersion=") && !r.target.contains("watch="))
+      && r.served_by == "cache" && !r.target.contains("resourceVersion=") && !r.target.contains("watch="))
     unmet:
-      en: "kube-apiserver has not been asked for a list of Pods without `resourceVersion`. `etcdctl` does not ask it, and one Pod by name is no list."
-      ko: "`resourceVersion` 값 없이 파드 목록을 요청한 적이 없습니다. `etcdctl` 명령은 kube-apiserver에 묻지 않으며, 이름으로 파드 하나를 읽는 것은 목록이 아닙니다."
-      ja: "`resourceVersion`なしのPodのリストが、まだkube-apiserverに要求されていません。`etcdctl`はkube-apiserverに尋ねません。名前で1個のPodを読むのは、リストではありません。"
+      en: >-
+        The watch cache has not served such a list yet.
+        `etcdctl` bypasses kube-apiserver, and getting one Pod by name is not a list.
+      ko: >-
+        워치 캐시가 아직 이런 목록 요청을 처리하지 않았습니다.
+        `etcdctl` 명령은 kube-apiserver를 거치지 않고, 이름으로 파드 하나를 조회하는 것은 목록 요청이 아닙니다.
+      ja: Watchキャッシュは、まだこのリストを処理していません。`etcdctl`はkube-apiserverを経由せず、名前を指定したPodの取得はリストではありません。
   after:
-    en: The watch cache answers a plain list, and the answer is the latest there is.
-    ko: 조건 없이 요청한 목록에는 워치 캐시가 응답하며, 그 응답은 최신입니다.
-    ja: 条件を付けないリストにはWatchキャッシュが応答し、その応答は最新です。
+    en: A list without a `resourceVersion` is a *consistent read*, even though the watch cache serves it.
+    ko: "`resourceVersion` 값이 없는 목록 요청은 워치 캐시가 처리해도 *일관된 읽기*(consistent read)입니다."
+    ja: "`resourceVersion`を指定しないリストは、Watchキャッシュが処理しても*整合性のある読み込み*(consistent read)です。"
   hints:
-  - en: "Two commands: one writes the Pod, one lists."
-    ko: 명령은 두 개입니다. 하나는 파드를 만들고, 하나는 목록을 봅니다.
-    ja: Podを作るコマンドと、リストを表示するコマンドの2個です。
-  - en: "`kubectl apply -f` takes a file; `kubectl get` with a resource and no name lists."
+  - en: "You need two commands: one to create the Pod and one to list Pods."
+    ko: 파드를 생성하는 명령과 목록을 조회하는 명령이 필요합니다.
+    ja: Podを作成するコマンドと、リストを取得するコマンドが必要です。
+  - en: "`kubectl apply -f` takes a file. `kubectl get` lists a resource if you give no name."
     ko: "`kubectl apply -f` 명령에는 파일을 줍니다. `kubectl get` 명령에 이름 없이 리소스만 주면 목록이 나옵니다."
-    ja: "`kubectl apply -f`にはファイルを渡します。`kubectl get`にリソースだけを渡し、名前を付けなければ、リストになります。"
+    ja: "`kubectl apply -f`にはファイルを指定します。`kubectl get`は、名前を省略するとリストを取得します。"
   - en: "`kubectl apply -f dnsutils.yaml`, then `kubectl get pods`"
     ko: "`kubectl apply -f dnsutils.yaml`, 그다음 `kubectl get pods`"
     ja: "`kubectl apply -f dnsutils.yaml`、続けて`kubectl get pods`"
 # 2: one object
 - text:
     en: >-
-      The Watch cache view lists the newest reads: who answered, from what, and why.
-      Find a read of Pods that etcd answers.
+      The Overview follows each read that you run.
+      Its Route phase shows whether the watch cache or etcd serves the read, and why.
+      Find a kubectl command that reads a Pod from etcd.
     ko: >-
-      ‘워치 캐시’ 보기에는 최근 읽기가 나옵니다. 어디에서 응답했는지, 무엇을 읽었는지, 그 이유는 무엇인지 알 수 있습니다.
-      etcd가 응답하는 파드 읽기를 찾아봅니다.
-    ja: >-
-      「Watchキャッシュ」ビューには、最近の読み込みが並びます。応答元、読み込み元、その理由が分かります。Podの読み込みのうち、etcdが応答するものを見つけます。
-  stage: {view: cache, cache: pods}
+      ‘개요’ 보기에는 실행한 읽기 요청도 표시됩니다.
+      ‘경로 선택’ 구간에서 워치 캐시와 etcd 중 어느 쪽이 왜 처리하는지 알 수 있습니다.
+      etcd에서 파드를 읽는 kubectl 명령을 찾아보세요.
+    ja: 「概要」ビューには、実行した読み込みも表示されます。「経路選択」フェーズで、Watchキャッシュとetcdのどちらが処理するかと、その理由が分かります。etcdからPodを読み込むkubectlのコマンドを見つけてください。
+  stage: {view: pipeline}
   remember:
-    reads: requests.filter(r, r.verb == "GET" && r.resource == "pods" && r.code == 200 && r.answered_by == "etcd").size()
+    reads: requests.filter(r, r.verb == "GET" && r.resource == "pods" && r.code == 200 && r.served_by == "etcd").size()
   goals:
   - text:
-      en: A read of Pods through kube-apiserver, answered by etcd
-      ko: kube-apiserver를 거쳐 etcd가 응답한 파드 읽기
-      ja: kube-apiserver経由で、etcdが応答したPodの読み込み
-    cel: requests.filter(r, r.verb == "GET" && r.resource == "pods" && r.code == 200 && r.answered_by == "etcd").size() > was.reads
+      en: Make kube-apiserver read a Pod from etcd
+      ko: kube-apiserver가 etcd에서 파드를 읽게 하기
+      ja: kube-apiserverにetcdからPodを読み込ませる
+    cel: requests.filter(r, r.verb == "GET" && r.resource == "pods" && r.code == 200 && r.served_by == "etcd").size() > was.reads
     unmet:
-      en: "No new read has been answered by etcd: the watch cache answered, or the Pod was not found."
-      ko: etcd가 응답한 읽기가 새로 생기지 않았습니다. 워치 캐시가 응답했거나, 파드를 찾지 못했습니다.
-      ja: etcdが応答した新しい読み込みがありません。Watchキャッシュが応答したか、Podが見つかりませんでした。
+      en: etcd has not served a read in this step. Either the watch cache served it, or the Pod was not found.
+      ko: etcd가 새로 처리한 읽기가 없습니다. 워치 캐시가 처리했거나 파드를 찾지 못했습니다.
+      ja: このステップでetcdが処理した読み込みはありません。Watchキャッシュが処理したか、Podが見つかりませんでした。
   after:
-    en: "One object by name is read in etcd, a list in the cache; without `resourceVersion` both are the latest."
-    ko: "이름으로 읽는 오브젝트 하나는 etcd에서, 목록은 캐시에서 읽습니다. `resourceVersion` 값이 없으면 둘 다 최신입니다."
-    ja: "名前で読む1個のオブジェクトはetcdから、リストはキャッシュから読み込みます。`resourceVersion`を指定しなければ、どちらも最新です。"
+    en: >-
+      Without a `resourceVersion`, a get is a *linearizable read* from etcd, and a list comes from the cache.
+      Both are up to date.
+    ko: >-
+      `resourceVersion` 값이 없으면 단일 오브젝트는 etcd에서 *선형화 가능 읽기*(linearizable read)로, 목록은 캐시에서 조회합니다.
+      결과는 둘 다 최신입니다.
+    ja: "`resourceVersion`を指定しない場合、単一のオブジェクトはetcdから*線形化可能な読み込み*(linearizable read)で、リストはキャッシュから取得します。結果はどちらも最新です。"
   hints:
-  - en: A list costs etcd much, one key little.
-    ko: 목록은 etcd에 부담이 크지만, 키 하나는 그렇지 않습니다.
-    ja: リストはetcdの負担になりますが、キー1個ならわずかです。
-  - en: Ask for the Pod by its name.
-    ko: 파드를 이름으로 요청합니다.
-    ja: Podを名前で要求します。
+  - en: A list is expensive for etcd, but a single key is cheap.
+    ko: 목록 조회는 etcd에 부담이 크지만 키 하나를 읽는 비용은 작습니다.
+    ja: リストはetcdの負荷が高い操作ですが、キー1個の読み込みは軽い操作です。
+  - en: Get the Pod by name.
+    ko: 이름을 지정해 파드를 조회하세요.
+    ja: 名前を指定してPodを取得してください。
   - en: "`kubectl get pod dnsutils`"
     ko: "`kubectl get pod dnsutils`"
     ja: "`kubectl get pod dnsutils`"
-# 3: past kube-apiserver
+# 3: bypass kube-apiserver
 - text:
     en: >-
-      Put the cache to the test: write a ConfigMap `piyo` straight into etcd, and list the ConfigMaps right after.
-      In a real cluster nobody should write there by hand.
+      Test the cache: write a ConfigMap `piyo` directly to etcd, then list the ConfigMaps with kubectl.
+      Do not write directly to etcd in a real cluster.
     ko: >-
-      캐시를 시험해 봅니다. `piyo` 컨피그맵을 etcd에 직접 쓰고, 바로 컨피그맵 목록을 봅니다.
+      캐시를 시험해 보세요. `piyo` 컨피그맵을 etcd에 직접 쓴 다음 kubectl로 컨피그맵 목록을 조회하세요.
       실제 클러스터에서는 etcd에 직접 쓰면 안 됩니다.
-    ja: >-
-      キャッシュを試します。ConfigMap`piyo`をetcdに直接書き込み、すぐにConfigMapのリストを表示します。実際のクラスターでは、etcdに手で書き込んではいけません。
+    ja: キャッシュを試しましょう。ConfigMap`piyo`をetcdに直接書き込み、kubectlでConfigMapのリストを取得してください。実際のクラスターでは、etcdに直接書き込まないでください。
   stage: {view: cache, cache: configmaps}
   predict:
     question:
-      en: "`etcdctl put` writes the ConfigMap `piyo`, and kube-apiserver has no part in it. Does the next `kubectl get configmaps` show it?"
-      ko: "`etcdctl put` 명령으로 `piyo` 컨피그맵을 씁니다. kube-apiserver는 거치지 않습니다. 바로 다음 `kubectl get configmaps` 명령에 나올까요?"
-      ja: "`etcdctl put`でConfigMap`piyo`を書き込みます。kube-apiserverは通りません。直後の`kubectl get configmaps`に表示されるでしょうか。"
+      en: "`etcdctl put` bypasses kube-apiserver. Does the next `kubectl get configmaps` include `piyo`?"
+      ko: >-
+        `etcdctl put` 명령은 kube-apiserver를 거치지 않습니다.
+        바로 다음 `kubectl get configmaps` 명령의 결과에 `piyo` 컨피그맵이 나올까요?
+      ja: "`etcdctl put`はkube-apiserverを経由しません。直後の`kubectl get configmaps`に、`piyo`は表示されるでしょうか。"
     options:
-    - en: "No: the cache knows only what kube-apiserver wrote"
-      ko: "아니요: 캐시는 kube-apiserver가 쓴 것만 앎"
-      ja: "されない: キャッシュが知っているのはkube-apiserverが書いたものだけ"
-    - en: Only some minutes later, when the cache is refreshed
+    - en: "No: the cache has only what kube-apiserver wrote"
+      ko: "아니요: 캐시에는 kube-apiserver가 쓴 것만 있음"
+      ja: "されない: キャッシュにはkube-apiserverが書き込んだものしかない"
+    - en: Only after a few minutes, when the cache is refreshed
       ko: 몇 분 뒤 캐시가 갱신되면 나옴
       ja: 数分後、キャッシュが更新されてから
-    - en: "Only if it is asked for by name"
-      ko: 이름으로 요청할 때만 나옴
-      ja: 名前で要求したときだけ
-    - en: "Yes, at once"
-      ko: "예, 바로 나옴"
+    - en: "No: it can only be read by name"
+      ko: "아니요: 이름으로만 조회할 수 있음"
+      ja: "されない: 名前を指定した場合だけ取得できる"
+    - en: Yes, immediately
+      ko: "예: 바로 나옴"
       ja: すぐに表示される
     right: 4
     why:
-      en: The cache learns of changes from a watch on etcd, not from kube-apiserver's own writes.
-      ko: 워치 캐시는 kube-apiserver의 쓰기가 아니라 etcd 워치로 변경을 알게 됩니다.
-      ja: Watchキャッシュが変更を知るのは、kube-apiserver自身の書き込みからではなく、etcdのWatchからです。
+      en: The cache is updated by a watch on etcd, not by kube-apiserver's own writes.
+      ko: 워치 캐시는 kube-apiserver 자신의 쓰기가 아니라 etcd 워치로 갱신됩니다.
+      ja: Watchキャッシュは、kube-apiserver自身の書き込みではなく、etcdのWatchによって更新されます。
   type: etcdctl put /registry/configmaps/default/piyo '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"piyo","namespace":"default"}}'
   goals:
   - text:
-      en: "`piyo` written straight into etcd, as JSON"
+      en: Write `piyo` directly to etcd as JSON
       ko: "`piyo` 컨피그맵을 etcd에 JSON으로 직접 쓰기"
       ja: "`piyo`をJSONでetcdに直接書き込む"
     cel: key("/registry/configmaps/default/piyo").form == "json" && object("configmaps", "default", "piyo").metadata.name == "piyo"
     unmet:
-      en: "The key `/registry/configmaps/default/piyo` is missing, or kube-apiserver wrote it: then it is protobuf."
-      ko: "`/registry/configmaps/default/piyo` 키가 없거나, kube-apiserver가 쓴 protobuf 값입니다."
-      ja: "キー`/registry/configmaps/default/piyo`がないか、kube-apiserverが書いたprotobufの値です。"
+      en: >-
+        The key `/registry/configmaps/default/piyo` does not exist, or its value is not a JSON ConfigMap named `piyo`.
+        kube-apiserver would write protobuf.
+      ko: >-
+        `/registry/configmaps/default/piyo` 키가 없거나, 값이 JSON 형식의 `piyo` 컨피그맵이 아닙니다.
+        kube-apiserver를 거치면 protobuf로 저장됩니다.
+      ja: キー`/registry/configmaps/default/piyo`が存在しないか、値がJSON形式のConfigMap`piyo`ではありません。kube-apiserverを経由すると、protobufで保存されます。
   - text:
-      en: "`piyo` in a list that the watch cache answered"
-      ko: "워치 캐시가 응답한 목록에 `piyo` 컨피그맵이 있음"
-      ja: "Watchキャッシュが応答したリストに`piyo`がある"
+      en: Find `piyo` in a list from the watch cache
+      ko: 워치 캐시가 반환한 목록에서 `piyo` 컨피그맵 확인
+      ja: Watchキャッシュが返すリストで`piyo`を確認する
     cel: >-
       key("/registry/configmaps/default/piyo") != null
       && commands[commands.size() - 1].output.contains("piyo")
       && requests[requests.size() - 1].resource == "configmaps" && requests[requests.size() - 1].name == ""
-      && requests[requests.size() - 1].answered_by == "cache"
+      && requests[requests.size() - 1].served_by == "cache"
     unmet:
-      en: "The last command did not show `piyo` in a list of ConfigMaps."
-      ko: "마지막 명령이 보여 준 컨피그맵 목록에 `piyo` 컨피그맵이 없습니다."
-      ja: "最後のコマンドは、`piyo`を含むConfigMapのリストを表示していません。"
+      en: The last command did not print a list of ConfigMaps that includes `piyo`.
+      ko: 마지막 명령은 `piyo` 컨피그맵이 포함된 목록을 출력하지 않았습니다.
+      ja: 最後のコマンドは、`piyo`を含むConfigMapのリストを表示していません。
   after:
-    en: The cache follows etcd itself, so a list from it misses nothing, whoever wrote it.
-    ko: 워치 캐시는 etcd를 직접 따라갑니다. 누가 썼든 목록에 빠지는 것이 없습니다.
-    ja: Watchキャッシュはetcdそのものを追っています。誰が書いたものでも、リストから漏れることはありません。
+    en: The cache watches etcd, so it sees every write, whichever client made it.
+    ko: 워치 캐시는 etcd를 워치하므로 어느 클라이언트가 썼든 모든 변경을 받습니다.
+    ja: WatchキャッシュはetcdをWatchしているため、どのクライアントの書き込みもすべて受け取ります。
   hints:
-  - en: "The key of a ConfigMap is `/registry/configmaps/NAMESPACE/NAME`. Its value may be JSON."
-    ko: "컨피그맵의 키는 `/registry/configmaps/네임스페이스/이름` 형태입니다. 값은 JSON이어도 됩니다."
-    ja: "ConfigMapのキーは`/registry/configmaps/名前空間/名前`です。値はJSONでも構いません。"
-  - en: "`etcdctl put KEY VALUE` writes. The JSON needs `apiVersion`, `kind` and `metadata`, between single quotes."
-    ko: "`etcdctl put 키 값` 명령으로 씁니다. JSON에는 `apiVersion`, `kind`, `metadata` 필드가 있어야 하고, 작은따옴표로 감쌉니다."
-    ja: "`etcdctl put キー 値`で書き込みます。JSONには`apiVersion`、`kind`、`metadata`が必要で、全体を一重引用符で囲みます。"
+  - en: A ConfigMap's key is `/registry/configmaps/NAMESPACE/NAME`. kube-apiserver can also decode a JSON value.
+    ko: 컨피그맵의 키는 `/registry/configmaps/네임스페이스/이름` 형태입니다. 값은 JSON이어도 됩니다.
+    ja: ConfigMapのキーは`/registry/configmaps/名前空間/名前`です。値はJSONでも構いません。
+  - en: Use `etcdctl put KEY VALUE`. Put the JSON in single quotes, and include `apiVersion`, `kind` and `metadata`.
+    ko: "`etcdctl put 키 값` 명령을 사용하세요. JSON은 `apiVersion`, `kind`, `metadata` 필드를 넣어 작은따옴표로 감싸세요."
+    ja: "`etcdctl put キー 値`を使います。JSONには`apiVersion`、`kind`、`metadata`を含め、全体をシングルクォートで囲んでください。"
   - en: "`etcdctl put /registry/configmaps/default/piyo '{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"piyo\",\"namespace\":\"default\"}}'`, then `kubectl get configmaps`"
     ko: "`etcdctl put /registry/configmaps/default/piyo '{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"piyo\",\"namespace\":\"default\"}}'`, 그다음 `kubectl get configmaps`"
     ja: "`etcdctl put /registry/configmaps/default/piyo '{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"piyo\",\"namespace\":\"default\"}}'`、続けて`kubectl get configmaps`"
 # 4: a watch
 - text:
     en: >-
-      A watch is a request that stays open and reports every change.
-      Start one on Pods in the second terminal, then give `dnsutils` a new label in the first.
+      A *watch* is a long-running request that streams every change. Open a second terminal and watch Pods there.
+      Then add a label to `dnsutils` in the first terminal.
     ko: >-
-      워치(watch)는 열린 채로 유지되는 요청입니다. 변경이 있을 때마다 워치 이벤트가 옵니다.
-      두 번째 터미널에서 파드 워치를 시작하고, 첫 번째 터미널에서 `dnsutils` 파드에 새 레이블을 붙입니다.
-    ja: >-
-      Watchは開いたままのリクエストで、変更のたびにWatchイベントが届きます。2番目のターミナルでPodのWatchを始め、1番目のターミナルで`dnsutils`に新しいラベルを付けます。
+      *워치*(watch)는 연결을 유지하면서 모든 변경을 스트리밍하는 요청입니다. 터미널을 하나 더 열어 파드를 워치하세요.
+      그다음 첫 번째 터미널에서 `dnsutils` 파드에 레이블을 붙여 보세요.
+    ja: "*Watch*は、接続を保ったまますべての変更をストリーミングするリクエストです。2番目のターミナルを開いてPodをWatchし、1番目のターミナルで`dnsutils`にラベルを付けてください。"
   stage: {view: cache, cache: pods}
   remember:
     writes: requests.filter(r, r.verb in ["PATCH", "PUT"] && r.resource == "pods" && r.code == 200).size()
   goals:
   - text:
-      en: A watch on Pods, answered by the watch cache
-      ko: 워치 캐시가 응답하는 파드 워치
-      ja: Watchキャッシュが応答する、PodのWatch
-    cel: requests.exists(r, r.resource == "pods" && r.target.contains("watch=") && r.answered_by == "cache")
+      en: Start a watch on Pods
+      ko: 파드 워치 시작
+      ja: PodのWatchを開始する
+    cel: requests.exists(r, r.resource == "pods" && r.target.contains("watch=") && r.served_by == "cache")
     unmet:
-      en: "No watch has been asked for. `kubectl get` opens one with `-w`."
-      ko: "워치 요청이 아직 없습니다. `kubectl get` 명령에 `-w` 플래그를 주면 시작됩니다."
-      ja: "Watchがまだ要求されていません。`kubectl get`に`-w`を付けると始まります。"
+      en: No watch has started. Run `kubectl get` with `-w`.
+      ko: 아직 워치를 시작하지 않았습니다. `kubectl get` 명령에 `-w` 플래그를 주세요.
+      ja: Watchがまだ開始されていません。`kubectl get`に`-w`を付けてください。
   - text:
-      en: "`dnsutils` changed while the watch was open"
-      ko: "워치가 열린 동안 `dnsutils` 파드 변경"
-      ja: "Watchが開いている間に`dnsutils`を変更"
+      en: Change `dnsutils` while the watch is open
+      ko: 워치하는 동안 `dnsutils` 파드 변경
+      ja: Watch中に`dnsutils`を変更する
     cel: >-
       requests.exists(r, r.resource == "pods" && r.target.contains("watch="))
       && requests.filter(r, r.verb in ["PATCH", "PUT"] && r.resource == "pods" && r.code == 200).size() > was.writes
     unmet:
-      en: The Pod has not been changed yet.
-      ko: 아직 파드를 변경하지 않았습니다.
-      ja: まだPodを変更していません。
+      en: Start the watch, then change the Pod.
+      ko: 워치를 시작한 다음 파드를 변경하세요.
+      ja: Watchを開始してから、Podを変更してください。
   after:
-    en: One watch on etcd feeds the cache, and the cache feeds every watcher of Pods, however many there are.
-    ko: 워치 캐시는 etcd 워치 하나로 채워집니다. 워처가 몇 개든 워치 이벤트는 이 캐시가 전달합니다.
-    ja: Watchキャッシュは、etcdのWatch1個だけで更新されます。watcherが何個あっても、Watchイベントを配るのはキャッシュです。
+    en: The cache has a single watch on etcd for Pods, and forwards its events to any number of watchers.
+    ko: 워치 캐시는 etcd 워치 하나로 파드의 변경을 받아, 워처가 몇 개든 모두에게 전달합니다.
+    ja: WatchキャッシュはetcdへのWatch1個でPodの変更を受け取り、watcherが何個あってもすべてに配信します。
   hints:
-  - en: "`-w` keeps `kubectl get` running, so the change needs another terminal. Ctrl C ends it."
-    ko: "`-w` 플래그를 주면 `kubectl get` 명령이 끝나지 않으므로, 변경은 다른 터미널에서 합니다. Ctrl C 키로 끝냅니다."
-    ja: "`-w`を付けた`kubectl get`は終わらないため、変更には別のターミナルを使います。Ctrl Cで終わります。"
-  - en: "`kubectl label` takes a kind, a name and `LABEL=VALUE`."
-    ko: "`kubectl label` 명령에는 종류, 이름, `레이블=값` 순서로 적습니다."
-    ja: "`kubectl label`には、種類、名前、`ラベル=値`の順に渡します。"
+  - en: "`kubectl get -w` runs until you press Ctrl-C, so make the change in another terminal."
+    ko: "`kubectl get -w` 명령은 Ctrl-C 키를 누를 때까지 실행됩니다. 변경은 다른 터미널에서 하세요."
+    ja: "`kubectl get -w`はCtrl-Cを押すまで終了しません。変更は別のターミナルで行ってください。"
+  - en: "`kubectl label` takes a resource, a name and `LABEL=VALUE`."
+    ko: "`kubectl label` 명령에는 리소스, 이름, `레이블=값` 순서로 지정합니다."
+    ja: "`kubectl label`には、リソース、名前、`ラベル=値`の順に指定します。"
   - en: "`kubectl get pods -w` in terminal 2, `kubectl label pod dnsutils tier=test` in terminal 1"
     ko: "터미널 2에서 `kubectl get pods -w`, 터미널 1에서 `kubectl label pod dnsutils tier=test`"
     ja: "ターミナル2で`kubectl get pods -w`、ターミナル1で`kubectl label pod dnsutils tier=test`"
 # 5: too old
 - text:
     en: >-
-      A watch may start at an earlier revision: recent events wait in a *ring buffer*.
-      Restart kube-apiserver, and its caches begin anew.
-      Then ask for a watch from revision 1.
+      A watch can start at an earlier revision, because the cache keeps recent events in a *ring buffer*. Restart kube-apiserver to empty it.
+      Then request a watch from revision 1.
     ko: >-
-      워치는 지난 리비전에서 시작할 수도 있습니다. 최근 워치 이벤트가 *링 버퍼*(ring buffer)에 남아 있기 때문입니다.
-      kube-apiserver를 재시작하면 캐시도 새로 시작됩니다. 그다음 리비전 1부터 워치를 요청합니다.
-    ja: >-
-      Watchは、過去のリビジョンからも始められます。最近のWatchイベントが*リングバッファー*(ring buffer)に残っているためです。kube-apiserverを再起動すると、キャッシュも新しく始まります。そのあと、リビジョン1からのWatchを要求します。
+      캐시는 최근 워치 이벤트를 *링 버퍼*(ring buffer)에 보관하므로 워치를 이전 리비전에서 시작할 수 있습니다.
+      kube-apiserver를 재시작해 링 버퍼를 비운 다음, 리비전 1부터 워치를 요청해 보세요.
+    ja: キャッシュは最近のWatchイベントを*リングバッファー*(ring buffer)に保持するため、Watchは過去のリビジョンからも開始できます。kube-apiserverを再起動してリングバッファーを空にし、リビジョン1からのWatchを要求してください。
   stage: {view: cache, cache: pods}
   predict:
     question:
-      en: A watch asks to start at a revision that the ring buffer no longer reaches back to. What does the client get?
-      ko: 링 버퍼에 더는 남아 있지 않은 리비전부터 워치를 요청합니다. 클라이언트는 무엇을 받을까요?
-      ja: リングバッファーにもう残っていないリビジョンから、Watchを要求します。クライアントは何を受け取るでしょうか。
+      en: A client starts a watch at a revision that is too old for the ring buffer. What does it receive?
+      ko: 링 버퍼에 남아 있지 않은 오래된 리비전부터 워치를 요청하면 클라이언트는 무엇을 받을까요?
+      ja: リングバッファーに残っていない古いリビジョンからWatchを要求すると、クライアントは何を受け取るでしょうか。
     options:
     - en: The missing events, read from etcd
-      ko: etcd에서 읽어 온, 빠진 워치 이벤트
-      ja: etcdから読んだ、足りないWatchイベント
+      ko: 누락된 워치 이벤트(etcd에서 읽음)
+      ja: 不足分のWatchイベント(etcdから読み込む)
     - en: "Status 200, then an event of type `ERROR` with code 410"
       ko: "상태 코드 200, 그다음 코드 410이 담긴 `ERROR` 워치 이벤트"
       ja: "ステータス200、続けてコード410の`ERROR`イベント"
     - en: Status 410 and no stream
       ko: 상태 코드 410, 스트림 없음
       ja: ステータス410。ストリームは始まらない
-    - en: Only what changes from now on
-      ko: 지금부터 바뀌는 것만
-      ja: これから変わるものだけ
+    - en: Only future changes
+      ko: 앞으로의 변경만
+      ja: 今後の変更だけ
     right: 2
     why:
-      en: The watch is accepted first, and the refusal comes inside the stream. Clients then list again and watch from there.
-      ko: 워치 요청은 먼저 받아들여지고, 거부는 스트림 안에서 전달됩니다. 클라이언트는 목록을 다시 받고 거기서부터 워치를 시작합니다.
-      ja: Watchの要求はまず受け入れられ、拒否はストリームの中で届きます。クライアントはリストを取り直し、そこからWatchを始めます。
+      en: >-
+        kube-apiserver accepts the watch, then sends the error in the stream.
+        The client must list again and watch from the list's `resourceVersion`.
+      ko: >-
+        kube-apiserver는 워치 요청을 수락한 뒤 스트림으로 오류를 보냅니다.
+        클라이언트는 목록을 다시 조회하고 그 `resourceVersion` 값부터 워치해야 합니다.
+      ja: kube-apiserverはWatchを受け付けたあと、ストリームの中でエラーを送ります。クライアントはリストを取得し直し、その`resourceVersion`からWatchする必要があります。
   type: kubectl get --raw '/api/v1/pods?watch=1&resourceVersion=1&timeoutSeconds=1'
   goals:
   - text:
-      en: A watch refused because it starts too far back
-      ko: 너무 오래된 리비전이어서 거부된 워치
-      ja: リビジョンが古すぎるため拒否されたWatch
+      en: Request a watch from a revision that is too old
+      ko: 너무 오래된 리비전부터 워치 요청
+      ja: 古すぎるリビジョンからのWatchを要求する
     cel: >-
       requests.exists(r, r.target.contains("watch=") && r.target.contains("resourceVersion="))
       && commands.exists(c, c.output.contains("too old resource version") || c.output.contains("Expired"))
     unmet:
-      en: No watch has been refused. The ring buffer still reaches back far enough, or it was a list that you asked for.
-      ko: 거부된 워치가 없습니다. 링 버퍼가 아직 그 리비전까지 남아 있거나, 워치가 아니라 목록을 요청했습니다.
-      ja: 拒否されたWatchがありません。リングバッファーがまだそこまで残っているか、Watchではなくリストを要求しました。
+      en: No watch has been rejected. Either the ring buffer still covers that revision, or the request was a list.
+      ko: 거부된 워치가 없습니다. 링 버퍼에 아직 그 리비전이 남아 있거나, 워치가 아니라 목록을 요청했습니다.
+      ja: 拒否されたWatchがありません。リングバッファーにそのリビジョンがまだ残っているか、Watchではなくリストを要求しています。
   after:
-    en: "`too old resource version`: the ring buffer limits where a watch may start, never what a list holds."
-    ko: "`too old resource version`: 링 버퍼는 워치를 시작할 수 있는 리비전을 제한할 뿐, 목록의 내용은 제한하지 않습니다."
-    ja: "`too old resource version`: リングバッファーが制限するのは、Watchを始められるリビジョンだけです。リストの内容は制限しません。"
+    en: >-
+      The error is `too old resource version`.
+      The ring buffer limits where a watch can start, but not which objects a list returns.
+    ko: >-
+      `too old resource version` 오류가 반환됩니다.
+      링 버퍼는 워치를 시작할 수 있는 리비전을 제한할 뿐, 목록에 포함되는 오브젝트는 제한하지 않습니다.
+    ja: "`too old resource version`というエラーが返ります。リングバッファーが制限するのはWatchを開始できるリビジョンだけで、リストに含まれるオブジェクトは制限しません。"
   hints:
-  - en: The Watch cache view has a button that restarts kube-apiserver.
-    ko: "‘워치 캐시’ 보기에 kube-apiserver를 재시작하는 버튼이 있습니다."
-    ja: 「Watchキャッシュ」ビューに、kube-apiserverを再起動するボタンがあります。
-  - en: "`kubectl get --raw` sends any path. A watch is a list with `watch=1`."
+  - en: Select Restart kube-apiserver in the Watch cache view.
+    ko: ‘워치 캐시’ 보기에서 ‘kube-apiserver 재시작’ 버튼을 누르세요.
+    ja: 「Watchキャッシュ」ビューで「kube-apiserverを再起動」を押してください。
+  - en: "`kubectl get --raw` requests any path. Adding `watch=1` to a list request makes it a watch."
     ko: "`kubectl get --raw` 명령은 어떤 경로든 그대로 요청합니다. 목록 요청에 `watch=1` 매개변수를 더하면 워치가 됩니다."
-    ja: "`kubectl get --raw`は、どんなパスでもそのまま要求します。リストの要求に`watch=1`を足すと、Watchになります。"
-  - en: "Restart, wait a few seconds, then `kubectl get --raw '/api/v1/pods?watch=1&resourceVersion=1&timeoutSeconds=1'`"
-    ko: "재시작하고 몇 초 기다린 다음 `kubectl get --raw '/api/v1/pods?watch=1&resourceVersion=1&timeoutSeconds=1'`"
-    ja: "再起動して数秒待ち、`kubectl get --raw '/api/v1/pods?watch=1&resourceVersion=1&timeoutSeconds=1'`"
+    ja: "`kubectl get --raw`は、任意のパスにリクエストを送ります。リストのリクエストに`watch=1`を付けるとWatchになります。"
+  - en: >-
+      Restart kube-apiserver, wait a few seconds, then run `kubectl get --raw '/api/v1/pods?watch=1&resourceVersion=1&timeoutSeconds=1'`.
+    ko: 재시작하고 몇 초 기다린 다음 `kubectl get --raw '/api/v1/pods?watch=1&resourceVersion=1&timeoutSeconds=1'`
+    ja: 再起動して数秒待ち、`kubectl get --raw '/api/v1/pods?watch=1&resourceVersion=1&timeoutSeconds=1'`
 solution:
 - - answer: 3
   - kubectl apply -f dnsutils.yaml
@@ -332,7 +353,7 @@ solution:
   - {sleep: 5s}
   - kubectl get --raw '/api/v1/pods?watch=1&resourceVersion=1&timeoutSeconds=1'
 also:
-# curl and JSON; the ring buffer runs over by itself: it holds 100 events, unless they are younger than 75 s
+# other commands; the ring buffer overflows, since it keeps only 100 events once they are older than 75 s
 - - answer: 1
   - kubectl create -f dnsutils.yaml
   - kubectl get pods -A -o json
@@ -348,7 +369,7 @@ also:
   - for i in $(seq 30); do kubectl label pod dnsutils n=x$i --overwrite; done > /dev/null
   - kubectl get --raw '/api/v1/namespaces/default/pods?watch=1&resourceVersion=1&timeoutSeconds=1'
 refused:
-# etcd's own list, one Pod by name, and a list that may be old
+# a range in etcd, a get by name, and a list that may be stale
 - moves:
   - answer: 1
   - kubectl apply -f dnsutils.yaml
@@ -357,7 +378,7 @@ refused:
   - kubectl get --raw '/api/v1/namespaces/default/pods?resourceVersion=0'
   step: 1
   goal: 2
-# another list, and a Pod that may be old
+# more lists, and a get that may be stale
 - moves:
   - answer: 3
   - kubectl apply -f dnsutils.yaml
@@ -378,7 +399,7 @@ refused:
   - etcdctl get /registry/configmaps/default/piyo
   step: 3
   goal: 1
-# seen in etcd only
+# read from etcd only
 - moves:
   - answer: 3
   - kubectl apply -f dnsutils.yaml
@@ -390,7 +411,7 @@ refused:
   - kubectl get configmap piyo
   step: 3
   goal: 2
-# nothing was lost from the ring buffer yet; and a list is never too old
+# the ring buffer has dropped nothing yet, and this list is not a watch
 - moves:
   - answer: 3
   - kubectl apply -f dnsutils.yaml
