@@ -78,8 +78,9 @@ fn frame(props: &Props) -> Html {
     effects::browser::use_theme(&prefs);
     effects::browser::use_shortcuts(&keys);
     effects::browser::use_address(&ui, &session, &view, embedded);
-    effects::engine::use_subscriptions(&ui, &session, &view, lesson::language(prefs.lang));
+    // A query for pasted bytes must follow the bytes themselves.
     effects::engine::use_inputs(&session, &view);
+    effects::engine::use_subscriptions(&ui, &session, &view, lesson::language(prefs.lang));
     effects::cluster::use_lifecycle(&ui, &session, &view);
     effects::following::use_following(&ui, &session, &view);
     use_texts(&ui, &session, &view, own);
