@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { violations } from "./axe.mjs";
-import { close, current, enter, launch, menu, open, soon, terminal } from "./browser.mjs";
+import { close, current, enter, launch, menu, open, soon, terminal, withOptions } from "./browser.mjs";
 
 before(launch);
 after(close);
@@ -128,11 +128,12 @@ test("an embedded figure shows one view and saves nothing", async () => {
 
 test("a breakpoint stops only matching requests", async () => {
   const { page, context } = await open();
-  await page.click(".stops>.ph");
-  await page.locator(".stops select").nth(0).selectOption("codec");
-  await page.locator(".stops select").nth(1).selectOption("POST");
-  await page.locator(".stops input").fill("configmaps");
-  await page.click('[data-do="break"]');
+  await withOptions(page, async () => {
+    await page.locator(".breakpoints select").nth(0).selectOption("codec");
+    await page.locator(".breakpoints select").nth(1).selectOption("POST");
+    await page.locator(".breakpoints input").fill("configmaps");
+    await page.click('[data-do="break"]');
+  });
   await enter(page, 1, "kubectl create ns other");
   await terminal(page, 1, /namespace\/other created/);
   await enter(page, 1, "kubectl create cm held");
