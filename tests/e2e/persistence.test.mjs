@@ -43,7 +43,7 @@ test("a second tab runs without saving", async () => {
     navigator.locks.request = (name, _, work) => request(name, work);
   };
   const second = await open({ context: first.context, path: "#world=AAAA", worker: forgetful });
-  await notice(second.page, /Another tab keeps the saved world/);
+  await notice(second.page, /Another tab is using the saved cluster/);
   assert.match(await second.page.textContent(".notice + .notice"), /This link is damaged/);
   await enter(second.page, 1, "etcdctl put /other yes");
   await terminal(second.page, 1, /OK/);

@@ -30,7 +30,7 @@ test("a lesson resumes in the same and in another browser", async () => {
   await page.click('.lesson [data-do="on"]');
   await at(page, "2");
   await page.click('[data-do="leave"]');
-  await said(page, /go on at 2 of \d/);
+  await said(page, /resume at step 2 of \d/);
   const [download] = await Promise.all([page.waitForEvent("download"), page.click('[data-do="progress"]')]);
   const file = await readFile(await download.path());
   assert.deepEqual(first.errors, []);
@@ -40,16 +40,16 @@ test("a lesson resumes in the same and in another browser", async () => {
   page = second.page;
   await list(page);
   await read(page, file.subarray(0, file.length >> 1));
-  await page.waitForFunction(() => /no file of lesson progress, or it is damaged/.test(document.querySelector(".notice")?.textContent ?? ""));
+  await page.waitForFunction(() => /not a lesson progress file, or it is damaged/.test(document.querySelector(".notice")?.textContent ?? ""));
   await read(page, file);
   await page.waitForSelector('[data-taken="1"]');
-  await said(page, /go on at 2 of \d/);
+  await said(page, /resume at step 2 of \d/);
 
   // Importing older progress changes nothing.
   const less = JSON.parse(file);
   for (const claim of less.lessons[0].claims) claim.done = false;
   await read(page, Buffer.from(JSON.stringify(less)));
-  await said(page, /go on at 2 of \d/);
+  await said(page, /resume at step 2 of \d/);
 
   // The cluster's state is restored.
   await page.click('[data-lesson="revisions"]');

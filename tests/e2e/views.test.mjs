@@ -27,7 +27,7 @@ test("watch cache: lists with different resourceVersions, and a 410", async () =
   await seen(page, ".storetext", /kube-public/);
   // A closed watch shows the reason. The cache is not updated while the reflectors are paused.
   await enter(page, 1, "timeout 1 kubectl get ns -w");
-  await seen(page, ".watcher.gone", /kubectl[^]*ended .* ago: the client left/);
+  await seen(page, ".watcher.gone", /kubectl[^]*closed .* ago: client disconnected/);
   await page.click('[data-do="hold-reflector"]');
   await enter(page, 1, "kubectl create ns aaa");
   await terminal(page, 1, /namespace\/aaa created/);
@@ -38,9 +38,9 @@ test("watch cache: lists with different resourceVersions, and a 410", async () =
 
   // Without resourceVersion, the cache first gets the current revision from etcd. With 0, it responds immediately.
   await ask.nth(0).click();
-  await seen(page, ".read-detail .facts", /The watch cache of namespaces\. etcd was asked for one number/);
+  await seen(page, ".read-detail .facts", /The namespaces watch cache\. Only the current revision was read from etcd/);
   await ask.nth(1).click();
-  await seen(page, ".read-detail .facts", /As the cache stood/);
+  await seen(page, ".read-detail .facts", /state at revision \d+, which may be stale/);
 
   // A future revision and one evicted from the ring return upstream's errors.
   await ask.nth(4).click();
@@ -50,7 +50,7 @@ test("watch cache: lists with different resourceVersions, and a 410", async () =
   await ask.nth(5).click();
   await seen(page, ".read-detail .err", /too old resource version: \d+ \(\d+\)/);
   const oldest = (await text(page, ".read-detail .err code")).match(/\((\d+)\)/)[1];
-  await soon(async () => assert.match(await text(page, ".wc .ph"), new RegExp(`a watch may start at ${oldest}`)));
+  await soon(async () => assert.match(await text(page, ".wc .ph"), new RegExp(`a watch can start at ${oldest}`)));
 
   // The table has an event for each filled slot of the ring.
   await page.selectOption(".wc select.pick", "configmaps");
@@ -102,7 +102,7 @@ test("encryption: enable, rewrite all objects, rotate the key", async () => {
   await step("rotate.add", [".conf", /reads only k8s:enc:aescbc:v1:key2:/]);
   await step("rotate.promote", [".conf", /writes and reads k8s:enc:aescbc:v1:key2:/]);
   // The page shows how many values would be lost by removing the old key now.
-  await seen(page, ".rot", /✕ \d+ values? could not be read any more/);
+  await seen(page, ".rot", /✕ \d+ values? would become unreadable/);
   await step("rotate.rewrite", [".stored tr", /configmaps\s+k8s:enc:aescbc:v1:key2:\s+\d+\s+✓/]);
   await page.waitForFunction(() => !/key1/.test(document.querySelector(".stored").innerText), undefined, { timeout: 60_000 });
   await step("rotate.remove", [".rot li.next", /Add key3/]);
@@ -140,7 +140,7 @@ test("bytes: a pasted value stage by stage, and the stage that fails", async () 
   // A truncated value shows its readable fields and upstream's error.
   await paste.fill(hex.slice(0, -4));
   await seen(page, '[data-step="decode"].bad', /v1 ConfigMap\s+unexpected EOF/);
-  await seen(page, ".by p", /goes on for 2 more bytes/);
+  await seen(page, ".by p", /truncated by 2 bytes/);
   await seen(page, ".inspector", /color: te\b/);
   // Encrypted with an unknown key.
   await paste.fill(Buffer.from("k8s:enc:aescbc:v1:other:0123456789abcdef0123456789abcdef").toString("hex"));
