@@ -236,7 +236,7 @@ steps:
 - text:
     en: >-
       History uses disk space.
-      *Compaction* at a revision discards every value that was overwritten or deleted up to that revision.
+      A *compaction* at a revision discards every value that was overwritten or deleted up to that revision.
       Compact at a revision after {was.then}, then try to read `/test/piyo` at revision {was.then}.
     ko: >-
       이력은 디스크 공간을 차지합니다. *컴팩션*(compaction)은 지정한 리비전까지 덮어썼거나 삭제한 값을 제거합니다.

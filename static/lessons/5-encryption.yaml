@@ -178,7 +178,7 @@ steps:
 # 4: rotate the key
 - text:
     en: >-
-      *Key rotation* replaces an encryption key. Add a new one, make it the first, and rewrite `s1` and `s2` with it.
+      A *key rotation* replaces an encryption key. Add a new one, make it the first, and rewrite `s1` and `s2` with it.
       Key rotation in the Encryption view marks the next action.
       If any values are still plaintext, it starts by rewriting them.
     ko: >-
