@@ -42,6 +42,12 @@ pub fn crash(process: &str) {
     host::input(Input::Fault(protocol::Fault::Crash { process: process.into() }));
 }
 
+/// Starts or stops holding every request before a stage.
+pub fn all(stage: Stage, hold: bool) {
+    let trace = None;
+    host::input(if hold { Input::Hold { trace, stage } } else { Input::Release { trace, stage } });
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

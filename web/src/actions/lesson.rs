@@ -2,7 +2,7 @@
 
 use js_sys::Array;
 use protocol::host::Boot;
-use protocol::lesson::{Lang as Language, Step, ViewSelection};
+use protocol::lesson::{Lang as Language, LessonAction, Step, ViewSelection};
 use protocol::{View as Ask, view::Breakpoint};
 use serde_bytes::Bytes;
 use yew::UseReducerDispatcher;
@@ -116,22 +116,46 @@ pub fn share(session: UseReducerDispatcher<Session>, boot: &[u8]) {
 
 /// Begins a lesson from a file.
 pub fn pick() {
-    host::then(host::pick(), |file| {
-        if !file.is_null() {
-            let bytes = js_sys::Uint8Array::new(&file).to_vec();
-            begin(&String::from_utf8_lossy(&bytes));
-        }
-    });
+    host::read_chosen_file(|bytes| begin(&String::from_utf8_lossy(&bytes)));
 }
 
 /// Takes over the progress of a file.
 pub fn import() {
-    host::then(host::pick(), |file| {
-        if !file.is_null() {
-            let bytes = js_sys::Uint8Array::new(&file).to_vec();
-            host::post(Request::ImportProgress { bytes: Bytes::new(&bytes) });
-        }
-    });
+    host::read_chosen_file(|bytes| host::post(Request::ImportProgress { bytes: Bytes::new(&bytes) }));
+}
+
+/// Requests the stored progress of all lessons.
+pub fn load_progress() {
+    host::post(Request::LoadProgress);
+}
+
+/// Downloads the progress of all lessons.
+pub fn export_progress() {
+    host::post(Request::ExportProgress);
+}
+
+/// Downloads the running lesson's result.
+pub fn export_result(learner: &str) {
+    host::post(Request::ExportResult { learner });
+}
+
+/// Returns the name last entered for a result.
+pub fn learner() -> String {
+    host::pref("name").unwrap_or_default()
+}
+
+pub fn set_learner(name: &str) {
+    host::set_pref("name", name);
+}
+
+pub fn act(action: LessonAction) {
+    host::input(protocol::Input::Lesson(action));
+}
+
+/// Returns to the start of a step, given as an event and a number of inputs, and resumes the cluster.
+pub fn restart_step(event: u64, inputs: u32) {
+    host::post(Request::Undo { event, inputs });
+    super::world::run(1000);
 }
 
 /// Brings the page to what a step is about, and sets its breakpoint.

@@ -1,12 +1,16 @@
-//! One file per thing a person can do.
+//! What the user can do. Components call these functions instead of the host.
 
 pub mod apply;
 pub mod ask;
+pub mod decoder;
 pub mod edit;
 pub mod encrypt;
 pub mod files;
+pub mod glossary;
 pub mod hold;
 pub mod lesson;
 pub mod open;
+pub mod page;
 pub mod step;
+pub mod terminal;
 pub mod world;

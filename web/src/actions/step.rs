@@ -5,7 +5,7 @@ use protocol::view::Follow;
 use protocol::{Run, TraceId, View as ViewCommand};
 use trace::Stage;
 
-use crate::host;
+use crate::host::{self, messages::Request};
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{View, ViewAction};
@@ -124,7 +124,7 @@ pub fn to_revision(ui: &Ui, revision: i64) {
     show_latest(ui);
     ui.view.dispatch(ViewAction::At(Some(revision)));
     ui.session.dispatch(SessionAction::Moving(None));
-    host::revision(revision);
+    host::post(Request::RewindToRevision { revision });
 }
 
 /// Moves to the furthest event that has run.
@@ -141,7 +141,7 @@ pub fn to(ui: &Ui, event: u64) {
 fn rewind(ui: &Ui, event: u64) {
     ui.view.dispatch(ViewAction::At(None));
     ui.session.dispatch(SessionAction::Moving(Some(event)));
-    host::back(event);
+    host::post(Request::Rewind { event });
 }
 
 /// Follows a request from its first step, without pausing the cluster.

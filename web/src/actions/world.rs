@@ -1,7 +1,7 @@
-//! Resets, exports and imports the cluster.
+//! Actions on the whole cluster: replacing, sharing and resuming it, and injecting faults.
 
-use protocol::Config;
 use protocol::host::Boot;
+use protocol::{Config, Fault, Input, Run};
 use serde_bytes::Bytes;
 
 use crate::host::{self, messages::Request};
@@ -19,10 +19,35 @@ pub fn export() {
 
 /// Lets the user choose a file, and continues with the cluster in it.
 pub fn import() {
-    host::then(host::pick(), |file| {
-        if !file.is_null() {
-            let bytes = js_sys::Uint8Array::new(&file).to_vec();
-            host::post(Request::ImportCluster { bytes: Bytes::new(&bytes) });
-        }
-    });
+    host::read_chosen_file(|bytes| host::post(Request::ImportCluster { bytes: Bytes::new(&bytes) }));
+}
+
+/// Undoes the last reset or import.
+pub fn restore_backup() {
+    host::post(Request::RestoreBackup);
+}
+
+/// Leaves a lesson or a shared cluster for the user's own.
+pub fn leave_guest() {
+    host::post(Request::LeaveGuest);
+}
+
+/// Switches to the timeline that an input in the past abandoned.
+pub fn switch_timeline() {
+    host::post(Request::SwitchTimeline);
+}
+
+/// Copies a link to the cluster or the running lesson.
+pub fn share() {
+    host::post(Request::Share);
+}
+
+/// Runs the cluster at `speed`/1000 times real time.
+pub fn run(speed: u32) {
+    host::run(Run::Go { speed });
+}
+
+/// Injects or clears a fault.
+pub fn inject(fault: Fault) {
+    host::input(Input::Fault(fault));
 }

@@ -3,7 +3,6 @@
 //! As a side column it shows a panel above a terminal, each with its own tabs. As a drawer it shows one of them. The editor and the
 //! terminals stay mounted in both forms, so they keep their history.
 
-use protocol::Input;
 use protocol::query::RaftRole;
 use yew::prelude::*;
 
@@ -17,7 +16,7 @@ use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::state::session::Session;
 use crate::state::view::{View, ViewKind};
 use crate::ui::{Ui, icon};
-use crate::{host, keys, views};
+use crate::{actions, keys, views};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -121,10 +120,7 @@ fn buttons(Props { ui, view, layout, .. }: &Props, terminal_visible: bool) -> Ht
     let id = frame.terminal;
     let close = {
         let ui = ui.clone();
-        Callback::from(move |_| {
-            host::input(Input::TermClose { term: id });
-            ui.frame(FrameAction::CloseTerminal(id));
-        })
+        Callback::from(move |_| actions::terminal::close(&ui, id))
     };
     let close_label = t.f("terminal.close", &[("n", id.to_string())]);
     html! {

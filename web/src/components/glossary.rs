@@ -3,23 +3,12 @@
 
 use std::rc::Rc;
 
-use js_sys::{Array, Reflect};
-use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use crate::host;
+use crate::actions::glossary::{self, Term};
 use crate::keys::reveal;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, typed};
-
-/// One term in the reader's language.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Term {
-    /// The same in every language.
-    pub id: String,
-    pub term: String,
-    pub text: String,
-}
 
 /// What every part may look up; empty until it has arrived.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -32,17 +21,7 @@ pub fn use_glossary(lang: &'static str) -> Glossary {
     {
         let terms = terms.clone();
         use_effect_with(lang, move |lang| {
-            host::then(host::glossary(lang), move |list| {
-                let text = |entry: &JsValue, name: &str| {
-                    Reflect::get(entry, &name.into()).ok().and_then(|v| v.as_string()).unwrap_or_default()
-                };
-                let read = |entry: JsValue| Term {
-                    id: text(&entry, "id"),
-                    term: text(&entry, "term"),
-                    text: text(&entry, "text"),
-                };
-                terms.set(Glossary(Rc::new(Array::from(&list).iter().map(read).collect())));
-            });
+            glossary::load(lang, move |list| terms.set(Glossary(Rc::new(list))));
         });
     }
     (*terms).clone()

@@ -2,8 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::actions::world;
-use crate::host;
+use crate::actions::{page, world};
 use crate::i18n::num;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::ui::{Ui, icon};
@@ -20,7 +19,7 @@ fn download_error(ui: &Ui, session: &Session) -> Html {
     html! {
         <div class="notice err download" role="alert">
             <span>{ ui.t.s("notice.download") }{ " " }<code lang="en">{ error }</code></span>
-            <button class="btn strong" data-do="retry" onclick={|_| host::retry_download()}>{ ui.t.s("do.retry") }</button>
+            <button class="btn strong" data-do="retry" onclick={|_| page::retry_download()}>{ ui.t.s("do.retry") }</button>
         </div>
     }
 }
@@ -29,7 +28,7 @@ fn download_error(ui: &Ui, session: &Session) -> Html {
 fn guest(ui: &Ui) -> Html {
     html! {
         <div class="notice left" data-cell="guest"><span>{ ui.t.s("world.guest") }</span><span class="sp" />
-            <button class="btn sm" data-do="own" onclick={Callback::from(|_: MouseEvent| host::leave())}>{ ui.t.s("world.own") }</button></div>
+            <button class="btn sm" data-do="own" onclick={Callback::from(|_: MouseEvent| world::leave_guest())}>{ ui.t.s("world.own") }</button></div>
     }
 }
 
@@ -40,8 +39,8 @@ fn notice(ui: &Ui, notice: &Notice) -> Html {
     // What helps.
     let help: Option<(_, fn())> = match notice.key {
         "notice.unsaved" => Some(("world.export", world::export)),
-        "notice.outdated" => Some(("do.reload", host::reload)),
-        "notice.replaced" => Some(("world.before", host::before)),
+        "notice.outdated" => Some(("do.reload", page::reload)),
+        "notice.replaced" => Some(("world.before", world::restore_backup)),
         _ => None,
     };
     html! {
@@ -63,7 +62,7 @@ fn left(ui: &Ui, session: &Session) -> Html {
     html! {
         <div class="notice left">
             <span>{ ui.t.f("left.text", &[("event", num(*end))]) }</span>if !typed.is_empty() { <span class="lab">{ ui.t.s("left.typed") }</span><code lang="en">{ typed }</code> }<span class="sp" />
-            <button class="btn sm" data-do="reopen" onclick={Callback::from(|_: MouseEvent| host::reopen())}>{ ui.t.s("left.reopen") }</button>
+            <button class="btn sm" data-do="reopen" onclick={Callback::from(|_: MouseEvent| world::switch_timeline())}>{ ui.t.s("left.reopen") }</button>
             <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
         </div>
     }

@@ -1,13 +1,12 @@
 //! The command palette (Ctrl K): every action by its name, with its key. What is chosen is done, and the palette is gone.
 
+use protocol::Fault;
 use protocol::query::RaftRole;
-use protocol::{Fault, Input};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::actions::{ask, encrypt, lesson, open, step, world};
+use crate::actions::{ask, encrypt, lesson, open, page, step, world};
 use crate::components::transport::primary;
-use crate::host;
 use crate::i18n::{Lang, T, num};
 use crate::keys::{self, Keys, reveal};
 use crate::state::frame::FrameAction;
@@ -130,9 +129,9 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
     add(t.s("terminal.new").to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
     add(t.s("lesson.file").to_string(), "", Box::new(lesson::pick));
     if props.session.lesson.is_some() {
-        add(t.s("lesson.leave").to_string(), "", Box::new(host::leave));
+        add(t.s("lesson.leave").to_string(), "", Box::new(world::leave_guest));
     } else if props.session.guest {
-        add(t.s("world.own").to_string(), "", Box::new(host::leave));
+        add(t.s("world.own").to_string(), "", Box::new(world::leave_guest));
     }
     for lang in Lang::ALL.into_iter().filter(|l| *l != props.prefs.lang) {
         let prefs = props.prefs.dispatcher();
@@ -169,18 +168,13 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
             then();
         })
     };
-    add("find.share", t.s("world.share").to_string(), panel(host::share));
+    add("find.share", t.s("world.share").to_string(), panel(world::share));
     add("find.export", t.s("world.export").to_string(), Box::new(world::export));
     add("find.import", t.s("world.import").to_string(), Box::new(world::import));
     // What forgets this world is pressed where it says so.
     add("find.reset", t.s("world.reset").to_string(), panel(|| {}));
-    let place = format!("{}?embed={}", host::place(), props.view.view_kind.id());
-    let code = format!("<iframe src=\"{place}\" width=\"900\" height=\"600\"></iframe>");
-    add(
-        "find.embed",
-        t.s("palette.embed").to_string(),
-        Box::new(move || host::then(host::copy(&code), |_| {})),
-    );
+    let embedded = props.view.view_kind;
+    add("find.embed", t.s("palette.embed").to_string(), Box::new(move || page::copy_embed_code(embedded)));
     let (cluster, paused) = (&props.session.cluster, props.session.paused());
     let revision = props.session.ran.revision;
     let compact = format!("etcdctl compact {revision}");
@@ -198,19 +192,19 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
         };
         let process = process.clone();
         let fault = if alive { Fault::Crash { process } } else { Fault::Restart { process } };
-        add("find.crash", name, Box::new(move || host::input(Input::Fault(fault.clone()))));
+        add("find.crash", name, Box::new(move || world::inject(fault.clone())));
     }
     for p in cluster.processes.iter().filter(|p| p.alive) {
         let process = p.name.clone();
         let name = t.s(if p.paused { "fault.resume" } else { "fault.pause" });
         let name = format!("{name}: {process}");
         let fault = if p.paused { Fault::Resume { process } } else { Fault::Pause { process } };
-        add("find.pause", name, Box::new(move || host::input(Input::Fault(fault.clone()))));
+        add("find.pause", name, Box::new(move || world::inject(fault.clone())));
     }
     for m in cluster.members.iter().filter(|m| m.role == RaftRole::Follower) {
         let fault = Fault::Lead { process: m.name.clone() };
         let name = format!("{}: {}", t.s("fault.lead"), m.name);
-        add("find.lead", name, Box::new(move || host::input(Input::Fault(fault.clone()))));
+        add("find.lead", name, Box::new(move || world::inject(fault.clone())));
     }
     // Both directions of a link at once; one alone is cut in the Raft view.
     for l in cluster.links.iter().filter(|l| l.from < l.to) {
@@ -220,7 +214,7 @@ fn named_otherwise(props: &Props) -> Vec<Action> {
         let name = format!("{name}: {from} – {to}");
         let fault =
             if l.cut || back { Fault::Heal { from, to, both } } else { Fault::Cut { from, to, both } };
-        add("find.network", name, Box::new(move || host::input(Input::Fault(fault.clone()))));
+        add("find.network", name, Box::new(move || world::inject(fault.clone())));
     }
     for (speed, shown) in step::SPEEDS.into_iter().filter(|(speed, _)| *speed != props.view.speed) {
         let (ui, session) = (props.ui.clone(), props.session.clone());

@@ -7,7 +7,6 @@ use yew::prelude::*;
 use super::glossary::{Prose, Words};
 use super::help;
 use crate::actions::world;
-use crate::host;
 use crate::i18n::num;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
@@ -113,7 +112,7 @@ fn world_panel(props: &WorldProps) -> Html {
             <p class="lab">{ t.s("world.reset.text") }</p>
             <h3>{ t.s("world.link") }</h3>
             <p>{ t.s("world.link.text") }</p>
-            <div class="row gap wrap"><button class="btn" onclick={Callback::from(|_| host::share())} data-do="share">{ t.s("world.share") }</button></div>
+            <div class="row gap wrap"><button class="btn" onclick={Callback::from(|_| world::share())} data-do="share">{ t.s("world.share") }</button></div>
             { match &props.link {
                 Some(Some(link)) => html! { <p role="status" class="lab" data-link={link.clone()}>{ t.f("world.shared", &[("n", num(link.len() as u64))]) }</p> },
                 Some(None) => html! { <p role="status" class="lab">{ t.s("world.unlinked") }</p> },

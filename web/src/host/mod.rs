@@ -3,7 +3,7 @@
 pub mod files;
 pub mod messages;
 
-use js_sys::{Array, Function, Object, Promise, Reflect};
+use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use protocol::{Command, Input, Run, View};
 use serde_bytes::Bytes;
 use wasm_bindgen::prelude::*;
@@ -40,10 +40,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn download(name: &str, bytes: &[u8]);
     #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn pick() -> Promise;
+    fn pick() -> Promise;
     /// Resolves to the contents of the first dropped file, or null.
     #[wasm_bindgen(js_namespace = etcdscope)]
-    pub fn dropped(event: &JsValue) -> Promise;
+    fn dropped(event: &JsValue) -> Promise;
     /// Returns the text of a paste event.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pasted(event: &JsValue) -> Vec<u8>;
@@ -156,50 +156,22 @@ pub fn run(run: Run) {
     send(Command::Run(run));
 }
 
-/// See [`Request::Rewind`].
-pub fn back(event: u64) {
-    post(Request::Rewind { event });
+/// Shows the file chooser, and calls `done` with the file's contents unless it is cancelled.
+pub fn read_chosen_file(done: impl FnOnce(Vec<u8>) + 'static) {
+    then_bytes(pick(), done);
 }
 
-/// See [`Request::RewindToRevision`].
-pub fn revision(revision: i64) {
-    post(Request::RewindToRevision { revision });
+/// Calls `done` with the contents of the first file in a drop event, if there is one.
+pub fn read_dropped_file(event: &JsValue, done: impl FnOnce(Vec<u8>) + 'static) {
+    then_bytes(dropped(event), done);
 }
 
-pub fn retry_download() {
-    post(Request::RetryDownload);
-}
-
-pub fn reopen() {
-    post(Request::SwitchTimeline);
-}
-
-pub fn before() {
-    post(Request::RestoreBackup);
-}
-
-pub fn leave() {
-    post(Request::LeaveGuest);
-}
-
-pub fn reached() {
-    post(Request::LoadProgress);
-}
-
-pub fn progress() {
-    post(Request::ExportProgress);
-}
-
-pub fn result(learner: &str) {
-    post(Request::ExportResult { learner });
-}
-
-pub fn undo(event: u64, inputs: u32) {
-    post(Request::Undo { event, inputs });
-}
-
-pub fn share() {
-    post(Request::Share);
+fn then_bytes(promise: Promise, done: impl FnOnce(Vec<u8>) + 'static) {
+    then(promise, |value| {
+        if let Ok(bytes) = value.dyn_into::<Uint8Array>() {
+            done(bytes.to_vec());
+        }
+    });
 }
 
 /// Builds the object of callbacks and options that [`open_term`] and [`open_editor`] take.

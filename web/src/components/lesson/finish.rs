@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use crate::actions::lesson;
-use crate::host;
 use crate::keys::reveal;
 use crate::ui::{Ui, typed};
 
@@ -35,18 +34,18 @@ pub struct SaveProps {
 #[component(SaveResult)]
 pub fn save_result(props: &SaveProps) -> Html {
     let t = props.ui.t;
-    let name = use_state(|| host::pref("name").unwrap_or_default());
+    let name = use_state(lesson::learner);
     let oninput = {
         let name = name.clone();
         Callback::from(move |e: InputEvent| {
             let value = typed(&e);
-            host::set_pref("name", &value);
+            lesson::set_learner(&value);
             name.set(value);
         })
     };
     let save = {
         let name = name.clone();
-        Callback::from(move |_: MouseEvent| host::result(&name))
+        Callback::from(move |_: MouseEvent| lesson::export_result(&name))
     };
     html! {
         <>

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::text::line;
 use crate::actions::lesson;
 use crate::components::glossary::Glossary;
-use crate::host::{self, messages::LessonProgress};
+use crate::host::messages::LessonProgress;
 use crate::state::Ptr;
 use crate::ui::Ui;
 
@@ -35,7 +35,7 @@ pub fn lesson_list(props: &Props) -> Html {
             });
         });
     }
-    use_effect_with((), |()| host::reached());
+    use_effect_with((), |()| lesson::load_progress());
     let progress = |id: &str| {
         let it = props.reached.iter().find(|r| r.id == id && r.done > 0)?;
         Some(if it.done == it.steps {
@@ -68,7 +68,7 @@ pub fn lesson_list(props: &Props) -> Html {
             <h3>{ t.s("lesson.progress") }</h3>
             <p>{ t.s("lesson.progress.text") }</p>
             <div class="row gap wrap">
-                <button class="btn sm" onclick={Callback::from(|_| host::progress())} data-do="progress">{ t.s("lesson.export") }</button>
+                <button class="btn sm" onclick={Callback::from(|_| lesson::export_progress())} data-do="progress">{ t.s("lesson.export") }</button>
                 <button class="btn sm" onclick={Callback::from(|_| lesson::import())} data-do="progressed">{ t.s("lesson.import") }</button>
             </div>
             if let Some(n) = props.taken { <p class="lab" role="status" data-taken={n.to_string()}>{ t.f("lesson.taken", &[("n", n.to_string())]) }</p> }

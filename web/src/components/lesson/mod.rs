@@ -6,7 +6,6 @@ mod prediction;
 mod solution;
 mod text;
 
-use protocol::Input;
 use protocol::lesson::{Goal, Lesson, LessonAction, Line, Step};
 use yew::prelude::*;
 
@@ -15,8 +14,7 @@ pub use self::list::LessonList;
 use self::prediction::prediction;
 use super::glossary::Glossary;
 use super::terminals;
-use crate::actions::lesson;
-use crate::host;
+use crate::actions::{lesson, world};
 use crate::i18n::T;
 use crate::keys::reveal;
 use crate::state::Ptr;
@@ -38,7 +36,7 @@ pub struct Props {
 type Render<'a> = &'a dyn Fn(&Line) -> Html;
 
 fn send(action: LessonAction) -> Callback<MouseEvent> {
-    Callback::from(move |_| host::input(Input::Lesson(action.clone())))
+    Callback::from(move |_| lesson::act(action.clone()))
 }
 
 #[component(LessonPanel)]
@@ -76,7 +74,7 @@ pub fn lesson_panel(props: &Props) -> Html {
     let command = step.command.clone();
     let view = ui.view.clone();
     let exit = move |_| {
-        host::leave();
+        world::leave_guest();
         view.dispatch(ViewAction::Panel(Some(Panel::Lessons)));
     };
     html! {
@@ -204,14 +202,11 @@ fn footer(Props { ui, lesson, .. }: &Props, step: &Step, index: usize) -> Html {
         Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::LessonStep(Some((id.clone(), index)))))
     };
     let (event, inputs) = (step.event, step.inputs);
-    let restart = move |_| {
-        host::undo(event, inputs);
-        host::run(protocol::Run::Go { speed: 1000 });
-    };
+    let restart = move |_| lesson::restart_step(event, inputs);
     let answered = step.predict.as_ref().is_none_or(|p| p.answer.is_some());
     let next = go_to(index + 1).reform(move |e| {
         if !completed {
-            host::input(Input::Lesson(LessonAction::Continue { step: (index + 1) as u16 }));
+            lesson::act(LessonAction::Continue { step: (index + 1) as u16 });
         }
         e
     });

@@ -1,10 +1,11 @@
 //! One terminal tab: the xterm.js screen, and a note when its command cannot proceed.
 
-use protocol::{Input, Run, TermId, View as Ask};
+use protocol::TermId;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use super::{COMPLETING, TERMS, flush, open_shell};
+use crate::actions::{terminal, world};
 use crate::host::{self, Hooks, Term};
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
@@ -45,7 +46,7 @@ fn note(props: &Props) -> Option<Html> {
             <button class="l" data-do="asked" onclick={move |_| view.dispatch(ViewAction::Asked(id))}>{ t.s("terminal.asked") }</button>
         },
         true if props.paused => html! {
-            <>{ t.s("terminal.paused") }{ " " }<button class="l" data-do="run-terminal" onclick={move |_| host::run(Run::Go { speed })}>{ t.s("terminal.resume") }</button></>
+            <>{ t.s("terminal.paused") }{ " " }<button class="l" data-do="run-terminal" onclick={move |_| world::run(speed)}>{ t.s("terminal.resume") }</button></>
         },
         false if props.endpoint_down => t.s("terminal.unreached").into(),
         _ => return None,
@@ -81,12 +82,11 @@ fn screen(props: &ScreenProps) -> Html {
                 TERMS.with(|terms| terms.borrow_mut().entry(id).or_default().ready = false);
                 super::enter(id, line);
             });
-            let interrupt =
-                Closure::<dyn FnMut()>::new(move || host::input(Input::TermInterrupt { term: id }));
-            let eof = Closure::<dyn FnMut()>::new(move || host::input(Input::TermEof { term: id }));
+            let interrupt = Closure::<dyn FnMut()>::new(move || terminal::interrupt(id));
+            let eof = Closure::<dyn FnMut()>::new(move || terminal::end_input(id));
             let complete = Closure::<dyn FnMut(String, u32)>::new(move |line: String, at: u32| {
                 COMPLETING.set(id);
-                host::view(Ask::Complete { request_id: id, term: id, line, at });
+                terminal::complete(id, line, at);
             });
             let leave = Closure::<dyn FnMut(bool)>::new(crate::keys::next_region);
             if let Some(element) = node.cast::<web_sys::HtmlElement>() {

@@ -2,10 +2,9 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::host;
+use crate::actions::decoder;
 use crate::i18n::num;
 use crate::state::view::{Own, ViewAction};
 use crate::ui::{Ui, typed};
@@ -44,7 +43,7 @@ pub fn own_bytes(props: &Props) -> Html {
     let paste = {
         let load = load.clone();
         Callback::from(move |e: Event| {
-            let data = host::pasted(&e);
+            let data = decoder::pasted(&e);
             if data.len() > MAX_SHOWN {
                 e.prevent_default();
                 load(data.into());
@@ -65,20 +64,13 @@ pub fn own_bytes(props: &Props) -> Html {
             set(&|o| o.config = text.clone());
         })
     };
-    let take = move |value: wasm_bindgen::JsValue| {
-        if let Ok(array) = value.dyn_into::<js_sys::Uint8Array>() {
-            load(array.to_vec().into());
-        }
-    };
+    let take = move |data: Vec<u8>| load(data.into());
     let drop = {
         let take = take.clone();
-        Callback::from(move |e: DragEvent| {
-            e.prevent_default();
-            host::then(host::dropped(&e), take.clone());
-        })
+        Callback::from(move |e: DragEvent| decoder::read_dropped(&e, take.clone()))
     };
     let over = Callback::from(|e: DragEvent| e.prevent_default());
-    let pick = Callback::from(move |_: MouseEvent| host::then(host::pick(), take.clone()));
+    let pick = Callback::from(move |_: MouseEvent| decoder::read_chosen(take.clone()));
     // Only the length of long or binary input is shown.
     let short = Some(&*props.own.data).filter(|d| d.len() <= MAX_SHOWN);
     let text = short

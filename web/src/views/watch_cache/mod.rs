@@ -3,7 +3,6 @@
 mod reads;
 mod ring;
 
-use protocol::Input;
 use protocol::query::Now;
 use protocol::query::cache::{Cache, CacheWatcher, Closed};
 use trace::Stage;
@@ -12,9 +11,8 @@ use yew::prelude::*;
 use self::reads::Experiments;
 pub use self::reads::ReadDetail;
 use self::ring::TRACKS;
-use crate::actions::ask;
+use crate::actions::{self, ask};
 use crate::components::glossary::Prose;
-use crate::host;
 use crate::i18n::{duration, num};
 use crate::state::Ptr;
 use crate::state::view::ViewAction;
@@ -63,10 +61,7 @@ pub fn cache_view(props: &Props) -> Html {
         Callback::from(move |i: usize| chosen.set(cache.events.get(i).map(|e| e.revision)))
     };
     let held = props.held;
-    let hold = Callback::from(move |_: MouseEvent| {
-        let (trace, stage) = (None, REFLECTOR);
-        host::input(if held { Input::Release { trace, stage } } else { Input::Hold { trace, stage } });
-    });
+    let hold = Callback::from(move |_: MouseEvent| actions::hold::all(REFLECTOR, !held));
     html! {
         <div class="wc">
             <div class="ph">
