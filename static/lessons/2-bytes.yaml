@@ -130,7 +130,7 @@ steps:
       *엔벨로프*(envelope)에는 API 버전과 종류(`v1`, `Pod`)가 기록됩니다.
       그 안의 오브젝트는 필드를 이름 대신 번호로 구분합니다. ‘바이트’ 보기에서 필드를 선택해 해당 바이트를 확인해 보세요.
     ja: 値は3つの層で構成されます。先頭の`k8s`と`00`は、protobuf形式であることを示します。*エンベロープ*(envelope)には、APIバージョンと種類(`v1`と`Pod`)が記録されます。その中のオブジェクトは、フィールドを名前ではなく番号で区別します。「バイト列」ビューでフィールドを選択し、対応するバイトを確認してください。
-  stage: {view: bytes, key: /registry/pods/default/dnsutils, field: "spec.containers[0].image"}
+  stage: {view: bytes, key: /registry/pods/default/dnsutils, field: kind}
 # 4: what is not in the value
 - text:
     en: Compare what kubectl and etcd return. Print the Pod as YAML, then read its key with `etcdctl get` and `-w fields`.
@@ -188,9 +188,9 @@ steps:
   - en: "`etcdctl get` with the key and `-w fields` prints `ModRevision`."
     ko: "`etcdctl get` 명령에 키와 `-w fields` 플래그를 주면 `ModRevision` 줄이 나옵니다."
     ja: "`etcdctl get`にキーと`-w fields`を渡すと、`ModRevision`の行が出ます。"
-  - en: "`etcdctl get /registry/pods/default/dnsutils -w fields`"
-    ko: "`etcdctl get /registry/pods/default/dnsutils -w fields`"
-    ja: "`etcdctl get /registry/pods/default/dnsutils -w fields`"
+  - en: "`etcdctl get /registry/pods/default/dnsutils -w fields | grep ModRevision`"
+    ko: "`etcdctl get /registry/pods/default/dnsutils -w fields | grep ModRevision`"
+    ja: "`etcdctl get /registry/pods/default/dnsutils -w fields | grep ModRevision`"
 # 5: the same bytes again
 - text:
     en: >-

@@ -51,12 +51,12 @@ steps:
 - text:
     en: >-
       The Encryption view suggests a configuration with two *providers*: `aescbc` encrypts values, and `identity` leaves them unchanged.
-      Open Configuration and select Turn on. Then create a second Secret, `s2`, and print the start of its value in etcd.
+      Select Turn on to use it. Then create a second Secret, `s2`, and print the start of its value in etcd.
     ko: >-
       ‘암호화’ 보기에 준비된 설정에는 *공급자*(provider)가 2개 있습니다.
-      `aescbc` 공급자는 값을 암호화하고 `identity` 공급자는 그대로 둡니다. ‘설정’을 열고 ‘켜기’ 버튼을 누르세요.
+      `aescbc` 공급자는 값을 암호화하고 `identity` 공급자는 그대로 둡니다. ‘켜기’ 버튼을 누르세요.
       그다음 `s2` 시크릿을 생성하고 etcd에 저장된 값의 앞부분을 출력해 보세요.
-    ja: 「暗号化」ビューに用意された設定には、*プロバイダー*(provider)が2個あります。`aescbc`は値を暗号化し、`identity`はそのままにします。「設定」を開いて「有効にする」を押してください。次にSecret`s2`を作成し、etcdに保存された値の先頭を出力してください。
+    ja: 「暗号化」ビューに用意された設定には、*プロバイダー*(provider)が2個あります。`aescbc`は値を暗号化し、`identity`はそのままにします。「有効にする」を押してください。次にSecret`s2`を作成し、etcdに保存された値の先頭を出力してください。
   stage: {view: encryption}
   predict:
     question:
@@ -179,7 +179,7 @@ steps:
 - text:
     en: >-
       A *key rotation* replaces an encryption key. Add a new one, make it the first, and rewrite `s1` and `s2` with it.
-      Key rotation in the Encryption view marks the next action.
+      The Key rotation section marks the next action.
       If any values are still plaintext, it starts by rewriting them.
     ko: >-
       *암호화 키 교체*(key rotation)를 해 보세요.

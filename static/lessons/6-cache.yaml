@@ -224,12 +224,12 @@ steps:
 # 4: a watch
 - text:
     en: >-
-      A *watch* is a long-running request that streams every change. Open a second terminal and watch Pods there.
-      Then add a label to `dnsutils` in the first terminal.
+      A *watch* is a long-running request that streams every change. Watch Pods in terminal 2.
+      Then add a label to `dnsutils` in terminal 1.
     ko: >-
-      *워치*(watch)는 연결을 유지하면서 모든 변경을 스트리밍하는 요청입니다. 터미널을 하나 더 열어 파드를 워치하세요.
-      그다음 첫 번째 터미널에서 `dnsutils` 파드에 레이블을 붙여 보세요.
-    ja: "*Watch*は、接続を保ったまますべての変更をストリーミングするリクエストです。2番目のターミナルを開いてPodをWatchし、1番目のターミナルで`dnsutils`にラベルを付けてください。"
+      *워치*(watch)는 연결을 유지하면서 모든 변경을 스트리밍하는 요청입니다. 터미널 2에서 파드를 워치하세요.
+      그다음 터미널 1에서 `dnsutils` 파드에 레이블을 붙여 보세요.
+    ja: "*Watch*は、接続を保ったまますべての変更をストリーミングするリクエストです。ターミナル2でPodをWatchし、ターミナル1で`dnsutils`にラベルを付けてください。"
   stage: {view: cache, cache: pods}
   remember:
     writes: requests.filter(r, r.verb in ["PATCH", "PUT"] && r.resource == "pods" && r.code == 200).size()
