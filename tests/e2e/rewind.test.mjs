@@ -88,7 +88,7 @@ test("a browser failure is reported once, with a remedy", async () => {
     };
   };
   const { page } = await open({ context, worker: full });
-  await page.click('.notice:has-text("no room") button:has-text("Save world file") ~ button');
+  await page.click('.notice:has-text("no room") button:has-text("Save cluster file") ~ button');
   await enter(page, 1, "kubectl create cm more");
   await terminal(page, 1, /configmap\/more created/);
   assert.equal(await page.locator(".notice").count(), 0);
