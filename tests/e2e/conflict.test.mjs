@@ -25,6 +25,7 @@ async function hold(page, line) {
   await page.waitForFunction(() => /Follow the command/.test(document.querySelector("#primary").textContent));
   await step(page);
   await stepTo(page, "transformer");
+  await page.click(".phase[data-phase=encrypt]");
   await page.click('[data-do="hold"]');
   await page.waitForFunction(() => /Held/.test(document.querySelector('[data-cell="now"]').textContent));
 }

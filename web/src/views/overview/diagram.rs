@@ -158,6 +158,7 @@ fn arrange_members(scene: &Scene) -> (Option<&Member>, Vec<Vec<&Member>>) {
 fn members(scene: &Scene, write: bool) -> Html {
     let t = scene.ui.t;
     let (Some(main), rows) = arrange_members(scene) else { return Html::default() };
+    let committing = scene.cursor().step.is_some_and(|i| scene.path.steps.passed[i].stage == Stage::DbPage);
     let mark = |done: bool| done.then_some("done");
     let row = |(i, row): (usize, &Vec<&Member>)| {
         let y = 41.0 - 31.0 * i as f64;
@@ -175,7 +176,7 @@ fn members(scene: &Scene, write: bool) -> Html {
             <span><b lang="en">{ format!("etcd {}", main.name) }</b>{ " " }<span class={(main.role == RaftRole::Stopped).then_some("down")}>{ t.s(role_key(main.role)) }</span></span>
             <span class="lab">{ t.f("summary.revision", &[("n", num(main.revision))]) }</span></div>
         { for rows.iter().enumerate().map(row) }
-        <div class="disk" style={place(884.0, 80.0, 56.0, 134.0)}>
+        <div class={classes!("disk", committing.then_some("current"))} style={place(884.0, 80.0, 56.0, 134.0)}>
             <b>{ t.s("overview.disk") }</b>
             <span class={mark(passed(scene, if write { Stage::DbPage } else { Stage::Range }))}><span lang="en">{ "db" }</span><br />{ t.f("kilobytes", &[("n", num(main.db_size / 1000))]) }</span>
             <span class={mark(passed(scene, Stage::Append))} lang="en">{ "WAL" }</span>

@@ -75,6 +75,11 @@ impl Scene {
         if self.stepper.stride == Stride::Stage { self.current_box().or(chosen) } else { chosen }
     }
 
+    /// Reports whether a stage was selected by a click or by a lesson, not by stepping.
+    fn stage_selected(&self) -> bool {
+        matches!(self.stepper.position(&self.path), Position::Stage(_) | Position::Span(_))
+    }
+
     /// Returns a click handler that selects a position in this request.
     fn go(&self, position: Position) -> Callback<MouseEvent> {
         let (ui, trace) = (self.ui.clone(), self.path.request.trace);
@@ -104,8 +109,7 @@ pub fn overview(props: &Props) -> Html {
     let diagram_height = (geometry::HEIGHT * scale) as i32;
     let compact = !vertical && size.height - diagram_height < MIN_PAYLOAD_HEIGHT;
     // With space for only one of them, a selected stage is shown by its payload.
-    let stage_selected =
-        matches!(scene.stepper.position(&scene.path), Position::Stage(_) | Position::Span(_));
+    let stage_selected = scene.stage_selected();
     let show_payload = use_state_eq(|| stage_selected);
     use_effect_with(stage_selected, {
         let show_payload = show_payload.setter();

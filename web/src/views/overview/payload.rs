@@ -1,7 +1,7 @@
 //! The payload of the current step: a question, the stage's result, and its input and output.
 
-use protocol::query::{StageDetail, StageSpan};
-use trace::{Attribute, Stage, find};
+use protocol::query::{Path, StageDetail, StageSpan};
+use trace::{Attribute, Phase, Stage, find};
 use yew::prelude::*;
 
 use super::changes::changes;
@@ -12,7 +12,7 @@ use crate::actions::{hold, step};
 use crate::components::glossary::Prose;
 use crate::components::size::Size;
 use crate::explain;
-use crate::i18n::duration;
+use crate::i18n::{T, duration};
 use crate::news::newest_leader;
 use crate::state::Ptr;
 use crate::state::link::use_highlight;
@@ -58,6 +58,8 @@ pub fn payload(props: &Props) -> Html {
     let resource =
         path.spans.iter().find_map(|span| find!(span.attributes, Attribute::Http(info) => &*info.resource));
     let key = span.attributes.key().zip(span.attributes.key_parts());
+    let key = key.map(|(text, parts)| key::key(&scene.ui, &hot, text, parts, resource.unwrap_or_default()));
+    let latest = scene.live && index + 1 == path.steps.passed.len();
     let size = Size {
         width: (props.size.width - ASIDE).max(320),
         height: (props.size.height - HEADER).min(480),
@@ -74,7 +76,7 @@ pub fn payload(props: &Props) -> Html {
                 { open_button(scene, span) }
             </header>
             <div class="payload-body scroll" key={span.span} tabindex="0" role="group" aria-label={t.s("overview.payload")}>
-                if let Some((text, parts)) = key { { key::key(&scene.ui, &hot, text, parts, resource.unwrap_or_default()) } }
+                if phase == Phase::Key { { key.clone() } }
                 <div class="results">
                     <p class="result"><Prose ui={scene.ui.clone()} text={explain::sentence(t, path, span)} /></p>
                     if let Some(error) = error { <div class="err" role="alert"><code lang="en">{ error }</code></div> }
@@ -83,13 +85,14 @@ pub fn payload(props: &Props) -> Html {
                         Attribute::Range(range) => range.index.as_ref().map(|index| read::key_index(t, index)),
                     ).flatten() }
                     if span.stage == Stage::Response { { read::watch_events(&scene.ui, &path.watch_events) } }
-                    if scene.live && index + 1 == path.steps.passed.len() { { interventions(scene) } }
+                    if latest && (scene.expanded().is_some() || scene.stage_selected()) { { interventions(scene) } }
                     { layers::size_breakdown(t, span) }
                     { detail.map(|detail| layers::message_fields(detail)) }
                     { attributes(scene, span) }
                 </div>
                 <div class="panes">
                     { cluster_events(t, path) }
+                    if phase == Phase::Notify && span.stage != Stage::DbPage { { watchers(t, path) } }
                     if in_raft { { members(t, path, &scene.cluster) } }
                     if let Some(detail) = detail {
                         if !detail.changes.is_empty() { { changes(&scene.ui, &hot, &detail.changes) } }
@@ -97,9 +100,25 @@ pub fn payload(props: &Props) -> Html {
                     }
                     if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage { <p class="full ink2"><Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} /></p> }
                 </div>
+                if phase != Phase::Key { { key } }
             </div>
         </section>
     }
+}
+
+/// Lists the watchers that have received the write's event, with the time since the request began.
+fn watchers(t: T, path: &Path) -> Html {
+    let start = path.spans.first().map_or(0, |span| span.start);
+    let rows: Vec<_> = path
+        .spans
+        .iter()
+        .filter(|span| span.passed)
+        .filter_map(|span| {
+            let (name, delay) = (span.attributes.watcher()?, duration(span.start.saturating_sub(start)));
+            Some(html! { <li><code lang="en">{ name }</code>{ format!(" +{delay}") }</li> })
+        })
+        .collect();
+    html! { if !rows.is_empty() { <div class="full notified"><h3>{ t.s("overview.watchers") }</h3><ul>{ for rows }</ul></div> } }
 }
 
 /// Describes a selected stage that has not run.
