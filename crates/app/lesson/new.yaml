@@ -17,7 +17,7 @@ steps:
     en: "The store is at revision {revision}. Write `/piyo` twice."
     ko: "스토어는 지금 리비전 {revision}에 있습니다. `/piyo` 키에 두 번 씁니다."
     ja: "ストアはいまリビジョン{revision}です。`/piyo`に2回書きます。"
-  stage: {view: keyspace, key: /piyo} # the view to open: view, key, revision, stage, field, cache, open
+  stage: {view: keys, key: /piyo} # the view to open: view, key, revision, stage, field, cache, open
   predict:
     question: {en: "What is its `version` then?", ko: "그때 `version` 값은 얼마일까요?", ja: "そのとき、`version`はいくつでしょうか。"}
     options:

@@ -13,8 +13,7 @@ use trace::Stage;
 /// Maximum size of a lesson file, in bytes.
 pub const MAX_FILE_SIZE: usize = 1 << 20;
 /// The views that a step may open.
-const VIEWS: [&str; 8] =
-    ["system", "pipeline", "bytes", "keyspace", "consensus", "cache", "encryption", "metrics"];
+const VIEWS: [&str; 7] = ["overview", "bytes", "keys", "raft", "cache", "encryption", "metrics"];
 
 /// A validated lesson, with all its expressions parsed.
 #[derive(Clone, Debug, PartialEq)]
@@ -287,6 +286,16 @@ fn stage_field(node: &Node) -> Option<Stage> {
     node.get("stage").stage().or(node.get("station").stage())
 }
 
+/// Reads the name of a view, translating those of older lessons.
+fn view_name(node: &Node) -> String {
+    match node.json.as_str() {
+        Some("system" | "pipeline") => "overview".into(),
+        Some("keyspace") => "keys".into(),
+        Some("consensus") => "raft".into(),
+        _ => node.one_of(&VIEWS),
+    }
+}
+
 fn view(node: &Node) -> Option<ViewSelection> {
     if node.is_missing() {
         return None;
@@ -295,7 +304,7 @@ fn view(node: &Node) -> Option<ViewSelection> {
 
     let revision = node.get("revision");
     Some(ViewSelection {
-        view: node.get("view").one_of(&VIEWS),
+        view: view_name(&node.get("view")),
         key: node.get("key").string(),
         revision: match revision.json.as_int() {
             Some(i) => Program::new(&i.to_string()).ok(),

@@ -102,7 +102,7 @@ pub struct Step {
 /// A view and the item to select in it. An empty string selects nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ViewSelection {
-    /// `system`, `pipeline`, `bytes`, `keyspace`, `consensus`, `cache`, `encryption` or `metrics`.
+    /// `overview`, `bytes`, `keys`, `raft`, `cache`, `encryption` or `metrics`.
     pub view: String,
     /// A key in etcd: `/registry/pods/default/web`.
     pub key: String,
