@@ -1,150 +1,123 @@
-// `cargo xtask shots`: one contact sheet per state of the page, in both themes, four sizes and three languages. ONLY=first,bytes
-// selects states.
+// `cargo xtask shots`: the README's animation, and one contact sheet per state of the page, in three sizes, three languages and both
+// themes. ONLY=walkthrough,bytes selects among them.
 
-import { mkdir, readdir, readFile } from "node:fs/promises";
-import { at, close, enter, launch, menu, open, showTab, showView, stepTo, terminal } from "./browser.mjs";
+import { mkdir, writeFile } from "node:fs/promises";
+import gifenc from "gifenc";
+import { PNG } from "pngjs";
+import { at, close, enter, launch, open, showView, step, stepTo, terminal } from "./browser.mjs";
 
 const DIR = process.env.SHOTS ?? "target/shots";
-const SIZES = [[1366, 650], [1920, 1080], [1024, 768], [390, 844]];
+const SIZES = [[1366, 650], [1920, 1080], [390, 844]];
 const LANGUAGES = ["en-US", "ko-KR", "ja-JP"];
-const only = process.env.ONLY?.split(",");
+const wanted = (name) => process.env.ONLY?.split(",").includes(name) ?? true;
 
-const press = (page, selector) => page.evaluate((selector) => document.querySelector(selector)?.click(), selector);
-const settle = (page) => page.waitForTimeout(350);
+async function screenshot(page) {
+  await page.waitForTimeout(350);
+  return page.screenshot();
+}
+
+// Runs a command in the first terminal and waits for its output.
+async function run(page, line, output) {
+  await enter(page, 1, line);
+  await terminal(page, 1, output);
+}
+
+// Records the first walk as a GIF: one frame per phase of the write and of the read.
+async function walkthrough() {
+  const { page, context } = await open({ width: 1366, height: 650 });
+  const gif = gifenc.GIFEncoder();
+  let previous;
+  for (const last of ["db-page", "response"]) {
+    do {
+      await step(page);
+      const { data, width, height } = PNG.sync.read(await screenshot(page));
+      const colours = gifenc.quantize(data, 63);
+      // Pixels that have not changed are transparent, which halves the file.
+      const unchanged = (i) => previous?.readUInt32LE(4 * i) === data.readUInt32LE(4 * i);
+      const pixels = gifenc.applyPalette(data, colours).map((colour, i) => (unchanged(i) ? colours.length : colour));
+      gif.writeFrame(pixels, width, height, { palette: [...colours, [0, 0, 0]], transparent: true, transparentIndex: colours.length, dispose: 1, delay: 2000 });
+      previous = data;
+    } while ((await page.getAttribute(".overview", "data-stage")) !== last);
+  }
+  gif.finish();
+  await writeFile(`${DIR}/walkthrough.gif`, gif.bytes());
+  await context.close();
+}
 
 // The states, in the order in which one cluster reaches them.
-const STATES = [
-  ["first", async () => {}],
-  ["lessons", async (page) => {
-    await page.locator("body").press("l");
-    await page.waitForSelector("[data-lesson]");
-  }],
-  ["glossary", async (page) => {
-    await menu(page, "glossary");
-    await page.waitForSelector(".words dt");
-  }],
-  ["palette", async (page) => {
-    await press(page, '[data-do="close-panel"]');
-    await page.locator("body").press("Control+k");
-  }],
-  ["overview-codec", async (page) => {
-    await page.keyboard.press("Escape");
-    await page.locator("body").press("Control+Enter");
-    await showView(page, "overview");
-    await stepTo(page, "codec", () => page.locator("body").press("ArrowRight"));
-  }],
-  ["overview-transformer", async (page) => {
-    await showView(page, "overview");
-    await stepTo(page, "transformer", () => page.locator("body").press("ArrowRight"));
-    for (const _ of [1, 2, 3]) await page.locator("body").press("f");
-  }],
-  ["overview-back", async (page) => {
-    await page.locator("body").press("ArrowLeft");
-    await at(page, "codec");
-  }],
-  ["bytes", async (page) => {
-    await page.locator("body").press("End");
-    await press(page, '.transport [data-do="run"]');
+const STATES = Object.entries({
+  first: async () => {},
+  key: (page) => stepTo(page, "storage"),
+  encode: (page) => stepTo(page, "codec"),
+  disk: (page) => stepTo(page, "db-page"),
+  range: (page) => stepTo(page, "range"),
+  keys: async (page) => {
+    await stepTo(page, "response");
+    await page.click("#primary");
     await showView(page, "keys");
-    await page.fill("input.prefix", "/registry/pods/");
-    await page.click(".kr:has-text('dnsutils')");
-    await page.waitForSelector(".hist :text('status.phase')");
-    await page.fill("input.prefix", "/registry/");
-    await showView(page, "bytes");
-  }],
-  ["keys", (page) => showView(page, "keys")],
-  ["keys-table", (page) => page.locator("#region-main").press("t")],
-  ["raft", async (page) => {
-    await page.locator("body").press("t");
-    await showView(page, "raft");
-  }],
-  ["raft-leader-down", async (page) => {
-    await page.evaluate(() => document.querySelector('.mem[data-role="leader"] [data-do^="crash-"]').click());
-    await page.waitForSelector('.mem[data-role="stopped"]');
-  }],
-  ["cache", (page) => showView(page, "cache")],
-  ["encryption", async (page) => {
+  },
+  bytes: (page) => showView(page, "bytes"),
+  raft: (page) => showView(page, "raft"),
+  cache: (page) => showView(page, "cache"),
+  metrics: (page) => showView(page, "metrics"),
+  encryption: async (page) => {
     await showView(page, "encryption");
-    await showTab(page, "detail");
-    await page.waitForSelector('[data-do="seal-on"]');
-    await press(page, '[data-do="seal-on"]');
-    await page.waitForSelector('[data-do="seal-edit"]', { timeout: 30_000 });
-  }],
-  ["metrics", (page) => showView(page, "metrics")],
-  ["refused", async (page) => {
-    await enter(page, 1, "kubectl create ns Bad_Name");
-    await terminal(page, 1, /Invalid value/);
+    await page.locator('[data-do="seal-on"]').first().dispatchEvent("click");
+    await page.waitForSelector('.conf:has-text("aescbc")', { state: "attached" });
+  },
+  decrypt: async (page) => {
     await showView(page, "overview");
-  }],
-  ["bytes-encrypted", async (page) => {
-    await enter(page, 1, "kubectl create secret generic db --from-literal=password=piyo");
-    await terminal(page, 1, /db created/);
-    await showView(page, "bytes");
-    await page.fill("input.prefix", "/registry/secrets/default/db");
-    await page.keyboard.press("Enter");
-    await page.waitForSelector(".crumbs :text('Secret')");
-  }],
-  ["keys-thousands", async (page) => {
-    const all = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
-    await enter(page, 1, String.raw`for i in $(seq 20); do printf "\n$(printf "put /k/$i/%s v\n" $(seq 100))\n\n\n" | etcdctl --endpoints ${all} txn >/dev/null; done`);
-    await showView(page, "keys");
-    await page.fill("input.prefix", "/k/");
-    await page.waitForSelector('[aria-rowcount="2000"]');
-  }],
-  ["edit", async (page) => {
-    await enter(page, 1, "kubectl edit configmap kube-root-ca.crt");
-    await page.waitForSelector('[data-do="save-follow"]');
-  }],
-  ["presenter", (page) => page.locator("#region-main").press("p")],
-  ["lesson", async (page) => {
-    await page.locator("#region-main").press("p");
-    await press(page, '[data-do="save"]');
-    await terminal(page, 1, /Edit cancelled/);
-    await showView(page, "overview");
-    await page.click('[data-panel="lessons"]');
+    await run(page, "until kubectl create secret generic db --from-literal=password=piyo; do sleep 1; done", /db created/);
+    await run(page, "kubectl get secret db", /Opaque/);
+    await at(page, "authz");
+    await stepTo(page, "decrypt");
+  },
+  failure: async (page) => {
+    await run(page, "kubectl create ns Bad_Name", /Invalid value/);
+    await page.click(".phase[data-phase=admission]");
+  },
+  lesson: async (page) => {
+    await page.locator("body").press("l");
     await page.locator("[data-lesson]").nth(1).click();
-    await page.waitForSelector(".lesson-progress");
-  }],
-];
+    await page.waitForSelector(".lesson-progress", { state: "attached" });
+  },
+});
 
-await launch();
-await mkdir(DIR, { recursive: true });
-for (const [width, height] of SIZES) {
-  for (const locale of LANGUAGES) {
-    for (const dark of [false, true]) {
-      const name = `${width}-${locale.slice(0, 2)}-${dark ? "dark" : "light"}`;
-      const { page, context, errors } = await open({ width, height, locale, dark });
-      await page.waitForTimeout(1000);
-      for (const [state, go] of STATES) {
-        try {
-          await go(page);
-        } catch (e) {
-          errors.push(`${state}: ${String(e.message).split("\n")[0]}`);
-        }
-        await settle(page);
-        if (!only || only.includes(state)) await page.screenshot({ path: `${DIR}/${state}-${name}.png` });
-      }
-      if (errors.length > 0) console.error(name, errors);
-      await context.close();
+// Returns the screenshots of the wanted states, by state.
+async function capture(width, height, locale, dark) {
+  const name = `${width}-${locale.slice(0, 2)}-${dark ? "dark" : "light"}`;
+  const { page, context, errors } = await open({ width, height, locale, dark });
+  const shots = {};
+  for (const [state, go] of STATES.slice(0, STATES.findLastIndex(([state]) => wanted(state)) + 1)) {
+    await go(page).catch((error) => errors.push(`${state}: ${error.message.split("\n")[0]}`));
+    if (!wanted(state)) continue;
+    shots[state] = await screenshot(page);
+    await writeFile(`${DIR}/${state}-${name}.png`, shots[state]);
+  }
+  if (errors.length > 0) console.error(name, errors);
+  await context.close();
+  return shots;
+}
+
+// Writes one sheet per state: rows are sizes, columns are languages and themes.
+async function contactSheets(states) {
+  const rows = SIZES.map(() => []);
+  for (const [row, [width, height]] of SIZES.entries()) {
+    for (const locale of LANGUAGES) {
+      for (const dark of [false, true]) rows[row].push(await capture(width, height, locale, dark));
     }
+  }
+  const sheet = await (await launch()).newPage({ viewport: { width: 2400, height: 1000 } });
+  for (const state of states) {
+    const image = (shots) => `<img src="data:image/png;base64,${shots[state].toString("base64")}">`;
+    const style = "body{background:#888}div{display:flex;gap:8px;margin-bottom:8px}img{flex:1;min-width:0}";
+    await sheet.setContent(`<style>${style}</style>${rows.map((row) => `<div>${row.map(image).join("")}</div>`).join("")}`);
+    await sheet.screenshot({ path: `${DIR}/sheet-${state}.png`, fullPage: true });
   }
 }
 
-// One sheet per state: rows are sizes, columns are languages and themes.
-const browser = await launch();
-const sheet = await browser.newPage({ viewport: { width: 2400, height: 1000 } });
-const files = await readdir(DIR);
-for (const [state] of STATES) {
-  const mine = files.filter((f) => f.startsWith(`${state}-`) && /-\d+-(en|ko|ja)-(light|dark)\.png$/.test(f) && f.slice(state.length + 1).split("-").length === 3);
-  if (mine.length === 0) continue;
-  const rows = await Promise.all(
-    SIZES.map(async ([width]) => {
-      const cells = mine.filter((f) => f.startsWith(`${state}-${width}-`)).sort();
-      const images = await Promise.all(cells.map(async (f) => `<figure><img src="data:image/png;base64,${(await readFile(`${DIR}/${f}`)).toString("base64")}"><figcaption>${f}</figcaption></figure>`));
-      return `<div>${images.join("")}</div>`;
-    }),
-  );
-  await sheet.setContent(`<style>body{margin:8px;background:#888;font:12px sans-serif}div{display:flex;gap:8px;margin-bottom:8px}figure{margin:0;flex:1}img{width:100%}</style>${rows.join("")}`);
-  await sheet.screenshot({ path: `${DIR}/sheet-${state}.png`, fullPage: true });
-}
+await mkdir(DIR, { recursive: true });
+if (wanted("walkthrough")) await walkthrough();
+const states = STATES.map(([state]) => state).filter(wanted);
+if (states.length > 0) await contactSheets(states);
 await close();
