@@ -271,6 +271,12 @@ fn failure(t: &TraceRecord, line: &[&SpanRecord]) -> Option<usize> {
 fn after_response(t: &TraceRecord, proposal: Option<SpanId>, now: Time) -> (Vec<&SpanRecord>, Option<Stage>) {
     let caused =
         |stage| t.spans_of(stage).filter(move |span| proposal.is_some() && proposal_of(t, span) == proposal);
+    let wrote = |span: &SpanRecord| {
+        find!(span.attributes, Attribute::Mvcc { result: MvccResult::Txn { .. } | MvccResult::Written, .. } => ()).is_some()
+    };
+    if !caused(Stage::Mvcc).any(wrote) {
+        return (Vec::new(), None);
+    }
     let (mut line, next) = watch_event(t, caused(Stage::EtcdWatch).collect(), now);
     if next.is_some() {
         return (line, next);

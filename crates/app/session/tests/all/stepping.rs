@@ -148,6 +148,7 @@ const REQUESTS: &[(&str, &str)] = &[
     ("etcdctl get /k --rev=$R", "etcdctl read-index range response"),
     ("etcdctl put /a b", "etcdctl RAFT response db-page"),
     ("etcdctl del /a", "etcdctl RAFT response db-page"),
+    ("etcdctl del /missing", "etcdctl RAFT response"),
     ("printf '\\nput /t 1\\n\\n\\n' | etcdctl txn", "etcdctl RAFT response db-page"),
     ("printf '\\nget /t\\n\\n\\n' | etcdctl txn", "etcdctl read-index range txn-response response"),
     ("etcdctl watch /k", "etcdctl etcd-watch response"),
