@@ -58,7 +58,10 @@ pub struct Cursor {
 impl Stepper {
     pub fn apply(&mut self, action: StepperAction) {
         match action {
-            StepperAction::Go(trace, position) => (self.trace, self.position) = (trace, position),
+            StepperAction::Go(trace, position) => {
+                (self.trace, self.position) = (trace, position);
+                self.expanded.take_if(|_| matches!(position, Position::Move(..)));
+            }
             StepperAction::Begin(_)
                 if self.trace.is_none() && matches!(self.position, Position::Stage(_)) => {}
             StepperAction::Begin(trace) => {

@@ -54,7 +54,8 @@ pub fn diagram(props: &Props) -> Html {
         }
         // An error can be returned before the request has reached etcd.
         false => {
-            reached(a.into)
+            // A serializable read passes ReadIndex without using it.
+            (reached(a.into) || a.into == Phase::ReadIndex && reached(Phase::Range))
                 && a.needs.is_none_or(reached)
                 && (a.points[0].0 < 700.0
                     || reached(Phase::Store)

@@ -1,5 +1,7 @@
 //! The payload of the current step: a question, the stage's result, and its input and output.
 
+use std::collections::BTreeMap;
+
 use protocol::query::{Path, StageDetail, StageSpan};
 use trace::{Attribute, Phase, Stage, find};
 use yew::prelude::*;
@@ -59,6 +61,7 @@ pub fn payload(props: &Props) -> Html {
         path.spans.iter().find_map(|span| find!(span.attributes, Attribute::Http(info) => &*info.resource));
     let key = span.attributes.key().zip(span.attributes.key_parts());
     let key = key.map(|(text, parts)| key::key(&scene.ui, &hot, text, parts, resource.unwrap_or_default()));
+    let sentence = explain::sentence(t, path, span);
     let latest = scene.live && index + 1 == path.steps.passed.len();
     let size = Size {
         width: (props.size.width - ASIDE).max(320),
@@ -78,7 +81,7 @@ pub fn payload(props: &Props) -> Html {
             <div class="payload-body scroll" key={span.span} tabindex="0" role="group" aria-label={t.s("overview.payload")}>
                 if phase == Phase::Key { { key.clone() } }
                 <div class="results">
-                    <p class="result"><Prose ui={scene.ui.clone()} text={explain::sentence(t, path, span)} /></p>
+                    if error.is_none_or(|error| !sentence.ends_with(error)) { <p class="result"><Prose ui={scene.ui.clone()} text={sentence} /></p> }
                     if let Some(error) = error { <div class="err" role="alert"><code lang="en">{ error }</code></div> }
                     { find!(span.attributes,
                         Attribute::Decrypt { providers, .. } => Some(read::providers(t, providers)),
@@ -98,7 +101,8 @@ pub fn payload(props: &Props) -> Html {
                         if !detail.changes.is_empty() { { changes(&scene.ui, &hot, &detail.changes) } }
                         { layers::layers(&scene.ui, &hot, detail, size) }
                     }
-                    if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage { <p class="full ink2"><Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} /></p> }
+                    if let Some(rules) = find!(span.attributes, Attribute::Route(reason) => read::routing_rules(t, *reason)).flatten() { { rules } }
+                    else if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage { <p class="full ink2"><Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} /></p> }
                 </div>
                 if phase != Phase::Key { { key } }
             </div>
@@ -106,19 +110,17 @@ pub fn payload(props: &Props) -> Html {
     }
 }
 
-/// Lists the watchers that have received the write's event, with the time since the request began.
+/// Lists the clients that have received the write's event, with the time since the request began.
 fn watchers(t: T, path: &Path) -> Html {
     let start = path.spans.first().map_or(0, |span| span.start);
-    let rows: Vec<_> = path
-        .spans
-        .iter()
-        .filter(|span| span.passed)
-        .filter_map(|span| {
-            let (name, delay) = (span.attributes.watcher()?, duration(span.start.saturating_sub(start)));
-            Some(html! { <li><code lang="en">{ name }</code>{ format!(" +{delay}") }</li> })
-        })
-        .collect();
-    html! { if !rows.is_empty() { <div class="full notified"><h3>{ t.s("overview.watchers") }</h3><ul>{ for rows }</ul></div> } }
+    let mut first = BTreeMap::new();
+    for span in path.spans.iter().filter(|span| span.passed) {
+        if let Some(name) = span.attributes.watcher() {
+            first.entry(name).or_insert(span.start.saturating_sub(start));
+        }
+    }
+    let row = |(name, delay): (&&str, &u64)| html! { <li><code lang="en">{ *name }</code>{ format!(" +{}", duration(*delay)) }</li> };
+    html! { if !first.is_empty() { <div class="full notified"><h3>{ t.s("overview.watchers") }</h3><ul>{ for first.iter().map(row) }</ul></div> } }
 }
 
 /// Describes a selected stage that has not run.

@@ -61,8 +61,8 @@ pub fn phase_button(scene: &Scene, phase: Phase, at: Option<(f64, f64)>) -> Html
     let go = target.map(|(i, _)| scene.go(Position::Move(*i, Stride::Phase)));
     let ui = scene.ui.clone();
     let onclick = move |e| {
-        ui.stepper(StepperAction::Expand(Some(phase).filter(|_| !expanded)));
         go.iter().for_each(|go| go.emit(MouseEvent::clone(&e)));
+        ui.stepper(StepperAction::Expand(Some(phase).filter(|_| !expanded)));
     };
     let summary = match state {
         State::Unused => t.s("state.unused").to_owned(),
