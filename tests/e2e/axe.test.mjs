@@ -27,6 +27,8 @@ for (const dark of [false, true]) {
     await page.click('[data-do="timeline"]');
     found.push(...(await violations(page, dark)).map((v) => `${"bytes in the inspector"}: ${v}`));
     await page.locator("[data-view=keys]").click();
+    await page.waitForSelector('.kr.on:has-text("dnsutils")');
+    found.push(...(await violations(page, dark, ".main")).map((v) => `key tree: ${v}`));
     await page.fill(".prefix", "/registry/pods/default/");
     await page.locator(".kr[role=row]").first().click();
     await page.waitForSelector(".hist");

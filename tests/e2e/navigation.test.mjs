@@ -62,10 +62,10 @@ test("a URL opens a view at a key and a revision", async () => {
   await soon(async () => assert.equal(await page.evaluate(() => document.documentElement.lang), "ja"));
   // The list scrolls to the key.
   await page.waitForFunction(() => {
-    const [row, grid] = [document.querySelector(".ks .kr.on"), document.querySelector(".ks [role=grid]")].map((e) => e?.getBoundingClientRect());
+    const [row, grid] = [document.querySelector(".ks .kr.on"), document.querySelector(".ks [role=treegrid]")].map((e) => e?.getBoundingClientRect());
     return row && row.top >= grid.top && row.bottom <= grid.bottom;
   });
-  assert.equal(await page.locator(".ks .kr.on .name").innerText(), "/registry/namespaces/default");
+  assert.equal(await page.locator(".ks .kr.on .name").getAttribute("title"), "/registry/namespaces/default");
   await context.close();
 });
 

@@ -280,11 +280,12 @@ test("a typed command can be traced in Bytes", async () => {
   await page.keyboard.press("ArrowLeft");
   await page.waitForSelector('.b.cur:text-is("73")');
 
-  // Changing the prefix resets the scroll position.
+  // Changing the search resets the scroll position.
   await showView(page, "keys");
+  await page.fill("input.prefix", "/");
   await page.locator(".ks [role=grid]:has(.kr)").press("End");
   await page.waitForSelector('.kr:has-text("/services/specs/")');
-  await page.fill("input.prefix", "/registry/clusterroles/");
+  await page.fill("input.prefix", "clusterroles");
   await page.waitForSelector('.kr:has-text("/clusterroles/admin")');
   assert.deepEqual(errors, []);
   await context.close();

@@ -74,10 +74,10 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
     if bytes && v.subject == Subject::Request {
         list.push((id::REQUESTS, Query::Requests { count: 12, writes: true, by: ClientFilter::All }));
     }
-    if let Some(prefix) = v.typing.clone().filter(|_| bytes) {
+    if let Some(search) = v.typing.clone().filter(|_| bytes) {
         list.push((
             id::OFFERED,
-            Query::Keys { prefix, first: 0, count: 50, at: v.at, find: None, open: None },
+            Query::Keys { search, first: 0, count: 50, at: v.at, find: None, open: None },
         ));
     }
     if request.is_some() {
@@ -110,15 +110,15 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         list.push((
             id::KEYS,
             Query::Keys {
-                prefix: v.prefix.clone(),
-                first: v.first_key,
+                search: v.keys.search.clone(),
+                first: v.keys.first,
                 count: COUNT,
                 at: v.at,
                 find: v.key.as_deref().map(<[u8]>::to_vec),
-                open: v.groups.clone(),
+                open: v.keys.groups(),
             },
         ));
-        list.push((id::AXIS, Query::Axis { prefix: v.prefix.clone() }));
+        list.push((id::AXIS, Query::Axis { prefix: v.keys.axis_prefix(s.served()).into() }));
     }
     if let Some(folder) = v.listed_folder() {
         list.push((id::FILES, Query::Files { dir: folder.into() }));

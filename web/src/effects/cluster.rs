@@ -1,9 +1,10 @@
-//! Reacts to a cluster starting or rewinding.
+//! Reacts to a cluster starting, being written to or rewinding.
 
 use protocol::Run;
 use yew::prelude::*;
 
 use crate::host;
+use crate::state::key_list::KeyListAction;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
@@ -20,11 +21,16 @@ pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
             dispatcher.dispatch(ViewAction::NewWorld);
         }
     });
-    // Without an API server there are no keys under `/registry/`.
+    // Keys opens on the user's latest write.
     let dispatcher = ui.view.clone();
-    use_effect_with((session.began, session.served()), move |(_, served)| {
-        dispatcher.dispatch(ViewAction::Prefix(if *served { "/registry/" } else { "" }.into()));
-    });
+    use_effect_with(
+        session.path.written.clone().filter(|_| session.path.request.client.is_user()),
+        move |written| {
+            if let Some((key, _)) = written {
+                dispatcher.dispatch(ViewAction::Keys(KeyListAction::Written(key.clone().into_bytes())));
+            }
+        },
+    );
     // Once the whole cluster is rewound to the revision being read, that revision is the latest.
     let (dispatcher, reached) = (ui.view.clone(), view.at == Some(session.ran.revision as i64));
     use_effect_with(session.restored, move |_| {

@@ -47,6 +47,7 @@ pub fn read(view: View) -> View {
         }
     }
     if let Some(key) = host::param("key").filter(|k| !k.is_empty()) {
+        v.keys.reveal(key.as_bytes());
         v.key = Some(key.as_bytes().into());
     }
     v.at = host::param("at").and_then(|n| n.parse().ok()).filter(|n| *n > 0);

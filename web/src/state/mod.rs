@@ -4,6 +4,7 @@
 pub mod address;
 pub mod files;
 pub mod frame;
+pub mod key_list;
 pub mod link;
 pub mod prefs;
 pub mod session;

@@ -9,6 +9,7 @@ use yew::Reducible;
 use super::files::{Files, FilesAction};
 pub use super::frame::Panel;
 use super::frame::{Frame, FrameAction, Tab};
+use super::key_list::{KeyList, KeyListAction};
 use super::stepper::{Position, Stepper, StepperAction};
 pub use super::subject::{Carried, Own, Subject};
 pub use super::view_kind::ViewKind;
@@ -75,14 +76,11 @@ pub struct View {
     pub stepper: Stepper,
     /// How fast time runs, times 1000.
     pub speed: u32,
-    pub prefix: String,
+    pub keys: KeyList,
     /// The beginning of a key that is being typed in Bytes.
     pub typing: Option<String>,
     pub key: Option<Rc<[u8]>>,
     pub revision: Option<i64>,
-    pub first_key: u32,
-    /// Keys are grouped by their paths, and these groups are open.
-    pub groups: Option<Vec<Vec<u8>>>,
     pub doc: Doc,
     /// Texts that were typed and not saved when another was opened, by their paths.
     pub drafts: BTreeMap<String, Rc<str>>,
@@ -130,12 +128,10 @@ impl View {
             lesson_step: None,
             stepper: Stepper::default(),
             speed: 1000,
-            prefix: "/registry/".into(),
+            keys: KeyList::default(),
             key: None,
             revision: None,
-            first_key: 0,
             typing: None,
-            groups: None,
             doc: Doc { path: path.into(), text: text.into(), version: 0, effect: None, edited: false },
             drafts: BTreeMap::new(),
             parked: None,
@@ -171,15 +167,10 @@ pub enum ViewAction {
     LessonStep(Option<(String, usize)>),
     Stepper(StepperAction),
     Speed(u32),
-    Prefix(String),
+    Keys(KeyListAction),
     Typing(String),
     Key(Option<Rc<[u8]>>),
     Revision(Option<i64>),
-    FirstKey(u32),
-    /// Groups the keys by their paths, or no more.
-    Grouped(bool),
-    /// Opens or closes a group of keys.
-    Group(Vec<u8>),
     /// The editor's own text.
     Text(Rc<str>),
     /// The text was written to its file.
@@ -227,6 +218,9 @@ impl View {
             self.frame.follow_view(kind);
         }
         self.view_kind = kind;
+        if let Some(key) = self.keys.latest.take_if(|_| kind == ViewKind::Keys) {
+            self.select_key(Some(key.into()));
+        }
     }
 
     /// Returns from the editor to the terminal after a command has stopped waiting for its document.
@@ -239,14 +233,13 @@ impl View {
         }
     }
 
-    /// Opens the groups that the chosen key is in.
-    fn show_key(&mut self) {
-        let (Some(open), Some(key)) = (&mut self.groups, &self.key) else { return };
-        for (at, _) in key.iter().enumerate().skip(1).filter(|(_, b)| **b == b'/') {
-            if !open.iter().any(|group| **group == key[..=at]) {
-                open.push(key[..=at].to_vec());
-            }
-        }
+    fn select_key(&mut self, key: Option<Rc<[u8]>>) {
+        key.iter().for_each(|key| self.keys.reveal(key));
+        self.keys.latest = None;
+        self.key = key;
+        self.typing = None;
+        self.revision = self.at;
+        self.frame.side_tab = Tab::Detail;
     }
 
     /// The command does not wait for its text any more: another one's comes back, or the file from before.
@@ -308,32 +301,16 @@ impl Reducible for View {
                 v.stepper.apply(action);
             }
             ViewAction::Speed(speed) => v.speed = speed,
-            ViewAction::Prefix(prefix) => {
-                v.prefix = prefix;
-                v.first_key = 0;
-            }
-            ViewAction::Key(key) => {
-                v.key = key;
-                v.typing = None;
-                v.revision = v.at;
-                v.frame.side_tab = Tab::Detail;
-                v.show_key();
-            }
-            ViewAction::Typing(text) => v.typing = Some(text),
-            ViewAction::Revision(revision) => v.revision = revision,
-            ViewAction::FirstKey(first) => v.first_key = first,
-            ViewAction::Grouped(grouped) => {
-                v.groups = grouped.then(Vec::new);
-                v.first_key = 0;
-                v.show_key();
-            }
-            ViewAction::Group(group) => {
-                let open = v.groups.get_or_insert_default();
-                match open.iter().position(|g| *g == group) {
-                    Some(at) => drop(open.remove(at)),
-                    None => open.push(group),
+            ViewAction::Keys(action) => {
+                v.keys.apply(action);
+                if let Some(key) = v.keys.latest.take_if(|_| v.view_kind == ViewKind::Keys && v.key.is_none())
+                {
+                    v.select_key(Some(key.into()));
                 }
             }
+            ViewAction::Key(key) => v.select_key(key),
+            ViewAction::Typing(text) => v.typing = Some(text),
+            ViewAction::Revision(revision) => v.revision = revision,
             ViewAction::Text(text) => {
                 v.doc.edited |= v.doc.text != text;
                 v.doc.text = text;
@@ -422,7 +399,7 @@ impl Reducible for View {
                 v.key = None;
                 v.revision = None;
                 v.at = None;
-                v.first_key = 0;
+                v.keys = KeyList::default();
                 v.opening = None;
                 v.seal = None;
                 v.member = None;

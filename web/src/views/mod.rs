@@ -49,7 +49,7 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
         },
         ViewKind::Keys => html! {
             <Keyspace {ui} keys={session.keys.clone()} life={session.key.clone()} chosen={view.key.clone()}
-                revision={view.revision} prefix={view.prefix.clone()} groups={view.groups.clone()} value={session.value.clone()} axis={session.axis.clone()} at={view.at}
+                revision={view.revision} search={view.keys.search.clone()} groups={view.keys.groups()} value={session.value.clone()} axis={session.axis.clone()} at={view.at}
                 latest={session.latest as i64} now={session.looking_back().then_some(session.newest)} {table} rows={(size.height / 24).max(8) as u32} />
         },
         ViewKind::Raft => html! {

@@ -40,9 +40,9 @@ pub enum Query {
     Path { trace: Option<TraceId> },
     /// The attributes of one stage, and `len` bytes of its input and output from offset `at`.
     Stage { trace: Option<TraceId>, span: SpanId, at: u32, len: u32 },
-    /// A page of `count` rows, from row `first`, of the keys under `prefix`.
+    /// A page of `count` rows, from row `first`, of the keys that contain `search`.
     Keys {
-        prefix: String,
+        search: String,
         first: u32,
         count: u16,
         /// The revision to read at; `None` for the latest.

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::actions::step;
 use crate::i18n::{T, num};
 use crate::state::Ptr;
+use crate::state::key_list::KeyListAction;
 use crate::state::view::ViewAction;
 use crate::ui::{Twin, Ui, key_text};
 
@@ -153,7 +154,9 @@ fn marks(class: &'static str, revisions: &[i64], span: i64) -> Html {
 fn row(props: &Props, r: &AxisRow, span: i64) -> Html {
     let t = props.ui.t;
     let (view, prefix) = (props.ui.view.clone(), r.prefix.clone());
-    let open = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Prefix(prefix.clone())));
+    let open = Callback::from(move |_: MouseEvent| {
+        view.dispatch(ViewAction::Keys(KeyListAction::Search(prefix.clone())))
+    });
     let name = key_text(r.prefix.as_bytes());
     let short = name.trim_end_matches('/').rsplit('/').next().unwrap_or(&name).to_string();
     html! {

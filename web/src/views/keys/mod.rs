@@ -1,4 +1,4 @@
-//! The keys in byte order with their revisions, and the life of the chosen one. Only the rows in sight are requested.
+//! Keys: a tree of all keys or the matches of a search, and the history of the selected key. Only the visible rows are requested.
 
 mod axis;
 
@@ -11,6 +11,7 @@ use yew::prelude::*;
 use self::axis::AxisView;
 use crate::i18n::num;
 use crate::state::Ptr;
+use crate::state::key_list::KeyListAction;
 use crate::state::link::{FieldHighlight, use_highlight};
 use crate::state::view::ViewAction;
 use crate::ui::{Ui, key_text};
@@ -32,8 +33,8 @@ pub struct Props {
     pub life: Option<Ptr<Key>>,
     pub chosen: Option<Rc<[u8]>>,
     pub revision: Option<i64>,
-    pub prefix: String,
-    /// Keys are grouped by their paths, and these groups are open.
+    pub search: String,
+    /// The expanded groups of the tree, or `None` for a flat list.
     pub groups: Option<Vec<Vec<u8>>>,
     /// The chosen key's value at the revision that is looked at.
     pub value: Option<Ptr<Value>>,
@@ -54,29 +55,25 @@ pub fn keyspace(props: &Props) -> Html {
     let t = props.ui.t;
     let keys = &props.keys;
     let view = props.ui.view.clone();
-    let prefix = Callback::from(move |e: InputEvent| {
+    let search = Callback::from(move |e: InputEvent| {
         if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
-            view.dispatch(ViewAction::Prefix(input.value()));
+            view.dispatch(ViewAction::Keys(KeyListAction::Search(input.value())));
         }
     });
-    let grouped = props.groups.is_some();
-    let view = props.ui.view.clone();
-    let group = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Grouped(!grouped)));
     let hot = use_highlight();
     html! {
         <div class="ks">
             <section class="kcol" aria-label={t.s("keys.label")}>
                 <div class="ph"><b>{ t.s("keys.title") }</b>
-                    <input class="prefix mono" lang="en" aria-label={t.s("keys.prefix")} value={props.prefix.clone()} oninput={prefix} spellcheck="false" />
+                    <input class="prefix mono" lang="en" aria-label={t.s("keys.search")} placeholder={t.s("keys.search")} value={props.search.clone()} oninput={search} spellcheck="false" />
                     <span class="lab">{ t.f("keys.count", &[("n", num(keys.keys)), ("revision", num(keys.revision))]) }</span>
-                    <button class="btn sm" data-do="group" aria-pressed={grouped.to_string()} onclick={group}>{ t.s("keys.group") }</button>
                 </div>
                 <div class="kr head" aria-hidden="true"><span>{ t.s("keys.key") }</span><span class="r" lang="en">{ "create" }</span><span class="r" lang="en">{ "mod" }</span>
                     <span class="r" lang="en">{ "version" }</span><span class="r">{ t.s("tree.bytes") }</span></div>
                 if props.at.is_some_and(|at| at.unsigned_abs() < keys.compacted) {
                     <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
                 }
-                <KeyGrid prefix={props.prefix.clone()} ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
+                <KeyGrid search={props.search.clone()} ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
             </section>
             { history(props, &hot) }
             <AxisView ui={props.ui.clone()} axis={props.axis.clone()} at={props.at} table={props.table}
@@ -87,7 +84,7 @@ pub fn keyspace(props: &Props) -> Html {
 
 #[derive(Clone, Properties, PartialEq)]
 struct GridProps {
-    prefix: String,
+    search: String,
     ui: Ui,
     keys: Ptr<Keys>,
     chosen: Option<Rc<[u8]>>,
@@ -109,10 +106,10 @@ fn key_grid(props: &GridProps) -> Html {
     // The first row in sight, in steps.
     let top = use_state_eq(|| 0u32);
     let keys = &props.keys;
-    // Another prefix is another list, which begins at its top.
+    // A new search starts at the top of the list.
     {
         let (node, cursor, scrolled) = (node.clone(), cursor.setter(), *top > 0);
-        use_effect_with(props.prefix.clone(), move |_| {
+        use_effect_with(props.search.clone(), move |_| {
             if let Some(element) = node.cast::<web_sys::Element>().filter(|_| scrolled) {
                 element.set_scroll_top(0);
                 cursor.set(0);
@@ -140,7 +137,7 @@ fn key_grid(props: &GridProps) -> Html {
         in_sight.set(step);
         // Those in sight begin in the second quarter of what is requested: the next response comes before they run out.
         let quarter = u32::from(COUNT) / 4;
-        view.dispatch(ViewAction::FirstKey((top / quarter).saturating_sub(1) * quarter));
+        view.dispatch(ViewAction::Keys(KeyListAction::Scroll((top / quarter).saturating_sub(1) * quarter)));
     });
     // The cursor has jumped to a row that is still on its way: its key is chosen when it comes.
     let awaited = use_state(|| u32::MAX);
@@ -178,7 +175,7 @@ fn key_grid(props: &GridProps) -> Html {
                 if row.below == 0 {
                     view.dispatch(ViewAction::Key(Some(row.key.as_slice().into())));
                 } else if e.key() == "Enter" || e.key() == turn {
-                    view.dispatch(ViewAction::Group(row.key.clone()));
+                    view.dispatch(ViewAction::Keys(KeyListAction::Toggle(row.key.clone())));
                 }
             } else {
                 awaited.set(next);
@@ -251,7 +248,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
     let (view, key, cursor) = (props.ui.view.clone(), row.key.clone(), cursor.clone());
     let click = Callback::from(move |_: MouseEvent| {
         cursor.set(at);
-        view.dispatch(ViewAction::Group(key.clone()));
+        view.dispatch(ViewAction::Keys(KeyListAction::Toggle(key.clone())));
     });
     html! {
         <div class={classes!("kr", "group", here.then_some("at"))} role="row" aria-expanded={open.to_string()}

@@ -32,8 +32,6 @@ fn two_levels(path: &str) -> &str {
 
 /// Builds a tree from sorted keys, with a group for each slash-separated prefix.
 struct Groups<'a> {
-    /// Length of the common prefix.
-    from: usize,
     open: &'a [Vec<u8>],
     /// The groups that contain the previous key, each with its row index if it is on the requested page.
     path: Vec<(Vec<u8>, Option<usize>)>,
@@ -42,7 +40,7 @@ struct Groups<'a> {
 impl Groups<'_> {
     /// Counts a key in its groups, adding rows for new ones. Returns its depth unless a group is collapsed.
     fn enter(&mut self, key: &[u8], keys: &mut Keys, count: u16) -> Option<u16> {
-        let mut from = self.from;
+        let mut from = 0;
         for depth in 0.. {
             // A leading slash does not end a group name.
             let rest = key.get(from + 1..).unwrap_or_default();
@@ -86,7 +84,7 @@ impl Add for Keys {
 
 pub(super) fn keys(
     s: &Store,
-    prefix: &str,
+    search: &str,
     (first, count): (u32, u16),
     at: Option<i64>,
     find: Option<&[u8]>,
@@ -101,9 +99,12 @@ pub(super) fn keys(
     if at.is_some_and(|at| at < s.compact_revision()) {
         return keys; // etcd refuses this
     }
-    let mut groups = open.map(|open| Groups { from: prefix.len(), open, path: Vec::new() });
+    let mut groups = open.map(|open| Groups { open, path: Vec::new() });
     // Counting needs only the index. The backend is read for the requested page.
-    for (key, ki) in s.key_indexes(&store::prefix_range(prefix)) {
+    for (key, ki) in s.key_indexes(&store::prefix_range("")) {
+        if !search.is_empty() && !key.windows(search.len()).any(|part| part == search.as_bytes()) {
+            continue;
+        }
         let Some(newest) = ki.put_at(at.unwrap_or(i64::MAX)) else { continue };
         keys.keys += 1;
         let depth = match &mut groups {
@@ -163,10 +164,10 @@ mod tests {
 
     #[test]
     fn keys_are_grouped_by_their_paths() {
-        let list = |from: &str, open: &[&str]| {
+        let list = |open: &[&str]| {
             let open: Vec<Vec<u8>> = open.iter().map(|o| o.as_bytes().to_vec()).collect();
             let mut keys = Keys::default();
-            let mut groups = Groups { from: from.len(), open: &open, path: Vec::new() };
+            let mut groups = Groups { open: &open, path: Vec::new() };
             for key in ["/r/a/x", "/r/a/y", "/r/b", "/r/c/d/z"] {
                 if let Some(depth) = groups.enter(key.as_bytes(), &mut keys, 10) {
                     keys.add(10, || KeyRow { key: key.into(), depth, ..KeyRow::default() });
@@ -175,11 +176,11 @@ mod tests {
             let row = |r: KeyRow| format!("{} {} {}", r.depth, String::from_utf8_lossy(&r.key), r.below);
             keys.rows.into_iter().map(row).collect::<Vec<_>>()
         };
-        assert_eq!(list("/r/", &[]), ["0 /r/a/ 2", "0 /r/b 0", "0 /r/c/ 1"]);
+        assert_eq!(list(&[]), ["0 /r/ 4"]);
+        assert_eq!(list(&["/r/"]), ["0 /r/ 4", "1 /r/a/ 2", "1 /r/b 0", "1 /r/c/ 1"]);
         assert_eq!(
-            list("/r/", &["/r/a/", "/r/c/"]),
-            ["0 /r/a/ 2", "1 /r/a/x 0", "1 /r/a/y 0", "0 /r/b 0", "0 /r/c/ 1", "1 /r/c/d/ 1"]
+            list(&["/r/", "/r/a/", "/r/c/"]),
+            ["0 /r/ 4", "1 /r/a/ 2", "2 /r/a/x 0", "2 /r/a/y 0", "1 /r/b 0", "1 /r/c/ 1", "2 /r/c/d/ 1"]
         );
-        assert_eq!(list("", &[]), ["0 /r/ 4"]);
     }
 }

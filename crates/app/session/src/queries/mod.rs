@@ -111,9 +111,9 @@ impl QueryContext<'_> {
                 .stage(*trace, *span, *at, *len)
                 .map(Box::new)
                 .map_or_else(not_found, QueryResult::Stage),
-            Query::Keys { prefix, first, count, at, find, open } => {
+            Query::Keys { search, first, count, at, find, open } => {
                 let keys = world.with_store(|s| {
-                    keys::keys(s, prefix, (*first, *count), *at, find.as_deref(), open.as_deref())
+                    keys::keys(s, search, (*first, *count), *at, find.as_deref(), open.as_deref())
                 });
                 QueryResult::Keys(keys.unwrap_or_default())
             }

@@ -404,11 +404,20 @@ fn only_background_traces_are_evicted() {
 }
 
 #[test]
+fn a_key_search_matches_substrings() {
+    let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
+    page.enter(1, "for key in /a/web /db /web/a; do etcdctl put $key 1; done");
+    let query = Query::Keys { search: "web".into(), first: 0, count: 10, at: None, find: None, open: None };
+    let QueryResult::Keys(keys) = page.query(query) else { panic!("no keys") };
+    assert_eq!(keys.rows.iter().map(|row| &row.key).collect::<Vec<_>>(), [b"/a/web", b"/web/a"]);
+}
+
+#[test]
 fn keys_are_listed_as_they_were_at_a_revision() {
     let mut page = Page::new(Config { kube: false, ..Config::default() }, 1);
     page.enter(1, "etcdctl put a 1; etcdctl put b 1; etcdctl del a; etcdctl put a 2; etcdctl del b");
     let listed = [Some(1), Some(3), Some(4), Some(5), None].map(|at| {
-        let query = Query::Keys { prefix: String::new(), first: 0, count: 10, at, find: None, open: None };
+        let query = Query::Keys { search: String::new(), first: 0, count: 10, at, find: None, open: None };
         let QueryResult::Keys(keys) = page.query(query) else { panic!("no keys") };
         keys.rows
             .iter()

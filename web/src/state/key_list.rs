@@ -1,0 +1,86 @@
+//! The state of the key list: a tree of all keys, or the matches of a search.
+
+/// The prefix of the API server's keys.
+const REGISTRY: &str = "/registry/";
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeyList {
+    /// The text that listed keys contain. While it is empty, all keys are shown as a tree.
+    pub search: String,
+    /// The first row requested from the engine.
+    pub first: u32,
+    /// The key of the user's latest write, until Keys has opened on it.
+    pub latest: Option<Vec<u8>>,
+    /// The prefixes of the expanded groups.
+    expanded: Vec<Vec<u8>>,
+}
+
+pub enum KeyListAction {
+    Search(String),
+    Scroll(u32),
+    /// Expands or collapses the group with this prefix.
+    Toggle(Vec<u8>),
+    Written(Vec<u8>),
+}
+
+impl Default for KeyList {
+    fn default() -> KeyList {
+        KeyList { search: String::new(), first: 0, latest: None, expanded: vec![REGISTRY.into()] }
+    }
+}
+
+impl KeyList {
+    pub fn apply(&mut self, action: KeyListAction) {
+        match action {
+            KeyListAction::Search(text) => (self.search, self.first) = (text, 0),
+            KeyListAction::Scroll(first) => self.first = first,
+            KeyListAction::Toggle(group) => match self.expanded.iter().position(|other| *other == group) {
+                Some(index) => drop(self.expanded.remove(index)),
+                None => self.expanded.push(group),
+            },
+            KeyListAction::Written(key) => self.latest = Some(key),
+        }
+    }
+
+    /// Makes a key visible: expands its groups, and clears a search that it does not match.
+    pub fn reveal(&mut self, key: &[u8]) {
+        if !String::from_utf8_lossy(key).contains(&self.search) {
+            self.apply(KeyListAction::Search(String::new()));
+        }
+        for (slash, _) in key.iter().enumerate().skip(1).filter(|(_, byte)| **byte == b'/') {
+            if !self.expanded.iter().any(|group| **group == key[..=slash]) {
+                self.expanded.push(key[..=slash].to_vec());
+            }
+        }
+    }
+
+    /// Returns the expanded groups of the tree, or `None` while a search is shown as a flat list.
+    pub fn groups(&self) -> Option<Vec<Vec<u8>>> {
+        self.search.is_empty().then(|| self.expanded.clone())
+    }
+
+    /// Returns the prefix whose keys the revision axis shows: the search if it is a path, or else the root.
+    pub fn axis_prefix(&self, has_api_server: bool) -> &str {
+        match self.search.starts_with('/') {
+            true => &self.search,
+            false if has_api_server => REGISTRY,
+            false => "",
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn revealing_a_key_expands_its_groups_and_keeps_a_matching_search() {
+        let mut list = KeyList::default();
+        list.apply(KeyListAction::Search("web".into()));
+        list.reveal(b"/registry/pods/default/web");
+        assert_eq!((list.search.as_str(), list.groups()), ("web", None));
+        list.reveal(b"/a");
+        let groups = ["/registry/", "/registry/pods/", "/registry/pods/default/"];
+        assert_eq!(list.groups(), Some(groups.map(Vec::from).to_vec()));
+    }
+}
