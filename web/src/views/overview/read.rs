@@ -15,10 +15,10 @@ use crate::ui::Ui;
 pub fn routing_rules(t: T, reason: RouteReason) -> Option<Html> {
     const RULES: [(&str, &str); 5] = [
         ("routing.get", "routing.get.source"),
-        ("routing.list", "routing.list.source"),
-        ("routing.any", "routing.any.source"),
-        ("routing.not-older", "routing.not-older.source"),
-        ("routing.exact", "routing.exact.source"),
+        ("routing.list", "rule.latest"),
+        ("routing.any", "rule.any"),
+        ("routing.not-older", "rule.at-least"),
+        ("routing.exact", "rule.exact"),
     ];
     let applied = match reason {
         RouteReason::ConsistentGet => 0,
