@@ -32,7 +32,7 @@ steps:
       `dnsutils.yaml` 파일은 아직 존재하지 않는 파드의 *매니페스트*(manifest)입니다.
       kubectl은 이 파일을 읽고 kube-apiserver에 HTTP 요청을 보냅니다. 질문에 답한 다음 파일을 적용해 보세요.
     ja: "`dnsutils.yaml`は、まだ存在しないPodの*マニフェスト*(manifest)です。kubectlはこのファイルを読み込み、kube-apiserverにHTTPリクエストを送ります。質問に答えてから、ファイルを適用してください。"
-  stage: {view: pipeline, open: ~/dnsutils.yaml}
+  stage: {view: overview, open: ~/dnsutils.yaml}
   predict:
     question:
       en: You run `kubectl apply -f dnsutils.yaml` for the first time. Which requests does kubectl send for this Pod?
@@ -102,7 +102,7 @@ steps:
       본문에서 `last-applied-configuration` 어노테이션을 찾아보세요.
       kubectl이 다음에 적용할 때 사용하는 매니페스트의 사본입니다.
     ja: 「概要」ビューに、kube-apiserverがPOSTを受け取る`HTTP`*ステージ*(stage)が表示されています。ボディはYAMLではなくJSONです。その中から`last-applied-configuration`アノテーションを探してください。kubectlが次回の適用時に使う、マニフェストのコピーです。
-  stage: {view: pipeline, stage: http}
+  stage: {view: overview, stage: http}
 # 3: fields that kube-apiserver adds
 - text:
     en: >-
@@ -112,7 +112,7 @@ steps:
       kube-apiserver는 파드를 저장하기 전에 필드를 추가합니다. 예를 들어 매니페스트에는 `spec.dnsPolicy` 필드가 없습니다.
       이 필드에 저장된 값을 터미널에 출력해 보세요.
     ja: kube-apiserverは、Podを保存する前にフィールドを追加します。たとえば、マニフェストでは`spec.dnsPolicy`を指定していません。このフィールドに保存された値をターミナルに出力してください。
-  stage: {view: pipeline, stage: default, field: spec.dnsPolicy}
+  stage: {view: overview, stage: default, field: spec.dnsPolicy}
   remember: {seen: 'commands.filter(c, c.output.contains(object("pods", "default", "dnsutils").spec.dnsPolicy)).size()'}
   goals:
   - text:
@@ -147,7 +147,7 @@ steps:
     en: The Pod now exists. Apply the manifest again without changing it.
     ko: 이제 파드가 존재합니다. 매니페스트를 수정하지 말고 다시 적용해 보세요.
     ja: Podはすでに存在します。マニフェストを変更せずに、もう一度適用してください。
-  stage: {view: pipeline}
+  stage: {view: overview}
   predict:
     question:
       en: Which requests does kubectl send for this Pod now?
@@ -230,7 +230,7 @@ steps:
     en: "Remove the line `tier: test` from `dnsutils.yaml`, then save and apply the file."
     ko: "`dnsutils.yaml` 파일에서 `tier: test` 줄을 삭제하고, 저장한 다음 적용해 보세요."
     ja: "`dnsutils.yaml`から`tier: test`の行を削除し、保存してから適用してください。"
-  stage: {view: pipeline, stage: http, open: ~/dnsutils.yaml}
+  stage: {view: overview, stage: http, open: ~/dnsutils.yaml}
   predict:
     question:
       en: Which labels will the Pod have?

@@ -33,7 +33,7 @@ steps:
       `dnsutils.yaml` 파일로 파드를 생성하고, 값이 더 이상 바뀌지 않는 `Running` 상태까지 기다리세요.
       이 시뮬레이션에서 kubelet은 상태만 보고하고 컨테이너는 실행하지 않습니다.
     ja: kube-apiserverは、各オブジェクトを1組のキーと値としてetcdに保存します。`dnsutils.yaml`のPodを作成し、値が変化しなくなる`Running`の状態まで待ってください。このシミュレーションでは、kubeletはステータスを報告するだけで、コンテナは実行しません。
-  stage: {view: pipeline, open: ~/dnsutils.yaml}
+  stage: {view: overview, open: ~/dnsutils.yaml}
   type: kubectl apply -f dnsutils.yaml
   goals:
   - text:
@@ -64,7 +64,7 @@ steps:
       ‘키’ 구간에서는 `/registry`, 리소스, 네임스페이스, 이름을 이어 *키*(key)를 만듭니다.
       `etcdctl` 명령으로 파드의 키에 저장된 바이트를 출력해 보세요.
     ja: 「キー」フェーズでは、`/registry`、リソース、名前空間、名前をつないで*キー*(key)を作ります。`etcdctl`で、Podのキーに保存されたバイト列を出力してください。
-  stage: {view: pipeline, stage: storage}
+  stage: {view: overview, stage: storage}
   predict:
     question:
       en: Much of the output will be unreadable. Is the value encrypted?
@@ -201,7 +201,7 @@ steps:
       kube-apiserver를 거치지 않고 같은 키에 같은 바이트를 다시 쓴 다음, 파드의 `resourceVersion` 필드를 확인하세요.
       etcd는 값을 검증하지 않으므로 실제 클러스터에서는 하면 안 됩니다.
     ja: 実際に確かめましょう。kube-apiserverを経由せずに同じキーへ同じバイト列を書き戻し、Podの`resourceVersion`を確認してください。etcdは値を検証しないため、実際のクラスターでは行わないでください。
-  stage: {view: keyspace, key: /registry/pods/default/dnsutils}
+  stage: {view: keys, key: /registry/pods/default/dnsutils}
   type: etcdctl get /registry/pods/default/dnsutils --print-value-only | head -c -1 | etcdctl put /registry/pods/default/dnsutils
   remember:
     value: key("/registry/pods/default/dnsutils").value

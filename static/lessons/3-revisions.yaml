@@ -22,7 +22,7 @@ steps:
       `etcdctl put 키 값` 명령으로 `/test/piyo`, `/test/piyo2`, `/test/piyo3` 키에 차례로 아무 값이나 쓰세요.
       그다음 `/test/piyo` 키에 다른 값을 써 보세요.
     ja: このレッスンは、Kubernetesのない空のetcdから始めます。`etcdctl put キー 値`で、`/test/piyo`、`/test/piyo2`、`/test/piyo3`の順に任意の値を書き込んでください。最後に、`/test/piyo`に別の値を書き込んでください。
-  stage: {view: keyspace}
+  stage: {view: keys}
   predict:
     question:
       en: >-
@@ -94,7 +94,7 @@ steps:
       etcd는 이전 값을 보관하며, `--rev` 플래그로 읽을 수 있습니다.
       `/test/piyo2` 키가 생성된 리비전에서 `/test/piyo` 키를 읽어 보세요.
     ja: etcdは過去の値を保持しており、`--rev`で読み込めます。`/test/piyo2`が作成されたリビジョンで、`/test/piyo`を読み込んでください。
-  stage: {view: keyspace, key: /test/piyo}
+  stage: {view: keys, key: /test/piyo}
   predict:
     question:
       en: >-
@@ -160,7 +160,7 @@ steps:
       `two.txt` 파일에는 `/test/a`, `/test/b` 키에 쓰는 *트랜잭션*(transaction)이 들어 있습니다.
       `etcdctl txn` 명령으로 실행하고 두 키의 리비전을 비교해 보세요.
     ja: "`two.txt`には、`/test/a`と`/test/b`に書き込む*トランザクション*(transaction)が入っています。`etcdctl txn`で実行し、2個のキーのリビジョンを比較してください。"
-  stage: {view: keyspace, open: ~/two.txt}
+  stage: {view: keys, open: ~/two.txt}
   type: etcdctl txn < two.txt
   goals:
   - text:
@@ -201,7 +201,7 @@ steps:
       키를 삭제했다가 다시 쓰고, ‘키’ 보기에서 이력을 확인해 보세요.
     ja: >-
       `/test/piyo`の現在の`version`は{key("/test/piyo").version}です。キーを削除してからもう一度書き込み、「キー」ビューで履歴を確認してください。
-  stage: {view: keyspace, key: /test/piyo}
+  stage: {view: keys, key: /test/piyo}
   remember: {created: key("/test/piyo").create_revision}
   goals:
   - text:
@@ -242,7 +242,7 @@ steps:
       이력은 디스크 공간을 차지합니다. *컴팩션*(compaction)은 지정한 리비전까지 덮어썼거나 삭제한 값을 제거합니다.
       {was.then}보다 큰 리비전에서 컴팩션한 다음, 리비전 {was.then}에서 `/test/piyo` 키를 읽어 보세요.
     ja: 履歴はディスク容量を消費します。*コンパクション*(compaction)は、指定したリビジョンまでに上書きまたは削除された値を破棄します。{was.then}より大きいリビジョンでコンパクションを行い、リビジョン{was.then}で`/test/piyo`を読み込んでみてください。
-  stage: {view: keyspace, key: /test/piyo}
+  stage: {view: keys, key: /test/piyo}
   remember: {keys: 'keys("/test/").size()'}
   goals:
   - text:

@@ -32,7 +32,7 @@ steps:
       `cm` 컨피그맵에는 `color`, `size` 값이 있고, 사용자 A와 B가 이를 수정하려고 합니다.
       `cm.yaml` 파일로 컨피그맵을 생성한 다음, 클러스터에서 조회한 오브젝트를 `a.yaml`, `b.yaml` 파일에 저장하세요.
     ja: ConfigMap`cm`には`color`と`size`があり、AさんとBさんがこれを変更しようとしています。`cm.yaml`から作成し、クラスターから取得したオブジェクトを`a.yaml`と`b.yaml`に保存してください。
-  stage: {view: pipeline, open: ~/cm.yaml}
+  stage: {view: overview, open: ~/cm.yaml}
   type: kubectl apply -f cm.yaml && kubectl get cm cm -o yaml | tee a.yaml > b.yaml
   goals:
   - text:
@@ -81,7 +81,7 @@ steps:
       두 사용자의 역할을 모두 해 보세요. A는 `a.yaml` 파일의 `color` 값을, B는 `b.yaml` 파일의 `size` 값을 수정합니다.
       그다음 `kubectl replace -f a.yaml`, `kubectl replace -f b.yaml` 명령을 차례로 실행하세요.
     ja: 2人の操作を順に行います。Aさんとして`a.yaml`の`color`を、Bさんとして`b.yaml`の`size`を変更してください。次に、`kubectl replace -f a.yaml`、`kubectl replace -f b.yaml`の順に実行してください。
-  stage: {view: pipeline}
+  stage: {view: overview}
   predict:
     question:
       en: Which response does B get?
@@ -163,13 +163,13 @@ steps:
       kube-apiserver는 캐시가 오래된 것이 아닌지 etcd에서 오브젝트를 읽어 확인한 뒤 409 응답을 보냈습니다.
       잠금은 사용하지 않았고, etcd에 쓰기 요청도 보내지 않았습니다.
     ja: Bさんのリクエストは、`resourceVersion`が現在の値と異なるため、`strategy`ステージで失敗しました。kube-apiserverは、キャッシュが古い可能性を除くためにetcdからオブジェクトを読み込み、そのうえで409を返しました。ロックは取得せず、etcdへの書き込みも行っていません。
-  stage: {view: pipeline, stage: strategy}
+  stage: {view: overview, stage: strategy}
 # 4: read again and retry
 - text:
     en: Store B's change without losing A's.
     ko: A의 변경을 유지하면서 B의 변경을 저장해 보세요.
     ja: Aさんの変更を残したまま、Bさんの変更を保存してください。
-  stage: {view: pipeline}
+  stage: {view: overview}
   remember:
     colorA: object("configmaps", "default", "cm").data.color
     sizeA: object("configmaps", "default", "cm").data.size
@@ -215,7 +215,7 @@ steps:
       세 번째 사용자는 `resourceVersion` 필드가 없는 처음의 `cm.yaml` 파일을 가지고 있습니다.
       `kubectl replace -f cm.yaml` 명령을 실행해 보세요.
     ja: 3人目のユーザーは、`resourceVersion`のない最初の`cm.yaml`を持っています。`kubectl replace -f cm.yaml`を実行してください。
-  stage: {view: pipeline, open: ~/cm.yaml}
+  stage: {view: overview, open: ~/cm.yaml}
   predict:
     question:
       en: What happens to A's and B's changes?
@@ -278,7 +278,7 @@ steps:
       `kubectl patch cm cm --patch-file` 명령으로 두 파일을 차례로 보내 보세요.
       중간에 오브젝트를 다시 조회할 필요는 없습니다.
     ja: PATCHには、変更するフィールドだけを含めます。`color.yaml`と`size.yaml`は、値を1個ずつ指定しています。`kubectl patch cm cm --patch-file`で両方を順に送ってください。途中でオブジェクトを取得し直す必要はありません。
-  stage: {view: pipeline}
+  stage: {view: overview}
   remember:
     patches: requests.filter(r, r.verb == "PATCH" && r.name == "cm" && r.code == 200).size()
   goals:

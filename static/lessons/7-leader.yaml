@@ -32,7 +32,7 @@ steps:
       모든 쓰기의 순서를 정하는 *리더*(leader)는 {leader}이고, 나머지 2개는 팔로워입니다.
       Raft 보기에서 팔로워 하나를 강제 종료해 보세요.
     ja: このetcdクラスターには、それぞれディスクを持つメンバーが3台あります。すべての書き込みの順序を決める*リーダー*(leader)は{leader}で、残りの2台はフォロワーです。Raftビューで、フォロワーを1台クラッシュさせてください。
-  stage: {view: consensus}
+  stage: {view: raft}
   goals:
   - text:
       en: Stop one member, leaving two with a leader
@@ -61,7 +61,7 @@ steps:
     en: While that member is down, create the Pod in `dnsutils.yaml`. Then compare the members' logs.
     ko: 그 멤버가 중지된 상태에서 `dnsutils.yaml` 파일로 파드를 생성하세요. 그다음 멤버들의 로그를 비교해 보세요.
     ja: そのメンバーを停止したまま、`dnsutils.yaml`のPodを作成してください。そのあと、各メンバーのログを比較しましょう。
-  stage: {view: consensus}
+  stage: {view: raft}
   predict:
     question:
       en: One of three members is down. What happens to the write?
@@ -124,7 +124,7 @@ steps:
       리더({leader})를 강제 종료하세요. 그다음 처음에 중지한 멤버를 재시작하세요. 이 멤버의 로그에는 파드가 없습니다.
       이제 실행 중인 두 멤버가 *리더 선출*(election)을 시작합니다.
     ja: リーダーの{leader}をクラッシュさせてください。そのあとで、最初に停止したメンバーを再起動します。このメンバーのログにはPodがありません。稼働中の2台が*リーダー選出*(election)を始めます。
-  stage: {view: consensus}
+  stage: {view: raft}
   predict:
     question:
       en: >-
@@ -180,7 +180,7 @@ steps:
     en: "{leader} is the new leader. Use kubectl to check whether `dnsutils` still exists."
     ko: 새 리더는 {leader}입니다. kubectl로 `dnsutils` 파드가 남아 있는지 확인해 보세요.
     ja: 新しいリーダーは{leader}です。kubectlで、`dnsutils`が残っているか確認してください。
-  stage: {view: consensus}
+  stage: {view: raft}
   type: kubectl get pods
   remember:
     reads: requests.filter(r, r.verb == "GET" && r.resource == "pods" && r.code == 200).size()
@@ -217,7 +217,7 @@ steps:
       멤버를 하나 더 강제 종료해 1개만 남기세요. 그다음 `piyo` 컨피그맵을 생성하고 kubectl이 실패할 때까지 기다리세요.
       30초 정도 걸릴 수 있습니다.
     ja: メンバーをもう1台クラッシュさせ、1台だけ残してください。次にConfigMap`piyo`を作成し、kubectlが失敗するまで待ちます。30秒ほどかかることがあります。
-  stage: {view: consensus}
+  stage: {view: raft}
   predict:
     question:
       en: kubectl will report a timeout, from either etcd or kube-apiserver. What does a timeout tell you about `piyo`?
@@ -282,7 +282,7 @@ steps:
     en: Restart both stopped members. Then list the ConfigMaps to find out whether `piyo` was created.
     ko: 중지된 멤버 2개를 모두 재시작하세요. 그다음 컨피그맵 목록을 조회해 `piyo` 컨피그맵이 생성되었는지 확인해 보세요.
     ja: 停止中の2台を再起動してください。次にConfigMapのリストを取得し、`piyo`が作成されたかを確認しましょう。
-  stage: {view: consensus}
+  stage: {view: raft}
   remember:
     reads: requests.filter(r, r.verb == "GET" && r.resource == "configmaps" && r.code in [200, 404]).size()
   goals:

@@ -92,7 +92,7 @@ steps:
       `crd.yaml` 파일은 `CronTab` 종류를 정의하고, `my-cron.yaml` 파일은 그 종류의 오브젝트입니다. 둘 다 생성해 보세요.
       이 클러스터에는 CronTab 컨트롤러가 없으므로 오브젝트는 저장만 됩니다.
     ja: "*CustomResourceDefinition*は、APIに新しい種類を追加します。`crd.yaml`は`CronTab`という種類を定義し、`my-cron.yaml`はそのオブジェクトです。両方を作成してください。このクラスターにはCronTabのコントローラーがないため、オブジェクトは保存されるだけです。"
-  stage: {view: keyspace, open: ~/crd.yaml}
+  stage: {view: keys, open: ~/crd.yaml}
   predict:
     question:
       en: >-
@@ -195,7 +195,7 @@ steps:
     en: Deployments also belong to an API group, `apps`. Create a Deployment `web` and find its key with `etcdctl`.
     ko: 디플로이먼트도 API 그룹(`apps`)에 속합니다. `web` 디플로이먼트를 생성하고 `etcdctl` 명령으로 그 키를 찾아보세요.
     ja: Deploymentも`apps`というAPIグループに属しています。Deployment`web`を作成し、`etcdctl`でそのキーを探してください。
-  stage: {view: keyspace}
+  stage: {view: keys}
   predict:
     question:
       en: The Deployment `web` has the API version `apps/v1`. What is its key?
