@@ -194,6 +194,8 @@ pub enum Run {
     UntilIdle { limit: u64 },
     /// Runs like [`Run::StepStage`] until [`query::Steps::landing`] has a result for these arguments.
     UntilStep { index: usize, stride: query::Stride },
+    /// Pauses when a member sends a Raft message, or after a virtual minute without one.
+    StepMessage,
 }
 
 /// A message from the engine to the page. A response repeats the `request_id` of its [`View`] command.

@@ -9,6 +9,7 @@ mod keys;
 pub mod metrics;
 pub mod net;
 mod path;
+pub mod replication;
 mod steps;
 mod value;
 
@@ -74,6 +75,8 @@ pub enum Query {
     File { path: String },
     /// The running lesson.
     Lesson { lang: Lang },
+    /// The terms in each Raft log, and the entry of the user's latest write.
+    Replication,
 }
 
 /// Filters requests by client.
@@ -134,6 +137,7 @@ pub enum QueryResult {
     },
     /// The path of a [`Query::File`] that cannot be read.
     FileNotFound(String),
+    Replication(Box<replication::Replication>),
 }
 
 /// A file or folder in the shell's file system.

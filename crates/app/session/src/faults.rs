@@ -1,9 +1,10 @@
 //! Fault injection: crashes and pauses processes, degrades links, and holds Raft messages.
 
 use crate::outbox::Outbox;
-use crate::queries::members;
+use crate::queries::{members, replication};
 use cluster::World;
 use protocol::query::Member;
+use protocol::query::replication::TermRange;
 use protocol::{Event, Fault};
 use std::collections::BTreeMap;
 use trace::ClusterEventKind;
@@ -15,6 +16,8 @@ const MAX_DELAY: u64 = 60_000_000_000;
 pub struct FaultInjector {
     /// The persisted Raft state of each member at its last crash, by member index.
     pub crashed_members: BTreeMap<usize, Member>,
+    /// The terms in each member's WAL at its last crash, by member index.
+    pub crashed_terms: BTreeMap<usize, Vec<TermRange>>,
     /// The target of the leadership transfer in progress.
     transferee: Option<usize>,
 }
@@ -99,6 +102,7 @@ impl FaultInjector {
                 Crash => {
                     world.etcd().crash(i);
                     self.crashed_members.extend(members::member_on_disk(world, i).map(|m| (i, m)));
+                    self.crashed_terms.insert(i, replication::terms_on_disk(world, i).unwrap_or_default());
                 }
                 Restart => world.etcd().restart(i),
                 Pause => world.etcd().pause(i),

@@ -240,6 +240,7 @@ impl Session {
                 span_cache: &self.span_cache,
             },
             crashed_members: &self.faults.crashed_members,
+            crashed_terms: &self.faults.crashed_terms,
             metrics: &self.metrics,
             decoder_input: &self.decoder_input,
         };

@@ -22,6 +22,11 @@ enum StepTarget {
     Idle {
         deadline: Time,
     },
+    /// A Raft message newer than `after`.
+    Message {
+        after: Option<u64>,
+        deadline: Time,
+    },
 }
 
 #[derive(Clone, Copy)]
@@ -98,6 +103,10 @@ impl Stepper {
             }
             Run::UntilStep { index, stride } => request(Goal::Step(index, stride)),
             Run::UntilStage { stage } => request(Goal::Stage(stage)),
+            Run::StepMessage => {
+                let (after, deadline) = (newest_message(sim), sim.now() + STEP_TIMEOUT);
+                (Mode::Fast, Some(StepTarget::Message { after, deadline }))
+            }
             Run::UntilIdle { limit } => {
                 (Mode::Fast, Some(StepTarget::Idle { deadline: sim.now() + Duration::from_nanos(limit) }))
             }
@@ -126,6 +135,9 @@ impl Stepper {
             None => return false,
             Some(StepTarget::Event) => return true,
             Some(StepTarget::Idle { deadline }) => return sim.now() >= deadline || terminals.all_idle(),
+            Some(StepTarget::Message { after, deadline }) => {
+                return sim.now() >= deadline || newest_message(sim) != after;
+            }
             Some(StepTarget::Request { goal, deadline }) => (goal, deadline),
         };
         let completions = core::mem::replace(&mut self.completions, sim.trace().completions());
@@ -177,6 +189,10 @@ impl Stepper {
         let is_main = |t: &TraceRecord| is_from(term, t) && !request_trace::is_auxiliary(t);
         self.followed = Some(passed.trace).filter(|trace| sim.trace().inspect(*trace, is_main) == Some(true));
     }
+}
+
+fn newest_message(sim: &Sim) -> Option<u64> {
+    sim.net().message_log(1, |_| true).first().map(|message| message.id)
 }
 
 /// Reports whether a request may come from the terminal. kubectl and etcdctl do not record theirs.

@@ -221,6 +221,11 @@ impl Cluster {
         self.shared.peer(index).running.borrow().as_ref().map(|m| m.view(window))
     }
 
+    /// Returns an entry of a running member's Raft log, unless it has been compacted.
+    pub fn log_entry(&self, index: usize, log_index: u64) -> Option<wire::raftpb::Entry> {
+        self.shared.peer(index).running.borrow().as_ref()?.log_entry(log_index)
+    }
+
     /// Returns a running member's applied index.
     pub fn applied(&self, index: usize) -> Option<u64> {
         self.shared.peer(index).running.borrow().as_ref().map(|m| m.raft.applied.get())

@@ -28,7 +28,7 @@ fn writing_providers(server: &apiserver::ApiServer) -> Vec<(String, String)> {
     transformers.entries().map(|(resource, t)| (resource.to_string(), t.write_prefix())).collect()
 }
 
-fn entry(e: &etcd_server::EntryView) -> Entry {
+pub(super) fn entry(e: &etcd_server::EntryView) -> Entry {
     Entry {
         index: e.index,
         term: e.term,

@@ -11,6 +11,7 @@ pub mod metrics;
 mod payload;
 mod provenance;
 mod raft_messages;
+pub mod replication;
 pub mod requests;
 mod revision_axis;
 pub mod shell_completion;
@@ -21,6 +22,7 @@ pub mod watch_cache;
 use crate::store;
 use cluster::{World, home_path};
 use inspect::decode::{decode_input, decode_manifest};
+use protocol::query::replication::TermRange;
 use protocol::query::{File, Member, Query, QueryResult, Source};
 use requests::RequestQueries;
 use sim::{Time, TraceId};
@@ -31,6 +33,7 @@ pub struct QueryContext<'a> {
     pub world: &'a World,
     pub requests: RequestQueries<'a>,
     pub crashed_members: &'a BTreeMap<usize, Member>,
+    pub crashed_terms: &'a BTreeMap<usize, Vec<TermRange>>,
     pub metrics: &'a metrics::History,
     pub decoder_input: &'a [u8],
 }
@@ -120,6 +123,9 @@ impl QueryContext<'_> {
             Query::Key { key } => QueryResult::Key(keys::key(world, key)),
             Query::Value { source, at, len } => self.value(source, (*at, *len)),
             Query::Cluster => QueryResult::Cluster(members::cluster(world, self.crashed_members)),
+            Query::Replication => {
+                QueryResult::Replication(Box::new(replication::replication(world, self.crashed_terms)))
+            }
             Query::Cache { name } => {
                 watch_cache::cache(world, name).map(Box::new).map_or_else(not_found, QueryResult::Cache)
             }

@@ -58,6 +58,14 @@ pub(super) fn messages(world: &World, count: u16, heartbeats: bool) -> Messages 
     }
 }
 
+/// Returns the newest message in each direction of each link, among the latest 64.
+pub(super) fn newest_per_link(world: &World) -> Vec<Message> {
+    let log = world.sim().net().message_log(64, |_| true);
+    let superseded = |i: usize| log[i + 1..].iter().any(|m| m.from == log[i].from && m.to == log[i].to);
+    let newest = (0..log.len()).filter(|i| !superseded(*i)).map(|i| &log[i]);
+    newest.map(|m| message(m.id, &m.from, &m.to, m.kind, m.sent, m.status, &m.body)).collect()
+}
+
 fn timers(world: &World) -> Vec<Timer> {
     let cluster = world.etcd();
     let tick = world.etcd().config().heartbeat;

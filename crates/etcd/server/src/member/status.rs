@@ -86,6 +86,13 @@ pub struct EntryView {
 }
 
 impl Member {
+    /// Returns the log entry at `index`, unless it has been compacted.
+    pub(crate) fn log_entry(&self, index: u64) -> Option<Entry> {
+        let node = self.node.borrow();
+        let present = (self.storage.first_index()..=node.last_index()).contains(&index);
+        present.then(|| node.entries(index, index + 1).pop())?
+    }
+
     /// Returns the current status, including the last `window` log entries.
     pub(crate) fn view(&self, window: u64) -> MemberStatus {
         let node = self.node.borrow();

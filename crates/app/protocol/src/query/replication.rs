@@ -1,0 +1,64 @@
+//! The progress of replication: the terms in each log, the user's latest write, and the newest messages.
+
+use serde::{Deserialize, Serialize};
+use trace::Client;
+
+use super::net::Message;
+use super::{Entry, Outcome};
+use crate::TraceId;
+
+/// What the Raft view needs in addition to [`super::Cluster`].
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Replication {
+    /// In the order of [`super::Cluster::members`].
+    pub members: Vec<Replica>,
+    /// The latest write from a terminal that was proposed to Raft.
+    pub write: Option<UserWrite>,
+    /// The newest message in each direction of each link, including heartbeats, oldest first.
+    pub messages: Vec<Message>,
+}
+
+/// One member's copy of the log.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Replica {
+    /// The member's name.
+    pub name: String,
+    /// The URL for `etcdctl --endpoints`.
+    pub client_url: String,
+    /// The whole log except compacted entries, oldest first.
+    pub terms: Vec<TermRange>,
+    /// Its entry at the index of [`Replication::write`]. Not available for a stopped member.
+    pub entry_at_write: Option<Entry>,
+    /// For a leader, the nanoseconds until CheckQuorum makes it step down if no majority responds from now on.
+    pub steps_down_in: Option<u64>,
+}
+
+impl Replica {
+    /// Returns the term of the entry at `index`, if the log has one.
+    pub fn term_at(&self, index: u64) -> Option<u64> {
+        self.terms.iter().find(|range| (range.first..=range.last).contains(&index)).map(|range| range.term)
+    }
+}
+
+/// The consecutive entries of one term, from index `first` to `last` inclusive.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TermRange {
+    pub term: u64,
+    pub first: u64,
+    pub last: u64,
+}
+
+/// A write request and the log entry that it became.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct UserWrite {
+    pub trace: TraceId,
+    pub client: Client,
+    /// The member that received the request from the client or the API server.
+    pub proposer: String,
+    /// The leader that appended the entry, once one has.
+    pub leader: Option<String>,
+    /// The entry. Its index and term are 0 until a leader appends it.
+    pub entry: Entry,
+    /// The response, or the error with which the client gave up.
+    pub outcome: Option<Outcome>,
+}

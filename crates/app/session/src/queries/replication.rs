@@ -1,0 +1,100 @@
+//! The terms in each member's log, and the log entry of the user's latest write.
+
+use super::{members, raft_messages};
+use crate::request_trace::outcome;
+use cluster::World;
+use etcd_server::{EntryView, MemberStatus};
+use protocol::query::replication::{Replica, Replication, TermRange, UserWrite};
+use sim::{TraceId, TraceRecord};
+use std::collections::BTreeMap;
+use trace::{Attribute, Stage, find};
+
+pub(super) fn replication(world: &World, crashed_terms: &BTreeMap<usize, Vec<TermRange>>) -> Replication {
+    let etcd = world.etcd();
+    let write = world.sim().trace().scan(TraceId(0), |all| all.rev().find_map(user_write));
+    let replica = |(i, client_url): (usize, String)| {
+        let name = etcd.process(i).name().to_owned();
+        let Some(status) = etcd.status(i, 0) else {
+            let terms = crashed_terms.get(&i).cloned().unwrap_or_default();
+            return Replica { name, client_url, terms, ..Replica::default() };
+        };
+        let term_at = |index| etcd.log_entry(i, index).map_or(0, |entry| entry.term);
+        let entry = write.as_ref().and_then(|write| etcd.log_entry(i, write.entry.index));
+        Replica {
+            name,
+            client_url,
+            terms: term_ranges(status.first_index, status.last_index, term_at),
+            entry_at_write: entry.map(|entry| members::entry(&EntryView::new(&entry))),
+            steps_down_in: steps_down_in(world, &status),
+        }
+    };
+    let members = etcd.client_urls().into_iter().enumerate().map(replica).collect();
+    Replication { members, write, messages: raft_messages::newest_per_link(world) }
+}
+
+/// Reads the terms in the WAL of a stopped member.
+pub fn terms_on_disk(world: &World, member: usize) -> Option<Vec<TermRange>> {
+    let (_, log) = world.etcd().read_wal(member, usize::MAX)?;
+    let first = log.first()?.index;
+    Some(term_ranges(first, log.last()?.index, |index| log[(index - first) as usize].term))
+}
+
+/// Splits a log by term. Terms never decrease along a log, so each boundary is found by binary search.
+fn term_ranges(mut first: u64, end: u64, term_at: impl Fn(u64) -> u64) -> Vec<TermRange> {
+    let mut ranges = Vec::new();
+    while first <= end {
+        let term = term_at(first);
+        let (mut last, mut limit) = (first, end);
+        while last < limit {
+            let middle = (last + limit).div_ceil(2);
+            if term_at(middle) == term { last = middle } else { limit = middle - 1 }
+        }
+        ranges.push(TermRange { term, first, last });
+        first = last + 1;
+    }
+    ranges
+}
+
+/// A leader checks once per election timeout whether a majority has responded since the previous check.
+fn steps_down_in(world: &World, status: &MemberStatus) -> Option<u64> {
+    let config = world.etcd().config();
+    let next_check = config.election.saturating_sub(config.heartbeat * status.election_timer.0);
+    let active = status.progress.iter().filter(|peer| peer.recent_active || peer.id == status.id).count();
+    let left = if active > status.progress.len() / 2 { next_check + config.election } else { next_check };
+    (status.role == raft::StateRole::Leader).then_some(left.as_nanos() as u64)
+}
+
+/// Returns the last proposal of a request from a terminal.
+fn user_write(t: &TraceRecord) -> Option<UserWrite> {
+    if !t.client.is_user() {
+        return None;
+    }
+    let proposal = t.spans_of(Stage::Propose).rfind(|span| span.output().is_some())?;
+    let appended = t.spans_of(Stage::Append).filter(|span| span.id > proposal.id).find_map(|span| {
+        find!(span.attributes, Attribute::Append { leader: true, term, index } => (&span.process, *term, *index))
+    });
+    let (term, index) = appended.map_or((0, 0), |(_, term, index)| (term, index));
+    let entry = wire::raftpb::Entry { term, index, data: proposal.output().cloned(), ..Default::default() };
+    Some(UserWrite {
+        trace: t.id.0,
+        client: t.client.clone(),
+        proposer: proposal.process.to_string(),
+        leader: appended.map(|(leader, ..)| leader.to_string()),
+        entry: members::entry(&EntryView::new(&entry)),
+        outcome: outcome(t),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn splits_a_log_by_term() {
+        let terms = [0, 1, 1, 2, 5, 5, 5];
+        let ranges = term_ranges(2, 6, |index| terms[index as usize]);
+        let ranges: Vec<_> = ranges.iter().map(|r| (r.term, r.first, r.last)).collect();
+        assert_eq!(ranges, [(1, 2, 2), (2, 3, 3), (5, 4, 6)]);
+        assert!(term_ranges(7, 6, |_| 0).is_empty());
+    }
+}
