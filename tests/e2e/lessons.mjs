@@ -54,6 +54,7 @@ export async function play(page, move, keys) {
   } else if ("fault" in move) {
     await press(page, "[data-view=raft]", keys);
     const member = move.member === "leader" ? await page.locator('.mem[data-role="leader"]').getAttribute("data-member") : move.member;
+    await press(page, `.mem[data-member="${member}"] .disc`, keys);
     await press(page, `[data-do="${move.fault}-${member}"]`, keys);
   } else if ("encryption" in move) {
     await press(page, "[data-view=encryption]", keys);

@@ -117,7 +117,7 @@ test("a share link replays a cluster across reloads and preserves the recipient'
 
 test("an embedded figure shows one view and saves nothing", async () => {
   const { page, context, errors } = await open({ path: "?embed=consensus&theme=dark", width: 900, height: 600 });
-  await page.waitForSelector(".cons");
+  await page.waitForSelector(".raft");
   assert.equal(await page.locator(".top").isVisible(), false);
   assert.equal(await page.locator(".dock").isVisible(), false);
   assert.equal(await page.evaluate(() => document.documentElement.dataset.theme), "dark");
@@ -144,6 +144,7 @@ test("a breakpoint stops only matching requests", async () => {
 
 test("writes succeed over a lossy link", async () => {
   const { page, context } = await open({ view: "raft" });
+  await page.click('.raft .seg button:text("Sequence")');
   const loses = page.locator("select[aria-label^='Messages lost from m1 to m2']");
   await loses.selectOption("700");
   await enter(page, 1, "for i in 1 2 3 4 5; do etcdctl put /k $i; done");

@@ -27,7 +27,8 @@ test("every view shows the past, and an abandoned timeline can be reopened", asy
   await soon(async () => assert.match(await page.textContent('[data-cell="now"] b'), /Looking back/));
   await soon(async () => assert.ok(Number(await page.getAttribute("#revision", "max")) >= now));
   await page.click("[data-view=raft]");
-  await soon(async () => assert.match(await page.locator(".mem .after").first().innerText(), new RegExp(`\\b${before}\\b`)));
+  await page.click('.mem[data-role="leader"] .disc');
+  await soon(async () => assert.match(await page.locator('[data-cell="member-revision"]').innerText(), new RegExp(`\\b${before}\\b`)));
   await page.click("#primary");
   await soon(async () => assert.ok((await revision(page)) >= now));
 
@@ -66,10 +67,11 @@ test("a link opens a built-in or custom lesson", async () => {
 
 test("held messages and network links can be controlled by keyboard", async () => {
   const { page, context } = await open({ view: "raft" });
-  const cut = page.locator(".cons tr [data-do=link]").first();
+  await page.click('.raft .seg button:text("Sequence")');
+  const cut = page.locator(".raft tr [data-do=link]").first();
   await cut.focus();
   await page.keyboard.press("k");
-  await page.waitForSelector(".cons .tag.bad");
+  await page.waitForSelector(".raft .tag.bad");
   // From the page to the first terminal, and on to the second.
   const focused = () => page.evaluate(() => document.activeElement.closest("[data-term]")?.dataset.term);
   await page.keyboard.press("Control+`");

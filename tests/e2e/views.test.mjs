@@ -76,6 +76,7 @@ test("the status bar reports a leader crash, the election and the new leader", a
   await speed(page, "1000");
   await seen(page, '[data-cell="now"]', /m\d is the leader of term \d+/);
   // The election can be revisited.
+  await page.click('.raft .seg button:text("Sequence")');
   await page.click('[data-do="election"]');
   await soon(async () => assert.match(await page.textContent(".space"), /Vote/));
   assert.deepEqual(errors, []);
@@ -185,8 +186,8 @@ test("bytes: the page survives a 5 MB paste", async () => {
 
 test("raft: a write waits for a held message", async () => {
   const { page, context, errors } = await open({ view: "raft" });
-  await page.waitForSelector("[data-hold]");
-  const leader = await page.locator('.mem[data-role="leader"]').getAttribute("aria-label");
+  const leader = await page.locator('.mem[data-role="leader"]').getAttribute("data-member");
+  await page.click('.raft .seg button:text("Sequence")');
   const others = ["m1", "m2", "m3"].filter((m) => m !== leader);
   for (const m of others) await page.selectOption(`[data-hold="${leader}-${m}"]`, "MsgApp");
   // Slowly, so that the messages are delivered before etcdctl gives up.

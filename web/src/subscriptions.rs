@@ -102,6 +102,7 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         }
         ViewKind::Metrics => list.push((id::METRICS, Query::Metrics)),
         ViewKind::Raft => {
+            list.push((id::REPLICATION, Query::Replication));
             list.push((id::MESSAGES, Query::Messages { count: MESSAGES, heartbeats: v.heartbeats }));
         }
         _ => {}

@@ -35,6 +35,7 @@ pub mod id {
     pub const METRICS: SubscriptionId = SubscriptionId(17);
     pub const LESSON: SubscriptionId = SubscriptionId(18);
     pub const COMPONENT_WRITES: SubscriptionId = SubscriptionId(20);
+    pub const REPLICATION: SubscriptionId = SubscriptionId(21);
     pub const OFFERED: SubscriptionId = SubscriptionId(19);
 }
 
@@ -123,6 +124,7 @@ pub struct Session {
     pub cache: Option<Ptr<query::cache::Cache>>,
     pub seals: Option<Ptr<query::encryption::Encryption>>,
     pub messages: Ptr<query::net::Messages>,
+    pub replication: Ptr<query::replication::Replication>,
     pub axis: Ptr<query::axis::Axis>,
     pub metrics: Option<Ptr<query::metrics::Metrics>>,
     /// The entries of the listed folder, once they have arrived.
@@ -263,6 +265,7 @@ impl Session {
             QueryResult::Cache(cache) => self.cache = Some(Ptr::new(*cache)),
             QueryResult::Encryption(seals) => self.seals = Some(Ptr::new(*seals)),
             QueryResult::Messages(messages) => self.messages = Ptr::new(messages),
+            QueryResult::Replication(replication) => self.replication = Ptr::new(*replication),
             QueryResult::Axis(axis) => self.axis = Ptr::new(axis),
             QueryResult::Metrics(metrics) => self.metrics = Some(Ptr::new(metrics)),
             QueryResult::Files(files) => self.files = Some(Ptr::new(files)),

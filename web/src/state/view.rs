@@ -283,7 +283,7 @@ impl Reducible for View {
             ViewAction::ValueFormat(format) => v.value_format = Some(format),
             ViewAction::Member(name) => {
                 v.member = Some(name);
-                v.frame.apply(FrameAction::Show(Tab::Detail));
+                v.frame.side_tab = Tab::Detail;
             }
             ViewAction::Read(trace) => {
                 v.read = trace;

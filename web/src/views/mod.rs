@@ -53,8 +53,8 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
                 latest={session.latest as i64} now={session.looking_back().then_some(session.newest)} {table} rows={(size.height / 24).max(8) as u32} />
         },
         ViewKind::Raft => html! {
-            <RaftView {ui} cluster={session.cluster.clone()} messages={session.messages.clone()} election={session.election()} heartbeats={view.heartbeats}
-                selected={view.member.clone()} {table} width={size.width} />
+            <RaftView key={session.began} {ui} replication={session.replication.clone()} {paused} cluster={session.cluster.clone()} messages={session.messages.clone()} election={session.election()} heartbeats={view.heartbeats}
+                selected={view.member.clone()} busy_terminals={session.terms.iter().map(|term| term.id).filter(|id| session.busy(*id)).collect::<Vec<_>>()} {table} {size} />
         },
         ViewKind::Cache => html! {
             <CacheView {ui} now={session.ran.now} cache={session.cache.clone()} name={view.cache.clone()} {table} held={watch_cache::held(&session.now)} {paused} />
@@ -107,7 +107,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
             }
         }),
         ViewKind::Raft => {
-            html! { <MemberDetail {ui} cluster={session.cluster.clone()} selected={view.member.clone()} /> }
+            html! { <MemberDetail {ui} cluster={session.cluster.clone()} messages={session.messages.clone()} selected={view.member.clone()} /> }
         }
         ViewKind::Cache => html! { <ReadDetail {ui} cache={session.cache.clone()} selected={view.read} /> },
         ViewKind::Encryption => {

@@ -1,12 +1,12 @@
-//! Links between members, each one way: slower, lossy, cut, or with messages of a type held back; and what follows.
+//! The table of links. Each direction can be delayed, made lossy or cut, or hold messages of one type.
 
 use protocol::query::net::{HoldRule, Messages};
 use protocol::query::{Cluster, Link};
 use protocol::{Fault, Input};
 use yew::prelude::*;
 
-use super::fault;
-use super::follows;
+use super::quorum::Network;
+use super::{consequences, faults};
 use crate::components::glossary::Prose;
 use crate::host;
 use crate::i18n::{T, duration};
@@ -59,8 +59,8 @@ fn row(t: T, c: &Cluster, l: &Link, messages: &Messages) -> Html {
             <td>{ choice(t.f("links.loss.label", &ends(l)), &LOSS, u64::from(l.loss), share, change(l, |loss, l| (l.delay, loss as u16))) }</td>
             <td>{ hold(t, l, &rules) }</td>
             <td class="wrap lab">if l.cut { <span class="tag bad">{ "✕ " }{ t.s("links.cut") }</span>{ " " } } else if held.is_some() { <span class="tag">{ "❙❙ " }{ t.s("net.held") }</span>{ " " } }
-                { follows::link(t, c, l, held) }</td>
-            <td class="r"><button class="btn sm" onclick={fault(turn)} data-do="link">{ if l.cut { t.s("fault.heal") } else { t.s("fault.cut") } }</button></td></tr>
+                { match held.filter(|_| !l.cut) { Some(kind) => consequences::of_hold(t, l, kind), None => consequences::of_link(t, Network { cluster: c, holds: &messages.rules }, &turn) } }</td>
+            <td class="r"><button class="btn sm" onclick={faults::on_click([turn.clone()])} data-do="link">{ if l.cut { t.s("fault.heal") } else { t.s("fault.cut") } }</button></td></tr>
     }
 }
 

@@ -1,10 +1,14 @@
-//! The Raft view's detail panel: the state of one member.
+//! The Raft view's detail panel: the state of one member, its faults, and a preview of their consequences.
 
+use protocol::query::net::Messages;
 use protocol::query::{Cluster, Member, RaftRole};
 use yew::prelude::*;
 
-use super::{role_key, vote};
+use super::faults::{self, Action};
+use super::quorum::Network;
+use super::{consequences, role_key};
 use crate::i18n::num;
+use crate::news::newest_leader;
 use crate::state::Ptr;
 use crate::ui::Ui;
 
@@ -12,43 +16,57 @@ use crate::ui::Ui;
 pub struct Props {
     pub ui: Ui,
     pub cluster: Ptr<Cluster>,
+    pub messages: Ptr<Messages>,
     pub selected: Option<String>,
 }
 
 /// Returns the selected member, or else the leader of the highest term, or else the first member.
 pub fn shown<'a>(cluster: &'a Cluster, selected: Option<&str>) -> Option<&'a Member> {
-    let members = &cluster.members;
-    let leader = || members.iter().filter(|m| m.role == RaftRole::Leader).max_by_key(|m| m.term);
-    members.iter().find(|m| Some(m.name.as_str()) == selected).or_else(leader).or(members.first())
+    let selected = cluster.members.iter().find(|m| Some(m.name.as_str()) == selected);
+    selected.or_else(|| newest_leader(cluster)).or(cluster.members.first())
 }
 
 #[component(MemberDetail)]
-pub fn member_detail(Props { ui, cluster, selected }: &Props) -> Html {
+pub fn member_detail(Props { ui, cluster, messages, selected }: &Props) -> Html {
     let t = ui.t;
-    let Some(member) = shown(cluster, selected.as_deref()) else { return Html::default() };
-    let running = member.role != RaftRole::Stopped;
-    let reaches = |peer: &&Member| {
-        let cut =
-            cluster.links.iter().any(|link| link.cut && link.from == member.name && link.to == peer.name);
-        running && peer.role != RaftRole::Stopped && !cut
-    };
+    let pointed = use_state_eq(|| None::<Action>);
+    let Some(m) = shown(cluster, selected.as_deref()) else { return Html::default() };
+    let network = Network { cluster, holds: &messages.rules };
     let (reachable, unreachable): (Vec<_>, Vec<_>) =
-        cluster.members.iter().filter(|m| m.id != member.id).partition(reaches);
+        network.others(m).partition(|peer| network.reaches(m, peer));
     let names = |members: &[&Member]| members.iter().map(|m| m.name.as_str()).collect::<Vec<_>>().join(", ");
-    let fact = |name: &str, value: String| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> };
+    let actions = Action::available(network, m);
+    let previewed = pointed.filter(|action| actions.contains(action)).unwrap_or(actions[0]);
+    let (condition, consequence) = consequences::of_action(t, network, m, previewed);
+    let button = |&action: &Action| {
+        let (hover, focus) = (pointed.setter(), pointed.setter());
+        let disabled = action == Action::Lead && consequences::transferor(network, m).is_none();
+        html! {
+            <button class="btn sm" {disabled} data-action={action.name()} aria-describedby="fault-preview" onclick={faults::on_click(action.faults(network, m))}
+                onpointerenter={move |_| hover.set(Some(action))} onfocus={move |_| focus.set(Some(action))}>{ t.f(&action.label_key(), &[]) }</button>
+        }
+    };
+    let args = [
+        ("name", m.name.clone()),
+        ("role", t.s(role_key(m.role)).to_string()),
+        ("term", num(m.term)),
+        ("last", num(m.last_index)),
+        ("commit", num(m.commit)),
+        ("applied", num(m.applied)),
+    ];
+    let stopped = m.role == RaftRole::Stopped;
     html! {
-        <div class="scroll pad" tabindex="0" role="group" aria-label={member.name.clone()}>
-            <h3><span lang="en">{ &member.name }</span>{ " " }<span class="ink2 plainw">{ t.s(role_key(member.role)) }</span></h3>
+        <div class="member-detail scroll" tabindex="0" role="group" aria-label={m.name.clone()}>
+            <h3>{ t.f("raft.member.title", &args) }</h3>
             <dl class="facts">
-                <div><dt>{ t.s("member.id") }</dt><dd class="mono">{ format!("{:x}", member.id) }</dd></div>
-                { fact(t.s("cluster.term.name"), num(member.term)) }
-                { fact(t.s("cluster.vote"), vote(cluster, member).into()) }
-                { fact(t.s("cluster.last"), num(member.last_index)) }
-                { fact(t.s("cluster.commit"), num(member.commit)) }
-                if running { { fact(t.s("members.applied"), num(member.applied)) } }
-                if !reachable.is_empty() { { fact(t.s("member.reaches"), names(&reachable)) } }
+                <div><dt>{ t.s("member.id") }</dt><dd class="mono">{ format!("{:x}", m.id) }</dd></div>
+                <div><dt>{ t.s("raft.member.log") }</dt><dd>{ t.f(if stopped { "raft.member.on_disk" } else { "raft.member.indexes" }, &args) }</dd></div>
+                if !stopped { <div><dt>{ t.s("raft.member.revision") }</dt><dd data-cell="member-revision">{ num(m.revision) }</dd></div> }
+                if !reachable.is_empty() { <div><dt>{ t.s("member.reaches") }</dt><dd>{ names(&reachable) }</dd></div> }
                 if !unreachable.is_empty() { <div><dt>{ t.s("member.unreachable") }</dt><dd class="bad">{ "✕ " }{ names(&unreachable) }</dd></div> }
             </dl>
+            <div class="row wrap">{ for actions.iter().map(button) }</div>
+            <p id="fault-preview"><b>{ condition }</b>{ " " }{ consequence }</p>
         </div>
     }
 }

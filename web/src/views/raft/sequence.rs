@@ -1,12 +1,12 @@
-//! Messages between members over time: one line a member, one column an event, so that microseconds and seconds can both be
-//! read. Held messages wait on their link and can be delivered, dropped or sent twice.
+//! The sequence diagram: one lifeline per member and one column per event, so that microseconds and seconds are both
+//! readable. Held messages can be delivered, dropped or duplicated.
 
 use protocol::Fault;
 use protocol::query::Cluster;
 use protocol::query::net::{Delivery, Message, Messages};
 use yew::prelude::*;
 
-use super::fault;
+use super::faults;
 use crate::actions::step;
 use crate::i18n::{T, duration, num};
 use crate::state::Ptr;
@@ -79,8 +79,8 @@ fn fate(t: T, m: &Message, now: u64) -> String {
     }
 }
 
-#[component(SpaceTime)]
-pub fn space_time(props: &Props) -> Html {
+#[component(SequenceDiagram)]
+pub fn sequence_diagram(props: &Props) -> Html {
     let t = props.ui.t;
     let chosen = use_state(|| None::<u64>);
     let m = &props.messages;
@@ -242,9 +242,9 @@ fn held(t: T, m: &Message) -> Html {
         <div class="heldmsg"><span aria-hidden="true">{ "❙❙" }</span>
             <span><b class="mono" lang="en">{ format!("{} → {}", m.from, m.to) }</b>{ " " }{ says(t, m) }<br /><span class="lab">{ t.f(then, &args) }</span></span>
             <span class="sp" />
-            <button class="btn sm" onclick={fault(Fault::Deliver { message: m.id })} data-do="deliver">{ t.s("net.deliver") }</button>
-            <button class="btn sm" onclick={fault(Fault::Drop { message: m.id })} data-do="drop">{ t.s("net.drop") }</button>
-            <button class="btn sm" onclick={fault(Fault::Duplicate { message: m.id })} data-do="duplicate">{ t.s("net.duplicate") }</button>
+            <button class="btn sm" onclick={faults::on_click([Fault::Deliver { message: m.id }])} data-do="deliver">{ t.s("net.deliver") }</button>
+            <button class="btn sm" onclick={faults::on_click([Fault::Drop { message: m.id }])} data-do="drop">{ t.s("net.drop") }</button>
+            <button class="btn sm" onclick={faults::on_click([Fault::Duplicate { message: m.id }])} data-do="duplicate">{ t.s("net.duplicate") }</button>
         </div>
     }
 }

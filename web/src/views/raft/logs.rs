@@ -1,0 +1,143 @@
+//! The members' logs, aligned by index and labelled by term. The column of the user's write stays in view.
+
+use std::collections::BTreeSet;
+
+use protocol::query::replication::{Replica, Replication};
+use protocol::query::{Entry, Member};
+use yew::prelude::*;
+
+use super::quorum::Network;
+use super::term_color;
+use crate::i18n::{T, num};
+
+/// An inclusive range of indexes.
+type Column = (u64, u64);
+
+/// Covers the indexes up to `newest` with at most `limit` columns, or four. The pinned and the newest entries
+/// get a column each, and the entries between them are folded.
+fn columns(newest: u64, pinned: Option<u64>, limit: usize) -> Vec<Column> {
+    let cover = |singles: &BTreeSet<u64>| {
+        let mut columns: Vec<Column> = Vec::new();
+        for &index in singles {
+            let next = columns.last().map_or(1, |column| column.1 + 1);
+            columns.extend((next < index).then(|| (next, index - 1)));
+            columns.push((index, index));
+        }
+        columns
+    };
+    let mut singles: BTreeSet<u64> = pinned.into_iter().chain([newest]).filter(|index| *index > 0).collect();
+    for index in (1..newest).rev() {
+        if singles.insert(index) && cover(&singles).len() > limit {
+            singles.remove(&index);
+            break;
+        }
+    }
+    cover(&singles)
+}
+
+/// Returns the resource of an entry's key, or else the end of its key, or else its summary.
+fn label(entry: &Entry) -> &str {
+    let Some(key) = &entry.key else { return &entry.summary };
+    match key.strip_prefix("/registry/") {
+        Some(rest) => rest.split('/').find(|part| !part.contains('.')).unwrap_or(rest),
+        None => key,
+    }
+}
+
+fn cell(
+    t: T,
+    replication: &Replication,
+    m: &Member,
+    replica: &Replica,
+    column: Column,
+    class: Classes,
+) -> Html {
+    let (first, last) = column;
+    let overlapping: Vec<_> = replica.terms.iter().filter(|r| r.first <= last && r.last >= first).collect();
+    let Some((oldest, newest)) = overlapping.first().zip(overlapping.last()) else {
+        let compacted = replica.terms.first().is_some_and(|range| range.first > last);
+        return html! { <td {class}><span class="lab">{ if compacted { t.s("raft.log.compacted") } else { t.s("cluster.absent") } }</span></td> };
+    };
+    let (from, to) = (oldest.first.max(first), newest.last.min(last));
+    let write = replication.write.as_ref().map(|write| &write.entry);
+    let is_this = |entry: &&Entry| first == last && (entry.index, entry.term) == (first, newest.term);
+    let yours = write.filter(is_this);
+    let entry = yours.or_else(|| m.log.iter().chain(&replica.entry_at_write).find(is_this));
+    let text = match entry {
+        _ if yours.is_some() => t.s("raft.log.yours").to_string(),
+        Some(entry) if entry.size == 0 => t.s("raft.log.no_op").to_string(),
+        Some(entry) => label(entry).to_string(),
+        None => t.f("raft.log.entries", &[("n", num(to - from + 1))]),
+    };
+    let terms = if oldest.term == newest.term {
+        num(newest.term)
+    } else {
+        format!("{}–{}", oldest.term, newest.term)
+    };
+    let uncommitted = to > m.commit;
+    html! {
+        <td {class}>
+            <div class={classes!("le", uncommitted.then_some("uncommitted"))} style={(oldest.term == newest.term).then(|| term_color(newest.term))} title={entry.map(|entry| entry.summary.clone())}>
+                <b>{ t.f("raft.term", &[("n", terms)]) }</b><span class="cut">{ text }</span>
+                if uncommitted { <span class="vh">{ t.s("cluster.uncommitted") }</span> }
+            </div>
+        </td>
+    }
+}
+
+/// Renders the logs in at most `limit` columns, with the rows grouped by partition.
+pub fn logs(t: T, network: Network, replication: &Replication, limit: usize) -> Html {
+    let pinned = replication.write.as_ref().map(|write| write.entry.index).filter(|index| *index > 0);
+    let newest = network.cluster.members.iter().map(|m| m.last_index).max().unwrap_or(0);
+    let columns = columns(newest, pinned, limit);
+    let is_pinned = |column: &Column| Some(column.0) == pinned;
+    let class = |column: &Column| classes!(is_pinned(column).then_some("pinned"));
+    let heading = |column: &Column| {
+        let range =
+            if column.0 == column.1 { column.0.to_string() } else { format!("{}–{}", column.0, column.1) };
+        html! { <th scope="col" class={class(column)}>if is_pinned(column) { <span class="pin">{ t.s("raft.log.pinned") }</span> }{ range }</th> }
+    };
+    let row = |m: &&Member| {
+        let replica = replication.members.iter().find(|replica| replica.name == m.name)?;
+        let cells = columns.iter().map(|column| cell(t, replication, m, replica, *column, class(column)));
+        Some(
+            html! { <tr data-log={m.name.clone()}><th scope="row" lang="en">{ &m.name }</th>{ for cells }</tr> },
+        )
+    };
+    html! {
+        <section class="raft-logs">
+            <h3>{ t.s("raft.logs") }</h3>
+            <table aria-label={t.s("raft.logs")}>
+                <thead><tr><th scope="col" class="lab">{ t.s("raft.log.index") }</th>{ for columns.iter().map(heading) }</tr></thead>
+                { for network.groups().iter().map(|group| html! { <tbody>{ for group.iter().filter_map(row) }</tbody> }) }
+            </table>
+            <p class="raft-legend lab" aria-hidden="true"><i class="le" />{ t.s("cluster.committed") }<i class="le uncommitted" />{ t.s("cluster.uncommitted") }</p>
+        </section>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_pinned_entry_keeps_its_column() {
+        assert_eq!(columns(300, None, 3), [(1, 298), (299, 299), (300, 300)]);
+        assert_eq!(columns(300, Some(9), 5), [(1, 8), (9, 9), (10, 298), (299, 299), (300, 300)]);
+        assert_eq!(columns(300, Some(299), 4), [(1, 297), (298, 298), (299, 299), (300, 300)]);
+        assert_eq!(columns(2, None, 5), [(1, 1), (2, 2)]);
+        assert_eq!(columns(0, None, 5), []);
+    }
+
+    #[test]
+    fn a_cell_names_the_resource() {
+        let entry = |key: Option<&str>| Entry {
+            summary: "alarm".into(),
+            key: key.map(Into::into),
+            ..Entry::default()
+        };
+        assert_eq!(label(&entry(Some("/registry/pods/default/dnsutils"))), "pods");
+        assert_eq!(label(&entry(Some("/registry/example.com/widgets/a"))), "widgets");
+        assert_eq!(label(&entry(None)), "alarm");
+    }
+}

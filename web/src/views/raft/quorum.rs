@@ -1,0 +1,249 @@
+//! Works out from reachability whether the cluster can commit, now or after a fault.
+
+use protocol::Fault;
+use protocol::query::net::HoldRule;
+use protocol::query::{Cluster, Member, RaftRole};
+
+/// What the cluster does if nothing else changes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outlook {
+    /// `leader` exchanges messages with a quorum. `reached` includes the leader.
+    Commits {
+        leader: String,
+        reached: usize,
+    },
+    /// `leader` keeps its quorum, but cannot replicate because its entries or their acknowledgements are held.
+    Held {
+        leader: String,
+    },
+    /// No leader has a quorum, but a member can win an election.
+    Election,
+    NoQuorum,
+}
+
+/// The members and the state of the network between them.
+#[derive(Clone, Copy)]
+pub struct Network<'a> {
+    pub cluster: &'a Cluster,
+    pub holds: &'a [HoldRule],
+}
+
+impl<'a> Network<'a> {
+    pub fn voters(self) -> usize {
+        self.cluster.members.iter().filter(|m| is_voter(m)).count()
+    }
+
+    pub fn quorum(self) -> usize {
+        self.voters() / 2 + 1
+    }
+
+    pub fn is_paused(self, m: &Member) -> bool {
+        m.role != RaftRole::Stopped && self.cluster.processes.iter().any(|p| p.name == m.name && p.paused)
+    }
+
+    pub fn is_running(self, m: &Member) -> bool {
+        m.role != RaftRole::Stopped && !self.is_paused(m)
+    }
+
+    pub fn is_cut(self, from: &Member, to: &Member) -> bool {
+        self.cluster.links.iter().any(|link| link.cut && link.from == from.name && link.to == to.name)
+    }
+
+    /// Whether every link of the member is cut in both directions.
+    pub fn is_isolated(self, m: &'a Member) -> bool {
+        self.others(m).count() > 0 && self.others(m).all(|peer| self.is_cut(m, peer) && self.is_cut(peer, m))
+    }
+
+    pub fn others(self, m: &'a Member) -> impl Iterator<Item = &'a Member> {
+        self.cluster.members.iter().filter(move |peer| peer.name != m.name)
+    }
+
+    fn is_held(self, from: &Member, to: &Member, kind: &str) -> bool {
+        let matches = |rule: &HoldRule| rule.kind.is_empty() || rule.kind == kind;
+        self.holds.iter().any(|rule| rule.from == from.name && rule.to == to.name && matches(rule))
+    }
+
+    /// Whether a request of this type gets to `to`, and its response gets back.
+    fn round_trip(self, from: &Member, to: &Member, request: &str) -> bool {
+        let passes =
+            |from, to, kind| self.is_running(from) && !self.is_cut(from, to) && !self.is_held(from, to, kind);
+        passes(from, to, request) && passes(to, from, &format!("{request}Resp"))
+    }
+
+    /// Whether two members can exchange heartbeats or entries. Raft does not relay through a third member.
+    pub fn reaches(self, from: &Member, to: &Member) -> bool {
+        self.round_trip(from, to, "MsgHeartbeat") || self.round_trip(from, to, "MsgApp")
+    }
+
+    /// Counts `m` and the voters that satisfy `supports`.
+    fn support(self, m: &'a Member, supports: impl Fn(&Member) -> bool) -> usize {
+        1 + self.others(m).filter(|peer| is_voter(peer) && supports(peer)).count()
+    }
+
+    /// Whether a member is a leader that will stay one: it reaches a quorum, and no member with a higher term.
+    pub fn keeps_leadership(self, m: &'a Member) -> bool {
+        m.role == RaftRole::Leader
+            && self.is_running(m)
+            && self.support(m, |peer| self.reaches(m, peer)) >= self.quorum()
+            && !self.others(m).any(|peer| peer.term > m.term && self.reaches(m, peer))
+    }
+
+    /// Whether a quorum would vote for the member. A member rejects a candidate whose log is behind its own.
+    fn can_win(self, m: &'a Member) -> bool {
+        let position = |m: &Member| (m.log.last().map(|entry| entry.term), m.last_index);
+        let votes = |peer: &Member| {
+            position(m) >= position(peer)
+                && ["MsgPreVote", "MsgVote"].iter().all(|kind| self.round_trip(m, peer, kind))
+        };
+        is_voter(m) && self.is_running(m) && self.support(m, votes) >= self.quorum()
+    }
+
+    pub fn outlook(self) -> Outlook {
+        let members = &self.cluster.members;
+        match members.iter().find(|m| self.keeps_leadership(m)) {
+            Some(m) => match self.support(m, |peer| self.round_trip(m, peer, "MsgApp")) {
+                reached if reached >= self.quorum() => Outlook::Commits { leader: m.name.clone(), reached },
+                _ => Outlook::Held { leader: m.name.clone() },
+            },
+            None if members.iter().any(|m| self.can_win(m)) => Outlook::Election,
+            None => Outlook::NoQuorum,
+        }
+    }
+
+    /// Returns the outlook after crashes, pauses, cuts and their reversals. Other faults are ignored.
+    pub fn outlook_after(self, faults: &[Fault]) -> Outlook {
+        let mut cluster = self.cluster.clone();
+        faults.iter().for_each(|fault| apply(&mut cluster, fault));
+        Network { cluster: &cluster, holds: self.holds }.outlook()
+    }
+
+    /// Returns the sides of a partition, smallest first. Without a partition there is one group.
+    pub fn groups(self) -> Vec<Vec<&'a Member>> {
+        let mut groups: Vec<Vec<&Member>> = Vec::new();
+        for m in &self.cluster.members {
+            let linked = |group: &Vec<&Member>| {
+                group.iter().any(|peer| !self.is_cut(m, peer) || !self.is_cut(peer, m))
+            };
+            let (joined, rest): (Vec<_>, Vec<_>) = groups.into_iter().partition(linked);
+            let mut group = joined.concat();
+            group.push(m);
+            group.sort_by_key(|m| &m.name);
+            groups = rest;
+            groups.push(group);
+        }
+        groups.sort_by_key(|group| (group.len(), &group[0].name));
+        groups
+    }
+}
+
+pub fn is_voter(m: &Member) -> bool {
+    m.role != RaftRole::Learner
+}
+
+fn apply(cluster: &mut Cluster, fault: &Fault) {
+    match fault {
+        Fault::Crash { process } | Fault::Restart { process } => {
+            let role =
+                if matches!(fault, Fault::Crash { .. }) { RaftRole::Stopped } else { RaftRole::Follower };
+            cluster.members.iter_mut().filter(|m| m.name == *process).for_each(|m| m.role = role);
+            apply(cluster, &Fault::Resume { process: process.clone() });
+        }
+        Fault::Pause { process } | Fault::Resume { process } => {
+            let paused = matches!(fault, Fault::Pause { .. });
+            cluster.processes.iter_mut().filter(|p| p.name == *process).for_each(|p| p.paused = paused);
+        }
+        Fault::Cut { from, to, both } | Fault::Heal { from, to, both } => {
+            for link in &mut cluster.links {
+                if (&link.from, &link.to) == (from, to) || *both && (&link.to, &link.from) == (from, to) {
+                    link.cut = matches!(fault, Fault::Cut { .. });
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+#[cfg(test)]
+pub mod tests {
+    use protocol::query::RaftRole::{Follower, Leader, Stopped};
+    use protocol::query::{Link, Process};
+
+    use super::*;
+
+    /// Builds members `m1`, `m2`, … from their roles and terms. `cut` lists the pairs that are disconnected.
+    pub fn cluster(members: &[(RaftRole, u64)], cut: &[(u8, u8)]) -> Cluster {
+        let name = |n: u8| format!("m{n}");
+        let mut cluster = Cluster::default();
+        for (n, &(role, term)) in (1..).zip(members) {
+            cluster.members.push(Member { name: name(n), role, term, ..Member::default() });
+            cluster.processes.push(Process { name: name(n), ..Process::default() });
+            for peer in (1..=members.len() as u8).filter(|peer| *peer != n) {
+                let cut = cut.contains(&(n, peer)) || cut.contains(&(peer, n));
+                cluster.links.push(Link { from: name(n), to: name(peer), cut, ..Link::default() });
+            }
+        }
+        cluster
+    }
+
+    const HEALTHY: [(RaftRole, u64); 3] = [(Leader, 2), (Follower, 2), (Follower, 2)];
+
+    fn after(cluster: &Cluster, faults: &[Fault]) -> Outlook {
+        Network { cluster, holds: &[] }.outlook_after(faults)
+    }
+
+    fn crash(name: &str) -> Fault {
+        Fault::Crash { process: name.into() }
+    }
+
+    fn commits(leader: &str, reached: usize) -> Outlook {
+        Outlook::Commits { leader: leader.into(), reached }
+    }
+
+    #[test]
+    fn three_members_tolerate_one_failure() {
+        let c = cluster(&HEALTHY, &[]);
+        assert_eq!(after(&c, &[crash("m2")]), commits("m1", 2));
+        assert_eq!(after(&c, &[crash("m1")]), Outlook::Election);
+        assert_eq!(after(&c, &[crash("m2"), Fault::Pause { process: "m3".into() }]), Outlook::NoQuorum);
+        let c = cluster(&[(Follower, 2), (Stopped, 2), (Stopped, 2)], &[]);
+        assert_eq!(after(&c, &[Fault::Restart { process: "m2".into() }]), Outlook::Election);
+    }
+
+    #[test]
+    fn an_isolated_member_does_not_count() {
+        let c = cluster(&[(Leader, 2), (Leader, 3), (Follower, 3)], &[(1, 2), (1, 3)]);
+        assert_eq!(after(&c, &[crash("m2")]), Outlook::NoQuorum);
+        assert_eq!(after(&c, &[crash("m3")]), Outlook::NoQuorum);
+        assert_eq!(after(&c, &[crash("m1")]), commits("m2", 2));
+        // The stale leader reaches a quorum again, but learns of the higher term.
+        assert_eq!(
+            after(&c, &[Fault::Heal { from: "m1".into(), to: "m3".into(), both: true }]),
+            commits("m2", 2)
+        );
+    }
+
+    #[test]
+    fn a_leader_needs_responses() {
+        let cut = |from: &str| Fault::Cut { from: from.into(), to: "m1".into(), both: false };
+        assert_eq!(after(&cluster(&HEALTHY, &[]), &[cut("m2")]), commits("m1", 2));
+        assert_eq!(after(&cluster(&HEALTHY, &[]), &[cut("m2"), cut("m3")]), Outlook::Election);
+    }
+
+    #[test]
+    fn held_entries_block_commits_without_an_election() {
+        let holds =
+            ["m2", "m3"].map(|to| HoldRule { from: "m1".into(), to: to.into(), kind: "MsgApp".into() });
+        let network = Network { cluster: &cluster(&HEALTHY, &[]), holds: &holds };
+        assert_eq!(network.outlook(), Outlook::Held { leader: "m1".into() });
+    }
+
+    #[test]
+    fn a_partition_needs_every_link_between_its_sides_cut() {
+        let sizes = |cut| {
+            let cluster = cluster(&HEALTHY, cut);
+            Network { cluster: &cluster, holds: &[] }.groups().iter().map(Vec::len).collect::<Vec<_>>()
+        };
+        assert_eq!(sizes(&[(1, 2)]), [3]);
+        assert_eq!(sizes(&[(1, 3), (2, 3)]), [1, 2]);
+    }
+}

@@ -1,0 +1,148 @@
+//! Scripted failures. Each step injects real faults or types a real command, and ends when the cluster's state says so.
+
+use protocol::Fault;
+use protocol::query::replication::Replication;
+use protocol::query::{Member, RaftRole};
+
+use super::fate::{self, Fate};
+use super::faults;
+use super::quorum::{Network, Outlook, is_voter};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scenario {
+    MinorityLeader,
+    LeaderCrash,
+    QuorumLoss,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    Write,
+    PartitionAndWrite,
+    CrashFollowersAndWrite,
+    CrashLeader,
+    AwaitElection,
+    AwaitTimeout,
+    Heal,
+    Restart,
+}
+
+impl Scenario {
+    pub const ALL: [Scenario; 3] = [Scenario::MinorityLeader, Scenario::LeaderCrash, Scenario::QuorumLoss];
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Scenario::MinorityLeader => "minority",
+            Scenario::LeaderCrash => "crash",
+            Scenario::QuorumLoss => "quorum",
+        }
+    }
+
+    pub fn steps(self) -> [Step; 3] {
+        match self {
+            Scenario::MinorityLeader => [Step::PartitionAndWrite, Step::AwaitElection, Step::Heal],
+            Scenario::LeaderCrash => [Step::Write, Step::CrashLeader, Step::Restart],
+            Scenario::QuorumLoss => [Step::CrashFollowersAndWrite, Step::AwaitTimeout, Step::Restart],
+        }
+    }
+
+    /// Returns the command that the first step types.
+    pub fn command(self, leader_url: &str) -> String {
+        format!("etcdctl --endpoints={leader_url} put /demo/{} 1", self.name())
+    }
+}
+
+impl Step {
+    pub fn name(self) -> &'static str {
+        match self {
+            Step::Write => "write",
+            Step::PartitionAndWrite => "partition",
+            Step::CrashFollowersAndWrite => "crash_followers",
+            Step::CrashLeader => "crash_leader",
+            Step::AwaitElection => "election",
+            Step::AwaitTimeout => "timeout",
+            Step::Heal => "heal",
+            Step::Restart => "restart",
+        }
+    }
+
+    /// Returns the faults that begin the step. `leader` was the leader when the scenario started.
+    pub fn faults(self, network: Network, leader: &Member) -> Vec<Fault> {
+        // The leader loses a majority of the members and keeps the rest.
+        let followers: Vec<&Member> = network.others(leader).filter(|m| is_voter(m)).collect();
+        let (kept, lost) = followers.split_at(followers.len().saturating_sub(network.quorum()));
+        let crash = |m: &&Member| Fault::Crash { process: m.name.clone() };
+        match self {
+            Step::PartitionAndWrite => {
+                let minority = kept.iter().copied().chain([leader]);
+                minority.flat_map(|a| lost.iter().map(|b| faults::set_link(a, b, true))).collect()
+            }
+            Step::CrashFollowersAndWrite => lost.iter().map(crash).collect(),
+            Step::CrashLeader => vec![crash(&leader)],
+            Step::Heal | Step::Restart => faults::recover(network),
+            Step::Write | Step::AwaitElection | Step::AwaitTimeout => Vec::new(),
+        }
+    }
+
+    /// Whether the step has had its effect. `command_running` refers to the scenario's command.
+    pub fn is_done(
+        self,
+        network: Network,
+        replication: &Replication,
+        leader: &str,
+        command_running: bool,
+    ) -> bool {
+        let members = &network.cluster.members;
+        let fate = fate::of(network.cluster, replication);
+        let decided = !matches!(fate, Some(Fate::Uncommitted));
+        // A new leader is established once it has committed an entry of its own term.
+        let established = members.iter().find(|m| {
+            network.keeps_leadership(m)
+                && m.log.iter().any(|entry| entry.term == m.term && entry.index <= m.commit)
+        });
+        match self {
+            Step::Write | Step::AwaitTimeout => !command_running,
+            Step::PartitionAndWrite | Step::CrashFollowersAndWrite => {
+                fate::holders(replication).len() + network.quorum() >= network.voters() || !command_running
+            }
+            Step::CrashLeader | Step::AwaitElection => established.is_some_and(|m| m.name != leader),
+            Step::Heal | Step::Restart => {
+                let caught_up = |new: &Member| {
+                    members
+                        .iter()
+                        .all(|m| m.role != RaftRole::Stopped && m.term == new.term && m.commit == new.commit)
+                };
+                decided && established.is_some_and(caught_up)
+            }
+        }
+    }
+}
+
+/// Returns the leader if a scenario can start: at least three voters, and no fault.
+pub fn healthy_leader(network: Network) -> Option<String> {
+    match network.outlook() {
+        Outlook::Commits { leader, .. } if network.voters() >= 3 && faults::recover(network).is_empty() => {
+            Some(leader)
+        }
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::quorum::tests::cluster;
+    use super::*;
+
+    #[test]
+    fn the_leader_loses_its_quorum_in_any_cluster_size() {
+        for size in 3..=5 {
+            let mut roles = vec![(RaftRole::Follower, 2); size];
+            roles[1].0 = RaftRole::Leader;
+            let cluster = cluster(&roles, &[]);
+            let network = Network { cluster: &cluster, holds: &[] };
+            let after = |step: Step| network.outlook_after(&step.faults(network, &cluster.members[1]));
+            assert_eq!(after(Step::CrashFollowersAndWrite), Outlook::NoQuorum, "{size} members");
+            assert_eq!(after(Step::PartitionAndWrite), Outlook::Election, "{size} members");
+        }
+    }
+}

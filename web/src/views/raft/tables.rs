@@ -1,0 +1,96 @@
+//! The Table tab: members, log entries and the other processes.
+
+use std::collections::BTreeMap;
+
+use protocol::Fault;
+use protocol::query::{Entry, Member, RaftRole};
+use yew::prelude::*;
+
+use super::faults::{self, Action};
+use super::{Props, consequences, node};
+use crate::i18n::num;
+
+/// The number of log entries listed.
+const ENTRIES: usize = 8;
+
+pub fn members(props: &Props) -> Html {
+    let (t, network) = (props.ui.t, props.network());
+    let row = |m: &Member| {
+        let (role, detail) = node::caption(props, m);
+        let vote =
+            props.cluster.members.iter().find(|peer| peer.id == m.vote).map_or("–", |peer| &peer.name);
+        let button = |action: Action| {
+            let (condition, consequence) = consequences::of_action(t, network, m, action);
+            let disabled = action == Action::Lead && consequences::transferor(network, m).is_none();
+            html! { <>{ " " }<button class="btn sm" {disabled} data-do={format!("{}-{}", action.name(), m.name)} title={format!("{condition} {consequence}")} onclick={faults::on_click(action.faults(network, m))}>{ t.f(&action.label_key(), &[]) }</button></> }
+        };
+        html! {
+            <tr data-member={m.name.clone()}><td lang="en"><b>{ &m.name }</b></td><td>{ role }<br /><span class="lab">{ detail }</span></td><td class="r">{ m.term }</td><td lang="en">{ vote }</td>
+                <td class="r">{ num(m.last_index) }</td><td class="r">{ num(m.commit) }</td><td class="r">{ if m.role == RaftRole::Stopped { "–".into() } else { num(m.applied) } }</td>
+                <td class="wrap">{ for Action::available(network, m).into_iter().map(button) }</td></tr>
+        }
+    };
+    html! {
+        <section class="sec wide"><h3>{ t.s("cluster.members") }</h3>
+            <table class="tbl"><thead><tr><th>{ t.s("members.member") }</th><th>{ t.s("cluster.role") }</th><th class="r">{ t.s("cluster.term.name") }</th><th>{ t.s("cluster.vote") }</th><th class="r">{ t.s("cluster.last") }</th><th class="r">{ t.s("cluster.commit") }</th><th class="r">{ t.s("members.applied") }</th><th><span class="vh">{ t.s("table.actions") }</span></th></tr></thead>
+                <tbody>{ for props.cluster.members.iter().map(row) }</tbody></table>
+        </section>
+    }
+}
+
+/// Lists the newest entries. Conflicting entries at one index have a row each.
+pub fn entries(props: &Props) -> Html {
+    let (t, members) = (props.ui.t, &props.cluster.members);
+    let entries: BTreeMap<_, _> =
+        members.iter().flat_map(|m| &m.log).map(|e| ((e.index, e.term), e)).collect();
+    let state = |m: &Member, entry: &Entry| {
+        let replica = props.replication.members.iter().find(|replica| replica.name == m.name);
+        match replica.and_then(|replica| replica.term_at(entry.index)) {
+            term if term != Some(entry.term) => t.s("cluster.absent"),
+            _ if entry.index > m.commit => t.s("cluster.uncommitted"),
+            _ => t.s("cluster.committed"),
+        }
+    };
+    html! {
+        <section class="sec wide"><h3>{ t.s("raft.logs") }</h3>
+            <table class="tbl"><thead><tr><th class="r">{ t.s("raft.log.index") }</th><th class="r">{ t.s("cluster.term.name") }</th><th>{ t.s("cluster.entry") }</th>{ for members.iter().map(|m| html! { <th lang="en">{ &m.name }</th> }) }</tr></thead>
+                <tbody>{ for entries.values().rev().take(ENTRIES).map(|entry| html! {
+                    <tr><td class="r">{ entry.index }</td><td class="r">{ entry.term }</td><td class="wrap" lang="en">{ &entry.summary }</td>{ for members.iter().map(|m| html! { <td>{ state(m, entry) }</td> }) }</tr>
+                }) }</tbody></table>
+        </section>
+    }
+}
+
+pub fn processes(props: &Props) -> Html {
+    let t = props.ui.t;
+    let list: Vec<_> = props
+        .cluster
+        .processes
+        .iter()
+        .filter(|p| !props.cluster.members.iter().any(|m| m.name == p.name))
+        .collect();
+    if list.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <section class="sec wide" aria-label={t.s("processes.title")}>
+            <h3>{ t.s("processes.title") }</h3>
+            <table class="tbl"><tbody>{ for list.into_iter().map(|p| {
+                let name = || p.name.clone();
+                html! {
+                    <tr><td lang="en"><b>{ &p.name }</b></td>
+                        <td>{ t.f(&format!("process.{}", p.state), &[]) }</td><td class="wrap lab">{ consequences::of_process(t, &p.name) }</td>
+                        <td class="r">
+                            if !p.alive { <button class="btn sm" onclick={faults::on_click([Fault::Restart { process: name() }])}>{ t.s("fault.restart") }</button> }
+                            else if p.paused { <button class="btn sm" onclick={faults::on_click([Fault::Resume { process: name() }])}>{ t.s("fault.resume") }</button> }
+                            else {
+                                <button class="btn sm" onclick={faults::on_click([Fault::Pause { process: name() }])}>{ t.s("fault.pause") }</button>{ " " }
+                                <button class="btn sm" onclick={faults::on_click([Fault::Crash { process: name() }])}>{ t.s("fault.crash") }</button>
+                            }
+                        </td></tr>
+                }
+            }) }</tbody></table>
+            <p class="lab">{ t.s("processes.hint") }</p>
+        </section>
+    }
+}

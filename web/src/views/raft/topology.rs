@@ -1,0 +1,137 @@
+//! The members, the links between them, and the newest message on each link.
+
+use protocol::query::Member;
+use protocol::query::net::{Delivery, Message};
+use yew::prelude::*;
+
+use super::geometry::{self, Point, between};
+use super::node::node;
+use super::quorum::{Network, Outlook, is_voter};
+use super::{Props, consequences, faults, term_color};
+use crate::i18n::T;
+
+/// A message stays on its link for this long, in virtual ns: a little more than the default heartbeat interval.
+const RECENT: u64 = 120_000_000;
+
+pub fn at((x, y): Point) -> String {
+    format!("left:{x:.0}px;top:{y:.0}px;")
+}
+
+pub fn topology(props: &Props, width: f64, height: f64) -> Html {
+    let (t, network) = (props.ui.t, props.network());
+    let groups = network.groups();
+    let sizes: Vec<usize> = groups.iter().map(Vec::len).collect();
+    let layout = geometry::layout(&sizes, width, height, f64::from(2 * props.size.font + 8));
+    let mut placed: Vec<_> = groups.iter().flatten().copied().zip(layout.members.iter().copied()).collect();
+    placed.sort_by_key(|(m, _)| &m.name);
+    let walls: Vec<f64> = layout.columns.iter().skip(1).map(|column| column.0).collect();
+    let (mut lines, mut traffic) = (Vec::new(), Vec::new());
+    for (i, &(a, (from, _))) in placed.iter().enumerate() {
+        for &(b, (to, _)) in &placed[i + 1..] {
+            lines.push(link(t, network, (a, from), (b, to), &walls));
+            traffic.push(messages(props, (a, from), (b, to)));
+        }
+    }
+    let outlook = network.outlook();
+    let sides =
+        groups.iter().zip(&layout.columns).map(|(group, column)| side(t, network, &outlook, group, *column));
+    html! {
+        <div class="topology" style={format!("height:{height}px;--radius:{}px", layout.radius)} role="group" aria-label={t.s("raft.tab.topology")}>
+            if groups.len() > 1 { <div>{ for sides }</div> }
+            <div>{ for walls.iter().map(|x| html! { <div class="wall" style={format!("left:{x:.0}px")}>if walls.len() == 1 { <b>{ t.s("raft.partition") }</b> }</div> }) }</div>
+            <svg width={width.to_string()} height={height.to_string()} aria-hidden="true">{ for lines }</svg>
+            <div aria-hidden="true">{ for traffic }</div>
+            <div>{ for placed.iter().map(|&(m, (centre, above))| node(props, m, centre, above, width - centre.0 - layout.radius)) }</div>
+        </div>
+    }
+}
+
+/// Renders the heading of one side of a partition.
+fn side(t: T, network: Network, outlook: &Outlook, group: &[&Member], (left, right): (f64, f64)) -> Html {
+    let voters = group.iter().filter(|m| is_voter(m)).count();
+    let majority = voters >= network.quorum();
+    let args = [("n", voters.to_string()), ("all", network.voters().to_string())];
+    let (class, status) = match outlook {
+        Outlook::Commits { .. } if majority => ("good", t.s("raft.side.commits")),
+        Outlook::Election if majority => ("warn", t.s("raft.side.election")),
+        _ => ("bad", t.s("raft.side.blocked")),
+    };
+    html! {
+        <p class={classes!("side", (!majority).then_some("minority"))} style={format!("left:{left:.0}px;width:{:.0}px", right - left)}>
+            <b>{ t.f(if majority { "raft.side.majority" } else { "raft.side.minority" }, &args) }</b><span {class}>{ status }</span>
+        </p>
+    }
+}
+
+/// Renders a link. The Table tab offers the same faults to the keyboard.
+fn link(
+    t: T,
+    network: Network,
+    (a, from): (&Member, Point),
+    (b, to): (&Member, Point),
+    walls: &[f64],
+) -> Html {
+    let (forward, backward) = (network.is_cut(a, b), network.is_cut(b, a));
+    let cut = forward || backward;
+    let toggle = faults::set_link(a, b, !cut);
+    let wall = walls.iter().map(|x| (x - from.0) / (to.0 - from.0)).find(|f| (0.0..1.0).contains(f));
+    // A link that is cut in one direction is marked near the member that receives nothing.
+    let (x, y) = between(
+        from,
+        to,
+        wall.unwrap_or(if forward == backward {
+            0.5
+        } else if forward {
+            0.7
+        } else {
+            0.3
+        }),
+    );
+    let path = format!("M{} {}L{} {}", from.0, from.1, to.0, to.1);
+    html! {
+        <g class={classes!("peer-link", (!network.reaches(a, b)).then_some("down"))} data-link={format!("{}-{}", a.name, b.name)} onclick={faults::on_click([toggle.clone()])}>
+            <title>{ consequences::of_link(t, network, &toggle) }</title>
+            <path class="hit" d={path.clone()} /><path d={path} />
+            if cut { <path class="cross" d={format!("M{x:.0} {y:.0}m-4-4l8 8m0-8l-8 8")} /> }
+        </g>
+    }
+}
+
+/// Returns a message's type, with the index of the last entry that it carries or acknowledges.
+fn label(message: &Message) -> String {
+    match message.kind.as_str() {
+        "MsgApp" if message.entries > 0 => format!("MsgApp {}", message.index + u64::from(message.entries)),
+        "MsgAppResp" if !message.reject => format!("MsgAppResp {}", message.index),
+        kind if message.reject => format!("{kind} ✕"),
+        kind => kind.to_string(),
+    }
+}
+
+/// Renders the newest message between two members. While time runs, responses are skipped: they follow within microseconds.
+fn messages(props: &Props, (a, a_at): (&Member, Point), (b, b_at): (&Member, Point)) -> Html {
+    let now = props.messages.now;
+    let shown = |m: &&Message| {
+        let on_link = [(&a.name, &b.name), (&b.name, &a.name)].contains(&(&m.from, &m.to));
+        on_link
+            && match m.fate {
+                Delivery::Arrives(at) => at + RECENT > now && (props.paused || !m.kind.ends_with("Resp")),
+                Delivery::Held => true,
+                Delivery::Lost | Delivery::Dropped => props.paused && m.sent == now,
+            }
+    };
+    let Some(message) = props.replication.messages.iter().rfind(shown) else { return Html::default() };
+    let (from, to) = if message.from == a.name { (a_at, b_at) } else { (b_at, a_at) };
+    let (dx, dy) = (to.0 - from.0, to.1 - from.1);
+    let (state, mark) = match message.fate {
+        Delivery::Arrives(at) if at > now && props.paused => ("in-flight", ""),
+        Delivery::Arrives(_) => ("", ""),
+        Delivery::Held => ("held", "❙❙ "),
+        Delivery::Lost | Delivery::Dropped => ("lost", "✕ "),
+    };
+    html! {
+        <div class={classes!("packet", state)} style={term_color(message.term)}>
+            if !props.paused && state.is_empty() { <i class="dot" style={format!("{}--dx:{dx}px;--dy:{dy}px", at(from))} /> }
+            <b style={at(between(from, to, 0.5))} lang="en">{ mark }{ label(message) }<i class="heading" style={format!("rotate:{:.2}rad", dy.atan2(dx))} /></b>
+        </div>
+    }
+}
