@@ -53,7 +53,7 @@ test("a second tab runs without saving", async () => {
   await enter(first.page, 1, "sleep 1000 &");
   await terminal(first.page, 1, /\[1\] \d+\n/);
   await first.page.reload();
-  await terminal(first.page, 1, /which ended: sleep 1000[^]*\$$/);
+  await terminal(first.page, 1, /ended these commands: sleep 1000[^]*\$$/);
   await enter(first.page, 1, "etcdctl get / --prefix --keys-only | grep -v registry; echo all");
   await soon(async () => assert.match(await terminal(first.page, 1, /\nall/), /\n\/mine\n[^/]*\nall/));
   assert.deepEqual(first.errors, []);
