@@ -23,7 +23,7 @@ fn fnv1a(mut hash: u64, bytes: &[u8]) -> u64 {
 }
 
 fn main() {
-    let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let crates = Path::new(&std::env::var("CARGO_MANIFEST_DIR").expect("cargo sets it")).join("../..");
     let mut all = Vec::new();
     let members = GROUPS.iter().flat_map(|group| crates.join(group).read_dir().expect("the group exists"));
     let members =
