@@ -31,7 +31,6 @@ use crate::state::link::{Link, Slots, deal};
 use crate::state::prefs::Prefs;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewKind};
-use crate::texts::use_texts;
 use crate::ui::Ui;
 
 /// Owns the highlighted field outside the frame, so that moving the pointer renders only the components that show fields.
@@ -83,7 +82,7 @@ fn frame(props: &Props) -> Html {
     effects::engine::use_subscriptions(&ui, &session, &view, lesson::language(prefs.lang));
     effects::cluster::use_lifecycle(&ui, &session, &view);
     effects::following::use_following(&ui, &session, &view);
-    use_texts(&ui, &session, &view, own);
+    effects::editor::use_documents(&ui, &session, &view, own);
     effects::lesson::use_lifecycle(&ui, &session);
 
     // Bytes can show another object than the editor does, and then colours that object's fields.
@@ -120,11 +119,11 @@ fn frame(props: &Props) -> Html {
                     <LessonPanel ui={ui.clone()} {lesson} reading={view.lesson_step.clone()} view_kind={view.view_kind} terminal_idle={!session.busy(1)} />
                 }
                 <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} detail={layout.inline_detail() && view.view_kind.needs_detail()} />
-                if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.table} even={view.even} /> }
+                if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.table} even={view.frame.even} /> }
                 <div class="transport-slot" id="region-transport"><Transport ui={ui.clone()} session={session.clone()} view={view.clone()} /></div>
                 <Dock ui={ui.clone()} session={session.clone()} view={view.clone()} layout={layout.clone()} />
                 <FileDialog ui={ui.clone()} session={session.clone()} view={view.clone()} />
-                if view.palette { <Palette ui={ui.clone()} session={session.clone()} view={view.clone()} prefs={prefs.clone()} {keys} /> }
+                if view.frame.palette { <Palette ui={ui.clone()} session={session.clone()} view={view.clone()} prefs={prefs.clone()} {keys} /> }
                 if embedded { <footer class="embed-footer"><h1 class="vh">{ t.s(view.view_kind.key()) }</h1><a href="./" target="_blank" rel="noopener">{ t.s("embed.open") }</a></footer> }
             </div>
         </ContextProvider<Ptr<Slots>>></ContextProvider<Glossary>>

@@ -15,7 +15,7 @@ use crate::state::frame::{FrameAction, Tab};
 use crate::state::link::{Link, LinkAction, parent, related};
 use crate::state::session::Session;
 use crate::state::stepper::Position;
-use crate::state::view::{Panel, View, ViewAction, ViewKind};
+use crate::state::view::{KeysAction, Panel, View, ViewAction, ViewKind};
 use crate::ui::Ui;
 
 /// The state that shortcuts act on.
@@ -69,7 +69,7 @@ impl Keys {
             return;
         }
         if command && matches!(e.key().as_str(), "k" | "K") && !within(e, ".xterm") {
-            self.ui.view.dispatch(ViewAction::Palette(!self.view.palette));
+            self.ui.view.dispatch(ViewAction::Frame(FrameAction::Palette(!self.view.frame.palette)));
             e.prevent_default();
             return;
         }
@@ -114,8 +114,8 @@ impl Keys {
             step::show(&self.ui, &self.session, Position::Latest);
         } else if self.session.looking_back() {
             step::return_to_now(&self.ui, &self.session);
-        } else if stored && (self.view.at.is_some() || self.view.revision.is_some()) {
-            self.ui.view.dispatch(ViewAction::At(None));
+        } else if stored && (self.view.keys.at.is_some() || self.view.keys.revision.is_some()) {
+            self.ui.view.dispatch(ViewAction::Keys(KeysAction::At(None)));
         }
     }
 
@@ -156,7 +156,7 @@ impl Keys {
                     copy(s, path, shift);
                 }
             }
-            "\\" => ui.view.dispatch(ViewAction::Even),
+            "\\" => ui.view.dispatch(ViewAction::Frame(FrameAction::ToggleEven)),
             "t" | "T" => ui.view.dispatch(ViewAction::Table(!self.view.table)),
             "l" | "L" => ui.view.dispatch(ViewAction::TogglePanel(Panel::Lessons)),
             "y" | "Y" => {

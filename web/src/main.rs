@@ -14,7 +14,6 @@ mod news;
 mod receive;
 mod state;
 mod subscriptions;
-mod texts;
 mod ui;
 mod views;
 

@@ -20,17 +20,17 @@ const BYTES: u32 = 65_536;
 /// The request that is looked at; in Bytes it may be one of its own.
 pub fn request(s: &Session, v: &View) -> Option<TraceId> {
     let shown = s.now.trace.or(s.followed);
-    if v.view_kind == ViewKind::Bytes { v.carried.trace.or(shown) } else { shown }
+    if v.view_kind == ViewKind::Bytes { v.bytes.carried.trace.or(shown) } else { shown }
 }
 
 /// Where the value comes from that bytes, tree and inspector show.
 pub fn source(s: &Session, v: &View) -> Option<Source> {
     let stored =
-        v.view_kind == ViewKind::Keys || v.view_kind == ViewKind::Bytes && v.subject == Subject::Stored;
-    match &v.key {
-        Some(key) if stored => Some(Source::Stored { key: key.to_vec(), revision: v.revision }),
-        _ if v.view_kind == ViewKind::Bytes && v.subject == Subject::Own => {
-            let own = &v.own;
+        v.view_kind == ViewKind::Keys || v.view_kind == ViewKind::Bytes && v.bytes.subject == Subject::Stored;
+    match &v.keys.key {
+        Some(key) if stored => Some(Source::Stored { key: key.to_vec(), revision: v.keys.revision }),
+        _ if v.view_kind == ViewKind::Bytes && v.bytes.subject == Subject::Own => {
+            let own = &v.bytes.own;
             Some(Source::DecoderInput {
                 number: own.number,
                 key: own.key.clone(),
@@ -39,7 +39,7 @@ pub fn source(s: &Session, v: &View) -> Option<Source> {
         }
         None if v.view_kind == ViewKind::Bytes && stored => None,
         _ if v.view_kind == ViewKind::Bytes => {
-            request(s, v).map(|trace| Source::Request { trace: Some(trace), span: v.carried.span })
+            request(s, v).map(|trace| Source::Request { trace: Some(trace), span: v.bytes.carried.span })
         }
         _ => request(s, v).map(|_| Source::Request { trace: past(s), span: None }),
     }
@@ -59,7 +59,10 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         (id::NOW, Query::Now),
         (id::CLUSTER, Query::Cluster),
         (id::LESSON, Query::Lesson { lang }),
-        (id::TEXT, Query::Value { source: Source::Text { text: v.doc.text.to_string() }, at: 0, len: BYTES }),
+        (
+            id::TEXT,
+            Query::Value { source: Source::Text { text: v.editor.doc.text.to_string() }, at: 0, len: BYTES },
+        ),
     ];
     if v.frame.timeline {
         list.push((id::STRIP, Query::Strip { span: STRIP }));
@@ -71,13 +74,13 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
             Query::Requests { count: 8, writes: true, by: ClientFilter::Components },
         ));
     }
-    if bytes && v.subject == Subject::Request {
+    if bytes && v.bytes.subject == Subject::Request {
         list.push((id::REQUESTS, Query::Requests { count: 12, writes: true, by: ClientFilter::All }));
     }
-    if let Some(search) = v.typing.clone().filter(|_| bytes) {
+    if let Some(search) = v.keys.typing.clone().filter(|_| bytes) {
         list.push((
             id::OFFERED,
-            Query::Keys { search, first: 0, count: 50, at: v.at, find: None, open: None },
+            Query::Keys { search, first: 0, count: 50, at: v.keys.at, find: None, open: None },
         ));
     }
     if request.is_some() {
@@ -95,15 +98,18 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         list.push((id::VALUE, Query::Value { source, at: 0, len }));
     }
     match v.view_kind {
-        ViewKind::Cache => list.push((id::CACHE, Query::Cache { name: v.cache.clone() })),
+        ViewKind::Cache => list.push((id::CACHE, Query::Cache { name: v.selection.cache.clone() })),
         ViewKind::Encryption => {
-            let draft = v.seal.as_deref().map(str::to_string);
+            let draft = v.selection.encryption_draft.as_deref().map(str::to_string);
             list.push((id::ENCRYPTION, Query::Encryption { draft }));
         }
         ViewKind::Metrics => list.push((id::METRICS, Query::Metrics)),
         ViewKind::Raft => {
             list.push((id::REPLICATION, Query::Replication));
-            list.push((id::MESSAGES, Query::Messages { count: MESSAGES, heartbeats: v.heartbeats }));
+            list.push((
+                id::MESSAGES,
+                Query::Messages { count: MESSAGES, heartbeats: v.selection.heartbeats },
+            ));
         }
         _ => {}
     }
@@ -111,15 +117,15 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         list.push((
             id::KEYS,
             Query::Keys {
-                search: v.keys.search.clone(),
-                first: v.keys.first,
+                search: v.keys.list.search.clone(),
+                first: v.keys.list.first,
                 count: COUNT,
-                at: v.at,
-                find: v.key.as_deref().map(<[u8]>::to_vec),
-                open: v.keys.groups(),
+                at: v.keys.at,
+                find: v.keys.key.as_deref().map(<[u8]>::to_vec),
+                open: v.keys.list.groups(),
             },
         ));
-        list.push((id::AXIS, Query::Axis { prefix: v.keys.axis_prefix(s.served()).into() }));
+        list.push((id::AXIS, Query::Axis { prefix: v.keys.list.axis_prefix(s.served()).into() }));
     }
     if let Some(folder) = v.listed_folder() {
         list.push((id::FILES, Query::Files { dir: folder.into() }));
@@ -128,7 +134,9 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         list.push((id::DOWNLOAD, Query::File { path: path.clone() }));
     }
     // The editor's own file too: a command may write it.
-    if let Some(path) = v.opening.as_ref().or(v.doc.effect.is_none().then_some(&v.doc.path)) {
+    if let Some(path) =
+        v.editor.opening.as_ref().or(v.editor.doc.effect.is_none().then_some(&v.editor.doc.path))
+    {
         list.push((id::FILE, Query::File { path: path.clone() }));
     }
     list
@@ -157,7 +165,8 @@ mod tests {
         let view = View { view_kind: ViewKind::Overview, ..View::new("~/a.yaml", "kind: Pod\n") };
         let ids: Vec<u32> = wanted(&Session::default(), &view, Lang::En).iter().map(|(id, _)| id.0).collect();
         assert_eq!(ids, [1, 9, 18, 12, 3, 20, 11]);
-        let keys = View { view_kind: ViewKind::Keys, key: Some(b"/a".as_slice().into()), ..view };
+        let mut keys = View { view_kind: ViewKind::Keys, ..view };
+        keys.keys.key = Some(b"/a".as_slice().into());
         let ids: Vec<u32> = wanted(&Session::default(), &keys, Lang::En).iter().map(|(id, _)| id.0).collect();
         assert_eq!(ids, [1, 9, 18, 12, 7, 8, 6, 16, 11]);
     }

@@ -23,8 +23,8 @@ pub fn apply(ui: &Ui, doc: &Doc, paused: bool) {
 
 /// Applies the editor's text and pauses at the start of the write.
 pub fn apply_and_follow(ui: &Ui, session: &Session, view: &View) {
-    edit::write(ui, &view.doc);
-    run_and_follow(ui, session, view, &command(&view.doc));
+    edit::write(ui, &view.editor.doc);
+    run_and_follow(ui, session, view, &command(&view.editor.doc));
 }
 
 /// Types a command into an idle terminal and pauses at the start of its request.

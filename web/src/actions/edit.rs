@@ -9,7 +9,7 @@ use protocol::query::Stride;
 use wasm_bindgen::JsCast;
 
 use crate::host;
-use crate::state::view::{Doc, View, ViewAction};
+use crate::state::view::{Doc, DocumentAction, View, ViewAction};
 use crate::ui::Ui;
 
 /// Requests diagnostics.
@@ -27,7 +27,7 @@ pub fn save(ui: &Ui, doc: &Doc) {
     match doc.effect {
         Some((effect, _)) => {
             host::input(Input::Edited { effect, text: Some(doc.text.to_string()) });
-            ui.view.dispatch(ViewAction::EffectDone);
+            ui.view.dispatch(ViewAction::Editor(DocumentAction::EffectDone));
         }
         None => write(ui, doc),
     }
@@ -36,7 +36,7 @@ pub fn save(ui: &Ui, doc: &Doc) {
 /// Writes the text to its file.
 pub fn write(ui: &Ui, doc: &Doc) {
     host::input(Input::WriteFile { path: doc.path.clone(), data: doc.text.as_bytes().to_vec() });
-    ui.view.dispatch(ViewAction::Written);
+    ui.view.dispatch(ViewAction::Editor(DocumentAction::Written));
 }
 
 /// Completes `kubectl edit` and follows the resulting write.
@@ -77,8 +77,8 @@ pub fn kept() -> Option<View> {
     });
     let (path, text, edited) = texts.next()?;
     let mut view = View::new(&path, &text);
-    view.doc.edited = edited;
-    view.drafts = texts.map(|(path, text, _)| (path, text.into())).collect();
+    view.editor.doc.edited = edited;
+    view.editor.drafts = texts.map(|(path, text, _)| (path, text.into())).collect();
     Some(view)
 }
 
@@ -86,5 +86,5 @@ pub fn kept() -> Option<View> {
 pub fn cancel(ui: &Ui, doc: &Doc) {
     let Some((effect, _)) = doc.effect else { return };
     host::input(Input::Edited { effect, text: None });
-    ui.view.dispatch(ViewAction::EffectDone);
+    ui.view.dispatch(ViewAction::Editor(DocumentAction::EffectDone));
 }

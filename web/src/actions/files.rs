@@ -8,7 +8,7 @@ use crate::file_rules::{self, MAX_BYTES, OpenError};
 use crate::host::{self, files::Upload};
 use crate::keys;
 use crate::state::files::{FilesAction, Prompt};
-use crate::state::view::{View, ViewAction};
+use crate::state::view::{DocumentAction, View, ViewAction};
 use crate::ui::Ui;
 
 fn dispatch(ui: &Ui, action: FilesAction) {
@@ -42,7 +42,7 @@ pub fn open(ui: &Ui, path: &str) {
 pub fn create(ui: &Ui, path: &str, text: &str) {
     host::input(Input::WriteFile { path: path.into(), data: text.into() });
     dispatch(ui, FilesAction::Discard(path.into()));
-    ui.view.dispatch(ViewAction::Open(path.into(), text.into(), None));
+    ui.view.dispatch(ViewAction::Editor(DocumentAction::Open(path.into(), text.into(), None)));
     ui.view.dispatch(ViewAction::Panel(None));
     close_prompt(ui);
     focus_later(".cm-content");

@@ -13,7 +13,7 @@ use crate::state::frame::{FrameAction, Tab};
 use crate::state::link::LinkAction;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{ViewAction, ViewKind};
+use crate::state::view::{KeysAction, Select, ViewAction, ViewKind};
 use crate::ui::Ui;
 
 /// The language as the engine names it.
@@ -179,11 +179,11 @@ pub fn show(ui: &Ui, step: &Step) {
 
 fn select(ui: &Ui, place: &ViewSelection) {
     if !place.key.is_empty() {
-        ui.view.dispatch(ViewAction::Key(Some(place.key.as_bytes().into())));
-        ui.view.dispatch(ViewAction::Revision(place.revision));
+        ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(place.key.as_bytes().into()))));
+        ui.view.dispatch(ViewAction::Keys(KeysAction::Revision(place.revision)));
     }
     if !place.cache.is_empty() {
-        ui.view.dispatch(ViewAction::Cache(place.cache.clone()));
+        ui.view.dispatch(ViewAction::Select(Select::Cache(place.cache.clone())));
     }
     if !place.open.is_empty() {
         ui.view.dispatch(ViewAction::Opening(Some(place.open.clone())));

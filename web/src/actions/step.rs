@@ -8,7 +8,7 @@ use trace::Stage;
 use crate::host::{self, messages::Request};
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{View, ViewAction};
+use crate::state::view::{KeysAction, View, ViewAction};
 use crate::ui::Ui;
 
 /// The selectable speeds of virtual time, in thousandths of real time, with their labels.
@@ -122,7 +122,7 @@ pub fn previous_event(ui: &Ui, session: &Session) {
 /// Rewinds to when `revision` was the newest. Until then, or if the history does not reach it, only Keys shows it.
 pub fn to_revision(ui: &Ui, revision: i64) {
     show_latest(ui);
-    ui.view.dispatch(ViewAction::At(Some(revision)));
+    ui.view.dispatch(ViewAction::Keys(KeysAction::At(Some(revision))));
     ui.session.dispatch(SessionAction::Moving(None));
     host::post(Request::RewindToRevision { revision });
 }
@@ -139,7 +139,7 @@ pub fn to(ui: &Ui, event: u64) {
 }
 
 fn rewind(ui: &Ui, event: u64) {
-    ui.view.dispatch(ViewAction::At(None));
+    ui.view.dispatch(ViewAction::Keys(KeysAction::At(None)));
     ui.session.dispatch(SessionAction::Moving(Some(event)));
     host::post(Request::Rewind { event });
 }

@@ -43,7 +43,7 @@ pub fn dock(props: &Props) -> Html {
     });
     // In the drawer, `kubectl edit` swaps the terminal for the editor and back, so the focus has to follow.
     let editing = use_mut_ref(|| None);
-    use_effect_with(view.doc.effect.map(|(_, id)| id), move |now| match (editing.replace(*now), now) {
+    use_effect_with(view.editor.doc.terminal(), move |now| match (editing.replace(*now), now) {
         (_, Some(_)) if !column => _ = keys::focus(".cm-content"),
         (Some(id), None) if !column => terminals::focus(id),
         _ => {}
@@ -52,7 +52,7 @@ pub fn dock(props: &Props) -> Html {
     // The editor's manifest would be misleading beside a request for another object, so that object is shown instead.
     let other_object = view.view_kind == ViewKind::Overview && views::is_other_object(session);
     use_effect_with(other_object.then_some(session.path.request.trace), {
-        let (ui, in_use) = (ui.clone(), view.doc.edited || view.doc.effect.is_some());
+        let (ui, in_use) = (ui.clone(), view.editor.doc.edited || view.editor.doc.effect.is_some());
         move |request| {
             if request.is_some() && column && !in_use && !keys::exists(".editor-pane:focus-within") {
                 ui.frame(FrameAction::Select(Tab::Detail));
@@ -61,12 +61,12 @@ pub fn dock(props: &Props) -> Html {
     });
 
     let detail_title = t.s(views::detail_title(view.view_kind));
-    let file = view.doc.path.rsplit('/').next().unwrap_or_default();
+    let file = view.editor.doc.path.rsplit('/').next().unwrap_or_default();
     let editor = TabItem {
         tab: Tab::Editor,
         title: if column { file } else { t.s("editor.title") }.into(),
         abbreviation: None,
-        badge: view.doc.edited.then(|| t.s("editor.unsaved")),
+        badge: view.editor.doc.edited.then(|| t.s("editor.unsaved")),
     };
     let detail = TabItem { tab: Tab::Detail, title: detail_title.into(), abbreviation: None, badge: None };
     let panels: Vec<TabItem> = [editor].into_iter().chain(has_detail.then_some(detail)).collect();
@@ -82,19 +82,18 @@ pub fn dock(props: &Props) -> Html {
     if !column {
         tabs.extend(panels.iter().cloned());
     }
-    let waiting =
-        |id| view.asked.iter().chain([&view.doc]).any(|doc| doc.effect.is_some_and(|(_, of)| of == id));
-    let shown_in_editor = |id| visible(Tab::Editor) && view.doc.effect.is_some_and(|(_, of)| of == id);
+    let waiting = |id| view.editor.effects().any(|(_, terminal)| terminal == id);
+    let shown_in_editor = |id| visible(Tab::Editor) && view.editor.doc.terminal() == Some(id);
     let members = &session.cluster.members;
     let endpoint_down =
         members.len() > 1 && members.iter().any(|m| m.name == "m1" && m.role == RaftRole::Stopped);
-    let file_buttons = visible(Tab::Editor).then(|| html! { <FileButtons ui={ui.clone()} doc={view.doc.clone()} ready={session.ready} paused={session.paused()} /> });
+    let file_buttons = visible(Tab::Editor).then(|| html! { <FileButtons ui={ui.clone()} doc={view.editor.doc.clone()} ready={session.ready} paused={session.paused()} /> });
     html! {
         <aside class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))} aria-label={t.s("dock.label")} inert={session.restoring}>
             if column { { width_splitter(props) } }
             <div class="dock-panels" id="region-panel">
                 if column { <div class="tab-bar"><TabList ui={ui.clone()} label={t.s("dock.panels")} items={panels} selected={frame.side_tab} />{ file_buttons.clone() }</div> }
-                <EditorPane ui={ui.clone()} doc={view.doc.clone()} text={session.text.clone()} value={session.value.clone().filter(|_| !views::is_other_object(session)).or_else(|| session.text.clone())} diagnostics={session.diagnostics.clone()}
+                <EditorPane ui={ui.clone()} doc={view.editor.doc.clone()} text={session.text.clone()} value={session.value.clone().filter(|_| !views::is_other_object(session)).or_else(|| session.text.clone())} diagnostics={session.diagnostics.clone()}
                     buttons={file_buttons.filter(|_| !column)} visible={visible(Tab::Editor)} />
                 if visible(Tab::Detail) { <div class="detail" role="tabpanel" aria-label={detail_title}>{ views::detail(ui, session, view) }</div> }
             </div>

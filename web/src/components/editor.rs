@@ -13,7 +13,7 @@ use crate::actions::edit;
 use crate::host::{self, Editor, Hooks};
 use crate::state::Ptr;
 use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
-use crate::state::view::{Doc, ViewAction};
+use crate::state::view::{Doc, DocumentAction, ViewAction};
 use crate::ui::Ui;
 
 thread_local! {
@@ -77,7 +77,7 @@ pub fn manifest_editor(props: &Props) -> Html {
             };
             let view = ui.view.clone();
             let changed = Closure::<dyn FnMut(String)>::new(move |text: String| {
-                view.dispatch(ViewAction::Text(text.into()));
+                view.dispatch(ViewAction::Editor(DocumentAction::Text(text.into())));
             });
             let (save_ui, save_doc) = (ui.clone(), doc.clone());
             let save = Closure::<dyn FnMut()>::new(move || edit::save(&save_ui, &save_doc.borrow()));

@@ -10,7 +10,7 @@ use super::text::Text;
 use super::tree::{Tree, count};
 use crate::i18n::{T, num};
 use crate::state::Ptr;
-use crate::state::view::{ValueFormat, ViewAction};
+use crate::state::view::{Select, ValueFormat, ViewAction};
 use crate::ui::{Seg, Ui};
 
 #[derive(Properties, PartialEq)]
@@ -61,7 +61,8 @@ pub fn inspector(props: &Props) -> Html {
     let format = formats.get(chosen).copied();
     let options: Vec<AttrValue> = formats.iter().map(|format| t.s(format.key()).into()).collect();
     let view = ui.view.clone();
-    let choose = Callback::from(move |i: usize| view.dispatch(ViewAction::ValueFormat(formats[i])));
+    let choose =
+        Callback::from(move |i: usize| view.dispatch(ViewAction::Select(Select::ValueFormat(formats[i]))));
     let protobuf = value.layers.iter().position(|l| l.form == Form::Protobuf);
     let index = selected_layer.filter(|i| *i < value.layers.len()).or(protobuf).unwrap_or(0);
     let at = |index| LayerRef { window: value.clone(), fields, layer, index };

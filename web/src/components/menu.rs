@@ -62,7 +62,7 @@ pub fn menu(props: &Props) -> Html {
             <button class="tool" ref={button} data-menu="open" aria-expanded={open.to_string()} onclick={move |_| toggle.set(!*toggle)}>{ t.s("menu.title") }{ icon("down") }</button>
             if *open {
                 <ul class="menu-items">
-                    { item("palette", t.s("palette.title"), Some("Ctrl K"), || ViewAction::Palette(true)) }
+                    { item("palette", t.s("palette.title"), Some("Ctrl K"), || ViewAction::Frame(FrameAction::Palette(true))) }
                     { item("files", t.s("panel.files"), None, || ViewAction::Panel(Some(Panel::Files))) }
                     if props.narrow {
                         { item("cluster", t.s("world.title"), None, || ViewAction::Panel(Some(Panel::Cluster))) }

@@ -301,7 +301,7 @@ pub fn palette(props: &Props) -> Html {
     let at = (*chosen).min(count.saturating_sub(1));
     let close = {
         let view = props.ui.view.clone();
-        move || view.dispatch(ViewAction::Palette(false))
+        move || view.dispatch(ViewAction::Frame(FrameAction::Palette(false)))
     };
     let oninput = {
         let (text, chosen) = (text.clone(), chosen.clone());

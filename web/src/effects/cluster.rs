@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::host;
 use crate::state::key_list::KeyListAction;
 use crate::state::session::Session;
-use crate::state::view::{View, ViewAction};
+use crate::state::view::{KeysAction, View, ViewAction};
 use crate::ui::Ui;
 
 #[hook]
@@ -27,15 +27,15 @@ pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
         session.path.written.clone().filter(|_| session.path.request.client.is_user()),
         move |written| {
             if let Some((key, _)) = written {
-                dispatcher.dispatch(ViewAction::Keys(KeyListAction::Written(key.clone().into_bytes())));
+                dispatcher.dispatch(ViewAction::KeyList(KeyListAction::Written(key.clone().into_bytes())));
             }
         },
     );
     // Once the whole cluster is rewound to the revision being read, that revision is the latest.
-    let (dispatcher, reached) = (ui.view.clone(), view.at == Some(session.ran.revision as i64));
+    let (dispatcher, reached) = (ui.view.clone(), view.keys.at == Some(session.ran.revision as i64));
     use_effect_with(session.restored, move |_| {
         if reached {
-            dispatcher.dispatch(ViewAction::At(None));
+            dispatcher.dispatch(ViewAction::Keys(KeysAction::At(None)));
         }
     });
 }

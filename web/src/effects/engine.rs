@@ -15,7 +15,7 @@ use crate::{host, subscriptions};
 /// Sends the pasted bytes, the breakpoints and the editor's text.
 #[hook]
 pub fn use_inputs(session: &Session, view: &View) {
-    let own = view.own.clone();
+    let own = view.bytes.own.clone();
     use_effect_with((session.restored, own.number), move |(_, number)| {
         if *number > 0 {
             host::view(Command::SetDecoderInput { data: own.data.to_vec() });
@@ -24,11 +24,14 @@ pub fn use_inputs(session: &Session, view: &View) {
     use_effect_with((session.restored, view.breakpoints.clone()), |(_, breakpoints)| {
         host::view(Command::Breakpoints(breakpoints.clone()));
     });
-    use_effect_with((session.restored, session.ready, view.doc.text.clone()), |(restored, ready, text)| {
-        if *ready {
-            edit::check(*restored, text);
-        }
-    });
+    use_effect_with(
+        (session.restored, session.ready, view.editor.doc.text.clone()),
+        |(restored, ready, text)| {
+            if *ready {
+                edit::check(*restored, text);
+            }
+        },
+    );
 }
 
 /// Subscribes to the queries that the visible components need.

@@ -10,7 +10,7 @@ use crate::actions::open;
 use crate::host;
 use crate::state::session::Session;
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{Panel, Subject, View, ViewAction, ViewKind};
+use crate::state::view::{DocumentAction, Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::key_text;
 
 /// The view that the address names.
@@ -39,25 +39,30 @@ pub fn read(view: View) -> View {
     let step = host::param("step").and_then(|n| n.parse::<usize>().ok()?.checked_sub(1));
     v.lesson_step = host::param("lesson").zip(step);
     // What was typed into it stays.
-    if let Some(path) = host::param("open").map(|name| format!("~/{name}")).filter(|path| *path != v.doc.path)
+    if let Some(path) =
+        host::param("open").map(|name| format!("~/{name}")).filter(|path| *path != v.editor.doc.path)
     {
         match open::sample(&path) {
-            Some(text) => v = (*Rc::new(v).reduce(ViewAction::Open(path, text.into(), None))).clone(),
-            None => v.opening = Some(path),
+            Some(text) => {
+                v = (*Rc::new(v).reduce(ViewAction::Editor(DocumentAction::Open(path, text.into(), None))))
+                    .clone()
+            }
+            None => v.editor.opening = Some(path),
         }
     }
     if let Some(key) = host::param("key").filter(|k| !k.is_empty()) {
-        v.keys.reveal(key.as_bytes());
-        v.key = Some(key.as_bytes().into());
+        v.keys.list.reveal(key.as_bytes());
+        v.keys.key = Some(key.as_bytes().into());
     }
-    v.at = host::param("at").and_then(|n| n.parse().ok()).filter(|n| *n > 0);
-    v.revision = host::param("rev").and_then(|n| n.parse().ok()).filter(|n| *n > 0).or(v.at);
+    v.keys.at = host::param("at").and_then(|n| n.parse().ok()).filter(|n| *n > 0);
+    v.keys.revision = host::param("rev").and_then(|n| n.parse().ok()).filter(|n| *n > 0).or(v.keys.at);
     if let Some(cache) = host::param("cache").filter(|c| !c.is_empty()) {
-        v.cache = cache;
+        v.selection.cache = cache;
     }
     v.table = host::param("table").is_some();
     let subject = host::param("source");
-    v.subject = Subject::ALL.into_iter().find(|s| subject.as_deref() == Some(s.name())).unwrap_or(v.subject);
+    v.bytes.subject =
+        Subject::ALL.into_iter().find(|s| subject.as_deref() == Some(s.name())).unwrap_or(v.bytes.subject);
     let panel = host::param("panel");
     v.panel =
         Panel::NAMES.into_iter().find(|(name, _)| panel.as_deref() == Some(name)).map(|(_, panel)| panel);
@@ -75,24 +80,24 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     let mut out = vec![("view", v.view_kind.id().to_string())];
     let stored = matches!(v.view_kind, ViewKind::Keys | ViewKind::Bytes);
     // A key that is no text cannot appear in an address.
-    if let Some(key) = v.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key) {
+    if let Some(key) = v.keys.key.as_ref().filter(|key| stored && key_text(key).as_bytes() == &***key) {
         out.push(("key", key_text(key)));
     }
     let past = s.looking_back().then_some(s.ran.revision as i64);
-    if let Some(at) = v.at.or(past).filter(|_| stored) {
+    if let Some(at) = v.keys.at.or(past).filter(|_| stored) {
         out.push(("at", at.to_string()));
     }
-    if let Some(revision) = v.revision.filter(|r| stored && v.at != Some(*r)) {
+    if let Some(revision) = v.keys.revision.filter(|r| stored && v.keys.at != Some(*r)) {
         out.push(("rev", revision.to_string()));
     }
     if v.view_kind == ViewKind::Cache {
-        out.push(("cache", v.cache.clone()));
+        out.push(("cache", v.selection.cache.clone()));
     }
     if v.table {
         out.push(("table", String::new()));
     }
-    if v.view_kind == ViewKind::Bytes && v.subject != Subject::default() {
-        out.push(("source", v.subject.name().to_string()));
+    if v.view_kind == ViewKind::Bytes && v.bytes.subject != Subject::default() {
+        out.push(("source", v.bytes.subject.name().to_string()));
     }
     let stage = match v.stepper.position(&s.path) {
         Position::Stage(stage) => Some(stage),
@@ -111,7 +116,8 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
         Some(lesson) => out.push(("lesson", lesson.about.id.clone())),
         // The first one is open anyway.
         None => {
-            let name = open::ready().skip(1).map(|(name, _)| name).find(|n| v.doc.path == format!("~/{n}"));
+            let name =
+                open::ready().skip(1).map(|(name, _)| name).find(|n| v.editor.doc.path == format!("~/{n}"));
             out.extend(name.map(|name| ("open", name.to_string())));
         }
     }
@@ -121,27 +127,31 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::state::bytes::BytesSource;
+    use crate::state::keys::KeySelection;
 
     #[test]
     fn an_address_says_what_is_open() {
-        let view = View { view_kind: ViewKind::Keys, at: Some(7), ..View::new("~/a.yaml", "") };
-        let keyed = View { key: Some(b"/registry/pods/a".as_slice().into()), ..view.clone() };
+        let at_7 = KeySelection { at: Some(7), ..KeySelection::default() };
+        let with = |keys| View { view_kind: ViewKind::Keys, keys, ..View::new("~/a.yaml", "") };
+        let view = with(at_7.clone());
+        let keyed = with(KeySelection { key: Some(b"/registry/pods/a".as_slice().into()), ..at_7.clone() });
         assert_eq!(
             write(&view, &Session::default()),
             [("view", "keys".to_string()), ("at", "7".to_string())]
         );
         assert_eq!(write(&keyed, &Session::default())[1], ("key", "/registry/pods/a".to_string()));
-        let older = View { revision: Some(5), ..view.clone() };
+        let older = with(KeySelection { revision: Some(5), ..at_7.clone() });
         assert_eq!(
             write(&older, &Session::default())[2],
             ("rev", "5".to_string()),
             "one value's revision beside that of all"
         );
-        let odd = View { key: Some([0xff].as_slice().into()), ..view };
+        let odd = with(KeySelection { key: Some([0xff].as_slice().into()), ..at_7 });
         assert_eq!(write(&odd, &Session::default()).len(), 2, "bytes that are no text are left out");
         let opened = View {
             view_kind: ViewKind::Bytes,
-            subject: Subject::Request,
+            bytes: BytesSource { subject: Subject::Request, ..BytesSource::default() },
             panel: Some(Panel::Files),
             ..View::new("~/web.yaml", "")
         };

@@ -62,17 +62,29 @@ impl View {
             FilesAction::Prompt(prompt) => self.files.prompt = prompt,
             FilesAction::Download(path) => self.files.download = path,
             FilesAction::Discard(path) => {
-                self.drafts.remove(&path);
-                for doc in self.aside.iter_mut().chain([&mut self.doc]).filter(|doc| doc.is_file(&path)) {
+                self.editor.drafts.remove(&path);
+                for doc in self
+                    .editor
+                    .aside
+                    .iter_mut()
+                    .chain([&mut self.editor.doc])
+                    .filter(|doc| doc.is_file(&path))
+                {
                     doc.edited = false;
                 }
             }
             FilesAction::Renamed { from, to } => {
-                self.drafts.remove(&to);
-                if let Some(draft) = self.drafts.remove(&from) {
-                    self.drafts.insert(to.clone(), draft);
+                self.editor.drafts.remove(&to);
+                if let Some(draft) = self.editor.drafts.remove(&from) {
+                    self.editor.drafts.insert(to.clone(), draft);
                 }
-                for doc in self.aside.iter_mut().chain([&mut self.doc]).filter(|doc| doc.is_file(&from)) {
+                for doc in self
+                    .editor
+                    .aside
+                    .iter_mut()
+                    .chain([&mut self.editor.doc])
+                    .filter(|doc| doc.is_file(&from))
+                {
                     doc.path.clone_from(&to);
                 }
             }
@@ -90,17 +102,17 @@ impl View {
 
     /// Returns the names in the listed folder. The editor's unsaved text counts even if its file is missing.
     pub fn taken_names(&self, entries: &[FileEntry]) -> Vec<Taken> {
-        let unsaved = self.doc.edited && parent(&self.doc.path) == self.listed_folder();
+        let unsaved = self.editor.doc.edited && parent(&self.editor.doc.path) == self.listed_folder();
         (entries.iter().map(|entry| (&entry.path, entry.dir)))
-            .chain(unsaved.then_some((&self.doc.path, false)))
+            .chain(unsaved.then_some((&self.editor.doc.path, false)))
             .map(|(path, is_folder)| Taken { name: file_name(path).into(), is_folder })
             .collect()
     }
 
     /// Returns the unsaved text of a file.
     pub fn unsaved_text(&self, path: &str) -> Option<&Rc<str>> {
-        let open = Some(&self.doc).filter(|doc| doc.is_file(path) && doc.edited);
-        open.map(|doc| &doc.text).or(self.drafts.get(path))
+        let open = Some(&self.editor.doc).filter(|doc| doc.is_file(path) && doc.edited);
+        open.map(|doc| &doc.text).or(self.editor.drafts.get(path))
     }
 }
 
@@ -111,8 +123,8 @@ mod tests {
     /// `~/a.yaml` is open and edited, and `~/b.yaml` has a draft.
     fn edited() -> View {
         let mut view = View::new("~/a.yaml", "a");
-        view.doc.edited = true;
-        view.drafts.insert("~/b.yaml".into(), "b".into());
+        view.editor.doc.edited = true;
+        view.editor.drafts.insert("~/b.yaml".into(), "b".into());
         view
     }
 
@@ -130,9 +142,9 @@ mod tests {
     fn deleting_drops_the_draft_but_keeps_the_text_on_screen() {
         let mut view = edited();
         view.apply_files(FilesAction::Discard("~/b.yaml".into()));
-        assert!(view.drafts.is_empty() && view.doc.edited);
+        assert!(view.editor.drafts.is_empty() && view.editor.doc.edited);
         view.apply_files(FilesAction::Discard("~/a.yaml".into()));
-        assert_eq!((&*view.doc.text, view.doc.edited), ("a", false));
+        assert_eq!((&*view.editor.doc.text, view.editor.doc.edited), ("a", false));
     }
 
     #[test]

@@ -57,6 +57,9 @@ pub struct Frame {
     /// The side column is widened to show 80 terminal columns.
     pub widened: bool,
     pub timeline: bool,
+    /// The timeline spaces spans evenly instead of by time.
+    pub even: bool,
+    pub palette: bool,
     pub presenting: bool,
 }
 
@@ -72,6 +75,8 @@ impl Default for Frame {
             terminal_height: None,
             widened: false,
             timeline: false,
+            even: false,
+            palette: false,
             presenting: false,
         }
     }
@@ -90,6 +95,8 @@ pub enum FrameAction {
     TerminalHeight(i32),
     ToggleWiden,
     ToggleTimeline,
+    ToggleEven,
+    Palette(bool),
     Present(bool),
 }
 
@@ -124,6 +131,8 @@ impl Frame {
             FrameAction::TerminalHeight(height) => self.terminal_height = Some(height),
             FrameAction::ToggleWiden => self.widened = !self.widened,
             FrameAction::ToggleTimeline => self.timeline = !self.timeline,
+            FrameAction::ToggleEven => self.even = !self.even,
+            FrameAction::Palette(open) => self.palette = open,
             FrameAction::Present(on) => (self.presenting, self.drawer_open) = (on, !on),
         }
     }

@@ -1,22 +1,25 @@
-//! Three owners of state, and one for the field that is looked at: `session` is what the engine said, `view` what is open
-//! and selected, `prefs` language and theme, `link` the field under the pointer or pinned.
+//! The page's state has four stores: `session` is what the engine has reported, `view` what is open and selected, `prefs` the
+//! language and theme, and `link` the highlighted field.
 
 pub mod address;
+pub mod bytes;
+pub mod documents;
 pub mod files;
 pub mod frame;
 pub mod key_list;
+pub mod keys;
 pub mod link;
 pub mod prefs;
+pub mod selection;
 pub mod session;
 pub mod stepper;
-pub mod subject;
 pub mod view;
 pub mod view_kind;
 
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// A shared value compared by identity: a component draws again when it is replaced, not when something equal is.
+/// A shared value that is compared by identity, which makes comparing properties cheap.
 #[derive(Debug, Default)]
 pub struct Ptr<T>(Rc<T>);
 

@@ -44,26 +44,26 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
             }
         }
         ViewKind::Bytes => html! {
-            <BytesView {ui} subject={view.subject} own={view.own.clone()} key_name={view.key.clone()} typing={view.typing.clone()} offered={session.offered.clone()} revision={view.revision} life={session.key.clone()}
-                value={session.value.clone()} gone={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.carried} {size} />
+            <BytesView {ui} subject={view.bytes.subject} own={view.bytes.own.clone()} key_name={view.keys.key.clone()} typing={view.keys.typing.clone()} offered={session.offered.clone()} revision={view.keys.revision} life={session.key.clone()}
+                value={session.value.clone()} gone={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.bytes.carried} {size} />
         },
         ViewKind::Keys => html! {
-            <Keyspace {ui} keys={session.keys.clone()} life={session.key.clone()} chosen={view.key.clone()}
-                revision={view.revision} search={view.keys.search.clone()} groups={view.keys.groups()} value={session.value.clone()} axis={session.axis.clone()} at={view.at}
+            <Keyspace {ui} keys={session.keys.clone()} life={session.key.clone()} chosen={view.keys.key.clone()}
+                revision={view.keys.revision} search={view.keys.list.search.clone()} groups={view.keys.list.groups()} value={session.value.clone()} axis={session.axis.clone()} at={view.keys.at}
                 latest={session.latest as i64} now={session.looking_back().then_some(session.newest)} {table} rows={(size.height / 24).max(8) as u32} />
         },
         ViewKind::Raft => html! {
-            <RaftView key={session.began} {ui} replication={session.replication.clone()} {paused} cluster={session.cluster.clone()} messages={session.messages.clone()} election={session.election()} heartbeats={view.heartbeats}
-                selected={view.member.clone()} busy_terminals={session.terms.iter().map(|term| term.id).filter(|id| session.busy(*id)).collect::<Vec<_>>()} {table} {size} />
+            <RaftView key={session.began} {ui} replication={session.replication.clone()} {paused} cluster={session.cluster.clone()} messages={session.messages.clone()} election={session.election()} heartbeats={view.selection.heartbeats}
+                selected={view.selection.member.clone()} busy_terminals={session.terms.iter().map(|term| term.id).filter(|id| session.busy(*id)).collect::<Vec<_>>()} {table} {size} />
         },
         ViewKind::Cache => html! {
-            <CacheView {ui} now={session.ran.now} cache={session.cache.clone()} name={view.cache.clone()} {table} held={watch_cache::held(&session.now)} {paused} />
+            <CacheView {ui} now={session.ran.now} cache={session.cache.clone()} name={view.selection.cache.clone()} {table} held={watch_cache::held(&session.now)} {paused} />
         },
         ViewKind::Encryption => {
-            html! { <EncryptionView {ui} encryption={session.seals.clone()} draft={view.seal.clone()} {paused} {size} /> }
+            html! { <EncryptionView {ui} encryption={session.seals.clone()} draft={view.selection.encryption_draft.clone()} {paused} {size} /> }
         }
         ViewKind::Metrics => {
-            html! { <MetricsView {ui} metrics={session.metrics.clone()} selected={view.metric} {table} /> }
+            html! { <MetricsView {ui} metrics={session.metrics.clone()} selected={view.selection.metric} {table} /> }
         }
     }
 }
@@ -86,7 +86,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
     let (t, ui) = (ui.t, ui.clone());
     let inspector = |value: Option<Ptr<Value>>, formats: &'static [ValueFormat]| {
         value.map(
-            |value| html! { <Inspector ui={ui.clone()} {value} {formats} selected={view.value_format} /> },
+            |value| html! { <Inspector ui={ui.clone()} {value} {formats} selected={view.selection.value_format} /> },
         )
     };
     let message = |text: &str| html! { <p class="pad ink2">{ text }</p> };
@@ -98,23 +98,25 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
         )
         .unwrap_or_else(empty),
         ViewKind::Bytes => inspector(session.value.clone(), &[Text, Tree]).unwrap_or_else(empty),
-        ViewKind::Keys if view.key.is_none() => message(t.s("detail.value.none")),
+        ViewKind::Keys if view.keys.key.is_none() => message(t.s("detail.value.none")),
         ViewKind::Keys => inspector(session.value.clone(), &[Text, Tree, Bytes]).unwrap_or_else(|| {
             match session.value_gone.as_deref() {
-                Some("") => message(&absent(t, view.revision)),
+                Some("") => message(&absent(t, view.keys.revision)),
                 Some(error) => html! { <p class="err"><code lang="en">{ error }</code></p> },
                 None => Html::default(),
             }
         }),
         ViewKind::Raft => {
-            html! { <MemberDetail {ui} cluster={session.cluster.clone()} messages={session.messages.clone()} selected={view.member.clone()} /> }
+            html! { <MemberDetail {ui} cluster={session.cluster.clone()} messages={session.messages.clone()} selected={view.selection.member.clone()} /> }
         }
-        ViewKind::Cache => html! { <ReadDetail {ui} cache={session.cache.clone()} selected={view.read} /> },
+        ViewKind::Cache => {
+            html! { <ReadDetail {ui} cache={session.cache.clone()} selected={view.selection.read} /> }
+        }
         ViewKind::Encryption => {
-            html! { <Configuration {ui} encryption={session.seals.clone()} draft={view.seal.clone()} paused={!session.going()} /> }
+            html! { <Configuration {ui} encryption={session.seals.clone()} draft={view.selection.encryption_draft.clone()} paused={!session.going()} /> }
         }
         ViewKind::Metrics => {
-            html! { <Definition {ui} metrics={session.metrics.clone()} selected={view.metric} /> }
+            html! { <Definition {ui} metrics={session.metrics.clone()} selected={view.selection.metric} /> }
         }
     }
 }

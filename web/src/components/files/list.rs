@@ -83,7 +83,7 @@ fn row(props: &Props, entry: &FileEntry) -> Html {
 
 fn open_button(props: &Props, path: &str, description: String) -> Html {
     html! {
-        <button class="file-name" aria-current={props.view.doc.is_file(path).then_some("true")} onclick={props.on(path, |ui, _, path| files::open(ui, path))}>
+        <button class="file-name" aria-current={props.view.editor.doc.is_file(path).then_some("true")} onclick={props.on(path, |ui, _, path| files::open(ui, path))}>
             <code lang="en">{ file_name(path) }</code>{ " " }<span class="lab">{ description }</span>
         </button>
     }

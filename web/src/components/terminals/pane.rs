@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::{COMPLETING, TERMS, flush, open_shell};
 use crate::actions::{terminal, world};
 use crate::host::{self, Hooks, Term};
-use crate::state::view::ViewAction;
+use crate::state::view::{DocumentAction, ViewAction};
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -43,7 +43,7 @@ fn note(props: &Props) -> Option<Html> {
     let (t, view) = (props.ui.t, props.ui.view.clone());
     let content = match props.busy {
         true if props.waits_for_editor => html! {
-            <button class="l" data-do="asked" onclick={move |_| view.dispatch(ViewAction::Asked(id))}>{ t.s("terminal.asked") }</button>
+            <button class="l" data-do="asked" onclick={move |_| view.dispatch(ViewAction::Editor(DocumentAction::ShowQueued(id)))}>{ t.s("terminal.asked") }</button>
         },
         true if props.paused => html! {
             <>{ t.s("terminal.paused") }{ " " }<button class="l" data-do="run-terminal" onclick={move |_| world::run(speed)}>{ t.s("terminal.resume") }</button></>

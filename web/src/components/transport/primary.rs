@@ -38,7 +38,8 @@ impl Primary {
         let next = v.stepper.cursor(&s.path).step.map(|step| step + 1);
         let at_newest = next == Some(steps.passed.len());
         let in_progress = next.is_some() && !steps.finished;
-        let apply = if v.doc.is_script() || s.served() { Primary::Apply } else { Primary::NoApiServer };
+        let apply =
+            if v.editor.doc.is_script() || s.served() { Primary::Apply } else { Primary::NoApiServer };
         match (s.entered(), next.and_then(|next| steps.at(next))) {
             _ if !s.ready || s.another => Primary::Loading,
             _ if s.stepping() => Primary::Busy,
@@ -47,7 +48,7 @@ impl Primary {
             (Some((term, _)), _) => Primary::Follow(term),
             _ if s.looking_back() => Primary::ReturnToNow,
             (_, Some(step)) => Primary::Next(Some(step)),
-            _ if v.doc.edited => apply,
+            _ if v.editor.doc.edited => apply,
             _ if let Some(command) = s.path.read_back.clone() => Primary::ReadBack(command),
             _ if s.paused() && next.is_some() => Primary::Resume,
             _ => apply,
@@ -101,7 +102,7 @@ pub fn label(t: T, s: &Session, v: &View) -> String {
         Primary::ReturnToNow => "do.return",
         Primary::ReadBack(_) => "do.read",
         Primary::Resume => "do.resume",
-        Primary::Apply if v.doc.is_script() => "do.run",
+        Primary::Apply if v.editor.doc.is_script() => "do.run",
         Primary::Apply | Primary::NoApiServer => "do.apply",
         Primary::Busy => "do.busy",
         Primary::Loading if s.download_error.is_some() => "do.unavailable",

@@ -18,7 +18,7 @@ use crate::components::inspector::{absent, fields, layer};
 use crate::components::size::Size;
 use crate::i18n::num;
 use crate::state::Ptr;
-use crate::state::view::{Carried, Own, Subject, ViewAction, ViewKind};
+use crate::state::view::{Carried, KeysAction, Own, Subject, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui, key_text, typed};
 
 /// Below this height in px, the layers and the hex do not fit together.
@@ -115,7 +115,7 @@ fn choose_one(props: &Props) -> Html {
             <div class="row gap wrap">
                 { for written.map(|key| {
                     let (view, chosen) = (props.ui.view.clone(), Rc::<[u8]>::from(key.as_bytes()));
-                    let choose = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Key(Some(chosen.clone()))));
+                    let choose = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Keys(KeysAction::Select(Some(chosen.clone())))));
                     html! { <button class="btn sm mono" lang="en" data-do="written" onclick={choose}>{ key.to_string() }</button> }
                 }) }
                 <button class="btn sm" onclick={open}>{ t.s("view.keys") }</button>
@@ -166,7 +166,7 @@ fn request(props: &Props) -> Html {
     let newer = props.value.as_ref().and_then(|v| v.newer.clone()).map(|(key, revision)| {
         let view = props.ui.view.clone();
         let open = Callback::from(move |_: MouseEvent| {
-            view.dispatch(ViewAction::Key(Some(key.as_slice().into())));
+            view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
             view.dispatch(ViewAction::Subject(Subject::Stored));
         });
         html! { <button class="btn sm" data-do="newer" onclick={open}>{ t.f("bytes.newer", &[("n", revision.to_string())]) }</button> }
@@ -196,17 +196,17 @@ fn stored(props: &Props) -> Html {
         if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
             let text = input.value();
             let key = (!text.is_empty()).then(|| Rc::from(text.as_bytes()));
-            view.dispatch(ViewAction::Key(key));
+            view.dispatch(ViewAction::Keys(KeysAction::Select(key)));
         }
     });
     let view = props.ui.view.clone();
     let at = Callback::from(move |e: Event| {
         if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
-            view.dispatch(ViewAction::Revision(select.value().parse().ok()));
+            view.dispatch(ViewAction::Keys(KeysAction::Revision(select.value().parse().ok())));
         }
     });
     let view = props.ui.view.clone();
-    let typing = Callback::from(move |e| view.dispatch(ViewAction::Typing(typed(&e))));
+    let typing = Callback::from(move |e| view.dispatch(ViewAction::Keys(KeysAction::Typing(typed(&e)))));
     let name = props.typing.clone().or(props.key_name.as_deref().map(key_text)).unwrap_or_default();
     let revisions: Vec<i64> = props
         .life

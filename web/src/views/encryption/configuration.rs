@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::actions::encrypt;
 use crate::i18n::{T, num};
 use crate::state::Ptr;
-use crate::state::view::ViewAction;
+use crate::state::view::{Select, ViewAction};
 use crate::ui::{Ui, typed};
 
 #[derive(Properties, PartialEq)]
@@ -26,9 +26,9 @@ pub fn configuration(Props { ui, encryption, draft, paused }: &Props) -> Html {
     let Some(e) = encryption else { return Html::default() };
     let enabled = !e.text.is_empty();
     let (view, text) = (ui.view.clone(), draft.is_none().then(|| Rc::from(e.text.as_str())));
-    let toggle_edit = move |_| view.dispatch(ViewAction::Seal(text.clone()));
+    let toggle_edit = move |_| view.dispatch(ViewAction::Select(Select::EncryptionDraft(text.clone())));
     let view = ui.view.clone();
-    let oninput = move |e| view.dispatch(ViewAction::Seal(Some(typed(&e).into())));
+    let oninput = move |e| view.dispatch(ViewAction::Select(Select::EncryptionDraft(Some(typed(&e).into()))));
     let apply =
         |config: Option<Rc<str>>| move |_| encrypt::turn(config.as_deref().map(str::to_string), paused);
     html! {

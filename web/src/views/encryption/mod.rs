@@ -14,7 +14,7 @@ use crate::components::size::Size;
 use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::frame::{FrameAction, Tab};
-use crate::state::view::{ViewAction, ViewKind};
+use crate::state::view::{KeysAction, Select, ViewAction, ViewKind};
 use crate::ui::{Seg, Ui, key_text};
 
 #[derive(Properties, PartialEq)]
@@ -35,7 +35,9 @@ pub fn encryption_view(props: &Props) -> Html {
     let view = props.ui.view.clone();
     use_effect_with(props.encryption.as_ref().map(|e| e.text.clone()), move |text| {
         if let Some(text) = text {
-            view.dispatch(ViewAction::Seal(text.is_empty().then(|| encrypt::FIRST.into())));
+            view.dispatch(ViewAction::Select(Select::EncryptionDraft(
+                text.is_empty().then(|| encrypt::FIRST.into()),
+            )));
         }
     });
     let Some(e) = &props.encryption else { return Html::default() };
@@ -146,7 +148,7 @@ fn stored(props: &Props, s: &StoredValues) -> Html {
     };
     let (view, key) = (props.ui.view.clone(), s.key.clone());
     let open = Callback::from(move |_: MouseEvent| {
-        view.dispatch(ViewAction::Key(Some(key.as_slice().into())));
+        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
         view.dispatch(ViewAction::Show(ViewKind::Keys));
     });
     html! {

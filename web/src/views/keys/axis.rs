@@ -9,7 +9,7 @@ use crate::actions::step;
 use crate::i18n::{T, num};
 use crate::state::Ptr;
 use crate::state::key_list::KeyListAction;
-use crate::state::view::ViewAction;
+use crate::state::view::{KeysAction, ViewAction};
 use crate::ui::{Twin, Ui, key_text};
 
 #[derive(Properties, PartialEq)]
@@ -64,12 +64,12 @@ pub fn axis_view(props: &Props) -> Html {
     // While the handle moves, Keyspace reads; where it is let go, the whole world goes.
     let view = props.ui.view.clone();
     let slide = Callback::from(move |e: InputEvent| {
-        view.dispatch(ViewAction::At(crate::ui::typed(&e).parse().ok()));
+        view.dispatch(ViewAction::Keys(KeysAction::At(crate::ui::typed(&e).parse().ok())));
     });
     let (ui, now) = (props.ui.clone(), props.now);
     let back = move || match now {
         Some(event) => step::to(&ui, event),
-        None => ui.view.dispatch(ViewAction::At(None)),
+        None => ui.view.dispatch(ViewAction::Keys(KeysAction::At(None))),
     };
     let ui = props.ui.clone();
     let go = {
@@ -155,7 +155,7 @@ fn row(props: &Props, r: &AxisRow, span: i64) -> Html {
     let t = props.ui.t;
     let (view, prefix) = (props.ui.view.clone(), r.prefix.clone());
     let open = Callback::from(move |_: MouseEvent| {
-        view.dispatch(ViewAction::Keys(KeyListAction::Search(prefix.clone())))
+        view.dispatch(ViewAction::KeyList(KeyListAction::Search(prefix.clone())))
     });
     let name = key_text(r.prefix.as_bytes());
     let short = name.trim_end_matches('/').rsplit('/').next().unwrap_or(&name).to_string();

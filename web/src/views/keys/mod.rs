@@ -13,7 +13,7 @@ use crate::i18n::num;
 use crate::state::Ptr;
 use crate::state::key_list::KeyListAction;
 use crate::state::link::{FieldHighlight, use_highlight};
-use crate::state::view::ViewAction;
+use crate::state::view::{KeysAction, ViewAction};
 use crate::ui::{Ui, key_text};
 use crate::views::overview::changes::changes;
 
@@ -57,7 +57,7 @@ pub fn keyspace(props: &Props) -> Html {
     let view = props.ui.view.clone();
     let search = Callback::from(move |e: InputEvent| {
         if let Some(input) = e.target_dyn_into::<web_sys::HtmlInputElement>() {
-            view.dispatch(ViewAction::Keys(KeyListAction::Search(input.value())));
+            view.dispatch(ViewAction::KeyList(KeyListAction::Search(input.value())));
         }
     });
     let hot = use_highlight();
@@ -137,14 +137,16 @@ fn key_grid(props: &GridProps) -> Html {
         in_sight.set(step);
         // Those in sight begin in the second quarter of what is requested: the next response comes before they run out.
         let quarter = u32::from(COUNT) / 4;
-        view.dispatch(ViewAction::Keys(KeyListAction::Scroll((top / quarter).saturating_sub(1) * quarter)));
+        view.dispatch(ViewAction::KeyList(KeyListAction::Scroll(
+            (top / quarter).saturating_sub(1) * quarter,
+        )));
     });
     // The cursor has jumped to a row that is still on its way: its key is chosen when it comes.
     let awaited = use_state(|| u32::MAX);
     if let Some(row) = awaited.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
         awaited.set(u32::MAX);
         if row.below == 0 {
-            props.ui.view.dispatch(ViewAction::Key(Some(row.key.as_slice().into())));
+            props.ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(row.key.as_slice().into()))));
         }
     }
     let onkeydown = {
@@ -173,9 +175,9 @@ fn key_grid(props: &GridProps) -> Html {
             if let Some(row) = next.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
                 let turn = if props.open(&row.key) { "ArrowLeft" } else { "ArrowRight" };
                 if row.below == 0 {
-                    view.dispatch(ViewAction::Key(Some(row.key.as_slice().into())));
+                    view.dispatch(ViewAction::Keys(KeysAction::Select(Some(row.key.as_slice().into()))));
                 } else if e.key() == "Enter" || e.key() == turn {
-                    view.dispatch(ViewAction::Keys(KeyListAction::Toggle(row.key.clone())));
+                    view.dispatch(ViewAction::KeyList(KeyListAction::Toggle(row.key.clone())));
                 }
             } else {
                 awaited.set(next);
@@ -215,7 +217,7 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
     let (view, key, cursor) = (props.ui.view.clone(), row.key.clone(), cursor.clone());
     let click = Callback::from(move |_: MouseEvent| {
         cursor.set(at);
-        view.dispatch(ViewAction::Key(Some(key.as_slice().into())));
+        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
     });
     html! {
         <div class={classes!("kr", on.then_some("on"))} role="row" id={on.then(|| format!("k{at}"))} aria-selected={on.to_string()}
@@ -248,7 +250,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
     let (view, key, cursor) = (props.ui.view.clone(), row.key.clone(), cursor.clone());
     let click = Callback::from(move |_: MouseEvent| {
         cursor.set(at);
-        view.dispatch(ViewAction::Keys(KeyListAction::Toggle(key.clone())));
+        view.dispatch(ViewAction::KeyList(KeyListAction::Toggle(key.clone())));
     });
     html! {
         <div class={classes!("kr", "group", here.then_some("at"))} role="row" aria-expanded={open.to_string()}
@@ -289,7 +291,7 @@ fn history(props: &Props, hot: &FieldHighlight) -> Html {
                             let on = at == Some(row.mod_revision);
                             let tomb = row.version == 0;
                             let (view, revision) = (props.ui.view.clone(), row.mod_revision);
-                            let click = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Revision(Some(revision))));
+                            let click = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Keys(KeysAction::Revision(Some(revision)))));
                             html! {
                                 <tr class={classes!(on.then_some("selr"), tomb.then_some("tomb"))}>
                                     <td class="r"><button class="l mono" aria-pressed={on.to_string()} onclick={click} disabled={tomb}>{ row.mod_revision }</button></td>

@@ -8,7 +8,7 @@ use yew::prelude::*;
 pub use self::definition::Definition;
 use crate::i18n::{T, duration, num};
 use crate::state::Ptr;
-use crate::state::view::ViewAction;
+use crate::state::view::{Select, ViewAction};
 use crate::ui::{Twin, Ui};
 
 const WIDTH: f32 = 300.0;
@@ -84,7 +84,7 @@ fn chart(props: &Props, m: &Metrics, index: usize) -> Html {
     let most = highest(s);
     html! {
         <figure class="multiple">
-            <figcaption><button class="strong" aria-pressed={(index == props.selected).to_string()} onclick={move |_| view.dispatch(ViewAction::Metric(index))}>{ t.f(&format!("metric.{}", s.name), &[]) }</button><code class="lab" lang="en">{ &s.name }</code></figcaption>
+            <figcaption><button class="strong" aria-pressed={(index == props.selected).to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Metric(index)))}>{ t.f(&format!("metric.{}", s.name), &[]) }</button><code class="lab" lang="en">{ &s.name }</code></figcaption>
             <span class="lab most">{ text(t, s.kind, most) }</span>
             <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none" aria-hidden="true">
                 <path class="base" d={format!("M0 {}H{WIDTH}", HEIGHT - 0.5)} />

@@ -19,7 +19,7 @@ use crate::news::newest_leader;
 use crate::state::Ptr;
 use crate::state::link::use_highlight;
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::{Carried, Subject, ViewAction, ViewKind};
+use crate::state::view::{Carried, KeysAction, Subject, ViewAction, ViewKind};
 use crate::ui::Seg;
 
 /// The height of the header and the body's padding, and the width of the column of results, in px.
@@ -184,7 +184,7 @@ fn open_button(scene: &Scene, span: &StageSpan) -> Html {
         let key = key.as_bytes().to_vec();
         let onclick = move |_| {
             view.dispatch(ViewAction::Show(ViewKind::Keys));
-            view.dispatch(ViewAction::Key(Some(key.as_slice().into())));
+            view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
         };
         return html! { <button class="btn sm" data-do="open-keys" {onclick}>{ t.s("payload.keys") }</button> };
     }

@@ -7,7 +7,7 @@ use super::faults::{self, Action};
 use super::geometry::Point;
 use super::topology::at;
 use super::{Props, consequences, member, role_key, term_color};
-use crate::state::view::ViewAction;
+use crate::state::view::{Select, ViewAction};
 
 /// The width that the fault buttons need beside a member, in px.
 const ACTIONS_WIDTH: f64 = 104.0;
@@ -76,7 +76,7 @@ pub fn node(props: &Props, m: &Member, centre: Point, caption_above: bool, space
             <svg viewBox="0 0 72 72" aria-hidden="true"><circle cx="36" cy="36" r="34" />
                 if let Some(ring) = ring { <circle class="timer" cx="36" cy="36" r="34" pathLength="100" stroke-dasharray={ring} /> }
             </svg>
-            <button class="disc" aria-pressed={selected.to_string()} onclick={move |_| view.dispatch(ViewAction::Member(name.clone()))}>
+            <button class="disc" aria-pressed={selected.to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Member(name.clone())))}>
                 <b lang="en">{ &m.name }</b>{ " " }<span>{ t.f("raft.term", &[("n", m.term.to_string())]) }</span>
             </button>
             <p class="role"><b>{ role }</b><span>{ detail }</span></p>

@@ -10,7 +10,7 @@ use super::faults;
 use crate::actions::step;
 use crate::i18n::{T, duration, num};
 use crate::state::Ptr;
-use crate::state::view::ViewAction;
+use crate::state::view::{Select, ViewAction};
 use crate::ui::Ui;
 
 /// Distance of two members' lines, px.
@@ -85,7 +85,8 @@ pub fn sequence_diagram(props: &Props) -> Html {
     let chosen = use_state(|| None::<u64>);
     let m = &props.messages;
     let view = props.ui.view.clone();
-    let heartbeats = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Beats));
+    let heartbeats =
+        Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Select(Select::ToggleHeartbeats)));
     let election = |event| {
         let ui = props.ui.clone();
         Callback::from(move |_: MouseEvent| step::to(&ui, event))

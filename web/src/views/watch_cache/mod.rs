@@ -15,7 +15,7 @@ use crate::actions::{self, ask};
 use crate::components::glossary::Prose;
 use crate::i18n::{duration, num};
 use crate::state::Ptr;
-use crate::state::view::ViewAction;
+use crate::state::view::{Select, ViewAction};
 use crate::ui::{Twin, Ui};
 
 #[derive(Properties, PartialEq)]
@@ -51,7 +51,7 @@ pub fn cache_view(props: &Props) -> Html {
     let view = props.ui.view.clone();
     let pick = Callback::from(move |e: Event| {
         if let Some(select) = e.target_dyn_into::<web_sys::HtmlSelectElement>() {
-            view.dispatch(ViewAction::Cache(select.value()));
+            view.dispatch(ViewAction::Select(Select::Cache(select.value())));
         }
     });
     // An event is known by its revision: the ring moves on below it.

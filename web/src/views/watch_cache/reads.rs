@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::actions::ask;
 use crate::i18n::{T, num};
 use crate::state::Ptr;
-use crate::state::view::ViewAction;
+use crate::state::view::{Select, ViewAction};
 use crate::ui::Ui;
 
 #[derive(Properties, PartialEq)]
@@ -56,7 +56,7 @@ fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
             <ul class="plain">{ for cache.reads.iter().map(|r| {
                 let (view, trace, on) = (ui.view.clone(), r.trace, r.trace == selected);
                 html! {
-                    <li><button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} onclick={move |_| view.dispatch(ViewAction::Read(Some(trace)))}>
+                    <li><button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Read(Some(trace))))}>
                         <code class="cut" lang="en">{ format!("{} {}", r.verb, r.target) }</code><span class="lab cut" lang="en">{ &r.client }</span>
                         <span class="lab" lang="en">{ if r.code >= 400 { r.code.to_string() } else { r.source.map(|source| source.to_string()).unwrap_or_default() } }</span></button></li>
                 }
@@ -179,7 +179,7 @@ fn others(props: &Props, exact: u64) -> Html {
                     let (name, rule) = if off { ("watch".to_string(), "rule.old.none") } else { (name, rule) };
                     let view = props.ui.view.clone();
                     let click = Callback::from(move |_: MouseEvent| {
-                        view.dispatch(ViewAction::Read(None));
+                        view.dispatch(ViewAction::Select(Select::Read(None)));
                         ask::raw(&target, paused);
                     });
                     html! {

@@ -6,12 +6,12 @@ use crate::actions::{edit, files, open};
 use crate::file_rules;
 use crate::state::files::Prompt;
 use crate::state::session::{Notice, Session, SessionAction};
-use crate::state::view::{View, ViewAction};
+use crate::state::view::{DocumentAction, View, ViewAction};
 use crate::ui::Ui;
 
 /// With `own`, the user's own cluster is running and unsaved text is stored for the next visit.
 #[hook]
-pub fn use_texts(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>, own: bool) {
+pub fn use_documents(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>, own: bool) {
     // Open the document of a command such as `kubectl edit`.
     {
         let (ui, session) = (ui.clone(), session.clone());
@@ -19,28 +19,28 @@ pub fn use_texts(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducer
         use_effect_with(request, move |request| {
             let Some(request) = request else { return };
             if session.busy(request.term) {
-                ui.view.dispatch(ViewAction::Open(
+                ui.view.dispatch(ViewAction::Editor(DocumentAction::Open(
                     request.name.clone(),
                     request.text.as_str().into(),
                     Some((request.effect, request.term)),
-                ));
+                )));
             }
             ui.session.dispatch(SessionAction::EditTaken);
         });
     }
     // Close the documents of commands that have ended, unless the cluster is showing the past.
     {
-        let asked = view.asked.iter().chain([&view.doc]).filter_map(|d| d.effect);
-        let idle: Vec<u32> = asked.map(|(_, term)| term).filter(|term| !session.busy(*term)).collect();
+        let waiting = view.editor.effects();
+        let idle: Vec<u32> = waiting.map(|(_, term)| term).filter(|term| !session.busy(*term)).collect();
         let view = view.dispatcher();
         use_effect_with(Some(idle).filter(|_| !session.looking_back() && session.ready), move |idle| {
             if let Some(idle) = idle.clone().filter(|idle| !idle.is_empty()) {
-                view.dispatch(ViewAction::Idle(idle));
+                view.dispatch(ViewAction::Editor(DocumentAction::Idle(idle)));
             }
         });
     }
     // Open the requested file, and show what commands write to the open one.
-    use_effect_with((session.file.clone(), session.no_file.clone(), view.opening.clone()), {
+    use_effect_with((session.file.clone(), session.no_file.clone(), view.editor.opening.clone()), {
         let ui = ui.clone();
         move |(file, missing, opening)| match (opening, file) {
             (Some(path), Some(file)) if file.path == *path => finish_opening(&ui, path, Some(&file.data)),
@@ -49,7 +49,10 @@ pub fn use_texts(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducer
             }
             (None, Some(file)) => {
                 if let Ok(text) = file_rules::text(&file.data) {
-                    ui.view.dispatch(ViewAction::Changed(file.path.clone(), text.into()));
+                    ui.view.dispatch(ViewAction::Editor(DocumentAction::Changed(
+                        file.path.clone(),
+                        text.into(),
+                    )));
                 }
             }
             _ => {}
@@ -61,15 +64,15 @@ pub fn use_texts(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducer
         let was = use_mut_ref(|| false);
         use_effect_with((session.began, session.lesson.is_some()), move |(_, is)| {
             match (was.replace(*is), *is) {
-                (false, true) => dispatch.dispatch(ViewAction::Park),
-                (true, false) => dispatch.dispatch(ViewAction::Unpark),
+                (false, true) => dispatch.dispatch(ViewAction::Editor(DocumentAction::Park)),
+                (true, false) => dispatch.dispatch(ViewAction::Editor(DocumentAction::Unpark)),
                 _ => {}
             }
         });
     }
     // This effect must follow the one above, so that a lesson's text is never stored as the user's.
     {
-        use_effect_with((own, view.doc.clone(), view.drafts.clone()), |(own, doc, drafts)| {
+        use_effect_with((own, view.editor.doc.clone(), view.editor.drafts.clone()), |(own, doc, drafts)| {
             if *own {
                 edit::keep(doc, drafts);
             }
@@ -80,7 +83,9 @@ pub fn use_texts(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducer
 /// Shows a requested file in the editor, or reports why it cannot be opened.
 fn finish_opening(ui: &Ui, path: &str, contents: Option<&[u8]>) {
     match contents.map(file_rules::text) {
-        Some(Ok(text)) => ui.view.dispatch(ViewAction::Open(path.into(), text.into(), None)),
+        Some(Ok(text)) => {
+            ui.view.dispatch(ViewAction::Editor(DocumentAction::Open(path.into(), text.into(), None)))
+        }
         Some(Err(error)) => {
             files::prompt(ui, Prompt::CannotOpen { name: file_rules::file_name(path).into(), error })
         }

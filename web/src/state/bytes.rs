@@ -1,25 +1,31 @@
-//! What the view Bytes is about: a stored key, a request, or bytes that someone brought along.
+//! The source of the Bytes view: a stored key, a request, or bytes supplied by the user.
 
 use std::rc::Rc;
 
 use protocol::{SpanId, TraceId};
 
-/// Which bytes the view Bytes is about.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct BytesSource {
+    pub subject: Subject,
+    pub carried: Carried,
+    pub own: Rc<Own>,
+}
+
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Subject {
-    /// The chosen key.
+    /// The selected key.
     #[default]
     Stored,
-    /// What the followed request carries.
+    /// A request's payload.
     Request,
-    /// What someone brought along.
+    /// Bytes supplied by the user.
     Own,
 }
 
 impl Subject {
     pub const ALL: [Subject; 3] = [Subject::Stored, Subject::Request, Subject::Own];
 
-    /// The key of its name.
+    /// Returns the locale key of its title.
     pub fn key(self) -> &'static str {
         match self {
             Subject::Stored => "source.stored",
@@ -28,25 +34,25 @@ impl Subject {
         }
     }
 
-    /// What an address calls it.
+    /// Returns its name in URLs.
     pub fn name(self) -> &'static str {
         self.key().trim_start_matches("source.")
     }
 }
 
-/// Bytes that someone brought along, and what opens them.
+/// User-supplied input for the value decoder.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Own {
     pub data: Rc<[u8]>,
-    /// Raised with other bytes: they are sent to the engine once.
+    /// Incremented when the data changes, so that it is sent to the engine only once.
     pub number: u32,
-    /// The key they were stored under, where it is known.
+    /// The key the value was stored under, if known.
     pub key: String,
     /// An EncryptionConfiguration.
     pub config: String,
 }
 
-/// The request whose bytes are shown where it is not the followed one, and the span at which it carried them.
+/// A request and span to show instead of the followed request and its latest span.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Carried {
     pub trace: Option<TraceId>,

@@ -1,0 +1,174 @@
+//! The editor's documents: the open one, unsaved drafts, and those that commands such as `kubectl edit` are waiting for.
+
+use std::collections::BTreeMap;
+use std::mem;
+use std::rc::Rc;
+
+use protocol::TermId;
+
+/// Unsaved text by path.
+pub type Drafts = BTreeMap<String, Rc<str>>;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Doc {
+    /// The path in the shell's file system. `~/` is the home directory.
+    pub path: String,
+    pub text: Rc<str>,
+    /// Incremented when the text is replaced from outside the editor.
+    pub version: u32,
+    /// The engine's effect that saving completes, and the terminal whose command waits for it. `None` for a file.
+    pub effect: Option<(u64, TermId)>,
+    /// There are unsaved changes.
+    pub edited: bool,
+}
+
+impl Doc {
+    /// Whether this is the file at `path`, rather than a document that a command is waiting for.
+    pub fn is_file(&self, path: &str) -> bool {
+        self.effect.is_none() && self.path == path
+    }
+
+    /// A script is run; anything else is a manifest, which is applied.
+    pub fn is_script(&self) -> bool {
+        self.path.ends_with(".sh")
+    }
+
+    /// Returns the terminal whose command is waiting for this document.
+    pub fn terminal(&self) -> Option<TermId> {
+        self.effect.map(|(_, terminal)| terminal)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Documents {
+    pub doc: Doc,
+    pub drafts: Drafts,
+    /// The path of a file that has been requested from the engine.
+    pub opening: Option<String>,
+    /// The file that was open when a command took over the editor.
+    pub aside: Option<Doc>,
+    /// The documents of other waiting commands.
+    queued: Vec<Doc>,
+    /// The user's document and drafts, during a lesson.
+    parked: Option<(Doc, Drafts)>,
+}
+
+pub enum DocumentAction {
+    /// The user has typed.
+    Text(Rc<str>),
+    /// The text was saved to its file.
+    Written,
+    /// A command wrote a file. The editor shows the new text unless it has unsaved changes.
+    Changed(String, Rc<str>),
+    /// Opens a path with a text and an optional effect. A draft of the same file takes precedence.
+    Open(String, Rc<str>, Option<(u64, TermId)>),
+    /// The open document's command has received its text.
+    EffectDone,
+    /// The commands in these terminals have ended.
+    Idle(Vec<TermId>),
+    /// Shows the document that this terminal's command is waiting for.
+    ShowQueued(TermId),
+    /// Puts the user's documents away for a lesson.
+    Park,
+    Unpark,
+}
+
+impl Documents {
+    pub fn new(path: &str, text: &str) -> Documents {
+        let doc = Doc { path: path.into(), text: text.into(), version: 0, effect: None, edited: false };
+        Documents { doc, drafts: Drafts::new(), opening: None, aside: None, queued: Vec::new(), parked: None }
+    }
+
+    /// Returns the effects of all commands that are waiting for a document.
+    pub fn effects(&self) -> impl Iterator<Item = (u64, TermId)> {
+        self.queued.iter().chain([&self.doc]).filter_map(|doc| doc.effect)
+    }
+
+    pub fn apply(&mut self, action: DocumentAction) {
+        match action {
+            DocumentAction::Text(text) => {
+                self.doc.edited |= self.doc.text != text;
+                self.doc.text = text;
+            }
+            DocumentAction::Written => self.doc.edited = false,
+            DocumentAction::Changed(path, text) => {
+                if self.doc.is_file(&path) && !self.doc.edited && self.doc.text != text {
+                    self.doc.text = text;
+                    self.doc.version += 1;
+                }
+            }
+            // A replay after a rewind repeats the effect.
+            DocumentAction::Open(_, _, Some(effect)) if self.effects().any(|known| known == effect) => {}
+            DocumentAction::Open(path, text, effect) => {
+                self.save_draft();
+                let draft = if effect.is_none() { self.drafts.remove(&path) } else { None };
+                let edited = draft.is_some();
+                self.switch_to(Doc { path, text: draft.unwrap_or(text), version: 0, effect, edited });
+            }
+            DocumentAction::EffectDone => self.close_effect(),
+            DocumentAction::Idle(terminals) => {
+                let ended = |doc: &Doc| doc.terminal().is_some_and(|id| terminals.contains(&id));
+                self.queued.retain(|doc| !ended(doc));
+                if ended(&self.doc) {
+                    self.close_effect();
+                }
+            }
+            DocumentAction::ShowQueued(id) => {
+                if let Some(at) = self.queued.iter().position(|doc| doc.terminal() == Some(id)) {
+                    let doc = self.queued.remove(at);
+                    self.save_draft();
+                    self.switch_to(doc);
+                }
+            }
+            DocumentAction::Park => {
+                self.parked = Some((self.doc.clone(), mem::take(&mut self.drafts)));
+                self.doc.edited = false;
+            }
+            DocumentAction::Unpark => {
+                if let Some((doc, drafts)) = self.parked.take() {
+                    self.replace(doc);
+                    self.drafts = drafts;
+                }
+            }
+        }
+    }
+
+    /// Drops everything that waits for the previous cluster.
+    pub fn forget_cluster(&mut self) {
+        self.opening = None;
+        self.queued.clear();
+        self.close_effect();
+    }
+
+    fn save_draft(&mut self) {
+        if self.doc.edited && self.doc.effect.is_none() {
+            self.drafts.insert(self.doc.path.clone(), self.doc.text.clone());
+        }
+    }
+
+    /// Makes `doc` the open document and returns the previous one.
+    fn replace(&mut self, doc: Doc) -> Doc {
+        let version = self.doc.version + 1;
+        mem::replace(&mut self.doc, Doc { version, ..doc })
+    }
+
+    /// Opens `doc`, keeping the previous document if a command is involved in either.
+    fn switch_to(&mut self, doc: Doc) {
+        let previous = self.replace(doc);
+        match (previous.effect, self.doc.effect) {
+            (Some(_), _) => self.queued.push(previous),
+            (None, Some(_)) => self.aside = Some(previous),
+            (None, None) => {}
+        }
+    }
+
+    /// Closes a command's document and returns to the next waiting one, or to the file that was open.
+    fn close_effect(&mut self) {
+        if self.doc.effect.take().is_some()
+            && let Some(previous) = self.queued.pop().or_else(|| self.aside.take())
+        {
+            self.drafts.remove(&previous.path);
+            self.replace(previous);
+        }
+    }
+}
