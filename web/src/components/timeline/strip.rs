@@ -84,7 +84,8 @@ pub fn trace_strip(props: &Props) -> Html {
     };
     let names: Vec<String> = (1..=props.members.max(1)).map(|n| format!("m{n}")).collect();
     let members: Vec<&str> = names.iter().map(String::as_str).collect();
-    let step = tick(elapsed * 2);
+    // A narrow timeline has room for fewer labels.
+    let step = tick(elapsed * 2 * (700.0 / (width - LEFT)).ceil() as u64);
     // Counted from the request's start, or at round times when none is followed.
     let first = if props.following { 0 } else { step - strip.start % step };
     let ticks: Vec<u64> = (0..24u64)
