@@ -27,11 +27,10 @@ fn show_latest(ui: &Ui) {
 /// Moves forward by one phase or stage. The cluster runs only if the request has not got that far.
 pub fn next(ui: &Ui, session: &Session, view: &View) {
     let (steps, stride) = (&session.path.steps, view.stepper.stride);
-    let Some(step) = view.stepper.cursor(&session.path).step else {
+    let Some(index) = view.stepper.next_step(&session.path) else {
         show_latest(ui);
         return host::run(Run::StepStage);
     };
-    let index = step + 1;
     if steps.finished && index == steps.passed.len() {
         return;
     }

@@ -103,7 +103,7 @@ fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandl
             Timeout::new(delay, move || {
                 let Some((session, view)) = latest.borrow().clone() else { return };
                 let steps = &session.path.steps;
-                let next = view.stepper.cursor(&session.path).step.map_or(0, |step| step + 1);
+                let next = view.stepper.next_step(&session.path).unwrap_or(0);
                 if steps.failure.is_some() && steps.landing(next, stride) == steps.failure {
                     ui.stepper(StepperAction::Play(false));
                 }

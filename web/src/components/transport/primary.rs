@@ -35,7 +35,7 @@ pub enum Primary {
 impl Primary {
     pub fn of(s: &Session, v: &View) -> Primary {
         let steps = &s.path.steps;
-        let next = v.stepper.cursor(&s.path).step.map(|step| step + 1);
+        let next = v.stepper.next_step(&s.path);
         let at_newest = next == Some(steps.passed.len());
         let in_progress = next.is_some() && !steps.finished;
         let apply =
@@ -117,8 +117,8 @@ mod tests {
     use super::*;
     use crate::i18n::Lang;
     use crate::state::Ptr;
-    use crate::state::stepper::StepperAction;
     use crate::state::stepper::tests::{GET, path};
+    use crate::state::stepper::{Position, StepperAction};
     use protocol::query::Path;
 
     fn label_of(path: Path, actions: &[StepperAction]) -> String {
@@ -131,6 +131,8 @@ mod tests {
     fn the_label_names_the_next_phase_or_stage() {
         let begin = StepperAction::Begin(None);
         assert_eq!(label_of(path(&GET, None), &[begin]), "Next: Route");
+        let http = StepperAction::Go(None, Position::Stage(Stage::Http));
+        assert_eq!(label_of(path(&GET, None), &[http]), "Next: Route");
         assert_eq!(label_of(path(&GET, None), &[StepperAction::Stride(Stride::Stage), begin]), "Next: HTTP");
         assert_eq!(
             label_of(path(&GET[..4], Some((Stage::ReadIndex, Phase::ReadIndex))), &[]),
