@@ -114,6 +114,11 @@ pub fn next_event(ui: &Ui) {
     host::run(Run::StepEvent);
 }
 
+/// Runs until a member sends a Raft message.
+pub fn next_message() {
+    host::run(Run::StepMessage);
+}
+
 pub fn previous_event(ui: &Ui, session: &Session) {
     to(ui, session.towards.unwrap_or(session.ran.event).saturating_sub(1));
 }

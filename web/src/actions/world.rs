@@ -47,6 +47,10 @@ pub fn run(speed: u32) {
     host::run(Run::Go { speed });
 }
 
+pub fn pause() {
+    host::run(Run::Pause);
+}
+
 /// Injects or clears a fault.
 pub fn inject(fault: Fault) {
     host::input(Input::Fault(fault));

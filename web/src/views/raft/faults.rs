@@ -1,14 +1,14 @@
 //! The faults on offer for a member or the whole network.
 
+use protocol::Fault;
 use protocol::query::{Cluster, Member, RaftRole};
-use protocol::{Fault, Input};
 use yew::prelude::*;
 
 use super::quorum::Network;
-use crate::host;
+use crate::actions::world;
 
 pub fn inject(faults: &[Fault]) {
-    faults.iter().for_each(|fault| host::input(Input::Fault(fault.clone())));
+    faults.iter().for_each(|fault| world::inject(fault.clone()));
 }
 
 /// Returns a click handler that injects faults.

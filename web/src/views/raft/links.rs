@@ -1,14 +1,14 @@
 //! The table of links. Each direction can be delayed, made lossy or cut, or hold messages of one type.
 
+use protocol::Fault;
 use protocol::query::net::{HoldRule, Messages};
 use protocol::query::{Cluster, Link};
-use protocol::{Fault, Input};
 use yew::prelude::*;
 
 use super::quorum::Network;
 use super::{consequences, faults};
+use crate::actions::world;
 use crate::components::glossary::Prose;
-use crate::host;
 use crate::i18n::{T, duration};
 use crate::ui::Ui;
 
@@ -74,7 +74,7 @@ fn change(l: &Link, state: fn(u64, &Link) -> (u64, u16)) -> Callback<u64> {
     Callback::from(move |n: u64| {
         let (delay, loss) = state(n, &link);
         let (from, to) = (link.from.clone(), link.to.clone());
-        host::input(Input::Fault(Fault::Link { from, to, delay, loss }));
+        world::inject(Fault::Link { from, to, delay, loss });
     })
 }
 
@@ -102,15 +102,11 @@ fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
     let (link, old) = (l.clone(), rules.to_vec());
     let onchange = Callback::from(move |e: Event| {
         for HoldRule { from, to, kind } in old.clone() {
-            host::input(Input::Fault(Fault::ReleaseMessages { from, to, kind }));
+            world::inject(Fault::ReleaseMessages { from, to, kind });
         }
         if let Some(kind) = chosen(&e).filter(|kind| kind != "-") {
             let kind = if kind == "*" { String::new() } else { kind };
-            host::input(Input::Fault(Fault::HoldMessages {
-                from: link.from.clone(),
-                to: link.to.clone(),
-                kind,
-            }));
+            world::inject(Fault::HoldMessages { from: link.from.clone(), to: link.to.clone(), kind });
         }
     });
     let held = |kind: &str| rules.first().is_some_and(|r| r.kind == kind);

@@ -15,18 +15,18 @@ mod sequence;
 mod tables;
 mod topology;
 
+use protocol::TermId;
 use protocol::query::Cluster;
 use protocol::query::net::Messages;
 use protocol::query::replication::Replication;
-use protocol::{Run, TermId};
 use yew::prelude::*;
 
 pub use self::member::MemberDetail;
 use self::quorum::Network;
 use self::scenario_controls::{ScenarioBar, ScenarioMenu, use_scenario};
 use self::sequence::SequenceDiagram;
+use crate::actions::step;
 use crate::components::size::{Size, use_size};
-use crate::host;
 use crate::state::Ptr;
 use crate::state::frame::{FrameAction, Tab};
 use crate::state::view::ViewAction;
@@ -151,7 +151,7 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
                     <div class="topology-footer">
                         <span class="lab raft-legend"><i class="ring-sample" />{ t.s("raft.timer") }</span>
                         <span class="lab hint">{ t.s("raft.hint") }</span>
-                        <button class="btn sm" data-do="next-message" onclick={|_| host::run(Run::StepMessage)}>{ t.s("raft.next_message") }</button>
+                        <button class="btn sm" data-do="next-message" onclick={|_| step::next_message()}>{ t.s("raft.next_message") }</button>
                     </div>
                 }
             </div>

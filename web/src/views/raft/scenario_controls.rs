@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::scenario::{Scenario, healthy_leader};
 use super::{Props, faults};
+use crate::actions::world;
 use crate::components::popover::use_popover;
 use crate::components::terminals;
-use crate::host;
 use crate::keys::move_focus;
 use crate::state::view::ViewAction;
 use crate::ui::icon;
@@ -36,7 +36,7 @@ pub type Handle = UseStateHandle<Option<Progress>>;
 
 fn resume(props: &Props) {
     props.ui.view.dispatch(ViewAction::Speed(SPEED));
-    host::run(Run::Go { speed: SPEED });
+    world::run(SPEED);
 }
 
 /// Leaves the scenario, if there is one, and lets the cluster run. Its faults remain.
@@ -51,7 +51,7 @@ fn begin_step(props: &Props, handle: &Handle, progress: Progress) {
     let leader = props.cluster.members.iter().find(|m| m.name == progress.leader);
     let replica = props.replication.members.iter().find(|replica| replica.name == progress.leader);
     let Some((leader, replica)) = leader.zip(replica) else { return exit(props, handle) };
-    host::run(Run::Pause);
+    world::pause();
     faults::inject(&progress.scenario.steps()[progress.step].faults(props.network(), leader));
     if progress.step == 0 {
         let command = progress.scenario.command(&replica.client_url);
@@ -82,7 +82,7 @@ pub fn use_scenario(props: &Props) -> Handle {
     use_effect_with(done, move |done| {
         if let Some(p) = current.as_ref().filter(|_| *done) {
             if p.step + 1 < p.scenario.steps().len() {
-                host::run(Run::Pause);
+                world::pause();
             }
             current.set(Some(Progress { step: p.step + 1, running: false, ..p.clone() }));
         }
