@@ -61,9 +61,36 @@ pub fn between(a: Point, b: Point, fraction: f64) -> Point {
     (a.0 + (b.0 - a.0) * fraction, a.1 + (b.1 - a.1) * fraction)
 }
 
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Rect {
+    pub centre: Point,
+    pub width: f64,
+    pub height: f64,
+}
+
+/// Moves a label along a line to the free position nearest to its middle.
+pub fn place_on_line(a: Point, b: Point, label: Rect, occupied: &[Rect]) -> Option<Rect> {
+    let clears = |(x, y): Point, other: &Rect| {
+        2.0 * (x - other.centre.0).abs() >= label.width + other.width
+            || 2.0 * (y - other.centre.1).abs() >= label.height + other.height
+    };
+    let mut candidates = [0.5, 0.6, 0.4, 0.7, 0.3].into_iter().map(|fraction| between(a, b, fraction));
+    candidates
+        .find(|centre| occupied.iter().all(|other| clears(*centre, other)))
+        .map(|centre| Rect { centre, ..label })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_label_gives_way() {
+        let label = Rect { centre: (0.0, 100.0), width: 80.0, height: 20.0 };
+        let place = |length| place_on_line((0.0, 100.0 - length), (0.0, 100.0 + length), label, &[label]);
+        assert_eq!(place(100.0).map(|rect| rect.centre), Some((0.0, 120.0)));
+        assert_eq!(place(20.0), None);
+    }
 
     #[test]
     fn members_stay_inside_and_apart() {

@@ -14,6 +14,7 @@ mod scenario_controls;
 mod sequence;
 mod tables;
 mod topology;
+mod traffic;
 
 use protocol::TermId;
 use protocol::query::Cluster;
@@ -133,7 +134,7 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
     // The view scrolls if it is lower than the topology needs.
     let least = match (members > 3, network.groups().len() > 1) {
         (true, _) => 340,
-        (_, true) => 270,
+        (_, true) => 240,
         _ => 200,
     };
     let height = if stacked {

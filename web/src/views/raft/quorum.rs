@@ -112,7 +112,16 @@ impl<'a> Network<'a> {
 
     /// Returns the outlook after crashes, pauses, cuts and their reversals. Other faults are ignored.
     pub fn outlook_after(self, faults: &[Fault]) -> Outlook {
-        let mut cluster = self.cluster.clone();
+        // Every frame previews several faults, so copy only the last entry of each log.
+        let copy = |m: &Member| Member {
+            name: m.name.clone(),
+            log: m.log.last().cloned().into_iter().collect(),
+            ..*m
+        };
+        let Cluster { members, processes, links, .. } = self.cluster;
+        let members = members.iter().map(copy).collect();
+        let mut cluster =
+            Cluster { members, processes: processes.clone(), links: links.clone(), ..Cluster::default() };
         faults.iter().for_each(|fault| apply(&mut cluster, fault));
         Network { cluster: &cluster, holds: self.holds }.outlook()
     }

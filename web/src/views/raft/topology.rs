@@ -1,17 +1,14 @@
-//! The members, the links between them, and the newest message on each link.
+//! The members, the links between them, and the sides of a partition.
 
 use protocol::query::Member;
-use protocol::query::net::{Delivery, Message};
 use yew::prelude::*;
 
 use super::geometry::{self, Point, between};
 use super::node::node;
 use super::quorum::{Network, Outlook, is_voter};
-use super::{Props, consequences, faults, term_color};
+use super::traffic::traffic;
+use super::{Props, consequences, faults};
 use crate::i18n::T;
-
-/// A message stays on its link for this long, in virtual ns: a little more than the default heartbeat interval.
-const RECENT: u64 = 120_000_000;
 
 pub fn at((x, y): Point) -> String {
     format!("left:{x:.0}px;top:{y:.0}px;")
@@ -25,22 +22,22 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
     let mut placed: Vec<_> = groups.iter().flatten().copied().zip(layout.members.iter().copied()).collect();
     placed.sort_by_key(|(m, _)| &m.name);
     let walls: Vec<f64> = layout.columns.iter().skip(1).map(|column| column.0).collect();
-    let (mut lines, mut traffic) = (Vec::new(), Vec::new());
+    let mut lines = Vec::new();
     for (i, &(a, (from, _))) in placed.iter().enumerate() {
         for &(b, (to, _)) in &placed[i + 1..] {
             lines.push(link(t, network, (a, from), (b, to), &walls));
-            traffic.push(messages(props, (a, from), (b, to)));
         }
     }
+    let centres: Vec<_> = placed.iter().map(|&(m, (centre, _))| (m, centre)).collect();
     let outlook = network.outlook();
     let sides =
         groups.iter().zip(&layout.columns).map(|(group, column)| side(t, network, &outlook, group, *column));
     html! {
-        <div class="topology" style={format!("height:{height}px;--radius:{}px", layout.radius)} role="group" aria-label={t.s("raft.tab.topology")}>
+        <div class={classes!("topology", (groups.len() == 1 || props.selected.is_some()).then_some("offers-actions"))} style={format!("height:{height}px;--radius:{}px", layout.radius)} role="group" aria-label={t.s("raft.tab.topology")}>
             if groups.len() > 1 { <div>{ for sides }</div> }
             <div>{ for walls.iter().map(|x| html! { <div class="wall" style={format!("left:{x:.0}px")}>if walls.len() == 1 { <b>{ t.s("raft.partition") }</b> }</div> }) }</div>
             <svg width={width.to_string()} height={height.to_string()} aria-hidden="true">{ for lines }</svg>
-            <div aria-hidden="true">{ for traffic }</div>
+            <div aria-hidden="true">{ traffic(props, &centres, layout.radius) }</div>
             <div>{ for placed.iter().map(|&(m, (centre, above))| node(props, m, centre, above, width - centre.0 - layout.radius)) }</div>
         </div>
     }
@@ -94,44 +91,5 @@ fn link(
             <path class="hit" d={path.clone()} /><path d={path} />
             if cut { <path class="cross" d={format!("M{x:.0} {y:.0}m-4-4l8 8m0-8l-8 8")} /> }
         </g>
-    }
-}
-
-/// Returns a message's type, with the index of the last entry that it carries or acknowledges.
-fn label(message: &Message) -> String {
-    match message.kind.as_str() {
-        "MsgApp" if message.entries > 0 => format!("MsgApp {}", message.index + u64::from(message.entries)),
-        "MsgAppResp" if !message.reject => format!("MsgAppResp {}", message.index),
-        kind if message.reject => format!("{kind} ✕"),
-        kind => kind.to_string(),
-    }
-}
-
-/// Renders the newest message between two members. While time runs, responses are skipped: they follow within microseconds.
-fn messages(props: &Props, (a, a_at): (&Member, Point), (b, b_at): (&Member, Point)) -> Html {
-    let now = props.messages.now;
-    let shown = |m: &&Message| {
-        let on_link = [(&a.name, &b.name), (&b.name, &a.name)].contains(&(&m.from, &m.to));
-        on_link
-            && match m.fate {
-                Delivery::Arrives(at) => at + RECENT > now && (props.paused || !m.kind.ends_with("Resp")),
-                Delivery::Held => true,
-                Delivery::Lost | Delivery::Dropped => props.paused && m.sent == now,
-            }
-    };
-    let Some(message) = props.replication.messages.iter().rfind(shown) else { return Html::default() };
-    let (from, to) = if message.from == a.name { (a_at, b_at) } else { (b_at, a_at) };
-    let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let (state, mark) = match message.fate {
-        Delivery::Arrives(at) if at > now && props.paused => ("in-flight", ""),
-        Delivery::Arrives(_) => ("", ""),
-        Delivery::Held => ("held", "❙❙ "),
-        Delivery::Lost | Delivery::Dropped => ("lost", "✕ "),
-    };
-    html! {
-        <div class={classes!("packet", state)} style={term_color(message.term)}>
-            if !props.paused && state.is_empty() { <i class="dot" style={format!("{}--dx:{dx}px;--dy:{dy}px", at(from))} /> }
-            <b style={at(between(from, to, 0.5))} lang="en">{ mark }{ label(message) }<i class="heading" style={format!("rotate:{:.2}rad", dy.atan2(dx))} /></b>
-        </div>
     }
 }

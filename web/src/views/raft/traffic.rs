@@ -1,0 +1,70 @@
+//! The newest message on each link of the topology.
+
+use protocol::query::Member;
+use protocol::query::net::{Delivery, Message};
+use yew::prelude::*;
+
+use super::geometry::{Point, Rect, between, place_on_line};
+use super::topology::at;
+use super::{Props, term_color};
+
+/// A delivered message stays on its link for this long, in virtual ns: a little more than the default heartbeat interval.
+const RECENT: u64 = 120_000_000;
+
+/// Returns a message's type, with the index of the last entry that it carries or acknowledges.
+fn label(message: &Message) -> String {
+    match message.kind.as_str() {
+        "MsgApp" if message.entries > 0 => format!("MsgApp {}", message.index + u64::from(message.entries)),
+        "MsgAppResp" if !message.reject => format!("MsgAppResp {}", message.index),
+        kind if message.reject => format!("{kind} ✕"),
+        kind => kind.to_string(),
+    }
+}
+
+/// Renders the messages, newest first. An older message has no label if there is no space for one.
+pub fn traffic(props: &Props, members: &[(&Member, Point)], radius: f64) -> Html {
+    let (now, paused, font) = (props.messages.now, props.paused, f64::from(props.size.font));
+    let find = |name: &str| members.iter().find(|(m, _)| m.name == name);
+    let mut occupied: Vec<_> = members
+        .iter()
+        .map(|&(_, centre)| Rect { centre, width: 2.0 * radius, height: 2.0 * radius })
+        .collect();
+    let mut links = Vec::new();
+    let packet = |message: &Message| {
+        let (&(sender, from), &(receiver, to)) = find(&message.from).zip(find(&message.to))?;
+        // A response follows within microseconds, so while time runs it would hide every request.
+        let readable = paused || !message.kind.ends_with("Resp");
+        let (state, mark) = match message.fate {
+            Delivery::Arrives(at) if at > now && paused => ("in-flight", ""),
+            Delivery::Arrives(at)
+                if at + RECENT > now && readable && !props.network().is_cut(sender, receiver) =>
+            {
+                ("", "")
+            }
+            Delivery::Held => ("held", "❙❙ "),
+            Delivery::Lost | Delivery::Dropped if paused && message.sent == now => ("lost", "✕ "),
+            _ => return None,
+        };
+        if links.contains(&(to, from)) {
+            return None;
+        }
+        let text = format!("{mark}{}", label(message));
+        let (width, height) = (text.chars().count() as f64 * font * 0.5 + 30.0, font + 10.0);
+        let midpoint = Rect { centre: between(from, to, 0.5), width, height };
+        let place = place_on_line(from, to, midpoint, &occupied)
+            .or((links.is_empty() && !state.is_empty()).then_some(midpoint));
+        links.push((from, to));
+        occupied.extend(place);
+        let (dx, dy) = (to.0 - from.0, to.1 - from.1);
+        Some(html! {
+            <div key={format!("{}-{}", message.from, message.to)} class={classes!("packet", state)} style={term_color(message.term)}>
+                if !paused && state.is_empty() { <i class="dot" style={format!("{}--dx:{dx}px;--dy:{dy}px", at(from))} /> }
+                if let Some(place) = place { <b style={at(place.centre)} lang="en">{ text }<i class="heading" style={format!("rotate:{:.2}rad", dy.atan2(dx))} /></b> }
+            </div>
+        })
+    };
+    // The order of the elements is fixed, because moving one would restart its animation.
+    let mut packets: Vec<Html> = props.replication.messages.iter().rev().filter_map(packet).collect();
+    packets.sort_by_key(|packet| packet.key().map(ToString::to_string));
+    packets.into_iter().collect()
+}
