@@ -52,13 +52,13 @@ pub fn of_link(t: T, network: Network, toggle: &Fault) -> String {
 /// Describes the effect of holding messages of a type on a link. An empty type matches all.
 pub fn of_hold(t: T, link: &Link, kind: &str) -> String {
     let key = match kind {
-        "" => "follows.hold.all",
-        "MsgApp" => "follows.hold.append",
-        "MsgHeartbeat" => "follows.hold.heartbeat",
-        "MsgAppResp" => "follows.hold.has",
-        "MsgHeartbeatResp" => "follows.hold.alive",
-        "MsgPreVote" | "MsgVote" => "follows.hold.asks",
-        _ => "follows.hold.votes",
+        "" => "raft.held.all",
+        "MsgApp" => "raft.held.append",
+        "MsgHeartbeat" => "raft.held.heartbeat",
+        "MsgAppResp" => "raft.held.append_response",
+        "MsgHeartbeatResp" => "raft.held.heartbeat_response",
+        "MsgPreVote" | "MsgVote" => "raft.held.vote_request",
+        _ => "raft.held.other",
     };
     t.f(key, &[("from", link.from.clone()), ("to", link.to.clone())])
 }
@@ -66,10 +66,10 @@ pub fn of_hold(t: T, link: &Link, kind: &str) -> String {
 /// Describes what stops working while a process outside etcd is down.
 pub fn of_process(t: T, name: &str) -> &'static str {
     match name.split('@').next().unwrap_or(name) {
-        "kube-apiserver" => t.s("follows.apiserver"),
-        "kube-controller-manager" => t.s("follows.controllers"),
-        "kube-scheduler" => t.s("follows.scheduler"),
-        "kubelet" => t.s("follows.kubelet"),
+        "kube-apiserver" => t.s("raft.down.apiserver"),
+        "kube-controller-manager" => t.s("raft.down.controllers"),
+        "kube-scheduler" => t.s("raft.down.scheduler"),
+        "kubelet" => t.s("raft.down.kubelet"),
         _ => "",
     }
 }

@@ -12,11 +12,11 @@ use crate::components::glossary::Prose;
 use crate::i18n::{T, duration};
 use crate::ui::Ui;
 
-/// What can be added to a link's latency, ns.
+/// The selectable delays, in ns.
 const SLOWER: [u64; 5] = [0, 10_000_000, 100_000_000, 500_000_000, 2_000_000_000];
-/// How many of a thousand messages a link may lose.
+/// The selectable loss rates, per thousand messages.
 const LOSS: [u64; 5] = [0, 10, 100, 300, 700];
-/// Types of messages that can be held, with what they carry; the empty one is all.
+/// The message types that can be held, with the locale keys of their descriptions. An empty type matches all.
 const KINDS: [(&str, &str); 10] = [
     ("MsgApp", "hold.append"),
     ("MsgAppResp", "hold.has"),
@@ -68,7 +68,7 @@ fn ends(l: &Link) -> [(&'static str, String); 2] {
     [("from", l.from.clone()), ("to", l.to.clone())]
 }
 
-/// Another delay or loss of a link, from the number chosen.
+/// Returns a callback that sets a link's delay and loss from the selected value.
 fn change(l: &Link, state: fn(u64, &Link) -> (u64, u16)) -> Callback<u64> {
     let link = l.clone();
     Callback::from(move |n: u64| {
@@ -78,12 +78,12 @@ fn change(l: &Link, state: fn(u64, &Link) -> (u64, u16)) -> Callback<u64> {
     })
 }
 
-/// What was chosen in a field.
+/// Returns the value of the `select` that changed.
 fn chosen(e: &Event) -> Option<String> {
     e.target_dyn_into::<web_sys::HtmlSelectElement>().map(|s| s.value())
 }
 
-/// A few numbers to choose from.
+/// Renders a `select` of numbers.
 fn choice(label: String, values: &[u64], now: u64, text: fn(u64) -> String, choose: Callback<u64>) -> Html {
     let onchange = Callback::from(move |e: Event| {
         if let Some(value) = chosen(&e).and_then(|value| value.parse().ok()) {
@@ -97,7 +97,7 @@ fn choice(label: String, values: &[u64], now: u64, text: fn(u64) -> String, choo
     }
 }
 
-/// Holds every message of a type on a link, or lets them go.
+/// Renders the `select` for the message type that a link holds.
 fn hold(t: T, l: &Link, rules: &[HoldRule]) -> Html {
     let (link, old) = (l.clone(), rules.to_vec());
     let onchange = Callback::from(move |e: Event| {

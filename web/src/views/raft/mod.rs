@@ -29,7 +29,6 @@ use self::sequence::SequenceDiagram;
 use crate::actions::step;
 use crate::components::size::{Size, use_size};
 use crate::state::Ptr;
-use crate::state::frame::{FrameAction, Tab};
 use crate::state::view::ViewAction;
 use crate::ui::{Seg, Ui};
 use crate::views::overview::start::role_key;
@@ -110,7 +109,6 @@ pub fn raft_view(props: &Props) -> Html {
                 <h2>{ t.f("raft.title", &[("n", props.cluster.members.len().to_string()), ("quorum", network.quorum().to_string())]) }</h2>
                 <span class="sp" />
                 if props.cluster.links.iter().any(|link| link.cut) { <button class="btn sm" data-do="heal" onclick={heal}>{ if network.groups().len() > 1 { t.s("raft.heal.partition") } else { t.s("raft.heal.links") } }</button> }
-                <button class="btn sm open-detail" onclick={props.ui.on_frame(FrameAction::Show(Tab::Detail))}>{ t.s("detail.member") }</button>
                 <ScenarioMenu view={props.clone()} handle={scenario.clone()} />
                 <Seg label={t.s("raft.tabs")} {options} {chosen} {choose} />
             </div>

@@ -13,17 +13,17 @@ use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::Ui;
 
-/// Distance of two members' lines, px.
+/// The distance between lifelines, in px.
 const LANE: f64 = 56.0;
-/// How far before its receiver's line a message ends that has not arrived, of the distance of two lines.
+/// An undelivered message ends this fraction of a lane before its receiver.
 const SHORT: f64 = 0.45;
-/// Its way to the right, of a column, when its receiver is the next member, and when it is a further one: flatter or steeper than what
-/// arrives, so that they do not overlap.
+/// The horizontal extent, in columns, of an undelivered message to an adjacent or a more distant member. The slopes
+/// differ from those of delivered messages, so that the lines do not overlap.
 const FLAT: f64 = 1.6;
 const STEEP: f64 = 0.3;
-/// Width of a letter, px.
+/// The width of a character, in px.
 const LETTER: f64 = 6.8;
-/// Held messages that are listed, oldest first.
+/// The maximum number of held messages listed.
 const HELD: usize = 6;
 const TOP: f64 = 18.0;
 const LEFT: f64 = 28.0;
@@ -35,13 +35,13 @@ pub struct Props {
     pub messages: Ptr<Messages>,
     /// The event at which the last leader was elected.
     pub election: Option<u64>,
-    /// With heartbeats and their responses.
+    /// Whether heartbeats and their responses are shown.
     pub heartbeats: bool,
     pub table: bool,
     pub width: f64,
 }
 
-/// The moments at which something was sent or arrived, each once, in order.
+/// Returns the distinct send and arrival times, in order.
 pub fn moments(m: &Messages) -> Vec<u64> {
     let arrived = |x: &Message| match x.fate {
         Delivery::Arrives(at) => Some(at),
@@ -53,8 +53,8 @@ pub fn moments(m: &Messages) -> Vec<u64> {
     all
 }
 
-/// What a message says, in its own terms.
-fn says(t: T, m: &Message) -> String {
+/// Describes a message's type, term and entries.
+fn describe(t: T, m: &Message) -> String {
     let mut words = vec![m.kind.clone(), t.f("start.term.plain", &[("n", num(m.term))])];
     if m.entries > 0 && m.kind == "MsgApp" {
         let last = m.index + u64::from(m.entries);
@@ -108,9 +108,9 @@ pub fn sequence_diagram(props: &Props) -> Html {
             chosen.set(messages.list.get(next).map(|x| x.id));
         })
     };
-    let said = at
+    let description = at
         .and_then(|i| m.list.get(i))
-        .map(|x| format!("{} → {} · {} · {}", x.from, x.to, says(t, x), fate(t, x, m.now)));
+        .map(|x| format!("{} → {} · {} · {}", x.from, x.to, describe(t, x), fate(t, x, m.now)));
     html! {
         <section class="sec wide" aria-label={t.s("net.title")}>
             <div class="row under"><h3>{ t.s("net.title") }</h3><span class="sp" />
@@ -121,23 +121,23 @@ pub fn sequence_diagram(props: &Props) -> Html {
             if m.held.len() > HELD { <p class="lab">{ t.f("cache.more", &[("n", num((m.held.len() - HELD) as u64))]) }</p> }
             if props.table { { table(t, m) } } else {
                 <div class="space" tabindex="0" role="slider" aria-label={t.s("net.one")} aria-valuemin="0" aria-valuemax={last.to_string()}
-                    aria-valuenow={at.unwrap_or(last).to_string()} aria-valuetext={said.clone().unwrap_or_else(|| t.f("net.count", &[("n", num(m.list.len() as u64))]))} {onkeydown}>
+                    aria-valuenow={at.unwrap_or(last).to_string()} aria-valuetext={description.clone().unwrap_or_else(|| t.f("net.count", &[("n", num(m.list.len() as u64))]))} {onkeydown}>
                     { drawing(props, *chosen, &chosen) }
                 </div>
-                <p class="evline mono">{ said.unwrap_or_else(|| t.s("net.hint").to_string()) }</p>
+                <p class="evline mono">{ description.unwrap_or_else(|| t.s("net.hint").to_string()) }</p>
             }
         </section>
     }
 }
 
-/// Where a message begins and ends, px.
+/// The ends of a message's line, in px.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Line {
     from: (f64, f64),
     to: (f64, f64),
 }
 
-/// The line of a message that has not arrived: it points at its receiver and ends before it, on nobody's line.
+/// Returns the line of an undelivered message, which stops short of its receiver.
 fn short(from: (f64, f64), receiver: f64, step: f64) -> Line {
     let (way, gap) = (receiver - from.1, LANE * SHORT);
     let part = 1.0 - gap / way.abs().max(LANE);
@@ -145,15 +145,14 @@ fn short(from: (f64, f64), receiver: f64, step: f64) -> Line {
     Line { from, to: (from.0 + step * right * part, from.1 + way * part) }
 }
 
-/// Names along one side of a member's line: left and right edge of each, px, with what it says.
+/// The labels on one side of a lifeline: left edge, right edge and text.
 type Names = Vec<(f64, f64, String)>;
 
-/// A name where the line begins, if there is room beside those that are there already, none of which says the same of the same
-/// moment. Gives its left edge.
+/// Places a label beside `x` and returns its left edge, unless it would overlap or repeat another.
 fn place(names: &mut Names, x: f64, text: &str, width: f64) -> Option<f64> {
     let wide = text.len() as f64 * LETTER;
     let sides = [(x + 4.0, x + 4.0 + wide), (x - 4.0 - wide, x - 4.0)];
-    if names.iter().any(|(a, b, said)| said == text && sides.contains(&(*a, *b))) {
+    if names.iter().any(|(a, b, description)| description == text && sides.contains(&(*a, *b))) {
         return None;
     }
     let free = |(a, b): &(f64, f64)| {
@@ -164,7 +163,7 @@ fn place(names: &mut Names, x: f64, text: &str, width: f64) -> Option<f64> {
     Some(left)
 }
 
-/// What it is called in the drawing.
+/// Returns a message's label in the diagram.
 fn name(m: &Message) -> String {
     let kind = m.kind.trim_start_matches("Msg");
     match m.entries {
@@ -182,9 +181,9 @@ fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>)
     let step = (props.width - LEFT - 16.0) / times.len().max(1) as f64;
     let x = |time: u64| LEFT + step * (times.partition_point(|t| *t < time) as f64 + 0.5);
     let high = TOP + LANE * names.len().saturating_sub(1) as f64 + 30.0;
-    // Times are where there is room for them.
+    // Label only as many columns as fit.
     let every = (64.0 / step.max(0.1)).ceil().max(1.0) as usize;
-    // Names are above their member's line or below it, where the message does not go.
+    // A label goes on the side of the lifeline that its message does not cross.
     let mut taken = vec![Vec::new(); names.len() * 2 + 2];
     let mut labels = Vec::new();
     let lines: Vec<Html> = m.list.iter().map(|msg| {
@@ -227,21 +226,21 @@ fn drawing(props: &Props, on: Option<u64>, chosen: &UseStateHandle<Option<u64>>)
     }
 }
 
-/// A message that is held back: what it says, and what each choice does.
+/// Renders a held message with its actions.
 fn held(t: T, m: &Message) -> Html {
     let args = [("from", m.from.clone()), ("to", m.to.clone())];
     let then = match m.kind.as_str() {
         "MsgApp" if m.entries > 0 => "then.append",
         "MsgApp" => "then.commit",
         "MsgHeartbeat" => "then.heartbeat",
-        "MsgAppResp" => "follows.hold.has",
-        "MsgHeartbeatResp" => "follows.hold.alive",
+        "MsgAppResp" => "raft.held.append_response",
+        "MsgHeartbeatResp" => "raft.held.heartbeat_response",
         "MsgVote" | "MsgPreVote" | "MsgVoteResp" | "MsgPreVoteResp" => "then.vote",
         _ => "then.other",
     };
     html! {
         <div class="heldmsg"><span aria-hidden="true">{ "❙❙" }</span>
-            <span><b class="mono" lang="en">{ format!("{} → {}", m.from, m.to) }</b>{ " " }{ says(t, m) }<br /><span class="lab">{ t.f(then, &args) }</span></span>
+            <span><b class="mono" lang="en">{ format!("{} → {}", m.from, m.to) }</b>{ " " }{ describe(t, m) }<br /><span class="lab">{ t.f(then, &args) }</span></span>
             <span class="sp" />
             <button class="btn sm" onclick={faults::on_click([Fault::Deliver { message: m.id }])} data-do="deliver">{ t.s("net.deliver") }</button>
             <button class="btn sm" onclick={faults::on_click([Fault::Drop { message: m.id }])} data-do="drop">{ t.s("net.drop") }</button>
@@ -254,7 +253,7 @@ fn table(t: T, m: &Messages) -> Html {
     html! {
         <table class="tbl"><thead><tr><th>{ t.s("net.sent") }</th><th>{ t.s("links.from") }</th><th>{ t.s("links.to") }</th><th>{ t.s("net.message") }</th><th class="r">{ t.s("tree.bytes") }</th><th>{ t.s("net.fate") }</th></tr></thead>
             <tbody>{ for m.list.iter().rev().map(|x| html! {
-                <tr><td class="mono">{ format!("{:.6}", x.sent as f64 / 1e9) }</td><td lang="en">{ &x.from }</td><td lang="en">{ &x.to }</td><td>{ says(t, x) }</td><td class="r">{ num(x.size) }</td><td>{ fate(t, x, m.now) }</td></tr>
+                <tr><td class="mono">{ format!("{:.6}", x.sent as f64 / 1e9) }</td><td lang="en">{ &x.from }</td><td lang="en">{ &x.to }</td><td>{ describe(t, x) }</td><td class="r">{ num(x.size) }</td><td>{ fate(t, x, m.now) }</td></tr>
             }) }</tbody></table>
     }
 }
@@ -275,13 +274,13 @@ mod tests {
     }
 
     #[test]
-    fn what_is_lost_ends_before_its_receiver_on_nobodys_line() {
+    fn a_lost_message_ends_between_lifelines() {
         let lanes = |to: f64| (short((0.0, 0.0), to * LANE, 10.0).to.1 / LANE * 100.0).round();
         assert_eq!([1.0, 2.0, -2.0].map(lanes), [55.0, 155.0, -155.0]);
     }
 
     #[test]
-    fn names_do_not_cover_each_other() {
+    fn labels_do_not_overlap() {
         let mut names = Names::new();
         assert_eq!(place(&mut names, 100.0, "PreVote", 300.0), Some(104.0));
         assert_eq!(
@@ -290,7 +289,7 @@ mod tests {
             "one name for two messages of one moment"
         );
         assert_eq!(place(&mut names, 110.0, "PreVoteResp", 300.0), None);
-        // At the right edge a name is left of its line.
+        // At the right edge, the label goes to the left.
         assert_eq!(place(&mut names, 290.0, "0123456789", 300.0), Some(218.0));
     }
 }

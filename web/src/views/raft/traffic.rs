@@ -21,7 +21,7 @@ fn label(message: &Message) -> String {
     }
 }
 
-/// Renders the messages, newest first. An older message has no label if there is no space for one.
+/// Renders one message per link. Labels are omitted where they would overlap; while paused, the newest has priority.
 pub fn traffic(props: &Props, members: &[(&Member, Point)], radius: f64) -> Html {
     let (now, paused, font) = (props.messages.now, props.paused, f64::from(props.size.font));
     let find = |name: &str| members.iter().find(|(m, _)| m.name == name);
@@ -63,8 +63,10 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], radius: f64) -> Html
             </div>
         })
     };
-    // The order of the elements is fixed, because moving one would restart its animation.
-    let mut packets: Vec<Html> = props.replication.messages.iter().rev().filter_map(packet).collect();
-    packets.sort_by_key(|packet| packet.key().map(ToString::to_string));
-    packets.into_iter().collect()
+    let mut messages: Vec<&Message> = props.replication.messages.iter().rev().collect();
+    if !paused {
+        // A fixed order keeps the labels still and the animations running.
+        messages.sort_by_key(|message| (&message.from, &message.to));
+    }
+    messages.into_iter().filter_map(packet).collect()
 }
