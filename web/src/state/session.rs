@@ -240,7 +240,7 @@ impl Session {
                 self.component_writes = Ptr::new(list)
             }
             QueryResult::Requests(list) => self.requests = Ptr::new(list),
-            QueryResult::Path(path) => self.path = Ptr::new(path),
+            QueryResult::Path(path) => self.path = Ptr::new(*path),
             QueryResult::Stage(stage) => self.stage = Some(Ptr::new(*stage)),
             QueryResult::Keys(keys) if id == id::OFFERED => self.offered = Ptr::new(keys),
             QueryResult::Keys(keys) => self.keys = Ptr::new(keys),

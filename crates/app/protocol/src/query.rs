@@ -117,7 +117,7 @@ pub enum QueryResult {
     Strip(Strip),
     /// Newest first.
     Requests(Vec<Request>),
-    Path(Path),
+    Path(Box<Path>),
     Stage(Box<StageDetail>),
     Keys(Keys),
     Key(Key),

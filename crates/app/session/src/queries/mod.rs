@@ -109,7 +109,9 @@ impl QueryContext<'_> {
             Query::Requests { count, writes, by } => {
                 QueryResult::Requests(requests.requests(*count, *writes, *by))
             }
-            Query::Path { trace } => requests.path(*trace).map_or_else(not_found, QueryResult::Path),
+            Query::Path { trace } => {
+                requests.path(*trace).map(Box::new).map_or_else(not_found, QueryResult::Path)
+            }
             Query::Stage { trace, span, at, len } => requests
                 .stage(*trace, *span, *at, *len)
                 .map(Box::new)

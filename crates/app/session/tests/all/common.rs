@@ -104,7 +104,7 @@ impl Page {
 
     pub fn path(&mut self, trace: Option<u64>) -> Path {
         match self.query(Query::Path { trace }) {
-            QueryResult::Path(p) => p,
+            QueryResult::Path(p) => *p,
             other => panic!("{other:?}"),
         }
     }
