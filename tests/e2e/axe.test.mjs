@@ -20,7 +20,7 @@ for (const dark of [false, true]) {
     await page.click('.phase[data-phase="store"]');
     await withOptions(page, async () => found.push(...(await violations(page, dark, ".transport")).map((v) => `options: ${v}`)));
     await page.keyboard.press("f");
-    found.push(...(await violations(page, dark)).map((v) => `${"pipeline at a stage"}: ${v}`));
+    found.push(...(await violations(page, dark)).map((v) => `stage: ${v}`));
     await showTab(page, "detail");
     found.push(...(await violations(page, dark, ".dock")).map((v) => `fields: ${v}`));
     await page.locator(".inspector .seg button").last().click();
@@ -32,9 +32,9 @@ for (const dark of [false, true]) {
     await page.fill(".prefix", "/registry/pods/default/");
     await page.locator(".kr[role=row]").first().click();
     await page.waitForSelector(".hist");
-    found.push(...(await violations(page, dark)).map((v) => `${"keyspace"}: ${v}`));
+    found.push(...(await violations(page, dark)).map((v) => `keys: ${v}`));
     await page.locator("[data-view=raft]").click();
-    found.push(...(await violations(page, dark)).map((v) => `${"consensus"}: ${v}`));
+    found.push(...(await violations(page, dark)).map((v) => `raft: ${v}`));
     for (const view of ["bytes", "cache", "encryption", "metrics"]) {
       await page.click(`[data-view=${view}]`);
       await page.waitForTimeout(300);
