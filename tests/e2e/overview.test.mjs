@@ -61,6 +61,7 @@ test("a typed read of an encrypted Secret is replayed without pausing the cluste
   await terminal(page, 1, /secret\/s created/);
   await enter(page, 1, "kubectl get secret s -o yaml");
   await page.waitForSelector('#primary:has-text("Next: Route")');
+  await page.waitForSelector('.inspector:has-text("kind: Secret")');
   await stepTo(page, "range");
   await page.waitForSelector(".key-index .chosen");
   assert.deepEqual(await violations(page), []);

@@ -41,7 +41,7 @@ pub fn source(s: &Session, v: &View) -> Option<Source> {
         _ if v.view_kind == ViewKind::Bytes => {
             request(s, v).map(|trace| Source::Request { trace: Some(trace), span: v.bytes.carried.span })
         }
-        _ => request(s, v).map(|_| Source::Request { trace: past(s), span: None }),
+        _ => request(s, v).map(|trace| Source::Request { trace: Some(trace), span: None }),
     }
 }
 

@@ -2,7 +2,6 @@
 //! after one.
 
 use protocol::lesson::Lang;
-use protocol::query::Source;
 use protocol::view::{Follow, View as Command};
 use yew::prelude::*;
 
@@ -48,12 +47,8 @@ pub fn use_subscriptions(ui: &Ui, session: &Session, view: &View, lang: Lang) {
         }
         subscriptions::subscribe(if lost { &[] } else { &active }, wanted);
     });
-    // Drop the previous value while that of a new source is on its way. A request is the same source whether or not the engine
-    // still follows it.
-    let source = match subscriptions::source(session, view) {
-        Some(Source::Request { span, .. }) => (None, subscriptions::request(session, view), span),
-        source => (source, None, None),
-    };
+    // Drop the previous value while that of a new source is on its way.
+    let source = subscriptions::source(session, view);
     let dispatcher = ui.session.clone();
     use_effect_with(source, move |_| dispatcher.dispatch(SessionAction::ForgetValue));
 }

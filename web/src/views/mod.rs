@@ -93,7 +93,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
     let empty = || message(t.s("inspector.empty"));
     match view.view_kind {
         ViewKind::Overview => inspector(
-            session.value.clone().or_else(|| session.text.clone()),
+            if session.trace().is_some() { session.value.clone() } else { session.text.clone() },
             if is_other_object(session) { &[Text, Tree, Bytes] } else { &[Tree, Text, Bytes] },
         )
         .unwrap_or_else(empty),
