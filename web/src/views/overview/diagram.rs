@@ -145,11 +145,8 @@ fn watch_path(scene: &Scene, write: bool, boxes: &[Phase]) -> Html {
 /// Returns the member that serves the request, or else the leader, and the other members in at most two rows.
 fn arrange_members(scene: &Scene) -> (Option<&Member>, Vec<Vec<&Member>>) {
     let members = &scene.cluster.members;
-    let serving = scene
-        .path
-        .spans
-        .iter()
-        .rfind(|span| matches!(span.stage, Stage::Propose | Stage::ReadIndex | Stage::Range));
+    let mut spans = phases::nearest(&scene.path, scene.cursor().step).map(|(_, span)| span);
+    let serving = spans.find(|span| matches!(span.stage, Stage::Propose | Stage::ReadIndex | Stage::Range));
     let serving = serving.and_then(|span| members.iter().find(|m| m.name == span.process));
     let main = serving.or(newest_leader(&scene.cluster)).or(members.first());
     let others: Vec<_> = members.iter().filter(|m| Some(*m) != main).collect();
@@ -160,6 +157,8 @@ fn members(scene: &Scene, write: bool) -> Html {
     let t = scene.ui.t;
     let (Some(main), rows) = arrange_members(scene) else { return Html::default() };
     let committing = scene.cursor().step.is_some_and(|i| scene.path.steps.passed[i].stage == Stage::DbPage);
+    // A stopped member does not report its revision or size.
+    let running = main.role != RaftRole::Stopped;
     let mark = |done: bool| done.then_some("done");
     let row = |(i, row): (usize, &Vec<&Member>)| {
         let y = 41.0 - 31.0 * i as f64;
@@ -175,11 +174,11 @@ fn members(scene: &Scene, write: bool) -> Html {
     html! { <>
         <div class="process etcd" style={place(652.0, 72.0, 213.0, 210.0)}>
             <span><b lang="en">{ format!("etcd {}", main.name) }</b>{ " " }<span class={(main.role == RaftRole::Stopped).then_some("down")}>{ t.s(role_key(main.role)) }</span></span>
-            <span class="lab">{ t.f("summary.revision", &[("n", num(main.revision))]) }</span></div>
+            if running { <span class="lab">{ t.f("summary.revision", &[("n", num(main.revision))]) }</span> }</div>
         { for rows.iter().enumerate().map(row) }
         <div class={classes!("disk", committing.then_some("current"))} style={place(884.0, 80.0, 56.0, 134.0)}>
             <b>{ t.s("overview.disk") }</b>
-            <span class={mark(passed(scene, if write { Stage::DbPage } else { Stage::Range }))}><span lang="en">{ "db" }</span><br />{ t.f("kilobytes", &[("n", num(main.db_size / 1000))]) }</span>
+            <span class={mark(passed(scene, if write { Stage::DbPage } else { Stage::Range }))}><span lang="en">{ "db" }</span>if running { <br />{ t.f("kilobytes", &[("n", num(main.db_size / 1000))]) } }</span>
             <span class={mark(passed(scene, Stage::Append))} lang="en">{ "WAL" }</span>
         </div>
     </> }
@@ -207,7 +206,9 @@ fn member_arrows(scene: &Scene, write: bool) -> Html {
 fn notes(scene: &Scene, layout: Arrangement) -> Html {
     let (t, path) = (scene.ui.t, &scene.path);
     let note = |x, y, width, class: &'static str, text: &str| html! { <p class={classes!("note", class)} style={format!("left:{x}px;top:{y}px;width:{width}px")}>{ text.to_owned() }</p> };
-    let route = phases::spans(path, Phase::Route).next_back();
+    let route = phases::nearest(path, scene.cursor().step)
+        .find(|(phase, _)| *phase == Phase::Route)
+        .map(|(_, span)| span);
     let read = path.steps.passed.iter().rposition(|step| step.phase == Phase::Route);
     html! { <>
         if scene.cluster.members.len() > 1 {

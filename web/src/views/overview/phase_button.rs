@@ -67,7 +67,7 @@ pub fn phase_button(scene: &Scene, phase: Phase, at: Option<(f64, f64)>) -> Html
     let summary = match state {
         State::Unused => t.s("state.unused").to_owned(),
         State::Failed => t.s("state.failed").to_owned(),
-        _ => phases::summary(t, &scene.path, &scene.cluster, phase),
+        _ => phases::summary(t, &scene.path, &scene.cluster, phase, scene.cursor().step),
     };
     let count = phases::stages(&scene.path, &boxes, phase).len();
     html! {

@@ -58,6 +58,13 @@ pub fn spans(path: &Path, phase: Phase) -> impl DoubleEndedIterator<Item = &Stag
     path.steps.passed.iter().filter(move |step| step.phase == phase).filter_map(|step| path.span(step.span))
 }
 
+/// Returns the spans of the steps backwards from `step`, then those after it. A request can repeat a phase, and this finds the
+/// repetition that `step` belongs to first.
+pub fn nearest(path: &Path, step: Option<usize>) -> impl Iterator<Item = (Phase, &StageSpan)> {
+    let (before, after) = path.steps.passed.split_at(step.map_or(0, |step| step + 1));
+    before.iter().rev().chain(after).filter_map(|step| Some((step.phase, path.span(step.span)?)))
+}
+
 /// Returns the stages of a box: those that ran and, until the request has moved on, those that usually do.
 pub fn stages(path: &Path, boxes: &[Phase], phase: Phase) -> Vec<Stage> {
     use Stage::*;
@@ -103,8 +110,9 @@ pub fn stages(path: &Path, boxes: &[Phase], phase: Phase) -> Vec<Stage> {
 }
 
 /// Summarizes the result of a phase in a few words, or its purpose if it has not run.
-pub fn summary(t: T, path: &Path, cluster: &Cluster, phase: Phase) -> String {
-    let result = spans(path, phase).rev().find_map(|span| result(t, path, span, phase));
+pub fn summary(t: T, path: &Path, cluster: &Cluster, phase: Phase, step: Option<usize>) -> String {
+    let mut own = nearest(path, step).filter(|(other, _)| *other == phase);
+    let result = own.find_map(|(_, span)| result(t, path, span, phase));
     let responded = || {
         (phase == Phase::Notify)
             .then(|| spans(path, Phase::Respond).find_map(|span| self::result(t, path, span, phase)))?

@@ -49,10 +49,12 @@ pub fn start(props: &Props) -> Html {
                         }) }
                         { for props.cluster.members.iter().map(|m| html! {
                             <tr>
-                                <td lang="en"><b>{ format!("etcd {}", m.name) }</b>{ " " }<span class="mono dimtext">{ format!("{:x}", m.id) }</span></td>
+                                <td lang="en"><b>{ format!("etcd {}", m.name) }</b>{ " " }<span class="mono dimtext member-id">{ format!("{:x}", m.id) }</span></td>
                                 <td>{ t.s(role_key(m.role)) }{ if m.role == RaftRole::Leader { t.f("start.term", &[("n", m.term.to_string())]) } else { String::new() } }</td>
-                                <td class="r">{ num(m.revision) }</td>
-                                <td class="r">{ t.f("kilobytes", &[("n", num(m.db_size / 1000))]) }</td>
+                                if m.role == RaftRole::Stopped { <td /><td /> } else {
+                                    <td class="r">{ num(m.revision) }</td>
+                                    <td class="r">{ t.f("kilobytes", &[("n", num(m.db_size / 1000))]) }</td>
+                                }
                             </tr>
                         }) }
                     </tbody>
