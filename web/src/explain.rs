@@ -188,6 +188,9 @@ impl Sentences<'_> {
             A::ErrorResponse { code, reason, .. } => {
                 say("say.response", &[("status", &format!("{code} {reason}").trim_end())])
             }
+            A::EtcdResponse { method, .. } if rpc(method) == "Watch" && !self.failed() => {
+                say("say.response.watch", &[])
+            }
             A::EtcdResponse { code, method, .. } => {
                 say("say.response.etcd", &[("status", code), ("method", &rpc(method))])
             }
@@ -284,9 +287,9 @@ pub fn sentence(t: T, path: &Path, span: &StageSpan) -> String {
     let (sentences, attributes) = (Sentences { t, path, span }, &span.attributes.0);
     let say = |key: &str, values: &[(&str, &dyn ToString)]| sentences.say(key, values);
     // These explain their own failure, or stay open and record that of a later stage.
-    let explains_error =
-        matches!(span.stage, Stage::Authz | Stage::Decrypt | Stage::ReadIndex | Stage::ClientTxn)
-            || find!(span.attributes, A::Strategy(StrategyStep::Conflict { .. }) => ()).is_some();
+    let explains_error = matches!(span.stage, Stage::Authz | Stage::Decrypt | Stage::ReadIndex)
+        || span.stage == Stage::ClientTxn && !sentences.failed()
+        || find!(span.attributes, A::Strategy(StrategyStep::Conflict { .. }) => ()).is_some();
     if let Some(error) = span.attributes.error().filter(|_| !explains_error) {
         return format!("{}: {error}", span.stage.name());
     }

@@ -1,5 +1,7 @@
 //! The status line: the current step, or else the state of the cluster.
 
+use trace::Stage;
+
 use crate::actions::hold;
 use crate::explain;
 use crate::i18n::{T, num};
@@ -72,7 +74,13 @@ fn step(t: T, s: &Session, v: &View) -> Option<Status> {
     }
     let all = phases::of(path, step.phase);
     let place = all.iter().position(|phase| *phase == phases::box_of(&all, step.phase));
-    let label = place.map(|i| t.f("now.place", &[("n", (i + 1).to_string()), ("of", all.len().to_string())]));
+    let label = match place {
+        _ if step.stage == Stage::DbPage => Some(t.s("now.later").into()),
+        _ if path.request.write && !phases::is_write(path, step.phase) => Some(t.s("now.reading").into()),
+        place => {
+            place.map(|i| t.f("now.place", &[("n", (i + 1).to_string()), ("of", all.len().to_string())]))
+        }
+    };
     Some(Status { label: label.unwrap_or_default(), text, tone: Tone::Present })
 }
 

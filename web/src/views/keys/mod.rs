@@ -73,6 +73,7 @@ pub fn keyspace(props: &Props) -> Html {
                 if props.at.is_some_and(|at| at.unsigned_abs() < keys.compacted) {
                     <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
                 }
+                if keys.total == 0 && !props.search.is_empty() { <p class="pad ink2" role="status">{ t.s("keys.unmatched") }</p> }
                 <KeyGrid search={props.search.clone()} ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
             </section>
             { history(props, &hot) }

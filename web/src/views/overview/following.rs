@@ -51,7 +51,19 @@ pub fn following(props: &Props) -> Html {
 pub fn title(r: &Request) -> String {
     let status = r.outcome.as_ref().map(|o| if o.code == 0 { o.reason.clone() } else { o.code.to_string() });
     let status = status.filter(|status| !status.is_empty()).map(|status| format!(" · {status}"));
-    format!("{} {} · {}{}", r.verb, resource_and_name(&r.target), r.client.name(), status.unwrap_or_default())
+    // The pages of a list, and its watch, differ only in their queries.
+    let has = |parameter| r.target.split(['?', '&']).skip(1).any(|pair| pair.starts_with(parameter));
+    let query = [("watch=", "?watch"), ("continue=", "?continue")]
+        .into_iter()
+        .find(|(parameter, _)| has(*parameter))
+        .map_or("", |(_, short)| short);
+    format!(
+        "{} {}{query} · {}{}",
+        r.verb,
+        resource_and_name(&r.target),
+        r.client.name(),
+        status.unwrap_or_default()
+    )
 }
 
 /// Removes the API group, the namespace and the query from a request target.

@@ -1,6 +1,7 @@
 //! A stage's input and output, as text or as bytes.
 
 use protocol::query::{Field, Form, Layer, Origin, Role, StageDetail, StageSpan};
+use trace::Stage;
 use yew::prelude::*;
 
 use super::ruler::ruler;
@@ -65,7 +66,11 @@ pub fn layers(ui: &Ui, hot: &FieldHighlight, detail: &Ptr<StageDetail>, size: Si
         let rows = ((size.height - 24) / crate::components::hex::row_height(wide)).clamp(4, 40) as usize;
         html! {
             <section class="pane">
-                <div class="row"><h3>{ title }</h3><span class="lab mono cut" lang="en">{ &layer.name }</span><span class="lab nowrap">{ t.f("bytes", &[("n", num(layer.total))]) }</span></div>
+                <div class="row"><h3>{ title }</h3>
+                    if layer.form == Form::Yaml && detail.span.stage != Stage::Kubectl { <span class="lab cut">{ t.s("payload.object") }</span> } else {
+                        <span class="lab mono cut" lang="en">{ &layer.name }</span><span class="lab nowrap">{ t.f("bytes", &[("n", num(layer.total))]) }</span>
+                    }
+                </div>
                 if is_text(layer) {
                     <Text<StageDetail> ui={ui.clone()} {at} {label} numbers={false} />
                 } else {

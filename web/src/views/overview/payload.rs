@@ -49,6 +49,7 @@ pub fn payload(props: &Props) -> Html {
     let boxes = scene.phases();
     let number =
         boxes.iter().position(|other| *other == phases::box_of(&boxes, phase)).map(|i| format!("{} ", i + 1));
+    let number = number.filter(|_| span.stage != Stage::DbPage);
     let question = if span.stage == Stage::DbPage { "disk" } else { phase.id() };
     let failed = path.steps.failure == Some(index);
     let response_error = path
