@@ -32,7 +32,7 @@ pub fn input(t: T, input: &Input) -> Html {
             };
             (place, Html::default())
         }
-        Input::Hold { stage, .. } => (t.f("hold.hold", &[("station", stage.name().into())]), Html::default()),
+        Input::Hold { stage, .. } => (t.f("hold.hold", &[("stage", stage.name().into())]), Html::default()),
         Input::Release { stage, .. } => (format!("{}: {}", stage.id(), t.s("hold.release")), Html::default()),
         _ => return Html::default(),
     };
