@@ -70,7 +70,7 @@ const VIEWS = { bytes: ".blocks .b", keys: ".kr[role=row]", raft: ".raft .le", c
 async function interaction() {
   const page = await settled();
   await page.click("[data-view=encryption]");
-  await page.click('[data-do="seal-on"]');
+  await page.click('[data-do="encryption-on"]');
   await page.waitForSelector('.conf:has-text("aescbc")');
   await run(page, "until kubectl get ns default; do sleep 1; done");
   await page.click("[data-view=overview]");

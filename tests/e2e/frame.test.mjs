@@ -86,7 +86,7 @@ for (const size of [LAPTOP, { width: 390, height: 844 }]) {
     await inside(page, ".hex .asc", ".view");
     await showView(page, "encryption");
     if (size !== LAPTOP) await showTab(page, "detail");
-    await page.click('[data-do="seal-on"]');
+    await page.click('[data-do="encryption-on"]');
     await page.waitForSelector('.stored:has-text("○")');
     assert.ok(!(await scrollsSideways(page, ".enc-sections")));
     if (size === LAPTOP) assert.ok((await rows(page)) >= 12);

@@ -58,10 +58,10 @@ export async function play(page, move, keys) {
     await press(page, `[data-do="${move.fault}-${member}"]`, keys);
   } else if ("encryption" in move) {
     await press(page, "[data-view=encryption]", keys);
-    await page.waitForSelector('[data-do="seal-on"],[data-do="seal-edit"]');
-    if (await page.locator('[data-do="seal-edit"][aria-pressed="false"]').count()) await press(page, '[data-do="seal-edit"]', keys);
+    await page.waitForSelector('[data-do="encryption-on"],[data-do="encryption-edit"]');
+    if (await page.locator('[data-do="encryption-edit"][aria-pressed="false"]').count()) await press(page, '[data-do="encryption-edit"]', keys);
     await page.locator('.configuration [data-do="config"]').fill(move.encryption);
-    await press(page, '[data-do="seal-on"],[data-do="seal-use"]', keys);
+    await press(page, '[data-do="encryption-on"],[data-do="encryption-use"]', keys);
   } else if ("sleep" in move) {
     const until = (await clock(page)) + Number.parseFloat(move.sleep);
     while ((await clock(page)) < until) await page.evaluate(() => new Promise(requestAnimationFrame));

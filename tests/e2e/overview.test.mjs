@@ -54,7 +54,7 @@ test("a first visit reaches the stored bytes and reads them back", async () => {
 
 test("a typed read of an encrypted Secret is replayed without pausing the cluster", async () => {
   const { page, context, errors } = await open({ width: 1366, height: 650, view: "encryption" });
-  await page.click('[data-do="seal-on"]');
+  await page.click('[data-do="encryption-on"]');
   await page.waitForSelector('.conf:has-text("aescbc")');
   await showView(page, "overview");
   await enter(page, 1, "until kubectl create secret generic s --from-literal=password=hunter2; do sleep 1; done");

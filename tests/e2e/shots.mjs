@@ -62,7 +62,7 @@ const STATES = Object.entries({
   metrics: (page) => showView(page, "metrics"),
   encryption: async (page) => {
     await showView(page, "encryption");
-    await page.locator('[data-do="seal-on"]').first().dispatchEvent("click");
+    await page.locator('[data-do="encryption-on"]').first().dispatchEvent("click");
     await page.waitForSelector('.conf:has-text("aescbc")', { state: "attached" });
   },
   decrypt: async (page) => {

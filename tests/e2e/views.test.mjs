@@ -87,8 +87,8 @@ test("encryption: enable, rewrite all objects, rotate the key", async () => {
   const { page, context, errors } = await open();
   await showView(page, "encryption");
   // The effect is previewed first.
-  await seen(page, '[data-do="seal-draft"] tr', /secrets\s+k8s:enc:aescbc:v1:key1:/);
-  await page.click('[data-do="seal-on"]');
+  await seen(page, '[data-do="encryption-draft"] tr', /secrets\s+k8s:enc:aescbc:v1:key1:/);
+  await page.click('[data-do="encryption-on"]');
   await seen(page, ".conf", /writes and reads k8s:enc:aescbc:v1:key1:/);
   // Existing values remain plaintext until they are rewritten.
   await seen(page, ".stored tr", /configmaps\s+k8s\\0\s+\d+\s+○ readable/);
@@ -157,10 +157,10 @@ test("bytes: the last write is shown at each stage", async () => {
   // Nothing is followed and no key was chosen.
   await showView(page, "bytes");
   await seen(page, ".icicle", /walpb\.Record/);
-  const stations = page.locator('[data-do="station"]');
-  await stations.selectOption({ label: "codec" });
+  const stages = page.locator('[data-do="stage"]');
+  await stages.selectOption({ label: "codec" });
   await soon(async () => assert.match(await text(page, ".icicle"), /^v1\.ConfigMap/));
-  await stations.selectOption({ label: "client txn" });
+  await stages.selectOption({ label: "client txn" });
   await seen(page, ".icicle", /TxnRequest/);
   assert.deepEqual(errors, []);
   await context.close();

@@ -55,7 +55,7 @@ test("by mouse", async () => {
 
   // Encryption on; the next write is ciphertext, and the field is found in it: whole blocks of 16 bytes.
   await showView(page, "encryption");
-  await page.click('[data-do="seal-on"]');
+  await page.click('[data-do="encryption-on"]');
   await page.waitForSelector('.conf:has-text("aescbc")');
   await showView(page, "overview");
   await page.locator('.transport [data-do="pause"]').click();
@@ -68,9 +68,9 @@ test("by mouse", async () => {
   await image.click();
   await soon(async () => {
     assert.equal((await hot(page, "Before")).text, IMAGE);
-    const sealed = await hot(page, "After");
-    assert.equal(sealed.count % 16, 0);
-    assert.ok(sealed.count >= IMAGE.length && !sealed.text.includes("agnhost"));
+    const encrypted = await hot(page, "After");
+    assert.equal(encrypted.count % 16, 0);
+    assert.ok(encrypted.count >= IMAGE.length && !encrypted.text.includes("agnhost"));
   });
   await clean(page, "ciphertext");
   await page.keyboard.press("Escape");
@@ -148,9 +148,9 @@ test("by keyboard", async () => {
   await press("Enter");
   await terminal(page, 1, /pod\/dnsutils created/);
   await press("6");
-  await page.waitForSelector('[data-do="seal-on"]');
+  await page.waitForSelector('[data-do="encryption-on"]');
   await until('[data-tab="detail"]', "F6");
-  await until('[data-do="seal-on"]');
+  await until('[data-do="encryption-on"]');
   await press("Enter");
   await page.waitForSelector('.conf:has-text("aescbc")');
   await press("1");

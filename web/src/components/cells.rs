@@ -128,7 +128,7 @@ pub struct Props {
     pub cursor: Option<(usize, AttrValue)>,
     /// Ciphertext beside the grid's own bytes: one cell for who hears the page.
     #[prop_or_default]
-    pub sealed: bool,
+    pub encrypted: bool,
 }
 
 /// The bytes of a row, in hex.
@@ -153,9 +153,9 @@ pub fn row_cells(props: &Props) -> Html {
             |byte: u8| [byte >> 4, byte & 15].map(|d| char::from(b"0123456789abcdef"[usize::from(d)]));
         let text: String =
             run.iter().map(|(_, look)| digits(look.byte)).flat_map(|[a, b]| [' ', a, b]).skip(1).collect();
-        html! { <span {class} id={cursor(n).cloned()} role={(!props.sealed).then_some("gridcell")} data-at={(props.from + n).to_string()} data-h={digit(look.slot.0)} data-p={digit(look.slot.1)}>{ text }</span> }
+        html! { <span {class} id={cursor(n).cloned()} role={(!props.encrypted).then_some("gridcell")} data-at={(props.from + n).to_string()} data-h={digit(look.slot.0)} data-p={digit(look.slot.1)}>{ text }</span> }
     };
-    html! { <span class="cells" role={if props.sealed { "gridcell" } else { "presentation" }}>{ for runs.map(one) }</span> }
+    html! { <span class="cells" role={if props.encrypted { "gridcell" } else { "presentation" }}>{ for runs.map(one) }</span> }
 }
 
 /// The same bytes as text.
@@ -169,7 +169,7 @@ pub fn letters(looks: &[Look]) -> Html {
     }
 }
 
-/// The byte under the pointer: where it is in its layer's data, and whether it is one of [`Props::sealed`].
+/// The byte under the pointer: where it is in its layer's data, and whether it is one of [`Props::encrypted`].
 pub fn pointed(e: &MouseEvent) -> Option<(usize, bool)> {
     let run = e.target_dyn_into::<web_sys::Element>()?;
     let first: usize = run.get_attribute("data-at")?.parse().ok()?;

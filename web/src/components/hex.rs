@@ -232,9 +232,9 @@ mod tests {
     #[test]
     fn a_row_is_one_cipher_block() {
         // 23 bytes of prefix and 16 of IV are before the first block.
-        let sealed = Layer { block: 16, block_start: 39, ..Layer::default() };
-        assert_eq!(shift(&sealed, 16), 9);
-        assert_eq!((39 + shift(&sealed, 16)) % 16, 0);
+        let encrypted = Layer { block: 16, block_start: 39, ..Layer::default() };
+        assert_eq!(shift(&encrypted, 16), 9);
+        assert_eq!((39 + shift(&encrypted, 16)) % 16, 0);
         assert_eq!(shift(&Layer::default(), 16), 0);
     }
 }

@@ -18,7 +18,7 @@ pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
             host::run(Run::Go { speed: 1000 });
         }
         if *began > 1 {
-            dispatcher.dispatch(ViewAction::NewWorld);
+            dispatcher.dispatch(ViewAction::NewCluster);
         }
     });
     // Keys opens on the user's latest write.

@@ -122,7 +122,7 @@ pub struct Session {
     /// Another time is shown: what the cluster's window says next is no news.
     pub rewound: bool,
     pub cache: Option<Ptr<query::cache::Cache>>,
-    pub seals: Option<Ptr<query::encryption::Encryption>>,
+    pub encryption: Option<Ptr<query::encryption::Encryption>>,
     pub messages: Ptr<query::net::Messages>,
     pub replication: Ptr<query::replication::Replication>,
     pub axis: Ptr<query::axis::Axis>,
@@ -263,7 +263,7 @@ impl Session {
                 self.cluster = Ptr::new(cluster);
             }
             QueryResult::Cache(cache) => self.cache = Some(Ptr::new(*cache)),
-            QueryResult::Encryption(seals) => self.seals = Some(Ptr::new(*seals)),
+            QueryResult::Encryption(encryption) => self.encryption = Some(Ptr::new(*encryption)),
             QueryResult::Messages(messages) => self.messages = Ptr::new(messages),
             QueryResult::Replication(replication) => self.replication = Ptr::new(*replication),
             QueryResult::Axis(axis) => self.axis = Ptr::new(axis),

@@ -66,7 +66,7 @@ pub enum ViewAction {
     Breakpoints(Vec<Breakpoint>),
     LessonStep(Option<(String, usize)>),
     /// Another cluster has started, so selections in the previous one are cleared.
-    NewWorld,
+    NewCluster,
     /// Shows a newly followed request in Overview.
     FollowNew,
 }
@@ -183,7 +183,7 @@ impl Reducible for View {
             ViewAction::Speed(speed) => v.speed = speed,
             ViewAction::Breakpoints(list) => v.breakpoints = list,
             ViewAction::LessonStep(step) => v.lesson_step = step,
-            ViewAction::NewWorld => {
+            ViewAction::NewCluster => {
                 v.bytes.carried = Carried::default();
                 v.stepper.apply(StepperAction::Go(None, Position::Latest));
                 v.editor.forget_cluster();

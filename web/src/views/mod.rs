@@ -60,7 +60,7 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
             <CacheView {ui} now={session.ran.now} cache={session.cache.clone()} name={view.selection.cache.clone()} {table} held={watch_cache::held(&session.now)} {paused} />
         },
         ViewKind::Encryption => {
-            html! { <EncryptionView {ui} encryption={session.seals.clone()} draft={view.selection.encryption_draft.clone()} {paused} {size} /> }
+            html! { <EncryptionView {ui} encryption={session.encryption.clone()} draft={view.selection.encryption_draft.clone()} {paused} {size} /> }
         }
         ViewKind::Metrics => {
             html! { <MetricsView {ui} metrics={session.metrics.clone()} selected={view.selection.metric} {table} /> }
@@ -113,7 +113,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
             html! { <ReadDetail {ui} cache={session.cache.clone()} selected={view.selection.read} /> }
         }
         ViewKind::Encryption => {
-            html! { <Configuration {ui} encryption={session.seals.clone()} draft={view.selection.encryption_draft.clone()} paused={!session.going()} /> }
+            html! { <Configuration {ui} encryption={session.encryption.clone()} draft={view.selection.encryption_draft.clone()} paused={!session.going()} /> }
         }
         ViewKind::Metrics => {
             html! { <Definition {ui} metrics={session.metrics.clone()} selected={view.selection.metric} /> }

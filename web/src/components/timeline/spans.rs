@@ -37,7 +37,7 @@ pub fn span_table(props: &Props) -> Html {
     let drawing = Callback::from(move |_: MouseEvent| view.dispatch(ViewAction::Table(false)));
     html! {
         <>
-            <table class="tbl spans"><thead><tr><th>{ t.s("start.process") }</th><th>{ t.s(if props.following { "strip.station" } else { "strip.request" }) }</th><th class="r">{ t.s("strip.begins") }</th><th class="r">{ t.s("strip.took") }</th><th class="r"><button class="l" onclick={drawing}>{ t.s("twin.drawing") }</button></th></tr></thead>
+            <table class="tbl spans"><thead><tr><th>{ t.s("start.process") }</th><th>{ t.s(if props.following { "strip.stage" } else { "strip.request" }) }</th><th class="r">{ t.s("strip.begins") }</th><th class="r">{ t.s("strip.took") }</th><th class="r"><button class="l" onclick={drawing}>{ t.s("twin.drawing") }</button></th></tr></thead>
                 <tbody>{ for spans.iter().take(ROWS).map(|s| {
                     let (event, ui) = (s.event, props.ui.clone());
                     let name = s.label.clone();

@@ -29,7 +29,7 @@ pub struct Props {
     pub value: Ptr<Value>,
     /// Indexes of the plaintext layer and of the ciphertext layer.
     pub plain: usize,
-    pub sealed: Option<usize>,
+    pub encrypted: Option<usize>,
     /// Locale keys of the headings: for the ciphertext, and for a value that is not encrypted.
     pub heads: [&'static str; 2],
     /// The maximum number of visible rows.
@@ -68,17 +68,17 @@ pub fn blocks(props: &Props) -> Html {
         });
     }
     let Some(layer) = v.layers.get(props.plain) else { return Html::default() };
-    let sealed = props.sealed.and_then(|i| v.layers.get(i));
+    let encrypted = props.encrypted.and_then(|i| v.layers.get(i));
     let len = layer.data.len();
-    let cipher_len = sealed
+    let cipher_len = encrypted
         .and_then(|l| l.parts.iter().find(|p| p.name == "ciphertext"))
         .map_or(0, |p| (p.end - p.start) as usize);
     let total = len.max(cipher_len).div_ceil(wide);
     let first = (*top).min(total.saturating_sub(1));
     let last = (first + props.rows + 2).min(total);
     let owned = looks(layer, &v.fields, &hot, (first * wide).min(len), (last * wide).min(len));
-    let shift = sealed.map_or(0, |l| inner(l) as usize);
-    let hidden = sealed.map(|l| {
+    let shift = encrypted.map_or(0, |l| inner(l) as usize);
+    let hidden = encrypted.map(|l| {
         let mut looks =
             looks(l, &v.fields, &hot, shift + first * wide, (shift + last * wide).min(shift + cipher_len));
         looks.iter_mut().for_each(|look| look.origin = None);
@@ -127,10 +127,10 @@ pub fn blocks(props: &Props) -> Html {
         })
     };
     let under = {
-        let (value, plain, sealed) = (v.clone(), props.plain, props.sealed);
+        let (value, plain, encrypted) = (v.clone(), props.plain, props.encrypted);
         move |e: &MouseEvent| {
             let (byte, hidden) = pointed(e)?;
-            let layer = value.layers.get(sealed.filter(|_| hidden).unwrap_or(plain))?;
+            let layer = value.layers.get(encrypted.filter(|_| hidden).unwrap_or(plain))?;
             Some(field_at(layer, &value.fields, byte))
         }
     };
@@ -148,12 +148,12 @@ pub fn blocks(props: &Props) -> Html {
     let active = cursor.map(|byte| AttrValue::from(format!("x{byte}")));
     let t = props.ui.t;
     html! {
-        <div class={classes!("blocks", (sealed.is_some() && wide == 16).then_some("paired"))} style={format!("--bytes:{wide}")}>
+        <div class={classes!("blocks", (encrypted.is_some() && wide == 16).then_some("paired"))} style={format!("--bytes:{wide}")}>
             <div class="hx head" aria-hidden="true">
-                if let Some(l) = sealed { <span class="off"><span class="lab">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span></span><span class="half"><span class="lab cut">{ t.s(props.heads[0]) }</span></span> }
-                <span class="off" /><span class="half"><span class="lab cut">{ t.s(if sealed.is_some() { "bytes.plain" } else { props.heads[1] }) }</span></span><span class="asc"><span class="lab">{ t.s("layer.text") }</span></span>
+                if let Some(l) = encrypted { <span class="off"><span class="lab">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span></span><span class="half"><span class="lab cut">{ t.s(props.heads[0]) }</span></span> }
+                <span class="off" /><span class="half"><span class="lab cut">{ t.s(if encrypted.is_some() { "bytes.plain" } else { props.heads[1] }) }</span></span><span class="asc"><span class="lab">{ t.s("layer.text") }</span></span>
             </div>
-            if let Some(l) = sealed { { for l.parts.iter().filter(|p| (p.end as usize) <= shift || p.name == "tag").map(|p| part(l, &p.name, p.start as usize, p.end as usize)) } }
+            if let Some(l) = encrypted { { for l.parts.iter().filter(|p| (p.end as usize) <= shift || p.name == "tag").map(|p| part(l, &p.name, p.start as usize, p.end as usize)) } }
             <div class="scroll" ref={node} style={format!("--all:{}px", total.max(1) as i32 * ROW)} {onscroll} {onkeydown} {onmousemove} {onclick} tabindex="0" role="grid"
                 aria-label={t.f("bytes.grid", &[("name", layer.name.clone())])} aria-rowcount={total.to_string()} aria-activedescendant={active.clone()}>
                 <div class="hex" role="presentation" style={format!("height:{}px;padding-top:{}px", total as i32 * ROW, first as i32 * ROW)}>
@@ -163,9 +163,9 @@ pub fn blocks(props: &Props) -> Html {
                         let mine = stretch(&owned, from - first * wide, wide);
                         html! {
                             <div class="hx" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
-                                if let (Some(l), Some(cells)) = (sealed, &hidden) {
+                                if let (Some(l), Some(cells)) = (encrypted, &hidden) {
                                     <span class="off" role="gridcell">{ if l.block > 0 { (from / usize::from(l.block)).to_string() } else { format!("{:04x}", shift + from) } }</span>
-                                    <span class="half" role="presentation"><Cells looks={stretch(cells, from - first * wide, wide).to_vec()} from={shift + from} sealed=true /></span>
+                                    <span class="half" role="presentation"><Cells looks={stretch(cells, from - first * wide, wide).to_vec()} from={shift + from} encrypted=true /></span>
                                 }
                                 <span class="off" role="rowheader">{ format!("{from:04x}") }</span>
                                 <span class="half" role="presentation"><Cells looks={mine.to_vec()} {from} cursor={cursor.filter(|at| at / wide == row).zip(active.clone())} /></span>

@@ -179,8 +179,8 @@ fn request(props: &Props) -> Html {
                     <option value={r.trace.to_string()} selected={r.trace == shown.trace}>{ format!("{} {} · {}", r.verb, r.target, r.client.name()) }</option>
                 }) }
             </select>
-            <label class="lab">{ t.s("bytes.station") }{ " " }<select class="pick mono" data-do="station" onchange={at}>
-                <option value="" selected={props.carried.span.is_none()}>{ t.s("bytes.station.last") }</option>
+            <label class="lab">{ t.s("bytes.stage") }{ " " }<select class="pick mono" data-do="stage" onchange={at}>
+                <option value="" selected={props.carried.span.is_none()}>{ t.s("bytes.stage.last") }</option>
                 { for stages(&props.path).into_iter().map(|(name, s)| html! { <option lang="en" value={s.span.to_string()} selected={props.carried.span == Some(s.span)}>{ name }</option> }) }
             </select></label>
             { for newer }
@@ -268,23 +268,23 @@ fn heads(props: &Props) -> [&'static str; 2] {
     let passed = |stage| props.path.spans.iter().any(|s| s.passed && s.stage == stage);
     let kept = passed(Stage::Apply) && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
     match props.subject {
-        Subject::Request if props.carried.span.is_some() => ["bytes.sealed.then", "inspector.bytes"],
-        Subject::Request if kept => ["bytes.sealed", "bytes.stored"],
-        Subject::Request if passed(Stage::Transformer) => ["bytes.sealed.then", "bytes.stored.then"],
-        Subject::Request => ["bytes.sealed.then", "inspector.bytes"],
-        Subject::Stored | Subject::Own => ["bytes.sealed", "bytes.stored"],
+        Subject::Request if props.carried.span.is_some() => ["bytes.encrypted.then", "inspector.bytes"],
+        Subject::Request if kept => ["bytes.encrypted", "bytes.stored"],
+        Subject::Request if passed(Stage::Transformer) => ["bytes.encrypted.then", "bytes.stored.then"],
+        Subject::Request => ["bytes.encrypted.then", "inspector.bytes"],
+        Subject::Stored | Subject::Own => ["bytes.encrypted", "bytes.stored"],
     }
 }
 
 fn hex(props: &Props, value: &Ptr<Value>) -> Html {
     let t = props.ui.t;
     let at = |form: Form| value.layers.iter().position(|l| l.form == form);
-    let sealed = at(Form::Stored);
+    let encrypted = at(Form::Stored);
     let plain = at(Form::Protobuf).or(at(Form::Json)).or(at(Form::Http)).or(at(Form::Text));
     // Without a plaintext the stored bytes are all there is to see.
-    let (plain, sealed) = match (plain, sealed) {
-        (Some(plain), sealed) => (plain, sealed),
-        (None, Some(sealed)) => (sealed, None),
+    let (plain, encrypted) = match (plain, encrypted) {
+        (Some(plain), encrypted) => (plain, encrypted),
+        (None, Some(encrypted)) => (encrypted, None),
         (None, None) => match value.layers.len() {
             0 => return Html::default(),
             n => (n - 1, None),
@@ -294,16 +294,16 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
     let alone = |index, head| {
         html! {
             <div class="padx"><p class="lab">{ t.s(head) }</p>
-                <Hex<Value> ui={props.ui.clone()} at={LayerRef { window: value.clone(), fields, layer, index }} label={t.s(head)} rows={if sealed.is_some() { 5 } else { 10 }} wide={8} /></div>
+                <Hex<Value> ui={props.ui.clone()} at={LayerRef { window: value.clone(), fields, layer, index }} label={t.s(head)} rows={if encrypted.is_some() { 5 } else { 10 }} wide={8} /></div>
         }
     };
     let columns = props.size.columns();
-    match [16, 8].into_iter().find(|&wide| blocks::columns(wide, sealed.is_some()) <= columns) {
+    match [16, 8].into_iter().find(|&wide| blocks::columns(wide, encrypted.is_some()) <= columns) {
         Some(wide) => html! {
-            <Blocks ui={props.ui.clone()} value={value.clone()} {plain} {sealed} heads={[hidden, open]} rows={(props.size.height / 20) as usize} {wide} />
+            <Blocks ui={props.ui.clone()} value={value.clone()} {plain} {encrypted} heads={[hidden, open]} rows={(props.size.height / 20) as usize} {wide} />
         },
         None => {
-            html! { <>{ for sealed.map(|index| alone(index, hidden)) }{ alone(plain, if sealed.is_some() { "bytes.plain" } else { open }) }</> }
+            html! { <>{ for encrypted.map(|index| alone(index, hidden)) }{ alone(plain, if encrypted.is_some() { "bytes.plain" } else { open }) }</> }
         }
     }
 }

@@ -36,16 +36,16 @@ pub fn configuration(Props { ui, encryption, draft, paused }: &Props) -> Html {
             <div class="toolbar">
                 if !enabled {
                     <span class="lab sp">{ t.s("encryption.restart") }</span>
-                    <button class="btn sm strong" data-do="seal-on" onclick={apply(draft.clone())}>{ t.s("encryption.on") }</button>
+                    <button class="btn sm strong" data-do="encryption-on" onclick={apply(draft.clone())}>{ t.s("encryption.on") }</button>
                 } else {
                     if draft.is_some() {
-                        <button class="btn sm strong" data-do="seal-use" title={t.s("encryption.restart")} onclick={apply(draft.clone())}>{ t.s("editor.apply") }</button>
-                        <button class="btn sm" data-do="seal-off" title={t.s("encryption.restart")} onclick={apply(None)}>{ t.s("encryption.off") }</button>
+                        <button class="btn sm strong" data-do="encryption-use" title={t.s("encryption.restart")} onclick={apply(draft.clone())}>{ t.s("editor.apply") }</button>
+                        <button class="btn sm" data-do="encryption-off" title={t.s("encryption.restart")} onclick={apply(None)}>{ t.s("encryption.off") }</button>
                     } else {
                         <code class="cut lab" lang="en" title={e.path.clone()}>{ &e.path }</code>
                     }
                     <span class="sp" />
-                    <button class="btn sm" data-do="seal-edit" aria-pressed={draft.is_some().to_string()} onclick={toggle_edit}>{ t.s("seal.edit") }</button>
+                    <button class="btn sm" data-do="encryption-edit" aria-pressed={draft.is_some().to_string()} onclick={toggle_edit}>{ t.s("encryption.edit") }</button>
                 }
             </div>
             if let Some(text) = draft {
@@ -90,7 +90,7 @@ fn lines(t: T, e: &Encryption) -> Vec<Html> {
         html! {
             <div class="cl" key={n}><span class="g" aria-hidden="true">{ n + 1 }</span><span class="tx">{ text.to_string() }</span>
                 if let Some((writes, prefix)) = note {
-                    <span class={classes!("does", writes.then_some("strong"))} lang={t.0.tag()}>{ if writes { t.s("seal.does.write") } else { t.s("seal.does.read") } }{ " " }
+                    <span class={classes!("does", writes.then_some("strong"))} lang={t.0.tag()}>{ if writes { t.s("encryption.does.write") } else { t.s("encryption.does.read") } }{ " " }
                         <code lang="en">{ if prefix.is_empty() { "k8s\\0".to_string() } else { prefix } }</code></span>
                 }
             </div>

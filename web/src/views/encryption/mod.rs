@@ -42,7 +42,7 @@ pub fn encryption_view(props: &Props) -> Html {
     });
     let Some(e) = &props.encryption else { return Html::default() };
     let mut sections = vec![
-        (t.s("seal.stored"), stored_values(props, e)),
+        (t.s("encryption.stored"), stored_values(props, e)),
         (t.s("encryption.providers"), providers(props, e)),
     ];
     if !e.rotation.is_empty() {
@@ -64,8 +64,8 @@ pub fn encryption_view(props: &Props) -> Html {
                 <button class="btn sm open-detail" onclick={props.ui.on_frame(FrameAction::Show(Tab::Detail))}>{ t.s("detail.configuration") }</button>
                 if tabbed { <Seg label={t.s("view.section")} {options} {chosen} choose={move |i| section.set(i)} /> }
             </div>
-            if !e.error.is_empty() { <p class="err"><b>{ t.s("seal.down") }</b><br /><code lang="en">{ &e.error }</code></p> }
-            <div class="enc-sections scroll" tabindex="0" role="group" aria-label={t.s("seal.data")}>
+            if !e.error.is_empty() { <p class="err"><b>{ t.s("encryption.down") }</b><br /><code lang="en">{ &e.error }</code></p> }
+            <div class="enc-sections scroll" tabindex="0" role="group" aria-label={t.s("encryption.data")}>
                 <div>{ for shown.by_ref().take(2) }</div>{ for shown }
             </div>
         </div>
@@ -86,9 +86,9 @@ fn stored_values(props: &Props, e: &Encryption) -> Html {
     let t = props.ui.t;
     html! {
         <>
-            <table class="tbl stored"><thead><tr><th>{ t.s("cache.resource") }</th><th>{ t.s("seal.prefix") }</th><th class="r">{ t.s("seal.values") }</th><th>{ t.s("start.state") }</th></tr></thead>
+            <table class="tbl stored"><thead><tr><th>{ t.s("cache.resource") }</th><th>{ t.s("encryption.prefix") }</th><th class="r">{ t.s("encryption.values") }</th><th>{ t.s("start.state") }</th></tr></thead>
                 <tbody>{ for e.stored.iter().map(|s| stored(props, s)) }</tbody></table>
-            <p class="lab">{ t.s("seal.keys") }</p>
+            <p class="lab">{ t.s("encryption.keys") }</p>
         </>
     }
 }
@@ -100,7 +100,7 @@ fn providers(props: &Props, e: &Encryption) -> Html {
         <>
             { rules(props, &e.rules) }
             if let Some(draft) = e.draft.as_ref().filter(|_| props.draft.as_deref() != Some(&e.text)) {
-                <div class="preview" data-do="seal-draft" aria-live="polite"><h4>{ t.s("seal.draft") }</h4>
+                <div class="preview" data-do="encryption-draft" aria-live="polite"><h4>{ t.s("encryption.draft") }</h4>
                     { match draft {
                         Ok(list) => rules(props, list),
                         Err(why) => html! { <p class="err"><code lang="en">{ why }</code></p> },
@@ -123,7 +123,7 @@ fn rules(props: &Props, list: &[EncryptionRule]) -> Html {
     let t = props.ui.t;
     let rest = t.s(if list.is_empty() { "encryption.everything" } else { "encryption.rest" });
     html! {
-        <table class="tbl"><thead><tr><th>{ t.s("cache.resource") }</th><th>{ t.s("seal.writes") }</th><th>{ t.s("seal.reads") }</th></tr></thead>
+        <table class="tbl"><thead><tr><th>{ t.s("cache.resource") }</th><th>{ t.s("encryption.writes") }</th><th>{ t.s("encryption.reads") }</th></tr></thead>
             <tbody>{ for list.iter().map(|r| rule(props, r)) }
                 if list.iter().all(|r| r.resource != "*.*") {
                     <tr><td>{ rest }</td><td>{ t.s("encryption.plain") }</td><td>{ t.s("encryption.plain") }</td></tr>
@@ -142,9 +142,9 @@ fn rule(props: &Props, r: &EncryptionRule) -> Html {
 fn stored(props: &Props, s: &StoredValues) -> Html {
     let t = props.ui.t;
     let (class, mark, word) = match s.state {
-        StoredState::Current => ("", "✓ ", "seal.current"),
-        StoredState::Stale => ("warn", "○ ", "seal.stale"),
-        StoredState::Unreadable => ("bad", "✕ ", "seal.unreadable"),
+        StoredState::Current => ("", "✓ ", "encryption.current"),
+        StoredState::Stale => ("warn", "○ ", "encryption.stale"),
+        StoredState::Unreadable => ("bad", "✕ ", "encryption.unreadable"),
     };
     let (view, key) = (props.ui.view.clone(), s.key.clone());
     let open = Callback::from(move |_: MouseEvent| {
@@ -154,7 +154,7 @@ fn stored(props: &Props, s: &StoredValues) -> Html {
     html! {
         <tr><td lang="en">if s.resource.is_empty() { <span lang={t.0.tag()}>{ t.s("encryption.rest") }</span> } else { <b>{ &s.resource }</b> }</td>
             <td><code lang="en">{ &s.prefix }</code></td>
-            <td class="r">if s.key.is_empty() { { num(s.count) } } else { <button class="l" title={key_text(&s.key)} aria-label={t.f("seal.open", &[("n", num(s.count)), ("key", key_text(&s.key))])} onclick={open}>{ num(s.count) }</button> }</td>
+            <td class="r">if s.key.is_empty() { { num(s.count) } } else { <button class="l" title={key_text(&s.key)} aria-label={t.f("encryption.show", &[("n", num(s.count)), ("key", key_text(&s.key))])} onclick={open}>{ num(s.count) }</button> }</td>
             <td class="wrap"><span class={class}>{ mark }{ t.f(word, &[]) }</span>
                 if !s.error.is_empty() { <br /><code class="bad" lang="en">{ &s.error }</code> }</td></tr>
     }
