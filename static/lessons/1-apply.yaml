@@ -102,7 +102,7 @@ steps:
       본문에서 `last-applied-configuration` 어노테이션을 찾아보세요.
       kubectl이 다음에 적용할 때 사용하는 매니페스트의 사본입니다.
     ja: 「概要」ビューに、kube-apiserverがPOSTを受け取る`HTTP`*ステージ*(stage)が表示されています。ボディはYAMLではなくJSONです。その中から`last-applied-configuration`アノテーションを探してください。kubectlが次回の適用時に使う、マニフェストのコピーです。
-  stage: {view: overview, stage: http}
+  stage: {view: overview, stage: http, field: metadata.annotations}
 # 3: fields that kube-apiserver adds
 - text:
     en: >-

@@ -34,6 +34,8 @@ use crate::ui::{Seg, Ui};
 const MIN_DIAGRAM_WIDTH: i32 = 900;
 /// The payload needs this height to be shown together with the diagram, in px.
 const MIN_PAYLOAD_HEIGHT: i32 = 160;
+/// Below this height most of a payload is out of view, in px.
+const CRAMPED_HEIGHT: i32 = 400;
 const MAX_SCALE: f64 = 1.45;
 
 /// The state that the parts of Overview draw.
@@ -118,6 +120,18 @@ pub fn overview(props: &Props) -> Html {
     use_effect_with((vertical, cursor.span), |(vertical, _)| {
         if *vertical {
             crate::keys::reveal(".phase.current");
+        }
+    });
+
+    // A lesson selects a stage and a field. In its small subject area they have to be scrolled into view.
+    let loaded = props.detail.as_ref().map(|detail| detail.span.span);
+    let cramped = stage_selected && size.height < CRAMPED_HEIGHT;
+    use_effect_with(loaded.filter(|_| cramped), move |loaded| {
+        if loaded.is_some() {
+            if vertical {
+                crate::keys::reveal(".payload .panes");
+            }
+            crate::keys::reveal(".payload .yaml .hot, .payload .diffs .selr");
         }
     });
 
