@@ -2,7 +2,7 @@
 // selects parts.
 
 import { readFileSync } from "node:fs";
-import { at, clock, close, enter, launch, open, speed, step, terminal } from "./browser.mjs";
+import { at, clock, close, enter, launch, open, showTab, speed, step, terminal } from "./browser.mjs";
 
 const row = (name, value, goal = "") => console.log(`${name}\t${Number(value.toPrecision(3))}\t${goal}`);
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
@@ -103,6 +103,7 @@ async function interaction() {
     row(`${view}: hover to highlight in all panes, median, ms`, median(times), 16);
     row(`  ${view}: the slowest of ${times.length}, ms`, Math.max(...times));
   }
+  await showTab(page, "editor");
   await point("Overview", ".cm-content .u", ".cm-content .hot");
   await page.click("[data-view=bytes]");
   await page.locator(".by > .ph .seg button").nth(1).click();
@@ -117,6 +118,24 @@ async function interaction() {
     times.push(await shown(page, "click", [`[data-view=${view}][aria-current]`, whole], () => page.mouse.click(...place)));
   }
   row("switching views, slowest of 7, ms", Math.max(...times), 100);
+  await page.context().close();
+}
+
+// Counts frames for five seconds, during Play and in the Raft view.
+async function animation() {
+  const page = await settled();
+  const rate = () =>
+    page.evaluate(async () => {
+      let frames = 0;
+      for (const end = performance.now() + 5000; performance.now() < end; frames++) await new Promise(requestAnimationFrame);
+      return frames / 5;
+    });
+  await step(page);
+  await page.click('[data-do="play"]');
+  row("Play, frames/s", await rate(), 60);
+  await page.click('.transport [data-do="run"]');
+  await page.click("[data-view=raft]");
+  row("Raft view, frames/s", await rate(), 60);
   await page.context().close();
 }
 
@@ -193,7 +212,7 @@ async function memory() {
   await page.context().close();
 }
 
-for (const part of [interaction, load, scrolling, memory]) {
+for (const part of [interaction, animation, load, scrolling, memory]) {
   if (process.env.ONLY?.split(",").includes(part.name) ?? true) await part();
 }
 await close();
