@@ -4,7 +4,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
-import { at, close, enter, launch, open, showView, step, stepTo, terminal } from "./browser.mjs";
+import { at, close, enter, launch, open, showTab, showView, step, stepTo, terminal } from "./browser.mjs";
 
 const DIR = process.env.SHOTS ?? "target/shots";
 const SIZES = [[1366, 650], [1920, 1080], [390, 844]];
@@ -62,7 +62,8 @@ const STATES = Object.entries({
   metrics: (page) => showView(page, "metrics"),
   encryption: async (page) => {
     await showView(page, "encryption");
-    await page.locator('[data-do="encryption-on"]').first().dispatchEvent("click");
+    await showTab(page, "detail");
+    await page.click('[data-do="encryption-on"]');
     await page.waitForSelector('.conf:has-text("aescbc")', { state: "attached" });
   },
   decrypt: async (page) => {
