@@ -3,9 +3,8 @@
 use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::popover::use_popover;
+use super::popover::{MenuHandle, use_menu};
 use crate::i18n::{Lang, T, num};
-use crate::keys::move_focus;
 use crate::state::frame::FrameAction;
 use crate::state::prefs::{Prefs, PrefsAction};
 use crate::state::view::{Panel, ViewAction};
@@ -23,27 +22,7 @@ pub struct Props {
 #[component(Menu)]
 pub fn menu(props: &Props) -> Html {
     let t = props.ui.t;
-    let (root, button) = (use_node_ref(), use_node_ref());
-    let open = use_popover(&root);
-    let close = {
-        let (button, open) = (button.clone(), open.setter());
-        Callback::from(move |()| {
-            let _ = button.cast::<HtmlElement>().map(|button| button.focus());
-            open.set(false);
-        })
-    };
-    let onkeydown = {
-        let (close, open) = (close.clone(), *open);
-        move |e: KeyboardEvent| {
-            match e.key().as_str() {
-                "Escape" if open => close.emit(()),
-                "ArrowDown" if move_focus(&e, ".menu button", 1) => {}
-                "ArrowUp" if move_focus(&e, ".menu button", -1) => {}
-                _ => return,
-            }
-            e.prevent_default();
-        }
-    };
+    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".menu button");
     let item = |name: &'static str,
                 title: &'static str,
                 shortcut: Option<&'static str>,

@@ -2,8 +2,10 @@
 
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::Node;
+use web_sys::{HtmlElement, Node};
 use yew::prelude::*;
+
+use crate::keys::move_focus;
 
 /// Returns a state that becomes false when a click or the focus goes outside `root`.
 #[hook]
@@ -22,4 +24,42 @@ pub fn use_popover(root: &NodeRef) -> UseStateHandle<bool> {
         }
     });
     open
+}
+
+/// The element references, state and handlers of a menu.
+pub struct MenuHandle {
+    pub root: NodeRef,
+    /// The button that opens the menu.
+    pub button: NodeRef,
+    pub open: UseStateHandle<bool>,
+    /// Closes the menu and returns the focus to its button.
+    pub close: Callback<()>,
+    pub onkeydown: Callback<KeyboardEvent>,
+}
+
+/// Returns a popover that Escape closes, and in which the arrow keys move among the elements that match `items`.
+#[hook]
+pub fn use_menu(items: &'static str) -> MenuHandle {
+    let (root, button) = (use_node_ref(), use_node_ref());
+    let open = use_popover(&root);
+    let close = {
+        let (button, open) = (button.clone(), open.setter());
+        Callback::from(move |()| {
+            let _ = button.cast::<HtmlElement>().map(|button| button.focus());
+            open.set(false);
+        })
+    };
+    let onkeydown = {
+        let (close, open) = (close.clone(), *open);
+        Callback::from(move |e: KeyboardEvent| {
+            match e.key().as_str() {
+                "Escape" if open => close.emit(()),
+                "ArrowDown" if move_focus(&e, items, 1) => {}
+                "ArrowUp" if move_focus(&e, items, -1) => {}
+                _ => return,
+            }
+            e.prevent_default();
+        })
+    };
+    MenuHandle { root, button, open, close, onkeydown }
 }

@@ -7,9 +7,8 @@ use yew::prelude::*;
 use super::scenario::{Scenario, healthy_leader};
 use super::{Props, faults};
 use crate::actions::world;
-use crate::components::popover::use_popover;
+use crate::components::popover::{MenuHandle, use_menu};
 use crate::components::terminals;
-use crate::keys::move_focus;
 use crate::state::view::ViewAction;
 use crate::ui::icon;
 
@@ -99,27 +98,7 @@ pub struct ControlProps {
 #[component(ScenarioMenu)]
 pub fn scenario_menu(ControlProps { view: props, handle }: &ControlProps) -> Html {
     let (t, network) = (props.ui.t, props.network());
-    let (root, button) = (use_node_ref(), use_node_ref());
-    let open = use_popover(&root);
-    let close = {
-        let (button, open) = (button.clone(), open.setter());
-        Callback::from(move |()| {
-            let _ = button.cast::<HtmlElement>().map(|button| button.focus());
-            open.set(false);
-        })
-    };
-    let onkeydown = {
-        let (close, open) = (close.clone(), *open);
-        move |e: KeyboardEvent| {
-            match e.key().as_str() {
-                "Escape" if open => close.emit(()),
-                "ArrowDown" if move_focus(&e, ".scenarios button:enabled", 1) => {}
-                "ArrowUp" if move_focus(&e, ".scenarios button:enabled", -1) => {}
-                _ => return,
-            }
-            e.prevent_default();
-        }
-    };
+    let MenuHandle { root, button, open, close, onkeydown } = use_menu(".scenarios button:enabled");
     let start = healthy_leader(network).zip([1, 2].into_iter().find(|id| !props.busy_terminals.contains(id)));
     let recovery = faults::recover(network);
     let obstacle = match &start {
