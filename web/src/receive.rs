@@ -110,7 +110,7 @@ fn locale_key(kind: NoticeKind) -> &'static str {
         NoticeKind::RevisionUnavailable => "notice.older",
         NoticeKind::LinkDamaged => "notice.cut",
         NoticeKind::LinkIncompatible => "notice.foreign",
-        NoticeKind::LessonRestarted => "notice.anew",
+        NoticeKind::LessonRestarted => "notice.restarted",
         NoticeKind::ProgressUnreadable => "notice.unread",
     }
 }
