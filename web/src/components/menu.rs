@@ -1,6 +1,6 @@
 //! The top bar's menu.
 
-use web_sys::{HtmlElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::popover::{MenuHandle, use_menu};
