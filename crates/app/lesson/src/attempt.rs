@@ -268,6 +268,7 @@ fn render_step(
         field: s.field.clone(),
         cache: s.cache.clone(),
         open: s.open.clone(),
+        tab: s.tab,
     };
     let answered = step.predict.is_none() || state.answer.is_some();
     page::Step {

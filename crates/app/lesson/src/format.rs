@@ -5,7 +5,7 @@ use crate::moves::Move;
 use crate::reader::{Diagnostic, Diagnostics, Node};
 use cel::Program;
 use protocol::Config;
-use protocol::lesson::Stop;
+use protocol::lesson::{EncryptionTab, Stop};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 use trace::Stage;
@@ -82,6 +82,8 @@ pub struct ViewSelection {
     pub cache: String,
     /// A file for the editor.
     pub open: String,
+    /// The tab of the Encryption view.
+    pub tab: Option<EncryptionTab>,
 }
 
 /// A multiple-choice question, answered before trying the task.
@@ -296,15 +298,29 @@ fn view_name(node: &Node) -> String {
     }
 }
 
+fn tab(node: &Node, view: &str) -> Option<EncryptionTab> {
+    if !node.is_missing() && view != "encryption" {
+        node.report("requires view: encryption");
+        return None;
+    }
+    match node.one_of(&["values", "providers", "rotation"]).as_str() {
+        "values" => Some(EncryptionTab::Values),
+        "providers" => Some(EncryptionTab::Providers),
+        "rotation" => Some(EncryptionTab::Rotation),
+        _ => None,
+    }
+}
+
 fn view(node: &Node) -> Option<ViewSelection> {
     if node.is_missing() {
         return None;
     }
-    node.allow_fields(&["view", "key", "revision", "stage", "station", "field", "cache", "open"]);
+    node.allow_fields(&["view", "key", "revision", "stage", "station", "field", "cache", "open", "tab"]);
 
-    let revision = node.get("revision");
+    let (view, revision) = (view_name(&node.get("view")), node.get("revision"));
     Some(ViewSelection {
-        view: view_name(&node.get("view")),
+        tab: tab(&node.get("tab"), &view),
+        view,
         key: node.get("key").string(),
         revision: match revision.json.as_int() {
             Some(i) => Program::new(&i.to_string()).ok(),

@@ -115,6 +115,20 @@ pub struct ViewSelection {
     pub cache: String,
     /// A file for the editor.
     pub open: String,
+    /// The tab of the Encryption view.
+    pub tab: Option<EncryptionTab>,
+}
+
+/// A tab of the Encryption view.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EncryptionTab {
+    /// Two stored values side by side.
+    #[default]
+    Values,
+    /// What each resource is written and read with, and the number of values with each prefix.
+    Providers,
+    /// The steps of a key rotation.
+    Rotation,
 }
 
 /// A breakpoint. An empty string matches anything.

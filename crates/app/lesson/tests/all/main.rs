@@ -3,3 +3,4 @@
 mod aliases;
 mod lessons;
 mod results;
+mod tabs;
