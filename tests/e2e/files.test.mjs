@@ -69,6 +69,26 @@ test("a dropped manifest opens as its own file, and the previous text is kept", 
   await context.close();
 });
 
+test("the decoder in Bytes gives the same messages, and keeps its input", async () => {
+  const { page, context, errors } = await open({ view: "bytes" });
+  await page.locator(".by .seg").first().getByRole("button").last().click();
+  const paste = '[data-do="paste"]';
+  await drop(page, [localFile("value.hex", "6b387300")], paste);
+  await soon(async () => assert.equal(await page.inputValue(paste), "6b387300"));
+  const large = localFile("snapshot.db", "");
+  truncateSync(large, 50e6);
+  mkdirSync(join(DIR, "member"));
+  for (const [file, message] of [[large, /snapshot.db is larger than the limit of 16.MiB/], [join(DIR, "member"), /member is a folder/]]) {
+    await drop(page, [file], paste);
+    await dialog(page).getByText(message).waitFor();
+    await page.keyboard.press("Escape");
+    await dialog(page).waitFor({ state: "detached" });
+    assert.equal(await page.inputValue(paste), "6b387300");
+  }
+  assert.deepEqual(errors, []);
+  await context.close();
+});
+
 test("bad input gives a message and leaves the editor unchanged", async () => {
   const { page, context, errors } = await open();
   const before = await typeComment(page);
@@ -78,7 +98,7 @@ test("bad input gives a message and leaves the editor unchanged", async () => {
   const cases = [
     [[localFile("logo.png", Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]))], /logo.png is not a UTF-8 text file/],
     [[localFile("empty.yaml", "")], /empty.yaml is empty/],
-    [[large], /large.yaml is larger than the editor's limit of 2.MiB/],
+    [[large], /large.yaml is larger than the limit of 2.MiB/],
     [[join(DIR, "charts")], /charts is a folder/],
     [[localFile("a.yaml", "a: 1"), localFile("b.yaml", "b: 1")], /one file at a time/],
     [[localFile("dnsutils.yaml", configMap("other"))], /A file named dnsutils.yaml already exists/],

@@ -26,7 +26,6 @@ function choose(): Promise<File | undefined> {
 const contents = async (file?: File) => (file ? new Uint8Array(await file.arrayBuffer()) : null);
 
 export const pick = () => choose().then(contents);
-export const dropped = (event: DragEvent) => contents(event.dataTransfer?.files[0]);
 
 // Reads a file, unless it is larger than `limit` bytes.
 async function read(file: File, limit: number): Promise<Upload> {
@@ -42,6 +41,13 @@ async function readDrop({ files, items }: DataTransfer, limit: number): Promise<
   if (files.length > 1) return { type: "several" };
   const isFolder = [...items].some((item) => item.webkitGetAsEntry()?.isDirectory);
   return isFolder ? { type: "folder", name: files[0].name } : read(files[0], limit);
+}
+
+// Reads what was dropped on an element with `data-dropzone`. Dropped text is left to the browser.
+export async function droppedUpload(event: DragEvent, limit: number) {
+  if (!event.dataTransfer?.files.length) return null;
+  event.preventDefault();
+  return readDrop(event.dataTransfer, limit);
 }
 
 // Handles files dropped anywhere outside an element with `data-dropzone`. The listeners capture, so that the editor never inserts a

@@ -10,12 +10,12 @@ pub const MAX_BYTES: usize = MAX_MIB << 20;
 /// `NAME_MAX` on Linux, in bytes.
 const MAX_NAME: usize = 255;
 
-/// Why something cannot be opened in the editor.
+/// Why a file cannot be opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OpenError {
     Binary,
     Empty,
-    TooLarge,
+    TooLarge { limit_mib: usize },
     Folder,
     Unreadable,
     Several,
@@ -41,7 +41,7 @@ pub struct Taken {
 /// Returns the contents of a file in the cluster as text. Editing anything else would corrupt it.
 pub fn text(bytes: &[u8]) -> Result<&str, OpenError> {
     if bytes.len() > MAX_BYTES {
-        return Err(OpenError::TooLarge);
+        return Err(OpenError::TooLarge { limit_mib: MAX_MIB });
     }
     str::from_utf8(bytes).ok().filter(|text| !text.contains('\0')).ok_or(OpenError::Binary)
 }
@@ -122,7 +122,7 @@ mod tests {
     fn a_file_in_the_cluster_may_be_empty_but_not_too_large() {
         assert_eq!(text(b""), Ok(""));
         assert!(text(&vec![b'a'; 2 * 1024 * 1024]).is_ok());
-        assert_eq!(text(&vec![b'a'; 2 * 1024 * 1024 + 1]), Err(OpenError::TooLarge));
+        assert_eq!(text(&vec![b'a'; 2 * 1024 * 1024 + 1]), Err(OpenError::TooLarge { limit_mib: 2 }));
     }
 
     #[test]

@@ -4,7 +4,7 @@ use gloo::timers::callback::Timeout;
 use protocol::Input;
 use protocol::query::File;
 
-use crate::file_rules::{self, MAX_BYTES, OpenError};
+use crate::file_rules::{self, MAX_BYTES, MAX_MIB, OpenError};
 use crate::host::{self, files::Upload};
 use crate::keys;
 use crate::state::files::{FilesAction, Prompt};
@@ -90,15 +90,20 @@ pub fn accept_drops(ui: &Ui) {
     host::files::on_drop(MAX_BYTES, move |upload| import(&ui, upload));
 }
 
-fn import(ui: &Ui, upload: Upload) {
-    let (name, text) = match upload {
-        Upload::File { name, bytes } => (name, file_rules::uploaded_text(&bytes)),
-        Upload::TooLarge { name } => (name, Err(OpenError::TooLarge)),
+/// Returns the name of an upload, and its contents or the reason why it was not read.
+pub fn contents(upload: Upload, limit_mib: usize) -> (String, Result<Vec<u8>, OpenError>) {
+    match upload {
+        Upload::File { name, bytes } => (name, Ok(bytes.into_vec())),
+        Upload::TooLarge { name } => (name, Err(OpenError::TooLarge { limit_mib })),
         Upload::Folder { name } => (name, Err(OpenError::Folder)),
         Upload::Unreadable { name } => (name, Err(OpenError::Unreadable)),
         Upload::Several => (String::new(), Err(OpenError::Several)),
-    };
-    match text {
+    }
+}
+
+fn import(ui: &Ui, upload: Upload) {
+    let (name, bytes) = contents(upload, MAX_MIB);
+    match bytes.and_then(|bytes| file_rules::uploaded_text(&bytes)) {
         Ok(text) => prompt(ui, Prompt::Import { name, text: text.into() }),
         Err(error) => prompt(ui, Prompt::CannotOpen { name, error }),
     }

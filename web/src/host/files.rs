@@ -31,6 +31,8 @@ pub enum Upload {
 extern "C" {
     #[wasm_bindgen(js_namespace = etcdscope, js_name = chooseUpload)]
     fn choose_upload(limit: usize) -> Promise;
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = droppedUpload)]
+    fn dropped_upload(event: &JsValue, limit: usize) -> Promise;
     #[wasm_bindgen(js_namespace = etcdscope, js_name = onFileDrop)]
     fn on_file_drop(limit: usize, handler: &Closure<dyn FnMut(JsValue)>);
 }
@@ -41,7 +43,16 @@ fn decode(value: JsValue) -> Upload {
 
 /// Shows the file chooser, and calls `done` unless it is cancelled. `limit` is in bytes.
 pub fn choose(limit: usize, done: impl FnOnce(Upload) + 'static) {
-    super::then(choose_upload(limit), |value| {
+    when_uploaded(choose_upload(limit), done);
+}
+
+/// Calls `done` if a drop event carries files. `limit` is in bytes.
+pub fn read_drop(event: &JsValue, limit: usize, done: impl FnOnce(Upload) + 'static) {
+    when_uploaded(dropped_upload(event, limit), done);
+}
+
+fn when_uploaded(promise: Promise, done: impl FnOnce(Upload) + 'static) {
+    super::then(promise, |value| {
         if !value.is_null() {
             done(decode(value));
         }

@@ -41,9 +41,6 @@ extern "C" {
     pub fn download(name: &str, bytes: &[u8]);
     #[wasm_bindgen(js_namespace = etcdscope)]
     fn pick() -> Promise;
-    /// Resolves to the contents of the first dropped file, or null.
-    #[wasm_bindgen(js_namespace = etcdscope)]
-    fn dropped(event: &JsValue) -> Promise;
     /// Returns the text of a paste event.
     #[wasm_bindgen(js_namespace = etcdscope)]
     pub fn pasted(event: &JsValue) -> Vec<u8>;
@@ -158,16 +155,7 @@ pub fn run(run: Run) {
 
 /// Shows the file chooser, and calls `done` with the file's contents unless it is cancelled.
 pub fn read_chosen_file(done: impl FnOnce(Vec<u8>) + 'static) {
-    then_bytes(pick(), done);
-}
-
-/// Calls `done` with the contents of the first file in a drop event, if there is one.
-pub fn read_dropped_file(event: &JsValue, done: impl FnOnce(Vec<u8>) + 'static) {
-    then_bytes(dropped(event), done);
-}
-
-fn then_bytes(promise: Promise, done: impl FnOnce(Vec<u8>) + 'static) {
-    then(promise, |value| {
+    then(pick(), |value| {
         if let Ok(bytes) = value.dyn_into::<Uint8Array>() {
             done(bytes.to_vec());
         }

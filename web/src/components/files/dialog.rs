@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use super::name_form::NameForm;
 use crate::actions::files;
-use crate::file_rules::{HOME, MAX_MIB, OpenError, Taken, check_name, file_name, join, unused_name};
+use crate::file_rules::{HOME, OpenError, Taken, check_name, file_name, join, unused_name};
+use crate::i18n::T;
 use crate::state::files::Prompt;
 use crate::state::session::{Session, SessionAction};
 use crate::state::view::View;
@@ -129,7 +130,7 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
         Prompt::CannotOpen { name, error } => {
             let body = html! {
                 <>
-                    <p id="file-message">{ t.f(error_key(error), &[("name", name), ("limit", MAX_MIB.to_string())]) }</p>
+                    <p id="file-message">{ error_message(t, name, error) }</p>
                     <div class="dialog-buttons"><button class="btn strong" onclick={oncancel}>{ t.s("panel.close") }</button></div>
                 </>
             };
@@ -138,13 +139,16 @@ fn content(ui: &Ui, prompt: &Prompt, folder: &str, taken: Option<Vec<Taken>>) ->
     })
 }
 
-fn error_key(error: OpenError) -> &'static str {
-    match error {
+fn error_message(t: T, name: String, error: OpenError) -> String {
+    let key = match error {
         OpenError::Binary => "files.error.binary",
         OpenError::Empty => "files.error.empty",
-        OpenError::TooLarge => "files.error.large",
+        OpenError::TooLarge { limit_mib } => {
+            return t.f("files.error.large", &[("name", name), ("limit", limit_mib.to_string())]);
+        }
         OpenError::Folder => "files.error.folder",
         OpenError::Unreadable => "files.error.unreadable",
         OpenError::Several => "files.error.several",
-    }
+    };
+    t.f(key, &[("name", name)])
 }

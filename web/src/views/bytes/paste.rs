@@ -66,11 +66,12 @@ pub fn own_bytes(props: &Props) -> Html {
     };
     let take = move |data: Vec<u8>| load(data.into());
     let drop = {
-        let take = take.clone();
-        Callback::from(move |e: DragEvent| decoder::read_dropped(&e, take.clone()))
+        let (ui, take) = (props.ui.clone(), take.clone());
+        Callback::from(move |e: DragEvent| decoder::read_dropped(&ui, &e, take.clone()))
     };
     let over = Callback::from(|e: DragEvent| e.prevent_default());
-    let pick = Callback::from(move |_: MouseEvent| decoder::read_chosen(take.clone()));
+    let ui = props.ui.clone();
+    let pick = Callback::from(move |_: MouseEvent| decoder::read_chosen(&ui, take.clone()));
     // Only the length of long or binary input is shown.
     let short = Some(&*props.own.data).filter(|d| d.len() <= MAX_SHOWN);
     let text = short
