@@ -57,7 +57,7 @@ steps:
       `aescbc` 공급자는 값을 암호화하고 `identity` 공급자는 그대로 둡니다. ‘켜기’ 버튼을 누르세요.
       그다음 `s2` 시크릿을 생성하고 etcd에 저장된 값의 앞부분을 출력해 보세요.
     ja: 「暗号化」ビューに用意された設定には、*プロバイダー*(provider)が2個あります。`aescbc`は値を暗号化し、`identity`はそのままにします。「有効にする」を押してください。次にSecret`s2`を作成し、etcdに保存された値の先頭を出力してください。
-  stage: {view: encryption}
+  stage: {view: encryption, tab: values}
   predict:
     question:
       en: >-
@@ -136,7 +136,7 @@ steps:
     en: Enabling encryption did not rewrite `s1`. Get it encrypted without deleting it or changing its data.
     ko: 암호화를 켜도 `s1` 시크릿은 다시 저장되지 않았습니다. 시크릿을 삭제하거나 데이터를 바꾸지 말고 암호화해 보세요.
     ja: 暗号化を有効にしても、`s1`は書き直されていません。Secretの削除やデータの変更をせずに、暗号化してください。
-  stage: {view: encryption}
+  stage: {view: encryption, tab: values}
   remember:
     uid: object("secrets", "default", "s1").metadata.uid
     data: object("secrets", "default", "s1").data
@@ -179,14 +179,14 @@ steps:
 - text:
     en: >-
       A *key rotation* replaces an encryption key. Add a new one, make it the first, and rewrite `s1` and `s2` with it.
-      The Key rotation section marks the next action.
+      The Key rotation tab marks the next action.
       If any values are still plaintext, it starts by rewriting them.
     ko: >-
       *암호화 키 교체*(key rotation)를 해 보세요.
       새 암호화 키를 추가해 맨 앞으로 옮기고 `s1`, `s2` 시크릿을 다시 쓰면 됩니다.
       ‘암호화’ 보기의 ‘암호화 키 교체’에 다음 작업이 표시됩니다. 평문인 값이 남아 있으면 그 값부터 다시 씁니다.
     ja: "*鍵ローテーション*(key rotation)を行います。新しい暗号鍵を追加して先頭に移し、`s1`と`s2`を書き直してください。「暗号化」ビューの「鍵ローテーション」に、次の操作が示されます。平文の値が残っている場合は、その書き直しから始まります。"
-  stage: {view: encryption}
+  stage: {view: encryption, tab: rotation}
   predict:
     question:
       en: >-
@@ -267,7 +267,7 @@ steps:
       그 접두사를 가진 값이 하나도 남지 않으면 설정에서 제거해도 됩니다.
       다만 교체 전에 만든 etcd 백업을 읽으려면 필요하므로 안전한 곳에 보관하세요.
     ja: "`s1`と`s2`には、もう古い暗号鍵は不要です。そのプレフィックスを持つ値がなくなれば、設定から削除できます。ただし、ローテーション前に取得したetcdのバックアップには必要なため、安全な場所に保管してください。"
-  stage: {view: encryption}
+  stage: {view: encryption, tab: rotation}
 solution:
 - - kubectl create secret generic s1 --from-literal=password=hoge
 - - answer: 2

@@ -58,6 +58,7 @@ export async function play(page, move, keys) {
     await press(page, `[data-do="${move.fault}-${member}"]`, keys);
   } else if ("encryption" in move) {
     await press(page, "[data-view=encryption]", keys);
+    await press(page, ".enc .seg button:nth-child(2)", keys);
     await page.waitForSelector('[data-do="encryption-on"],[data-do="encryption-edit"]');
     if (await page.locator('[data-do="encryption-edit"][aria-pressed="false"]').count()) await press(page, '[data-do="encryption-edit"]', keys);
     await page.locator('.configuration [data-do="config"]').fill(move.encryption);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { violations } from "./axe.mjs";
 import { close, enter, menu, open, showView, soon, speed, step, terminal } from "./browser.mjs";
 
 after(close);
@@ -83,13 +84,56 @@ test("the status bar reports a leader crash, the election and the new leader", a
   await context.close();
 });
 
+test("encryption: stored values are shown side by side, with the bytes that etcd has", async () => {
+  const { page, context, errors } = await open({ width: 1366, height: 650, view: "encryption" });
+  const [first, second] = [1, 2].map((n) => `.stored-value:nth-child(${n})`);
+  await enter(page, 1, "kubectl create secret generic s1 --from-literal=password=hoge");
+  await seen(page, first, /secrets.default.s1[^]*Plaintext[^]*data.password/);
+  await page.click('[data-do="encryption-on"]');
+  await seen(page, ".enc .summary", /use aescbc with key1/);
+  await enter(page, 1, "until kubectl create secret generic s2 --from-literal=password=piyo; do sleep 1; done");
+  await seen(page, second, /secrets.default.s2[^]*Encrypted[^]*provider[^]*key name[^]*ciphertext/);
+  const marked = async (selector) => (await page.locator(selector).allTextContents()).join("");
+  assert.equal(await marked(`${first} .letters .readable`), "hoge");
+  assert.equal(await marked(`${second} .letters .magic`), "k8s:enc:aescbc:v1:key1:");
+  assert.equal(await page.locator(`${second} .readable`).count(), 0);
+
+  await enter(page, 2, "etcdctl get /registry/secrets/default/s2 -w json | jq -r '.kvs[0] | .mod_revision, .value'; echo end $?");
+  const [, revision, base64] = (await terminal(page, 2, /end 0/)).match(/^(\d+)\n([^]*)\nend 0/m);
+  const stored = Buffer.from(base64, "base64");
+  assert.match(await text(page, second), new RegExp(`Revision ${revision}, ${stored.length}.B`));
+  const rows = await page.locator(`${second} tr:has(.digits)`).evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
+  assert.ok(rows.length >= 6);
+  for (const [offset, digits] of rows) assert.equal(digits.replaceAll(" ", ""), stored.toString("hex", parseInt(offset, 16), parseInt(offset, 16) + 8));
+
+  // Any other key can be chosen, and an empty search returns to the automatic choice.
+  const choose = async (search) => {
+    await page.click(`${first} [data-do="choose-value"]`);
+    await page.locator(`${first} input`).pressSequentially(search);
+    await page.keyboard.press("Enter");
+  };
+  await choose("/registry/namespaces/default");
+  await seen(page, first, /namespaces.default[^]*Plaintext/);
+  await choose("/absent");
+  await seen(page, first, /does not exist/);
+  await choose("");
+  await seen(page, first, /secrets.default.s1[^]*Plaintext/);
+  await enter(page, 1, "kubectl get secret s1 -o yaml | kubectl replace -f -");
+  await seen(page, first, /secrets.default.s1[^]*Encrypted/);
+  assert.deepEqual(await violations(page), []);
+  assert.deepEqual(errors, []);
+  await context.close();
+});
+
 test("encryption: enable, rewrite all objects, rotate the key", async () => {
   const { page, context, errors } = await open();
   await showView(page, "encryption");
   // The effect is previewed first.
+  await page.click('.enc .seg :text("Providers")');
   await seen(page, '[data-do="encryption-draft"] tr', /secrets\s+k8s:enc:aescbc:v1:key1:/);
   await page.click('[data-do="encryption-on"]');
   await seen(page, ".conf", /writes and reads k8s:enc:aescbc:v1:key1:/);
+  await page.click('.enc .seg :text("Key rotation")');
   // Existing values remain plaintext until they are rewritten.
   await seen(page, ".stored tr", /configmaps\s+k8s\\0\s+\d+\s+○ readable/);
 
@@ -142,6 +186,7 @@ test("bytes: a pasted value stage by stage, and the stage that fails", async () 
   await paste.fill(hex.slice(0, -4));
   await seen(page, '[data-step="decode"].bad', /v1 ConfigMap\s+unexpected EOF/);
   await seen(page, ".by p", /truncated by 2 bytes/);
+  await page.click('.inspector .seg :text("Text")');
   await seen(page, ".inspector", /color: te\b/);
   // Encrypted with an unknown key.
   await paste.fill(Buffer.from("k8s:enc:aescbc:v1:other:0123456789abcdef0123456789abcdef").toString("hex"));

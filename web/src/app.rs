@@ -32,6 +32,7 @@ use crate::state::prefs::Prefs;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewKind};
 use crate::ui::Ui;
+use crate::views;
 
 /// Owns the highlighted field outside the frame, so that moving the pointer renders only the components that show fields.
 #[component(App)]
@@ -118,7 +119,7 @@ fn frame(props: &Props) -> Html {
                 if let Some(lesson) = session.lesson.clone() {
                     <LessonPanel ui={ui.clone()} {lesson} reading={view.lesson_step.clone()} view_kind={view.view_kind} terminal_idle={!session.busy(1)} />
                 }
-                <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} detail={layout.inline_detail() && view.view_kind.needs_detail()} />
+                <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} detail={layout.inline_detail() && views::needs_detail(&session, &view)} />
                 if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.table} even={view.frame.even} /> }
                 <div class="transport-slot" id="region-transport"><Transport ui={ui.clone()} session={session.clone()} view={view.clone()} /></div>
                 <Dock ui={ui.clone()} session={session.clone()} view={view.clone()} layout={layout.clone()} />

@@ -1,6 +1,6 @@
 //! Which windows the page wants open, from what is shown; and the subscribing that follows.
 
-use protocol::lesson::Lang;
+use protocol::lesson::{EncryptionTab, Lang};
 use protocol::query::{ClientFilter, Query, Source};
 use protocol::view::View as Ask;
 use protocol::{SubscriptionId, TraceId};
@@ -102,6 +102,9 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         ViewKind::Encryption => {
             let draft = v.selection.encryption_draft.as_deref().map(str::to_string);
             list.push((id::ENCRYPTION, Query::Encryption { draft }));
+            if v.selection.encryption_tab == EncryptionTab::Values {
+                list.extend(compared_values(s, v));
+            }
         }
         ViewKind::Metrics => list.push((id::METRICS, Query::Metrics)),
         ViewKind::Raft => {
@@ -140,6 +143,17 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
         list.push((id::FILE, Query::File { path: path.clone() }));
     }
     list
+}
+
+/// Returns the queries for the Encryption view's two values, and for the search for another.
+fn compared_values(s: &Session, v: &View) -> impl Iterator<Item = (SubscriptionId, Query)> {
+    let keys = v.selection.compared_keys(s.encryption.as_ref().map_or(&[], |e| &e.examples));
+    let values = id::COMPARED.into_iter().zip(keys).filter_map(|(id, key)| {
+        let source = Source::Stored { key: key?.to_vec(), revision: None };
+        Some((id, Query::Value { source, at: 0, len: 8 * BYTES }))
+    });
+    let search = |search| Query::Keys { search, first: 0, count: 50, at: None, find: None, open: None };
+    values.chain(v.selection.compare_search.clone().map(|text| (id::OFFERED, search(text))))
 }
 
 /// Sends the engine what has changed between two lists.

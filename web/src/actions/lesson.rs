@@ -185,6 +185,9 @@ fn select(ui: &Ui, place: &ViewSelection) {
     if !place.cache.is_empty() {
         ui.view.dispatch(ViewAction::Select(Select::Cache(place.cache.clone())));
     }
+    if let Some(tab) = place.tab {
+        ui.view.dispatch(ViewAction::Select(Select::EncryptionTab(tab)));
+    }
     if !place.open.is_empty() {
         ui.view.dispatch(ViewAction::Opening(Some(place.open.clone())));
     }

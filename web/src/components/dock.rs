@@ -30,7 +30,7 @@ pub struct Props {
 pub fn dock(props: &Props) -> Html {
     let Props { ui, session, view, layout } = props;
     let (t, frame, column) = (ui.t, &view.frame, layout.side_column);
-    let has_detail = !(layout.inline_detail() && view.view_kind.needs_detail());
+    let has_detail = !(layout.inline_detail() && views::needs_detail(session, view));
     let terminal = Tab::Terminal(frame.terminal);
     let front = if frame.drawer_tab == Tab::Detail && !has_detail { terminal } else { frame.drawer_tab };
     let visible = |tab| {

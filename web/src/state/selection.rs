@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use protocol::TraceId;
+use protocol::lesson::EncryptionTab;
 
 /// How the detail panel shows a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,6 +36,10 @@ pub struct Selection {
     pub read: Option<TraceId>,
     /// Encryption: the configuration being edited.
     pub encryption_draft: Option<Rc<str>>,
+    pub encryption_tab: EncryptionTab,
+    /// Encryption: the keys that the user chose to compare, and the search for one.
+    pub compared: [Option<Rc<[u8]>>; 2],
+    pub compare_search: Option<String>,
     /// Metrics: the index of the metric.
     pub metric: usize,
 }
@@ -49,6 +54,9 @@ impl Default for Selection {
             cache,
             read: None,
             encryption_draft: None,
+            encryption_tab: EncryptionTab::default(),
+            compared: [None, None],
+            compare_search: None,
             metric: 0,
         }
     }
@@ -61,6 +69,10 @@ pub enum Select {
     Cache(String),
     Read(Option<TraceId>),
     EncryptionDraft(Option<Rc<str>>),
+    EncryptionTab(EncryptionTab),
+    /// Shows a key's value on one side, or returns that side to the automatic choice.
+    Compare(usize, Option<Rc<[u8]>>),
+    CompareSearch(String),
     Metric(usize),
 }
 
@@ -73,11 +85,28 @@ impl Selection {
             Select::Cache(name) => self.cache = name,
             Select::Read(trace) => self.read = trace,
             Select::EncryptionDraft(text) => self.encryption_draft = text,
+            Select::EncryptionTab(tab) => self.encryption_tab = tab,
+            Select::Compare(side, key) => (self.compared[side], self.compare_search) = (key, None),
+            Select::CompareSearch(text) => self.compare_search = Some(text),
             Select::Metric(index) => self.metric = index,
         }
     }
 
+    /// Returns the keys of the two compared values: the user's choices, or else the engine's `examples`.
+    pub fn compared_keys(&self, examples: &[Vec<u8>]) -> [Option<Rc<[u8]>>; 2] {
+        let example = |i: usize| examples.get(i).map(|key| Rc::from(key.as_slice()));
+        let other_than =
+            |key: &Rc<[u8]>, order: [usize; 2]| order.into_iter().filter_map(example).find(|e| e != key);
+        match &self.compared {
+            [None, None] => [example(0), example(1)],
+            [Some(key), None] => [Some(key.clone()), other_than(key, [1, 0])],
+            [None, Some(key)] => [other_than(key, [0, 1]), Some(key.clone())],
+            both => both.clone(),
+        }
+    }
+
     pub fn forget_cluster(&mut self) {
+        self.compared = [None, None];
         (self.member, self.read, self.encryption_draft) = (None, None, None);
     }
 }

@@ -36,7 +36,17 @@ pub mod id {
     pub const LESSON: SubscriptionId = SubscriptionId(18);
     pub const COMPONENT_WRITES: SubscriptionId = SubscriptionId(20);
     pub const REPLICATION: SubscriptionId = SubscriptionId(21);
+    pub const COMPARED: [SubscriptionId; 2] = [SubscriptionId(30), SubscriptionId(31)];
     pub const OFFERED: SubscriptionId = SubscriptionId(19);
+}
+
+/// One of the two values that the Encryption view compares.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Compared {
+    #[default]
+    Loading,
+    Absent,
+    Found(Ptr<query::Value>),
 }
 
 /// A terminal as the engine left it.
@@ -123,6 +133,7 @@ pub struct Session {
     pub rewound: bool,
     pub cache: Option<Ptr<query::cache::Cache>>,
     pub encryption: Option<Ptr<query::encryption::Encryption>>,
+    pub compared: [Compared; 2],
     pub messages: Ptr<query::net::Messages>,
     pub replication: Ptr<query::replication::Replication>,
     pub axis: Ptr<query::axis::Axis>,
@@ -245,6 +256,12 @@ impl Session {
             QueryResult::Keys(keys) if id == id::OFFERED => self.offered = Ptr::new(keys),
             QueryResult::Keys(keys) => self.keys = Ptr::new(keys),
             QueryResult::Key(key) => self.key = Some(Ptr::new(key)),
+            QueryResult::Value(value) if id::COMPARED.contains(&id) => {
+                self.compared[usize::from(id == id::COMPARED[1])] = Compared::Found(Ptr::new(*value));
+            }
+            QueryResult::NotFound { .. } if id::COMPARED.contains(&id) => {
+                self.compared[usize::from(id == id::COMPARED[1])] = Compared::Absent;
+            }
             QueryResult::Value(value) if id == id::TEXT => {
                 // A manifest that cannot be read keeps the looks it had.
                 if !value.fields.is_empty() {

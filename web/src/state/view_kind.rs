@@ -51,11 +51,6 @@ impl ViewKind {
             _ => ViewKind::ALL.into_iter().find(|kind| kind.id() == id),
         }
     }
-
-    /// Whether the view is incomplete without its detail panel, which must then stay visible beside the terminal.
-    pub fn needs_detail(self) -> bool {
-        matches!(self, ViewKind::Bytes | ViewKind::Cache | ViewKind::Encryption)
-    }
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ pub mod overview;
 pub mod raft;
 pub mod watch_cache;
 
+use protocol::lesson::EncryptionTab;
 use protocol::query::Value;
 use yew::prelude::*;
 
@@ -60,11 +61,24 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
             <CacheView {ui} now={session.ran.now} cache={session.cache.clone()} name={view.selection.cache.clone()} {table} held={watch_cache::held(&session.now)} {paused} />
         },
         ViewKind::Encryption => {
-            html! { <EncryptionView {ui} encryption={session.encryption.clone()} draft={view.selection.encryption_draft.clone()} {paused} {size} /> }
+            html! { <EncryptionView {ui} encryption={session.encryption.clone()} selection={view.selection.clone()} values={session.compared.clone()} suggestions={session.offered.clone()} {paused} {size} /> }
         }
         ViewKind::Metrics => {
             html! { <MetricsView {ui} metrics={session.metrics.clone()} selected={view.selection.metric} {table} /> }
         }
+    }
+}
+
+/// Whether the view is incomplete without its detail panel, which must then stay visible beside the terminal.
+pub fn needs_detail(session: &Session, view: &View) -> bool {
+    match view.view_kind {
+        ViewKind::Bytes | ViewKind::Cache => true,
+        // Once there is a configuration, the stored values take the full width.
+        ViewKind::Encryption => {
+            view.selection.encryption_tab != EncryptionTab::Values
+                || session.encryption.as_ref().is_none_or(|e| e.text.is_empty())
+        }
+        _ => false,
     }
 }
 
@@ -97,7 +111,7 @@ pub fn detail(ui: &Ui, session: &Session, view: &View) -> Html {
             if is_other_object(session) { &[Text, Tree, Bytes] } else { &[Tree, Text, Bytes] },
         )
         .unwrap_or_else(empty),
-        ViewKind::Bytes => inspector(session.value.clone(), &[Text, Tree]).unwrap_or_else(empty),
+        ViewKind::Bytes => inspector(session.value.clone(), &[Tree, Text]).unwrap_or_else(empty),
         ViewKind::Keys if view.keys.key.is_none() => message(t.s("detail.value.none")),
         ViewKind::Keys => inspector(session.value.clone(), &[Text, Tree, Bytes]).unwrap_or_else(|| {
             match session.value_gone.as_deref() {

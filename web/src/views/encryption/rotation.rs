@@ -8,6 +8,9 @@ use crate::i18n::{T, num};
 use crate::ui::{Ui, icon};
 
 pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
+    if e.rotation.is_empty() && e.error.is_empty() {
+        return html! { <p class="ink2">{ ui.t.s("encryption.rotation.none") }</p> };
+    }
     html! { <ol class="plain rot">{ for (1..).zip(&e.rotation).map(|(n, s)| step(ui.t, e, n, s, paused)) }</ol> }
 }
 
@@ -25,7 +28,7 @@ fn step(t: T, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Html 
     let mut names: Vec<&str> =
         e.stored.iter().filter(|s| s.state == StoredState::Stale).map(|s| s.resource.as_str()).collect();
     names.dedup();
-    // `replace` also rewrites what `apply` compares with, and then no Pod can be applied again.
+    // `replace` also rewrites the last-applied annotation, after which a Pod can no longer be applied.
     let command = match names.contains(&"pods") {
         true => format!(
             "kubectl annotate {} --all --all-namespaces --overwrite rewritten=$(date +%s)",

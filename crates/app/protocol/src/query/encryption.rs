@@ -19,6 +19,8 @@ pub struct Encryption {
     pub lost: u32,
     /// Stored values, grouped by resource and prefix.
     pub stored: Vec<StoredValues>,
+    /// The keys of up to two values that are worth comparing, in order of creation.
+    pub examples: Vec<Vec<u8>>,
     /// The next steps of a key rotation, in the order in which they are done.
     pub rotation: Vec<RotationStep>,
 }
@@ -37,6 +39,8 @@ pub struct EncryptionRule {
 pub struct StoredValues {
     /// The resource, or empty for the unencrypted resources that no rule matches.
     pub resource: String,
+    /// The prefix of the resource's keys, such as `/registry/secrets/`; empty if `resource` is.
+    pub key_prefix: Vec<u8>,
     /// `k8s:enc:aescbc:v1:key1:`, `k8s\0`, `{`
     pub prefix: String,
     pub count: u32,

@@ -1,5 +1,6 @@
 //! Summarizes encryption at rest and plans the steps of a key rotation.
 
+use super::encryption_examples::examples;
 use apimachinery::json::Json;
 use bytes::Bytes;
 use cluster::{APISERVER_LOG, ENCRYPTION_CONFIG, World};
@@ -10,6 +11,9 @@ use protocol::query::encryption::{
     Encryption, EncryptionRule, Rotation, RotationStep, SECRET, StoredState, StoredValues,
 };
 use std::collections::BTreeMap;
+
+/// The key prefix of Secrets without `--etcd-prefix`.
+const DEFAULT_SECRETS: &[u8] = b"/registry/secrets/";
 
 struct Resource {
     name: String,
@@ -85,9 +89,14 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
         out.error = read(APISERVER_LOG).lines().last().unwrap_or_default().to_owned();
         out.path = ENCRYPTION_CONFIG.to_owned();
         out.text = read(ENCRYPTION_CONFIG);
+        out.examples = examples(world, DEFAULT_SECRETS, &[]);
         return out;
     };
     out.rules = rules;
+    let secrets = resources.iter().find(|r| r.name == "secrets").map_or(DEFAULT_SECRETS, |r| &r.prefix);
+    let configured: Vec<&[u8]> =
+        resources.iter().filter(|r| r.transformer.is_chain()).map(|r| &*r.prefix).collect();
+    out.examples = examples(world, secrets, &configured);
     if !path.is_empty() {
         out.text = read(&path);
         out.path = path;
@@ -110,6 +119,7 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
             let key = key.to_vec();
             out.stored.push(StoredValues {
                 resource: r.name.clone(),
+                key_prefix: r.prefix.to_vec(),
                 prefix: stored_prefix,
                 count,
                 key,

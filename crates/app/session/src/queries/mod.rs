@@ -3,6 +3,7 @@
 mod cluster_events;
 pub mod diagnostics;
 mod encryption;
+mod encryption_examples;
 mod files;
 mod keys;
 pub mod manifest_completion;

@@ -305,6 +305,26 @@ fn stored_values_are_classified_by_staleness() {
 }
 
 #[test]
+fn encryption_examples_contrast_the_users_values() {
+    let mut page = page_with_configmap(None);
+    let examples = |page: &mut Page| match page.query(Query::Encryption { draft: None }) {
+        QueryResult::Encryption(e) => {
+            e.examples.iter().map(|k| String::from_utf8_lossy(k).into_owned()).collect::<Vec<_>>()
+        }
+        other => panic!("{other:?}"),
+    };
+    page.enter(1, "kubectl create secret generic s");
+    assert_eq!(examples(&mut page), ["/registry/secrets/default/s"]);
+    page.enter(1, "kubectl delete secret s");
+    page.input(Input::Encryption { config: Some(AESCBC.to_owned()) });
+    page.enter(1, "sleep 20; kubectl create configmap a; kubectl create configmap b");
+    let key = |name| format!("/registry/configmaps/default/{name}");
+    assert_eq!(examples(&mut page), [key("color"), key("b")]);
+    page.enter(1, "kubectl label configmap color rewritten=yes");
+    assert_eq!(examples(&mut page), [key("a"), key("b")]);
+}
+
+#[test]
 fn files_are_renamed_and_removed() {
     let mut page = Page::bare(1, 1);
     page.enter(1, "echo a > a; echo b > b; mkdir d");

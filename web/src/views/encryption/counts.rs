@@ -1,0 +1,49 @@
+//! The number of stored values for each resource and prefix.
+
+use protocol::query::encryption::{Encryption, StoredState, StoredValues};
+use yew::prelude::*;
+
+use crate::i18n::num;
+use crate::state::view::{KeysAction, ViewAction, ViewKind};
+use crate::ui::{Ui, key_text};
+
+/// Returns the locale key of a state's description.
+pub fn state_key(state: StoredState) -> &'static str {
+    match state {
+        StoredState::Current => "encryption.current",
+        StoredState::Stale => "encryption.stale",
+        StoredState::Unreadable => "encryption.unreadable",
+    }
+}
+
+pub fn table(ui: &Ui, e: &Encryption) -> Html {
+    let t = ui.t;
+    html! {
+        <div class="sec"><h3>{ t.s("encryption.counts") }</h3>
+            <table class="tbl stored"><thead><tr><th>{ t.s("cache.resource") }</th><th>{ t.s("encryption.prefix") }</th><th class="r">{ t.s("encryption.values") }</th><th>{ t.s("start.state") }</th></tr></thead>
+                <tbody>{ for e.stored.iter().map(|s| row(ui, s)) }</tbody></table>
+            <p class="lab">{ t.s("encryption.keys") }</p>
+        </div>
+    }
+}
+
+fn row(ui: &Ui, s: &StoredValues) -> Html {
+    let t = ui.t;
+    let (class, mark) = match s.state {
+        StoredState::Current => ("", "✓ "),
+        StoredState::Stale => ("warn", "○ "),
+        StoredState::Unreadable => ("bad", "✕ "),
+    };
+    let (view, key) = (ui.view.clone(), s.key.clone());
+    let open = Callback::from(move |_: MouseEvent| {
+        view.dispatch(ViewAction::Keys(KeysAction::Select(Some(key.as_slice().into()))));
+        view.dispatch(ViewAction::Show(ViewKind::Keys));
+    });
+    html! {
+        <tr><td lang="en">if s.resource.is_empty() { <span lang={t.0.tag()}>{ t.s("encryption.rest") }</span> } else { <b>{ &s.resource }</b> }</td>
+            <td><code lang="en">{ &s.prefix }</code></td>
+            <td class="r">if s.key.is_empty() { { num(s.count) } } else { <button class="l" title={key_text(&s.key)} aria-label={t.f("encryption.show", &[("n", num(s.count)), ("key", key_text(&s.key))])} onclick={open}>{ num(s.count) }</button> }</td>
+            <td class="wrap"><span class={class}>{ mark }{ t.s(state_key(s.state)) }</span>
+                if !s.error.is_empty() { <br /><code class="bad" lang="en">{ &s.error }</code> }</td></tr>
+    }
+}

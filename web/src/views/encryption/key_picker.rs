@@ -1,0 +1,116 @@
+//! The heading of a stored value, which becomes a search field for choosing another key.
+
+use std::rc::Rc;
+
+use protocol::query::Keys;
+use web_sys::{HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::state::Ptr;
+use crate::state::view::{Select, ViewAction};
+use crate::ui::{Ui, icon, key_text, typed};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub side: usize,
+    pub key_name: Option<Rc<[u8]>>,
+    /// The user chose the key. Submitting an empty field returns to the automatic choice.
+    pub pinned: bool,
+    pub suggestions: Ptr<Keys>,
+}
+
+#[component(KeyPicker)]
+pub fn key_picker(props: &Props) -> Html {
+    let (t, side) = (props.ui.t, props.side);
+    let searching = use_state_eq(|| false);
+    let (field, button, refocus) = (use_node_ref(), use_node_ref(), use_mut_ref(|| false));
+    use_effect_with(*searching, {
+        let (field, button, refocus) = (field.clone(), button.clone(), refocus.clone());
+        move |&searching| {
+            let target = if searching { Some(field) } else { refocus.take().then_some(button) };
+            if let Some(element) = target.and_then(|node| node.cast::<HtmlElement>()) {
+                _ = element.focus();
+            }
+        }
+    });
+    let view = props.ui.view.clone();
+    let select = Callback::from(move |action| view.dispatch(ViewAction::Select(action)));
+
+    if !*searching {
+        let name = props.key_name.as_deref().map(key_text).unwrap_or_default();
+        let (folder, name) = name.split_at(name.rfind('/').map_or(0, |slash| slash + 1));
+        // The first suggestions are the key's neighbours.
+        let neighbours = folder.to_owned();
+        let onclick = move |_| {
+            select.emit(Select::CompareSearch(neighbours.clone()));
+            searching.set(true);
+        };
+        return html! {
+            <button class="key-picker" ref={button} title={t.s("encryption.value.choose")} data-do="choose-value" {onclick}>
+                if props.key_name.is_some() {
+                    <span class="vh">{ t.s("encryption.value.choose") }{ ": " }</span>
+                    <code lang="en">{ folder }<b>{ name }</b></code>
+                } else {
+                    { t.s("encryption.value.choose") }
+                }
+                { icon("down") }
+            </button>
+        };
+    }
+
+    let close = {
+        let searching = searching.clone();
+        Callback::from(move |()| {
+            refocus.replace(true);
+            searching.set(false);
+        })
+    };
+    let submit = {
+        let (select, close, field, suggestions) =
+            (select.clone(), close.clone(), field.clone(), props.suggestions.clone());
+        Callback::from(move |()| {
+            let Some(text) = field.cast::<HtmlInputElement>().map(|field| field.value()) else { return };
+            // Part of a key selects the first suggestion that contains it.
+            let keys = || suggestions.rows.iter().map(|row| row.key.as_slice());
+            let found = keys()
+                .find(|key| key_text(key) == text)
+                .or_else(|| keys().find(|key| key_text(key).contains(&text)));
+            select.emit(Select::Compare(
+                side,
+                (!text.is_empty()).then(|| found.unwrap_or(text.as_bytes()).into()),
+            ));
+            close.emit(());
+        })
+    };
+    let oninput = {
+        let submit = submit.clone();
+        move |e: InputEvent| {
+            // Choosing a suggestion replaces the text, without typing.
+            let picked = js_sys::Reflect::get(&e, &"inputType".into()).ok().and_then(|kind| kind.as_string());
+            match picked.as_deref() {
+                None | Some("insertReplacementText") => submit.emit(()),
+                Some(_) => select.emit(Select::CompareSearch(typed(&e))),
+            }
+        }
+    };
+    let onkeydown = move |e: KeyboardEvent| {
+        match e.key().as_str() {
+            "Enter" => submit.emit(()),
+            "Escape" => close.emit(()),
+            _ => return,
+        }
+        e.prevent_default();
+        e.stop_propagation();
+    };
+    let list = format!("compare-{side}");
+    let placeholder =
+        t.s(if props.pinned { "encryption.value.search.reset" } else { "encryption.value.search" });
+    html! {
+        <span class="key-picker">
+            <input ref={field} list={list.clone()} aria-label={t.s("encryption.value.choose")} {placeholder} autocomplete="off" spellcheck="false"
+                {oninput} {onkeydown} onblur={move |_| searching.set(false)} />
+            <datalist id={list}>{ for props.suggestions.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }</datalist>
+        </span>
+    }
+}

@@ -1,0 +1,138 @@
+//! One stored value: its key, whether it is encrypted, and an annotated excerpt of its bytes.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use protocol::query::encryption::{Encryption, StoredState};
+use protocol::query::{Form, Keys, Layer, Value};
+use yew::prelude::*;
+
+use super::counts::state_key;
+use super::excerpt::{Excerpt, Line, Note};
+use super::key_picker::KeyPicker;
+use crate::i18n::{T, num};
+use crate::state::Ptr;
+use crate::state::session::Compared;
+use crate::ui::Ui;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    /// 0 for the first of the two values.
+    pub side: usize,
+    pub key_name: Option<Rc<[u8]>>,
+    /// The user chose the key.
+    pub pinned: bool,
+    pub value: Compared,
+    pub encryption: Ptr<Encryption>,
+    pub suggestions: Ptr<Keys>,
+    /// Rows in each of the excerpt's two parts.
+    pub rows: usize,
+}
+
+#[component(StoredValue)]
+pub fn stored_value(props: &Props) -> Html {
+    let (t, key) = (props.ui.t, props.key_name.as_deref());
+    let value = match (&props.value, key) {
+        // The previous key's value remains until the engine responds.
+        (Compared::Found(value), Some(key)) if value.title == String::from_utf8_lossy(key) => Some(value),
+        _ => None,
+    };
+    // The last layer is the backend row, which contains the one before it.
+    let stored = value.and_then(|value| Some((value, value.layers.iter().nth_back(1)?)));
+    html! {
+        <div class="stored-value">
+            <KeyPicker ui={props.ui.clone()} side={props.side} key_name={props.key_name.clone()} pinned={props.pinned} suggestions={props.suggestions.clone()} />
+            if let Some(((value, layer), key)) = stored.zip(key) {
+                { facts(t, value, layer, state(&props.encryption, key, layer)) }
+                if let Some(error) = &value.error { <p class="bad"><code lang="en">{ error }</code></p> }
+                { dump(t, layer, &Excerpt::new(layer, &value.fields, props.rows)) }
+            } else if key.is_none() {
+                <p class="ink2">{ t.s(if props.side == 0 { "encryption.value.none" } else { "encryption.value.second" }) }</p>
+            } else if props.value == Compared::Absent {
+                <p class="ink2">{ t.s("keys.absent") }</p>
+            }
+        </div>
+    }
+}
+
+/// Returns the state of the value's group, or `None` for plaintext that the configuration does not cover.
+fn state(encryption: &Encryption, key: &[u8], layer: &Layer) -> Option<StoredState> {
+    let groups = encryption
+        .stored
+        .iter()
+        .filter(|group| !group.key_prefix.is_empty() && key.starts_with(&group.key_prefix));
+    let mut matching = groups.filter(|group| match layer.form {
+        Form::Protobuf => group.prefix == r"k8s\0",
+        _ => !group.prefix.is_empty() && layer.data.starts_with(group.prefix.as_bytes()),
+    });
+    matching.next().map(|group| group.state)
+}
+
+fn facts(t: T, value: &Value, layer: &Layer, state: Option<StoredState>) -> Html {
+    let (class, mark, word) = match layer.form {
+        Form::Stored => ("ok", "✓ ", "encryption.value.encrypted"),
+        _ => ("bad", "✕ ", "encryption.value.plaintext"),
+    };
+    let args = [("revision", value.revision.unwrap_or_default().to_string()), ("n", num(layer.total))];
+    let stale = state.filter(|state| *state == StoredState::Stale && value.error.is_none());
+    html! {
+        <>
+            <b class={classes!("verdict", class)}><span aria-hidden="true">{ mark }</span>{ t.s(word) }</b>
+            <p class="dimtext">{ t.f("encryption.value.facts", &args) }if let Some(state) = stale { { " · " }{ t.s(state_key(state)) } }</p>
+        </>
+    }
+}
+
+fn dump(t: T, layer: &Layer, excerpt: &Excerpt) -> Html {
+    let hex = |byte: u8| format!("{byte:02x}");
+    let letter = |byte: u8| if (0x20..0x7f).contains(&byte) { char::from(byte) } else { '.' }.to_string();
+    let line = |line: &Line| match line {
+        Line::Hidden(n) => html! {
+            <tr><td colspan="4" class="lab">{ "··· " }{ t.f("encryption.value.hidden", &[("n", num(*n as u64))]) }</td></tr>
+        },
+        Line::Row { bytes, notes } => html! {
+            <tr>
+                <th scope="row" class="mono">{ format!("{:03x}", bytes.start) }</th>
+                <td class="mono digits">{ runs(layer, excerpt, bytes, hex, " ") }</td>
+                <td class="mono letters" lang="en">{ runs(layer, excerpt, bytes, letter, "") }</td>
+                <td class="notes">{ for notes.iter().map(|n| note(t, n)) }</td>
+            </tr>
+        },
+    };
+    html! { <table class="excerpt" aria-label={t.s("bytes.stored")}><tbody>{ for excerpt.lines.iter().map(line) }</tbody></table> }
+}
+
+/// Formats the bytes of a row, marking the prefix and the user's data.
+fn runs(
+    layer: &Layer,
+    excerpt: &Excerpt,
+    bytes: &Range<usize>,
+    format: fn(u8) -> String,
+    separator: &'static str,
+) -> Html {
+    let class = |at: &usize| {
+        excerpt.prefix.contains(at).then_some("magic").or(excerpt.readable.contains(at).then_some("readable"))
+    };
+    let offsets: Vec<usize> = bytes.clone().collect();
+    let run = |(i, run): (usize, &[usize])| {
+        let text = run.iter().map(|&at| format(layer.data[at])).collect::<Vec<_>>().join(separator);
+        html! { <>if i > 0 { { separator } }<span class={class(&run[0])}>{ text }</span></> }
+    };
+    offsets.chunk_by(|a, b| class(a) == class(b)).enumerate().map(run).collect()
+}
+
+fn note(t: T, note: &Note) -> Html {
+    let text = match note {
+        Note::Protobuf => t.s("encryption.note.protobuf").into(),
+        Note::Json => t.s("encryption.note.json").into(),
+        Note::Provider => t.s("encryption.note.provider").into(),
+        Note::KeyName => t.s("encryption.note.key").into(),
+        Note::Iv => t.s("encryption.note.iv").into(),
+        Note::Nonce => t.s("encryption.note.nonce").into(),
+        Note::Ciphertext => t.s("encryption.note.ciphertext").into(),
+        Note::Tag => t.s("encryption.note.tag").into(),
+        Note::Field(path) => html! { <b lang="en">{ path }</b> },
+    };
+    html! { <span><span aria-hidden="true">{ "←\u{a0}" }</span>{ text }{ " " }</span> }
+}
