@@ -30,9 +30,10 @@ const PROPOSAL: [Stage; 6] =
 /// Returns the steps of a request at the virtual time `now`.
 pub fn of(t: &TraceRecord, now: Time) -> Steps {
     let mut line = main_line(t);
-    let last = line.last().copied();
     let open = t.spans.iter().any(|span| is_main(t, span) && span.end.is_none());
-    let mut next = next_on_main_line(t, last, open, now);
+    let undecided = line.pop_if(|span| open && may_recover(span));
+    let last = line.last().copied();
+    let mut next = undecided.map(stage_of).or_else(|| next_on_main_line(t, last, open, now));
     let responded = last.is_some_and(|span| span.stage == Some(Stage::Response));
     let over = next.is_none() && last.is_some() && (responded || !open);
 
@@ -44,6 +45,7 @@ pub fn of(t: &TraceRecord, now: Time) -> Steps {
             || t.spans.iter().find(|s| s.start_event >= span.end_event && s.id > span.id && is_main(t, s));
         let event = match stage {
             _ if !span.passed => line.get(i + 1).map_or(span.start_event, |response| response.start_event),
+            _ if may_recover(span) => line.get(i + 1).unwrap_or(span).end_event,
             Stage::Range | Stage::TxnResponse => arrival().map_or(span.end_event, |s| s.start_event),
             _ => span.end_event,
         };
@@ -109,6 +111,12 @@ fn has_failed(span: &SpanRecord) -> bool {
         _ => true,
     };
     !span.passed || !complete || attributes.error().is_some()
+}
+
+/// Reports whether a stage failed in a way that the request can survive: the client retries a ReadIndex, and the next leader can
+/// commit an entry. Such a stage becomes a step together with the one after it, which cannot be predicted.
+fn may_recover(span: &SpanRecord) -> bool {
+    matches!(span.stage, Some(Stage::ReadIndex | Stage::Quorum)) && has_failed(span)
 }
 
 /// Returns the passed stages up to the response, in the order in which they passed.
@@ -184,7 +192,7 @@ fn next_on_main_line(t: &TraceRecord, last: Option<&SpanRecord>, open: bool, now
         Stage::Etcdctl if waiting => first_etcd_stage(last),
         Stage::Route if waiting => Some(Stage::ReadIndex),
         Stage::ClientTxn if waiting => Some(Stage::Propose),
-        Stage::ReadIndex | Stage::Quorum if has_failed(last) => open.then_some(Stage::Response),
+        _ if may_recover(last) => None,
         Stage::Mvcc => {
             let caller = t.span(proposal_of(t, last)?).and_then(|propose| parent(t, propose));
             let waiting = caller.is_none_or(|caller| caller.end.is_none()) && !has_failed(last);
