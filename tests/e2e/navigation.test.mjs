@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { violations } from "./axe.mjs";
-import { close, current, enter, launch, menu, open, soon, terminal, withOptions } from "./browser.mjs";
+import { close, current, enter, launch, menu, open, soon, speed, terminal, withOptions } from "./browser.mjs";
 
 before(launch);
 after(close);
@@ -136,6 +136,8 @@ test("a breakpoint stops only matching requests", async () => {
   });
   await enter(page, 1, "kubectl create ns other");
   await terminal(page, 1, /namespace\/other created/);
+  // In slow motion the page follows the request from its first step before it reaches the breakpoint.
+  await speed(page, "10");
   await enter(page, 1, "kubectl create cm held");
   await page.waitForFunction(() => document.querySelector('[data-do="run"]'));
   await soon(async () => assert.equal(await current(page), "codec"));

@@ -25,6 +25,7 @@ const CLIENTS: [&str; 3] = ["kubectl", "etcdctl", "curl"];
 #[hook]
 pub fn use_following(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
     use_typed_commands(ui, session, view);
+    use_breakpoints(ui, session);
     use_step_commands(ui, session, view);
     use_play(ui, session, view);
 }
@@ -58,6 +59,21 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
                 })
             });
             move || drop(timer)
+        },
+    );
+}
+
+/// Shows the stage at which a breakpoint has paused the cluster, whichever step was selected before.
+#[hook]
+fn use_breakpoints(ui: &Ui, session: &UseReducerHandle<Session>) {
+    let ui = ui.clone();
+    use_effect_with(
+        (session.paused() && session.ran.at_breakpoint).then_some(session.ran.event),
+        move |hit| {
+            if hit.is_some() {
+                ui.stepper(StepperAction::Go(None, Position::Latest));
+                ui.stepper(StepperAction::Play(false));
+            }
         },
     );
 }

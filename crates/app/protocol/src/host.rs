@@ -6,7 +6,7 @@
 //! | offset | size | field |
 //! |---|---|---|
 //! | 0 | 1 | mode: 0 paused, 1 real time, 2 fast, 255 error (the rest is a UTF-8 message) |
-//! | 1 | 1 | bit 0: disks changed since the last save; bit 1: events are queued |
+//! | 1 | 1 | bit 0: disks changed since the last save; bit 1: events are queued; bit 2: paused at a breakpoint |
 //! | 4 | 4 | speed × 1000 in real-time mode |
 //! | 8 | 8 | event index |
 //! | 16 | 8 | virtual time, ns |
@@ -84,7 +84,9 @@ pub fn head(progress: &RunProgress) -> [u8; HEAD] {
         Mode::Fast => (2, 0),
     };
     head[0] = mode;
-    head[1] = u8::from(progress.dirty) | u8::from(progress.pending_events) << 1;
+    head[1] = u8::from(progress.dirty)
+        | u8::from(progress.pending_events) << 1
+        | u8::from(progress.at_breakpoint) << 2;
     head[4..8].copy_from_slice(&speed.to_le_bytes());
     head[8..16].copy_from_slice(&progress.event.to_le_bytes());
     head[16..24].copy_from_slice(&progress.now.to_le_bytes());
@@ -114,6 +116,7 @@ pub fn split(response: &[u8]) -> Result<(RunProgress, &[u8]), String> {
         mode,
         dirty: head[1] & 1 != 0,
         pending_events: head[1] & 2 != 0,
+        at_breakpoint: head[1] & 4 != 0,
     };
     Ok((progress, body))
 }
@@ -132,6 +135,7 @@ mod tests {
             mode: Mode::RealTime { speed: 500 },
             dirty: false,
             pending_events: true,
+            at_breakpoint: true,
         };
         let mut response = head(&progress).to_vec();
         response.push(9);

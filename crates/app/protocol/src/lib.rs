@@ -246,6 +246,8 @@ pub struct RunProgress {
     pub dirty: bool,
     /// Whether events such as terminal output are queued for the page.
     pub pending_events: bool,
+    /// Whether the last event hit a breakpoint. The request that hit it is followed.
+    pub at_breakpoint: bool,
 }
 
 /// How virtual time advances.

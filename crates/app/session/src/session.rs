@@ -223,6 +223,7 @@ impl Session {
             mode: self.stepper.mode(),
             dirty: self.saver.is_dirty(&self.world),
             pending_events: !self.outbox.is_empty(),
+            at_breakpoint: self.stepper.breakpoint_event() == Some(sim.event()),
         }
     }
 

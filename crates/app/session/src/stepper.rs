@@ -49,6 +49,8 @@ pub struct Stepper {
     command_started: bool,
     /// The number of stages that all requests had passed after the previous event.
     completions: u64,
+    /// The last event that hit a breakpoint.
+    breakpoint_event: Option<u64>,
 }
 
 impl Stepper {
@@ -61,6 +63,7 @@ impl Stepper {
             follow_after: TraceId(0),
             command_started: false,
             completions: 0,
+            breakpoint_event: None,
         }
     }
 
@@ -70,6 +73,10 @@ impl Stepper {
 
     pub fn followed(&self) -> Option<TraceId> {
         self.followed
+    }
+
+    pub fn breakpoint_event(&self) -> Option<u64> {
+        self.breakpoint_event
     }
 
     pub fn follow(&mut self, follow: Follow, sim: &Sim) {
@@ -123,6 +130,7 @@ impl Stepper {
         if sim.stop_requested() {
             // Follow the request that hit the breakpoint.
             self.followed = sim.trace().last_completion().map(|s| s.trace);
+            self.breakpoint_event = Some(sim.event());
         }
         if sim.stop_requested() || self.target_reached(sim, terminals) {
             sim.clear_stop();
