@@ -19,6 +19,11 @@ pub fn full_target(t: &TraceRecord) -> String {
     }
 }
 
+/// Reports whether the request is for a later page of a list.
+pub fn is_continuation(t: &TraceRecord) -> bool {
+    info(t).is_some_and(|info| info.query.split('&').any(|pair| pair.starts_with("continue=")))
+}
+
 /// Reports whether the request is a component's lease renewal.
 pub fn renews_lease(t: &TraceRecord) -> bool {
     !t.client.is_user()

@@ -128,7 +128,7 @@ pub struct Request {
     pub client: Client,
     /// See [`trace::Request::verb`].
     pub verb: String,
-    /// See [`trace::Request::target`].
+    /// See [`trace::Request::target`]. It includes the query once the API server has parsed the request.
     pub target: String,
     /// The start time.
     pub start: u64,

@@ -2,7 +2,9 @@
 
 use super::payload::{self, Format};
 use super::{cluster_events, provenance, trace_strip};
-use crate::request_trace::{is_auxiliary, is_discovery, outcome, read_back, renews_lease, written_row};
+use crate::request_trace::{
+    full_target, is_auxiliary, is_continuation, is_discovery, outcome, read_back, renews_lease, written_row,
+};
 use crate::steps;
 use cluster::World;
 use inspect::layers::{self, Fields};
@@ -106,6 +108,7 @@ impl RequestQueries<'_> {
     }
 
     /// Returns the last main request since the last command was entered, or else the last auxiliary one.
+    /// A paginated list is represented by its first page.
     fn typed_request(&self) -> Option<TraceId> {
         let (recorder, after) = (self.world.sim().trace(), self.before_last_command?);
         let last = |wanted: fn(&TraceRecord) -> bool| {
@@ -113,7 +116,8 @@ impl RequestQueries<'_> {
                 |t: &&TraceRecord| t.client.is_user() && t.spans.first().is_some_and(|span| span.passed);
             recorder.scan(after, |all| all.rev().filter(sent).find(|t| wanted(t)).map(|t| t.id))
         };
-        last(|t| !is_auxiliary(t)).or_else(|| last(|t| outcome(t).is_some() && !is_discovery(t)))
+        last(|t| !is_auxiliary(t) && !is_continuation(t))
+            .or_else(|| last(|t| outcome(t).is_some() && !is_discovery(t)))
     }
 
     /// Returns the latest events that were sent to a watch.
@@ -236,7 +240,7 @@ fn request_row(t: &TraceRecord, waiting: &[(TraceId, Stage)]) -> Request {
         trace: t.id.0,
         client: t.client.clone(),
         verb: t.request.verb().to_owned(),
-        target: t.request.target().to_owned(),
+        target: full_target(t),
         start: t.start.0,
         event: t.spans.first().map_or(0, |span| span.end_event),
         open_span: t.spans.iter().rfind(|span| span.end.is_none()).map(|span| span.name.to_owned()),

@@ -1,7 +1,7 @@
 //! Steps through each kind of request, as the page's Next button does.
 
 use crate::common::Page;
-use protocol::query::{Path, Query, QueryResult, Role, StageDetail, Steps, Stride};
+use protocol::query::{ClientFilter, Path, Query, QueryResult, Role, StageDetail, Steps, Stride};
 use protocol::view::{Breakpoint, Follow};
 use protocol::{Command, Config, Fault, Input, Run, View};
 use trace::{Attribute, Phase, ProviderResult, RouteReason, Stage, find};
@@ -224,7 +224,11 @@ fn a_list_from_etcd_has_one_span_per_stage_and_page() {
 #[test]
 fn a_continue_token_is_served_from_a_snapshot() {
     let mut page = cluster(false, "");
-    let path = page.trace_of("kubectl get secrets --chunk-size=2");
+    let first = page.trace_of("kubectl get secrets --chunk-size=2");
+    assert_eq!(first.request.target, format!("{SECRETS}?limit=2"));
+    let query = Query::Requests { count: 1, writes: false, by: ClientFilter::Users };
+    let QueryResult::Requests(latest) = page.query(query) else { panic!("not the requests") };
+    let path = page.path(Some(latest[0].trace));
     assert_eq!(names(&path.steps), expand("REQUEST route cache-read response"));
     assert!(
         find!(attributes(&path, Stage::Route), Attribute::Route(RouteReason::Snapshot(_)) => ()).is_some()
@@ -359,6 +363,27 @@ fn requests_without_a_quorum_fail_where_they_wait() {
 }
 
 #[test]
+fn a_read_that_is_retried_after_an_election_keeps_its_labels_true() {
+    for stride in [Stride::Stage, Stride::Phase] {
+        let mut page = cluster(false, "");
+        let leader = page.leader().expect("a leader");
+        page.begin("kubectl get secret s1", Stride::Stage);
+        page.run(Run::UntilStage { stage: Stage::Route });
+        for peer in ["m1", "m2", "m3"].into_iter().filter(|peer| *peer != leader) {
+            page.fault(Fault::Cut { from: leader.clone(), to: peer.into(), both: true });
+        }
+        let at = page.path(None).steps.passed.len() - 1;
+        page.walk(at, stride);
+        let path = page.path(None);
+        assert_eq!(
+            names(&path.steps),
+            expand("REQUEST route read-index read-index range decrypt deserialize response")
+        );
+        assert!(path.steps.passed[at + 1].failed && path.steps.failure.is_none());
+    }
+}
+
+#[test]
 fn an_interrupt_or_a_crash_at_any_step_ends_the_walk() {
     let mut page = cluster(false, "");
     for command in ["kubectl get secret s1", "kubectl create secret generic n$RANDOM", "etcdctl put /a b"] {
@@ -399,7 +424,9 @@ fn read_stages_can_be_held_and_have_breakpoints() {
         page.session.handle(Command::View(View::Breakpoints(vec![breakpoint])));
         page.run(Run::Fast);
         assert_eq!(page.path(None).steps.passed.last().map(|step| step.stage), Some(stage));
+        assert!(page.session.progress().at_breakpoint);
         page.idle(1);
+        assert!(!page.session.progress().at_breakpoint);
     }
 }
 
