@@ -41,6 +41,8 @@ pub fn icon(name: &str) -> Html {
         "back" => "M11 3 5 8l6 5z",
         "run" => "M4 2.5 13 8l-9 5.5z",
         "pause" => "M5 3v10M11 3v10",
+        "clock-run" => "M1 8a7 7 0 1 0 14 0A7 7 0 1 0 1 8M6.5 5.5 10.5 8l-4 2.5z",
+        "clock-pause" => "M1 8a7 7 0 1 0 14 0A7 7 0 1 0 1 8M6.5 5.5v5M9.5 5.5v5",
         "forward" => "M5 3l6 5-6 5z",
         "last" => "M13 3v10M3 3l6 5-6 5z",
         "left" => "M10 3.5 5.5 8l4.5 4.5",

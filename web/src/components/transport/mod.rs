@@ -66,7 +66,7 @@ pub fn transport(props: &Props) -> Html {
                 if s.moving { <p class="late">{ t.s("now.rewinding") }</p> }
             </div>
             <button class="tool clock" data-do={if running { "pause" } else { "run" }} title={toggle} disabled={!s.ready} onclick={props.on_click(step::toggle_run)}>
-                { icon(if running { "pause" } else { "run" }) }<span class="vh">{ toggle }</span><span class="mono time">{ clock(s.ran.now).0 }</span></button>
+                { icon(if running { "clock-pause" } else { "clock-run" }) }<span class="vh">{ toggle }</span><span class="mono time">{ clock(s.ran.now).0 }</span></button>
             <Options ui={props.ui.clone()} session={props.session.clone()} view={props.view.clone()} />
             <button class="tool" data-do="timeline" aria-expanded={v.frame.timeline.to_string()} onclick={props.ui.on_frame(FrameAction::ToggleTimeline)}>
                 <span>{ t.s("timeline.title") }</span>{ icon(if v.frame.timeline { "down" } else { "up" }) }</button>

@@ -70,6 +70,15 @@ fn step(t: T, s: &Session, v: &View) -> Option<Status> {
     let step = path.steps.passed[index];
     let text = explain::sentence(t, path, span);
     if step.failed || path.steps.failure == Some(index) {
+        // An error message can be long, and the payload shows it in full.
+        let outcome = path
+            .request
+            .outcome
+            .as_ref()
+            .filter(|o| o.failed && span.attributes.error().is_some_and(|error| text.ends_with(error)));
+        let text = outcome
+            .filter(|o| o.code != 0)
+            .map_or(text, |o| format!("{}: {} {}", span.stage.name(), o.code, o.reason));
         return Some(Status { label: t.s("now.failed").into(), text, tone: Tone::Failure });
     }
     let all = phases::of(path, step.phase);

@@ -159,6 +159,8 @@ fn members(scene: &Scene, write: bool) -> Html {
     let committing = scene.cursor().step.is_some_and(|i| scene.path.steps.passed[i].stage == Stage::DbPage);
     // A stopped member does not report its revision or size.
     let running = main.role != RaftRole::Stopped;
+    // A finished request is replayed beside the cluster's present state.
+    let revision = if scene.path.steps.finished { "overview.revision.now" } else { "summary.revision" };
     let mark = |done: bool| done.then_some("done");
     let row = |(i, row): (usize, &Vec<&Member>)| {
         let y = 41.0 - 31.0 * i as f64;
@@ -174,7 +176,7 @@ fn members(scene: &Scene, write: bool) -> Html {
     html! { <>
         <div class="process etcd" style={place(652.0, 72.0, 213.0, 210.0)}>
             <span><b lang="en">{ format!("etcd {}", main.name) }</b>{ " " }<span class={(main.role == RaftRole::Stopped).then_some("down")}>{ t.s(role_key(main.role)) }</span></span>
-            if running { <span class="lab">{ t.f("summary.revision", &[("n", num(main.revision))]) }</span> }</div>
+            if running { <span class="lab">{ t.f(revision, &[("n", num(main.revision))]) }</span> }</div>
         { for rows.iter().enumerate().map(row) }
         <div class={classes!("disk", committing.then_some("current"))} style={place(884.0, 80.0, 56.0, 134.0)}>
             <b>{ t.s("overview.disk") }</b>

@@ -37,6 +37,7 @@ pub fn following(props: &Props) -> Html {
     let listed = lists.iter().any(|list| list.iter().any(|r| r.trace == shown.trace));
     html! {
         <label class="following"><span class="lab">{ t.s("following.label") }</span>
+            <b aria-hidden="true">{ t.s(kind(shown)) }</b>
             <select title={(shown.trace != 0).then(|| title(shown))} {onchange} onfocus={move |_| freeze.set(Some(current.clone()))} onblur={move |_| thaw.set(None)}>
                 if shown.trace == 0 { <option selected=true disabled=true>{ t.s("following.none") }</option> } else if !listed { { option(shown) } }
                 { for lists.iter().zip(["following.yours", "following.components"]).map(|(list, key)| html! {
@@ -47,15 +48,28 @@ pub fn following(props: &Props) -> Html {
     }
 }
 
+/// Returns the locale key of a request's kind. In the diagram the closed selector has space for only that.
+fn kind(r: &Request) -> &'static str {
+    match r.trace {
+        0 => "following.none",
+        _ if r.write => "following.write",
+        _ if r.verb == "watch" || has_parameter(r, "watch=") => "following.watch",
+        _ => "following.read",
+    }
+}
+
+fn has_parameter(r: &Request, prefix: &str) -> bool {
+    r.target.split(['?', '&']).skip(1).any(|pair| pair.starts_with(prefix))
+}
+
 /// Names a request, such as `POST pods · kubectl · 201`.
 pub fn title(r: &Request) -> String {
     let status = r.outcome.as_ref().map(|o| if o.code == 0 { o.reason.clone() } else { o.code.to_string() });
     let status = status.filter(|status| !status.is_empty()).map(|status| format!(" · {status}"));
     // The pages of a list, and its watch, differ only in their queries.
-    let has = |parameter| r.target.split(['?', '&']).skip(1).any(|pair| pair.starts_with(parameter));
     let query = [("watch=", "?watch"), ("continue=", "?continue")]
         .into_iter()
-        .find(|(parameter, _)| has(*parameter))
+        .find(|(parameter, _)| has_parameter(r, parameter))
         .map_or("", |(_, short)| short);
     format!(
         "{} {}{query} · {}{}",

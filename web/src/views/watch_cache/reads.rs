@@ -57,7 +57,7 @@ fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
                 let (view, trace, on) = (ui.view.clone(), r.trace, r.trace == selected);
                 html! {
                     <li><button class={classes!("rdrow", on.then_some("on"))} aria-pressed={on.to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Read(Some(trace))))}>
-                        <code class="cut" lang="en">{ format!("{} {}", r.verb, r.target) }</code><span class="lab cut" lang="en">{ &r.client }</span>
+                        <code lang="en">{ format!("{} {}", r.verb, r.target) }</code><span class="lab cut" lang="en">{ &r.client }</span>
                         <span class="lab" lang="en">{ if r.code >= 400 { r.code.to_string() } else { r.source.map(|source| source.to_string()).unwrap_or_default() } }</span></button></li>
                 }
             }) }</ul></div>
