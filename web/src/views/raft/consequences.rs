@@ -4,21 +4,23 @@ use protocol::Fault;
 use protocol::query::{Link, Member};
 
 use super::faults::Action;
-use super::quorum::{Network, Outlook};
+use super::quorum::{Network, Outlook, is_degraded};
 use crate::i18n::T;
 
 /// Returns the second half of a sentence that starts with a condition.
 fn outlook(t: T, network: Network, faults: &[Fault]) -> String {
     let mut args = vec![("all", network.voters().to_string()), ("quorum", network.quorum().to_string())];
+    let degraded = network.depends_on_degraded_links(faults);
     let key = match network.outlook_after(faults) {
         Outlook::Commits { leader, reached } => {
             args.extend([("leader", leader), ("n", reached.to_string())]);
-            "raft.then.commits"
+            if degraded { "raft.then.commits.degraded" } else { "raft.then.commits" }
         }
         Outlook::Held { leader } => {
             args.push(("leader", leader));
             "raft.then.held"
         }
+        Outlook::Election if degraded => "raft.then.election.degraded",
         Outlook::Election => "raft.then.election",
         Outlook::NoQuorum => "raft.then.no_quorum",
     };
@@ -35,7 +37,14 @@ pub fn of_action(t: T, network: Network, m: &Member, action: Action) -> (String,
     let name = ("name", m.name.clone());
     let condition = t.f(&format!("raft.if.{}", action.name()), std::slice::from_ref(&name));
     let consequence = match (action, transferor(network, m)) {
-        (Action::Lead, Some(leader)) => t.f("raft.then.transfer", &[("leader", leader.name.clone()), name]),
+        (Action::Lead, Some(leader)) => {
+            // The target needs the leader's entries, and then the votes of the others.
+            let mut links =
+                network.cluster.links.iter().filter(|link| link.from == m.name || link.to == m.name);
+            let key =
+                if links.any(is_degraded) { "raft.then.transfer.degraded" } else { "raft.then.transfer" };
+            t.f(key, &[("leader", leader.name.clone()), name])
+        }
         (Action::Lead, None) => t.f("raft.then.no_transfer", &[name]),
         _ => outlook(t, network, &action.faults(network, m)),
     };
@@ -71,5 +80,44 @@ pub fn of_process(t: T, name: &str) -> &'static str {
         "kube-scheduler" => t.s("raft.down.scheduler"),
         "kubelet" => t.s("raft.down.kubelet"),
         _ => "",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::query::RaftRole::{Follower, Leader};
+
+    use super::super::quorum::tests::cluster;
+    use super::*;
+    use crate::i18n::Lang;
+
+    /// Previews an action on member `n`. m1 leads, and its link to m3 has this delay and loss.
+    fn preview(action: Action, n: usize, (delay, loss): (u64, u16)) -> String {
+        let mut cluster = cluster(&[(Leader, 2), (Follower, 2), (Follower, 2)], &[]);
+        (cluster.links[1].delay, cluster.links[1].loss) = (delay, loss);
+        of_action(T(Lang::En), Network { cluster: &cluster, holds: &[] }, &cluster.members[n - 1], action).1
+    }
+
+    #[test]
+    fn delay_and_loss_count_only_if_the_quorum_needs_the_link() {
+        let commits = "m1 leads 2 of 3 members and can commit writes.";
+        assert_eq!(preview(Action::Crash, 2, (0, 0)), commits);
+        for link in [(2_000_000_000, 0), (0, 700)] {
+            assert!(preview(Action::Crash, 2, link).starts_with("m1 needs links with added delay or loss"));
+            assert_eq!(preview(Action::Crash, 3, link), commits);
+            assert!(preview(Action::Crash, 1, link).starts_with("a quorum elects a leader"));
+            assert!(preview(Action::Lead, 3, link).contains("can fail"));
+            assert!(!preview(Action::Lead, 2, link).contains("can fail"));
+        }
+    }
+
+    #[test]
+    fn an_election_over_a_degraded_link_is_not_promised() {
+        let mut cluster = cluster(&[(Leader, 2), (Follower, 2), (Follower, 2)], &[]);
+        // From m2 to m3.
+        cluster.links[3].loss = 700;
+        let network = Network { cluster: &cluster, holds: &[] };
+        let (_, text) = of_action(T(Lang::En), network, &cluster.members[0], Action::Crash);
+        assert!(text.starts_with("an election needs links with added delay or loss"));
     }
 }

@@ -4,7 +4,7 @@ use protocol::Fault;
 use protocol::query::{Cluster, Member, RaftRole};
 use yew::prelude::*;
 
-use super::quorum::Network;
+use super::quorum::{Network, is_degraded};
 use crate::actions::world;
 
 pub fn inject(faults: &[Fault]) {
@@ -29,7 +29,7 @@ pub fn heal(cluster: &Cluster) -> Vec<Fault> {
     cut.map(|link| Fault::Heal { from: link.from.clone(), to: link.to.clone(), both: false }).collect()
 }
 
-/// Restores every link, releases held messages, and restarts or resumes every member.
+/// Restores every link, removes its delay and loss, releases held messages, and restarts or resumes every member.
 pub fn recover(network: Network) -> Vec<Fault> {
     let down = network.cluster.members.iter().filter(|m| !network.is_running(m));
     let start = down.flat_map(|m| {
@@ -40,7 +40,10 @@ pub fn recover(network: Network) -> Vec<Fault> {
         to: rule.to,
         kind: rule.kind,
     });
-    heal(network.cluster).into_iter().chain(release).chain(start).collect()
+    let degraded = network.cluster.links.iter().filter(|link| is_degraded(link));
+    let reset =
+        degraded.map(|link| Fault::Link { from: link.from.clone(), to: link.to.clone(), delay: 0, loss: 0 });
+    heal(network.cluster).into_iter().chain(reset).chain(release).chain(start).collect()
 }
 
 /// Something that can be done to a member.

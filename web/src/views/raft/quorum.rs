@@ -2,7 +2,7 @@
 
 use protocol::Fault;
 use protocol::query::net::HoldRule;
-use protocol::query::{Cluster, Member, RaftRole};
+use protocol::query::{Cluster, Link, Member, RaftRole};
 
 /// What the cluster does if nothing else changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -126,6 +126,19 @@ impl<'a> Network<'a> {
         Network { cluster: &cluster, holds: self.holds }.outlook()
     }
 
+    /// Whether the outlook after `faults` depends on links with added delay or loss, which makes it uncertain.
+    pub fn depends_on_degraded_links(self, faults: &[Fault]) -> bool {
+        let degraded = self.cluster.links.iter().filter(|link| is_degraded(link));
+        let cut = |link: &Link| Fault::Cut { from: link.from.clone(), to: link.to.clone(), both: false };
+        let without: Vec<Fault> = faults.iter().cloned().chain(degraded.map(cut)).collect();
+        without.len() > faults.len()
+            && matches!(
+                (self.outlook_after(faults), self.outlook_after(&without)),
+                (Outlook::Commits { .. }, Outlook::Election | Outlook::Held { .. })
+                    | (Outlook::Commits { .. } | Outlook::Election, Outlook::NoQuorum)
+            )
+    }
+
     /// Returns the sides of a partition, smallest first. Without a partition there is one group.
     pub fn groups(self) -> Vec<Vec<&'a Member>> {
         let mut groups: Vec<Vec<&Member>> = Vec::new();
@@ -147,6 +160,11 @@ impl<'a> Network<'a> {
 
 pub fn is_voter(m: &Member) -> bool {
     m.role != RaftRole::Learner
+}
+
+/// Whether a link has added delay or loses messages.
+pub fn is_degraded(link: &Link) -> bool {
+    link.delay > 0 || link.loss > 0
 }
 
 fn apply(cluster: &mut Cluster, fault: &Fault) {
@@ -174,8 +192,8 @@ fn apply(cluster: &mut Cluster, fault: &Fault) {
 
 #[cfg(test)]
 pub mod tests {
+    use protocol::query::Process;
     use protocol::query::RaftRole::{Follower, Leader, Stopped};
-    use protocol::query::{Link, Process};
 
     use super::*;
 
