@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { close, enter, open, soon, terminal } from "./browser.mjs";
+import { close, enter, open, showView, soon, terminal, withOptions } from "./browser.mjs";
 
 after(close);
 
@@ -14,7 +14,7 @@ async function play(page, name, fates) {
   await page.click('[data-do="scenarios"]');
   await page.click(`[data-scenario="${name}"]`);
   for (const [i, next] of [/Step 2 of 3/, /Step 3 of 3/, /Finished/].entries()) {
-    if (i > 0) await page.click('[data-do="scenario-next"]');
+    if (i > 0) await page.click("#primary");
     await shows(page, ".scenario-bar", next);
     await shows(page, ".fate", fates[i]);
   }
@@ -35,6 +35,32 @@ test("a committed write survives a leader crash, and a write without quorum time
   const { page, context, errors } = await open({ view: "raft" });
   await play(page, "crash", [/is committed.*received a success/, /is committed/, /committed, on 3 of 3/]);
   await play(page, "quorum", [/on 1 of 3 members, not committed/, /not committed.*received an error/, /still received an error|was overwritten/]);
+  assert.deepEqual(errors, []);
+  await context.close();
+});
+
+test("a scenario continues in another view, follows a rewind, and ends with its timeline", async () => {
+  const { page, context, errors } = await open({ view: "raft" });
+  await page.click('[data-do="scenarios"]');
+  await page.click('[data-scenario="minority"]');
+  await shows(page, "#primary", /Next: Election/);
+  await showView(page, "keys");
+  await shows(page, '[data-cell="now"]', /isolated leader Step 2 of 3/);
+  await page.click("#primary");
+  await shows(page, "#primary", /Next: Heal/);
+  await showView(page, "raft");
+  await shows(page, ".scenario-bar", /Step 3 of 3/);
+  // The second step ends after the election, with the new leader's first commit.
+  await page.click('.raft .seg button:text("Sequence")');
+  await page.click('[data-do="election"]');
+  await shows(page, ".scenario-bar", /Step 2 of 3/);
+  await shows(page, "#primary", /Return to now/);
+  await page.click("#primary");
+  await shows(page, "#primary", /Next: Heal/);
+  await withOptions(page, () => page.click('[data-do="previous-event"]'));
+  await shows(page, "#primary", /Return to now/);
+  await page.locator('[data-do="link"]').first().click();
+  await page.waitForSelector(".scenario-bar", { state: "detached" });
   assert.deepEqual(errors, []);
   await context.close();
 });

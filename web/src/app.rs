@@ -83,6 +83,7 @@ fn frame(props: &Props) -> Html {
     effects::engine::use_subscriptions(&ui, &session, &view, lesson::language(prefs.lang));
     effects::cluster::use_lifecycle(&ui, &session, &view);
     effects::following::use_following(&ui, &session, &view);
+    effects::scenario::use_scenario(&ui, &session, &view);
     effects::editor::use_documents(&ui, &session, &view, own);
     effects::lesson::use_lifecycle(&ui, &session);
 

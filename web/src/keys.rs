@@ -131,7 +131,7 @@ impl Keys {
             "ArrowRight" | "ArrowLeft" | "." | "," | " " | "Home" | "End" if !s.ready || s.another => {
                 return false;
             }
-            "ArrowRight" => step::next(ui, s, &self.view),
+            "ArrowRight" => primary::step_forward(ui, s, &self.view),
             "ArrowLeft" => step::back(ui, s, &self.view),
             "." => step::next_event(ui),
             "," => step::previous_event(ui, s),

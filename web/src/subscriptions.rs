@@ -107,14 +107,11 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
             }
         }
         ViewKind::Metrics => list.push((id::METRICS, Query::Metrics)),
-        ViewKind::Raft => {
-            list.push((id::REPLICATION, Query::Replication));
-            list.push((
-                id::MESSAGES,
-                Query::Messages { count: MESSAGES, heartbeats: v.selection.heartbeats },
-            ));
-        }
         _ => {}
+    }
+    if v.view_kind == ViewKind::Raft || v.active_scenario().is_some() {
+        list.push((id::REPLICATION, Query::Replication));
+        list.push((id::MESSAGES, Query::Messages { count: MESSAGES, heartbeats: v.selection.heartbeats }));
     }
     if v.view_kind == ViewKind::Keys {
         list.push((

@@ -11,6 +11,7 @@ pub mod hold;
 pub mod lesson;
 pub mod open;
 pub mod page;
+pub mod scenario;
 pub mod step;
 pub mod terminal;
 pub mod world;

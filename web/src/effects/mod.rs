@@ -6,3 +6,4 @@ pub mod editor;
 pub mod engine;
 pub mod following;
 pub mod lesson;
+pub mod scenario;

@@ -10,6 +10,7 @@ pub mod key_list;
 pub mod keys;
 pub mod link;
 pub mod prefs;
+pub mod scenario;
 pub mod selection;
 pub mod session;
 pub mod stepper;

@@ -15,6 +15,7 @@ use super::frame::{Frame, FrameAction, Tab};
 use super::key_list::KeyListAction;
 use super::keys::KeySelection;
 pub use super::keys::KeysAction;
+use super::scenario::Progress;
 use super::selection::Selection;
 pub use super::selection::{Select, ValueFormat};
 use super::stepper::{Position, Stepper, StepperAction};
@@ -36,6 +37,8 @@ pub struct View {
     pub bytes: BytesSource,
     pub selection: Selection,
     pub stepper: Stepper,
+    /// The Raft scenario, until the user exits it.
+    pub scenario: Option<Progress>,
     /// The speed of virtual time, in thousandths of real time.
     pub speed: u32,
     pub breakpoints: Vec<Breakpoint>,
@@ -62,6 +65,7 @@ pub enum ViewAction {
     Own(Rc<Own>),
     Select(Select),
     Stepper(StepperAction),
+    Scenario(Option<Progress>),
     Speed(u32),
     Breakpoints(Vec<Breakpoint>),
     LessonStep(Option<(String, usize)>),
@@ -86,10 +90,16 @@ impl View {
             bytes: BytesSource::default(),
             selection: Selection::default(),
             stepper: Stepper::default(),
+            scenario: None,
             speed: 1000,
             breakpoints: Vec::new(),
             lesson_step: None,
         }
+    }
+
+    /// Returns the scenario if it has not finished.
+    pub fn active_scenario(&self) -> Option<&Progress> {
+        self.scenario.as_ref().filter(|progress| progress.step().is_some())
     }
 
     fn show(&mut self, kind: ViewKind) {
@@ -180,6 +190,7 @@ impl Reducible for View {
                 }
                 v.stepper.apply(action);
             }
+            ViewAction::Scenario(progress) => v.scenario = progress,
             ViewAction::Speed(speed) => v.speed = speed,
             ViewAction::Breakpoints(list) => v.breakpoints = list,
             ViewAction::LessonStep(step) => v.lesson_step = step,
@@ -190,6 +201,7 @@ impl Reducible for View {
                 v.keys = KeySelection::default();
                 v.selection.forget_cluster();
                 v.breakpoints.clear();
+                v.scenario = None;
             }
             ViewAction::FollowNew => {
                 v.bytes.carried = Carried::default();

@@ -4,9 +4,10 @@ use protocol::TermId;
 use protocol::query::Stride;
 use trace::{Phase, Stage};
 
-use crate::actions::{apply, hold, step};
+use crate::actions::{apply, hold, scenario, step};
 use crate::explain;
 use crate::i18n::T;
+use crate::state::scenario::Step;
 use crate::state::session::Session;
 use crate::state::view::View;
 use crate::ui::Ui;
@@ -15,6 +16,12 @@ use crate::ui::Ui;
 pub enum Primary {
     /// Moves to the next step, which is unknown while a response is in transit.
     Next(Option<(Stage, Phase)>),
+    /// Begins this step of the Raft scenario.
+    ScenarioStep(Step),
+    /// Resumes the step of the scenario that the user has paused.
+    ScenarioResume,
+    /// Disabled: a step of the scenario is running.
+    ScenarioRunning,
     /// Releases the followed request from its hold.
     Release,
     /// Follows a command that was entered in this terminal while the cluster was paused.
@@ -43,6 +50,7 @@ impl Primary {
         match (s.entered(), next.and_then(|next| steps.at(next))) {
             _ if !s.ready || s.another => Primary::Loading,
             _ if s.stepping() => Primary::Busy,
+            _ if let Some(action) = Primary::in_scenario(s, v) => action,
             _ if at_newest && hold::held(&s.now).is_some() => Primary::Release,
             (_, step) if in_progress => Primary::Next(step),
             (Some((term, _)), _) => Primary::Follow(term),
@@ -55,14 +63,37 @@ impl Primary {
         }
     }
 
+    fn in_scenario(s: &Session, v: &View) -> Option<Primary> {
+        let progress = v.active_scenario()?;
+        Some(match progress.is_running() {
+            _ if s.looking_back() => Primary::ReturnToNow,
+            true if s.paused() => Primary::ScenarioResume,
+            true => Primary::ScenarioRunning,
+            false => Primary::ScenarioStep(progress.step()?),
+        })
+    }
+
+    /// Whether the button moves forward by a step, which the right arrow key also does.
+    pub fn is_step(&self) -> bool {
+        matches!(self, Primary::Next(_) | Primary::ScenarioStep(_))
+    }
+
+    /// Whether the button is disabled only until a step ends.
+    pub fn is_waiting(&self) -> bool {
+        matches!(self, Primary::Busy | Primary::ScenarioRunning)
+    }
+
     pub fn is_disabled(&self) -> bool {
-        matches!(self, Primary::NoApiServer | Primary::Busy | Primary::Loading)
+        self.is_waiting() || matches!(self, Primary::NoApiServer | Primary::Loading)
     }
 }
 
 pub fn press(ui: &Ui, s: &Session, v: &View) {
     match Primary::of(s, v) {
         Primary::Next(_) => step::next(ui, s, v),
+        Primary::ScenarioStep(_) | Primary::ScenarioResume => {
+            v.scenario.iter().for_each(|progress| scenario::next(ui, s, progress));
+        }
         Primary::Release => {
             hold::held(&s.now).into_iter().for_each(hold::pause_and_release);
             step::next(ui, s, v);
@@ -72,7 +103,7 @@ pub fn press(ui: &Ui, s: &Session, v: &View) {
         Primary::ReadBack(command) => apply::run_and_follow(ui, s, v, &command),
         Primary::Resume => step::resume(ui, s, v),
         Primary::Apply => apply::apply_and_follow(ui, s, v),
-        Primary::NoApiServer | Primary::Busy | Primary::Loading => {}
+        Primary::NoApiServer | Primary::Busy | Primary::ScenarioRunning | Primary::Loading => {}
     }
 }
 
@@ -83,7 +114,19 @@ pub fn press_in_editor(ui: &Ui, s: &Session, v: &View) {
         Primary::Next(_) | Primary::ReadBack(_) | Primary::Resume if !stepping => {
             apply::apply_and_follow(ui, s, v)
         }
+        Primary::ScenarioStep(_) | Primary::ScenarioResume | Primary::ScenarioRunning => {
+            apply::apply(ui, &v.editor.doc, s.paused())
+        }
         _ => press(ui, s, v),
+    }
+}
+
+/// Handles the right arrow key: takes the step that the button offers, or else the next step of the followed request.
+pub fn step_forward(ui: &Ui, s: &Session, v: &View) {
+    match Primary::of(s, v) {
+        action if action.is_step() => press(ui, s, v),
+        Primary::ScenarioRunning => {}
+        _ => step::next(ui, s, v),
     }
 }
 
@@ -97,11 +140,15 @@ pub fn label(t: T, s: &Session, v: &View) -> String {
             return t.f("do.next.named", &[("name", name)]);
         }
         Primary::Next(None) => "do.next",
+        Primary::ScenarioStep(step) => {
+            return t.f("do.next.named", &[("name", t.f(&format!("raft.action.{}", step.name()), &[]))]);
+        }
+        Primary::ScenarioRunning => "raft.step.running",
         Primary::Release => "hold.release",
         Primary::Follow(_) => "do.follow",
         Primary::ReturnToNow => "do.return",
         Primary::ReadBack(_) => "do.read",
-        Primary::Resume => "do.resume",
+        Primary::Resume | Primary::ScenarioResume => "do.resume",
         Primary::Apply if v.editor.doc.is_script() => "do.run",
         Primary::Apply | Primary::NoApiServer => "do.apply",
         Primary::Busy => "do.busy",
@@ -117,9 +164,11 @@ mod tests {
     use super::*;
     use crate::i18n::Lang;
     use crate::state::Ptr;
+    use crate::state::scenario::tests::progress;
     use crate::state::stepper::tests::{GET, path};
     use crate::state::stepper::{Position, StepperAction};
     use protocol::query::Path;
+    use protocol::{Mode, RunProgress};
 
     fn label_of(path: Path, actions: &[StepperAction]) -> String {
         let mut view = View::new("~/a.yaml", "");
@@ -138,6 +187,21 @@ mod tests {
             label_of(path(&GET[..4], Some((Stage::ReadIndex, Phase::ReadIndex))), &[]),
             "Next: ReadIndex"
         );
+    }
+
+    #[test]
+    fn a_scenario_takes_precedence_over_the_followed_request() {
+        let label = |boundaries: &[u64], mode, newest| {
+            let ran = RunProgress { mode, ..RunProgress::default() };
+            let path = Ptr::new(path(&GET[..4], Some((Stage::ReadIndex, Phase::ReadIndex))));
+            let view = View { scenario: Some(progress(boundaries)), ..View::new("~/a.yaml", "") };
+            label(T(Lang::En), &Session { ready: true, ran, newest, path, ..Session::default() }, &view)
+        };
+        assert_eq!(label(&[0], Mode::RealTime { speed: 100 }, 0), "Running…");
+        assert_eq!(label(&[0], Mode::Paused, 0), "Resume the cluster");
+        assert_eq!(label(&[0; 2], Mode::Paused, 0), "Next: Election");
+        assert_eq!(label(&[0; 2], Mode::Paused, 9), "Return to now");
+        assert_eq!(label(&[0; 6], Mode::Paused, 0), "Next: ReadIndex");
     }
 
     #[test]

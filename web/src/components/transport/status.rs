@@ -7,8 +7,9 @@ use crate::explain;
 use crate::i18n::{T, num};
 use crate::news;
 use crate::state::session::Session;
-use crate::state::view::View;
+use crate::state::view::{View, ViewKind};
 use crate::views::overview::{cluster_events, phases};
+use crate::views::raft;
 
 /// How long a fault or an election is reported, in virtual nanoseconds.
 const RECENT: u64 = 10_000_000_000;
@@ -51,6 +52,11 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
             text: text.unwrap_or_else(|| idle(t, s)),
             tone: Tone::Past,
         };
+    }
+    // The Raft view has a bar for this.
+    if let Some(progress) = v.active_scenario().filter(|_| v.view_kind != ViewKind::Raft) {
+        let (label, text) = raft::describe_scenario(t, progress);
+        return Status { label, ..plain(text) };
     }
     if let Some(held) = hold::held(&s.now) {
         let text = t.f("now.held.text", &[("stage", held.stage.name().into())]);

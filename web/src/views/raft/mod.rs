@@ -23,12 +23,15 @@ use protocol::query::replication::Replication;
 use yew::prelude::*;
 
 pub use self::member::MemberDetail;
-use self::quorum::Network;
-use self::scenario_controls::{ScenarioBar, ScenarioMenu, use_scenario};
+pub use self::quorum::Network;
+pub use self::scenario_controls::describe as describe_scenario;
+use self::scenario_controls::{ScenarioMenu, scenario_bar};
 use self::sequence::SequenceDiagram;
-use crate::actions::step;
+use crate::actions::{self, step};
 use crate::components::size::{Size, use_size};
 use crate::state::Ptr;
+use crate::state::scenario::{Progress, Step};
+use crate::state::session::Session;
 use crate::state::view::ViewAction;
 use crate::ui::{Seg, Ui};
 use crate::views::overview::start::role_key;
@@ -56,12 +59,35 @@ pub struct Props {
     pub paused: bool,
     /// The terminals in which a command is running.
     pub busy_terminals: Vec<TermId>,
+    /// The scenario as of `event`.
+    pub scenario: Option<Progress>,
+    pub event: u64,
+    pub looking_back: bool,
     pub size: Size,
 }
 
 impl Props {
     fn network(&self) -> Network<'_> {
         Network { cluster: &self.cluster, holds: &self.messages.rules }
+    }
+}
+
+pub fn network(session: &Session) -> Network<'_> {
+    Network { cluster: &session.cluster, holds: &session.messages.rules }
+}
+
+/// Restores every link. That is either the scenario's next step, or its end.
+fn heal(props: &Props) {
+    match props.scenario.clone() {
+        Some(next) if next.step() == Some(Step::Heal) && !next.is_running() => {
+            actions::scenario::begin_step(&props.ui, props.network(), &props.replication, props.event, next);
+        }
+        scenario => {
+            faults::inject(&faults::heal(&props.cluster));
+            if scenario.is_some() {
+                actions::scenario::exit(&props.ui);
+            }
+        }
     }
 }
 
@@ -74,7 +100,6 @@ fn term_color(term: u64) -> String {
 pub fn raft_view(props: &Props) -> Html {
     let (t, network) = (props.ui.t, props.network());
     let sequence = use_state_eq(|| false);
-    let scenario = use_scenario(props);
     let body = use_node_ref();
     let size = use_size(&body);
     let options: Vec<AttrValue> =
@@ -86,11 +111,8 @@ pub fn raft_view(props: &Props) -> Html {
         view.dispatch(ViewAction::Table(tab == 2));
     };
     let heal = {
-        let (props, scenario) = (props.clone(), scenario.clone());
-        move |_| {
-            faults::inject(&faults::heal(&props.cluster));
-            scenario_controls::exit(&props, &scenario);
-        }
+        let props = props.clone();
+        move |_| heal(&props)
     };
     let content = |size: Size| match chosen {
         0 => topology_and_logs(props, size),
@@ -109,10 +131,10 @@ pub fn raft_view(props: &Props) -> Html {
                 <h2>{ t.f("raft.title", &[("n", props.cluster.members.len().to_string()), ("quorum", network.quorum().to_string())]) }</h2>
                 <span class="sp" />
                 if props.cluster.links.iter().any(|link| link.cut) { <button class="btn sm" data-do="heal" onclick={heal}>{ if network.groups().len() > 1 { t.s("raft.heal.partition") } else { t.s("raft.heal.links") } }</button> }
-                <ScenarioMenu view={props.clone()} handle={scenario.clone()} />
+                <ScenarioMenu ..props.clone() />
                 <Seg label={t.s("raft.tabs")} {options} {chosen} {choose} />
             </div>
-            <ScenarioBar view={props.clone()} handle={scenario} />
+            if let Some(progress) = &props.scenario { { scenario_bar(&props.ui, progress) } }
             <div class="raft-body scroll" ref={body} tabindex="0" role="group" aria-label={t.s("view.raft")}>{ size.map(content) }</div>
         </div>
     }

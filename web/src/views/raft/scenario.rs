@@ -7,65 +7,9 @@ use protocol::query::{Member, RaftRole};
 use super::fate::{self, Fate};
 use super::faults;
 use super::quorum::{Network, Outlook, is_voter};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scenario {
-    MinorityLeader,
-    LeaderCrash,
-    QuorumLoss,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
-    Write,
-    PartitionAndWrite,
-    CrashFollowersAndWrite,
-    CrashLeader,
-    AwaitElection,
-    AwaitTimeout,
-    Heal,
-    Restart,
-}
-
-impl Scenario {
-    pub const ALL: [Scenario; 3] = [Scenario::MinorityLeader, Scenario::LeaderCrash, Scenario::QuorumLoss];
-
-    pub fn name(self) -> &'static str {
-        match self {
-            Scenario::MinorityLeader => "minority",
-            Scenario::LeaderCrash => "crash",
-            Scenario::QuorumLoss => "quorum",
-        }
-    }
-
-    pub fn steps(self) -> [Step; 3] {
-        match self {
-            Scenario::MinorityLeader => [Step::PartitionAndWrite, Step::AwaitElection, Step::Heal],
-            Scenario::LeaderCrash => [Step::Write, Step::CrashLeader, Step::Restart],
-            Scenario::QuorumLoss => [Step::CrashFollowersAndWrite, Step::AwaitTimeout, Step::Restart],
-        }
-    }
-
-    /// Returns the command that the first step types.
-    pub fn command(self, leader_url: &str) -> String {
-        format!("etcdctl --endpoints={leader_url} put /demo/{} 1", self.name())
-    }
-}
+use crate::state::scenario::Step;
 
 impl Step {
-    pub fn name(self) -> &'static str {
-        match self {
-            Step::Write => "write",
-            Step::PartitionAndWrite => "partition",
-            Step::CrashFollowersAndWrite => "crash_followers",
-            Step::CrashLeader => "crash_leader",
-            Step::AwaitElection => "election",
-            Step::AwaitTimeout => "timeout",
-            Step::Heal => "heal",
-            Step::Restart => "restart",
-        }
-    }
-
     /// Returns the faults that begin the step. `leader` was the leader when the scenario started.
     pub fn faults(self, network: Network, leader: &Member) -> Vec<Fault> {
         // The leader loses a majority of the members and keeps the rest.

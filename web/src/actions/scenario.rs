@@ -1,0 +1,56 @@
+//! Runs the steps of a Raft scenario on the cluster.
+
+use protocol::Run;
+use protocol::query::replication::Replication;
+
+use super::world;
+use crate::components::terminals;
+use crate::state::scenario::Progress;
+use crate::state::session::Session;
+use crate::state::view::ViewAction;
+use crate::ui::Ui;
+use crate::views::raft::{self, Network};
+
+/// Speeds of virtual time, in thousandths. The write is slowed so that the cluster pauses long before any timeout.
+const WRITE_SPEED: u32 = 100;
+const SPEED: u32 = 1000;
+
+fn run(ui: &Ui) {
+    ui.view.dispatch(ViewAction::Speed(SPEED));
+    world::run(SPEED);
+}
+
+/// Injects the faults of the next step and runs the cluster. `event` is the current event.
+pub fn begin_step(ui: &Ui, network: Network, replication: &Replication, event: u64, progress: Progress) {
+    let leader = network.cluster.members.iter().find(|m| m.name == progress.leader);
+    let replica = replication.members.iter().find(|replica| replica.name == progress.leader);
+    let (Some(step), Some(leader), Some(replica)) = (progress.step(), leader, replica) else {
+        return exit(ui);
+    };
+    world::pause();
+    step.faults(network, leader).into_iter().for_each(world::inject);
+    if progress.index() == 0 {
+        let command = progress.scenario.command(&replica.client_url);
+        terminals::run_line(progress.terminal, &command, Some(Run::Go { speed: WRITE_SPEED }));
+    } else {
+        run(ui);
+    }
+    ui.view.dispatch(ViewAction::Scenario(Some(progress.advance(event))));
+}
+
+/// Begins the next step, or resumes the one that the user has paused.
+pub fn next(ui: &Ui, session: &Session, progress: &Progress) {
+    match (progress.is_running(), progress.index()) {
+        (true, 0) => world::run(WRITE_SPEED),
+        (true, _) => run(ui),
+        _ => {
+            begin_step(ui, raft::network(session), &session.replication, session.ran.event, progress.clone())
+        }
+    }
+}
+
+/// Leaves the scenario and lets the cluster run. Its faults remain.
+pub fn exit(ui: &Ui) {
+    ui.view.dispatch(ViewAction::Scenario(None));
+    run(ui);
+}

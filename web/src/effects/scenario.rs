@@ -1,0 +1,47 @@
+//! Ends the steps of a Raft scenario, whichever view is shown.
+
+use yew::prelude::*;
+
+use crate::actions::world;
+use crate::state::scenario::Progress;
+use crate::state::session::Session;
+use crate::state::view::{View, ViewAction};
+use crate::ui::Ui;
+use crate::views::raft;
+
+#[hook]
+pub fn use_scenario(ui: &Ui, session: &Session, view: &View) {
+    // The cluster pauses between steps, and keeps running after the last.
+    let ended = view.active_scenario().filter(|progress| step_is_done(session, progress)).cloned();
+    let (dispatcher, event) = (ui.view.clone(), session.ran.event);
+    use_effect_with(ended, move |ended| {
+        if let Some(progress) = ended.clone().map(|progress| progress.advance(event)) {
+            if progress.step().is_some() {
+                world::pause();
+            }
+            dispatcher.dispatch(ViewAction::Scenario(Some(progress)));
+        }
+    });
+    // An input in the past abandons the timeline in which the steps were taken.
+    let dispatcher = ui.view.clone();
+    use_effect_with(session.left.clone(), move |abandoned| {
+        if abandoned.is_some() {
+            dispatcher.dispatch(ViewAction::Scenario(None));
+        }
+    });
+}
+
+fn step_is_done(session: &Session, progress: &Progress) -> bool {
+    // After a rewind the cluster is paused, and the query results may still be those of another time.
+    let live = session.going() && !session.looking_back();
+    let written = session.replication.write.as_ref().map(|write| write.trace) != progress.previous_write;
+    let step = progress.step().filter(|_| live && written && progress.is_running());
+    step.is_some_and(|step| {
+        step.is_done(
+            raft::network(session),
+            &session.replication,
+            &progress.leader,
+            session.busy(progress.terminal),
+        )
+    })
+}

@@ -1,0 +1,125 @@
+//! The Raft scenarios, and the progress of the one that has been started.
+
+use protocol::{TermId, TraceId};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scenario {
+    MinorityLeader,
+    LeaderCrash,
+    QuorumLoss,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    Write,
+    PartitionAndWrite,
+    CrashFollowersAndWrite,
+    CrashLeader,
+    AwaitElection,
+    AwaitTimeout,
+    Heal,
+    Restart,
+}
+
+impl Scenario {
+    pub const ALL: [Scenario; 3] = [Scenario::MinorityLeader, Scenario::LeaderCrash, Scenario::QuorumLoss];
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Scenario::MinorityLeader => "minority",
+            Scenario::LeaderCrash => "crash",
+            Scenario::QuorumLoss => "quorum",
+        }
+    }
+
+    pub fn steps(self) -> [Step; 3] {
+        match self {
+            Scenario::MinorityLeader => [Step::PartitionAndWrite, Step::AwaitElection, Step::Heal],
+            Scenario::LeaderCrash => [Step::Write, Step::CrashLeader, Step::Restart],
+            Scenario::QuorumLoss => [Step::CrashFollowersAndWrite, Step::AwaitTimeout, Step::Restart],
+        }
+    }
+
+    /// Returns the command that the first step types.
+    pub fn command(self, leader_url: &str) -> String {
+        format!("etcdctl --endpoints={leader_url} put /demo/{} 1", self.name())
+    }
+}
+
+impl Step {
+    pub fn name(self) -> &'static str {
+        match self {
+            Step::Write => "write",
+            Step::PartitionAndWrite => "partition",
+            Step::CrashFollowersAndWrite => "crash_followers",
+            Step::CrashLeader => "crash_leader",
+            Step::AwaitElection => "election",
+            Step::AwaitTimeout => "timeout",
+            Step::Heal => "heal",
+            Step::Restart => "restart",
+        }
+    }
+}
+
+/// A scenario that has been started.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Progress {
+    pub scenario: Scenario,
+    /// The leader at the start.
+    pub leader: String,
+    /// The terminal that runs the scenario's command.
+    pub terminal: TermId,
+    /// The write that was pinned before the scenario's own.
+    pub previous_write: Option<TraceId>,
+    /// The events at which the steps began and ended, alternating.
+    pub boundaries: Vec<u64>,
+}
+
+impl Progress {
+    /// Returns the index of the step that is running or comes next.
+    pub fn index(&self) -> usize {
+        self.boundaries.len() / 2
+    }
+
+    /// Returns the step that is running or comes next, or `None` at the end.
+    pub fn step(&self) -> Option<Step> {
+        self.scenario.steps().get(self.index()).copied()
+    }
+
+    /// Whether a step has begun and not ended.
+    pub fn is_running(&self) -> bool {
+        self.boundaries.len() % 2 == 1
+    }
+
+    /// Begins the next step, or ends the running one.
+    pub fn advance(mut self, event: u64) -> Progress {
+        self.boundaries.push(event);
+        self
+    }
+
+    /// Returns the progress as of an event, or `None` if the scenario had not started.
+    pub fn at(&self, event: u64) -> Option<Progress> {
+        let boundaries: Vec<u64> = self.boundaries.iter().copied().take_while(|at| *at <= event).collect();
+        (!boundaries.is_empty()).then(|| Progress { boundaries, ..self.clone() })
+    }
+}
+
+#[cfg(test)]
+pub mod tests {
+    use super::*;
+
+    pub fn progress(boundaries: &[u64]) -> Progress {
+        let (scenario, boundaries) = (Scenario::MinorityLeader, boundaries.to_vec());
+        Progress { scenario, leader: "m1".into(), terminal: 1, previous_write: None, boundaries }
+    }
+
+    #[test]
+    fn progress_follows_a_rewind() {
+        let at = |event| progress(&[10, 20, 22, 40, 45, 60]).at(event).map(|p| (p.step(), p.is_running()));
+        assert_eq!(at(9), None);
+        assert_eq!(at(10), Some((Some(Step::PartitionAndWrite), true)));
+        assert_eq!(at(21), Some((Some(Step::AwaitElection), false)));
+        assert_eq!(at(59), Some((Some(Step::Heal), true)));
+        assert_eq!(at(60), Some((None, false)));
+    }
+}
