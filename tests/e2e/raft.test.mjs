@@ -1,13 +1,21 @@
-// The Raft view: fault previews, and the three scenarios on the real cluster.
+// The Raft view: fault previews, stepping by message, and the three scenarios on the real cluster.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { close, enter, open, showView, soon, terminal, withOptions } from "./browser.mjs";
+import { close, enter, open, showTab, showView, soon, terminal, withOptions } from "./browser.mjs";
 
 after(close);
 
 const shows = (page, selector, pattern) => soon(async () => assert.match(await page.textContent(selector), pattern));
 const leader = (page) => page.locator('.mem[data-role="leader"]').getAttribute("data-member");
+
+// Presses Next message, and waits until the cluster has paused at a later event.
+async function nextMessage(page) {
+  await shows(page, "#primary", /Next message/);
+  const before = await page.getAttribute(".app", "data-event");
+  await page.click("#primary");
+  await page.waitForSelector(`.app:not([data-event="${before}"]):has(.clock[data-do="run"]) #primary[aria-disabled="false"]`);
+}
 
 // Starts a scenario and checks the fate of its write after each of its three steps.
 async function play(page, name, fates) {
@@ -76,8 +84,28 @@ test("previews count only reachable members", async () => {
   await shows(page, "#fault-preview", /If you crash m\d, no member can gather a quorum of 2/);
   await page.click('[data-do="heal"]');
   await shows(page, "#fault-preview", /a quorum elects a leader/);
-  await page.click('[data-do="next-message"]');
-  await shows(page, ".packet.in-flight", /^Msg/);
+  assert.deepEqual(errors, []);
+  await context.close();
+});
+
+test("Next message steps through a write, and the Messages tab lists what is in flight", async () => {
+  const { page, context, errors } = await open({ view: "raft" });
+  const from = await leader(page);
+  await showTab(page, "messages");
+  await nextMessage(page);
+  await enter(page, 1, "etcdctl put /a b");
+  const stepUntil = async (pattern) => {
+    for (let i = 0; i < 60 && !pattern.test(await page.textContent('[data-cell="now"]')); i++) await nextMessage(page);
+    await shows(page, '[data-cell="now"]', pattern);
+    return (await page.textContent('[data-cell="now"]')).match(pattern);
+  };
+  const [, index] = await stepUntil(new RegExp(`^Term 2 ${from} sends entry (\\d+) to m\\d, m\\d\\.$`));
+  const appends = page.locator(".message-list li", { hasText: new RegExp(`${from} → m\\d MsgApp `) });
+  await shows(page, '[data-tab="messages"]', /^Messages \([2-9]\)$/);
+  await appends.nth(1).locator("button").click();
+  await shows(page, ".message-details", new RegExp(`${from} sends entry ${index} to m\\d\\.`));
+  await soon(async () => assert.deepEqual(await page.locator(".packet.current").allTextContents(), [`MsgApp ${index}`]));
+  await stepUntil(new RegExp(`acknowledges entry ${index} to ${from}`));
   assert.deepEqual(errors, []);
   await context.close();
 });

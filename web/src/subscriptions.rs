@@ -9,6 +9,7 @@ use crate::host;
 use crate::state::session::{Session, id};
 use crate::state::view::{Subject, View, ViewKind};
 use crate::views::keys::COUNT;
+use crate::views::raft::messages::SEARCHED;
 
 /// Virtual time that the strip shows when no request is followed.
 pub const STRIP: u64 = 12_000_000_000;
@@ -112,6 +113,9 @@ pub fn wanted(s: &Session, v: &View, lang: Lang) -> Vec<(SubscriptionId, Query)>
     if v.view_kind == ViewKind::Raft || v.active_scenario().is_some() {
         list.push((id::REPLICATION, Query::Replication));
         list.push((id::MESSAGES, Query::Messages { count: MESSAGES, heartbeats: v.selection.heartbeats }));
+    }
+    if v.view_kind == ViewKind::Raft && !s.going() {
+        list.push((id::RECENT_MESSAGES, Query::Messages { count: SEARCHED, heartbeats: true }));
     }
     if v.view_kind == ViewKind::Keys {
         list.push((

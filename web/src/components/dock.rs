@@ -16,6 +16,7 @@ use crate::state::frame::{FrameAction, MAX_TERMINALS, Tab};
 use crate::state::session::Session;
 use crate::state::view::{View, ViewKind};
 use crate::ui::{Ui, icon};
+use crate::views::raft::messages;
 use crate::{actions, keys, views};
 
 #[derive(Properties, PartialEq)]
@@ -32,9 +33,14 @@ pub fn dock(props: &Props) -> Html {
     let (t, frame, column) = (ui.t, &view.frame, layout.side_column);
     let has_detail = !(layout.inline_detail() && views::needs_detail(session, view));
     let terminal = Tab::Terminal(frame.terminal);
-    let front = if frame.drawer_tab == Tab::Detail && !has_detail { terminal } else { frame.drawer_tab };
+    // Without room for their own tab, the Raft messages follow the detail panel.
+    let raft = view.view_kind == ViewKind::Raft;
+    let messages_tab = raft && column && layout.side_width >= 400;
+    let existing = |tab| if tab == Tab::Messages && !messages_tab { Tab::Detail } else { tab };
+    let (side_tab, drawer_tab) = (existing(frame.side_tab), existing(frame.drawer_tab));
+    let front = if drawer_tab == Tab::Detail && !has_detail { terminal } else { drawer_tab };
     let visible = |tab| {
-        if column { tab == frame.side_tab || tab == terminal } else { frame.drawer_open && tab == front }
+        if column { tab == side_tab || tab == terminal } else { frame.drawer_open && tab == front }
     };
 
     use_effect_with((), {
@@ -69,7 +75,16 @@ pub fn dock(props: &Props) -> Html {
         badge: view.editor.doc.edited.then(|| t.s("editor.unsaved")),
     };
     let detail = TabItem { tab: Tab::Detail, title: detail_title.into(), abbreviation: None, badge: None };
-    let panels: Vec<TabItem> = [editor].into_iter().chain(has_detail.then_some(detail)).collect();
+    let mut panels: Vec<TabItem> = [editor].into_iter().chain(has_detail.then_some(detail)).collect();
+    if messages_tab {
+        panels.push(TabItem {
+            tab: Tab::Messages,
+            title: messages::title(t, session),
+            abbreviation: None,
+            badge: None,
+        });
+    }
+    let message_list = || messages::panel(ui, session, view.selection.message);
     let crowded = layout.narrow || column && (frame.terminals.len() > 2 || layout.side_width < 400);
     let mut tabs: Vec<TabItem> = (frame.terminals.iter())
         .map(|&id| TabItem {
@@ -92,10 +107,16 @@ pub fn dock(props: &Props) -> Html {
         <aside class={classes!("dock", (!column && !frame.drawer_open).then_some("closed"))} aria-label={t.s("dock.label")} inert={session.restoring}>
             if column { { width_splitter(props) } }
             <div class="dock-panels" id="region-panel">
-                if column { <div class="tab-bar"><TabList ui={ui.clone()} label={t.s("dock.panels")} items={panels} selected={frame.side_tab} />{ file_buttons.clone() }</div> }
+                if column { <div class="tab-bar"><TabList ui={ui.clone()} label={t.s("dock.panels")} items={panels} selected={side_tab} />{ file_buttons.clone() }</div> }
                 <EditorPane ui={ui.clone()} doc={view.editor.doc.clone()} text={session.text.clone()} value={session.value.clone().filter(|_| !views::is_other_object(session)).or_else(|| session.text.clone())} diagnostics={session.diagnostics.clone()}
                     buttons={file_buttons.filter(|_| !column)} visible={visible(Tab::Editor)} />
-                if visible(Tab::Detail) { <div class="detail" role="tabpanel" aria-label={detail_title}>{ views::detail(ui, session, view) }</div> }
+                if visible(Tab::Detail) {
+                    <div class="detail" role="tabpanel" aria-label={detail_title}>
+                        { views::detail(ui, session, view) }
+                        if raft && !messages_tab { <h3 class="messages-title">{ messages::title(t, session) }</h3>{ message_list() } }
+                    </div>
+                }
+                if visible(Tab::Messages) { <div class="detail" role="tabpanel" aria-label={t.s("net.title")}>{ message_list() }</div> }
             </div>
             <div class="dock-terminals" id="region-terminals">
                 if column || frame.drawer_open { { height_splitter(props) } }

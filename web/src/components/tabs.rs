@@ -28,6 +28,7 @@ fn name(tab: Tab) -> String {
     match tab {
         Tab::Editor => "editor".into(),
         Tab::Detail => "detail".into(),
+        Tab::Messages => "messages".into(),
         Tab::Terminal(id) => format!("terminal-{id}"),
     }
 }

@@ -38,6 +38,8 @@ pub enum Tab {
     Editor,
     /// The current view's detail panel.
     Detail,
+    /// The Raft view's messages.
+    Messages,
     Terminal(TermId),
 }
 
@@ -146,7 +148,7 @@ impl Frame {
         match tab {
             Tab::Terminal(id) if !self.terminals.contains(&id) => return,
             Tab::Terminal(id) => self.terminal = id,
-            Tab::Editor | Tab::Detail => self.side_tab = tab,
+            Tab::Editor | Tab::Detail | Tab::Messages => self.side_tab = tab,
         }
         self.drawer_tab = tab;
     }

@@ -28,8 +28,9 @@ impl ValueFormat {
 pub struct Selection {
     /// `None` is the view's default.
     pub value_format: Option<ValueFormat>,
-    /// Raft: the member, and whether the sequence diagram includes heartbeats.
+    /// Raft: the member, the ID of the message, and whether the sequence diagram includes heartbeats.
     pub member: Option<String>,
+    pub message: Option<u64>,
     pub heartbeats: bool,
     /// Watch cache: the resource and the read.
     pub cache: String,
@@ -50,6 +51,7 @@ impl Default for Selection {
         Selection {
             value_format: None,
             member: None,
+            message: None,
             heartbeats: false,
             cache,
             read: None,
@@ -65,6 +67,7 @@ impl Default for Selection {
 pub enum Select {
     ValueFormat(ValueFormat),
     Member(String),
+    Message(u64),
     ToggleHeartbeats,
     Cache(String),
     Read(Option<TraceId>),
@@ -81,6 +84,7 @@ impl Selection {
         match action {
             Select::ValueFormat(format) => self.value_format = Some(format),
             Select::Member(name) => self.member = Some(name),
+            Select::Message(id) => self.message = Some(id),
             Select::ToggleHeartbeats => self.heartbeats = !self.heartbeats,
             Select::Cache(name) => self.cache = name,
             Select::Read(trace) => self.read = trace,
@@ -107,6 +111,6 @@ impl Selection {
 
     pub fn forget_cluster(&mut self) {
         self.compared = [None, None];
-        (self.member, self.read, self.encryption_draft) = (None, None, None);
+        (self.member, self.message, self.read, self.encryption_draft) = (None, None, None, None);
     }
 }

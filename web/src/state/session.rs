@@ -37,6 +37,7 @@ pub mod id {
     pub const COMPONENT_WRITES: SubscriptionId = SubscriptionId(20);
     pub const REPLICATION: SubscriptionId = SubscriptionId(21);
     pub const COMPARED: [SubscriptionId; 2] = [SubscriptionId(30), SubscriptionId(31)];
+    pub const RECENT_MESSAGES: SubscriptionId = SubscriptionId(41);
     pub const OFFERED: SubscriptionId = SubscriptionId(19);
 }
 
@@ -135,6 +136,8 @@ pub struct Session {
     pub encryption: Option<Ptr<query::encryption::Encryption>>,
     pub compared: [Compared; 2],
     pub messages: Ptr<query::net::Messages>,
+    /// The latest Raft messages including heartbeats, oldest first. Updated only while the cluster is paused.
+    pub recent_messages: Ptr<Vec<query::net::Message>>,
     pub replication: Ptr<query::replication::Replication>,
     pub axis: Ptr<query::axis::Axis>,
     pub metrics: Option<Ptr<query::metrics::Metrics>>,
@@ -281,6 +284,9 @@ impl Session {
             }
             QueryResult::Cache(cache) => self.cache = Some(Ptr::new(*cache)),
             QueryResult::Encryption(encryption) => self.encryption = Some(Ptr::new(*encryption)),
+            QueryResult::Messages(messages) if id == id::RECENT_MESSAGES => {
+                self.recent_messages = Ptr::new(messages.list)
+            }
             QueryResult::Messages(messages) => self.messages = Ptr::new(messages),
             QueryResult::Replication(replication) => self.replication = Ptr::new(*replication),
             QueryResult::Axis(axis) => self.axis = Ptr::new(axis),

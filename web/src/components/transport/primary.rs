@@ -9,13 +9,16 @@ use crate::explain;
 use crate::i18n::T;
 use crate::state::scenario::Step;
 use crate::state::session::Session;
-use crate::state::view::View;
+use crate::state::view::{View, ViewKind};
 use crate::ui::Ui;
+use crate::views::raft;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Primary {
     /// Moves to the next step, which is unknown while a response is in transit.
     Next(Option<(Stage, Phase)>),
+    /// Runs until the next Raft message is sent.
+    NextMessage,
     /// Begins this step of the Raft scenario.
     ScenarioStep(Step),
     /// Resumes the step of the scenario that the user has paused.
@@ -52,6 +55,8 @@ impl Primary {
             _ if s.stepping() => Primary::Busy,
             _ if let Some(action) = Primary::in_scenario(s, v) => action,
             _ if at_newest && hold::held(&s.now).is_some() => Primary::Release,
+            _ if steps_by_message(s, v) && s.looking_back() => Primary::ReturnToNow,
+            _ if steps_by_message(s, v) => Primary::NextMessage,
             (_, step) if in_progress => Primary::Next(step),
             (Some((term, _)), _) => Primary::Follow(term),
             _ if s.looking_back() => Primary::ReturnToNow,
@@ -75,7 +80,7 @@ impl Primary {
 
     /// Whether the button moves forward by a step, which the right arrow key also does.
     pub fn is_step(&self) -> bool {
-        matches!(self, Primary::Next(_) | Primary::ScenarioStep(_))
+        matches!(self, Primary::Next(_) | Primary::NextMessage | Primary::ScenarioStep(_))
     }
 
     /// Whether the button is disabled only until a step ends.
@@ -88,9 +93,18 @@ impl Primary {
     }
 }
 
+/// Whether the Raft view is shown for a cluster that can send messages.
+fn steps_by_message(s: &Session, v: &View) -> bool {
+    let members = &s.cluster.members;
+    v.view_kind == ViewKind::Raft
+        && members.len() > 1
+        && members.iter().any(|m| raft::network(s).is_running(m))
+}
+
 pub fn press(ui: &Ui, s: &Session, v: &View) {
     match Primary::of(s, v) {
         Primary::Next(_) => step::next(ui, s, v),
+        Primary::NextMessage => step::next_message(),
         Primary::ScenarioStep(_) | Primary::ScenarioResume => {
             v.scenario.iter().for_each(|progress| scenario::next(ui, s, progress));
         }
@@ -114,9 +128,10 @@ pub fn press_in_editor(ui: &Ui, s: &Session, v: &View) {
         Primary::Next(_) | Primary::ReadBack(_) | Primary::Resume if !stepping => {
             apply::apply_and_follow(ui, s, v)
         }
-        Primary::ScenarioStep(_) | Primary::ScenarioResume | Primary::ScenarioRunning => {
-            apply::apply(ui, &v.editor.doc, s.paused())
-        }
+        Primary::NextMessage
+        | Primary::ScenarioStep(_)
+        | Primary::ScenarioResume
+        | Primary::ScenarioRunning => apply::apply(ui, &v.editor.doc, s.paused()),
         _ => press(ui, s, v),
     }
 }
@@ -126,6 +141,8 @@ pub fn step_forward(ui: &Ui, s: &Session, v: &View) {
     match Primary::of(s, v) {
         action if action.is_step() => press(ui, s, v),
         Primary::ScenarioRunning => {}
+        Primary::Busy if steps_by_message(s, v) => {}
+        _ if steps_by_message(s, v) && s.looking_back() => step::next_message(),
         _ => step::next(ui, s, v),
     }
 }
@@ -140,6 +157,7 @@ pub fn label(t: T, s: &Session, v: &View) -> String {
             return t.f("do.next.named", &[("name", name)]);
         }
         Primary::Next(None) => "do.next",
+        Primary::NextMessage => "raft.next_message",
         Primary::ScenarioStep(step) => {
             return t.f("do.next.named", &[("name", t.f(&format!("raft.action.{}", step.name()), &[]))]);
         }

@@ -43,7 +43,12 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         };
         return plain(t.s(key).into());
     }
-    let step = step(t, s, v);
+    let in_raft = v.view_kind == ViewKind::Raft;
+    let message = raft::message_text::status(t, &s.replication.messages, s.ran.now)
+        .filter(|_| in_raft && !s.going())
+        .map(|(label, text)| Status { label, ..plain(text) });
+    // The Raft view does not show the steps of the followed request.
+    let step = if in_raft { message } else { step(t, s, v) };
     if s.looking_back() {
         let election = news::led(&s.cluster, s.ran.now).filter(|_| s.election() == Some(s.ran.event));
         let text = election.map(|event| cluster_events::sentence(t, &event)).or(step.map(|step| step.text));
@@ -54,7 +59,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         };
     }
     // The Raft view has a bar for this.
-    if let Some(progress) = v.active_scenario().filter(|_| v.view_kind != ViewKind::Raft) {
+    if let Some(progress) = v.active_scenario().filter(|_| !in_raft) {
         let (label, text) = raft::describe_scenario(t, progress);
         return Status { label, ..plain(text) };
     }
@@ -63,7 +68,7 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         return Status { label: t.s("now.held").into(), ..plain(text) };
     }
     match (step, fault(t, s)) {
-        (Some(step), _) if s.paused() && !s.path.steps.finished => step,
+        (Some(step), _) if in_raft || s.paused() && !s.path.steps.finished => step,
         (_, Some(fault)) => plain(fault),
         (Some(step), None) => step,
         (None, None) => plain(idle(t, s)),

@@ -7,6 +7,8 @@ mod geometry;
 mod links;
 mod logs;
 mod member;
+pub mod message_text;
+pub mod messages;
 mod node;
 mod quorum;
 mod scenario;
@@ -18,7 +20,7 @@ mod traffic;
 
 use protocol::TermId;
 use protocol::query::Cluster;
-use protocol::query::net::Messages;
+use protocol::query::net::{Message, Messages};
 use protocol::query::replication::Replication;
 use yew::prelude::*;
 
@@ -27,7 +29,7 @@ pub use self::quorum::Network;
 pub use self::scenario_controls::describe as describe_scenario;
 use self::scenario_controls::{ScenarioMenu, scenario_bar};
 use self::sequence::SequenceDiagram;
-use crate::actions::{self, step};
+use crate::actions;
 use crate::components::size::{Size, use_size};
 use crate::state::Ptr;
 use crate::state::scenario::{Progress, Step};
@@ -52,6 +54,8 @@ pub struct Props {
     pub replication: Ptr<Replication>,
     /// The member shown in the detail panel.
     pub selected: Option<String>,
+    /// The message that is selected in the Messages panel, until it arrives.
+    pub message: Option<Message>,
     /// The event at which the last leader was elected.
     pub election: Option<u64>,
     pub heartbeats: bool,
@@ -172,7 +176,6 @@ fn topology_and_logs(props: &Props, size: Size) -> Html {
                     <div class="topology-footer">
                         <span class="lab raft-legend"><i class="ring-sample" />{ t.s("raft.timer") }</span>
                         <span class="lab hint">{ t.s("raft.hint") }</span>
-                        <button class="btn sm" data-do="next-message" onclick={|_| step::next_message()}>{ t.s("raft.next_message") }</button>
                     </div>
                 }
             </div>

@@ -1,14 +1,14 @@
 //! The sequence diagram: one lifeline per member and one column per event, so that microseconds and seconds are both
 //! readable. Held messages can be delivered, dropped or duplicated.
 
-use protocol::Fault;
 use protocol::query::Cluster;
 use protocol::query::net::{Delivery, Message, Messages};
 use yew::prelude::*;
 
-use super::faults;
+use super::message_text::{describe, fate};
+use super::messages::held_actions;
 use crate::actions::step;
-use crate::i18n::{T, duration, num};
+use crate::i18n::{T, num};
 use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::Ui;
@@ -51,32 +51,6 @@ pub fn moments(m: &Messages) -> Vec<u64> {
     all.sort_unstable();
     all.dedup();
     all
-}
-
-/// Describes a message's type, term and entries.
-fn describe(t: T, m: &Message) -> String {
-    let mut words = vec![m.kind.clone(), t.f("start.term.plain", &[("n", num(m.term))])];
-    if m.entries > 0 && m.kind == "MsgApp" {
-        let last = m.index + u64::from(m.entries);
-        words.push(if m.entries == 1 {
-            t.f("net.entry", &[("n", num(last))])
-        } else {
-            t.f("net.entries", &[("from", num(m.index + 1)), ("to", num(last))])
-        });
-    } else if m.kind == "MsgAppResp" {
-        words.push(t.f(if m.reject { "net.rejects" } else { "net.has" }, &[("n", num(m.index))]));
-    }
-    words.join(" · ")
-}
-
-fn fate(t: T, m: &Message, now: u64) -> String {
-    match m.fate {
-        Delivery::Arrives(at) if at > now => t.s("net.flying").to_string(),
-        Delivery::Arrives(at) => t.f("net.arrived", &[("time", duration(at - m.sent))]),
-        Delivery::Lost => t.s("net.lost").to_string(),
-        Delivery::Held => t.s("net.held").to_string(),
-        Delivery::Dropped => t.s("net.dropped").to_string(),
-    }
 }
 
 #[component(SequenceDiagram)]
@@ -242,9 +216,7 @@ fn held(t: T, m: &Message) -> Html {
         <div class="heldmsg"><span aria-hidden="true">{ "❙❙" }</span>
             <span><b class="mono" lang="en">{ format!("{} → {}", m.from, m.to) }</b>{ " " }{ describe(t, m) }<br /><span class="lab">{ t.f(then, &args) }</span></span>
             <span class="sp" />
-            <button class="btn sm" onclick={faults::on_click([Fault::Deliver { message: m.id }])} data-do="deliver">{ t.s("net.deliver") }</button>
-            <button class="btn sm" onclick={faults::on_click([Fault::Drop { message: m.id }])} data-do="drop">{ t.s("net.drop") }</button>
-            <button class="btn sm" onclick={faults::on_click([Fault::Duplicate { message: m.id }])} data-do="duplicate">{ t.s("net.duplicate") }</button>
+            { held_actions(t, m) }
         </div>
     }
 }

@@ -5,6 +5,7 @@ use protocol::query::net::{Delivery, Message};
 use yew::prelude::*;
 
 use super::geometry::{Point, Rect, between, place_on_line};
+use super::message_text::just_sent;
 use super::topology::at;
 use super::{Props, term_color};
 
@@ -21,7 +22,7 @@ fn label(message: &Message) -> String {
     }
 }
 
-/// Renders one message per link. Labels are omitted where they would overlap; while paused, the newest has priority.
+/// Renders one message per link. Labels are omitted where they would overlap; while paused, the selected or newest has priority.
 pub fn traffic(props: &Props, members: &[(&Member, Point)], radius: f64) -> Html {
     let (now, paused, font) = (props.messages.now, props.paused, f64::from(props.size.font));
     let find = |name: &str| members.iter().find(|(m, _)| m.name == name);
@@ -29,6 +30,8 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], radius: f64) -> Html
         .iter()
         .map(|&(_, centre)| Rect { centre, width: 2.0 * radius, height: 2.0 * radius })
         .collect();
+    let sent = just_sent(&props.replication.messages, now);
+    let current: Vec<&Message> = props.message.as_ref().map_or(sent, |selected| vec![selected]);
     let mut links = Vec::new();
     let packet = |message: &Message| {
         let (&(sender, from), &(receiver, to)) = find(&message.from).zip(find(&message.to))?;
@@ -45,7 +48,7 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], radius: f64) -> Html
             Delivery::Lost | Delivery::Dropped if paused && message.sent == now => ("lost", "✕ "),
             _ => return None,
         };
-        if links.contains(&(to, from)) {
+        if links.contains(&(to, from)) || links.contains(&(from, to)) {
             return None;
         }
         let text = format!("{mark}{}", label(message));
@@ -57,14 +60,17 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], radius: f64) -> Html
         occupied.extend(place);
         let (dx, dy) = (to.0 - from.0, to.1 - from.1);
         Some(html! {
-            <div key={format!("{}-{}", message.from, message.to)} class={classes!("packet", state)} style={term_color(message.term)}>
+            <div key={format!("{}-{}", message.from, message.to)} class={classes!("packet", state, (paused && current.iter().any(|m| m.id == message.id)).then_some("current"))} style={term_color(message.term)}>
                 if !paused && state.is_empty() { <i class="dot" style={format!("{}--dx:{dx}px;--dy:{dy}px", at(from))} /> }
                 if let Some(place) = place { <b style={at(place.centre)} lang="en">{ text }<i class="heading" style={format!("rotate:{:.2}rad", dy.atan2(dx))} /></b> }
             </div>
         })
     };
     let mut messages: Vec<&Message> = props.replication.messages.iter().rev().collect();
-    if !paused {
+    if paused {
+        messages.retain(|message| current.iter().all(|m| m.id != message.id));
+        messages.splice(..0, current.iter().copied());
+    } else {
         // A fixed order keeps the labels still and the animations running.
         messages.sort_by_key(|message| (&message.from, &message.to));
     }

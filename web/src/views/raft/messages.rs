@@ -1,0 +1,129 @@
+//! The Messages panel: the messages that are in flight or held, and the details of the selected one.
+
+use protocol::Fault;
+use protocol::query::net::{Delivery, Message};
+use yew::prelude::*;
+
+use super::faults;
+use super::message_text::{describe, sentence};
+use crate::i18n::{T, duration, num};
+use crate::state::session::Session;
+use crate::state::view::{Select, ViewAction};
+use crate::ui::Ui;
+
+/// The number of recent messages that are searched for those in flight.
+pub const SEARCHED: u16 = 512;
+/// The maximum number of messages listed.
+const LISTED: usize = 50;
+
+/// Returns the messages that have not arrived, newest first. While time runs, only held ones last long enough to list.
+pub fn pending(session: &Session) -> Vec<&Message> {
+    let now = session.ran.now;
+    let in_flight = |m: &&Message| matches!(m.fate, Delivery::Arrives(at) if (m.sent..at).contains(&now));
+    let recent = session.recent_messages.iter().filter(|_| !session.going());
+    let mut list: Vec<&Message> = recent.filter(in_flight).chain(&session.messages.held).collect();
+    list.sort_by_key(|m| std::cmp::Reverse(m.id));
+    list.dedup_by_key(|m| m.id);
+    list
+}
+
+/// Returns the panel's title, with the number of pending messages if it is known.
+pub fn title(t: T, session: &Session) -> String {
+    let (count, recent) = (pending(session).len(), &session.recent_messages);
+    if session.going() && count == 0 {
+        return t.s("net.title").into();
+    }
+    // Messages older than those searched can still be on a slow link.
+    let slowest = session.cluster.links.iter().map(|link| link.latency).max().unwrap_or(0);
+    let partial = session.going()
+        || recent.len() == usize::from(SEARCHED) && recent[0].sent + slowest > session.ran.now;
+    format!("{} ({count}{})", t.s("net.title"), if partial { "+" } else { "" })
+}
+
+/// Renders the panel. The newest message is expanded unless the selected one is still pending.
+pub fn panel(ui: &Ui, session: &Session, selected: Option<u64>) -> Html {
+    let (t, list) = (ui.t, pending(session));
+    let expanded = list.iter().find(|m| Some(m.id) == selected).or(list.first()).map(|m| m.id);
+    let item = |m: &&Message| {
+        let (view, id, open) = (ui.view.clone(), m.id, expanded == Some(m.id));
+        let state = match m.fate {
+            Delivery::Arrives(at) => {
+                t.f("raft.messages.arrives", &[("time", duration(at - session.ran.now))])
+            }
+            _ => t.s("net.held").into(),
+        };
+        html! {
+            <li key={id}>
+                <button aria-expanded={open.to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Message(id)))}>
+                    <b lang="en">{ format!("{} → {}", m.from, m.to) }</b>{ " " }<span lang="en">{ &m.kind }</span>{ " " }<span class="lab">{ state }</span>
+                </button>
+                if open { { details(t, m) } }
+            </li>
+        }
+    };
+    let hint = match list.len() {
+        _ if session.cluster.members.len() == 1 => Some(t.s("raft.messages.single").into()),
+        _ if session.going() => Some(t.s("raft.messages.running").into()),
+        0 => Some(t.s("raft.messages.none").into()),
+        n => (n > LISTED).then(|| t.f("cache.more", &[("n", num((n - LISTED) as u64))])),
+    };
+    html! {
+        <div class="message-list scroll" tabindex="0" role="group" aria-label={t.s("net.title")}>
+            if !list.is_empty() { <ul class="plain">{ for list.iter().take(LISTED).map(item) }</ul> }
+            if let Some(hint) = hint { <p class="ink2">{ hint }</p> }
+        </div>
+    }
+}
+
+fn details(t: T, m: &Message) -> Html {
+    html! {
+        <div class="message-details">
+            <p>{ sentence(t, m, m.to.clone()) }</p>
+            <p class="lab">{ describe(t, m) }{ " · " }{ t.f("bytes", &[("n", num(m.size))]) }</p>
+            if m.fate == Delivery::Held { <div class="row wrap">{ held_actions(t, m) }</div> }
+        </div>
+    }
+}
+
+/// Renders the buttons that deliver, drop or duplicate a held message.
+pub fn held_actions(t: T, m: &Message) -> Html {
+    html! {
+        <>
+            <button class="btn sm" onclick={faults::on_click([Fault::Deliver { message: m.id }])} data-do="deliver">{ t.s("net.deliver") }</button>
+            <button class="btn sm" onclick={faults::on_click([Fault::Drop { message: m.id }])} data-do="drop">{ t.s("net.drop") }</button>
+            <button class="btn sm" onclick={faults::on_click([Fault::Duplicate { message: m.id }])} data-do="duplicate">{ t.s("net.duplicate") }</button>
+        </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::query::net::Messages;
+    use protocol::{Mode, RunProgress};
+
+    use super::*;
+    use crate::i18n::Lang;
+    use crate::state::Ptr;
+
+    #[test]
+    fn messages_are_pending_until_they_arrive() {
+        let message = |id, sent, fate| Message { id, sent, fate, ..Message::default() };
+        let held = message(2, 4, Delivery::Held);
+        let recent = vec![
+            message(1, 3, Delivery::Arrives(10)),
+            held.clone(),
+            message(3, 5, Delivery::Lost),
+            message(4, 10, Delivery::Arrives(11)),
+        ];
+        let mut session = Session {
+            ran: RunProgress { now: 10, mode: Mode::Paused, ..RunProgress::default() },
+            recent_messages: Ptr::new(recent),
+            messages: Ptr::new(Messages { held: vec![held], ..Messages::default() }),
+            ..Session::default()
+        };
+        assert_eq!(pending(&session).iter().map(|m| m.id).collect::<Vec<_>>(), [4, 2]);
+        assert_eq!(title(T(Lang::En), &session), "Messages (2)");
+        session.ran.mode = Mode::RealTime { speed: 1000 };
+        assert_eq!(title(T(Lang::En), &session), "Messages (1+)");
+    }
+}
