@@ -68,16 +68,55 @@ pub struct Rect {
     pub height: f64,
 }
 
-/// Moves a label along a line to the free position nearest to its middle.
-pub fn place_on_line(a: Point, b: Point, label: Rect, occupied: &[Rect]) -> Option<Rect> {
-    let clears = |(x, y): Point, other: &Rect| {
-        2.0 * (x - other.centre.0).abs() >= label.width + other.width
-            || 2.0 * (y - other.centre.1).abs() >= label.height + other.height
+impl Rect {
+    pub fn intersects(&self, other: &Rect) -> bool {
+        2.0 * (self.centre.0 - other.centre.0).abs() < self.width + other.width
+            && 2.0 * (self.centre.1 - other.centre.1).abs() < self.height + other.height
+    }
+}
+
+/// The area of the topology, and the parts of it that are occupied.
+pub struct Space {
+    pub width: f64,
+    pub height: f64,
+    pub occupied: Vec<Rect>,
+}
+
+impl Space {
+    /// Occupies the first candidate that is inside the area and intersects nothing, and returns it.
+    pub fn take(&mut self, candidates: impl IntoIterator<Item = Rect>) -> Option<Rect> {
+        let inside = |centre: f64, size: f64, limit: f64| (size / 2.0..=limit - size / 2.0).contains(&centre);
+        let free = candidates.into_iter().find(|rect| {
+            inside(rect.centre.0, rect.width, self.width)
+                && inside(rect.centre.1, rect.height, self.height)
+                && !self.occupied.iter().any(|other| rect.intersects(other))
+        });
+        self.occupied.extend(free);
+        free
+    }
+}
+
+/// Returns the positions in which a label touches a line, best first: centred on it, then shifted sideways.
+pub fn along(a: Point, b: Point, width: f64, height: f64) -> impl Iterator<Item = Rect> {
+    let fractions = (0..=20).map(|i| 0.5 + f64::from((i + 1) / 2) * if i % 2 == 0 { -0.03 } else { 0.03 });
+    [0.0, 0.2, -0.2, 0.45, -0.45].into_iter().flat_map(move |shift| {
+        fractions.clone().map(move |fraction| {
+            let (x, y) = between(a, b, fraction);
+            Rect { centre: ((x + shift * width).round(), y.round()), width, height }
+        })
+    })
+}
+
+/// Estimates the width of a text at a font size, erring on the wide side. Korean and Japanese characters are square.
+pub fn text_width(text: &str, font: f64) -> f64 {
+    let em = |c: char| match c {
+        ' ' | '.' | ':' | 'f' | 'i' | 'l' | 'r' | 't' => 0.38,
+        'M' | 'm' | 'w' => 0.92,
+        'A'..='Z' => 0.74,
+        c if c.is_ascii() => 0.62,
+        _ => 1.0,
     };
-    let mut candidates = [0.5, 0.6, 0.4, 0.7, 0.3].into_iter().map(|fraction| between(a, b, fraction));
-    candidates
-        .find(|centre| occupied.iter().all(|other| clears(*centre, other)))
-        .map(|centre| Rect { centre, ..label })
+    (text.chars().map(em).sum::<f64>() * font).ceil()
 }
 
 #[cfg(test)]
@@ -85,11 +124,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_label_gives_way() {
-        let label = Rect { centre: (0.0, 100.0), width: 80.0, height: 20.0 };
-        let place = |length| place_on_line((0.0, 100.0 - length), (0.0, 100.0 + length), label, &[label]);
-        assert_eq!(place(100.0).map(|rect| rect.centre), Some((0.0, 120.0)));
-        assert_eq!(place(20.0), None);
+    fn a_label_gives_way_or_is_omitted() {
+        let caption = Rect { centre: (100.0, 100.0), width: 100.0, height: 20.0 };
+        let place = |x, length: f64| {
+            let mut space = Space { width: 200.0, height: 200.0, occupied: vec![caption] };
+            space.take(along((x, 100.0 - length), (x, 100.0 + length), 80.0, 20.0)).map(|rect| rect.centre)
+        };
+        assert_eq!(place(100.0, 100.0), Some((100.0, 124.0)));
+        assert_eq!(place(100.0, 20.0), None);
+        // At the edge, it also moves sideways.
+        assert_eq!(place(30.0, 100.0), Some((46.0, 124.0)));
     }
 
     #[test]

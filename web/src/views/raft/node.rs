@@ -4,13 +4,22 @@ use protocol::query::{Member, RaftRole};
 use yew::prelude::*;
 
 use super::faults::{self, Action};
-use super::geometry::Point;
+use super::geometry::{Point, Rect, Space, text_width};
 use super::topology::at;
 use super::{Props, consequences, member, role_key, term_color};
 use crate::state::view::{Select, ViewAction};
 
-/// The width that the fault buttons need beside a member, in px.
-const ACTIONS_WIDTH: f64 = 104.0;
+/// The number of fault buttons beside a member.
+const ACTIONS: usize = 2;
+/// The distance from a member to its caption, which leaves room for the selection marks, in px.
+const GAP: f64 = 5.0;
+
+/// Where a member and its caption are drawn.
+#[derive(Clone, Copy)]
+pub struct Placement {
+    pub disc: Rect,
+    pub caption: Rect,
+}
 
 fn seconds(ns: u64) -> String {
     format!("{:.1}", ns as f64 / 1e9)
@@ -49,11 +58,45 @@ pub fn caption(props: &Props, m: &Member) -> (&'static str, String) {
     (role, detail)
 }
 
-/// Renders a member at `centre`. `space` is the width that is free to its right.
-pub fn node(props: &Props, m: &Member, centre: Point, caption_above: bool, space: f64) -> Html {
-    let (t, network) = (props.ui.t, props.network());
+/// Places a member at `centre`. Its caption is shifted to stay within `width`.
+pub fn place(
+    props: &Props,
+    m: &Member,
+    (centre, above): (Point, bool),
+    radius: f64,
+    width: f64,
+) -> Placement {
+    let (font, (role, detail)) = (f64::from(props.size.font), caption(props, m));
+    let (text, height) = (text_width(role, font).max(text_width(&detail, font - 2.0)), 2.0 * font + 4.0);
+    let offset = (radius + GAP + height / 2.0) * if above { -1.0 } else { 1.0 };
+    let x = centre.0.max(text / 2.0).min(width - text / 2.0);
+    Placement {
+        disc: Rect { centre, width: 2.0 * (radius + 3.0), height: 2.0 * (radius + 3.0) },
+        caption: Rect { centre: (x, centre.1 + offset), width: text, height },
+    }
+}
+
+/// Returns the areas for the fault buttons to the right and to the left of a member.
+fn action_areas(props: &Props, m: &Member, disc: Rect) -> [Rect; 2] {
+    let actions = Action::available(props.network(), m).into_iter().take(ACTIONS);
+    let label = |action: Action| text_width(&props.ui.t.f(&action.label_key(), &[]), props.size.font.into());
+    let (width, height) =
+        (actions.clone().map(label).fold(0.0, f64::max) + 22.0, 30.0 * actions.len() as f64 - 2.0);
+    let offset = (disc.width + width) / 2.0 + 7.0;
+    [offset, -offset].map(|dx| Rect { centre: (disc.centre.0 + dx, disc.centre.1), width, height })
+}
+
+/// Renders a member. The selected member always shows its fault buttons if they fit, and then they occupy `space`.
+pub fn node(props: &Props, m: &Member, place: Placement, space: &mut Space) -> Html {
+    let (t, network, centre) = (props.ui.t, props.network(), place.disc.centre);
     let selected =
         member::shown(&props.cluster, props.selected.as_deref()).is_some_and(|shown| shown.id == m.id);
+    let [right, left] = action_areas(props, m, place.disc);
+    // In a partition, the selection is not enough unless the user made it.
+    let offers = selected && (props.selected.is_some() || network.groups().len() == 1);
+    let offered = offers.then(|| space.take([right, left])).flatten();
+    let side =
+        offered.unwrap_or(if right.centre.0 + right.width / 2.0 <= space.width { right } else { left });
     let (role, detail) = caption(props, m);
     let ring = election_timer(props, m).map(|(left, timeout)| format!("{} 100", 100 * left / timeout.max(1)));
     let (view, name) = (props.ui.view.clone(), m.name.clone());
@@ -68,8 +111,9 @@ pub fn node(props: &Props, m: &Member, centre: Point, caption_above: bool, space
     let class = classes!(
         "mem",
         selected.then_some("selected"),
-        caption_above.then_some("above"),
-        (space < ACTIONS_WIDTH).then_some("flip")
+        (place.caption.centre.1 < centre.1).then_some("above"),
+        offered.is_some().then_some("offers-actions"),
+        (side.centre.0 < centre.0).then_some("flip")
     );
     html! {
         <div {class} style={at(centre) + &term_color(m.term)} data-member={m.name.clone()} data-role={role_key(m.role).trim_start_matches("role.")}>
@@ -79,8 +123,8 @@ pub fn node(props: &Props, m: &Member, centre: Point, caption_above: bool, space
             <button class="disc" aria-pressed={selected.to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Member(name.clone())))}>
                 <b lang="en">{ &m.name }</b>{ " " }<span>{ t.f("raft.term", &[("n", m.term.to_string())]) }</span>
             </button>
-            <p class="role"><b>{ role }</b><span>{ detail }</span></p>
-            <div class="actions">{ for Action::available(network, m).into_iter().take(2).map(button) }</div>
+            <p class="role" style={format!("margin-left:{:.0}px", place.caption.centre.0 - centre.0)}><b>{ role }</b><span>{ detail }</span></p>
+            <div class="actions">{ for Action::available(network, m).into_iter().take(ACTIONS).map(button) }</div>
         </div>
     }
 }

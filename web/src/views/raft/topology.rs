@@ -3,11 +3,10 @@
 use protocol::query::Member;
 use yew::prelude::*;
 
-use super::geometry::{self, Point, between};
-use super::node::node;
+use super::geometry::{self, Point, Rect, Space, between, text_width};
 use super::quorum::{Network, Outlook, is_voter};
 use super::traffic::traffic;
-use super::{Props, consequences, faults};
+use super::{Props, consequences, faults, node};
 use crate::i18n::T;
 
 pub fn at((x, y): Point) -> String {
@@ -30,17 +29,46 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
     }
     let centres: Vec<_> = placed.iter().map(|&(m, (centre, _))| (m, centre)).collect();
     let outlook = network.outlook();
+    let font = f64::from(props.size.font);
+    let places: Vec<_> =
+        placed.iter().map(|&(m, at)| node::place(props, m, at, layout.radius, width)).collect();
+    let mut space =
+        Space { width, height, occupied: places.iter().flat_map(|p| [p.disc, p.caption]).collect() };
+    if groups.len() > 1 {
+        // The headings of the sides.
+        space.occupied.push(Rect { centre: (width / 2.0, font + 7.0), width, height: 2.0 * font + 14.0 });
+    }
     let sides =
         groups.iter().zip(&layout.columns).map(|(group, column)| side(t, network, &outlook, group, *column));
+    let wall_label = match walls[..] {
+        [x] => place_wall_label(props, x, &mut space),
+        _ => None,
+    };
+    let nodes: Html =
+        placed.iter().zip(places).map(|(&(m, _), place)| node::node(props, m, place, &mut space)).collect();
     html! {
-        <div class={classes!("topology", (groups.len() == 1 || props.selected.is_some()).then_some("offers-actions"))} style={format!("height:{height}px;--radius:{}px", layout.radius)} role="group" aria-label={t.s("raft.tab.topology")}>
+        <div class="topology" style={format!("height:{height}px;--radius:{}px", layout.radius)} role="group" aria-label={t.s("raft.tab.topology")}>
             if groups.len() > 1 { <div>{ for sides }</div> }
-            <div>{ for walls.iter().map(|x| html! { <div class="wall" style={format!("left:{x:.0}px")}>if walls.len() == 1 { <b>{ t.s("raft.partition") }</b> }</div> }) }</div>
+            <div>{ for walls.iter().map(|x| html! { <div class="wall" style={format!("left:{x:.0}px")}>if let Some(y) = wall_label { <b style={format!("top:{y:.0}px")}>{ t.s("raft.partition") }</b> }</div> }) }</div>
             <svg width={width.to_string()} height={height.to_string()} aria-hidden="true">{ for lines }</svg>
-            <div aria-hidden="true">{ traffic(props, &centres, layout.radius) }</div>
-            <div>{ for placed.iter().map(|&(m, (centre, above))| node(props, m, centre, above, width - centre.0 - layout.radius)) }</div>
+            <div aria-hidden="true">{ traffic(props, &centres, space) }</div>
+            <div>{ nodes }</div>
         </div>
     }
+}
+
+/// Returns the vertical position of the label on the wall at `x`: between the headings if they leave room, or else low.
+fn place_wall_label(props: &Props, x: f64, space: &mut Space) -> Option<f64> {
+    let (t, font) = (props.ui.t, f64::from(props.size.font));
+    let (width, height) = (text_width(t.s("raft.partition"), font) + 18.0, font + 10.0);
+    let heading =
+        text_width(&t.f("raft.side.minority", &[("n", "2".into()), ("all", "5".into())]), font) + 12.0;
+    if heading + width / 2.0 <= x {
+        return Some(8.0 + height / 2.0);
+    }
+    let bottom = space.height - 4.0 - height / 2.0;
+    let candidates = (0..8).map(|row| Rect { centre: (x, bottom - f64::from(row) * height), width, height });
+    space.take(candidates).map(|rect| rect.centre.1)
 }
 
 /// Renders the heading of one side of a partition.

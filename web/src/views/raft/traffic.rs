@@ -4,7 +4,7 @@ use protocol::query::Member;
 use protocol::query::net::{Delivery, Message};
 use yew::prelude::*;
 
-use super::geometry::{Point, Rect, between, place_on_line};
+use super::geometry::{Point, Space, along, text_width};
 use super::message_text::just_sent;
 use super::topology::at;
 use super::{Props, term_color};
@@ -22,14 +22,10 @@ fn label(message: &Message) -> String {
     }
 }
 
-/// Renders one message per link. Labels are omitted where they would overlap; while paused, the selected or newest has priority.
-pub fn traffic(props: &Props, members: &[(&Member, Point)], radius: f64) -> Html {
+/// Renders one message per link. A label without room shrinks to its arrow or is omitted. While paused, the selected or newest has priority.
+pub fn traffic(props: &Props, members: &[(&Member, Point)], mut space: Space) -> Html {
     let (now, paused, font) = (props.messages.now, props.paused, f64::from(props.size.font));
     let find = |name: &str| members.iter().find(|(m, _)| m.name == name);
-    let mut occupied: Vec<_> = members
-        .iter()
-        .map(|&(_, centre)| Rect { centre, width: 2.0 * radius, height: 2.0 * radius })
-        .collect();
     let sent = just_sent(&props.replication.messages, now);
     let current: Vec<&Message> = props.message.as_ref().map_or(sent, |selected| vec![selected]);
     let mut links = Vec::new();
@@ -52,17 +48,20 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], radius: f64) -> Html
             return None;
         }
         let text = format!("{mark}{}", label(message));
-        let (width, height) = (text.chars().count() as f64 * font * 0.5 + 30.0, font + 10.0);
-        let midpoint = Rect { centre: between(from, to, 0.5), width, height };
-        let place = place_on_line(from, to, midpoint, &occupied)
-            .or((links.is_empty() && !state.is_empty()).then_some(midpoint));
+        // Padding, border and arrow take 33 px, and 2 px separate neighbours.
+        let (width, height) = (text_width(&text, font - 2.0) + 35.0, font + 8.0);
+        let label = space.take(along(from, to, width, height)).map(|place| (place, Some(text)));
+        let label = label.or_else(|| {
+            space
+                .take(along(from, to, height, height).filter(|_| !state.is_empty()))
+                .map(|place| (place, None))
+        });
         links.push((from, to));
-        occupied.extend(place);
         let (dx, dy) = (to.0 - from.0, to.1 - from.1);
         Some(html! {
             <div key={format!("{}-{}", message.from, message.to)} class={classes!("packet", state, (paused && current.iter().any(|m| m.id == message.id)).then_some("current"))} style={term_color(message.term)}>
                 if !paused && state.is_empty() { <i class="dot" style={format!("{}--dx:{dx}px;--dy:{dy}px", at(from))} /> }
-                if let Some(place) = place { <b style={at(place.centre)} lang="en">{ text }<i class="heading" style={format!("rotate:{:.2}rad", dy.atan2(dx))} /></b> }
+                if let Some((place, text)) = label { <b class={text.is_none().then_some("arrow")} style={at(place.centre)} lang="en">{ text }<i class="heading" style={format!("rotate:{:.2}rad", dy.atan2(dx))} /></b> }
             </div>
         })
     };
