@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { close, enter, open, showTab, showView, soon, terminal, withOptions } from "./browser.mjs";
+import { close, enter, open, showTab, showView, soon, terminal } from "./browser.mjs";
 
 after(close);
 
@@ -65,7 +65,9 @@ test("a scenario continues in another view, follows a rewind, and ends with its 
   await shows(page, "#primary", /Return to now/);
   await page.click("#primary");
   await shows(page, "#primary", /Next: Heal/);
-  await withOptions(page, () => page.click('[data-do="previous-event"]'));
+  await page.click("#primary");
+  await shows(page, ".scenario-bar", /Finished/);
+  await page.click('[data-do="election"]');
   await shows(page, "#primary", /Return to now/);
   await page.locator('[data-do="link"]').first().click();
   await page.waitForSelector(".scenario-bar", { state: "detached" });

@@ -22,7 +22,13 @@ pub fn use_scenario(ui: &Ui, session: &Session, view: &View) {
             dispatcher.dispatch(ViewAction::Scenario(Some(progress)));
         }
     });
-    // An input in the past abandons the timeline in which the steps were taken.
+    // An input in the past discards the later events, which can include the end of a step.
+    let remaining = view.scenario.as_ref().and_then(|progress| progress.at(session.newest));
+    let dispatcher = ui.view.clone();
+    use_effect_with((remaining != view.scenario).then_some(remaining), move |remaining| {
+        remaining.iter().for_each(|progress| dispatcher.dispatch(ViewAction::Scenario(progress.clone())));
+    });
+    // If it also abandons other inputs, such as the faults of a step, the scenario is over.
     let dispatcher = ui.view.clone();
     use_effect_with(session.left.clone(), move |abandoned| {
         if abandoned.is_some() {
