@@ -111,3 +111,22 @@ test("Next message steps through a write, and the Messages tab lists what is in 
   assert.deepEqual(errors, []);
   await context.close();
 });
+
+test("no label covers another, a member or a caption", async () => {
+  const { page, context, errors } = await open({ view: "raft", width: 390, height: 844 });
+  const overlaps = () => {
+    const parts = [...document.querySelectorAll(".topology :is(.packet b, .mem > svg, .role, .wall b)")];
+    const meet = (a, b) => a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
+    return parts.flatMap((a, i) => parts.slice(i + 1).filter((b) => meet(a.getBoundingClientRect(), b.getBoundingClientRect())).map((b) => [a.textContent, b.textContent]));
+  };
+  for (const partition of [false, true]) {
+    if (partition) await page.click(`[data-do="isolate-${await leader(page)}"]`);
+    for (let i = 0; i < 4; i++) {
+      await nextMessage(page);
+      await page.waitForSelector(".packet.current b");
+      assert.deepEqual(await page.evaluate(overlaps), []);
+    }
+  }
+  assert.deepEqual(errors, []);
+  await context.close();
+});

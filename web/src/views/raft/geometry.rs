@@ -14,10 +14,13 @@ pub struct Layout {
     pub members: Vec<(Point, bool)>,
 }
 
-/// Returns positions in the unit square for a group. `column` is its index among the sides of a partition.
-fn shape(size: usize, column: Option<usize>, sides: usize) -> Vec<Point> {
+/// Returns positions in the unit square for a group. `column` is its index among the `sides` of a partition.
+fn shape(size: usize, column: Option<usize>, sides: &[usize]) -> Vec<Point> {
     match (size, column) {
-        (1, Some(column)) if sides > 2 => vec![(0.5, (column % 2) as f64)],
+        // Captions are wider than these columns, so neighbours alternate, and avoid both ends of a pair.
+        (1, Some(column)) if sides.len() > 2 && sides.get(column + 1) != Some(&2) => {
+            vec![(0.5, (column % 2) as f64)]
+        }
         (1, _) => vec![(0.5, 0.5)],
         (2, _) => vec![(0.5, 0.0), (0.5, 1.0)],
         (3, None) => vec![(0.5, 0.0), (0.0, 1.0), (1.0, 1.0)],
@@ -39,7 +42,11 @@ pub fn layout(sizes: &[usize], width: f64, height: f64, caption: f64) -> Layout 
     let bottom = height - caption - 4.0 - radius;
     let slack = ((bottom - top) - 0.8 * width).max(0.0) / 2.0;
     let (top, bottom) = (top + slack, bottom - slack);
-    let weight = |size: &usize| if *size > 2 { 1.8 } else { 1.0 };
+    let weight = |size: &usize| match (*size, sizes.len()) {
+        (..=2, _) => 1.0,
+        (_, ..=2) => 1.8,
+        _ => 3.0,
+    };
     let unit = width / sizes.iter().map(weight).sum::<f64>();
     let mut layout = Layout { radius, columns: Vec::new(), members: Vec::new() };
     for (i, size) in sizes.iter().enumerate() {
@@ -50,7 +57,7 @@ pub fn layout(sizes: &[usize], width: f64, height: f64, caption: f64) -> Layout 
             let centre = ((left + right) / 2.0 + (x - 0.5) * spread, top + y * (bottom - top));
             ((centre.0.round(), centre.1.round()), y == 0.0)
         };
-        layout.members.extend(shape(*size, partitioned.then_some(i), sizes.len()).into_iter().map(place));
+        layout.members.extend(shape(*size, partitioned.then_some(i), sizes).into_iter().map(place));
         layout.columns.push((left, right));
     }
     layout

@@ -38,8 +38,10 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
         // The headings of the sides.
         space.occupied.push(Rect { centre: (width / 2.0, font + 7.0), width, height: 2.0 * font + 14.0 });
     }
-    let sides =
-        groups.iter().zip(&layout.columns).map(|(group, column)| side(t, network, &outlook, group, *column));
+    let sides = groups
+        .iter()
+        .zip(&layout.columns)
+        .map(|(group, column)| side(t, network, &outlook, group, *column, groups.len() > 2));
     let wall_label = match walls[..] {
         [x] => place_wall_label(props, x, &mut space),
         _ => None,
@@ -71,8 +73,15 @@ fn place_wall_label(props: &Props, x: f64, space: &mut Space) -> Option<f64> {
     space.take(candidates).map(|rect| rect.centre.1)
 }
 
-/// Renders the heading of one side of a partition.
-fn side(t: T, network: Network, outlook: &Outlook, group: &[&Member], (left, right): (f64, f64)) -> Html {
+/// Renders the heading of one side of a partition. A `compact` minority has only its size and a mark.
+fn side(
+    t: T,
+    network: Network,
+    outlook: &Outlook,
+    group: &[&Member],
+    (left, right): (f64, f64),
+    compact: bool,
+) -> Html {
     let voters = group.iter().filter(|m| is_voter(m)).count();
     let majority = voters >= network.quorum();
     let args = [("n", voters.to_string()), ("all", network.voters().to_string())];
@@ -83,7 +92,11 @@ fn side(t: T, network: Network, outlook: &Outlook, group: &[&Member], (left, rig
     };
     html! {
         <p class={classes!("side", (!majority).then_some("minority"))} style={format!("left:{left:.0}px;width:{:.0}px", right - left)}>
-            <b>{ t.f(if majority { "raft.side.majority" } else { "raft.side.minority" }, &args) }</b><span {class}>{ status }</span>
+            if compact && !majority {
+                <b>{ format!("{voters}/{}", network.voters()) }</b><span {class} role="img" aria-label={status} title={status}>{ "✕" }</span>
+            } else {
+                <b>{ t.f(if majority { "raft.side.majority" } else { "raft.side.minority" }, &args) }</b><span {class}>{ status }</span>
+            }
         </p>
     }
 }

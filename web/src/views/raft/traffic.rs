@@ -9,7 +9,7 @@ use super::message_text::just_sent;
 use super::topology::at;
 use super::{Props, term_color};
 
-/// A delivered message stays on its link for this long, in virtual ns: a little more than the default heartbeat interval.
+/// While time runs, a delivered message stays on its link for this long, in virtual ns: just over a heartbeat interval.
 const RECENT: u64 = 120_000_000;
 
 /// Returns a message's type, with the index of the last entry that it carries or acknowledges.
@@ -32,7 +32,7 @@ pub fn traffic(props: &Props, members: &[(&Member, Point)], mut space: Space) ->
     let packet = |message: &Message| {
         let (&(sender, from), &(receiver, to)) = find(&message.from).zip(find(&message.to))?;
         // A response follows within microseconds, so while time runs it would hide every request.
-        let readable = paused || !message.kind.ends_with("Resp");
+        let readable = !paused && !message.kind.ends_with("Resp");
         let (state, mark) = match message.fate {
             Delivery::Arrives(at) if at > now && paused => ("in-flight", ""),
             Delivery::Arrives(at)
