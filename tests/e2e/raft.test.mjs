@@ -108,6 +108,17 @@ test("Next message steps through a write, and the Messages tab lists what is in 
   await shows(page, ".message-details", new RegExp(`${from} sends entry ${index} to m\\d\\.`));
   await soon(async () => assert.deepEqual(await page.locator(".packet.current").allTextContents(), [`MsgApp ${index}`]));
   await stepUntil(new RegExp(`acknowledges entry ${index} to ${from}`));
+  // Back returns to the previous message, and Play moves on from there.
+  const event = async () => Number(await page.getAttribute(".app", "data-event"));
+  const acknowledged = await event();
+  await nextMessage(page);
+  const furthest = await event();
+  await page.click('[data-do="back"]');
+  await soon(async () => assert.equal(await event(), acknowledged));
+  await shows(page, '[data-cell="now"]', new RegExp(`^Looking back m\\d acknowledges entry ${index}`));
+  await shows(page, "#primary", /Next message/);
+  await page.click('[data-do="play"]');
+  await soon(async () => assert.ok((await event()) > furthest));
   assert.deepEqual(errors, []);
   await context.close();
 });

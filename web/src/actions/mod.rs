@@ -9,6 +9,7 @@ pub mod files;
 pub mod glossary;
 pub mod hold;
 pub mod lesson;
+pub mod message_step;
 pub mod open;
 pub mod page;
 pub mod scenario;

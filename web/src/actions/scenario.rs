@@ -7,6 +7,7 @@ use super::world;
 use crate::components::terminals;
 use crate::state::scenario::Progress;
 use crate::state::session::Session;
+use crate::state::stepper::StepperAction;
 use crate::state::view::ViewAction;
 use crate::ui::Ui;
 use crate::views::raft::{self, Network};
@@ -16,6 +17,7 @@ const WRITE_SPEED: u32 = 100;
 const SPEED: u32 = 1000;
 
 fn run(ui: &Ui) {
+    ui.stepper(StepperAction::Play(false));
     ui.view.dispatch(ViewAction::Speed(SPEED));
     world::run(SPEED);
 }
@@ -27,6 +29,7 @@ pub fn begin_step(ui: &Ui, network: Network, replication: &Replication, event: u
     let (Some(step), Some(leader), Some(replica)) = (progress.step(), leader, replica) else {
         return exit(ui);
     };
+    ui.stepper(StepperAction::Play(false));
     world::pause();
     step.faults(network, leader).into_iter().for_each(world::inject);
     if progress.index() == 0 {

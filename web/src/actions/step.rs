@@ -5,6 +5,7 @@ use protocol::view::Follow;
 use protocol::{Run, TraceId, View as ViewCommand};
 use trace::Stage;
 
+use super::message_step;
 use crate::host::{self, messages::Request};
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
@@ -24,8 +25,11 @@ fn show_latest(ui: &Ui) {
     ui.stepper(StepperAction::Go(None, Position::Latest));
 }
 
-/// Moves forward by one phase or stage. The cluster runs only if the request has not got that far.
+/// Moves forward by one phase, stage or Raft message. The cluster runs only if the request has not got that far.
 pub fn next(ui: &Ui, session: &Session, view: &View) {
+    if message_step::applies(session, view) {
+        return message_step::next(ui, session);
+    }
     let (steps, stride) = (&session.path.steps, view.stepper.stride);
     let Some(index) = view.stepper.next_step(&session.path) else {
         show_latest(ui);
@@ -40,14 +44,24 @@ pub fn next(ui: &Ui, session: &Session, view: &View) {
     }
 }
 
+pub fn can_go_back(session: &Session, view: &View) -> bool {
+    if message_step::applies(session, view) {
+        message_step::previous(session, view).is_some()
+    } else {
+        previous_step(session, view).is_some()
+    }
+}
+
 /// Returns the step that Back moves to.
-pub fn previous_step(session: &Session, view: &View) -> Option<usize> {
+fn previous_step(session: &Session, view: &View) -> Option<usize> {
     session.path.steps.previous(view.stepper.cursor(&session.path).step?, view.stepper.stride)
 }
 
-/// Moves back by one phase or stage.
+/// Moves back by one phase, stage or Raft message.
 pub fn back(ui: &Ui, session: &Session, view: &View) {
-    if let Some(index) = previous_step(session, view) {
+    if message_step::applies(session, view) {
+        message_step::back(ui, session, view);
+    } else if let Some(index) = previous_step(session, view) {
         back_to(ui, session, index, view.stepper.stride);
     }
 }
@@ -78,7 +92,11 @@ pub fn until(stage: Stage) {
 /// Starts or stops Play. At the end of a request it starts over.
 pub fn toggle_play(ui: &Ui, session: &Session, view: &View) {
     let (steps, playing) = (&session.path.steps, view.stepper.playing);
-    if !playing
+    if message_step::applies(session, view) {
+        if !playing && session.going() {
+            message_step::next(ui, session);
+        }
+    } else if !playing
         && steps.finished
         && view.stepper.cursor(&session.path).step == steps.passed.len().checked_sub(1)
     {
@@ -96,6 +114,8 @@ pub fn toggle_run(ui: &Ui, session: &Session, view: &View) {
 pub fn resume(ui: &Ui, session: &Session, view: &View) {
     if !session.path.steps.finished {
         show_latest(ui);
+    }
+    if !session.path.steps.finished || message_step::applies(session, view) {
         ui.stepper(StepperAction::Play(false));
     }
     host::run(Run::Go { speed: view.speed });
@@ -112,11 +132,6 @@ pub fn speed(ui: &Ui, session: &Session, speed: u32) {
 pub fn next_event(ui: &Ui) {
     show_latest(ui);
     host::run(Run::StepEvent);
-}
-
-/// Runs until a member sends a Raft message.
-pub fn next_message() {
-    host::run(Run::StepMessage);
 }
 
 pub fn previous_event(ui: &Ui, session: &Session) {

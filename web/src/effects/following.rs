@@ -5,7 +5,7 @@ use protocol::Run;
 use protocol::query::Stride;
 use yew::prelude::*;
 
-use crate::actions::{apply, hold, step};
+use crate::actions::{apply, hold, message_step, step};
 use crate::components::terminals;
 use crate::host;
 use crate::state::session::{Session, SessionAction};
@@ -15,7 +15,7 @@ use crate::ui::Ui;
 
 /// A command's request is followed once no other has replaced it for this long, in ms.
 const SETTLE: u32 = 100;
-/// How long Play shows a phase and a stage, in ms.
+/// How long Play shows a phase, and a stage or a message, in ms.
 const PLAY_PHASE: u32 = 3000;
 const PLAY_STAGE: u32 = 1500;
 
@@ -105,8 +105,11 @@ fn use_step_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRed
 fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
     let (steps, at) = (&session.path.steps, view.stepper.cursor(&session.path).step);
     let at_end = steps.finished && at == steps.passed.len().checked_sub(1);
-    let done = at_end || at.is_none() || hold::held(&session.now).is_some();
-    let state = (view.stepper.playing, session.stepping(), at, done);
+    // In the Raft view, Play steps by message and has no end.
+    let message =
+        message_step::applies(session, view).then_some(session.paused().then_some(session.ran.event));
+    let done = message.is_none() && (at_end || at.is_none()) || hold::held(&session.now).is_some();
+    let state = (view.stepper.playing, session.stepping(), (at, message), done);
     let latest = use_mut_ref(|| None);
     latest.replace(Some((session.clone(), view.clone())));
     let (ui, stride) = (ui.clone(), view.stepper.stride);
@@ -114,13 +117,16 @@ fn use_play(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandl
         if playing && done && !stepping {
             ui.stepper(StepperAction::Play(false));
         }
-        let delay = if stride == Stride::Phase { PLAY_PHASE } else { PLAY_STAGE };
+        let delay = if stride == Stride::Phase && message.is_none() { PLAY_PHASE } else { PLAY_STAGE };
         let timer = (playing && !done && !stepping).then(|| {
             Timeout::new(delay, move || {
                 let Some((session, view)) = latest.borrow().clone() else { return };
                 let steps = &session.path.steps;
                 let next = view.stepper.next_step(&session.path).unwrap_or(0);
-                if steps.failure.is_some() && steps.landing(next, stride) == steps.failure {
+                if message.is_none()
+                    && steps.failure.is_some()
+                    && steps.landing(next, stride) == steps.failure
+                {
                     ui.stepper(StepperAction::Play(false));
                 }
                 step::next(&ui, &session, &view);

@@ -1,5 +1,6 @@
 //! What is open and selected. Each concern has its own module; this one combines them and applies the effects of one on another.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::view::Breakpoint;
@@ -37,6 +38,8 @@ pub struct View {
     pub bytes: BytesSource,
     pub selection: Selection,
     pub stepper: Stepper,
+    /// The events at which stepping by Raft message has stopped.
+    pub message_stops: BTreeSet<u64>,
     /// The Raft scenario, until the user exits it.
     pub scenario: Option<Progress>,
     /// The speed of virtual time, in thousandths of real time.
@@ -65,6 +68,8 @@ pub enum ViewAction {
     Own(Rc<Own>),
     Select(Select),
     Stepper(StepperAction),
+    /// Records a stop, or with `None` starts a new series of them.
+    MessageStop(Option<u64>),
     Scenario(Option<Progress>),
     Speed(u32),
     Breakpoints(Vec<Breakpoint>),
@@ -90,6 +95,7 @@ impl View {
             bytes: BytesSource::default(),
             selection: Selection::default(),
             stepper: Stepper::default(),
+            message_stops: BTreeSet::new(),
             scenario: None,
             speed: 1000,
             breakpoints: Vec::new(),
@@ -190,6 +196,8 @@ impl Reducible for View {
                 }
                 v.stepper.apply(action);
             }
+            ViewAction::MessageStop(Some(event)) => _ = v.message_stops.insert(event),
+            ViewAction::MessageStop(None) => v.message_stops.clear(),
             ViewAction::Scenario(progress) => v.scenario = progress,
             ViewAction::Speed(speed) => v.speed = speed,
             ViewAction::Breakpoints(list) => v.breakpoints = list,
@@ -201,6 +209,7 @@ impl Reducible for View {
                 v.keys = KeySelection::default();
                 v.selection.forget_cluster();
                 v.breakpoints.clear();
+                v.message_stops.clear();
                 v.scenario = None;
             }
             ViewAction::FollowNew => {

@@ -12,7 +12,7 @@ use self::breakpoints::Breakpoints;
 use self::primary::Primary;
 use self::status::Tone;
 use super::popover::use_popover;
-use crate::actions::step;
+use crate::actions::{message_step, step};
 use crate::state::frame::FrameAction;
 use crate::state::session::Session;
 use crate::state::stepper::StepperAction;
@@ -53,14 +53,14 @@ pub fn transport(props: &Props) -> Html {
     let toggle = t.s(if running { "clock.pause" } else { "do.resume" });
     html! {
         <section class="transport" aria-label={t.s("transport.label")}>
-            <button class="btn" data-do="back" disabled={step::previous_step(s, v).is_none()} onclick={props.on_click(step::back)}>
+            <button class="btn" data-do="back" disabled={!step::can_go_back(s, v)} onclick={props.on_click(step::back)}>
                 { icon("left") }<span>{ t.s("transport.back") }</span></button>
-            <button class="btn" data-do="play" disabled={s.path.steps.passed.is_empty()} onclick={props.on_click(step::toggle_play)}>
+            <button class="btn" data-do="play" disabled={s.path.steps.passed.is_empty() && !message_step::applies(s, v)} onclick={props.on_click(step::toggle_play)}>
                 { icon(if playing { "pause" } else { "run" }) }<span>{ t.s(if playing { "transport.pause" } else { "transport.play" }) }</span></button>
             // Not `disabled` during a step, which would take the keyboard focus away.
             <button class="btn primary" id="primary" disabled={action.is_disabled() && !action.is_waiting()} aria-disabled={action.is_disabled().to_string()} onclick={props.on_click(primary::press)}>
                 { primary::label(t, s, v) }if action.is_step() { { icon("right") } }</button>
-            <div class={classes!("status", tone)} data-cell="now" aria-live={if s.trace().is_some() { "polite" } else { "off" }}>
+            <div class={classes!("status", tone)} data-cell="now" aria-live={if s.trace().is_some() || !s.going() { "polite" } else { "off" }}>
                 <p title={status.text.clone()}>if !status.label.is_empty() { <b>{ status.label }</b>{ " " } }<span>{ status.text }</span></p>
                 if !s.ready && s.download_error.is_none() { <progress max="100" value={s.download_percent.to_string()} aria-label={t.s("now.loading")} /> }
                 if s.moving { <p class="late">{ t.s("now.rewinding") }</p> }
@@ -101,15 +101,18 @@ fn options(props: &Props) -> Html {
         }
     };
     let toggle = open.clone();
+    let by_message = message_step::applies(s, v);
     let (time, fraction) = clock(s.ran.now);
     html! {
         <div class="step-options" ref={root} {onkeydown}>
             <button class="tool" ref={button} data-do="options" aria-expanded={open.to_string()} onclick={move |_| toggle.set(!*toggle)}>
-                <span>{ t.s(strides[chosen].1) }</span>{ icon("up") }</button>
+                <span>{ if by_message { t.s("stride.message") } else { t.s(strides[chosen].1) } }</span>{ icon("up") }</button>
             if *open {
                 <div class="popover">
-                    <div class="row"><span>{ t.s("stride.label") }</span><span class="sp" />
-                        <Seg label={t.s("stride.label")} options={strides.map(|(_, key)| AttrValue::from(t.s(key))).to_vec()} {chosen} {choose} /></div>
+                    if !by_message {
+                        <div class="row"><span>{ t.s("stride.label") }</span><span class="sp" />
+                            <Seg label={t.s("stride.label")} options={strides.map(|(_, key)| AttrValue::from(t.s(key))).to_vec()} {chosen} {choose} /></div>
+                    }
                     <label class="row"><input type="checkbox" data-do="step-commands" checked={v.stepper.step_commands}
                         onclick={props.on_click(|ui, _, v| ui.stepper(StepperAction::StepCommands(!v.stepper.step_commands)))} />{ t.s("stride.commands") }</label>
                     <label class="row"><span>{ t.s("clock.speed") }</span><span class="sp" />

@@ -4,14 +4,13 @@ use protocol::TermId;
 use protocol::query::Stride;
 use trace::{Phase, Stage};
 
-use crate::actions::{apply, hold, scenario, step};
+use crate::actions::{apply, hold, message_step, scenario, step};
 use crate::explain;
 use crate::i18n::T;
 use crate::state::scenario::Step;
 use crate::state::session::Session;
-use crate::state::view::{View, ViewKind};
+use crate::state::view::View;
 use crate::ui::Ui;
-use crate::views::raft;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Primary {
@@ -50,13 +49,16 @@ impl Primary {
         let in_progress = next.is_some() && !steps.finished;
         let apply =
             if v.editor.doc.is_script() || s.served() { Primary::Apply } else { Primary::NoApiServer };
+        let by_message = message_step::applies(s, v);
         match (s.entered(), next.and_then(|next| steps.at(next))) {
             _ if !s.ready || s.another => Primary::Loading,
             _ if s.stepping() => Primary::Busy,
             _ if let Some(action) = Primary::in_scenario(s, v) => action,
             _ if at_newest && hold::held(&s.now).is_some() => Primary::Release,
-            _ if steps_by_message(s, v) && s.looking_back() => Primary::ReturnToNow,
-            _ if steps_by_message(s, v) => Primary::NextMessage,
+            _ if by_message && (!s.looking_back() || v.message_stops.contains(&s.ran.event)) => {
+                Primary::NextMessage
+            }
+            _ if by_message => Primary::ReturnToNow,
             (_, step) if in_progress => Primary::Next(step),
             (Some((term, _)), _) => Primary::Follow(term),
             _ if s.looking_back() => Primary::ReturnToNow,
@@ -93,18 +95,9 @@ impl Primary {
     }
 }
 
-/// Whether the Raft view is shown for a cluster that can send messages.
-fn steps_by_message(s: &Session, v: &View) -> bool {
-    let members = &s.cluster.members;
-    v.view_kind == ViewKind::Raft
-        && members.len() > 1
-        && members.iter().any(|m| raft::network(s).is_running(m))
-}
-
 pub fn press(ui: &Ui, s: &Session, v: &View) {
     match Primary::of(s, v) {
-        Primary::Next(_) => step::next(ui, s, v),
-        Primary::NextMessage => step::next_message(),
+        Primary::Next(_) | Primary::NextMessage => step::next(ui, s, v),
         Primary::ScenarioStep(_) | Primary::ScenarioResume => {
             v.scenario.iter().for_each(|progress| scenario::next(ui, s, progress));
         }
@@ -136,13 +129,11 @@ pub fn press_in_editor(ui: &Ui, s: &Session, v: &View) {
     }
 }
 
-/// Handles the right arrow key: takes the step that the button offers, or else the next step of the followed request.
+/// Handles the right arrow key: takes the step that the button offers, or else the next step in the current view.
 pub fn step_forward(ui: &Ui, s: &Session, v: &View) {
     match Primary::of(s, v) {
         action if action.is_step() => press(ui, s, v),
         Primary::ScenarioRunning => {}
-        Primary::Busy if steps_by_message(s, v) => {}
-        _ if steps_by_message(s, v) && s.looking_back() => step::next_message(),
         _ => step::next(ui, s, v),
     }
 }
