@@ -93,7 +93,9 @@ pub fn status(t: T, log: &[Message], now: u64) -> Option<(String, String)> {
     let mut text = sentence(t, message, receivers(|_| true));
     let lost = receivers(|fate| matches!(fate, Delivery::Lost | Delivery::Dropped));
     for (key, to) in [("raft.msg.lost", lost), ("raft.msg.held", receivers(|fate| fate == Delivery::Held))] {
-        if !to.is_empty() {
+        if to == receivers(|_| true) {
+            text = format!("{text} {}", t.f(&format!("{key}.all"), &[]));
+        } else if !to.is_empty() {
             text = format!("{text} {}", t.f(key, &[("to", to)]));
         }
     }
@@ -141,5 +143,6 @@ mod tests {
         let append = |to, sent| Message { entries: 1, ..message("MsgApp", "m1", to, sent) };
         let log = [append("m4", 9), Message { fate: Delivery::Lost, ..append("m3", 10) }, append("m2", 10)];
         assert_eq!(line(&log, 10).unwrap(), "Term 3: m1 sends entry 274 to m2, m3. It does not reach m3.");
+        assert_eq!(line(&log[..2], 10).unwrap(), "Term 3: m1 sends entry 274 to m3. It is lost.");
     }
 }

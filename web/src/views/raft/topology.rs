@@ -42,16 +42,13 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
         .iter()
         .zip(&layout.columns)
         .map(|(group, column)| side(t, network, &outlook, group, *column, groups.len() > 2));
-    let wall_label = match walls[..] {
-        [x] => place_wall_label(props, x, &mut space),
-        _ => None,
-    };
+    let wall_label = matches!(walls[..], [x] if wall_label_fits(t, x, font));
     let nodes: Html =
         placed.iter().zip(places).map(|(&(m, _), place)| node::node(props, m, place, &mut space)).collect();
     html! {
         <div class="topology" style={format!("height:{height}px;--radius:{}px", layout.radius)} role="group" aria-label={t.s("raft.tab.topology")}>
             if groups.len() > 1 { <div>{ for sides }</div> }
-            <div>{ for walls.iter().map(|x| html! { <div class="wall" style={format!("left:{x:.0}px")}>if let Some(y) = wall_label { <b style={format!("top:{y:.0}px")}>{ t.s("raft.partition") }</b> }</div> }) }</div>
+            <div>{ for walls.iter().map(|x| html! { <div class="wall" style={format!("left:{x:.0}px")}>if wall_label { <b>{ t.s("raft.partition") }</b> }</div> }) }</div>
             <svg width={width.to_string()} height={height.to_string()} aria-hidden="true">{ for lines }</svg>
             <div aria-hidden="true">{ traffic(props, &centres, space) }</div>
             <div>{ nodes }</div>
@@ -59,18 +56,10 @@ pub fn topology(props: &Props, width: f64, height: f64) -> Html {
     }
 }
 
-/// Returns the vertical position of the label on the wall at `x`: between the headings if they leave room, or else low.
-fn place_wall_label(props: &Props, x: f64, space: &mut Space) -> Option<f64> {
-    let (t, font) = (props.ui.t, f64::from(props.size.font));
-    let (width, height) = (text_width(t.s("raft.partition"), font) + 18.0, font + 10.0);
-    let heading =
-        text_width(&t.f("raft.side.minority", &[("n", "2".into()), ("all", "5".into())]), font) + 12.0;
-    if heading + width / 2.0 <= x {
-        return Some(8.0 + height / 2.0);
-    }
-    let bottom = space.height - 4.0 - height / 2.0;
-    let candidates = (0..8).map(|row| Rect { centre: (x, bottom - f64::from(row) * height), width, height });
-    space.take(candidates).map(|rect| rect.centre.1)
+/// Whether the label of the wall at `x` fits beside the heading of the minority, which is the narrower side.
+fn wall_label_fits(t: T, x: f64, font: f64) -> bool {
+    let heading = t.f("raft.side.minority", &[("n", "2".into()), ("all", "5".into())]);
+    text_width(&heading, font) + text_width(t.s("raft.partition"), font) / 2.0 + 21.0 <= x
 }
 
 /// Renders the heading of one side of a partition. A `compact` minority has only its size and a mark.
