@@ -11,6 +11,8 @@ use crate::state::Ptr;
 use crate::state::view::{Select, ViewAction};
 use crate::ui::{Ui, typed};
 
+const QUOTES: [char; 2] = ['"', '\''];
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
@@ -64,37 +66,59 @@ pub fn configuration(Props { ui, encryption, draft, paused }: &Props) -> Html {
     }
 }
 
+/// Returns, for each line, the value prefixes of the keys that it names (empty for `identity`), and whether each is used for writing.
+fn prefixes(text: &str) -> Vec<Vec<(String, bool)>> {
+    let (mut provider, mut first) = (None, true);
+    let mut entry = |entry: &str| {
+        let (name, value) = entry.trim().trim_start_matches("- ").split_once(':')?;
+        let prefix = match name.trim_matches(QUOTES) {
+            "providers" => {
+                (provider, first) = (None, true);
+                return None;
+            }
+            name @ ("aescbc" | "aesgcm" | "secretbox") => {
+                provider = Some(name.to_owned());
+                return None;
+            }
+            "identity" => String::new(),
+            "name" => format!("k8s:enc:{}:v1:{}:", provider.as_ref()?, value.trim().trim_matches(QUOTES)),
+            _ => return None,
+        };
+        Some((prefix, std::mem::take(&mut first)))
+    };
+    // A line in flow style has several entries.
+    let uncommented = text
+        .lines()
+        .map(|line| if line.starts_with('#') { "" } else { line.split(" #").next().unwrap_or(line) });
+    uncommented.map(|line| line.split(['{', '}', '[', ']', ',']).filter_map(&mut entry).collect()).collect()
+}
+
 /// Renders the file's lines, noting whether each key is used for writing or only for reading.
 fn lines(t: T, e: &Encryption) -> Vec<Html> {
-    let (mut provider, mut first, mut inside) = (String::new(), true, false);
-    let line = |(n, text): (usize, &str)| {
-        let word = text.trim_start().trim_start_matches("- ").split(':').next().unwrap_or_default();
-        let mut note = None;
-        match word {
-            "providers" => (first, inside) = (true, true),
-            "resources" => inside = false,
-            "aescbc" | "aesgcm" | "secretbox" | "identity" if inside => {
-                provider = word.to_string();
-                if word == "identity" {
-                    note = Some((first, String::new()));
-                    first = false;
-                }
-            }
-            "name" if inside && !provider.is_empty() => {
-                let name = text.split_once(':').map_or("", |(_, n)| n.trim().trim_matches(['"', '\'']));
-                note = Some((first, format!("k8s:enc:{provider}:v1:{name}:")));
-                first = false;
-            }
-            _ => {}
-        }
+    let note = |(prefix, writes): (String, bool)| {
         html! {
-            <div class="cl" key={n}><span class="g" aria-hidden="true">{ n + 1 }</span><span class="tx">{ text.to_string() }</span>
-                if let Some((writes, prefix)) = note {
-                    <span class={classes!("does", writes.then_some("strong"))} lang={t.0.tag()}>{ if writes { t.s("encryption.does.write") } else { t.s("encryption.does.read") } }{ " " }
-                        <code lang="en">{ if prefix.is_empty() { "k8s\\0".to_string() } else { prefix } }</code></span>
-                }
-            </div>
+            <span class={classes!("does", writes.then_some("strong"))} lang={t.0.tag()}>{ if writes { t.s("encryption.does.write") } else { t.s("encryption.does.read") } }{ " " }
+                <code lang="en">{ if prefix.is_empty() { "k8s\\0".to_string() } else { prefix } }</code></span>
         }
     };
-    e.text.lines().enumerate().map(line).collect()
+    let line = |(n, (text, prefixes)): (usize, (&str, Vec<_>))| {
+        html! { <div class="cl" key={n}><span class="g" aria-hidden="true">{ n + 1 }</span><span class="tx">{ text }</span>{ for prefixes.into_iter().map(note) }</div> }
+    };
+    e.text.lines().zip(prefixes(&e.text)).enumerate().map(line).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::prefixes;
+
+    #[test]
+    fn only_the_first_key_writes_in_either_yaml_style() {
+        let block =
+            "providers:\n- aescbc:\n    keys:\n    - name: a # name: c\n    - name: 'b'\n- identity: {}\n";
+        let flow = "providers:\n- aescbc: {keys: [{name: a, secret: eA==}, {name: b, secret: eA==}]}\n- identity: {}\n";
+        let expected = [("k8s:enc:aescbc:v1:a:", true), ("k8s:enc:aescbc:v1:b:", false), ("", false)];
+        for text in [block, flow] {
+            assert_eq!(prefixes(text).concat(), expected.map(|(prefix, writes)| (prefix.to_owned(), writes)));
+        }
+    }
 }
