@@ -509,7 +509,7 @@ export function open(host: HTMLElement, hooks: TermHooks): Term {
   term.onCursorMove(() => {
     const { cursorX, cursorY } = term.buffer.active;
     // A note covers the half of the screen that the cursor is not in.
-    host.classList.toggle("cursor-low", cursorY > term.rows / 2);
+    host.classList.toggle("cursor-low", cursorY >= Math.floor(term.rows / 2));
     const pane = host.parentElement!;
     const x = ((cursorX + 6) / term.cols) * host.clientWidth;
     pane.scrollLeft = editing ? Math.max(0, x - pane.clientWidth) : 0;

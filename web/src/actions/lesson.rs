@@ -178,7 +178,9 @@ pub fn show(ui: &Ui, step: &Step) {
 }
 
 fn select(ui: &Ui, place: &ViewSelection) {
-    if !place.key.is_empty() {
+    if place.key.is_empty() {
+        ui.view.dispatch(ViewAction::Keys(KeysAction::FollowWrites));
+    } else {
         ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(place.key.as_bytes().into()))));
         ui.view.dispatch(ViewAction::Keys(KeysAction::Revision(place.revision)));
     }

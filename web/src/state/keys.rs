@@ -13,6 +13,8 @@ pub struct KeySelection {
     pub at: Option<i64>,
     /// An incomplete key typed in Bytes.
     pub typing: Option<String>,
+    /// Each of the user's writes selects its key, until another is selected.
+    pub follows_writes: bool,
     pub list: KeyList,
 }
 
@@ -21,6 +23,7 @@ pub enum KeysAction {
     Revision(Option<i64>),
     At(Option<i64>),
     Typing(String),
+    FollowWrites,
 }
 
 impl KeySelection {
@@ -28,11 +31,12 @@ impl KeySelection {
         match action {
             KeysAction::Select(key) => {
                 key.iter().for_each(|key| self.list.reveal(key));
-                self.list.latest = None;
+                (self.list.latest, self.follows_writes) = (None, false);
                 (self.key, self.typing, self.revision) = (key, None, self.at);
             }
             KeysAction::Revision(revision) => self.revision = revision,
             KeysAction::At(at) => (self.at, self.revision) = (at, at),
+            KeysAction::FollowWrites => self.follows_writes = true,
             KeysAction::Typing(text) => self.typing = Some(text),
         }
     }

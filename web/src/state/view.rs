@@ -120,7 +120,9 @@ impl View {
     /// In Keys, selects the key of the user's latest write if it has not been shown yet.
     fn select_latest_write(&mut self) {
         if let Some(key) = self.keys.list.latest.take_if(|_| self.view_kind == ViewKind::Keys) {
+            let follows_writes = self.keys.follows_writes;
             self.keys.apply(KeysAction::Select(Some(key.into())));
+            self.keys.follows_writes = follows_writes;
             self.frame.side_tab = Tab::Detail;
         }
     }
@@ -175,7 +177,7 @@ impl Reducible for View {
             }
             ViewAction::KeyList(action) => {
                 v.keys.list.apply(action);
-                if v.keys.key.is_none() {
+                if v.keys.key.is_none() || v.keys.follows_writes {
                     v.select_latest_write();
                 }
             }

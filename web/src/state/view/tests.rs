@@ -83,3 +83,14 @@ fn each_command_that_waits_keeps_its_text() {
         act(looks, ViewAction::Editor(DocumentAction::Idle(vec![1, 2]))).editor.effects().next().is_none()
     );
 }
+
+#[test]
+fn keys_can_follow_writes_until_a_key_is_selected() {
+    let write = |key: &[u8]| ViewAction::KeyList(KeyListAction::Written(key.to_vec()));
+    let start = Rc::new(View { view_kind: ViewKind::Keys, ..View::new("~/a.yaml", "") });
+    let view =
+        start.reduce(ViewAction::Keys(KeysAction::FollowWrites)).reduce(write(b"/a")).reduce(write(b"/b"));
+    assert_eq!(view.keys.key.as_deref(), Some(&b"/b"[..]));
+    let view = view.reduce(ViewAction::Keys(KeysAction::Select(Some(b"/a"[..].into())))).reduce(write(b"/c"));
+    assert_eq!(view.keys.key.as_deref(), Some(&b"/a"[..]));
+}

@@ -65,8 +65,9 @@ impl Excerpt {
         let head = rows.max(prefix_end.div_ceil(WIDTH)).min(count);
         let wanted = data.map_or(count, |(_, bytes)| (bytes.start / WIDTH).saturating_sub(1));
         let second = wanted.min(count.saturating_sub(rows)).max(head);
-        let shown: Vec<usize> =
-            (0..head).chain(second..count.min(second + rows)).map(|row| row * WIDTH).collect();
+        // A single last row takes no more space than the note that it is hidden.
+        let last = if second + rows + 1 >= count { count } else { second + rows };
+        let shown: Vec<usize> = (0..head).chain(second..last).map(|row| row * WIDTH).collect();
 
         let mut notes: Vec<(usize, Note)> = encoding.into_iter().collect();
         notes.extend(part("key").map(|key| (key.start, Note::KeyName)));

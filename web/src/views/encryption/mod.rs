@@ -72,7 +72,7 @@ pub fn encryption_view(props: &Props) -> Html {
         }
     };
     html! {
-        <div class="enc">
+        <div class={classes!("enc", e.text.is_empty().then_some("off"))}>
             <div class="ph">
                 <span class="summary">{ summary(t, e) }</span>
                 <button class="btn sm open-detail" onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}>{ t.s("detail.configuration") }</button>

@@ -61,6 +61,18 @@ pub fn keyspace(props: &Props) -> Html {
         }
     });
     let hot = use_highlight();
+    // A long history scrolls to the selected revision. The other scroll containers stay where they are.
+    let history_pane = use_node_ref();
+    let newest =
+        props.life.as_ref().map(|key| (key.key.clone(), key.history.last().map(|row| row.mod_revision)));
+    use_effect_with((history_pane.clone(), newest, props.revision), |(pane, ..)| {
+        let Some(pane) = pane.cast::<web_sys::Element>() else { return };
+        if let Ok(Some(row)) = pane.query_selector(".selr") {
+            let (outer, inner) = (pane.get_bounding_client_rect(), row.get_bounding_client_rect());
+            let hidden = (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top());
+            pane.set_scroll_top(pane.scroll_top() + hidden.ceil() as i32);
+        }
+    });
     html! {
         <div class="ks">
             <section class="kcol" aria-label={t.s("keys.label")}>
@@ -76,7 +88,7 @@ pub fn keyspace(props: &Props) -> Html {
                 if keys.total == 0 && !props.search.is_empty() { <p class="pad ink2" role="status">{ t.s("keys.unmatched") }</p> }
                 <KeyGrid search={props.search.clone()} ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
             </section>
-            { history(props, &hot) }
+            { history(props, &hot, history_pane) }
             <AxisView ui={props.ui.clone()} axis={props.axis.clone()} at={props.at} table={props.table}
                 latest={props.latest} now={props.now} life={props.life.clone().filter(|k| props.chosen.as_deref() == Some(k.key.as_slice()))} />
         </div>
@@ -262,7 +274,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
     }
 }
 
-fn history(props: &Props, hot: &FieldHighlight) -> Html {
+fn history(props: &Props, hot: &FieldHighlight, pane: NodeRef) -> Html {
     let t = props.ui.t;
     let (Some(key), Some(chosen)) = (&props.life, &props.chosen) else {
         return html! { <section class="kcol empty"><p class="ink2">{ t.s("keys.choose") }</p></section> };
@@ -283,7 +295,7 @@ fn history(props: &Props, hot: &FieldHighlight) -> Html {
             if key.compacted > 0 {
                 <p class="lab padx">{ t.f("history.compacted", &[("revision", num(key.compacted as u64))]) }</p>
             }
-            <div class="scroll fill" tabindex="0" role="group" aria-label={t.s("history.label")}>
+            <div class="scroll fill" ref={pane} tabindex="0" role="group" aria-label={t.s("history.label")}>
                 <table class="tbl hist">
                     <thead><tr><th class="r" lang="en">{ "mod" }</th><th class="r" lang="en">{ "create" }</th><th class="r" lang="en">{ "version" }</th><th>{ t.s("history.begins") }</th><th class="r">{ t.s("tree.bytes") }</th></tr></thead>
                     <tbody>

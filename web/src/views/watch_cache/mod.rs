@@ -158,7 +158,7 @@ fn watchers(props: &Props, c: &Cache) -> Html {
         <ol class="sec watchers" aria-label={t.s("cache.watchers")}>
             <li class="lab">{ t.f("cache.watching", &[("n", num(c.watchers.len() as u64))]) }<br />
                 { t.f("cache.reflector", &[("loaded", num(c.loaded)), ("etcd", num(c.etcd))]) }</li>
-            { for c.watchers.iter().take(TRACKS).map(|w| watcher(props, c, w)) }
+            { for ring::tracked(c).map(|w| watcher(props, c, w)) }
             if c.watchers.len() > TRACKS {
                 <li class="lab">{ t.f("cache.more", &[("n", num((c.watchers.len() - TRACKS) as u64))]) }</li>
             }

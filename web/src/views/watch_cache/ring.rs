@@ -1,7 +1,8 @@
 //! The ring of a watch cache, drawn as one: the oldest event is at nine o'clock and time runs clockwise. Each watcher
 //! is a track outside it that ends where the watcher has read to.
 
-use protocol::query::cache::{Cache, CacheEvent, Change};
+use protocol::query::cache::{Cache, CacheEvent, CacheWatcher, Change};
+use trace::Client;
 use yew::prelude::*;
 
 use crate::i18n::T;
@@ -17,6 +18,12 @@ const STORE: f64 = 68.0;
 pub const TRACKS: usize = 5;
 /// A ring with more slots is drawn with this many stretches of several slots.
 const MOST: u32 = 400;
+
+/// Returns the watchers that have a track, starting with the user's.
+pub fn tracked(c: &Cache) -> impl Iterator<Item = &CacheWatcher> {
+    let by_user = |watcher: &&CacheWatcher| watcher.client == Client::Kubectl.name();
+    c.watchers.iter().filter(by_user).chain(c.watchers.iter().filter(move |w| !by_user(w))).take(TRACKS)
+}
 
 /// A point at a radius and a part of the full turn.
 #[expect(clippy::disallowed_methods, reason = "pixels of a drawing never enter a world")]
@@ -94,7 +101,7 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
                     html! { <path class={classes!("slot", class, same.then_some("same"), (chosen == Some(at)).then_some("on"))} d={d} onclick={click} /> }
                 }) }
             }
-            { for c.watchers.iter().take(TRACKS).enumerate().map(|(i, w)| {
+            { for tracked(c).enumerate().map(|(i, w)| {
                 let radius = OUTER + 9.0 + 8.0 * i as f64;
                 let to = if w.read >= c.revision { end } else { part(passed(c, w.read)) };
                 let (x, y) = point(radius, to.clamp(0.002, 0.998));
