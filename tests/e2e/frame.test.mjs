@@ -84,7 +84,13 @@ for (const size of [LAPTOP, { width: 390, height: 844 }]) {
     await page.click('[data-do="type"]');
     await page.waitForSelector(".hex .asc");
     await inside(page, ".hex .asc", ".view");
-    await showView(page, "encryption");
+    // The next step starts with a question, whose options need no scrolling.
+    await page.click('.lesson [data-do="on"]');
+    await page.waitForSelector(".opt");
+    await soon(() => inside(page, ".opt:last-of-type", ".lesson-body"));
+    await page.click('.opt[data-option="2"]');
+    await page.waitForSelector(".opt.on");
+    await soon(() => (size === LAPTOP ? inside(page, '[data-do="hint"]', ".lesson-body") : inside(page, '[data-do="next-help"]', ".lesson")));
     if (size !== LAPTOP) await showTab(page, "detail");
     await page.click('[data-do="encryption-on"]');
     await page.waitForSelector('.stored:has-text("○")');

@@ -78,7 +78,7 @@ pub fn lesson_panel(props: &Props) -> Html {
         view.dispatch(ViewAction::Panel(Some(Panel::Lessons)));
     };
     html! {
-        <section class="lesson" id="region-lesson" aria-label={t.s("lesson.running")}>
+        <section class={classes!("lesson", (unanswered && current).then_some("asking"))} id="region-lesson" aria-label={t.s("lesson.running")}>
             <div class="lesson-head">
                 <h2>{ render(&lesson.about.title) }</h2>
                 <span class="dimtext nowrap">{ t.f("lesson.at", &[("n", number.to_string()), ("all", lesson.about.steps.to_string())]) }</span>
@@ -90,7 +90,7 @@ pub fn lesson_panel(props: &Props) -> Html {
                 if let Some(offer) = other_view(props, step) { { offer } }
                 if let Some(predict) = &step.predict { { prediction(t, &render, predict, number, all_met) } }
                 if !command.is_empty() && current {
-                    <p class="row wrap"><code lang="en" class="cmd">{ &step.command }</code>
+                    <p class="row wrap command"><code lang="en" class="cmd">{ &step.command }</code>
                         <button class="btn sm" data-do="type" disabled={!props.terminal_idle || unanswered} onclick={move |_| terminals::run_line(1, &command, None)}>{ t.s("lesson.type") }</button></p>
                 }
                 if !step.goals.is_empty() {
@@ -120,6 +120,7 @@ fn use_reveal_additions(index: usize, step: Option<&Step>) {
     let additions = step.map(|step| {
         [
             (usize::from(step.predict.as_ref().is_some_and(|p| p.answer.is_some())), ".lesson .goals"),
+            (usize::from(step.predict.as_ref().is_some_and(|p| p.answer.is_some())), ".lesson .command"),
             (step.hints.len(), ".lesson .hint-buttons"),
             (step.hints.len(), ".lesson .hints li:last-child"),
             (step.solution.len(), ".lesson .solution"),
@@ -193,6 +194,18 @@ fn help(t: T, render: Render, step: &Step, current: bool) -> Html {
     }
 }
 
+/// Returns the title and action of the next hint, or else of the solution. On a phone the footer offers it.
+fn next_help(t: T, step: &Step) -> Option<(String, LessonAction)> {
+    if step.hints.len() < usize::from(step.hint_count) {
+        return Some((
+            t.f("lesson.hint.name", &[("n", (step.hints.len() + 1).to_string())]),
+            LessonAction::Hint,
+        ));
+    }
+    (step.solution.is_empty() && !step.goals.is_empty())
+        .then(|| (t.s("lesson.solution").into(), LessonAction::Solution))
+}
+
 fn footer(Props { ui, lesson, .. }: &Props, step: &Step, index: usize) -> Html {
     let t = ui.t;
     let completed = index + 1 < lesson.steps.len();
@@ -215,6 +228,9 @@ fn footer(Props { ui, lesson, .. }: &Props, step: &Step, index: usize) -> Html {
             if index > 0 { <button class="btn" data-do="before" onclick={go_to(index - 1)}>{ t.s("lesson.before") }</button> }
             if !current || index > 0 { <button class="btn" data-do="again" onclick={restart}>{ t.s("lesson.again") }</button> }
             <span class="lab sp">if current && step.goals.iter().any(|goal| !goal.met) { { t.s("lesson.goal.unmet") } }</span>
+            if let Some((title, action)) = next_help(t, step).filter(|_| current && answered) {
+                <button class="btn next-help" data-do="next-help" onclick={send(action)}>{ title }</button>
+            }
             if completed || current {
                 <button class="btn strong" data-do="on" disabled={!(completed || step.may_continue && answered)} onclick={next}>{ t.s("lesson.on") }</button>
             }
