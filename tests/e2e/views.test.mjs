@@ -308,7 +308,7 @@ test("a typed command can be traced in Bytes", async () => {
   await page.click(".by > .ph .seg button");
   const key = page.locator(".by input.prefix");
   await key.fill("/registry/pods/");
-  await soon(async () => assert.deepEqual(await page.locator("#offered option").evaluateAll((all) => all.map((o) => o.value)), ["/registry/pods/default/dnsutils"]));
+  await soon(async () => assert.deepEqual(await page.locator("#suggestions option").evaluateAll((all) => all.map((o) => o.value)), ["/registry/pods/default/dnsutils"]));
   await key.fill("/registry/pods/default/dnsutils");
   await key.press("Enter");
 

@@ -1,13 +1,13 @@
-//! Encryption at rest: on with a configuration, or off. The API server reads it when it starts, so it restarts.
+//! Changes the EncryptionConfiguration. kube-apiserver reads it only at startup, so each change restarts the server.
 
 use protocol::{Input, Run};
 
 use crate::host;
 
-/// The configuration the switch turns on with: aescbc for Secrets, ConfigMaps and Pods, reading what is plain.
+/// The suggested configuration: aescbc for Secrets, ConfigMaps and Pods, with identity to read existing plaintext.
 pub const FIRST: &str = include_str!("../../../static/manifests/encryption.yaml");
 
-/// A new AES key of 256 bits in base64, as `head -c 32 /dev/urandom | base64` gives one.
+/// Returns a random 256-bit key in base64, like `head -c 32 /dev/urandom | base64`.
 pub fn secret() -> String {
     host::random(32)
 }

@@ -1,9 +1,9 @@
-//! Lessons: loading their files, beginning one, and bringing the stage to what a step is about.
+//! Loads and starts lessons, and opens the view that a step refers to.
 
 use js_sys::Array;
 use protocol::host::Boot;
 use protocol::lesson::{Lang as Language, LessonAction, Step, ViewSelection};
-use protocol::{View as Ask, view::Breakpoint};
+use protocol::{View as ViewCommand, view::Breakpoint};
 use serde_bytes::Bytes;
 use yew::UseReducerDispatcher;
 
@@ -16,7 +16,7 @@ use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{KeysAction, Select, ViewAction, ViewKind};
 use crate::ui::Ui;
 
-/// The language as the engine names it.
+/// Converts the page's language to the engine's.
 pub fn language(lang: Lang) -> Language {
     match lang {
         Lang::En => Language::En,
@@ -25,21 +25,21 @@ pub fn language(lang: Lang) -> Language {
     }
 }
 
-/// The texts of all lessons that come with the page.
+/// Loads the files of all built-in lessons.
 pub fn load(done: impl FnOnce(Vec<String>) + 'static) {
     host::then(host::lessons(), move |list| {
         done(Array::from(&list).iter().filter_map(|text| text.as_string()).collect());
     });
 }
 
-/// Asks what each says of itself; the responses come numbered from 0.
-pub fn ask(texts: &[String], lang: Lang) {
+/// Requests each lesson's summary. The request IDs are the indexes into `texts`.
+pub fn request_summaries(texts: &[String], lang: Lang) {
     for (request_id, text) in (0..).zip(texts) {
-        host::view(Ask::Lesson { request_id, text: text.clone(), lang: language(lang) });
+        host::view(ViewCommand::Lesson { request_id, text: text.clone(), lang: language(lang) });
     }
 }
 
-/// Begins a lesson in a world of its own; the person's own world is kept.
+/// Starts a lesson in a separate cluster. The user's cluster is kept.
 pub fn begin(text: &str) {
     start(text, false);
 }
@@ -49,40 +49,40 @@ fn start(text: &str, linked: bool) {
     host::post(Request::StartLesson { boot: Bytes::new(&boot), keep_running: linked });
 }
 
-/// The text of the lesson that follows this one, if one does.
-pub fn after(id: &str, done: impl FnOnce(Option<String>) + 'static) {
+/// Loads the file of the next built-in lesson, if there is one.
+pub fn load_next(id: &str, done: impl FnOnce(Option<String>) + 'static) {
     let id = id.to_string();
-    load(move |all| done(all.into_iter().skip_while(|text| !is(text, &id)).nth(1)));
+    load(move |all| done(all.into_iter().skip_while(|text| !has_id(text, &id)).nth(1)));
 }
 
-/// Whether a lesson's text has this id.
-fn is(text: &str, id: &str) -> bool {
+/// Reports whether a lesson file has this ID.
+fn has_id(text: &str, id: &str) -> bool {
     text.lines().any(|line| line.strip_prefix("id: ").is_some_and(|it| it.trim() == id))
 }
 
-/// What a link says of a lesson.
+/// The lesson that a link refers to.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Linked {
-    /// One that comes with the page.
+    /// A built-in lesson.
     Id(String),
-    /// Any other, as its packed file.
+    /// The compressed file of any other lesson.
     Packed(String),
 }
 
-/// The lesson of the page's address. What the page wrote there itself names a view too: that lesson may be one's own file, and is
-/// running.
+/// Returns the lesson in the page's URL, and whether the URL is a shared link. A URL that the page wrote also names a view; its
+/// lesson is already running and may have come from a local file.
 pub fn linked() -> Option<(Linked, bool)> {
-    let given = host::param("view").is_none();
+    let shared = host::param("view").is_none();
     let linked = host::param("pack").map(Linked::Packed).or_else(|| host::param("lesson").map(Linked::Id));
-    linked.map(|linked| (linked, given))
+    linked.map(|linked| (linked, shared))
 }
 
-/// Begins the lesson of a link.
-pub fn follow(ui: &Ui, (linked, given): &(Linked, bool)) {
-    let (session, given) = (ui.session.clone(), *given);
+/// Starts the lesson that a link refers to.
+pub fn follow(ui: &Ui, (linked, shared): &(Linked, bool)) {
+    let (session, shared) = (ui.session.clone(), *shared);
     let begin = move |text: Option<String>, key| match text {
         Some(text) => start(&text, true),
-        None if given => session.dispatch(SessionAction::Notice(Notice { key, text: String::new() })),
+        None if shared => session.dispatch(SessionAction::Notice(Notice { key, text: String::new() })),
         None => {}
     };
     match linked {
@@ -91,12 +91,12 @@ pub fn follow(ui: &Ui, (linked, given): &(Linked, bool)) {
         }
         Linked::Id(id) => {
             let id = id.clone();
-            load(move |all| begin(all.into_iter().find(|text| is(text, &id)), "notice.nolesson"));
+            load(move |all| begin(all.into_iter().find(|text| has_id(text, &id)), "notice.nolesson"));
         }
     }
 }
 
-/// Copies a link to the running lesson, from the message that it began with.
+/// Copies a link to the running lesson, given its encoded `Boot` message.
 pub fn share(session: UseReducerDispatcher<Session>, boot: &[u8]) {
     let Some(text) = protocol::decode::<Boot>(boot).ok().and_then(|boot| boot.lesson) else { return };
     let done = move |link: String| {
@@ -114,12 +114,12 @@ pub fn share(session: UseReducerDispatcher<Session>, boot: &[u8]) {
     });
 }
 
-/// Begins a lesson from a file.
+/// Lets the user choose a lesson file, and starts it.
 pub fn pick() {
     host::read_chosen_file(|bytes| begin(&String::from_utf8_lossy(&bytes)));
 }
 
-/// Takes over the progress of a file.
+/// Imports progress from a file that the user chooses.
 pub fn import() {
     host::read_chosen_file(|bytes| host::post(Request::ImportProgress { bytes: Bytes::new(&bytes) }));
 }
@@ -158,7 +158,7 @@ pub fn restart_step(event: u64, inputs: u32) {
     super::world::run(1000);
 }
 
-/// Brings the page to what a step is about, and sets its breakpoint.
+/// Opens a step's view and selection, and sets its breakpoint.
 pub fn show(ui: &Ui, step: &Step) {
     let stop = step.stop.iter().map(|s| Breakpoint {
         trace: None,
@@ -169,34 +169,35 @@ pub fn show(ui: &Ui, step: &Step) {
     ui.view.dispatch(ViewAction::Breakpoints(stop.collect()));
     let stage = step.view.as_ref().and_then(|view| view.stage);
     ui.stepper(StepperAction::Go(None, stage.map_or(Position::Latest, Position::Stage)));
-    if let Some(place) = &step.view {
-        select(ui, place);
+    if let Some(selection) = &step.view {
+        select(ui, selection);
     }
     // A step that opens a file and offers no command is about editing that file.
-    let edits = step.command.is_empty() && step.view.as_ref().is_some_and(|place| !place.open.is_empty());
+    let edits =
+        step.command.is_empty() && step.view.as_ref().is_some_and(|selection| !selection.open.is_empty());
     ui.frame(FrameAction::Show(if edits { Tab::Editor } else { Tab::Terminal(1) }));
 }
 
-fn select(ui: &Ui, place: &ViewSelection) {
-    if place.key.is_empty() {
+fn select(ui: &Ui, selection: &ViewSelection) {
+    if selection.key.is_empty() {
         ui.view.dispatch(ViewAction::Keys(KeysAction::FollowWrites));
     } else {
-        ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(place.key.as_bytes().into()))));
-        ui.view.dispatch(ViewAction::Keys(KeysAction::Revision(place.revision)));
+        ui.view.dispatch(ViewAction::Keys(KeysAction::Select(Some(selection.key.as_bytes().into()))));
+        ui.view.dispatch(ViewAction::Keys(KeysAction::Revision(selection.revision)));
     }
-    if !place.cache.is_empty() {
-        ui.view.dispatch(ViewAction::Select(Select::Cache(place.cache.clone())));
+    if !selection.cache.is_empty() {
+        ui.view.dispatch(ViewAction::Select(Select::Cache(selection.cache.clone())));
     }
-    if let Some(tab) = place.tab {
+    if let Some(tab) = selection.tab {
         ui.view.dispatch(ViewAction::Select(Select::EncryptionTab(tab)));
     }
-    if !place.open.is_empty() {
-        ui.view.dispatch(ViewAction::Opening(Some(place.open.clone())));
+    if !selection.open.is_empty() {
+        ui.view.dispatch(ViewAction::Opening(Some(selection.open.clone())));
     }
-    if let Some(view_kind) = ViewKind::from_id(&place.view) {
+    if let Some(view_kind) = ViewKind::from_id(&selection.view) {
         ui.view.dispatch(ViewAction::Show(view_kind));
     }
-    if !place.field.is_empty() {
-        ui.link.dispatch(LinkAction::Pin(Some(place.field.as_str().into())));
+    if !selection.field.is_empty() {
+        ui.link.dispatch(LinkAction::Pin(Some(selection.field.as_str().into())));
     }
 }

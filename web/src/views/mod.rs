@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use self::bytes::BytesView;
 use self::encryption::{Configuration, EncryptionView};
-use self::keys::Keyspace;
+use self::keys::KeysView;
 use self::metrics::{Definition, MetricsView};
 use self::overview::{Overview, Scene};
 use self::raft::{MemberDetail, RaftView};
@@ -45,11 +45,11 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
             }
         }
         ViewKind::Bytes => html! {
-            <BytesView {ui} subject={view.bytes.subject} own={view.bytes.own.clone()} key_name={view.keys.key.clone()} typing={view.keys.typing.clone()} offered={session.offered.clone()} revision={view.keys.revision} life={session.key.clone()}
-                value={session.value.clone()} gone={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.bytes.carried} {size} />
+            <BytesView {ui} subject={view.bytes.subject} own={view.bytes.own.clone()} key_name={view.keys.key.clone()} typing={view.keys.typing.clone()} suggestions={session.offered.clone()} revision={view.keys.revision} history={session.key.clone()}
+                value={session.value.clone()} not_found={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.bytes.carried} {size} />
         },
         ViewKind::Keys => html! {
-            <Keyspace {ui} keys={session.keys.clone()} life={session.key.clone()} chosen={view.keys.key.clone()}
+            <KeysView {ui} keys={session.keys.clone()} history={session.key.clone()} selected={view.keys.key.clone()}
                 revision={view.keys.revision} search={view.keys.list.search.clone()} groups={view.keys.list.groups()} value={session.value.clone()} axis={session.axis.clone()} at={view.keys.at}
                 latest={session.latest as i64} now={session.looking_back().then_some(session.newest)} {table} rows={(size.height / 24).max(8) as u32} />
         },

@@ -17,7 +17,7 @@ pub fn next_lesson(props: &NextProps) -> Html {
     let next = use_state(|| None::<String>);
     {
         let next = next.clone();
-        use_effect_with(props.id.clone(), move |id| lesson::after(id, move |text| next.set(text)));
+        use_effect_with(props.id.clone(), move |id| lesson::load_next(id, move |text| next.set(text)));
     }
     use_effect_with(next.is_some(), |_| reveal(".lesson .done"));
     let Some(text) = (*next).clone() else { return Html::default() };

@@ -30,7 +30,7 @@ pub fn lesson_list(props: &Props) -> Html {
         let (texts, lang) = (texts.clone(), t.0);
         use_effect_with((lang, props.world), move |&(lang, _)| {
             lesson::load(move |all| {
-                lesson::ask(&all, lang);
+                lesson::request_summaries(&all, lang);
                 texts.set(all);
             });
         });

@@ -13,9 +13,9 @@ use crate::ui::Ui;
 
 const ROW: i32 = 20;
 
-/// Returns the width in characters that rows of `wide` bytes need, including the margins. It mirrors `.blocks` in the style sheet.
-pub fn columns(wide: usize, encrypted: bool) -> i32 {
-    match (wide, encrypted) {
+/// Returns the width in characters that rows of `row_bytes` bytes need, including the margins. It mirrors `.blocks` in the style sheet.
+pub fn columns(row_bytes: usize, encrypted: bool) -> i32 {
+    match (row_bytes, encrypted) {
         (16, true) => 111,
         (16, false) => 76,
         (_, true) => 72,
@@ -31,11 +31,11 @@ pub struct Props {
     pub plain: usize,
     pub encrypted: Option<usize>,
     /// Locale keys of the headings: for the ciphertext, and for a value that is not encrypted.
-    pub heads: [&'static str; 2],
+    pub headings: [&'static str; 2],
     /// The maximum number of visible rows.
     pub rows: usize,
     /// Bytes per row: 16, or 8 where those do not fit.
-    pub wide: usize,
+    pub row_bytes: usize,
 }
 
 #[component(Blocks)]
@@ -44,13 +44,13 @@ pub fn blocks(props: &Props) -> Html {
     let top = use_state_eq(|| 0usize);
     let cursor = use_state(|| None::<usize>);
     let hot = use_highlight();
-    let (v, wide) = (&props.value, props.wide);
+    let (v, row_bytes) = (&props.value, props.row_bytes);
     let show = {
         let node = node.clone();
         move |byte: usize| {
             let Some(element) = node.cast::<web_sys::Element>() else { return };
             let rows = element.client_height() / ROW;
-            let (row, first) = ((byte / wide) as i32, element.scroll_top() / ROW);
+            let (row, first) = ((byte / row_bytes) as i32, element.scroll_top() / ROW);
             if row < first || row >= first + rows - 1 {
                 element.set_scroll_top((row - (rows / 3).min(2)).max(0) * ROW);
             }
@@ -73,14 +73,20 @@ pub fn blocks(props: &Props) -> Html {
     let cipher_len = encrypted
         .and_then(|l| l.parts.iter().find(|p| p.name == "ciphertext"))
         .map_or(0, |p| (p.end - p.start) as usize);
-    let total = len.max(cipher_len).div_ceil(wide);
+    let total = len.max(cipher_len).div_ceil(row_bytes);
     let first = (*top).min(total.saturating_sub(1));
     let last = (first + props.rows + 2).min(total);
-    let owned = looks(layer, &v.fields, &hot, (first * wide).min(len), (last * wide).min(len));
+    let plain_cells =
+        looks(layer, &v.fields, &hot, (first * row_bytes).min(len), (last * row_bytes).min(len));
     let shift = encrypted.map_or(0, |l| inner(l) as usize);
     let hidden = encrypted.map(|l| {
-        let mut looks =
-            looks(l, &v.fields, &hot, shift + first * wide, (shift + last * wide).min(shift + cipher_len));
+        let mut looks = looks(
+            l,
+            &v.fields,
+            &hot,
+            shift + first * row_bytes,
+            (shift + last * row_bytes).min(shift + cipher_len),
+        );
         looks.iter_mut().for_each(|look| look.origin = None);
         looks
     });
@@ -94,7 +100,7 @@ pub fn blocks(props: &Props) -> Html {
     };
     let onkeydown = {
         let (cursor, link, value, plain, page) =
-            (cursor.clone(), props.ui.link.clone(), v.clone(), props.plain, props.rows * wide);
+            (cursor.clone(), props.ui.link.clone(), v.clone(), props.plain, props.rows * row_bytes);
         Callback::from(move |e: KeyboardEvent| {
             if e.alt_key() || e.ctrl_key() || e.meta_key() {
                 return;
@@ -104,8 +110,8 @@ pub fn blocks(props: &Props) -> Html {
             let next = match e.key().as_str() {
                 "ArrowRight" => here + usize::from(cursor.is_some()),
                 "ArrowLeft" => here.saturating_sub(1),
-                "ArrowDown" => here + wide,
-                "ArrowUp" => here.checked_sub(wide).unwrap_or(here),
+                "ArrowDown" => here + row_bytes,
+                "ArrowUp" => here.checked_sub(row_bytes).unwrap_or(here),
                 "PageDown" => here + page,
                 "PageUp" => here.saturating_sub(page),
                 "Home" => 0,
@@ -148,10 +154,10 @@ pub fn blocks(props: &Props) -> Html {
     let active = cursor.map(|byte| AttrValue::from(format!("x{byte}")));
     let t = props.ui.t;
     html! {
-        <div class={classes!("blocks", (encrypted.is_some() && wide == 16).then_some("paired"))} style={format!("--bytes:{wide}")}>
+        <div class={classes!("blocks", (encrypted.is_some() && row_bytes == 16).then_some("paired"))} style={format!("--bytes:{row_bytes}")}>
             <div class="hx head" aria-hidden="true">
-                if let Some(l) = encrypted { <span class="off"><span class="lab">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span></span><span class="half"><span class="lab cut">{ t.s(props.heads[0]) }</span></span> }
-                <span class="off" /><span class="half"><span class="lab cut">{ t.s(if encrypted.is_some() { "bytes.plain" } else { props.heads[1] }) }</span></span><span class="asc"><span class="lab">{ t.s("layer.text") }</span></span>
+                if let Some(l) = encrypted { <span class="off"><span class="lab">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span></span><span class="half"><span class="lab cut">{ t.s(props.headings[0]) }</span></span> }
+                <span class="off" /><span class="half"><span class="lab cut">{ t.s(if encrypted.is_some() { "bytes.plain" } else { props.headings[1] }) }</span></span><span class="asc"><span class="lab">{ t.s("layer.text") }</span></span>
             </div>
             if let Some(l) = encrypted { { for l.parts.iter().filter(|p| (p.end as usize) <= shift || p.name == "tag").map(|p| part(l, &p.name, p.start as usize, p.end as usize)) } }
             <div class="scroll" ref={node} style={format!("--all:{}px", total.max(1) as i32 * ROW)} {onscroll} {onkeydown} {onmousemove} {onclick} tabindex="0" role="grid"
@@ -159,17 +165,17 @@ pub fn blocks(props: &Props) -> Html {
                 <div class="hex" role="presentation" style={format!("height:{}px;padding-top:{}px", total as i32 * ROW, first as i32 * ROW)}>
                     { for (first..last).map(|row| {
                         // Padding may fill a last row of its own.
-                        let from = row * wide;
-                        let mine = stretch(&owned, from - first * wide, wide);
+                        let from = row * row_bytes;
+                        let plain_row = row_cells(&plain_cells, from - first * row_bytes, row_bytes);
                         html! {
                             <div class="hx" role="row" aria-rowindex={(row + 1).to_string()} key={row}>
                                 if let (Some(l), Some(cells)) = (encrypted, &hidden) {
                                     <span class="off" role="gridcell">{ if l.block > 0 { (from / usize::from(l.block)).to_string() } else { format!("{:04x}", shift + from) } }</span>
-                                    <span class="half" role="presentation"><Cells looks={stretch(cells, from - first * wide, wide).to_vec()} from={shift + from} encrypted=true /></span>
+                                    <span class="half" role="presentation"><Cells looks={row_cells(cells, from - first * row_bytes, row_bytes).to_vec()} from={shift + from} encrypted=true /></span>
                                 }
                                 <span class="off" role="rowheader">{ format!("{from:04x}") }</span>
-                                <span class="half" role="presentation"><Cells looks={mine.to_vec()} {from} cursor={cursor.filter(|at| at / wide == row).zip(active.clone())} /></span>
-                                { letters(mine) }
+                                <span class="half" role="presentation"><Cells looks={plain_row.to_vec()} {from} cursor={cursor.filter(|at| at / row_bytes == row).zip(active.clone())} /></span>
+                                { letters(plain_row) }
                             </div>
                         }
                     }) }
@@ -180,9 +186,9 @@ pub fn blocks(props: &Props) -> Html {
     }
 }
 
-/// The cells of a row.
-fn stretch(cells: &[Look], from: usize, wide: usize) -> &[Look] {
-    &cells[from.min(cells.len())..(from + wide).min(cells.len())]
+/// Returns the cells of the row that starts at `from`.
+fn row_cells(cells: &[Look], from: usize, row_bytes: usize) -> &[Look] {
+    &cells[from.min(cells.len())..(from + row_bytes).min(cells.len())]
 }
 
 /// Renders a part of the value outside the ciphertext, such as its prefix or IV.

@@ -1,4 +1,4 @@
-//! Layers of a value on one scale of bytes: what is in what, from the row on disk to the single field.
+//! An icicle chart of a value: its nested layers on one byte scale, from the backend row to individual fields.
 
 use protocol::query::{Form, Layer, Role, Value};
 use yew::prelude::*;
@@ -10,7 +10,7 @@ use crate::state::Ptr;
 use crate::state::link::{FieldHighlight, LinkAction, use_highlight};
 use crate::ui::Ui;
 
-/// A stretch of the scale.
+/// A named byte range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Block {
     pub name: String,
@@ -20,14 +20,14 @@ pub struct Block {
     pub field: Option<u32>,
 }
 
-/// One row: its name and its stretches, in order.
+/// One level of nesting, with its ranges in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     pub name: String,
     pub blocks: Vec<Block>,
 }
 
-/// Where the plaintext begins in a layer that carries it.
+/// Returns the offset of the plaintext or ciphertext within a layer.
 pub fn inner(layer: &Layer) -> u32 {
     if layer.block > 0 {
         return layer.block_start;
@@ -36,7 +36,7 @@ pub fn inner(layer: &Layer) -> u32 {
     layer.parts.iter().find(holds).map_or(0, |p| p.start)
 }
 
-/// What a field is called in the drawing: of `annotations["a.b/c"]` the key.
+/// Returns the label of a field. For a map entry such as `annotations["a.b/c"]`, that is its key.
 pub fn label(path: &str, name: &str) -> String {
     match path.strip_suffix("\"]").and_then(|p| p.rsplit_once("[\"")) {
         Some((_, key)) => key.to_string(),
@@ -44,7 +44,7 @@ pub fn label(path: &str, name: &str) -> String {
     }
 }
 
-/// The rows of a value; offsets count on the scale of its outermost layer.
+/// Returns the length of the outermost layer, and the rows with offsets relative to it.
 pub fn rows(value: &Value) -> (u32, Vec<Row>) {
     let by = |form: Form| value.layers.iter().find(|l| l.form == form);
     let (message, stored) = (by(Form::Message), by(Form::Stored));
@@ -58,7 +58,7 @@ pub fn rows(value: &Value) -> (u32, Vec<Row>) {
             .collect()
     };
     if let Some(m) = message {
-        // The value's own parts have a row of their own.
+        // The parts of the value are shown in the next row.
         let inside = |p: &&protocol::query::Part| !matches!(p.name.as_str(), "head" | "tail");
         let (a, b) = (
             m.parts.iter().filter(inside).map(|p| p.start).min().unwrap_or(0),
@@ -129,17 +129,17 @@ pub fn icicle(props: &Props) -> Html {
     let label_width = (size.width / 6).min(150);
     // The rest is padding, the gap after the label and a scrollbar.
     let width = size.width - label_width - 52;
-    let laid = use_memo(value.clone(), |value| rows(value));
+    let layout = use_memo(value.clone(), |value| rows(value));
     let hot = use_highlight();
-    let (total @ 1.., rows) = &*laid else { return Html::default() };
+    let (total @ 1.., rows) = &*layout else { return Html::default() };
     let scale = f64::from(width) / f64::from(*total);
-    // Below a pixel and a half nothing can be distinguished, nor pointed at.
-    let seen = |b: &&Block| f64::from(b.end - b.start) * scale >= 1.5;
+    // Blocks narrower than 1.5 px are too small to see or click.
+    let visible = |b: &&Block| f64::from(b.end - b.start) * scale >= 1.5;
     html! {
         <div class="icicle" aria-hidden="true">
             { for rows.iter().map(|row| html! {
                 <div class="ir"><span class="lab cut" lang="en" title={row.name.clone()} style={format!("width:{label_width}px")}>{ &row.name }</span>
-                    <span class="ib" style={format!("width:{width}px")}>{ for row.blocks.iter().filter(seen).map(|b| {
+                    <span class="ib" style={format!("width:{width}px")}>{ for row.blocks.iter().filter(visible).map(|b| {
                         let hot = hot.among(b.field.iter().map(|i| &*value.fields[*i as usize].path));
                         html! { <BlockView ui={ui.clone()} {hot} value={value.clone()} block={b.clone()} {scale} font={size.font} /> }
                     }) }</span></div>
@@ -154,19 +154,19 @@ struct BlockProps {
     hot: FieldHighlight,
     value: Ptr<Value>,
     block: Block,
-    /// Pixels of a byte.
+    /// Pixels per byte.
     scale: f64,
     font: i32,
 }
 
 #[component(BlockView)]
 fn block_view(BlockProps { ui, hot, value, block: b, scale, font }: &BlockProps) -> Html {
-    let wide = f64::from(b.end - b.start) * scale;
-    let style = format!("left:{:.1}px;width:{:.1}px", f64::from(b.start) * scale, wide);
+    let width = f64::from(b.end - b.start) * scale;
+    let style = format!("left:{:.1}px;width:{:.1}px", f64::from(b.start) * scale, width);
     let size = num(b.end - b.start);
     let label = [format!("{} {size}", b.name), b.name.clone()]
         .into_iter()
-        .find(|l| l.len() as f64 * f64::from(*font) * 0.5 + 8.0 < wide);
+        .find(|l| l.len() as f64 * f64::from(*font) * 0.5 + 8.0 < width);
     let title = format!("{} {:x}–{:x}, {size}", b.name, b.start, b.end.saturating_sub(1));
     let Some(field) = b.field.and_then(|i| value.fields.get(i as usize)).filter(|f| !f.path.is_empty())
     else {
@@ -191,7 +191,7 @@ mod tests {
     use protocol::query::{Field, Mark, Part};
 
     #[test]
-    fn a_field_lies_where_its_bytes_are_in_the_outermost_layer() {
+    fn field_offsets_are_relative_to_the_outermost_layer() {
         let part = |name: &str, start, end| Part { name: name.into(), start, end };
         let value = Value {
             fields: vec![Field { path: "kind".into(), name: "kind".into(), leaf: true, ..Field::default() }],

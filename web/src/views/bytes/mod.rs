@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use self::blocks::Blocks;
 use self::icicle::Icicle;
-use self::paste::OwnBytes;
+use self::paste::DecoderForm;
 use crate::components::hex::{Hex, LayerRef};
 use crate::components::inspector::{absent, fields, layer};
 use crate::components::size::Size;
@@ -30,14 +30,14 @@ pub struct Props {
     pub subject: Subject,
     pub own: Rc<Own>,
     pub key_name: Option<Rc<[u8]>>,
-    /// What is being typed in its place, and the keys that begin so.
+    /// An incomplete key, and the keys that match it.
     pub typing: Option<String>,
-    pub offered: Ptr<Keys>,
+    pub suggestions: Ptr<Keys>,
     pub revision: Option<i64>,
-    pub life: Option<Ptr<Key>>,
+    pub history: Option<Ptr<Key>>,
     pub value: Option<Ptr<Value>>,
-    pub gone: Option<String>,
-    /// The way of the request that is shown.
+    pub not_found: Option<String>,
+    /// The stages of the selected request.
     pub path: Ptr<Path>,
     /// The newest writes.
     pub requests: Ptr<Vec<Request>>,
@@ -52,12 +52,13 @@ pub fn bytes_view(props: &Props) -> Html {
     let choose = Callback::from(move |i: usize| view.dispatch(ViewAction::Subject(Subject::ALL[i])));
     let options: Vec<AttrValue> = Subject::ALL.iter().map(|f| t.s(f.key()).into()).collect();
     let chosen = Subject::ALL.iter().position(|f| *f == props.subject).unwrap_or(0);
-    // Where nothing is followed the last write is shown, a person's before a component's; it stays while others write.
+    // If no request is followed, select the user's latest write, or else a component's. Later writes do not change the selection.
     let shown = props.path.request.trace;
-    let nothing =
-        props.subject == Subject::Request && props.value.is_none() && (shown == 0 || props.gone.is_some());
-    let person = |r: &&Request| r.client == trace::Client::Kubectl;
-    let last = props.requests.iter().find(person).or(props.requests.first()).map(|r| r.trace);
+    let nothing = props.subject == Subject::Request
+        && props.value.is_none()
+        && (shown == 0 || props.not_found.is_some());
+    let by_user = |r: &&Request| r.client == trace::Client::Kubectl;
+    let last = props.requests.iter().find(by_user).or(props.requests.first()).map(|r| r.trace);
     let view = props.ui.view.clone();
     use_effect_with(last.filter(|trace| nothing && *trace != shown), move |trace| {
         if trace.is_some() {
@@ -85,24 +86,24 @@ pub fn bytes_view(props: &Props) -> Html {
                 } }
                 if short && props.value.is_some() { <Seg label={t.s("view.section")} options={sections} chosen={usize::from(*show_layers)} choose={choose_section} /> }
             </div>
-            if props.subject == Subject::Own { <OwnBytes ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} /> }
+            if props.subject == Subject::Own { <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} /> }
             if let Some(value) = &props.value {
                 if !short || *show_layers || failed { { steps(props, value) } }
                 if !short || *show_layers { <Icicle ui={props.ui.clone()} value={value.clone()} size={props.size} /> }
                 if !short || !*show_layers { { hex(props, value) } }
-            } else if let Some(why) = props.gone.as_ref().filter(|why| !why.is_empty()) {
+            } else if let Some(why) = props.not_found.as_ref().filter(|why| !why.is_empty()) {
                 <p class="err"><code lang="en">{ why }</code></p>
-            } else if props.gone.is_some() && props.subject == Subject::Stored {
+            } else if props.not_found.is_some() && props.subject == Subject::Stored {
                 <p class="pad ink2">{ absent(t, props.revision) }</p>
             } else if props.subject != Subject::Own {
-                { choose_one(props) }
+                { empty_state(props) }
             }
         </div>
     }
 }
 
-/// What to choose, with the way there.
-fn choose_one(props: &Props) -> Html {
+/// Explains how to select a value, with shortcuts.
+fn empty_state(props: &Props) -> Html {
     let t = props.ui.t;
     if props.subject == Subject::Request {
         return html! { <p class="pad ink2">{ t.s("bytes.follow") }</p> };
@@ -123,33 +124,33 @@ fn choose_one(props: &Props) -> Html {
     }
 }
 
-/// A stage of a request with what it gave. Where several have passed it: whose it was, or which watcher was notified.
-fn stage(path: &Path, stop: &StageSpan) -> String {
-    let others = || path.spans.iter().filter(|s| s.stage == stop.stage);
-    let name = stop.stage.name();
-    match (others().any(|s| s.process != stop.process), stop.attributes.watcher(), stop.attributes.attempt())
+/// Names a span by its stage. A repeated stage is qualified by its process, watcher or attempt.
+fn stage(path: &Path, span: &StageSpan) -> String {
+    let others = || path.spans.iter().filter(|s| s.stage == span.stage);
+    let name = span.stage.name();
+    match (others().any(|s| s.process != span.process), span.attributes.watcher(), span.attributes.attempt())
     {
-        (true, ..) => format!("{name}, {}", stop.process),
+        (true, ..) => format!("{name}, {}", span.process),
         (_, Some(client), _) if others().count() > 1 => format!("{name}, {client}"),
-        (.., 2..) => format!("{name}, {}", stop.attributes.attempt()),
+        (.., 2..) => format!("{name}, {}", span.attributes.attempt()),
         _ => name.into(),
     }
 }
 
-/// The stages at which the request carried something, each once.
+/// Returns the spans that have a payload, one for each name.
 fn stages(path: &Path) -> Vec<(String, &StageSpan)> {
     let carried = |s: &&StageSpan| s.passed && s.before.or(s.after).is_some_and(|n| n > 0);
     let mut out: Vec<(String, &StageSpan)> = Vec::new();
-    for stop in path.spans.iter().filter(carried) {
-        let name = stage(path, stop);
+    for span in path.spans.iter().filter(carried) {
+        let name = stage(path, span);
         if out.iter().all(|(known, _)| *known != name) {
-            out.push((name, stop));
+            out.push((name, span));
         }
     }
     out
 }
 
-/// Which request, and what it carried at which of its stages.
+/// Renders the selectors for the request and its stage.
 fn request(props: &Props) -> Html {
     let t = props.ui.t;
     let shown = &props.path.request;
@@ -188,7 +189,7 @@ fn request(props: &Props) -> Html {
     }
 }
 
-/// Which key, at which of its revisions.
+/// Renders the selectors for the key and its revision.
 fn stored(props: &Props) -> Html {
     let t = props.ui.t;
     let view = props.ui.view.clone();
@@ -209,7 +210,7 @@ fn stored(props: &Props) -> Html {
     let typing = Callback::from(move |e| view.dispatch(ViewAction::Keys(KeysAction::Typing(typed(&e)))));
     let name = props.typing.clone().or(props.key_name.as_deref().map(key_text)).unwrap_or_default();
     let revisions: Vec<i64> = props
-        .life
+        .history
         .iter()
         .filter(|k| Some(k.key.as_slice()) == props.key_name.as_deref())
         .flat_map(|k| k.history.iter().rev().filter(|r| r.version > 0).map(|r| r.mod_revision))
@@ -217,8 +218,8 @@ fn stored(props: &Props) -> Html {
     let shown = props.revision.or(revisions.first().copied());
     html! {
         <>
-            <input class="prefix mono" lang="en" aria-label={t.s("keys.key")} value={name} oninput={typing} onchange={key} list="offered" autocomplete="off" spellcheck="false" placeholder={"/registry/…"} />
-            <datalist id="offered">{ for props.offered.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }</datalist>
+            <input class="prefix mono" lang="en" aria-label={t.s("keys.key")} value={name} oninput={typing} onchange={key} list="suggestions" autocomplete="off" spellcheck="false" placeholder={"/registry/…"} />
+            <datalist id="suggestions">{ for props.suggestions.rows.iter().map(|row| html! { <option value={key_text(&row.key)} /> }) }</datalist>
             if !revisions.is_empty() {
                 <label class="lab">{ t.s("bytes.revision") }{ " " }<select class="pick mono" onchange={at}>
                     { for revisions.iter().map(|r| html! { <option value={r.to_string()} selected={Some(*r) == shown}>{ *r }</option> }) }
@@ -228,7 +229,7 @@ fn stored(props: &Props) -> Html {
     }
 }
 
-/// What each stage found; the one that failed says why.
+/// Renders the result of each decoding stage, and the error of the one that failed.
 fn steps(props: &Props, value: &Value) -> Html {
     let t = props.ui.t;
     let one = |s: &Step| {
@@ -263,13 +264,13 @@ fn steps(props: &Props, value: &Value) -> Html {
     }
 }
 
-/// What the bytes are: those of a request are on disk only once it has been applied.
-fn heads(props: &Props) -> [&'static str; 2] {
+/// Returns the locale keys of the ciphertext and plaintext headings. A request's bytes are on disk only once it has been applied.
+fn headings(props: &Props) -> [&'static str; 2] {
     let passed = |stage| props.path.spans.iter().any(|s| s.passed && s.stage == stage);
-    let kept = passed(Stage::Apply) && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
+    let applied = passed(Stage::Apply) && props.path.request.outcome.as_ref().is_none_or(|o| o.code < 400);
     match props.subject {
         Subject::Request if props.carried.span.is_some() => ["bytes.encrypted.then", "inspector.bytes"],
-        Subject::Request if kept => ["bytes.encrypted", "bytes.stored"],
+        Subject::Request if applied => ["bytes.encrypted", "bytes.stored"],
         Subject::Request if passed(Stage::Transformer) => ["bytes.encrypted.then", "bytes.stored.then"],
         Subject::Request => ["bytes.encrypted.then", "inspector.bytes"],
         Subject::Stored | Subject::Own => ["bytes.encrypted", "bytes.stored"],
@@ -281,7 +282,7 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
     let at = |form: Form| value.layers.iter().position(|l| l.form == form);
     let encrypted = at(Form::Stored);
     let plain = at(Form::Protobuf).or(at(Form::Json)).or(at(Form::Http)).or(at(Form::Text));
-    // Without a plaintext the stored bytes are all there is to see.
+    // If the value cannot be decrypted, only the stored bytes are shown.
     let (plain, encrypted) = match (plain, encrypted) {
         (Some(plain), encrypted) => (plain, encrypted),
         (None, Some(encrypted)) => (encrypted, None),
@@ -290,7 +291,7 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
             n => (n - 1, None),
         },
     };
-    let [hidden, open] = heads(props);
+    let [cipher_heading, plain_heading] = headings(props);
     let alone = |index, head| {
         html! {
             <div class="padx"><p class="lab">{ t.s(head) }</p>
@@ -298,12 +299,12 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
         }
     };
     let columns = props.size.columns();
-    match [16, 8].into_iter().find(|&wide| blocks::columns(wide, encrypted.is_some()) <= columns) {
-        Some(wide) => html! {
-            <Blocks ui={props.ui.clone()} value={value.clone()} {plain} {encrypted} heads={[hidden, open]} rows={(props.size.height / 20) as usize} {wide} />
+    match [16, 8].into_iter().find(|&n| blocks::columns(n, encrypted.is_some()) <= columns) {
+        Some(row_bytes) => html! {
+            <Blocks ui={props.ui.clone()} value={value.clone()} {plain} {encrypted} headings={[cipher_heading, plain_heading]} rows={(props.size.height / 20) as usize} {row_bytes} />
         },
         None => {
-            html! { <>{ for encrypted.map(|index| alone(index, hidden)) }{ alone(plain, if encrypted.is_some() { "bytes.plain" } else { open }) }</> }
+            html! { <>{ for encrypted.map(|index| alone(index, cipher_heading)) }{ alone(plain, if encrypted.is_some() { "bytes.plain" } else { plain_heading }) }</> }
         }
     }
 }

@@ -20,8 +20,8 @@ pub struct Props {
     pub small: bool,
 }
 
-#[component(OwnBytes)]
-pub fn own_bytes(props: &Props) -> Html {
+#[component(DecoderForm)]
+pub fn decoder_form(props: &Props) -> Html {
     let t = props.ui.t;
     let set = {
         let (view, own) = (props.ui.view.clone(), props.own.clone());

@@ -1,5 +1,5 @@
-//! One axis of revisions for every key: what was written when, the generations of the chosen key, what compaction took, and
-//! a slider that reads the past.
+//! The revision axis: writes by key prefix, the generations of the selected key, the compacted range, and a slider for reading
+//! at an earlier revision.
 
 use protocol::query::axis::{Axis, AxisRow};
 use protocol::query::{Key, KeyRow};
@@ -16,33 +16,33 @@ use crate::ui::{Twin, Ui, key_text};
 pub struct Props {
     pub ui: Ui,
     pub axis: Ptr<Axis>,
-    pub life: Option<Ptr<Key>>,
-    /// The revision that is read; `None`: the newest.
+    pub history: Option<Ptr<Key>>,
+    /// The revision to read at; `None` for the latest.
     pub at: Option<i64>,
-    /// The newest revision that has happened: the axis ends there, also when looking back.
+    /// The latest revision. The axis ends there even while the cluster is rewound.
     pub latest: i64,
-    /// When looking back: the event that is now.
+    /// While the cluster is rewound, the index of the latest event.
     pub now: Option<u64>,
     pub table: bool,
 }
 
-/// One life of a key, from its creation to its deletion.
+/// One generation of a key, from its creation to its deletion.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Life {
+pub struct Generation {
     pub created: i64,
     pub ended: Option<i64>,
     pub revisions: Vec<i64>,
 }
 
-/// A key's generations, from its history.
-pub fn generations(history: &[KeyRow]) -> Vec<Life> {
-    let mut out: Vec<Life> = Vec::new();
+/// Splits a key's history into generations.
+pub fn generations(history: &[KeyRow]) -> Vec<Generation> {
+    let mut out: Vec<Generation> = Vec::new();
     for row in history {
         match out.last_mut() {
-            Some(life) if row.version == 0 => life.ended = Some(row.mod_revision),
-            Some(life) if life.created == row.create_revision => life.revisions.push(row.mod_revision),
+            Some(last) if row.version == 0 => last.ended = Some(row.mod_revision),
+            Some(last) if last.created == row.create_revision => last.revisions.push(row.mod_revision),
             _ if row.version == 0 => {}
-            _ => out.push(Life {
+            _ => out.push(Generation {
                 created: row.create_revision,
                 ended: None,
                 revisions: vec![row.mod_revision],
@@ -61,7 +61,7 @@ pub fn axis_view(props: &Props) -> Html {
     let x = move |rev: i64| format!("{:.2}%", (rev - 1).max(0) as f64 / span as f64 * 100.0);
     let at = props.at.unwrap_or(a.last);
     let past = props.at.is_some() || props.now.is_some();
-    // While the handle moves, Keyspace reads; where it is let go, the whole world goes.
+    // Dragging the slider reads at that revision. Releasing it rewinds the cluster.
     let view = props.ui.view.clone();
     let slide = Callback::from(move |e: InputEvent| {
         view.dispatch(ViewAction::Keys(KeysAction::At(crate::ui::typed(&e).parse().ok())));
@@ -92,9 +92,9 @@ pub fn axis_view(props: &Props) -> Html {
             <div class="ar"><span class="lab"><label for="revision">{ t.f(if past { "axis.at" } else { "axis.now" }, &[("n", num(at.unsigned_abs()))]) }</label>
                     if past { { " " }<button class="l" onclick={back}>{ t.s("do.return") }</button> }</span>
                 <span class="ax"><input id="revision" type="range" min="1" max={last.to_string()} value={at.to_string()} oninput={slide} onchange={go} /></span></div>
-            if let Some(life) = props.life.as_ref().filter(|l| !l.history.is_empty()) {
+            if let Some(key) = props.history.as_ref().filter(|l| !l.history.is_empty()) {
                 <div class="ar gen"><span class="lab strong">{ t.s("axis.key") }</span>
-                    <span class="ax">{ for generations(&life.history).iter().map(|g| {
+                    <span class="ax">{ for generations(&key.history).iter().map(|g| {
                         let end = g.ended.unwrap_or(a.last);
                         let title = t.f("axis.generation", &[("from", num(g.created.unsigned_abs())), ("n", num(g.revisions.len() as u64))]);
                         html! { <>
@@ -114,7 +114,7 @@ pub fn axis_view(props: &Props) -> Html {
     }
 }
 
-/// Revisions in words; those that follow each other are a range.
+/// Formats revisions, joining consecutive ones into ranges.
 fn ranges(t: T, revisions: &[i64]) -> String {
     let runs = revisions.chunk_by(|a, b| a + 1 == *b);
     let text = |run: &[i64]| match run {
@@ -124,7 +124,7 @@ fn ranges(t: T, revisions: &[i64]) -> String {
     runs.map(text).collect::<Vec<_>>().join(" ")
 }
 
-/// The same as a table: who was written at which revisions.
+/// Renders the axis as a table of prefixes and their revisions.
 fn table(props: &Props) -> Html {
     let t = props.ui.t;
     html! {
@@ -139,7 +139,7 @@ fn table(props: &Props) -> Html {
     }
 }
 
-/// A mark at each of these revisions: one shape, however many they are. A new revision only adds to it.
+/// Draws a mark at each revision, as a single SVG path.
 fn marks(class: &'static str, revisions: &[i64], span: i64) -> Html {
     let lines = |y: u8, high: u8| -> String {
         revisions.iter().map(|r| format!("M{} {y}v{high}", (r - 1).max(0))).collect()
@@ -171,7 +171,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn revisions_that_follow_each_other_are_a_range() {
+    fn consecutive_revisions_form_a_range() {
         assert_eq!(ranges(T(crate::i18n::Lang::En), &[3, 38, 39, 40, 1257]), "3 38–40 1,257");
     }
 
@@ -183,13 +183,13 @@ mod tests {
             version,
             ..KeyRow::default()
         };
-        let gone = |mod_revision| KeyRow { mod_revision, ..KeyRow::default() };
-        let lives = generations(&[put(2, 2, 1), put(5, 2, 2), gone(7), put(9, 9, 1)]);
+        let tombstone = |mod_revision| KeyRow { mod_revision, ..KeyRow::default() };
+        let found = generations(&[put(2, 2, 1), put(5, 2, 2), tombstone(7), put(9, 9, 1)]);
         assert_eq!(
-            lives,
+            found,
             [
-                Life { created: 2, ended: Some(7), revisions: vec![2, 5] },
-                Life { created: 9, ended: None, revisions: vec![9] }
+                Generation { created: 2, ended: Some(7), revisions: vec![2, 5] },
+                Generation { created: 9, ended: None, revisions: vec![9] }
             ]
         );
     }

@@ -30,28 +30,28 @@ const STEP: u32 = 2;
 pub struct Props {
     pub ui: Ui,
     pub keys: Ptr<Keys>,
-    pub life: Option<Ptr<Key>>,
-    pub chosen: Option<Rc<[u8]>>,
+    pub history: Option<Ptr<Key>>,
+    pub selected: Option<Rc<[u8]>>,
     pub revision: Option<i64>,
     pub search: String,
     /// The expanded groups of the tree, or `None` for a flat list.
     pub groups: Option<Vec<Vec<u8>>>,
-    /// The chosen key's value at the revision that is looked at.
+    /// The selected key's value at the selected revision.
     pub value: Option<Ptr<Value>>,
     pub axis: Ptr<Axis>,
-    /// The revision that everything is read at; `None`: the newest.
+    /// The revision at which all keys are listed; `None` for the latest.
     pub at: Option<i64>,
-    /// The newest revision that has happened.
+    /// The latest revision, even while the cluster is rewound.
     pub latest: i64,
-    /// When looking back: the event that is now.
+    /// While the cluster is rewound, the index of the latest event.
     pub now: Option<u64>,
     pub table: bool,
-    /// Keys that would be in sight at once without the axis, at most.
+    /// The number of rows that would fit without the axis.
     pub rows: u32,
 }
 
-#[component(Keyspace)]
-pub fn keyspace(props: &Props) -> Html {
+#[component(KeysView)]
+pub fn keys_view(props: &Props) -> Html {
     let t = props.ui.t;
     let keys = &props.keys;
     let view = props.ui.view.clone();
@@ -64,7 +64,7 @@ pub fn keyspace(props: &Props) -> Html {
     // A long history scrolls to the selected revision. The other scroll containers stay where they are.
     let history_pane = use_node_ref();
     let newest =
-        props.life.as_ref().map(|key| (key.key.clone(), key.history.last().map(|row| row.mod_revision)));
+        props.history.as_ref().map(|key| (key.key.clone(), key.history.last().map(|row| row.mod_revision)));
     use_effect_with((history_pane.clone(), newest, props.revision), |(pane, ..)| {
         let Some(pane) = pane.cast::<web_sys::Element>() else { return };
         if let Ok(Some(row)) = pane.query_selector(".selr") {
@@ -86,11 +86,11 @@ pub fn keyspace(props: &Props) -> Html {
                     <p class="pad err" role="status"><code lang="en">{ COMPACTED }</code></p>
                 }
                 if keys.total == 0 && !props.search.is_empty() { <p class="pad ink2" role="status">{ t.s("keys.unmatched") }</p> }
-                <KeyGrid search={props.search.clone()} ui={props.ui.clone()} keys={keys.clone()} chosen={props.chosen.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
+                <KeyGrid search={props.search.clone()} ui={props.ui.clone()} keys={keys.clone()} selected={props.selected.clone()} groups={props.groups.clone()} rows={props.rows.saturating_sub(props.axis.rows.len() as u32 * 2 / 3).max(8)} />
             </section>
             { history(props, &hot, history_pane) }
             <AxisView ui={props.ui.clone()} axis={props.axis.clone()} at={props.at} table={props.table}
-                latest={props.latest} now={props.now} life={props.life.clone().filter(|k| props.chosen.as_deref() == Some(k.key.as_slice()))} />
+                latest={props.latest} now={props.now} history={props.history.clone().filter(|k| props.selected.as_deref() == Some(k.key.as_slice()))} />
         </div>
     }
 }
@@ -100,7 +100,7 @@ struct GridProps {
     search: String,
     ui: Ui,
     keys: Ptr<Keys>,
-    chosen: Option<Rc<[u8]>>,
+    selected: Option<Rc<[u8]>>,
     groups: Option<Vec<Vec<u8>>>,
     rows: u32,
 }
@@ -116,7 +116,7 @@ fn key_grid(props: &GridProps) -> Html {
     let t = props.ui.t;
     let node = use_node_ref();
     let cursor = use_state(|| 0u32);
-    // The first row in sight, in steps.
+    // The first visible row, rounded down to a multiple of `STEP`.
     let top = use_state_eq(|| 0u32);
     let keys = &props.keys;
     // A new search starts at the top of the list.
@@ -129,32 +129,32 @@ fn key_grid(props: &GridProps) -> Html {
             }
         });
     }
-    // A key that was chosen elsewhere is brought into sight.
+    // Scroll to a key that was selected elsewhere.
     {
         let (node, cursor, found) = (node.clone(), cursor.clone(), keys.found.clone());
         use_effect_with(found.as_ref().map(|(key, _)| key.clone()), move |_| {
-            if let (Some((_, place)), Some(element)) = (found, node.cast::<web_sys::Element>()) {
-                let (y, top, high) = (place as i32 * ROW, element.scroll_top(), element.client_height());
-                if y < top || y + ROW > top + high {
-                    element.set_scroll_top(y - high / 2);
+            if let (Some((_, index)), Some(element)) = (found, node.cast::<web_sys::Element>()) {
+                let (y, top, height) = (index as i32 * ROW, element.scroll_top(), element.client_height());
+                if y < top || y + ROW > top + height {
+                    element.set_scroll_top(y - height / 2);
                 }
-                cursor.set(place);
+                cursor.set(index);
             }
         });
     }
-    let (view, in_sight) = (props.ui.view.clone(), top.clone());
+    let (view, first_visible) = (props.ui.view.clone(), top.clone());
     let onscroll = Callback::from(move |e: Event| {
         let Some(element) = e.target_dyn_into::<web_sys::Element>() else { return };
         let top = (element.scroll_top() / ROW).max(0) as u32;
         let step = top / STEP * STEP;
-        in_sight.set(step);
-        // Those in sight begin in the second quarter of what is requested: the next response comes before they run out.
+        first_visible.set(step);
+        // The visible rows start in the second quarter of the requested page, so the next page arrives before they run out.
         let quarter = u32::from(COUNT) / 4;
         view.dispatch(ViewAction::KeyList(KeyListAction::Scroll(
             (top / quarter).saturating_sub(1) * quarter,
         )));
     });
-    // The cursor has jumped to a row that is still on its way: its key is chosen when it comes.
+    // If the cursor has moved to a row that is not loaded yet, its key is selected when it arrives.
     let awaited = use_state(|| u32::MAX);
     if let Some(row) = awaited.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
         awaited.set(u32::MAX);
@@ -186,35 +186,35 @@ fn key_grid(props: &GridProps) -> Html {
             e.prevent_default();
             cursor.set(next);
             if let Some(row) = next.checked_sub(keys.first).and_then(|i| keys.rows.get(i as usize)) {
-                let turn = if props.open(&row.key) { "ArrowLeft" } else { "ArrowRight" };
+                let toggle_key = if props.open(&row.key) { "ArrowLeft" } else { "ArrowRight" };
                 if row.below == 0 {
                     view.dispatch(ViewAction::Keys(KeysAction::Select(Some(row.key.as_slice().into()))));
-                } else if e.key() == "Enter" || e.key() == turn {
+                } else if e.key() == "Enter" || e.key() == toggle_key {
                     view.dispatch(ViewAction::KeyList(KeyListAction::Toggle(row.key.clone())));
                 }
             } else {
                 awaited.set(next);
             }
             if let Some(element) = node.cast::<web_sys::Element>() {
-                let (y, high) = (next as i32 * ROW, element.client_height());
+                let (y, height) = (next as i32 * ROW, element.client_height());
                 if y < element.scroll_top() {
                     element.set_scroll_top(y);
-                } else if y + ROW > element.scroll_top() + high {
-                    element.set_scroll_top(y + ROW - high);
+                } else if y + ROW > element.scroll_top() + height {
+                    element.set_scroll_top(y + ROW - height);
                 }
             }
         })
     };
-    let chosen_at = keys.rows.iter().position(|r| props.chosen.as_deref() == Some(r.key.as_slice()));
-    let chosen_at = chosen_at.map(|i| keys.first + i as u32);
+    let selected_at = keys.rows.iter().position(|r| props.selected.as_deref() == Some(r.key.as_slice()));
+    let selected_at = selected_at.map(|i| keys.first + i as u32);
     let from = top.saturating_sub(STEP).max(keys.first);
     let shown = (props.rows + 2 * STEP) as usize;
     let rows = (from..).zip(keys.rows.iter().skip((from - keys.first) as usize)).take(shown);
     html! {
         <div class="scroll fill" ref={node} {onscroll} {onkeydown} role={if props.groups.is_some() { "treegrid" } else { "grid" }} tabindex="0" aria-label={t.s("keys.grid")}
-            aria-rowcount={keys.total.to_string()} aria-activedescendant={chosen_at.map(|i| format!("k{i}"))}>
+            aria-rowcount={keys.total.to_string()} aria-activedescendant={selected_at.map(|i| format!("k{i}"))}>
             <div role="presentation" style={format!("height:{}px", keys.total as i32 * ROW)}>
-                // Moved within a box that stays as it is, nothing around them is laid out.
+                // Translating the rows inside a fixed-size box avoids a layout of the surrounding elements.
                 <div role="presentation" style={format!("translate:0 {}px", from as i32 * ROW)}>{ for rows.map(|(at, row)| key_row(props, at, row, &cursor)) }</div>
             </div>
         </div>
@@ -225,8 +225,8 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
     if row.below > 0 {
         return group_row(props, at, row, cursor);
     }
-    let on = props.chosen.as_deref() == Some(row.key.as_slice());
-    let name = if props.groups.is_some() { last(&row.key) } else { &row.key[..] };
+    let on = props.selected.as_deref() == Some(row.key.as_slice());
+    let name = if props.groups.is_some() { last_segment(&row.key) } else { &row.key[..] };
     let (view, key, cursor) = (props.ui.view.clone(), row.key.clone(), cursor.clone());
     let click = Callback::from(move |_: MouseEvent| {
         cursor.set(at);
@@ -242,8 +242,8 @@ fn key_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32
     }
 }
 
-/// What a key or a group is called in the one that it is in.
-fn last(key: &[u8]) -> &[u8] {
+/// Returns the last path segment of a key or group.
+fn last_segment(key: &[u8]) -> &[u8] {
     let end = key.len().saturating_sub(1);
     let from = key[..end].iter().rposition(|b| *b == b'/').map_or(0, |i| i + 1);
     &key[from..]
@@ -256,7 +256,7 @@ fn indent(props: &GridProps, row: &KeyRow) -> Option<String> {
         .map(|_| format!("padding-left:{}px", row.depth * 14 + u16::from(row.below == 0) * 14))
 }
 
-/// Keys that begin alike: a click opens or closes them.
+/// Renders a group of keys with a common prefix. A click expands or collapses it.
 fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u32>) -> Html {
     let t = props.ui.t;
     let (open, here) = (props.open(&row.key), **cursor == at);
@@ -268,7 +268,7 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
     html! {
         <div class={classes!("kr", "group", here.then_some("at"))} role="row" aria-expanded={open.to_string()}
             aria-level={(row.depth + 1).to_string()} aria-rowindex={(at + 1).to_string()} onclick={click}>
-            <span class="mono cut" role="gridcell" lang="en" title={key_text(&row.key)} style={indent(props, row)}><span class="tw" aria-hidden="true">{ if open { "▾" } else { "▸" } }</span>{ key_text(last(&row.key)) }</span>
+            <span class="mono cut" role="gridcell" lang="en" title={key_text(&row.key)} style={indent(props, row)}><span class="tw" aria-hidden="true">{ if open { "▾" } else { "▸" } }</span>{ key_text(last_segment(&row.key)) }</span>
             <span class="r" role="gridcell">{ t.f("keys.below", &[("n", num(row.below))]) }</span>
         </div>
     }
@@ -276,19 +276,19 @@ fn group_row(props: &GridProps, at: u32, row: &KeyRow, cursor: &UseStateHandle<u
 
 fn history(props: &Props, hot: &FieldHighlight, pane: NodeRef) -> Html {
     let t = props.ui.t;
-    let (Some(key), Some(chosen)) = (&props.life, &props.chosen) else {
+    let (Some(key), Some(selected)) = (&props.history, &props.selected) else {
         return html! { <section class="kcol empty"><p class="ink2">{ t.s("keys.choose") }</p></section> };
     };
-    if key.key != **chosen {
+    if key.key != **selected {
         return html! { <section class="kcol empty" /> };
     }
-    // What was in force at the revision that is looked at.
-    let there = key.history.iter().rfind(|r| props.revision.is_none_or(|at| r.mod_revision <= at));
-    let at = there.map(|r| r.mod_revision);
-    // What this revision changed, once its value is here; who owns which field is the server's own record.
+    // The entry that was current at the selected revision.
+    let entry = key.history.iter().rfind(|r| props.revision.is_none_or(|at| r.mod_revision <= at));
+    let at = entry.map(|r| r.mod_revision);
+    // The changes of this revision, once its value is loaded. managedFields is omitted.
     let now = props.value.as_ref().filter(|v| v.revision == at);
-    let own = now.iter().flat_map(|v| &v.changes).filter(|c| c.origin != Origin::ManagedFields);
-    let own: Vec<Change> = own.cloned().collect();
+    let changed = now.iter().flat_map(|v| &v.changes).filter(|c| c.origin != Origin::ManagedFields);
+    let changed: Vec<Change> = changed.cloned().collect();
     html! {
         <div class="kcol">
             <div class="ph"><code class="cut" lang="en" title={key_text(&key.key)}>{ key_text(&key.key) }</code></div>
@@ -318,7 +318,7 @@ fn history(props: &Props, hot: &FieldHighlight, pane: NodeRef) -> Html {
                     </tbody>
                 </table>
                 <dl class="facts padx">
-                    { for there.map(|row| html! {
+                    { for entry.map(|row| html! {
                         <>
                             <div><dt lang="en">{ "create_revision" }</dt><dd>{ row.create_revision }{ " " }<span class="dimtext">{ t.s("history.create") }</span></dd></div>
                             <div><dt lang="en">{ "mod_revision" }</dt><dd>{ row.mod_revision }{ " " }<span class="dimtext">{ t.s("history.mod") }</span></dd></div>
@@ -327,7 +327,7 @@ fn history(props: &Props, hot: &FieldHighlight, pane: NodeRef) -> Html {
                         </>
                     }) }
                 </dl>
-                if !own.is_empty() { { changes(&props.ui, hot, &own) } }
+                if !changed.is_empty() { { changes(&props.ui, hot, &changed) } }
             </div>
         </div>
     }

@@ -1,4 +1,4 @@
-//! Metrics as small multiples: each on its own scale over the same virtual time; no gauges.
+//! Metrics as small charts that share a virtual time axis. Each has its own scale.
 
 mod definition;
 
@@ -23,7 +23,7 @@ pub struct Props {
     pub table: bool,
 }
 
-/// A value with its unit.
+/// Formats a value with its unit.
 fn text(t: T, kind: SeriesKind, value: f32) -> String {
     if !value.is_finite() {
         return "–".to_string();
@@ -46,8 +46,8 @@ fn last(line: &Line) -> f32 {
     line.values.iter().rev().copied().find(|v| v.is_finite()).unwrap_or(f32::NAN)
 }
 
-/// The outline of a line. It breaks where there was no sample, unless single measurements are joined.
-fn outline(times: &[u64], values: &[f32], most: f32, join: bool) -> String {
+/// Returns the SVG path of a line. A missing sample leaves a gap, unless `join` is set.
+fn line_path(times: &[u64], values: &[f32], max: f32, join: bool) -> String {
     let (first, end) = (times.first().copied().unwrap_or(0), times.last().copied().unwrap_or(1));
     let span = (end - first).max(1) as f32;
     let (mut out, mut pen) = (String::new(), false);
@@ -57,7 +57,7 @@ fn outline(times: &[u64], values: &[f32], most: f32, join: bool) -> String {
             continue;
         }
         let x = (time - first) as f32 / span * WIDTH;
-        let y = HEIGHT - 1.0 - value / most.max(f32::MIN_POSITIVE) * (HEIGHT - 4.0);
+        let y = HEIGHT - 1.0 - value / max.max(f32::MIN_POSITIVE) * (HEIGHT - 4.0);
         out.push_str(&format!("{}{x:.1} {y:.1}", if pen { 'L' } else { 'M' }));
         pen = true;
     }
@@ -81,14 +81,14 @@ pub fn metrics_view(props: &Props) -> Html {
 
 fn chart(props: &Props, m: &Metrics, index: usize) -> Html {
     let (t, view, s) = (props.ui.t, props.ui.view.clone(), &m.series[index]);
-    let most = highest(s);
+    let max = highest(s);
     html! {
         <figure class="multiple">
             <figcaption><button class="strong" aria-pressed={(index == props.selected).to_string()} onclick={move |_| view.dispatch(ViewAction::Select(Select::Metric(index)))}>{ t.f(&format!("metric.{}", s.name), &[]) }</button><code class="lab" lang="en">{ &s.name }</code></figcaption>
-            <span class="lab most">{ text(t, s.kind, most) }</span>
+            <span class="lab most">{ text(t, s.kind, max) }</span>
             <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none" aria-hidden="true">
                 <path class="base" d={format!("M0 {}H{WIDTH}", HEIGHT - 0.5)} />
-                { for s.lines.iter().enumerate().map(|(i, l)| html! { <path class={format!("ln l{i}")} d={outline(&m.times, &l.values, most, s.kind == SeriesKind::Mean)} /> }) }
+                { for s.lines.iter().enumerate().map(|(i, l)| html! { <path class={format!("ln l{i}")} d={line_path(&m.times, &l.values, max, s.kind == SeriesKind::Mean)} /> }) }
             </svg>
             <span class="lab">{ for s.lines.iter().enumerate().map(|(i, l)| html! {
                 <span class="now1">if !l.label.is_empty() { <i class={format!("key l{i}")} /><span lang="en">{ &l.label }</span>{ " " } }{ text(t, s.kind, last(l)) }</span>
@@ -113,9 +113,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_breaks_where_nothing_was_told() {
+    fn a_missing_sample_leaves_a_gap() {
         assert_eq!(
-            outline(&[0, 1, 2, 3], &[0.0, 2.0, f32::NAN, 2.0], 2.0, false),
+            line_path(&[0, 1, 2, 3], &[0.0, 2.0, f32::NAN, 2.0], 2.0, false),
             "M0.0 63.0L100.0 3.0M300.0 3.0"
         );
     }

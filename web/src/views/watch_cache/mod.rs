@@ -1,4 +1,4 @@
-//! The watch cache of a resource: its ring with the watchers' tracks, its store, and beside it how reads were served.
+//! The watch cache of a resource: its ring buffer, watchers and store, and how reads were served.
 
 mod reads;
 mod ring;
@@ -22,7 +22,7 @@ use crate::ui::{Twin, Ui};
 pub struct Props {
     pub ui: Ui,
     pub cache: Option<Ptr<Cache>>,
-    /// The resource that is requested.
+    /// The selected resource.
     pub name: String,
     /// Virtual time, ns.
     pub now: u64,
@@ -32,10 +32,10 @@ pub struct Props {
     pub paused: bool,
 }
 
-/// The stage at which every cache takes in what etcd's watch says.
+/// The stage at which a cache receives etcd's watch events.
 const REFLECTOR: Stage = Stage::Reflector;
 
-/// Whether no cache takes in anything new.
+/// Reports whether all reflectors are paused.
 pub fn held(now: &Now) -> bool {
     now.holds.iter().any(|hold| hold.trace.is_none() && hold.stage == REFLECTOR)
 }
@@ -54,7 +54,7 @@ pub fn cache_view(props: &Props) -> Html {
             view.dispatch(ViewAction::Select(Select::Cache(select.value())));
         }
     });
-    // An event is known by its revision: the ring moves on below it.
+    // The selected event is identified by revision, because its index changes as the buffer advances.
     let at = chosen.and_then(|r| c.events.iter().position(|e| e.revision == r));
     let choose = {
         let (chosen, cache) = (chosen.clone(), c.clone());
@@ -76,7 +76,7 @@ pub fn cache_view(props: &Props) -> Html {
                 <Twin ui={props.ui.clone()} table={props.table} />
             </div>
             <div class="wcbody">
-                if props.table { { table(props, c) } } else { { drawing(props, c, at, &choose) } }
+                if props.table { { table(props, c) } } else { { diagram(props, c, at, &choose) } }
                 <div class="scroll cache-clients" tabindex="0" role="group" aria-label={t.s("reads.label")}>
                     if !props.table { { watchers(props, c) } }
                     <Experiments ui={props.ui.clone()} cache={c.clone()} paused={props.paused} />
@@ -86,7 +86,7 @@ pub fn cache_view(props: &Props) -> Html {
     }
 }
 
-/// From where a watch may start, and why the cache cannot serve it, if so.
+/// Describes the revisions at which a watch can start, or why the cache is not ready.
 fn window_text(props: &Props, c: &Cache) -> String {
     let t = props.ui.t;
     if !c.ready {
@@ -95,7 +95,7 @@ fn window_text(props: &Props, c: &Cache) -> String {
     t.f("cache.window", &[("from", num(c.oldest)), ("to", num(c.revision))])
 }
 
-fn drawing(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<usize>) -> Html {
+fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<usize>) -> Html {
     let t = props.ui.t;
     let last = c.events.len().saturating_sub(1);
     let onkeydown = {
@@ -115,7 +115,7 @@ fn drawing(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
         })
     };
     let event = at.and_then(|i| c.events.get(i));
-    let said = match event {
+    let description = match event {
         Some(e) => t.f(
             "cache.event",
             &[
@@ -131,7 +131,7 @@ fn drawing(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
     html! {
         <section class="scroll ringside" aria-label={t.s("cache.drawing")}>
             <div class="ringhold" tabindex="0" role="slider" aria-label={t.s("cache.ring")} aria-valuemin="0" aria-valuemax={last.to_string()}
-                aria-valuenow={at.unwrap_or(last).to_string()} aria-valuetext={said.clone()} {onkeydown}>
+                aria-valuenow={at.unwrap_or(last).to_string()} aria-valuetext={description.clone()} {onkeydown}>
                 { ring::ring(t, c, at, choose) }
                 <div class="storetext">
                     <b>{ t.f("cache.store", &[("n", num(c.objects))]) }</b>
@@ -142,7 +142,7 @@ fn drawing(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
                     <span class="lab" lang="en">{ "resourceVersion " }<b>{ c.revision }</b></span>
                 </div>
             </div>
-            <p class="evline">{ said }</p>
+            <p class="evline">{ description }</p>
             <p class="legend">
                 <span><i class="lg added" /><span lang="en">{ "ADDED" }</span></span><span><i class="lg modified" /><span lang="en">{ "MODIFIED" }</span></span>
                 <span><i class="lg deleted" /><span lang="en">{ "DELETED" }</span></span><span><i class="lg free" />{ t.s("cache.free") }</span>
@@ -167,7 +167,7 @@ fn watchers(props: &Props, c: &Cache) -> Html {
     }
 }
 
-fn place(props: &Props, c: &Cache, w: &CacheWatcher) -> String {
+fn watcher_status(props: &Props, c: &Cache, w: &CacheWatcher) -> String {
     let t = props.ui.t;
     if let Some((why, at)) = w.closed {
         let key = match why {
@@ -191,7 +191,7 @@ fn watcher(props: &Props, c: &Cache, w: &CacheWatcher) -> Html {
             <span class="letter mono">{ if gone { "✕".to_string() } else { w.id.to_string() } }</span>
             <span class="who"><b lang="en">{ &w.client }</b>
                 <span class="lab" lang="en">{ [w.agent.as_str(), w.selectors.as_str()].join(" ") }</span>
-                <span class="lab">{ place(props, c, w) }</span>
+                <span class="lab">{ watcher_status(props, c, w) }</span>
                 if !gone { <span class="queue" aria-hidden="true">{ for (0..w.capacity.min(10)).map(|n| html! { <i class={((n as usize) < w.queue.len()).then_some("full")} /> }) }</span> }
             </span>
         </li>
@@ -205,7 +205,7 @@ fn table(props: &Props, c: &Cache) -> Html {
             <div class="sec wide"><h3>{ t.s("cache.watchers") }</h3>
                 <table class="tbl"><thead><tr><th>{ t.s("cache.client") }</th><th lang="en">{ "User-Agent" }</th><th>{ t.s("cache.watches") }</th><th class="r">{ t.s("cache.read") }</th><th class="r">{ t.s("cache.queued") }</th><th class="r">{ t.s("cache.sent") }</th></tr></thead>
                     <tbody>{ for c.watchers.iter().chain(&c.gone).map(|w| html! {
-                        <tr><td lang="en"><b>{ &w.client }</b>if w.closed.is_some() { <br /><span class="lab" lang={t.0.tag()}>{ place(props, c, w) }</span> }</td><td lang="en">{ &w.agent }</td><td class="mono" lang="en">{ format!("{} {}", w.key, w.selectors) }</td>
+                        <tr><td lang="en"><b>{ &w.client }</b>if w.closed.is_some() { <br /><span class="lab" lang={t.0.tag()}>{ watcher_status(props, c, w) }</span> }</td><td lang="en">{ &w.agent }</td><td class="mono" lang="en">{ format!("{} {}", w.key, w.selectors) }</td>
                             <td class="r">{ w.read }</td><td class="r">{ format!("{}/{}", w.queue.len(), w.capacity) }</td><td class="r">{ num(w.sent) }</td></tr>
                     }) }</tbody></table></div>
             <div class="sec wide"><h3>{ t.f("cache.events", &[("n", num(c.count)), ("capacity", num(c.capacity))]) }</h3>

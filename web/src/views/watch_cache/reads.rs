@@ -1,4 +1,4 @@
-//! How a list, get or watch was served: by whom, from what, how fresh, why; and the same list, requested differently.
+//! Explains how a list, get or watch was served, and offers the same list with other `resourceVersion` parameters.
 
 use protocol::query::cache::{Cache, Read, Rule};
 use trace::{Client, ReadSource};
@@ -17,8 +17,8 @@ pub struct Props {
     pub paused: bool,
 }
 
-/// The locale key of the rule's reason.
-fn why(rule: Rule) -> &'static str {
+/// Returns the locale key of a rule's explanation.
+fn reason_key(rule: Rule) -> &'static str {
     match rule {
         Rule::Latest => "why.latest",
         Rule::Any => "why.any",
@@ -31,7 +31,7 @@ fn why(rule: Rule) -> &'static str {
     }
 }
 
-/// From what the response was made.
+/// Returns the locale key of the response's data source.
 fn source(r: &Read) -> &'static str {
     match (r.source, r.rule) {
         (Some(ReadSource::Etcd), _) => "from.etcd",
@@ -47,7 +47,7 @@ pub fn experiments(props: &Props) -> Html {
     let c = &props.cache;
     // The requests stay the same during later writes, so that their responses stay beside them.
     let exact = *use_memo((c.name.clone(), c.revision > 0), |_| c.revision.max(1));
-    others(props, exact)
+    variants(props, exact)
 }
 
 fn recent(ui: &Ui, cache: &Cache, selected: u64) -> Html {
@@ -99,7 +99,7 @@ pub fn read_detail(DetailProps { ui, cache, selected }: &DetailProps) -> Html {
     }
 }
 
-fn fresh(t: T, r: &Read) -> String {
+fn freshness(t: T, r: &Read) -> String {
     let n = |n: Option<u64>| n.map(num).unwrap_or_default();
     match (r.rule, r.etcd, r.cache_revision) {
         (Rule::Latest, Some(_), Some(_)) if !r.waited.is_empty() => t.f(
@@ -116,7 +116,7 @@ fn fresh(t: T, r: &Read) -> String {
 }
 
 fn response(t: T, cache: &Cache, r: &Read) -> Html {
-    let refused = r.code >= 400;
+    let failed = r.code >= 400;
     let by = match r.source {
         Some(ReadSource::Etcd) => t.s("by.etcd").to_string(),
         None => t.s("by.nobody").to_string(),
@@ -128,7 +128,7 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
         <div aria-live="polite">
             <h3 class="asked"><code lang="en">{ format!("{verb} {}", r.target) }</code></h3>
             <p class="lab"><span lang="en">{ &r.client }</span>
-                if r.code > 0 { { " · " }<span class={classes!("tag", refused.then_some("bad"))}>{ if refused { "✕ " } else { "" } }{ r.code }</span> }
+                if r.code > 0 { { " · " }<span class={classes!("tag", failed.then_some("bad"))}>{ if failed { "✕ " } else { "" } }{ r.code }</span> }
                 if let Some(n) = r.items { { " · " }{ t.f("reads.items", &[("n", num(n))]) } }
             </p>
             if !r.error.is_empty() {
@@ -136,24 +136,24 @@ fn response(t: T, cache: &Cache, r: &Read) -> Html {
                 if matches!(r.code, 410 | 504) { <p>{ if r.code == 410 { t.f("refused.410", &[("oldest", num(cache.oldest))]) } else { t.s("refused.504").to_string() } }</p> }
             }
             <dl class="facts">
-                if !refused || r.source.is_some() { <div><dt>{ t.s("reads.by") }</dt><dd>{ by }</dd></div> }
-                if !refused && r.source.is_some() {
+                if !failed || r.source.is_some() { <div><dt>{ t.s("reads.by") }</dt><dd>{ by }</dd></div> }
+                if !failed && r.source.is_some() {
                     <div><dt>{ t.s("reads.from") }</dt><dd>{ t.f(source(r), &[]) }</dd></div>
-                    <div><dt>{ t.s("reads.fresh") }</dt><dd>{ fresh(t, r) }</dd></div>
+                    <div><dt>{ t.s("reads.fresh") }</dt><dd>{ freshness(t, r) }</dd></div>
                 }
-                <div><dt>{ t.s("reads.why") }</dt><dd>{ t.f(why(r.rule), &[]) }</dd></div>
+                <div><dt>{ t.s("reads.why") }</dt><dd>{ t.f(reason_key(r.rule), &[]) }</dd></div>
             </dl>
         </div>
     }
 }
 
-/// The questions that differ only in their resourceVersion (`exact` is a revision that was the newest): each is really sent, in
-/// the first terminal.
-fn others(props: &Props, exact: u64) -> Html {
+/// Lists requests that differ only in their `resourceVersion`, each with a button that sends it from terminal 1. `exact` is a
+/// recent revision.
+fn variants(props: &Props, exact: u64) -> Html {
     let t = props.ui.t;
     let c = &props.cache;
     let old = c.oldest.saturating_sub(1);
-    let questions = [
+    let requests = [
         ("–".to_string(), String::new(), "rule.latest"),
         ("0".to_string(), "?resourceVersion=0".to_string(), "rule.any"),
         (exact.to_string(), format!("?resourceVersion={exact}"), "rule.at-least"),
@@ -165,15 +165,15 @@ fn others(props: &Props, exact: u64) -> Html {
         ("999999".to_string(), "?resourceVersion=999999".to_string(), "rule.future"),
         (format!("watch {old}"), format!("?watch=1&resourceVersion={old}&timeoutSeconds=5"), "rule.old"),
     ];
-    // Before the cache was reloaded or has dropped an event, nothing is too old.
+    // No revision is too old until the cache has been reloaded or has dropped an event.
     let none_old = old == 0;
     html! {
         <div class="sec wide"><h3>{ t.s("reads.other") }</h3>
             <table class="tbl ask"><thead><tr><th lang="en">{ "resourceVersion" }</th><th>{ t.s("reads.rule") }</th><th class="r">{ t.s("reads.got") }</th><th><span class="vh">{ t.s("table.actions") }</span></th></tr></thead>
-                <tbody>{ for questions.into_iter().map(|(name, query, rule)| {
+                <tbody>{ for requests.into_iter().map(|(name, query, rule)| {
                     let target = format!("{}{query}", c.path);
-                    // The last response to this very question, if it was sent.
-                    let got = c.reads.iter().find(|r| r.target == target);
+                    // The latest response to this request, if it was sent.
+                    let response = c.reads.iter().find(|r| r.target == target);
                     let paused = props.paused;
                     let off = none_old && rule == "rule.old";
                     let (name, rule) = if off { ("watch".to_string(), "rule.old.none") } else { (name, rule) };
@@ -184,7 +184,7 @@ fn others(props: &Props, exact: u64) -> Html {
                     });
                     html! {
                         <tr><td class="mono" lang="en">{ name.clone() }</td><td class="wrap">{ t.f(rule, &[]) }</td>
-                            <td class="r">{ got.map(|r| if r.code >= 400 { format!("✕ {}", r.code) } else { r.revision.map(num).unwrap_or_default() }).unwrap_or_default() }</td>
+                            <td class="r">{ response.map(|r| if r.code >= 400 { format!("✕ {}", r.code) } else { r.revision.map(num).unwrap_or_default() }).unwrap_or_default() }</td>
                             <td class="r"><button class="btn sm" disabled={off} aria-label={t.f("reads.ask.label", &[("version", name.clone())])} onclick={click}>{ t.s("reads.ask") }</button></td></tr>
                     }
                 }) }</tbody></table>

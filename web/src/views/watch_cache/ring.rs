@@ -1,5 +1,5 @@
-//! The ring of a watch cache, drawn as one: the oldest event is at nine o'clock and time runs clockwise. Each watcher
-//! is a track outside it that ends where the watcher has read to.
+//! Draws the ring buffer of a watch cache. The oldest event is at nine o'clock and time runs clockwise. Each watcher has a
+//! track outside the ring that ends at the last event it has read.
 
 use protocol::query::cache::{Cache, CacheEvent, CacheWatcher, Change};
 use trace::Client;
@@ -7,17 +7,17 @@ use yew::prelude::*;
 
 use crate::i18n::T;
 
-/// Side of the square it is drawn in, px.
+/// Width and height of the diagram in px.
 pub const SIZE: f64 = 420.0;
-const MIDDLE: f64 = SIZE / 2.0;
+const CENTER: f64 = SIZE / 2.0;
 const OUTER: f64 = 164.0;
 const INNER: f64 = 146.0;
 /// Radius of the store's circle.
 const STORE: f64 = 68.0;
-/// Tracks that have room; the table has all.
+/// The maximum number of tracks. The table lists all watchers.
 pub const TRACKS: usize = 5;
-/// A ring with more slots is drawn with this many stretches of several slots.
-const MOST: u32 = 400;
+/// A ring with a larger capacity is drawn as one band instead of individual slots.
+const MAX_SLOTS: u32 = 400;
 
 /// Returns the watchers that have a track, starting with the user's.
 pub fn tracked(c: &Cache) -> impl Iterator<Item = &CacheWatcher> {
@@ -25,14 +25,14 @@ pub fn tracked(c: &Cache) -> impl Iterator<Item = &CacheWatcher> {
     c.watchers.iter().filter(by_user).chain(c.watchers.iter().filter(move |w| !by_user(w))).take(TRACKS)
 }
 
-/// A point at a radius and a part of the full turn.
-#[expect(clippy::disallowed_methods, reason = "pixels of a drawing never enter a world")]
+/// Converts a radius and a fraction of a full turn to coordinates.
+#[expect(clippy::disallowed_methods, reason = "the result is only drawn and cannot affect the simulation")]
 fn point(radius: f64, turn: f64) -> (f64, f64) {
     let angle = (turn + 0.5) * std::f64::consts::TAU;
-    (MIDDLE + radius * angle.cos(), MIDDLE + radius * angle.sin())
+    (CENTER + radius * angle.cos(), CENTER + radius * angle.sin())
 }
 
-/// The outline of a slot from one part of the turn to another.
+/// Returns the SVG path of a slot between two fractions of a turn.
 fn slot(from: f64, to: f64) -> String {
     let ((ax, ay), (bx, by)) = (point(OUTER, from), point(OUTER, to));
     let ((cx, cy), (dx, dy)) = (point(INNER, to), point(INNER, from));
@@ -41,14 +41,14 @@ fn slot(from: f64, to: f64) -> String {
     )
 }
 
-/// An arc from nine o'clock to a part of the turn.
+/// Returns the SVG path of an arc from nine o'clock to a fraction of a turn.
 fn arc(radius: f64, to: f64) -> String {
     let to = to.clamp(0.002, 0.998);
     let ((ax, ay), (bx, by)) = (point(radius, 0.0), point(radius, to));
     format!("M{ax:.1} {ay:.1}A{radius} {radius} 0 {} 1 {bx:.1} {by:.1}", u8::from(to > 0.5))
 }
 
-/// What happened, as the API names it.
+/// Returns the watch event type.
 pub fn change(event: &CacheEvent) -> &'static str {
     match event.change {
         Change::Added => "ADDED",
@@ -57,14 +57,14 @@ pub fn change(event: &CacheEvent) -> &'static str {
     }
 }
 
-/// Events up to a revision, counted from the oldest in the ring.
-fn passed(c: &Cache, revision: u64) -> f64 {
+/// Counts the events in the buffer up to a revision.
+fn events_until(c: &Cache, revision: u64) -> f64 {
     let hidden = c.count as usize - c.events.len().min(c.count as usize);
     let seen = c.events.partition_point(|e| e.revision <= revision);
     if seen == 0 { 0.0 } else { (hidden + seen) as f64 }
 }
 
-/// The drawing. `chosen` is an index into the events; `choose` is notified of a click.
+/// Draws the ring. `chosen` is an index into the events; `choose` is notified of a click.
 pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) -> Html {
     let capacity = c.capacity.max(1);
     let part = |n: f64| n / f64::from(capacity);
@@ -79,8 +79,8 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
     let anchor = if (0.3..0.7).contains(&end) { "end" } else { "start" };
     html! {
         <svg class="ring" width={SIZE.to_string()} height={SIZE.to_string()} viewBox={format!("0 0 {SIZE} {SIZE}")} aria-hidden="true">
-            if capacity > MOST {
-                // Several slots are one stretch: only what is filled can be shown.
+            if capacity > MAX_SLOTS {
+                // The slots are too small to draw, so only the filled part is shown.
                 <path class="slot free" d={slot(end, 0.9995)} />
                 if c.count > 0 { <path class="slot modified" d={arc_band(end)} /> }
             } else {
@@ -103,7 +103,7 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
             }
             { for tracked(c).enumerate().map(|(i, w)| {
                 let radius = OUTER + 9.0 + 8.0 * i as f64;
-                let to = if w.read >= c.revision { end } else { part(passed(c, w.read)) };
+                let to = if w.read >= c.revision { end } else { part(events_until(c, w.read)) };
                 let (x, y) = point(radius, to.clamp(0.002, 0.998));
                 let late = !w.queue.is_empty();
                 html! {
@@ -113,15 +113,15 @@ pub fn ring(t: T, c: &Cache, chosen: Option<usize>, choose: &Callback<usize>) ->
                     </>
                 }
             }) }
-            <circle class="store" cx={MIDDLE.to_string()} cy={MIDDLE.to_string()} r={STORE.to_string()} />
+            <circle class="store" cx={CENTER.to_string()} cy={CENTER.to_string()} r={STORE.to_string()} />
             { mark(0.0, "mk") }{ mark(end, "mk now") }
-            { label("", t.f("cache.start", &[("n", c.start.to_string())]), (MIDDLE - INNER + 5.0, MIDDLE + 26.0), "start") }
+            { label("", t.f("cache.start", &[("n", c.start.to_string())]), (CENTER - INNER + 5.0, CENTER + 26.0), "start") }
             { label("now", t.f("cache.end", &[("n", (c.start + u64::from(c.count)).to_string())]), (ex, ey - 18.0), anchor) }
         </svg>
     }
 }
 
-/// Name and number below each other: between ring and store there is little room.
+/// Draws a label with one word per line, to fit between the ring and the store.
 fn label(class: &'static str, text: String, (x, y): (f64, f64), anchor: &'static str) -> Html {
     let line = |(i, word): (usize, &str)| {
         html! { <tspan x={x.to_string()} y={(y + 14.0 * i as f64).to_string()}>{ word.to_string() }</tspan> }
@@ -129,7 +129,7 @@ fn label(class: &'static str, text: String, (x, y): (f64, f64), anchor: &'static
     html! { <text {class} text-anchor={anchor}>{ for text.split(' ').enumerate().map(line) }</text> }
 }
 
-/// The filled stretch of a ring that is too large for slots.
+/// Returns the SVG path of the filled part of a large ring.
 fn arc_band(to: f64) -> String {
     let to = to.clamp(0.001, 0.9985);
     let ((ax, ay), (bx, by)) = (point(OUTER, 0.0), point(OUTER, to));
@@ -145,19 +145,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_oldest_event_stands_at_nine_o_clock_and_time_runs_clockwise() {
+    fn the_ring_starts_at_nine_o_clock_and_runs_clockwise() {
         let near = |(x, y): (f64, f64), (a, b): (f64, f64)| (x - a).abs() < 0.01 && (y - b).abs() < 0.01;
-        assert!(near(point(100.0, 0.0), (MIDDLE - 100.0, MIDDLE)));
-        assert!(near(point(100.0, 0.25), (MIDDLE, MIDDLE - 100.0)));
-        assert!(near(point(100.0, 0.5), (MIDDLE + 100.0, MIDDLE)));
+        assert!(near(point(100.0, 0.0), (CENTER - 100.0, CENTER)));
+        assert!(near(point(100.0, 0.25), (CENTER, CENTER - 100.0)));
+        assert!(near(point(100.0, 0.5), (CENTER + 100.0, CENTER)));
     }
 
     #[test]
-    fn a_watcher_stands_after_the_last_event_it_was_told() {
+    fn a_track_ends_at_the_last_event_read() {
         let event = |revision| CacheEvent { revision, ..CacheEvent::default() };
         let c = Cache { count: 3, events: vec![event(225), event(231), event(247)], ..Cache::default() };
-        assert_eq!(passed(&c, 231), 2.0);
-        assert_eq!(passed(&c, 240), 2.0);
-        assert_eq!(passed(&c, 3), 0.0);
+        assert_eq!(events_until(&c, 231), 2.0);
+        assert_eq!(events_until(&c, 240), 2.0);
+        assert_eq!(events_until(&c, 3), 0.0);
     }
 }
