@@ -9,7 +9,7 @@ use protocol::query::{Field, Layer, Mark, Role};
 use yew::prelude::*;
 
 use super::tree::origin_class;
-use crate::state::link::FieldHighlight;
+use crate::state::link::{FieldHighlight, related};
 
 /// What one byte belongs to.
 #[derive(Clone, Copy, Default)]
@@ -57,13 +57,13 @@ fn cells<'a>(
     cells
 }
 
-/// The first byte of a field in a layer.
+/// Returns the offset of a field in a layer. A protobuf map has no bytes of its own, so its entries count too.
 pub fn first_byte(layer: &Layer, fields: &[Field], path: &str) -> Option<usize> {
     layer
         .marks
         .iter()
         .filter(|m| matches!(m.role, Role::Value | Role::Tag | Role::Covers))
-        .filter(|m| fields.get(m.field as usize).is_some_and(|f| f.path == path))
+        .filter(|m| fields.get(m.field as usize).is_some_and(|f| related(path, &f.path)))
         .map(|m: &Mark| m.start as usize)
         .min()
 }
@@ -210,6 +210,8 @@ mod tests {
         assert_eq!(field_at(&layer, &fields, 5).as_deref(), Some("spec.image"));
         assert_eq!(field_at(&layer, &fields, 9), None);
         assert_eq!(first_byte(&layer, &fields, "spec.image"), Some(2));
+        let entries = Layer { marks: layer.marks[2..].to_vec(), ..layer };
+        assert_eq!(["spec", "spe"].map(|path| first_byte(&entries, &fields, path)), [Some(2), None]);
     }
 
     #[test]

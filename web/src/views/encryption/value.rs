@@ -132,7 +132,9 @@ fn note(t: T, note: &Note) -> Html {
         Note::Nonce => t.s("encryption.note.nonce").into(),
         Note::Ciphertext => t.s("encryption.note.ciphertext").into(),
         Note::Tag => t.s("encryption.note.tag").into(),
-        Note::Field(path) => html! { <b lang="en">{ path }</b> },
+        Note::Field(path) => {
+            html! { <b lang="en">{ for path.split_inclusive('.').map(|segment| html! { <>{ segment }<wbr /></> }) }</b> }
+        }
     };
     html! { <span><span aria-hidden="true">{ "←\u{a0}" }</span>{ text }{ " " }</span> }
 }

@@ -69,7 +69,9 @@ pub fn keys_view(props: &Props) -> Html {
         let Some(pane) = pane.cast::<web_sys::Element>() else { return };
         if let Ok(Some(row)) = pane.query_selector(".selr") {
             let (outer, inner) = (pane.get_bounding_client_rect(), row.get_bounding_client_rect());
-            let hidden = (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top());
+            // The table's header covers the first row of the pane.
+            let hidden =
+                (inner.bottom() - outer.bottom()).max(0.0).min(inner.top() - outer.top() - f64::from(ROW));
             pane.set_scroll_top(pane.scroll_top() + hidden.ceil() as i32);
         }
     });

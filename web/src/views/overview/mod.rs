@@ -129,9 +129,9 @@ pub fn overview(props: &Props) -> Html {
     use_effect_with(loaded.filter(|_| cramped), move |loaded| {
         if loaded.is_some() {
             if vertical {
-                crate::keys::reveal(".payload .panes");
+                crate::keys::reveal(".payload .key-parts, .payload .panes");
             }
-            crate::keys::reveal(".payload .yaml .hot, .payload .diffs .selr");
+            crate::keys::reveal(".payload .err, .payload .yaml .hot, .payload .diffs .selr");
         }
     });
 
