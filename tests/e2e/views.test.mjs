@@ -312,6 +312,9 @@ test("a typed command can be traced in Bytes", async () => {
   await key.fill("/registry/pods/default/dnsutils");
   await key.press("Enter");
 
+  // The side panel opens on the field tree.
+  await page.waitForSelector(".inspector [role=tree]");
+  await page.click('.inspector .seg :text("Text")');
   // The image field is initially scrolled out of view.
   const image = "61 67 6e 68 6f 73 74";
   const marked = () => page.locator(".blocks .b.hot:not(.t)").allTextContents();
