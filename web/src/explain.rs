@@ -220,6 +220,7 @@ impl Sentences<'_> {
             | A::Validate { .. }
             | A::KeyLayout { .. } => None,
             A::Storage(_)
+            | A::Envelope(_)
             | A::StorageResult(_)
             | A::Served { .. }
             | A::EtcdRevision(_)

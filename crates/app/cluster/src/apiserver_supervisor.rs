@@ -16,7 +16,7 @@ use std::rc::Rc;
 pub const MANIFEST: &str = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 /// Path of the EncryptionConfiguration, if encryption at rest is enabled.
 pub const ENCRYPTION_CONFIG: &str = "/etc/kubernetes/enc/encryption.yaml";
-/// Path of the log of startup errors and of flags that are not modelled.
+/// Path of the log of errors and of flags that are not modelled.
 pub const APISERVER_LOG: &str = "/var/log/kube-apiserver.log";
 const TOKEN_FILE: &str = "/etc/kubernetes/pki/tokens.csv";
 const HOME: &str = "/root";
@@ -24,12 +24,24 @@ const ADMIN_TOKEN: &str = "etcdscope-admin";
 /// Delay between a change to the manifest and the restart, so that the writer can finish.
 const RESTART_DELAY: Duration = Duration::from_millis(100);
 
-/// Gives the API server read access to the terminals' file system.
-struct Disk(Fs);
+/// Gives the API server access to the terminals' file system.
+struct Disk {
+    sim: Sim,
+    fs: Fs,
+}
 
 impl Files for Disk {
     fn read(&self, path: &str) -> Option<Vec<u8>> {
-        self.0.read(path).ok().map(|b| b.to_vec())
+        self.fs.read(path).ok().map(|b| b.to_vec())
+    }
+
+    fn log(&self, line: &str) {
+        let mut log = self.read(APISERVER_LOG).unwrap_or_default();
+        log.extend_from_slice(line.as_bytes());
+        log.push(b'\n');
+        self.fs.set_clock(self.sim.unix_nanos());
+        // A failure to log does not affect the server.
+        let _ = self.fs.write_all(APISERVER_LOG, &log);
     }
 }
 
@@ -183,7 +195,7 @@ impl ApiServerSupervisor {
             }
             Err(error) => {
                 self.process.crash();
-                self.log(&match &error {
+                self.disk().log(&match &error {
                     StartError::Usage(text) => format!("Error: {text}"),
                     StartError::Failed(text) => {
                         let text = format!("\"command failed\" err={}", klog::value(text));
@@ -195,22 +207,16 @@ impl ApiServerSupervisor {
         }
     }
 
-    fn log(&self, line: &str) {
-        let mut log = self.fs.read(APISERVER_LOG).map(|b| b.to_vec()).unwrap_or_default();
-        log.extend_from_slice(line.as_bytes());
-        log.push(b'\n');
-        self.fs.set_clock(self.sim.unix_nanos());
-        // A failure to log does not affect the server.
-        let _ = self.fs.write_all(APISERVER_LOG, &log);
+    fn disk(&self) -> Disk {
+        Disk { sim: self.sim.clone(), fs: self.fs.clone() }
     }
 
     fn try_start(&self) -> Result<Rc<ApiServer>, StartError> {
         let text = self.fs.read(MANIFEST).map_err(|e| StartError::Usage(format!("{MANIFEST}: {e}")))?;
         let flags = Flags::parse(&flags_of(&text).map_err(StartError::Usage)?)?;
-        flags.not_modelled.iter().for_each(|name| self.log(&format!("not modelled here: --{name}")));
+        flags.not_modelled.iter().for_each(|name| self.disk().log(&format!("not modelled here: --{name}")));
         self.process.restart();
-        let files = Disk(self.fs.clone());
-        ApiServer::start(&self.sim, self.process.clone(), flags, &files)
+        ApiServer::start(&self.sim, self.process.clone(), flags, Rc::new(self.disk()))
     }
 
     /// Shuts the server down gracefully.

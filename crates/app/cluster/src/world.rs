@@ -105,6 +105,7 @@ impl World {
         }
         let etcd = Cluster::start(&sim, etcd_config);
         let apiserver = if config.kube {
+            kms::Plugin::new(&sim).start();
             Some(ApiServerSupervisor::install(&sim, &fs, &config, &etcd.client_urls())?)
         } else {
             None
@@ -152,6 +153,11 @@ impl World {
     /// Returns the API server's supervisor, or `None` if only etcd runs.
     pub fn apiserver(&self) -> Option<&ApiServerSupervisor> {
         self.apiserver.as_ref()
+    }
+
+    /// Returns the KMS plugin, or `None` if only etcd runs.
+    pub fn kms_plugin(&self) -> Option<kms::Plugin> {
+        self.config.kube.then(|| kms::Plugin::new(&self.sim))
     }
 
     /// Calls `f` with the API server, or returns `None` if it is not running.
@@ -267,6 +273,7 @@ impl World {
     /// Returns the state that survives a restart of every process.
     pub fn save(&self) -> SavedCluster {
         let names = (0..self.etcd.len()).map(|i| self.etcd.process(i).name().to_owned());
+        let names = names.chain(self.kms_plugin().map(|plugin| plugin.process().name().to_owned()));
         let disks = names.map(|n| (n.clone(), self.sim.disk(&n).export())).collect();
         SavedCluster { config: self.config.clone(), now: self.sim.now(), disks, files: self.fs.export() }
     }

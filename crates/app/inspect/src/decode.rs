@@ -121,7 +121,7 @@ pub fn decode_input(
         fallback
     } else {
         let read = EncryptionConfiguration::load("encryption.yaml", Some(config.as_bytes()), false);
-        match read.and_then(|c| TransformerMap::build(&c)) {
+        match read.and_then(|c| fallback.unwrap_or_default().with_config(&c)) {
             Ok(map) => Some(map),
             Err(e) => {
                 out.steps.push(failed(DecodeStage::Transformer, "EncryptionConfiguration", e.to_string()));

@@ -272,6 +272,12 @@ fn encrypted(
             PartKind::Nonce => "nonce",
             PartKind::Ciphertext => "ciphertext",
             PartKind::Tag => "tag",
+            PartKind::Framing => "framing",
+            PartKind::Info => "info",
+            PartKind::KeyId => "keyID",
+            PartKind::EncryptedDekSource => "encryptedDEKSource",
+            PartKind::Annotation => "annotations",
+            PartKind::DekSourceType => "encryptedDEKSourceType",
             PartKind::Plain => "value",
             PartKind::Opaque => "opaque",
         };

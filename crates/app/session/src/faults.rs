@@ -115,6 +115,13 @@ impl FaultInjector {
                 Pause => apiserver.process().pause(),
                 Resume => apiserver.process().resume(),
             }
+        } else if let Some(plugin) = world.kms_plugin().filter(|plugin| plugin.process().name() == name) {
+            match action {
+                Crash => plugin.process().crash(),
+                Restart => plugin.start(),
+                Pause => plugin.process().pause(),
+                Resume => plugin.process().resume(),
+            }
         } else if let Some(controllers) = world.controllers()
             && let Some(process) = controllers.process(name)
         {

@@ -135,6 +135,8 @@ pub enum Attribute {
         prefix: String,
         key: String,
     },
+    /// The keys of a KMS provider, for the value that was encrypted or for the sample that was decrypted.
+    Envelope(Box<crate::EnvelopeKeys>),
     ClientTxn(TxnKind),
     /// `succeeded` is the result of the transaction's comparison.
     TxnResult {

@@ -13,6 +13,7 @@
 
 mod attribute;
 mod cluster_event;
+mod envelope;
 mod key;
 mod phase;
 mod read;
@@ -25,6 +26,7 @@ pub use attribute::{
     StorageOp, StorageResult, StrategyStep, TxnKind,
 };
 pub use cluster_event::{ClusterEvent, ClusterEventKind};
+pub use envelope::EnvelopeKeys;
 pub use key::KeyParts;
 pub use phase::Phase;
 pub use read::{

@@ -163,6 +163,9 @@ impl Rows {
             A::Transformer { prefix, key } => {
                 self.add("transformer", if prefix.is_empty() { &"identity" } else { prefix }).add("key", key)
             }
+            A::Envelope(keys) => self
+                .optional("keyID", Some(&keys.key_id).filter(|id| !id.is_empty()))
+                .add("kms calls", &keys.plugin_calls),
             A::ClientTxn(kind) => self.add("operation", &kind.label()),
             A::TxnResult { succeeded, revision } => {
                 self.add("succeeded", succeeded).add("revision", revision)

@@ -1,5 +1,6 @@
 //! The checks behind `/healthz`, `/livez` and `/readyz`.
 
+use crate::encryption_config::EncryptionConfig;
 use crate::registry::Registries;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -44,11 +45,26 @@ const CHECKS: [(&str, bool); 30] = [
 /// How long readiness waits for watch caches to initialize.
 const STORAGE_READINESS_TIMEOUT: Duration = Duration::from_secs(60);
 
+/// A health endpoint.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Endpoint {
+    Healthz,
+    Livez,
+    Readyz,
+}
+
+impl Endpoint {
+    /// Every endpoint with its path.
+    pub const ALL: [(&str, Endpoint); 3] =
+        [("/healthz", Endpoint::Healthz), ("/livez", Endpoint::Livez), ("/readyz", Endpoint::Readyz)];
+}
+
 /// Startup progress, which the control plane reports and the health endpoints read.
 pub struct Health {
     sim: sim::Sim,
     started: sim::Time,
     registries: Rc<Registries>,
+    encryption: Rc<EncryptionConfig>,
     /// Whether etcd has responded to a probe since the start.
     pub etcd_checked: Cell<bool>,
     /// Whether each modelled post-start hook has finished.
@@ -56,11 +72,12 @@ pub struct Health {
 }
 
 impl Health {
-    pub fn new(sim: &sim::Sim, registries: Rc<Registries>) -> Health {
+    pub fn new(sim: &sim::Sim, registries: Rc<Registries>, encryption: Rc<EncryptionConfig>) -> Health {
         Health {
             sim: sim.clone(),
             started: sim.now(),
             registries,
+            encryption,
             etcd_checked: Cell::new(false),
             hooks: RefCell::default(),
         }
@@ -68,10 +85,17 @@ impl Health {
 
     /// Returns the names of the failing readiness checks.
     pub fn failing(&self) -> Vec<String> {
-        self.checks(true).into_iter().filter(|(_, ok)| !ok).map(|(n, _)| n).collect()
+        self.checks(Endpoint::Readyz).into_iter().filter(|(_, ok)| !ok).map(|(n, _)| n).collect()
     }
 
-    pub fn checks(&self, ready: bool) -> Vec<(String, bool)> {
+    /// Runs a check that contacts another process. Returns `None` for the others, whose state [`Health::checks`] has.
+    pub async fn probe(&self, name: &str) -> Option<Result<(), String>> {
+        Some(self.encryption.health_checks().into_iter().find(|check| check.name == name)?.run().await)
+    }
+
+    /// Returns the checks of an endpoint in order, each with its last known result.
+    pub fn checks(&self, endpoint: Endpoint) -> Vec<(String, bool)> {
+        let ready = endpoint == Endpoint::Readyz;
         let mut out = vec![("ping".to_owned(), true), ("log".to_owned(), true)];
         if !ready {
             out.push(("loopback-serving-certificate".to_owned(), true));
@@ -80,7 +104,17 @@ impl Health {
         out.push(("etcd".to_owned(), etcd));
         if ready {
             out.push(("etcd-readiness".to_owned(), etcd));
+        }
+        if endpoint != Endpoint::Livez {
+            out.extend(
+                self.encryption.health_checks().into_iter().map(|check| (check.name.clone(), check.passed())),
+            );
+        }
+        if ready {
             out.push(("informer-sync".to_owned(), self.informers_synced()));
+        }
+        if self.encryption.reloads {
+            out.push(("poststarthook/start-encryption-provider-config-automatic-reload".to_owned(), true));
         }
         let (synced, initialized) = (etcd && self.can_run_hooks(), etcd && self.registries.caches_ready());
         let hooks = self.hooks.borrow();

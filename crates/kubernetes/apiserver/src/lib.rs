@@ -25,6 +25,7 @@ mod apiextensions;
 mod authentication;
 mod authorization;
 mod controlplane;
+mod encryption_config;
 mod endpoints;
 mod healthz;
 mod lister;
@@ -34,5 +35,5 @@ mod request;
 mod server;
 
 pub use endpoints::decode_typed;
-pub use options::{Files, Flags, NoFiles, StartError};
+pub use options::{FeatureGates, Files, Flags, NoFiles, StartError};
 pub use server::ApiServer;

@@ -1,6 +1,9 @@
 //! Splits a stored value into prefix, key name, IV, ciphertext and tag, and maps plaintext bytes to the
 //! stored bytes that depend on them. No key is needed.
 
+use crate::envelope::{EncryptedObject, INFO, SEED_SOURCE};
+use prost::Message;
+use prost::encoding::{WireType, decode_key, decode_varint};
 use std::ops::Range;
 
 /// The role of a byte range in a stored value.
@@ -8,7 +11,7 @@ use std::ops::Range;
 pub enum PartKind {
     /// `k8s:enc:‹provider›:v1:`
     Prefix,
-    /// Name of the key with its colon; not secret.
+    /// Name of the key or KMS provider, with its colon; not secret.
     KeyName,
     /// Initialization vector of AES-CBC: 16 random bytes, not secret.
     Iv,
@@ -18,6 +21,18 @@ pub enum PartKind {
     Ciphertext,
     /// The 16-byte authentication tag: after the ciphertext in AES-GCM, before it in secretbox.
     Tag,
+    /// The tags and lengths of a KMS envelope's fields.
+    Framing,
+    /// The 32 random bytes from which KMS v2 derives the value's key; not secret.
+    Info,
+    /// The ID of the KMS key that encrypted the DEK source.
+    KeyId,
+    /// The seed or DEK, encrypted by the KMS plugin.
+    EncryptedDekSource,
+    /// One annotation of the KMS plugin; not encrypted.
+    Annotation,
+    /// Whether the DEK source is a seed (1) or the DEK (0).
+    DekSourceType,
     /// Not encrypted: the serialized object itself.
     Plain,
     /// The payload of an unknown provider, or a truncated one.
@@ -62,6 +77,8 @@ pub struct Layout {
     pub provider: String,
     /// Name of the key, if the provider has keys.
     pub key_name: Option<String>,
+    /// The ID of the key encryption key, for KMS v2.
+    pub key_id: Option<String>,
     /// All bytes, in order, without gaps.
     pub parts: Vec<Part>,
 }
@@ -71,7 +88,7 @@ pub fn layout(stored: &[u8]) -> Layout {
     let end = stored.len();
     let Some(rest) = stored.strip_prefix(b"k8s:enc:".as_slice()) else {
         let parts = vec![Part { kind: PartKind::Plain, range: 0..end }];
-        return Layout { provider: "identity".to_owned(), key_name: None, parts };
+        return Layout { provider: "identity".to_owned(), key_name: None, key_id: None, parts };
     };
     let until_colon = |bytes: &[u8]| bytes.iter().position(|b| *b == b':');
     let provider_len = until_colon(rest).unwrap_or(rest.len());
@@ -93,6 +110,7 @@ pub fn layout(stored: &[u8]) -> Layout {
     };
     push(PartKind::KeyName, key_end);
     let body = end - key_end;
+    let mut key_id = None;
     match provider.as_str() {
         "aescbc" if body >= 16 => {
             push(PartKind::Iv, key_end + 16);
@@ -108,9 +126,74 @@ pub fn layout(stored: &[u8]) -> Layout {
             push(PartKind::Tag, key_end + 40);
             push(PartKind::Ciphertext, end);
         }
-        _ => push(PartKind::Opaque, end),
+        "kms" => {
+            let payload = &stored[key_end..];
+            let ends = match &stored[version_at..prefix_end] {
+                b"v1:" => kms_v1_parts(payload),
+                b"v2:" => EncryptedObject::decode(payload).ok().and_then(|object| {
+                    key_id = Some(object.key_id);
+                    kms_v2_parts(payload, object.encrypted_dek_source_type == SEED_SOURCE)
+                }),
+                _ => None,
+            };
+            ends.into_iter().flatten().for_each(|(kind, to)| push(kind, key_end + to));
+        }
+        _ => {}
     }
-    Layout { provider, key_name, parts }
+    push(PartKind::Opaque, end);
+    Layout { provider, key_name, key_id, parts }
+}
+
+/// Consecutive parts, each with the offset at which it ends.
+type PartEnds = Vec<(PartKind, usize)>;
+
+/// Splits `nonce ‖ ciphertext ‖ tag`.
+fn gcm_parts(range: Range<usize>) -> PartEnds {
+    if range.len() < 28 {
+        return vec![(PartKind::Opaque, range.end)];
+    }
+    vec![
+        (PartKind::Nonce, range.start + 12),
+        (PartKind::Ciphertext, range.end - 16),
+        (PartKind::Tag, range.end),
+    ]
+}
+
+fn kms_v1_parts(payload: &[u8]) -> Option<PartEnds> {
+    let dek_end = 2 + usize::from(u16::from_be_bytes(*payload.first_chunk()?));
+    let head = vec![(PartKind::Framing, 2), (PartKind::EncryptedDekSource, dek_end)];
+    (dek_end <= payload.len()).then(|| [head, gcm_parts(dek_end..payload.len())].concat())
+}
+
+/// Splits an encoded [`EncryptedObject`].
+fn kms_v2_parts(payload: &[u8], has_info: bool) -> Option<PartEnds> {
+    let (mut rest, mut ends) = (payload, Vec::new());
+    while !rest.is_empty() {
+        let (field, wire_type) = decode_key(&mut rest).ok()?;
+        let mut after = rest;
+        let number = decode_varint(&mut after).ok()?;
+        match wire_type {
+            WireType::Varint => {}
+            WireType::LengthDelimited => (rest, after) = (after, after.get(usize::try_from(number).ok()?..)?),
+            _ => return None,
+        }
+        let (start, end) = (payload.len() - rest.len(), payload.len() - after.len());
+        ends.push((PartKind::Framing, start));
+        match field {
+            1 => {
+                let info_end = if has_info { end.min(start + INFO) } else { start };
+                ends.push((PartKind::Info, info_end));
+                ends.extend(gcm_parts(info_end..end));
+            }
+            2 => ends.push((PartKind::KeyId, end)),
+            3 => ends.push((PartKind::EncryptedDekSource, end)),
+            4 => ends.push((PartKind::Annotation, end)),
+            5 => ends.push((PartKind::DekSourceType, end)),
+            _ => ends.push((PartKind::Opaque, end)),
+        }
+        rest = after;
+    }
+    Some(ends)
 }
 
 impl Layout {

@@ -26,13 +26,13 @@
 //!          resources: [{{resources: [secrets], providers: [{{aesgcm: {{keys: [{keys}]}}}}]}}]"
 //!     );
 //!     let config = EncryptionConfiguration::load("enc.yaml", Some(yaml.as_bytes()), false).unwrap();
-//!     TransformerMap::build(&config).unwrap().lookup("", "secrets")
+//!     TransformerMap::none().with_config(&config).unwrap().lookup("", "secrets")
 //! };
 //! let old = "{name: old, secret: MDEyMzQ1Njc4OWFiY2RlZg==}";
 //! let new = "{name: new, secret: ZmVkY2JhOTg3NjU0MzIxMA==}";
 //! let etcd_key = b"/registry/secrets/default/s1";
 //!
-//! let stored = with_keys(old).transform_to_storage(b"hello", etcd_key, &mut |nonce| nonce.fill(7)).await.data;
+//! let stored = with_keys(old).transform_to_storage(b"hello", etcd_key, &mut |nonce| nonce.fill(7)).await.result.unwrap();
 //! assert!(stored.starts_with(b"k8s:enc:aesgcm:v1:old:"));
 //!
 //! // With a new first key, the value is still readable, but stale.
@@ -48,13 +48,14 @@
 //! The caller supplies nonces and IVs, which keeps the simulation deterministic. [`layout()`] splits a stored
 //! value into its parts without a key.
 //!
-//! Not modelled here: the `kms` provider.
+//! The `kms` provider keeps no key in the file; see [`envelope`].
 
 #![warn(missing_docs)]
 
 mod cipher;
 mod config;
 mod decrypt;
+pub mod envelope;
 mod error;
 mod layout;
 mod operation;

@@ -1,6 +1,8 @@
 //! A configured provider with its keys.
 
 use crate::cipher::Cipher;
+use crate::envelope::KmsProvider;
+use std::rc::Rc;
 
 pub(crate) enum Provider {
     /// Stores plaintext.
@@ -13,13 +15,14 @@ pub(crate) enum Provider {
         /// `AES` or `Secretbox`, for error messages.
         family: &'static str,
     },
+    Kms(Rc<KmsProvider>),
 }
 
 impl Provider {
-    /// Returns the number of keys; `identity` counts as one.
+    /// Returns the number of keys; `identity` and `kms` count as one.
     pub(crate) fn key_count(&self) -> usize {
         match self {
-            Provider::Identity => 1,
+            Provider::Identity | Provider::Kms(_) => 1,
             Provider::Keyed { keys, .. } => keys.len(),
         }
     }

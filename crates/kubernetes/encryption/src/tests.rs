@@ -39,7 +39,7 @@ fn file(entries: &[(&str, &[String])]) -> String {
 
 fn load(text: &str) -> Result<TransformerMap, String> {
     let config = EncryptionConfiguration::load("/etc/enc.yaml", Some(text.as_bytes()), false);
-    config.and_then(|c| TransformerMap::build(&c)).map_err(|e| e.to_string())
+    config.and_then(|c| TransformerMap::none().with_config(&c)).map_err(|e| e.to_string())
 }
 
 fn chain(providers: &[String]) -> Transformer {
@@ -56,7 +56,8 @@ fn encrypt(t: &Transformer, plain: &[u8], nonce: &[u8]) -> Vec<u8> {
         t.transform_to_storage(plain, AAD, &mut |out| out.copy_from_slice(&nonce[..out.len()])),
     )
     .unwrap()
-    .data
+    .result
+    .unwrap()
 }
 
 fn decrypt(t: &Transformer, data: &[u8]) -> Result<(Vec<u8>, bool), String> {
@@ -130,8 +131,9 @@ fn key_rotation_within_one_provider() {
     let stored = encrypt(&one, PLAIN, &[3; 24]);
     assert_eq!(decrypt(&two, &stored), Ok((PLAIN.to_vec(), true)));
     let decrypted = two.decrypt_locally(&stored, AAD);
-    let labels: Vec<(&str, bool)> = decrypted.operations.iter().map(|o| (o.prefix.as_str(), o.ok)).collect();
-    assert_eq!(labels, [("key1:", true), ("k8s:enc:secretbox:v1:", true)]);
+    let labels: Vec<(&str, &str)> =
+        decrypted.operations.iter().map(|o| (o.prefix.as_str(), o.status)).collect();
+    assert_eq!(labels, [("key1:", "OK"), ("k8s:enc:secretbox:v1:", "OK")]);
     assert!(encrypt(&two, PLAIN, &[3; 24]).starts_with(b"k8s:enc:secretbox:v1:key2:"));
 }
 
@@ -306,15 +308,6 @@ fn configuration_errors() {
         missing,
         "error while parsing file: error while loading file: error reading encryption provider configuration file \"/x\": \
          open /x: no such file or directory"
-    );
-}
-
-#[test]
-fn kms_is_reported_as_not_modelled() {
-    let kms = r#"{"kms":{"apiVersion":"v2","name":"a","endpoint":"unix:///k.sock"}}"#.to_owned();
-    assert_eq!(
-        load(&file(&[("secrets", &[kms])])).err(),
-        Some("error while building transformers: not modelled here: kms".into())
     );
 }
 

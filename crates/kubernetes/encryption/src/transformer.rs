@@ -1,34 +1,41 @@
 //! The transformer of one resource (`value.Transformer`).
 
+use crate::envelope::Access;
 use crate::error::TransformError;
 use crate::operation::{Direction, Operation};
 use crate::provider::Provider;
 use crate::{Random, decrypt};
+use futures::FutureExt;
 use std::rc::Rc;
+use trace::EnvelopeKeys;
 
 /// The output of [`Transformer::transform_to_storage`].
 #[derive(Debug)]
 pub struct EncryptOutput {
-    /// The value to store.
-    pub data: Vec<u8>,
+    /// The value to store. Only a KMS provider can fail.
+    pub result: Result<Vec<u8>, TransformError>,
     /// The operations to count in the metrics.
     pub operations: Vec<Operation>,
+    /// The keys that a KMS provider used.
+    pub envelope: Option<EnvelopeKeys>,
 }
 
 /// The output of [`Transformer::transform_from_storage`].
 #[derive(Debug)]
 pub struct DecryptOutput {
-    /// The plaintext, and whether the value is stale: not written by the first provider and key.
+    /// The plaintext, and whether the value is stale: not written by the first provider and its current key.
     pub result: Result<(Vec<u8>, bool), TransformError>,
     /// The position in [`Transformer::prefixes`] of the key that read the value.
     pub key_index: Option<usize>,
     /// The operations to count in the metrics, including failed attempts.
     pub operations: Vec<Operation>,
+    /// The keys that a KMS provider used.
+    pub envelope: Option<EnvelopeKeys>,
 }
 
 /// Encrypts and decrypts the values of one resource. Clones share the keys.
 ///
-/// The transformations are async because upstream allows a provider to call another process.
+/// The transformations are async because a KMS provider can call its plugin.
 #[derive(Clone)]
 pub struct Transformer {
     providers: Rc<[Rc<Provider>]>,
@@ -64,6 +71,7 @@ impl Transformer {
             Provider::Keyed { prefix, keys, .. } => {
                 keys.iter().map(|(name, _)| format!("{prefix}{name}")).collect()
             }
+            Provider::Kms(kms) => vec![kms.prefix().to_owned()],
         };
         self.providers.iter().flat_map(prefixes).collect()
     }
@@ -75,7 +83,7 @@ impl Transformer {
         aad: &[u8],
         random: Random<'_>,
     ) -> EncryptOutput {
-        let operation = |prefix: &str| Operation::new(Direction::ToStorage, prefix, true);
+        let operation = |prefix: &str| Operation::new(Direction::ToStorage, prefix, None);
         let (data, operations) = match self.providers.first().map(Rc::as_ref) {
             None => (plaintext.to_vec(), Vec::new()),
             Some(Provider::Identity) => (plaintext.to_vec(), vec![operation("")]),
@@ -85,28 +93,27 @@ impl Transformer {
                 let data = [prefix.as_bytes(), name.as_bytes(), &payload].concat();
                 (data, vec![operation(name), operation(prefix)])
             }
+            Some(Provider::Kms(kms)) => {
+                let mut keys = EnvelopeKeys::default();
+                let result = kms.encrypt(plaintext, aad, random, &mut keys).await;
+                let operations =
+                    vec![Operation::new(Direction::ToStorage, kms.prefix(), result.as_ref().err())];
+                return EncryptOutput { result, operations, envelope: Some(keys) };
+            }
         };
-        EncryptOutput { data, operations }
+        EncryptOutput { result: Ok(data), operations, envelope: None }
     }
 
     /// Decrypts with the provider and key named by the value's prefix. `aad` is the full etcd key.
     pub async fn transform_from_storage(&self, data: &[u8], aad: &[u8]) -> DecryptOutput {
-        self.decrypt_locally(data, aad)
+        decrypt::try_providers(&self.providers, data, aad, Access::Request).await
     }
 
-    /// Decrypts with the keys in memory. It sends no request, so views can use it without affecting the cluster.
+    /// Returns what [`Transformer::transform_from_storage`] would. It sends no request and changes no cache or metric, so
+    /// views can use it without affecting the cluster.
     pub fn decrypt_locally(&self, data: &[u8], aad: &[u8]) -> DecryptOutput {
-        let mut operations = Vec::new();
-        let result = if self.is_chain() {
-            decrypt::try_providers(&self.providers, data, aad, &mut operations)
-        } else {
-            decrypt::read_plaintext(data)
-        };
-        let key_index = result.as_ref().ok().map(|(_, index)| *index);
-        DecryptOutput {
-            result: result.map(|(plaintext, index)| (plaintext, index != 0)),
-            key_index,
-            operations,
-        }
+        decrypt::try_providers(&self.providers, data, aad, Access::Preview)
+            .now_or_never()
+            .expect("a preview does not wait")
     }
 }

@@ -3,6 +3,7 @@
 
 use crate::cipher::{AesCbc, AesGcmKey, Cipher, SecretBox};
 use crate::config::{ConfigError, EncryptionConfiguration, Key, ProviderChoice, ProviderConfiguration};
+use crate::envelope::{KmsEnv, KmsProvider};
 use crate::provider::Provider;
 use crate::transformer::Transformer;
 use base64::Engine;
@@ -43,7 +44,11 @@ impl fmt::Display for GroupResource {
 
 /// The transformers of every resource a configuration names.
 #[derive(Clone, Default)]
-pub struct TransformerMap(BTreeMap<GroupResource, Transformer>);
+pub struct TransformerMap {
+    transformers: BTreeMap<GroupResource, Transformer>,
+    kms_providers: Vec<Rc<KmsProvider>>,
+    env: Option<KmsEnv>,
+}
 
 impl TransformerMap {
     /// Returns an empty map, in which no resource is encrypted.
@@ -51,16 +56,30 @@ impl TransformerMap {
         TransformerMap::default()
     }
 
-    /// Builds the transformers. Errors begin with `error while building transformers: `.
-    pub fn build(config: &EncryptionConfiguration) -> Result<TransformerMap, ConfigError> {
+    /// Returns an empty map from which configurations with working KMS providers can be built.
+    pub fn with_kms_env(env: KmsEnv) -> TransformerMap {
+        TransformerMap { env: Some(env), ..TransformerMap::default() }
+    }
+
+    /// Builds the transformers of a configuration, for the same API server as `self`. Its KMS providers are not started.
+    ///
+    /// # Errors
+    /// The message begins with `error while building transformers: `.
+    pub fn with_config(&self, config: &EncryptionConfiguration) -> Result<TransformerMap, ConfigError> {
+        let mut kms_providers = Vec::new();
         let mut lists: BTreeMap<GroupResource, Vec<Rc<Provider>>> = BTreeMap::new();
         for entry in &config.resources {
             let providers = entry
                 .providers
                 .iter()
-                .map(|p| build_provider(p).map(Rc::new))
+                .map(|p| build_provider(p, self.env.as_ref()).map(Rc::new))
                 .collect::<Result<Vec<_>, _>>()
                 .map_err(|e| ConfigError::new(format!("error while building transformers: {e}")))?;
+            for provider in &providers {
+                if let Provider::Kms(kms) = &**provider {
+                    kms_providers.push(kms.clone());
+                }
+            }
             for name in &entry.resources {
                 let gr = GroupResource::parse(name);
                 for rule in [GroupResource::any_of(&gr.group), GroupResource::any_of("*")] {
@@ -75,7 +94,13 @@ impl TransformerMap {
                 lists.entry(gr).or_default().extend(providers.iter().cloned());
             }
         }
-        Ok(TransformerMap(lists.into_iter().map(|(gr, list)| (gr, Transformer::new(list))).collect()))
+        let transformers = lists.into_iter().map(|(gr, list)| (gr, Transformer::new(list))).collect();
+        Ok(TransformerMap { transformers, kms_providers, env: self.env.clone() })
+    }
+
+    /// Returns the KMS providers in file order.
+    pub fn kms_providers(&self) -> &[Rc<KmsProvider>] {
+        &self.kms_providers
     }
 
     /// Returns the transformer of `resource` (plural) in `group`.
@@ -83,18 +108,18 @@ impl TransformerMap {
         let exact = GroupResource { group: group.to_owned(), resource: resource.to_owned() };
         [exact, GroupResource::any_of(group), GroupResource::any_of("*")]
             .iter()
-            .find_map(|gr| self.0.get(gr))
+            .find_map(|gr| self.transformers.get(gr))
             .cloned()
             .unwrap_or_else(Transformer::identity)
     }
 
     /// Iterates over the configured resources, sorted by group and name.
     pub fn entries(&self) -> impl Iterator<Item = (&GroupResource, &Transformer)> {
-        self.0.iter()
+        self.transformers.iter()
     }
 }
 
-fn build_provider(provider: &ProviderConfiguration) -> Result<Provider, String> {
+fn build_provider(provider: &ProviderConfiguration, env: Option<&KmsEnv>) -> Result<Provider, String> {
     match provider.single() {
         Some(ProviderChoice::Identity) => Ok(Provider::Identity),
         Some(ProviderChoice::AesCbc(keys)) => Ok(Provider::Keyed {
@@ -112,11 +137,11 @@ fn build_provider(provider: &ProviderConfiguration) -> Result<Provider, String> 
             keys: ciphers(keys, |k| SecretBox::new(k).map(Cipher::SecretBox))?,
             family: "Secretbox",
         }),
-        Some(ProviderChoice::Kms(c)) if c.api_version == "v1" => Err("KMSv1 is deprecated and will only receive security \
+        Some(ProviderChoice::Kms(c)) if c.api_version == "v1" && env.is_some_and(|env| !env.v1_enabled) => Err("KMSv1 is deprecated and will only receive security \
             updates going forward. Use KMSv2 instead.  Set --feature-gates=KMSv1=true to use the deprecated KMSv1 \
             feature."
             .to_owned()),
-        Some(ProviderChoice::Kms(_)) => Err("not modelled here: kms".to_owned()),
+        Some(ProviderChoice::Kms(c)) => Ok(Provider::Kms(Rc::new(KmsProvider::new(c, env)))),
         None => Err("provider does not contain any of the expected providers: KMS, AESGCM, AESCBC, Secretbox, \
             Identity"
             .to_owned()),

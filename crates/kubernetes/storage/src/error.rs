@@ -37,7 +37,7 @@ pub enum StorageError {
     /// The object passed to a create has a resourceVersion.
     #[error("resourceVersion should not be set on objects to be created")]
     ResourceVersionSetOnCreate,
-    /// The stored value could not be decrypted.
+    /// The value could not be encrypted or decrypted.
     #[error("{0}")]
     Transform(TransformError),
     /// The value of one key in a list could not be decrypted.

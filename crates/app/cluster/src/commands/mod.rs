@@ -1,7 +1,8 @@
-//! The programs installed in a terminal. `etcd` and `etcdutl` are defined here because they need server code.
+//! The programs installed in a terminal. `etcd`, `etcdutl` and `kms-plugin` are defined here because they need server code.
 
 mod etcd;
 mod etcdutl;
+mod kms_plugin;
 
 use shell::{Commands, command};
 
@@ -13,5 +14,6 @@ pub fn commands() -> Commands {
     c.insert("k", c["kubectl"]);
     c.insert("etcd", command!(etcd::etcd));
     c.insert("etcdutl", command!(etcdutl::etcdutl));
+    c.insert("kms-plugin", command!(kms_plugin::kms_plugin));
     c
 }

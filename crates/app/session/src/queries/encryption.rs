@@ -57,13 +57,14 @@ fn rules(map: &TransformerMap) -> Vec<EncryptionRule> {
 }
 
 /// Builds the transformers of a draft configuration, or returns the server's startup error.
-fn draft(text: &str) -> Result<TransformerMap, String> {
+fn draft(world: &World, text: &str) -> Result<TransformerMap, String> {
     let config = EncryptionConfiguration::load(ENCRYPTION_CONFIG, Some(text.as_bytes()), false);
-    config.and_then(|c| TransformerMap::build(&c)).map_err(|e| e.to_string())
+    let active = world.with_apiserver(|server| server.transformers().clone()).unwrap_or_default();
+    config.and_then(|c| active.with_config(&c)).map_err(|e| e.to_string())
 }
 
 pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
-    let draft = text.map(draft);
+    let draft = text.map(|text| draft(world, text));
     let draft_rules = draft.as_ref().map(|d| d.as_ref().map(rules).map_err(String::clone));
     let mut out = Encryption { draft: draft_rules, ..Encryption::default() };
     let Some(supervisor) = world.apiserver() else { return out };

@@ -97,6 +97,7 @@ pub(super) fn cluster(world: &World, crashed: &BTreeMap<usize, Member>) -> Clust
         out.processes.push(row(supervisor.process(), ready));
         out.encryption = supervisor.with_server(writing_providers).unwrap_or_default();
     }
+    out.processes.extend(world.kms_plugin().map(|plugin| row(plugin.process(), true)));
     if let Some(controllers) = world.controllers() {
         let all = controllers.names().into_iter().filter_map(|n| controllers.process(&n));
         out.processes.extend(all.map(|p| row(&p, true)));

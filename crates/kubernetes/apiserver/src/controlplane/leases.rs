@@ -21,7 +21,7 @@ const RENEW_INTERVAL: Duration = Duration::from_secs(10);
 const HOST: &str = "etcdscope";
 
 /// Returns the server ID: `apiserver-` and a base32 hash of the length-prefixed host and component names.
-fn identity() -> String {
+pub(crate) fn identity() -> String {
     use sha2::{Digest, Sha256};
     const ALPHABET: &[u8; 32] = b"abcdefghijklmnopqrstuvwxyz234567";
     let mut hash = Sha256::new();

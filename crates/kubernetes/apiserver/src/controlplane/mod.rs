@@ -6,6 +6,7 @@ mod kubernetes_service;
 mod leases;
 mod loopback;
 
+pub(crate) use leases::identity;
 pub(crate) use loopback::LoopbackClient;
 
 use crate::healthz::Health;

@@ -1,9 +1,12 @@
-//! Access to the files that flags refer to.
+//! Access to the files that flags refer to, and to the log.
 
 /// Read access to files by absolute path.
 pub trait Files {
     /// Returns the contents, or `None` if the file does not exist.
     fn read(&self, path: &str) -> Option<Vec<u8>>;
+
+    /// Appends a line to the server's log.
+    fn log(&self, _line: &str) {}
 }
 
 /// An empty file system.

@@ -1,12 +1,14 @@
 //! The command-line flags of kube-apiserver. Those that affect storage are modelled, other upstream flags are
 //! accepted and logged as not modelled, and unknown flags are an error.
 
+mod feature_gates;
 mod files;
 mod known_flags;
 mod parse;
 mod validation;
 
 use crate::admission::plugins;
+pub use feature_gates::FeatureGates;
 pub use files::{Files, NoFiles};
 use parse::Raw;
 use std::collections::BTreeSet;
@@ -57,6 +59,8 @@ pub struct Flags {
     pub encryption_provider_config: String,
     /// `--encryption-provider-config-automatic-reload`
     pub encryption_provider_config_automatic_reload: bool,
+    /// `--feature-gates`
+    pub feature_gates: FeatureGates,
     /// `--watch-cache`
     pub watch_cache: bool,
     /// Resources (`pods`, `deployments.apps`) whose `--watch-cache-sizes` entry is 0.
@@ -110,6 +114,7 @@ impl Default for Flags {
             event_ttl: secs(3600),
             encryption_provider_config: String::new(),
             encryption_provider_config_automatic_reload: false,
+            feature_gates: FeatureGates::default(),
             watch_cache: true,
             uncached: BTreeSet::new(),
             request_timeout: secs(60),
@@ -137,6 +142,7 @@ impl Flags {
         let mut flags = Flags { etcd_servers: Vec::new(), ..Flags::default() };
         flags.read(&raw).map_err(StartError::Usage)?;
         validation::feature_gates(&raw.list("feature-gates")).map_err(StartError::Failed)?;
+        flags.feature_gates = FeatureGates::from_entries(&raw.list("feature-gates"));
         flags.validate(&raw)?;
         validation::runtime_config(&raw.list("runtime-config")).map_err(StartError::Failed)?;
         Ok(flags)

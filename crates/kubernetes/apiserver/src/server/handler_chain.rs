@@ -199,7 +199,7 @@ async fn authorize_and_route(server: &ApiServer, call: &mut Call, conn: &Conn) -
     if call.info.is_resource && !routes::is_unknown_resource(call) {
         return handlers::handle(call, conn).await;
     }
-    if let Some(resp) = nonresource::handle(&server.health, call)? {
+    if let Some(resp) = nonresource::handle(&server.health, call).await? {
         return Ok(Reply::Complete(resp));
     }
     if let Some(resp) = discovery::handle(call)? {

@@ -12,6 +12,11 @@ const REQUEST_BUCKETS: &[f64] = &[
 ];
 const LEASE_BUCKETS: &[f64] = &[10.0, 50.0, 100.0, 500.0, 1000.0, 2500.0, 5000.0];
 const WAIT_BUCKETS: &[f64] = &[0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1.0, 1.25, 1.5, 2.0, 3.0];
+const ARRIVAL_BUCKETS: &[f64] = &[60.0, 120.0, 240.0, 480.0, 960.0, 1920.0, 3840.0, 7680.0, 15360.0, 30720.0];
+const KMS_BUCKETS: &[f64] = &[
+    0.0001, 0.0002, 0.0004, 0.0008, 0.0016, 0.0032, 0.0064, 0.0128, 0.0256, 0.0512, 0.1024, 0.2048, 0.4096,
+    0.8192, 1.6384, 3.2768, 6.5536, 13.1072, 26.2144, 52.4288,
+];
 const WATCH_SIZE_BUCKETS: &[f64] = &[1024.0, 2048.0, 4096.0, 8192.0, 16384.0, 32768.0, 65536.0, 131072.0];
 const TRANSFORM_BUCKETS: &[f64] = &[
     5e-06, 1e-05, 2e-05, 4e-05, 8e-05, 0.00016, 0.00032, 0.00064, 0.00128, 0.00256, 0.00512, 0.01024,
@@ -25,6 +30,16 @@ const FAMILIES: &[Family] = &[
     (Counter, "apiserver_cache_list_returned_objects_total", "[ALPHA] Objects returned by lists from the watch cache"),
     (Counter, "apiserver_cache_list_total", "[ALPHA] Lists served from the watch cache"),
     (Gauge, "apiserver_current_inflight_requests", "[STABLE] Requests in flight, by kind"),
+    (Gauge, "apiserver_encryption_config_controller_automatic_reload_last_timestamp_seconds", "[ALPHA] Time of the last reload of the encryption configuration"),
+    (Counter, "apiserver_encryption_config_controller_automatic_reloads_total", "[ALPHA] Reloads of the encryption configuration, by result"),
+    (Gauge, "apiserver_encryption_config_controller_last_config_info", "[ALPHA] Hash of the active encryption configuration"),
+    (Gauge, "apiserver_envelope_encryption_dek_cache_fill_percent", "[ALPHA] Fraction of the KMS v1 cache that is in use"),
+    (Histogram(ARRIVAL_BUCKETS), "apiserver_envelope_encryption_dek_cache_inter_arrival_time_seconds", "[ALPHA] Time between KMS v1 transformations"),
+    (Gauge, "apiserver_envelope_encryption_dek_source_cache_size", "[ALPHA] Decrypted KMS v2 seeds in the cache"),
+    (Gauge, "apiserver_envelope_encryption_key_id_hash_last_timestamp_seconds", "[ALPHA] Time at which each key ID was last used"),
+    (Gauge, "apiserver_envelope_encryption_key_id_hash_status_last_timestamp_seconds", "[ALPHA] Time at which Status last returned each key ID"),
+    (Counter, "apiserver_envelope_encryption_key_id_hash_total", "[ALPHA] Uses of each key ID"),
+    (Histogram(KMS_BUCKETS), "apiserver_envelope_encryption_kms_operations_latency_seconds", "[ALPHA] Latency of calls to KMS v2 plugins"),
     (Counter, "apiserver_init_events_total", "[ALPHA] Initial events sent to new watchers"),
     (Gauge, "apiserver_longrunning_requests", "[STABLE] Active long-running requests, such as watches"),
     (Histogram(REQUEST_BUCKETS), "apiserver_request_duration_seconds", "[STABLE] Request latency in seconds"),

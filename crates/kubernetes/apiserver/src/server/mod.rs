@@ -11,26 +11,26 @@ mod routes;
 use crate::admission;
 use crate::authentication::Authenticator;
 use crate::authorization::Authorizer;
-use crate::controlplane::{ControlPlane, LoopbackClient};
+use crate::controlplane::{self, ControlPlane, LoopbackClient};
+use crate::encryption_config::EncryptionConfig;
 use crate::endpoints::HandlerDeps;
 use crate::healthz::Health;
 use crate::options::{Files, Flags, StartError};
 use crate::registry::service::Allocator;
 use crate::registry::{Registries, Registry, StorageFactory, WriteHooks};
-use encryption::{EncryptionConfiguration, TransformerMap};
+use encryption::TransformerMap;
 use etcd_client::Client;
 use sim::{Process, Sim};
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 use std::rc::Rc;
 use storage::Env;
 use storage::cacher::CacheView;
-use storage::etcd3::SharedTransformers;
 
 /// A running kube-apiserver. It stops when its process does.
 pub struct ApiServer {
     deps: Rc<HandlerDeps>,
     health: Rc<Health>,
-    transformers: SharedTransformers,
+    encryption: Rc<EncryptionConfig>,
     flow_schemas: flow_control::FlowSchemas,
     /// The numbers of mutating and of read-only requests in progress.
     inflight: Cell<(i64, i64)>,
@@ -45,19 +45,19 @@ impl ApiServer {
         sim: &Sim,
         process: Process,
         flags: Flags,
-        files: &dyn Files,
+        files: Rc<dyn Files>,
     ) -> Result<Rc<ApiServer>, StartError> {
-        let transformers = Rc::new(RefCell::new(load_encryption(&flags, files)?));
-        let authenticator = load_authenticator(&flags, files)?;
+        let env = Env { sim: sim.clone(), process: process.clone(), metrics: metrics::new_registry() };
+        let encryption = EncryptionConfig::start(&env, &controlplane::identity(), &flags, files.clone())?;
+        let authenticator = load_authenticator(&flags, &*files)?;
         let flags = Rc::new(flags);
         let etcd = Client::new(sim, &process, flags.etcd_servers.clone());
-        let env = Env { sim: sim.clone(), process: process.clone(), metrics: metrics::new_registry() };
 
         let factory = StorageFactory {
             env: env.clone(),
             flags: flags.clone(),
             client: etcd.clone(),
-            transformers: transformers.clone(),
+            transformers: encryption.transformers.clone(),
         };
         let registries = Rc::new(Registries::new(factory.clone()));
         let authorizer =
@@ -71,7 +71,7 @@ impl ApiServer {
         let allocator = Allocator::new(&factory, registries.clone());
         let hooks =
             Rc::new(WriteHooks { admission: admission.clone(), authorizer: authorizer.clone(), allocator });
-        let health = Rc::new(Health::new(sim, registries.clone()));
+        let health = Rc::new(Health::new(sim, registries.clone(), encryption.clone()));
         let loopback = Rc::new(LoopbackClient {
             env: env.clone(),
             registries: registries.clone(),
@@ -84,7 +84,7 @@ impl ApiServer {
         let server = Rc::new(ApiServer {
             deps: Rc::new(deps),
             health,
-            transformers,
+            encryption,
             flow_schemas: flow_control::FlowSchemas::default(),
             inflight: Cell::default(),
         });
@@ -115,7 +115,17 @@ impl ApiServer {
 
     /// Returns the transformers of the active encryption configuration.
     pub fn transformers(&self) -> std::cell::Ref<'_, TransformerMap> {
-        self.transformers.borrow()
+        self.encryption.transformers.borrow()
+    }
+
+    /// Returns the text of the active encryption configuration. The file may have changed since it was read.
+    pub fn encryption_config(&self) -> String {
+        String::from_utf8_lossy(&self.encryption.content.borrow()).into_owned()
+    }
+
+    /// Returns the error of the last automatic reload of the encryption configuration, if it failed.
+    pub fn reload_error(&self) -> Option<String> {
+        self.encryption.reload_error.borrow().clone()
     }
 
     /// Returns the registry of a built-in or custom resource.
@@ -143,16 +153,6 @@ impl ApiServer {
     ) -> Option<CacheView> {
         Some(self.registry(group, resource)?.storage.cacher.as_ref()?.view(events, objects))
     }
-}
-
-fn load_encryption(flags: &Flags, files: &dyn Files) -> Result<TransformerMap, StartError> {
-    let path = flags.encryption_provider_config.as_str();
-    if path.is_empty() {
-        return Ok(TransformerMap::none());
-    }
-    let reload = flags.encryption_provider_config_automatic_reload;
-    let config = EncryptionConfiguration::load(path, files.read(path).as_deref(), reload);
-    config.and_then(|c| TransformerMap::build(&c)).map_err(|e| StartError::Failed(e.to_string()))
 }
 
 fn load_authenticator(flags: &Flags, files: &dyn Files) -> Result<Authenticator, StartError> {

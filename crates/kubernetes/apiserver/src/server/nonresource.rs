@@ -3,7 +3,7 @@
 use crate::apiextensions::Crd;
 use crate::endpoints::response::raw_response;
 use crate::endpoints::{Call, discovery, openapi};
-use crate::healthz::Health;
+use crate::healthz::{Endpoint, Health};
 use api::serviceaccount::ISSUER;
 use apimachinery::errors::ApiError;
 use std::rc::Rc;
@@ -14,16 +14,16 @@ pub const VERSION: &str = "{\n  \"major\": \"1\",\n  \"minor\": \"36\",\n  \"emu
 const NOT_MODELLED: [&str; 5] = ["/flagz", "/metrics/slis", "/openapi/v2", "/openid/v1/jwks", "/statusz"];
 
 /// Serves a non-resource path. Returns `None` for an unknown one.
-pub(super) fn handle(health: &Health, call: &Call) -> Result<Option<Response>, ApiError> {
+pub(super) async fn handle(health: &Health, call: &Call) -> Result<Option<Response>, ApiError> {
     let path = call.info.path.as_str();
     let known = ["/version", "/metrics", "/openapi/v2", "/openapi/v3"];
     let head = call.req.method == "HEAD" && path != "/version";
     if call.req.method != "GET" && !head && known.contains(&path) {
         return Err(ApiError::method_not_allowed());
     }
-    for (root, ready) in [("/healthz", false), ("/livez", false), ("/readyz", true)] {
+    for (root, endpoint) in Endpoint::ALL {
         if path == root || path.strip_prefix(root).is_some_and(|r| r.starts_with('/')) {
-            return Ok(Some(serve_health(health, call, root, ready)));
+            return Ok(Some(serve_health(health, call, root, endpoint).await));
         }
     }
     Ok(Some(match path {
@@ -52,21 +52,30 @@ pub(super) fn handle(health: &Health, call: &Call) -> Result<Option<Response>, A
     }))
 }
 
-fn serve_health(health: &Health, call: &Call, root: &str, ready: bool) -> Response {
-    let all = health.checks(ready);
+async fn serve_health(health: &Health, call: &Call, root: &str, endpoint: Endpoint) -> Response {
+    let mut all = health.checks(endpoint);
     let text = |status: u16, body: String| {
         raw_response(status, "text/plain; charset=utf-8", body)
             .with_header("X-Content-Type-Options", "nosniff")
     };
     let one = call.info.path.strip_prefix(root).unwrap_or("").trim_matches('/');
     if !one.is_empty() {
-        return match all.iter().find(|(n, _)| n == one) {
-            Some((_, true)) => text(200, "ok".into()),
-            Some((_, false)) => text(500, "internal server error: not yet done\n".into()),
-            None => text(404, "404 page not found\n".into()),
+        let Some((_, passed)) = all.iter().find(|(n, _)| n == one) else {
+            return text(404, "404 page not found\n".into());
+        };
+        return match health
+            .probe(one)
+            .await
+            .unwrap_or_else(|| passed.then_some(()).ok_or("not yet done".into()))
+        {
+            Ok(()) => text(200, "ok".into()),
+            Err(error) => text(500, format!("internal server error: {error}\n")),
         };
     }
     let excluded: Vec<&str> = call.query.all("exclude").collect();
+    for (name, passed) in all.iter_mut().filter(|(name, _)| !excluded.contains(&name.as_str())) {
+        *passed = health.probe(name).await.map_or(*passed, |result| result.is_ok());
+    }
     let failed = all.iter().any(|(n, ok)| !ok && !excluded.contains(&n.as_str()));
     let name = root.trim_start_matches('/');
     if !failed && call.query.get("verbose").is_none() {
@@ -105,9 +114,9 @@ fn paths(health: &Health, crds: &[Rc<Crd>]) -> Vec<u8> {
     ]
     .map(str::to_owned)
     .to_vec();
-    for (root, ready) in [("/healthz", false), ("/livez", false), ("/readyz", true)] {
+    for (root, endpoint) in Endpoint::ALL {
         list.push(root.to_owned());
-        list.extend(health.checks(ready).into_iter().map(|(n, _)| format!("{root}/{n}")));
+        list.extend(health.checks(endpoint).into_iter().map(|(n, _)| format!("{root}/{n}")));
     }
     for g in discovery::groups(crds) {
         if !g.name.is_empty() {

@@ -159,5 +159,5 @@ fn start(sim: &Sim, args: &[&str], files: Rc<TestFiles>) -> Rc<ApiServer> {
     let mut all = vec!["--etcd-servers=http://127.0.0.1:2379".to_owned()];
     all.extend(args.iter().map(|a| (*a).to_owned()));
     let flags = Flags::parse(&all).expect("flags");
-    ApiServer::start(sim, sim.process("kube-apiserver"), flags, &*files).expect("a server")
+    ApiServer::start(sim, sim.process("kube-apiserver"), flags, files).expect("a server")
 }

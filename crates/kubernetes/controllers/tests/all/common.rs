@@ -26,7 +26,7 @@ impl World {
         let args = ["--etcd-servers=http://127.0.0.1:2379".to_owned()];
         let flags = Flags::parse(&args).expect("flags");
         let process = sim.process("kube-apiserver");
-        let server = ApiServer::start(&sim, process, flags, &NoFiles).expect("a server");
+        let server = ApiServer::start(&sim, process, flags, std::rc::Rc::new(NoFiles)).expect("a server");
         let controllers = Controllers::start(&sim, config, "127.0.0.1:6443");
         let client = HttpClient::new(&sim, &sim.process("kubectl"), "127.0.0.1:6443")
             .with_tls()

@@ -43,7 +43,7 @@ pub struct ProviderConfiguration {
     pub secretbox: Option<Vec<Key>>,
     /// `identity: {}`: values are stored as plaintext.
     pub identity: bool,
-    /// A plugin; decoded and validated, not modelled further.
+    /// A KMS plugin.
     pub kms: Option<KmsConfiguration>,
 }
 

@@ -28,7 +28,7 @@ impl Store {
         let inner = span.inside(ctx);
         let data = self.serialize(inner, obj).await;
         let lease = self.leases.get(&self.env, &self.client, inner, ttl).await?;
-        let value = self.encrypt(inner, &etcd_key, &data).await;
+        let value = self.encrypt(inner, &etcd_key, &data).await?;
         let req = txn::create(&etcd_key.clone().into_bytes().into(), value, lease);
         let resp = self.transact(inner, TxnKind::Create, req).await?;
         if !resp.succeeded {

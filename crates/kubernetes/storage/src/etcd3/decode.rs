@@ -12,7 +12,7 @@ use encryption::{Operation, TransformError, Transformer};
 use sim::Ctx;
 use std::ops::ControlFlow;
 use std::rc::Rc;
-use trace::{Attribute, ProviderAttempt, ProviderResult, Stage};
+use trace::{Attribute, EnvelopeKeys, ProviderAttempt, ProviderResult, Stage};
 use wire::mvccpb::KeyValue;
 
 const ENCRYPTED_PREFIX: &[u8] = b"k8s:enc:";
@@ -23,6 +23,7 @@ struct Decrypted {
     result: Result<(Bytes, bool), TransformError>,
     key_index: Option<usize>,
     operations: Vec<Operation>,
+    envelope: Option<EnvelopeKeys>,
 }
 
 impl Store {
@@ -110,6 +111,16 @@ impl Store {
             key: String::from_utf8_lossy(&kv.key).into_owned(),
             providers: attempts(&transformer, &kv.value, sample.key_index),
         });
+        if let Some(keys) = &sample.envelope {
+            let plugin_calls =
+                all.iter().filter_map(|value| value.envelope.as_ref()).map(|keys| keys.plugin_calls);
+            span.record(|| {
+                Attribute::Envelope(Box::new(EnvelopeKeys {
+                    plugin_calls: plugin_calls.sum(),
+                    ..keys.clone()
+                }))
+            });
+        }
         // Copy the sample, so that the trace does not keep a whole list response alive.
         span.record_input(|| Bytes::copy_from_slice(&kv.value));
         match &sample.result {
@@ -140,11 +151,17 @@ async fn decrypt_value(transformer: &Transformer, kv: &KeyValue) -> Decrypted {
             result: Ok((kv.value.clone(), false)),
             key_index: Some(0),
             operations: Vec::new(),
+            envelope: None,
         };
     }
     let output = transformer.transform_from_storage(&kv.value, &kv.key).await;
     let result = output.result.map(|(plaintext, stale)| (plaintext.into(), stale));
-    Decrypted { result, key_index: output.key_index, operations: output.operations }
+    Decrypted {
+        result,
+        key_index: output.key_index,
+        operations: output.operations,
+        envelope: output.envelope,
+    }
 }
 
 /// Describes what each provider and key did with `stored`. `used` is the position of the one that read it.

@@ -2,9 +2,10 @@
 
 use super::Store;
 use crate::env::OptionalSpan;
+use crate::error::StorageError;
 use crate::object::Object;
 use bytes::Bytes;
-use encryption::{Direction, Operation as Transformation};
+use encryption::Operation as Transformation;
 use sim::Ctx;
 use trace::{Attribute, Stage};
 
@@ -29,7 +30,12 @@ impl Store {
     }
 
     /// Encrypts `data` with the resource's first provider. `key` is the additional authenticated data.
-    pub(super) async fn encrypt(&self, ctx: Option<Ctx>, key: &str, data: &Bytes) -> Bytes {
+    pub(super) async fn encrypt(
+        &self,
+        ctx: Option<Ctx>,
+        key: &str,
+        data: &Bytes,
+    ) -> Result<Bytes, StorageError> {
         let span = self.env.stage(ctx, Stage::Transformer).await;
         span.record_input(|| data.clone());
         let transformer = self.transformer();
@@ -38,25 +44,26 @@ impl Store {
             transformer.transform_to_storage(data, key.as_bytes(), &mut |out| rng.fill(out)).await;
         self.record_transformations(&encrypted.operations);
         span.record(|| Attribute::Transformer { prefix: transformer.write_prefix(), key: key.to_owned() });
-        let out: Bytes = if encrypted.data == *data { data.clone() } else { encrypted.data.into() };
+        if let Some(keys) = encrypted.envelope {
+            span.record(|| Attribute::Envelope(Box::new(keys)));
+        }
+        let value =
+            encrypted.result.inspect_err(|error| span.record(|| Attribute::Failed(error.to_string())));
+        let value = value.map_err(StorageError::Transform)?;
+        let out: Bytes = if value == *data { data.clone() } else { value.into() };
         span.record_output(|| out.clone());
-        out
+        Ok(out)
     }
 
     pub(super) fn record_transformations(&self, operations: &[Transformation]) {
         let resource = apimachinery::errors::qualified(&self.group, &self.resource);
         for s in operations {
-            let direction = match s.direction {
-                Direction::FromStorage => "from_storage",
-                Direction::ToStorage => "to_storage",
-            };
-            let status = if s.ok { "OK" } else { "unknown-non-grpc" };
             self.env.metrics.inc(
                 "apiserver_storage_transformation_operations_total",
                 vec![
                     ("resource", resource.clone()),
-                    ("status", status.to_owned()),
-                    ("transformation_type", direction.to_owned()),
+                    ("status", s.status.to_owned()),
+                    ("transformation_type", s.direction.label().to_owned()),
                     ("transformer_prefix", s.prefix.clone()),
                 ],
             );

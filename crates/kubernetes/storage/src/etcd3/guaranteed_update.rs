@@ -108,7 +108,7 @@ impl Store {
                 }
             }
             let lease = self.leases.get(&self.env, &self.client, inner, updated.ttl).await?;
-            let value = self.encrypt(inner, &etcd_key, &data).await;
+            let value = self.encrypt(inner, &etcd_key, &data).await?;
             let req = txn::update(&etcd_key.clone().into_bytes().into(), state.revision, value, lease);
             let resp = self.transact(inner, TxnKind::Update, req).await?;
             if resp.succeeded {

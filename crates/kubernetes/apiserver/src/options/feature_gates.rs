@@ -1,0 +1,24 @@
+//! The feature gates that have an effect.
+
+use gocompat::strconv::parse_bool;
+
+/// The values of `--feature-gates`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct FeatureGates {
+    /// `KMSv1`: allows `kms` providers with `apiVersion: v1`.
+    pub kms_v1: bool,
+}
+
+impl FeatureGates {
+    /// Applies validated entries such as `Name=true` or `kube:Name=false` to the defaults.
+    pub(super) fn from_entries(entries: &[String]) -> FeatureGates {
+        let mut gates = FeatureGates::default();
+        for (name, value) in entries.iter().filter_map(|entry| entry.split_once('=')) {
+            let enabled = parse_bool(value) == Ok(true);
+            if name.strip_prefix("kube:").unwrap_or(name) == "KMSv1" {
+                gates.kms_v1 = enabled;
+            }
+        }
+        gates
+    }
+}
