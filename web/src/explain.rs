@@ -140,10 +140,14 @@ impl Sentences<'_> {
                     found(ProviderResult::Succeeded).map(|used| provider(&used.prefix)),
                     found(ProviderResult::Failed),
                 ) {
+                    (Some(Some(("kms", _))), _) => say("say.decrypt.kms", &[]),
                     (Some(Some((provider, key))), _) => {
                         say("say.decrypt", &[("provider", &provider), ("key", &key)])
                     }
                     (Some(None), _) => say("say.decrypt.plain", &[]),
+                    (None, Some(failed)) if matches!(provider(&failed.prefix), Some(("kms", _))) => {
+                        say("say.decrypt.kms.failed", &[])
+                    }
                     (None, Some(_)) => say("say.decrypt.failed", &[]),
                     (None, None) => say("say.decrypt.unknown", &[]),
                 }
@@ -160,6 +164,7 @@ impl Sentences<'_> {
             ),
             A::Codec { media_type, .. } => say("say.codec", &[("media", &media_name(media_type))]),
             A::Transformer { prefix, .. } => match provider(prefix) {
+                Some(("kms", _)) => say("say.transformer.kms", &[]),
                 Some((provider, key)) => {
                     say("say.transformer.encrypted", &[("provider", &provider), ("key", &key)])
                 }

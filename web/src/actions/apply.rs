@@ -29,8 +29,13 @@ pub fn apply_and_follow(ui: &Ui, session: &Session, view: &View) {
 
 /// Types a command into an idle terminal and pauses at the start of its request.
 pub fn run_and_follow(ui: &Ui, session: &Session, view: &View, command: &str) {
+    step_through(ui, command, !session.paused(), view.stepper.stride);
+}
+
+/// Like [`run_and_follow`], for a component without access to the session. `running` is whether the cluster is.
+pub fn step_through(ui: &Ui, command: &str, running: bool, stride: Stride) {
     let (term, line) = (terminals::free(ui), format!("{command}\n"));
-    let (ui, running, stride) = (ui.clone(), !session.paused(), view.stepper.stride);
+    let ui = ui.clone();
     terminals::at_prompt(term, move |screen| {
         let run = pause_for_command(&ui, term, stride, running);
         screen.type_text(&line);

@@ -1,6 +1,6 @@
 //! Changes the EncryptionConfiguration. kube-apiserver reads it only at startup, so each change restarts the server.
 
-use protocol::{Input, Run};
+use protocol::{Input, Run, Tamper};
 
 use crate::host;
 
@@ -14,6 +14,14 @@ pub fn secret() -> String {
 
 pub fn turn(config: Option<String>, paused: bool) {
     host::input(Input::Encryption { config });
+    if paused {
+        host::run(Run::Go { speed: 1000 });
+    }
+}
+
+/// Changes stored values directly in etcd. A paused cluster resumes, so that the transaction can commit.
+pub fn tamper(tamper: Tamper, paused: bool) {
+    host::input(Input::Tamper(tamper));
     if paused {
         host::run(Run::Go { speed: 1000 });
     }

@@ -46,7 +46,7 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
         }
         ViewKind::Bytes => html! {
             <BytesView {ui} subject={view.bytes.subject} own={view.bytes.own.clone()} key_name={view.keys.key.clone()} typing={view.keys.typing.clone()} suggestions={session.offered.clone()} revision={view.keys.revision} history={session.key.clone()}
-                value={session.value.clone()} not_found={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.bytes.carried} {size} />
+                value={session.value.clone()} not_found={session.value_gone.clone()} path={session.path.clone()} requests={session.requests.clone()} carried={view.bytes.carried} {paused} stride={view.stepper.stride} {size} />
         },
         ViewKind::Keys => html! {
             <KeysView {ui} keys={session.keys.clone()} history={session.key.clone()} selected={view.keys.key.clone()}

@@ -303,10 +303,11 @@ fn tab(node: &Node, view: &str) -> Option<EncryptionTab> {
         node.report("requires view: encryption");
         return None;
     }
-    match node.one_of(&["values", "providers", "rotation"]).as_str() {
+    match node.one_of(&["values", "providers", "rotation", "kms"]).as_str() {
         "values" => Some(EncryptionTab::Values),
         "providers" => Some(EncryptionTab::Providers),
         "rotation" => Some(EncryptionTab::Rotation),
+        "kms" => Some(EncryptionTab::Kms),
         _ => None,
     }
 }

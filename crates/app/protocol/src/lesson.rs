@@ -129,6 +129,8 @@ pub enum EncryptionTab {
     Providers,
     /// The steps of a key rotation.
     Rotation,
+    /// The KMS plugin and its keys.
+    Kms,
 }
 
 /// A breakpoint. An empty string matches anything.

@@ -140,6 +140,19 @@ pub enum Input {
     RemoveFile { path: String },
     /// Renames a file, unless `to` exists.
     RenameFile { from: String, to: String },
+    /// Changes stored values behind the API server's back.
+    Tamper(Tamper),
+}
+
+/// A change that someone with write access to etcd, but without the encryption keys, can make. It is one etcd transaction.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Tamper {
+    /// Inverts the lowest bit of the byte at `offset` in the stored value.
+    Flip { key: Vec<u8>, offset: u32 },
+    /// Exchanges the stored values of two keys.
+    Swap { key: Vec<u8>, other: Vec<u8> },
+    /// Restores every tampered value that has not been written since.
+    Restore,
 }
 
 /// A fault to inject or clear. Processes are identified by name (`m1`, `kube-apiserver`), and held messages

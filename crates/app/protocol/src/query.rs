@@ -17,7 +17,9 @@ pub use cluster::{Cluster, Entry, Link, Member, Process, RaftRole};
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{Held, Now, Outcome, Path, Request, StageDetail, StageSpan, Strip, StripSpan, WatchEvent};
 pub use steps::{RequestStep, Steps, Stride};
-pub use value::{Change, DecodeStage, Field, Form, Layer, Mark, Origin, Part, Role, Step, Value};
+pub use value::{
+    Change, DecodeStage, Field, Form, Layer, Mark, Origin, Part, Role, Step, TamperEffect, Value,
+};
 
 use serde::{Deserialize, Serialize};
 

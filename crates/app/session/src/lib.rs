@@ -27,6 +27,7 @@ mod stepper;
 mod steps;
 mod store;
 mod subscriptions;
+mod tamper;
 mod terminals;
 mod trace_eviction;
 

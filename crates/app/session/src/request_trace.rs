@@ -78,10 +78,6 @@ pub fn written_row(t: &TraceRecord) -> Option<KeyValue> {
 /// Returns a command that reads what a successful write stored.
 pub fn read_back(t: &TraceRecord) -> Option<String> {
     outcome(t).filter(|outcome| !outcome.failed)?;
-    let quote = |word: &str| match word.chars().all(|c| c.is_ascii_alphanumeric() || "/._-:".contains(c)) {
-        true => word.to_owned(),
-        false => format!("'{}'", word.replace('\'', r"'\''")),
-    };
     // A tombstone has no version.
     let row = written_row(t).filter(|row| row.version > 0)?;
     let Some(info) = info(t) else {
@@ -89,6 +85,19 @@ pub fn read_back(t: &TraceRecord) -> Option<String> {
     };
     let key = t.spans_of(Stage::Storage).next_back()?.attributes.key_parts()?;
     let resource = crate::queries::watch_cache::qualified(&info.group, &info.resource);
-    let namespace = key.namespace.filter(|name| *name != "default").map(|name| format!(" -n {name}"));
-    Some(format!("kubectl get {resource} {}{} -o yaml", quote(key.name?), namespace.unwrap_or_default()))
+    Some(kubectl_get(&resource, key.namespace.unwrap_or("default"), key.name?))
+}
+
+/// Returns the command that prints one object as YAML.
+pub fn kubectl_get(resource: &str, namespace: &str, name: &str) -> String {
+    let flag = if namespace == "default" { String::new() } else { format!(" -n {}", quote(namespace)) };
+    format!("kubectl get {resource} {}{flag} -o yaml", quote(name))
+}
+
+/// Quotes a word for the shell, if it needs that.
+fn quote(word: &str) -> String {
+    match word.chars().all(|c| c.is_ascii_alphanumeric() || "/._-:".contains(c)) {
+        true => word.to_owned(),
+        false => format!("'{}'", word.replace('\'', r"'\''")),
+    }
 }

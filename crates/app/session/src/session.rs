@@ -7,6 +7,7 @@ use crate::queries::{QueryContext, diagnostics, manifest_completion, metrics, sh
 use crate::saver::Saver;
 use crate::stepper::Stepper;
 use crate::subscriptions::Subscriptions;
+use crate::tamper::Tamperer;
 use crate::terminals::Terminals;
 use crate::trace_eviction::TraceEvictor;
 use crate::{CommandLog, Probe};
@@ -25,6 +26,7 @@ pub struct Session {
     stepper: Stepper,
     terminals: Terminals,
     faults: FaultInjector,
+    tamperer: Tamperer,
     subscriptions: Subscriptions,
     saver: Saver,
     evictor: TraceEvictor,
@@ -51,6 +53,7 @@ impl Session {
             stepper: Stepper::new(),
             terminals: Terminals::default(),
             faults: FaultInjector::default(),
+            tamperer: Tamperer::default(),
             subscriptions: Subscriptions::default(),
             saver: Saver::default(),
             evictor: TraceEvictor::default(),
@@ -125,6 +128,7 @@ impl Session {
                     self.outbox.reject("encryption", &reason);
                 }
             }
+            Input::Tamper(tamper) => self.tamperer.apply(&tamper, &self.world, &self.outbox),
             Input::Fault(fault) => self.faults.inject(fault, &self.world, &self.outbox),
             Input::Hold { trace, stage } => {
                 self.world.sim().trace().hold(Hold { trace: trace.map(TraceId), stage: Some(stage) });
@@ -242,6 +246,7 @@ impl Session {
             },
             crashed_members: &self.faults.crashed_members,
             crashed_terms: &self.faults.crashed_terms,
+            tamperer: &self.tamperer,
             metrics: &self.metrics,
             decoder_input: &self.decoder_input,
         };

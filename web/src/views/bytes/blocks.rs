@@ -12,6 +12,8 @@ use crate::state::link::{LinkAction, use_highlight};
 use crate::ui::Ui;
 
 const ROW: i32 = 20;
+/// The number of bytes shown of a part outside the ciphertext.
+const PART_BYTES: usize = 16;
 
 /// Returns the width in characters that rows of `row_bytes` bytes need, including the margins. It mirrors `.blocks` in the style sheet.
 pub fn columns(row_bytes: usize, encrypted: bool) -> i32 {
@@ -159,7 +161,9 @@ pub fn blocks(props: &Props) -> Html {
                 if let Some(l) = encrypted { <span class="off"><span class="lab">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span></span><span class="half"><span class="lab cut">{ t.s(props.headings[0]) }</span></span> }
                 <span class="off" /><span class="half"><span class="lab cut">{ t.s(if encrypted.is_some() { "bytes.plain" } else { props.headings[1] }) }</span></span><span class="asc"><span class="lab">{ t.s("layer.text") }</span></span>
             </div>
-            if let Some(l) = encrypted { { for l.parts.iter().filter(|p| (p.end as usize) <= shift || p.name == "tag").map(|p| part(l, &p.name, p.start as usize, p.end as usize)) } }
+            if let Some(l) = encrypted {
+                <div class="parts">{ for l.parts.iter().filter(|p| !matches!(&*p.name, "ciphertext" | "framing")).map(|p| part(l, &p.name, p.start as usize, p.end as usize)) }</div>
+            }
             <div class="scroll" ref={node} style={format!("--all:{}px", total.max(1) as i32 * ROW)} {onscroll} {onkeydown} {onmousemove} {onclick} tabindex="0" role="grid"
                 aria-label={t.f("bytes.grid", &[("name", layer.name.clone())])} aria-rowcount={total.to_string()} aria-activedescendant={active.clone()}>
                 <div class="hex" role="presentation" style={format!("height:{}px;padding-top:{}px", total as i32 * ROW, first as i32 * ROW)}>
@@ -194,10 +198,11 @@ fn row_cells(cells: &[Look], from: usize, row_bytes: usize) -> &[Look] {
 /// Renders a part of the value outside the ciphertext, such as its prefix or IV.
 fn part(l: &Layer, name: &str, start: usize, end: usize) -> Html {
     let data = l.data.get(start..end.min(l.data.len())).unwrap_or_default();
-    let text = if matches!(name, "prefix" | "key") {
+    let text = if matches!(name, "prefix" | "key" | "keyID") {
         String::from_utf8_lossy(data).into_owned()
     } else {
-        data.iter().map(|b| format!("{b:02x} ")).collect()
+        data.iter().take(PART_BYTES).map(|b| format!("{b:02x} ")).collect::<String>()
+            + if data.len() > PART_BYTES { "…" } else { "" }
     };
-    html! { <div class="hx pre"><span class="off" lang="en">{ name.to_string() }</span><code lang="en">{ text }</code></div> }
+    html! { <div><span class="lab" lang="en">{ name.to_string() }</span><code lang="en">{ text }</code></div> }
 }

@@ -3,16 +3,18 @@
 mod blocks;
 pub mod icicle;
 mod paste;
+mod tamper;
 
 use std::rc::Rc;
 
-use protocol::query::{DecodeStage, Form, Key, Keys, Path, Request, StageSpan, Step, Value};
+use protocol::query::{DecodeStage, Form, Key, Keys, Path, Request, StageSpan, Step, Stride, Value};
 use trace::Stage;
 use yew::prelude::*;
 
 use self::blocks::Blocks;
 use self::icicle::Icicle;
 use self::paste::DecoderForm;
+use self::tamper::TamperPanel;
 use crate::components::hex::{Hex, LayerRef};
 use crate::components::inspector::{absent, fields, layer};
 use crate::components::size::Size;
@@ -42,6 +44,8 @@ pub struct Props {
     /// The newest writes.
     pub requests: Ptr<Vec<Request>>,
     pub carried: Carried,
+    pub paused: bool,
+    pub stride: Stride,
     pub size: Size,
 }
 
@@ -75,6 +79,15 @@ pub fn bytes_view(props: &Props) -> Html {
         let show_layers = show_layers.setter();
         Callback::from(move |i| show_layers.set(i == 1))
     };
+    // Only the current value of a key can be tampered with.
+    let current = props
+        .key_name
+        .clone()
+        .zip(props.value.clone())
+        .filter(|_| props.subject == Subject::Stored && props.revision.is_none());
+    let tamper_open = use_state(|| false);
+    let tampered = current.as_ref().is_some_and(|(_, value)| value.tampered.is_some());
+    let toggle_tamper = tamper_open.clone();
     html! {
         <div class="by">
             <div class="ph">
@@ -84,8 +97,14 @@ pub fn bytes_view(props: &Props) -> Html {
                     Subject::Request => request(props),
                     Subject::Own => html! { <span class="lab cut">{ t.s("own.private") }</span> },
                 } }
+                if current.is_some() && !tampered {
+                    <button class="btn sm" data-do="tamper" aria-expanded={tamper_open.to_string()} onclick={move |_| toggle_tamper.set(!*toggle_tamper)}>{ t.s("tamper.open") }</button>
+                }
                 if short && props.value.is_some() { <Seg label={t.s("view.section")} options={sections} chosen={usize::from(*show_layers)} choose={choose_section} /> }
             </div>
+            if let Some((key_name, value)) = current.filter(|_| *tamper_open || tampered) {
+                <TamperPanel key={key_text(&key_name)} ui={props.ui.clone()} key_name={key_name.clone()} {value} paused={props.paused} stride={props.stride} />
+            }
             if props.subject == Subject::Own { <DecoderForm ui={props.ui.clone()} own={props.own.clone()} small={props.value.is_some()} /> }
             if let Some(value) = &props.value {
                 if !short || *show_layers || failed { { steps(props, value) } }
@@ -249,6 +268,7 @@ fn steps(props: &Props, value: &Value) -> Html {
     };
     let failed = value.steps.iter().find(|s| s.error.is_some());
     let hint = failed.and_then(|s| match s.stage {
+        _ if value.tampered.is_some() => None,
         _ if s.missing > 0 => Some(t.f("hint.cut", &[("n", num(s.missing))])),
         DecodeStage::Transformer if s.partial_block => Some(t.s("hint.blocks").into()),
         DecodeStage::Transformer => Some(t.s("hint.transformer").into()),

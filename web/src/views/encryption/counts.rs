@@ -41,7 +41,7 @@ fn row(ui: &Ui, s: &StoredValues) -> Html {
     });
     html! {
         <tr><td lang="en">if s.resource.is_empty() { <span lang={t.0.tag()}>{ t.s("encryption.rest") }</span> } else { <b>{ &s.resource }</b> }</td>
-            <td><code lang="en">{ &s.prefix }</code></td>
+            <td><code lang="en">{ &s.prefix }</code>if !s.key_id.is_empty() { <br /><span class="lab" lang="en">{ "keyID " }{ &s.key_id }</span> }</td>
             <td class="r">if s.key.is_empty() { { num(s.count) } } else { <button class="l" title={key_text(&s.key)} aria-label={t.f("encryption.show", &[("n", num(s.count)), ("key", key_text(&s.key))])} onclick={open}>{ num(s.count) }</button> }</td>
             <td class="wrap"><span class={class}>{ mark }{ t.s(state_key(s.state)) }</span>
                 if !s.error.is_empty() { <br /><code class="bad" lang="en">{ &s.error }</code> }</td></tr>

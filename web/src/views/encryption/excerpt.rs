@@ -18,6 +18,11 @@ pub enum Note {
     Json,
     Provider,
     KeyName,
+    /// The name of a KMS provider.
+    ProviderName,
+    KeyId,
+    EncryptedSeed,
+    EncryptedDek,
     Iv,
     Nonce,
     Ciphertext,
@@ -63,19 +68,28 @@ impl Excerpt {
 
         let count = layer.data.len().div_ceil(WIDTH);
         let head = rows.max(prefix_end.div_ceil(WIDTH)).min(count);
-        let wanted = data.map_or(count, |(_, bytes)| (bytes.start / WIDTH).saturating_sub(1));
+        // In a KMS v2 value, the key ID says more than the ciphertext.
+        let subject = part("keyID").or(data.map(|(_, bytes)| bytes));
+        let wanted = subject.map_or(count, |bytes| (bytes.start / WIDTH).saturating_sub(1));
         let second = wanted.min(count.saturating_sub(rows)).max(head);
         // A single last row takes no more space than the note that it is hidden.
         let last = if second + rows + 1 >= count { count } else { second + rows };
         let shown: Vec<usize> = (0..head).chain(second..last).map(|row| row * WIDTH).collect();
 
         let mut notes: Vec<(usize, Note)> = encoding.into_iter().collect();
-        notes.extend(part("key").map(|key| (key.start, Note::KeyName)));
+        let name = if part("encryptedDEKSource").is_some() { Note::ProviderName } else { Note::KeyName };
+        notes.extend(part("key").map(|key| (key.start, name)));
+        notes.extend(part("keyID").map(|id| (id.start, Note::KeyId)));
+        let source = if part("info").is_some() { Note::EncryptedSeed } else { Note::EncryptedDek };
         notes.extend(readable.as_ref().map(|(field, bytes)| (bytes.start, Note::Field(field.path.clone()))));
         // A long part is labelled at the first row that starts inside it.
-        for (name, note) in
-            [("iv", Note::Iv), ("nonce", Note::Nonce), ("ciphertext", Note::Ciphertext), ("tag", Note::Tag)]
-        {
+        for (name, note) in [
+            ("iv", Note::Iv),
+            ("nonce", Note::Nonce),
+            ("ciphertext", Note::Ciphertext),
+            ("tag", Note::Tag),
+            ("encryptedDEKSource", source),
+        ] {
             let start = part(name).and_then(|part| shown.iter().find(|start| part.contains(start)));
             notes.extend(start.map(|&start| (start, note)));
         }

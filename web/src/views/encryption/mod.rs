@@ -4,13 +4,14 @@ mod configuration;
 mod counts;
 mod excerpt;
 mod key_picker;
+mod kms;
 mod providers;
 mod rotation;
 mod value;
 
 use protocol::lesson::EncryptionTab;
 use protocol::query::Keys;
-use protocol::query::encryption::Encryption;
+use protocol::query::encryption::{Encryption, Outdated};
 use yew::prelude::*;
 
 pub use self::configuration::Configuration;
@@ -26,10 +27,11 @@ use crate::state::view::{Select, ViewAction};
 use crate::ui::{Seg, Ui};
 
 /// The tabs and the locale keys of their titles.
-const TABS: [(EncryptionTab, &str); 3] = [
+const TABS: [(EncryptionTab, &str); 4] = [
     (EncryptionTab::Values, "encryption.stored"),
     (EncryptionTab::Providers, "encryption.providers"),
     (EncryptionTab::Rotation, "encryption.rotation"),
+    (EncryptionTab::Kms, "encryption.kms"),
 ];
 
 #[derive(Properties, PartialEq)]
@@ -67,6 +69,13 @@ pub fn encryption_view(props: &Props) -> Html {
         EncryptionTab::Providers => {
             html! { <div class="sec">{ providers::tables(t, e, selection.encryption_draft.as_deref()) }</div> }
         }
+        // A KMS provider's key is rotated in the plugin, not in the file.
+        EncryptionTab::Rotation
+            if e.rotation.is_empty() && e.kms.as_ref().is_some_and(|kms| !kms.providers.is_empty()) =>
+        {
+            kms::panel(ui, e, props.paused)
+        }
+        EncryptionTab::Kms => kms::panel(ui, e, props.paused),
         EncryptionTab::Rotation => {
             html! { <><div class="sec">{ rotation::steps(ui, e, props.paused) }</div>{ counts::table(ui, e) }</> }
         }
@@ -79,8 +88,24 @@ pub fn encryption_view(props: &Props) -> Html {
                 <Seg label={t.s("view.section")} {options} {chosen} {choose} />
             </div>
             if !e.error.is_empty() { <p class="err"><b>{ t.s("encryption.down") }</b><br /><code lang="en">{ &e.error }</code></p> }
+            { for e.outdated.iter().map(|reason| outdated(t, reason)) }
             <div class="enc-sections scroll" tabindex="0" role="group" aria-label={t.s(TABS[chosen].1)}>{ content }</div>
         </div>
+    }
+}
+
+/// Explains why the configuration file is not in force.
+fn outdated(t: T, reason: &Outdated) -> Html {
+    match reason {
+        Outdated::NeedsRestart => {
+            html! { <p class="outdated warn" role="status">{ t.s("encryption.outdated.restart") }</p> }
+        }
+        Outdated::ReloadPending => {
+            html! { <p class="outdated warn" role="status">{ t.s("encryption.outdated.pending") }</p> }
+        }
+        Outdated::ReloadFailed(error) => {
+            html! { <p class="err" role="status"><b>{ t.s("encryption.outdated.failed") }</b><br /><code lang="en">{ error }</code></p> }
+        }
     }
 }
 
@@ -93,7 +118,7 @@ fn summary(t: T, e: &Encryption) -> String {
     prefixes.dedup();
     let resources = ("resources", resources.join(", "));
     let shared = prefixes.first().filter(|_| prefixes.len() == 1);
-    match shared.and_then(|prefix| prefix.strip_prefix("k8s:enc:")?.strip_suffix(':')?.split_once(":v1:")) {
+    match shared.and_then(|prefix| crate::explain::provider(prefix)) {
         Some((provider, key)) => {
             t.f("encryption.summary.key", &[resources, ("provider", provider.into()), ("key", key.into())])
         }

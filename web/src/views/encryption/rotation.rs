@@ -25,17 +25,7 @@ fn step(t: T, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Html 
     };
     let breaks = s.kind == Rotation::Remove && s.values > 0;
     let config = s.config.clone();
-    let mut names: Vec<&str> =
-        e.stored.iter().filter(|s| s.state == StoredState::Stale).map(|s| s.resource.as_str()).collect();
-    names.dedup();
-    // `replace` also rewrites the last-applied annotation, after which a Pod can no longer be applied.
-    let command = match names.contains(&"pods") {
-        true => format!(
-            "kubectl annotate {} --all --all-namespaces --overwrite rewritten=$(date +%s)",
-            names.join(",")
-        ),
-        false => format!("kubectl get {} --all-namespaces -o json | kubectl replace -f -", names.join(",")),
-    };
+    let command = rewrite_command(e).unwrap_or_default();
     let shown = (s.kind == Rotation::Rewrite && s.possible).then(|| command.clone());
     let go = Callback::from(move |_: MouseEvent| {
         if config.is_empty() {
@@ -52,4 +42,17 @@ fn step(t: T, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Html 
             <button class="btn sm" disabled={!s.possible} data-do={what} onclick={go}>if s.next { { icon("forward") } }{ t.s("rotate.do") }</button>
         </li>
     }
+}
+
+/// Returns the command that writes every resource with stale values again, or `None` if there is none.
+pub fn rewrite_command(e: &Encryption) -> Option<String> {
+    let mut names: Vec<&str> =
+        e.stored.iter().filter(|s| s.state == StoredState::Stale).map(|s| s.resource.as_str()).collect();
+    names.dedup();
+    let list = Some(names.join(",")).filter(|list| !list.is_empty())?;
+    // `replace` also rewrites the last-applied annotation, after which a Pod can no longer be applied.
+    Some(match names.contains(&"pods") {
+        true => format!("kubectl annotate {list} --all --all-namespaces --overwrite rewritten=$(date +%s)"),
+        false => format!("kubectl get {list} --all-namespaces -o json | kubectl replace -f -"),
+    })
 }

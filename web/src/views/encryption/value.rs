@@ -66,7 +66,12 @@ fn state(encryption: &Encryption, key: &[u8], layer: &Layer) -> Option<StoredSta
         Form::Protobuf => group.prefix == r"k8s\0",
         _ => !group.prefix.is_empty() && layer.data.starts_with(group.prefix.as_bytes()),
     });
-    matching.next().map(|group| group.state)
+    let key_id = layer
+        .parts
+        .iter()
+        .find(|part| part.name == "keyID")
+        .and_then(|part| layer.data.get(part.start as usize..part.end as usize));
+    matching.find(|group| key_id.is_none_or(|id| id == group.key_id.as_bytes())).map(|group| group.state)
 }
 
 fn facts(t: T, value: &Value, layer: &Layer, state: Option<StoredState>) -> Html {
@@ -128,6 +133,10 @@ fn note(t: T, note: &Note) -> Html {
         Note::Json => t.s("encryption.note.json").into(),
         Note::Provider => t.s("encryption.note.provider").into(),
         Note::KeyName => t.s("encryption.note.key").into(),
+        Note::ProviderName => t.s("encryption.note.name").into(),
+        Note::KeyId => t.s("encryption.note.key-id").into(),
+        Note::EncryptedSeed => t.s("encryption.note.seed").into(),
+        Note::EncryptedDek => t.s("encryption.note.dek").into(),
         Note::Iv => t.s("encryption.note.iv").into(),
         Note::Nonce => t.s("encryption.note.nonce").into(),
         Note::Ciphertext => t.s("encryption.note.ciphertext").into(),

@@ -1,13 +1,14 @@
 //! The diagram: the client, the API server, the etcd members and their disks, with the phases and the arrows between them.
 
 use protocol::query::{Member, RaftRole};
-use trace::{Client, Phase, Stage};
+use trace::{Attribute, Client, Phase, Stage, find};
 use yew::prelude::*;
 
 use super::geometry::{Arrangement, BOX, HEIGHT, WIDTH, arrow_data, path_data};
 use super::phase_button::{State, phase_button, stage_buttons, state};
 use super::start::role_key;
 use super::{Scene, phases};
+use crate::explain::provider;
 use crate::i18n::num;
 use crate::news::newest_leader;
 use crate::state::stepper::Position;
@@ -67,6 +68,7 @@ pub fn diagram(props: &Props) -> Html {
     };
     let current = scene.current_box();
     let entering = arrows.iter().find(|a| Some(a.into) == current && !a.watch && travelled(a));
+    let plugin = kms_plugin(scene, layout, &boxes);
     let api_server = scene.cluster.processes.iter().find(|p| p.name == "kube-apiserver");
     let api_state = match api_server {
         Some(p) if !p.alive => Some(t.s("process.stopped")),
@@ -77,6 +79,7 @@ pub fn diagram(props: &Props) -> Html {
         <div class="diagram" style={format!("zoom:{:.3};width:{WIDTH}px;height:{HEIGHT}px", props.scale)} role="group" aria-label={t.s("overview.diagram")}>
             <div class={classes!("process", "api-server", api_state.map(|_| "inactive"))} style={if direct { place(250.0, 205.0, 390.0, 77.0) } else { place(122.0, 10.0, 518.0, 272.0) }}>
                 <b lang="en">{ "kube-apiserver" }</b>{ " " }{ api_state }</div>
+            { for plugin.iter().map(|(process, _)| process.clone()) }
             { client(scene, direct) }
             { members(scene, layout.write) }
             <svg width={WIDTH.to_string()} height={HEIGHT.to_string()} aria-hidden="true">
@@ -85,6 +88,7 @@ pub fn diagram(props: &Props) -> Html {
                 }
                 { for arrows.iter().map(|a| arrow(&a.points, travelled(a), a.watch)) }
                 { member_arrows(scene, layout.write) }
+                { for plugin.iter().map(|(_, arrow)| arrow.clone()) }
             </svg>
             { props.children.clone() }
             if !direct { { watch_path(scene, layout.write, &boxes) } }
@@ -96,6 +100,30 @@ pub fn diagram(props: &Props) -> Html {
             }
         </div>
     }
+}
+
+/// Returns the KMS plugin's box and the arrow to it, if a KMS provider is in use. The arrow is thick if the request called it.
+fn kms_plugin(scene: &Scene, layout: Arrangement, boxes: &[Phase]) -> Option<(Html, Html)> {
+    let phase = if layout.write { Phase::Encrypt } else { Phase::Decrypt };
+    let calls = phases::nearest(&scene.path, scene.cursor().step).find_map(|(of, span)| {
+        find!(span.attributes, Attribute::Envelope(keys) => keys.plugin_calls).filter(|_| of == phase)
+    });
+    let configured =
+        scene.cluster.encryption.iter().any(|(_, prefix)| matches!(provider(prefix), Some(("kms", _))));
+    // The stages of Notify need the plugin's place.
+    if !(configured || calls.is_some()) || !boxes.contains(&phase) || scene.expanded() == Some(Phase::Notify)
+    {
+        return None;
+    }
+    let plugin = scene.cluster.processes.iter().find(|p| p.name == "kms-plugin")?;
+    let state = scene.ui.t.f(&format!("process.{}", plugin.state), &[]);
+    let process = html! {
+        <div class="process member kms-plugin" style={place(540.0, 4.0, 100.0, 26.0)} title={state.clone()}>
+            <b lang="en" class={(!plugin.alive || plugin.paused).then_some("down")}>{ &plugin.name }</b><span class="vh">{ state }</span></div>
+    };
+    let called = calls.is_some_and(|calls| calls > 0)
+        && !matches!(self::state(scene, phase), State::Ahead | State::Unused);
+    Some((process, arrow(&[(622.0, layout.position(phase).1), (622.0, 30.0)], called, !called)))
 }
 
 fn client(scene: &Scene, direct: bool) -> Html {

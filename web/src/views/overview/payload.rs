@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::changes::changes;
 use super::cluster_events::cluster_events;
 use super::members::members;
-use super::{Scene, key, layers, phases, read};
+use super::{Scene, envelope, key, layers, phases, read};
 use crate::actions::{hold, step};
 use crate::components::glossary::Prose;
 use crate::components::size::Size;
@@ -25,6 +25,8 @@ use crate::ui::Seg;
 /// The height of the header and the body's padding, and the width of the column of results, in px.
 const HEADER: i32 = 56;
 const ASIDE: i32 = 280;
+/// The height of a KMS provider's keys, in px.
+const KEY_CHAIN: i32 = 68;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -64,9 +66,10 @@ pub fn payload(props: &Props) -> Html {
     let key = key.map(|(text, parts)| key::key(&scene.ui, &hot, text, parts, resource.unwrap_or_default()));
     let sentence = explain::sentence(t, path, span);
     let latest = scene.live && index + 1 == path.steps.passed.len();
+    let key_chain = find!(span.attributes, Attribute::Envelope(_) => KEY_CHAIN).unwrap_or(0);
     let size = Size {
         width: (props.size.width - ASIDE).max(320),
-        height: (props.size.height - HEADER).min(480),
+        height: (props.size.height - HEADER - key_chain).min(480),
         ..props.size
     };
     let in_raft =
@@ -96,6 +99,7 @@ pub fn payload(props: &Props) -> Html {
                 </div>
                 <div class="panes">
                     { cluster_events(t, path) }
+                    { find!(span.attributes, Attribute::Envelope(keys) => envelope::key_chain(t, span.stage, keys)) }
                     if phase == Phase::Notify && span.stage != Stage::DbPage { { watchers(t, path) } }
                     if in_raft { { members(t, path, &scene.cluster) } }
                     if let Some(detail) = detail {

@@ -11,6 +11,10 @@ pub struct Encryption {
     pub text: String,
     /// The API server's startup error, or empty.
     pub error: String,
+    /// Why the running API server does not use `text`, if it does not.
+    pub outdated: Option<Outdated>,
+    /// The KMS plugin; `None` if only etcd runs.
+    pub kms: Option<Kms>,
     /// The rules in order. The first that matches a resource applies.
     pub rules: Vec<EncryptionRule>,
     /// The rules of the draft configuration, or its validation error.
@@ -25,6 +29,66 @@ pub struct Encryption {
     pub rotation: Vec<RotationStep>,
 }
 
+/// The reason why a changed configuration file is not in force.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Outdated {
+    /// Without automatic reload, the file is only read at startup.
+    NeedsRestart,
+    /// The next poll will read it.
+    ReloadPending,
+    /// The reload failed with this message.
+    ReloadFailed(String),
+}
+
+/// The KMS plugin, and the API server's use of it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Kms {
+    /// Whether the plugin's process is running.
+    pub running: bool,
+    /// The time that the plugin takes for each response, in nanoseconds.
+    pub delay: u64,
+    /// The key encryption keys, oldest first. A destroyed one is listed while values refer to it.
+    pub keys: Vec<Kek>,
+    /// The `kms` providers of the active configuration.
+    pub providers: Vec<KmsProvider>,
+    /// The configuration with a KMS v2 provider in first place; `None` if it already has a `kms` provider.
+    pub enable: Option<String>,
+}
+
+/// A key encryption key.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Kek {
+    /// The key ID, such as `key-1`.
+    pub id: String,
+    pub state: KekState,
+    /// The number of KMS v2 values that refer to it.
+    pub values: u32,
+}
+
+/// What the plugin can do with a key encryption key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum KekState {
+    /// It encrypts and decrypts.
+    Current,
+    /// It only decrypts.
+    Old,
+    /// Nothing: the key is gone.
+    Destroyed,
+}
+
+/// The API server's view of a plugin.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KmsProvider {
+    /// The provider's name in the configuration.
+    pub name: String,
+    /// Whether it is the deprecated KMS v1, which has no seed.
+    pub v1: bool,
+    /// The key ID of the current seed, and the seconds for which it may still be used for writes.
+    pub seed: Option<(String, u64)>,
+    /// The error of the last health check, or empty.
+    pub error: String,
+}
+
 /// The providers configured for a resource pattern.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EncryptionRule {
@@ -34,7 +98,7 @@ pub struct EncryptionRule {
     pub prefixes: Vec<String>,
 }
 
-/// A group of stored values with the same resource and prefix.
+/// A group of stored values with the same resource, prefix and key ID.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StoredValues {
     /// The resource, or empty for the unencrypted resources that no rule matches.
@@ -43,6 +107,8 @@ pub struct StoredValues {
     pub key_prefix: Vec<u8>,
     /// `k8s:enc:aescbc:v1:key1:`, `k8s\0`, `{`
     pub prefix: String,
+    /// The ID of the key encryption key, for KMS v2 values; otherwise empty.
+    pub key_id: String,
     pub count: u32,
     /// An example key.
     pub key: Vec<u8>,

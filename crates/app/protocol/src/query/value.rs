@@ -156,6 +156,35 @@ pub struct Value {
     pub changes: Vec<Change>,
     /// For a completed write that has since been overwritten: the key and the newer revision.
     pub newer: Option<(Vec<u8>, i64)>,
+    /// For a stored object: the kubectl command that reads it from etcd.
+    pub read_command: Option<String>,
+    /// For a stored value: some other keys that differ from its own only after the last slash.
+    pub siblings: Vec<Vec<u8>>,
+    /// For a stored value that is the result of a [`crate::Tamper`]: how a read reacts.
+    pub tampered: Option<TamperEffect>,
+}
+
+/// The consequence of tampering, which depends on the provider and on the part of the value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum TamperEffect {
+    /// The value is not encrypted, so only the decoder can notice.
+    Plaintext,
+    /// The value no longer names its provider and key.
+    Prefix,
+    /// AES-CBC: the same bit of the first block is inverted.
+    CbcIv,
+    /// AES-CBC: the block is garbled, and the same bit of the next block is inverted.
+    CbcBlock,
+    /// AES-CBC: the block with the padding is garbled.
+    CbcLastBlock,
+    /// The authentication tag no longer matches.
+    Authenticated,
+    /// The part of a KMS envelope that leads to the data encryption key is damaged.
+    Envelope,
+    /// The value is not bound to its etcd key, and is read under another.
+    SwapUnbound,
+    /// The value is authenticated together with its etcd key.
+    SwapBound,
 }
 
 /// The result of one decoding stage.

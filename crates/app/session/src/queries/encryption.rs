@@ -8,7 +8,7 @@ use encryption::{EncryptionConfiguration, Transformer, TransformerMap};
 use inspect::decode::value_prefix;
 use mvcc::{KeyRange, Store, prefix_end};
 use protocol::query::encryption::{
-    Encryption, EncryptionRule, Rotation, RotationStep, SECRET, StoredState, StoredValues,
+    Encryption, EncryptionRule, Outdated, Rotation, RotationStep, SECRET, StoredState, StoredValues,
 };
 use std::collections::BTreeMap;
 
@@ -23,8 +23,8 @@ struct Resource {
     next: Option<Transformer>,
 }
 
-/// For each value prefix: the number of values, and an example key and value.
-type Groups = BTreeMap<String, (u32, Bytes, Bytes)>;
+/// For each value prefix and KMS key ID: the number of values, and an example key and value.
+type Groups = BTreeMap<(String, String), (u32, Bytes, Bytes)>;
 
 fn groups(store: &Store, below: &Bytes) -> Groups {
     let mut out = Groups::new();
@@ -33,7 +33,9 @@ fn groups(store: &Store, below: &Bytes) -> Groups {
         let value = &row.kv.value;
         let stored_prefix = if value.starts_with(b"{") { "{".to_owned() } else { value_prefix(value) };
         let of = || (0, Bytes::copy_from_slice(key), value.clone());
-        out.entry(stored_prefix).or_insert_with(of).0 += 1;
+        let key_id =
+            value.starts_with(b"k8s:enc:kms:v2:").then(|| encryption::layout(value).key_id).flatten();
+        out.entry((stored_prefix, key_id.unwrap_or_default())).or_insert_with(of).0 += 1;
     }
     out
 }
@@ -91,6 +93,7 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
         out.path = ENCRYPTION_CONFIG.to_owned();
         out.text = read(ENCRYPTION_CONFIG);
         out.examples = examples(world, DEFAULT_SECRETS, &[]);
+        out.kms = super::kms::kms(world, &out.text, &[]);
         return out;
     };
     out.rules = rules;
@@ -101,11 +104,12 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
     if !path.is_empty() {
         out.text = read(&path);
         out.path = path;
+        out.outdated = supervisor.with_server(|server| outdated(server, &out.text)).flatten();
     }
     // Unencrypted resources that no rule matches share one row.
     let mut rest = StoredValues { prefix: "k8s\\0".to_owned(), ..StoredValues::default() };
     for r in &resources {
-        for (stored_prefix, (count, key, value)) in
+        for ((stored_prefix, key_id), (count, key, value)) in
             world.with_store(|s| groups(s, &r.prefix)).unwrap_or_default()
         {
             let reads = |t: &Transformer| state(t, &stored_prefix, &key, &value).0 != StoredState::Unreadable;
@@ -122,6 +126,7 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
                 resource: r.name.clone(),
                 key_prefix: r.prefix.to_vec(),
                 prefix: stored_prefix,
+                key_id,
                 count,
                 key,
                 state,
@@ -132,10 +137,21 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
     if rest.count > 0 {
         out.stored.push(rest);
     }
+    out.kms = super::kms::kms(world, &out.text, &out.stored);
     out.rotation = rotation(&out.text, &out.stored).unwrap_or_default();
     // No step is possible until the server is ready.
     out.rotation.iter_mut().for_each(|step| step.possible &= ready);
     out
+}
+
+/// Returns the reason why the server does not use `text`, the content of its configuration file.
+fn outdated(server: &apiserver::ApiServer, text: &str) -> Option<Outdated> {
+    (server.encryption_config() != text).then(|| {
+        match server.flags().encryption_provider_config_automatic_reload {
+            true => server.reload_error().map_or(Outdated::ReloadPending, Outdated::ReloadFailed),
+            false => Outdated::NeedsRestart,
+        }
+    })
 }
 
 /// Returns the numeric suffix of a key name, or 0.

@@ -31,9 +31,11 @@ pub(super) fn examples(world: &World, secrets: &[u8], configured: &[&[u8]]) -> V
     chosen.into_iter().map(|kv| kv.key.to_vec()).collect()
 }
 
-/// Returns the prefix that names the provider and key, or `None` for plaintext.
-fn encryption_prefix(kv: &KeyValue) -> Option<String> {
-    kv.value.starts_with(ENCRYPTED_PREFIX).then(|| value_prefix(&kv.value))
+/// Returns the prefix that names the provider and key, with the KMS key ID, or `None` for plaintext.
+fn encryption_prefix(kv: &KeyValue) -> Option<(String, Option<String>)> {
+    kv.value
+        .starts_with(ENCRYPTED_PREFIX)
+        .then(|| (value_prefix(&kv.value), encryption::layout(&kv.value).key_id))
 }
 
 /// Reports whether a terminal command wrote the value. False once the request's trace is gone.

@@ -6,6 +6,7 @@ mod encryption;
 mod encryption_examples;
 mod files;
 mod keys;
+mod kms;
 pub mod manifest_completion;
 pub mod members;
 pub mod metrics;
@@ -21,6 +22,7 @@ mod value;
 pub mod watch_cache;
 
 use crate::store;
+use crate::tamper::Tamperer;
 use cluster::{World, home_path};
 use inspect::decode::{decode_input, decode_manifest};
 use protocol::query::replication::TermRange;
@@ -35,6 +37,7 @@ pub struct QueryContext<'a> {
     pub requests: RequestQueries<'a>,
     pub crashed_members: &'a BTreeMap<usize, Member>,
     pub crashed_terms: &'a BTreeMap<usize, Vec<TermRange>>,
+    pub tamperer: &'a Tamperer,
     pub metrics: &'a metrics::History,
     pub decoder_input: &'a [u8],
 }
@@ -158,7 +161,9 @@ impl QueryContext<'_> {
         let world = self.world;
         let value = match source {
             Source::Stored { key, revision } => match world.with_store(|s| store::get(s, key, *revision)) {
-                Some(Ok(kv)) => kv.map(|kv| value::stored_value(world, &kv, slice)),
+                Some(Ok(kv)) => {
+                    kv.map(|kv| value::stored_value(world, &kv, self.tamperer.effect(&kv), slice))
+                }
                 Some(Err(reason)) => return QueryResult::NotFound { reason },
                 None => None,
             },

@@ -1,6 +1,7 @@
 //! Shows a stored value, or the payload of a request, in all its forms.
 
 use super::{payload, provenance};
+use crate::request_trace::kubectl_get;
 use crate::store;
 use bytes::Bytes;
 use cluster::World;
@@ -8,16 +9,26 @@ use inspect::decode::{self, add_layers, object_json};
 use inspect::layers::{self, ValueBytes};
 use inspect::provenance::{Provenance, differences};
 use mvcc::Store;
-use protocol::query::{Change, Value};
+use protocol::query::{Change, TamperEffect, Value};
 use sim::{TraceId, TraceRecord};
 use trace::Stage;
 use wire::Message;
 use wire::mvccpb::KeyValue;
 
+const MAX_SIBLINGS: usize = 20;
+
 /// Decodes a stored value: as YAML, as encoded, as encrypted, and in its backend row.
-pub(super) fn stored_value(world: &World, kv: &KeyValue, window: (u32, u32)) -> Value {
+pub(super) fn stored_value(
+    world: &World,
+    kv: &KeyValue,
+    tampered: Option<TamperEffect>,
+    window: (u32, u32),
+) -> Value {
     let title = String::from_utf8_lossy(&kv.key).into_owned();
-    let mut value = Value { title, revision: Some(kv.mod_revision), ..Value::default() };
+    let read_command = world.with_apiserver(|server| read_command(server, &title)).flatten();
+    let mut value =
+        Value { title, revision: Some(kv.mod_revision), read_command, tampered, ..Value::default() };
+    value.siblings = world.with_store(|s| siblings(s, &value.title)).unwrap_or_default();
     let decrypted = store::decrypt(world, &kv.key, &kv.value);
     value.steps = decode::steps(&kv.value, &decrypted);
     value.error = decrypted.as_ref().err().cloned();
@@ -29,6 +40,25 @@ pub(super) fn stored_value(world: &World, kv: &KeyValue, window: (u32, u32)) -> 
     let known = ValueBytes { plain, stored: Some(kv.value.clone()) };
     add_layers(&mut value, &known, from, Some((&kv.encode_to_vec().into(), "mvccpb.KeyValue")), window);
     value
+}
+
+/// Returns the first other keys that exist below the same parent as `key`.
+fn siblings(store: &Store, key: &str) -> Vec<Vec<u8>> {
+    let range = store::prefix_range(&key[..key.rfind('/').map_or(0, |slash| slash + 1)]);
+    let live = store
+        .key_indexes(&range)
+        .filter_map(|(_, index)| store.row(index.modified()).filter(|row| !row.tombstone));
+    live.map(|row| row.kv.key.to_vec()).filter(|other| other != key.as_bytes()).take(MAX_SIBLINGS).collect()
+}
+
+/// Returns the command that gets the object at an etcd key, if the key is one of a resource.
+fn read_command(server: &apiserver::ApiServer, key: &str) -> Option<String> {
+    server.registries().iter().find_map(|registry| {
+        let rest = key.strip_prefix(&registry.storage.store.etcd_prefix())?;
+        let (namespace, name) =
+            if registry.info.namespaced { rest.split_once('/')? } else { ("default", rest) };
+        Some(kubectl_get(&registry.qualified(), namespace, name))
+    })
 }
 
 /// Returns the changes since the key's previous value, or none if that is absent, compacted or unreadable.

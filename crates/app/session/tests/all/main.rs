@@ -1,8 +1,10 @@
 //! Drives sessions through the protocol, as the page does.
 
 mod common;
+mod kms;
 mod leader_crash;
 mod queries;
 mod script;
 mod stepping;
+mod tamper;
 mod write_conflict;

@@ -12,7 +12,7 @@ mod get;
 mod guaranteed_update;
 mod lease_manager;
 mod list;
-mod txn;
+pub mod txn;
 mod watch;
 
 pub use compact::run_compactor;

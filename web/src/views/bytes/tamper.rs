@@ -1,0 +1,108 @@
+//! Tampering with the selected stored value: flip a bit or swap it with another, step through the read, and restore it.
+
+use std::rc::Rc;
+
+use protocol::Tamper;
+use protocol::query::{Layer, Role, Stride, TamperEffect, Value};
+use yew::prelude::*;
+
+use crate::actions::{apply, encrypt};
+use crate::components::glossary::Prose;
+use crate::state::Ptr;
+use crate::state::view::{ViewAction, ViewKind};
+use crate::ui::{Ui, key_text, typed};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub key_name: Rc<[u8]>,
+    pub value: Ptr<Value>,
+    pub paused: bool,
+    pub stride: Stride,
+}
+
+/// Returns the offset of the first byte of the object's data, or else the middle of the value.
+fn suggested_offset(value: &Value, layer: &Layer) -> u32 {
+    let is_data =
+        |field: u32| value.fields.get(field as usize).is_some_and(|f| f.leaf && f.path.starts_with("data"));
+    let data = layer
+        .marks
+        .iter()
+        .find(|mark| matches!(mark.role, Role::Value | Role::Covers) && is_data(mark.field));
+    data.map_or(layer.total / 2, |mark| mark.start)
+}
+
+fn explanation(effect: TamperEffect) -> &'static str {
+    match effect {
+        TamperEffect::Plaintext => "tamper.effect.plaintext",
+        TamperEffect::Prefix => "tamper.effect.prefix",
+        TamperEffect::CbcIv => "tamper.effect.cbc-iv",
+        TamperEffect::CbcBlock => "tamper.effect.cbc",
+        TamperEffect::CbcLastBlock => "tamper.effect.cbc-last",
+        TamperEffect::Authenticated => "tamper.effect.tag",
+        TamperEffect::Envelope => "tamper.effect.envelope",
+        TamperEffect::SwapUnbound => "tamper.effect.unbound",
+        TamperEffect::SwapBound => "tamper.effect.bound",
+    }
+}
+
+#[component(TamperPanel)]
+pub fn tamper_panel(props: &Props) -> Html {
+    let (t, value, paused) = (props.ui.t, &props.value, props.paused);
+    let (typed_offset, typed_other) = (use_state(|| None::<String>), use_state(|| None::<String>));
+    // The last layer is the backend row, which contains the stored value.
+    let Some(layer) = value.layers.iter().nth_back(1) else { return Html::default() };
+    let send = |tamper: Option<Tamper>| {
+        move |_| tamper.clone().into_iter().for_each(|tamper| encrypt::tamper(tamper, paused))
+    };
+    if let Some(effect) = value.tampered {
+        let (ui, stride) = (props.ui.clone(), props.stride);
+        let step_read = value.read_command.clone().map(|command| {
+            move |_| {
+                ui.view.dispatch(ViewAction::Show(ViewKind::Overview));
+                apply::step_through(&ui, &command, !paused, stride);
+            }
+        });
+        return html! {
+            <div class="tamper" role="status">
+                <p data-cell="tamper-effect"><b>{ t.s("tamper.done") }</b>{ " " }<Prose ui={props.ui.clone()} text={t.s(explanation(effect))} /></p>
+                <div class="row wrap">
+                    if let Some(onclick) = step_read {
+                        <button class="btn sm strong" data-do="tamper-read" {onclick}>{ t.s("tamper.read") }</button>
+                    }
+                    <button class="btn sm" data-do="tamper-restore" onclick={send(Some(Tamper::Restore))}>{ t.s("tamper.restore") }</button>
+                </div>
+            </div>
+        };
+    }
+    let key = props.key_name.to_vec();
+    let offset_text =
+        (*typed_offset).clone().unwrap_or_else(|| format!("{:04x}", suggested_offset(value, layer)));
+    let offset = u32::from_str_radix(offset_text.trim().trim_start_matches("0x"), 16)
+        .ok()
+        .filter(|at| *at < layer.total);
+    let part = offset.and_then(|at| layer.parts.iter().find(|part| (part.start..part.end).contains(&at)));
+    let siblings = || value.siblings.iter().map(|other| key_text(other));
+    let other = (*typed_other).clone().or_else(|| siblings().next()).unwrap_or_default();
+    let swap =
+        (!other.is_empty()).then(|| Tamper::Swap { key: key.clone(), other: other.clone().into_bytes() });
+    let flip = offset.map(|offset| Tamper::Flip { key: key.clone(), offset });
+    html! {
+        <div class="tamper">
+            <p class="ink2">{ t.s("tamper.intro") }</p>
+            <div class="row wrap">
+                <label class="row">{ t.s("tamper.offset") }<input class="mono" size="5" data-do="tamper-offset" value={offset_text} aria-invalid={offset.is_none().to_string()}
+                    oninput={move |e| typed_offset.set(Some(typed(&e)))} /></label>
+                <button class="btn sm" data-do="tamper-flip" disabled={flip.is_none()} onclick={send(flip.clone())}>{ t.s("tamper.flip") }</button>
+                if offset.is_none() { <span class="lab bad">{ t.f("tamper.range", &[("last", format!("{:04x}", layer.total.saturating_sub(1)))]) }</span> }
+                if let Some(part) = part { <code class="lab" lang="en">{ &part.name }</code> }
+            </div>
+            <div class="row wrap">
+                <label class="row other">{ t.s("tamper.other") }<input class="mono" lang="en" data-do="tamper-other" list="siblings" spellcheck="false" value={other}
+                    oninput={move |e| typed_other.set(Some(typed(&e)))} /></label>
+                <datalist id="siblings">{ for siblings().map(|value| html! { <option {value} /> }) }</datalist>
+                <button class="btn sm" data-do="tamper-swap" disabled={swap.is_none()} onclick={send(swap.clone())}>{ t.s("tamper.swap") }</button>
+            </div>
+        </div>
+    }
+}

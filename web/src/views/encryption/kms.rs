@@ -1,0 +1,105 @@
+//! The KMS plugin: its key encryption keys, the API server's seed, and controls that type `kms-plugin` commands.
+
+use protocol::query::encryption::{Encryption, Kek, KekState, Kms, KmsProvider};
+use yew::prelude::*;
+
+use super::rotation::rewrite_command;
+use crate::actions::{ask, encrypt};
+use crate::components::glossary::Prose;
+use crate::i18n::{T, duration, num};
+use crate::ui::Ui;
+
+/// The delays on offer, in seconds. The provider's default timeout is 3.
+const DELAYS: [u64; 3] = [0, 1, 5];
+
+/// Renders a button that types a command.
+fn command(name: &'static str, label: String, command: String, paused: bool) -> Html {
+    html! { <button class="btn sm" data-do={name} title={command.clone()} onclick={move |_| ask::run(&command, paused)}>{ label }</button> }
+}
+
+pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
+    let t = ui.t;
+    let Some(kms) = &e.kms else { return html! { <p class="sec ink2">{ t.s("kms.none") }</p> } };
+    let (toggle, verb) = if kms.running { ("kms.stop", "stop") } else { ("kms.start", "start") };
+    let delay = |seconds: u64| {
+        let chosen = kms.delay == seconds * 1_000_000_000;
+        html! { <button aria-pressed={chosen.to_string()} onclick={move |_| ask::run(&format!("kms-plugin delay {seconds}s"), paused)}>{ format!("{seconds} s") }</button> }
+    };
+    html! {
+        <div class="kms">
+            <section class="sec">
+                <h3 lang="en">{ "kube-apiserver" }</h3>
+                { for kms.providers.iter().map(|provider| self::provider(t, kms, provider)) }
+                if let Some(config) = kms.enable.clone() {
+                    <p><Prose ui={ui.clone()} text={t.s("kms.intro")} /></p>
+                    <div class="row wrap"><button class="btn sm strong" data-do="kms-on" onclick={move |_| encrypt::turn(Some(config.clone()), paused)}>{ t.s("kms.on") }</button>
+                        <span class="lab">{ t.s("encryption.restart") }</span></div>
+                } else {
+                    <div class="row wrap">
+                        if let Some(rewrite) = rewrite_command(e) { { command("kms-rewrite", t.s("kms.rewrite").into(), rewrite, paused) } }
+                        <button class="btn sm" data-do="kms-restart" onclick={move |_| ask::restart_server(paused)}>{ t.s("kms.restart") }</button>
+                    </div>
+                }
+            </section>
+            <section class="sec">
+                <h3><span lang="en">{ "kms-plugin" }</span>{ " " }<span class={if kms.running { "lab" } else { "lab bad" }} data-cell="kms-state">{ t.s(if kms.running { "process.ready" } else { "process.stopped" }) }</span></h3>
+                <table class="tbl"><thead><tr><th>{ t.s("kms.kek") }</th><th class="r">{ t.s("encryption.values") }</th><th>{ t.s("start.state") }</th></tr></thead>
+                    <tbody>{ for kms.keys.iter().map(|key| kek(t, kms, key, paused)) }</tbody></table>
+                <div class="row wrap">
+                    { command("kms-rotate", t.s("kms.rotate").into(), "kms-plugin rotate".into(), paused) }
+                    { command("kms-toggle", t.s(toggle).into(), format!("kms-plugin {verb}"), paused) }
+                </div>
+                <div class="row wrap"><span>{ t.s("kms.delay") }</span>
+                    <div class="seg" role="group" aria-label={t.s("kms.delay")}>{ for DELAYS.map(delay) }</div>
+                    if !DELAYS.map(|seconds| seconds * 1_000_000_000).contains(&kms.delay) { <span>{ duration(kms.delay) }</span> }</div>
+            </section>
+        </div>
+    }
+}
+
+/// Describes what a provider writes with, and for how long it still can.
+fn provider(t: T, kms: &Kms, provider: &KmsProvider) -> Html {
+    let current = kms.keys.iter().find(|key| key.state == KekState::Current).map(|key| &key.id);
+    let healthy = provider.error.is_empty();
+    let (text, failing) = match &provider.seed {
+        _ if provider.v1 => (t.s("kms.v1").into(), false),
+        None => (t.s("kms.seed.none").into(), !healthy),
+        Some((_, 0)) => (t.s("kms.seed.expired").into(), true),
+        Some((id, seconds)) => (t.f("kms.seed", &[("key", id.clone()), ("n", seconds.to_string())]), false),
+    };
+    let behind = provider.seed.as_ref().zip(current).filter(|((id, _), current)| id != *current);
+    html! {
+        <div class="kms-provider">
+            <code lang="en">{ &provider.name }</code>
+            <p class={failing.then_some("bad")} data-cell="kms-seed">{ text }</p>
+            if let Some((_, current)) = behind { <p class="warn">{ t.f("kms.behind", &[("key", current.clone())]) }</p> }
+            if !healthy { <p class="lab bad">{ t.s("kms.check.failed") }{ " " }<code lang="en">{ &provider.error }</code></p> }
+        </div>
+    }
+}
+
+fn kek(t: T, kms: &Kms, key: &Kek, paused: bool) -> Html {
+    // KMS v1 values do not name their key, so they cannot be counted.
+    let uncounted = kms.providers.iter().any(|provider| provider.v1);
+    let in_use =
+        kms.providers.iter().any(|provider| provider.seed.as_ref().is_some_and(|(id, _)| *id == key.id));
+    let warning = match key.state {
+        KekState::Current => None,
+        _ if key.values > 0 => Some(t.f(
+            if key.state == KekState::Old { "kms.destroy.breaks" } else { "kms.destroyed.breaks" },
+            &[("n", num(key.values))],
+        )),
+        _ => (uncounted || in_use).then(|| t.s("kms.destroy.in-use").into()),
+    };
+    let state = match key.state {
+        KekState::Current => "kms.current",
+        KekState::Old => "kms.old",
+        KekState::Destroyed => "kms.destroyed",
+    };
+    html! {
+        <tr key={key.id.clone()} data-kek={key.id.clone()}><td lang="en"><code>{ &key.id }</code></td><td class="r">if !uncounted { { num(key.values) } }</td>
+            <td><div class="row wrap">{ t.s(state) }
+                if key.state == KekState::Old { { command("kms-destroy", t.s("kms.destroy").into(), format!("kms-plugin destroy {}", key.id), paused) } }</div>
+                if let Some(warning) = warning { <p class="lab bad">{ warning }</p> }</td></tr>
+    }
+}
