@@ -118,7 +118,8 @@ fn user_data<'a>(layer: &Layer, fields: &'a [Field]) -> Option<(&'a Field, Range
         let field = fields.get(mark.field as usize).filter(|f| f.leaf && !f.value.is_empty())?;
         let rank = match field.path.split(['.', '[']).next()? {
             "data" | "binaryData" => 0,
-            "spec" if field.origin == Origin::User => 1,
+            // The origin is unknown once a controller has updated the object, but an image is the user's choice.
+            "spec" if field.origin == Origin::User || field.name == "image" => 1,
             "spec" => 2,
             _ if field.path == "metadata.name" => 3,
             _ => return None,
