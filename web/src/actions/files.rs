@@ -1,6 +1,5 @@
 //! Creates, imports, renames, deletes and downloads the files of the terminals.
 
-use gloo::timers::callback::Timeout;
 use protocol::Input;
 use protocol::query::File;
 
@@ -15,9 +14,16 @@ fn dispatch(ui: &Ui, action: FilesAction) {
     ui.view.dispatch(ViewAction::Files(action));
 }
 
-/// Moves the focus after the dialog has closed and returned it.
-fn focus_later(selector: &'static str) {
-    Timeout::new(0, move || _ = keys::focus(selector)).forget();
+/// Closes the dialog, and then moves the focus to the element that matches `selector`.
+fn finish_prompt(ui: &Ui, selector: &'static str) {
+    close_prompt(ui);
+    dispatch(ui, FilesAction::Focus(Some(selector)));
+}
+
+/// Completes [`finish_prompt`]. The dialog must have closed, because that returns the focus to where it was.
+pub fn take_focus(ui: &Ui, selector: &str) {
+    keys::focus(selector);
+    dispatch(ui, FilesAction::Focus(None));
 }
 
 pub fn browse(ui: &Ui, folder: &str) {
@@ -44,22 +50,19 @@ pub fn create(ui: &Ui, path: &str, text: &str) {
     dispatch(ui, FilesAction::Discard(path.into()));
     ui.view.dispatch(ViewAction::Editor(DocumentAction::Open(path.into(), text.into(), None)));
     ui.view.dispatch(ViewAction::Panel(None));
-    close_prompt(ui);
-    focus_later(".cm-content");
+    finish_prompt(ui, ".cm-content");
 }
 
 pub fn rename(ui: &Ui, from: &str, to: &str) {
     host::input(Input::RenameFile { from: from.into(), to: to.into() });
     dispatch(ui, FilesAction::Renamed { from: from.into(), to: to.into() });
-    close_prompt(ui);
-    focus_later(".file-list");
+    finish_prompt(ui, ".file-list");
 }
 
 pub fn delete(ui: &Ui, path: &str) {
     host::input(Input::RemoveFile { path: path.into() });
     dispatch(ui, FilesAction::Discard(path.into()));
-    close_prompt(ui);
-    focus_later(".file-list");
+    finish_prompt(ui, ".file-list");
 }
 
 /// Downloads a file, with its unsaved changes. Without any, requests its contents for [`finish_download`].

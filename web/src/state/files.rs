@@ -35,11 +35,13 @@ pub struct Files {
     pub prompt: Option<Prompt>,
     /// The path of a file that is being read for a download.
     pub download: Option<String>,
+    /// The selector of the element that gets the focus once the dialog has closed.
+    pub focus: Option<&'static str>,
 }
 
 impl Default for Files {
     fn default() -> Self {
-        Files { folder: HOME.into(), prompt: None, download: None }
+        Files { folder: HOME.into(), prompt: None, download: None, focus: None }
     }
 }
 
@@ -47,6 +49,7 @@ pub enum FilesAction {
     Browse(String),
     Prompt(Option<Prompt>),
     Download(Option<String>),
+    Focus(Option<&'static str>),
     /// A file was deleted or replaced, so its unsaved changes are dropped. The editor keeps showing its text.
     Discard(String),
     Renamed {
@@ -61,6 +64,7 @@ impl View {
             FilesAction::Browse(folder) => self.files.folder = abbreviate(&folder),
             FilesAction::Prompt(prompt) => self.files.prompt = prompt,
             FilesAction::Download(path) => self.files.download = path,
+            FilesAction::Focus(selector) => self.files.focus = selector,
             FilesAction::Discard(path) => {
                 self.editor.drafts.remove(&path);
                 for doc in self

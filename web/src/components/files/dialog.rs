@@ -70,6 +70,9 @@ pub fn file_dialog(Props { ui, session, view }: &Props) -> Html {
             None => {}
         }
     });
+    use_effect_with((view.files.focus.filter(|_| content.is_none()), ui.clone()), |(selector, ui)| {
+        selector.iter().for_each(|selector| files::take_focus(ui, selector))
+    });
     let ui = ui.clone();
     html! {
         <dialog class="file-dialog" ref={node} aria-labelledby="file-title" aria-describedby="file-message" oncancel={move |_| files::close_prompt(&ui)}>
