@@ -25,6 +25,7 @@ done
 for program in kube-apiserver kube-controller-manager kube-scheduler kubectl kubemark; do
   build kube "$program" "k8s.io/kubernetes/cmd/$program" "$version"
 done
+build kube kms-plugin ./kmsplugin
 if [ -d "$here/kube/inproc" ]; then
   (cd "$here/kube" && nice -n 10 go build -o "$bin/inproc" ./inproc)
 fi

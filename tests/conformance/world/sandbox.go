@@ -82,6 +82,7 @@ func SetUp(work string) error {
 		{os.Getenv("ORACLE_BIN"), "/usr/local/bin", "", syscall.MS_BIND, ""},
 		{"overlay", "/etc", "overlay", 0, fmt.Sprintf("lowerdir=/etc,upperdir=%s/etc,workdir=%s/etc.work", work, work)},
 		{filepath.Join(work, "root"), "/root", "", syscall.MS_BIND, ""},
+		{"tmpfs", "/var/run", "tmpfs", 0, ""},
 		{filepath.Join(work, "tmp"), "/tmp", "", syscall.MS_BIND, ""},
 	} {
 		if err := syscall.Mount(m.source, m.target, m.kind, m.flags, m.data); err != nil {

@@ -195,6 +195,9 @@ users:
 			return err
 		}
 	}
+	if err := exec.Command("/usr/local/bin/kms-plugin", "start").Run(); err != nil {
+		return fmt.Errorf("starting kms-plugin: %w", err)
+	}
 	if err := s.restartAPIServer(); err != nil {
 		return err
 	}
