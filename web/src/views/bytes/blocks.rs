@@ -1,7 +1,7 @@
 //! A hex grid with the ciphertext beside its plaintext. With 16 bytes per row, a row is one AES-CBC block. The arrow keys move a
 //! cursor over the plaintext, and Enter pins the field under it.
 
-use protocol::query::{Layer, Value};
+use protocol::query::{Form, Layer, Value};
 use yew::prelude::*;
 
 use super::icicle::inner;
@@ -161,8 +161,8 @@ pub fn blocks(props: &Props) -> Html {
                 if let Some(l) = encrypted { <span class="off"><span class="lab">{ if l.block > 0 { t.s("bytes.block") } else { "" } }</span></span><span class="half"><span class="lab cut">{ t.s(props.headings[0]) }</span></span> }
                 <span class="off" /><span class="half"><span class="lab cut">{ t.s(if encrypted.is_some() { "bytes.plain" } else { props.headings[1] }) }</span></span><span class="asc"><span class="lab">{ t.s("layer.text") }</span></span>
             </div>
-            if let Some(l) = encrypted {
-                <div class="parts">{ for l.parts.iter().filter(|p| !matches!(&*p.name, "ciphertext" | "framing")).map(|p| part(l, &p.name, p.start as usize, p.end as usize)) }</div>
+            if let Some(l) = encrypted.or(Some(layer).filter(|l| l.form == Form::Stored)) {
+                <div class="parts">{ for l.parts.iter().filter(|p| !matches!(&*p.name, "ciphertext" | "framing" | "opaque")).map(|p| part(l, &p.name, p.start as usize, p.end as usize)) }</div>
             }
             <div class="scroll" ref={node} style={format!("--all:{}px", total.max(1) as i32 * ROW)} {onscroll} {onkeydown} {onmousemove} {onclick} tabindex="0" role="grid"
                 aria-label={t.f("bytes.grid", &[("name", layer.name.clone())])} aria-rowcount={total.to_string()} aria-activedescendant={active.clone()}>

@@ -7,7 +7,6 @@ use protocol::query::{Layer, Role, Stride, TamperEffect, Value};
 use yew::prelude::*;
 
 use crate::actions::{apply, encrypt};
-use crate::components::glossary::Prose;
 use crate::state::Ptr;
 use crate::state::view::{ViewAction, ViewKind};
 use crate::ui::{Ui, key_text, typed};
@@ -65,7 +64,7 @@ pub fn tamper_panel(props: &Props) -> Html {
         });
         return html! {
             <div class="tamper" role="status">
-                <p data-cell="tamper-effect"><b>{ t.s("tamper.done") }</b>{ " " }<Prose ui={props.ui.clone()} text={t.s(explanation(effect))} /></p>
+                <p data-cell="tamper-effect"><b>{ t.s("tamper.done") }</b>{ " " }{ t.s(explanation(effect)) }</p>
                 <div class="row wrap">
                     if let Some(onclick) = step_read {
                         <button class="btn sm strong" data-do="tamper-read" {onclick}>{ t.s("tamper.read") }</button>

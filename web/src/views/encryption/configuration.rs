@@ -81,6 +81,10 @@ fn prefixes(text: &str) -> Vec<Vec<(String, bool)>> {
                 return None;
             }
             "identity" => String::new(),
+            "kms" => {
+                provider = None;
+                "k8s:enc:kms:".to_owned()
+            }
             "name" => format!("k8s:enc:{}:v1:{}:", provider.as_ref()?, value.trim().trim_matches(QUOTES)),
             _ => return None,
         };
@@ -117,6 +121,8 @@ mod tests {
             "providers:\n- aescbc:\n    keys:\n    - name: a # name: c\n    - name: 'b'\n- identity: {}\n";
         let flow = "providers:\n- aescbc: {keys: [{name: a, secret: eA==}, {name: b, secret: eA==}]}\n- identity: {}\n";
         let expected = [("k8s:enc:aescbc:v1:a:", true), ("k8s:enc:aescbc:v1:b:", false), ("", false)];
+        let kms = prefixes("providers:\n- kms: {name: a}\n- identity: {}\n").concat();
+        assert_eq!(kms, [("k8s:enc:kms:".to_owned(), true), (String::new(), false)]);
         for text in [block, flow] {
             assert_eq!(prefixes(text).concat(), expected.map(|(prefix, writes)| (prefix.to_owned(), writes)));
         }

@@ -1,11 +1,11 @@
 //! The KMS plugin: its key encryption keys, the API server's seed, and controls that type `kms-plugin` commands.
 
+use protocol::query::Stride;
 use protocol::query::encryption::{Encryption, Kek, KekState, Kms, KmsProvider};
 use yew::prelude::*;
 
 use super::rotation::rewrite_command;
-use crate::actions::{ask, encrypt};
-use crate::components::glossary::Prose;
+use crate::actions::{apply, ask, encrypt};
 use crate::i18n::{T, duration, num};
 use crate::ui::Ui;
 
@@ -21,6 +21,11 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     let t = ui.t;
     let Some(kms) = &e.kms else { return html! { <p class="sec ink2">{ t.s("kms.none") }</p> } };
     let (toggle, verb) = if kms.running { ("kms.stop", "stop") } else { ("kms.start", "start") };
+    // Following a command runs the cluster at full speed until the command ends.
+    let wait = {
+        let ui = ui.clone();
+        move |_| apply::step_through(&ui, "sleep 60", !paused, Stride::Phase)
+    };
     let delay = |seconds: u64| {
         let chosen = kms.delay == seconds * 1_000_000_000;
         html! { <button aria-pressed={chosen.to_string()} onclick={move |_| ask::run(&format!("kms-plugin delay {seconds}s"), paused)}>{ format!("{seconds} s") }</button> }
@@ -31,11 +36,12 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                 <h3 lang="en">{ "kube-apiserver" }</h3>
                 { for kms.providers.iter().map(|provider| self::provider(t, kms, provider)) }
                 if let Some(config) = kms.enable.clone() {
-                    <p><Prose ui={ui.clone()} text={t.s("kms.intro")} /></p>
+                    <p>{ t.s("kms.intro") }</p>
                     <div class="row wrap"><button class="btn sm strong" data-do="kms-on" onclick={move |_| encrypt::turn(Some(config.clone()), paused)}>{ t.s("kms.on") }</button>
                         <span class="lab">{ t.s("encryption.restart") }</span></div>
                 } else {
                     <div class="row wrap">
+                        <button class="btn sm" data-do="kms-wait" onclick={wait}>{ t.s("kms.wait") }</button>
                         if let Some(rewrite) = rewrite_command(e) { { command("kms-rewrite", t.s("kms.rewrite").into(), rewrite, paused) } }
                         <button class="btn sm" data-do="kms-restart" onclick={move |_| ask::restart_server(paused)}>{ t.s("kms.restart") }</button>
                     </div>

@@ -5,15 +5,7 @@ use apimachinery::yaml;
 use cluster::World;
 use protocol::query::encryption::{Kek, KekState, Kms, KmsProvider, StoredValues};
 
-/// The configuration to which the provider is added if there is none.
-const UNENCRYPTED: &str = "\
-apiVersion: apiserver.config.k8s.io/v1
-kind: EncryptionConfiguration
-resources:
-- resources: [secrets]
-  providers:
-  - identity: {}
-";
+const PROVIDER_NAME: &str = "my-kms-plugin";
 
 /// Describes the plugin. `config` is the text of the EncryptionConfiguration, or empty.
 pub(super) fn kms(world: &World, config: &str, stored: &[StoredValues]) -> Option<Kms> {
@@ -47,8 +39,27 @@ pub(super) fn kms(world: &World, config: &str, stored: &[StoredValues]) -> Optio
         delay: plugin.delay().as_nanos() as u64,
         keys: ids.into_iter().map(kek).collect(),
         providers: providers.unwrap_or_default(),
-        enable: with_kms_first(if config.is_empty() { UNENCRYPTED } else { config }),
+        enable: if config.is_empty() { Some(first_configuration()) } else { with_kms_first(config) },
     })
+}
+
+/// Returns the configuration for a cluster that has none. It encrypts Secrets and still reads plaintext.
+fn first_configuration() -> String {
+    format!(
+        "apiVersion: apiserver.config.k8s.io/v1
+kind: EncryptionConfiguration
+resources:
+- resources:
+  - secrets
+  providers:
+  - kms:
+      apiVersion: v2
+      name: {PROVIDER_NAME}
+      endpoint: {}
+  - identity: {{}}
+",
+        kms::ENDPOINT
+    )
 }
 
 /// Puts a KMS v2 provider before those of the first rule, so that existing values stay readable. Returns `None` if the
@@ -62,7 +73,7 @@ fn with_kms_first(config: &str) -> Option<String> {
     }
     let mut kms = Json::obj();
     for (field, value) in
-        [("kms.apiVersion", "v2"), ("kms.name", "my-kms-plugin"), ("kms.endpoint", kms::ENDPOINT)]
+        [("kms.apiVersion", "v2"), ("kms.name", PROVIDER_NAME), ("kms.endpoint", kms::ENDPOINT)]
     {
         kms.set_at(field, value);
     }
