@@ -1,4 +1,4 @@
-//! String and list functions from the Kubernetes CEL libraries.
+//! String, list and IP address functions from the Kubernetes CEL libraries.
 
 use super::{EvalError, Result, Value, order};
 
@@ -61,9 +61,15 @@ pub(super) fn apply(name: &str, v: &[Value]) -> Option<Result<Value>> {
         ("isSorted", [Value::List(l)]) => {
             Value::Bool(l.windows(2).all(|w| order(&w[0], &w[1]).is_ok_and(|o| o.is_le())))
         }
+        ("isIP", [Value::Text(t)]) => Value::Bool(is_ip(t)),
         ("dyn", [any]) => any.clone(),
         _ => return None,
     }))
+}
+
+/// Returns whether `text` is an IP address without a zone, leading zeros or an IPv4 address mapped into IPv6.
+fn is_ip(text: &str) -> bool {
+    text.parse::<std::net::IpAddr>().is_ok_and(|address| address.to_canonical() == address)
 }
 
 /// Substitutes the arguments for `%s`, `%d` and similar verbs.
