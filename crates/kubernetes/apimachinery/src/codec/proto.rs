@@ -46,9 +46,9 @@ pub enum ProtoError {
     /// `ErrInvalidLengthGenerated`: a length that is negative as an int64.
     #[error("proto: negative length found during unmarshaling")]
     NegativeLength,
-    /// A known field has the wrong wire type. Holds the wire type and the field name.
+    /// A known field has the wrong wire type. Holds the wire type and the Go field name.
     #[error("proto: wrong wireType = {0} for field {1}")]
-    WireType(u64, &'static str),
+    WireType(u64, String),
     /// A field number is not positive. Holds the message name, the number and the raw tag.
     #[error("proto: {0}: illegal tag {1} (wire type {2})")]
     IllegalTag(&'static str, i64, u64),
@@ -168,12 +168,13 @@ pub fn envelope(data: &[u8]) -> Result<Envelope<'_>, ProtoError> {
     while let Some((n, w)) = r.tag("Unknown")? {
         let name = ["TypeMeta", "Raw", "ContentEncoding", "ContentType"].get(n as usize - 1);
         match (n, name) {
-            (_, Some(name)) if w != LEN => return Err(ProtoError::WireType(w, name)),
+            (_, Some(name)) if w != LEN => return Err(ProtoError::WireType(w, (*name).to_owned())),
             (1, _) => {
                 let mut t = Reader { b: r.bytes()?, at: 0 };
                 while let Some((n, w)) = t.tag("TypeMeta")? {
                     match n {
-                        1 | 2 if w != LEN => return Err(ProtoError::WireType(w, "APIVersion")),
+                        1 if w != LEN => return Err(ProtoError::WireType(w, "APIVersion".to_owned())),
+                        2 if w != LEN => return Err(ProtoError::WireType(w, "Kind".to_owned())),
                         1 => api_version = text(t.bytes()?),
                         2 => kind = text(t.bytes()?),
                         _ => t.skip(w)?,
@@ -237,7 +238,7 @@ fn merge(s: &mut Struct, list: &'static [ProtoStep], b: &[u8], depth: u32) -> Re
         match &list[i] {
             ProtoStep::Wrapper { steps, go_name, .. } => {
                 if wire != LEN {
-                    return Err(ProtoError::WireType(wire, go_name));
+                    return Err(ProtoError::WireType(wire, (*go_name).to_owned()));
                 }
                 merge(s, steps, r.bytes()?, depth + 1)?;
             }
@@ -263,22 +264,22 @@ fn read_field(
             {
                 let mut packed = Reader { b: r.bytes()?, at: 0 };
                 while packed.at < packed.b.len() {
-                    l.push(read(e, VARINT, &mut packed, None, f.name, depth)?);
+                    l.push(read(e, VARINT, &mut packed, None, f, depth)?);
                 }
                 return Ok(());
             }
-            l.push(read(e, wire, r, None, f.name, depth)?);
+            l.push(read(e, wire, r, None, f, depth)?);
         }
         Kind::Map(e) => {
             if wire != LEN {
-                return Err(ProtoError::WireType(wire, f.name));
+                return Err(ProtoError::WireType(wire, f.go_name()));
             }
             let mut entry = Reader { b: r.bytes()?, at: 0 };
             let (mut key, mut val) = (String::new(), None);
             while let Some((n, w)) = entry.tag("Entry")? {
                 match n {
                     1 if w == LEN => key = text(entry.bytes()?),
-                    2 => val = Some(read(e, w, &mut entry, None, f.name, depth)?),
+                    2 => val = Some(read(e, w, &mut entry, None, f, depth)?),
                     _ => entry.skip(w)?,
                 }
             }
@@ -295,7 +296,7 @@ fn read_field(
                 Kind::Struct(_) => s.remove_id(f.id),
                 _ => None,
             };
-            let v = read(k, wire, r, old, f.name, depth)?;
+            let v = read(k, wire, r, old, f, depth)?;
             s.set_id(f.id, v);
         }
     }
@@ -307,7 +308,7 @@ fn read(
     wire: u64,
     r: &mut Reader<'_>,
     old: Option<Value>,
-    name: &'static str,
+    field: &Field,
     depth: u32,
 ) -> Result<Value, ProtoError> {
     let expected = match kind {
@@ -316,7 +317,7 @@ fn read(
         _ => LEN,
     };
     if wire != expected {
-        return Err(ProtoError::WireType(wire, name));
+        return Err(ProtoError::WireType(wire, field.go_name()));
     }
     Ok(match kind {
         Kind::Bool => Value::Bool(r.varint()? != 0),
