@@ -1,5 +1,6 @@
-//! Schema-driven JSON and protobuf codecs, and the mapping from encoded bytes to fields.
+//! Schema-driven JSON and protobuf codecs, the CBOR codec, and the mapping from encoded bytes to fields.
 
+pub mod cbor;
 pub mod json;
 mod json_encode;
 pub mod proto;

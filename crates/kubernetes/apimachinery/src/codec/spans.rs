@@ -1,5 +1,6 @@
 //! Maps the bytes of an encoded object to its fields.
 
+use super::cbor;
 use super::proto::{MAGIC, ProtoError, Reader, envelope};
 use crate::json::{JsonError, NodeKind, PathElem, append_path, parse_node};
 use crate::schema::{Kind, ProtoStep, TypeId, schema};
@@ -17,7 +18,7 @@ pub struct FieldSpan {
     pub number: u32,
     /// Wire type: 0 varint, 1 fixed64, 2 length-delimited, 5 fixed32.
     pub wire: u8,
-    /// The tag; in JSON the key with its quotes.
+    /// The tag; in JSON and CBOR the encoded key.
     pub tag: Range<usize>,
     /// The length prefix; empty if the field has none.
     pub len: Range<usize>,
@@ -34,8 +35,11 @@ impl FieldSpan {
     }
 }
 
-/// Returns the spans of a protobuf or JSON value in byte order, parents before children.
+/// Returns the spans of a protobuf, JSON or CBOR value in byte order, parents before children.
 pub fn spans(data: &[u8]) -> Result<Vec<FieldSpan>, ProtoError> {
+    if data.starts_with(&cbor::MAGIC) {
+        return cbor::spans(data).map_err(|e| ProtoError::Value(e.to_string()));
+    }
     if !data.starts_with(&MAGIC) && data.iter().find(|c| !c.is_ascii_whitespace()) == Some(&b'{') {
         return json_spans(data).map_err(|e| ProtoError::Value(e.message));
     }
