@@ -1,10 +1,13 @@
 //! The storage codec: converts objects to the storage version and serializes them, and the reverse.
 
-use crate::conversion;
+use crate::conversion::{self, ConversionError};
 use crate::object::Object;
 use apimachinery::catalog::Gvk;
-use apimachinery::codec::json::FieldValidation;
+use apimachinery::codec::json::{self, FieldValidation};
+use apimachinery::codec::{cbor, proto};
 use apimachinery::json::Json;
+use apimachinery::object::Struct;
+use std::rc::Rc;
 
 /// A serialization format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,6 +31,19 @@ impl MediaType {
     }
 }
 
+/// The part of a CustomResourceDefinition that storage needs.
+pub trait CustomDefinition: std::fmt::Debug {
+    /// Repairs the metadata of an object that was read from etcd, then prunes and defaults it by the schema of its own
+    /// version.
+    ///
+    /// # Errors
+    /// Fails if the definition does not have the object's group or version.
+    fn normalize(&self, object: &mut Json) -> Result<(), ConversionError>;
+
+    /// Converts an object to `version`, and prunes the fields that this version lacks. It applies no defaults.
+    fn convert(&self, object: &mut Json, version: &str) -> Result<(), ConversionError>;
+}
+
 /// The encoding of one resource's objects in etcd.
 #[derive(Clone, Debug)]
 pub enum Codec {
@@ -40,115 +56,139 @@ pub enum Codec {
         /// The serialization format.
         media: MediaType,
     },
-    /// A custom resource: JSON with sorted keys.
+    /// A custom resource. In memory, an object keeps the version in which it is stored.
     Custom {
         /// The version with `storage: true`.
         stored: Gvk,
+        /// The serialization format of new values.
+        format: CustomFormat,
+        /// The schemas and the conversion strategy.
+        definition: Rc<dyn CustomDefinition>,
     },
+}
+
+/// The serialization format of a custom resource. Both can always be read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CustomFormat {
+    /// JSON with sorted keys.
+    Json,
+    /// CBOR, if `CBORServingAndStorage` is enabled.
+    Cbor,
 }
 
 impl Codec {
     /// Returns the storage version.
     pub fn stored(&self) -> &Gvk {
         match self {
-            Codec::Typed { stored, .. } | Codec::Custom { stored } => stored,
+            Codec::Typed { stored, .. } | Codec::Custom { stored, .. } => stored,
         }
     }
 
     /// Converts `obj` to the storage version and clears its resourceVersion.
-    pub fn to_storage_version(&self, obj: &Object) -> Object {
+    pub fn to_storage_version(&self, obj: &Object) -> Result<Object, ConversionError> {
         let mut obj = obj.clone();
         obj.set_resource_version(0);
-        match (self, obj) {
+        Ok(match (self, obj) {
             (Codec::Typed { stored, .. }, Object::Typed(s)) => {
-                Object::Typed(conversion::to_version(s, stored))
+                Object::Typed(conversion::to_version(s, stored)?)
             }
-            (Codec::Custom { stored }, mut o) => {
-                o.set_str("apiVersion", &stored.api_version());
-                o
+            (Codec::Custom { stored, definition, .. }, Object::Custom(mut json)) => {
+                definition.convert(&mut json, &stored.version)?;
+                Object::Custom(json)
             }
-            (_, o) => o,
-        }
+            (_, obj) => obj,
+        })
     }
 
-    /// Serializes an object that is already in the storage version.
+    /// Serializes an object in the version that it has.
     pub fn encode(&self, obj: &Object) -> Vec<u8> {
         match (self, obj) {
-            (Codec::Typed { stored, media: MediaType::Protobuf, .. }, Object::Typed(s)) => {
-                apimachinery::codec::proto::encode(stored, s)
+            (Codec::Typed { media: MediaType::Protobuf, .. }, Object::Typed(s)) => proto::encode(&s.gvk(), s),
+            (Codec::Typed { media: MediaType::Yaml, .. }, _) => {
+                apimachinery::yaml::from_json(&obj.to_json()).into_bytes()
             }
-            (Codec::Typed { stored, media, .. }, Object::Typed(s)) => {
-                let mut text = apimachinery::codec::json::to_vec(stored, s);
-                if *media == MediaType::Yaml {
-                    let json = Json::parse(&text).unwrap_or_default();
-                    return apimachinery::yaml::from_json(&json).into_bytes();
-                }
-                text.push(b'\n');
-                text
-            }
-            (_, o) => {
-                let mut text = o.to_text();
+            (Codec::Custom { format: CustomFormat::Cbor, .. }, Object::Custom(json)) => cbor::encode(json),
+            _ => {
+                let mut text = obj.to_text();
                 text.push(b'\n');
                 text
             }
         }
     }
 
-    /// Decodes protobuf, JSON or YAML, whichever `data` is. A built-in kind is then defaulted and converted
-    /// to the hub version.
+    /// Decodes a stored value in whichever format it has, and applies the defaults of its version. A built-in kind is
+    /// then converted to the hub version, and a custom resource is pruned.
     ///
     /// # Errors
     /// Returns the message of upstream's decoder.
     pub fn decode(&self, data: &[u8]) -> Result<Object, String> {
         match self {
-            Codec::Custom { stored } => {
-                let json = parse_text(data)?;
-                let Json::Obj(_) = &json else {
-                    return Err(missing("Kind", data));
-                };
-                let mut o = Object::Custom(json);
-                o.set_str("apiVersion", &stored.api_version());
-                Ok(o)
+            Codec::Custom { definition, .. } => {
+                let mut json = decode_custom(data)?;
+                definition.normalize(&mut json).map_err(|e| e.to_string())?;
+                Ok(Object::Custom(json))
             }
             Codec::Typed { hub, .. } => {
-                let mut s = if data.starts_with(b"k8s\0") {
-                    let (gvk, mut s) = apimachinery::codec::proto::decode(data).map_err(|e| e.to_string())?;
-                    s.set_gvk(&gvk);
-                    s
-                } else {
-                    let json = parse_text(data)?;
-                    if json.str_at("kind").is_empty() {
-                        return Err(missing("Kind", data));
-                    }
-                    if json.str_at("apiVersion").is_empty() {
-                        return Err(missing("apiVersion", data));
-                    }
-                    let gvk = Gvk::from_api_version(json.str_at("apiVersion"), json.str_at("kind"));
-                    apimachinery::codec::json::decode(&gvk, &json, FieldValidation::Ignore)
-                        .map_err(|e| e.to_string())?
-                        .0
-                };
+                let mut s = decode_typed(data, hub)?;
                 api::defaults::apply(&mut s);
-                Ok(Object::Typed(conversion::to_version(s, hub)))
+                conversion::to_version(s, hub).map(Object::Typed).map_err(|e| e.to_string())
             }
         }
     }
 }
 
-fn missing(field: &str, data: &[u8]) -> String {
-    format!("Object '{field}' is missing in '{}'", String::from_utf8_lossy(data))
+fn missing(field: &str, text: &str) -> String {
+    format!("Object '{field}' is missing in '{text}'")
 }
 
-/// Parses JSON or YAML, falling back to base64-encoded JSON as written to etcd v2.
+fn decode_custom(data: &[u8]) -> Result<Json, String> {
+    if data.starts_with(&cbor::MAGIC) {
+        let json = cbor::decode(data).map_err(|e| e.to_string())?;
+        return match [("Kind", "kind"), ("apiVersion", "apiVersion")]
+            .iter()
+            .find(|f| json.str_at(f.1).is_empty())
+        {
+            Some((field, _)) => Err(missing(field, &cbor::diagnostic(data))),
+            None => Ok(json),
+        };
+    }
+    match Json::parse(data).map_err(|e| e.to_string())? {
+        json if !json.str_at("kind").is_empty() => Ok(json),
+        Json::Obj(_) | Json::Null => Err(missing("Kind", &String::from_utf8_lossy(data))),
+        other => Err(format!(
+            "json: cannot unmarshal {} into Go value of type map[string]interface {{}}",
+            other.kind_name()
+        )),
+    }
+}
+
+/// Decodes a built-in kind in its stored version. A text that names no kind or version is taken to be a `hub`.
+fn decode_typed(data: &[u8], hub: &Gvk) -> Result<Struct, String> {
+    if data.starts_with(&proto::MAGIC) {
+        return proto::decode(data).map(|(_, s)| s).map_err(|e| e.to_string());
+    }
+    if data.starts_with(&cbor::MAGIC) {
+        return Err("not modelled here: built-in kinds stored as CBOR".to_owned());
+    }
+    let object = parse_text(data)?;
+    let kind = Some(object.str_at("kind")).filter(|kind| !kind.is_empty()).unwrap_or(&hub.kind);
+    let gvk = match object.str_at("apiVersion") {
+        "" => Gvk::new(&hub.group, &hub.version, kind),
+        api_version => Gvk::from_api_version(api_version, kind),
+    };
+    let (mut s, _) = json::decode(&gvk, &object, FieldValidation::Ignore).map_err(|e| e.to_string())?;
+    s.set_gvk(&gvk);
+    Ok(s)
+}
+
+/// Parses JSON or YAML, falling back to base64-encoded JSON as written to etcd v2. An empty text is null.
 fn parse_text(data: &[u8]) -> Result<Json, String> {
-    if data.is_empty() {
-        return Err("empty data".to_owned());
+    match data.iter().find(|b| !b.is_ascii_whitespace()) {
+        None => return Ok(Json::Null),
+        Some(b'{') => return Json::parse(data).map_err(|e| e.to_string()),
+        Some(_) => {}
     }
-    let first = data.iter().find(|b| !b.is_ascii_whitespace());
-    if first == Some(&b'{') {
-        return Json::parse(data).map_err(|e| e.to_string());
-    }
-    if let Ok(json @ Json::Obj(_)) = apimachinery::yaml::to_json(data).map_err(|e| e.converting()) {
+    if let Ok(json @ (Json::Obj(_) | Json::Null)) = apimachinery::yaml::to_json(data) {
         return Ok(json);
     }
     let inner = apimachinery::codec::base64_decode(data)?;

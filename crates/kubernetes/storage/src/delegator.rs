@@ -19,6 +19,7 @@ use std::rc::Rc;
 use trace::{Attribute, ReadSource, RouteReason, Stage, StorageOp};
 
 /// The storage of one resource: an etcd3 store, optionally with a watch cache in front of it.
+#[derive(Clone)]
 pub struct CacheDelegator {
     /// The store, which takes all writes.
     pub store: Rc<Store>,

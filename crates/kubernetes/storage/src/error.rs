@@ -1,5 +1,6 @@
 //! Storage errors and their conversion to API statuses (`storage/errors`).
 
+use crate::conversion::ConversionError;
 use apimachinery::errors::ApiError;
 use encryption::TransformError;
 use wire::rpc::{Code, Status, errors as etcd};
@@ -51,6 +52,30 @@ pub enum StorageError {
     /// The plaintext could not be decoded.
     #[error("{0}")]
     Decode(String),
+    /// A [`StorageError::Transform`] of a corrupt object. Upstream does not know the revision at that point.
+    #[error("data from the storage is not transformable revision=0: {0}")]
+    Untransformable(Box<StorageError>),
+    /// A [`StorageError::Decode`] of a corrupt object.
+    #[error("object not decodable revision={revision}: {source}")]
+    Undecodable {
+        /// The mod_revision of the value.
+        revision: i64,
+        /// The cause.
+        source: Box<StorageError>,
+    },
+    /// A get or list found a corrupt object.
+    #[error(
+        "StorageError: corrupt object, Code: 7, Key: {key}, ResourceVersion: 0, AdditionalErrorMsg: {source}"
+    )]
+    CorruptObject {
+        /// The key. Only that of a list has the path prefix.
+        key: String,
+        /// [`StorageError::Untransformable`] or [`StorageError::Undecodable`].
+        source: Box<StorageError>,
+    },
+    /// The object could not be converted to the storage version.
+    #[error(transparent)]
+    Conversion(#[from] ConversionError),
     /// The update function chose not to write, for example in a dry run.
     #[error("update aborted")]
     Aborted,
@@ -100,6 +125,16 @@ pub enum Operation {
 }
 
 impl StorageError {
+    /// Adds the key to the error of a corrupt object. Other errors are unchanged.
+    pub(crate) fn at_key(self, key: &str) -> StorageError {
+        match self {
+            StorageError::Untransformable(_) | StorageError::Undecodable { .. } => {
+                StorageError::CorruptObject { key: key.to_owned(), source: Box::new(self) }
+            }
+            other => other,
+        }
+    }
+
     /// Converts the failure of `op` on the object `name` to an API status.
     pub fn interpret(self, op: Operation, group: &str, resource: &str, name: &str) -> ApiError {
         match self {
@@ -113,9 +148,10 @@ impl StorageError {
             StorageError::KeyExists { .. } | StorageError::InvalidObject { .. } => {
                 ApiError::conflict(group, resource, name, &self.to_string())
             }
-            StorageError::Transform(_) | StorageError::TransformKey { .. } => {
-                ApiError::internal(&self.to_string())
-            }
+            StorageError::Transform(_)
+            | StorageError::TransformKey { .. }
+            | StorageError::Untransformable(_)
+            | StorageError::CorruptObject { .. } => ApiError::internal(&self.to_string()),
             StorageError::Etcd(s) if matches!(s.code, Code::DeadlineExceeded | Code::Canceled) => {
                 ApiError::timeout(
                     "request did not complete within requested timeout - context deadline exceeded",

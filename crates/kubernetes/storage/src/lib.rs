@@ -54,6 +54,7 @@
 //!     codec: Codec::Typed { hub: gvk.clone(), stored: gvk.clone(), media: MediaType::Protobuf },
 //!     transformers: Rc::new(RefCell::new(encryption::TransformerMap::none())),
 //!     leases: LeaseManager::new(60),
+//!     report_corrupt_objects: false,
 //! };
 //!
 //! sim.block_on(async move {
@@ -100,7 +101,7 @@ mod interface;
 mod object;
 mod selection_predicate;
 
-pub use codec::{Codec, MediaType};
+pub use codec::{Codec, CustomDefinition, CustomFormat, MediaType};
 pub use delegator::{CacheDelegator, Watch};
 pub use env::{Env, OptionalSpan};
 pub use error::{Operation, StorageError, etcd_error_message, is_too_large};

@@ -2,14 +2,15 @@
 //! defines.
 
 pub mod cel_rules;
+mod coercion;
 pub mod conditions;
 mod formats;
+mod list_type;
 mod pruning;
 mod schema_validation;
 
 use apimachinery::errors::StatusCause;
 use apimachinery::json::Json;
-use pruning::{apply_defaults, prune};
 use storage::Object;
 
 /// The finalizer that keeps a CustomResourceDefinition until its objects are deleted.
@@ -50,6 +51,8 @@ pub struct Crd {
     pub namespaced: bool,
     /// `spec.preserveUnknownFields`.
     pub preserve_unknown: bool,
+    /// Whether `spec.conversion.strategy` is `Webhook`.
+    pub conversion_webhook: bool,
     pub versions: Vec<CrdVersion>,
 }
 
@@ -106,6 +109,7 @@ impl Crd {
             categories: strings(names.get("categories")),
             namespaced: j.str_at("spec.scope") == "Namespaced",
             preserve_unknown: j.bool_at("spec.preserveUnknownFields").unwrap_or(false),
+            conversion_webhook: j.str_at("spec.conversion.strategy") == "Webhook",
             versions: versions.collect(),
             plural,
             kind,
@@ -122,32 +126,26 @@ impl Crd {
         self.versions.iter().find(|v| v.storage)
     }
 
-    fn schema(&self) -> &Json {
-        self.storage().map_or(&Json::Null, |v| &v.schema)
+    /// Returns the named version, whether or not it is served.
+    pub fn version(&self, name: &str) -> Option<&CrdVersion> {
+        self.versions.iter().find(|v| v.name == name)
     }
 
-    fn has_status(&self) -> bool {
-        self.storage().is_some_and(|v| v.status)
+    fn schema(&self, version: &str) -> &Json {
+        self.version(version).map_or(&Json::Null, |v| &v.schema)
+    }
+
+    /// Returns whether the version of `obj` has a `/status` subresource.
+    fn has_status(&self, obj: &Object) -> bool {
+        self.version(&obj.gvk().version).is_some_and(|v| v.status)
     }
 
     /// Implements `PrepareForCreate`.
     pub fn prepare_for_create(&self, obj: &mut Object) {
-        if self.has_status() {
+        if self.has_status(obj) {
             obj.remove_at("status");
         }
         obj.set_int("metadata.generation", 1);
-        self.prune_for_storage(obj);
-    }
-
-    /// Drops the fields that are not in the storage version's schema.
-    fn prune_for_storage(&self, obj: &mut Object) {
-        let schema = self.schema();
-        if let Object::Custom(j) = obj
-            && !schema.is_null()
-            && !self.preserve_unknown
-        {
-            prune(j, schema, true, "", &mut Vec::new(), 0);
-        }
     }
 
     /// Implements `PrepareForUpdate`.
@@ -168,35 +166,20 @@ impl Crd {
             }
             return;
         }
-        if self.has_status() {
+        if self.has_status(old) {
             new.copy_from(old, "status");
         }
-        self.prune_for_storage(new);
         // The generation counts changes outside of the metadata and of a status subresource.
         let content = |o: &Object| {
             let mut json = o.to_json();
             json.remove_at("metadata");
-            if self.has_status() {
+            if self.has_status(old) {
                 json.remove_at("status");
             }
             json
         };
         let changed = content(new) != content(old);
         new.set_int("metadata.generation", old.generation() + i64::from(changed));
-    }
-
-    /// Prunes and defaults `obj` by the schema of `version`, and returns the pruned paths.
-    pub fn prune_and_default(&self, version: &str, obj: &mut Json) -> Vec<String> {
-        let mut pruned = Vec::new();
-        let Some(v) = self.versions.iter().find(|v| v.name == version) else { return pruned };
-        if v.schema.is_null() {
-            return pruned;
-        }
-        if !self.preserve_unknown {
-            prune(obj, &v.schema, true, "", &mut pruned, 0);
-        }
-        apply_defaults(obj, &v.schema, 0);
-        pruned
     }
 
     /// Validates a new object's metadata, schema and CEL rules.
@@ -213,10 +196,14 @@ impl Crd {
             let found = apimachinery::meta::validate_object_meta(&m, self.namespaced, name, &path);
             errors.extend(found.into_iter().map(StatusCause::from));
         }
-        let schema = self.schema();
+        let schema = self.schema(&obj.gvk().version);
         if !schema.is_null() {
             let old = old.and_then(|o| if let Object::Custom(j) = o { Some(j) } else { None });
             let mut found = schema_validation::check(j, old, schema);
+            // An object that already has duplicates can still be updated.
+            if old.is_none_or(|old| list_type::check(old, schema).is_empty()) {
+                found.extend(list_type::check(j, schema));
+            }
             if cel_rules::any(schema) {
                 match cel_rules::blocked(&found) {
                     Some(error) => found.push(error),
@@ -258,15 +245,7 @@ fn deprecation_warning(definition: &Json, version: &str) -> String {
 
 /// Decodes only the metadata, into a typed object.
 fn metadata_of(j: &Json) -> Option<apimachinery::object::Struct> {
-    let gvk = apimachinery::catalog::Gvk::new("meta.k8s.io", "v1", "PartialObjectMetadata");
-    let mut only = Json::obj();
-    only.set_at("metadata", j.get("metadata").cloned().unwrap_or_else(Json::obj));
-    let ignore = apimachinery::codec::json::FieldValidation::Ignore;
-    let known = apimachinery::catalog::Gvk::new("", "v1", "ConfigMap");
-    apimachinery::codec::json::decode(&gvk, &only, ignore)
-        .or_else(|_| apimachinery::codec::json::decode(&known, &only, ignore))
-        .ok()
-        .map(|(s, _)| s)
+    coercion::decode_metadata(j.get("metadata").cloned().unwrap_or_else(Json::obj)).ok().map(|(s, _)| s)
 }
 
 /// Ranks a version name: stable above beta above alpha, then by number.

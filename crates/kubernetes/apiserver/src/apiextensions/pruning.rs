@@ -1,86 +1,81 @@
 //! Pruning and defaulting of custom resources by their structural schema.
 
-use super::schema_validation::{MAX_DEPTH, ROOT_FIELDS};
+use super::schema_validation::ROOT_FIELDS;
 use apimachinery::json::Json;
 
-pub(super) fn prune(
-    v: &mut Json,
-    schema: &Json,
-    root: bool,
-    path: &str,
-    pruned: &mut Vec<String>,
-    depth: u32,
-) {
-    if depth > MAX_DEPTH || schema.bool_at("x-kubernetes-preserve-unknown-fields") == Some(true) {
-        return;
-    }
-    match v {
-        Json::Obj(map) => {
-            let names: Vec<String> = map.keys().cloned().collect();
-            for name in names {
-                if root && ROOT_FIELDS.contains(&name.as_str()) {
-                    continue;
+/// Returns the schema of the member `name` of an object.
+pub(super) fn member_schema<'a>(schema: &'a Json, name: &str) -> Option<&'a Json> {
+    let property = schema.get("properties").and_then(|properties| properties.get(name));
+    property.or_else(|| schema.get("additionalProperties").filter(|additional| additional.as_obj().is_some()))
+}
+
+fn is_set(schema: &Json, flag: &str) -> bool {
+    schema.get(flag) == Some(&Json::Bool(true))
+}
+
+/// Removes the fields that `schema` does not declare, and returns their paths. Also removes each null that is neither
+/// nullable nor about to be defaulted.
+pub(super) fn prune(object: &mut Json, schema: &Json) -> Vec<String> {
+    let mut pruned = Vec::new();
+    prune_value(object, schema, false, &mut String::new(), &mut pruned);
+    pruned
+}
+
+/// `preserve` is set for the items of a list that preserves unknown fields.
+fn prune_value(value: &mut Json, schema: &Json, preserve: bool, path: &mut String, pruned: &mut Vec<String>) {
+    let preserve = preserve || is_set(schema, "x-kubernetes-preserve-unknown-fields");
+    let parent = path.len();
+    match value {
+        Json::Obj(members) => {
+            let is_resource = parent == 0 || is_set(schema, "x-kubernetes-embedded-resource");
+            members.retain(|name, member| {
+                if is_resource && ROOT_FIELDS.contains(&name.as_str()) {
+                    return true;
                 }
-                let child_path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
-                let child = schema
-                    .get("properties")
-                    .and_then(|p| p.get(&name))
-                    .or_else(|| schema.get("additionalProperties").filter(|a| matches!(a, Json::Obj(_))));
-                let embedded = schema.bool_at("x-kubernetes-embedded-resource") == Some(true)
-                    && ROOT_FIELDS.contains(&name.as_str());
-                match child {
-                    Some(s) => {
-                        if let Some(inner) = map.get_mut(&name) {
-                            prune(inner, s, false, &child_path, pruned, depth + 1);
-                        }
-                    }
-                    None if embedded || schema.get("additionalProperties") == Some(&Json::Bool(true)) => {}
-                    None => {
-                        map.remove(&name);
-                        pruned.push(child_path);
-                    }
-                }
-            }
+                path.truncate(parent);
+                path.extend([if parent == 0 { "" } else { "." }, name]);
+                let Some(schema) = member_schema(schema, name) else {
+                    let keep = preserve || is_set(schema, "additionalProperties");
+                    pruned.extend((!keep).then(|| path.clone()));
+                    return keep;
+                };
+                prune_value(member, schema, false, path, pruned);
+                !member.is_null() || is_set(schema, "nullable") || schema.get("default").is_some()
+            });
         }
         Json::Arr(items) => {
-            if let Some(s) = schema.get("items") {
-                for (i, item) in items.iter_mut().enumerate() {
-                    prune(item, s, false, &format!("{path}[{i}]"), pruned, depth + 1);
-                }
+            let Some(schema) = schema.get("items") else { return };
+            for (i, item) in items.iter_mut().enumerate() {
+                path.truncate(parent);
+                path.push_str(&format!("[{i}]"));
+                prune_value(item, schema, preserve, path, pruned);
             }
         }
         _ => {}
     }
 }
 
-pub(super) fn apply_defaults(v: &mut Json, schema: &Json, depth: u32) {
-    if depth > MAX_DEPTH {
-        return;
+/// Sets the default of each missing field, and of each null that is not nullable.
+pub(super) fn apply_defaults(value: &mut Json, schema: &Json) {
+    if let Some(default) = schema.get("default").filter(|_| value.is_null() && !is_set(schema, "nullable")) {
+        *value = default.clone();
     }
-    match v {
-        Json::Obj(map) => {
-            if let Some(Json::Obj(properties)) = schema.get("properties") {
-                for (name, s) in properties {
-                    let nullable = s.bool_at("nullable") == Some(true);
-                    if let Some(d) = s.get("default")
-                        && map.get(name).is_none_or(|v| v.is_null() && !nullable)
-                    {
-                        map.insert(name.clone(), d.clone());
-                    }
-                    if let Some(inner) = map.get_mut(name) {
-                        apply_defaults(inner, s, depth + 1);
-                    }
+    match value {
+        Json::Obj(members) => {
+            for (name, property) in schema.get("properties").and_then(Json::as_obj).into_iter().flatten() {
+                if let Some(default) = property.get("default") {
+                    members.entry(name.clone()).or_insert_with(|| default.clone());
                 }
             }
-            if let Some(s @ Json::Obj(_)) = schema.get("additionalProperties") {
-                for inner in map.values_mut() {
-                    apply_defaults(inner, s, depth + 1);
+            for (name, member) in members {
+                if let Some(schema) = member_schema(schema, name) {
+                    apply_defaults(member, schema);
                 }
             }
         }
         Json::Arr(items) => {
-            if let Some(s) = schema.get("items") {
-                items.iter_mut().for_each(|i| apply_defaults(i, s, depth + 1));
+            if let Some(schema) = schema.get("items") {
+                items.iter_mut().for_each(|item| apply_defaults(item, schema));
             }
         }
         _ => {}

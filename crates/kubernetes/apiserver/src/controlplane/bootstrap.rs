@@ -126,7 +126,7 @@ async fn ensure(client: &LoopbackClient, line: &Line) -> Result<(), ApiError> {
         let now = apimachinery::time::Time::from_unix(client.env.unix_seconds()).to_rfc3339();
         s.set("data", BTreeMap::from([("since".to_owned(), now[..10].to_owned())]));
     }
-    let obj = Object::Typed(conversion::to_version(s, &registry.info.hub));
+    let obj = Object::Typed(conversion::to_version(s, &registry.info.hub)?);
     let created = client.create(&registry, &gvk, obj.clone(), &line.manager).await?;
     if !line.status_manager.is_empty() {
         let mut with_status = created;

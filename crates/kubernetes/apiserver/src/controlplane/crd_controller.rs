@@ -1,6 +1,7 @@
 //! The naming, establishing and finalizer controllers for CustomResourceDefinitions.
 
 use super::LoopbackClient;
+use super::crd_registration::Registration;
 use super::loopback::MANAGER;
 use crate::admission::Verb;
 use crate::apiextensions::conditions::{condition, is_true, set_condition};
@@ -20,21 +21,29 @@ const GROUP: &str = "apiextensions.k8s.io";
 pub(crate) async fn run(client: Rc<LoopbackClient>) {
     let Some(registry) = client.registries.get(GROUP, "customresourcedefinitions") else { return };
     let root = registry.root("");
+    let mut registration = Registration::default();
     loop {
         let listed = registry.storage.store.get_list(None, &RangeOptions::all(&root, true)).await;
         if let Ok(ListResult { items, revision, .. }) = listed {
+            registration.clear();
             for obj in &items {
                 sync(&client, obj, true).await;
+                registration.insert(obj);
             }
+            registration.sync(&client).await;
             let mut watch = registry.storage.store.watch_raw(&root, true, revision, false);
             while let Ok(received) = watch.next().await {
                 let Received::Event(event, _) = received else { continue };
                 let Ok(e) = registry.storage.store.decode_event(None, *event).await else { break };
                 let Some(obj) = &e.object else { continue };
-                match e.kind {
-                    EventType::Deleted => client.registries.set_crd(obj.name(), None),
-                    _ => sync(&client, obj, false).await,
+                if e.kind == EventType::Deleted {
+                    client.registries.set_crd(obj.name(), None);
+                    registration.remove(obj.name());
+                } else {
+                    sync(&client, obj, false).await;
+                    registration.insert(obj);
                 }
+                registration.sync(&client).await;
             }
         }
         client.env.sim.sleep(Duration::from_secs(1)).await;

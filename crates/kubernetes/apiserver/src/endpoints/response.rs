@@ -11,27 +11,26 @@ use apimachinery::object::{Struct, Value};
 use bytes::Bytes;
 use gocompat::strconv::quote;
 use std::rc::Rc;
-use storage::{EventType, ListResult, MediaType, Object, OptionalSpan, WatchEvent, conversion};
+use storage::{EventType, ListResult, MediaType, Object, OptionalSpan, WatchEvent};
 use trace::{Attribute, Stage};
 use wire::http::Response;
 
 /// Converts an object to the request's version.
-fn versioned(scope: &Scope, obj: &Object) -> Object {
-    let wanted = &scope.gvk;
+fn versioned(scope: &Scope, obj: &Object) -> Result<Object, ApiError> {
     match obj {
-        Object::Typed(s) if s.gvk().kind == wanted.kind => {
-            Object::Typed(conversion::to_version(s.clone(), wanted))
-        }
-        Object::Custom(j) => {
-            let mut j = j.clone();
-            j.set_at("apiVersion", Json::Str(wanted.api_version()));
-            if let Some(crd) = &scope.registry.crd {
-                crd.prune_and_default(&wanted.version, &mut j);
-            }
-            Object::Custom(j)
-        }
-        other => other.clone(),
+        // A subresource may respond with another kind.
+        Object::Typed(s) if s.gvk().kind != scope.gvk.kind => Ok(obj.clone()),
+        _ => Ok(scope.registry.convert(obj, &scope.gvk)?),
     }
+}
+
+/// Converts each item to the request's version and passes it to `encode`.
+fn encode_items<T>(
+    scope: &Scope,
+    list: &ListResult,
+    encode: impl Fn(Object) -> T,
+) -> Result<Vec<T>, ApiError> {
+    list.items.iter().map(|obj| versioned(scope, obj).map(&encode)).collect()
 }
 
 fn finish(output: Output, json: Vec<u8>) -> Vec<u8> {
@@ -102,7 +101,8 @@ pub async fn object(
     let span = call.deps.env.stage(call.ctx, Stage::Response).await;
     span.record(|| Attribute::Response { code: status, content_type: Some(output.media.name().into()) });
     span.record_input_object(obj);
-    let displayed = versioned(scope, obj);
+    let displayed =
+        versioned(scope, obj).inspect_err(|e| span.record(|| Attribute::Failed(e.message.clone())))?;
     let body: Bytes = match output.convert {
         Representation::Object if output.media == MediaType::Protobuf => match &displayed {
             Object::Typed(s) => apimachinery::codec::proto::encode(&s.gvk(), s),
@@ -112,7 +112,7 @@ pub async fn object(
         Representation::Table => {
             let rv = obj.str_at("metadata.resourceVersion").to_owned();
             let item = Rc::new(obj.clone());
-            let text = table(call, scope, &[item], &ListMeta { revision: rv, ..ListMeta::default() }, true);
+            let text = table(call, scope, &[item], &ListMeta { revision: rv, ..ListMeta::default() }, true)?;
             finish(output, text)
         }
         Representation::PartialMetadata => finish(output, partial(&displayed)),
@@ -176,9 +176,9 @@ pub async fn list(
         None => format!("{}List", scope.gvk.kind),
     };
     let body: Vec<u8> = match output.convert {
-        Representation::Table => finish(output, table(call, scope, &list.items, &meta, true)),
+        Representation::Table => finish(output, table(call, scope, &list.items, &meta, true)?),
         Representation::PartialMetadata => {
-            let texts: Vec<Vec<u8>> = list.items.iter().map(|o| partial(&versioned(scope, o))).collect();
+            let texts = encode_items(scope, list, |o| partial(&o))?;
             let mut out =
                 b"{\"kind\":\"PartialObjectMetadataList\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":"
                     .to_vec();
@@ -187,11 +187,11 @@ pub async fn list(
             out.push(b'}');
             finish(output, out)
         }
-        Representation::Object if output.media == MediaType::Protobuf => protobuf_list(scope, &kind, list),
+        Representation::Object if output.media == MediaType::Protobuf => protobuf_list(scope, &kind, list)?,
         Representation::Object if scope.registry.crd.is_some() => {
             let mut out = b"{\"apiVersion\":".to_vec();
             append_string(&scope.gvk.api_version(), &mut out);
-            let texts: Vec<Vec<u8>> = list.items.iter().map(|o| versioned(scope, o).to_text()).collect();
+            let texts = encode_items(scope, list, |o| o.to_text())?;
             join_items(&mut out, &texts);
             out.extend_from_slice(b",\"kind\":");
             append_string(&kind, &mut out);
@@ -212,8 +212,7 @@ pub async fn list(
             append_string(&scope.gvk.api_version(), &mut out);
             out.extend_from_slice(b",\"metadata\":");
             out.extend(meta.text());
-            let texts: Vec<Vec<u8>> =
-                list.items.iter().map(|o| item(versioned(scope, o)).to_text()).collect();
+            let texts = encode_items(scope, list, |o| item(o).to_text())?;
             join_items(&mut out, &texts);
             out.push(b'}');
             finish(output, out)
@@ -236,24 +235,23 @@ fn join_items(out: &mut Vec<u8>, items: &[Vec<u8>]) {
     out.push(b']');
 }
 
-fn protobuf_list(scope: &Scope, kind: &str, list: &ListResult) -> Vec<u8> {
+fn protobuf_list(scope: &Scope, kind: &str, list: &ListResult) -> Result<Vec<u8>, ApiError> {
     let gvk = Gvk::new(&scope.gvk.group, &scope.gvk.version, kind);
-    let Some(mut s) = Struct::of_kind(&gvk) else { return Vec::new() };
+    let Some(mut s) = Struct::of_kind(&gvk) else { return Ok(Vec::new()) };
     s.set_at("metadata.resourceVersion", list.revision.to_string());
     s.set_at("metadata.continue", list.continue_token.as_str());
     if let Some(n) = list.remaining {
         s.set_at("metadata.remainingItemCount", n);
     }
-    let items: Vec<Value> = list
-        .items
-        .iter()
-        .filter_map(|o| match item(versioned(scope, o)) {
+    let items: Vec<Value> = encode_items(scope, list, item)?
+        .into_iter()
+        .filter_map(|o| match o {
             Object::Typed(t) => Some(Value::from(t)),
             Object::Custom(_) => None,
         })
         .collect();
     s.set("items", items);
-    apimachinery::codec::proto::encode(&gvk, &s)
+    Ok(apimachinery::codec::proto::encode(&gvk, &s))
 }
 
 /// Encodes an object as `PartialObjectMetadata`.
@@ -286,7 +284,13 @@ fn metadata_text(obj: &Object) -> Vec<u8> {
 }
 
 /// Encodes objects as a Table, with the column definitions if `columns` is set.
-fn table(call: &Call, scope: &Scope, items: &[Rc<Object>], meta: &ListMeta, columns: bool) -> Vec<u8> {
+fn table(
+    call: &Call,
+    scope: &Scope,
+    items: &[Rc<Object>],
+    meta: &ListMeta,
+    columns: bool,
+) -> Result<Vec<u8>, ApiError> {
     let printer = match scope.registry.crd.as_ref().and_then(|crd| crd.served(&scope.gvk.version)) {
         Some(version) => printers::Printer::custom(&version.columns),
         None => printers::Printer::builtin(&scope.gvk),
@@ -310,8 +314,9 @@ fn table(call: &Call, scope: &Scope, items: &[Rc<Object>], meta: &ListMeta, colu
         if i > 0 {
             out.push(b',');
         }
-        let displayed = versioned(scope, obj);
-        let json = obj.to_json();
+        let displayed = versioned(scope, obj)?;
+        // The printers of built-in kinds read the hub version.
+        let json = if scope.registry.crd.is_some() { displayed.to_json() } else { obj.to_json() };
         out.extend_from_slice(b"{\"cells\":");
         out.extend(Json::Arr(printer.cells(&json, now)).to_vec());
         if let Some(c) = printers::row_condition(&scope.gvk, &json) {
@@ -332,7 +337,7 @@ fn table(call: &Call, scope: &Scope, items: &[Rc<Object>], meta: &ListMeta, colu
         out.push(b'}');
     }
     out.extend_from_slice(b"]}");
-    out
+    Ok(out)
 }
 
 pub fn event_name(kind: EventType) -> &'static str {
@@ -345,17 +350,23 @@ pub fn event_name(kind: EventType) -> &'static str {
 }
 
 /// Encodes a watch event. Only the `first` Table event has column definitions.
-pub fn watch_event(call: &Call, scope: &Scope, output: Output, e: &WatchEvent, first: bool) -> Bytes {
+pub fn watch_event(
+    call: &Call,
+    scope: &Scope,
+    output: Output,
+    e: &WatchEvent,
+    first: bool,
+) -> Result<Bytes, ApiError> {
     let obj = match &e.object {
         Some(o) => o.clone(),
         None => Rc::new(bookmark(scope, e)),
     };
-    let displayed = versioned(scope, &obj);
+    let displayed = versioned(scope, &obj)?;
     if output.media == MediaType::Protobuf
         && output.convert == Representation::Object
         && let Object::Typed(s) = &displayed
     {
-        return protobuf_event(event_name(e.kind), &apimachinery::codec::proto::encode(&s.gvk(), s));
+        return Ok(protobuf_event(event_name(e.kind), &apimachinery::codec::proto::encode(&s.gvk(), s)));
     }
     let text = match output.convert {
         Representation::Object => displayed.to_text(),
@@ -365,10 +376,10 @@ pub fn watch_event(call: &Call, scope: &Scope, output: Output, e: &WatchEvent, f
                 revision: obj.str_at("metadata.resourceVersion").to_owned(),
                 ..ListMeta::default()
             };
-            table(call, scope, std::slice::from_ref(&obj), &meta, first)
+            table(call, scope, std::slice::from_ref(&obj), &meta, first)?
         }
     };
-    event_text(event_name(e.kind), &text).into()
+    Ok(event_text(event_name(e.kind), &text).into())
 }
 
 fn event_text(kind: &str, object: &[u8]) -> Vec<u8> {

@@ -76,6 +76,6 @@ pub fn resolve(registries: &Registries, info: &RequestInfo) -> Result<Scope, Api
         gvk: Gvk::new(&crd.group, &info.version, &crd.kind),
         subresource_gvk: (info.subresource == "scale").then(|| Gvk::new("autoscaling", "v1", "Scale")),
         verbs: verbs.iter().map(|v| (*v).to_owned()).collect(),
-        registry,
+        registry: Rc::new(registry.for_version(&info.version)),
     })
 }

@@ -7,6 +7,10 @@ use gocompat::strconv::parse_bool;
 pub struct FeatureGates {
     /// `KMSv1`: allows `kms` providers with `apiVersion: v1`.
     pub kms_v1: bool,
+    /// `CBORServingAndStorage`: stores custom resources as CBOR. Serving CBOR is not modelled.
+    pub cbor_storage: bool,
+    /// `AllowUnsafeMalformedObjectDeletion`: reports unreadable values as corrupt objects, and allows deleting them.
+    pub unsafe_malformed_object_deletion: bool,
 }
 
 impl FeatureGates {
@@ -15,8 +19,11 @@ impl FeatureGates {
         let mut gates = FeatureGates::default();
         for (name, value) in entries.iter().filter_map(|entry| entry.split_once('=')) {
             let enabled = parse_bool(value) == Ok(true);
-            if name.strip_prefix("kube:").unwrap_or(name) == "KMSv1" {
-                gates.kms_v1 = enabled;
+            match name.strip_prefix("kube:").unwrap_or(name) {
+                "KMSv1" => gates.kms_v1 = enabled,
+                "CBORServingAndStorage" => gates.cbor_storage = enabled,
+                "AllowUnsafeMalformedObjectDeletion" => gates.unsafe_malformed_object_deletion = enabled,
+                _ => {}
             }
         }
         gates

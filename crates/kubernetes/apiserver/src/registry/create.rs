@@ -150,7 +150,7 @@ impl Registry {
             if existing.is_some() {
                 return Err(ApiError::already_exists(&info.group, &info.resource, &name));
             }
-            return Ok(obj);
+            return self.dry_run_result(obj);
         }
         match self.storage.store.create(params.ctx, &key, &obj, self.ttl).await {
             Ok(stored) => Ok(stored),

@@ -7,7 +7,8 @@ use apimachinery::errors::{ApiError, StatusCause, StatusDetails};
 use apimachinery::json::Json;
 use apimachinery::managedfields::{self, Entry, Set, Shape, Update};
 use apimachinery::object::{Struct, Value};
-use storage::{Env, Object, conversion};
+use storage::conversion::{self, ConversionError};
+use storage::{Env, Object};
 
 /// Tracks field ownership for one resource, API version and subresource.
 pub struct FieldManager<'a> {
@@ -24,9 +25,11 @@ impl<'a> FieldManager<'a> {
     /// Records `manager` as the owner of the fields that differ from `old`, which is `None` for a create.
     pub fn update(&self, old: Option<&Object>, new: &mut Object, manager: &str) {
         let FieldManager { api_version, subresource, .. } = *self;
-        let typed = new.typed().map(|s| self.in_request_version(s));
-        let live = match (old, &typed) {
-            (Some(o), _) => self.json(o),
+        let typed = new.typed().map(|s| self.in_request_version(s)).transpose();
+        // If a conversion fails, so does that of the response, which reports it.
+        let (Ok(typed), Ok(live)) = (typed, old.map(|old| self.json(old)).transpose()) else { return };
+        let live = match (live, &typed) {
+            (Some(live), _) => live,
             (None, Some(s)) => apimachinery::codec::json::encode(&Struct::new(s.type_id())),
             (None, None) => Json::obj(),
         };
@@ -61,7 +64,7 @@ impl<'a> FieldManager<'a> {
     ) -> Result<(Json, Vec<Entry>), ApiError> {
         let empty = Struct::of_kind(gvk).filter(|_| self.registry.crd.is_none());
         let live = match (old, &empty) {
-            (Some(o), _) => self.json(o),
+            (Some(o), _) => self.json(o)?,
             (None, Some(s)) => apimachinery::codec::json::encode(s),
             (None, None) => Json::obj(),
         };
@@ -97,24 +100,24 @@ impl<'a> FieldManager<'a> {
     }
 
     /// Converts to the request's version, whose field names managedFields use.
-    fn in_request_version(&self, s: &Struct) -> Struct {
+    fn in_request_version(&self, s: &Struct) -> Result<Struct, ConversionError> {
         let wanted = Gvk::from_api_version(self.api_version, &s.gvk().kind);
         let other = s.gvk() != wanted && self.registry.info.hub.kind == wanted.kind;
-        if other { conversion::to_version(s.clone(), &wanted) } else { s.clone() }
+        if other { conversion::to_version(s.clone(), &wanted) } else { Ok(s.clone()) }
     }
 
-    fn json(&self, obj: &Object) -> Json {
-        match obj {
-            Object::Typed(s) => apimachinery::codec::json::encode(&self.in_request_version(s)),
+    fn json(&self, obj: &Object) -> Result<Json, ConversionError> {
+        Ok(match obj {
+            Object::Typed(s) => apimachinery::codec::json::encode(&self.in_request_version(s)?),
             Object::Custom(_) => obj.to_json(),
-        }
+        })
     }
 
     /// Returns the schema of `typed`, or of the custom resource if it is `None`.
     fn shape(&self, typed: Option<&Struct>) -> Shape<'_> {
         match (typed, &self.registry.crd) {
             (Some(s), _) => Shape::Struct(s.ty()),
-            (None, Some(crd)) => match crd.storage() {
+            (None, Some(crd)) => match crd.version(&self.registry.info.hub.version) {
                 Some(v) if !v.schema.is_null() => Shape::Custom(&v.schema),
                 _ => Shape::Deduced,
             },
@@ -127,7 +130,7 @@ impl<'a> FieldManager<'a> {
         let Some(crd) = &self.registry.crd else {
             return strategy::reset_fields(&self.registry.info, self.subresource);
         };
-        let has_status = crd.storage().is_some_and(|v| v.status);
+        let has_status = crd.version(&self.registry.info.hub.version).is_some_and(|v| v.status);
         match self.subresource {
             "" if has_status => Set::of_fields(&["status"]),
             "status" => Set::of_fields(&["spec", "metadata"]),

@@ -15,6 +15,7 @@ pub mod service;
 mod storage_factory;
 pub mod strategy;
 mod update;
+mod versions;
 pub mod warnings;
 
 pub(crate) use create::CreateParams;
@@ -41,7 +42,7 @@ pub struct ResourceInfo {
     pub group: String,
     /// The plural resource name, such as `pods`.
     pub resource: String,
-    /// The kind in its in-memory version.
+    /// The kind in its in-memory version. For a custom resource, that is the version of the request.
     pub hub: Gvk,
     /// Whether the resource is namespaced.
     pub namespaced: bool,
@@ -61,6 +62,7 @@ impl ResourceInfo {
 }
 
 /// The REST storage of one resource (upstream's `registry.Store`).
+#[derive(Clone)]
 pub struct Registry {
     env: Env,
     /// The resource.

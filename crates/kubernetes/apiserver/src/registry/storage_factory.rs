@@ -9,7 +9,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use storage::cacher::Cacher;
 use storage::etcd3::{LeaseManager, SharedTransformers, Store};
-use storage::{CacheDelegator, Codec, Env, MediaType};
+use storage::{CacheDelegator, Codec, CustomFormat, Env, MediaType};
 
 /// The settings that all stores of one API server share.
 #[derive(Clone)]
@@ -32,6 +32,7 @@ impl StorageFactory {
             codec,
             transformers: self.transformers.clone(),
             leases: LeaseManager::new(self.flags.lease_reuse_duration_seconds),
+            report_corrupt_objects: self.flags.feature_gates.unsafe_malformed_object_deletion,
         }
     }
 
@@ -81,7 +82,10 @@ impl StorageFactory {
             hub: stored.clone(),
             namespaced: crd.namespaced,
         };
-        let registry = self.registry(info, &key::custom_prefix(crd), Codec::Custom { stored }, true);
+        let format =
+            if self.flags.feature_gates.cbor_storage { CustomFormat::Cbor } else { CustomFormat::Json };
+        let codec = Codec::Custom { stored, format, definition: crd.clone() };
+        let registry = self.registry(info, &key::custom_prefix(crd), codec, true);
         Registry { crd: Some(crd.clone()), ..registry }
     }
 }

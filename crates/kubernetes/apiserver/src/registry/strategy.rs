@@ -97,7 +97,9 @@ fn errors(list: Vec<apimachinery::field::FieldError>) -> Vec<StatusCause> {
 fn for_validation<'a>(group: &str, s: &'a Struct) -> Cow<'a, Struct> {
     if group == "events.k8s.io" && s.gvk().group != group {
         let gvk = Gvk::new(group, "v1", "Event");
-        return Cow::Owned(conversion::to_version(s.clone(), &gvk));
+        return Cow::Owned(
+            conversion::to_version(s.clone(), &gvk).expect("every Event field exists in both groups"),
+        );
     }
     Cow::Borrowed(s)
 }

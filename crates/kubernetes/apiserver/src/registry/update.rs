@@ -66,6 +66,7 @@ impl Registry {
         let try_update = async |existing: Option<Rc<Object>>, attempt: u32| {
             let api = StorageError::from;
             created.set(existing.is_none());
+            let existing = existing.map(|old| self.to_hub(old)).transpose()?;
             let obj = new.updated_object(existing.as_deref(), attempt).await.map_err(api)?;
             rbac_escalation::check(&hooks.authorizer, params.attributes, &obj, existing.as_deref())
                 .await
@@ -96,7 +97,7 @@ impl Registry {
         };
         let result = self.storage.store.guaranteed_update(params.ctx, &key, options, try_update).await;
         if let Some(object) = dry_run.take() {
-            return Ok(UpdateResult { object, created: created.get() });
+            return Ok(UpdateResult { object: self.dry_run_result(object)?, created: created.get() });
         }
         if let Some(object) = deleted.take() {
             if !params.dry_run {

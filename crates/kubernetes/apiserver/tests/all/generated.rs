@@ -75,7 +75,7 @@ fn outcome(c: &Json) -> Json {
     }
     match result {
         Ok(Object::Typed(s)) => {
-            let s = conversion::to_version(s, &gvk);
+            let s = conversion::to_version(s, &gvk).expect("a served version");
             let text = String::from_utf8(apimachinery::codec::json::to_vec(&gvk, &s)).expect("text");
             out.set_at("object_json", Json::parse(text.as_bytes()).expect("JSON"));
             let bytes = apimachinery::codec::proto::encode(&gvk, &s);

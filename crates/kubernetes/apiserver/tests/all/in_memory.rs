@@ -35,7 +35,7 @@ pub fn decode(
     let (mut s, warnings) = decode_typed(body, media, gvk, validation)?;
     api::defaults::apply(&mut s);
     let info = catalog::by_kind(gvk).map(ResourceInfo::builtin).ok_or_else(ApiError::no_such_resource)?;
-    Ok((Object::Typed(conversion::to_version(s, &info.hub)), warnings))
+    Ok((Object::Typed(conversion::to_version(s, &info.hub)?), warnings))
 }
 
 /// Returns the object that a create would store, and warnings.

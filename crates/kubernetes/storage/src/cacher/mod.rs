@@ -249,8 +249,11 @@ impl Cacher {
         found.iter().map(|c| self.object(c)).collect()
     }
 
+    /// Serializes a listed object without converting it, which could drop fields.
     fn encode(&self, obj: &Object) -> Bytes {
-        self.store.codec.encode(&self.store.codec.to_storage_version(obj)).into()
+        let mut obj = obj.clone();
+        obj.set_resource_version(0);
+        self.store.codec.encode(&obj).into()
     }
 
     /// Applies an etcd event to the ring buffer and the objects, and wakes waiting reads.

@@ -1,5 +1,6 @@
 //! The reflector: fills the cache with a list, then keeps it current with a watch. After an error it closes
-//! all watchers and lists again a second later.
+//! all watchers and lists again a second later. An event that cannot be read is retried first, while the cache
+//! continues to serve its outdated objects.
 
 use super::{CachedObject, Cacher, PROGRESS_PERIOD, RingEvent};
 use crate::continue_token;
@@ -17,6 +18,9 @@ use trace::{Attribute, Stage};
 pub(super) type Incoming = Rc<RingEvent>;
 
 const PAGE_SIZE: i64 = 10_000;
+
+/// How long an unreadable event is retried (`MaxInternalErrorRetryDuration`).
+const MAX_RETRY_DURATION: Duration = Duration::from_secs(30);
 
 pub(super) async fn run(
     cacher: Rc<Cacher>,
@@ -106,6 +110,7 @@ async fn process_events(
     let sim = cacher.env.sim.clone();
     // After an idle period this is in the past, so the next progress request is sent immediately.
     let mut due = sim.now() + PROGRESS_PERIOD;
+    let mut retry_until = None;
     loop {
         if cacher.stopped.get() {
             return Ok(());
@@ -143,7 +148,24 @@ async fn process_events(
                 cacher.advance_resource_version(revision.unsigned_abs());
             }
             Next::Received(Ok(Received::Event(event, ctx))) => {
-                let event = add_event(cacher, &cacher.store.decode_event(ctx, *event).await?).await;
+                let revision = event.kv.as_ref().map_or(0, |kv| kv.mod_revision);
+                let event = match cacher.store.decode_event(ctx, *event).await {
+                    Ok(event) => add_event(cacher, &event).await,
+                    Err(error) => {
+                        // A watch cannot resume in the middle of a transaction's events.
+                        let resumable = revision.unsigned_abs() > cacher.resource_version();
+                        if !resumable
+                            || sim.now() >= *retry_until.get_or_insert(sim.now() + MAX_RETRY_DURATION)
+                        {
+                            return Err(error);
+                        }
+                        sim.sleep(Duration::from_secs(1)).await;
+                        let root = format!("{}/", cacher.store.resource_prefix);
+                        *watch = cacher.store.watch_raw(&root, true, revision - 1, true);
+                        continue;
+                    }
+                };
+                retry_until = None;
                 if incoming.send(event).await.is_err() {
                     return Ok(());
                 }

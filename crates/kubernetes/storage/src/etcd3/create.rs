@@ -26,7 +26,7 @@ impl Store {
         let span = self.env.stage(ctx, Stage::Storage).await;
         self.record_operation(&span, || StorageOp::Create { key: etcd_key.clone() });
         let inner = span.inside(ctx);
-        let data = self.serialize(inner, obj).await;
+        let data = self.serialize(inner, obj).await?;
         let lease = self.leases.get(&self.env, &self.client, inner, ttl).await?;
         let value = self.encrypt(inner, &etcd_key, &data).await?;
         let req = txn::create(&etcd_key.clone().into_bytes().into(), value, lease);

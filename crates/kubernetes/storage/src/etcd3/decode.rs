@@ -62,7 +62,9 @@ impl Store {
         let (mut values, mut sample, mut result) = (0, None, Ok(()));
         for (kv, value) in kvs.iter().zip(decrypted) {
             self.record_transformations(&value.operations);
-            let (data, stale) = value.result.map_err(|error| (kv, StorageError::Transform(error)))?;
+            let (data, stale) = value
+                .result
+                .map_err(|error| (kv, self.unreadable(StorageError::Transform(error), kv.mod_revision)))?;
             let object = match self.decode(&data, kv.mod_revision) {
                 Ok(object) => Rc::new(object),
                 Err(error) => {
@@ -139,7 +141,7 @@ impl Store {
             }
             Err(text) => {
                 self.env.metrics.inc("apiserver_storage_decode_errors_total", self.metric_labels());
-                Err(StorageError::Decode(text))
+                Err(self.unreadable(StorageError::Decode(text), revision))
             }
         }
     }

@@ -11,7 +11,7 @@ use trace::{Attribute, Stage};
 
 impl Store {
     /// Converts `obj` to the storage version and encodes it.
-    pub(super) async fn serialize(&self, ctx: Option<Ctx>, obj: &Object) -> Bytes {
+    pub(super) async fn serialize(&self, ctx: Option<Ctx>, obj: &Object) -> Result<Bytes, StorageError> {
         let span = self.env.stage(ctx, Stage::Convert).await;
         span.record_input_object(obj);
         let stored = self.codec.to_storage_version(obj);
@@ -19,6 +19,7 @@ impl Store {
             storage_version: self.codec.stored().api_version(),
             converted: obj.gvk() != *self.codec.stored(),
         });
+        let stored = stored.inspect_err(|error| span.record(|| Attribute::Failed(error.to_string())))?;
         span.record_output_object(&stored);
         drop(span);
         let span = self.env.stage(ctx, Stage::Codec).await;
@@ -26,7 +27,7 @@ impl Store {
         let data: Bytes = self.codec.encode(&stored).into();
         span.record(|| Attribute::Codec { media_type: media_type(&data).into(), bytes: data.len() });
         span.record_output(|| data.clone());
-        data
+        Ok(data)
     }
 
     /// Encrypts `data` with the resource's first provider. `key` is the additional authenticated data.
@@ -75,6 +76,8 @@ impl Store {
 pub(super) fn media_type(data: &[u8]) -> &'static str {
     if data.starts_with(b"k8s\0") {
         "application/vnd.kubernetes.protobuf"
+    } else if data.starts_with(&apimachinery::codec::cbor::MAGIC) {
+        "application/cbor"
     } else if data.first() == Some(&b'{') {
         "application/json"
     } else {

@@ -10,6 +10,7 @@ use sim::Ctx;
 use std::rc::Rc;
 use trace::{RouteReason, Stage, StorageOp};
 use wire::etcdserverpb::RangeRequest;
+use wire::mvccpb::KeyValue;
 
 impl Store {
     /// Reads the object at `key` with a linearizable range request. Returns `None` if there is none.
@@ -18,7 +19,8 @@ impl Store {
     /// Fails if the key is invalid, the request fails, or the value cannot be decrypted or decoded.
     pub async fn get(&self, ctx: Option<Ctx>, key: &str) -> Result<Option<Rc<Object>>, StorageError> {
         let etcd_key = self.prepare_key(key)?;
-        Ok(self.read_existing(ctx, &etcd_key, false, RouteReason::CurrentObject).await?.object)
+        let state = self.read_existing(ctx, &etcd_key, false, RouteReason::CurrentObject).await;
+        Ok(state.map_err(|e| e.at_key(key))?.object)
     }
 
     /// Like [`Store::get`], for a caller that has run the route stage.
@@ -27,7 +29,7 @@ impl Store {
         ctx: Option<Ctx>,
         key: &str,
     ) -> Result<Option<Rc<Object>>, StorageError> {
-        Ok(self.read(ctx, &self.prepare_key(key)?).await?.object)
+        Ok(self.read(ctx, &self.prepare_key(key)?).await.map_err(|e| e.at_key(key))?.object)
     }
 
     /// Returns etcd's current revision, from the response header for a key that never exists.
@@ -56,15 +58,24 @@ impl Store {
 
     /// Reads one etcd key.
     async fn read(&self, ctx: Option<Ctx>, key: &str) -> Result<ObjectState, StorageError> {
+        match self.read_unchecked(ctx, key).await? {
+            Some(kv) => self.read_value(ctx, &kv).await,
+            None => Ok(ObjectState::absent()),
+        }
+    }
+
+    /// Reads one etcd key without decrypting or decoding its value.
+    pub(super) async fn read_unchecked(
+        &self,
+        ctx: Option<Ctx>,
+        key: &str,
+    ) -> Result<Option<KeyValue>, StorageError> {
         let req =
             RangeRequest { key: Bytes::copy_from_slice(key.as_bytes()), limit: 1, ..RangeRequest::default() };
         let start = self.env.sim.now();
         let result = self.client.range(ctx, req).await;
         self.record_request("get", start, &result);
-        match result?.kvs.first() {
-            Some(kv) => self.read_value(ctx, kv).await,
-            None => Ok(ObjectState::absent()),
-        }
+        Ok(result?.kvs.pop())
     }
 
     /// Runs the route stage and reads one etcd key. A missing key is an error if it `must_exist`.

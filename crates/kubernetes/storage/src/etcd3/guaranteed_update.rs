@@ -31,7 +31,7 @@ impl Store {
     ) -> Result<(ObjectState, bool), StorageError> {
         if let Some(obj) = cached {
             let revision = i64::try_from(obj.resource_version()).unwrap_or(0);
-            let data = self.codec.encode(&self.codec.to_storage_version(&obj)).into();
+            let data = self.codec.encode(&self.codec.to_storage_version(&obj)?).into();
             return Ok((ObjectState { object: Some(obj), revision, data, stale: false }, false));
         }
         let state = self.read_existing(ctx, etcd_key, must_exist, RouteReason::CurrentObject).await?;
@@ -91,7 +91,7 @@ impl Store {
                 expected_revision: state.revision,
             });
             let inner = span.inside(ctx);
-            let data = self.serialize(inner, &updated.object).await;
+            let data = self.serialize(inner, &updated.object).await?;
             if !state.stale && data == state.data {
                 if !is_current {
                     state =

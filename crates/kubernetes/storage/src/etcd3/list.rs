@@ -1,5 +1,6 @@
 //! GetList: reads a key range in pages at one revision, and filters the decoded objects.
 
+use super::corrupt::MAX_REPORTED;
 use super::txn::prefix_end;
 use super::{ObjectState, Store};
 use crate::continue_token;
@@ -170,12 +171,7 @@ impl Store {
                 out.items.extend(state.object.filter(|obj| self.matches(&options.predicate, obj)));
                 if full(&out) { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
             };
-            self.read_values(ctx, &resp.kvs, select).await.map_err(|(kv, e)| match e {
-                StorageError::Transform(source) => {
-                    StorageError::TransformKey { key: String::from_utf8_lossy(&kv.key).into_owned(), source }
-                }
-                e => e,
-            })?;
+            self.read_page(ctx, &resp.kvs, select).await?;
             more |= unread > 0;
             if !more || options.limit == 0 || full(&out) {
                 break;
@@ -201,6 +197,28 @@ impl Store {
             }
         }
         Ok(out)
+    }
+
+    /// Passes the objects of one response to `consume`. Corrupt objects are collected, so that the error names them all.
+    async fn read_page(
+        &self,
+        ctx: Option<Ctx>,
+        mut kvs: &[KeyValue],
+        mut consume: impl FnMut(&KeyValue, ObjectState) -> ControlFlow<()>,
+    ) -> Result<(), StorageError> {
+        let mut corrupt = Vec::new();
+        while corrupt.len() <= MAX_REPORTED
+            && let Err((failed, error)) = self.read_values(ctx, kvs, &mut consume).await
+        {
+            let key = String::from_utf8_lossy(&failed.key).into_owned();
+            match error.at_key(&key) {
+                error @ StorageError::CorruptObject { .. } => corrupt.push(error),
+                StorageError::Transform(source) => return Err(StorageError::TransformKey { key, source }),
+                error => return Err(error),
+            }
+            kvs = &kvs[kvs.partition_point(|kv| kv.key <= failed.key)..];
+        }
+        if corrupt.is_empty() { Ok(()) } else { Err(self.corrupt_list_error(&corrupt)) }
     }
 
     fn list_error(

@@ -3,6 +3,7 @@
 //! Methods take keys without the path prefix, such as `/pods/default/web`; [`Store::etcd_key`] adds it.
 
 mod compact;
+mod corrupt;
 mod create;
 mod decode;
 mod delete;
@@ -62,6 +63,8 @@ pub struct Store {
     pub transformers: SharedTransformers,
     /// Leases for objects with a TTL.
     pub leases: LeaseManager,
+    /// Whether unreadable values are reported as corrupt objects (`AllowUnsafeMalformedObjectDeletion`).
+    pub report_corrupt_objects: bool,
 }
 
 /// The current state of a key (upstream's `objState`).

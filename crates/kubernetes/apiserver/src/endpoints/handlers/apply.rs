@@ -32,7 +32,7 @@ impl UpdatedObjectInfo for Apply<'_> {
         span.record(|| Attribute::Attempt(attempt));
         span.record(|| Attribute::Patch(trace::PatchType::Apply));
         if let Some(old) = existing {
-            span.record_input_object(&super::patch::in_request_version(scope, old));
+            span.record_input_object(&scope.registry.convert(old, &scope.gvk)?);
         }
         let obj = self.merged(existing);
         match &obj {

@@ -51,15 +51,6 @@ fn summary(body: &[u8]) -> String {
     }
 }
 
-/// Returns the name of upstream's internal Go type, for error messages.
-fn internal_type(g: &Gvk) -> String {
-    let package = match g.group.split('.').next().unwrap_or("") {
-        "" => "core",
-        p => p,
-    };
-    format!("{package}.{}", g.kind)
-}
-
 /// Decodes and defaults the body of a create or update.
 pub async fn body(
     call: &Call,
@@ -121,7 +112,7 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
     match (&mut obj, &scope.registry.crd) {
         (Object::Typed(s), _) => api::defaults::apply(s),
         (Object::Custom(j), Some(crd)) => {
-            crd.prune_and_default(&gvk.version, j);
+            crd.coerce_request(&gvk.version, j).map_err(|e| ApiError::bad_request(e.to_string()))?;
         }
         _ => {}
     }
@@ -130,7 +121,7 @@ pub async fn defaults(call: &Call, scope: &Scope, gvk: &Gvk, mut obj: Object) ->
     if let Object::Typed(s) = obj {
         let hub = &scope.registry.info.hub;
         let same_kind = s.gvk().kind == hub.kind;
-        return Ok(Object::Typed(if same_kind { conversion::to_version(s, hub) } else { s }));
+        return Ok(Object::Typed(if same_kind { conversion::to_version(s, hub)? } else { s }));
     }
     Ok(obj)
 }
@@ -254,7 +245,7 @@ fn check_kind(actual: &Gvk, expected: &Gvk, body: &[u8]) -> Result<(), ApiError>
         "converting ({}.{}) to ({}): unknown conversion",
         actual.version,
         actual.kind,
-        internal_type(expected)
+        conversion::internal_type(expected)
     );
     Err(decode_error(Some(actual), expected, &detail, body))
 }
@@ -310,8 +301,9 @@ fn custom(
         json.set_at("metadata", Json::obj());
     }
     if let Some(crd) = &scope.registry.crd {
-        let pruned = crd.prune_and_default(&expected.version, &mut json);
-        let texts: Vec<String> = pruned.iter().map(|p| format!("unknown field {}", quote(p))).collect();
+        let texts = crd
+            .coerce_request(&expected.version, &mut json)
+            .map_err(|e| decode_error(Some(&actual), expected, &e.to_string(), body))?;
         match validation {
             FieldValidation::Strict if !texts.is_empty() => {
                 let detail = format!("strict decoding error: {}", texts.join(", "));

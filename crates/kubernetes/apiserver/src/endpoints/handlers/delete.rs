@@ -1,6 +1,6 @@
 //! DELETE of one object or of a collection.
 
-use super::decode;
+use super::{decode, unsafe_delete};
 use crate::admission::Verb;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, negotiation, response};
@@ -11,7 +11,8 @@ use apimachinery::json::Json;
 use storage::{ListResult, MediaType, Object};
 use wire::http::Response;
 
-fn options(call: &Call) -> Result<DeleteOptions, ApiError> {
+/// Merges the DeleteOptions in the body and in the query.
+fn raw_options(call: &Call) -> Result<Json, ApiError> {
     decode::check_body_size(&call.req.body)?;
     let mut json = if call.req.body.is_empty() {
         Json::obj()
@@ -46,7 +47,10 @@ fn options(call: &Call) -> Result<DeleteOptions, ApiError> {
     if !dry.is_empty() {
         json.set_at("dryRun", Json::Arr(dry));
     }
-    DeleteOptions::from_json(&json)
+    if q.get(unsafe_delete::OPTION).is_some() {
+        json.set_at(unsafe_delete::OPTION, q.flag(unsafe_delete::OPTION));
+    }
+    Ok(json)
 }
 
 fn protobuf_options(body: &[u8]) -> Result<Json, ApiError> {
@@ -57,7 +61,11 @@ fn protobuf_options(body: &[u8]) -> Result<Json, ApiError> {
 
 pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let options = options(call)?;
+    let raw = raw_options(call)?;
+    let options = DeleteOptions::from_json(&raw)?;
+    if unsafe_delete::is_requested(call, &raw)? {
+        return unsafe_delete::delete(call, scope, output).await;
+    }
     let info = &scope.registry.info;
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     if info.resource == "priorityclasses"
@@ -80,7 +88,9 @@ pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
 
 pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let options = options(call)?;
+    let raw = raw_options(call)?;
+    let options = DeleteOptions::from_json(&raw)?;
+    unsafe_delete::is_requested(call, &raw)?; // rejects the option
     let query = ListQuery::parse(&call.query, false)?;
     let selectors = call.selectors(scope, &query)?;
     let list = scope.registry.list(call.ctx, &call.info.namespace, &query, selectors).await?;

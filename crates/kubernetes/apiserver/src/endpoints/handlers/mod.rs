@@ -12,6 +12,7 @@ mod reviews;
 mod scale;
 mod subresources;
 mod token;
+mod unsafe_delete;
 mod update;
 mod watch;
 
@@ -36,8 +37,29 @@ fn deprecated(call: &Call, scope: &Scope) {
     }
 }
 
+/// Reports the use of CBOR in HTTP: `CBORServingAndStorage` is modelled only for storage.
+///
+/// # Errors
+/// 501 if the body is CBOR or nothing else is accepted. If the client accepts another format, it gets a warning.
+fn report_cbor(call: &Call) -> Result<(), ApiError> {
+    const GAP: &str = "not modelled here: CBOR requests and responses";
+    if !call.deps.flags.feature_gates.cbor_storage {
+        return Ok(());
+    }
+    let is_cbor = |media_type: &str| media_type.split(';').next().is_some_and(|name| name.contains("cbor"));
+    let accepted = || call.req.header("accept").unwrap_or_default().split(',');
+    if call.req.header("content-type").is_some_and(is_cbor) || accepted().all(is_cbor) {
+        return Err(ApiError::new(501, "", GAP));
+    }
+    if accepted().any(is_cbor) {
+        call.warn(GAP);
+    }
+    Ok(())
+}
+
 /// Routes a resource request to its handler.
 pub async fn handle(call: &Call, conn: &Conn) -> Result<Reply, ApiError> {
+    report_cbor(call)?;
     if let Some(resp) = reviews::review(call).await? {
         return Ok(Reply::Complete(resp));
     }

@@ -14,7 +14,7 @@ use apimachinery::object::Value;
 use apimachinery::patch::{PatchError, PatchType, go_value};
 use bytes::Bytes;
 use gocompat::strconv::quote;
-use storage::{Object, OptionalSpan, conversion, is_too_large};
+use storage::{Object, OptionalSpan, is_too_large};
 use trace::{Attribute, Stage};
 use wire::http::Response;
 
@@ -63,8 +63,10 @@ impl UpdatedObjectInfo for Patch<'_> {
                 PatchType::Strategic => trace::PatchType::Strategic,
             })
         });
-        span.record_input_object(&in_request_version(self.scope, old));
-        let patched = apply(self.scope, self.kind, self.body, old).and_then(|mut json| {
+        let current = self.scope.registry.convert(old, &self.scope.gvk)?;
+        span.record_input_object(&current);
+        let patched = apimachinery::patch::apply(self.kind, &self.scope.gvk, &current.to_json(), self.body);
+        let patched = patched.map_err(patch_error).and_then(|mut json| {
             if self.kind == PatchType::Strategic {
                 // Upstream converts the result to the request's type, ignoring its apiVersion and kind.
                 json.set_at("apiVersion", self.scope.gvk.api_version());
@@ -72,7 +74,7 @@ impl UpdatedObjectInfo for Patch<'_> {
             }
             let displayed = || match self.kind {
                 PatchType::Strategic => go_value(&consumed_patch(self.body)),
-                _ => patched_text(&in_request_version(self.scope, old), &json),
+                _ => patched_text(&current, &json),
             };
             let validation = self.options.field_validation;
             decode_patched(self.call, self.scope, &json, validation, &displayed).map_err(|e| {
@@ -111,23 +113,6 @@ impl UpdatedObjectInfo for Patch<'_> {
         self.call.deps.admission.mutate(self.call.ctx, a, &mut obj, existing, attempt).await?;
         dedup_owner_references(&mut obj);
         Ok(obj)
-    }
-}
-
-/// Patches the current object in the request's version.
-fn apply(scope: &Scope, kind: PatchType, body: &Json, old: &Object) -> Result<Json, ApiError> {
-    let current = in_request_version(scope, old);
-    apimachinery::patch::apply(kind, &scope.gvk, &current.to_json(), body).map_err(patch_error)
-}
-
-pub(super) fn in_request_version(scope: &Scope, old: &Object) -> Object {
-    match old {
-        Object::Typed(s) => Object::Typed(conversion::to_version(s.clone(), &scope.gvk)),
-        Object::Custom(j) => {
-            let mut j = j.clone();
-            j.set_at("apiVersion", Json::Str(scope.gvk.api_version()));
-            Object::Custom(j)
-        }
     }
 }
 
@@ -214,8 +199,9 @@ pub(super) fn decode_patched(
     let gvk: &Gvk = &scope.gvk;
     if let Some(crd) = &scope.registry.crd {
         let mut j = json.clone();
-        let pruned = crd.prune_and_default(&gvk.version, &mut j);
-        let texts: Vec<String> = pruned.iter().map(|p| format!("unknown field {}", quote(p))).collect();
+        let texts = crd
+            .coerce_request(&gvk.version, &mut j)
+            .map_err(|e| strict_error(&displayed(), &e.to_string()))?;
         match validation {
             FieldValidation::Strict if !texts.is_empty() => {
                 return Err(strict_error(

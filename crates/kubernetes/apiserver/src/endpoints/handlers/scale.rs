@@ -23,7 +23,7 @@ struct Paths {
 }
 
 fn paths(scope: &Scope) -> Paths {
-    if let Some(v) = scope.registry.crd.as_ref().and_then(|c| c.storage()) {
+    if let Some(v) = scope.registry.crd.as_ref().and_then(|c| c.version(&scope.gvk.version)) {
         let path = |name: &str| v.scale.str_at(name).trim_start_matches('.').to_owned();
         return Paths {
             spec: path("specReplicasPath"),
@@ -131,7 +131,7 @@ pub async fn scale(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     if call.info.verb == "get" {
         let version = call.query.text("resourceVersion");
-        let obj = scope.registry.get(call.ctx, ns, name, version).await?;
+        let obj = scope.registry.to_hub(scope.registry.get(call.ctx, ns, name, version).await?)?;
         return response::object(call, &scale_scope, output, 200, &scale_of(scope, &obj)).await;
     }
     let options = WriteOptions::parse(&call.query, "UpdateOptions")?;
@@ -157,5 +157,6 @@ pub async fn scale(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     };
     let mut new = SetReplicas { call, scope, attributes: &attributes, options: &options, source };
     let updated = scope.registry.update(&call.deps.hooks, &params, ns, name, &mut new).await?;
-    response::object(call, &scale_scope, output, 200, &scale_of(scope, &updated.object)).await
+    let updated = scope.registry.to_hub(updated.object.into())?;
+    response::object(call, &scale_scope, output, 200, &scale_of(scope, &updated)).await
 }

@@ -112,7 +112,10 @@ async fn stream_events(
             Some(Ok(e)) => e,
         };
         let span = call.deps.env.stage(event.ctx, Stage::Watcher).await;
-        let body = response::watch_event(call, scope, output, &event, first);
+        let body = match response::watch_event(call, scope, output, &event, first) {
+            Ok(body) => body,
+            Err(e) => return send_error(call, conn, output, &e).await,
+        };
         first = first && event.kind == EventType::Bookmark;
         span.record(|| Attribute::Watcher {
             event_type: response::event_name(event.kind).into(),

@@ -1,0 +1,77 @@
+//! DELETE of a corrupt object, behind the feature gate `AllowUnsafeMalformedObjectDeletion`. It skips finalizers,
+//! preconditions and admission, all of which would have to read the object.
+
+use crate::authorization::Action;
+use crate::endpoints::negotiation::Output;
+use crate::endpoints::scope::Scope;
+use crate::endpoints::{Call, response};
+use apimachinery::errors::{ApiError, StatusCause, deleted_status};
+use apimachinery::json::Json;
+use storage::{Operation, StorageError};
+use wire::http::Response;
+
+/// The field of DeleteOptions that requests the deletion.
+pub(super) const OPTION: &str = "ignoreStoreReadErrorWithClusterBreakingPotential";
+/// The verb that the user needs in addition to `delete`.
+const VERB: &str = "unsafe-delete-ignore-read-errors";
+
+fn invalid_option(detail: &str) -> StatusCause {
+    StatusCause::invalid(OPTION, "true", detail)
+}
+
+/// Returns whether the DeleteOptions request an unsafe deletion. Without the feature gate, the option is ignored.
+///
+/// # Errors
+/// 422 if it is combined with another option or used on a collection.
+pub(super) fn is_requested(call: &Call, options: &Json) -> Result<bool, ApiError> {
+    if !call.deps.flags.feature_gates.unsafe_malformed_object_deletion
+        || options.bool_at(OPTION) != Some(true)
+    {
+        return Ok(false);
+    }
+    let is_set = |name: &&str| options.get(name).is_some_and(|v| !v.is_null() && *v != Json::Arr(Vec::new()));
+    let others = ["dryRun", "propagationPolicy", "orphanDependents", "gracePeriodSeconds", "preconditions"];
+    let mut errors: Vec<_> = others
+        .into_iter()
+        .filter(is_set)
+        .map(|name| invalid_option(&format!("cannot be set together with .{name}")))
+        .collect();
+    if errors.is_empty() && call.info.name.is_empty() {
+        errors.push(invalid_option(
+            "is not allowed with DELETECOLLECTION, try again after removing the option",
+        ));
+    }
+    if errors.is_empty() {
+        Ok(true)
+    } else {
+        Err(ApiError::invalid("meta.k8s.io", "DeleteOptions", "", &errors))
+    }
+}
+
+/// Deletes the object of the request if it is corrupt.
+///
+/// # Errors
+/// 403 without the additional permission, and 422 if the object is readable or missing.
+pub(super) async fn delete(call: &Call, scope: &Scope, output: Output) -> Result<Response, ApiError> {
+    let (group, resource, name) = (&call.info.group, &call.info.resource, &call.info.name);
+    let action = Action { verb: VERB.to_owned(), ..Action::of(&call.info) };
+    let decision = call.deps.authorizer.authorize(&call.user, &action).await;
+    if !decision.allowed {
+        let detail = format!("not permitted to do {VERB:?}, reason: {}", decision.reason);
+        return Err(ApiError::forbidden(group, resource, name, &detail));
+    }
+    let (store, key) = (&scope.registry.storage.store, scope.registry.key(&call.info.namespace, name)?);
+    if !matches!(store.get(call.ctx, &key).await, Err(StorageError::CorruptObject { .. })) {
+        let detail = "is exclusively used to delete corrupt object(s), try again by removing this option";
+        return Err(ApiError::invalid(group, resource, name, &[invalid_option(detail)]));
+    }
+    store
+        .delete_unread(call.ctx, &key)
+        .await
+        .map_err(|error| store.api_error(error, Operation::Delete, name))?;
+    // Unlike the Status of a normal deletion, this one has the kind instead of the resource, and a code.
+    let mut status = deleted_status("", &scope.gvk.kind, name, "");
+    status.pop();
+    status.extend_from_slice(br#","code":200}"#);
+    response::status_body(call, output, 200, status).await
+}

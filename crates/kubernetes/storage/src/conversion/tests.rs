@@ -1,0 +1,42 @@
+use super::*;
+use apimachinery::json;
+
+fn typed(object: &Json) -> Struct {
+    from_json(object, &Gvk::from_api_version(object.str_at("apiVersion"), object.str_at("kind"))).unwrap()
+}
+
+#[test]
+fn every_served_version_converts_to_its_storage_version_and_back() {
+    for resource in catalog::enabled() {
+        let Some(stored) = resource.storage_gvk() else { continue };
+        let mut object = Struct::of_kind(&resource.gvk()).unwrap();
+        object.set_at("metadata.name", "a");
+        let back = to_version(object, &stored).and_then(|stored| to_version(stored, &resource.gvk()));
+        assert_eq!(back.as_ref().map(Struct::name), Ok("a"), "{stored}");
+    }
+}
+
+#[test]
+fn a_removed_version_is_reported_by_name() {
+    let old = typed(&json!({"apiVersion": "apps/v1beta1", "kind": "Deployment"}));
+    assert_eq!(
+        to_version(old, &Gvk::new("apps", "v1", "Deployment")).unwrap_err().to_string(),
+        "not modelled here: conversion of Deployment from apps/v1beta1 to apps/v1"
+    );
+}
+
+/// Saved clusters may have CRDs in which a field stays in each version although all versions agree on it.
+#[test]
+fn a_crd_is_read_with_its_schema_in_either_place() {
+    let schema = || json!({"openAPIV3Schema": {"type": "object"}});
+    let read = |spec: Json| {
+        let crd = json!({"apiVersion": "apiextensions.k8s.io/v1beta1", "kind": "CustomResourceDefinition", "spec": spec});
+        to_version(typed(&crd), &Gvk::new("apiextensions.k8s.io", "v1", "CustomResourceDefinition")).unwrap()
+    };
+    let shared = read(json!({"validation": (schema()), "versions": [{"name": "v1"}, {"name": "v2"}]}));
+    let own = read(
+        json!({"versions": [{"name": "v1", "schema": (schema())}, {"name": "v2", "schema": (schema())}]}),
+    );
+    assert_eq!(shared, own);
+    assert_eq!(own.str_at("spec.versions[1].schema.openAPIV3Schema.type"), "object");
+}
