@@ -31,6 +31,7 @@ pub fn media_name(media_type: &str) -> &str {
     match media_type {
         "application/json" => "JSON",
         "application/yaml" => "YAML",
+        "application/cbor" => "CBOR",
         "application/vnd.kubernetes.protobuf" => "protobuf",
         other => other,
     }

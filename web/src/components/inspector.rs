@@ -63,8 +63,8 @@ pub fn inspector(props: &Props) -> Html {
     let view = ui.view.clone();
     let choose =
         Callback::from(move |i: usize| view.dispatch(ViewAction::Select(Select::ValueFormat(formats[i]))));
-    let protobuf = value.layers.iter().position(|l| l.form == Form::Protobuf);
-    let index = selected_layer.filter(|i| *i < value.layers.len()).or(protobuf).unwrap_or(0);
+    let binary = value.layers.iter().position(|l| matches!(l.form, Form::Protobuf | Form::Cbor));
+    let index = selected_layer.filter(|i| *i < value.layers.len()).or(binary).unwrap_or(0);
     let at = |index| LayerRef { window: value.clone(), fields, layer, index };
     let (yours, added) = count(value);
     html! {
@@ -94,12 +94,14 @@ pub fn inspector(props: &Props) -> Html {
     }
 }
 
-fn layer_key(form: Form) -> &'static str {
+/// Returns the locale key of a form's name.
+pub fn layer_key(form: Form) -> &'static str {
     match form {
         Form::Yaml => "layer.yaml",
         Form::Json => "layer.json",
         Form::Http => "layer.http",
         Form::Protobuf => "layer.protobuf",
+        Form::Cbor => "layer.cbor",
         Form::Stored => "layer.stored",
         Form::Message => "layer.message",
         Form::Text => "layer.text",

@@ -84,7 +84,7 @@ fn range(value: &Value, index: usize) -> Option<(u32, u32)> {
 
 /// The layer whose bytes the tree is about.
 pub fn encoded(value: &Value) -> Option<&protocol::query::Layer> {
-    [Form::Protobuf, Form::Json, Form::Yaml]
+    [Form::Protobuf, Form::Cbor, Form::Json, Form::Yaml]
         .into_iter()
         .find_map(|form| value.layers.iter().find(|l| l.form == form))
 }

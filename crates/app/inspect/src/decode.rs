@@ -3,7 +3,7 @@
 use crate::input_format::{self, ParsedInput};
 use crate::layers::{self, Fields, ValueBytes};
 use crate::provenance::Provenance;
-use crate::{ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
+use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
 use apimachinery::codec;
 use apimachinery::json::Json;
 use bytes::Bytes;
@@ -57,6 +57,17 @@ pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<Step> {
         }
         return out;
     }
+    if plain.starts_with(CBOR_PREFIX) {
+        match codec::cbor::decode(plain) {
+            Ok(json) => {
+                out.push(step(DecodeStage::Codec, "CBOR", plain.len()));
+                let kind = format!("{} {}", json.str_at("apiVersion"), json.str_at("kind"));
+                out.push(step(DecodeStage::Decode, kind, json.to_vec().len()));
+            }
+            Err(e) => out.push(failed(DecodeStage::Codec, "CBOR", e.to_string())),
+        }
+        return out;
+    }
     match Json::parse(plain) {
         Ok(json) if json.as_obj().is_some() => {
             out.push(step(DecodeStage::Codec, "JSON", plain.len()));
@@ -67,7 +78,7 @@ pub fn steps(stored: &[u8], decrypted: &Result<Bytes, String>) -> Vec<Step> {
         _ if core::str::from_utf8(plain).is_ok_and(|t| !t.contains('\0')) => {
             out.push(step(DecodeStage::Codec, "text", plain.len()));
         }
-        _ => out.push(failed(DecodeStage::Codec, "", "neither k8s\\0 nor JSON nor text")),
+        _ => out.push(failed(DecodeStage::Codec, "", "neither k8s\\0 nor JSON, CBOR or text")),
     }
     out
 }
@@ -207,11 +218,14 @@ pub fn add_layers(
     value.fields = fields.into_list();
 }
 
-/// Decodes a protobuf or JSON object. Returns `None` for other data, and an error for invalid protobuf.
+/// Decodes a protobuf, JSON or CBOR object. Returns `None` for other data, and an error for invalid protobuf or CBOR.
 pub fn object_json(b: &[u8]) -> Result<Option<Json>, String> {
     if b.starts_with(PROTOBUF_PREFIX) {
         let (_, object) = codec::proto::decode(b).map_err(|e| e.to_string())?;
         return Ok(Some(codec::json::encode(&object)));
+    }
+    if b.starts_with(CBOR_PREFIX) {
+        return codec::cbor::decode(b).map(Some).map_err(|e| e.to_string());
     }
     Ok(if b.starts_with(b"{") { Json::parse(b).ok() } else { None })
 }
@@ -224,6 +238,9 @@ pub fn value_prefix(v: &[u8]) -> String {
     }
     if v.starts_with(PROTOBUF_PREFIX) {
         return "k8s\\0".to_owned();
+    }
+    if v.starts_with(CBOR_PREFIX) {
+        return r"\xd9\xd9\xf7".to_owned();
     }
     String::from_utf8_lossy(v).chars().take_while(|c| !c.is_control()).take(24).collect()
 }

@@ -1,7 +1,7 @@
 //! Detects the format of user-supplied input: raw bytes, hex, `hexdump -C`, `xxd`, base64 or `etcdctl get`
 //! output.
 
-use crate::{ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
+use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
 use apimachinery::codec::base64_decode;
 use apimachinery::json::Json;
 
@@ -19,7 +19,7 @@ pub(super) struct ParsedInput {
 }
 
 fn is_value(b: &[u8]) -> bool {
-    b.starts_with(PROTOBUF_PREFIX) || b.starts_with(ENCRYPTED_PREFIX)
+    [PROTOBUF_PREFIX, CBOR_PREFIX, ENCRYPTED_PREFIX].iter().any(|prefix| b.starts_with(prefix))
 }
 
 /// Extracts the stored value. `key` selects one of several. The error is a message for the user.

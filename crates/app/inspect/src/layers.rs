@@ -6,7 +6,7 @@
 //! byte.
 
 use crate::provenance::Provenance;
-use crate::{ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
+use crate::{CBOR_PREFIX, ENCRYPTED_PREFIX, PROTOBUF_PREFIX};
 use apimachinery::codec::{self, spans::FieldSpan};
 use bytes::Bytes;
 use protocol::query::{Field, Form, Layer, Mark, Origin, Part, Role};
@@ -40,9 +40,11 @@ fn key(path: &str, label: &str) -> (String, String) {
 
 /// Returns the display text of each value in an object, by path.
 fn texts(data: &[u8]) -> BTreeMap<String, String> {
-    let json = match codec::proto::decode(data) {
-        Ok((_, object)) => codec::json::encode(&object).to_text().into_bytes(),
-        Err(_) => data.to_vec(),
+    let json = match object_form(data) {
+        Some(Form::Protobuf | Form::Cbor) => {
+            crate::decode::object_json(data).ok().flatten().unwrap_or_default().to_vec()
+        }
+        _ => data.to_vec(),
     };
     let spans = codec::spans::json_spans(&json).unwrap_or_default();
     spans.iter().map(|s| (s.path.clone(), display_text(&json[s.value.clone()]))).collect()
@@ -88,6 +90,7 @@ impl Fields {
             let last = s.path.rsplit('.').next().unwrap_or_default();
             let value = match texts.get(&s.path).filter(|_| leaf && !s.path.is_empty()) {
                 Some(t) => t.clone(),
+                None if s.label == "magic" && data.starts_with(CBOR_PREFIX) => "55799".to_owned(),
                 None if leaf => String::from_utf8_lossy(&data[s.value.clone()]).chars().take(200).collect(),
                 None => String::new(),
             };
@@ -143,8 +146,14 @@ fn field_ranges(data: &[u8], fields: &mut Fields, from: &Provenance) -> Vec<Fiel
     out
 }
 
+/// Returns the encoding of a serialized object by its first bytes, or `None` for other data.
+pub fn object_form(b: &[u8]) -> Option<Form> {
+    let prefixes = [(PROTOBUF_PREFIX, Form::Protobuf), (CBOR_PREFIX, Form::Cbor), (b"{", Form::Json)];
+    prefixes.into_iter().find(|(prefix, _)| b.starts_with(prefix)).map(|(_, form)| form)
+}
+
 fn is_object(b: &[u8]) -> bool {
-    b.starts_with(PROTOBUF_PREFIX) || b.first() == Some(&b'{')
+    object_form(b).is_some()
 }
 
 fn find(haystack: &[u8], needle: &[u8]) -> Option<usize> {
@@ -178,14 +187,14 @@ pub fn layer(
     if b.starts_with(ENCRYPTED_PREFIX) {
         out.form = Form::Stored;
         encrypted(&mut out, b, 0, known, fields, from);
-    } else if is_object(b) {
-        out.form = if b.starts_with(PROTOBUF_PREFIX) { Form::Protobuf } else { Form::Json };
+    } else if let Some(form) = object_form(b) {
+        out.form = form;
         if out.form == Form::Protobuf
             && let Ok((gvk, _)) = codec::proto::decode(b)
         {
             out.name = format!("{}.{}", gvk.version, gvk.kind);
         } else if out.name.is_empty() {
-            out.name = "JSON".to_owned();
+            out.name = if form == Form::Cbor { "CBOR" } else { "JSON" }.to_owned();
         }
         plain(&mut out, b, 0, fields, from);
     } else if let Some((version, head)) = http {

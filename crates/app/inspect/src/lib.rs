@@ -9,6 +9,7 @@
 #![warn(missing_docs)]
 
 pub mod decode;
+pub mod encodings;
 mod etcd_message;
 mod input_format;
 pub mod layers;
@@ -18,3 +19,5 @@ pub mod provenance;
 pub const ENCRYPTED_PREFIX: &[u8] = b"k8s:enc:";
 /// The magic number of Kubernetes' protobuf encoding.
 pub const PROTOBUF_PREFIX: &[u8] = b"k8s\0";
+/// The self-described CBOR tag, with which a custom resource in CBOR starts.
+pub const CBOR_PREFIX: &[u8] = &apimachinery::codec::cbor::MAGIC;

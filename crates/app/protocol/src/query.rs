@@ -18,7 +18,8 @@ pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{Held, Now, Outcome, Path, Request, StageDetail, StageSpan, Strip, StripSpan, WatchEvent};
 pub use steps::{RequestStep, Steps, Stride};
 pub use value::{
-    Change, DecodeStage, Field, Form, Layer, Mark, Origin, Part, Role, Step, TamperEffect, Value,
+    Change, DecodeStage, Encoding, Field, Form, Layer, Mark, Origin, Part, Role, Step, StorageSupport,
+    TamperEffect, Value,
 };
 
 use serde::{Deserialize, Serialize};

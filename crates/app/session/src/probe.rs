@@ -39,6 +39,7 @@ impl StoredKey {
         let key_name = if provider.is_empty() { String::new() } else { word() };
         let form = match v {
             v if v.starts_with(b"k8s\0") => "protobuf",
+            v if v.starts_with(inspect::CBOR_PREFIX) => "cbor",
             v if v.starts_with(b"{") => "json",
             _ => "other",
         };

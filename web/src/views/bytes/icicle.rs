@@ -48,7 +48,7 @@ pub fn label(path: &str, name: &str) -> String {
 pub fn rows(value: &Value) -> (u32, Vec<Row>) {
     let by = |form: Form| value.layers.iter().find(|l| l.form == form);
     let (message, stored) = (by(Form::Message), by(Form::Stored));
-    let encoded = by(Form::Protobuf).or(by(Form::Json));
+    let encoded = by(Form::Protobuf).or(by(Form::Cbor)).or(by(Form::Json));
     let Some(outer) = message.or(stored).or(encoded) else { return (0, Vec::new()) };
     let mut rows = Vec::new();
     let parts = |l: &Layer, shift: u32| {

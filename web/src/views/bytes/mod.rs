@@ -301,7 +301,7 @@ fn hex(props: &Props, value: &Ptr<Value>) -> Html {
     let t = props.ui.t;
     let at = |form: Form| value.layers.iter().position(|l| l.form == form);
     let encrypted = at(Form::Stored);
-    let plain = at(Form::Protobuf).or(at(Form::Json)).or(at(Form::Http)).or(at(Form::Text));
+    let plain = [Form::Protobuf, Form::Cbor, Form::Json, Form::Http, Form::Text].into_iter().find_map(at);
     // If the value cannot be decrypted, only the stored bytes are shown.
     let (plain, encrypted) = match (plain, encrypted) {
         (Some(plain), encrypted) => (plain, encrypted),

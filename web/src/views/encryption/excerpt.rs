@@ -10,12 +10,15 @@ pub const WIDTH: usize = 8;
 const PROVIDER_OFFSET: usize = 8;
 /// The length of `k8s\0`.
 const MAGIC_LENGTH: usize = 4;
+/// The length of the self-described CBOR tag.
+const CBOR_TAG_LENGTH: usize = 3;
 
 /// What the bytes of a row are.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     Protobuf,
     Json,
+    Cbor,
     Provider,
     KeyName,
     /// The name of a KMS provider.
@@ -62,6 +65,7 @@ impl Excerpt {
                 (part("key").or(part("prefix")).map_or(0, |p| p.end), Some((PROVIDER_OFFSET, Note::Provider)))
             }
             Form::Protobuf => (MAGIC_LENGTH, Some((0, Note::Protobuf))),
+            Form::Cbor => (CBOR_TAG_LENGTH, Some((0, Note::Cbor))),
             Form::Json => (0, Some((0, Note::Json))),
             _ => (0, None),
         };

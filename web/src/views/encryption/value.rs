@@ -64,6 +64,7 @@ fn state(encryption: &Encryption, key: &[u8], layer: &Layer) -> Option<StoredSta
         .filter(|group| !group.key_prefix.is_empty() && key.starts_with(&group.key_prefix));
     let mut matching = groups.filter(|group| match layer.form {
         Form::Protobuf => group.prefix == r"k8s\0",
+        Form::Cbor => group.prefix == r"\xd9\xd9\xf7",
         _ => !group.prefix.is_empty() && layer.data.starts_with(group.prefix.as_bytes()),
     });
     let key_id = layer
@@ -130,6 +131,7 @@ fn runs(
 fn note(t: T, note: &Note) -> Html {
     let text = match note {
         Note::Protobuf => t.s("encryption.note.protobuf").into(),
+        Note::Cbor => t.s("encryption.note.cbor").into(),
         Note::Json => t.s("encryption.note.json").into(),
         Note::Provider => t.s("encryption.note.provider").into(),
         Note::KeyName => t.s("encryption.note.key").into(),

@@ -3,6 +3,7 @@
 pub mod changes;
 pub mod cluster_events;
 mod diagram;
+mod encodings;
 mod envelope;
 mod following;
 mod geometry;

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::changes::changes;
 use super::cluster_events::cluster_events;
+use super::encodings::encodings;
 use super::members::members;
 use super::{Scene, envelope, key, layers, phases, read};
 use crate::actions::{hold, step};
@@ -105,6 +106,7 @@ pub fn payload(props: &Props) -> Html {
                     if let Some(detail) = detail {
                         if !detail.changes.is_empty() { { changes(&scene.ui, &hot, &detail.changes) } }
                         { layers::layers(&scene.ui, &hot, detail, size) }
+                        { encodings(t, &detail.encodings) }
                     }
                     if let Some(rules) = find!(span.attributes, Attribute::Route(reason) => read::routing_rules(t, *reason)).flatten() { { rules } }
                     else if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage { <p class="full ink2"><Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} /></p> }

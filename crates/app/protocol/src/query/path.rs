@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use trace::{Attributes, Client, ClusterEvent, Stage};
 
 use super::Steps;
-use super::value::{Change, Field, Layer, Origin};
+use super::value::{Change, Encoding, Field, Layer, Origin};
 use crate::{SpanId, TraceId};
 
 /// The previous, current and next stage of the followed request.
@@ -196,4 +196,6 @@ pub struct StageDetail {
     pub after: Option<Layer>,
     /// The changed fields; empty unless input and output are objects.
     pub changes: Vec<Change>,
+    /// The object in each storage format; empty except in the codec stage.
+    pub encodings: Vec<Encoding>,
 }

@@ -59,12 +59,42 @@ pub enum Form {
     Http,
     /// The `k8s\0` envelope and the object in it.
     Protobuf,
+    /// A custom resource in CBOR.
+    Cbor,
     /// The output of an encrypting transformer.
     Stored,
     /// `etcdserverpb.TxnRequest`, `raftpb.Message`, `raftpb.Entry`, `mvccpb.KeyValue`, …: named by [`Layer::name`].
     Message,
     /// A script.
     Text,
+}
+
+/// One object in one of the formats that Kubernetes uses for storage.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Encoding {
+    /// Protobuf, JSON or CBOR.
+    pub form: Form,
+    /// The size in bytes; `None` for the protobuf of a custom resource, which has no such schema.
+    pub size: Option<u32>,
+    /// The first bytes.
+    pub head: Vec<u8>,
+    /// Whether kube-apiserver can store the object's resource in this format.
+    pub support: StorageSupport,
+    /// Whether this is the format that the request used.
+    pub used: bool,
+}
+
+/// When kube-apiserver stores a resource in a format.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StorageSupport {
+    /// Unless it is configured otherwise.
+    ByDefault,
+    /// If `--storage-media-type` names the format.
+    WithFlag,
+    /// If the feature gate `CBORServingAndStorage` is enabled.
+    WithFeatureGate,
+    /// In no configuration.
+    Never,
 }
 
 /// One representation of a value. Offsets are relative to the whole layer, not to `data`.

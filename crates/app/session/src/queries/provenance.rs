@@ -16,13 +16,27 @@ fn origin_of(stage: Stage) -> Option<Origin> {
     }
 }
 
-/// Returns the fields that a stage changed; none unless its input and output are JSON objects.
+/// Returns the fields that a stage changed; none unless its input and output are objects.
 pub(super) fn changes(s: &SpanRecord, from: &Provenance) -> Vec<Change> {
     let (Some(before), Some(after)) = (s.input(), s.output()) else { return Vec::new() };
+    if s.stage == Some(Stage::Deserialize) {
+        return changes_on_read(before, after, from);
+    }
     if before == after || before.first() != Some(&b'{') || after.first() != Some(&b'{') {
         return Vec::new();
     }
     differences(before, after, from)
+}
+
+/// Returns how an object differs from its stored value: by defaulting, pruning, conversion and its resourceVersion.
+fn changes_on_read(stored: &[u8], object: &[u8], from: &Provenance) -> Vec<Change> {
+    let Ok(Some(stored)) = inspect::decode::object_json(stored) else { return Vec::new() };
+    let mut changes = differences(&stored.to_vec(), object, from);
+    let converted = changes.iter().any(|change| change.path == "apiVersion");
+    for change in changes.iter_mut().filter(|change| !change.path.starts_with("metadata.")) {
+        change.origin = if change.before.is_none() && !converted { Origin::Defaults } else { Origin::System };
+    }
+    changes
 }
 
 /// Attributes each field to the manifest or to the first stage that set it.

@@ -7,6 +7,7 @@ use crate::request_trace::{
 };
 use crate::steps;
 use cluster::World;
+use inspect::encodings;
 use inspect::layers::{self, Fields};
 use inspect::provenance::Provenance;
 use protocol::query::{
@@ -164,7 +165,9 @@ impl RequestQueries<'_> {
                 }
             })
         };
+        let encoded = span.input().zip(span.output()).filter(|_| span.stage == Some(Stage::Codec));
         Some(StageDetail {
+            encodings: encoded.map(|(object, stored)| encodings::compare(object, stored)).unwrap_or_default(),
             after: layer(source.output(), true),
             before: layer(source.input(), false),
             span: self.stage_span(&t, span, &origins)?,

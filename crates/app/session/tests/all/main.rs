@@ -6,5 +6,6 @@ mod leader_crash;
 mod queries;
 mod script;
 mod stepping;
+mod storage_formats;
 mod tamper;
 mod write_conflict;

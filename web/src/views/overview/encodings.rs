@@ -1,0 +1,38 @@
+//! One object as protobuf, JSON and CBOR, and which of them kube-apiserver can store.
+
+use protocol::query::{Encoding, StorageSupport};
+use yew::prelude::*;
+
+use crate::components::inspector::layer_key;
+use crate::i18n::{T, num};
+
+/// Renders a row for each encoding, marking the one in use.
+pub fn encodings(t: T, encodings: &[Encoding]) -> Html {
+    let row = |encoding: &Encoding| {
+        let head: Vec<String> = encoding.head.iter().map(|byte| format!("{byte:02x}")).collect();
+        let support = match encoding.support {
+            StorageSupport::ByDefault => t.s("encodings.default"),
+            StorageSupport::WithFlag => t.s("encodings.flag"),
+            StorageSupport::WithFeatureGate => t.s("encodings.gate"),
+            StorageSupport::Never if encoding.size.is_none() => t.s("encodings.no-schema"),
+            StorageSupport::Never => t.s("encodings.never"),
+        };
+        html! {
+            <tr class={encoding.used.then_some("selr")} aria-current={encoding.used.then_some("true")}>
+                <td>{ t.s(layer_key(encoding.form)) }if encoding.used { { " " }<small>{ t.s("encodings.used") }</small> }</td>
+                <td class="nowrap">{ encoding.size.map_or("–".to_owned(), |size| t.f("bytes", &[("n", num(size))])) }</td>
+                <td class="nowrap"><code lang="en">{ head.join(" ") }</code></td>
+                <td>{ support }</td>
+            </tr>
+        }
+    };
+    html! { if !encodings.is_empty() {
+        <table class="tbl full encodings">
+            <thead><tr>
+                <th>{ t.s("encodings.format") }</th><th>{ t.s("encodings.size") }</th>
+                <th>{ t.s("encodings.head") }</th><th>{ t.s("encodings.support") }</th>
+            </tr></thead>
+            <tbody>{ for encodings.iter().map(row) }</tbody>
+        </table>
+    } }
+}
