@@ -87,7 +87,7 @@ pub(super) fn to_v1(s: &Struct, to: &Gvk) -> Option<Struct> {
     if let Some(percent) = targets().find_map(|metric| cpu_utilization(metric, "target")) {
         out.set_at("spec.targetCPUUtilizationPercentage", percent);
     }
-    if let Some(percent) = current().filter_map(|metric| cpu_utilization(metric, "current")).last() {
+    if let Some(percent) = current().filter_map(|metric| cpu_utilization(metric, "current")).next_back() {
         out.set_at("status.currentCPUUtilizationPercentage", percent);
     }
     let other_targets = targets().filter(|metric| cpu_utilization(metric, "target").is_none());
