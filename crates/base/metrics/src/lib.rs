@@ -85,6 +85,15 @@ impl Registry {
         self.series(name, labels).value = value;
     }
 
+    /// Removes one series.
+    pub fn remove(&self, name: &str, labels: &Labels) {
+        let mut inner = self.0.borrow_mut();
+        inner.changes += 1;
+        if inner.series.get_mut(name).is_some_and(|all| all.remove(labels).is_some() && all.is_empty()) {
+            inner.series.remove(name);
+        }
+    }
+
     /// Removes all series of a family.
     pub fn reset(&self, name: &str) {
         let mut inner = self.0.borrow_mut();

@@ -1,11 +1,13 @@
 //! The checks behind `/healthz`, `/livez` and `/readyz`.
 
 use crate::encryption_config::EncryptionConfig;
-use crate::registry::Registries;
+use crate::registry::{Registries, StorageFactory};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
+use storage::CacheDelegator;
+use storage::etcd3::HealthCheck;
 
 /// Upstream's checks in order, and whether each is a post-start hook. Those that are not modelled pass as
 /// soon as hooks may run.
@@ -42,9 +44,6 @@ const CHECKS: [(&str, bool); 30] = [
     ("apiservice-openapiv3-controller", true),
 ];
 
-/// How long readiness waits for watch caches to initialize.
-const STORAGE_READINESS_TIMEOUT: Duration = Duration::from_secs(60);
-
 /// A health endpoint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Endpoint {
@@ -65,6 +64,11 @@ pub struct Health {
     started: sim::Time,
     registries: Rc<Registries>,
     encryption: Rc<EncryptionConfig>,
+    /// The checks `etcd` and `etcd-readiness`, which differ only in their timeouts.
+    etcd: HealthCheck,
+    etcd_readiness: HealthCheck,
+    /// How long readiness waits for watch caches to initialize.
+    storage_initialization_timeout: Duration,
     /// Whether etcd has responded to a probe since the start.
     pub etcd_checked: Cell<bool>,
     /// Whether each modelled post-start hook has finished.
@@ -72,12 +76,21 @@ pub struct Health {
 }
 
 impl Health {
-    pub fn new(sim: &sim::Sim, registries: Rc<Registries>, encryption: Rc<EncryptionConfig>) -> Health {
+    pub fn new(
+        factory: &StorageFactory,
+        registries: Rc<Registries>,
+        encryption: Rc<EncryptionConfig>,
+    ) -> Health {
+        let (sim, flags) = (&factory.env.sim, &factory.flags);
+        let check = |timeout| HealthCheck::new(sim, factory.client.clone(), &flags.etcd_prefix, timeout);
         Health {
             sim: sim.clone(),
             started: sim.now(),
             registries,
             encryption,
+            etcd: check(flags.etcd_healthcheck_timeout),
+            etcd_readiness: check(flags.etcd_readycheck_timeout),
+            storage_initialization_timeout: flags.storage_initialization_timeout,
             etcd_checked: Cell::new(false),
             hooks: RefCell::default(),
         }
@@ -90,10 +103,15 @@ impl Health {
 
     /// Runs a check that contacts another process. Returns `None` for the others, whose state [`Health::checks`] has.
     pub async fn probe(&self, name: &str) -> Option<Result<(), String>> {
-        Some(self.encryption.health_checks().into_iter().find(|check| check.name == name)?.run().await)
+        Some(match name {
+            "etcd" => self.etcd.run().await,
+            "etcd-readiness" => self.etcd_readiness.run().await,
+            _ => self.encryption.health_checks().into_iter().find(|check| check.name == name)?.run().await,
+        })
     }
 
-    /// Returns the checks of an endpoint in order, each with its last known result.
+    /// Returns the checks of an endpoint in order, each with its last known result. Without a probe, etcd
+    /// counts as available while the watch caches that the server itself reads hold their watches.
     pub fn checks(&self, endpoint: Endpoint) -> Vec<(String, bool)> {
         let ready = endpoint == Endpoint::Readyz;
         let mut out = vec![("ping".to_owned(), true), ("log".to_owned(), true)];
@@ -101,9 +119,10 @@ impl Health {
             out.push(("loopback-serving-certificate".to_owned(), true));
         }
         let etcd = self.etcd_checked.get();
-        out.push(("etcd".to_owned(), etcd));
+        let available = etcd && self.own_caches_are(CacheDelegator::ready);
+        out.push(("etcd".to_owned(), available));
         if ready {
-            out.push(("etcd-readiness".to_owned(), etcd));
+            out.push(("etcd-readiness".to_owned(), available));
         }
         if endpoint != Endpoint::Livez {
             out.extend(
@@ -116,11 +135,11 @@ impl Health {
         if self.encryption.reloads {
             out.push(("poststarthook/start-encryption-provider-config-automatic-reload".to_owned(), true));
         }
-        let (synced, initialized) = (etcd && self.can_run_hooks(), etcd && self.registries.caches_ready());
+        let (synced, initialized) = (etcd && self.can_run_hooks(), etcd && self.registries.caches_synced());
         let hooks = self.hooks.borrow();
         for (name, hook) in &CHECKS {
             let default = if *name == "storage-readiness" {
-                initialized || self.has_run_for(STORAGE_READINESS_TIMEOUT)
+                initialized || self.has_run_for(self.storage_initialization_timeout)
             } else {
                 synced
             };
@@ -133,8 +152,12 @@ impl Health {
         out
     }
 
-    /// Returns whether the caches of the resources that the server itself reads are initialized.
+    /// Returns whether the caches of the resources that the server itself reads have been initialized.
     fn informers_synced(&self) -> bool {
+        self.own_caches_are(CacheDelegator::has_synced)
+    }
+
+    fn own_caches_are(&self, condition: fn(&CacheDelegator) -> bool) -> bool {
         let needed = [
             ("", "namespaces"),
             ("", "secrets"),
@@ -145,14 +168,14 @@ impl Health {
             ("rbac.authorization.k8s.io", "rolebindings"),
             ("apiextensions.k8s.io", "customresourcedefinitions"),
         ];
-        needed.iter().all(|(g, r)| self.registries.get(g, r).is_some_and(|r| r.storage.ready()))
+        needed.iter().all(|(g, r)| self.registries.get(g, r).is_some_and(|r| condition(&r.storage)))
     }
 
     /// Returns whether the post-start hooks may run. After two seconds, only the caches that the server
     /// itself needs are awaited: others may never initialize, for example if their values cannot be
     /// decrypted.
     pub(crate) fn can_run_hooks(&self) -> bool {
-        self.registries.caches_ready() || self.has_run_for(Duration::from_secs(2)) && self.informers_synced()
+        self.registries.caches_synced() || self.has_run_for(Duration::from_secs(2)) && self.informers_synced()
     }
 
     fn has_run_for(&self, time: Duration) -> bool {

@@ -5,13 +5,13 @@
 //! | unset | etcd | the cache, once it has reached etcd's current revision; etcd on timeout |
 //! | `0` | the cache as it is | the cache as it is, ignoring `limit` |
 //! | not older than N | the cache, once it has reached N | the same |
-//! | exactly N, or a continue token | | the cache if its ring buffer reaches back to N, otherwise etcd |
+//! | exactly N, or a continue token | | the cache if it has a snapshot at N, otherwise etcd |
 
 use crate::cacher::{CacheListOptions, CacheWatch, Cacher};
 use crate::env::OptionalSpan;
 use crate::error::Operation;
 use crate::etcd3::{FilteredWatch, RangeOptions, ReadAt, Store};
-use crate::interface::{ListOptions, ListResult, WatchEvent, WatchOptions};
+use crate::interface::{ListOptions, ListResult, Stats, WatchEvent, WatchOptions};
 use crate::object::Object;
 use apimachinery::errors::ApiError;
 use sim::{Ctx, Span};
@@ -49,6 +49,21 @@ impl CacheDelegator {
     /// Returns false while the watch cache is initializing.
     pub fn ready(&self) -> bool {
         self.cacher.as_ref().is_none_or(|c| c.ready())
+    }
+
+    /// Returns false until the watch cache has been initialized once.
+    pub fn has_synced(&self) -> bool {
+        self.cacher.as_ref().is_none_or(|c| c.has_synced())
+    }
+
+    /// Counts the objects in the watch cache, or in etcd if there is none. Returns `None` on failure.
+    pub async fn stats(&self) -> Option<Stats> {
+        match &self.cacher {
+            Some(cacher) => cacher.stats().await,
+            None => {
+                Some(Stats { objects: self.store.count().await.ok()?.unsigned_abs(), average_size: None })
+            }
+        }
     }
 
     /// Returns the possibly stale object at `key`, if there is an initialized cache that has it.

@@ -86,6 +86,8 @@ pub struct ListOptions<'a> {
 pub struct ListResult {
     /// The objects, in key order.
     pub items: Vec<Rc<Object>>,
+    /// The size in bytes of each item's value in etcd. Empty if the list was served from the watch cache.
+    pub stored_sizes: Vec<usize>,
     /// `metadata.resourceVersion` of the list.
     pub revision: i64,
     /// The token for the next page; empty on the last page.
@@ -161,4 +163,13 @@ impl WatchEvent {
     pub(crate) fn bookmark(revision: u64, initial_events_end: bool) -> WatchEvent {
         WatchEvent { kind: EventType::Bookmark, object: None, revision, initial_events_end, ctx: None }
     }
+}
+
+/// The number and size of a resource's objects (`storage.Stats`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Stats {
+    /// The number of objects.
+    pub objects: u64,
+    /// The mean size of their values in etcd, in bytes, rounded down. Known only for objects in a watch cache.
+    pub average_size: Option<u64>,
 }

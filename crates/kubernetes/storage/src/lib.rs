@@ -106,8 +106,8 @@ pub use delegator::{CacheDelegator, Watch};
 pub use env::{Env, OptionalSpan};
 pub use error::{Operation, StorageError, etcd_error_message, is_too_large};
 pub use interface::{
-    EventType, ListOptions, ListResult, Preconditions, ResourceVersionMatch, UpdateOptions, UpdatedObject,
-    WatchEvent, WatchOptions,
+    EventType, ListOptions, ListResult, Preconditions, ResourceVersionMatch, Stats, UpdateOptions,
+    UpdatedObject, WatchEvent, WatchOptions,
 };
 pub use object::Object;
 pub use selection_predicate::SelectionPredicate;

@@ -5,6 +5,7 @@
 //! timestamps. Each line names its hook and its field managers.
 
 use super::{ControlPlane, LoopbackClient, kubernetes_service, leases};
+use crate::request::ListQuery;
 use apimachinery::catalog::Gvk;
 use apimachinery::codec::json::FieldValidation;
 use apimachinery::errors::ApiError;
@@ -12,7 +13,7 @@ use apimachinery::json::Json;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::Duration;
-use storage::{Object, conversion};
+use storage::{Object, SelectionPredicate, conversion};
 
 /// The ConfigMap that holds the date on which legacy token tracking started.
 const TOKEN_TRACKING: &str = "kube-apiserver-legacy-service-account-token-tracking";
@@ -62,9 +63,10 @@ pub(crate) async fn run(plane: Rc<ControlPlane>) {
         if hook == "rbac/bootstrap-roles" {
             // Upstream lists these first.
             for resource in ["clusterroles", "clusterrolebindings"] {
-                let registry = client.registries.get("rbac.authorization.k8s.io", resource);
-                if let Some(cacher) = registry.and_then(|r| r.storage.cacher.clone()) {
-                    let _ = cacher.wait_until_consistent(None).await;
+                if let Some(registry) = client.registries.get("rbac.authorization.k8s.io", resource) {
+                    // An error is ignored, because each create is retried.
+                    let _ =
+                        registry.list(None, "", &ListQuery::default(), SelectionPredicate::default()).await;
                 }
             }
         }

@@ -1,4 +1,4 @@
-//! The server's background tasks: post-start hooks, leases, CRD controllers, compaction and metric polling.
+//! The server's background tasks: post-start hooks, leases, CRD controllers and compaction.
 
 mod bootstrap;
 mod crd_controller;
@@ -12,12 +12,15 @@ pub(crate) use loopback::LoopbackClient;
 
 use crate::healthz::Health;
 use crate::registry::{Registries, StorageFactory};
-use bytes::Bytes;
-use metrics::Labels;
 use std::rc::Rc;
 use std::time::Duration;
-use storage::Env;
-use wire::etcdserverpb::{RangeRequest, StatusRequest};
+use storage::etcd3::{Compactor, HealthCheck};
+
+/// How often the watch caches drop the snapshots of compacted revisions.
+const SNAPSHOT_COMPACTION_PERIOD: Duration = Duration::from_secs(15);
+/// The timeout of the probes during startup, and the pause between them.
+const STARTUP_PROBE_TIMEOUT: Duration = Duration::from_secs(2);
+const STARTUP_PROBE_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The dependencies of the background tasks.
 pub(crate) struct ControlPlane {
@@ -32,13 +35,12 @@ impl ControlPlane {
         let StorageFactory { env, flags, client, .. } = &self.factory;
         let (process, registries) = (&env.process, self.loopback.registries.clone());
         process.spawn(check_etcd(self.clone()));
-        process.spawn(storage::etcd3::run_compactor(
-            env.sim.clone(),
-            client.clone(),
-            flags.etcd_compaction_interval,
-        ));
-        process.spawn(poll_counts(env.clone(), registries, flags.etcd_count_metric_poll_period));
-        process.spawn(poll_size(env.clone(), client.clone(), flags.etcd_db_metric_poll_interval));
+        let compactor = Compactor::new(&env.sim, client.clone());
+        process.spawn(compactor.clone().run(flags.etcd_compaction_interval));
+        if flags.feature_gates.list_from_cache_snapshot {
+            process.spawn(compactor.clone().watch());
+            process.spawn(compact_snapshots(env.sim.clone(), compactor, registries));
+        }
         process.spawn(crd_controller::run(self.loopback.clone()));
         process.spawn(bootstrap::run(self.clone()));
     }
@@ -47,47 +49,26 @@ impl ControlPlane {
 /// Probes etcd until it has responded once.
 async fn check_etcd(plane: Rc<ControlPlane>) {
     let StorageFactory { env, flags, client, .. } = &plane.factory;
-    let key: Bytes = format!("{}/health", flags.etcd_prefix).into_bytes().into();
-    let client = client.with_timeout(flags.etcd_healthcheck_timeout);
-    loop {
-        let req = RangeRequest { key: key.clone(), ..RangeRequest::default() };
-        if client.range(None, req).await.is_ok() {
-            plane.health.etcd_checked.set(true);
-            return;
-        }
-        env.sim.sleep(Duration::from_millis(500)).await;
+    let check = HealthCheck::new(&env.sim, client.clone(), &flags.etcd_prefix, STARTUP_PROBE_TIMEOUT);
+    while check.run().await.is_err() {
+        env.sim.sleep(STARTUP_PROBE_INTERVAL).await;
     }
+    plane.health.etcd_checked.set(true);
 }
 
-/// Updates the object count metrics every `period`; zero disables it.
-async fn poll_counts(env: Env, registries: Rc<Registries>, period: Duration) {
-    if period.is_zero() {
-        return;
-    }
+/// Passes each new compacted revision on to the watch caches (`cacher/compactor.go`).
+async fn compact_snapshots(sim: sim::Sim, compactor: Compactor, registries: Rc<Registries>) {
+    let mut applied = 0;
     loop {
-        for r in registries.all() {
-            let n = match &r.storage.cacher {
-                Some(c) => c.view(0, 0).objects as f64, // 0 until the cache is initialized
-                None => r.storage.store.count().await.map_or(-1.0, |n| n as f64),
-            };
-            let m = &env.metrics;
-            m.set("apiserver_resource_objects", r.storage.store.metric_labels(), n);
-            m.set("apiserver_storage_objects", vec![("resource", r.qualified())], n);
+        sim.sleep(SNAPSHOT_COMPACTION_PERIOD).await;
+        let revision = compactor.compact_revision();
+        if revision > applied {
+            registries
+                .all()
+                .iter()
+                .filter_map(|r| r.storage.cacher.as_ref())
+                .for_each(|c| c.compact(revision));
+            applied = revision;
         }
-        env.sim.sleep(period).await;
-    }
-}
-
-/// Updates the database size metric every `period`; zero disables it.
-async fn poll_size(env: Env, client: etcd_client::Client, period: Duration) {
-    if period.is_zero() {
-        return;
-    }
-    loop {
-        if let Ok(status) = client.status(None, StatusRequest {}).await {
-            let labels: Labels = vec![("storage_cluster_id", "etcd-0".to_owned())];
-            env.metrics.set("apiserver_storage_size_bytes", labels, status.db_size as f64);
-        }
-        env.sim.sleep(period).await;
     }
 }

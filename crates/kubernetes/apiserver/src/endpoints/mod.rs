@@ -22,7 +22,7 @@ use storage::Env;
 pub(crate) struct HandlerDeps {
     pub env: Env,
     pub flags: Rc<Flags>,
-    /// Used only for the etcd probe of `componentstatuses`.
+    /// Used only to probe etcd for `componentstatuses` and `/metrics`.
     pub etcd: etcd_client::Client,
     pub registries: Rc<Registries>,
     pub authenticator: Authenticator,

@@ -3,7 +3,7 @@
 use gocompat::strconv::parse_bool;
 
 /// The values of `--feature-gates`.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FeatureGates {
     /// `KMSv1`: allows `kms` providers with `apiVersion: v1`.
     pub kms_v1: bool,
@@ -11,6 +11,22 @@ pub struct FeatureGates {
     pub cbor_storage: bool,
     /// `AllowUnsafeMalformedObjectDeletion`: reports unreadable values as corrupt objects, and allows deleting them.
     pub unsafe_malformed_object_deletion: bool,
+    /// `ListFromCacheSnapshot`: the watch cache serves lists at an exact revision and continuations.
+    pub list_from_cache_snapshot: bool,
+    /// `WatchList`: watches accept `sendInitialEvents`.
+    pub watch_list: bool,
+}
+
+impl Default for FeatureGates {
+    fn default() -> FeatureGates {
+        FeatureGates {
+            kms_v1: false,
+            cbor_storage: false,
+            unsafe_malformed_object_deletion: false,
+            list_from_cache_snapshot: true,
+            watch_list: true,
+        }
+    }
 }
 
 impl FeatureGates {
@@ -23,6 +39,8 @@ impl FeatureGates {
                 "KMSv1" => gates.kms_v1 = enabled,
                 "CBORServingAndStorage" => gates.cbor_storage = enabled,
                 "AllowUnsafeMalformedObjectDeletion" => gates.unsafe_malformed_object_deletion = enabled,
+                "ListFromCacheSnapshot" => gates.list_from_cache_snapshot = enabled,
+                "WatchList" => gates.watch_list = enabled,
                 _ => {}
             }
         }

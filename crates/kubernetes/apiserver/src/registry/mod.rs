@@ -1,6 +1,7 @@
 //! The registries, which implement create, update, delete and reads on top of storage
 //! (`k8s.io/apiserver/pkg/registry/generic/registry`).
 
+mod count_observer;
 mod create;
 mod csr;
 mod delete;

@@ -1,5 +1,6 @@
 //! The registries of all served resources, and the narrow views of them that other modules receive.
 
+use super::count_observer::CountObserver;
 use super::{Registry, StorageFactory};
 use crate::admission::QuotaAccessor;
 use crate::apiextensions::Crd;
@@ -19,6 +20,8 @@ pub struct Registries {
     factory: StorageFactory,
     /// Keyed by group and resource.
     by_resource: RefCell<BTreeMap<(String, String), Rc<Registry>>>,
+    /// Keyed like `by_resource`.
+    count_observers: RefCell<BTreeMap<(String, String), CountObserver>>,
     /// The established CustomResourceDefinitions, by name.
     crds: RefCell<BTreeMap<String, Rc<Crd>>>,
 }
@@ -26,7 +29,12 @@ pub struct Registries {
 impl Registries {
     /// Creates the registries of the built-in resources. The catalog lists preferred versions first.
     pub fn new(factory: StorageFactory) -> Registries {
-        let registries = Registries { factory, by_resource: RefCell::default(), crds: RefCell::default() };
+        let registries = Registries {
+            factory,
+            by_resource: RefCell::default(),
+            count_observers: RefCell::default(),
+            crds: RefCell::default(),
+        };
         for r in catalog::enabled().filter(|r| r.storage_form != catalog::StorageForm::None) {
             if registries.get(&r.group, &r.resource).is_none()
                 && let Some(registry) = registries.factory.builtin(r)
@@ -39,7 +47,10 @@ impl Registries {
 
     fn insert(&self, registry: Registry) {
         let key = (registry.info.group.clone(), registry.info.resource.clone());
-        self.by_resource.borrow_mut().insert(key, Rc::new(registry));
+        let registry = Rc::new(registry);
+        let observer = CountObserver::start(&registry, self.factory.flags.etcd_count_metric_poll_period);
+        self.count_observers.borrow_mut().extend(observer.map(|observer| (key.clone(), observer)));
+        self.by_resource.borrow_mut().insert(key, registry);
     }
 
     /// Returns the registry of a resource. The Events of both API groups share one.
@@ -56,9 +67,9 @@ impl Registries {
         self.crds.borrow().values().cloned().collect()
     }
 
-    /// Returns whether every watch cache is initialized.
-    pub fn caches_ready(&self) -> bool {
-        self.by_resource.borrow().values().all(|r| r.storage.ready())
+    /// Returns whether the watch cache of every built-in resource has been initialized.
+    pub fn caches_synced(&self) -> bool {
+        self.by_resource.borrow().values().all(|r| r.crd.is_some() || r.storage.has_synced())
     }
 
     /// Returns the CustomResourceDefinition `name` from the watch cache.
@@ -74,7 +85,9 @@ impl Registries {
             return;
         }
         if let Some(old) = crds.remove(name) {
-            let removed = self.by_resource.borrow_mut().remove(&(old.group.clone(), old.plural.clone()));
+            let key = (old.group.clone(), old.plural.clone());
+            self.count_observers.borrow_mut().remove(&key);
+            let removed = self.by_resource.borrow_mut().remove(&key);
             if let Some(cacher) = removed.and_then(|r| r.storage.cacher.clone()) {
                 cacher.stop();
             }

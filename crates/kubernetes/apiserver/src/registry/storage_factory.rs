@@ -7,7 +7,7 @@ use apimachinery::catalog::{self, Gvk};
 use encryption::TransformerMap;
 use std::cell::RefCell;
 use std::rc::Rc;
-use storage::cacher::Cacher;
+use storage::cacher::{Cacher, CacherConfig};
 use storage::etcd3::{LeaseManager, SharedTransformers, Store};
 use storage::{CacheDelegator, Codec, CustomFormat, Env, MediaType};
 
@@ -46,8 +46,11 @@ impl StorageFactory {
 
     fn registry(&self, info: ResourceInfo, prefix: &str, codec: Codec, cached: bool) -> Registry {
         let store = Rc::new(self.store(&info.group, &info.resource, prefix, codec));
-        let cacher = (cached && self.flags.watch_cache)
-            .then(|| Cacher::start(store.clone(), self.flags.request_timeout));
+        let config = CacherConfig {
+            request_timeout: self.flags.request_timeout,
+            snapshots: self.flags.feature_gates.list_from_cache_snapshot,
+        };
+        let cacher = (cached && self.flags.watch_cache).then(|| Cacher::start(store.clone(), config));
         Registry {
             env: self.env.clone(),
             info,

@@ -23,8 +23,30 @@ pub struct ListQuery {
 }
 
 impl ListQuery {
-    /// Parses and validates the options of a list or, if `watch` is set, of a watch.
-    pub fn parse(q: &Query, watch: bool) -> Result<ListQuery, ApiError> {
+    /// Parses and validates the options of a list.
+    pub fn parse_list(q: &Query) -> Result<ListQuery, ApiError> {
+        ListQuery::parse(q, ListQuery::validate_list)
+    }
+
+    /// Parses and validates the options of a watch. With the `WatchList` feature gate, a watch that does not
+    /// start from a specific resourceVersion defaults to `sendInitialEvents`.
+    pub fn parse_watch(q: &Query, watch_list: bool) -> Result<ListQuery, ApiError> {
+        let mut out = ListQuery::parse(q, |query, given| query.validate_watch(given, watch_list))?;
+        if watch_list
+            && ["", "0"].contains(&out.resource_version.as_str())
+            && out.send_initial_events.is_none()
+        {
+            out.send_initial_events = Some(true);
+            out.resource_version_match = ResourceVersionMatch::NotOlderThan;
+        }
+        Ok(out)
+    }
+
+    /// `validate` receives the options and the text of `resourceVersionMatch`.
+    fn parse(
+        q: &Query,
+        validate: impl Fn(&ListQuery, &str) -> Vec<StatusCause>,
+    ) -> Result<ListQuery, ApiError> {
         let mut out = ListQuery {
             label_selector: q.text("labelSelector").to_owned(),
             field_selector: q.text("fieldSelector").to_owned(),
@@ -42,17 +64,9 @@ impl ListQuery {
             "NotOlderThan" => ResourceVersionMatch::NotOlderThan,
             _ => ResourceVersionMatch::Unset,
         };
-        let errors = if watch { out.validate_watch(given) } else { out.validate_list(given) };
+        let errors = validate(&out, given);
         if !errors.is_empty() {
             return Err(ApiError::invalid("meta.k8s.io", "ListOptions", "", &errors));
-        }
-        if watch
-            && ["", "0"].contains(&out.resource_version.as_str())
-            && out.send_initial_events.is_none()
-            && given.is_empty()
-        {
-            out.send_initial_events = Some(true);
-            out.resource_version_match = ResourceVersionMatch::NotOlderThan;
         }
         Ok(out)
     }
@@ -90,13 +104,19 @@ impl ListQuery {
         errors
     }
 
-    fn validate_watch(&self, given: &str) -> Vec<StatusCause> {
+    fn validate_watch(&self, given: &str, watch_list: bool) -> Vec<StatusCause> {
         let mut errors = Vec::new();
         let rule = "resourceVersionMatch";
-        let mut forbid = |text: &str| errors.push(StatusCause::forbidden(rule, text));
         if self.send_initial_events.is_some() && given.is_empty() {
-            forbid("sendInitialEvents requires setting resourceVersionMatch to NotOlderThan");
+            let text = "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan";
+            errors.push(StatusCause::forbidden(rule, text));
         }
+        if self.send_initial_events.is_some() && !watch_list {
+            let text =
+                "sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled";
+            errors.push(StatusCause::forbidden("sendInitialEvents", text));
+        }
+        let mut forbid = |text: &str| errors.push(StatusCause::forbidden(rule, text));
         if given.is_empty() {
             return errors;
         }
@@ -187,7 +207,9 @@ mod tests {
     use super::*;
 
     fn list(q: &str, watch: bool) -> String {
-        ListQuery::parse(&Query::parse(q), watch).err().map(|e| e.message).unwrap_or_default()
+        let q = Query::parse(q);
+        let parsed = if watch { ListQuery::parse_watch(&q, true) } else { ListQuery::parse_list(&q) };
+        parsed.err().map(|e| e.message).unwrap_or_default()
     }
 
     #[test]
@@ -247,7 +269,7 @@ mod tests {
 
     #[test]
     fn a_watch_without_version_gets_initial_events() {
-        let q = ListQuery::parse(&Query::parse("watch=1"), true).unwrap();
+        let q = ListQuery::parse_watch(&Query::parse("watch=1"), true).unwrap();
         assert_eq!(
             (q.send_initial_events, q.resource_version_match),
             (Some(true), ResourceVersionMatch::NotOlderThan)

@@ -1,10 +1,11 @@
 //! The metric families behind `/metrics`, and the recording of request metrics.
 
 use super::ApiServer;
-use crate::endpoints::{APPLY, Call};
+use crate::endpoints::{APPLY, Call, HandlerDeps};
 use metrics::Kind::{Counter, Gauge, Histogram};
 use metrics::{Family, Labels, Registry};
 use std::time::Duration;
+use wire::etcdserverpb::StatusRequest;
 
 const REQUEST_BUCKETS: &[f64] = &[
     0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1.0, 1.25, 1.5, 2.0, 3.0, 4.0, 5.0, 6.0, 8.0, 10.0, 15.0,
@@ -45,6 +46,7 @@ const FAMILIES: &[Family] = &[
     (Histogram(REQUEST_BUCKETS), "apiserver_request_duration_seconds", "[STABLE] Request latency in seconds"),
     (Counter, "apiserver_request_total", "[STABLE] Requests, by verb, resource and response code"),
     (Gauge, "apiserver_resource_objects", "[ALPHA] Objects of each resource at the last count; -1 when counting failed"),
+    (Gauge, "apiserver_resource_size_estimate_bytes", "[ALPHA] Estimated size in etcd of the objects of each resource; -1 when unknown"),
     (Histogram(TRANSFORM_BUCKETS), "apiserver_storage_data_key_generation_duration_seconds", "[ALPHA] Time to generate data encryption keys"),
     (Counter, "apiserver_storage_data_key_generation_failures_total", "[ALPHA] Data encryption keys that could not be generated"),
     (Counter, "apiserver_storage_decode_errors_total", "[ALPHA] Stored values that could not be decoded"),
@@ -108,6 +110,17 @@ pub(super) fn new_registry() -> Registry {
     }
     registry.set("kubernetes_build_info", build_info(), 1.0);
     registry
+}
+
+/// Renders `/metrics`. The size of the database is requested from etcd each time, and omitted on failure.
+pub(super) async fn scrape(deps: &HandlerDeps) -> String {
+    const SIZE: &str = "apiserver_storage_size_bytes";
+    let metrics = &deps.env.metrics;
+    match deps.etcd.with_timeout(Duration::from_secs(1)).status(None, StatusRequest {}).await {
+        Ok(status) => metrics.set(SIZE, vec![("storage_cluster_id", "etcd-0".into())], status.db_size as f64),
+        Err(_) => metrics.reset(SIZE),
+    }
+    metrics.render()
 }
 
 impl ApiServer {

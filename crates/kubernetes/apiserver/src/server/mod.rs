@@ -71,7 +71,7 @@ impl ApiServer {
         let allocator = Allocator::new(&factory, registries.clone());
         let hooks =
             Rc::new(WriteHooks { admission: admission.clone(), authorizer: authorizer.clone(), allocator });
-        let health = Rc::new(Health::new(sim, registries.clone(), encryption.clone()));
+        let health = Rc::new(Health::new(&factory, registries.clone(), encryption.clone()));
         let loopback = Rc::new(LoopbackClient {
             env: env.clone(),
             registries: registries.clone(),

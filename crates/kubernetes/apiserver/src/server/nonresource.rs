@@ -29,7 +29,7 @@ pub(super) async fn handle(health: &Health, call: &Call) -> Result<Option<Respon
     Ok(Some(match path {
         "/version" | "/version/" => raw_response(200, "application/json", VERSION),
         "/metrics" => {
-            let body = call.deps.env.metrics.render();
+            let body = super::metrics::scrape(&call.deps).await;
             raw_response(200, "text/plain; version=0.0.4; charset=utf-8; escaping=underscores", body)
         }
         p if p == "/openapi/v3" || p.starts_with("/openapi/v3/") => {

@@ -1,4 +1,7 @@
 //! Serves lists from the cache, at its current revision or at an earlier one.
+//!
+//! Upstream keeps a snapshot for the initial list and for each event in the ring buffer. A list at revision N
+//! uses the newest snapshot that is not newer than N, and goes to etcd if there is none.
 
 use super::{CachedObject, Cacher};
 use crate::continue_token;
@@ -27,22 +30,30 @@ pub struct CacheListOptions {
 }
 
 impl Cacher {
-    /// Returns whether the ring buffer reaches back to `revision`.
+    /// Returns whether there is a snapshot for `revision`, or may be one when the cache has reached it.
     pub(crate) fn can_list_at(&self, revision: u64) -> bool {
         let state = self.state.borrow();
-        revision >= state.resource_version || revision + 1 >= state.ring.oldest(state.list_resource_version)
+        let listed = Some(state.list_resource_version).filter(|_| !state.ring.has_evicted());
+        let mut snapshots = listed.into_iter().chain(state.ring.iter().map(|e| e.revision));
+        let oldest = snapshots.find(|snapshot| *snapshot >= state.compact_revision);
+        self.snapshots && (revision > state.resource_version || oldest.is_some_and(|o| o <= revision))
     }
 
-    /// Returns one page, or `None` if the ring buffer does not reach back to the requested revision.
+    /// Drops the snapshots before `revision`, to which etcd has been compacted. Watches are not affected.
+    pub fn compact(&self, revision: u64) {
+        // A value beyond the cache's revision must not expire the snapshots of future events.
+        let mut state = self.state.borrow_mut();
+        state.compact_revision = revision.min(state.resource_version + 1);
+    }
+
+    /// Returns one page, or `None` if there is no snapshot for the requested revision.
     pub(crate) async fn list(&self, ctx: Option<sim::Ctx>, options: &CacheListOptions) -> Option<ListResult> {
         let span = self.env.stage(ctx, Stage::CacheRead).await;
         let state = self.state.borrow();
         let past: BTreeMap<Rc<str>, Rc<CachedObject>>;
         let (objects, revision) = match options.exact {
+            Some(rv) if !self.can_list_at(rv) => return None,
             Some(rv) if rv < state.resource_version => {
-                if !self.can_list_at(rv) {
-                    return None;
-                }
                 let mut objects = state.objects.clone();
                 let newer: Vec<_> =
                     state.ring.iter().rev().take_while(|e| e.revision > rv).cloned().collect();

@@ -8,7 +8,7 @@
 //!
 //! To save memory, objects are held serialized, with the attributes that selectors need; only the most
 //! recently decoded ones stay decoded. A list at an earlier revision is computed by undoing the newer events
-//! in the ring buffer.
+//! in the ring buffer, which takes the place of upstream's snapshots.
 
 mod dispatch;
 mod list;
@@ -24,7 +24,7 @@ pub use watcher::{CacheWatch, CloseReason};
 
 use crate::env::{Env, OptionalSpan};
 use crate::etcd3::{RawEvent, Store};
-use crate::interface::EventType;
+use crate::interface::{EventType, Stats};
 use crate::object::Object;
 use crate::selection_predicate::Attributes;
 use apimachinery::errors::ApiError;
@@ -55,6 +55,8 @@ struct CachedObject {
     pub data: Bytes,
     /// mod_revision
     pub revision: i64,
+    /// The size of the value in etcd, in bytes.
+    pub stored_size: usize,
     pub attributes: Attributes,
     /// The decoded object, until it is evicted.
     object: RefCell<Option<Rc<Object>>>,
@@ -67,7 +69,18 @@ struct State {
     objects: BTreeMap<Rc<str>, Rc<CachedObject>>,
     resource_version: u64,
     list_resource_version: u64,
+    /// Snapshots before this revision have been dropped.
+    compact_revision: u64,
     ring: RingBuffer,
+}
+
+/// The settings of a watch cache.
+#[derive(Clone, Copy, Debug)]
+pub struct CacherConfig {
+    /// `--request-timeout`. The cache aims to keep events for 15 seconds longer, and for at least 75 seconds.
+    pub request_timeout: Duration,
+    /// Whether lists at an exact revision and continuations are served (`ListFromCacheSnapshot`).
+    pub snapshots: bool,
 }
 
 /// The number of closed watchers kept for inspection.
@@ -77,6 +90,7 @@ const MAX_CLOSED_WATCHERS: usize = 4;
 pub struct Cacher {
     store: Rc<Store>,
     env: Env,
+    snapshots: bool,
     state: RefCell<State>,
     decoded: RefCell<VecDeque<Rc<CachedObject>>>,
     /// Readers that wait for a resourceVersion.
@@ -110,11 +124,10 @@ fn keys_from(key: &str) -> (Bound<&str>, Bound<&str>) {
 }
 
 impl Cacher {
-    /// Creates a cache and spawns its reflector and dispatcher. It aims to keep events for 15 seconds longer
-    /// than `request_timeout`, and for at least 75 seconds.
-    pub fn start(store: Rc<Store>, request_timeout: Duration) -> Rc<Cacher> {
+    /// Creates a cache and spawns its reflector and dispatcher.
+    pub fn start(store: Rc<Store>, config: CacherConfig) -> Rc<Cacher> {
         let env = store.env.clone();
-        let window = (request_timeout + Duration::from_secs(15)).max(Duration::from_secs(75));
+        let window = (config.request_timeout + Duration::from_secs(15)).max(Duration::from_secs(75));
         let cacher = Rc::new(Cacher {
             state: RefCell::new(State {
                 ready: false,
@@ -123,9 +136,11 @@ impl Cacher {
                 objects: BTreeMap::new(),
                 resource_version: 0,
                 list_resource_version: 0,
+                compact_revision: 0,
                 ring: RingBuffer::new(window),
             }),
             store,
+            snapshots: config.snapshots,
             decoded: RefCell::default(),
             waiters: RefCell::default(),
             waiting: Cell::new(0),
@@ -162,6 +177,23 @@ impl Cacher {
         self.state.borrow().ready
     }
 
+    /// Returns whether the cache has ever been initialized, even if it is reinitializing now.
+    pub fn has_synced(&self) -> bool {
+        self.state.borrow().list_resource_version > 0
+    }
+
+    /// Counts the objects and their size in etcd, waiting up to three seconds for the first initialization.
+    /// Returns `None` if the cache is not initialized.
+    pub(crate) async fn stats(&self) -> Option<Stats> {
+        if !self.has_synced() {
+            self.wait_until_fresh(None, 1).await.ok()?;
+        }
+        let state = self.state.borrow();
+        let size: u64 = state.objects.values().map(|o| o.stored_size as u64).sum();
+        let objects = state.objects.len() as u64;
+        state.ready.then(|| Stats { objects, average_size: size.checked_div(objects) })
+    }
+
     /// Returns the 429 for a request during initialization, or `None` if the cache is ready.
     pub fn not_ready(&self) -> Option<ApiError> {
         let state = self.state.borrow();
@@ -182,10 +214,11 @@ impl Cacher {
         self.state.borrow().resource_version
     }
 
-    fn cached(&self, obj: &Rc<Object>, data: Bytes) -> Rc<CachedObject> {
+    fn cached(&self, obj: &Rc<Object>, data: Bytes, stored_size: usize) -> Rc<CachedObject> {
         let cached = Rc::new(CachedObject {
             data,
             revision: i64::try_from(obj.resource_version()).unwrap_or(0),
+            stored_size,
             attributes: Attributes::of(obj, &self.store.group, &self.store.resource),
             object: RefCell::default(),
         });
@@ -260,7 +293,8 @@ impl Cacher {
     fn apply(&self, e: &RawEvent) -> Rc<RingEvent> {
         let key: Rc<str> = e.key.as_str().into();
         // Copy, so that the cache does not keep the whole watch response alive.
-        let current = e.object.as_ref().map(|o| self.cached(o, Bytes::copy_from_slice(&e.data)));
+        let current =
+            e.object.as_ref().map(|o| self.cached(o, Bytes::copy_from_slice(&e.data), e.stored_size));
         let now = self.env.sim.now();
         let event = {
             let mut state = self.state.borrow_mut();

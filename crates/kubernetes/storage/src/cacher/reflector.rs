@@ -68,13 +68,13 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
             };
             format!("failed to list *core.{kind}: {text}")
         })?;
-        for obj in &page.items {
+        for (obj, stored_size) in page.items.iter().zip(&page.stored_sizes) {
             let key = if obj.namespace().is_empty() {
                 format!("{root}{}", obj.name())
             } else {
                 format!("{root}{}/{}", obj.namespace(), obj.name())
             };
-            objects.insert(key.as_str().into(), cacher.cached(obj, cacher.encode(obj)));
+            objects.insert(key.as_str().into(), cacher.cached(obj, cacher.encode(obj), *stored_size));
         }
         if page.continue_token.is_empty() {
             break page.revision;
@@ -88,6 +88,7 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
         let mut state = cacher.state.borrow_mut();
         state.objects = objects;
         state.ring.reset();
+        state.compact_revision = 0;
         state.list_resource_version = revision.unsigned_abs();
         state.resource_version = revision.unsigned_abs();
         state.ready = true;

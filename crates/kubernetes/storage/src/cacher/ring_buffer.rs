@@ -80,6 +80,11 @@ impl RingBuffer {
         self.start
     }
 
+    /// Returns whether an event has been evicted since the last list.
+    pub fn has_evicted(&self) -> bool {
+        self.dropped
+    }
+
     pub fn window(&self) -> Duration {
         self.window
     }

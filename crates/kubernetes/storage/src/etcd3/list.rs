@@ -168,7 +168,10 @@ impl Store {
                 last_key = kv.key.clone();
                 unread -= 1;
                 evaluated += 1;
-                out.items.extend(state.object.filter(|obj| self.matches(&options.predicate, obj)));
+                if let Some(object) = state.object.filter(|obj| self.matches(&options.predicate, obj)) {
+                    out.items.push(object);
+                    out.stored_sizes.push(kv.value.len());
+                }
                 if full(&out) { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
             };
             self.read_page(ctx, &resp.kvs, select).await?;

@@ -11,13 +11,15 @@ mod encode;
 mod filtered_watch;
 mod get;
 mod guaranteed_update;
+mod health_check;
 mod lease_manager;
 mod list;
 pub mod txn;
 mod watch;
 
-pub use compact::run_compactor;
+pub use compact::Compactor;
 pub use filtered_watch::FilteredWatch;
+pub use health_check::HealthCheck;
 pub use lease_manager::LeaseManager;
 pub(crate) use list::parse_resource_version;
 pub use list::{RangeOptions, ReadAt};

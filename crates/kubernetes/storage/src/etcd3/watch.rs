@@ -28,6 +28,8 @@ pub struct RawEvent {
     pub object: Option<Rc<Object>>,
     /// The serialized object, unencrypted.
     pub data: Bytes,
+    /// The size of the new value in etcd, in bytes; 0 for a deletion.
+    pub stored_size: usize,
     /// The object before the event.
     pub previous: Option<Rc<Object>>,
     /// The revision of the change.
@@ -130,7 +132,7 @@ impl Store {
         };
         let etcd_key = String::from_utf8_lossy(&kv.key).into_owned();
         let key = etcd_key.strip_prefix(&self.path_prefix).unwrap_or(&etcd_key).to_owned();
-        let revision = kv.mod_revision;
+        let (revision, stored_size) = (kv.mod_revision, kv.value.len());
         let span = self.env.stage(ctx, Stage::EtcdWatch).await;
         span.record(|| Attribute::EtcdWatchReceived { revision, key: key.clone() });
         drop(span);
@@ -166,6 +168,6 @@ impl Store {
             _ => EventType::Modified,
         };
         let previous = previous.object;
-        Ok(RawEvent { kind, key, object, data, previous, revision, ctx })
+        Ok(RawEvent { kind, key, object, data, stored_size, previous, revision, ctx })
     }
 }

@@ -91,7 +91,7 @@ pub async fn collection(call: &Call, scope: &Scope) -> Result<Response, ApiError
     let raw = raw_options(call)?;
     let options = DeleteOptions::from_json(&raw)?;
     unsafe_delete::is_requested(call, &raw)?; // rejects the option
-    let query = ListQuery::parse(&call.query, false)?;
+    let query = ListQuery::parse_list(&call.query)?;
     let selectors = call.selectors(scope, &query)?;
     let list = scope.registry.list(call.ctx, &call.info.namespace, &query, selectors).await?;
     let mut deleted = Vec::new();

@@ -8,7 +8,7 @@ use wire::http::Response;
 
 pub async fn list(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let query = ListQuery::parse(&call.query, false)?;
+    let query = ListQuery::parse_list(&call.query)?;
     let selectors = call.selectors(scope, &query)?;
     let list = scope.registry.list(call.ctx, &call.info.namespace, &query, selectors).await?;
     response::list(call, scope, output, &list).await

@@ -16,7 +16,7 @@ use wire::http::{LAST_CHUNK, Response, chunk};
 
 pub async fn watch(call: &Call, scope: &Scope, conn: &Conn) -> Result<Reply, ApiError> {
     let output = call.output(scope)?;
-    let query = ListQuery::parse(&call.query, true)?;
+    let query = ListQuery::parse_watch(&call.query, call.deps.flags.feature_gates.watch_list)?;
     let mut selectors = call.selectors(scope, &query)?;
     if !call.info.name.is_empty() {
         selectors.fields.requirements.push(apimachinery::selector::fields::Requirement {
