@@ -1,6 +1,6 @@
 //! `etcdscope run`: runs a shell script in a new cluster.
 
-use cluster::ScriptStatus;
+use cluster::{ScriptStatus, UnmodelledSetting};
 use protocol::Config;
 use std::io::{Read, Write};
 
@@ -80,7 +80,12 @@ pub fn run(options: Options) -> Result<i32, String> {
         let mut out = std::io::stdout();
         let _ = out.write_all(d).and_then(|()| out.flush()); // ignore a closed pipe
     };
-    let (outcome, traces) = session::run_script(config, &text, options.trace.is_some(), print)?;
+    let warn = |setting: &UnmodelledSetting| {
+        // Ignore a closed pipe.
+        let _ =
+            writeln!(std::io::stderr(), "etcdscope: warning: not modelled here: kube-apiserver {setting}");
+    };
+    let (outcome, traces) = session::run_script(config, &text, options.trace.is_some(), print, warn)?;
     if let Some(f) = options.trace {
         std::fs::write(&f, traces).map_err(|e| format!("{f}: {e}"))?;
     }

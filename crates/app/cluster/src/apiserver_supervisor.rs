@@ -5,7 +5,7 @@
 
 use apimachinery::json::Json;
 use apimachinery::klog;
-use apiserver::{ApiServer, Files, Flags, StartError};
+use apiserver::{ApiServer, Files, Flags, StartError, UnmodelledSetting};
 use protocol::Config;
 use shell::Fs;
 use sim::{Duration, Process, Sim};
@@ -45,6 +45,8 @@ impl Files for Disk {
     }
 }
 
+type WarningHandler = Box<dyn Fn(&UnmodelledSetting)>;
+
 /// Starts, stops and restarts the API server. Clones share the same server.
 #[derive(Clone)]
 pub struct ApiServerSupervisor {
@@ -52,6 +54,9 @@ pub struct ApiServerSupervisor {
     fs: Fs,
     process: Process,
     server: Rc<RefCell<Option<Rc<ApiServer>>>>,
+    /// The settings of the last valid manifest that are not modelled.
+    not_modelled: Rc<RefCell<Vec<UnmodelledSetting>>>,
+    on_not_modelled: Rc<RefCell<Option<WarningHandler>>>,
 }
 
 fn kubeconfig() -> String {
@@ -153,8 +158,14 @@ impl ApiServerSupervisor {
         let fresh = fs.stat(MANIFEST).is_err();
         install(MANIFEST, &manifest(config, etcd))?;
         let process = sim.process("kube-apiserver");
-        let supervisor =
-            ApiServerSupervisor { sim: sim.clone(), fs: fs.clone(), process, server: Rc::default() };
+        let supervisor = ApiServerSupervisor {
+            sim: sim.clone(),
+            fs: fs.clone(),
+            process,
+            server: Rc::default(),
+            not_modelled: Rc::default(),
+            on_not_modelled: Rc::default(),
+        };
         // A saved cluster must open even if its manifest is invalid, so that the user can repair it.
         supervisor
             .start()
@@ -214,9 +225,34 @@ impl ApiServerSupervisor {
     fn try_start(&self) -> Result<Rc<ApiServer>, StartError> {
         let text = self.fs.read(MANIFEST).map_err(|e| StartError::Usage(format!("{MANIFEST}: {e}")))?;
         let flags = Flags::parse(&flags_of(&text).map_err(StartError::Usage)?)?;
-        flags.not_modelled.iter().for_each(|name| self.disk().log(&format!("not modelled here: --{name}")));
+        self.report(&flags);
         self.process.restart();
         ApiServer::start(&self.sim, self.process.clone(), flags, Rc::new(self.disk()))
+    }
+
+    /// Logs the warnings for `flags`, and passes the newly added unmodelled settings to the handler.
+    fn report(&self, flags: &Flags) {
+        flags.warnings.iter().for_each(|warning| self.disk().log(warning));
+        let previous = self.not_modelled.replace(flags.not_modelled.clone());
+        for setting in &flags.not_modelled {
+            self.disk().log(&format!("not modelled here: {setting}"));
+            if let Some(handler) =
+                self.on_not_modelled.borrow().as_ref().filter(|_| !previous.contains(setting))
+            {
+                handler(setting);
+            }
+        }
+    }
+
+    /// Returns the settings in the last valid manifest that are not modelled.
+    pub fn not_modelled(&self) -> Vec<UnmodelledSetting> {
+        self.not_modelled.borrow().clone()
+    }
+
+    /// Calls `handler` for each setting that is not modelled, now and whenever a restart adds one.
+    pub fn on_not_modelled(&self, handler: impl Fn(&UnmodelledSetting) + 'static) {
+        self.not_modelled.borrow().iter().for_each(&handler);
+        *self.on_not_modelled.borrow_mut() = Some(Box::new(handler));
     }
 
     /// Shuts the server down gracefully.

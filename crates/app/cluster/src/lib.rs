@@ -16,6 +16,7 @@ mod pki;
 mod save;
 mod world;
 
+pub use apiserver::UnmodelledSetting;
 pub use apiserver_supervisor::{APISERVER_LOG, ApiServerSupervisor, ENCRYPTION_CONFIG};
 pub use commands::commands;
 pub use save::{LoadError, SavedCluster};

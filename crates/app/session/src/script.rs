@@ -1,9 +1,12 @@
 //! Runs a script without a page, for `etcdscope run`.
 
-use cluster::{ScriptStatus, World};
+use cluster::{ScriptStatus, UnmodelledSetting, World};
 use protocol::Config;
 
 /// Runs `script` in a new cluster. If `traced`, also returns all traces as [`crate::traces_data`].
+///
+/// `print` receives the script's output, and `warn` each API server setting that is not modelled, including those
+/// that the script adds to the manifest.
 ///
 /// # Errors
 /// Fails if the configuration is invalid.
@@ -12,8 +15,12 @@ pub fn run_script(
     script: &str,
     traced: bool,
     print: impl Fn(&[u8]) + 'static,
+    warn: impl Fn(&UnmodelledSetting) + 'static,
 ) -> Result<(ScriptStatus, String), String> {
     let world = World::boot(config, None)?;
+    if let Some(apiserver) = world.apiserver() {
+        apiserver.on_not_modelled(warn);
+    }
     if traced {
         world.sim().trace().keep_all();
     }

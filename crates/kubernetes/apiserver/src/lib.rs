@@ -35,5 +35,5 @@ mod request;
 mod server;
 
 pub use endpoints::decode_typed;
-pub use options::{FeatureGates, Files, Flags, NoFiles, StartError};
+pub use options::{FeatureGates, Files, Flags, NoFiles, StartError, UnmodelledSetting};
 pub use server::ApiServer;

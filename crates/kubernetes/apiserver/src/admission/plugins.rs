@@ -28,11 +28,8 @@ pub(super) const VALIDATING: &[&str] = &[
     "ResourceQuota",
 ];
 
-/// Plugins that may be enabled but admit everything here: upstream's remaining defaults, AlwaysAdmit, and
-/// NodeRestriction, which kubeadm enables and which forbids nothing that the simulated kubelets do.
+/// Upstream's remaining default plugins, which admit everything here.
 const PASS_THROUGH: &[&str] = &[
-    "AlwaysAdmit",
-    "NodeRestriction",
     "PodGroupProtection",
     "CertificateApproval",
     "CertificateSigning",
@@ -46,8 +43,10 @@ const PASS_THROUGH: &[&str] = &[
     "MutatingAdmissionPolicy",
 ];
 
-/// Plugins that cannot be enabled because they are not modelled.
-pub const NOT_MODELLED: &[&str] = &[
+/// The plugins that are off by default. None of them is modelled.
+const OPTIONAL: &[&str] = &[
+    "AlwaysAdmit",
+    "NodeRestriction",
     "NamespaceAutoProvision",
     "NamespaceExists",
     "LimitPodHardAntiAffinityTopology",
@@ -62,7 +61,12 @@ pub const NOT_MODELLED: &[&str] = &[
     "AlwaysDeny",
 ];
 
+/// Returns whether upstream enables the plugin by default.
+pub fn is_default(name: &str) -> bool {
+    [MUTATING, VALIDATING, PASS_THROUGH].iter().any(|list| list.contains(&name))
+}
+
 /// Returns whether upstream has a plugin of this name.
 pub fn is_known(name: &str) -> bool {
-    [MUTATING, VALIDATING, PASS_THROUGH, NOT_MODELLED].iter().any(|list| list.contains(&name))
+    is_default(name) || OPTIONAL.contains(&name)
 }

@@ -78,7 +78,8 @@ impl Authorizer {
         if has("RBAC") {
             return rbac::authorize(lister, user, action).await;
         }
-        Decision { allowed: false, reason: String::new() }
+        let reason = if has("AlwaysDeny") { "Everything is forbidden." } else { "" };
+        Decision { allowed: false, reason: reason.to_owned() }
     }
 }
 

@@ -1,19 +1,25 @@
-//! The command-line flags of kube-apiserver. Those that affect storage are modelled, other upstream flags are
-//! accepted and logged as not modelled, and unknown flags are an error.
+//! The command-line flags of kube-apiserver.
+//!
+//! `data/settings.tsv` lists the flags and feature gates that are implemented or irrelevant to the simulation.
+//! Upstream's other settings are accepted, and reported in [`Flags::not_modelled`] unless they have their
+//! default value. Unknown flags are an error.
 
 mod feature_gates;
 mod files;
-mod known_flags;
 mod parse;
+mod table;
+mod unmodelled;
 mod validation;
 
 use crate::admission::plugins;
 pub use feature_gates::FeatureGates;
+use feature_gates::GateSettings;
 pub use files::{Files, NoFiles};
 use parse::Raw;
 use std::collections::BTreeSet;
 use std::time::Duration;
 use storage::MediaType;
+pub use unmodelled::UnmodelledSetting;
 
 /// A failure to start, with upstream's message.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -37,8 +43,6 @@ pub struct Flags {
     pub etcd_compaction_interval: Duration,
     /// `--etcd-count-metric-poll-period`; zero disables polling.
     pub etcd_count_metric_poll_period: Duration,
-    /// `--etcd-db-metric-poll-interval`; zero disables polling.
-    pub etcd_db_metric_poll_interval: Duration,
     /// `--etcd-healthcheck-timeout`
     pub etcd_healthcheck_timeout: Duration,
     /// `--etcd-readycheck-timeout`
@@ -49,8 +53,6 @@ pub struct Flags {
     pub storage_media_type: MediaType,
     /// `--storage-initialization-timeout`
     pub storage_initialization_timeout: Duration,
-    /// `--delete-collection-workers`
-    pub delete_collection_workers: i64,
     /// `--enable-garbage-collector`
     pub enable_garbage_collector: bool,
     /// `--event-ttl`
@@ -63,7 +65,7 @@ pub struct Flags {
     pub feature_gates: FeatureGates,
     /// `--watch-cache`
     pub watch_cache: bool,
-    /// Resources (`pods`, `deployments.apps`) whose `--watch-cache-sizes` entry is 0.
+    /// Resources (`pods`, `deployments.apps`) whose `--watch-cache-sizes` entry is 0, as it is by default for `events`.
     pub uncached: BTreeSet<String>,
     /// `--request-timeout`
     pub request_timeout: Duration,
@@ -89,8 +91,8 @@ pub struct Flags {
     pub allow_privileged: bool,
     /// `--token-auth-file`; empty if unset.
     pub token_auth_file: String,
-    /// The names of the given flags that are not modelled.
-    pub not_modelled: Vec<String>,
+    /// The settings that have no effect here, but would have one upstream.
+    pub not_modelled: Vec<UnmodelledSetting>,
     /// The warnings that upstream logs for these flags.
     pub warnings: Vec<String>,
 }
@@ -103,31 +105,29 @@ impl Default for Flags {
             etcd_prefix: "/registry".into(),
             etcd_compaction_interval: secs(300),
             etcd_count_metric_poll_period: secs(60),
-            etcd_db_metric_poll_interval: secs(30),
             etcd_healthcheck_timeout: secs(2),
             etcd_readycheck_timeout: secs(2),
             lease_reuse_duration_seconds: 60,
             storage_media_type: MediaType::Protobuf,
             storage_initialization_timeout: secs(60),
-            delete_collection_workers: 1,
             enable_garbage_collector: true,
             event_ttl: secs(3600),
             encryption_provider_config: String::new(),
             encryption_provider_config_automatic_reload: false,
             feature_gates: FeatureGates::default(),
             watch_cache: true,
-            uncached: BTreeSet::new(),
+            uncached: BTreeSet::from(["events".to_owned()]),
             request_timeout: secs(60),
             min_request_timeout: 1800,
             enable_admission_plugins: BTreeSet::new(),
             disable_admission_plugins: BTreeSet::new(),
-            authorization_mode: vec!["Node".into(), "RBAC".into()],
+            authorization_mode: vec!["AlwaysAllow".into()],
             anonymous_auth: true,
-            service_cluster_ip_range: "10.96.0.0/12".into(),
+            service_cluster_ip_range: "10.0.0.0/24".into(),
             service_node_port_range: (30000, 32767),
             advertise_address: "192.168.0.10".into(),
             secure_port: 6443,
-            allow_privileged: true,
+            allow_privileged: false,
             token_auth_file: String::new(),
             not_modelled: Vec::new(),
             warnings: Vec::new(),
@@ -141,8 +141,10 @@ impl Flags {
         let raw = parse::parse(args).map_err(StartError::Usage)?;
         let mut flags = Flags { etcd_servers: Vec::new(), ..Flags::default() };
         flags.read(&raw).map_err(StartError::Usage)?;
-        validation::feature_gates(&raw.list("feature-gates")).map_err(StartError::Failed)?;
-        flags.feature_gates = FeatureGates::from_entries(&raw.list("feature-gates"));
+        let gates = GateSettings::parse(&raw.list("feature-gates")).map_err(StartError::Failed)?;
+        flags.feature_gates = FeatureGates::new(&gates);
+        flags.not_modelled = unmodelled::find(&raw, &flags, &gates).map_err(StartError::Usage)?;
+        validation::service_cluster_ip_range(&flags.service_cluster_ip_range).map_err(StartError::Failed)?;
         flags.validate(&raw)?;
         validation::runtime_config(&raw.list("runtime-config")).map_err(StartError::Failed)?;
         Ok(flags)
@@ -151,14 +153,12 @@ impl Flags {
     fn read(&mut self, raw: &Raw) -> Result<(), String> {
         raw.duration("etcd-compaction-interval", &mut self.etcd_compaction_interval)?;
         raw.duration("etcd-count-metric-poll-period", &mut self.etcd_count_metric_poll_period)?;
-        raw.duration("etcd-db-metric-poll-interval", &mut self.etcd_db_metric_poll_interval)?;
         raw.duration("etcd-healthcheck-timeout", &mut self.etcd_healthcheck_timeout)?;
         raw.duration("etcd-readycheck-timeout", &mut self.etcd_readycheck_timeout)?;
         raw.duration("storage-initialization-timeout", &mut self.storage_initialization_timeout)?;
         raw.duration("event-ttl", &mut self.event_ttl)?;
         raw.duration("request-timeout", &mut self.request_timeout)?;
         raw.int("lease-reuse-duration-seconds", &mut self.lease_reuse_duration_seconds)?;
-        raw.int("delete-collection-workers", &mut self.delete_collection_workers)?;
         raw.int("min-request-timeout", &mut self.min_request_timeout)?;
         raw.bool("enable-garbage-collector", &mut self.enable_garbage_collector)?;
         raw.bool("watch-cache", &mut self.watch_cache)?;
@@ -194,15 +194,20 @@ impl Flags {
         }
         self.etcd_servers = raw.list("etcd-servers").iter().map(|u| address(u)).collect();
         if raw.given("default-watch-cache-size") {
-            raw.int("default-watch-cache-size", &mut 0)?;
             self.warnings.push(
                 "Flag --default-watch-cache-size has been deprecated, watch caches are sized automatically and this \
                  flag will be removed in a future version"
                     .into(),
             );
         }
-        self.not_modelled =
-            raw.names().filter(|n| !known_flags::MODELLED.contains(n)).map(str::to_owned).collect();
+        if self.anonymous_auth && self.authorization_mode.iter().any(|mode| mode == "AlwaysAllow") {
+            self.anonymous_auth = false;
+            self.warnings.push(
+                "AnonymousAuth is not allowed with the AlwaysAllow authorizer. Resetting AnonymousAuth to false. \
+                 You should use a different authorizer"
+                    .into(),
+            );
+        }
         Ok(())
     }
 
@@ -238,9 +243,12 @@ impl Flags {
                 Ok((resource, 0)) => {
                     self.uncached.insert(resource);
                 }
-                Ok((resource, _)) => self.warnings.push(format!(
-                    "Dropping watch-cache-size for {resource} - watchCache size is now dynamic"
-                )),
+                Ok((resource, _)) => {
+                    self.uncached.remove(&resource);
+                    self.warnings.push(format!(
+                        "Dropping watch-cache-size for {resource} - watchCache size is now dynamic"
+                    ));
+                }
                 Err(e) => errors.push(e),
             }
         }
@@ -264,16 +272,12 @@ impl Flags {
                      URLs, semicolon separated"
                         .to_owned(),
                 );
-            } else {
-                errors.push("not modelled here: --etcd-servers-overrides".to_owned());
             }
         }
-        errors.extend(validation::authorization(&self.authorization_mode));
+        errors.extend(validation::authorization(&self.authorization_mode, raw));
         for name in &self.enable_admission_plugins {
             if !plugins::is_known(name) {
                 errors.push(format!("enable-admission-plugins plugin {name:?} is unknown"));
-            } else if plugins::NOT_MODELLED.contains(&name.as_str()) {
-                errors.push(format!("not modelled here: --enable-admission-plugins={name}"));
             }
         }
         for name in &self.disable_admission_plugins {
@@ -281,11 +285,24 @@ impl Flags {
                 errors.push(format!("disable-admission-plugins plugin {name:?} is unknown"));
             }
         }
-        match errors.len() {
-            0 => Ok(()),
-            1 => Err(StartError::Failed(errors.remove(0))),
-            _ => Err(StartError::Failed(format!("[{}]", errors.join(", ")))),
+        let both = self.enable_admission_plugins.intersection(&self.disable_admission_plugins);
+        let both: Vec<&str> = both.map(String::as_str).collect();
+        if !both.is_empty() {
+            let names = both.join(" ");
+            errors.push(format!(
+                "[{names}] in enable-admission-plugins and disable-admission-plugins overlapped"
+            ));
         }
+        aggregate(errors).map_err(StartError::Failed)
+    }
+}
+
+/// Joins errors as `utilerrors.NewAggregate` does.
+fn aggregate(mut errors: Vec<String>) -> Result<(), String> {
+    match errors.len() {
+        0 => Ok(()),
+        1 => Err(errors.remove(0)),
+        _ => Err(format!("[{}]", errors.join(", "))),
     }
 }
 
@@ -335,7 +352,7 @@ mod tests {
             "--etcd-prefix=registry/",
             "--watch-cache=false",
             "--event-ttl=1h30m",
-            "--tls-cert-file=/etc/x",
+            "--authorization-mode=RBAC",
         ])
         .unwrap();
         assert_eq!(f.etcd_servers, ["127.0.0.1:2379", "127.0.0.1:22379"]);
@@ -343,7 +360,6 @@ mod tests {
         assert_eq!(f.etcd_prefix, "/registry");
         assert!(!f.watch_cache);
         assert_eq!(f.event_ttl, Duration::from_secs(5400));
-        assert_eq!(f.not_modelled, ["tls-cert-file"]);
         assert_eq!(f.warnings, ["Dropping watch-cache-size for services - watchCache size is now dynamic"]);
     }
 
@@ -386,12 +402,13 @@ mod tests {
                 vec![e, "--authorization-mode=RBAC,RBAC"],
                 "authorization-mode [\"RBAC\" \"RBAC\"] has mode specified more than once",
             ),
-            (vec![e, "--feature-gates=kube:Foo=true,AllAlpha=false"], "unrecognized feature gate: Foo"),
-            (vec![e, "--feature-gates=foo:Bar=true"], "component not registered: foo"),
-            (vec![e, "--feature-gates=Foo"], "missing bool value for Foo"),
             (
-                vec![e, "--feature-gates=AllAlpha=x"],
-                "invalid value of AllAlpha=x, err: strconv.ParseBool: parsing \"x\": invalid syntax",
+                vec![e, "--max-requests-inflight=x"],
+                "invalid argument \"x\" for \"--max-requests-inflight\" flag: strconv.ParseInt: parsing \"x\": invalid syntax",
+            ),
+            (
+                vec![e, "--service-cluster-ip-range=10.96.0.0"],
+                "service-cluster-ip-range[0] is not a valid cidr",
             ),
             (vec![e, "--runtime-config=a,b=true"], "runtime-config invalid key b"),
             (vec![e, "--runtime-config=foo/v1=true"], "unknown api groups foo/v1"),

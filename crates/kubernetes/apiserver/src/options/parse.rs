@@ -1,16 +1,47 @@
 //! Reads typed values from kube-apiserver's command line.
 
-use super::known_flags;
-use gocompat::pflag::{FlagSet, Flags};
+use super::table::rows;
+use gocompat::pflag::{Flag, FlagSet, FlagType, Flags};
 use gocompat::strconv::{parse_bool, parse_int};
-use gocompat::time::parse_std_duration;
+use gocompat::time::{parse_duration, parse_std_duration};
 use std::time::Duration;
+
+/// Upstream's flags: name, pflag type and default.
+pub(super) const FLAGS: &str = include_str!("../../data/flags.tsv");
+
+fn definition([name, kind]: [&'static str; 2]) -> Flag {
+    let shorthand = match name {
+        "help" => 'h',
+        "v" => 'v',
+        _ => ' ',
+    };
+    (
+        name,
+        shorthand,
+        if matches!(kind, "bool" | "version") { FlagType::Optional("true") } else { FlagType::String },
+    )
+}
+
+/// Returns one spelling for all equal values of a type, such as `120s` and `2m`.
+fn normalize(kind: &str, value: &str) -> Result<String, String> {
+    Ok(match kind {
+        "bool" => parse_bool(value)?.to_string(),
+        "int" | "int64" => parse_int(value, 10)?.to_string(),
+        "duration" => parse_duration(value)?.to_string(),
+        _ => value.to_owned(),
+    })
+}
+
+fn invalid_argument(name: &str, value: &str, error: &str) -> String {
+    format!("invalid argument {value:?} for \"--{name}\" flag: {error}")
+}
 
 /// The parsed flags. The typed readers leave their target unchanged if the flag was not given.
 pub(super) struct Raw(Flags);
 
 pub(super) fn parse(args: &[String]) -> Result<Raw, String> {
-    let flags = FlagSet { local: &known_flags::definitions(), global: &[], normalize: true }.parse(args)?;
+    let definitions: Vec<Flag> = rows(FLAGS).map(definition).collect();
+    let flags = FlagSet { local: &definitions, global: &[], normalize: true }.parse(args)?;
     match flags.args.first().filter(|_| flags.dash != Some(0)) {
         Some(arg) => Err(format!("unknown command {arg:?} for \"kube-apiserver\"")),
         None => Ok(Raw(flags)),
@@ -26,8 +57,22 @@ impl Raw {
         self.0.get(name)
     }
 
-    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
-        self.0.given().map(|(name, _)| name)
+    /// Returns the flags whose value is not the default, sorted by name.
+    ///
+    /// # Errors
+    /// Fails if a boolean, integer or duration is malformed.
+    pub(super) fn non_default(&self) -> Result<Vec<(&'static str, String)>, String> {
+        let mut found = Vec::new();
+        for [name, kind, default] in rows(FLAGS) {
+            let Some(last) = self.last(name) else { continue };
+            let accumulates = ["Slice", "Array", "String"].iter().any(|suffix| kind.ends_with(suffix));
+            let value = if accumulates { self.0.all(name).join(",") } else { last.to_owned() };
+            let normalized = normalize(kind, &value).map_err(|e| invalid_argument(name, &value, &e))?;
+            if Ok(normalized) != normalize(kind, default) {
+                found.push((name, value));
+            }
+        }
+        Ok(found)
     }
 
     /// Returns the items of a repeatable, comma-separated flag.
@@ -56,7 +101,7 @@ impl Raw {
 
     fn read<T>(&self, name: &str, into: &mut T, f: impl Fn(&str) -> Result<T, String>) -> Result<(), String> {
         for v in self.0.all(name) {
-            *into = f(v).map_err(|e| format!("invalid argument {v:?} for \"--{name}\" flag: {e}"))?;
+            *into = f(v).map_err(|e| invalid_argument(name, v, &e))?;
         }
         Ok(())
     }

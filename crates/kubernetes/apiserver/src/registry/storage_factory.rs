@@ -71,7 +71,7 @@ impl StorageFactory {
         let codec = Codec::Typed { hub: info.hub.clone(), stored: resource.storage_gvk()?, media };
         let events = info.resource == "events";
         let name = apimachinery::errors::qualified(&info.group, &info.resource);
-        let cached = !events && !self.flags.uncached.contains(&name);
+        let cached = !self.flags.uncached.contains(&name);
         let ttl = if events { i64::try_from(self.flags.event_ttl.as_secs()).unwrap_or(i64::MAX) } else { 0 };
         Some(Registry { ttl, ..self.registry(info, key::builtin_prefix(resource), codec, cached) })
     }

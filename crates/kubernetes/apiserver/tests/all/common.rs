@@ -27,6 +27,7 @@ pub struct World {
     pub cluster: Cluster,
     pub server: Rc<ApiServer>,
     pub client: HttpClient,
+    pub files: Rc<TestFiles>,
 }
 
 pub const ADMIN: &str = "CN=kubernetes-admin,O=system:masters";
@@ -44,14 +45,23 @@ impl World {
         for (path, text) in files {
             store.0.borrow_mut().insert((*path).to_owned(), text.as_bytes().to_vec());
         }
-        let server = start(&sim, args, store);
-        let client = HttpClient::new(&sim, &sim.process("kubectl"), "127.0.0.1:6443")
+        let server = start(&sim, args, store.clone());
+        let address = format!("127.0.0.1:{}", server.flags().secure_port);
+        let client = HttpClient::new(&sim, &sim.process("kubectl"), &address)
             .with_tls()
             .with_certificate(ADMIN)
             .with_header("User-Agent", "t/1");
-        let world = World { sim, cluster, server, client };
+        let world = World { sim, cluster, server, client, files: store };
         world.until_ready();
         world
+    }
+
+    /// Restarts the server with other flags, without waiting for it.
+    pub fn restart(&mut self, args: &[&str]) {
+        let process = self.sim.process("kube-apiserver");
+        process.stop();
+        process.restart();
+        self.server = start(&self.sim, args, self.files.clone());
     }
 
     pub fn until_ready(&self) {
@@ -156,8 +166,11 @@ impl World {
 }
 
 fn start(sim: &Sim, args: &[&str], files: Rc<TestFiles>) -> Rc<ApiServer> {
-    let mut all = vec!["--etcd-servers=http://127.0.0.1:2379".to_owned()];
-    all.extend(args.iter().map(|a| (*a).to_owned()));
+    // Repeating `--authorization-mode` would add to its list.
+    let mode = (!args.iter().any(|a| a.starts_with("--authorization-mode")))
+        .then_some("--authorization-mode=Node,RBAC");
+    let base = ["--etcd-servers=http://127.0.0.1:2379", "--service-cluster-ip-range=10.96.0.0/12"];
+    let all: Vec<String> = base.iter().chain(&mode).chain(args).map(|a| (*a).to_owned()).collect();
     let flags = Flags::parse(&all).expect("flags");
     ApiServer::start(sim, sim.process("kube-apiserver"), flags, files).expect("a server")
 }

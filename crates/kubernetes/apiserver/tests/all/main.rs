@@ -5,4 +5,5 @@ mod conflicts;
 mod generated;
 mod in_memory;
 mod requests;
+mod settings;
 mod stored_bytes;

@@ -23,7 +23,12 @@ impl World {
     pub fn new(config: Config) -> World {
         let sim = Sim::new(1);
         let _cluster = Cluster::start(&sim, ClusterConfig { members: 1, ..ClusterConfig::default() });
-        let args = ["--etcd-servers=http://127.0.0.1:2379".to_owned()];
+        let args = [
+            "--etcd-servers=http://127.0.0.1:2379",
+            "--authorization-mode=Node,RBAC",
+            "--service-cluster-ip-range=10.96.0.0/12",
+        ]
+        .map(str::to_owned);
         let flags = Flags::parse(&args).expect("flags");
         let process = sim.process("kube-apiserver");
         let server = ApiServer::start(&sim, process, flags, std::rc::Rc::new(NoFiles)).expect("a server");
