@@ -10,7 +10,7 @@ use crate::ui::{Ui, icon};
 /// All of them.
 pub fn notices(ui: &Ui, session: &Session) -> Html {
     let guest = session.guest && !crate::state::address::embedded();
-    html! { <div class="notices">{ download_error(ui, session) }{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }</div> }
+    html! { <div class="notices">{ download_error(ui, session) }{ not_modelled(ui, session) }{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }</div> }
 }
 
 /// Shows a failed engine download. It cannot be dismissed, because nothing works without the engine.
@@ -20,6 +20,24 @@ fn download_error(ui: &Ui, session: &Session) -> Html {
         <div class="notice err download" role="alert">
             <span>{ ui.t.s("notice.download") }{ " " }<code lang="en">{ error }</code></span>
             <button class="btn strong" data-do="retry" onclick={|_| page::retry_download()}>{ ui.t.s("do.retry") }</button>
+        </div>
+    }
+}
+
+/// Lists the API server's settings that are not modelled. Once closed, it returns when the list changes.
+fn not_modelled(ui: &Ui, session: &Session) -> Html {
+    let settings = &session.cluster.not_modelled;
+    if settings.is_empty() || session.not_modelled_dismissed {
+        return Html::default();
+    }
+    let dispatch = ui.session.clone();
+    let close = Callback::from(move |_: MouseEvent| dispatch.dispatch(SessionAction::DismissNotModelled));
+    html! {
+        <div class="notice warning" role="status" data-cell="not-modelled">
+            <span>{ ui.t.s("notice.not-modelled") }</span>
+            { for settings.iter().map(|s| html! { <code lang="en">{ format!("--{}={}", s.flag, s.value) }</code> }) }
+            <span class="sp" />
+            <button class="tool sm" aria-label={ui.t.s("panel.close")} onclick={close}>{ icon("cross") }</button>
         </div>
     }
 }

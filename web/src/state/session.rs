@@ -159,6 +159,8 @@ pub struct Session {
     /// Where the saved world was taken up again: requests before that are not known any more.
     pub loaded: Option<u64>,
     pub notices: Vec<Notice>,
+    /// Whether the notice about the current settings that are not modelled has been closed.
+    pub not_modelled_dismissed: bool,
     /// What came of asking for a link to this world: the link, or that there can be none.
     pub link: Option<Option<String>>,
     /// The running lesson.
@@ -280,6 +282,7 @@ impl Session {
                 if !core::mem::take(&mut self.rewound) {
                     self.news = news::since(&self.cluster, &cluster, self.ran.now).or(self.news.take());
                 }
+                self.not_modelled_dismissed &= self.cluster.not_modelled == cluster.not_modelled;
                 self.cluster = Ptr::new(cluster);
             }
             QueryResult::Cache(cache) => self.cache = Some(Ptr::new(*cache)),
@@ -343,6 +346,8 @@ pub enum SessionAction {
     Notice(Notice),
     /// The notice with this key is done with.
     Heard(&'static str),
+    /// Closes the notice about settings that are not modelled.
+    DismissNotModelled,
     /// A link to this world, or that there can be none.
     Linked(Option<String>),
     Reached(Vec<LessonProgress>),
@@ -441,6 +446,7 @@ impl Reducible for Session {
                 (s.another, s.moving, s.towards) = (false, false, None);
                 s.tell(notice);
             }
+            SessionAction::DismissNotModelled => s.not_modelled_dismissed = true,
             SessionAction::Heard(key) => s.notices.retain(|n| n.key != key),
             SessionAction::Linked(link) => s.link = Some(link),
             SessionAction::Reached(list) => s.reached = Ptr::new(list),

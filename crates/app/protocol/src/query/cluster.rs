@@ -15,6 +15,17 @@ pub struct Cluster {
     pub links: Vec<Link>,
     /// Each configured resource with the provider that encrypts its writes, in matching order.
     pub encryption: Vec<(String, String)>,
+    /// The settings in the API server's manifest that have no effect in the simulation.
+    pub not_modelled: Vec<Setting>,
+}
+
+/// A command-line setting, written as `--flag=value`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Setting {
+    /// The name of the flag, without dashes.
+    pub flag: String,
+    /// Its value, or one item of its list.
+    pub value: String,
 }
 
 /// The Raft and store state of an etcd member. For a stopped member, the state on its disk.

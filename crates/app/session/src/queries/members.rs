@@ -1,7 +1,7 @@
 //! Members, processes and links.
 
 use cluster::World;
-use protocol::query::{Cluster, Entry, Link, Member, Process, RaftRole};
+use protocol::query::{Cluster, Entry, Link, Member, Process, RaftRole, Setting};
 use raft::StateRole;
 use std::collections::BTreeMap;
 
@@ -96,6 +96,8 @@ pub(super) fn cluster(world: &World, crashed: &BTreeMap<usize, Member>) -> Clust
         let ready = supervisor.with_server(|s| s.ready()).unwrap_or(false);
         out.processes.push(row(supervisor.process(), ready));
         out.encryption = supervisor.with_server(writing_providers).unwrap_or_default();
+        let settings = supervisor.not_modelled().into_iter();
+        out.not_modelled = settings.map(|s| Setting { flag: s.flag, value: s.value }).collect();
     }
     out.processes.extend(world.kms_plugin().map(|plugin| row(plugin.process(), true)));
     if let Some(controllers) = world.controllers() {
