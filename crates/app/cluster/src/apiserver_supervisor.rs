@@ -6,6 +6,7 @@
 use apimachinery::json::Json;
 use apimachinery::klog;
 use apiserver::{ApiServer, Files, Flags, StartError, UnmodelledSetting};
+use kube_client::jwt;
 use protocol::Config;
 use shell::Fs;
 use sim::{Duration, Process, Sim};
@@ -19,6 +20,9 @@ pub const ENCRYPTION_CONFIG: &str = "/etc/kubernetes/enc/encryption.yaml";
 /// Path of the log of errors and of flags that are not modelled.
 pub const APISERVER_LOG: &str = "/var/log/kube-apiserver.log";
 const TOKEN_FILE: &str = "/etc/kubernetes/pki/tokens.csv";
+/// Path of the key that signs ServiceAccount tokens.
+pub(crate) const SERVICE_ACCOUNT_KEY: &str = "/etc/kubernetes/pki/sa.key";
+const SERVICE_ACCOUNT_PUBLIC_KEY: &str = "/etc/kubernetes/pki/sa.pub";
 const HOME: &str = "/root";
 const ADMIN_TOKEN: &str = "etcdscope-admin";
 /// Delay between a change to the manifest and the restart, so that the writer can finish.
@@ -91,6 +95,8 @@ fn manifest(config: &Config, etcd: &[String]) -> String {
         "--authorization-mode=Node,RBAC".to_owned(),
         "--allow-privileged=true".to_owned(),
         "--service-account-issuer=https://kubernetes.default.svc".to_owned(),
+        format!("--service-account-key-file={SERVICE_ACCOUNT_PUBLIC_KEY}"),
+        format!("--service-account-signing-key-file={SERVICE_ACCOUNT_KEY}"),
         format!("--token-auth-file={TOKEN_FILE}"),
         "--service-cluster-ip-range=10.96.0.0/12".to_owned(),
     ];
@@ -151,6 +157,8 @@ impl ApiServerSupervisor {
         };
         install(&format!("{HOME}/.kube/config"), &kubeconfig())?;
         crate::pki::install(fs)?;
+        install(SERVICE_ACCOUNT_KEY, jwt::DEFAULT_PRIVATE_KEY)?;
+        install(SERVICE_ACCOUNT_PUBLIC_KEY, jwt::DEFAULT_PUBLIC_KEY)?;
         install(TOKEN_FILE, &format!("{ADMIN_TOKEN},admin,admin,system:masters\n"))?;
         if let Some(text) = &config.encryption {
             install(ENCRYPTION_CONFIG, text)?;

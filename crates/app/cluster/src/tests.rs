@@ -40,6 +40,16 @@ fn the_sample_tls_pair_makes_a_secret() {
     assert_eq!(out, "secret/web created\n");
 }
 
+#[test]
+fn service_account_tokens_survive_a_save() {
+    let w = World::start(Config { members: 1, nodes: 0, ..Config::default() }, None).unwrap();
+    w.script_output("kubectl create sa a; kubectl create token a > token");
+    let (out, _) = World::start(w.config().clone(), Some(w.save()))
+        .unwrap()
+        .script_output("kubectl --token=$(cat token) auth whoami -o jsonpath={.status.userInfo.username}");
+    assert_eq!(out, "system:serviceaccount:default:a");
+}
+
 /// The fixture was written by the first version of the page. Do not regenerate it.
 #[test]
 fn cluster_saved_in_format_1_opens() {

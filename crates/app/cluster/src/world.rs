@@ -1,6 +1,7 @@
 //! Starts the processes of a cluster and runs scripts against them.
 
 use crate::ApiServerSupervisor;
+use crate::apiserver_supervisor::SERVICE_ACCOUNT_KEY;
 use crate::commands::commands;
 use crate::save::SavedCluster;
 use apiserver::ApiServer;
@@ -41,11 +42,12 @@ pub struct World {
     commands: Rc<Commands>,
 }
 
-fn controllers_config(config: &Config) -> controllers::Config {
+fn controllers_config(config: &Config, fs: &Fs) -> controllers::Config {
     controllers::Config {
         nodes: u32::from(config.nodes),
         controllers: config.controllers,
         kubelet: if config.hollow { Profile::Hollow } else { Profile::Full },
+        service_account_key: fs.read(SERVICE_ACCOUNT_KEY).unwrap_or_default().to_vec(),
         ..controllers::Config::default()
     }
 }
@@ -110,8 +112,9 @@ impl World {
         } else {
             None
         };
-        let controllers =
-            apiserver.as_ref().map(|_| Controllers::start(&sim, controllers_config(&config), API_SERVER));
+        let controllers = apiserver
+            .as_ref()
+            .map(|_| Controllers::start(&sim, controllers_config(&config, &fs), API_SERVER));
         Ok(World { sim, config, etcd, apiserver, controllers, fs, commands: Rc::new(commands()) })
     }
 

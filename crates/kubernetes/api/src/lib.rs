@@ -14,6 +14,5 @@ pub mod internal;
 pub mod printers;
 pub mod quota;
 pub mod resources;
-pub mod serviceaccount;
 pub mod strategy;
 pub mod validation;

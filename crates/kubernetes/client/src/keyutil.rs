@@ -76,8 +76,27 @@ impl PublicKey {
         let (_, der) = pem_blocks(pem).into_iter().find(|b| b.0 == "CERTIFICATE")?;
         // It follows the signature algorithm, issuer, validity and subject.
         let (_, info) = elements(inner(inner(&der))).into_iter().filter(|e| e.0 == SEQUENCE).nth(4)?;
+        PublicKey::from_info(info)
+    }
+
+    /// Reads the first public key of a PEM file, or else the key of its first certificate or private key.
+    pub fn from_pem(pem: &[u8]) -> Option<PublicKey> {
+        match pem_blocks(pem).iter().find(|b| b.0 == "PUBLIC KEY") {
+            Some((_, der)) => PublicKey::from_info(inner(der)),
+            None => PublicKey::from_certificate(pem).or_else(|| Some(PrivateKey::from_pem(pem)?.public)),
+        }
+    }
+
+    fn from_info(info: &[u8]) -> Option<PublicKey> {
         let [(SEQUENCE, algorithm), (BIT_STRING, bits)] = elements(info)[..] else { return None };
         Some(PublicKey { algorithm: algorithm.to_vec(), bits: bits.to_vec() })
+    }
+
+    /// Returns the big-endian modulus and exponent, or `None` if this is not an RSA key.
+    pub fn rsa_components(&self) -> Option<(&[u8], &[u8])> {
+        let key = self.bits.get(1..).filter(|_| self.algorithm == RSA)?;
+        let [(INTEGER, modulus), (INTEGER, exponent)] = elements(inner(key))[..] else { return None };
+        Some((modulus, exponent))
     }
 
     /// Encodes the content of a `PUBLIC KEY` block.

@@ -9,6 +9,7 @@
 mod discovery;
 mod events;
 mod informer;
+pub mod jwt;
 pub mod keyutil;
 mod resource;
 mod rest;

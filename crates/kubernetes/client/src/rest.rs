@@ -1,13 +1,13 @@
 //! A JSON REST client with one identity. Every request starts a trace.
 //!
 //! With a ServiceAccount identity (`--use-service-account-credentials`), a parent client creates the account
-//! and requests its token. The token is renewed once after a 401.
+//! and requests its token. As upstream, the token is requested on first use. It is renewed once after a 401.
 
 use crate::resource::{Resource, resources};
 use crate::transport::{ClientError, HttpClient, ResponseStream};
 use apimachinery::json::{Json, Map};
+use futures::lock::Mutex;
 use sim::{Process, Sim};
-use std::cell::RefCell;
 use std::rc::Rc;
 use wire::http::Request;
 
@@ -68,7 +68,8 @@ struct Inner {
     process: Process,
     http: HttpClient,
     identity: Identity,
-    token: RefCell<String>,
+    /// The ServiceAccount token, if there is a valid one. The lock is held while one is requested.
+    token: Mutex<Option<String>>,
     name: String,
 }
 
@@ -93,7 +94,7 @@ impl Client {
             process: process.clone(),
             http,
             identity,
-            token: RefCell::default(),
+            token: Mutex::default(),
             name,
         }))
     }
@@ -113,9 +114,8 @@ impl Client {
         &self.0.name
     }
 
-    /// Obtains a ServiceAccount token, creating the account if needed. Does nothing for a certificate
-    /// identity.
-    pub async fn authenticate(&self) -> Result<(), RequestError> {
+    /// Creates the client's ServiceAccount if it does not exist. Does nothing for a certificate identity.
+    pub async fn ensure_account(&self) -> Result<(), RequestError> {
         let Identity::ServiceAccount(name, parent) = &self.0.identity else { return Ok(()) };
         let accounts = resources::service_accounts();
         match Box::pin(parent.get(&accounts, "kube-system", name)).await {
@@ -132,25 +132,39 @@ impl Client {
                 other?;
             }
         }
-        let path = accounts.path("kube-system", name, "token");
-        let mut request = apimachinery::json!({"kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1", "spec": {"expirationSeconds": 3600}});
-        request.set_at("metadata.name", name);
-        request.set_at("metadata.namespace", "kube-system");
-        let response = Box::pin(parent.send("POST", &path, Some(("application/json", &request)))).await?;
-        *self.0.token.borrow_mut() = response.str_at("status.token").to_owned();
         Ok(())
     }
 
-    fn request(&self, method: &str, target: &str, body: Option<(&str, &Json)>) -> Request {
+    /// Returns the bearer token, requesting one if needed, or `None` for a certificate identity.
+    async fn token(&self) -> Result<Option<String>, RequestError> {
+        let Identity::ServiceAccount(name, parent) = &self.0.identity else { return Ok(None) };
+        let mut token = self.0.token.lock().await;
+        if token.is_none() {
+            let path = resources::service_accounts().path("kube-system", name, "token");
+            let mut request = apimachinery::json!({"kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1", "spec": {"expirationSeconds": 3600}});
+            request.set_at("metadata.name", name);
+            request.set_at("metadata.namespace", "kube-system");
+            self.ensure_account().await?;
+            let response = Box::pin(parent.send("POST", &path, Some(("application/json", &request)))).await?;
+            *token = Some(response.str_at("status.token").to_owned());
+        }
+        Ok(token.clone())
+    }
+
+    async fn request(
+        &self,
+        method: &str,
+        target: &str,
+        body: Option<(&str, &Json)>,
+    ) -> Result<Request, RequestError> {
         let mut req = Request::new(method, target);
-        let token = self.0.token.borrow();
-        if !token.is_empty() {
+        if let Some(token) = Box::pin(self.token()).await? {
             req = req.with_header("Authorization", format!("Bearer {token}"));
         }
         if let Some((content_type, body)) = body {
             req = req.with_header("Content-Type", content_type).with_body(body.to_vec());
         }
-        req
+        Ok(req)
     }
 
     /// Sends a request and decodes the response. `body` holds the content type and payload.
@@ -177,7 +191,7 @@ impl Client {
     ) -> Result<Json, RequestError> {
         let mut renewed = false;
         loop {
-            let mut req = self.request(method, target, body);
+            let mut req = self.request(method, target, body).await?;
             if let Some(accept) = accept {
                 req = req.with_header("Accept", accept);
             }
@@ -186,7 +200,7 @@ impl Client {
             let resp = self.0.http.request(Some(ctx), req).await.map_err(|e| RequestError::transport(&e))?;
             if resp.status == 401 && !renewed && matches!(self.0.identity, Identity::ServiceAccount(..)) {
                 renewed = true;
-                self.authenticate().await?;
+                self.0.token.lock().await.take();
                 continue;
             }
             let json = Json::parse(&resp.body).unwrap_or_default();
@@ -200,7 +214,7 @@ impl Client {
 
     /// Starts a watch request, optionally with a custom `Accept` header.
     pub async fn watch(&self, target: &str, accept: Option<&str>) -> Result<ResponseStream, RequestError> {
-        let mut req = self.request("GET", target, None);
+        let mut req = self.request("GET", target, None).await?;
         if let Some(accept) = accept {
             req = req.with_header("Accept", accept);
         }
@@ -216,7 +230,7 @@ impl Client {
         }
         let json = Json::parse(&body).unwrap_or_default();
         if stream.head.status == 401 && matches!(self.0.identity, Identity::ServiceAccount(..)) {
-            self.authenticate().await?; // the reflector tries again
+            self.0.token.lock().await.take(); // the reflector tries again
         }
         Err(response_error(stream.head.status, &json, &body))
     }

@@ -125,6 +125,8 @@ pub struct Config {
     pub image_pull: Duration,
     /// The certificate in `kube-root-ca.crt`, as PEM. TLS is not modelled here: nothing checks it.
     pub root_ca: String,
+    /// The key that signs the tokens in Secrets, as PEM (`--service-account-private-key-file`).
+    pub service_account_key: Vec<u8>,
     /// Name of the host, which the scheduler's events carry.
     pub host: String,
 }
@@ -139,6 +141,7 @@ impl Default for Config {
             kubelet: Profile::default(),
             image_pull: Duration::from_millis(1500),
             root_ca: include_str!("../data/ca.crt").to_owned(),
+            service_account_key: kube_client::jwt::DEFAULT_PRIVATE_KEY.into(),
             host: "etcdscope".to_owned(),
         }
     }
@@ -258,7 +261,7 @@ impl Controllers {
                 *s = Some(Scheduler::start(&api, &self.config.host));
             }
             Component::Manager(m) => {
-                *m = Some(Manager::start(process, &self.addr, self.config.manager, &self.config.root_ca));
+                *m = Some(Manager::start(process, &self.addr, &self.config));
             }
             Component::Kubelet { index, images, running } => {
                 let name = format!("node-{index}");

@@ -1,14 +1,15 @@
 //! Authentication by client certificate or bearer token. A request with neither is anonymous.
 //!
-//! Tokens come from `--token-auth-file` or were issued by this server for a ServiceAccount. TLS is not
+//! Tokens come from `--token-auth-file` or are signed ServiceAccount tokens. TLS is not
 //! modelled, so a certificate is represented by its subject in the [`CERTIFICATE_SUBJECT`] header, such as
 //! `CN=kubernetes-admin,O=system:masters`.
 
 pub mod service_account;
 
-use apimachinery::errors::ApiError;
+use crate::lister::Lister;
 use apimachinery::json::Json;
 use kube_client::transport::CERTIFICATE_SUBJECT;
+use service_account::{ServiceAccountTokens, TokenError};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use trace::AuthMethod;
@@ -61,17 +62,39 @@ impl User {
 const TOKEN_CACHE_TTL: i64 = 10;
 
 /// Returns the request's bearer token.
-pub fn bearer(req: &Request) -> Option<&str> {
+fn bearer(req: &Request) -> Option<&str> {
     let (scheme, token) = req.header("authorization")?.split_once(' ')?;
     Some(token.trim()).filter(|t| scheme.eq_ignore_ascii_case("bearer") && !t.is_empty())
 }
 
-#[derive(Default)]
+/// A token and the audiences that it was validated for.
+type CacheKey = (String, Vec<String>);
+
+/// Identifies the user of a request or token.
 pub struct Authenticator {
-    /// When each cached token was validated, in Unix seconds.
-    validated_at: RefCell<BTreeMap<String, i64>>,
-    tokens: RefCell<BTreeMap<String, User>>,
+    pub service_accounts: ServiceAccountTokens,
+    static_tokens: BTreeMap<String, User>,
+    /// Recently validated ServiceAccount tokens, with the Unix time of the validation.
+    cache: RefCell<BTreeMap<CacheKey, (i64, TokenIdentity)>>,
     anonymous: bool,
+}
+
+/// The user of a token, and those of the requested audiences that the token is valid for.
+#[derive(Clone, Debug)]
+pub struct TokenIdentity {
+    pub user: User,
+    pub audiences: Vec<String>,
+}
+
+/// Why a request or token was rejected. A TokenReview shows the message; a request only gets a 401.
+#[derive(Debug, thiserror::Error)]
+pub enum AuthenticationError {
+    #[error("anonymous requests are disabled")]
+    Anonymous,
+    #[error("invalid bearer token")]
+    UnknownToken,
+    #[error("[invalid bearer token, {0}]")]
+    ServiceAccountToken(#[from] TokenError),
 }
 
 /// A user and the method that authenticated it.
@@ -93,7 +116,11 @@ pub enum TokenFileError {
 
 impl Authenticator {
     /// Creates an authenticator from a token file with lines of `token,user,uid,"group1,group2"`.
-    pub fn new(token_file: &str, anonymous: bool) -> Result<Authenticator, TokenFileError> {
+    pub fn new(
+        token_file: &str,
+        service_accounts: ServiceAccountTokens,
+        anonymous: bool,
+    ) -> Result<Authenticator, TokenFileError> {
         let mut tokens = BTreeMap::new();
         for (i, line) in token_file.lines().enumerate() {
             if line.trim().is_empty() {
@@ -109,37 +136,44 @@ impl Authenticator {
             let groups = rest.first().map_or_else(Vec::new, |g| g.split(',').map(str::to_owned).collect());
             tokens.insert(token.clone(), User::authenticated(name, uid, groups));
         }
-        Ok(Authenticator { tokens: RefCell::new(tokens), anonymous, ..Authenticator::default() })
+        Ok(Authenticator { service_accounts, static_tokens: tokens, cache: RefCell::default(), anonymous })
     }
 
-    /// Registers an issued token.
-    pub fn add_token(&self, token: &str, user: User) {
-        self.tokens.borrow_mut().insert(token.to_owned(), user);
+    /// Validates a token for one of `audiences`, or for the API server if there are none. `now` is Unix time.
+    pub async fn authenticate_token(
+        &self,
+        lister: &dyn Lister,
+        token: &str,
+        audiences: &[String],
+        now: i64,
+    ) -> Result<TokenIdentity, AuthenticationError> {
+        let own = self.service_accounts.api_audiences();
+        let audiences = if audiences.is_empty() { own } else { audiences };
+        if let Some(user) = self.static_tokens.get(token) {
+            let audiences: Vec<String> = own.iter().filter(|a| audiences.contains(a)).cloned().collect();
+            let identity = Some(TokenIdentity { user: user.clone(), audiences });
+            return identity.filter(|i| !i.audiences.is_empty()).ok_or(AuthenticationError::UnknownToken);
+        }
+        let key = (token.to_owned(), audiences.to_vec());
+        let is_fresh = |validated_at: i64| now < validated_at + TOKEN_CACHE_TTL;
+        if let Some((_, identity)) = self.cache.borrow().get(&key).filter(|(time, _)| is_fresh(*time)) {
+            return Ok(identity.clone());
+        }
+        let identity = self.service_accounts.validate(lister, token, audiences, now).await?;
+        let identity = identity.ok_or(AuthenticationError::UnknownToken)?;
+        let mut cache = self.cache.borrow_mut();
+        cache.retain(|_, (time, _)| is_fresh(*time));
+        cache.insert(key, (now, identity.clone()));
+        Ok(identity)
     }
 
-    /// Returns the user of a known token.
-    pub fn token(&self, token: &str) -> Option<User> {
-        self.tokens.borrow().get(token).cloned()
-    }
-
-    /// Returns whether the request's token was validated recently.
-    pub fn is_token_cached(&self, req: &Request, now: i64) -> bool {
-        let validated_at = self.validated_at.borrow();
-        bearer(req).and_then(|t| validated_at.get(t)).is_some_and(|since| now < since + TOKEN_CACHE_TTL)
-    }
-
-    /// Caches the request's token as valid.
-    pub fn cache_token(&self, req: &Request, now: i64) {
-        let mut validated_at = self.validated_at.borrow_mut();
-        validated_at.retain(|_, since| now < *since + TOKEN_CACHE_TTL);
-        validated_at.extend(bearer(req).map(|t| (t.to_owned(), now)));
-    }
-
-    /// Identifies the request's user.
-    ///
-    /// # Errors
-    /// 401 for an unknown token, or for missing credentials if anonymous requests are disabled.
-    pub fn authenticate(&self, req: &Request) -> Result<Authenticated, ApiError> {
+    /// Identifies the request's user. `now` is Unix time.
+    pub async fn authenticate(
+        &self,
+        lister: &dyn Lister,
+        req: &Request,
+        now: i64,
+    ) -> Result<Authenticated, AuthenticationError> {
         if let Some(subject) = req.header(CERTIFICATE_SUBJECT) {
             let mut name = "";
             let mut groups = Vec::new();
@@ -158,13 +192,11 @@ impl Authenticator {
             }
         }
         if let Some(token) = bearer(req) {
-            return match self.token(token) {
-                Some(user) => Ok(Authenticated { user, by: AuthMethod::BearerToken }),
-                None => Err(ApiError::unauthorized()),
-            };
+            let user = self.authenticate_token(lister, token, &[], now).await?.user;
+            return Ok(Authenticated { user, by: AuthMethod::BearerToken });
         }
         if !self.anonymous {
-            return Err(ApiError::unauthorized());
+            return Err(AuthenticationError::Anonymous);
         }
         let user = User {
             name: "system:anonymous".into(),
@@ -214,18 +246,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn authenticates_tokens_certificates_and_anonymous() {
-        let a = Authenticator::new("t1,kubernetes-admin,1,\"system:masters,dev\"\n", true).unwrap();
-        let with = |name: &str, value: &str| Request::new("GET", "/").with_header(name, value);
-        let authenticated = a.authenticate(&with("Authorization", "Bearer t1")).unwrap();
-        assert_eq!(authenticated.user.groups, ["system:masters", "dev", "system:authenticated"]);
-        let authenticated = a.authenticate(&with(CERTIFICATE_SUBJECT, "CN=kubelet,O=system:nodes")).unwrap();
-        assert_eq!(
-            (authenticated.user.name.as_str(), authenticated.by),
-            ("kubelet", AuthMethod::ClientCertificate)
-        );
-        assert_eq!(a.authenticate(&with("Authorization", "Bearer no")).unwrap_err().code, 401);
-        let authenticated = a.authenticate(&Request::new("GET", "/")).unwrap();
-        assert_eq!(authenticated.user.name, "system:anonymous");
+    fn a_quoted_column_may_contain_commas() {
+        assert_eq!(csv("t1,admin,1,\"system:masters,dev\"\n"), ["t1", "admin", "1", "system:masters,dev"]);
     }
 }

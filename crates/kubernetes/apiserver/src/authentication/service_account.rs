@@ -1,39 +1,208 @@
-//! Validation of ServiceAccount tokens. Signatures are not checked.
+//! Issues and validates ServiceAccount tokens (`pkg/serviceaccount`).
+//!
+//! The server keeps no record of the tokens that it has issued. A token is valid if a configured key has
+//! signed it, it has not expired, and the objects that its claims name still exist.
 
-use super::User;
+use super::{TokenIdentity, User};
 use crate::lister::Lister;
+use crate::options::{Files, Flags};
+use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::Value;
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use wire::http::Request;
+use gocompat::strconv::quote;
+use kube_client::jwt::{self, SigningKey, Token, VerifyingKey};
+use storage::Object;
 
-/// Decodes the JWT claims of the bearer token.
-fn claims(req: &Request) -> Option<Json> {
-    let token = super::bearer(req)?;
-    Json::parse(&URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?).ok()
+/// The issuer of the tokens in Secrets, which do not expire.
+const LEGACY_ISSUER: &str = "kubernetes/serviceaccount";
+/// The tolerated clock skew, in seconds.
+const LEEWAY: i64 = 60;
+/// The kinds that a token can be bound to, each with its claim and resource.
+pub const BOUND_KINDS: [(&str, &str, &str); 3] =
+    [("Secret", "secret", "secrets"), ("Pod", "pod", "pods"), ("Node", "node", "nodes")];
+
+/// Why a token was not accepted, with upstream's message.
+#[derive(Debug, thiserror::Error)]
+pub enum TokenError {
+    #[error("invalid signature, no keys found")]
+    UnknownKey,
+    #[error("go-jose/go-jose: error in cryptographic primitive")]
+    BadSignature,
+    #[error("token audiences {} is invalid for the target audiences {}", quote_all(.token), quote_all(.target))]
+    WrongAudience { token: Vec<String>, target: Vec<String> },
+    #[error("service account token has expired")]
+    Expired,
+    #[error("serviceaccounts {} not found", quote(.0))]
+    AccountNotFound(String),
+    #[error("service account UID ({actual}) does not match claim ({claimed})")]
+    AccountRecreated { actual: String, claimed: String },
+    #[error("service account token has been invalidated")]
+    BoundObjectGone,
+    #[error("Token has been invalidated")]
+    SecretGone,
 }
 
-pub fn expired(req: &Request, now: i64) -> bool {
-    claims(req).and_then(|c| c.int_at("exp")).is_some_and(|exp| exp < now)
+fn quote_all(list: &[String]) -> String {
+    format!("[{}]", list.iter().map(|item| quote(item)).collect::<Vec<_>>().join(" "))
 }
 
-/// Returns false if the user is a ServiceAccount that has since been deleted or recreated.
-pub async fn account_exists(lister: &dyn Lister, user: &User) -> bool {
-    let account = user.name.strip_prefix("system:serviceaccount:").and_then(|a| a.split_once(':'));
-    let Some((namespace, name)) = account.filter(|_| !user.uid.is_empty()) else { return true };
-    let found = lister.find(None, "", "serviceaccounts", namespace, name).await;
-    found.is_some_and(|a| a.uid() == user.uid)
+/// The keys and issuers of ServiceAccount tokens.
+pub struct ServiceAccountTokens {
+    issuers: Vec<String>,
+    signing_key: SigningKey,
+    verifying_keys: Vec<VerifyingKey>,
 }
 
-/// Authenticates a legacy token, which is valid as long as its Secret contains it.
-pub async fn legacy_token_user(lister: &dyn Lister, req: &Request) -> Option<User> {
-    let token = super::bearer(req)?;
-    let claims = claims(req).filter(|c| c.str_at("iss") == "kubernetes/serviceaccount")?;
-    let claim = |name: &str| claims.get(&format!("kubernetes.io/serviceaccount/{name}"))?.as_str();
-    let (namespace, name) = (claim("namespace")?, claim("service-account.name")?);
-    let secret = lister.find(None, "", "secrets", namespace, claim("secret.name")?).await?;
-    let stored = secret.typed()?.map_at("data")?.get("token")?;
-    matches!(stored, Value::Bytes(b) if b == token.as_bytes())
-        .then(|| User::service_account(namespace, name, claim("service-account.uid").unwrap_or_default()))
+impl ServiceAccountTokens {
+    /// Reads the keys that the flags name. The error is upstream's message for a missing or invalid file.
+    pub fn load(flags: &Flags, files: &dyn Files) -> Result<ServiceAccountTokens, String> {
+        let read =
+            |path: &str| files.read(path).ok_or_else(|| format!("open {path}: no such file or directory"));
+        let path = &flags.service_account_signing_key_file;
+        let pem = if path.is_empty() { Ok(jwt::DEFAULT_PRIVATE_KEY.into()) } else { read(path) };
+        let signing_key = pem
+            .and_then(|pem| {
+                SigningKey::from_pem(&pem).map_err(|e| format!("error reading private key file {path}: {e}"))
+            })
+            .map_err(|e| format!("failed to parse service-account-issuer-key-file: {e}"))?;
+        let mut verifying_keys = Vec::new();
+        for path in &flags.service_account_key_files {
+            let keys = VerifyingKey::all_from_pem(&read(path)?);
+            verifying_keys.extend(keys.map_err(|e| format!("error reading public key file {path}: {e}"))?);
+        }
+        if verifying_keys.is_empty() {
+            verifying_keys.push(signing_key.verifying_key().clone());
+        }
+        Ok(ServiceAccountTokens {
+            issuers: flags.service_account_issuers.clone(),
+            signing_key,
+            verifying_keys,
+        })
+    }
+
+    /// Returns the issuer of new tokens.
+    pub fn issuer(&self) -> &str {
+        self.issuers.first().map_or("", String::as_str)
+    }
+
+    /// Returns the audiences that identify the API server, which are its issuers.
+    pub fn api_audiences(&self) -> &[String] {
+        &self.issuers
+    }
+
+    /// Returns the JSON Web Key Set that `/openid/v1/jwks` serves.
+    pub fn key_set(&self) -> String {
+        let keys: Vec<&str> = self.verifying_keys.iter().map(VerifyingKey::jwk).collect();
+        format!(r#"{{"keys":[{}]}}"#, keys.join(","))
+    }
+
+    /// Adds the issuer to `claims` and signs them.
+    pub fn sign(&self, mut claims: Json) -> Result<String, ApiError> {
+        claims.set_at("iss", self.issuer());
+        self.signing_key
+            .sign(&claims)
+            .map_err(|e| ApiError::internal(&format!("failed to generate token: {e}")))
+    }
+
+    /// Validates a token for one of `audiences` at the Unix time `now`. Returns `None` if it is not a JWT from
+    /// a known issuer.
+    pub(super) async fn validate(
+        &self,
+        lister: &dyn Lister,
+        text: &str,
+        audiences: &[String],
+        now: i64,
+    ) -> Result<Option<TokenIdentity>, TokenError> {
+        let Some(token) = Token::parse(text) else { return Ok(None) };
+        let (claims, issuer) = (&token.claims, token.claims.str_at("iss"));
+        if issuer != LEGACY_ISSUER && !self.issuers.iter().any(|known| known == issuer) {
+            return Ok(None);
+        }
+        self.verify_signature(&token)?;
+        let audiences = self.common_audiences(claims, audiences)?;
+        let user = if issuer == LEGACY_ISSUER {
+            legacy_user(lister, claims, text).await?
+        } else {
+            bound_user(lister, claims, now).await?
+        };
+        Ok(Some(TokenIdentity { user, audiences }))
+    }
+
+    fn verify_signature(&self, token: &Token) -> Result<(), TokenError> {
+        let mut keys =
+            self.verifying_keys.iter().filter(|key| ["", key.id()].contains(&token.key_id())).peekable();
+        keys.peek().ok_or(TokenError::UnknownKey)?;
+        if keys.any(|key| token.is_signed_by(key)) { Ok(()) } else { Err(TokenError::BadSignature) }
+    }
+
+    /// Returns the audiences of the token that are in `target`. A token without any is for the API server.
+    fn common_audiences(&self, claims: &Json, target: &[String]) -> Result<Vec<String>, TokenError> {
+        let token: Vec<String> = match claims.get("aud") {
+            None => self.issuers.clone(),
+            Some(Json::Str(one)) => vec![one.clone()],
+            Some(_) => claims.items_at("aud").iter().filter_map(Json::as_str).map(str::to_owned).collect(),
+        };
+        let common: Vec<String> = token.iter().filter(|a| target.contains(a)).cloned().collect();
+        if common.is_empty() {
+            Err(TokenError::WrongAudience { token, target: target.to_vec() })
+        } else {
+            Ok(common)
+        }
+    }
+}
+
+/// Returns the user of a ServiceAccount, if it still exists with this UID.
+async fn account_user(
+    lister: &dyn Lister,
+    namespace: &str,
+    name: &str,
+    uid: &str,
+) -> Result<User, TokenError> {
+    match lister.find(None, "", "serviceaccounts", namespace, name).await {
+        None => Err(TokenError::AccountNotFound(name.to_owned())),
+        Some(account) if account.uid() == uid => Ok(User::service_account(namespace, name, uid)),
+        Some(account) => {
+            Err(TokenError::AccountRecreated { actual: account.uid().to_owned(), claimed: uid.to_owned() })
+        }
+    }
+}
+
+/// Validates the claims of a token from a TokenRequest.
+async fn bound_user(lister: &dyn Lister, claims: &Json, now: i64) -> Result<User, TokenError> {
+    if claims.int_at("exp").is_some_and(|expiry| expiry < now - LEEWAY) {
+        return Err(TokenError::Expired);
+    }
+    let private = claims.get("kubernetes.io").unwrap_or(&Json::Null);
+    let namespace = private.str_at("namespace");
+    let (name, uid) = (private.str_at("serviceaccount.name"), private.str_at("serviceaccount.uid"));
+    let mut user = account_user(lister, namespace, name, uid).await?;
+    let mut add_extra = |key: &str, value: &str| {
+        user.extra.push((format!("authentication.kubernetes.io/{key}"), value.to_owned()));
+    };
+    add_extra("credential-id", &format!("JTI={}", claims.str_at("jti")));
+    for (kind, claim, resource) in BOUND_KINDS {
+        let Some(reference) = private.get(claim) else { continue };
+        let (name, uid) = (reference.str_at("name"), reference.str_at("uid"));
+        let object = lister.find(None, "", resource, if kind == "Node" { "" } else { namespace }, name).await;
+        object.filter(|object| object.uid() == uid).ok_or(TokenError::BoundObjectGone)?;
+        if kind != "Secret" {
+            add_extra(&format!("{claim}-name"), name);
+            add_extra(&format!("{claim}-uid"), uid);
+        }
+    }
+    Ok(user)
+}
+
+/// Validates the claims of a legacy token, which is valid as long as its Secret contains it.
+async fn legacy_user(lister: &dyn Lister, claims: &Json, token: &str) -> Result<User, TokenError> {
+    let claim = |name: &str| {
+        claims.get(&format!("kubernetes.io/serviceaccount/{name}")).and_then(Json::as_str).unwrap_or_default()
+    };
+    let secret = lister.find(None, "", "secrets", claim("namespace"), claim("secret.name")).await;
+    let stored = secret.as_deref().and_then(Object::typed).and_then(|s| s.map_at("data")?.get("token"));
+    if !matches!(stored, Some(Value::Bytes(bytes)) if bytes == token.as_bytes()) {
+        return Err(TokenError::SecretGone);
+    }
+    account_user(lister, claim("namespace"), claim("service-account.name"), claim("service-account.uid"))
+        .await
 }

@@ -91,6 +91,12 @@ pub struct Flags {
     pub allow_privileged: bool,
     /// `--token-auth-file`; empty if unset.
     pub token_auth_file: String,
+    /// `--service-account-issuer`, never empty. The first issues new tokens; all are accepted.
+    pub service_account_issuers: Vec<String>,
+    /// `--service-account-key-file`. If there is none, the signing key verifies tokens.
+    pub service_account_key_files: Vec<String>,
+    /// `--service-account-signing-key-file`. If it is empty, the default key is used.
+    pub service_account_signing_key_file: String,
     /// The settings that have no effect here, but would have one upstream.
     pub not_modelled: Vec<UnmodelledSetting>,
     /// The warnings that upstream logs for these flags.
@@ -129,6 +135,9 @@ impl Default for Flags {
             secure_port: 6443,
             allow_privileged: false,
             token_auth_file: String::new(),
+            service_account_issuers: vec!["https://kubernetes.default.svc".into()],
+            service_account_key_files: Vec::new(),
+            service_account_signing_key_file: String::new(),
             not_modelled: Vec::new(),
             warnings: Vec::new(),
         }
@@ -172,6 +181,9 @@ impl Flags {
         raw.text("service-cluster-ip-range", &mut self.service_cluster_ip_range);
         raw.text("advertise-address", &mut self.advertise_address);
         raw.text("token-auth-file", &mut self.token_auth_file);
+        raw.text("service-account-signing-key-file", &mut self.service_account_signing_key_file);
+        raw.array("service-account-key-file", &mut self.service_account_key_files);
+        raw.array("service-account-issuer", &mut self.service_account_issuers);
         let mut port = i64::from(self.secure_port);
         raw.int("secure-port", &mut port)?;
         self.secure_port = u16::try_from(port).map_err(|_| {

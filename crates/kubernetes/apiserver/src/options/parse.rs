@@ -87,6 +87,13 @@ impl Raw {
         }
     }
 
+    /// Reads a repeatable flag whose values may contain commas.
+    pub(super) fn array(&self, name: &str, into: &mut Vec<String>) {
+        if self.given(name) {
+            *into = self.0.all(name).into_iter().map(str::to_owned).collect();
+        }
+    }
+
     pub(super) fn bool(&self, name: &str, into: &mut bool) -> Result<(), String> {
         self.read(name, into, parse_bool)
     }

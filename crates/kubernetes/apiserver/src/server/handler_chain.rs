@@ -2,8 +2,7 @@
 
 use super::impersonation::impersonate;
 use super::{ApiServer, nonresource, routes};
-use crate::authentication::service_account::{account_exists, expired, legacy_token_user};
-use crate::authentication::{Authenticated, User};
+use crate::authentication::User;
 use crate::authorization::{self, Action};
 use crate::endpoints::{Call, Reply, discovery, handlers, negotiation, response};
 use crate::request::{Query, RequestInfo};
@@ -15,7 +14,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use std::time::Duration;
 use storage::OptionalSpan;
-use trace::{Attribute, AuthMethod, Stage};
+use trace::{Attribute, Stage};
 use wire::http::Request;
 
 /// Upstream's filters in order, and whether each is modelled.
@@ -155,27 +154,12 @@ fn deadline(call: &Call) -> Result<Duration, ApiError> {
 async fn authorize_and_route(server: &ApiServer, call: &mut Call, conn: &Conn) -> Result<Reply, ApiError> {
     let env = &server.deps.env;
     let span = env.stage(call.ctx, Stage::Authn).await;
-    let identity = match server.deps.authenticator.authenticate(&call.req) {
-        Ok(w) => w,
-        Err(e) => match legacy_token_user(&*server.deps.registries, &call.req).await {
-            Some(user) => Authenticated { user, by: AuthMethod::BearerToken },
-            None => {
-                span.record(|| Attribute::Rejected(e.message.clone()));
-                return Err(e);
-            }
-        },
-    };
-    if identity.by == AuthMethod::BearerToken
-        && !server.deps.authenticator.is_token_cached(&call.req, env.unix_seconds())
-    {
-        if expired(&call.req, env.unix_seconds())
-            || !account_exists(&*server.deps.registries, &identity.user).await
-        {
-            span.record(|| Attribute::Rejected("the token has expired, or its account is gone".into()));
-            return Err(ApiError::unauthorized());
-        }
-        server.deps.authenticator.cache_token(&call.req, env.unix_seconds());
-    }
+    let identity =
+        server.deps.authenticator.authenticate(&*server.deps.registries, &call.req, env.unix_seconds());
+    let identity = identity.await.map_err(|e| {
+        span.record(|| Attribute::Rejected(e.to_string()));
+        ApiError::unauthorized()
+    })?;
     span.record(|| Attribute::Authn {
         method: identity.by,
         user: identity.user.name.clone(),

@@ -10,6 +10,7 @@ mod routes;
 
 use crate::admission;
 use crate::authentication::Authenticator;
+use crate::authentication::service_account::ServiceAccountTokens;
 use crate::authorization::Authorizer;
 use crate::controlplane::{self, ControlPlane, LoopbackClient};
 use crate::encryption_config::EncryptionConfig;
@@ -40,7 +41,7 @@ impl ApiServer {
     /// Starts a server in `process`, listening on 127.0.0.1 at `--secure-port`.
     ///
     /// # Errors
-    /// Fails if the encryption configuration or the token file is missing or invalid.
+    /// Fails if the encryption configuration, the token file or a ServiceAccount key is missing or invalid.
     pub fn start(
         sim: &Sim,
         process: Process,
@@ -159,6 +160,7 @@ fn load_authenticator(flags: &Flags, files: &dyn Files) -> Result<Authenticator,
     let path = &flags.token_auth_file;
     let missing = || StartError::Failed(format!("open {path}: no such file or directory"));
     let tokens = if path.is_empty() { Vec::new() } else { files.read(path).ok_or_else(missing)? };
-    Authenticator::new(&String::from_utf8_lossy(&tokens), flags.anonymous_auth)
+    let service_accounts = ServiceAccountTokens::load(flags, files).map_err(StartError::Failed)?;
+    Authenticator::new(&String::from_utf8_lossy(&tokens), service_accounts, flags.anonymous_auth)
         .map_err(|e| StartError::Failed(e.to_string()))
 }

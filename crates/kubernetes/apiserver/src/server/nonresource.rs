@@ -4,14 +4,14 @@ use crate::apiextensions::Crd;
 use crate::endpoints::response::raw_response;
 use crate::endpoints::{Call, discovery, openapi};
 use crate::healthz::{Endpoint, Health};
-use api::serviceaccount::ISSUER;
 use apimachinery::errors::ApiError;
+use apimachinery::json::Json;
 use std::rc::Rc;
 use wire::http::Response;
 
 pub const VERSION: &str = "{\n  \"major\": \"1\",\n  \"minor\": \"36\",\n  \"emulationMajor\": \"1\",\n  \"emulationMinor\": \"36\",\n  \"minCompatibilityMajor\": \"1\",\n  \"minCompatibilityMinor\": \"35\",\n  \"gitVersion\": \"v1.36.2\",\n  \"gitCommit\": \"\",\n  \"gitTreeState\": \"clean\",\n  \"buildDate\": \"1970-01-01T00:00:00Z\",\n  \"goVersion\": \"\",\n  \"compiler\": \"gc\",\n  \"platform\": \"linux/amd64\"\n}";
 
-const NOT_MODELLED: [&str; 5] = ["/flagz", "/metrics/slis", "/openapi/v2", "/openid/v1/jwks", "/statusz"];
+const NOT_MODELLED: [&str; 4] = ["/flagz", "/metrics/slis", "/openapi/v2", "/statusz"];
 
 /// Serves a non-resource path. Returns `None` for an unknown one.
 pub(super) async fn handle(health: &Health, call: &Call) -> Result<Option<Response>, ApiError> {
@@ -37,12 +37,16 @@ pub(super) async fn handle(health: &Health, call: &Call) -> Result<Option<Respon
         }
         "/.well-known/openid-configuration" => {
             let flags = &call.deps.flags;
+            let issuer = Json::from(call.deps.authenticator.service_accounts.issuer()).to_text();
             let keys = format!("https://{}:{}/openid/v1/jwks", flags.advertise_address, flags.secure_port);
             let body = format!(
-                "{{\"issuer\":\"{ISSUER}\",\"jwks_uri\":\"{keys}\",\"response_types_supported\":[\"id_token\"],\
+                "{{\"issuer\":{issuer},\"jwks_uri\":\"{keys}\",\"response_types_supported\":[\"id_token\"],\
                  \"subject_types_supported\":[\"public\"],\"id_token_signing_alg_values_supported\":[\"RS256\"]}}"
             );
             raw_response(200, "application/json", body)
+        }
+        "/openid/v1/jwks" => {
+            raw_response(200, "application/jwk-set+json", call.deps.authenticator.service_accounts.key_set())
         }
         p if p.starts_with("/debug/") || p.starts_with("/logs") || NOT_MODELLED.contains(&p) => {
             return Err(ApiError::new(501, "", format!("not modelled here: {p}")));

@@ -3,6 +3,7 @@
 use crate::common::World;
 use apimachinery::json::Json;
 use apiserver::{ApiServer, Flags};
+use kube_client::jwt;
 use kube_client::transport::HttpClient;
 use std::time::Duration;
 use wire::etcdserverpb::{PutRequest, RangeRequest};
@@ -82,6 +83,32 @@ fn anonymous_auth() {
 fn token_auth_file() {
     let w = World::with(&["--token-auth-file=/t"], &[("/t", "secret,jane,1,system:masters")]);
     assert_eq!([Some("secret"), Some("wrong")].map(|token| get_as(&w, PODS, token).0), [200, 401]);
+}
+
+#[test]
+fn service_account_key_rotation() {
+    let keys = [("/old", jwt::DEFAULT_PRIVATE_KEY), ("/new", include_str!("../data/second.key"))];
+    let mut w =
+        World::with(&["--service-account-signing-key-file=/old", "--service-account-key-file=/old"], &keys);
+    w.post("/api/v1/namespaces/default/serviceaccounts", r#"{"metadata":{"name":"a"}}"#);
+    let issue = |w: &World| {
+        w.post("/api/v1/namespaces/default/serviceaccounts/a/token", "{}").str_at("status.token").to_owned()
+    };
+    let old = issue(&w);
+    let new_key = ["--service-account-signing-key-file=/new", "--service-account-key-file=/new"];
+
+    w.restart(&[new_key[0], new_key[1], "--service-account-key-file=/old"]);
+    w.until_ready();
+    let new = issue(&w);
+    assert_eq!([&old, &new].map(|token| get_as(&w, "/api", Some(token)).0), [200, 200]);
+
+    w.restart(&new_key);
+    w.until_ready();
+    assert_eq!([&old, &new].map(|token| get_as(&w, "/api", Some(token)).0), [401, 200]);
+
+    // The token is valid for an hour, and one more minute allows for clock skew.
+    w.sleep(3680);
+    assert_eq!(get_as(&w, "/api", Some(&new)).0, 401);
 }
 
 #[test]

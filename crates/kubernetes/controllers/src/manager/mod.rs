@@ -74,12 +74,12 @@ impl Context {
         self.informers.borrow_mut().entry(resource.clone()).or_insert_with(start).clone()
     }
 
-    /// Returns a client for a controller's ServiceAccount, waiting for its token.
+    /// Returns a client for a controller's ServiceAccount, waiting until the account exists.
     pub async fn client(&self, account: &str) -> Client {
         let agent = agent(&format!("system:serviceaccount:kube-system:{account}"));
         let identity = Identity::ServiceAccount(account.to_owned(), self.root.clone());
         let api = Client::new(&self.process, &self.addr, &agent, identity);
-        while api.authenticate().await.is_err() {
+        while api.ensure_account().await.is_err() {
             self.process.sim().sleep(Duration::from_secs(1)).await;
         }
         api
@@ -88,7 +88,8 @@ impl Context {
 
 impl Manager {
     /// Runs all controllers that are switched on in `process`, against the API server at `addr`.
-    pub fn start(process: &Process, addr: &str, switches: EnabledControllers, root_ca: &str) -> Manager {
+    pub fn start(process: &Process, addr: &str, config: &crate::Config) -> Manager {
+        let (switches, root_ca) = (config.manager, config.root_ca.as_str());
         let certificate = Identity::Certificate("CN=system:kube-controller-manager".to_owned());
         let root = Client::new(process, addr, &agent("kube-controller-manager"), certificate.clone());
         let shared = Client::new(process, addr, &agent("shared-informers"), certificate);
@@ -101,7 +102,7 @@ impl Manager {
         });
         if switches.service_account {
             service_account::start(&context);
-            tokens::start(&context, root_ca);
+            tokens::start(&context, root_ca, &config.service_account_key);
         }
         if switches.role_aggregation {
             role_aggregation::start(&context);

@@ -3,6 +3,7 @@
 use super::Context;
 use apimachinery::codec::base64_encode;
 use apimachinery::json::Json;
+use kube_client::jwt::{KeyError, SigningKey};
 use kube_client::{Change, Client, RequestError, WorkQueue, key_of, object, resources, split_key};
 use std::rc::Rc;
 
@@ -14,7 +15,7 @@ fn annotation<'a>(secret: &'a Json, name: &str) -> &'a str {
     secret.at("metadata.annotations").and_then(|a| a.get(name)).and_then(Json::as_str).unwrap_or_default()
 }
 
-pub(super) fn start(context: &Rc<Context>, certificate: &str) {
+pub(super) fn start(context: &Rc<Context>, certificate: &str, signing_key: &[u8]) {
     let (secrets, accounts) =
         (context.informer(resources::secrets()), context.informer(resources::service_accounts()));
     let queue = WorkQueue::new(&context.process);
@@ -34,15 +35,17 @@ pub(super) fn start(context: &Rc<Context>, certificate: &str) {
         }
     });
     let (api, certificate) = (context.root.clone(), certificate.to_owned());
+    let signing_key: Rc<[u8]> = signing_key.into();
     context.process.clone().spawn(async move {
         secrets.synced().await;
         accounts.synced().await;
         queue
             .work(|key| {
                 let (secrets, api, certificate) = (secrets.clone(), api.clone(), certificate.clone());
+                let signing_key = signing_key.clone();
                 async move {
                     let Some(secret) = secrets.get(&key) else { return Ok(()) };
-                    match sync_secret(&api, &secret, &certificate).await {
+                    match sync_secret(&api, &secret, &certificate, &signing_key).await {
                         Err(f) if !f.is_not_found() && !f.is_conflict() => Err(f),
                         _ => Ok(()),
                     }
@@ -52,7 +55,12 @@ pub(super) fn start(context: &Rc<Context>, certificate: &str) {
     });
 }
 
-async fn sync_secret(api: &Client, secret: &Json, certificate: &str) -> Result<(), RequestError> {
+async fn sync_secret(
+    api: &Client,
+    secret: &Json,
+    certificate: &str,
+    signing_key: &[u8],
+) -> Result<(), RequestError> {
     let key = key_of(secret);
     let (ns, name) = split_key(&key);
     let account = match api.get(&resources::service_accounts(), ns, annotation(secret, ACCOUNT)).await {
@@ -70,7 +78,9 @@ async fn sync_secret(api: &Client, secret: &Json, certificate: &str) -> Result<(
     all.insert("ca.crt".to_owned(), base64_encode(certificate.as_bytes()).into());
     all.insert("namespace".to_owned(), base64_encode(ns.as_bytes()).into());
     if !all.contains_key("token") {
-        all.insert("token".to_owned(), base64_encode(token(api, ns, name, &account).as_bytes()).into());
+        let token =
+            token(signing_key, ns, name, &account).map_err(|e| RequestError::client_side(e.to_string()))?;
+        all.insert("token".to_owned(), base64_encode(token.as_bytes()).into());
     }
     if all == data && !uid.is_empty() {
         return Ok(());
@@ -82,8 +92,8 @@ async fn sync_secret(api: &Client, secret: &Json, certificate: &str) -> Result<(
     api.update(&resources::secrets(), &new, "").await.map(drop)
 }
 
-/// Header, claims and signature of a token that does not expire.
-fn token(api: &Client, ns: &str, secret: &str, account: &Json) -> String {
+/// Signs a token that does not expire.
+fn token(signing_key: &[u8], ns: &str, secret: &str, account: &Json) -> Result<String, KeyError> {
     let name = account.str_at("metadata.name");
     let mut claims = Json::obj();
     if let Some(c) = claims.as_obj_mut() {
@@ -98,8 +108,5 @@ fn token(api: &Client, ns: &str, secret: &str, account: &Json) -> String {
         }
         c.insert("sub".to_owned(), format!("system:serviceaccount:{ns}:{name}").into());
     }
-    let mut signature = [0; 256];
-    api.sim().rng("secret tokens").fill(&mut signature);
-    let part = |b: &[u8]| base64_encode(b).trim_end_matches('=').replace('+', "-").replace('/', "_");
-    [part(api::serviceaccount::token_header().as_bytes()), part(&claims.to_vec()), part(&signature)].join(".")
+    SigningKey::from_pem(signing_key)?.sign(&claims)
 }

@@ -59,18 +59,21 @@ pub async fn review(call: &Call) -> Result<Option<Response>, ApiError> {
         "TokenReview" => {
             let token = s.str_at("spec.token").to_owned();
             s.remove("status");
-            match call.deps.authenticator.token(&token) {
-                Some(user) => {
+            let audiences: Vec<String> = s.strs_at("spec.audiences").map(str::to_owned).collect();
+            let (lister, now) = (&*call.deps.registries, call.deps.env.unix_seconds());
+            match call.deps.authenticator.authenticate_token(lister, &token, &audiences, now).await {
+                Ok(identity) => {
                     let mut status = Json::obj();
                     status.set_at("authenticated", Json::Bool(true));
-                    status.set_at("user", user_json(&user));
-                    if s.list_at("spec.audiences").is_empty() {
-                        status.set_at("audiences", Json::Arr(vec![Json::from(api::serviceaccount::ISSUER)]));
-                    }
+                    status.set_at("user", user_json(&identity.user));
+                    status.set_at(
+                        "audiences",
+                        Json::Arr(identity.audiences.into_iter().map(Json::Str).collect()),
+                    );
                     s.set("status", status);
                 }
-                None => {
-                    s.set_at("status.error", "invalid bearer token");
+                Err(e) => {
+                    s.set_at("status.error", e.to_string());
                 }
             }
         }

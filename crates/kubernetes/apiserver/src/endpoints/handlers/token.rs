@@ -1,20 +1,15 @@
 //! The `token` subresource of ServiceAccounts.
-//!
-//! A token is a JWT with upstream's claims. Its signature is random: the server recognizes the tokens it
-//! issued by keeping them in memory.
 
 use super::subresources::subresource_body;
-use crate::authentication::User;
+use crate::authentication::service_account::BOUND_KINDS;
 use crate::endpoints::scope::Scope;
 use crate::endpoints::{Call, response};
-use api::serviceaccount::{ISSUER, token_header};
+use crate::lister::Lister;
 use apimachinery::catalog::Gvk;
 use apimachinery::errors::{ApiError, StatusCause};
 use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use storage::Object;
 use wire::http::Response;
 
@@ -32,17 +27,21 @@ fn check(seconds: i64) -> Result<(), ApiError> {
     Err(ApiError::invalid("authentication.k8s.io", "TokenRequest", "", &[error]))
 }
 
-/// Builds the JWT.
-fn sign(call: &Call, account: &Object, request: &Struct, id: &str, now: i64, seconds: i64) -> String {
-    let env = &call.deps.env;
+/// Builds the claims of a token, except for its issuer. Fails if the object to bind it to does not exist.
+async fn claims(
+    call: &Call,
+    account: &Object,
+    request: &Struct,
+    now: i64,
+    seconds: i64,
+) -> Result<Json, ApiError> {
     let (ns, name, uid) = (account.namespace(), account.name(), account.uid());
     let mut claims = Json::obj();
     let audiences: Vec<Json> = request.strs_at("spec.audiences").map(Json::from).collect();
     claims.set_at("aud", audiences);
     claims.set_at("exp", now.saturating_add(seconds));
     claims.set_at("iat", now);
-    claims.set_at("iss", ISSUER);
-    claims.set_at("jti", id);
+    claims.set_at("jti", call.deps.env.uuid());
     claims.set_at("nbf", now);
     claims.set_at("sub", format!("system:serviceaccount:{ns}:{name}"));
     let mut private = Json::obj();
@@ -50,23 +49,29 @@ fn sign(call: &Call, account: &Object, request: &Struct, id: &str, now: i64, sec
     private.set_at("serviceaccount.name", name);
     private.set_at("serviceaccount.uid", uid);
     if let Some(bound) = request.struct_at("spec.boundObjectRef") {
-        let kind = bound.str_at("kind").to_lowercase();
-        private.set_at(&format!("{kind}.name"), bound.str_at("name"));
-        private.set_at(&format!("{kind}.uid"), bound.str_at("uid"));
+        let (kind, name, uid) = (bound.str_at("kind"), bound.str_at("name"), bound.str_at("uid"));
+        let Some((_, claim, resource)) = BOUND_KINDS.into_iter().find(|known| known.0 == kind) else {
+            let version = bound.str_at("apiVersion");
+            return Err(ApiError::bad_request(format!(
+                "cannot bind token to object of type /{version}, Kind={kind}"
+            )));
+        };
+        let object =
+            call.deps.registries.find(call.ctx, "", resource, if kind == "Node" { "" } else { ns }, name);
+        let object = object.await.ok_or_else(|| ApiError::not_found("", resource, name))?;
+        private.set_at(&format!("{claim}.name"), name);
+        private.set_at(&format!("{claim}.uid"), if uid.is_empty() { object.uid() } else { uid });
     }
     if let Some(c) = claims.as_obj_mut() {
         c.insert("kubernetes.io".to_owned(), private);
     }
-    let header = token_header();
-    let mut signature = [0; 256];
-    env.rng("token").fill(&mut signature);
-    [header.into_bytes(), claims.to_vec(), signature.to_vec()].map(|p| URL_SAFE_NO_PAD.encode(p)).join(".")
+    Ok(claims)
 }
 
 /// Serves a TokenRequest.
 pub(super) async fn token(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     let output = call.output(scope)?;
-    let (request, options) = subresource_body(call, scope).await?;
+    let (request, _) = subresource_body(call, scope).await?;
     let (ns, name) = (call.info.namespace.as_str(), call.info.name.as_str());
     let account = scope.registry.get(call.ctx, ns, name, "").await?;
     let Object::Typed(mut result) = request else {
@@ -74,19 +79,14 @@ pub(super) async fn token(call: &Call, scope: &Scope) -> Result<Response, ApiErr
     };
     let seconds = result.int_at("spec.expirationSeconds").unwrap_or(DEFAULT_EXPIRATION);
     check(seconds)?;
+    let tokens = &call.deps.authenticator.service_accounts;
     if result.list_at("spec.audiences").is_empty() {
-        result.push_at("spec.audiences", ISSUER);
+        for audience in tokens.api_audiences() {
+            result.push_at("spec.audiences", audience.as_str());
+        }
     }
     let now = call.deps.env.unix_seconds();
-    let id = call.deps.env.uuid();
-    let token = sign(call, &account, &result, &id, now, seconds);
-    if !options.dry_run {
-        let user = User {
-            extra: vec![("authentication.kubernetes.io/credential-id".to_owned(), format!("JTI={id}"))],
-            ..User::service_account(ns, name, account.uid())
-        };
-        call.deps.authenticator.add_token(&token, user);
-    }
+    let token = tokens.sign(claims(call, &account, &result, now, seconds).await?)?;
     result.set_at("metadata.name", name);
     result.set_at("metadata.namespace", ns);
     result.set_at("metadata.creationTimestamp", Time::from_unix(now));
