@@ -2,7 +2,7 @@
 
 use super::{
     Attributes, QuotaAccessor, default_class, limit_ranger, namespace_lifecycle, plugins, pod_security,
-    resource_quota, runtime_class, scheduling, service_account, validating_policy, volumes, webhook,
+    resource_quota, runtime_class, scheduling, service_account, validating_policy, volumes,
 };
 use crate::lister::Lister;
 use apimachinery::errors::ApiError;
@@ -22,7 +22,7 @@ pub struct Chain {
 }
 
 impl Chain {
-    /// Runs the mutating plugins on `obj`.
+    /// Runs the mutating plugins on `obj`. `warn` receives warnings for the client.
     pub async fn mutate(
         &self,
         ctx: Option<Ctx>,
@@ -30,6 +30,7 @@ impl Chain {
         obj: &mut Object,
         old: Option<&Object>,
         attempt: u32,
+        warn: &dyn Fn(String),
     ) -> Result<(), ApiError> {
         let (env, lister) = (&self.env, &*self.lister);
         let span = env.stage(ctx, Stage::Mutate).await;
@@ -50,7 +51,7 @@ impl Chain {
                 "DefaultIngressClass" => default_class::default_ingress_class(lister, a, obj),
                 "StorageObjectInUseProtection" => volumes::protect(a, obj),
                 "MutatingAdmissionWebhook" => {
-                    webhook::dispatch(env, lister, ctx, "mutatingwebhookconfigurations", a, Some(&*obj), old)
+                    self.call_webhooks(ctx, "mutatingwebhookconfigurations", a, (Some(&*obj), old), warn)
                         .await
                 }
                 _ => Ok(()),
@@ -97,7 +98,7 @@ impl Chain {
                     validating_policy::validate(lister, ctx, a, obj, old, warn).await
                 }
                 ("ValidatingAdmissionWebhook", _) => {
-                    webhook::dispatch(env, lister, ctx, "validatingwebhookconfigurations", a, obj, old).await
+                    self.call_webhooks(ctx, "validatingwebhookconfigurations", a, (obj, old), warn).await
                 }
                 ("ResourceQuota", Some(obj)) => {
                     resource_quota::validate(env, lister, &*self.quotas, ctx, a, obj, old).await

@@ -34,7 +34,7 @@ impl LoopbackClient {
     ) -> Result<Object, ApiError> {
         let a = attributes(registry, &obj, Verb::Create, "");
         FieldManager::new(registry, &gvk.api_version(), "").update(None, &mut obj, manager);
-        self.hooks.admission.mutate(None, &a, &mut obj, None, 1).await?;
+        self.hooks.admission.mutate(None, &a, &mut obj, None, 1, &drop).await?;
         let params = CreateParams { ctx: None, attributes: &a, dry_run: false, warn: &|_| {} };
         registry.create(&self.hooks, &params, obj).await
     }

@@ -141,3 +141,22 @@ fn a_binding_assigns_a_pod_once() {
         "Operation cannot be fulfilled on pods/binding \"p\": pod p is already assigned to node \"n1\""
     );
 }
+
+#[test]
+fn a_webhook_that_upstream_could_reach_is_reported_as_not_modelled() {
+    for (policy, status) in [("Fail", 500), ("Ignore", 201)] {
+        let w = World::new();
+        let configuration = format!(
+            r#"{{"metadata":{{"name":"h"}},"webhooks":[{{"name":"a.example.com","failurePolicy":"{policy}",
+            "rules":[{{"apiGroups":[""],"apiVersions":["v1"],"operations":["CREATE"],"resources":["configmaps"]}}],
+            "clientConfig":{{"url":"https://example.com"}},"admissionReviewVersions":["v1"],"sideEffects":"None"}}]}}"#
+        );
+        w.post("/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations", &configuration);
+        w.sleep(1);
+        let request = Request::new("POST", "/api/v1/namespaces/default/configmaps");
+        let response = w.request(request.with_header("Content-Type", "application/json").with_body(CM));
+        let text = response.header("warning").map_or(String::from_utf8_lossy(&response.body), Into::into);
+        assert_eq!(response.status, status);
+        assert!(text.contains("not modelled here: admission webhook servers"), "{text}");
+    }
+}

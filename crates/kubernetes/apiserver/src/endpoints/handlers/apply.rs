@@ -46,7 +46,7 @@ impl UpdatedObjectInfo for Apply<'_> {
         dedup_owner_references(&mut obj);
         let creation = Attributes { verb: Verb::Create, ..self.attributes.clone() };
         let a = if existing.is_some() { self.attributes } else { &creation };
-        call.deps.admission.mutate(call.ctx, a, &mut obj, existing, attempt).await?;
+        call.deps.admission.mutate(call.ctx, a, &mut obj, existing, attempt, &|w| call.warn(w)).await?;
         dedup_owner_references(&mut obj);
         Ok(obj)
     }

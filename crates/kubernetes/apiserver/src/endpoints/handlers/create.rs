@@ -35,7 +35,7 @@ pub async fn create(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
         [&name, obj.str_at("metadata.generateName"), "Unknown"].into_iter().find(|n| !n.is_empty());
     let attributes = call.attributes(scope, Verb::Create, display_name.unwrap_or_default(), options.dry_run);
     call.track(&scope.registry, None, &mut obj, &options.field_manager);
-    call.deps.admission.mutate(call.ctx, &attributes, &mut obj, None, 1).await?;
+    call.deps.admission.mutate(call.ctx, &attributes, &mut obj, None, 1, &|w| call.warn(w)).await?;
     dedup_owner_references(&mut obj);
     if scope.gvk.group == "batch" && scope.gvk.kind == "Job" && !decode::body_has_map(call, "metadata.labels")
     {

@@ -76,7 +76,7 @@ pub async fn delete(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     }
     let attributes = call.attributes(scope, Verb::Delete, name, options.dry_run);
     let mut placeholder = Object::Custom(Json::obj());
-    call.deps.admission.mutate(call.ctx, &attributes, &mut placeholder, None, 1).await?;
+    call.deps.admission.mutate(call.ctx, &attributes, &mut placeholder, None, 1, &|w| call.warn(w)).await?;
     let deletion = scope.registry.delete(&call.deps.hooks, call.ctx, &attributes, ns, name, &options).await?;
     if deletion.removed && !returns_deleted_object(&info.group, &info.resource) {
         let body = deleted_status(&info.group, &info.resource, name, deletion.object.uid());

@@ -110,7 +110,11 @@ impl UpdatedObjectInfo for Patch<'_> {
         }
         dedup_owner_references(&mut obj);
         let a = self.attributes;
-        self.call.deps.admission.mutate(self.call.ctx, a, &mut obj, existing, attempt).await?;
+        self.call
+            .deps
+            .admission
+            .mutate(self.call.ctx, a, &mut obj, existing, attempt, &|w| self.call.warn(w))
+            .await?;
         dedup_owner_references(&mut obj);
         Ok(obj)
     }

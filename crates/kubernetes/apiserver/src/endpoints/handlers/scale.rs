@@ -115,7 +115,11 @@ impl UpdatedObjectInfo for SetReplicas<'_> {
         let registry = &self.scope.registry;
         FieldManager::new(registry, &version, "scale").update(existing, &mut obj, &manager);
         let a = self.attributes;
-        self.call.deps.admission.mutate(self.call.ctx, a, &mut obj, existing, attempt).await?;
+        self.call
+            .deps
+            .admission
+            .mutate(self.call.ctx, a, &mut obj, existing, attempt, &|w| self.call.warn(w))
+            .await?;
         Ok(obj)
     }
 }

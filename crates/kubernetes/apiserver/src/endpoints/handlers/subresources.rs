@@ -113,7 +113,7 @@ async fn bind(call: &Call, scope: &Scope) -> Result<Response, ApiError> {
     }
     let attributes = call.attributes(scope, Verb::Create, name, options.dry_run);
     let mut displayed = binding.clone();
-    call.deps.admission.mutate(call.ctx, &attributes, &mut displayed, None, 1).await?;
+    call.deps.admission.mutate(call.ctx, &attributes, &mut displayed, None, 1, &|w| call.warn(w)).await?;
     let params = UpdateParams {
         ctx: call.ctx,
         attributes: &attributes,

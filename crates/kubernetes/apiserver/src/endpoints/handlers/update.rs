@@ -30,7 +30,11 @@ impl UpdatedObjectInfo for Replacement<'_> {
         }
         let creation = Attributes { verb: Verb::Create, ..self.attributes.clone() };
         let a = if existing.is_some() { self.attributes } else { &creation };
-        self.call.deps.admission.mutate(self.call.ctx, a, &mut obj, existing, attempt).await?;
+        self.call
+            .deps
+            .admission
+            .mutate(self.call.ctx, a, &mut obj, existing, attempt, &|w| self.call.warn(w))
+            .await?;
         dedup_owner_references(&mut obj);
         Ok(obj)
     }
