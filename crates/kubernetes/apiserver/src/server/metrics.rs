@@ -81,7 +81,8 @@ const FAMILIES: &[Family] = &[
 ];
 
 /// Families that are reported as zero before their first update.
-const UNLABELLED: [&str; 4] = [
+const UNLABELLED: [&str; 5] = [
+    "apiserver_envelope_encryption_dek_cache_fill_percent",
     "apiserver_storage_data_key_generation_duration_seconds",
     "apiserver_storage_data_key_generation_failures_total",
     "apiserver_storage_envelope_transformation_cache_misses_total",

@@ -38,6 +38,9 @@ pub struct WriteKey {
     pub expires: Time,
 }
 
+/// Decrypted DEK sources and their expiry, by their encoded envelope without data.
+type SourceCache = BTreeMap<Vec<u8>, (Vec<u8>, Time)>;
+
 /// The current seed.
 struct Seed {
     plaintext: Vec<u8>,
@@ -52,8 +55,7 @@ pub(super) struct Envelope {
     name: String,
     /// The current seed and its expiry.
     current: RefCell<Option<(Rc<Seed>, Time)>>,
-    /// Decrypted DEK sources and their expiry, by their encoded envelope without data.
-    cache: RefCell<BTreeMap<Vec<u8>, (Vec<u8>, Time)>>,
+    cache: RefCell<SourceCache>,
 }
 
 impl Envelope {
