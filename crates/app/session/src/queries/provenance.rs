@@ -43,6 +43,10 @@ fn changes_on_read(stored: &[u8], object: &[u8], from: &Provenance) -> Vec<Chang
 pub(super) fn of_trace(t: &TraceRecord) -> Provenance {
     let mut out = Provenance::default();
     let mut last = None;
+    // `kubectl create secret` and similar commands build the object from their arguments.
+    let generated = t.client.is_user()
+        && t.request.verb() == "POST"
+        && t.spans.first().is_some_and(|s| s.input().is_none_or(|b| b.is_empty()));
     for s in &t.spans {
         let Some(stage) = s.stage else { continue };
         if stage == Stage::Kubectl
@@ -52,6 +56,12 @@ pub(super) fn of_trace(t: &TraceRecord) -> Provenance {
             out.mark_sent(&json, t.client.is_user());
         }
         let (Some(before), Some(after)) = (s.input(), s.output()) else { continue };
+        if let Some(mut object) =
+            (generated && stage == Stage::Decode).then(|| Json::parse(after).ok()).flatten()
+        {
+            object.remove_at("status");
+            out.mark_sent(&object, true);
+        }
         if after.first() == Some(&b'{') && stage != Stage::Response && stage != Stage::ClientTxn {
             last = Some(after.clone());
         }
