@@ -4,7 +4,7 @@
 
 use sim::Detail;
 use std::time::Instant;
-use workload::{CLIENTS, create, world};
+use workload::{CLIENTS, create, create_secrets, encrypting_world, world};
 
 /// Returns the result of `work` and its wall time in milliseconds.
 #[allow(clippy::disallowed_methods)]
@@ -34,6 +34,19 @@ fn main() {
         "Pods created by {CLIENTS} clients, natively, 1/s\t{:.0}\t5000",
         f64::from(CLIENTS * 200) / ms * 1e3
     );
+
+    let secrets = |provider| {
+        let w = encrypting_world(provider);
+        let (_, ms) = time(|| create_secrets(&w, CLIENTS, 200));
+        let metrics = w.with_apiserver(|server| server.metrics()).expect("the server runs");
+        (ms, metrics.total("apiserver_envelope_encryption_kms_operations_latency_seconds", None).1)
+    };
+    let (aesgcm, _) =
+        secrets("{aesgcm: {keys: [{name: k, secret: MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=}]}}");
+    let (kms, calls) =
+        secrets("{kms: {apiVersion: v2, name: p, endpoint: 'unix:///var/run/kms-plugin/socket.sock'}}");
+    println!("Secret writes with KMS v2, natively, % of the aesgcm rate\t{:.0}\t80", aesgcm / kms * 100.0);
+    println!("plugin calls since startup after {} of those writes\t{calls}\t", CLIENTS * 200);
 
     if let Some(pods) = std::env::args().skip(1).find_map(|n| n.parse::<u32>().ok()) {
         let w = world(false, Detail::Summary);

@@ -41,6 +41,34 @@ fn pod(name: &str) -> Request {
 
 /// Runs `clients` concurrent clients that create `each` Pods in sequence. `round` keeps the names unique.
 pub fn create(w: &World, round: u32, clients: u32, each: u32) {
+    send(w, round, clients, each, pod);
+}
+
+/// Starts a three-member cluster with only an API server, which encrypts Secrets with `provider` (YAML in flow style).
+pub fn encrypting_world(provider: &str) -> World {
+    let encryption = Some(format!(
+        "apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\n\
+         resources: [{{resources: [secrets], providers: [{provider}]}}]"
+    ));
+    let config = Config { controllers: false, nodes: 0, encryption, ..Config::default() };
+    let world = World::start(config, None).expect("valid configuration");
+    world.sim().trace().set_detail(Detail::Summary);
+    world
+}
+
+/// Runs `clients` concurrent clients that each create `each` Secrets of 300 bytes.
+pub fn create_secrets(w: &World, clients: u32, each: u32) {
+    send(w, 0, clients, each, |name| {
+        let body =
+            format!(r#"{{"metadata":{{"name":"{name}"}},"data":{{"token":"{}"}}}}"#, "eHh4".repeat(100));
+        Request::new("POST", "/api/v1/namespaces/default/secrets")
+            .with_header("Content-Type", "application/json")
+            .with_body(body.into_bytes())
+    });
+}
+
+/// Sends `request` for `clients` × `each` names, and checks that each creates an object.
+fn send(w: &World, round: u32, clients: u32, each: u32, request: fn(&str) -> Request) {
     let client = |c| {
         let process = w.sim().process(&format!("client-{c}"));
         let http = HttpClient::new(w.sim(), &process, "127.0.0.1:6443")
@@ -49,7 +77,7 @@ pub fn create(w: &World, round: u32, clients: u32, each: u32) {
         process.spawn(async move {
             for i in 0..each {
                 let response =
-                    http.request(None, pod(&format!("p-{round}-{c}-{i}"))).await.expect("request failed");
+                    http.request(None, request(&format!("p-{round}-{c}-{i}"))).await.expect("request failed");
                 assert_eq!(response.status, 201, "{}", String::from_utf8_lossy(&response.body));
             }
         })
