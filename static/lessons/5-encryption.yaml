@@ -17,7 +17,7 @@ steps:
       kubectl은 시크릿 데이터를 base64로 보여 주지만, base64는 암호화가 아닙니다.
       비밀번호를 담은 `s1` 시크릿을 생성하고, ‘바이트’ 보기에서 그 비밀번호를 찾아보세요.
     ja: kubectlはSecretのデータをbase64で表示しますが、base64は暗号化ではありません。パスワードを含むSecret`s1`を作成し、「バイト列」ビューでそのパスワードを探してください。
-  stage: {view: bytes, key: /registry/secrets/default/s1}
+  stage: {view: bytes, key: /registry/secrets/default/s1, field: data.password}
   type: kubectl create secret generic s1 --from-literal=password=hoge
   goals:
   - text:

@@ -71,6 +71,7 @@ pub fn breakpoints(props: &Props) -> Html {
                     <input class="find sm mono" lang="en" spellcheck="false" aria-label={t.s("break.resource")} placeholder={"configmaps"} value={next.resource.clone()}
                         oninput={Callback::from(move |e: InputEvent| resource(typed(&e)))} />
                     <button class="btn sm" data-do="break" onclick={set(more)}>{ t.s("break.set") }</button></div>
+            <p class="lab">{ t.s("break.hint") }</p>
         </section>
     }
 }

@@ -14,6 +14,9 @@ use crate::views::raft;
 /// How long a fault or an election is reported, in virtual nanoseconds.
 const RECENT: u64 = 10_000_000_000;
 
+/// The number of Latin characters that fit in two lines on a laptop.
+const LONG: usize = 88;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
     Present,
@@ -26,6 +29,14 @@ pub struct Status {
     pub label: String,
     pub text: String,
     pub tone: Tone,
+}
+
+impl Status {
+    /// Reports whether the text may need more than two lines. A CJK character is as wide as two Latin ones.
+    pub fn is_long(&self) -> bool {
+        let width = |c: char| if c.len_utf8() > 2 { 2 } else { 1 };
+        self.label.chars().chain(self.text.chars()).map(width).sum::<usize>() > LONG
+    }
 }
 
 pub fn status(t: T, s: &Session, v: &View) -> Status {
@@ -67,8 +78,12 @@ pub fn status(t: T, s: &Session, v: &View) -> Status {
         let text = t.f("now.held.text", &[("stage", held.stage.name().into())]);
         return Status { label: t.s("now.held").into(), ..plain(text) };
     }
+    let stepping = s.paused() && (v.view_kind == ViewKind::Overview || !s.path.steps.finished);
     match (step, fault(t, s)) {
-        (Some(step), _) if in_raft || s.paused() && !s.path.steps.finished => step,
+        (Some(step), _) if s.paused() && s.ran.at_breakpoint => {
+            Status { label: t.s("now.breakpoint").into(), ..step }
+        }
+        (Some(step), _) if in_raft || stepping => step,
         (_, Some(fault)) => plain(fault),
         (Some(step), None) => step,
         (None, None) => plain(idle(t, s)),

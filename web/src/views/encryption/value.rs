@@ -77,6 +77,7 @@ fn state(encryption: &Encryption, key: &[u8], layer: &Layer) -> Option<StoredSta
 
 fn facts(t: T, value: &Value, layer: &Layer, state: Option<StoredState>) -> Html {
     let (class, mark, word) = match layer.form {
+        _ if value.error.is_some() => ("bad", "✕ ", "encryption.value.unreadable"),
         Form::Stored => ("ok", "✓ ", "encryption.value.encrypted"),
         _ => ("bad", "✕ ", "encryption.value.plaintext"),
     };

@@ -47,7 +47,10 @@ pub fn diagram(props: &Props) -> Html {
     let layout = Arrangement { write: phases::is_write(path, scene.phase().unwrap_or_default()), direct };
     let reached =
         |phase| boxes.contains(&phase) && !matches!(state(scene, phase), State::Ahead | State::Unused);
-    let arrows = layout.arrows(&boxes);
+    let mut arrows = layout.arrows(&boxes);
+    if layout.write && state(scene, Phase::Store) == State::Unused && reached(Phase::Replicate) {
+        arrows.iter_mut().for_each(super::geometry::Arrow::bypass_store);
+    }
     let travelled = |a: &super::geometry::Arrow| match a.watch {
         true => {
             layout.write
@@ -133,6 +136,7 @@ fn client(scene: &Scene, direct: bool) -> Html {
         Some(outcome) if passed(scene, Stage::Response) && outcome.code != 0 => {
             format!("{} {}", outcome.code, outcome.reason)
         }
+        Some(outcome) if passed(scene, Stage::Response) && outcome.failed => t.s("state.failed").into(),
         Some(outcome) if passed(scene, Stage::Response) => outcome.reason.clone(),
         _ if path.steps.finished
             && path
@@ -151,7 +155,7 @@ fn client(scene: &Scene, direct: bool) -> Html {
     };
     html! {
         <div class={classes!("process", "client", direct.then_some("direct"))} style={if direct { place(14.0, 72.0, 222.0, 154.0) } else { place(14.0, 87.0, 89.0, 125.0) }}>
-            <b lang="en">{ name }</b><span class="lab">{ status }</span></div>
+            <b lang="en">{ for name.split_inclusive('@').map(|part| html! { <>{ part }<wbr /></> }) }</b><span class="lab">{ status }</span></div>
     }
 }
 

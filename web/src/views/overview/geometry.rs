@@ -114,6 +114,15 @@ pub struct Arrow {
     pub watch: bool,
 }
 
+impl Arrow {
+    /// Makes a write's response leave from Replicate instead of Store.
+    pub fn bypass_store(&mut self) {
+        if let [(from @ 800.0, 142.0), (corner, _), ..] = self.points.as_mut_slice() {
+            (*from, *corner) = (708.0, 708.0);
+        }
+    }
+}
+
 /// Formats points as SVG path data.
 pub fn path_data(points: &[(f64, f64)]) -> String {
     points

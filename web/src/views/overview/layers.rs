@@ -42,6 +42,14 @@ fn recognizable(layer: &Layer, fields: &[Field]) -> Option<usize> {
     (rank(field).0 || rank(field).2).then_some(mark.start as usize)
 }
 
+/// Returns the path of the first data field, if the stage encrypts or decrypts the object.
+pub fn encrypted_data(detail: &StageDetail) -> Option<String> {
+    let encrypted = detail.before.iter().chain(&detail.after).any(|layer| layer.form == Form::Stored);
+    let field = detail.fields.iter().find(|field| field.leaf && field.path.starts_with("data."))?;
+    (encrypted && matches!(detail.span.stage, Stage::Transformer | Stage::Decrypt))
+        .then(|| field.path.clone())
+}
+
 /// Renders the input and the output, or only one of them if they are equal. `size` is the space for both.
 pub fn layers(ui: &Ui, hot: &FieldHighlight, detail: &Ptr<StageDetail>, size: Size) -> Html {
     let t = ui.t;

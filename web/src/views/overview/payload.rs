@@ -18,7 +18,7 @@ use crate::explain;
 use crate::i18n::{T, duration};
 use crate::news::newest_leader;
 use crate::state::Ptr;
-use crate::state::link::use_highlight;
+use crate::state::link::{LinkAction, use_highlight};
 use crate::state::stepper::{Position, StepperAction};
 use crate::state::view::{Carried, KeysAction, Subject, ViewAction, ViewKind};
 use crate::ui::Seg;
@@ -41,6 +41,14 @@ pub struct Props {
 pub fn payload(props: &Props) -> Html {
     let scene = &props.scene;
     let (t, path, cursor, hot) = (scene.ui.t, &scene.path, scene.cursor(), use_highlight());
+    // Ciphertext is only interesting for what it hides, so the object's data is highlighted unless the user has pinned a field.
+    let hidden = props.detail.as_ref().and_then(|detail| layers::encrypted_data(detail));
+    let (link, unpinned) = (scene.ui.link.clone(), hot.link.pinned.is_none());
+    use_effect_with(hidden, move |field| {
+        if let Some(field) = field.as_deref().filter(|_| unpinned) {
+            link.dispatch(LinkAction::Pin(Some(field.into())));
+        }
+    });
     if let Some(stage) = cursor.missing {
         return missing(scene, stage);
     }
@@ -75,6 +83,8 @@ pub fn payload(props: &Props) -> Html {
     };
     let in_raft =
         matches!(span.stage, Stage::Propose | Stage::Append | Stage::Quorum | Stage::Commit | Stage::Apply);
+    // Faults and elections explain what happens in etcd. Elsewhere the payload matters more.
+    let events_first = in_raft || span.stage == Stage::ReadIndex || error.is_some();
     html! {
         <section class={classes!("payload", failed.then_some("failed"))} aria-labelledby="payload-title" data-stage={detail.map(|detail| detail.span.stage.id())}>
             <header>
@@ -99,7 +109,7 @@ pub fn payload(props: &Props) -> Html {
                     { attributes(scene, span) }
                 </div>
                 <div class="panes">
-                    { cluster_events(t, path) }
+                    if events_first { { cluster_events(t, path) } }
                     { find!(span.attributes, Attribute::Envelope(keys) => envelope::key_chain(t, span.stage, keys)) }
                     if phase == Phase::Notify && span.stage != Stage::DbPage { { watchers(t, path) } }
                     if in_raft { { members(t, path, &scene.cluster) } }
@@ -110,6 +120,7 @@ pub fn payload(props: &Props) -> Html {
                     }
                     if let Some(rules) = find!(span.attributes, Attribute::Route(reason) => read::routing_rules(t, *reason)).flatten() { { rules } }
                     else if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage { <p class="full ink2"><Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} /></p> }
+                    if !events_first { { cluster_events(t, path) } }
                 </div>
                 if phase != Phase::Key { { key } }
             </div>

@@ -154,6 +154,7 @@ fn result(t: T, path: &Path, span: &StageSpan, phase: Phase) -> Option<String> {
                 A::Mvcc { result: MvccResult::Unchanged, .. } => t.s("summary.unchanged").into(),
                 A::Mvcc { revision, .. } => count("summary.revision", revision),
                 A::Response { code, .. } | A::ErrorResponse { code, .. } => format!("HTTP {code}"),
+                A::EtcdResponse { message, .. } if !message.is_empty() => t.s("state.failed").into(),
                 A::EtcdResponse { code, .. } => code.to_string(),
                 _ => return None,
             })
