@@ -43,6 +43,19 @@ pub fn step_through(ui: &Ui, command: &str, running: bool, stride: Stride) {
     });
 }
 
+/// Types `sleep 60` and runs it at full speed. The cluster then resumes if it was `running`.
+pub fn skip_minute(ui: &Ui, running: bool) {
+    let (term, ui) = (terminals::free(ui), ui.clone());
+    terminals::at_prompt(term, move |screen| {
+        host::run(Run::Pause);
+        ui.session.dispatch(SessionAction::Await(running.then_some((term, false))));
+        // The command sends no request, so the step ends when it does.
+        let run = step::await_next_command(&ui, term, Stride::Phase);
+        screen.type_text("sleep 60\n");
+        host::run(run);
+    });
+}
+
 /// Pauses before a command is entered, and returns the run that follows it. If the cluster was `running`, it resumes
 /// should the command send no request.
 pub fn pause_for_command(ui: &Ui, term: u32, stride: Stride, running: bool) -> Run {

@@ -173,6 +173,11 @@ pub fn follow(ui: &Ui, trace: TraceId) {
 /// Prepares to follow the next command of a terminal, and returns the run that stops at its first phase or stage.
 pub fn follow_next_command(ui: &Ui, term: u32, stride: Stride) -> Run {
     ui.view.dispatch(ViewAction::FollowNew);
+    await_next_command(ui, term, stride)
+}
+
+/// Like [`follow_next_command`], but stays in the current view.
+pub fn await_next_command(ui: &Ui, term: u32, stride: Stride) -> Run {
     ui.session.dispatch(SessionAction::Follow(None));
     host::view(ViewCommand::Follow(Follow::NextCommand(term)));
     Run::UntilStep { index: 0, stride }

@@ -1,6 +1,5 @@
 //! The KMS plugin: its key encryption keys, the API server's seed, and controls that type `kms-plugin` commands.
 
-use protocol::query::Stride;
 use protocol::query::encryption::{Encryption, Kek, KekState, Kms, KmsProvider};
 use yew::prelude::*;
 
@@ -21,10 +20,9 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     let t = ui.t;
     let Some(kms) = &e.kms else { return html! { <p class="sec ink2">{ t.s("kms.none") }</p> } };
     let (toggle, verb) = if kms.running { ("kms.stop", "stop") } else { ("kms.start", "start") };
-    // Following a command runs the cluster at full speed until the command ends.
     let wait = {
         let ui = ui.clone();
-        move |_| apply::step_through(&ui, "sleep 60", !paused, Stride::Phase)
+        move |_| apply::skip_minute(&ui, !paused)
     };
     let delay = |seconds: u64| {
         let chosen = kms.delay == seconds * 1_000_000_000;
