@@ -67,8 +67,7 @@ test("a typed read of an encrypted Secret is replayed without pausing the cluste
   assert.deepEqual(await violations(page), []);
   await step(page);
   assert.match(await page.innerText(".providers .used"), /aescbc/);
-  // The plaintext opens on the password, and pointing at it marks its cipher blocks.
-  await page.locator(".pane", { hasText: "After" }).locator(".b", { hasText: "68 75 6e" }).first().click();
+  // The plaintext opens on the password, which is highlighted together with its cipher blocks.
   await soon(async () => assert.equal((await hot(page, "After")).text, "hunter2"));
   await soon(async () => assert.ok([16, 32, 48].includes((await hot(page, "Before")).count)));
   assert.deepEqual(await violations(page), []);
