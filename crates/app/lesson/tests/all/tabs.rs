@@ -18,7 +18,7 @@ fn tab(stage: &str) -> Result<Option<EncryptionTab>, String> {
 fn the_tab_is_optional_and_validated() {
     assert_eq!(tab("{view: encryption}"), Ok(None));
     assert_eq!(tab("{view: encryption, tab: rotation}"), Ok(Some(EncryptionTab::Rotation)));
-    let unknown = r#""keys" is not one of values, providers, rotation"#;
+    let unknown = r#""keys" is not one of values, providers, rotation, kms"#;
     assert_eq!(tab("{view: encryption, tab: keys}"), Err(unknown.into()));
     assert_eq!(tab("{view: raft, tab: values}"), Err("requires view: encryption".into()));
 }
