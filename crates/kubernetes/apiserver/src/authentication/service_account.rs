@@ -5,12 +5,11 @@
 
 use super::{TokenIdentity, User};
 use crate::lister::Lister;
-use crate::options::{Files, Flags};
 use apimachinery::errors::ApiError;
 use apimachinery::json::Json;
 use apimachinery::object::Value;
 use gocompat::strconv::quote;
-use kube_client::jwt::{self, SigningKey, Token, VerifyingKey};
+use kube_client::jwt::{SigningKey, Token, VerifyingKey};
 use storage::Object;
 
 /// The issuer of the tokens in Secrets, which do not expire.
@@ -54,30 +53,12 @@ pub struct ServiceAccountTokens {
 }
 
 impl ServiceAccountTokens {
-    /// Reads the keys that the flags name. The error is upstream's message for a missing or invalid file.
-    pub fn load(flags: &Flags, files: &dyn Files) -> Result<ServiceAccountTokens, String> {
-        let read =
-            |path: &str| files.read(path).ok_or_else(|| format!("open {path}: no such file or directory"));
-        let path = &flags.service_account_signing_key_file;
-        let pem = if path.is_empty() { Ok(jwt::DEFAULT_PRIVATE_KEY.into()) } else { read(path) };
-        let signing_key = pem
-            .and_then(|pem| {
-                SigningKey::from_pem(&pem).map_err(|e| format!("error reading private key file {path}: {e}"))
-            })
-            .map_err(|e| format!("failed to parse service-account-issuer-key-file: {e}"))?;
-        let mut verifying_keys = Vec::new();
-        for path in &flags.service_account_key_files {
-            let keys = VerifyingKey::all_from_pem(&read(path)?);
-            verifying_keys.extend(keys.map_err(|e| format!("error reading public key file {path}: {e}"))?);
-        }
+    /// The first issuer is that of new tokens. Without `verifying_keys`, tokens are verified with the signing key.
+    pub fn new(issuers: Vec<String>, signing_key: SigningKey, mut verifying_keys: Vec<VerifyingKey>) -> Self {
         if verifying_keys.is_empty() {
             verifying_keys.push(signing_key.verifying_key().clone());
         }
-        Ok(ServiceAccountTokens {
-            issuers: flags.service_account_issuers.clone(),
-            signing_key,
-            verifying_keys,
-        })
+        ServiceAccountTokens { issuers, signing_key, verifying_keys }
     }
 
     /// Returns the issuer of new tokens.

@@ -21,6 +21,7 @@ use crate::registry::service::Allocator;
 use crate::registry::{Registries, Registry, StorageFactory, WriteHooks};
 use encryption::TransformerMap;
 use etcd_client::Client;
+use kube_client::jwt::{self, SigningKey, VerifyingKey};
 use sim::{Process, Sim};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -160,7 +161,25 @@ fn load_authenticator(flags: &Flags, files: &dyn Files) -> Result<Authenticator,
     let path = &flags.token_auth_file;
     let missing = || StartError::Failed(format!("open {path}: no such file or directory"));
     let tokens = if path.is_empty() { Vec::new() } else { files.read(path).ok_or_else(missing)? };
-    let service_accounts = ServiceAccountTokens::load(flags, files).map_err(StartError::Failed)?;
+    let service_accounts = load_token_keys(flags, files).map_err(StartError::Failed)?;
     Authenticator::new(&String::from_utf8_lossy(&tokens), service_accounts, flags.anonymous_auth)
         .map_err(|e| StartError::Failed(e.to_string()))
+}
+
+/// Reads the ServiceAccount keys that the flags name. The error is upstream's message for a missing or invalid file.
+fn load_token_keys(flags: &Flags, files: &dyn Files) -> Result<ServiceAccountTokens, String> {
+    let read = |path: &str| files.read(path).ok_or_else(|| format!("open {path}: no such file or directory"));
+    let path = &flags.service_account_signing_key_file;
+    let pem = if path.is_empty() { Ok(jwt::DEFAULT_PRIVATE_KEY.into()) } else { read(path) };
+    let signing_key = pem
+        .and_then(|pem| {
+            SigningKey::from_pem(&pem).map_err(|e| format!("error reading private key file {path}: {e}"))
+        })
+        .map_err(|e| format!("failed to parse service-account-issuer-key-file: {e}"))?;
+    let mut verifying_keys = Vec::new();
+    for path in &flags.service_account_key_files {
+        let keys = VerifyingKey::all_from_pem(&read(path)?);
+        verifying_keys.extend(keys.map_err(|e| format!("error reading public key file {path}: {e}"))?);
+    }
+    Ok(ServiceAccountTokens::new(flags.service_account_issuers.clone(), signing_key, verifying_keys))
 }
