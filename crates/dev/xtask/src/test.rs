@@ -64,7 +64,7 @@ fn run_part(part: Part) -> Result {
             build_native()?;
             // The browser tests run concurrently and have timeouts, so they get priority.
             let nice = "target.'cfg(unix)'.runner='nice -n 5'";
-            run(cargo(&["test", "--quiet", "--config", nice]).args(ALL_BUT_XTASK))?;
+            run(cargo(&["test", "--quiet", "--no-fail-fast", "--config", nice]).args(ALL_BUT_XTASK))?;
             run(&mut cargo(&["test", "--quiet", "--profile", "dev", "-p", "xtask"]))
         }
         Part::Golden => {
