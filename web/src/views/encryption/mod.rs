@@ -49,7 +49,7 @@ pub struct Props {
 #[component(EncryptionView)]
 pub fn encryption_view(props: &Props) -> Html {
     let Props { ui, selection, .. } = props;
-    let t = ui.t;
+    let (t, paused) = (ui.t, props.paused);
     // A new configuration ends the edit. Without any, the draft starts as an example.
     let view = ui.view.clone();
     use_effect_with(props.encryption.as_ref().map(|e| e.text.clone()), move |text| {
@@ -85,6 +85,10 @@ pub fn encryption_view(props: &Props) -> Html {
             <div class="ph">
                 <span class="summary">{ summary(t, e) }</span>
                 <button class="btn sm open-detail" onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}>{ t.s("detail.configuration") }</button>
+                if let Some(draft) = selection.encryption_draft.clone().filter(|_| e.text.is_empty()) {
+                    // Like the button before it, this is shown only while the configuration panel is not.
+                    <button class="btn sm strong open-detail" onclick={move |_| encrypt::turn(Some(draft.to_string()), paused)}>{ t.s("encryption.on") }</button>
+                }
                 <Seg label={t.s("view.section")} {options} {chosen} {choose} />
             </div>
             if !e.error.is_empty() { <p class="err"><b>{ t.s("encryption.down") }</b><br /><code lang="en">{ &e.error }</code></p> }
