@@ -291,7 +291,8 @@ impl Cacher {
 
     /// Applies an etcd event to the ring buffer and the objects, and wakes waiting reads.
     fn apply(&self, e: &RawEvent) -> Rc<RingEvent> {
-        let key: Rc<str> = e.key.as_str().into();
+        let key: Rc<str> =
+            e.object.as_ref().map_or_else(|| e.key.clone(), |o| self.store.object_key(o)).into();
         // Copy, so that the cache does not keep the whole watch response alive.
         let current =
             e.object.as_ref().map(|o| self.cached(o, Bytes::copy_from_slice(&e.data), e.stored_size));

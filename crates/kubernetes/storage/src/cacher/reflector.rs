@@ -69,11 +69,7 @@ async fn list_and_replace(cacher: &Rc<Cacher>) -> Result<RawWatch, String> {
             format!("failed to list *core.{kind}: {text}")
         })?;
         for (obj, stored_size) in page.items.iter().zip(&page.stored_sizes) {
-            let key = if obj.namespace().is_empty() {
-                format!("{root}{}", obj.name())
-            } else {
-                format!("{root}{}/{}", obj.namespace(), obj.name())
-            };
+            let key = store.object_key(obj);
             objects.insert(key.as_str().into(), cacher.cached(obj, cacher.encode(obj), *stored_size));
         }
         if page.continue_token.is_empty() {

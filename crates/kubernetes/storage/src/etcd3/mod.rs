@@ -94,6 +94,15 @@ impl Store {
         format!("{}{key}", self.path_prefix)
     }
 
+    /// Returns the key that an object's metadata implies, without the path prefix. Caches index objects by it, even if
+    /// the value is stored under another key.
+    pub fn object_key(&self, obj: &Object) -> String {
+        match obj.namespace() {
+            "" => format!("{}/{}", self.resource_prefix, obj.name()),
+            namespace => format!("{}/{namespace}/{}", self.resource_prefix, obj.name()),
+        }
+    }
+
     /// Returns the prefix of all etcd keys of the resource, such as `/registry/pods/`.
     pub fn etcd_prefix(&self) -> String {
         format!("{}{}/", self.path_prefix, self.resource_prefix)
