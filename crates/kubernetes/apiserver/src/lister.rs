@@ -18,7 +18,7 @@ pub trait Lister {
         name: &'a str,
     ) -> LocalBoxFuture<'a, Option<Rc<Object>>>;
 
-    /// Returns the cached objects in `namespace` (all if it is empty); none if the resource has no cache.
+    /// Returns the possibly stale objects in `namespace` (all if it is empty), from a watch cache or an informer.
     fn list(&self, group: &str, resource: &str, namespace: &str) -> Vec<Rc<Object>>;
 
     /// Returns the resource that serves a kind, and whether it is namespaced.

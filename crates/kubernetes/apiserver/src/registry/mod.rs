@@ -6,6 +6,7 @@ mod create;
 mod csr;
 mod delete;
 mod field_manager;
+mod informer;
 mod key;
 mod meta;
 mod policy_validation;

@@ -1,6 +1,7 @@
 //! The registries of all served resources, and the narrow views of them that other modules receive.
 
 use super::count_observer::CountObserver;
+use super::informer::{self, Informer};
 use super::{Registry, StorageFactory};
 use crate::admission::QuotaAccessor;
 use crate::apiextensions::Crd;
@@ -22,6 +23,8 @@ pub struct Registries {
     by_resource: RefCell<BTreeMap<(String, String), Rc<Registry>>>,
     /// Keyed like `by_resource`.
     count_observers: RefCell<BTreeMap<(String, String), CountObserver>>,
+    /// Keyed like `by_resource`. Only for resources without a watch cache.
+    informers: RefCell<BTreeMap<(String, String), Rc<Informer>>>,
     /// The established CustomResourceDefinitions, by name.
     crds: RefCell<BTreeMap<String, Rc<Crd>>>,
 }
@@ -33,6 +36,7 @@ impl Registries {
             factory,
             by_resource: RefCell::default(),
             count_observers: RefCell::default(),
+            informers: RefCell::default(),
             crds: RefCell::default(),
         };
         for r in catalog::enabled().filter(|r| r.storage_form != catalog::StorageForm::None) {
@@ -50,7 +54,14 @@ impl Registries {
         let registry = Rc::new(registry);
         let observer = CountObserver::start(&registry, self.factory.flags.etcd_count_metric_poll_period);
         self.count_observers.borrow_mut().extend(observer.map(|observer| (key.clone(), observer)));
+        if registry.storage.cacher.is_none() && informer::is_listed(&key.0, &key.1) {
+            self.informers.borrow_mut().insert(key.clone(), Informer::start(&registry.storage.store));
+        }
         self.by_resource.borrow_mut().insert(key, registry);
+    }
+
+    fn informer(&self, group: &str, resource: &str) -> Option<Rc<Informer>> {
+        self.informers.borrow().get(&(group.to_owned(), resource.to_owned())).cloned()
     }
 
     /// Returns the registry of a resource. The Events of both API groups share one.
@@ -72,10 +83,32 @@ impl Registries {
         self.by_resource.borrow().values().all(|r| r.crd.is_some() || r.storage.has_synced())
     }
 
-    /// Returns the CustomResourceDefinition `name` from the watch cache.
+    /// Returns whether every informer has listed its resource.
+    pub fn informers_synced(&self) -> bool {
+        self.informers.borrow().values().all(|informer| informer.revision() > 0)
+    }
+
+    /// Returns the revision of the objects that [`Lister::list`] returns.
+    pub fn listed_revision(&self, group: &str, resource: &str) -> Option<u64> {
+        match &self.get(group, resource)?.storage.cacher {
+            Some(cacher) => Some(cacher.resource_version()),
+            None => Some(self.informer(group, resource)?.revision()),
+        }
+    }
+
+    /// Returns a cluster-scoped object from its watch cache or informer.
+    pub fn cached(&self, group: &str, resource: &str, name: &str) -> Option<Rc<Object>> {
+        let registry = self.get(group, resource)?;
+        let key = registry.key("", name).ok()?;
+        match &registry.storage.cacher {
+            Some(cacher) => cacher.peek(&key),
+            None => self.informer(group, resource)?.get(&key),
+        }
+    }
+
+    /// Returns the possibly stale CustomResourceDefinition `name`.
     pub fn cached_crd(&self, name: &str) -> Option<Rc<Object>> {
-        let registry = self.get("apiextensions.k8s.io", "customresourcedefinitions")?;
-        registry.storage.cacher.as_ref()?.peek(&registry.key("", name).ok()?)
+        self.cached("apiextensions.k8s.io", "customresourcedefinitions", name)
     }
 
     /// Starts serving a custom resource, or stops if `crd` is `None`. A change restarts its watch cache.
@@ -119,8 +152,13 @@ impl Lister for Registries {
     }
 
     fn list(&self, group: &str, resource: &str, namespace: &str) -> Vec<Rc<Object>> {
+        debug_assert!(informer::is_listed(group, resource), "{resource} would have no informer");
         let Some(registry) = self.get(group, resource) else { return Vec::new() };
-        registry.storage.cacher.as_ref().map(|c| c.peek_all(&registry.root(namespace))).unwrap_or_default()
+        let root = registry.root(namespace);
+        match &registry.storage.cacher {
+            Some(cacher) => cacher.peek_all(&root),
+            None => self.informer(group, resource).map(|informer| informer.list(&root)).unwrap_or_default(),
+        }
     }
 
     fn resource_for(&self, gvk: &Gvk) -> Option<(String, bool)> {

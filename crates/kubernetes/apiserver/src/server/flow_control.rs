@@ -3,13 +3,14 @@
 
 use crate::authentication::User;
 use crate::lister::Lister;
-use crate::registry::{Registries, Registry};
+use crate::registry::Registries;
 use crate::request::RequestInfo;
 use apimachinery::json::Json;
 use std::cell::RefCell;
 use std::rc::Rc;
 
 const GROUP: &str = "flowcontrol.apiserver.k8s.io";
+const LEVELS: &str = "prioritylevelconfigurations";
 
 struct FlowSchema {
     uid: String,
@@ -35,15 +36,10 @@ impl FlowSchemas {
     }
 
     fn read(&self, registries: &Registries) -> Option<Rc<Vec<FlowSchema>>> {
-        let schemas = registries.get(GROUP, "flowschemas")?;
-        let levels = registries.get(GROUP, "prioritylevelconfigurations")?;
-        let version = |r: &Registry| r.storage.cacher.as_ref().map_or(0, |c| c.resource_version());
-        let now = [version(&schemas), version(&levels)];
+        let now =
+            [registries.listed_revision(GROUP, "flowschemas")?, registries.listed_revision(GROUP, LEVELS)?];
         if self.0.borrow().0 != now {
-            let uid = |name: &str| {
-                let key = levels.key("", name).ok()?;
-                Some(levels.storage.cacher.as_ref()?.peek(&key)?.uid().to_owned())
-            };
+            let uid = |name: &str| Some(registries.cached(GROUP, LEVELS, name)?.uid().to_owned());
             let mut found: Vec<(i64, String, FlowSchema)> = Vec::new();
             for object in registries.list(GROUP, "flowschemas", "") {
                 let j = object.to_json();
