@@ -154,13 +154,14 @@ impl Health {
 
     /// Returns whether the caches of the resources that the server itself reads have been initialized.
     fn informers_synced(&self) -> bool {
-        self.own_caches_are(CacheDelegator::has_synced)
+        let secrets = self.registries.get("", "secrets").is_some_and(|r| r.storage.has_synced());
+        secrets && self.registries.informers_synced() && self.own_caches_are(CacheDelegator::has_synced)
     }
 
+    /// Checks the caches that the post-start hooks need. They run even if a Secret cannot be decrypted.
     fn own_caches_are(&self, condition: fn(&CacheDelegator) -> bool) -> bool {
         let needed = [
             ("", "namespaces"),
-            ("", "secrets"),
             ("", "serviceaccounts"),
             ("rbac.authorization.k8s.io", "clusterroles"),
             ("rbac.authorization.k8s.io", "clusterrolebindings"),
@@ -175,7 +176,8 @@ impl Health {
     /// itself needs are awaited: others may never initialize, for example if their values cannot be
     /// decrypted.
     pub(crate) fn can_run_hooks(&self) -> bool {
-        self.registries.caches_synced() || self.has_run_for(Duration::from_secs(2)) && self.informers_synced()
+        self.registries.caches_synced()
+            || self.has_run_for(Duration::from_secs(2)) && self.own_caches_are(CacheDelegator::has_synced)
     }
 
     fn has_run_for(&self, time: Duration) -> bool {
