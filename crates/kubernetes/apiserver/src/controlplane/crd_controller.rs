@@ -10,6 +10,7 @@ use crate::registry::DeleteOptions;
 use apimachinery::catalog::Gvk;
 use apimachinery::json::Json;
 use apimachinery::time::Time;
+use futures::{FutureExt, select_biased};
 use std::rc::Rc;
 use std::time::Duration;
 use storage::etcd3::{RangeOptions, Received};
@@ -32,7 +33,16 @@ pub(crate) async fn run(client: Rc<LoopbackClient>) {
             }
             registration.sync(&client).await;
             let mut watch = registry.storage.store.watch_raw(&root, true, revision, false);
-            while let Ok(received) = watch.next().await {
+            loop {
+                let received = select_biased! {
+                    received = watch.next().fuse() => Some(received),
+                    () = registration.changed(&client.env.sim).fuse() => None,
+                };
+                let Some(received) = received else {
+                    registration.sync(&client).await;
+                    continue;
+                };
+                let Ok(received) = received else { break };
                 let Received::Event(event, _) = received else { continue };
                 let Ok(e) = registry.storage.store.decode_event(None, *event).await else { break };
                 let Some(obj) = &e.object else { continue };

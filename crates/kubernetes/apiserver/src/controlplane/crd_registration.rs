@@ -2,20 +2,22 @@
 //! `crdregistration` and `autoregister` controllers).
 
 use super::LoopbackClient;
-use super::loopback::attributes;
+use super::loopback::{MANAGER, attributes, typed};
 use crate::admission::Verb;
 use crate::registry::DeleteOptions;
 use apimachinery::errors::ApiError;
 use apimachinery::json;
 use apimachinery::json::Json;
 use std::collections::{BTreeMap, BTreeSet};
-use storage::etcd3::RangeOptions;
+use std::time::Duration;
+use storage::etcd3::{RangeOptions, RawWatch};
 use storage::{Object, Operation};
 
 const GROUP: &str = "apiregistration.k8s.io";
 const RESOURCE: &str = "apiservices";
 /// The label of the APIServices that the server manages. Those of built-in groups have the value `onstart`.
 const AUTOMANAGED: &str = "kube-aggregator.kubernetes.io/automanaged";
+const RETRY_DELAY: Duration = Duration::from_secs(5);
 
 /// The APIServices that the definitions need.
 #[derive(Default)]
@@ -24,6 +26,10 @@ pub(super) struct Registration {
     wanted: BTreeMap<String, Vec<String>>,
     /// The names at the last successful sync.
     synced: BTreeSet<String>,
+    /// Whether an APIService may have changed since then.
+    outdated: bool,
+    /// The watch on APIServices, from the first sync on.
+    watch: Option<RawWatch>,
 }
 
 impl Registration {
@@ -44,32 +50,64 @@ impl Registration {
         self.wanted.remove(definition);
     }
 
-    /// Creates and deletes APIServices if the served versions have changed. The next call retries a failure.
+    /// Waits until an APIService changes, or a failed sync is due for a retry.
+    pub async fn changed(&mut self, sim: &sim::Sim) {
+        match &mut self.watch {
+            _ if self.outdated => sim.sleep(RETRY_DELAY).await,
+            Some(watch) => {
+                if watch.next().await.is_err() {
+                    self.watch = None;
+                }
+            }
+            None => futures::future::pending().await,
+        }
+        self.outdated = true;
+    }
+
+    /// Creates, restores and deletes APIServices if they or the served versions have changed.
     pub async fn sync(&mut self, client: &LoopbackClient) {
         let wanted: BTreeSet<String> = self.wanted.values().flatten().cloned().collect();
-        if wanted != self.synced && reconcile(client, &wanted).await.is_ok() {
-            self.synced = wanted;
+        if self.outdated || wanted != self.synced {
+            self.outdated = self.reconcile(client, &wanted).await.is_err();
+            if !self.outdated {
+                self.synced = wanted;
+            }
         }
     }
-}
 
-async fn reconcile(client: &LoopbackClient, wanted: &BTreeSet<String>) -> Result<(), ApiError> {
-    let registry = client.registries.get(GROUP, RESOURCE).ok_or_else(ApiError::no_such_resource)?;
-    let store = &registry.storage.store;
-    let listed = store.get_list(None, &RangeOptions::all(&registry.root(""), true)).await;
-    let existing = listed.map_err(|error| store.api_error(error, Operation::List, ""))?.items;
-    for name in wanted.iter().filter(|name| existing.iter().all(|service| service.name() != *name)) {
-        client.ensure(GROUP, RESOURCE, api_service(name).to_text()).await?;
+    async fn reconcile(
+        &mut self,
+        client: &LoopbackClient,
+        wanted: &BTreeSet<String>,
+    ) -> Result<(), ApiError> {
+        let registry = client.registries.get(GROUP, RESOURCE).ok_or_else(ApiError::no_such_resource)?;
+        let (store, root) = (&registry.storage.store, registry.root(""));
+        let listed = store.get_list(None, &RangeOptions::all(&root, true)).await;
+        let existing = listed.map_err(|error| store.api_error(error, Operation::List, ""))?;
+        self.watch.get_or_insert_with(|| store.watch_raw(&root, true, existing.revision, false));
+        for name in wanted.iter().filter(|name| existing.items.iter().all(|service| service.name() != *name))
+        {
+            client.ensure(GROUP, RESOURCE, api_service(name).to_text()).await?;
+        }
+        let is_managed =
+            |service: &Object| service.labels().get(AUTOMANAGED).is_some_and(|value| value == "true");
+        for service in existing.items.iter().filter(|service| is_managed(service)) {
+            let (name, desired) = (service.name(), api_service(service.name()));
+            if !wanted.contains(name) {
+                let attributes = attributes(&registry, service, Verb::Delete, "");
+                registry
+                    .delete(&client.hooks, None, &attributes, "", name, &DeleteOptions::default())
+                    .await?;
+            } else if service.to_json().get("spec") != desired.get("spec")
+                && let Some((gvk, desired)) = typed(&desired)
+            {
+                let mut restored = (**service).clone();
+                restored.copy_from(&Object::Typed(desired), "spec");
+                client.update(&registry, &gvk, restored, MANAGER, "").await?;
+            }
+        }
+        Ok(())
     }
-    let is_managed =
-        |service: &Object| service.labels().get(AUTOMANAGED).is_some_and(|value| value == "true");
-    for service in existing.iter().filter(|service| is_managed(service) && !wanted.contains(service.name())) {
-        let attributes = attributes(&registry, service, Verb::Delete, "");
-        registry
-            .delete(&client.hooks, None, &attributes, "", service.name(), &DeleteOptions::default())
-            .await?;
-    }
-    Ok(())
 }
 
 fn api_service(name: &str) -> Json {

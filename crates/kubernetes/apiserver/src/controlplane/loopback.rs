@@ -93,7 +93,8 @@ pub(crate) fn attributes(registry: &Registry, obj: &Object, verb: Verb, subresou
     }
 }
 
-fn typed(text: &Json) -> Option<(Gvk, Struct)> {
+/// Decodes and defaults a built-in object.
+pub(super) fn typed(text: &Json) -> Option<(Gvk, Struct)> {
     let gvk = Gvk::from_api_version(text.str_at("apiVersion"), text.str_at("kind"));
     let (mut s, _) = apimachinery::codec::json::decode(&gvk, text, FieldValidation::Ignore).ok()?;
     s.set_gvk(&gvk);
