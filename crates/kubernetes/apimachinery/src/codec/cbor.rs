@@ -140,6 +140,8 @@ struct Parser<'a> {
     at: usize,
     /// The first [`CborError::Value`]. Parsing continues, because malformed data is reported first.
     invalid: Option<String>,
+    /// The first duplicate key of the outermost map, which upstream finds while it looks for the kind.
+    outer_duplicate: Option<String>,
     /// The spans so far, if they are wanted, and the path of the current value.
     spans: Option<Vec<FieldSpan>>,
     path: String,
@@ -147,7 +149,7 @@ struct Parser<'a> {
 
 impl<'a> Parser<'a> {
     fn new(data: &'a [u8], spans: Option<Vec<FieldSpan>>) -> Parser<'a> {
-        Parser { data, at: 0, invalid: None, spans, path: String::new() }
+        Parser { data, at: 0, invalid: None, outer_duplicate: None, spans, path: String::new() }
     }
 
     fn object(&mut self) -> Result<Json, CborError> {
@@ -159,6 +161,7 @@ impl<'a> Parser<'a> {
         }
         let hint = match value {
             Json::Obj(_) | Json::Null => {
+                self.outer_duplicate.take().map_or(Ok(()), |e| Err(malformed(e)))?;
                 return self.invalid.take().map_or(Ok(value), |e| Err(CborError::Value(e)));
             }
             Json::Arr(_) => " (cannot decode CBOR array to struct without toarray option)",
@@ -177,7 +180,26 @@ impl<'a> Parser<'a> {
         Json::Null
     }
 
+    /// Rejects a string, array or map whose eight-byte length does not fit Go's `int`.
+    fn check_length(&self) -> Result<(), CborError> {
+        let Some(&[initial, ref length @ ..]) = self.data[self.at..].first_chunk::<9>() else {
+            return Ok(());
+        };
+        let length = u64::from_be_bytes(*length);
+        let consequence = match initial {
+            _ if i64::try_from(length).is_ok() => return Ok(()),
+            0x5b | 0x7b => "causing",
+            0x9b | 0xbb => "it would cause",
+            _ => return Ok(()),
+        };
+        Err(malformed(format!(
+            "{} length {length} is too large, {consequence} integer overflow",
+            self.type_name(self.at)
+        )))
+    }
+
     fn header(&mut self) -> Result<Header, CborError> {
+        self.check_length()?;
         let mut decoder = Decoder::from(&self.data[self.at..]);
         let header = decoder.pull().map_err(|error| {
             match (error, self.data.get(self.at).map(|byte| byte & 0x1f)) {
@@ -336,6 +358,10 @@ impl<'a> Parser<'a> {
         let type_name = self.type_name(self.at);
         match self.value(depth)?.0 {
             Json::Str(key) if !members.contains_key(&key) => return Ok(key),
+            Json::Str(key) if depth == 1 => {
+                self.outer_duplicate.get_or_insert_with(|| duplicate_key(&key, index));
+                Json::Null
+            }
             Json::Str(key) => self.reject(duplicate_key(&key, index)),
             _ => self.reject(format!("cannot unmarshal {type_name} into Go value of type string")),
         };

@@ -52,7 +52,7 @@ impl CustomDefinition for Crd {
     fn normalize(&self, object: &mut Json) -> Result<(), ConversionError> {
         let Versions { from, .. } = *self.versions_of(object, self.storage().map_or("", |v| &v.name))?;
         let mut metadata = repair_metadata(object.remove_at("metadata").unwrap_or_default());
-        if metadata.get("generation").is_none() {
+        if from.kind == self.kind && metadata.get("generation").is_none() {
             metadata.set_at("generation", 1);
         }
         object.set_at("metadata", metadata);

@@ -190,6 +190,10 @@ impl Crd {
     fn validate_object(&self, obj: &Object, old: Option<&Object>) -> Vec<StatusCause> {
         let mut errors = Vec::new();
         let Object::Custom(j) = obj else { return errors };
+        if j.str_at("kind") != self.kind {
+            let (path, detail) = (apimachinery::field::Path::new("kind"), format!("must be {}", self.kind));
+            return vec![apimachinery::field::FieldError::invalid(&path, j.str_at("kind"), detail).into()];
+        }
         if let Some(m) = metadata_of(j) {
             let path = apimachinery::field::Path::new("metadata");
             let name = apimachinery::meta::name_is_dns_subdomain;

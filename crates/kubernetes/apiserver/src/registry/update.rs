@@ -259,7 +259,10 @@ impl Registry {
             None => strategy::validate_update(info, &params.attributes.group, params.subresource, &obj, old),
         };
         span.record(|| Attribute::Validate { errors: errors.len() });
-        if let Err(e) = strategy::reject_invalid(info, obj.name(), &errors) {
+        if !errors.is_empty() {
+            // A stored custom resource can have another kind than its definition.
+            let kind = if self.crd.is_some() { obj.gvk().kind } else { info.hub.kind.clone() };
+            let e = ApiError::invalid(&info.hub.group, &kind, obj.name(), &errors);
             span.record(|| Attribute::Rejected(e.message.clone()));
             return Err(e);
         }
