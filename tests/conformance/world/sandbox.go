@@ -83,11 +83,15 @@ func SetUp(work string) error {
 		{"overlay", "/etc", "overlay", 0, fmt.Sprintf("lowerdir=/etc,upperdir=%s/etc,workdir=%s/etc.work", work, work)},
 		{filepath.Join(work, "root"), "/root", "", syscall.MS_BIND, ""},
 		{"tmpfs", "/var/run", "tmpfs", 0, ""},
+		{"tmpfs", "/var/log", "tmpfs", 0, ""},
 		{filepath.Join(work, "tmp"), "/tmp", "", syscall.MS_BIND, ""},
 	} {
 		if err := syscall.Mount(m.source, m.target, m.kind, m.flags, m.data); err != nil {
 			return fmt.Errorf("mounting %s: %w", m.target, err)
 		}
+	}
+	if err := os.Symlink(filepath.Join(work, "servers", "kube-apiserver.log"), "/var/log/kube-apiserver.log"); err != nil {
+		return err
 	}
 	if err := syscall.Sethostname([]byte(HostName)); err != nil {
 		return err
