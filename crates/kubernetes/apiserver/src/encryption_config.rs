@@ -150,7 +150,7 @@ impl EncryptionConfig {
                 let text = format!("error processing encryption config file {}: {error}", self.path);
                 let text =
                     format!("\"Unhandled Error\" err={} logger=\"UnhandledError\"", klog::value(&text));
-                self.files.log(&klog::line('E', sim.unix_nanos(), "controller.go:178", &text));
+                self.files.log(&klog::line('E', sim.unix_nanos(), "controller.go:182", &text));
                 wake = wake.min(sim.now() + retry);
                 retry = (retry * 2).min(POLL_INTERVAL);
             }
@@ -162,6 +162,7 @@ impl EncryptionConfig {
     /// Puts the file in force if it has changed. After an error, the previous configuration stays in force.
     async fn reload(&self) -> Result<(), String> {
         let content = self.files.read(&self.path);
+        EncryptionConfiguration::check_file(&self.path, content.as_deref()).map_err(|e| e.to_string())?;
         if content.as_ref() == Some(&self.content.borrow()) {
             return Ok(());
         }
@@ -179,6 +180,10 @@ impl EncryptionConfig {
         };
         let grace_period = (providers.iter().map(timeout).sum::<Duration>() * 2).max(MIN_GRACE_PERIOD);
         let (sim, check) = (&self.env.sim, KmsCheck::combining(providers));
+        // Loading a v2 provider calls Status once, before the grace period begins. A failure is reported below.
+        for provider in providers.iter().filter(|provider| !provider.is_v1()) {
+            let _ = provider.check().await;
+        }
         let start = sim.now();
         while let Err(error) = check.run().await {
             if sim.now().since(start) >= grace_period {

@@ -104,6 +104,18 @@ pub struct KmsConfiguration {
 }
 
 impl EncryptionConfiguration {
+    /// Returns the content of the file at `path`, or an error if it is missing (`None`) or empty.
+    pub fn check_file<'a>(path: &str, content: Option<&'a [u8]>) -> Result<&'a [u8], ConfigError> {
+        let file = format!("encryption provider configuration file {path:?}");
+        match content {
+            None => {
+                Err(ConfigError::new(format!("error reading {file}: open {path}: no such file or directory")))
+            }
+            Some([]) => Err(ConfigError::new(format!("{file} is empty"))),
+            Some(content) => Ok(content),
+        }
+    }
+
     /// Reads and validates the file at `path`; `content` is `None` if there is no such file. `reload` is
     /// `--encryption-provider-config-automatic-reload`. Errors begin with `error while parsing file: `.
     pub fn load(
@@ -112,20 +124,8 @@ impl EncryptionConfiguration {
         reload: bool,
     ) -> Result<EncryptionConfiguration, ConfigError> {
         let wrap = |text: String| ConfigError::new(format!("error while parsing file: {text}"));
-        let content = match content {
-            None => {
-                return Err(wrap(format!(
-                    "error while loading file: error reading encryption provider configuration file {path:?}: open \
-                     {path}: no such file or directory"
-                )));
-            }
-            Some([]) => {
-                return Err(wrap(format!(
-                    "error while loading file: encryption provider configuration file {path:?} is empty"
-                )));
-            }
-            Some(c) => c,
-        };
+        let content =
+            Self::check_file(path, content).map_err(|e| wrap(format!("error while loading file: {e}")))?;
         let decoding =
             |text: String| format!("error decoding encryption provider configuration file {path:?}: {text}");
         let json = if content.trim_ascii_start().starts_with(b"{") {
