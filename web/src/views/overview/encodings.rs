@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::components::inspector::layer_key;
 use crate::i18n::{T, num};
 
-/// Renders a row for each encoding, marking the one in use.
+/// Renders the sizes in one line, which expands to a row for each encoding.
 pub fn encodings(t: T, encodings: &[Encoding]) -> Html {
     let row = |encoding: &Encoding| {
         let head: Vec<String> = encoding.head.iter().map(|byte| format!("{byte:02x}")).collect();
@@ -26,13 +26,19 @@ pub fn encodings(t: T, encodings: &[Encoding]) -> Html {
             </tr>
         }
     };
-    html! { if !encodings.is_empty() {
-        <table class="tbl full encodings">
+    let size = |encoding: &Encoding| {
+        let size = t.f("bytes", &[("n", num(encoding.size?))]);
+        Some(format!("{} {size}", t.s(layer_key(encoding.form))))
+    };
+    let sizes: Vec<String> = encodings.iter().filter_map(size).collect();
+    html! { if !encodings.is_empty() { <details class="full encodings">
+        <summary><b>{ t.s("encodings.compare") }</b>{ " " }<span class="ink2">{ sizes.join(" · ") }</span></summary>
+        <table class="tbl">
             <thead><tr>
                 <th>{ t.s("encodings.format") }</th><th>{ t.s("encodings.size") }</th>
                 <th>{ t.s("encodings.head") }</th><th>{ t.s("encodings.support") }</th>
             </tr></thead>
             <tbody>{ for encodings.iter().map(row) }</tbody>
         </table>
-    } }
+    </details> } }
 }

@@ -100,8 +100,8 @@ pub fn message_fields(detail: &StageDetail) -> Html {
     html! { <dl class="message" lang="en">{ for rows.map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl> }
 }
 
-/// Renders the output's size by the origin of its bytes, as a bar and a list.
-pub fn size_breakdown(t: T, span: &StageSpan) -> Html {
+/// Renders the output's size by the origin of its bytes, as a bar and a list. An object in memory is measured as JSON.
+pub fn size_breakdown(t: T, span: &StageSpan, output: Option<&Layer>) -> Html {
     let parts = || span.size_breakdown.iter().filter(|(_, n)| *n > 0);
     html! { if parts().next().is_some() {
         <div class="size-breakdown">
@@ -109,6 +109,7 @@ pub fn size_breakdown(t: T, span: &StageSpan) -> Html {
             <ul aria-label={t.s("payload.sizes")}>{ for parts().map(|(origin, n)| html! {
                 <li><span class={classes!("swatch", origin_class(*origin))} aria-hidden="true" />{ t.s(origin_key(*origin)) }{ " " }<span class="dimtext">{ t.f("bytes", &[("n", num(*n))]) }</span></li>
             }) }</ul>
+            if output.is_some_and(|layer| layer.form == Form::Yaml) { <p class="lab">{ t.s("payload.sizes.json") }</p> }
         </div>
     } }
 }

@@ -28,6 +28,8 @@ const HEADER: i32 = 56;
 const ASIDE: i32 = 280;
 /// The height of a KMS provider's keys, in px.
 const KEY_CHAIN: i32 = 68;
+/// The height of the collapsed comparison of formats, in px.
+const ENCODINGS: i32 = 32;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -76,9 +78,10 @@ pub fn payload(props: &Props) -> Html {
     let sentence = explain::sentence(t, path, span);
     let latest = scene.live && index + 1 == path.steps.passed.len();
     let key_chain = find!(span.attributes, Attribute::Envelope(_) => KEY_CHAIN).unwrap_or(0);
+    let comparison = if detail.is_some_and(|detail| !detail.encodings.is_empty()) { ENCODINGS } else { 0 };
     let size = Size {
         width: (props.size.width - ASIDE).max(320),
-        height: (props.size.height - HEADER - key_chain).min(480),
+        height: (props.size.height - HEADER - key_chain - comparison).min(480),
         ..props.size
     };
     let in_raft =
@@ -104,7 +107,7 @@ pub fn payload(props: &Props) -> Html {
                     ).flatten() }
                     if span.stage == Stage::Response { { read::watch_events(&scene.ui, &path.watch_events) } }
                     if latest && (scene.expanded().is_some() || scene.stage_selected()) { { interventions(scene) } }
-                    { layers::size_breakdown(t, span) }
+                    { layers::size_breakdown(t, span, detail.and_then(|detail| detail.after.as_ref())) }
                     { detail.map(|detail| layers::message_fields(detail)) }
                     { attributes(scene, span) }
                 </div>
@@ -114,9 +117,9 @@ pub fn payload(props: &Props) -> Html {
                     if phase == Phase::Notify && span.stage != Stage::DbPage { { watchers(t, path) } }
                     if in_raft { { members(t, path, &scene.cluster) } }
                     if let Some(detail) = detail {
+                        { encodings(t, &detail.encodings) }
                         if !detail.changes.is_empty() { { changes(&scene.ui, &hot, &detail.changes) } }
                         { layers::layers(&scene.ui, &hot, detail, size) }
-                        { encodings(t, &detail.encodings) }
                     }
                     if let Some(rules) = find!(span.attributes, Attribute::Route(reason) => read::routing_rules(t, *reason)).flatten() { { rules } }
                     else if span.before.is_none() && span.after.is_none() && span.stage != Stage::DbPage { <p class="full ink2"><Prose ui={scene.ui.clone()} text={explain::about(t, span.stage)} /></p> }
