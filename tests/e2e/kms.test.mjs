@@ -1,4 +1,4 @@
-// Envelope encryption with the KMS plugin, and tampering with stored values.
+// Envelope encryption with the KMS plugin, storage formats, and tampering with stored values.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -41,8 +41,32 @@ test("a key is rotated, and writes outlast the plugin by at most three minutes",
   await page.waitForSelector('[data-cell="kms-state"]:text("stopped")');
   for (let i = 0; i < 3; i++) await skipMinute();
   await seed.getByText("has expired").waitFor();
-  await enter(page, 1, "kubectl create secret generic late; kubectl get secret db -o jsonpath={.data.password}; echo");
-  await terminal(page, 1, /encryptedDEKSource[^]*cGl5bw==/);
+  await enter(page, 1, "kubectl get secret db -o jsonpath={.data.password}; echo");
+  await terminal(page, 1, /cGl5bw==/);
+  await showView(page, "overview");
+  await page.waitForSelector('.payload .result:has-text("to get secrets")');
+  await enter(page, 1, "kubectl create secret generic late");
+  await terminal(page, 1, /encryptedDEKSource/);
+
+  // The error contains a hash that is wider than its column.
+  await page.waitForSelector('.payload .result:has-text("to create secrets")');
+  await stepTo(page, "transformer");
+  await page.waitForSelector('.payload .result:has-text("sha256")');
+  assert.equal(await page.$eval(".payload .result", (p) => p.scrollWidth - p.clientWidth), 0);
+  assert.deepEqual(errors, []);
+  await context.close();
+});
+
+test("Encode compares the formats without scrolling", async () => {
+  const { page, context, errors } = await open({ width: 1366, height: 650 });
+  await stepTo(page, "codec");
+  const summary = page.locator(".encodings summary");
+  assert.match(await summary.textContent(), /^Compare formats protobuf [\d,]+ bytes · JSON [\d,]+ bytes · CBOR [\d,]+ bytes$/i);
+  const [line, body] = [await summary.boundingBox(), await page.locator(".payload-body").boundingBox()];
+  assert.ok(line.y >= body.y && line.y + line.height <= body.y + body.height);
+  await summary.click();
+  assert.match(await page.innerText(".encodings [aria-current]"), /6b 38 73 00[^]*by default/);
+  assert.deepEqual(await violations(page), []);
   assert.deepEqual(errors, []);
   await context.close();
 });
@@ -56,8 +80,10 @@ test("a tampered value fails at Decrypt until it is restored", async () => {
   await page.waitForSelector('.blocks .parts :text("keyID") + code:text-is("key-1")');
   await page.click('[data-do="tamper"]');
   assert.deepEqual(await violations(page), []);
+  const offset = await page.inputValue('[data-do="tamper-offset"]');
   await page.click('[data-do="tamper-flip"]');
   await page.waitForSelector('[data-cell="tamper-effect"]:has-text("authentication tag")');
+  assert.equal(await page.textContent('[data-cell="tamper-effect"] b'), `Changed the byte at ${offset}.`);
 
   await page.click('[data-do="tamper-read"]');
   await at(page, "authz");

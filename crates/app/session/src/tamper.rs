@@ -18,10 +18,18 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 /// The size of an AES block in bytes.
 const BLOCK: usize = 16;
 
+/// What was done to a value.
+#[derive(Clone, Copy)]
+pub struct Tampering {
+    pub effect: TamperEffect,
+    /// The offset of the changed byte; `None` for a swap.
+    pub flipped: Option<u32>,
+}
+
 struct Tampered {
     original: Bytes,
     value: Bytes,
-    effect: TamperEffect,
+    tampering: Tampering,
 }
 
 /// Applies [`Tamper`] inputs, and remembers the values that they replaced.
@@ -34,8 +42,8 @@ pub struct Tamperer {
 
 impl Tamperer {
     /// Returns the effect of the tampering that produced a stored value, if any did.
-    pub fn effect(&self, kv: &KeyValue) -> Option<TamperEffect> {
-        self.record_of(kv).map(|tampered| tampered.effect)
+    pub fn effect(&self, kv: &KeyValue) -> Option<Tampering> {
+        self.record_of(kv).map(|tampered| tampered.tampering)
     }
 
     /// Sends the transaction. A missing key, an offset outside the value and a failed transaction are reported to `outbox`.
@@ -99,14 +107,16 @@ impl Tamperer {
                     .collect());
             }
         };
+        let flipped = if let Tamper::Flip { offset, .. } = tamper { Some(*offset) } else { None };
         for (kv, value, effect) in &changes {
+            let tampering = Tampering { effect: *effect, flipped };
             let original = self.record_of(kv).map_or(&kv.value, |earlier| &earlier.original).clone();
             // Repeating a change undoes it.
             match original == *value {
                 true => self.by_key.remove(&kv.key),
-                false => self
-                    .by_key
-                    .insert(kv.key.clone(), Tampered { original, value: value.clone(), effect: *effect }),
+                false => {
+                    self.by_key.insert(kv.key.clone(), Tampered { original, value: value.clone(), tampering })
+                }
             };
         }
         Ok(changes.into_iter().map(|(kv, value, _)| (kv, value)).collect())

@@ -69,6 +69,13 @@ pub fn blocks(props: &Props) -> Html {
                 .for_each(show);
         });
     }
+    let shift = props.encrypted.and_then(|i| v.layers.get(i)).map_or(0, |l| inner(l) as usize);
+    {
+        let show = show.clone();
+        use_effect_with(v.flipped.map(|offset| (offset as usize).saturating_sub(shift)), move |flipped| {
+            flipped.iter().copied().for_each(show);
+        });
+    }
     let Some(layer) = v.layers.get(props.plain) else { return Html::default() };
     let encrypted = props.encrypted.and_then(|i| v.layers.get(i));
     let len = layer.data.len();
@@ -80,7 +87,6 @@ pub fn blocks(props: &Props) -> Html {
     let last = (first + props.rows + 2).min(total);
     let plain_cells =
         looks(layer, &v.fields, &hot, (first * row_bytes).min(len), (last * row_bytes).min(len));
-    let shift = encrypted.map_or(0, |l| inner(l) as usize);
     let hidden = encrypted.map(|l| {
         let mut looks = looks(
             l,

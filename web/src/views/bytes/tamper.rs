@@ -7,6 +7,7 @@ use protocol::query::{Layer, Role, Stride, TamperEffect, Value};
 use yew::prelude::*;
 
 use crate::actions::{apply, encrypt};
+use crate::i18n::T;
 use crate::state::Ptr;
 use crate::state::view::{ViewAction, ViewKind};
 use crate::ui::{Ui, key_text, typed};
@@ -29,6 +30,17 @@ fn suggested_offset(value: &Value, layer: &Layer) -> u32 {
         .iter()
         .find(|mark| matches!(mark.role, Role::Value | Role::Covers) && is_data(mark.field));
     data.map_or(layer.total / 2, |mark| mark.start)
+}
+
+/// Names the changed byte, and its block if the cipher has blocks.
+fn location(t: T, layer: &Layer, offset: u32) -> String {
+    let ciphertext =
+        layer.parts.iter().find(|p| p.name == "ciphertext" && (p.start..p.end).contains(&offset));
+    let at = ("offset", format!("{offset:04x}"));
+    match ciphertext.and_then(|part| (offset - part.start).checked_div(layer.block.into())) {
+        Some(block) => t.f("tamper.done.block", &[at, ("block", block.to_string())]),
+        None => t.f("tamper.done.byte", &[at]),
+    }
 }
 
 fn explanation(effect: TamperEffect) -> &'static str {
@@ -62,9 +74,11 @@ pub fn tamper_panel(props: &Props) -> Html {
                 apply::step_through(&ui, &command, !paused, stride);
             }
         });
+        let done =
+            value.flipped.map_or_else(|| t.s("tamper.done").into(), |offset| location(t, layer, offset));
         return html! {
             <div class="tamper" role="status">
-                <p data-cell="tamper-effect"><b>{ t.s("tamper.done") }</b>{ " " }{ t.s(explanation(effect)) }</p>
+                <p data-cell="tamper-effect"><b>{ done }</b>{ " " }{ t.s(explanation(effect)) }</p>
                 <div class="row wrap">
                     if let Some(onclick) = step_read {
                         <button class="btn sm strong" data-do="tamper-read" {onclick}>{ t.s("tamper.read") }</button>

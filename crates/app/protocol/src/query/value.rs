@@ -192,6 +192,8 @@ pub struct Value {
     pub siblings: Vec<Vec<u8>>,
     /// For a stored value that is the result of a [`crate::Tamper`]: how a read reacts.
     pub tampered: Option<TamperEffect>,
+    /// If the tampering flipped a bit: the offset of its byte in the stored value.
+    pub flipped: Option<u32>,
 }
 
 /// The consequence of tampering, which depends on the provider and on the part of the value.

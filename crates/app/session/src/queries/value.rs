@@ -3,13 +3,14 @@
 use super::{payload, provenance};
 use crate::request_trace::kubectl_get;
 use crate::store;
+use crate::tamper::Tampering;
 use bytes::Bytes;
 use cluster::World;
 use inspect::decode::{self, add_layers, object_json};
 use inspect::layers::{self, ValueBytes};
 use inspect::provenance::{Provenance, differences};
 use mvcc::Store;
-use protocol::query::{Change, TamperEffect, Value};
+use protocol::query::{Change, Value};
 use sim::{TraceId, TraceRecord};
 use trace::Stage;
 use wire::Message;
@@ -21,13 +22,19 @@ const MAX_SIBLINGS: usize = 20;
 pub(super) fn stored_value(
     world: &World,
     kv: &KeyValue,
-    tampered: Option<TamperEffect>,
+    tampering: Option<Tampering>,
     window: (u32, u32),
 ) -> Value {
     let title = String::from_utf8_lossy(&kv.key).into_owned();
     let read_command = world.with_apiserver(|server| read_command(server, &title)).flatten();
-    let mut value =
-        Value { title, revision: Some(kv.mod_revision), read_command, tampered, ..Value::default() };
+    let mut value = Value {
+        title,
+        revision: Some(kv.mod_revision),
+        read_command,
+        tampered: tampering.map(|t| t.effect),
+        flipped: tampering.and_then(|t| t.flipped),
+        ..Value::default()
+    };
     value.siblings = world.with_store(|s| siblings(s, &value.title)).unwrap_or_default();
     let decrypted = store::decrypt(world, &kv.key, &kv.value);
     value.steps = decode::steps(&kv.value, &decrypted);

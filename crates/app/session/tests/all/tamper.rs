@@ -41,8 +41,10 @@ fn value(page: &mut Page) -> Value {
 
 /// Tampers, reads Secret a, and checks that restoring repairs it. Returns the announced effect and the read's output.
 fn try_out(page: &mut Page, tamper: Tamper) -> (TamperEffect, String) {
+    let flipped = if let Tamper::Flip { offset, .. } = tamper { Some(offset) } else { None };
     page.input(Input::Tamper(tamper));
     page.pass(1);
+    assert_eq!(value(page).flipped, flipped);
     let result = (value(page).tampered.expect("the value is tampered"), page.enter(1, SHOW));
     page.input(Input::Tamper(Tamper::Restore));
     page.pass(1);
