@@ -6,6 +6,7 @@ export const PAGE = process.env.PAGE ?? "http://127.0.0.1:8080/";
 const FLAGS = "--no-sandbox --disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync";
 // Test pages are short-lived, so optimize only their hottest code. Benchmarks use the browser's defaults.
 const BRIEF = process.env.NODE_TEST_CONTEXT ? ["--js-flags=--wasm-tiering-budget=200000000"] : [];
+const LATENCY = Number(process.env.LATENCY ?? 0);
 let browser;
 const started = [];
 
@@ -22,13 +23,22 @@ export async function close() {
   browser = undefined;
 }
 
+function delayMessages(ms) {
+  const post = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (...args) {
+    setTimeout(() => post.apply(this, args), ms);
+  };
+}
+
 // Opens the page and collects its console and network errors in `errors`. Motion is reduced by default, because software rendering
-// competes with the engine for CPU. `offline` enables the service worker.
-export async function open({ width = 1440, height = 900, dark = false, locale = "en-US", path = "", motion = "reduce", context, worker, offline = false, view } = {}) {
+// competes with the engine for CPU. `offline` enables the service worker. `latency` delays each message to the worker by that many ms, as a
+// slow machine does; the environment variable LATENCY sets it for all tests, to expose races.
+export async function open({ width = 1440, height = 900, dark = false, locale = "en-US", path = "", motion = "reduce", context, worker, offline = false, view, latency = LATENCY } = {}) {
   // Chromium can crash when a context with a busy service worker closes, so use a separate browser.
   const b = await (offline ? launchSeparate() : launch());
   context ??= await b.newContext({ viewport: { width, height }, colorScheme: dark ? "dark" : "light", reducedMotion: motion, locale, serviceWorkers: offline ? "allow" : "block", permissions: ["clipboard-read", "clipboard-write"] });
   const page = await context.newPage();
+  if (latency > 0) await page.addInitScript(delayMessages, latency);
   const errors = [];
   // `worker` runs in the worker before the engine has loaded.
   if (worker) page.on("worker", (w) => void w.evaluate(worker));

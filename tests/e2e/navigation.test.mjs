@@ -127,7 +127,8 @@ test("an embedded figure shows one view and saves nothing", async () => {
 });
 
 test("a breakpoint stops only matching requests", async () => {
-  const { page, context } = await open();
+  // With this latency, the page decides to follow the typed command while the breakpoint's request is still being fetched.
+  const { page, context } = await open({ latency: 150 });
   await withOptions(page, async () => {
     await page.locator(".breakpoints select").nth(0).selectOption("codec");
     await page.locator(".breakpoints select").nth(1).selectOption("POST");

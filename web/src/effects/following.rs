@@ -36,6 +36,7 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
     let in_progress = session.trace().is_some() && !session.path.steps.finished;
     let occupied = session.stepping()
         || session.looking_back()
+        || session.at_breakpoint()
         || in_progress && (session.paused() || hold::held(&session.now).is_some());
     // A lesson step that names a stage is about the write of an earlier step, whatever has been read since.
     let about_write =
@@ -66,16 +67,15 @@ fn use_typed_commands(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseRe
 /// Shows the stage at which a breakpoint has paused the cluster, whichever step was selected before.
 #[hook]
 fn use_breakpoints(ui: &Ui, session: &UseReducerHandle<Session>) {
-    let ui = ui.clone();
-    use_effect_with(
-        (session.paused() && session.ran.at_breakpoint).then_some(session.ran.event),
-        move |hit| {
-            if hit.is_some() {
-                ui.stepper(StepperAction::Go(None, Position::Latest));
-                ui.stepper(StepperAction::Play(false));
-            }
-        },
-    );
+    let (ui, trace) = (ui.clone(), session.now.trace);
+    use_effect_with(session.at_breakpoint().then_some(session.ran.event), move |hit| {
+        if let Some(trace) = hit.and(trace) {
+            // A command to follow an earlier request may still be on its way to the engine.
+            step::follow(&ui, trace);
+            ui.stepper(StepperAction::Go(None, Position::Latest));
+            ui.stepper(StepperAction::Play(false));
+        }
+    });
 }
 
 /// Pauses at the start of each typed command while "Step commands" is on.

@@ -191,6 +191,10 @@ impl Session {
         self.ran.mode == Mode::Paused
     }
 
+    pub fn at_breakpoint(&self) -> bool {
+        self.paused() && self.ran.at_breakpoint
+    }
+
     /// Whether this world has an API server, running or not; until the processes are known it is taken to have one.
     pub fn served(&self) -> bool {
         let all = &self.cluster.processes;
