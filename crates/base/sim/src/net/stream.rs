@@ -42,6 +42,8 @@ pub enum ConnectError {
 #[derive(Default)]
 pub(super) struct Streams {
     listeners: BTreeMap<String, ListenerState>,
+    /// The addresses behind each virtual address, in order of preference.
+    virtual_addresses: BTreeMap<String, Vec<String>>,
     conns: BTreeMap<u64, ConnState>,
     /// Connection attempts blocked by a partition, by link.
     dialing: BTreeMap<(String, String), Vec<Waker>>,
@@ -120,10 +122,23 @@ impl Net {
         self.0.0.net.borrow().streams.listeners.contains_key(addr)
     }
 
+    /// Makes new connections to `addr` reach the first of `targets` that a process listens on, like a virtual IP address
+    /// that fails over.
+    pub fn add_virtual_address(&self, addr: &str, targets: Vec<String>) {
+        self.0.0.net.borrow_mut().streams.virtual_addresses.insert(addr.to_owned(), targets);
+    }
+
+    fn resolve(&self, addr: &str) -> String {
+        let streams = &self.0.0.net.borrow().streams;
+        let mut targets = streams.virtual_addresses.get(addr).into_iter().flatten();
+        targets.find(|target| streams.listeners.contains_key(*target)).map_or(addr, |t| t).to_owned()
+    }
+
     /// Connects to `addr`; takes one round trip.
     pub async fn connect(&self, process: &Process, addr: &str) -> Result<Conn, ConnectError> {
         let sim = &self.0;
         let deadline = sim.now() + CONNECT_TIMEOUT;
+        let addr = &self.resolve(addr);
         loop {
             let target = sim.0.net.borrow().streams.listeners.get(addr).map(|l| l.process.clone());
             let Some(server) = target else {

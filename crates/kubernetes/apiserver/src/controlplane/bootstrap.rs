@@ -83,15 +83,15 @@ pub(crate) async fn run(plane: Rc<ControlPlane>) {
 }
 
 /// Publishes this server's address and starts renewing its leases. Errors do not block the startup.
-async fn register_server(plane: &ControlPlane) {
-    let ControlPlane { factory, loopback: client, .. } = plane;
+async fn register_server(plane: &Rc<ControlPlane>) {
+    let ControlPlane { factory, loopback: client, hostname, .. } = &**plane;
     let _ = kubernetes_service::ensure_service_cidr(client, &factory.flags).await;
     let _ = leases::renew_master_lease(factory).await;
     let _ = kubernetes_service::ensure_service(client, &factory.flags).await;
-    let _ = kubernetes_service::ensure_endpoints(client, &factory.flags).await;
-    let _ = leases::renew_peer_lease(factory).await;
-    client.env.process.spawn(leases::run_endpoint_leases(factory.clone()));
-    let identity = leases::Identity::new(&client.env, &factory.flags);
+    leases::publish_addresses(plane).await;
+    let _ = leases::renew_peer_lease(factory, hostname).await;
+    client.env.process.spawn(leases::run_endpoint_leases(plane.clone()));
+    let identity = leases::Identity::new(&client.env, &factory.flags, hostname);
     let _ = identity.renew(client).await;
     client.env.process.spawn(leases::run_identity_lease(client.clone(), identity));
 }

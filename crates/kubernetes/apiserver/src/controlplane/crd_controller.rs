@@ -150,6 +150,12 @@ async fn write_status(client: &LoopbackClient, obj: &Object, next: &Json) {
 /// definition disappears, so that a new one of the same name keeps its objects.
 async fn cleanup(client: &LoopbackClient, obj: &Rc<Object>) {
     let Some(crd) = Crd::from_object(obj) else { return };
+    // A server that lags can see a deletion after the definition has been created again.
+    if let Some(registry) = client.registries.get(GROUP, "customresourcedefinitions")
+        && registry.get(None, "", obj.name(), "").await.is_ok_and(|now| now.uid() != obj.uid())
+    {
+        return;
+    }
     let same = || client.registries.cached_crd(obj.name()).is_some_and(|now| now.uid() == obj.uid());
     while let Some(registry) = client.registries.get(&crd.group, &crd.plural) {
         let root = registry.root("");

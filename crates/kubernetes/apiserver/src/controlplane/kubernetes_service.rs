@@ -4,6 +4,8 @@ use super::LoopbackClient;
 use crate::options::Flags;
 use crate::registry::service::Cidr;
 use apimachinery::errors::ApiError;
+use apimachinery::json;
+use apimachinery::json::Json;
 use apimachinery::object::Struct;
 use apimachinery::time::Time;
 use std::rc::Rc;
@@ -26,7 +28,8 @@ pub async fn ensure_service_cidr(client: &LoopbackClient, flags: &Flags) -> Resu
     let now = Time::from_unix(client.env.unix_seconds());
     let try_update = async |existing: Option<Rc<Object>>, _: u32| {
         let mut obj = existing.map(|o| (*o).clone()).unwrap_or_else(|| obj.clone());
-        if let Some(s) = obj.typed_mut()
+        // Another API server may have set it in the meantime.
+        if let Some(s) = obj.typed_mut().filter(|s| s.list_at("status.conditions").is_empty())
             && let (Some(mut c), Some(mut m)) =
                 (Struct::named("meta/v1.Condition"), Struct::named("meta/v1.ManagedFieldsEntry"))
         {
@@ -68,14 +71,29 @@ pub async fn ensure_service(client: &LoopbackClient, flags: &Flags) -> Result<()
     client.ensure("", "services", text).await.map(|_| ())
 }
 
-pub async fn ensure_endpoints(client: &LoopbackClient, flags: &Flags) -> Result<(), ApiError> {
-    let (ip, port) = (&flags.advertise_address, flags.secure_port);
-    let text = format!(
-        r#"{{"apiVersion":"v1","kind":"Endpoints","metadata":{{"name":"kubernetes","namespace":"default","labels":{{"endpointslice.kubernetes.io/skip-mirror":"true"}}}},"subsets":[{{"addresses":[{{"ip":"{ip}"}}],"ports":[{{"name":"https","port":{port},"protocol":"TCP"}}]}}]}}"#
-    );
-    client.ensure("", "endpoints", text).await?;
-    let text = format!(
-        r#"{{"apiVersion":"discovery.k8s.io/v1","kind":"EndpointSlice","metadata":{{"name":"kubernetes","namespace":"default","labels":{{"kubernetes.io/service-name":"kubernetes"}}}},"addressType":"IPv4","endpoints":[{{"addresses":["{ip}"],"conditions":{{"ready":true}}}}],"ports":[{{"name":"https","port":{port},"protocol":"TCP"}}]}}"#
-    );
-    client.ensure("discovery.k8s.io", "endpointslices", text).await.map(|_| ())
+/// Creates the Endpoints and the EndpointSlice of the `kubernetes` Service, or updates them if their addresses differ.
+pub async fn reconcile_endpoints(
+    client: &LoopbackClient,
+    flags: &Flags,
+    ips: &[String],
+) -> Result<(), ApiError> {
+    let ports = json!([{"name": "https", "port": (i64::from(flags.secure_port)), "protocol": "TCP"}]);
+    let addresses = Json::Arr(ips.iter().map(|ip| json!({"ip": (ip.as_str())})).collect());
+    let endpoints = json!({
+        "apiVersion": "v1",
+        "kind": "Endpoints",
+        "metadata": {"name": "kubernetes", "namespace": "default", "labels": {"endpointslice.kubernetes.io/skip-mirror": "true"}},
+        "subsets": [{"addresses": addresses, "ports": (ports.clone())}]
+    });
+    client.reconcile("", "endpoints", &endpoints, "subsets[0].addresses").await?;
+    let endpoint = |ip: &String| json!({"addresses": [(ip.as_str())], "conditions": {"ready": true}});
+    let slice = json!({
+        "apiVersion": "discovery.k8s.io/v1",
+        "kind": "EndpointSlice",
+        "metadata": {"name": "kubernetes", "namespace": "default", "labels": {"kubernetes.io/service-name": "kubernetes"}},
+        "addressType": "IPv4",
+        "endpoints": (Json::Arr(ips.iter().map(endpoint).collect())),
+        "ports": ports
+    });
+    client.reconcile("discovery.k8s.io", "endpointslices", &slice, "endpoints").await
 }

@@ -1,7 +1,7 @@
 //! The leases by which API servers announce themselves: master, peer and identity leases.
 
-use super::LoopbackClient;
 use super::loopback::MANAGER;
+use super::{ControlPlane, LoopbackClient, kubernetes_service};
 use crate::options::Flags;
 use crate::registry::StorageFactory;
 use apimachinery::catalog::Gvk;
@@ -10,22 +10,19 @@ use apimachinery::object::Struct;
 use apimachinery::time::Time;
 use std::rc::Rc;
 use std::time::Duration;
-use storage::etcd3::Store;
+use storage::etcd3::{RangeOptions, Store};
 use storage::{Env, Object, StorageError, UpdateOptions, UpdatedObject};
 
 const LEASE_TTL: i64 = 15;
 
 const RENEW_INTERVAL: Duration = Duration::from_secs(10);
 
-/// The simulated host name.
-const HOST: &str = "etcdscope";
-
 /// Returns the server ID: `apiserver-` and a base32 hash of the length-prefixed host and component names.
-pub(crate) fn identity() -> String {
+pub(crate) fn identity(hostname: &str) -> String {
     use sha2::{Digest, Sha256};
     const ALPHABET: &[u8; 32] = b"abcdefghijklmnopqrstuvwxyz234567";
     let mut hash = Sha256::new();
-    for name in [HOST, MANAGER] {
+    for name in [hostname, MANAGER] {
         hash.update((name.len() as u16).to_be_bytes());
         hash.update(name);
     }
@@ -74,14 +71,18 @@ async fn put_internal(
     store.guaranteed_update(None, key, options, try_update).await.map(|_| ())
 }
 
+fn master_leases(factory: &StorageFactory) -> Store {
+    factory.internal("Endpoints", "apiServerIPInfo", "/masterleases")
+}
+
 pub async fn renew_master_lease(factory: &StorageFactory) -> Result<(), StorageError> {
     let ip = factory.flags.advertise_address.clone();
-    let leases = factory.internal("Endpoints", "apiServerIPInfo", "/masterleases");
+    let leases = master_leases(factory);
     put_internal(&leases, &format!("/masterleases/{ip}"), LEASE_TTL, |old| lease_object(old, &ip)).await
 }
 
-pub async fn renew_peer_lease(factory: &StorageFactory) -> Result<(), StorageError> {
-    let (ip, id) = (factory.flags.advertise_address.clone(), identity());
+pub async fn renew_peer_lease(factory: &StorageFactory, hostname: &str) -> Result<(), StorageError> {
+    let (ip, id) = (factory.flags.advertise_address.clone(), identity(hostname));
     let leases = factory.internal("Endpoints", "apiServerPeerIPInfo", "/peerserverleases");
     let port = i64::from(factory.flags.secure_port);
     put_internal(&leases, &format!("/peerserverleases/{id}"), LEASE_TTL, |old| {
@@ -101,37 +102,53 @@ pub async fn renew_peer_lease(factory: &StorageFactory) -> Result<(), StorageErr
     .await
 }
 
+/// Publishes the holders of master leases as the endpoints of the `kubernetes` Service (upstream's lease endpoint
+/// reconciler). A failure is retried in the next round.
+pub async fn publish_addresses(ControlPlane { factory, loopback, .. }: &ControlPlane) {
+    let listed = master_leases(factory).get_list(None, &RangeOptions::all("/masterleases", true)).await;
+    let leases = listed.map(|list| list.items).unwrap_or_default();
+    let ips: Vec<_> =
+        leases.iter().map(|lease| lease.str_at("subsets[0].addresses[0].ip").to_owned()).collect();
+    if !ips.is_empty() {
+        let _ = kubernetes_service::reconcile_endpoints(loopback, &factory.flags, &ips).await;
+    }
+}
+
 /// Renews the master and peer leases periodically.
-pub async fn run_endpoint_leases(factory: StorageFactory) {
+pub async fn run_endpoint_leases(plane: Rc<ControlPlane>) {
+    let ControlPlane { factory, hostname, .. } = &*plane;
     loop {
         factory.env.sim.sleep(RENEW_INTERVAL).await;
-        let _ = renew_master_lease(&factory).await; // retried in the next round
-        let _ = renew_peer_lease(&factory).await; // retried in the next round
+        let _ = renew_master_lease(factory).await; // retried in the next round
+        let _ = renew_peer_lease(factory, hostname).await; // retried in the next round
+        publish_addresses(&plane).await;
     }
 }
 
 /// The contents of this server's Lease in kube-system.
 pub struct Identity {
     id: String,
+    hostname: String,
     holder: String,
     peer: String,
 }
 
 impl Identity {
-    pub fn new(env: &Env, flags: &Flags) -> Identity {
-        let id = identity();
+    pub fn new(env: &Env, flags: &Flags, hostname: &str) -> Identity {
+        let id = identity(hostname);
         Identity {
             holder: format!("{id}_{}", env.uuid()),
             peer: format!("{}:{}", flags.advertise_address, flags.secure_port),
+            hostname: hostname.to_owned(),
             id,
         }
     }
 
     pub async fn renew(&self, client: &LoopbackClient) -> Result<(), ApiError> {
-        let Identity { id, holder, peer } = self;
+        let Identity { id, hostname, holder, peer } = self;
         let now = Time::from_unix_nanos(client.env.sim.unix_nanos()).to_rfc3339_micro();
         let text = format!(
-            r#"{{"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{{"name":"{id}","namespace":"kube-system","labels":{{"apiserver.kubernetes.io/identity":"kube-apiserver","kubernetes.io/hostname":"{HOST}"}},"annotations":{{"kubernetes.io/peer-advertise-address":"{peer}"}}}},"spec":{{"holderIdentity":"{holder}","leaseDurationSeconds":3600,"renewTime":"{now}"}}}}"#
+            r#"{{"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{{"name":"{id}","namespace":"kube-system","labels":{{"apiserver.kubernetes.io/identity":"kube-apiserver","kubernetes.io/hostname":"{hostname}"}},"annotations":{{"kubernetes.io/peer-advertise-address":"{peer}"}}}},"spec":{{"holderIdentity":"{holder}","leaseDurationSeconds":3600,"renewTime":"{now}"}}}}"#
         );
         let mut lease = client.ensure("coordination.k8s.io", "leases", text).await?;
         let Some(registry) = client.registries.get("coordination.k8s.io", "leases") else { return Ok(()) };

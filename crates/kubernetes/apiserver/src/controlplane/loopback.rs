@@ -39,7 +39,7 @@ impl LoopbackClient {
         registry.create(&self.hooks, &params, obj).await
     }
 
-    /// Replaces an object or its subresource, regardless of its resourceVersion.
+    /// Replaces an object or its subresource. It conflicts if the resourceVersion of `obj` is outdated.
     pub async fn update(
         &self,
         registry: &Registry,
@@ -77,6 +77,25 @@ impl LoopbackClient {
             Err(e) => Err(e),
         }
     }
+
+    /// Creates `wanted` if it is missing. If the stored object differs at `path`, replaces the top-level field that
+    /// contains `path`.
+    pub async fn reconcile(
+        &self,
+        group: &str,
+        resource: &str,
+        wanted: &Json,
+        path: &str,
+    ) -> Result<(), ApiError> {
+        let mut stored = self.ensure(group, resource, wanted.to_text()).await?;
+        if stored.to_json().at(path) == wanted.at(path) {
+            return Ok(());
+        }
+        let registry = self.registries.get(group, resource).ok_or_else(ApiError::no_such_resource)?;
+        let (gvk, wanted) = typed(wanted).ok_or_else(|| ApiError::internal("no schema"))?;
+        stored.copy_from(&Object::Typed(wanted), path.split(['.', '[']).next().unwrap_or(path));
+        self.update(&registry, &gvk, stored, MANAGER, "").await.map(drop)
+    }
 }
 
 pub(crate) fn attributes(registry: &Registry, obj: &Object, verb: Verb, subresource: &str) -> Attributes {
@@ -111,9 +130,6 @@ struct Replacement<'a> {
 impl UpdatedObjectInfo for Replacement<'_> {
     async fn updated_object(&mut self, existing: Option<&Object>, _attempt: u32) -> Result<Object, ApiError> {
         let mut obj = self.obj.clone();
-        if let Some(old) = existing {
-            obj.copy_from(old, "metadata.resourceVersion");
-        }
         self.fields.update(existing, &mut obj, self.manager);
         Ok(obj)
     }

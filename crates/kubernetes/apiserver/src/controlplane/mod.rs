@@ -27,6 +27,7 @@ pub(crate) struct ControlPlane {
     pub factory: StorageFactory,
     pub loopback: Rc<LoopbackClient>,
     pub health: Rc<Health>,
+    pub hostname: String,
 }
 
 impl ControlPlane {

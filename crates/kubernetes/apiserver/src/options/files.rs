@@ -7,6 +7,11 @@ pub trait Files {
 
     /// Appends a line to the server's log.
     fn log(&self, _line: &str) {}
+
+    /// Returns the name of the host, from which the server derives its identity.
+    fn hostname(&self) -> String {
+        "etcdscope".to_owned()
+    }
 }
 
 /// An empty file system.

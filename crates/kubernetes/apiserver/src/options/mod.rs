@@ -17,6 +17,7 @@ use feature_gates::GateSettings;
 pub use files::{Files, NoFiles};
 use parse::Raw;
 use std::collections::BTreeSet;
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::time::Duration;
 use storage::MediaType;
 pub use unmodelled::UnmodelledSetting;
@@ -85,6 +86,8 @@ pub struct Flags {
     pub service_node_port_range: (u16, u16),
     /// `--advertise-address`
     pub advertise_address: String,
+    /// `--bind-address`
+    pub bind_address: IpAddr,
     /// `--secure-port`
     pub secure_port: u16,
     /// `--allow-privileged`
@@ -132,6 +135,7 @@ impl Default for Flags {
             service_cluster_ip_range: "10.0.0.0/24".into(),
             service_node_port_range: (30000, 32767),
             advertise_address: "192.168.0.10".into(),
+            bind_address: Ipv4Addr::UNSPECIFIED.into(),
             secure_port: 6443,
             allow_privileged: false,
             token_auth_file: String::new(),
@@ -159,6 +163,13 @@ impl Flags {
         Ok(flags)
     }
 
+    /// Returns the address that clients connect to. A server that binds to all interfaces is reached at 127.0.0.1.
+    pub fn listen_address(&self) -> SocketAddr {
+        let ip =
+            if self.bind_address.is_unspecified() { Ipv4Addr::LOCALHOST.into() } else { self.bind_address };
+        SocketAddr::new(ip, self.secure_port)
+    }
+
     fn read(&mut self, raw: &Raw) -> Result<(), String> {
         raw.duration("etcd-compaction-interval", &mut self.etcd_compaction_interval)?;
         raw.duration("etcd-count-metric-poll-period", &mut self.etcd_count_metric_poll_period)?;
@@ -184,6 +195,11 @@ impl Flags {
         raw.text("service-account-signing-key-file", &mut self.service_account_signing_key_file);
         raw.array("service-account-key-file", &mut self.service_account_key_files);
         raw.array("service-account-issuer", &mut self.service_account_issuers);
+        if let Some(text) = raw.last("bind-address").filter(|text| !text.is_empty()) {
+            self.bind_address = text.trim().parse().map_err(|_| {
+                format!("invalid argument {text:?} for \"--bind-address\" flag: failed to parse IP: {text:?}")
+            })?;
+        }
         let mut port = i64::from(self.secure_port);
         raw.int("secure-port", &mut port)?;
         self.secure_port = u16::try_from(port).map_err(|_| {

@@ -39,18 +39,26 @@ pub struct ApiServer {
 }
 
 impl ApiServer {
-    /// Starts a server in `process`, listening on 127.0.0.1 at `--secure-port`.
+    /// Starts a server in `process`, listening on [`Flags::listen_address`].
     ///
     /// # Errors
-    /// Fails if the encryption configuration, the token file or a ServiceAccount key is missing or invalid.
+    /// Fails if the address is in use, or the encryption configuration, the token file or a ServiceAccount key is missing
+    /// or invalid.
     pub fn start(
         sim: &Sim,
         process: Process,
         flags: Flags,
         files: Rc<dyn Files>,
     ) -> Result<Rc<ApiServer>, StartError> {
+        let (address, hostname) = (flags.listen_address().to_string(), files.hostname());
+        if sim.net().listening(&address) {
+            return Err(StartError::Failed(format!(
+                "failed to create listener: failed to listen on {address}: listen tcp {address}: bind: address already in use"
+            )));
+        }
         let env = Env { sim: sim.clone(), process: process.clone(), metrics: metrics::new_registry() };
-        let encryption = EncryptionConfig::start(&env, &controlplane::identity(), &flags, files.clone())?;
+        let encryption =
+            EncryptionConfig::start(&env, &controlplane::identity(&hostname), &flags, files.clone())?;
         let authenticator = load_authenticator(&flags, &*files)?;
         let flags = Rc::new(flags);
         let etcd = Client::new(sim, &process, flags.etcd_servers.clone());
@@ -79,9 +87,9 @@ impl ApiServer {
             registries: registries.clone(),
             hooks: hooks.clone(),
         });
-        let control_plane = Rc::new(ControlPlane { factory, loopback, health: health.clone() });
+        let control_plane = Rc::new(ControlPlane { factory, loopback, health: health.clone(), hostname });
 
-        let listener = sim.net().listen(&process, &format!("127.0.0.1:{}", flags.secure_port));
+        let listener = sim.net().listen(&process, &address);
         let deps = HandlerDeps { env, flags, etcd, registries, authenticator, authorizer, admission, hooks };
         let server = Rc::new(ApiServer {
             deps: Rc::new(deps),

@@ -46,7 +46,7 @@ impl World {
             store.0.borrow_mut().insert((*path).to_owned(), text.as_bytes().to_vec());
         }
         let server = start(&sim, args, store.clone());
-        let address = format!("127.0.0.1:{}", server.flags().secure_port);
+        let address = server.flags().listen_address().to_string();
         let client = HttpClient::new(&sim, &sim.process("kubectl"), &address)
             .with_tls()
             .with_certificate(ADMIN)

@@ -58,6 +58,13 @@ fn advertised_address_and_port() {
 }
 
 #[test]
+fn bind_address() {
+    let w = world(&["--bind-address=127.0.0.9"]);
+    let listening = ["127.0.0.9:6443", "127.0.0.1:6443"].map(|address| w.sim.net().listening(address));
+    assert_eq!(listening, [true, false]);
+}
+
+#[test]
 fn privileged_containers_are_allowed() {
     let pod = world(&["--allow-privileged", "--disable-admission-plugins=ServiceAccount"]).post(PODS, POD);
     assert_eq!(pod.at("spec.containers[0].securityContext.privileged"), Some(&Json::Bool(true)));

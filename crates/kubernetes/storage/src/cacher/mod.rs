@@ -214,6 +214,12 @@ impl Cacher {
         self.state.borrow().resource_version
     }
 
+    /// Returns the revision of the latest event that the cache has applied, or 0. Unlike
+    /// [`Cacher::resource_version`], progress notifications do not advance it.
+    pub fn latest_event(&self) -> u64 {
+        self.state.borrow().ring.iter().next_back().map_or(0, |event| event.revision)
+    }
+
     fn cached(&self, obj: &Rc<Object>, data: Bytes, stored_size: usize) -> Rc<CachedObject> {
         let cached = Rc::new(CachedObject {
             data,
