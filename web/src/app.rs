@@ -26,6 +26,7 @@ use crate::keys::Keys;
 use crate::layout::{Layout, Mode};
 use crate::state::Ptr;
 use crate::state::address;
+use crate::state::api_server::SelectedServer;
 use crate::state::frame;
 use crate::state::link::{Link, Slots, deal};
 use crate::state::prefs::Prefs;
@@ -66,7 +67,9 @@ fn frame(props: &Props) -> Html {
     let glossary = use_glossary(prefs.lang.tag());
     let embedded = use_memo((), |()| address::embedded());
     let embedded = *embedded;
-    let ui = Ui { t, view: view.dispatcher(), link: props.link.clone(), session: session.dispatcher() };
+    let server = SelectedServer::new(&session.cluster, view.selection.api_server);
+    let ui =
+        Ui { t, server, view: view.dispatcher(), link: props.link.clone(), session: session.dispatcher() };
 
     let keys =
         Keys { ui: ui.clone(), session: session.clone(), view: view.clone(), link: props.linked.clone() };

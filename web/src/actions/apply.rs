@@ -18,7 +18,7 @@ fn command(doc: &Doc) -> String {
 /// Applies, and nothing else; a paused world runs until it is done.
 pub fn apply(ui: &Ui, doc: &Doc, paused: bool) {
     edit::write(ui, doc);
-    ask::run_in(terminals::free(ui), &command(doc), paused);
+    ask::run_in(terminals::free(ui), &ui.server.address(&command(doc)), paused);
 }
 
 /// Applies the editor's text and pauses at the start of the write.
@@ -27,14 +27,14 @@ pub fn apply_and_follow(ui: &Ui, session: &Session, view: &View) {
     run_and_follow(ui, session, view, &command(&view.editor.doc));
 }
 
-/// Types a command into an idle terminal and pauses at the start of its request.
+/// Types a command into an idle terminal, addressed to the selected API server, and pauses at the start of its request.
 pub fn run_and_follow(ui: &Ui, session: &Session, view: &View, command: &str) {
     step_through(ui, command, !session.paused(), view.stepper.stride);
 }
 
 /// Like [`run_and_follow`], for a component without access to the session. `running` is whether the cluster is.
 pub fn step_through(ui: &Ui, command: &str, running: bool, stride: Stride) {
-    let (term, line) = (terminals::free(ui), format!("{command}\n"));
+    let (term, line) = (terminals::free(ui), format!("{}\n", ui.server.address(command)));
     let ui = ui.clone();
     terminals::at_prompt(term, move |screen| {
         let run = pause_for_command(&ui, term, stride, running);

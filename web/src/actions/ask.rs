@@ -4,6 +4,7 @@ use protocol::{Fault, Input, Run, TermId};
 
 use crate::components::terminals;
 use crate::host;
+use crate::state::api_server::SelectedServer;
 
 /// The terminal that the command is typed into.
 const TERMINAL: u32 = 1;
@@ -11,8 +12,8 @@ const TERMINAL: u32 = 1;
 const PATIENCE: u64 = 8_000_000_000;
 
 /// GETs a path; a paused world runs until the response arrives.
-pub fn raw(path: &str, paused: bool) {
-    run(&format!("kubectl get --raw '{path}' | head -c 400; echo"), paused);
+pub fn raw(server: &SelectedServer, path: &str, paused: bool) {
+    run(&server.address(&format!("kubectl get --raw '{path}' | head -c 400; echo")), paused);
 }
 
 /// Types a command; a paused world runs until it ends.
@@ -26,8 +27,8 @@ pub fn run_in(term: TermId, command: &str, paused: bool) {
 }
 
 /// Ends the API server and starts it again: its watch caches are reloaded.
-pub fn restart_server(paused: bool) {
-    let process = "kube-apiserver".to_string();
+pub fn restart_server(server: &SelectedServer, paused: bool) {
+    let process = server.name.to_string();
     host::input(Input::Fault(Fault::Crash { process: process.clone() }));
     host::input(Input::Fault(Fault::Restart { process }));
     if paused {

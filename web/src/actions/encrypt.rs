@@ -12,8 +12,9 @@ pub fn secret() -> String {
     host::random(32)
 }
 
-pub fn turn(config: Option<String>, paused: bool) {
-    host::input(Input::Encryption { config });
+/// Sets the configuration of the server with this index, or of all. `None` turns encryption off.
+pub fn turn(config: Option<String>, server: Option<usize>, paused: bool) {
+    host::input(Input::Encryption { config, server });
     if paused {
         host::run(Run::Go { speed: 1000 });
     }

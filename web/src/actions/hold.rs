@@ -22,13 +22,13 @@ pub fn held(now: &Now) -> Option<&Held> {
 
 /// Holds a request and resumes the cluster.
 pub fn begin(trace: u64, stage: Stage, speed: u32) {
-    host::input(Input::Hold { trace: Some(trace), stage });
+    host::input(Input::Hold { trace: Some(trace), stage, process: None });
     host::run(Run::Go { speed });
 }
 
 /// Removes a hold.
 pub fn release(held: &Held) {
-    host::input(Input::Release { trace: held.trace, stage: held.stage });
+    host::input(Input::Release { trace: held.trace, stage: held.stage, process: held.process.clone() });
 }
 
 /// Pauses the cluster, so that the released request can be stepped, and removes a hold.
@@ -42,10 +42,9 @@ pub fn crash(process: &str) {
     host::input(Input::Fault(protocol::Fault::Crash { process: process.into() }));
 }
 
-/// Starts or stops holding every request before a stage.
-pub fn all(stage: Stage, hold: bool) {
-    let trace = None;
-    host::input(if hold { Input::Hold { trace, stage } } else { Input::Release { trace, stage } });
+/// Holds every request before a stage, in one process or in all.
+pub fn all(stage: Stage, process: Option<String>) {
+    host::input(Input::Hold { trace: None, stage, process });
 }
 
 #[cfg(test)]

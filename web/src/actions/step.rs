@@ -170,6 +170,12 @@ pub fn follow(ui: &Ui, trace: TraceId) {
     host::view(ViewCommand::Follow(Follow::Trace(trace)));
 }
 
+/// Stops following a request.
+pub fn unfollow(ui: &Ui) {
+    ui.session.dispatch(SessionAction::Follow(None));
+    host::view(ViewCommand::Follow(Follow::Nothing));
+}
+
 /// Prepares to follow the next command of a terminal, and returns the run that stops at its first phase or stage.
 pub fn follow_next_command(ui: &Ui, term: u32, stride: Stride) -> Run {
     ui.view.dispatch(ViewAction::FollowNew);

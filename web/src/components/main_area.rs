@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::api_servers;
 use super::size::use_size;
 use crate::state::session::Session;
 use crate::state::view::View;
@@ -24,10 +25,13 @@ pub fn main_area(Props { ui, session, view, detail }: &Props) -> Html {
     let (t, kind) = (ui.t, view.view_kind);
     html! {
         <main class="main" inert={session.restoring}>
-            <section class="view" id="region-main" ref={node} tabindex="-1" aria-label={t.s(kind.key())}>
-                <h2 class="vh">{ t.s(kind.key()) }</h2>
-                if let Some(size) = size { { views::main(ui, session, view, size) } }
-            </section>
+            <div class="view-column">
+                { api_servers::bar(ui, session, kind) }
+                <section class="view" id="region-main" ref={node} tabindex="-1" aria-label={t.s(kind.key())}>
+                    <h2 class="vh">{ t.s(kind.key()) }</h2>
+                    if let Some(size) = size { { views::main(ui, session, view, size) } }
+                </section>
+            </div>
             if *detail { <section class="detail" aria-label={t.s(views::detail_title(kind))}>{ views::detail(ui, session, view) }</section> }
         </main>
     }

@@ -1,5 +1,6 @@
 //! The frame and the components that several views share.
 
+pub mod api_servers;
 pub mod cells;
 pub mod dock;
 pub mod editor;

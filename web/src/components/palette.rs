@@ -116,16 +116,24 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         add(label, "", Box::new(move || open::open(&ui, name)));
     }
     let paused = props.session.paused();
+    let server = props.ui.server.clone();
+    let target = server.encryption_target();
     match props.session.cluster.encryption.is_empty() {
         _ if !props.session.served() => {}
         true => add(
             t.s("encryption.open").to_string(),
             "",
-            Box::new(move || encrypt::turn(Some(encrypt::FIRST.to_string()), paused)),
+            Box::new(move || encrypt::turn(Some(encrypt::FIRST.to_string()), target, paused)),
         ),
-        false => add(t.s("encryption.off").to_string(), "", Box::new(move || encrypt::turn(None, paused))),
+        false => {
+            add(t.s("encryption.off").to_string(), "", Box::new(move || encrypt::turn(None, target, paused)))
+        }
     }
-    add(t.s("cache.restart").to_string(), "", Box::new(move || ask::restart_server(paused)));
+    add(
+        t.f("cache.restart", &[("name", server.name.to_string())]),
+        "",
+        Box::new(move || ask::restart_server(&server, paused)),
+    );
     add(t.s("terminal.new").to_string(), "", view(|| ViewAction::Frame(FrameAction::NewTerminal)));
     add(t.s("lesson.file").to_string(), "", Box::new(lesson::pick));
     if props.session.lesson.is_some() {

@@ -103,6 +103,10 @@ fn world_panel(props: &WorldProps) -> Html {
                     <select onchange={number(|c, n| c.members = n as u8)}>
                         { for [1u8, 3, 5].into_iter().map(|n| html! { <option value={n.to_string()} selected={config.members == n}>{ n }</option> }) }
                     </select></label>
+                <label>{ t.s("servers.count") }
+                    <select data-do="apiservers" onchange={number(|c, n| c.apiservers = n as u8)}>
+                        { for (1..=protocol::MAX_APISERVERS).map(|n| html! { <option value={n.to_string()} selected={config.apiservers == n}>{ n }</option> }) }
+                    </select></label>
                 <label>{ t.s("world.nodes") }<input type="number" min="0" max="9" value={config.nodes.to_string()} onchange={number(|c, n| c.nodes = n.min(9) as u8)} /></label>
                 <label class="check"><input type="checkbox" checked={config.controllers} onchange={check} />{ t.s("world.controllers") }</label>
             </div>

@@ -11,7 +11,7 @@ use crate::state::view::View;
 use crate::ui::Ui;
 use crate::{host, subscriptions};
 
-/// Sends the pasted bytes, the breakpoints and the editor's text.
+/// Sends the pasted bytes, the breakpoints, the selected API server and the editor's text.
 #[hook]
 pub fn use_inputs(session: &Session, view: &View) {
     let own = view.bytes.own.clone();
@@ -22,6 +22,9 @@ pub fn use_inputs(session: &Session, view: &View) {
     });
     use_effect_with((session.restored, view.breakpoints.clone()), |(_, breakpoints)| {
         host::view(Command::Breakpoints(breakpoints.clone()));
+    });
+    use_effect_with((session.restored, view.selection.api_server), |(_, index)| {
+        host::view(Command::SelectApiServer(*index));
     });
     use_effect_with(
         (session.restored, session.ready, view.editor.doc.text.clone()),

@@ -10,7 +10,7 @@ use crate::components::terminals;
 use crate::host;
 use crate::state::session::{Session, SessionAction};
 use crate::state::stepper::{Position, StepperAction};
-use crate::state::view::View;
+use crate::state::view::{Select, View, ViewAction, ViewKind};
 use crate::ui::Ui;
 
 /// A command's request is followed once no other has replaced it for this long, in ms.
@@ -26,6 +26,7 @@ const CLIENTS: [&str; 3] = ["kubectl", "etcdctl", "curl"];
 pub fn use_following(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
     use_typed_commands(ui, session, view);
     use_breakpoints(ui, session);
+    use_request_server(ui, session, view);
     use_step_commands(ui, session, view);
     use_play(ui, session, view);
 }
@@ -74,6 +75,20 @@ fn use_breakpoints(ui: &Ui, session: &UseReducerHandle<Session>) {
             step::follow(&ui, trace);
             ui.stepper(StepperAction::Go(None, Position::Latest));
             ui.stepper(StepperAction::Play(false));
+        }
+    });
+}
+
+/// Selects the API server of each request that Overview starts to show.
+#[hook]
+fn use_request_server(ui: &Ui, session: &UseReducerHandle<Session>, view: &UseReducerHandle<View>) {
+    let name = session.path.request.server.as_ref();
+    let index = session.cluster.apiservers.iter().position(|server| Some(&server.process.name) == name);
+    let (dispatcher, shown) = (ui.view.clone(), view.view_kind == ViewKind::Overview);
+    let selected = view.selection.api_server;
+    use_effect_with((session.trace(), index), move |(_, index)| {
+        if let Some(index) = index.filter(|index| shown && *index != selected) {
+            dispatcher.dispatch(ViewAction::Select(Select::ApiServer(index)));
         }
     });
 }

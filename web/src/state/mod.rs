@@ -2,6 +2,7 @@
 //! language and theme, and `link` the highlighted field.
 
 pub mod address;
+pub mod api_server;
 pub mod bytes;
 pub mod documents;
 pub mod files;

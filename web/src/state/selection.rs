@@ -28,6 +28,8 @@ impl ValueFormat {
 pub struct Selection {
     /// `None` is the view's default.
     pub value_format: Option<ValueFormat>,
+    /// The index of the API server.
+    pub api_server: usize,
     /// Raft: the member, the ID of the message, and whether the sequence diagram includes heartbeats.
     pub member: Option<String>,
     pub message: Option<u64>,
@@ -50,6 +52,7 @@ impl Default for Selection {
         let cache = "pods".into();
         Selection {
             value_format: None,
+            api_server: 0,
             member: None,
             message: None,
             heartbeats: false,
@@ -66,6 +69,7 @@ impl Default for Selection {
 
 pub enum Select {
     ValueFormat(ValueFormat),
+    ApiServer(usize),
     Member(String),
     Message(u64),
     ToggleHeartbeats,
@@ -83,6 +87,7 @@ impl Selection {
     pub fn apply(&mut self, action: Select) {
         match action {
             Select::ValueFormat(format) => self.value_format = Some(format),
+            Select::ApiServer(index) => self.api_server = index,
             Select::Member(name) => self.member = Some(name),
             Select::Message(id) => self.message = Some(id),
             Select::ToggleHeartbeats => self.heartbeats = !self.heartbeats,
@@ -110,7 +115,7 @@ impl Selection {
     }
 
     pub fn forget_cluster(&mut self) {
-        self.compared = [None, None];
+        (self.api_server, self.compared) = (0, [None, None]);
         (self.member, self.message, self.read, self.encryption_draft) = (None, None, None, None);
     }
 }

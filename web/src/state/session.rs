@@ -197,8 +197,7 @@ impl Session {
 
     /// Whether this world has an API server, running or not; until the processes are known it is taken to have one.
     pub fn served(&self) -> bool {
-        let all = &self.cluster.processes;
-        all.is_empty() || all.iter().any(|p| p.name == "kube-apiserver")
+        self.cluster.processes.is_empty() || !self.cluster.apiservers.is_empty()
     }
 
     /// Where the last leader was elected, if that can be gone back to.

@@ -60,7 +60,7 @@ pub fn main(ui: &Ui, session: &Session, view: &View, size: Size) -> Html {
                 selected={view.selection.member.clone()} busy_terminals={session.terms.iter().map(|term| term.id).filter(|id| session.busy(*id)).collect::<Vec<_>>()} {table} {size} />
         },
         ViewKind::Cache => html! {
-            <CacheView {ui} now={session.ran.now} cache={session.cache.clone()} name={view.selection.cache.clone()} {table} held={watch_cache::held(&session.now)} {paused} />
+            <CacheView held={watch_cache::hold(&session.now, &ui.server.name)} ui={ui.clone()} now={session.ran.now} cache={session.cache.clone()} name={view.selection.cache.clone()} {table} {paused} />
         },
         ViewKind::Encryption => {
             html! { <EncryptionView {ui} encryption={session.encryption.clone()} selection={view.selection.clone()} values={session.compared.clone()} suggestions={session.offered.clone()} {paused} {size} /> }

@@ -12,6 +12,9 @@ pub struct Options {
     /// Number of etcd members
     #[arg(long, value_name = "1|3|5", default_value_t = 3)]
     members: u8,
+    /// Number of API servers; the second listens on 127.0.0.2:6443, the third on 127.0.0.3:6443
+    #[arg(long, value_name = "1|2|3", default_value_t = 1)]
+    apiservers: u8,
     /// kube: etcd with an API server; etcd: an empty etcd cluster at revision 1
     #[arg(long, value_parser = ["kube", "etcd"], default_value = "kube")]
     world: String,
@@ -49,6 +52,7 @@ impl Options {
         Ok(Config {
             seed: self.seed,
             members: self.members,
+            apiservers: self.apiservers,
             kube: self.world == "kube",
             nodes: self.nodes,
             hollow: self.kubelet == "hollow",
@@ -80,10 +84,9 @@ pub fn run(options: Options) -> Result<i32, String> {
         let mut out = std::io::stdout();
         let _ = out.write_all(d).and_then(|()| out.flush()); // ignore a closed pipe
     };
-    let warn = |setting: &UnmodelledSetting| {
+    let warn = |server: &str, setting: &UnmodelledSetting| {
         // Ignore a closed pipe.
-        let _ =
-            writeln!(std::io::stderr(), "etcdscope: warning: not modelled here: kube-apiserver {setting}");
+        let _ = writeln!(std::io::stderr(), "etcdscope: warning: not modelled here: {server} {setting}");
     };
     let (outcome, traces) = session::run_script(config, &text, options.trace.is_some(), print, warn)?;
     if let Some(f) = options.trace {
@@ -113,8 +116,8 @@ mod tests {
     #[test]
     fn flags_set_the_configuration() {
         assert_eq!(config(&[]), Config::default());
-        let c = config(&["--seed=2", "-", "--seed", "7", "--members=5", "--nodes=0"]);
-        assert_eq!((c.seed, c.members, c.nodes), (7, 5, 0));
+        let c = config(&["--seed=2", "-", "--seed", "7", "--members=5", "--nodes=0", "--apiservers=2"]);
+        assert_eq!((c.seed, c.members, c.nodes, c.apiservers), (7, 5, 0, 2));
         let c = config(&["--world=etcd", "--kubelet=hollow", "--controllers=off"]);
         assert_eq!((c.kube, c.hollow, c.controllers), (false, true, false));
         let c = config(&["--apiserver-flags", "--x=y --z", "--etcd-flags=--a=b"]);

@@ -1,8 +1,9 @@
 //! Runs kube-apiserver from its static Pod manifest, as a kubelet does.
 //!
-//! Saving [`MANIFEST`] restarts the server with the flags in it, and removing the file stops the server. An
-//! invalid manifest or flag leaves the server down, with the reason in [`APISERVER_LOG`].
+//! Saving the manifest restarts the server with the flags in it, and removing the file stops the server. An
+//! invalid manifest or flag leaves the server down, with the reason in its log.
 
+use crate::apiserver_instance::{ApiServerInstance, PORT};
 use apimachinery::json::Json;
 use apimachinery::klog;
 use apiserver::{ApiServer, Files, Flags, StartError, UnmodelledSetting};
@@ -13,12 +14,6 @@ use sim::{Duration, Process, Sim};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// Path of the static Pod manifest.
-pub const MANIFEST: &str = "/etc/kubernetes/manifests/kube-apiserver.yaml";
-/// Path of the EncryptionConfiguration, if encryption at rest is enabled.
-pub const ENCRYPTION_CONFIG: &str = "/etc/kubernetes/enc/encryption.yaml";
-/// Path of the log of errors and of flags that are not modelled.
-pub const APISERVER_LOG: &str = "/var/log/kube-apiserver.log";
 const TOKEN_FILE: &str = "/etc/kubernetes/pki/tokens.csv";
 /// Path of the key that signs ServiceAccount tokens.
 pub(crate) const SERVICE_ACCOUNT_KEY: &str = "/etc/kubernetes/pki/sa.key";
@@ -32,6 +27,7 @@ const RESTART_DELAY: Duration = Duration::from_millis(100);
 struct Disk {
     sim: Sim,
     fs: Fs,
+    instance: ApiServerInstance,
 }
 
 impl Files for Disk {
@@ -40,22 +36,28 @@ impl Files for Disk {
     }
 
     fn log(&self, line: &str) {
-        let mut log = self.read(APISERVER_LOG).unwrap_or_default();
+        let path = self.instance.log();
+        let mut log = self.read(&path).unwrap_or_default();
         log.extend_from_slice(line.as_bytes());
         log.push(b'\n');
         self.fs.set_clock(self.sim.unix_nanos());
         // A failure to log does not affect the server.
-        let _ = self.fs.write_all(APISERVER_LOG, &log);
+        let _ = self.fs.write_all(&path, &log);
+    }
+
+    fn hostname(&self) -> String {
+        self.instance.hostname()
     }
 }
 
 type WarningHandler = Box<dyn Fn(&UnmodelledSetting)>;
 
-/// Starts, stops and restarts the API server. Clones share the same server.
+/// Starts, stops and restarts one API server. Clones share the same server.
 #[derive(Clone)]
 pub struct ApiServerSupervisor {
     sim: Sim,
     fs: Fs,
+    instance: ApiServerInstance,
     process: Process,
     server: Rc<RefCell<Option<Rc<ApiServer>>>>,
     /// The settings of the last valid manifest that are not modelled.
@@ -86,11 +88,11 @@ users:
     )
 }
 
-fn manifest(config: &Config, etcd: &[String]) -> String {
+fn manifest(instance: ApiServerInstance, config: &Config, etcd: &[String]) -> String {
     let mut flags = vec![
-        "--advertise-address=192.168.0.10".to_owned(),
-        "--bind-address=127.0.0.1".to_owned(),
-        "--secure-port=6443".to_owned(),
+        format!("--advertise-address={}", instance.advertise_address()),
+        format!("--bind-address={}", instance.bind_address()),
+        format!("--secure-port={PORT}"),
         format!("--etcd-servers={}", etcd.join(",")),
         "--authorization-mode=Node,RBAC".to_owned(),
         "--allow-privileged=true".to_owned(),
@@ -101,14 +103,15 @@ fn manifest(config: &Config, etcd: &[String]) -> String {
         "--service-cluster-ip-range=10.96.0.0/12".to_owned(),
     ];
     if config.encryption.is_some() {
-        flags.push(format!("--encryption-provider-config={ENCRYPTION_CONFIG}"));
+        flags.push(format!("--encryption-provider-config={}", instance.encryption_config()));
     }
     flags.extend(config.apiserver_flags.split_whitespace().map(str::to_owned));
-    let mut text = String::from(
+    let name = instance.name();
+    let mut text = format!(
         "apiVersion: v1
 kind: Pod
 metadata:
-  name: kube-apiserver
+  name: {name}
   namespace: kube-system
 spec:
   containers:
@@ -128,11 +131,11 @@ spec:
 }
 
 /// Returns the command-line arguments of a static Pod's first container.
-fn flags_of(text: &[u8]) -> Result<Vec<String>, String> {
-    let pod = apimachinery::yaml::to_json(text).map_err(|e| format!("{MANIFEST}: {}", e.converting()))?;
+fn flags_of(path: &str, text: &[u8]) -> Result<Vec<String>, String> {
+    let pod = apimachinery::yaml::to_json(text).map_err(|e| format!("{path}: {}", e.converting()))?;
     let container = pod
         .at("spec.containers[0]")
-        .ok_or_else(|| format!("{MANIFEST}: couldn't parse as pod(no containers): it has nothing to run"))?;
+        .ok_or_else(|| format!("{path}: couldn't parse as pod(no containers): it has nothing to run"))?;
     let words = |key: &str| -> Vec<String> {
         container.items_at(key).iter().filter_map(Json::as_str).map(str::to_owned).collect()
     };
@@ -145,6 +148,7 @@ impl ApiServerSupervisor {
     pub fn install(
         sim: &Sim,
         fs: &Fs,
+        instance: ApiServerInstance,
         config: &Config,
         etcd: &[String],
     ) -> Result<ApiServerSupervisor, String> {
@@ -161,14 +165,15 @@ impl ApiServerSupervisor {
         install(SERVICE_ACCOUNT_PUBLIC_KEY, jwt::DEFAULT_PUBLIC_KEY)?;
         install(TOKEN_FILE, &format!("{ADMIN_TOKEN},admin,admin,system:masters\n"))?;
         if let Some(text) = &config.encryption {
-            install(ENCRYPTION_CONFIG, text)?;
+            install(&instance.encryption_config(), text)?;
         }
-        let fresh = fs.stat(MANIFEST).is_err();
-        install(MANIFEST, &manifest(config, etcd))?;
-        let process = sim.process("kube-apiserver");
+        let fresh = fs.stat(&instance.manifest()).is_err();
+        install(&instance.manifest(), &manifest(instance, config, etcd))?;
+        let process = sim.process(&instance.name());
         let supervisor = ApiServerSupervisor {
             sim: sim.clone(),
             fs: fs.clone(),
+            instance,
             process,
             server: Rc::default(),
             not_modelled: Rc::default(),
@@ -177,7 +182,7 @@ impl ApiServerSupervisor {
         // A saved cluster must open even if its manifest is invalid, so that the user can repair it.
         supervisor
             .start()
-            .or_else(|error| if fresh { Err(format!("kube-apiserver: {error}")) } else { Ok(()) })?;
+            .or_else(|error| if fresh { Err(format!("{}: {error}", instance.name())) } else { Ok(()) })?;
         let p = supervisor.clone();
         sim.process("kubelet").spawn(async move { p.watch_manifest().await });
         Ok(supervisor)
@@ -185,7 +190,8 @@ impl ApiServerSupervisor {
 
     /// Restarts the server whenever its manifest changes.
     async fn watch_manifest(&self) {
-        let stamp = || self.fs.stat(MANIFEST).ok().map(|s| (s.mtime, s.size));
+        let path = self.instance.manifest();
+        let stamp = || self.fs.stat(&path).ok().map(|s| (s.mtime, s.size));
         let (mut last, mut seen) = (stamp(), self.fs.changes());
         loop {
             self.fs.changed(seen).await;
@@ -202,7 +208,7 @@ impl ApiServerSupervisor {
         }
     }
 
-    /// Starts the server unless it is running. A startup error is also appended to [`APISERVER_LOG`].
+    /// Starts the server unless it is running. A startup error is also appended to its log.
     pub fn start(&self) -> Result<(), String> {
         if self.server.borrow().is_some() && self.process.alive() {
             return Ok(());
@@ -227,12 +233,18 @@ impl ApiServerSupervisor {
     }
 
     fn disk(&self) -> Disk {
-        Disk { sim: self.sim.clone(), fs: self.fs.clone() }
+        Disk { sim: self.sim.clone(), fs: self.fs.clone(), instance: self.instance }
+    }
+
+    /// Returns the flags in the manifest, or the reason why the server cannot start with it.
+    pub fn flags(&self) -> Result<Flags, StartError> {
+        let path = self.instance.manifest();
+        let text = self.fs.read(&path).map_err(|e| StartError::Usage(format!("{path}: {e}")))?;
+        Flags::parse(&flags_of(&path, &text).map_err(StartError::Usage)?)
     }
 
     fn try_start(&self) -> Result<Rc<ApiServer>, StartError> {
-        let text = self.fs.read(MANIFEST).map_err(|e| StartError::Usage(format!("{MANIFEST}: {e}")))?;
-        let flags = Flags::parse(&flags_of(&text).map_err(StartError::Usage)?)?;
+        let flags = self.flags()?;
         self.report(&flags);
         self.process.restart();
         ApiServer::start(&self.sim, self.process.clone(), flags, Rc::new(self.disk()))
@@ -275,6 +287,11 @@ impl ApiServerSupervisor {
         self.process.crash();
     }
 
+    /// Returns the server's name, address and files.
+    pub fn instance(&self) -> ApiServerInstance {
+        self.instance
+    }
+
     /// The server's process.
     pub fn process(&self) -> &Process {
         &self.process
@@ -289,7 +306,8 @@ impl ApiServerSupervisor {
     /// manifest is missing or has no flags.
     pub fn set_encryption(&self, config: Option<&str>) -> Result<(), String> {
         let flag = "--encryption-provider-config=";
-        let text = self.fs.read(MANIFEST).map_err(|e| format!("{MANIFEST}: {e}"))?;
+        let (manifest, file) = (self.instance.manifest(), self.instance.encryption_config());
+        let text = self.fs.read(&manifest).map_err(|e| format!("{manifest}: {e}"))?;
         let text = String::from_utf8_lossy(&text).into_owned();
         let mut lines: Vec<String> = text
             .lines()
@@ -298,15 +316,13 @@ impl ApiServerSupervisor {
             .collect();
         self.fs.set_clock(self.sim.unix_nanos());
         if let Some(config) = config {
-            self.fs
-                .write_all(ENCRYPTION_CONFIG, config.as_bytes())
-                .map_err(|e| format!("{ENCRYPTION_CONFIG}: {e}"))?;
+            self.fs.write_all(&file, config.as_bytes()).map_err(|e| format!("{file}: {e}"))?;
             let is_flag = |l: &String| l.trim_start().starts_with("- --");
-            let at = lines.iter().rposition(is_flag).ok_or_else(|| format!("{MANIFEST}: no flags"))?;
+            let at = lines.iter().rposition(is_flag).ok_or_else(|| format!("{manifest}: no flags"))?;
             let indent: String = lines[at].chars().take_while(|c| *c == ' ').collect();
-            lines.insert(at + 1, format!("{indent}- {flag}{ENCRYPTION_CONFIG}"));
+            lines.insert(at + 1, format!("{indent}- {flag}{file}"));
         }
         let text = lines.join("\n") + "\n";
-        self.fs.write_all(MANIFEST, text.as_bytes()).map_err(|e| format!("{MANIFEST}: {e}"))
+        self.fs.write_all(&manifest, text.as_bytes()).map_err(|e| format!("{manifest}: {e}"))
     }
 }

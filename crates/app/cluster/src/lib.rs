@@ -1,8 +1,8 @@
-//! Composes the processes of a simulated cluster, supervises the API server, and saves what survives a restart.
+//! Composes the processes of a simulated cluster, supervises the API servers, and saves what survives a restart.
 //!
 //! ```text
 //!   Config ───────┐            ┌─ etcd members, each with a disk
-//!                 ├─▶ World ───┼─ kube-apiserver, run from its static Pod manifest
+//!                 ├─▶ World ───┼─ kube-apiservers, each run from its static Pod manifest
 //!   SavedCluster ─┘     │      ├─ scheduler, controllers, kubelets
 //!        ▲              │      └─ terminals, which share one file system
 //!        └──── save ────┘
@@ -10,6 +10,7 @@
 
 #![warn(missing_docs)]
 
+mod apiserver_instance;
 mod apiserver_supervisor;
 mod commands;
 mod pki;
@@ -17,7 +18,8 @@ mod save;
 mod world;
 
 pub use apiserver::UnmodelledSetting;
-pub use apiserver_supervisor::{APISERVER_LOG, ApiServerSupervisor, ENCRYPTION_CONFIG};
+pub use apiserver_instance::ApiServerInstance;
+pub use apiserver_supervisor::ApiServerSupervisor;
 pub use commands::commands;
 pub use save::{LoadError, SavedCluster};
 pub use world::{ScriptStatus, World, home_path};

@@ -1,14 +1,14 @@
 //! Starts the processes of a cluster and runs scripts against them.
 
-use crate::ApiServerSupervisor;
 use crate::apiserver_supervisor::SERVICE_ACCOUNT_KEY;
 use crate::commands::commands;
 use crate::save::SavedCluster;
+use crate::{ApiServerInstance, ApiServerSupervisor};
 use apiserver::ApiServer;
 use controllers::{Controllers, kubelet::Profile};
 use etcd_server::{Cluster, ClusterConfig};
-use protocol::Config;
 use protocol::samples::SAMPLES;
+use protocol::{Config, MAX_APISERVERS};
 use shell::{Commands, Fs, Host, NoHost, Session, SessionEvent};
 use sim::{Duration, Process, Sim};
 use std::cell::{Cell, RefCell};
@@ -16,7 +16,8 @@ use std::rc::Rc;
 
 /// Virtual time after which a script is abandoned.
 const SCRIPT_TIMEOUT: Duration = Duration::from_secs(3 * 24 * 3600);
-const API_SERVER: &str = "127.0.0.1:6443";
+/// With several API servers, controllers and kubelets connect to this address, which leads to the first that is running.
+const VIRTUAL_ADDRESS: &str = "192.168.0.100:6443";
 const STARTUP_TIMEOUT: Duration = Duration::from_secs(60);
 const READINESS_INTERVAL: Duration = Duration::from_millis(1);
 /// The last key that the API server writes during bootstrap.
@@ -31,12 +32,12 @@ pub enum ScriptStatus {
     StillRunning,
 }
 
-/// One simulated machine that runs etcd and, if configured, the API server, controllers and kubelets.
+/// One simulated machine that runs etcd and, if configured, the API servers, controllers and kubelets.
 pub struct World {
     sim: Sim,
     config: Config,
     etcd: Cluster,
-    apiserver: Option<ApiServerSupervisor>,
+    apiservers: Vec<ApiServerSupervisor>,
     controllers: Option<Controllers>,
     fs: Fs,
     commands: Rc<Commands>,
@@ -88,6 +89,15 @@ impl World {
         if ![1, 3, 5].contains(&config.members) {
             return Err(format!("{} members: a cluster here has 1, 3 or 5", config.members));
         }
+        if !(1..=MAX_APISERVERS).contains(&config.apiservers) {
+            return Err(format!(
+                "{} API servers: a cluster here has 1 to {MAX_APISERVERS}",
+                config.apiservers
+            ));
+        }
+        if config.apiservers > 1 && !config.kube {
+            return Err(format!("{} API servers: this cluster runs only etcd", config.apiservers));
+        }
         let members = u32::from(config.members);
         let etcd_config = ClusterConfig { members, ..ClusterConfig::default() }
             .with_flags(&config.etcd_flags)
@@ -106,24 +116,33 @@ impl World {
             }
         }
         let etcd = Cluster::start(&sim, etcd_config);
-        let apiserver = if config.kube {
+        let (mut apiservers, mut controllers) = (Vec::new(), None);
+        if config.kube {
             kms::Plugin::new(&sim).start();
-            Some(ApiServerSupervisor::install(&sim, &fs, &config, &etcd.client_urls())?)
-        } else {
-            None
-        };
-        let controllers = apiserver
-            .as_ref()
-            .map(|_| Controllers::start(&sim, controllers_config(&config, &fs), API_SERVER));
-        Ok(World { sim, config, etcd, apiserver, controllers, fs, commands: Rc::new(commands()) })
+            let mut addresses = Vec::new();
+            for instance in (0..usize::from(config.apiservers)).map(ApiServerInstance) {
+                apiservers.push(ApiServerSupervisor::install(
+                    &sim,
+                    &fs,
+                    instance,
+                    &config,
+                    &etcd.client_urls(),
+                )?);
+                addresses.push(instance.address());
+            }
+            let address = if let [only] = addresses.as_slice() { only } else { VIRTUAL_ADDRESS };
+            controllers = Some(Controllers::start(&sim, controllers_config(&config, &fs), address));
+            sim.net().add_virtual_address(VIRTUAL_ADDRESS, addresses);
+        }
+        Ok(World { sim, config, etcd, apiservers, controllers, fs, commands: Rc::new(commands()) })
     }
 
-    /// Reports whether etcd has a leader, all members have published their client URLs, and the API server
+    /// Reports whether etcd has a leader, all members have published their client URLs, and the API servers
     /// and controllers have finished starting.
     pub fn ready(&self) -> bool {
         // This is polled during startup, so check first the condition that is met last.
         let bootstrapped = |member| self.has_key(member, LAST_BOOTSTRAP_KEY);
-        if self.apiserver.is_some() && !(0..self.etcd.len()).any(bootstrapped) {
+        if self.config.kube && !(0..self.etcd.len()).any(bootstrapped) {
             return false;
         }
         let Some(leader) = self.etcd.leader() else { return false };
@@ -135,7 +154,7 @@ impl World {
         let live = |c: &Controllers| c.ready();
         applied
             && self.controllers.as_ref().is_none_or(live)
-            && self.apiserver.as_ref().is_none_or(|p| {
+            && self.apiservers.iter().all(|p| {
                 p.with_server(|s| s.ready()) == Some(true) && self.has_key(leader, LAST_BOOTSTRAP_KEY)
             })
     }
@@ -153,9 +172,9 @@ impl World {
         self.controllers.as_ref()
     }
 
-    /// Returns the API server's supervisor, or `None` if only etcd runs.
-    pub fn apiserver(&self) -> Option<&ApiServerSupervisor> {
-        self.apiserver.as_ref()
+    /// Returns the supervisors of the API servers; none if only etcd runs.
+    pub fn apiservers(&self) -> &[ApiServerSupervisor] {
+        &self.apiservers
     }
 
     /// Returns the KMS plugin, or `None` if only etcd runs.
@@ -163,9 +182,9 @@ impl World {
         self.config.kube.then(|| kms::Plugin::new(&self.sim))
     }
 
-    /// Calls `f` with the API server, or returns `None` if it is not running.
+    /// Calls `f` with the first API server that is running, if any is.
     pub fn with_apiserver<T>(&self, f: impl FnOnce(&ApiServer) -> T) -> Option<T> {
-        self.apiserver.as_ref()?.with_server(f)
+        self.apiservers.iter().find(|server| server.with_server(|_| ()).is_some())?.with_server(f)
     }
 
     /// Calls `f` with the store of the running member with the highest applied index, if any is running.

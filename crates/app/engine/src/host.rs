@@ -57,8 +57,13 @@ fn run_script(body: &[u8]) -> Result<Vec<u8>, String> {
     let (config, script) = protocol::decode::<(Config, String)>(body)?;
     let output = Rc::new(RefCell::new(Vec::new()));
     let sink = output.clone();
-    let (_, traces) =
-        session::run_script(config, &script, true, move |d| sink.borrow_mut().extend_from_slice(d), |_| ())?;
+    let (_, traces) = session::run_script(
+        config,
+        &script,
+        true,
+        move |d| sink.borrow_mut().extend_from_slice(d),
+        |_, _| (),
+    )?;
     let output = output.take();
     Ok([&(output.len() as u32).to_le_bytes()[..], &output, traces.as_bytes()].concat())
 }

@@ -229,6 +229,7 @@ fn config(node: &Node) -> Config {
     node.allow_fields(&[
         "seed",
         "members",
+        "apiservers",
         "nodes",
         "controllers",
         "kube",
@@ -243,6 +244,7 @@ fn config(node: &Node) -> Config {
     Config {
         seed: node.get("seed").number(0, i64::MAX as u64, Some(default.seed)),
         members,
+        apiservers: node.get("apiservers").number(1, protocol::MAX_APISERVERS.into(), Some(1)) as u8,
         nodes: node.get("nodes").number(0, 10, Some(u64::from(default.nodes))) as u8,
         controllers: node.get("controllers").boolean(default.controllers),
         kube: node.get("kube").boolean(default.kube),

@@ -150,10 +150,10 @@ impl Move {
             Move::Line { terminal: term, line, .. } => Input::TermLine { term, line },
             Move::Interrupt(term) => Input::TermInterrupt { term },
             Move::Fault(fault) => Input::Fault(fault),
-            Move::Encryption(config) => Input::Encryption { config },
+            Move::Encryption(config) => Input::Encryption { config, server: None },
             Move::File { path, text } => Input::WriteFile { path, data: text.into_bytes() },
-            Move::Hold(stage) => Input::Hold { trace: None, stage },
-            Move::Release(stage) => Input::Release { trace: None, stage },
+            Move::Hold(stage) => Input::Hold { trace: None, stage, process: None },
+            Move::Release(stage) => Input::Release { trace: None, stage, process: None },
         })
     }
 

@@ -62,6 +62,16 @@ pub struct Config {
     /// Whether to write the [`samples`] to the home directory.
     #[serde(default)]
     pub samples: bool,
+    /// API servers: 1 to [`MAX_APISERVERS`].
+    #[serde(default = "one")]
+    pub apiservers: u8,
+}
+
+/// The largest number of API servers.
+pub const MAX_APISERVERS: u8 = 3;
+
+fn one() -> u8 {
+    1
 }
 
 impl Config {
@@ -84,6 +94,7 @@ impl Default for Config {
             apiserver_flags: String::new(),
             etcd_flags: String::new(),
             samples: false,
+            apiservers: 1,
         }
     }
 }
@@ -118,8 +129,12 @@ pub enum Input {
     /// saving.
     Edited { effect: u64, text: Option<String> },
     /// Enables encryption at rest with this EncryptionConfiguration, or disables it, and restarts the API
-    /// server. An invalid configuration is rejected.
-    Encryption { config: Option<String> },
+    /// server with the index `server`, or all of them. An invalid configuration is rejected.
+    Encryption {
+        config: Option<String>,
+        #[serde(default)]
+        server: Option<usize>,
+    },
     /// Injects or clears a fault.
     Fault(Fault),
     /// Blocks a request (every request, if `trace` is `None`) before a stage while the cluster keeps running.
@@ -127,12 +142,17 @@ pub enum Input {
         trace: Option<TraceId>,
         #[serde(alias = "station")]
         stage: Stage,
+        /// Limits the hold to one process.
+        #[serde(default)]
+        process: Option<String>,
     },
     /// Removes the [`Input::Hold`] with the same fields.
     Release {
         trace: Option<TraceId>,
         #[serde(alias = "station")]
         stage: Stage,
+        #[serde(default)]
+        process: Option<String>,
     },
     /// An action in the running lesson.
     Lesson(lesson::LessonAction),

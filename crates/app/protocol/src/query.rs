@@ -13,7 +13,7 @@ pub mod replication;
 mod steps;
 mod value;
 
-pub use cluster::{Cluster, Entry, Link, Member, Process, RaftRole, Setting};
+pub use cluster::{ApiServer, Cluster, Entry, Link, Member, Process, RaftRole, Setting};
 pub use keys::{Key, KeyRow, Keys, Write};
 pub use path::{Held, Now, Outcome, Path, Request, StageDetail, StageSpan, Strip, StripSpan, WatchEvent};
 pub use steps::{RequestStep, Steps, Stride};

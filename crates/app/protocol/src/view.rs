@@ -18,6 +18,8 @@ pub enum View {
     SetDecoderInput { data: Vec<u8> },
     /// Selects the request to step through.
     Follow(Follow),
+    /// Selects the API server, by index, whose watch cache and encryption configuration the queries use.
+    SelectApiServer(usize),
     /// Replaces the breakpoints.
     Breakpoints(Vec<Breakpoint>),
     /// Requests [`crate::Event::Diagnostics`] for a manifest, or for a shell script that starts with `#!`.

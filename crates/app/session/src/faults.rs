@@ -108,7 +108,7 @@ impl FaultInjector {
                 Pause => world.etcd().pause(i),
                 Resume => world.etcd().resume(i),
             }
-        } else if let Some(apiserver) = world.apiserver().filter(|s| s.process().name() == name) {
+        } else if let Some(apiserver) = world.apiservers().iter().find(|s| s.process().name() == name) {
             match action {
                 Crash => apiserver.crash(),
                 Restart => drop(apiserver.start()), // A failure is written to its log.

@@ -157,8 +157,7 @@ impl Probe<'_> {
     /// Reports whether the object at `key` has `field`. An empty `key` matches any object.
     pub fn has_field(&self, key: &str, field: &str) -> bool {
         let read = |kv: &Rc<KeyValue>| {
-            let Some(supervisor) = self.world.apiserver() else { return false };
-            let opened = supervisor.with_server(|s| store::decrypt_with(s, &kv.key, &kv.value));
+            let opened = self.world.with_apiserver(|s| store::decrypt_with(s, &kv.key, &kv.value));
             let json =
                 opened.and_then(Result::ok).and_then(|b| inspect::decode::object_json(&b).ok().flatten());
             json.is_some_and(|j| j.at(field).is_some())
@@ -209,8 +208,8 @@ impl Probe<'_> {
         f: impl FnOnce(&apiserver::registry::Registry) -> Result<T, String>,
     ) -> Result<T, String> {
         let (name, group) = resource.split_once('.').unwrap_or((resource, ""));
-        let supervisor = self.world.apiserver().ok_or("this cluster has no API server")?;
-        let found = supervisor.with_server(|s| s.registry(group, name));
+        self.world.apiservers().first().ok_or("this cluster has no API server")?;
+        let found = self.world.with_apiserver(|s| s.registry(group, name));
         let registry = found.ok_or("kube-apiserver is not running")?;
         f(&*registry.ok_or_else(|| format!("the server doesn't have a resource type {resource:?}"))?)
     }

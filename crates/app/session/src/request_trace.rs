@@ -101,3 +101,8 @@ fn quote(word: &str) -> String {
         false => format!("'{}'", word.replace('\'', r"'\''")),
     }
 }
+
+/// Returns the process of the API server that received a request.
+pub fn server(t: &TraceRecord) -> Option<&str> {
+    t.spans_of(Stage::Http).next().map(|span| &*span.process)
+}

@@ -2,11 +2,12 @@
 
 use cluster::{ScriptStatus, UnmodelledSetting, World};
 use protocol::Config;
+use std::rc::Rc;
 
 /// Runs `script` in a new cluster. If `traced`, also returns all traces as [`crate::traces_data`].
 ///
-/// `print` receives the script's output, and `warn` each API server setting that is not modelled, including those
-/// that the script adds to the manifest.
+/// `print` receives the script's output, and `warn` the name of an API server and each of its settings that is not
+/// modelled, including those that the script adds to the manifest.
 ///
 /// # Errors
 /// Fails if the configuration is invalid.
@@ -15,11 +16,13 @@ pub fn run_script(
     script: &str,
     traced: bool,
     print: impl Fn(&[u8]) + 'static,
-    warn: impl Fn(&UnmodelledSetting) + 'static,
+    warn: impl Fn(&str, &UnmodelledSetting) + 'static,
 ) -> Result<(ScriptStatus, String), String> {
     let world = World::boot(config, None)?;
-    if let Some(apiserver) = world.apiserver() {
-        apiserver.on_not_modelled(warn);
+    let warn = Rc::new(warn);
+    for apiserver in world.apiservers() {
+        let (warn, name) = (warn.clone(), apiserver.instance().name());
+        apiserver.on_not_modelled(move |setting| warn(&name, setting));
     }
     if traced {
         world.sim().trace().keep_all();

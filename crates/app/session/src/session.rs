@@ -11,7 +11,7 @@ use crate::tamper::Tamperer;
 use crate::terminals::Terminals;
 use crate::trace_eviction::TraceEvictor;
 use crate::{CommandLog, Probe};
-use cluster::{ENCRYPTION_CONFIG, SavedCluster, World};
+use cluster::{SavedCluster, World};
 use encryption::EncryptionConfiguration;
 use protocol::host::Boot;
 use protocol::view::Breakpoint;
@@ -36,6 +36,8 @@ pub struct Session {
     before_last_command: Option<TraceId>,
     /// User-supplied input for the value decoder.
     decoder_input: Vec<u8>,
+    /// The index of the API server that queries describe.
+    selected_apiserver: usize,
 }
 
 impl Session {
@@ -61,6 +63,7 @@ impl Session {
             span_cache: SpanCache::default(),
             before_last_command: None,
             decoder_input: Vec::new(),
+            selected_apiserver: 0,
         })
     }
 
@@ -123,18 +126,22 @@ impl Session {
                     self.outbox.reject(&from, &reason);
                 }
             }
-            Input::Encryption { config } => {
-                if let Err(reason) = self.set_encryption(config.as_deref()) {
+            Input::Encryption { config, server } => {
+                if let Err(reason) = self.set_encryption(config.as_deref(), server) {
                     self.outbox.reject("encryption", &reason);
                 }
             }
             Input::Tamper(tamper) => self.tamperer.apply(&tamper, &self.world, &self.outbox),
             Input::Fault(fault) => self.faults.inject(fault, &self.world, &self.outbox),
-            Input::Hold { trace, stage } => {
-                self.world.sim().trace().hold(Hold { trace: trace.map(TraceId), stage: Some(stage) });
+            Input::Hold { trace, stage, process } => {
+                self.world.sim().trace().hold(Hold {
+                    trace: trace.map(TraceId),
+                    stage: Some(stage),
+                    process,
+                });
             }
-            Input::Release { trace, stage } => {
-                let hold = Hold { trace: trace.map(TraceId), stage: Some(stage) };
+            Input::Release { trace, stage, process } => {
+                let hold = Hold { trace: trace.map(TraceId), stage: Some(stage), process };
                 self.world.sim().trace().release(&hold);
             }
             Input::Lesson(_) => self.outbox.reject("lesson", "no lesson is running"),
@@ -142,13 +149,19 @@ impl Session {
     }
 
     /// Validates the configuration first: unlike editing the file by hand, this cannot take the server down.
-    fn set_encryption(&self, config: Option<&str>) -> Result<(), String> {
-        let apiserver = self.world.apiserver().ok_or("this cluster has no API server")?;
+    fn set_encryption(&self, config: Option<&str>, server: Option<usize>) -> Result<(), String> {
+        let all = self.world.apiservers();
+        let targets = server.map_or(Some(all), |index| all.get(index).map(std::slice::from_ref));
+        let Some(targets @ [first, ..]) = targets else { return Err("no such API server".to_owned()) };
         if let Some(text) = config {
-            EncryptionConfiguration::load(ENCRYPTION_CONFIG, Some(text.as_bytes()), false)
-                .map_err(|e| e.to_string())?;
+            EncryptionConfiguration::load(
+                &first.instance().encryption_config(),
+                Some(text.as_bytes()),
+                false,
+            )
+            .map_err(|e| e.to_string())?;
         }
-        apiserver.set_encryption(config)
+        targets.iter().try_for_each(|server| server.set_encryption(config))
     }
 
     fn handle_view(&mut self, view: View) {
@@ -156,10 +169,17 @@ impl Session {
             View::Subscribe { id, query } => self.subscriptions.subscribe(id, query),
             View::Unsubscribe { id } => self.subscriptions.unsubscribe(id),
             View::SetDecoderInput { data } => self.decoder_input = data,
-            View::Follow(follow) => self.stepper.follow(follow, self.world.sim()),
+            View::Follow(follow) => {
+                self.stepper.follow(follow, self.world.sim());
+                self.subscriptions.invalidate();
+            }
+            View::SelectApiServer(index) => {
+                self.selected_apiserver = index;
+                self.subscriptions.reevaluate();
+            }
             View::Breakpoints(list) => {
                 let point = |b: &Breakpoint| {
-                    let at = Hold { trace: b.trace.map(TraceId), stage: Some(b.stage) };
+                    let at = Hold { trace: b.trace.map(TraceId), stage: Some(b.stage), process: None };
                     sim::Breakpoint { at, verb: b.verb.clone(), resource: b.resource.clone() }
                 };
                 self.world.sim().trace().set_breakpoints(list.iter().map(point).collect());
@@ -237,6 +257,7 @@ impl Session {
         self.terminals.report_running(&self.outbox);
         let context = QueryContext {
             world: &self.world,
+            server: self.world.apiservers().get(self.selected_apiserver).or(self.world.apiservers().first()),
             requests: RequestQueries {
                 world: &self.world,
                 followed: self.stepper.followed(),

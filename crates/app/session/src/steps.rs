@@ -12,7 +12,7 @@
 //! A stage's span opens in the event in which the previous stage of its process passes, so the next step is usually an
 //! open span. It has to be predicted only while a request crosses the network. While a response does, it is unknown.
 
-use crate::request_trace::outcome;
+use crate::request_trace::{outcome, server};
 use protocol::query::{RequestStep, Steps};
 use sim::{Duration, SpanId, SpanRecord, Time, TraceRecord};
 use std::collections::BTreeMap;
@@ -295,14 +295,26 @@ fn after_response(t: &TraceRecord, proposal: Option<SpanId>, now: Time) -> (Vec<
     (line, pending.then_some(Stage::DbPage))
 }
 
-/// Follows a write's event from etcd to the first client, through the API server if that watches the key.
+/// Follows a write's event from etcd to the first client, through an API server if one watches the key: by
+/// preference the one that received the write.
 fn watch_event<'a>(
     t: &'a TraceRecord,
     spans: Vec<&'a SpanRecord>,
     now: Time,
 ) -> (Vec<&'a SpanRecord>, Option<Stage>) {
     let to_api_server = |span: &SpanRecord| find!(span.attributes, Attribute::EtcdWatchSent { watch_trace, .. } => watch_trace.is_none());
-    let sent = spans.iter().find(|span| to_api_server(span) == Some(true));
+    // Whether another server has received the event; `None` while it is in transit.
+    let elsewhere = |sent: &SpanRecord| {
+        let received = t.spans.iter().find(|span| span.parent == Some(sent.id))?;
+        Some(server(t).is_some_and(|server| server != &*received.process))
+    };
+    let sent = spans
+        .iter()
+        .filter(|span| to_api_server(span) == Some(true))
+        .min_by_key(|span| elsewhere(span).map_or(1, |elsewhere| if elsewhere { 2 } else { 0 }));
+    if sent.is_some_and(|sent| elsewhere(sent) == Some(true) && is_recent(sent, now)) {
+        return (Vec::new(), Some(Stage::EtcdWatch));
+    }
     let Some(&sent) = sent.or(spans.iter().find(|span| to_api_server(span).is_some())) else {
         return (Vec::new(), spans.iter().any(|span| span.end.is_none()).then_some(Stage::EtcdWatch));
     };

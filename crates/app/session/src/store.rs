@@ -1,7 +1,7 @@
 //! Reads etcd's store directly. No request is sent, so the simulation and its metrics are unaffected.
 
 use bytes::Bytes;
-use cluster::World;
+use cluster::{ApiServerSupervisor, World};
 use mvcc::{KeyRange, Store, prefix_end};
 use sim::TraceRecord;
 use std::rc::Rc;
@@ -36,12 +36,12 @@ pub fn trace_of_revision(world: &World, revision: i64) -> Option<TraceRecord> {
     world.sim().trace().get(world.etcd().request_of_revision(revision)?.trace)
 }
 
-/// Decrypts a stored value as the API server would. While the server is down, only plaintext is readable.
-pub fn decrypt(world: &World, key: &[u8], stored: &Bytes) -> Result<Bytes, String> {
-    match world.with_apiserver(|server| decrypt_with(server, key, stored)) {
+/// Decrypts a stored value as an API server would. While the server is down, only plaintext is readable.
+pub fn decrypt(server: Option<&ApiServerSupervisor>, key: &[u8], stored: &Bytes) -> Result<Bytes, String> {
+    match server.and_then(|s| s.with_server(|server| decrypt_with(server, key, stored))) {
         Some(result) => result,
         None if stored.starts_with(inspect::ENCRYPTED_PREFIX) => {
-            Err("kube-apiserver is not running".to_owned())
+            Err(format!("{} is not running", server.map_or("kube-apiserver", |s| s.process().name())))
         }
         None => Ok(stored.clone()),
     }

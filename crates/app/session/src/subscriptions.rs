@@ -32,6 +32,12 @@ impl Subscriptions {
         self.stale = true;
     }
 
+    /// Makes the next refresh evaluate every query, whatever its fingerprint.
+    pub fn reevaluate(&mut self) {
+        self.active.values_mut().for_each(|subscription| subscription.fingerprint = None);
+        self.invalidate();
+    }
+
     /// Sends the results that are new or have changed.
     pub fn refresh(&mut self, context: &QueryContext, outbox: &Outbox) {
         let stale = core::mem::take(&mut self.stale);

@@ -192,9 +192,10 @@ fn breakpoint_stops_the_simulation_and_hold_blocks_one_request() {
             }
         });
     }
-    let hold = Hold { trace: Some(ids[0].trace), stage: Some(Stage::Transformer) };
+    let hold = Hold { trace: Some(ids[0].trace), stage: Some(Stage::Transformer), process: None };
     sim.trace().hold(hold.clone());
-    sim.trace().set_breakpoints(vec![Hold { trace: None, stage: Some(Stage::Transformer) }.into()]);
+    sim.trace()
+        .set_breakpoints(vec![Hold { trace: None, stage: Some(Stage::Transformer), process: None }.into()]);
     sim.run(u64::MAX);
     assert!(sim.stop_requested());
     assert_eq!(*log.borrow(), ["one codec", "two codec", "two transformer"]);

@@ -107,6 +107,7 @@ pub(crate) fn config(script: &Script) -> Result<Config, String> {
     let number =
         |key: &str| script.get(key).parse::<u8>().map_err(|_| format!("{key}: {:?}", script.get(key)));
     Ok(Config {
+        apiservers: 1,
         seed: 1,
         members: number("members")?,
         nodes: number("nodes")?,

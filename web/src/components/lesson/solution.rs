@@ -16,8 +16,8 @@ pub fn input(t: T, input: &Input) -> Html {
         Input::TermLine { term, line } => (t.f("terminal.name", &[("n", term.to_string())]), code(line)),
         Input::TermInterrupt { term } => (t.f("terminal.name", &[("n", term.to_string())]), code("^C")),
         Input::WriteFile { path, data } => (path.clone(), code(&String::from_utf8_lossy(data))),
-        Input::Encryption { config: Some(config) } => (t.s("view.encryption").to_string(), code(config)),
-        Input::Encryption { config: None } => {
+        Input::Encryption { config: Some(config), .. } => (t.s("view.encryption").to_string(), code(config)),
+        Input::Encryption { config: None, .. } => {
             (format!("{} › {}", t.s("view.encryption"), t.s("encryption.off")), Html::default())
         }
         Input::Fault(f) => {

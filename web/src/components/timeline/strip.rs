@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::actions::step;
 use crate::i18n::duration;
 use crate::state::Ptr;
+use crate::state::api_server;
 use crate::subscriptions::STRIP;
 use crate::ui::Ui;
 
@@ -34,7 +35,7 @@ pub struct Props {
 /// Top and height of a span's lane.
 fn lane(process: &str, members: &[&str]) -> (f64, f64) {
     match process {
-        "kube-apiserver" => (18.0, 12.0),
+        p if p.starts_with(api_server::FIRST) => (18.0, 12.0),
         p => match members.iter().position(|m| *m == p) {
             Some(i) => (34.0 + 6.0 * i.min(2) as f64, 5.0),
             None => (4.0, 12.0),
@@ -173,7 +174,7 @@ fn passing(strip: &Strip, members: &[&str], starts: &[(u32, u64)], x: &impl Fn(u
         let (top, high) = lane(&s.process, members);
         let (left, right) = (x(s.start), x(s.end.unwrap_or(strip.now)));
         let wide = (right - left - 1.0).max(2.0);
-        let colour = if s.waiting { 0 } else { 2 - usize::from(s.process == "kube-apiserver") };
+        let colour = if s.waiting { 0 } else { 2 - usize::from(s.process.starts_with(api_server::FIRST)) };
         let _ = write!(paths[colour].1, "M{left} {top}h{wide}v{high}h-{wide}z");
         if fits(s, (top, high), (left, wide), &s.label, starts, x) {
             names.push(html! { <text key={s.span.to_string()} x={(left + 5.0).to_string()} y={(top + 10.0).to_string()} lang="en" class="inbar" style="fill:var(--s0)">{ &s.label }</text> });
@@ -211,7 +212,7 @@ fn span(
     let name = s.label.clone();
     let room = fits(s, (top, high), (left, wide), &name, starts, x);
     let current = props.current == Some(s.span) && !props.past;
-    let fill = match (current && !s.waiting, s.waiting, s.process == "kube-apiserver") {
+    let fill = match (current && !s.waiting, s.waiting, s.process.starts_with(api_server::FIRST)) {
         (true, _, _) => "var(--now)",
         (_, true, _) => "var(--line2)",
         (_, _, true) => "var(--ink2)",

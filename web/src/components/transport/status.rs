@@ -149,15 +149,17 @@ mod tests {
     use super::*;
     use crate::i18n::Lang;
     use crate::state::Ptr;
-    use protocol::query::{Cluster, Process};
+    use protocol::query::{ApiServer, Cluster, Process};
 
     #[test]
     fn a_stopped_process_is_reported() {
         let text = |alive| {
-            let processes = vec![Process { name: "kube-apiserver".into(), alive, ..Process::default() }];
+            let process = Process { name: "kube-apiserver".into(), alive, ..Process::default() };
+            let (processes, apiservers) =
+                (vec![process.clone()], vec![ApiServer { process, ..ApiServer::default() }]);
             let session = Session {
                 ready: true,
-                cluster: Ptr::new(Cluster { processes, ..Cluster::default() }),
+                cluster: Ptr::new(Cluster { processes, apiservers, ..Cluster::default() }),
                 ..Session::default()
             };
             status(T(Lang::En), &session, &View::new("~/a.yaml", "")).text

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use protocol::query::encryption::Encryption;
 use yew::prelude::*;
 
+use super::servers::restart_note;
 use crate::actions::encrypt;
 use crate::i18n::{T, num};
 use crate::state::Ptr;
@@ -31,18 +32,22 @@ pub fn configuration(Props { ui, encryption, draft, paused }: &Props) -> Html {
     let toggle_edit = move |_| view.dispatch(ViewAction::Select(Select::EncryptionDraft(text.clone())));
     let view = ui.view.clone();
     let oninput = move |e| view.dispatch(ViewAction::Select(Select::EncryptionDraft(Some(typed(&e).into()))));
-    let apply =
-        |config: Option<Rc<str>>| move |_| encrypt::turn(config.as_deref().map(str::to_string), paused);
+    let apply = |config: Option<Rc<str>>, server| {
+        move |_| encrypt::turn(config.as_deref().map(str::to_string), server, paused)
+    };
+    let (server, target) = (&ui.server, ui.server.encryption_target());
     html! {
         <div class="configuration">
             <div class="toolbar">
                 if !enabled {
-                    <span class="lab sp">{ t.s("encryption.restart") }</span>
-                    <button class="btn sm strong" data-do="encryption-on" onclick={apply(draft.clone())}>{ t.s("encryption.on") }</button>
+                    <span class="lab sp">{ restart_note(ui) }</span>
+                    <button class="btn sm strong" data-do="encryption-on" onclick={apply(draft.clone(), target)}>{ t.s("encryption.on") }</button>
                 } else {
                     if draft.is_some() {
-                        <button class="btn sm strong" data-do="encryption-use" title={t.s("encryption.restart")} onclick={apply(draft.clone())}>{ t.s("editor.apply") }</button>
-                        <button class="btn sm" data-do="encryption-off" title={t.s("encryption.restart")} onclick={apply(None)}>{ t.s("encryption.off") }</button>
+                        <button class="btn sm strong" data-do="encryption-use" title={t.f("encryption.restart", &[("name", server.name.to_string())])} onclick={apply(draft.clone(), Some(server.index))}>
+                            if server.several { { t.f("servers.apply", &[("n", (server.index + 1).to_string())]) } } else { { t.s("editor.apply") } }</button>
+                        if server.several { <button class="btn sm" data-do="encryption-use-all" title={t.s("encryption.restart.all")} onclick={apply(draft.clone(), None)}>{ t.s("servers.apply.all") }</button> }
+                        <button class="btn sm" data-do="encryption-off" title={restart_note(ui)} onclick={apply(None, target)}>{ t.s("encryption.off") }</button>
                     } else {
                         <code class="cut lab" lang="en" title={e.path.clone()}>{ &e.path }</code>
                     }

@@ -4,6 +4,7 @@ use protocol::query::encryption::{Encryption, Kek, KekState, Kms, KmsProvider};
 use yew::prelude::*;
 
 use super::rotation::rewrite_command;
+use super::servers::restart_note;
 use crate::actions::{apply, ask, encrypt};
 use crate::i18n::{T, duration, num};
 use crate::ui::Ui;
@@ -17,9 +18,11 @@ fn command(name: &'static str, label: String, command: String, paused: bool) -> 
 }
 
 pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
-    let t = ui.t;
+    let (t, server, target) = (ui.t, ui.server.clone(), ui.server.encryption_target());
     let Some(kms) = &e.kms else { return html! { <p class="sec ink2">{ t.s("kms.none") }</p> } };
     let (toggle, verb) = if kms.running { ("kms.stop", "stop") } else { ("kms.start", "start") };
+    let can_write =
+        kms.providers.iter().all(|provider| provider.v1 || matches!(provider.seed, Some((_, 1..))));
     let wait = {
         let ui = ui.clone();
         move |_| apply::skip_minute(&ui, !paused)
@@ -31,17 +34,17 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     html! {
         <div class="kms">
             <section class="sec">
-                <h3 lang="en">{ "kube-apiserver" }</h3>
+                <h3 lang="en">{ &ui.server.name }</h3>
                 { for kms.providers.iter().map(|provider| self::provider(t, kms, provider)) }
                 if let Some(config) = kms.enable.clone() {
                     <p>{ t.s("kms.intro") }</p>
-                    <div class="row wrap"><button class="btn sm strong" data-do="kms-on" onclick={move |_| encrypt::turn(Some(config.clone()), paused)}>{ t.s("kms.on") }</button>
-                        <span class="lab">{ t.s("encryption.restart") }</span></div>
+                    <div class="row wrap"><button class="btn sm strong" data-do="kms-on" onclick={move |_| encrypt::turn(Some(config.clone()), target, paused)}>{ t.s("kms.on") }</button>
+                        <span class="lab">{ restart_note(ui) }</span></div>
                 } else {
                     <div class="row wrap">
                         <button class="btn sm" data-do="kms-wait" onclick={wait}>{ t.s("kms.wait") }</button>
-                        if let Some(rewrite) = rewrite_command(e) { { command("kms-rewrite", t.s("kms.rewrite").into(), rewrite, paused) } }
-                        <button class="btn sm" data-do="kms-restart" onclick={move |_| ask::restart_server(paused)}>{ t.s("kms.restart") }</button>
+                        if let Some(rewrite) = rewrite_command(ui, e).filter(|_| can_write) { { command("kms-rewrite", t.s("kms.rewrite").into(), rewrite, paused) } }
+                        <button class="btn sm" data-do="kms-restart" onclick={move |_| ask::restart_server(&server, paused)}>{ t.s("kms.restart") }</button>
                     </div>
                 }
             </section>

@@ -7,6 +7,7 @@ mod key_picker;
 mod kms;
 mod providers;
 mod rotation;
+mod servers;
 mod value;
 
 use protocol::lesson::EncryptionTab;
@@ -49,7 +50,7 @@ pub struct Props {
 #[component(EncryptionView)]
 pub fn encryption_view(props: &Props) -> Html {
     let Props { ui, selection, .. } = props;
-    let (t, paused) = (ui.t, props.paused);
+    let (t, paused, target) = (ui.t, props.paused, ui.server.encryption_target());
     // A new configuration ends the edit. Without any, the draft starts as an example.
     let view = ui.view.clone();
     use_effect_with(props.encryption.as_ref().map(|e| e.text.clone()), move |text| {
@@ -67,7 +68,7 @@ pub fn encryption_view(props: &Props) -> Html {
     let content = match selection.encryption_tab {
         EncryptionTab::Values => html! { <>{ values(props, e) }{ counts::table(ui, e) }</> },
         EncryptionTab::Providers => {
-            html! { <div class="sec">{ providers::tables(t, e, selection.encryption_draft.as_deref()) }</div> }
+            html! { <><div class="sec">{ providers::tables(t, e, selection.encryption_draft.as_deref()) }</div>{ servers::table(ui, e) }</> }
         }
         // A KMS provider's key is rotated in the plugin, not in the file.
         EncryptionTab::Rotation
@@ -77,7 +78,7 @@ pub fn encryption_view(props: &Props) -> Html {
         }
         EncryptionTab::Kms => kms::panel(ui, e, props.paused),
         EncryptionTab::Rotation => {
-            html! { <><div class="sec">{ rotation::steps(ui, e, props.paused) }</div>{ counts::table(ui, e) }</> }
+            html! { <><div class="sec">{ rotation::steps(ui, e, props.paused) }</div>{ servers::table(ui, e) }{ counts::table(ui, e) }</> }
         }
     };
     html! {
@@ -87,12 +88,13 @@ pub fn encryption_view(props: &Props) -> Html {
                 <button class="btn sm open-detail" onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}>{ t.s("detail.configuration") }</button>
                 if let Some(draft) = selection.encryption_draft.clone().filter(|_| e.text.is_empty()) {
                     // Like the button before it, this is shown only while the configuration panel is not.
-                    <button class="btn sm strong open-detail" onclick={move |_| encrypt::turn(Some(draft.to_string()), paused)}>{ t.s("encryption.on") }</button>
+                    <button class="btn sm strong open-detail" onclick={move |_| encrypt::turn(Some(draft.to_string()), target, paused)}>{ t.s("encryption.on") }</button>
                 }
                 <Seg label={t.s("view.section")} {options} {chosen} {choose} />
             </div>
             if !e.error.is_empty() { <p class="err"><b>{ t.s("encryption.down") }</b><br /><code lang="en">{ &e.error }</code></p> }
             { for e.outdated.iter().map(|reason| outdated(t, reason)) }
+            { servers::alerts(ui, e) }
             <div class="enc-sections scroll" tabindex="0" role="group" aria-label={t.s(TABS[chosen].1)}>{ content }</div>
         </div>
     }

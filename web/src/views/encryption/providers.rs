@@ -21,7 +21,7 @@ pub fn tables(t: T, e: &Encryption, draft: Option<&str>) -> Html {
     }
 }
 
-fn prefix_text(t: T, prefix: &str) -> Html {
+pub fn prefix_text(t: T, prefix: &str) -> Html {
     if prefix.is_empty() {
         t.s("encryption.plain").into()
     } else {

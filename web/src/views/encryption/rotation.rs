@@ -1,20 +1,35 @@
 //! The four steps of a key rotation. Each is applied to the running cluster.
 
-use protocol::query::encryption::{Encryption, Rotation, RotationStep, SECRET, StoredState};
+use protocol::query::encryption::{
+    ActionState, Encryption, Rotation, RotationAction, RotationStep, SECRET, StoredState,
+};
 use yew::prelude::*;
 
 use crate::actions::{ask, encrypt};
-use crate::i18n::{T, num};
+use crate::i18n::num;
 use crate::ui::{Ui, icon};
 
 pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
     if e.rotation.is_empty() && e.error.is_empty() {
-        return html! { <p class="ink2">{ ui.t.s("encryption.rotation.none") }</p> };
+        let reason = if ui.server.encryption_differs {
+            "encryption.rotation.differ"
+        } else {
+            "encryption.rotation.none"
+        };
+        return html! { <p class="ink2">{ ui.t.s(reason) }</p> };
     }
-    html! { <ol class="plain rot">{ for (1..).zip(&e.rotation).map(|(n, s)| step(ui.t, e, n, s, paused)) }</ol> }
+    html! { <>
+        if ui.server.several { <p class="lab">{ ui.t.s("rotate.order") }</p> }
+        <ol class="plain rot">{ for (1..).zip(&e.rotation).map(|(n, s)| step(ui, e, n, s, paused)) }</ol>
+    </> }
 }
 
-fn step(t: T, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Html {
+fn is_possible(action: &RotationAction) -> bool {
+    matches!(action.state, ActionState::Available | ActionState::Premature)
+}
+
+fn step(ui: &Ui, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Html {
+    let t = ui.t;
     let args = [("key", s.key.clone()), ("n", num(s.values))];
     let (what, after) = match s.kind {
         Rotation::Add => ("rotate.add", "rotate.add.after"),
@@ -24,35 +39,45 @@ fn step(t: T, e: &Encryption, n: usize, s: &RotationStep, paused: bool) -> Html 
         Rotation::Remove => ("rotate.remove", "rotate.remove.after"),
     };
     let breaks = s.kind == Rotation::Remove && s.values > 0;
-    let config = s.config.clone();
-    let command = rewrite_command(e).unwrap_or_default();
-    let shown = (s.kind == Rotation::Rewrite && s.possible).then(|| command.clone());
-    let go = Callback::from(move |_: MouseEvent| {
-        if config.is_empty() {
-            ask::run(&command, paused);
-        } else {
-            encrypt::turn(Some(config.replace(SECRET, &encrypt::secret())), paused);
+    let possible = s.actions.iter().any(is_possible);
+    let command = rewrite_command(ui, e).filter(|_| s.kind == Rotation::Rewrite && possible);
+    let recommended = s.actions.iter().find(|action| s.next && action.state != ActionState::Done);
+    let button = |action: &RotationAction| {
+        let (RotationAction { server, config, state }, command) = (action.clone(), command.clone());
+        let onclick = move |_| match &command {
+            Some(command) => ask::run(command, paused),
+            None => encrypt::turn(Some(config.replace(SECRET, &encrypt::secret())), Some(server), paused),
+        };
+        let per_server = s.actions.len() > 1;
+        html! {
+            <button class="btn sm" disabled={!is_possible(action)} data-do={what} data-server={server.to_string()} {onclick}>
+                if recommended == Some(action) { { icon("forward") } }
+                if per_server && state == ActionState::Done { { icon("check") }<span class="vh">{ t.s("rotate.done") }</span> }
+                if per_server { { t.f("rotate.on", &[("n", (server + 1).to_string())]) } } else { { t.s("rotate.do") } }</button>
         }
-    });
+    };
     html! {
-        <li class={classes!(s.next.then_some("next"), (!s.possible).then_some("off"))} aria-current={s.next.then_some("step")}>
+        <li class={classes!(s.next.then_some("next"), (!possible).then_some("off"))} aria-current={s.next.then_some("step")}>
             <span class="num">{ n }</span>
             <span class="what"><b>{ t.f(what, &args) }</b><span class={classes!("lab", breaks.then_some("bad"))}>{ if breaks { "✕ " } else { "" } }{ t.f(after, &args) }</span>
-                if let Some(command) = shown { <code class="lab" lang="en">{ command }</code> }</span>
-            <button class="btn sm" disabled={!s.possible} data-do={what} onclick={go}>if s.next { { icon("forward") } }{ t.s("rotate.do") }</button>
+                if s.actions.iter().any(|action| action.state == ActionState::Premature) { <span class="lab bad" data-cell="premature">{ "✕ " }{ t.s("rotate.premature") }</span> }
+                if let Some(command) = &command { <code class="lab" lang="en">{ command }</code> }
+                if s.actions.len() > 1 { <span class="row wrap">{ for s.actions.iter().map(button) }</span> }</span>
+            if let [action] = s.actions.as_slice() { { button(action) } }
         </li>
     }
 }
 
 /// Returns the command that writes every resource with stale values again, or `None` if there is none.
-pub fn rewrite_command(e: &Encryption) -> Option<String> {
+pub fn rewrite_command(ui: &Ui, e: &Encryption) -> Option<String> {
     let mut names: Vec<&str> =
         e.stored.iter().filter(|s| s.state == StoredState::Stale).map(|s| s.resource.as_str()).collect();
     names.dedup();
     let list = Some(names.join(",")).filter(|list| !list.is_empty())?;
     // `replace` also rewrites the last-applied annotation, after which a Pod can no longer be applied.
+    let kubectl = ui.server.address("kubectl ");
     Some(match names.contains(&"pods") {
-        true => format!("kubectl annotate {list} --all --all-namespaces --overwrite rewritten=$(date +%s)"),
-        false => format!("kubectl get {list} --all-namespaces -o json | kubectl replace -f -"),
+        true => format!("{kubectl}annotate {list} --all --all-namespaces --overwrite rewritten=$(date +%s)"),
+        false => format!("{kubectl}get {list} --all-namespaces -o json | {kubectl}replace -f -"),
     })
 }

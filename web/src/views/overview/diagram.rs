@@ -72,7 +72,8 @@ pub fn diagram(props: &Props) -> Html {
     let current = scene.current_box();
     let entering = arrows.iter().find(|a| Some(a.into) == current && !a.watch && travelled(a));
     let plugin = kms_plugin(scene, layout, &boxes);
-    let api_server = scene.cluster.processes.iter().find(|p| p.name == "kube-apiserver");
+    let name = path.request.server.as_deref().unwrap_or(&scene.ui.server.name);
+    let api_server = scene.cluster.processes.iter().find(|p| p.name == name);
     let api_state = match api_server {
         Some(p) if !p.alive => Some(t.s("process.stopped")),
         Some(p) if p.paused => Some(t.s("process.paused")),
@@ -81,7 +82,7 @@ pub fn diagram(props: &Props) -> Html {
     html! {
         <div class="diagram" style={format!("zoom:{:.3};width:{WIDTH}px;height:{HEIGHT}px", props.scale)} role="group" aria-label={t.s("overview.diagram")}>
             <div class={classes!("process", "api-server", api_state.map(|_| "inactive"))} style={if direct { place(250.0, 205.0, 390.0, 77.0) } else { place(122.0, 10.0, 518.0, 272.0) }}>
-                <b lang="en">{ "kube-apiserver" }</b>{ " " }{ api_state }</div>
+                <b lang="en">{ name }</b>{ " " }{ api_state }</div>
             { for plugin.iter().map(|(process, _)| process.clone()) }
             { client(scene, direct) }
             { members(scene, layout.write) }

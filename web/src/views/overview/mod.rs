@@ -181,6 +181,7 @@ fn hold_bar(ui: &Ui, held: &Held) -> Html {
     html! {
         <div class="hold-bar" data-cell="held">
             <b>{ t.f("hold.at", &[("stage", held.stage.name().into())]) }</b>
+            if let Some(process) = &held.process { <span lang="en">{ process }</span> }
             <span class="mono cut" lang="en">{ held.waiting.first().map(ToString::to_string) }</span><span class="sp" />
             <button class="btn sm" data-do="release" onclick={move |_| hold::release(&release)}>{ t.s("hold.release") }</button>
         </div>

@@ -1,7 +1,7 @@
 //! Describes what a fault would do, before it is injected.
 
 use protocol::Fault;
-use protocol::query::{Link, Member};
+use protocol::query::{Cluster, Link, Member};
 
 use super::faults::Action;
 use super::quorum::{Network, Outlook, is_degraded};
@@ -73,9 +73,11 @@ pub fn of_hold(t: T, link: &Link, kind: &str) -> String {
 }
 
 /// Describes what stops working while a process outside etcd is down.
-pub fn of_process(t: T, name: &str) -> &'static str {
+pub fn of_process(t: T, cluster: &Cluster, name: &str) -> &'static str {
     match name.split('@').next().unwrap_or(name) {
-        "kube-apiserver" => t.s("raft.down.apiserver"),
+        _ if cluster.apiservers.iter().any(|server| server.process.name == name) => {
+            t.s(if cluster.apiservers.len() > 1 { "raft.down.apiservers" } else { "raft.down.apiserver" })
+        }
         "kube-controller-manager" => t.s("raft.down.controllers"),
         "kube-scheduler" => t.s("raft.down.scheduler"),
         "kubelet" => t.s("raft.down.kubelet"),

@@ -79,7 +79,7 @@ pub fn processes(props: &Props) -> Html {
                 let name = || p.name.clone();
                 html! {
                     <tr><td lang="en"><b>{ &p.name }</b></td>
-                        <td>{ t.f(&format!("process.{}", p.state), &[]) }</td><td class="wrap lab">{ consequences::of_process(t, &p.name) }</td>
+                        <td>{ t.f(&format!("process.{}", p.state), &[]) }</td><td class="wrap lab">{ consequences::of_process(t, &props.cluster, &p.name) }</td>
                         <td class="r">
                             if !p.alive { <button class="btn sm" onclick={faults::on_click([Fault::Restart { process: name() }])}>{ t.s("fault.restart") }</button> }
                             else if p.paused { <button class="btn sm" onclick={faults::on_click([Fault::Resume { process: name() }])}>{ t.s("fault.resume") }</button> }

@@ -3,8 +3,8 @@
 mod reads;
 mod ring;
 
-use protocol::query::Now;
 use protocol::query::cache::{Cache, CacheWatcher, Closed};
+use protocol::query::{Held, Now};
 use trace::Stage;
 use yew::prelude::*;
 
@@ -27,17 +27,18 @@ pub struct Props {
     /// Virtual time, ns.
     pub now: u64,
     pub table: bool,
-    /// The reflectors are paused.
-    pub held: bool,
+    /// The hold that pauses the reflectors.
+    pub held: Option<Held>,
     pub paused: bool,
 }
 
 /// The stage at which a cache receives etcd's watch events.
 const REFLECTOR: Stage = Stage::Reflector;
 
-/// Reports whether all reflectors are paused.
-pub fn held(now: &Now) -> bool {
-    now.holds.iter().any(|hold| hold.trace.is_none() && hold.stage == REFLECTOR)
+/// Returns the hold that pauses the reflectors of an API server.
+pub fn hold(now: &Now, server: &str) -> Option<Held> {
+    let applies = |hold: &&Held| hold.process.as_ref().is_none_or(|process| process == server);
+    now.holds.iter().filter(applies).find(|hold| hold.trace.is_none() && hold.stage == REFLECTOR).cloned()
 }
 
 #[component(CacheView)]
@@ -60,8 +61,14 @@ pub fn cache_view(props: &Props) -> Html {
         let (chosen, cache) = (chosen.clone(), c.clone());
         Callback::from(move |i: usize| chosen.set(cache.events.get(i).map(|e| e.revision)))
     };
-    let held = props.held;
-    let hold = Callback::from(move |_: MouseEvent| actions::hold::all(REFLECTOR, !held));
+    let (held, server) = (props.held.clone(), props.ui.server.clone());
+    let process = server.several.then(|| server.name.to_string());
+    let hold = move |_| match &held {
+        Some(held) => actions::hold::release(held),
+        None => actions::hold::all(REFLECTOR, process.clone()),
+    };
+    let hold_label = t.s(if server.several { "cache.hold.server" } else { "cache.hold" });
+    let restart_label = t.f("cache.restart", &[("name", server.name.to_string())]);
     html! {
         <div class="wc">
             <div class="ph">
@@ -71,13 +78,14 @@ pub fn cache_view(props: &Props) -> Html {
                     }) }
                 </select>
                 <span class="summary">{ window_text(props, c) }</span>
-                <button class="btn sm" data-do="hold-reflector" aria-pressed={props.held.to_string()} onclick={hold}>{ t.s("cache.hold") }</button>
-                <button class="btn sm" data-do="restart-server" onclick={Callback::from(move |_| ask::restart_server(paused))}>{ t.s("cache.restart") }</button>
+                <button class="btn sm" data-do="hold-reflector" aria-pressed={props.held.is_some().to_string()} onclick={hold}>{ hold_label }</button>
+                <button class="btn sm" data-do="restart-server" onclick={move |_| ask::restart_server(&server, paused)}>{ restart_label }</button>
                 <Twin ui={props.ui.clone()} table={props.table} />
             </div>
             <div class="wcbody">
                 if props.table { { table(props, c) } } else { { diagram(props, c, at, &choose) } }
                 <div class="scroll cache-clients" tabindex="0" role="group" aria-label={t.s("reads.label")}>
+                    if !c.replicas.is_empty() { { replicas(props, c) } }
                     if !props.table { { watchers(props, c) } }
                     <Experiments ui={props.ui.clone()} cache={c.clone()} paused={props.paused} />
                 </div>
@@ -149,6 +157,21 @@ fn diagram(props: &Props, c: &Ptr<Cache>, at: Option<usize>, choose: &Callback<u
             </p>
             <p class="lab"><Prose ui={props.ui.clone()} text={t.s("cache.full")} /></p>
         </section>
+    }
+}
+
+/// Compares the resource's cache in each API server.
+fn replicas(props: &Props, c: &Cache) -> Html {
+    let t = props.ui.t;
+    html! {
+        <div class="sec wide"><table class="tbl cache-replicas">
+            <thead><tr><th>{ t.s("servers.one") }</th><th class="r">{ t.s("servers.objects") }</th><th class="r" lang="en">{ "resourceVersion" }</th></tr></thead>
+            <tbody>{ for c.replicas.iter().map(|replica| html! {
+                <tr><td lang="en">if *replica.server == *props.ui.server.name { <b>{ &replica.server }</b> } else { { &replica.server } }</td><td class="r">{ num(replica.objects) }</td>
+                    <td class={classes!("r", replica.lags.then_some("warn"))}>if replica.lags { { t.s("servers.behind") }{ " · " } }{ replica.revision }</td></tr>
+            }) }</tbody></table>
+            if c.replicas.iter().any(|replica| replica.lags) { <p class="lab">{ t.s("servers.lags.text") }</p> }
+        </div>
     }
 }
 

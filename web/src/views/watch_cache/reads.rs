@@ -177,10 +177,10 @@ fn variants(props: &Props, exact: u64) -> Html {
                     let paused = props.paused;
                     let off = none_old && rule == "rule.old";
                     let (name, rule) = if off { ("watch".to_string(), "rule.old.none") } else { (name, rule) };
-                    let view = props.ui.view.clone();
+                    let (view, server) = (props.ui.view.clone(), props.ui.server.clone());
                     let click = Callback::from(move |_: MouseEvent| {
                         view.dispatch(ViewAction::Select(Select::Read(None)));
-                        ask::raw(&target, paused);
+                        ask::raw(&server, &target, paused);
                     });
                     html! {
                         <tr><td class="mono" lang="en">{ name.clone() }</td><td class="wrap">{ t.f(rule, &[]) }</td>

@@ -41,6 +41,6 @@ fn lessons_accept_old_and_new_names() {
 fn saved_inputs_accept_old_names() {
     let saved = r#"[{"Hold":{"station":"answer"}},{"Release":{"trace":7,"station":"client-txn"}}]"#;
     let inputs: Vec<Input> = serde_json::from_str(saved).expect("valid inputs");
-    assert_eq!(inputs[0], Input::Hold { trace: None, stage: Stage::Response });
-    assert_eq!(inputs[1], Input::Release { trace: Some(7), stage: Stage::ClientTxn });
+    assert_eq!(inputs[0], Input::Hold { trace: None, stage: Stage::Response, process: None });
+    assert_eq!(inputs[1], Input::Release { trace: Some(7), stage: Stage::ClientTxn, process: None });
 }

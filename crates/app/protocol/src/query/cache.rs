@@ -41,8 +41,22 @@ pub struct Cache {
     pub watchers: Vec<CacheWatcher>,
     /// Terminated watchers, most recent first.
     pub gone: Vec<CacheWatcher>,
-    /// Lists, gets and watches of the resource, newest first.
+    /// Lists, gets and watches of the resource that this server received, newest first.
     pub reads: Vec<Read>,
+    /// This resource's cache in each running API server, if the cluster has several.
+    pub replicas: Vec<CacheReplica>,
+}
+
+/// The cache of a resource in one API server.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CacheReplica {
+    /// The server's process.
+    pub server: String,
+    pub objects: u32,
+    /// The resourceVersion of a list with `resourceVersion=0`.
+    pub revision: u64,
+    /// Whether it lacks an event that another server's cache has.
+    pub lags: bool,
 }
 
 /// Maximum number of ring buffer events in a result.

@@ -9,14 +9,28 @@ pub struct Cluster {
     pub members: Vec<Member>,
     /// Event index of the last leader election, or 0.
     pub elected: u64,
-    /// The members, the API server and the controllers.
+    /// The members, the API servers and the controllers.
     pub processes: Vec<Process>,
+    /// Empty if only etcd runs.
+    pub apiservers: Vec<ApiServer>,
     /// Both directions between any two members.
     pub links: Vec<Link>,
-    /// Each configured resource with the provider that encrypts its writes, in matching order.
+    /// Each resource that the selected API server configures, with the provider that encrypts its writes, in matching order.
     pub encryption: Vec<(String, String)>,
-    /// The settings in the API server's manifest that have no effect in the simulation.
+    /// The settings in the API servers' manifests that have no effect in the simulation.
     pub not_modelled: Vec<Setting>,
+}
+
+/// An API server, and how it disagrees with the others.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ApiServer {
+    pub process: Process,
+    /// The URL for `kubectl --server`.
+    pub url: String,
+    /// Whether its EncryptionConfiguration differs from the first server's. For a stopped server, that is its file.
+    pub encryption_differs: bool,
+    /// The resources, such as `pods`, whose cache lacks an event that another server's has.
+    pub lagging_caches: Vec<String>,
 }
 
 /// A command-line setting, written as `--flag=value`.

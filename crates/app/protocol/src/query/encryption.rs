@@ -27,6 +27,19 @@ pub struct Encryption {
     pub examples: Vec<Vec<u8>>,
     /// The next steps of a key rotation, in the order in which they are done.
     pub rotation: Vec<RotationStep>,
+    /// What each API server can read, if the cluster has several.
+    pub servers: Vec<ServerKeys>,
+}
+
+/// How the configuration of one API server relates to the stored values.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ServerKeys {
+    /// The server's process.
+    pub server: String,
+    /// Its rules; `None` while it is down.
+    pub rules: Option<Vec<EncryptionRule>>,
+    /// The number of stored values that it cannot decrypt.
+    pub unreadable: u32,
 }
 
 /// The reason why a changed configuration file is not in force.
@@ -135,15 +148,36 @@ pub struct RotationStep {
     pub kind: Rotation,
     /// Name of the affected key.
     pub key: String,
-    /// The resulting configuration, with [`SECRET`] in place of a new secret. Empty for
-    /// [`Rotation::Rewrite`].
-    pub config: String,
-    /// Whether the step applies in the current state.
-    pub possible: bool,
+    /// The step on each API server. For [`Rotation::Rewrite`], which is done once, on the selected one.
+    pub actions: Vec<RotationAction>,
     /// Whether this is the recommended next step. True for exactly one.
     pub next: bool,
     /// Number of values that the step would rewrite or make unreadable.
     pub values: u32,
+}
+
+/// A step of a key rotation on one API server.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RotationAction {
+    /// The index of the server.
+    pub server: usize,
+    /// Its resulting configuration, with [`SECRET`] in place of a new secret. Empty for [`Rotation::Rewrite`].
+    pub config: String,
+    pub state: ActionState,
+}
+
+/// Whether a [`RotationAction`] can be applied.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ActionState {
+    /// It needs an earlier step, or a server is still starting.
+    #[default]
+    Unavailable,
+    /// It can be applied.
+    Available,
+    /// It can be applied, but another server would then fail to read new values.
+    Premature,
+    /// It has been applied.
+    Done,
 }
 
 /// A placeholder that the page replaces with 32 random bytes in base64.

@@ -39,6 +39,8 @@ pub struct Held {
     pub trace: Option<TraceId>,
     /// The stage before which requests wait.
     pub stage: Stage,
+    /// The process in which they wait; `None` for any.
+    pub process: Option<String>,
     /// The blocked requests.
     pub waiting: Vec<trace::Request>,
 }
@@ -126,6 +128,8 @@ pub struct Request {
     pub trace: TraceId,
     /// The sender.
     pub client: Client,
+    /// The process of the API server that received it, if one has.
+    pub server: Option<String>,
     /// See [`trace::Request::verb`].
     pub verb: String,
     /// See [`trace::Request::target`]. It includes the query once the API server has parsed the request.

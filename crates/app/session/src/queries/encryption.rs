@@ -1,14 +1,14 @@
-//! Summarizes encryption at rest and plans the steps of a key rotation.
+//! Summarizes encryption at rest, as one API server sees it.
 
 use super::encryption_examples::examples;
-use apimachinery::json::Json;
+use super::rotation::{self, ServerConfig};
 use bytes::Bytes;
-use cluster::{APISERVER_LOG, ENCRYPTION_CONFIG, World};
+use cluster::{ApiServerSupervisor, World};
 use encryption::{EncryptionConfiguration, Transformer, TransformerMap};
 use inspect::decode::value_prefix;
 use mvcc::{KeyRange, Store, prefix_end};
 use protocol::query::encryption::{
-    Encryption, EncryptionRule, Outdated, Rotation, RotationStep, SECRET, StoredState, StoredValues,
+    Encryption, EncryptionRule, Outdated, ServerKeys, StoredState, StoredValues,
 };
 use std::collections::BTreeMap;
 
@@ -59,20 +59,28 @@ fn rules(map: &TransformerMap) -> Vec<EncryptionRule> {
 }
 
 /// Builds the transformers of a draft configuration, or returns the server's startup error.
-fn draft(world: &World, text: &str) -> Result<TransformerMap, String> {
-    let config = EncryptionConfiguration::load(ENCRYPTION_CONFIG, Some(text.as_bytes()), false);
-    let active = world.with_apiserver(|server| server.transformers().clone()).unwrap_or_default();
+fn draft(supervisor: &ApiServerSupervisor, text: &str) -> Result<TransformerMap, String> {
+    let config = EncryptionConfiguration::load(
+        &supervisor.instance().encryption_config(),
+        Some(text.as_bytes()),
+        false,
+    );
+    let active = supervisor.with_server(|server| server.transformers().clone()).unwrap_or_default();
     config.and_then(|c| active.with_config(&c)).map_err(|e| e.to_string())
 }
 
-pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
-    let draft = text.map(|text| draft(world, text));
+pub(super) fn encryption(
+    world: &World,
+    supervisor: Option<&ApiServerSupervisor>,
+    text: Option<&str>,
+) -> Encryption {
+    let Some(supervisor) = supervisor else { return Encryption::default() };
+    let draft = text.map(|text| draft(supervisor, text));
     let draft_rules = draft.as_ref().map(|d| d.as_ref().map(rules).map_err(String::clone));
     let mut out = Encryption { draft: draft_rules, ..Encryption::default() };
-    let Some(supervisor) = world.apiserver() else { return out };
-    let read = |path: &str| {
-        world.files().read(path).map(|b| String::from_utf8_lossy(&b).into_owned()).unwrap_or_default()
-    };
+    if let all @ [_, _, ..] = world.apiservers() {
+        out.servers = all.iter().map(|server| server_keys(world, server)).collect();
+    }
     let next = draft.as_ref().and_then(|d| d.as_ref().ok());
     let snapshot = supervisor.with_server(|server| {
         let transformers = server.transformers();
@@ -86,14 +94,14 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
                 next: next.map(|d| d.lookup(&r.info.group, &r.info.resource)),
             })
             .collect();
-        (resources, rules(&transformers), server.flags().encryption_provider_config.clone(), server.ready())
+        (resources, rules(&transformers), server.flags().encryption_provider_config.clone())
     });
-    let Some((resources, rules, path, ready)) = snapshot else {
-        out.error = read(APISERVER_LOG).lines().last().unwrap_or_default().to_owned();
-        out.path = ENCRYPTION_CONFIG.to_owned();
-        out.text = read(ENCRYPTION_CONFIG);
+    let Some((resources, rules, path)) = snapshot else {
+        out.error = read(world, &supervisor.instance().log()).lines().last().unwrap_or_default().to_owned();
+        out.path = supervisor.instance().encryption_config();
+        out.text = read(world, &out.path);
         out.examples = examples(world, DEFAULT_SECRETS, &[]);
-        out.kms = super::kms::kms(world, &out.text, &[]);
+        out.kms = super::kms::kms(world, supervisor, &out.text, &[]);
         return out;
     };
     out.rules = rules;
@@ -102,7 +110,7 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
         resources.iter().filter(|r| r.transformer.is_chain()).map(|r| &*r.prefix).collect();
     out.examples = examples(world, secrets, &configured);
     if !path.is_empty() {
-        out.text = read(&path);
+        out.text = read(world, &path);
         out.path = path;
         out.outdated = supervisor.with_server(|server| outdated(server, &out.text)).flatten();
     }
@@ -137,10 +145,9 @@ pub(super) fn encryption(world: &World, text: Option<&str>) -> Encryption {
     if rest.count > 0 {
         out.stored.push(rest);
     }
-    out.kms = super::kms::kms(world, &out.text, &out.stored);
-    out.rotation = rotation(&out.text, &out.stored).unwrap_or_default();
-    // No step is possible until the server is ready.
-    out.rotation.iter_mut().for_each(|step| step.possible &= ready);
+    out.kms = super::kms::kms(world, supervisor, &out.text, &out.stored);
+    let configs: Vec<_> = world.apiservers().iter().map(|server| effective_config(world, server)).collect();
+    out.rotation = rotation::plan(&configs, supervisor.instance().0, &out.stored).unwrap_or_default();
     out
 }
 
@@ -154,139 +161,34 @@ fn outdated(server: &apiserver::ApiServer, text: &str) -> Option<Outdated> {
     })
 }
 
-/// Returns the numeric suffix of a key name, or 0.
-fn number(name: &str) -> u32 {
-    let digits = name.len() - name.trim_end_matches(|c: char| c.is_ascii_digit()).len();
-    name[name.len() - digits..].parse().unwrap_or(0)
+/// Returns the configuration that a server runs with, or would start with.
+pub(super) fn effective_config(world: &World, supervisor: &ApiServerSupervisor) -> ServerConfig {
+    let running =
+        supervisor.with_server(|s| ServerConfig { text: s.encryption_config(), starting: !s.ready() });
+    running.unwrap_or_else(|| {
+        let path = supervisor.flags().map(|flags| flags.encryption_provider_config);
+        let text = read(world, &path.unwrap_or_else(|_| supervisor.instance().encryption_config()));
+        ServerConfig { text, starting: false }
+    })
 }
 
-/// Returns the rotation steps for the first provider, or `None` if it has no keys.
-fn rotation(text: &str, stored: &[StoredValues]) -> Option<Vec<RotationStep>> {
-    let config = apimachinery::yaml::to_json(text.as_bytes()).ok()?;
-    let provider = ["aescbc", "aesgcm", "secretbox"]
-        .into_iter()
-        .find(|p| config.at(&format!("resources[0].providers[0].{p}.keys[0]")).is_some())?;
-    let path = format!("resources[0].providers[0].{provider}.keys");
-    let keys = config.items_at(&path).to_vec();
-    let name = |k: &Json| k.str_at("name").to_owned();
-    let newest =
-        keys.iter().enumerate().max_by_key(|(i, k)| (number(k.str_at("name")), core::cmp::Reverse(*i)))?.0;
-    let with = |keys: Vec<Json>| {
-        let mut next = config.clone();
-        next.set_at(&path, Json::Arr(keys));
-        apimachinery::yaml::from_json(&next)
-    };
-    let stale: u32 = stored.iter().filter(|s| s.state == StoredState::Stale).map(|s| s.count).sum();
-
-    let added = format!("key{}", number(keys[newest].str_at("name")) + 1);
-    let mut key = Json::obj();
-    key.set_at("name", added.as_str());
-    key.set_at("secret", SECRET);
-    let add = keys.iter().cloned().chain([key]).collect();
-
-    let mut first = keys.clone();
-    let front = first.remove(newest);
-    first.insert(0, front);
-
-    let old = keys.iter().rposition(|k| name(k) != name(&keys[newest]));
-    let mut without = keys.clone();
-    let removed = old.map(|i| without.remove(i)).map(|k| name(&k)).unwrap_or_default();
-    let removed_prefix = format!("k8s:enc:{provider}:v1:{removed}:");
-    let lost =
-        stored.iter().filter(|s| !removed.is_empty() && s.prefix == removed_prefix).map(|s| s.count).sum();
-
-    let writes = newest == 0;
-    let next = match (writes, stale, keys.len()) {
-        (false, ..) => Rotation::Promote,
-        (true, 1.., _) => Rotation::Rewrite,
-        (true, 0, 1) => Rotation::Add,
-        _ => Rotation::Remove,
-    };
-    // With only one key, the later steps refer to the key that will be added.
-    let one = keys.len() == 1;
-    let new = if one { added.clone() } else { name(&keys[newest]) };
-    let removed = if one { name(&keys[0]) } else { removed };
-    let step = |kind, key: String, config, possible, values| RotationStep {
-        kind,
-        key,
-        config,
-        possible,
-        next: kind == next,
-        values,
-    };
-    let wanted = format!("k8s:enc:{provider}:v1:{new}:");
-    let behind = stored.iter().filter(|s| !s.resource.is_empty() && s.prefix != wanted).map(|s| s.count);
-    let behind = if writes && !one { stale } else { behind.sum() };
-    // If encryption was just enabled, the existing values must be encrypted before any rotation.
-    if one && stale > 0 {
-        return Some(vec![step(Rotation::Rewrite, name(&keys[0]), String::new(), true, stale)]);
-    }
-    Some(vec![
-        step(Rotation::Add, new.clone(), with(add), one, 0),
-        step(Rotation::Promote, new.clone(), with(first), !writes, 0),
-        step(Rotation::Rewrite, new, String::new(), writes && stale > 0, behind),
-        step(Rotation::Remove, removed, with(without), writes && keys.len() > 1, lost),
-    ])
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn config(keys: &[&str]) -> String {
-        let keys: String =
-            keys.iter().map(|k| format!("      - name: {k}\n        secret: eA==\n")).collect();
-        format!(
-            "resources:\n- resources: [secrets]\n  providers:\n  - aescbc:\n      keys:\n{keys}  - identity: {{}}\n"
-        )
-    }
-
-    fn stored(key: &str, count: u32, state: StoredState) -> StoredValues {
-        StoredValues { prefix: format!("k8s:enc:aescbc:v1:{key}:"), count, state, ..StoredValues::default() }
-    }
-
-    fn next(keys: &[&str], stored: &[StoredValues]) -> (Rotation, String, u32) {
-        let steps = rotation(&config(keys), stored).expect("a keyed provider comes first");
-        let next: Vec<&RotationStep> = steps.iter().filter(|s| s.next).collect();
-        assert_eq!(next.len(), 1);
-        assert!(next[0].possible);
-        (next[0].kind, next[0].key.clone(), next[0].values)
-    }
-
-    #[test]
-    fn a_rotation_goes_through_its_four_steps() {
-        use StoredState::{Current, Stale};
-        let plain =
-            StoredValues { prefix: "k8s\\0".into(), count: 3, state: Stale, ..StoredValues::default() };
-        assert_eq!(next(&["key1"], &[plain]), (Rotation::Rewrite, "key1".into(), 3));
-        assert_eq!(next(&["key1"], &[stored("key1", 3, Current)]), (Rotation::Add, "key2".into(), 0));
-        assert_eq!(
-            next(&["key1", "key2"], &[stored("key1", 3, Current)]),
-            (Rotation::Promote, "key2".into(), 0)
-        );
-        assert_eq!(
-            next(&["key2", "key1"], &[stored("key1", 3, Stale)]),
-            (Rotation::Rewrite, "key2".into(), 3)
-        );
-        assert_eq!(
-            next(&["key2", "key1"], &[stored("key2", 3, Current)]),
-            (Rotation::Remove, "key1".into(), 0)
-        );
-    }
-
-    #[test]
-    fn the_steps_name_the_same_keys_throughout() {
-        for keys in [&["key1"][..], &["key1", "key2"], &["key2", "key1"]] {
-            let steps = rotation(&config(keys), &[]).expect("a keyed provider comes first");
-            assert_eq!(steps.iter().map(|s| &s.key).collect::<Vec<_>>(), ["key2", "key2", "key2", "key1"]);
+/// Counts the values that a server cannot decrypt.
+fn server_keys(world: &World, supervisor: &ApiServerSupervisor) -> ServerKeys {
+    let mut out = ServerKeys { server: supervisor.instance().name(), ..ServerKeys::default() };
+    supervisor.with_server(|server| {
+        out.rules = Some(rules(&server.transformers()));
+        for store in server.registries().iter().map(|r| &r.storage.store) {
+            let groups = world.with_store(|s| groups(s, &store.etcd_prefix().into())).unwrap_or_default();
+            for ((prefix, _), (count, key, value)) in groups {
+                if state(&store.transformer(), &prefix, &key, &value).0 == StoredState::Unreadable {
+                    out.unreadable += count;
+                }
+            }
         }
-    }
+    });
+    out
+}
 
-    #[test]
-    fn early_removal_counts_unreadable_values() {
-        let steps = rotation(&config(&["key2", "key1"]), &[stored("key1", 3, StoredState::Stale)]);
-        let remove = steps.expect("a keyed provider comes first").remove(3);
-        assert_eq!((remove.kind, remove.key.as_str(), remove.values), (Rotation::Remove, "key1", 3));
-        assert!(!remove.next && remove.config.contains("key2") && !remove.config.contains("key1"));
-    }
+fn read(world: &World, path: &str) -> String {
+    world.files().read(path).map(|b| String::from_utf8_lossy(&b).into_owned()).unwrap_or_default()
 }

@@ -2,7 +2,7 @@
 
 use super::value;
 use crate::store;
-use cluster::World;
+use cluster::{ApiServerSupervisor, World};
 use inspect::decode::value_prefix;
 use mvcc::{Row, Store};
 use protocol::query::{Key, KeyRow, Keys, Write};
@@ -120,7 +120,7 @@ pub(super) fn keys(
     keys
 }
 
-pub(super) fn key(world: &World, key: &[u8]) -> Key {
+pub(super) fn key(world: &World, server: Option<&ApiServerSupervisor>, key: &[u8]) -> Key {
     let look = |s: &Store| {
         let revs =
             s.key_index(key).into_iter().flat_map(|ki| ki.generations().iter().flat_map(|g| g.revs.clone()));
@@ -141,17 +141,19 @@ pub(super) fn key(world: &World, key: &[u8]) -> Key {
         }
     };
     let mut result = world.with_store(look).unwrap_or_default();
-    result.writes = result.history.iter().rev().take(DIFF_LIMITS.0).map(|row| write_of(world, row)).collect();
+    result.writes =
+        result.history.iter().rev().take(DIFF_LIMITS.0).map(|row| write_of(world, server, row)).collect();
     result
 }
 
-fn write_of(world: &World, row: &KeyRow) -> Write {
+fn write_of(world: &World, server: Option<&ApiServerSupervisor>, row: &KeyRow) -> Write {
     let (key, revision) = (&row.key, row.mod_revision);
     let trace = store::trace_of_revision(world, revision);
     let kv = world.with_store(|s| store::get(s, key, Some(revision)).ok()?).flatten();
     let plain =
-        kv.filter(|_| row.size <= DIFF_LIMITS.1).and_then(|kv| store::decrypt(world, key, &kv.value).ok());
-    let changes = plain.map(|plain| value::changes(world, key, revision, &plain, None)).unwrap_or_default();
+        kv.filter(|_| row.size <= DIFF_LIMITS.1).and_then(|kv| store::decrypt(server, key, &kv.value).ok());
+    let changes =
+        plain.map(|plain| value::changes(world, server, key, revision, &plain, None)).unwrap_or_default();
     let mut fields: Vec<&str> = changes.iter().map(|change| two_levels(&change.path)).collect();
     fields.retain(|field| *field != "metadata.managedFields");
     fields.dedup();

@@ -2,13 +2,18 @@
 
 use apimachinery::json::Json;
 use apimachinery::yaml;
-use cluster::World;
+use cluster::{ApiServerSupervisor, World};
 use protocol::query::encryption::{Kek, KekState, Kms, KmsProvider, StoredValues};
 
 const PROVIDER_NAME: &str = "my-kms-plugin";
 
 /// Describes the plugin. `config` is the text of the EncryptionConfiguration, or empty.
-pub(super) fn kms(world: &World, config: &str, stored: &[StoredValues]) -> Option<Kms> {
+pub(super) fn kms(
+    world: &World,
+    server: &ApiServerSupervisor,
+    config: &str,
+    stored: &[StoredValues],
+) -> Option<Kms> {
     let plugin = world.kms_plugin()?;
     let (existing, current) = (plugin.key_ids(), plugin.current_key_id());
     let mut ids: Vec<&String> =
@@ -25,7 +30,7 @@ pub(super) fn kms(world: &World, config: &str, stored: &[StoredValues]) -> Optio
         values: stored.iter().filter(|group| group.key_id == *id).map(|group| group.count).sum(),
     };
     let now = world.sim().now();
-    let providers = world.with_apiserver(|server| {
+    let providers = server.with_server(|server| {
         let describe = |provider: &encryption::envelope::KmsProvider| KmsProvider {
             name: provider.config().name.clone(),
             v1: provider.is_v1(),

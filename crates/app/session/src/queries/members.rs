@@ -1,13 +1,13 @@
 //! Members, processes and links.
 
-use cluster::World;
+use cluster::{ApiServerSupervisor, World};
 use protocol::query::{Cluster, Entry, Link, Member, Process, RaftRole, Setting};
 use raft::StateRole;
 use std::collections::BTreeMap;
 
 const MAX_LOG_ENTRIES: u64 = 40;
 
-fn row(process: &sim::Process, ready: bool) -> Process {
+pub(super) fn row(process: &sim::Process, ready: bool) -> Process {
     let state = match (process.alive(), process.paused()) {
         (false, _) => "stopped",
         (true, true) => "paused",
@@ -52,7 +52,11 @@ pub fn member_on_disk(world: &World, index: usize) -> Option<Member> {
     })
 }
 
-pub(super) fn cluster(world: &World, crashed: &BTreeMap<usize, Member>) -> Cluster {
+pub(super) fn cluster(
+    world: &World,
+    selected: Option<&ApiServerSupervisor>,
+    crashed: &BTreeMap<usize, Member>,
+) -> Cluster {
     let cluster = world.etcd();
     let sim = world.sim();
     let mut out = Cluster::default();
@@ -92,12 +96,14 @@ pub(super) fn cluster(world: &World, crashed: &BTreeMap<usize, Member>) -> Clust
             log: s.log.iter().map(entry).collect(),
         });
     }
-    if let Some(supervisor) = world.apiserver() {
-        let ready = supervisor.with_server(|s| s.ready()).unwrap_or(false);
-        out.processes.push(row(supervisor.process(), ready));
-        out.encryption = supervisor.with_server(writing_providers).unwrap_or_default();
-        let settings = supervisor.not_modelled().into_iter();
-        out.not_modelled = settings.map(|s| Setting { flag: s.flag, value: s.value }).collect();
+    out.apiservers = super::apiservers::apiservers(world);
+    out.processes.extend(out.apiservers.iter().map(|server| server.process.clone()));
+    out.encryption = selected.and_then(|server| server.with_server(writing_providers)).unwrap_or_default();
+    for setting in world.apiservers().iter().flat_map(ApiServerSupervisor::not_modelled) {
+        let setting = Setting { flag: setting.flag, value: setting.value };
+        if !out.not_modelled.contains(&setting) {
+            out.not_modelled.push(setting);
+        }
     }
     out.processes.extend(world.kms_plugin().map(|plugin| row(plugin.process(), true)));
     if let Some(controllers) = world.controllers() {

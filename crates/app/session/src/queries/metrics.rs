@@ -37,11 +37,13 @@ const MEMBER: [(&str, SeriesKind, Read); 4] = [
     ("etcd_mvcc_db_total_size_in_bytes", SeriesKind::Bytes, |f| (f.db_size as f64, 0.0)),
 ];
 
+type ServerTotals = [Total; SERVER.len()];
+
 /// The totals at one time; `None` for a process that is down.
 struct Sample {
     time: Time,
-    /// As [`SERVER`].
-    server: Option<[Total; SERVER.len()]>,
+    /// As [`SERVER`], for each.
+    servers: Vec<Option<ServerTotals>>,
     /// As [`MEMBER`], for each.
     members: Vec<Option<[Total; MEMBER.len()]>>,
 }
@@ -50,13 +52,13 @@ pub struct History {
     interval: Duration,
     next: Time,
     samples: Vec<Sample>,
-    /// The API server's latest totals, cached by restart count and change count.
-    cached_totals: Option<((u32, u64), [Total; SERVER.len()])>,
+    /// Each API server's latest totals, cached by restart count and change count.
+    cached_totals: Vec<Option<((u32, u64), ServerTotals)>>,
 }
 
 impl Default for History {
     fn default() -> History {
-        History { interval: INITIAL_INTERVAL, next: Time(0), samples: Vec::new(), cached_totals: None }
+        History { interval: INITIAL_INTERVAL, next: Time(0), samples: Vec::new(), cached_totals: Vec::new() }
     }
 }
 
@@ -75,17 +77,18 @@ impl History {
         if now < self.next {
             return;
         }
-        let server = world.apiserver().and_then(|supervisor| {
+        self.cached_totals.resize(world.apiservers().len(), None);
+        let servers = world.apiservers().iter().zip(&mut self.cached_totals).map(|(supervisor, cached)| {
             let metrics = supervisor.with_server(ApiServer::metrics)?;
             let at = (supervisor.process().starts(), metrics.changes());
-            self.cached_totals.take_if(|(then, _)| *then != at);
+            cached.take_if(|(then, _)| *then != at);
             let sum = || (at, SERVER.map(|(name, _, without)| metrics.total(name, without)));
-            Some(self.cached_totals.get_or_insert_with(sum).1)
+            Some(cached.get_or_insert_with(sum).1)
         });
         let of_member = |i| world.etcd().sample_metrics(i).map(|f| MEMBER.map(|(_, _, total)| total(&f)));
         self.samples.push(Sample {
             time: now,
-            server,
+            servers: servers.collect(),
             members: (0..world.etcd().len()).map(of_member).collect(),
         });
         if self.samples.len() >= MAX_SAMPLES {
@@ -99,8 +102,8 @@ impl History {
         self.next = now + self.interval;
     }
 
-    /// Returns all series. `names` labels the etcd members.
-    pub fn series(&self, names: &[String]) -> Metrics {
+    /// Returns all series. `servers` labels the API servers if there are several, and `names` the etcd members.
+    pub fn series(&self, servers: &[String], names: &[String]) -> Metrics {
         let line = |label: &str, kind: SeriesKind, at: &dyn Fn(&Sample) -> Option<Total>| {
             let mut before: Option<(Time, Total)> = None;
             let value = |s: &Sample| {
@@ -126,7 +129,13 @@ impl History {
         let server = SERVER.iter().enumerate().map(|(i, (name, kind, _))| Series {
             name: (*name).to_owned(),
             kind: *kind,
-            lines: vec![line("", *kind, &|s| s.server.map(|v| v[i]))],
+            lines: (0..servers.len().max(1))
+                .map(|n| {
+                    line(if servers.len() > 1 { &servers[n] } else { "" }, *kind, &|s| {
+                        s.servers.get(n)?.map(|v| v[i])
+                    })
+                })
+                .collect(),
         });
         let members = MEMBER.iter().enumerate().map(|(i, (name, kind, _))| Series {
             name: (*name).to_owned(),
@@ -150,14 +159,14 @@ mod tests {
     fn rates_and_means_are_per_interval() {
         let sample = |seconds: u64, n: f64| Sample {
             time: Time(seconds * 1_000_000_000),
-            server: Some([(n, n * 2.0); SERVER.len()]),
+            servers: vec![Some([(n, n * 2.0); SERVER.len()])],
             members: Vec::new(),
         };
         let h = History {
             samples: vec![sample(0, 0.0), sample(2, 10.0), sample(4, 10.0), sample(6, 3.0)],
             ..History::default()
         };
-        let m = h.series(&[]);
+        let m = h.series(&[], &[]);
         let values = |i: usize| m.series[i].lines[0].values.iter().map(|v| v.to_string()).collect::<Vec<_>>();
         assert_eq!(values(0), ["NaN", "5", "0", "NaN"]);
         assert_eq!(values(1), ["NaN", "0.5", "NaN", "NaN"]);

@@ -1,5 +1,6 @@
 //! Evaluates the page's queries. A query only reads: it sends no request and draws no randomness.
 
+mod apiservers;
 mod cluster_events;
 pub mod diagnostics;
 mod encryption;
@@ -16,6 +17,7 @@ mod raft_messages;
 pub mod replication;
 pub mod requests;
 mod revision_axis;
+mod rotation;
 pub mod shell_completion;
 mod trace_strip;
 mod value;
@@ -23,7 +25,7 @@ pub mod watch_cache;
 
 use crate::store;
 use crate::tamper::Tamperer;
-use cluster::{World, home_path};
+use cluster::{ApiServerSupervisor, World, home_path};
 use inspect::decode::{decode_input, decode_manifest};
 use protocol::query::replication::TermRange;
 use protocol::query::{File, Member, Query, QueryResult, Source};
@@ -34,6 +36,8 @@ use std::collections::BTreeMap;
 /// Everything that queries can read. Each query is given only the part it needs.
 pub struct QueryContext<'a> {
     pub world: &'a World,
+    /// The selected API server; `None` if only etcd runs.
+    pub server: Option<&'a ApiServerSupervisor>,
     pub requests: RequestQueries<'a>,
     pub crashed_members: &'a BTreeMap<usize, Member>,
     pub crashed_terms: &'a BTreeMap<usize, Vec<TermRange>>,
@@ -97,7 +101,7 @@ impl QueryContext<'_> {
                 let (kv, compacted) =
                     world.with_store(|s| (store::get(s, key, *revision), s.compact_revision()))?;
                 let kv = kv.ok()??;
-                let error = store::decrypt(world, key, &kv.value).err();
+                let error = store::decrypt(self.server, key, &kv.value).err();
                 Some(Fingerprint::StoredValue { revision: kv.mod_revision, compacted, error })
             }
             Query::Metrics => Some(Fingerprint::Metrics { next_sample: self.metrics.next() }),
@@ -106,7 +110,7 @@ impl QueryContext<'_> {
     }
 
     pub fn evaluate(&self, query: &Query) -> QueryResult {
-        let (world, requests) = (self.world, &self.requests);
+        let (world, server, requests) = (self.world, self.server, &self.requests);
         match query {
             Query::Now => QueryResult::Now(Box::new(requests.now())),
             Query::Strip { span } => QueryResult::Strip(requests.strip(*span)),
@@ -126,17 +130,18 @@ impl QueryContext<'_> {
                 });
                 QueryResult::Keys(keys.unwrap_or_default())
             }
-            Query::Key { key } => QueryResult::Key(keys::key(world, key)),
+            Query::Key { key } => QueryResult::Key(keys::key(world, server, key)),
             Query::Value { source, at, len } => self.value(source, (*at, *len)),
-            Query::Cluster => QueryResult::Cluster(members::cluster(world, self.crashed_members)),
+            Query::Cluster => QueryResult::Cluster(members::cluster(world, server, self.crashed_members)),
             Query::Replication => {
                 QueryResult::Replication(Box::new(replication::replication(world, self.crashed_terms)))
             }
-            Query::Cache { name } => {
-                watch_cache::cache(world, name).map(Box::new).map_or_else(not_found, QueryResult::Cache)
-            }
+            Query::Cache { name } => server
+                .and_then(|server| watch_cache::cache(world, server, name))
+                .map(Box::new)
+                .map_or_else(not_found, QueryResult::Cache),
             Query::Encryption { draft } => {
-                QueryResult::Encryption(Box::new(encryption::encryption(world, draft.as_deref())))
+                QueryResult::Encryption(Box::new(encryption::encryption(world, server, draft.as_deref())))
             }
             Query::Messages { count, heartbeats } => {
                 QueryResult::Messages(raft_messages::messages(world, *count, *heartbeats))
@@ -146,7 +151,8 @@ impl QueryContext<'_> {
             }
             Query::Metrics => {
                 let names = (0..world.etcd().len()).map(|i| world.etcd().process(i).name().to_owned());
-                QueryResult::Metrics(self.metrics.series(&names.collect::<Vec<_>>()))
+                let servers: Vec<_> = world.apiservers().iter().map(|s| s.instance().name()).collect();
+                QueryResult::Metrics(self.metrics.series(&servers, &names.collect::<Vec<_>>()))
             }
             Query::Files { dir } => QueryResult::Files(files::list(world.files(), &home_path(dir))),
             Query::File { path } => match world.files().read(&home_path(path)) {
@@ -161,15 +167,15 @@ impl QueryContext<'_> {
         let world = self.world;
         let value = match source {
             Source::Stored { key, revision } => match world.with_store(|s| store::get(s, key, *revision)) {
-                Some(Ok(kv)) => {
-                    kv.map(|kv| value::stored_value(world, &kv, self.tamperer.effect(&kv), slice))
-                }
+                Some(Ok(kv)) => kv
+                    .map(|kv| value::stored_value(world, self.server, &kv, self.tamperer.effect(&kv), slice)),
                 Some(Err(reason)) => return QueryResult::NotFound { reason },
                 None => None,
             },
             Source::Text { text } => Some(decode_manifest(text)),
             Source::DecoderInput { key, config, .. } => {
-                let transformers = world.with_apiserver(|s| s.transformers().clone());
+                let transformers =
+                    self.server.and_then(|server| server.with_server(|s| s.transformers().clone()));
                 decode_input(self.decoder_input, key, config, transformers, slice)
             }
             Source::Request { trace, span } => {

@@ -3,7 +3,8 @@
 use super::payload::{self, Format};
 use super::{cluster_events, provenance, trace_strip};
 use crate::request_trace::{
-    full_target, is_auxiliary, is_continuation, is_discovery, outcome, read_back, renews_lease, written_row,
+    full_target, is_auxiliary, is_continuation, is_discovery, outcome, read_back, renews_lease, server,
+    written_row,
 };
 use crate::steps;
 use cluster::World;
@@ -193,7 +194,7 @@ impl RequestQueries<'_> {
             let stage = hold.stage?;
             let blocked = waiting.iter().filter(|(id, s)| *s == stage && hold.trace.is_none_or(|t| t == *id));
             let waiting = blocked.filter_map(|(id, _)| Some(recorder.get(*id)?.request)).collect();
-            Some(Held { trace: hold.trace.map(|t| t.0), stage, waiting })
+            Some(Held { trace: hold.trace.map(|t| t.0), stage, process: hold.process, waiting })
         };
         recorder.holds().into_iter().filter_map(held).collect()
     }
@@ -242,6 +243,7 @@ fn request_row(t: &TraceRecord, waiting: &[(TraceId, Stage)]) -> Request {
     Request {
         trace: t.id.0,
         client: t.client.clone(),
+        server: server(t).map(str::to_owned),
         verb: t.request.verb().to_owned(),
         target: full_target(t),
         start: t.start.0,

@@ -5,7 +5,7 @@ use crate::request_trace::kubectl_get;
 use crate::store;
 use crate::tamper::Tampering;
 use bytes::Bytes;
-use cluster::World;
+use cluster::{ApiServerSupervisor, World};
 use inspect::decode::{self, add_layers, object_json};
 use inspect::layers::{self, ValueBytes};
 use inspect::provenance::{Provenance, differences};
@@ -21,6 +21,7 @@ const MAX_SIBLINGS: usize = 20;
 /// Decodes a stored value: as YAML, as encoded, as encrypted, and in its backend row.
 pub(super) fn stored_value(
     world: &World,
+    server: Option<&ApiServerSupervisor>,
     kv: &KeyValue,
     tampering: Option<Tampering>,
     window: (u32, u32),
@@ -36,13 +37,13 @@ pub(super) fn stored_value(
         ..Value::default()
     };
     value.siblings = world.with_store(|s| siblings(s, &value.title)).unwrap_or_default();
-    let decrypted = store::decrypt(world, &kv.key, &kv.value);
+    let decrypted = store::decrypt(server, &kv.key, &kv.value);
     value.steps = decode::steps(&kv.value, &decrypted);
     value.error = decrypted.as_ref().err().cloned();
     let plain = decrypted.ok();
     let from = store::trace_of_revision(world, kv.mod_revision).as_ref().map(provenance::of_trace);
     if let Some(plain) = &plain {
-        value.changes = changes(world, &kv.key, kv.mod_revision, plain, from.as_ref());
+        value.changes = changes(world, server, &kv.key, kv.mod_revision, plain, from.as_ref());
     }
     let known = ValueBytes { plain, stored: Some(kv.value.clone()) };
     add_layers(&mut value, &known, from, Some((&kv.encode_to_vec().into(), "mvccpb.KeyValue")), window);
@@ -71,6 +72,7 @@ fn read_command(server: &apiserver::ApiServer, key: &str) -> Option<String> {
 /// Returns the changes since the key's previous value, or none if that is absent, compacted or unreadable.
 pub(super) fn changes(
     world: &World,
+    server: Option<&ApiServerSupervisor>,
     key: &[u8],
     revision: i64,
     plain: &Bytes,
@@ -83,7 +85,7 @@ pub(super) fn changes(
         Some(s.row(*before)?.kv.value.clone())
     };
     let before =
-        world.with_store(before).flatten().and_then(|stored| store::decrypt(world, key, &stored).ok());
+        world.with_store(before).flatten().and_then(|stored| store::decrypt(server, key, &stored).ok());
     let Some(before) = before.filter(|before| before != plain) else { return Vec::new() };
     let object = |b: &Bytes| object_json(b).ok().flatten();
     match (object(&before), object(plain)) {

@@ -1,7 +1,7 @@
 //! Describes a watch cache, and how recent reads of its resource were served.
 
-use crate::request_trace::{full_target, info, outcome};
-use cluster::World;
+use crate::request_trace::{self, full_target, info, outcome};
+use cluster::{ApiServerSupervisor, World};
 use protocol::query::cache::{Cache, CacheEvent, CacheRow, CacheWatcher, Change, Closed, EVENTS, Read, Rule};
 use sim::{TraceId, TraceRecord};
 use storage::EventType;
@@ -83,10 +83,10 @@ fn row(c: &CacheView) -> CacheRow {
     }
 }
 
-/// The cache called `name` (`pods`, `deployments.apps`); `None` without an API server or such a cache.
-pub(super) fn cache(world: &World, name: &str) -> Option<Cache> {
+/// The cache called `name` (`pods`, `deployments.apps`); `None` if the server is down or has no such cache.
+pub(super) fn cache(world: &World, server: &ApiServerSupervisor, name: &str) -> Option<Cache> {
     let (resource, group) = name.split_once('.').unwrap_or((name, ""));
-    let snapshot = world.with_apiserver(|s| {
+    let snapshot = server.with_server(|s| {
         let version = s.registry(group, resource).map(|r| r.info.hub.version.clone());
         let all: Vec<CacheRow> = s.watch_caches().iter().map(row).collect();
         (all, s.watch_cache(group, resource, EVENTS, MAX_OBJECTS), version.unwrap_or_default())
@@ -129,10 +129,10 @@ pub(super) fn cache(world: &World, name: &str) -> Option<Cache> {
         sent: w.sent,
         closed: w.closed.map(closed),
     };
-    let reads = world
-        .sim()
-        .trace()
-        .scan(TraceId(0), |all| all.rev().filter_map(|t| read(t, group, resource)).take(MAX_READS).collect());
+    let received = |t: &&TraceRecord| request_trace::server(t) == Some(server.process().name());
+    let reads = world.sim().trace().scan(TraceId(0), |all| {
+        all.rev().filter(received).filter_map(|t| read(t, group, resource)).take(MAX_READS).collect()
+    });
     Some(Cache {
         all,
         name: name.to_owned(),
@@ -155,5 +155,6 @@ pub(super) fn cache(world: &World, name: &str) -> Option<Cache> {
         watchers: c.watchers.iter().map(watcher).collect(),
         gone: c.closed_watchers.iter().map(watcher).collect(),
         reads,
+        replicas: super::apiservers::cache_replicas(world, group, resource),
     })
 }

@@ -24,7 +24,7 @@ fn cluster(apiserver_flags: &str) -> Page {
     };
     let mut page = Page::new(config, 1);
     let config = encryption(&mut page).kms.unwrap().enable;
-    page.input(Input::Encryption { config });
+    page.input(Input::Encryption { config, server: None });
     page.pass(5);
     page
 }

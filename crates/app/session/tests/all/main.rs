@@ -1,5 +1,6 @@
 //! Drives sessions through the protocol, as the page does.
 
+mod apiservers;
 mod common;
 mod kms;
 mod leader_crash;

@@ -189,7 +189,7 @@ fn stages_report_changes_and_origins() {
 #[test]
 fn enabling_encryption_affects_later_writes() {
     let mut page = page_with_configmap(None);
-    page.input(Input::Encryption { config: Some(AESCBC.to_owned()) });
+    page.input(Input::Encryption { config: Some(AESCBC.to_owned()), server: None });
     let out = page.enter(1, "sleep 20; kubectl get cm color -o yaml | kubectl replace -f -");
     assert!(out.contains("configmap/color replaced"), "{out}");
     let v = page.stored("/registry/configmaps/default/color");
@@ -279,7 +279,7 @@ fn bytes_from_elsewhere_are_decoded_or_the_failing_stage_is_named() {
 fn stored_values_are_classified_by_staleness() {
     use protocol::query::encryption::{Rotation, StoredState};
     let mut page = page_with_configmap(None);
-    page.input(Input::Encryption { config: Some(AESCBC.to_owned()) });
+    page.input(Input::Encryption { config: Some(AESCBC.to_owned()), server: None });
     page.enter(1, "sleep 20");
     let query = Query::Encryption { draft: Some(AESCBC.replace("key1", "key2")) };
     let encryption = |page: &mut Page| match page.query(query.clone()) {
@@ -316,7 +316,7 @@ fn encryption_examples_contrast_the_users_values() {
     page.enter(1, "kubectl create secret generic s");
     assert_eq!(examples(&mut page), ["/registry/secrets/default/s"]);
     page.enter(1, "kubectl delete secret s");
-    page.input(Input::Encryption { config: Some(AESCBC.to_owned()) });
+    page.input(Input::Encryption { config: Some(AESCBC.to_owned()), server: None });
     page.enter(1, "sleep 20; kubectl create configmap a; kubectl create configmap b");
     let key = |name| format!("/registry/configmaps/default/{name}");
     assert_eq!(examples(&mut page), [key("color"), key("b")]);

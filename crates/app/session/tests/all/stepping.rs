@@ -245,10 +245,10 @@ fn a_conflict_continues_with_the_value_that_the_transaction_read() {
     page.begin("kubectl label secret s1 a=1", Stride::Stage);
     page.run(Run::UntilStage { stage: Stage::Transformer });
     let trace = Some(page.path(None).request.trace);
-    page.input(Input::Hold { trace, stage: Stage::ClientTxn });
+    page.input(Input::Hold { trace, stage: Stage::ClientTxn, process: None });
     page.type_line(2, "kubectl label secret s1 b=2");
     page.pass(1);
-    page.input(Input::Release { trace, stage: Stage::ClientTxn });
+    page.input(Input::Release { trace, stage: Stage::ClientTxn, process: None });
     let at = page.path(None).steps.passed.len() - 1;
     page.walk(at, Stride::Stage);
     let attempt = "decode default ADMISSION WRITE";
@@ -325,7 +325,7 @@ fn decrypt_lists_the_providers_that_it_tried() {
     use ProviderResult::*;
     let mut page = cluster(true, "");
     let mut get_with = |providers: &str| {
-        page.input(Input::Encryption { config: Some(encryption(providers)) });
+        page.input(Input::Encryption { config: Some(encryption(providers)), server: None });
         page.pass(30);
         let path = page.step_through("kubectl get secret s1");
         let tried = find!(attributes(&path, Stage::Decrypt), Attribute::Decrypt { providers, stale, .. } => {
@@ -415,11 +415,11 @@ fn read_stages_can_be_held_and_have_breakpoints() {
     for stage in [Stage::Route, Stage::ReadIndex, Stage::Range, Stage::Decrypt, Stage::Deserialize] {
         page.begin("kubectl get secret s1", Stride::Stage);
         let trace = Some(page.path(None).request.trace);
-        page.input(Input::Hold { trace, stage });
+        page.input(Input::Hold { trace, stage, process: None });
         page.pass(2);
         let path = page.path(None);
         assert!(path.request.held && path.steps.next.is_some_and(|next| next.0 == stage), "{stage:?}");
-        page.input(Input::Release { trace, stage });
+        page.input(Input::Release { trace, stage, process: None });
         let breakpoint = Breakpoint { stage, trace, verb: String::new(), resource: String::new() };
         page.session.handle(Command::View(View::Breakpoints(vec![breakpoint])));
         page.run(Run::Fast);

@@ -10,7 +10,7 @@ const CONFLICT: &str = "Operation cannot be fulfilled on configmaps \"c\": the o
 
 /// Holds both requests before their transactions.
 fn both_before_their_transaction(page: &mut Page, first: &str, second: &str) {
-    let hold = || Input::Hold { trace: None, stage: Stage::ClientTxn };
+    let hold = || Input::Hold { trace: None, stage: Stage::ClientTxn, process: None };
     page.take(1);
     page.take(2);
     page.input(hold());
@@ -23,7 +23,7 @@ fn both_before_their_transaction(page: &mut Page, first: &str, second: &str) {
 }
 
 fn release(page: &mut Page) {
-    page.input(Input::Release { trace: None, stage: Stage::ClientTxn });
+    page.input(Input::Release { trace: None, stage: Stage::ClientTxn, process: None });
     page.idle(60);
 }
 

@@ -2,7 +2,7 @@
 
 use super::{Ctx, Span, Trace, TraceId};
 use crate::{Sim, latency};
-use core::task::Poll;
+use core::task::{Poll, Waker};
 use trace::{Request, Stage};
 
 /// Selects a stage of a request. A field that is `None` matches everything.
@@ -12,12 +12,26 @@ pub struct Hold {
     pub trace: Option<TraceId>,
     /// The stage.
     pub stage: Option<Stage>,
+    /// The process that runs the stage. Breakpoints ignore it.
+    pub process: Option<String>,
 }
 
 impl Hold {
     fn matches(&self, trace: TraceId, stage: Stage) -> bool {
         self.trace.is_none_or(|t| t == trace) && self.stage.is_none_or(|s| s == stage)
     }
+
+    fn blocks(&self, waiter: &Waiter) -> bool {
+        self.matches(waiter.trace, waiter.stage) && self.process.as_ref().is_none_or(|p| *p == waiter.process)
+    }
+}
+
+/// A request that a hold blocks.
+pub(super) struct Waiter {
+    trace: TraceId,
+    stage: Stage,
+    process: String,
+    waker: Waker,
 }
 
 /// Stops the simulation when a matching request passes a stage. An empty string matches everything.
@@ -61,11 +75,9 @@ impl Trace {
     pub fn release(&self, hold: &Hold) {
         let released: Vec<_> = self.with(|t| {
             t.holds.retain(|h| h != hold);
-            t.waiting
-                .extract_if(.., |(trace, stage, _)| !t.holds.iter().any(|h| h.matches(*trace, *stage)))
-                .collect()
+            t.waiting.extract_if(.., |waiter| !t.holds.iter().any(|h| h.blocks(waiter))).collect()
         });
-        released.into_iter().for_each(|(_, _, waker)| waker.wake());
+        released.into_iter().for_each(|waiter| waiter.waker.wake());
     }
 
     /// Returns the active holds.
@@ -75,7 +87,7 @@ impl Trace {
 
     /// Returns the blocked requests and the stage before which each one waits.
     pub fn waiting(&self) -> Vec<(TraceId, Stage)> {
-        self.with(|t| t.waiting.iter().map(|(trace, stage, _)| (*trace, *stage)).collect())
+        self.with(|t| t.waiting.iter().map(|waiter| (waiter.trace, waiter.stage)).collect())
     }
 }
 
@@ -87,11 +99,17 @@ impl Sim {
         self.sleep(latency::of_stage(stage)).await;
         core::future::poll_fn(|cx| {
             trace.with(|t| {
-                if !t.holds.iter().any(|h| h.matches(ctx.trace, stage)) {
+                let waiter = || Waiter {
+                    trace: ctx.trace,
+                    stage,
+                    process: process.to_owned(),
+                    waker: cx.waker().clone(),
+                };
+                if !t.holds.iter().any(|h| h.blocks(&waiter())) {
                     return Poll::Ready(());
                 }
-                t.waiting.retain(|(id, s, _)| (*id, *s) != (ctx.trace, stage));
-                t.waiting.push((ctx.trace, stage, cx.waker().clone()));
+                t.waiting.retain(|w| (w.trace, w.stage, &*w.process) != (ctx.trace, stage, process));
+                t.waiting.push(waiter());
                 Poll::Pending
             })
         })

@@ -17,7 +17,6 @@ pub use record::{Ctx, SpanId, SpanRecord, TraceId, TraceRecord};
 pub use span::Span;
 
 use crate::Sim;
-use core::task::Waker;
 use std::collections::{BTreeMap, VecDeque};
 use trace::{Attribute, Attributes, Client, ClusterEvent, ClusterEventKind, Request, Stage};
 
@@ -71,7 +70,7 @@ pub(crate) struct TraceState {
     crashing: Option<Box<str>>,
     breakpoints: Vec<Breakpoint>,
     holds: Vec<Hold>,
-    waiting: Vec<(TraceId, Stage, Waker)>,
+    waiting: Vec<breakpoint::Waiter>,
     links: BTreeMap<u64, Ctx>,
     cluster_events: VecDeque<ClusterEvent>,
 }

@@ -176,7 +176,8 @@ fn inject_fault_at(seed: u64, members: u32, stage: Stage, fault: Fault) -> Resul
         let r = at_leader.with_timeout(Duration::from_secs(5)).put(Some(ctx), put("new")).await;
         *slot.borrow_mut() = Some(r.map(drop));
     });
-    sim.trace().set_breakpoints(vec![Hold { trace: Some(ctx.trace), stage: Some(stage) }.into()]);
+    sim.trace()
+        .set_breakpoints(vec![Hold { trace: Some(ctx.trace), stage: Some(stage), process: None }.into()]);
     let end: Time = sim.now() + Duration::from_secs(1);
     while !sim.stop_requested() {
         assert!(sim.step() && sim.now() < end, "{scenario}: not reached");

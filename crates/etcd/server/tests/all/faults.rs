@@ -35,9 +35,9 @@ fn the_leader_crashes_at_each_stage_and_nothing_acknowledged_is_lost() {
                 *slot.borrow_mut() = Some(r);
             });
             let end = w.sim.now() + Duration::from_secs(1);
-            w.sim
-                .trace()
-                .set_breakpoints(vec![sim::Hold { trace: Some(ctx.trace), stage: Some(stage) }.into()]);
+            w.sim.trace().set_breakpoints(vec![
+                sim::Hold { trace: Some(ctx.trace), stage: Some(stage), process: None }.into(),
+            ]);
             while !w.sim.stop_requested() {
                 assert!(w.sim.step() && w.sim.now() < end, "seed {seed}: {stage:?} was not reached");
             }

@@ -1,0 +1,80 @@
+//! The bar that selects one of several API servers, stops or freezes it, and flags where they disagree.
+
+use protocol::Fault;
+use protocol::query::ApiServer;
+use yew::prelude::*;
+
+use crate::actions::{step, world};
+use crate::state::session::Session;
+use crate::state::view::{Select, ViewAction, ViewKind};
+use crate::ui::{Seg, Ui};
+
+/// Renders the bar, if the cluster has several API servers and the view depends on which is selected.
+pub fn bar(ui: &Ui, session: &Session, kind: ViewKind) -> Html {
+    let (t, all) = (ui.t, &session.cluster.apiservers);
+    let applies = ui.server.several && !matches!(kind, ViewKind::Raft | ViewKind::Metrics);
+    let Some(selected) = all.get(ui.server.index).filter(|_| applies) else { return Html::default() };
+    let state = |server: &ApiServer| t.f(&format!("process.{}", server.process.state), &[]);
+    let option = |(index, server): (usize, &ApiServer)| match server.process.alive && !server.process.paused {
+        true => AttrValue::from((index + 1).to_string()),
+        false => format!("{} {}", index + 1, state(server)).into(),
+    };
+    let options: Vec<_> = all.iter().enumerate().map(option).collect();
+    let process = || selected.process.name.clone();
+    let fault = |name: &str, fault: Fault| {
+        html! { <button class="btn sm" data-fault={name.to_owned()} onclick={move |_| world::inject(fault.clone())}>{ t.f(&format!("fault.{name}"), &[]) }</button> }
+    };
+    html! {
+        <div class="api-servers">
+            <b>{ t.s("servers.one") }</b>
+            <Seg label={t.s("servers.one")} {options} chosen={ui.server.index} choose={choose(ui, session, kind)} />
+            <code class="lab" lang="en">{ &selected.url }</code>
+            if !selected.process.alive {
+                { fault("restart", Fault::Restart { process: process() }) }
+            } else {
+                if selected.process.paused { { fault("resume", Fault::Resume { process: process() }) } } else { { fault("pause", Fault::Pause { process: process() }) } }
+                { fault("crash", Fault::Crash { process: process() }) }
+            }
+            <span class="disagreements" role="status">{ disagreements(ui, all) }</span>
+        </div>
+    }
+}
+
+/// Returns the handler that selects a server. Overview then shows the user's latest request to it, or none.
+fn choose(ui: &Ui, session: &Session, kind: ViewKind) -> Callback<usize> {
+    let (ui, cluster, requests) = (ui.clone(), session.cluster.clone(), session.requests.clone());
+    let shown = session.path.request.server.clone();
+    Callback::from(move |index: usize| {
+        ui.view.dispatch(ViewAction::Select(Select::ApiServer(index)));
+        let name = cluster.apiservers.get(index).map(|server| &server.process.name);
+        if kind == ViewKind::Overview && shown.as_ref() != name {
+            match requests.iter().find(|request| request.server.as_ref() == name) {
+                Some(request) => step::follow(&ui, request.trace),
+                None => step::unfollow(&ui),
+            }
+        }
+    })
+}
+
+/// Renders a link to the view that explains each disagreement.
+fn disagreements(ui: &Ui, all: &[ApiServer]) -> Html {
+    let (t, view) = (ui.t, ui.view.clone());
+    let lagging: Vec<_> =
+        all.iter().enumerate().filter_map(|(i, server)| Some((i, server.lagging_caches.first()?))).collect();
+    let lag = lagging.first().map(|&(index, resource)| {
+        let (resource, view) = (resource.clone(), ui.view.clone());
+        let onclick = move |_| {
+            view.dispatch(ViewAction::Select(Select::ApiServer(index)));
+            view.dispatch(ViewAction::Select(Select::Cache(resource.clone())));
+            view.dispatch(ViewAction::Show(ViewKind::Cache));
+        };
+        let numbers: Vec<_> = lagging.iter().map(|(index, _)| (index + 1).to_string()).collect();
+        html! { <button class="l" data-cell="cache-lags" {onclick}>{ t.f("servers.lags", &[("servers", numbers.join(", "))]) }</button> }
+    });
+    html! { <>
+        if ui.server.encryption_differs {
+            <button class="l" data-cell="encryption-differs" onclick={move |_| view.dispatch(ViewAction::Show(ViewKind::Encryption))}>{ t.s("servers.differ") }</button>
+        }
+        { lag }
+    </> }
+}
