@@ -179,3 +179,15 @@ fn two_servers_cannot_share_an_address() {
     assert!(log.ends_with("listen tcp 127.0.0.1:6443: bind: address already in use\"\n"), "{log}");
     assert_eq!(apiservers(&mut page).iter().map(|s| s.process.alive).collect::<Vec<_>>(), [true, false]);
 }
+
+#[test]
+fn a_server_that_never_becomes_ready_is_not_advertised() {
+    let mut page = two_servers();
+    page.enter(1, "kubectl create secret generic a");
+    page.input(Input::Encryption { config: Some(configuration(&[KEY2])), server: Some(1) });
+    page.pass(120);
+    assert_eq!(
+        page.enter(1, "etcdctl get /registry/masterleases --prefix --keys-only"),
+        "/registry/masterleases/192.168.0.10\n\n"
+    );
+}

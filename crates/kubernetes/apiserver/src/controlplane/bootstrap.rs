@@ -86,11 +86,13 @@ pub(crate) async fn run(plane: Rc<ControlPlane>) {
 async fn register_server(plane: &Rc<ControlPlane>) {
     let ControlPlane { factory, loopback: client, hostname, .. } = &**plane;
     let _ = kubernetes_service::ensure_service_cidr(client, &factory.flags).await;
-    let _ = leases::renew_master_lease(factory).await;
-    let _ = kubernetes_service::ensure_service(client, &factory.flags).await;
-    leases::publish_addresses(plane).await;
+    // This hook is the last, and has not finished.
+    let ready = plane.health.failing().iter().all(|check| check.ends_with("/bootstrap-controller"));
+    if ready {
+        leases::advertise(plane).await;
+    }
     let _ = leases::renew_peer_lease(factory, hostname).await;
-    client.env.process.spawn(leases::run_endpoint_leases(plane.clone()));
+    client.env.process.spawn(leases::run_endpoint_leases(plane.clone(), ready));
     let identity = leases::Identity::new(&client.env, &factory.flags, hostname);
     let _ = identity.renew(client).await;
     client.env.process.spawn(leases::run_identity_lease(client.clone(), identity));

@@ -75,7 +75,7 @@ fn master_leases(factory: &StorageFactory) -> Store {
     factory.internal("Endpoints", "apiServerIPInfo", "/masterleases")
 }
 
-pub async fn renew_master_lease(factory: &StorageFactory) -> Result<(), StorageError> {
+async fn renew_master_lease(factory: &StorageFactory) -> Result<(), StorageError> {
     let ip = factory.flags.advertise_address.clone();
     let leases = master_leases(factory);
     put_internal(&leases, &format!("/masterleases/{ip}"), LEASE_TTL, |old| lease_object(old, &ip)).await
@@ -102,9 +102,11 @@ pub async fn renew_peer_lease(factory: &StorageFactory, hostname: &str) -> Resul
     .await
 }
 
-/// Publishes the holders of master leases as the endpoints of the `kubernetes` Service (upstream's lease endpoint
-/// reconciler). A failure is retried in the next round.
-pub async fn publish_addresses(ControlPlane { factory, loopback, .. }: &ControlPlane) {
+/// Renews the master lease, and publishes the holders of all master leases as the endpoints of the `kubernetes` Service
+/// (upstream's lease endpoint reconciler). A failure is retried in the next round.
+pub async fn advertise(ControlPlane { factory, loopback, .. }: &ControlPlane) {
+    let _ = renew_master_lease(factory).await;
+    let _ = kubernetes_service::ensure_service(loopback, &factory.flags).await;
     let listed = master_leases(factory).get_list(None, &RangeOptions::all("/masterleases", true)).await;
     let leases = listed.map(|list| list.items).unwrap_or_default();
     let ips: Vec<_> =
@@ -114,14 +116,16 @@ pub async fn publish_addresses(ControlPlane { factory, loopback, .. }: &ControlP
     }
 }
 
-/// Renews the master and peer leases periodically.
-pub async fn run_endpoint_leases(plane: Rc<ControlPlane>) {
-    let ControlPlane { factory, hostname, .. } = &*plane;
+/// Renews the master and peer leases periodically. A server is not advertised until it has been ready once.
+pub async fn run_endpoint_leases(plane: Rc<ControlPlane>, mut was_ready: bool) {
+    let ControlPlane { factory, hostname, health, .. } = &*plane;
     loop {
         factory.env.sim.sleep(RENEW_INTERVAL).await;
-        let _ = renew_master_lease(factory).await; // retried in the next round
+        was_ready = was_ready || health.failing().is_empty();
+        if was_ready {
+            advertise(&plane).await;
+        }
         let _ = renew_peer_lease(factory, hostname).await; // retried in the next round
-        publish_addresses(&plane).await;
     }
 }
 
