@@ -11,7 +11,7 @@ pub enum Command {
     },
 }
 
-/// Writes `static/lessons/N-NAME.yaml` with the next free number and prints its path.
+/// Writes `static/lessons/NN-NAME.yaml` with the next free number and prints its path.
 pub fn create(name: &str) -> Result {
     if name.is_empty() || !name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-') {
         return Err(format!("the lesson name {name:?} is not kebab-case"));
@@ -24,7 +24,7 @@ pub fn create(name: &str) -> Result {
         }
         last = number.parse::<u32>().unwrap_or(0).max(last);
     }
-    let file = dir.join(format!("{}-{name}.yaml", last + 1));
+    let file = dir.join(format!("{:02}-{name}.yaml", last + 1));
     let template = sh::read_text(&root().join("crates/app/lesson/new.yaml"))?;
     sh::write(&file, template.replace("id: NAME", &format!("id: {name}")))?;
     println!("{}", file.display());

@@ -1,6 +1,7 @@
 format: 1
 id: leader
 title: {en: Writes that survive a leader crash, ko: 리더 장애에도 유지되는 쓰기, ja: リーダー障害でも失われない書き込み}
+track: replication
 minutes: 14
 question:
   en: kubectl prints `created`, and then the etcd leader crashes. Is the object lost?

@@ -1,6 +1,7 @@
 format: 1
 id: custom-resource
 title: {en: How custom resources are stored, ko: 사용자 정의 리소스의 저장 방식, ja: カスタムリソースの保存方法}
+track: versions
 minutes: 12
 question:
   en: Under which key, and in which format, does kube-apiserver store a custom resource?

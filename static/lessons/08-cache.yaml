@@ -1,6 +1,7 @@
 format: 1
 id: cache
 title: {en: Lists and watches from the cache, ko: 캐시가 처리하는 목록 조회와 워치, ja: キャッシュが処理するリストとWatch}
+track: reads
 minutes: 13
 question:
   en: "`kubectl get pods` is served from a cache. Can the list be stale?"

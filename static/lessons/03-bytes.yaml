@@ -1,6 +1,7 @@
 format: 1
 id: bytes
 title: {en: One key and its bytes, ko: 키 하나와 값의 바이트, ja: 1つのキーと値のバイト列}
+track: storage
 minutes: 10
 question:
   en: Does etcd store what `kubectl get -o yaml` prints?

@@ -1,6 +1,7 @@
 format: 1
 id: encryption
 title: {en: Encrypt Secrets and rotate the key, ko: 시크릿 암호화와 암호화 키 교체, ja: Secretの暗号化と鍵ローテーション}
+track: encryption
 minutes: 14
 question:
   en: When you enable encryption at rest, what happens to the Secrets that are already stored?

@@ -1,6 +1,7 @@
 format: 1
 id: conflict
 title: {en: Reproduce an update conflict, ko: 충돌 직접 재현하기, ja: 更新の競合を再現する}
+track: storage
 minutes: 12
 question:
   en: Two users change different fields of the same object at the same time. Whose change is kept?

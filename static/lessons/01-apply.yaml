@@ -1,6 +1,7 @@
 format: 1
 id: apply
 title: {en: What kubectl apply sends, ko: kubectl apply 명령이 보내는 요청, ja: kubectl applyが送るリクエスト}
+track: storage
 minutes: 10
 question:
   en: Does kube-apiserver receive and store exactly the YAML that you wrote?

@@ -1,6 +1,7 @@
 format: 1
 id: revisions
 title: {en: Revisions and history, ko: 리비전과 이력, ja: リビジョンと履歴}
+track: storage
 minutes: 12
 question:
   en: What does an etcd revision count?
