@@ -6,6 +6,7 @@
 format: 1
 id: NAME
 title: {en: A new lesson, ko: 새 실습, ja: 新しいレッスン}
+track: storage
 minutes: 5
 question:
   en: What does a second put do to the first value?

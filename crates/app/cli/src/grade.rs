@@ -4,7 +4,9 @@
 
 mod table;
 
-use lesson::grade::{Grade, grade};
+use protocol::lesson::Lang;
+use protocol::teach::table::{Row, csv, mark_duplicates};
+use protocol::teach::{Grade, exercises};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::Mutex;
@@ -24,7 +26,7 @@ pub struct Options {
     /// Write the table to a file instead of standard output
     #[arg(short, long, value_name = "FILE", allow_hyphen_values = true)]
     output: Option<String>,
-    /// Use these lessons instead of the built-in ones
+    /// Grade against the exercises and assignments in this directory, as well as the built-in lessons
     #[arg(long, value_name = "DIR", allow_hyphen_values = true)]
     lessons: Option<String>,
     /// Time limit for one file
@@ -42,12 +44,16 @@ enum Format {
     Html,
 }
 
-/// Reads the lessons in `dir`, or returns the built-in ones.
+/// Returns the exercises in `dir`, followed by the built-in lessons.
 fn lessons(dir: Option<&str>) -> Result<Vec<String>, String> {
-    let Some(dir) = dir else { return Ok(LESSONS.iter().map(|&t| t.to_owned()).collect()) };
-    let read = |p: &Path| std::fs::read_to_string(p).map_err(|e| format!("{}: {e}", p.display()));
-    let files = files(Path::new(dir))?;
-    files.iter().filter(|p| p.extension().is_some_and(|e| e == "yaml")).map(|p| read(p)).collect()
+    let mut all = Vec::new();
+    let files = dir.map(|dir| files(Path::new(dir))).transpose()?.unwrap_or_default();
+    for path in files.iter().filter(|p| p.extension().is_some_and(|e| e == "yaml" || e == "yml")) {
+        let text = std::fs::read_to_string(path).map_err(|e| format!("{}: {e}", path.display()))?;
+        all.extend(exercises(&text).into_iter().map(|(_, exercise)| exercise.to_owned()));
+    }
+    all.extend(LESSONS.iter().map(|&text| text.to_owned()));
+    Ok(all)
 }
 
 /// Lists the files in a directory, sorted by name.
@@ -58,23 +64,14 @@ fn files(dir: &Path) -> Result<Vec<PathBuf>, String> {
     Ok(files)
 }
 
-/// Finds a lesson by its `id:` line, without parsing every lesson.
-fn find_lesson(texts: &[String], id: &str) -> Option<String> {
-    let line = format!("id: {id}");
-    let named = |t: &&String| t.lines().any(|l| l.split(" #").next().unwrap_or_default().trim_end() == line);
-    texts.iter().find(named).cloned()
-}
-
-fn refused(reason: String) -> Grade {
-    Grade { refused: Some(reason), ..Grade::default() }
-}
-
 /// Grades one file in this process.
 fn replay(options: &Options) -> Result<(), String> {
     let texts = lessons(options.lessons.as_deref())?;
-    let found = match std::fs::read(&options.path) {
-        Ok(bytes) => grade(&bytes, &|id| find_lesson(&texts, id)),
-        Err(e) => refused(e.to_string()),
+    let found: Vec<Grade> = match std::fs::read(&options.path) {
+        Ok(bytes) => {
+            lesson::grade::grade(&bytes, &texts, Lang::En).into_iter().map(|work| work.grade).collect()
+        }
+        Err(e) => vec![Grade::refused(e.to_string())],
     };
     println!("{}", serde_json::to_string(&found).expect("a grade is serializable"));
     Ok(())
@@ -82,8 +79,9 @@ fn replay(options: &Options) -> Result<(), String> {
 
 /// Grades one file in a subprocess, with a timeout.
 #[allow(clippy::disallowed_methods)] // The timeout is in wall time.
-fn grade_in_subprocess(file: &Path, options: &Options) -> Grade {
-    let run = || -> std::io::Result<Grade> {
+fn grade_in_subprocess(file: &Path, options: &Options) -> Vec<Grade> {
+    let refused = |reason| vec![Grade::refused(reason)];
+    let run = || -> std::io::Result<Vec<Grade>> {
         let mut command = Command::new(std::env::current_exe()?);
         command.args(["grade", "--replay"]).arg(file);
         if let Some(l) = &options.lessons {
@@ -109,8 +107,10 @@ fn grade_in_subprocess(file: &Path, options: &Options) -> Grade {
 
 fn grade_directory(options: &Options) -> Result<(), String> {
     let files = files(&options.path)?;
+    // Report an unreadable directory of exercises once, not as a crash of every replay.
+    lessons(options.lessons.as_deref())?;
     let next = Mutex::new(files.iter().enumerate());
-    let grades = Mutex::new(vec![Grade::default(); files.len()]);
+    let grades = Mutex::new(vec![Vec::new(); files.len()]);
     let workers = std::thread::available_parallelism().map_or(1, |n| n.get());
     std::thread::scope(|s| {
         for _ in 0..workers.min(files.len()) {
@@ -124,12 +124,15 @@ fn grade_directory(options: &Options) -> Result<(), String> {
         }
     });
     let name = |p: &PathBuf| p.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    let rows: Vec<(String, Grade)> =
-        files.iter().map(name).zip(grades.into_inner().expect("lock poisoned")).collect();
+    let mut rows: Vec<Row> = Vec::new();
+    for (file, grades) in files.iter().zip(grades.into_inner().expect("lock poisoned")) {
+        rows.extend(grades.into_iter().map(|grade| (name(file), grade)));
+    }
+    mark_duplicates(&mut rows);
     let text = match options.format {
         Format::Json => table::json(&rows),
         Format::Html => table::html(&rows),
-        Format::Csv => table::csv(&rows),
+        Format::Csv => csv(&rows),
     };
     match &options.output {
         Some(f) => std::fs::write(f, text).map_err(|e| format!("{f}: {e}")),

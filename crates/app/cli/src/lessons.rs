@@ -1,13 +1,14 @@
 //! `etcdscope lesson`: tools for lesson authors.
 
-use lesson::Lesson;
-use lesson::Player;
-use session::input_log::LoggedInput;
+use lesson::{Lesson, Player, Rules};
 
 #[derive(clap::Subcommand)]
 pub enum Command {
     /// Play each lesson's solution, alternatives and wrong answers, and report problems
     Check {
+        /// Apply the rules for built-in lessons: three languages, three hints, two solutions and three wrong answers
+        #[arg(long)]
+        strict: bool,
         #[arg(required = true)]
         files: Vec<String>,
     },
@@ -16,22 +17,19 @@ pub enum Command {
 }
 
 /// Prints the problems of each file and returns whether all files are valid.
-fn check(files: &[String]) -> bool {
-    let mut valid = true;
+fn check(files: &[String], rules: Rules) -> bool {
+    let mut all_valid = true;
     for file in files {
-        let problems = match std::fs::read_to_string(file) {
-            Ok(text) => lesson::check::check(&text),
-            Err(e) => vec![e.to_string()],
-        };
-        if problems.is_empty() {
+        let text = std::fs::read_to_string(file).inspect_err(|e| println!("{file}: {e}"));
+        let problems = text.as_ref().map(|text| lesson::check::check(text, rules));
+        problems.iter().flatten().for_each(|problem| println!("{file}: {problem}"));
+        let valid = problems.is_ok_and(|problems| problems.iter().all(|problem| problem.warning.is_some()));
+        if valid {
             println!("{file}: good");
         }
-        for problem in &problems {
-            println!("{file}: {problem}");
-        }
-        valid &= problems.is_empty();
+        all_valid &= valid;
     }
-    valid
+    all_valid
 }
 
 fn solve(file: &str) -> Result<(), String> {
@@ -39,15 +37,14 @@ fn solve(file: &str) -> Result<(), String> {
     let solution = Lesson::parse(&text).map_err(|problems| format!("{file}: {}", problems[0]))?.solution;
     let mut player = Player::new(&text)?;
     player.solve(&solution)?;
-    let log = player.log.into_iter().map(|(event, input)| LoggedInput { event, input }).collect();
-    print!("{}", String::from_utf8_lossy(&player.engine.result_file("", log)?.to_bytes()));
+    print!("{}", String::from_utf8_lossy(&player.engine.result_file("", Vec::new(), player.log)?.to_bytes()));
     Ok(())
 }
 
 /// Runs the command and returns its exit status: 1 if a lesson has problems.
 pub fn run(command: Command) -> i32 {
     let success = match command {
-        Command::Check { files } => check(&files),
+        Command::Check { strict, files } => check(&files, if strict { Rules::Strict } else { Rules::Basic }),
         Command::Solve { file } => solve(&file).inspect_err(|error| eprintln!("etcdscope: {error}")).is_ok(),
     };
     i32::from(!success)

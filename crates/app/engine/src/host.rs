@@ -26,6 +26,7 @@ fn dispatch(state: &mut Option<EngineSession>, request: &[u8]) -> Result<(RunPro
         }
         (Op::Open, _) => EngineSession::open(body)?,
         (Op::Script, _) => return Ok((RunProgress::default(), run_script(body)?)),
+        (Op::Job, _) => protocol::encode(&lesson::job::run(protocol::decode(body)?)),
         (_, None) => return Err("the cluster has not been started".into()),
         (Op::Command, Some(session)) => {
             session.handle(protocol::decode(body)?);
@@ -43,13 +44,18 @@ fn dispatch(state: &mut Option<EngineSession>, request: &[u8]) -> Result<(RunPro
         (Op::Save, Some(session)) => session.save(),
         (Op::Link, Some(session)) => session.link(body)?,
         (Op::Result, Some(session)) => {
-            let truncated = "result: truncated learner name";
-            let (len, body) = body.split_first_chunk::<4>().ok_or(truncated)?;
-            let (learner, log) = body.split_at_checked(u32::from_le_bytes(*len) as usize).ok_or(truncated)?;
-            session.result(&String::from_utf8_lossy(learner), log)?
+            let (learner, body) = length_prefixed(body)?;
+            let (first_tries, log) = length_prefixed(body)?;
+            session.result(&String::from_utf8_lossy(learner), first_tries, log)?
         }
     };
     Ok((state.as_ref().map(EngineSession::progress).unwrap_or_default(), response))
+}
+
+/// Splits off a field that starts with its length, a u32.
+fn length_prefixed(body: &[u8]) -> Result<(&[u8], &[u8]), &'static str> {
+    let (len, rest) = body.split_first_chunk::<4>().ok_or("truncated request")?;
+    rest.split_at_checked(u32::from_le_bytes(*len) as usize).ok_or("truncated request")
 }
 
 /// Runs a script in a separate cluster. Returns its length-prefixed output, followed by its traces.

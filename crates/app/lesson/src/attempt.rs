@@ -40,7 +40,8 @@ pub struct StepState {
     pub answer: Option<u16>,
     /// Number of hints revealed.
     pub hints: u16,
-    solution_revealed: bool,
+    /// Whether the solution was requested.
+    pub solution_revealed: bool,
     /// In the order of the step's goals.
     pub goals: Vec<GoalState>,
     continued: bool,
@@ -58,8 +59,10 @@ pub struct Attempt {
     pub steps: Vec<StepState>,
     /// Whether the last step has ended.
     pub done: bool,
-    /// Number of inputs applied so far.
-    inputs: u32,
+    /// Virtual time at the start of the lesson, in nanoseconds.
+    pub start: u64,
+    /// The time of each input so far, in nanoseconds since `start`.
+    pub input_times: Vec<u64>,
     /// Whether all inputs so far only opened or resized terminals.
     untouched: bool,
     /// Virtual time of the next periodic evaluation, in nanoseconds.
@@ -75,7 +78,8 @@ impl Attempt {
             lesson,
             steps: Vec::new(),
             done: false,
-            inputs: 0,
+            start: session.progress().now,
+            input_times: Vec::new(),
             untouched: true,
             next_evaluation: 0,
         };
@@ -109,7 +113,7 @@ impl Attempt {
             .chain(step.view.iter().flat_map(|s| &s.revision));
         self.steps.push(StepState {
             event: session.progress().event,
-            inputs: self.inputs,
+            inputs: self.input_times.len() as u32,
             goals: vec![GoalState::default(); step.goals.len()],
             at_start: first.map(|p| fill(&scope, p)).collect(),
             ..StepState::default()
@@ -152,12 +156,12 @@ impl Attempt {
 
     /// Records an input that the session has applied, then evaluates goals.
     pub fn input(&mut self, input: &Input, session: &Session) {
-        self.inputs += 1;
+        self.input_times.push(session.world().sim().now().0 - self.start);
         match input {
             // Undoing the first step must not close the terminals that the page opened.
             Input::TermOpen { .. } | Input::TermResize { .. } if self.untouched => {
                 if let Some(first) = self.steps.first_mut() {
-                    (first.event, first.inputs) = (session.progress().event, self.inputs);
+                    (first.event, first.inputs) = (session.progress().event, self.input_times.len() as u32);
                 }
             }
             _ => self.untouched = false,
@@ -199,8 +203,11 @@ impl Attempt {
         let step = |index: usize| {
             let ended = self.done || index + 1 < self.steps.len();
             let mut step = render_step(&self.lesson.steps[index], &self.steps[index], ended, lang, &live);
+            let moves = self.lesson.solution.get(index).into_iter().flatten();
+            let solution: Vec<Input> = moves.filter_map(Move::input).collect();
+            step.has_solution = !solution.is_empty();
             if self.steps[index].solution_revealed {
-                step.solution = self.lesson.solution[index].iter().filter_map(Move::input).collect();
+                step.solution = solution;
             }
             step
         };
@@ -224,6 +231,7 @@ pub fn about(lesson: &Lesson, lang: Lang) -> page::LessonSummary {
         id: lesson.id.clone(),
         title: line(lesson.title.get(lang)),
         question: line(lesson.question.get(lang)),
+        track: lesson.track,
         minutes: lesson.minutes,
         steps: lesson.steps.len() as u16,
     }
@@ -269,6 +277,7 @@ fn render_step(
         cache: s.cache.clone(),
         open: s.open.clone(),
         tab: s.tab,
+        server: s.server,
     };
     let answered = step.predict.is_none() || state.answer.is_some();
     page::Step {
@@ -287,6 +296,7 @@ fn render_step(
             Some(text) if ended => text.get(lang).line(&late),
             _ => Vec::new(),
         },
+        has_solution: false,
         solution: Vec::new(),
     }
 }

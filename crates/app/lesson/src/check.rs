@@ -3,29 +3,103 @@
 use crate::format::Lesson;
 use crate::moves::Move;
 use crate::player::Player;
+use crate::reader::{Diagnostics, Rules};
+use protocol::teach::{Problem, Warning, exercises};
+use std::collections::BTreeSet;
 
-/// Returns one message per problem in the lesson file.
-pub fn check(text: &str) -> Vec<String> {
-    let lesson = match Lesson::parse(text) {
-        Ok(l) => l,
-        Err(problems) => return problems.iter().map(|f| f.to_string()).collect(),
+/// How long a learner who does nothing is given, in virtual nanoseconds.
+const IDLE: u64 = 30_000_000_000;
+
+/// Returns the problems of a lesson file, or of an assignment of several, sorted by line.
+pub fn check(text: &str, rules: Rules) -> Vec<Problem> {
+    let documents = Some(exercises(text)).filter(|all| !all.is_empty()).unwrap_or(vec![(0, text)]);
+    let check = |(lines_before, text): (usize, &str)| {
+        let problems =
+            Lesson::parse_with(text, rules).map_or_else(|errors| errors, |l| play(&l, text, rules));
+        problems
+            .into_iter()
+            .map(move |problem| Problem { line: problem.line + lines_before as u32, ..problem })
     };
-    let mut problems = Vec::new();
-    match expect_accepted(text, |player| player.solve(&lesson.solution)) {
-        Ok(player) => problems.extend(check_references(&lesson, &player)),
-        Err(reason) => problems.push(format!("solution: {reason}")),
+    documents.into_iter().flat_map(check).collect()
+}
+
+fn play(lesson: &Lesson, text: &str, rules: Rules) -> Vec<Problem> {
+    let problems = Diagnostics::new(text, rules);
+    let mut player = match Player::new(text) {
+        Ok(player) => player,
+        Err(reason) => {
+            problems.report("", reason);
+            return problems.into_list();
+        }
+    };
+    for command in &player.engine.failed_setup {
+        let output = String::from_utf8_lossy(&command.output);
+        let message =
+            format!("{} failed: {}", command.line, output.trim().lines().last().unwrap_or_default());
+        problems.warn("setup", Warning::SetupFailed, message);
+    }
+    let mut idle_goals = BTreeSet::new();
+    if let Err(reason) = play_solution(lesson, &mut player, &mut idle_goals, &problems) {
+        problems.report("solution", reason);
+    }
+    // A built-in lesson has wrong answers for this.
+    if rules == Rules::Basic
+        && let Ok(mut idle) = Player::new(text)
+        && idle.play(&Move::Sleep(IDLE)).is_ok()
+    {
+        idle_goals.extend(goals_met(&idle, 0));
+    }
+    for (step, goal) in idle_goals {
+        problems.warn(
+            &format!("steps[{step}].goals[{goal}]"),
+            Warning::MetByDoingNothing,
+            "is met by doing nothing",
+        );
     }
     for (i, moves) in lesson.alternatives.iter().enumerate() {
-        if let Err(reason) = expect_accepted(text, |player| player.play_all(moves)) {
-            problems.push(format!("also[{i}]: {reason}"));
+        if let Err(reason) = expect_accepted(text, moves) {
+            problems.report(&format!("also[{i}]"), reason);
         }
     }
     for (i, r) in lesson.wrong_answers.iter().enumerate() {
         if let Err(reason) = expect_rejected(text, &r.moves, (r.step, r.goal)) {
-            problems.push(format!("refused[{i}]: {reason}"));
+            problems.report(&format!("refused[{i}]"), reason);
         }
     }
-    problems
+    problems.into_list()
+}
+
+/// Returns the indexes of the step and of each of its goals that has been met.
+fn goals_met(player: &Player, step: usize) -> Vec<(usize, usize)> {
+    let goals = player.engine.attempt().and_then(|a| a.steps.get(step)).into_iter().flat_map(|s| &s.goals);
+    goals.enumerate().filter(|(_, goal)| goal.met).map(|(goal, _)| (step, goal)).collect()
+}
+
+/// Plays the solution as far as there is one, and collects the goals that are met before their step's moves.
+fn play_solution(
+    lesson: &Lesson,
+    player: &mut Player,
+    idle_goals: &mut BTreeSet<(usize, usize)>,
+    problems: &Diagnostics,
+) -> Result<(), String> {
+    for (index, step) in lesson.steps.iter().enumerate() {
+        idle_goals.extend(goals_met(player, index));
+        let moves = lesson.solution.get(index).map_or(&[][..], Vec::as_slice);
+        let ended = player.solve_step(index, moves)?;
+        if moves.is_empty() && !step.goals.is_empty() {
+            idle_goals.extend(goals_met(player, index));
+            if !ended {
+                let message = "has no solution, so this step and later ones were not played";
+                problems.warn(&format!("steps[{index}]"), Warning::NoSolution, message);
+                return Ok(());
+            }
+        }
+        if !ended {
+            return expect_done(player);
+        }
+    }
+    check_references(lesson, player, problems);
+    Ok(())
 }
 
 /// Returns the current step, its first unmet goal (0 if none) and the reason, or `None` if the lesson is
@@ -47,28 +121,30 @@ fn stuck_at(player: &Player) -> Option<(u16, u16, String)> {
 }
 
 /// Checks that the keys, fields and files that steps refer to exist after the solution has been played.
-fn check_references(lesson: &Lesson, player: &Player) -> Vec<String> {
+fn check_references(lesson: &Lesson, player: &Player, problems: &Diagnostics) {
     let session = player.engine.session();
-    let mut problems = Vec::new();
     for (i, view) in lesson.steps.iter().enumerate().filter_map(|(i, s)| Some((i, s.view.as_ref()?))) {
         if !view.key.is_empty() && !session.probe().had_key(&view.key) {
-            problems.push(format!("steps[{i}].stage.key: there was no {}", view.key));
+            problems.report(&format!("steps[{i}].stage.key"), format!("there was no {}", view.key));
         }
         if !view.field.is_empty() && !session.probe().has_field(&view.key, &view.field) {
-            problems.push(format!("steps[{i}].stage.field: no object has {}", view.field));
+            problems.report(&format!("steps[{i}].stage.field"), format!("no object has {}", view.field));
         }
         if !view.open.is_empty() && !session.probe().has_file(&view.open) {
-            problems.push(format!("steps[{i}].stage.open: there is no {}", view.open));
+            problems.report(&format!("steps[{i}].stage.open"), format!("there is no {}", view.open));
         }
     }
-    problems
 }
 
-fn expect_accepted(text: &str, play: impl Fn(&mut Player) -> Result<(), String>) -> Result<Player, String> {
+fn expect_accepted(text: &str, moves: &[Move]) -> Result<(), String> {
     let mut player = Player::new(text)?;
-    play(&mut player)?;
-    match stuck_at(&player) {
-        None => Ok(player),
+    player.play_all(moves)?;
+    expect_done(&player)
+}
+
+fn expect_done(player: &Player) -> Result<(), String> {
+    match stuck_at(player) {
+        None => Ok(()),
         Some((step, 0, reason)) => Err(format!("stuck in step {step}: {reason}")),
         Some((step, goal, reason)) => Err(format!("stuck in step {step}, goal {goal} is not met: {reason}")),
     }

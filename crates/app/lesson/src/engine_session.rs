@@ -2,13 +2,14 @@
 
 use crate::attempt::{Attempt, about};
 use crate::format::Lesson;
+use crate::player::Player;
 use crate::result::{ENGINE_VERSION, ResultFile};
 use protocol::host::Boot;
 use protocol::lesson::Lang;
 use protocol::query::{Query, QueryResult, SubscriptionId};
 use protocol::{Command, Event, RunProgress, View};
-use session::Session;
 use session::share_link;
+use session::{CommandRecord, Session};
 use std::collections::BTreeMap;
 
 /// The top-level state of the engine, used by both the page and grading.
@@ -20,6 +21,8 @@ pub struct EngineSession {
     events: Vec<Event>,
     /// Whether the lesson must be rendered again.
     changed: bool,
+    /// The set-up commands that exited with an error.
+    pub(crate) failed_setup: Vec<CommandRecord>,
 }
 
 /// Parses a lesson, joining its diagnostics into one message.
@@ -29,7 +32,7 @@ fn parse(text: &str) -> Result<Lesson, String> {
 }
 
 impl EngineSession {
-    /// Starts the cluster and the lesson, if any. The lesson is ignored when a saved cluster is restored.
+    /// Starts the cluster, and plays the set-up of the lesson, if any. The lesson is ignored when a saved cluster is restored.
     ///
     /// # Errors
     /// Returns a message for the user if the configuration, saved cluster or lesson is invalid.
@@ -41,21 +44,27 @@ impl EngineSession {
         if let Some(l) = &lesson {
             boot.config = l.config.clone();
         }
-        let session = Session::boot(boot)?;
-        let begin = |lesson: Lesson| -> Result<Box<Attempt>, String> {
-            for (path, text) in &lesson.files {
-                session.world().write_file(path, text.as_bytes()).map_err(|e| format!("{path}: {e}"))?;
-            }
-            Ok(Box::new(Attempt::new(lesson, &session)))
-        };
-        let attempt = lesson.map(begin).transpose()?;
-        Ok(EngineSession {
-            session,
-            attempt,
+        let mut engine = EngineSession {
+            session: Session::boot(boot)?,
+            attempt: None,
             subscriptions: BTreeMap::new(),
             events: Vec::new(),
             changed: true,
-        })
+            failed_setup: Vec::new(),
+        };
+        let Some(lesson) = lesson else { return Ok(engine) };
+        for (path, text) in &lesson.files {
+            engine.session.world().write_file(path, text.as_bytes()).map_err(|e| format!("{path}: {e}"))?;
+        }
+        if !lesson.setup.is_empty() {
+            engine.session.command_log().enable();
+            engine = Player::set_up(engine, &lesson.setup).map_err(|reason| format!("setup: {reason}"))?;
+            engine.failed_setup = engine.session.command_log().take_finished();
+            engine.failed_setup.retain(|command| command.status != Some(0));
+            engine.session.forget_last_command();
+        }
+        engine.attempt = Some(Box::new(Attempt::new(lesson, &engine.session)));
+        Ok(engine)
     }
 
     /// Starts a lesson without metrics sampling, which only the page needs. Fails like [`Self::boot`].

@@ -1,11 +1,14 @@
-//! The lesson file format: one YAML document with all three languages. See `docs/LESSONS.md`.
+//! The lesson file format: one YAML document. See `docs/LESSONS.md`.
 
 use crate::markup::Text;
 use crate::moves::Move;
-use crate::reader::{Diagnostic, Diagnostics, Node};
+use crate::reader::{Diagnostics, Node, Rules};
+use apimachinery::json;
+use apimachinery::json::Json;
 use cel::Program;
 use protocol::Config;
-use protocol::lesson::{EncryptionTab, Stop};
+use protocol::lesson::{EncryptionTab, Stop, Track};
+use protocol::teach::Problem;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 use trace::Stage;
@@ -24,21 +27,25 @@ pub struct Lesson {
     pub title: Text,
     /// The question that the lesson answers.
     pub question: Text,
-    /// Estimated duration, from 1 to 60.
+    /// The part of the course that a built-in lesson belongs to.
+    pub track: Option<Track>,
+    /// Estimated duration; 0 if unknown.
     pub minutes: u16,
     /// The initial cluster configuration.
     pub config: Config,
     /// Initial files for the terminals, as (path, contents).
     pub files: Vec<(String, String)>,
+    /// The moves that prepare the cluster, before the first step.
+    pub setup: Vec<Move>,
     /// The steps, in order; at least one.
     pub steps: Vec<Step>,
-    /// The moves that complete each step.
+    /// The moves that complete each step; possibly for only the first steps, or none.
     pub solution: Vec<Vec<Move>>,
     /// Alternative solutions that the goals must accept.
     pub alternatives: Vec<Vec<Move>>,
     /// Wrong answers that the goals must reject.
     pub wrong_answers: Vec<WrongAnswer>,
-    /// SHA-256 of the file in hexadecimal, which identifies this version of the lesson.
+    /// SHA-256, in hexadecimal, of the parts that affect a grade. Wording, hints and solutions do not.
     pub digest: String,
 }
 
@@ -61,7 +68,7 @@ pub struct Step {
     pub goals: Vec<Goal>,
     /// The takeaway, shown when the step has ended.
     pub after: Option<Text>,
-    /// Three increasingly specific hints, or none if the step has no goals.
+    /// Increasingly specific hints.
     pub hints: Vec<Text>,
 }
 
@@ -84,6 +91,8 @@ pub struct ViewSelection {
     pub open: String,
     /// The tab of the Encryption view.
     pub tab: Option<EncryptionTab>,
+    /// The index of the API server to select.
+    pub server: Option<usize>,
 }
 
 /// A multiple-choice question, answered before trying the task.
@@ -124,15 +133,20 @@ impl Lesson {
     ///
     /// # Errors
     /// Returns all diagnostics, sorted by line.
-    pub fn parse(text: &str) -> Result<Lesson, Vec<Diagnostic>> {
-        let single = |line, message| vec![Diagnostic { line, path: String::new(), message }];
+    pub fn parse(text: &str) -> Result<Lesson, Vec<Problem>> {
+        Lesson::parse_with(text, Rules::Basic)
+    }
+
+    /// Like [`Lesson::parse`], under the given rules.
+    pub fn parse_with(text: &str, rules: Rules) -> Result<Lesson, Vec<Problem>> {
+        let single = |line, message| vec![Problem { line, path: String::new(), message, warning: None }];
         if text.len() > MAX_FILE_SIZE {
             return Err(single(1, format!("a lesson file must not exceed {MAX_FILE_SIZE} bytes")));
         }
         let json = apimachinery::yaml::to_json_strict(text.as_bytes())
             .map_err(|e| single(e.line.unwrap_or(1), e.to_string()))?;
-        let diagnostics = Diagnostics::new(text);
-        let lesson = lesson(&Node::root(&json, &diagnostics), text);
+        let diagnostics = Diagnostics::new(text, rules);
+        let lesson = lesson(&Node::root(&json, &diagnostics));
         let list = diagnostics.into_list();
         if list.is_empty() { Ok(lesson) } else { Err(list) }
     }
@@ -155,10 +169,26 @@ impl Step {
     }
 }
 
-fn lesson(node: &Node, text: &str) -> Lesson {
-    const FIELDS: [&str; 12] = [
-        "format", "id", "title", "minutes", "question", "world", "files", "steps", "solution", "also",
-        "refused", "note",
+/// Returns the value of [`Lesson::digest`].
+fn digest(lesson: &Json) -> String {
+    let step = |step: &Json| {
+        let goals: Json =
+            step.items_at("goals").iter().map(|goal| Json::from(goal.str_at("cel").trim())).collect();
+        let options = step.items_at("predict.options").len() as i64;
+        json!([goals, (step.get("remember").cloned()), (step.at("predict.right").cloned()), options])
+    };
+    // An empty field means the same as a missing one.
+    let is_empty = |value: &Json| value.as_obj().is_some_and(|o| o.is_empty()) || *value == json!([]);
+    let field = |name| lesson.get(name).filter(|value| !is_empty(value)).cloned();
+    let steps: Json = lesson.items_at("steps").iter().map(step).collect();
+    let graded = json!([(field("world")), (field("files")), (field("setup")), steps]);
+    Sha256::digest(graded.to_text()).iter().map(|b| format!("{b:02x}")).collect()
+}
+
+fn lesson(node: &Node) -> Lesson {
+    const FIELDS: [&str; 14] = [
+        "format", "id", "title", "track", "minutes", "question", "world", "files", "setup", "steps",
+        "solution", "also", "refused", "note",
     ];
     node.allow_fields(&FIELDS);
     node.get("format").number(1, 1, None);
@@ -202,22 +232,32 @@ fn lesson(node: &Node, text: &str) -> Lesson {
         ("also", alternatives.len(), 1),
         ("refused", wrong_answers.len(), 3),
     ] {
-        if count < wanted {
+        if count < wanted && node.is_strict() {
             node.get(name).report(format!("needs at least {wanted}"));
         }
     }
+    if solution.len() > steps.len() {
+        node.get("solution").report("must have one list of moves for each step");
+    }
+    let setup = moves(&node.get("setup"));
+    if setup.iter().any(|m| matches!(m, Move::Answer(_) | Move::Continue)) {
+        node.get("setup").report("cannot answer a question or continue: no step has started");
+    }
+    let track = node.get("track").required_if_strict().one_of(&Track::ALL.map(Track::id));
     Lesson {
         id,
+        track: Track::ALL.into_iter().find(|t| t.id() == track),
+        setup,
         title: node.get("title").required_text(),
-        question: node.get("question").required_text(),
-        minutes: node.get("minutes").number(1, 60, None) as u16,
+        question: node.get("question").required_if_strict().text().unwrap_or_default(),
+        minutes: node.get("minutes").required_if_strict().number(1, 240, Some(0)) as u16,
         config: config(&node.get("world")),
         files: files.collect(),
         steps,
         solution,
         alternatives,
         wrong_answers,
-        digest: Sha256::digest(text.as_bytes()).iter().map(|b| format!("{b:02x}")).collect(),
+        digest: digest(node.json),
     }
 }
 
@@ -279,7 +319,7 @@ fn step(node: &Node) -> Step {
         hints: node.get("hints").items().iter().map(Node::required_text).collect(),
     };
     let wanted = if node.get("goals").items().is_empty() { 0 } else { 3 };
-    if step.hints.len() != wanted {
+    if step.hints.len() != wanted && node.is_strict() {
         node.get("hints").report(format!("must be {wanted}: three in a step with goals, none otherwise"));
     }
     step
@@ -318,12 +358,16 @@ fn view(node: &Node) -> Option<ViewSelection> {
     if node.is_missing() {
         return None;
     }
-    node.allow_fields(&["view", "key", "revision", "stage", "station", "field", "cache", "open", "tab"]);
+    node.allow_fields(&[
+        "view", "key", "revision", "stage", "station", "field", "cache", "open", "tab", "server",
+    ]);
 
     let (view, revision) = (view_name(&node.get("view")), node.get("revision"));
     Some(ViewSelection {
         tab: tab(&node.get("tab"), &view),
         view,
+        server: (node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize)
+            .checked_sub(1),
         key: node.get("key").string(),
         revision: match revision.json.as_int() {
             Some(i) => Program::new(&i.to_string()).ok(),
@@ -363,6 +407,6 @@ fn predict(node: &Node) -> Option<Predict> {
         question: node.get("question").required_text(),
         right: node.get("right").number(1, options.len().max(1) as u64, None) as u16,
         options,
-        why: node.get("why").required_text(),
+        why: node.get("why").required_if_strict().text().unwrap_or_default(),
     })
 }

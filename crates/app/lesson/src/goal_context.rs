@@ -8,11 +8,12 @@ use std::rc::Rc;
 use trace::{Client, ReadSource};
 
 /// All valid names. Functions end in `()`.
-const NAMES: [&str; 27] = [
+const NAMES: [&str; 28] = [
     "revision",
     "compacted",
     "members",
     "leader",
+    "apiservers",
     "requests",
     "all_requests",
     "commands",
@@ -106,6 +107,7 @@ fn request(a: &RequestSummary) -> Value {
     };
     Value::map([
         ("client", client.into()),
+        ("server", a.server.as_str().into()),
         ("verb", a.verb.as_str().into()),
         ("target", a.target.as_str().into()),
         ("resource", a.resource.as_str().into()),
@@ -219,6 +221,11 @@ impl Scope for GoalScope<'_> {
                 let leader = self.session.probe().members().into_iter().find(|m| m.role == "leader");
                 leader.map(|m| m.name).unwrap_or_default().as_str().into()
             }
+            "apiservers" => {
+                Value::list(self.session.probe().apiservers().into_iter().map(|(name, ready)| {
+                    Value::map([("name", name.as_str().into()), ("ready", Value::Bool(ready))])
+                }))
+            }
             "requests" => self.context.requests.list.clone(),
             "all_requests" => self.context.all_requests.list.clone(),
             "commands" => self.context.list.clone(),
@@ -238,10 +245,15 @@ impl Scope for GoalScope<'_> {
             ("keys", [Value::Text(prefix)]) => {
                 Ok(Value::list(session.probe().key_names(prefix).iter().map(|k| k.as_str().into())))
             }
-            ("object", [Value::Text(resource), Value::Text(namespace), Value::Text(name)]) => session
-                .probe()
-                .object(resource, namespace, name)
-                .map(|o| o.as_ref().map_or(Value::Null, Value::from)),
+            ("object", [Value::Text(resource), Value::Text(namespace), Value::Text(name), rest @ ..]) => {
+                let server = match rest {
+                    [] => None,
+                    [Value::Text(server)] => Some(&**server),
+                    _ => return None,
+                };
+                let object = session.probe().object(resource, namespace, name, server);
+                object.map(|o| o.as_ref().map_or(Value::Null, Value::from))
+            }
             ("objects", [Value::Text(resource), Value::Text(namespace)]) => {
                 session.probe().objects(resource, namespace).map(|l| Value::list(l.iter().map(Value::from)))
             }
@@ -262,6 +274,7 @@ fn stored(s: Option<&session::StoredKey>) -> Value {
         ("version", Value::Int(s.kv.version)),
         ("form", s.form.into()),
         ("provider", s.provider.as_str().into()),
+        ("key_id", s.key_id.as_str().into()),
         ("key_name", s.key_name.as_str().into()),
     ])
 }

@@ -1,52 +1,39 @@
-//! Grades a result file by replaying its inputs in a new cluster. The file's own claims are not trusted.
+//! Grades a result by replaying its inputs against the teacher's copy of the exercise.
+//!
+//! | The replay | same build | another build |
+//! |---|---|---|
+//! | reaches the goals that the file claims | graded | graded |
+//! | does not | refused as edited | unverified, with the file's claims |
 
-use crate::engine_session::EngineSession;
-use crate::result::{Claim, ENGINE_VERSION, ResultFile, claims};
-use protocol::Command;
-use serde::{Deserialize, Serialize};
-use session::input_log::LoggedInput;
+use crate::attempt::{Attempt, about};
+use crate::format::Lesson;
+use crate::markup::{Text, UNKNOWN};
+use crate::replay::Replayer;
+use crate::result::{ENGINE_VERSION, ResultFile, claims};
+use protocol::Input;
+use protocol::lesson::{self as page, Lang};
+use protocol::teach::{Claim, Grade, Outline, Replay, StepOutline, Work};
+use session::share_link::{self, Run};
+use sha2::{Digest, Sha256};
 
-/// Limit on the length of a replay: several days of an idle cluster.
-const MAX_EVENTS: u64 = 200_000_000;
+/// The number of a learner's actions that are listed.
+const MAX_ACTIONS: usize = 500;
 
-/// The grade of one result file.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Grade {
-    /// The learner's name; empty if the file is unreadable.
-    pub learner: String,
-    /// The lesson ID in the file.
-    pub lesson: String,
-    /// The reason the file was rejected, if it was.
-    pub refused: Option<String>,
-    /// The state of each step after the replay.
-    pub steps: Vec<Claim>,
-    /// The correct option of each step's prediction.
-    pub right: Vec<Option<u16>>,
-}
-
-impl Grade {
-    /// Returns whether every step was completed.
-    pub fn done(&self) -> bool {
-        self.refused.is_none() && !self.steps.is_empty() && self.steps.iter().all(|s| s.done)
-    }
-}
-
-/// Grades a result file. `lesson` looks up a lesson's YAML by ID.
-pub fn grade(file: &[u8], lesson: &dyn Fn(&str) -> Option<String>) -> Grade {
-    let result_file = match ResultFile::parse(file) {
-        Ok(o) => o,
-        Err(reason) => return Grade { refused: Some(truncate(&reason)), ..Grade::default() },
+/// Grades each result in a file. `exercises` are lesson files; `lang` is the language of the outline.
+pub fn grade(file: &[u8], exercises: &[String], lang: Lang) -> Vec<Work> {
+    let refused = |reason: String| Work { grade: Grade::refused(truncate(&reason)), ..Work::default() };
+    let grade = |result: ResultFile| {
+        let mut work = match find_exercise(&result, exercises) {
+            Ok((index, lesson)) => {
+                replay(&result, (index, &exercises[index]), &lesson, lang).unwrap_or_else(refused)
+            }
+            Err(reason) => Work { needs_exercise: true, ..refused(reason) },
+        };
+        work.grade.learner = truncate(result.learner.trim());
+        work.grade.lesson = truncate(&result.lesson.id);
+        work
     };
-    let mut grade = Grade {
-        learner: truncate(&result_file.learner),
-        lesson: truncate(&result_file.lesson.id),
-        ..Grade::default()
-    };
-    match replay(&result_file, lesson) {
-        Ok((steps, right)) => (grade.steps, grade.right) = (steps, right),
-        Err(reason) => grade.refused = Some(truncate(&reason)),
-    }
-    grade
+    ResultFile::parse_all(file).into_iter().map(|result| result.map_or_else(refused, grade)).collect()
 }
 
 /// Limits the length of untrusted text.
@@ -54,62 +41,109 @@ fn truncate(text: &str) -> String {
     text.chars().take(300).collect()
 }
 
-type Verdict = (Vec<Claim>, Vec<Option<u16>>);
+/// Returns the exercise that a result is for, by preference in the same version, with its index.
+fn find_exercise(result: &ResultFile, exercises: &[String]) -> Result<(usize, Lesson), String> {
+    let id = &result.lesson.id;
+    // Parsing every built-in lesson would be slow.
+    let names = |text: &str| text.lines().any(|line| line.contains("id") && line.contains(id.as_str()));
+    let parsed = exercises.iter().enumerate().filter(|(_, text)| names(text));
+    let versions = parsed.filter_map(|(index, text)| Some((index, Lesson::parse(text).ok()?)));
+    let best = versions.filter(|(_, l)| l.id == *id).min_by_key(|(_, l)| l.digest != result.lesson.digest);
+    let (index, lesson) = best.ok_or_else(|| format!("there is no lesson {id:?} here"))?;
+    // Another build may have come with another version of a built-in lesson.
+    if lesson.digest != result.lesson.digest
+        && (result.engine == ENGINE_VERSION || !same_shape(result, &lesson))
+    {
+        return Err(format!("made with a different version of the lesson {id:?}"));
+    }
+    Ok((index, lesson))
+}
 
-fn replay(result_file: &ResultFile, lesson: &dyn Fn(&str) -> Option<String>) -> Result<Verdict, String> {
-    if result_file.engine != ENGINE_VERSION {
-        return Err(format!("made by another engine: {}; this is {ENGINE_VERSION}", result_file.engine));
+fn same_shape(result: &ResultFile, lesson: &Lesson) -> bool {
+    result.claims.iter().map(|c| c.goals.len()).eq(lesson.steps.iter().map(|s| s.goals.len()))
+}
+
+fn replay(
+    result: &ResultFile,
+    (exercise, text): (usize, &str),
+    lesson: &Lesson,
+    lang: Lang,
+) -> Result<Work, String> {
+    let (same_build, same_version) = (result.engine == ENGINE_VERSION, lesson.digest == result.lesson.digest);
+    if !same_shape(result, lesson) {
+        return Err("edited: its steps and goals are not those of the lesson".to_owned());
     }
-    let id = &result_file.lesson.id;
-    let text = lesson(id).ok_or_else(|| format!("there is no lesson {id:?} here"))?;
-    let mut engine = EngineSession::headless(text)?;
-    let expected = engine.attempt().map(|s| s.lesson.digest.clone()).unwrap_or_default();
-    if expected != result_file.lesson.digest {
-        return Err(format!(
-            "made with a different version of the lesson {id:?}: {}; expected {expected}",
-            result_file.lesson.digest
-        ));
-    }
-    if result_file.config != *engine.session().world().config() {
+    let mut replayer = Replayer::new(text)?;
+    if !same_build {
+        replayer.by_time(result);
+    } else if result.config == lesson.config {
+        replayer.by_event(result)?;
+    } else {
         return Err("edited: the configuration differs from the lesson's".to_owned());
     }
-    for LoggedInput { event, input } in &result_file.inputs {
-        run_to(&mut engine, *event)?;
-        engine.handle(Command::Input(input.clone()));
-        engine.take_events();
-    }
-    run_to(&mut engine, result_file.end)?;
+    let Replayer { engine, log } = replayer;
     let attempt = engine.attempt().ok_or("no lesson is running")?;
-    let found = claims(attempt);
-    if let Some(reason) = first_mismatch(&result_file.claims, &found) {
-        return Err(format!("edited: {reason}"));
-    }
-    let right = attempt.lesson.steps.iter().map(|s| s.predict.as_ref().map(|p| p.right)).collect();
-    Ok((found, right))
+    let unverified = match first_mismatch(&result.claims, &claims(attempt)) {
+        Some(reason) if same_build => return Err(format!("edited: {reason}")),
+        None if !same_version => Some("made with a different version of the lesson".to_owned()),
+        reason => reason.map(|reason| format!("made by another build, and {reason}")),
+    };
+    let grade = Grade {
+        unverified,
+        steps: with_first_tries(result, &claims(attempt)),
+        right: lesson.steps.iter().map(|s| s.predict.as_ref().map(|p| p.right)).collect(),
+        fingerprint: fingerprint(result),
+        ..Grade::default()
+    };
+    let shown = attempt.render(engine.session(), lang);
+    let actions: Vec<_> =
+        log.iter().filter(|l| is_action(&l.input)).map(|l| (l.event, l.input.clone())).collect();
+    let unmet = shown.steps.last().and_then(|step| step.goals.iter().find(|goal| !goal.met));
+    let replay = Replay {
+        exercise,
+        outline: outline(attempt, &shown, lang),
+        log: share_link::replay_message(&[], vec![Run { end: engine.progress().event, inputs: log }])?,
+        starts: attempt.steps.iter().map(|step| (step.event, step.inputs)).collect(),
+        actions: actions[actions.len().saturating_sub(MAX_ACTIONS)..].to_vec(),
+        end: engine.progress().event,
+        unmet: unmet.map(|goal| goal.unmet.clone()).unwrap_or_default(),
+    };
+    Ok(Work { grade, replay: Some(replay), needs_exercise: false })
 }
 
-fn run_to(engine: &mut EngineSession, event: u64) -> Result<(), String> {
-    let now = engine.progress().event;
-    if event < now || event > MAX_EVENTS {
-        return Err(format!("damaged: event {event} after event {now}"));
+/// Reports whether the learner, not the page, sent an input.
+fn is_action(input: &Input) -> bool {
+    !matches!(input, Input::TermOpen { .. } | Input::TermResize { .. } | Input::TermClose { .. })
+}
+
+/// Returns the value of [`Grade::fingerprint`].
+fn fingerprint(result: &ResultFile) -> String {
+    if !result.inputs.iter().any(|logged| is_action(&logged.input)) {
+        return String::new();
     }
-    while engine.progress().event < event {
-        let at = engine.progress().event;
-        engine.run((event - at).min(10_000), u64::MAX, true);
-        engine.take_events();
-        if engine.progress().event == at {
-            return Err(format!("damaged: there is no event {event}, the simulation ends at {at}"));
+    let inputs = serde_json::to_vec(&result.inputs).expect("inputs are serializable");
+    Sha256::digest(inputs)[..16].iter().map(|b| format!("{b:02x}")).collect()
+}
+
+/// Returns the file's claims with the first answers, and with the help that any try used.
+fn with_first_tries(result: &ResultFile, replayed: &[Claim]) -> Vec<Claim> {
+    let merge = |(i, (claim, replayed)): (usize, (&Claim, &Claim))| {
+        let first = result.first_tries.get(i).cloned().unwrap_or_default();
+        Claim {
+            answer: first.answer.or(claim.answer),
+            hints: first.hints.max(claim.hints).max(replayed.hints),
+            solution: first.solution || claim.solution || replayed.solution,
+            ..claim.clone()
         }
-    }
-    Ok(())
+    };
+    result.claims.iter().zip(replayed).enumerate().map(merge).collect()
 }
 
-/// Describes the first claim that the replay contradicts.
+/// Describes the first claim that the replay contradicts. Hints are not compared, because the learner's copy may have
+/// had others.
 fn first_mismatch(claimed: &[Claim], found: &[Claim]) -> Option<String> {
-    if claimed.len() != found.len() {
-        return Some(format!("it claims {} steps, the lesson has {}", claimed.len(), found.len()));
-    }
-    let (i, (c, f)) = claimed.iter().zip(found).enumerate().find(|(_, (c, f))| c != f)?;
+    let differs = |c: &Claim, f: &Claim| (c.answer, &c.goals, c.done) != (f.answer, &f.goals, f.done);
+    let (i, (c, f)) = claimed.iter().zip(found).enumerate().find(|(_, (c, f))| differs(c, f))?;
     let word = |met: bool| if met { "met" } else { "not met" };
     let goal = c.goals.iter().zip(&f.goals).position(|(c, f)| c != f);
     Some(match goal {
@@ -119,4 +153,30 @@ fn first_mismatch(claimed: &[Claim], found: &[Claim]) -> Option<String> {
         }
         None => format!("its claim for step {} differs from the replay", i + 1),
     })
+}
+
+/// Lists the goals and questions. Those of the steps that were `shown` have their placeholders filled.
+fn outline(attempt: &Attempt, shown: &page::Lesson, lang: Lang) -> Outline {
+    let line = |text: &Text| text.get(lang).line(&|_| UNKNOWN.to_owned());
+    let step = |(index, step): (usize, &crate::format::Step)| match shown.steps.get(index) {
+        Some(step) => {
+            let page::Predict { question, options, .. } = step.predict.clone().unwrap_or_default();
+            StepOutline {
+                goals: step.goals.iter().map(|goal| goal.text.clone()).collect(),
+                question,
+                options,
+            }
+        }
+        None => StepOutline {
+            goals: step.goals.iter().map(|goal| line(&goal.text)).collect(),
+            question: step.predict.as_ref().map(|p| line(&p.question)).unwrap_or_default(),
+            options: step.predict.iter().flat_map(|p| &p.options).map(line).collect(),
+        },
+    };
+    let lesson = &attempt.lesson;
+    Outline {
+        about: about(lesson, lang),
+        digest: lesson.digest.clone(),
+        steps: lesson.steps.iter().enumerate().map(step).collect(),
+    }
 }

@@ -14,10 +14,12 @@ mod engine_session;
 mod format;
 mod goal_context;
 pub mod grade;
+pub mod job;
 mod markup;
 mod moves;
 mod player;
 mod reader;
+mod replay;
 pub mod result;
 
 pub use attempt::Attempt;
@@ -25,4 +27,4 @@ pub use engine_session::EngineSession;
 pub use format::Lesson;
 pub use moves::Move;
 pub use player::Player;
-pub use reader::Diagnostic;
+pub use reader::Rules;

@@ -24,8 +24,8 @@ pub enum Move {
     Interrupt(u32),
     /// Injects or clears a fault. The name `leader` refers to the current leader.
     Fault(Fault),
-    /// Turns encryption at rest on with this configuration, or off.
-    Encryption(Option<String>),
+    /// Turns encryption at rest on with this configuration, or off, for the API server with this index or for all.
+    Encryption(Option<String>, Option<usize>),
     /// Saves a file in the editor.
     File {
         /// An absolute path, or one under the home directory.
@@ -33,10 +33,10 @@ pub enum Move {
         /// The new contents.
         text: String,
     },
-    /// Holds requests at a stage.
-    Hold(Stage),
+    /// Holds requests at a stage, in one process or in all.
+    Hold(Stage, Option<String>),
     /// Releases the requests held at a stage.
-    Release(Stage),
+    Release(Stage, Option<String>),
     /// Advances virtual time by this many nanoseconds.
     Sleep(u64),
 }
@@ -118,19 +118,20 @@ impl Move {
             }
             "fault" => Move::Fault(fault(node)?),
             "encryption" => {
-                node.allow_fields(&["encryption"]);
-                Move::Encryption((!value.is_missing()).then(|| value.string()))
+                node.allow_fields(&["encryption", "server"]);
+                let server = node.get("server").number(1, protocol::MAX_APISERVERS.into(), Some(0)) as usize;
+                Move::Encryption((!value.is_missing()).then(|| value.string()), server.checked_sub(1))
             }
             "file" => {
                 node.allow_fields(&["file", "text"]);
                 Move::File { path: value.required_string(), text: node.get("text").string() }
             }
             "hold" | "release" => {
-                node.allow_fields(&[kind]);
-
+                node.allow_fields(&[kind, "process"]);
+                let process = Some(node.get("process").string()).filter(|name| !name.is_empty());
                 value.required_string();
                 let stage = value.stage()?;
-                if kind == "hold" { Move::Hold(stage) } else { Move::Release(stage) }
+                if kind == "hold" { Move::Hold(stage, process) } else { Move::Release(stage, process) }
             }
             _ => {
                 node.allow_fields(&["sleep"]);
@@ -150,10 +151,10 @@ impl Move {
             Move::Line { terminal: term, line, .. } => Input::TermLine { term, line },
             Move::Interrupt(term) => Input::TermInterrupt { term },
             Move::Fault(fault) => Input::Fault(fault),
-            Move::Encryption(config) => Input::Encryption { config, server: None },
+            Move::Encryption(config, server) => Input::Encryption { config, server },
             Move::File { path, text } => Input::WriteFile { path, data: text.into_bytes() },
-            Move::Hold(stage) => Input::Hold { trace: None, stage, process: None },
-            Move::Release(stage) => Input::Release { trace: None, stage, process: None },
+            Move::Hold(stage, process) => Input::Hold { trace: None, stage, process },
+            Move::Release(stage, process) => Input::Release { trace: None, stage, process },
         })
     }
 
@@ -176,11 +177,11 @@ impl Move {
                 Fault::Heal { from, to, both: b } => format!("heal {from} → {to}{}", both(*b)),
                 other => format!("{other:?}"),
             },
-            Move::Encryption(None) => "encryption: off".to_owned(),
-            Move::Encryption(Some(text)) => format!("encryption:\n{text}"),
+            Move::Encryption(None, _) => "encryption: off".to_owned(),
+            Move::Encryption(Some(text), _) => format!("encryption:\n{text}"),
             Move::File { path, text } => format!("{path}:\n{text}"),
-            Move::Hold(stage) => format!("hold: {}", stage.id()),
-            Move::Release(stage) => format!("release: {}", stage.id()),
+            Move::Hold(stage, _) => format!("hold: {}", stage.id()),
+            Move::Release(stage, _) => format!("release: {}", stage.id()),
             Move::Sleep(nanos) => format!("sleep {}", *nanos as f64 / 1e9),
         }
     }

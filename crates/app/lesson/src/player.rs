@@ -4,6 +4,7 @@ use crate::engine_session::EngineSession;
 use crate::moves::Move;
 use protocol::lesson::LessonAction;
 use protocol::{Command, Event, Fault, Input};
+use session::input_log::LoggedInput;
 use std::collections::BTreeSet;
 
 /// Time limits for a command, and for a step to end after its last move, in virtual nanoseconds.
@@ -11,14 +12,18 @@ const COMMAND_TIMEOUT: u64 = 600_000_000_000;
 const STEP_TIMEOUT: u64 = 60_000_000_000;
 /// Number of events between checks of a wait condition.
 const SLICE: u64 = 50;
+/// Added to the numbers of the set-up's terminals, so that they are not the learner's.
+const SETUP_TERMINALS: u32 = 1000;
 
 /// A scripted learner.
 pub struct Player {
     /// The session that receives the moves.
     pub engine: EngineSession,
     /// Every input, with the event at which it was applied.
-    pub log: Vec<(u64, Input)>,
+    pub log: Vec<LoggedInput>,
     terminals: BTreeSet<u32>,
+    /// Added to the terminal number of each move.
+    terminal_offset: u32,
     /// Messages of rejected inputs.
     rejections: Vec<String>,
 }
@@ -26,14 +31,36 @@ pub struct Player {
 impl Player {
     /// Starts the lesson with the given YAML. Fails like [`EngineSession::boot`].
     pub fn new(lesson: &str) -> Result<Player, String> {
-        let engine = EngineSession::headless(lesson.to_owned())?;
-        let mut p = Player { engine, log: Vec::new(), terminals: BTreeSet::new(), rejections: Vec::new() };
+        let mut p = Player::with(EngineSession::headless(lesson.to_owned())?, 0);
         p.terminal(1);
         Ok(p)
     }
 
+    fn with(engine: EngineSession, terminal_offset: u32) -> Player {
+        Player {
+            engine,
+            log: Vec::new(),
+            terminals: BTreeSet::new(),
+            terminal_offset,
+            rejections: Vec::new(),
+        }
+    }
+
+    /// Plays a lesson's set-up in terminals of its own, and closes them. Fails like [`Player::play_all`].
+    pub(crate) fn set_up(engine: EngineSession, moves: &[Move]) -> Result<EngineSession, String> {
+        let mut player = Player::with(engine, SETUP_TERMINALS);
+        for (i, m) in moves.iter().enumerate() {
+            player.play(m).map_err(|reason| format!("move {} ({}): {reason}", i + 1, m.describe()))?;
+        }
+        let terminals = core::mem::take(&mut player.terminals);
+        terminals.iter().for_each(|&term| player.input(Input::TermClose { term }));
+        player.settle(|d| !terminals.iter().any(|term| d.session().command_log().is_running(*term)));
+        player.collect_rejections();
+        Ok(player.engine)
+    }
+
     fn input(&mut self, input: Input) {
-        self.log.push((self.engine.progress().event, input.clone()));
+        self.log.push(LoggedInput { event: self.engine.progress().event, time: None, input: input.clone() });
         self.engine.handle(Command::Input(input));
     }
 
@@ -93,14 +120,17 @@ impl Player {
                 self.input(Input::Lesson(LessonAction::Continue { step: self.step() }));
             }
             Move::Line { terminal, line, wait } => {
-                self.terminal(*terminal);
+                let term = terminal + self.terminal_offset;
+                self.terminal(term);
                 for line in line.split('\n') {
-                    self.input(Input::TermLine { term: *terminal, line: line.to_owned() });
+                    self.input(Input::TermLine { term, line: line.to_owned() });
                 }
-                let term = *terminal;
                 if *wait && !self.wait(COMMAND_TIMEOUT, |d| !d.session().command_log().is_running(term)) {
                     return Err("the command had not ended after 10 virtual minutes".to_owned());
                 }
+            }
+            Move::Interrupt(terminal) => {
+                self.input(Input::TermInterrupt { term: terminal + self.terminal_offset })
             }
             Move::Fault(fault) => {
                 let fault = self.resolve_leader(fault.clone())?;
@@ -134,21 +164,33 @@ impl Player {
     /// Plays each step's moves, stopping at the first step that they do not complete.
     ///
     /// # Errors
-    /// Fails if a move fails, or if one step's moves also complete the next step.
+    /// See [`Player::solve_step`].
     pub fn solve(&mut self, solution: &[Vec<Move>]) -> Result<(), String> {
-        for (i, moves) in solution.iter().enumerate() {
-            for m in moves {
-                self.play(m)
-                    .map_err(|reason| format!("{} in step {}: {reason}", m.describe(), self.step()))?;
-            }
-            if !self.settle(|d| d.attempt().is_some_and(|s| s.done || s.steps.len() > i + 1)) {
-                return Ok(());
-            }
-            if usize::from(self.step()) > i + 2 {
-                return Err(format!("the moves of step {} end step {} too", i + 1, i + 2));
+        let steps = self.engine.attempt().map_or(0, |attempt| attempt.lesson.steps.len());
+        for index in 0..steps {
+            if !self.solve_step(index, solution.get(index).map_or(&[], Vec::as_slice))? {
+                break;
             }
         }
         Ok(())
+    }
+
+    /// Plays the moves of the step with this index, and returns whether it ends. A question that they do not answer is
+    /// answered correctly, and a step without goals is continued.
+    ///
+    /// # Errors
+    /// Fails if a move fails.
+    pub fn solve_step(&mut self, index: usize, moves: &[Move]) -> Result<bool, String> {
+        let Some(step) = self.engine.attempt().and_then(|a| a.lesson.steps.get(index)) else {
+            return Ok(false);
+        };
+        let answered = moves.iter().any(|m| matches!(m, Move::Answer(_)));
+        let answer = step.predict.as_ref().filter(|_| !answered).map(|p| Move::Answer(p.right));
+        let proceed = (step.goals.is_empty() && !moves.contains(&Move::Continue)).then_some(Move::Continue);
+        for m in answer.iter().chain(moves).chain(&proceed) {
+            self.play(m).map_err(|reason| format!("{} in step {}: {reason}", m.describe(), self.step()))?;
+        }
+        Ok(self.settle(|d| d.attempt().is_some_and(|s| s.done || s.steps.len() > index + 1)))
     }
 
     /// Returns the current step, counted from 1, or the last one if the lesson is done.

@@ -4,38 +4,46 @@
 use crate::markup::{Markup, Text};
 use apimachinery::json::Json;
 use cel::Program;
+use protocol::teach::{Problem, Warning};
 use std::cell::RefCell;
 use trace::Stage;
 
-/// A problem in a lesson file.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("line {line}: {}{}{message}", .path, if .path.is_empty() { "" } else { ": " })]
-pub struct Diagnostic {
-    /// The line, counted from 1; 0 if unknown.
-    pub line: u32,
-    /// The field path, such as `steps[0].text.ko`; empty for the whole file.
-    pub path: String,
-    /// The description, which is printed after the path.
-    pub message: String,
+/// The requirements that a lesson file must meet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rules {
+    /// Only an ID, a title and steps are required, in any one language.
+    Basic,
+    /// For built-in lessons: three languages, three hints, two solutions and three wrong answers.
+    Strict,
 }
 
 const MAX_DIAGNOSTICS: usize = 100;
 
 /// Collects the diagnostics of one file.
 pub struct Diagnostics {
-    list: RefCell<Vec<Diagnostic>>,
+    list: RefCell<Vec<Problem>>,
+    rules: Rules,
     positions: Vec<apimachinery::yaml::Position>,
 }
 
 impl Diagnostics {
     /// Indexes `text` so that paths can be mapped to lines.
-    pub fn new(text: &str) -> Diagnostics {
+    pub fn new(text: &str, rules: Rules) -> Diagnostics {
         let positions = apimachinery::yaml::positions(text.as_bytes()).unwrap_or_default();
-        Diagnostics { list: RefCell::default(), positions }
+        Diagnostics { list: RefCell::default(), rules, positions }
     }
 
     /// Reports a problem at `path`.
     pub fn report(&self, path: &str, message: impl Into<String>) {
+        self.add(path, message.into(), None);
+    }
+
+    /// Reports something at `path` that does not make the file invalid.
+    pub fn warn(&self, path: &str, warning: Warning, message: impl Into<String>) {
+        self.add(path, message.into(), Some(warning));
+    }
+
+    fn add(&self, path: &str, message: String, warning: Option<Warning>) {
         if self.list.borrow().len() >= MAX_DIAGNOSTICS {
             return;
         }
@@ -50,11 +58,11 @@ impl Diagnostics {
                 None => break self.positions.first().map_or(0, |p| p.line),
             }
         };
-        self.list.borrow_mut().push(Diagnostic { line, path: path.to_owned(), message: message.into() });
+        self.list.borrow_mut().push(Problem { line, path: path.to_owned(), message, warning });
     }
 
     /// Returns the diagnostics, sorted by line.
-    pub fn into_list(self) -> Vec<Diagnostic> {
+    pub fn into_list(self) -> Vec<Problem> {
         let mut list = self.list.into_inner();
         list.sort_by_key(|f| f.line);
         list
@@ -87,6 +95,18 @@ impl<'a> Node<'a> {
     pub fn get(&self, name: &str) -> Node<'a> {
         let path = if self.path.is_empty() { name.to_owned() } else { format!("{}.{name}", self.path) };
         Node { json: self.json.get(name).unwrap_or(&NULL), path, diagnostics: self.diagnostics }
+    }
+
+    pub fn is_strict(&self) -> bool {
+        self.diagnostics.rules == Rules::Strict
+    }
+
+    /// Reports a missing value under the strict rules, and returns the node.
+    pub fn required_if_strict(self) -> Node<'a> {
+        if self.is_strict() && self.is_missing() {
+            self.report("is missing");
+        }
+        self
     }
 
     pub fn is_missing(&self) -> bool {
@@ -213,25 +233,39 @@ impl<'a> Node<'a> {
         }
     }
 
-    /// Reads optional markup in all three languages.
+    fn markup(&self) -> Markup {
+        // YAML reads an option such as `2` or `true` as another type.
+        let source = match self.json {
+            Json::Null | Json::Str(_) | Json::Arr(_) | Json::Obj(_) => self.required_string(),
+            scalar => scalar.to_text(),
+        };
+        let markup = Markup::parse(&source).unwrap_or_else(|why| {
+            self.report(why);
+            Markup::default()
+        });
+        markup.placeholders().for_each(|p| self.check_names(p));
+        markup
+    }
+
+    /// Reads optional markup: a string, or one for each language. A missing language takes the first that is given.
     pub fn text(&self) -> Option<Text> {
+        const LANGUAGES: [&str; 3] = ["en", "ko", "ja"];
         if self.is_missing() {
             return None;
         }
-        self.allow_fields(&["en", "ko", "ja"]);
-        let markup = |lang: &str| {
-            let node = self.get(lang);
-            let markup = Markup::parse(&node.required_string()).unwrap_or_else(|why| {
-                node.report(why);
-                Markup::default()
-            });
-            markup.placeholders().for_each(|p| node.check_names(p));
-            markup
+        let given = if self.json.as_obj().is_some() || self.is_strict() {
+            self.allow_fields(&LANGUAGES);
+            let node = |lang| Some(self.get(lang)).filter(|node| !node.is_missing() || self.is_strict());
+            LANGUAGES.map(|lang| node(lang).map(|node| node.markup()))
+        } else {
+            [Some(self.markup()), None, None]
         };
-        Some(Text { en: markup("en"), ko: markup("ko"), ja: markup("ja") })
+        let fallback = given.iter().flatten().next().cloned()?;
+        let [en, ko, ja] = given.map(|markup| markup.unwrap_or_else(|| fallback.clone()));
+        Some(Text { en, ko, ja })
     }
 
-    /// Reads required markup in all three languages.
+    /// Reads required markup.
     pub fn required_text(&self) -> Text {
         self.text().unwrap_or_else(|| {
             self.report("is missing");

@@ -4,6 +4,7 @@
 use crate::attempt::Attempt;
 use crate::engine_session::EngineSession;
 use protocol::Config;
+use protocol::teach::{Claim, FirstTry};
 use serde::{Deserialize, Serialize};
 use session::input_log::{self, LoggedInput};
 
@@ -12,6 +13,8 @@ const FORMAT: &str = "etcdscope result";
 const VERSION: u32 = 1;
 /// Maximum size of a result file, in bytes.
 pub const MAX_FILE_SIZE: usize = 64 << 20;
+/// Maximum number of results in a progress file.
+const MAX_RESULTS: usize = 50;
 /// The engine version: the release and a digest of its sources.
 pub const ENGINE_VERSION: &str = env!("ENGINE_VERSION");
 
@@ -32,8 +35,14 @@ pub struct ResultFile {
     pub config: Config,
     /// The progress that the page showed, per step.
     pub claims: Vec<Claim>,
+    /// The first answers and the hints, per step, including tries that were rewound.
+    #[serde(default)]
+    pub first_tries: Vec<FirstTry>,
     /// The event at which the file was created.
     pub end: u64,
+    /// The virtual time from the start of the lesson to `end`, in nanoseconds.
+    #[serde(default)]
+    pub duration: Option<u64>,
     /// All inputs, in order.
     pub inputs: Vec<LoggedInput>,
 }
@@ -43,21 +52,8 @@ pub struct ResultFile {
 pub struct LessonVersion {
     /// The lesson's ID.
     pub id: String,
-    /// SHA-256 of its file.
+    /// See [`crate::Lesson::digest`].
     pub digest: String,
-}
-
-/// The progress of one step.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Claim {
-    /// The chosen option, counted from 1.
-    pub answer: Option<u16>,
-    /// Number of hints revealed.
-    pub hints: u16,
-    /// Whether each goal was met.
-    pub goals: Vec<bool>,
-    /// Whether the step was completed.
-    pub done: bool,
 }
 
 /// Returns one claim per step, including steps that have not started.
@@ -66,6 +62,7 @@ pub fn claims(attempt: &Attempt) -> Vec<Claim> {
         Some(b) => Claim {
             answer: b.answer,
             hints: b.hints,
+            solution: b.solution_revealed,
             goals: b.goals.iter().map(|g| g.met).collect(),
             done: attempt.done || i + 1 < attempt.steps.len(),
         },
@@ -75,17 +72,26 @@ pub fn claims(attempt: &Attempt) -> Vec<Claim> {
 }
 
 impl EngineSession {
-    /// Serializes the result file from the worker's input log.
+    /// Serializes the result file from the worker's first tries, as JSON, and its input log.
     ///
     /// # Errors
     /// Fails if no lesson is running or the log is malformed.
-    pub fn result(&self, learner: &str, log_bytes: &[u8]) -> Result<Vec<u8>, String> {
-        self.result_file(learner, input_log::parse(log_bytes)?).map(|o| o.to_bytes())
+    pub fn result(&self, learner: &str, first_tries: &[u8], log_bytes: &[u8]) -> Result<Vec<u8>, String> {
+        let first_tries = serde_json::from_slice(first_tries).map_err(|e| e.to_string())?;
+        self.result_file(learner, first_tries, input_log::parse(log_bytes)?).map(|o| o.to_bytes())
     }
 
     /// Builds the result of the running lesson. Fails if there is none.
-    pub fn result_file(&self, learner: &str, inputs: Vec<LoggedInput>) -> Result<ResultFile, String> {
+    pub fn result_file(
+        &self,
+        learner: &str,
+        first_tries: Vec<FirstTry>,
+        mut inputs: Vec<LoggedInput>,
+    ) -> Result<ResultFile, String> {
         let attempt = self.attempt().ok_or("no lesson is running")?;
+        for (input, time) in inputs.iter_mut().zip(&attempt.input_times) {
+            input.time = Some(*time);
+        }
         Ok(ResultFile {
             format: FORMAT.to_owned(),
             version: VERSION,
@@ -94,7 +100,9 @@ impl EngineSession {
             learner: learner.to_owned(),
             config: self.session().world().config().clone(),
             claims: claims(attempt),
+            first_tries,
             end: self.progress().event,
+            duration: Some(self.progress().now - attempt.start),
             inputs,
         })
     }
@@ -110,6 +118,22 @@ impl ResultFile {
         let end = "\"inputs\": []\n}";
         let head = text.strip_suffix(end).expect("the inputs come last");
         format!("{head}\"inputs\": [{}\n  ]\n}}\n", inputs.join(",")).into_bytes()
+    }
+
+    /// Parses a result file, or a progress file, which holds one result for each of several lessons.
+    pub fn parse_all(bytes: &[u8]) -> Vec<Result<ResultFile, String>> {
+        #[derive(Deserialize)]
+        struct Progress {
+            lessons: Vec<serde_json::Value>,
+        }
+        let progress =
+            Some(bytes).filter(|b| b.len() <= MAX_FILE_SIZE).and_then(|b| serde_json::from_slice(b).ok());
+        match progress {
+            Some(Progress { lessons }) if (1..=MAX_RESULTS).contains(&lessons.len()) => {
+                lessons.iter().map(|result| ResultFile::parse(result.to_string().as_bytes())).collect()
+            }
+            _ => vec![ResultFile::parse(bytes)],
+        }
     }
 
     /// Parses a result file.
@@ -149,15 +173,26 @@ mod tests {
             lesson: LessonVersion { id: "revisions".into(), digest: "ab".into() },
             learner: "피요 \"a\"".into(),
             config: Config::default(),
-            claims: vec![Claim { answer: Some(2), hints: 1, goals: vec![true, false], done: false }],
+            claims: vec![Claim { answer: Some(2), hints: 1, goals: vec![true, false], ..Claim::default() }],
+            first_tries: Vec::new(),
+            duration: Some(5),
             end: 9,
             inputs: vec![
-                LoggedInput { event: 3, input: Input::TermLine { term: 1, line: "echo \"a\"\u{1b}".into() } },
                 LoggedInput {
                     event: 3,
+                    time: None,
+                    input: Input::TermLine { term: 1, line: "echo \"a\"\u{1b}".into() },
+                },
+                LoggedInput {
+                    event: 3,
+                    time: None,
                     input: Input::WriteFile { path: "/a".into(), data: b"a\n".to_vec() },
                 },
-                LoggedInput { event: 4, input: Input::WriteFile { path: "/b".into(), data: vec![0xff, 0] } },
+                LoggedInput {
+                    event: 4,
+                    time: None,
+                    input: Input::WriteFile { path: "/b".into(), data: vec![0xff, 0] },
+                },
             ],
         }
     }

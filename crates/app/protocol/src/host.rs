@@ -41,8 +41,9 @@ pub enum Op {
     Run = 2,
     /// Returns the next chunk of the saved cluster; an empty chunk ends it. No body.
     Save = 3,
-    /// Returns the JSON result file of the running lesson. Body: the learner's name (u32 length, UTF-8), then
-    /// the input log. Each log entry is a u64 event index, a u32 length and an encoded [`crate::Command`].
+    /// Returns the JSON result file of the running lesson. Body: the learner's name and a JSON list of
+    /// [`crate::teach::FirstTry`] (each a u32 length and UTF-8), then the input log.
+    /// Each log entry is a u64 event index, a u32 length and an encoded [`crate::Command`].
     Result = 4,
     /// Returns the text of a share link. Body: the input logs of earlier runs, each ended by an empty entry
     /// at the event of its last save, then the current log.
@@ -53,12 +54,14 @@ pub enum Op {
     /// Runs a script in a separate cluster, like `etcdscope run --trace`. Body: postcard ([`Config`],
     /// script). Returns a u32 length, the output and the traces.
     Script = 7,
+    /// Runs a job without a cluster of its own. Body: postcard [`crate::teach::Job`]. Returns a [`crate::teach::JobResult`].
+    Job = 8,
 }
 
 impl Op {
     /// Decodes the first byte of a request.
     pub fn from_byte(byte: u8) -> Option<Op> {
-        [Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script]
+        [Op::Boot, Op::Command, Op::Run, Op::Save, Op::Result, Op::Link, Op::Open, Op::Script, Op::Job]
             .into_iter()
             .find(|op| *op as u8 == byte)
     }

@@ -50,12 +50,54 @@ pub struct LessonSummary {
     pub id: String,
     /// Computed values are placeholders until the lesson starts.
     pub title: Line,
-    /// The question that the lesson answers.
+    /// The question that the lesson answers; may be empty.
     pub question: Line,
-    /// The author's estimate of the duration.
+    /// The part of the course that a built-in lesson belongs to.
+    pub track: Option<Track>,
+    /// The author's estimate of the duration; 0 if there is none.
     pub minutes: u16,
     /// Number of steps.
     pub steps: u16,
+}
+
+/// A part of the built-in course.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Track {
+    /// How an object becomes a key and a value.
+    Storage,
+    /// Reads, watches and the watch cache.
+    Reads,
+    /// Custom resources and storage versions.
+    Versions,
+    Encryption,
+    /// Raft and consistency.
+    Replication,
+    /// Clusters that start broken.
+    Incidents,
+}
+
+impl Track {
+    /// All tracks, in the order of the course.
+    pub const ALL: [Track; 6] = [
+        Track::Storage,
+        Track::Reads,
+        Track::Versions,
+        Track::Encryption,
+        Track::Replication,
+        Track::Incidents,
+    ];
+
+    /// Returns the name used in lesson files.
+    pub fn id(self) -> &'static str {
+        match self {
+            Track::Storage => "storage",
+            Track::Reads => "reads",
+            Track::Versions => "versions",
+            Track::Encryption => "encryption",
+            Track::Replication => "replication",
+            Track::Incidents => "incidents",
+        }
+    }
 }
 
 /// The running lesson.
@@ -91,6 +133,8 @@ pub struct Step {
     pub hints: Vec<Line>,
     /// Number of hints, including the revealed ones.
     pub hint_count: u16,
+    /// Whether the lesson file has a solution for this step.
+    pub has_solution: bool,
     /// The inputs of the solution, once revealed.
     pub solution: Vec<Input>,
     /// The step waits for [`LessonAction::Continue`].
@@ -117,6 +161,8 @@ pub struct ViewSelection {
     pub open: String,
     /// The tab of the Encryption view.
     pub tab: Option<EncryptionTab>,
+    /// The index of the API server.
+    pub server: Option<usize>,
 }
 
 /// A tab of the Encryption view.

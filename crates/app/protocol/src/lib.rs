@@ -15,6 +15,7 @@ pub mod host;
 pub mod lesson;
 pub mod query;
 pub mod samples;
+pub mod teach;
 pub mod view;
 
 pub use query::{Query, QueryResult, SubscriptionId};

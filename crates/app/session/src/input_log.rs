@@ -11,6 +11,9 @@ use serde::{Deserialize, Serialize};
 pub struct LoggedInput {
     /// Index of the last event before it.
     pub event: u64,
+    /// In a result file: the virtual time since the lesson started, in nanoseconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub time: Option<u64>,
     /// The input.
     #[serde(with = "readable")]
     pub input: Input,
@@ -67,7 +70,7 @@ pub(crate) fn read_entry<'a>(bytes: &mut &'a [u8]) -> Result<(u64, &'a [u8]), St
 
 pub(crate) fn decode_entry(event: u64, command: &[u8]) -> Result<LoggedInput, String> {
     match protocol::decode(command)? {
-        Command::Input(input) => Ok(LoggedInput { event, input }),
+        Command::Input(input) => Ok(LoggedInput { event, time: None, input }),
         _ => Err("the log has a command that is not an input".to_owned()),
     }
 }
@@ -84,7 +87,7 @@ pub fn parse(mut bytes: &[u8]) -> Result<Vec<LoggedInput>, String> {
 
 /// Appends the inputs as binary entries.
 pub(crate) fn write(inputs: Vec<LoggedInput>, out: &mut Vec<u8>) {
-    for LoggedInput { event, input } in inputs {
+    for LoggedInput { event, input, .. } in inputs {
         let bytes = protocol::encode(&Command::Input(input));
         out.extend(event.to_le_bytes());
         out.extend((bytes.len() as u32).to_le_bytes());
@@ -102,7 +105,10 @@ mod tests {
         let mut bytes = 7u64.to_le_bytes().to_vec();
         bytes.extend((command.len() as u32).to_le_bytes());
         bytes.extend(&command);
-        assert_eq!(parse(&bytes), Ok(vec![LoggedInput { event: 7, input: Input::TermEof { term: 1 } }]));
+        assert_eq!(
+            parse(&bytes),
+            Ok(vec![LoggedInput { event: 7, time: None, input: Input::TermEof { term: 1 } }])
+        );
         assert!(parse(&bytes[..bytes.len() - 1]).is_err());
     }
 }

@@ -2,11 +2,11 @@
 //! metrics.
 
 use crate::queries::watch_cache::qualified;
-use crate::request_trace::{full_target, info, outcome};
+use crate::request_trace::{full_target, info, outcome, server};
 use crate::store;
 use apimachinery::json::Json;
 use bytes::Bytes;
-use cluster::World;
+use cluster::{ApiServerSupervisor, World};
 use mvcc::Store;
 use raft::StateRole;
 use sim::TraceRecord;
@@ -26,6 +26,8 @@ pub struct StoredKey {
     pub provider: String,
     /// The name of the encryption key; empty for plaintext.
     pub key_name: String,
+    /// The ID of the key encryption key of a KMS v2 value; otherwise empty.
+    pub key_id: String,
 }
 
 impl StoredKey {
@@ -43,7 +45,8 @@ impl StoredKey {
             v if v.starts_with(b"{") => "json",
             _ => "other",
         };
-        StoredKey { form, provider, key_name, kv }
+        let key_id = encryption::layout(v).key_id.unwrap_or_default();
+        StoredKey { form, provider, key_name, key_id, kv }
     }
 }
 
@@ -54,6 +57,8 @@ pub struct RequestSummary {
     pub trace: u64,
     /// The sender.
     pub client: Client,
+    /// The process of the API server that received it, or empty.
+    pub server: String,
     /// The HTTP method or the etcdctl command.
     pub verb: String,
     /// The path and query, or the etcdctl operands.
@@ -80,6 +85,7 @@ fn summarize(t: &TraceRecord) -> RequestSummary {
     RequestSummary {
         trace: t.id.0,
         client: t.client.clone(),
+        server: server(t).unwrap_or_default().to_owned(),
         verb: t.request.verb().to_owned(),
         target: full_target(t),
         resource: info.map(|info| qualified(&info.group, &info.resource)).unwrap_or_default(),
@@ -130,6 +136,14 @@ impl Probe<'_> {
         (0..cluster.len()).map(member).collect()
     }
 
+    /// Returns the name of each API server, and whether it is ready and not paused.
+    pub fn apiservers(&self) -> Vec<(String, bool)> {
+        let ready = |s: &ApiServerSupervisor| {
+            s.with_server(|server| server.ready()) == Some(true) && !s.process().paused()
+        };
+        self.world.apiservers().iter().map(|s| (s.instance().name(), ready(s))).collect()
+    }
+
     /// Returns the current and the compacted revision (0 for none) of the most up-to-date member.
     pub fn revisions(&self) -> (i64, i64) {
         self.world.with_store(|s| (s.revision(), s.compact_revision().max(0))).unwrap_or_default()
@@ -176,12 +190,19 @@ impl Probe<'_> {
             .collect()
     }
 
-    /// Reads an object without its `managedFields`. `resource` is qualified, as in `deployments.apps`.
+    /// Reads an object without its `managedFields`. `resource` is qualified, as in `deployments.apps`. `server` is the
+    /// name of the API server whose keys decrypt it; by default the first that is running.
     ///
     /// # Errors
     /// Fails if the API server is down, the resource is unknown, or the value cannot be decrypted or decoded.
-    pub fn object(&self, resource: &str, namespace: &str, name: &str) -> Result<Option<Json>, String> {
-        self.with_registry(resource, |r| {
+    pub fn object(
+        &self,
+        resource: &str,
+        namespace: &str,
+        name: &str,
+        server: Option<&str>,
+    ) -> Result<Option<Json>, String> {
+        self.with_registry(resource, server, |r| {
             let key = r.key(namespace, name).map_err(|e| e.to_string())?;
             let stored = self.key_at(&r.storage.store.etcd_key(&key), None)?;
             stored.map(|s| object(r, &s.kv)).transpose()
@@ -193,7 +214,7 @@ impl Probe<'_> {
     /// # Errors
     /// See [`Probe::object`].
     pub fn objects(&self, resource: &str, namespace: &str) -> Result<Vec<Json>, String> {
-        self.with_registry(resource, |r| {
+        self.with_registry(resource, None, |r| {
             let found = self
                 .world
                 .with_store(|s| store::list(s, &r.storage.store.etcd_key(&r.root(namespace))))
@@ -205,12 +226,16 @@ impl Probe<'_> {
     fn with_registry<T>(
         &self,
         resource: &str,
+        server: Option<&str>,
         f: impl FnOnce(&apiserver::registry::Registry) -> Result<T, String>,
     ) -> Result<T, String> {
         let (name, group) = resource.split_once('.').unwrap_or((resource, ""));
         self.world.apiservers().first().ok_or("this cluster has no API server")?;
-        let found = self.world.with_apiserver(|s| s.registry(group, name));
-        let registry = found.ok_or("kube-apiserver is not running")?;
+        let mut candidates =
+            self.world.apiservers().iter().filter(|s| server.is_none_or(|n| n == s.process().name()));
+        let found = candidates.find_map(|s| s.with_server(|s| s.registry(group, name)));
+        let registry =
+            found.ok_or_else(|| format!("{} is not running", server.unwrap_or("kube-apiserver")))?;
         f(&*registry.ok_or_else(|| format!("the server doesn't have a resource type {resource:?}"))?)
     }
 

@@ -82,6 +82,11 @@ impl Session {
         &self.terminals.log
     }
 
+    /// Stops treating the last command as the user's, so that the page does not follow its request.
+    pub fn forget_last_command(&mut self) {
+        self.before_last_command = None;
+    }
+
     /// Stops sampling metrics, which speeds up a replay without a page.
     pub fn disable_metrics(&mut self) {
         self.metrics.disable();

@@ -30,7 +30,7 @@ refused:
 
 #[test]
 fn lessons_accept_old_and_new_names() {
-    assert_eq!(lesson::check::check(LESSON), Vec::<String>::new());
+    assert_eq!(lesson::check::check(LESSON, lesson::Rules::Basic), []);
     let step = &lesson::Lesson::parse(LESSON).expect("a valid lesson").steps[0];
     assert_eq!(step.view.as_ref().and_then(|view| view.stage), Some(Stage::Response));
     assert_eq!(step.view.as_ref().map(|view| view.view.as_str()), Some("overview"));

@@ -1,5 +1,6 @@
 //! Runs the lesson checker on every lesson in `static/lessons`.
 
+use lesson::Rules;
 use std::path::{Path, PathBuf};
 
 fn files() -> Vec<PathBuf> {
@@ -17,7 +18,8 @@ fn play(part: usize) {
     for file in files().iter().skip(part).step_by(4) {
         let text = std::fs::read_to_string(file).expect("a lesson is text");
         let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        problems.extend(lesson::check::check(&text).into_iter().map(|f| format!("{name}: {f}")));
+        problems
+            .extend(lesson::check::check(&text, Rules::Strict).into_iter().map(|f| format!("{name}: {f}")));
     }
     assert!(problems.is_empty(), "\n{}", problems.join("\n"));
 }
@@ -45,5 +47,5 @@ fn lessons_are_valid_4() {
 #[test]
 fn template_is_valid() {
     let text = include_str!("../../new.yaml").replace("id: NAME", "id: new");
-    assert_eq!(lesson::check::check(&text), Vec::<String>::new());
+    assert_eq!(lesson::check::check(&text, Rules::Strict), []);
 }

@@ -1,12 +1,12 @@
 //! Valid results are graded by replay; tampered and malformed ones are rejected with a reason.
 
-use lesson::grade::{Grade, grade};
+use lesson::grade::grade;
 use lesson::result::ResultFile;
-use lesson::{Move, Player};
+use lesson::{Move, Player, Rules};
 use protocol::lesson::{Lang, LessonAction, Run};
 use protocol::query::{Query, QueryResult, SubscriptionId};
+use protocol::teach::{FirstTry, Grade};
 use protocol::{Command, Event, Input, View};
-use session::input_log::LoggedInput;
 
 const LESSON: &str = r#"
 format: 1
@@ -41,6 +41,7 @@ refused:
 - {moves: [etcdctl put /b 1, etcdctl put /a 1, "false"], step: 1, goal: 1}
 - {moves: [{answer: 2}, etcdctl put /a 1], step: 1, goal: 2}
 - {moves: [{sleep: 5s}], step: 1, goal: 1}
+track: storage
 "#;
 
 fn line(line: &str) -> Move {
@@ -54,12 +55,11 @@ fn played(moves: &[Move]) -> Player {
 }
 
 fn result_file(p: &Player) -> ResultFile {
-    let log = p.log.iter().map(|(event, input)| LoggedInput { event: *event, input: input.clone() });
-    p.engine.result_file("piyo", log.collect()).expect("a lesson runs")
+    p.engine.result_file("piyo", Vec::new(), p.log.clone()).expect("a lesson runs")
 }
 
 fn graded(bytes: &[u8]) -> Grade {
-    grade(bytes, &|id| (id == "piyo").then(|| LESSON.to_owned()))
+    grade(bytes, &[LESSON.to_owned()], Lang::En).remove(0).grade
 }
 
 fn rejection(o: &ResultFile) -> String {
@@ -68,23 +68,26 @@ fn rejection(o: &ResultFile) -> String {
 
 #[test]
 fn sample_lesson_is_valid() {
-    assert_eq!(lesson::check::check(LESSON), Vec::<String>::new());
+    assert_eq!(lesson::check::check(LESSON, Rules::Strict), []);
 }
 
 #[test]
 fn checker_reports_problems() {
-    let problems = |from: &str, to: &str| lesson::check::check(&LESSON.replacen(from, to, 1)).join("\n");
+    let problems = |from: &str, to: &str| {
+        let problems = lesson::check::check(&LESSON.replacen(from, to, 1), Rules::Strict);
+        problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
+    };
     assert_eq!(
         problems("put /a 1, \"false\"], ", "put /a 1], "),
-        "solution: stuck in step 1, goal 2 is not met: commands.exists(c, c.status != 0)"
+        "line 28: solution: stuck in step 1, goal 2 is not met: commands.exists(c, c.status != 0)"
     );
     assert_eq!(
         problems("goal: 2}", "goal: 1}"),
-        "refused[1]: got stuck in step 1, goal 2, not in step 1, goal 1: \
+        "line 32: refused[1]: got stuck in step 1, goal 2, not in step 1, goal 1: \
         commands.exists(c, c.status != 0)"
     );
     assert_eq!(problems("ko: 키 하나, ", ""), "line 4: title.ko: is missing");
-    assert_eq!(problems("minutes: 1", "minutes: x"), "line 5: minutes: must be a number from 1 to 60");
+    assert_eq!(problems("minutes: 1", "minutes: x"), "line 5: minutes: must be a number from 1 to 240");
     assert_eq!(
         problems("was.before + 1\n", "is.before + 1\n"),
         "line 18: steps[0].goals[0].cel: undefined name: is"
@@ -111,9 +114,6 @@ fn rejects_tampered_results() {
     o.claims[0].goals[1] = true;
     assert_eq!(rejection(&o), "edited: it claims goal 2 of step 1 as met, the replay finds it not met");
     let mut o = valid.clone();
-    o.engine = "0.0.1".into();
-    assert!(rejection(&o).starts_with("made by another engine: 0.0.1; this is "));
-    let mut o = valid.clone();
     o.lesson.digest = "00".into();
     assert!(rejection(&o).starts_with("made with a different version of the lesson \"piyo\""));
     let mut o = valid.clone();
@@ -133,6 +133,61 @@ fn rejects_tampered_results() {
     for cut in [0, 1, bytes.len() / 2, bytes.len() - 4] {
         assert!(graded(&bytes[..cut]).refused.is_some(), "cut at {cut}");
     }
+}
+
+/// Returns a result as another build would write it, with other event numbers.
+fn from_another_build(moves: &[Move]) -> ResultFile {
+    let mut result = ResultFile { engine: "0.0.1".into(), end: 7, ..result_file(&played(moves)) };
+    result.inputs.iter_mut().for_each(|input| input.event = 7);
+    result
+}
+
+#[test]
+fn a_result_from_another_build_is_replayed_by_time() {
+    // The lease expires during the sleep, so the outcome depends on the time of the last command.
+    let lease = line("etcdctl lease grant 5 | cut -d' ' -f2 > id");
+    let moves =
+        [lease, line("etcdctl put /a 1"), Move::Sleep(9_000_000_000), line("etcdctl lease revoke $(cat id)")];
+    let mut result = from_another_build(&moves);
+    let grade = graded(&result.to_bytes());
+    assert_eq!((grade.refused, grade.unverified, &grade.steps[0].goals[..]), (None, None, &[true, true][..]));
+
+    result.inputs.iter_mut().for_each(|input| input.time = None);
+    let grade = graded(&result.to_bytes());
+    assert_eq!(
+        grade.unverified.as_deref(),
+        Some("made by another build, and it claims goal 2 of step 1 as met, the replay finds it not met")
+    );
+    assert_eq!((grade.refused, &grade.steps[0].goals[..]), (None, &[true, true][..]));
+}
+
+#[test]
+fn a_result_without_times_is_replayed_in_order() {
+    let mut result =
+        from_another_build(&[Move::Answer(2), line("etcdctl put /a 1"), line("false"), Move::Continue]);
+    result.inputs.iter_mut().for_each(|input| input.time = None);
+    let grade = graded(&ResultFile { duration: None, ..result }.to_bytes());
+    assert!(grade.done() && grade.unverified.is_none(), "{grade:?}");
+}
+
+#[test]
+fn the_first_try_counts() {
+    let first_tries = vec![FirstTry { answer: Some(1), hints: 2, solution: true }];
+    let step = graded(&ResultFile { first_tries, ..result_file(&played(&[Move::Answer(2)])) }.to_bytes())
+        .steps
+        .remove(0);
+    assert_eq!((step.answer, step.hints, step.solution), (Some(1), 2, true));
+}
+
+#[test]
+fn each_result_of_a_progress_file_is_graded() {
+    let result = String::from_utf8(result_file(&played(&[line("etcdctl put /a 1")])).to_bytes()).unwrap();
+    let file = format!(r#"{{"format": "etcdscope progress", "version": 1, "lessons": [{result}, {{}}]}}"#);
+    let work = grade(file.as_bytes(), &[LESSON.to_owned()], Lang::En);
+    assert_eq!(
+        work.iter().map(|w| (w.grade.goals(), w.replay.is_some())).collect::<Vec<_>>(),
+        [((1, 2), true), ((0, 0), false)]
+    );
 }
 
 #[test]

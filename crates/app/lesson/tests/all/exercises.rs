@@ -1,0 +1,81 @@
+//! The format under the basic rules: what may be left out, the set-up, and the checker's warnings.
+
+use lesson::check::check;
+use lesson::{Lesson, Player, Rules};
+use protocol::lesson::{Lang, Run};
+
+const SMALLEST: &str = r#"format: 1
+id: first-key
+title: Store a ConfigMap
+steps:
+- text: Create a ConfigMap named demo.
+  goals:
+  - text: Its key exists
+    cel: key("/registry/configmaps/default/demo") != null
+"#;
+
+const REPAIR: &str = r#"format: 1
+id: repair
+title: {ko: 복구}
+world: {kube: false, members: 1}
+setup: [etcdctl put /a broken]
+steps:
+- text: Repair /a.
+  predict: {question: Its next version?, options: [1, 2], right: 2}
+  goals:
+  - {text: Repaired, cel: 'key("/a").text == "ok" && commands.size() == 1'}
+- text: Done.
+solution: [[etcdctl put /a ok]]
+"#;
+
+fn problems(text: &str) -> Vec<String> {
+    check(text, Rules::Basic).iter().map(ToString::to_string).collect()
+}
+
+#[test]
+fn the_smallest_exercise_is_valid() {
+    assert_eq!(
+        problems(SMALLEST),
+        ["line 5: warning: steps[0]: has no solution, so this step and later ones were not played"]
+    );
+    assert!(
+        check(SMALLEST, Rules::Strict).iter().any(|p| p.to_string() == "line 1: refused: needs at least 3")
+    );
+}
+
+#[test]
+fn the_setup_runs_before_the_first_step_and_is_not_the_learners() {
+    assert_eq!(problems(REPAIR), [""; 0]);
+    let mut player = Player::new(REPAIR).unwrap();
+    assert_eq!(player.engine.session().probe().revisions().0, 2);
+    assert_eq!(player.engine.take_events().len(), 1, "only the prompt of terminal 1");
+    let shown = player.engine.attempt().unwrap().render(player.engine.session(), Lang::Ja);
+    assert_eq!(shown.about.title, [Run::Text("복구".into())]);
+}
+
+#[test]
+fn the_checker_warns_of_likely_mistakes() {
+    let idle = REPAIR.replace(r#"text == "ok" && commands.size() == 1"#, "size > 0");
+    assert_eq!(problems(&idle), ["line 10: warning: steps[0].goals[0]: is met by doing nothing"]);
+    let failing = REPAIR.replace("/a broken]", "/a broken, nope]");
+    assert_eq!(problems(&failing), ["line 5: warning: setup: nope failed: bash: nope: command not found"]);
+}
+
+#[test]
+fn lines_count_from_the_start_of_an_assignment() {
+    let assignment = format!("{REPAIR}---\n{}", REPAIR.replace("right: 2", "right: 3"));
+    assert_eq!(problems(&assignment), ["line 21: steps[0].predict.right: must be a number from 1 to 2"]);
+}
+
+#[test]
+fn only_what_affects_a_grade_changes_the_version() {
+    let digest = |from, to| Lesson::parse(&REPAIR.replace(from, to)).unwrap().digest;
+    let original = Lesson::parse(REPAIR).unwrap().digest;
+    assert_eq!(digest("Repair /a.", "Fix it.\n  hints: [Use put.]"), original);
+    assert_eq!(digest("solution: [[etcdctl put /a ok]]", "files: {}"), original);
+    for (from, to) in
+        [("\"ok\"", "\"fine\""), ("right: 2", "right: 1"), ("broken", "bad"), ("members: 1", "members: 3")]
+    {
+        assert_ne!(digest(from, to), original, "{from}");
+    }
+}

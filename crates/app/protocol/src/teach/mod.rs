@@ -1,0 +1,208 @@
+//! The teacher's tools: checking exercises and grading results.
+//!
+//! An *exercise* is a lesson file, and an *assignment* is a YAML stream of one or more. The page runs each [`Job`] in
+//! an engine instance of its own, so that a job cannot disturb the running cluster and can be stopped.
+
+pub mod table;
+
+use crate::Input;
+use crate::lesson::{Lang, LessonSummary, Line};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// Splits an assignment into its exercises, each with the number of lines before it. Empty documents are skipped.
+pub fn exercises(assignment: &str) -> Vec<(usize, &str)> {
+    let (mut documents, mut start, mut end) = (Vec::new(), (0, 0), 0);
+    for (n, line) in assignment.split_inclusive('\n').enumerate() {
+        if line.trim_end() == "---" {
+            documents.push((start.0, &assignment[start.1..end]));
+            start = (n + 1, end + line.len());
+        }
+        end += line.len();
+    }
+    documents.push((start.0, &assignment[start.1..]));
+    documents.retain(|(_, text)| text.lines().any(|line| !line.trim().is_empty() && !line.starts_with('#')));
+    documents
+}
+
+/// Work that needs no running cluster.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Job {
+    /// Grades a result file, or a file with several, against the teacher's `exercises`. `lang` is that of the outline.
+    Grade { file: Vec<u8>, exercises: Vec<String>, lang: Lang },
+    /// Validates an exercise and plays its solution.
+    Check { exercise: String },
+}
+
+/// The result of the [`Job`] of the same name.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum JobResult {
+    /// One for each result in the file, or one that says why the file is unreadable.
+    Grade(Vec<Work>),
+    Check(Vec<Problem>),
+}
+
+/// A problem in an exercise.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Problem {
+    /// The line, counted from 1; 0 if unknown.
+    pub line: u32,
+    /// The field path, such as `steps[0].text.ko`; empty for the whole file.
+    pub path: String,
+    /// The description, in English.
+    pub message: String,
+    /// Set if the exercise works in spite of it.
+    pub warning: Option<Warning>,
+}
+
+/// Something in a valid exercise that its author probably did not intend.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Warning {
+    /// The goal is met by doing nothing.
+    MetByDoingNothing,
+    /// The step has no solution, so it is not known whether its goals can be met.
+    NoSolution,
+    /// A set-up command exited with an error.
+    SetupFailed,
+}
+
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        let severity = if self.warning.is_some() { "warning: " } else { "" };
+        let separator = if self.path.is_empty() { "" } else { ": " };
+        write!(f, "line {}: {severity}{}{separator}{}", self.line, self.path, self.message)
+    }
+}
+
+/// A learner's progress in one step.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Claim {
+    /// The chosen option, counted from 1.
+    pub answer: Option<u16>,
+    /// Number of hints revealed.
+    pub hints: u16,
+    /// Whether the solution was revealed.
+    #[serde(default)]
+    pub solution: bool,
+    /// Whether each goal was met.
+    pub goals: Vec<bool>,
+    /// Whether the step was completed.
+    pub done: bool,
+}
+
+/// What the learner's browser has recorded of a step, including tries that were rewound. No replay can verify it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct FirstTry {
+    /// The option chosen first, counted from 1.
+    pub answer: Option<u16>,
+    /// The highest number of hints revealed.
+    pub hints: u16,
+    /// Whether the solution was ever revealed.
+    pub solution: bool,
+}
+
+/// The grade of one result.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Grade {
+    /// The learner's name; empty if the file is unreadable.
+    pub learner: String,
+    /// The lesson ID in the file.
+    pub lesson: String,
+    /// The reason the result was rejected, if it was.
+    pub refused: Option<String>,
+    /// For a result from another build: why the replay did not confirm it. `steps` is then what the file claims.
+    pub unverified: Option<String>,
+    /// The file of another learner that has exactly the same inputs.
+    pub same_inputs: Option<String>,
+    /// The state of each step, with the learner's first answer.
+    pub steps: Vec<Claim>,
+    /// The correct option of each step's prediction.
+    pub right: Vec<Option<u16>>,
+    /// A digest of the inputs and their times; empty if the learner entered nothing.
+    pub fingerprint: String,
+}
+
+impl Grade {
+    /// Returns the grade of a file that could not be graded.
+    pub fn refused(reason: String) -> Grade {
+        Grade { refused: Some(reason), ..Grade::default() }
+    }
+
+    /// Returns whether every step was completed.
+    pub fn done(&self) -> bool {
+        self.refused.is_none() && !self.steps.is_empty() && self.steps.iter().all(|s| s.done)
+    }
+
+    /// Returns whether the learner started the step with this index.
+    pub fn reached(&self, step: usize) -> bool {
+        self.steps.iter().take(step).all(|s| s.done)
+    }
+
+    /// Returns the numbers of goals met, and of all goals.
+    pub fn goals(&self) -> (usize, usize) {
+        let all = || self.steps.iter().flat_map(|s| &s.goals);
+        (all().filter(|met| **met).count(), all().count())
+    }
+
+    /// Returns the number of hints revealed.
+    pub fn hints(&self) -> u32 {
+        self.steps.iter().map(|s| u32::from(s.hints)).sum()
+    }
+}
+
+/// A graded result, with what the page needs to explain and replay it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Work {
+    pub grade: Grade,
+    /// `None` if the result was rejected.
+    pub replay: Option<Replay>,
+    /// The result was rejected because its version of the exercise is not among the teacher's.
+    pub needs_exercise: bool,
+}
+
+/// A result as this build replayed it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Replay {
+    /// The index in [`Job::Grade::exercises`] of the exercise used.
+    pub exercise: usize,
+    pub outline: Outline,
+    /// The inputs, in the format of [`crate::host::Op::Open`]'s response.
+    pub log: Vec<u8>,
+    /// For each step reached: its first event, and the number of inputs before it.
+    pub starts: Vec<(u64, u32)>,
+    /// What the learner did, oldest first, with the event of each. Only the last 500 are listed.
+    pub actions: Vec<(u64, Input)>,
+    /// The last event.
+    pub end: u64,
+    /// The exercise's guidance for the first unmet goal of the last step reached; may be empty.
+    pub unmet: Line,
+}
+
+/// The goals and questions of an exercise, in the words that a learner sees.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Outline {
+    pub about: LessonSummary,
+    /// Identifies the version of the exercise.
+    pub digest: String,
+    pub steps: Vec<StepOutline>,
+}
+
+/// The goals and the question of a step.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct StepOutline {
+    pub goals: Vec<Line>,
+    /// Empty if the step has no question.
+    pub question: Line,
+    pub options: Vec<Line>,
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn an_assignment_is_split_at_document_markers() {
+        let text = "# Week 1\n---\nid: a\ntext: |\n  ---\n--- \r\nid: b";
+        assert_eq!(super::exercises(text), [(2, "id: a\ntext: |\n  ---\n"), (6, "id: b")]);
+        assert_eq!(super::exercises("id: a\n"), [(0, "id: a\n")]);
+    }
+}
