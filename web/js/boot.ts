@@ -3,8 +3,10 @@
 // Load order: the page and the terminal first, so that the frame appears quickly; then the engine and the editor; and once the
 // engine runs, the glossary and the service worker.
 
+import * as classFiles from "./class-files";
 import type { Editor, EditorHooks } from "./editor";
 import * as files from "./files";
+import { JobPool } from "./jobs";
 import { type Message, type Request, errorMessage } from "./messages";
 import type { Term, TermHooks } from "./term";
 import { WorkerClient, afterFrame } from "./worker-client";
@@ -13,7 +15,9 @@ type Href = HTMLLinkElement | null;
 const link = (id: string, fallback: string): string =>
   (document.getElementById(id) as Href)?.href ?? new URL(fallback, document.baseURI).href;
 
-const worker = new WorkerClient(link("worker-js", "parts/worker.js"));
+const workerUrl = link("worker-js", "parts/worker.js");
+const worker = new WorkerClient(workerUrl);
+const jobs = new JobPool(workerUrl, worker.engine);
 
 // Reports a failed dynamic import. After a deployment the host may no longer have the file.
 const lazy = <T>(part: Promise<T>): Promise<T> =>
@@ -33,6 +37,7 @@ const api = {
   // Messages from and to worker.ts.
   listen: (listener: (message: Message) => void) => worker.listen(listener),
   post: (request: Request) => worker.post(request),
+  job: (bytes: Uint8Array, timeoutMs: number) => jobs.run(bytes.slice(), timeoutMs),
   start(boot: Uint8Array, persistent: boolean) {
     worker.post({ type: "start", boot: boot.slice(), persistent, link: api.param("world") ?? undefined, offline });
   },
@@ -83,14 +88,14 @@ const api = {
   },
   async lessons(): Promise<string[]> {
     const all = await lazy(Promise.all([
-      import("../../static/lessons/1-apply.yaml"),
-      import("../../static/lessons/2-bytes.yaml"),
-      import("../../static/lessons/3-revisions.yaml"),
-      import("../../static/lessons/4-conflict.yaml"),
-      import("../../static/lessons/5-encryption.yaml"),
-      import("../../static/lessons/6-cache.yaml"),
-      import("../../static/lessons/7-leader.yaml"),
-      import("../../static/lessons/8-custom-resource.yaml"),
+      import("../../static/lessons/01-apply.yaml"),
+      import("../../static/lessons/03-bytes.yaml"),
+      import("../../static/lessons/05-revisions.yaml"),
+      import("../../static/lessons/06-conflict.yaml"),
+      import("../../static/lessons/12-encryption.yaml"),
+      import("../../static/lessons/08-cache.yaml"),
+      import("../../static/lessons/14-leader.yaml"),
+      import("../../static/lessons/10-custom-resource.yaml"),
     ]));
     return all.map((m) => m.default);
   },
@@ -103,6 +108,7 @@ const api = {
       .catch(() => null),
   reload: () => location.reload(),
   ...files,
+  ...classFiles,
   pasted: (event: ClipboardEvent) => new TextEncoder().encode(event.clipboardData?.getData("text")),
   random(count: number): string {
     return btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(count))));

@@ -17,6 +17,7 @@ export type Request =
   | { type: "export-cluster" }
   | { type: "share" }
   | { type: "start-lesson"; boot: Bytes; keepRunning: boolean }
+  | { type: "replay"; boot: Bytes; log: Bytes; start: [event: number, inputs: number] }
   | { type: "leave-guest" }
   | { type: "export-result"; learner: string }
   | { type: "load-progress" }
@@ -56,6 +57,13 @@ export type Message =
   | { type: "progress"; lessons: LessonProgress[] }
   | { type: "progress-imported"; count: number }
   | { type: "notice"; kind: NoticeKind; detail: string };
+
+// Between jobs.ts and a worker of its pool. `bytes` are a postcard `Job` and `JobResult`.
+export type JobRequest = { type: "job"; module: WebAssembly.Module; bytes: Bytes };
+export type JobOutcome = { type: "done"; bytes: Bytes } | { type: "timeout" } | { type: "crashed"; detail: string };
+
+// Sent once by the cluster's worker. The page's JavaScript keeps the compiled engine for jobs.
+export type Compiled = { type: "compiled"; module: WebAssembly.Module };
 
 export type Cause = "update" | "started" | "replaying" | "rewound";
 

@@ -1,6 +1,6 @@
 // The page's end of the connection to the worker. It batches requests and paces the delivery of messages.
 
-import type { Message, Request } from "./messages";
+import type { Compiled, Message, Request } from "./messages";
 
 export const afterFrame = (work: () => void) => requestAnimationFrame(() => setTimeout(work));
 
@@ -11,6 +11,7 @@ const updateInterval = () => (document.hidden ? 1000 : reducedMotion.matches ? 2
 export class WorkerClient {
   // Resolves when the first cluster has started.
   readonly started: Promise<void>;
+  readonly engine: Promise<WebAssembly.Module>;
   private readonly worker: Worker;
   private readonly requests: Request[] = [];
   private readonly messages: Message[] = [];
@@ -19,8 +20,11 @@ export class WorkerClient {
 
   constructor(url: string) {
     this.worker = new Worker(url, { type: "module" });
+    let compiled: (module: WebAssembly.Module) => void;
+    this.engine = new Promise((resolve) => (compiled = resolve));
     this.started = new Promise((resolve) => {
-      this.worker.onmessage = ({ data: message }: MessageEvent<Message>) => {
+      this.worker.onmessage = ({ data: message }: MessageEvent<Message | Compiled>) => {
+        if (message.type === "compiled") return compiled(message.module);
         if (message.type === "response") resolve();
         this.receive(message);
       };

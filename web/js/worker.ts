@@ -1,7 +1,8 @@
 // Entry point of the worker, which owns the engine. It dispatches the page's requests to the modules in worker/.
 
-import { type Request, errorMessage } from "./messages";
-import { isTerminalInput, isInput } from "./worker/commands";
+import { type JobOutcome, type JobRequest, type Request, errorMessage } from "./messages";
+import { isInput, isTerminalInput, isTerminalSetup } from "./worker/commands";
+import { Engine, OP } from "./worker/engine";
 import { exportProgress, exportResult, importProgress, loadProgress } from "./worker/lessons";
 import { Outbox } from "./worker/outbox";
 import { share } from "./worker/share";
@@ -11,8 +12,10 @@ import type { Supervisor } from "./worker/supervisor";
 const outbox = new Outbox();
 const startup = new Startup(outbox);
 
-onmessage = ({ data: request }: MessageEvent<Request>) => {
+onmessage = ({ data: request }: MessageEvent<Request | JobRequest>) => {
   switch (request.type) {
+    case "job":
+      return postMessage(runJob(request));
     case "start":
       return startup.start(request);
     case "retry-download":
@@ -34,6 +37,15 @@ onmessage = ({ data: request }: MessageEvent<Request>) => {
   startup.whenStarted((supervisor) => dispatch(supervisor, request));
 };
 
+// A worker of the job pool receives only jobs, and never starts a cluster.
+function runJob({ module, bytes }: JobRequest): JobOutcome {
+  try {
+    return { type: "done", bytes: new Engine(module).query(OP.job, bytes) };
+  } catch (error) {
+    return { type: "crashed", detail: errorMessage(error) };
+  }
+}
+
 type ClusterRequest = Exclude<Request, { type: "start" | "retry-download" | "acknowledge" | `${string}-progress` }>;
 
 function dispatch(supervisor: Supervisor, request: ClusterRequest): void {
@@ -42,6 +54,8 @@ function dispatch(supervisor: Supervisor, request: ClusterRequest): void {
   const switching = (work: Promise<void>) => void work.catch((error) => outbox.notice("rejected", errorMessage(error)));
   switch (request.type) {
     case "command":
+      // Opening or resizing a terminal is an input, which would discard the rest of the learner's work.
+      if (supervisor.guest === "replay" && isInput(request.bytes) && isTerminalSetup(request.bytes)) return outbox.batch(request.more ?? false, () => {});
       return outbox.batch(request.more ?? false, () => guarded(() => runner.command(request.bytes)));
     case "rewind":
       return guarded(() => timeline.rewind(BigInt(request.event)));
@@ -59,6 +73,8 @@ function dispatch(supervisor: Supervisor, request: ClusterRequest): void {
       return switching(supervisor.importCluster(request.bytes));
     case "start-lesson":
       return switching(supervisor.startLesson(request.boot, request.keepRunning));
+    case "replay":
+      return guarded(() => supervisor.replay(request.boot, request.log, { event: BigInt(request.start[0]), inputs: request.start[1] }));
     case "leave-guest":
       return switching(supervisor.leaveGuest());
     case "export-cluster":

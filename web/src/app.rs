@@ -32,6 +32,7 @@ use crate::state::link::{Link, Slots, deal};
 use crate::state::prefs::Prefs;
 use crate::state::session::Session;
 use crate::state::view::{View, ViewKind};
+use crate::teach::{self, Teach};
 use crate::ui::Ui;
 use crate::views;
 
@@ -88,7 +89,7 @@ fn frame(props: &Props) -> Html {
     effects::following::use_following(&ui, &session, &view);
     effects::scenario::use_scenario(&ui, &session, &view);
     effects::editor::use_documents(&ui, &session, &view, own);
-    effects::lesson::use_lifecycle(&ui, &session);
+    effects::lesson::use_lifecycle(&ui, &session, &view);
 
     // Bytes can show another object than the editor does, and then colours that object's fields.
     let dealt = use_memo((view.view_kind == ViewKind::Bytes, session.value.clone()), |(own, value)| {
@@ -104,26 +105,30 @@ fn frame(props: &Props) -> Html {
         None => Mode::Normal,
     };
     let layout = Layout::new(window, mode, &view.frame);
+    let replay = view.replay(session.began);
+    // The step of a replay is wherever the learner was.
+    let reading = view.lesson_step.clone().filter(|_| replay.is_none());
     html! {
         <ContextProvider<Glossary> context={glossary}><ContextProvider<Ptr<Slots>> context={slots}>
-            <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"))} style={layout.style()}
+            <div class={classes!("app", layout.classes(), session.looking_back().then_some("past"), view.teach.map(|tab| format!("teach-{}", tab.id())))} style={layout.style()}
                 data-now={session.ran.now.to_string()} data-event={session.ran.event.to_string()} data-ready={session.ready.to_string()}
                 data-revision={session.ran.revision.to_string()} data-saved={session.saved.map(|r| r.to_string())}>
                 if layout.presenting {
                     <Presenter ui={ui.clone()} command={terminals::last_command(view.frame.terminal)} />
                 } else if !embedded {
-                    <TopBar ui={ui.clone()} view_kind={view.view_kind} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()} saved={session.saved} narrow={layout.narrow} />
+                    <TopBar ui={ui.clone()} view_kind={view.teach.is_none().then_some(view.view_kind)} panel={view.panel} prefs={prefs.clone()} members={session.cluster.members.len()} saved={session.saved} narrow={layout.narrow} />
                 }
-                { notice::notices(&ui, &session) }
+                { notice::notices(&ui, &session, replay.map(|replay| teach::replay::bar(&ui, &session, replay)).unwrap_or_default()) }
                 if let Some(panel) = view.panel {
                     <Sheet ui={ui.clone()} {panel} word={view.word.clone()} link={session.link.clone()}
                         files={html! { <FileList ui={ui.clone()} view={view.clone()} entries={session.files.clone()} /> }}
                         lessons={html! { <LessonList ui={ui.clone()} world={session.began} list={session.lessons.clone()} reached={session.reached.clone()} taken={session.taken} /> }} />
                 }
                 if let Some(lesson) = session.lesson.clone() {
-                    <LessonPanel ui={ui.clone()} {lesson} reading={view.lesson_step.clone()} view_kind={view.view_kind} terminal_idle={!session.busy(1)} />
+                    <LessonPanel ui={ui.clone()} {lesson} {reading} view_kind={view.view_kind} terminal_idle={!session.busy(1)} />
                 }
-                <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} detail={layout.inline_detail() && views::needs_detail(&session, &view)} />
+                <Teach ui={ui.clone()} tab={view.teach} cluster={session.began} narrow={layout.narrow} />
+                if view.teach.is_none() { <MainArea ui={ui.clone()} session={session.clone()} view={view.clone()} detail={layout.inline_detail() && views::needs_detail(&session, &view)} /> }
                 if view.frame.timeline { <Timeline ui={ui.clone()} session={session.clone()} table={view.table} even={view.frame.even} /> }
                 <div class="transport-slot" id="region-transport"><Transport ui={ui.clone()} session={session.clone()} view={view.clone()} /></div>
                 <Dock ui={ui.clone()} session={session.clone()} view={view.clone()} layout={layout.clone()} />

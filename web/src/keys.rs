@@ -59,7 +59,7 @@ impl Keys {
         }
         let command = e.ctrl_key() || e.meta_key();
         // The editor prevents the default line break, but leaves the shortcut to the page.
-        if e.key() == "Enter" && command && !e.is_composing() {
+        if e.key() == "Enter" && command && !e.is_composing() && self.view.teach.is_none() {
             let press = if within(e, ".cm-editor") { primary::press_in_editor } else { primary::press };
             press(&self.ui, &self.session, &self.view);
             e.prevent_default();
@@ -89,7 +89,7 @@ impl Keys {
             self.escape();
             return;
         }
-        if typing(e) || command || e.alt_key() || e.key() == " " && pressing(e) {
+        if self.view.teach.is_some() || typing(e) || command || e.alt_key() || e.key() == " " && pressing(e) {
             return;
         }
         if self.press(&e.key(), e.shift_key()) {

@@ -14,6 +14,7 @@ mod news;
 mod receive;
 mod state;
 mod subscriptions;
+mod teach;
 mod ui;
 mod views;
 

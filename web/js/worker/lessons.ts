@@ -7,13 +7,17 @@ import type { Outbox } from "./outbox";
 import * as progress from "./progress";
 import type { Timeline } from "./timeline";
 
-function resultFile(timeline: Timeline, learner: string): Bytes {
-  const name = new TextEncoder().encode(learner);
+function lengthPrefixed(text: string): number[] {
+  const bytes = new TextEncoder().encode(text);
+  return [...new Uint8Array(new Uint32Array([bytes.length]).buffer), ...bytes];
+}
+
+function resultFile(timeline: Timeline, learner: string, firstTries: unknown[] = []): Bytes {
+  const head = [...lengthPrefixed(learner), ...lengthPrefixed(JSON.stringify(firstTries))];
   const inputs = encodeLog([], timeline.run().inputs);
-  const body = new Uint8Array(4 + name.length + inputs.length);
-  new DataView(body.buffer).setUint32(0, name.length, true);
-  body.set(name, 4);
-  body.set(inputs, 4 + name.length);
+  const body = new Uint8Array(head.length + inputs.length);
+  body.set(head);
+  body.set(inputs, head.length);
   return timeline.engine.query(OP.result, body);
 }
 

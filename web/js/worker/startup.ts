@@ -1,6 +1,6 @@
 // Downloads the engine and starts the first cluster.
 
-import { type StartOptions, errorMessage } from "../messages";
+import { type Compiled, type StartOptions, errorMessage } from "../messages";
 import { BUILD, downloadEngine } from "./download";
 import { EngineError } from "./engine";
 import type { Outbox } from "./outbox";
@@ -79,6 +79,7 @@ export class Startup {
       try {
         const module = await downloadEngine({ offline, reload, onProgress });
         onProgress(100);
+        postMessage({ type: "compiled", module } satisfies Compiled);
         return module;
       } catch (error) {
         this.outbox.post({ type: "download-failed", error: errorMessage(error) });

@@ -91,7 +91,8 @@ export const moveToBackup = (): Promise<unknown> =>
   });
 export const loadBackup = (): Promise<Saved | undefined> => run("readonly", (s) => s.get("before"));
 
-export type GuestKind = "lesson" | "link";
+// A "replay" shows a learner's work to the teacher. It is never saved.
+export type GuestKind = "lesson" | "link" | "replay";
 
 // A running cluster of a lesson or share link: its boot message and inputs.
 export interface Guest {

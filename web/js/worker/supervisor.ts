@@ -2,7 +2,7 @@
 //
 // A guest cluster belongs to a lesson or a share link. The user's own cluster stays saved while a guest runs.
 
-import type { Run } from "../input-log";
+import { type Run, decodeLog } from "../input-log";
 import type { Bytes, Cause } from "../messages";
 import { bootWithSaved, go, printableText, seed } from "./commands";
 import { BUILD } from "./download";
@@ -13,7 +13,7 @@ import * as progress from "./progress";
 import { Runner } from "./runner";
 import { type RunningCluster, Saver } from "./saver";
 import * as storage from "./storage";
-import { Timeline } from "./timeline";
+import { type Position, Timeline } from "./timeline";
 
 // Storage may be disabled or full, and the cluster runs without it.
 export const ignore = () => undefined;
@@ -75,6 +75,14 @@ export class Supervisor implements RunningCluster {
     this.start(boot, []);
     this.guest = "lesson";
     resumeLesson(this.outbox, this.timeline, stored);
+  }
+
+  // Starts a lesson with a learner's inputs as its future, and moves to `position`. The user's progress is not touched.
+  replay(boot: Bytes, log: Bytes, position: Position) {
+    this.prepareSwitch();
+    this.start(boot, [], "replaying");
+    this.guest = "replay";
+    this.timeline.replayRun(decodeLog(log).runs[0], position);
   }
 
   // Returns to the user's own cluster.

@@ -145,10 +145,10 @@ export class Timeline {
     return true;
   }
 
-  // Replays a run in a cluster that has just booted, and sends its output to the page.
-  replayRun(run: Run) {
+  // Replays a run in a cluster that has just booted, by default to its end, and sends its output to the page.
+  replayRun(run: Run, position: Position = { event: run.end, inputs: ALL_INPUTS }) {
     [this.log, this.newest] = [run.inputs, run.end];
-    this.rewind(run.end);
+    this.moveTo(position);
   }
 
   // Replays a run in a cluster that has just booted, without output, and returns the saved state at its end.

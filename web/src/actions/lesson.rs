@@ -188,6 +188,9 @@ fn select(ui: &Ui, selection: &ViewSelection) {
     if !selection.cache.is_empty() {
         ui.view.dispatch(ViewAction::Select(Select::Cache(selection.cache.clone())));
     }
+    if let Some(index) = selection.server {
+        ui.view.dispatch(ViewAction::Select(Select::ApiServer(index)));
+    }
     if let Some(tab) = selection.tab {
         ui.view.dispatch(ViewAction::Select(Select::EncryptionTab(tab)));
     }

@@ -7,6 +7,7 @@ use super::popover::{MenuHandle, use_menu};
 use crate::i18n::{Lang, T, num};
 use crate::state::frame::FrameAction;
 use crate::state::prefs::{Prefs, PrefsAction};
+use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction};
 use crate::ui::{Ui, icon};
 
@@ -44,6 +45,7 @@ pub fn menu(props: &Props) -> Html {
                     { item("palette", t.s("palette.title"), Some("Ctrl K"), || ViewAction::Frame(FrameAction::Palette(true))) }
                     { item("files", t.s("panel.files"), None, || ViewAction::Panel(Some(Panel::Files))) }
                     if props.narrow {
+                        { item("teach", t.s("teach.title"), None, || ViewAction::Teach(Some(TeachTab::Results))) }
                         { item("cluster", t.s("world.title"), None, || ViewAction::Panel(Some(Panel::Cluster))) }
                         { item("present", t.s("present.start"), None, || ViewAction::Frame(FrameAction::Present(true))) }
                     }

@@ -7,10 +7,10 @@ use crate::i18n::num;
 use crate::state::session::{Notice, Session, SessionAction};
 use crate::ui::{Ui, icon};
 
-/// All of them.
-pub fn notices(ui: &Ui, session: &Session) -> Html {
+/// Renders all notices, followed by `extra`.
+pub fn notices(ui: &Ui, session: &Session, extra: Html) -> Html {
     let guest = session.guest && !crate::state::address::embedded();
-    html! { <div class="notices">{ download_error(ui, session) }{ not_modelled(ui, session) }{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }</div> }
+    html! { <div class="notices">{ download_error(ui, session) }{ not_modelled(ui, session) }{ for session.notices.iter().map(|n| notice(ui, n)) }if guest { { self::guest(ui) } }{ left(ui, session) }{ extra }</div> }
 }
 
 /// Shows a failed engine download. It cannot be dismissed, because nothing works without the engine.

@@ -80,7 +80,7 @@ fn actions(props: &Props, field: bool) -> Vec<Action> {
         let view = props.ui.view.clone();
         let key = ["1", "2", "3", "4", "5", "6", "7"][at];
         let name = t.f("palette.view", &[("view", t.s(view_kind.key()).to_string())]);
-        add(name, key, Box::new(move || view.dispatch(ViewAction::Show(view_kind))));
+        add(name, key, Box::new(move || view.dispatch(ViewAction::Open(view_kind))));
     }
     // A field is copied and has neighbours when there is one.
     let about_field = |name: &str| name.starts_with("palette.");

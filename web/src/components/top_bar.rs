@@ -1,4 +1,4 @@
-//! The top bar: the views, Lessons, Cluster, Present, the language and the menu.
+//! The top bar: the views, Lessons, Teach, Cluster, Present, the language and the menu.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -6,13 +6,15 @@ use yew::prelude::*;
 use super::menu::{Menu, language_select};
 use crate::state::frame::FrameAction;
 use crate::state::prefs::Prefs;
+use crate::state::teach::TeachTab;
 use crate::state::view::{Panel, ViewAction, ViewKind};
 use crate::ui::{Ui, icon, mark};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub ui: Ui,
-    pub view_kind: ViewKind,
+    /// `None` while the teacher's tools are shown.
+    pub view_kind: Option<ViewKind>,
     pub panel: Option<Panel>,
     pub prefs: UseReducerHandle<Prefs>,
     /// The number of etcd members, or 0 before the engine has started.
@@ -34,6 +36,8 @@ pub fn top_bar(props: &Props) -> Html {
                 onclick={move |_| view.dispatch(ViewAction::TogglePanel(panel))}>{ content }</button>
         }
     };
+    let view = ui.view.clone();
+    let teach = move |_| view.dispatch(ViewAction::Teach(Some(TeachTab::Results)));
     let members = (props.members > 0).then(|| t.f("world.members", &[("n", props.members.to_string())]));
     let cluster = html! {
         <><span>{ t.s("world.title") }if let Some(members) = members { <span class="member-count">{ ": " }{ members }</span> }</span>{ icon("down") }</>
@@ -45,6 +49,7 @@ pub fn top_bar(props: &Props) -> Html {
             <div class="tools">
                 { panel_button(Panel::Lessons, "lessons", t.s("lesson.title").into()) }
                 if !narrow {
+                    <button class="tab" data-do="teach" aria-current={props.view_kind.is_none().then_some("page")} onclick={teach}>{ t.s("teach.title") }</button>
                     <span class="vsep" />
                     { panel_button(Panel::Cluster, "cluster", cluster) }
                     <button class="tool" data-do="present" onclick={ui.on_frame(FrameAction::Present(true))}>{ t.s("present.start") }</button>
@@ -61,7 +66,7 @@ fn views(props: &Props) -> Html {
     let (t, view) = (props.ui.t, props.ui.view.clone());
     let onchange = move |e: Event| {
         if let Some(kind) = ViewKind::from_id(&e.target_unchecked_into::<HtmlSelectElement>().value()) {
-            view.dispatch(ViewAction::Show(kind));
+            view.dispatch(ViewAction::Open(kind));
         }
     };
     html! {
@@ -69,14 +74,15 @@ fn views(props: &Props) -> Html {
             { for ViewKind::ALL.into_iter().map(|kind| {
                 let view = props.ui.view.clone();
                 html! {
-                    <button type="button" class="tab" aria-current={(kind == props.view_kind).then_some("page")} data-view={kind.id()}
-                        onclick={move |_| view.dispatch(ViewAction::Show(kind))}>{ t.s(kind.key()) }</button>
+                    <button type="button" class="tab" aria-current={(Some(kind) == props.view_kind).then_some("page")} data-view={kind.id()}
+                        onclick={move |_| view.dispatch(ViewAction::Open(kind))}>{ t.s(kind.key()) }</button>
                 }
             }) }
             <select class="view-select" aria-label={t.s("views.label")} {onchange}>
+                if props.view_kind.is_none() { <option selected=true>{ t.s("teach.title") }</option> }
                 // A browser ignores the `selected` attribute of an option that the user has picked, so the key replaces the element.
                 { for ViewKind::ALL.into_iter().map(|kind| {
-                    let selected = kind == props.view_kind;
+                    let selected = Some(kind) == props.view_kind;
                     html! { <option key={format!("{}-{selected}", kind.id())} value={kind.id()} {selected}>{ t.s(kind.key()) }</option> }
                 }) }
             </select>

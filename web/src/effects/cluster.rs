@@ -11,10 +11,10 @@ use crate::ui::Ui;
 
 #[hook]
 pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
-    // A cluster runs from the start. Only the first one keeps the selection, which came from the URL.
-    let dispatcher = ui.view.clone();
+    // A cluster runs from the start, unless it is a replay. Only the first one keeps the selection, which came from the URL.
+    let (dispatcher, replay) = (ui.view.clone(), view.replay(session.began).is_some());
     use_effect_with(session.began, move |began| {
-        if *began > 0 {
+        if *began > 0 && !replay {
             host::run(Run::Go { speed: 1000 });
         }
         if *began > 1 {

@@ -4,15 +4,23 @@ use yew::prelude::*;
 
 use crate::actions::lesson;
 use crate::state::session::Session;
-use crate::state::view::ViewAction;
+use crate::state::teach::TeachTab;
+use crate::state::view::{View, ViewAction};
 use crate::ui::Ui;
 
 #[hook]
-pub fn use_lifecycle(ui: &Ui, session: &Session) {
+pub fn use_lifecycle(ui: &Ui, session: &Session, view: &View) {
     let (linked, starter) = (use_memo((), |()| lesson::linked()), ui.clone());
     use_effect_with(session.ready && session.began == 1, move |ready| {
         if let (true, Some(linked)) = (*ready, &*linked) {
             lesson::follow(&starter, linked);
+        }
+    });
+    // A lesson that is started from the class results replaces them.
+    let (dispatcher, covered) = (ui.view.clone(), view.teach == Some(TeachTab::Results));
+    use_effect_with(session.lesson.is_some().then_some(session.began), move |started| {
+        if covered && started.is_some_and(|cluster| cluster > 1) {
+            dispatcher.dispatch(ViewAction::Teach(None));
         }
     });
     // Starting a lesson closes the list of lessons, and leaving one forgets the step being read.

@@ -1,4 +1,4 @@
-//! Files from the user's computer. `web/js/files.ts` reads them.
+//! Files from the user's computer. `web/js/files.ts` and `class-files.ts` read them.
 
 use js_sys::Promise;
 use serde::Deserialize;
@@ -27,8 +27,30 @@ pub enum Upload {
     Several,
 }
 
+/// One of the files that a teacher chose or dropped, or a file in such a folder or archive.
+#[derive(Debug, Deserialize)]
+pub struct ClassFile {
+    pub name: String,
+    /// Empty if there is an `error`.
+    #[serde(default)]
+    pub bytes: ByteBuf,
+    pub error: Option<ReadError>,
+}
+
+/// Why a [`ClassFile`] was not read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ReadError {
+    TooLarge,
+    Unreadable,
+}
+
 #[wasm_bindgen]
 extern "C" {
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = chooseClassFiles)]
+    fn choose_class_files(folder: bool) -> Promise;
+    #[wasm_bindgen(js_namespace = etcdscope, js_name = droppedClassFiles)]
+    fn dropped_class_files(event: &JsValue) -> Promise;
     #[wasm_bindgen(js_namespace = etcdscope, js_name = chooseUpload)]
     fn choose_upload(limit: usize) -> Promise;
     #[wasm_bindgen(js_namespace = etcdscope, js_name = droppedUpload)]
@@ -64,4 +86,20 @@ pub fn on_drop(limit: usize, handler: impl Fn(Upload) + 'static) {
     let listener = Closure::new(move |value| handler(decode(value)));
     on_file_drop(limit, &listener);
     listener.forget();
+}
+
+/// Shows the chooser for several files or for a folder, and calls `done` with what was chosen.
+pub fn choose_class(folder: bool, done: impl FnOnce(Vec<ClassFile>) + 'static) {
+    when_read(choose_class_files(folder), done);
+}
+
+/// Calls `done` with the files, folders and archives of a drop event.
+pub fn read_class_drop(event: &JsValue, done: impl FnOnce(Vec<ClassFile>) + 'static) {
+    when_read(dropped_class_files(event), done);
+}
+
+fn when_read(promise: Promise, done: impl FnOnce(Vec<ClassFile>) + 'static) {
+    super::then(promise, |value| {
+        done(serde_wasm_bindgen::from_value(value).expect("class-files.ts declares the same type"))
+    });
 }

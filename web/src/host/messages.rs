@@ -33,6 +33,8 @@ pub enum Request<'a> {
     Share,
     /// Starts or resumes a lesson as a guest. With `keep_running`, does nothing if it is already running.
     StartLesson { boot: &'a Bytes, keep_running: bool },
+    /// Starts a guest with the [`protocol::teach::Replay::log`] of a learner, at one of its `starts`.
+    Replay { boot: &'a Bytes, log: &'a Bytes, start: (u64, u32) },
     /// Returns to the user's own cluster.
     LeaveGuest,
     /// Requests the running lesson's result as a [`Message::File`].

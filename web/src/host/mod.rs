@@ -1,6 +1,7 @@
 //! Bindings to the browser services that `web/js/boot.ts` exposes as `globalThis.etcdscope`.
 
 pub mod files;
+pub mod jobs;
 pub mod messages;
 
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};

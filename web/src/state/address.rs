@@ -10,6 +10,7 @@ use crate::actions::open;
 use crate::host;
 use crate::state::session::Session;
 use crate::state::stepper::{Position, StepperAction};
+use crate::state::teach::TeachTab;
 use crate::state::view::{DocumentAction, Panel, Subject, View, ViewAction, ViewKind};
 use crate::ui::key_text;
 
@@ -66,6 +67,8 @@ pub fn read(view: View) -> View {
     let panel = host::param("panel");
     v.panel =
         Panel::NAMES.into_iter().find(|(name, _)| panel.as_deref() == Some(name)).map(|(_, panel)| panel);
+    let teach = host::param("teach");
+    v.teach = TeachTab::ALL.into_iter().find(|tab| teach.as_deref() == Some(tab.id()) && !embedded());
     v.word = host::param("word");
     if let Some(stage) =
         host::param("stage").or_else(|| host::param("station")).and_then(|id| Stage::from_id(&id))
@@ -110,6 +113,11 @@ pub fn write(v: &View, s: &Session) -> Vec<(&'static str, String)> {
     if let Some((name, panel)) = Panel::NAMES.into_iter().find(|(_, panel)| v.panel == Some(*panel)) {
         out.push(("panel", name.to_string()));
         out.extend(v.word.clone().filter(|_| panel == Panel::Glossary).map(|word| ("word", word)));
+    }
+    out.extend(v.teach.map(|tab| ("teach", tab.id().to_owned())));
+    // After a reload, the URL of a replay or a preview must not start the lesson.
+    if v.teach.is_some() || v.replay(s.began).is_some() {
+        return out;
     }
     out.extend(v.lesson_step.as_ref().map(|(_, index)| ("step", (index + 1).to_string())));
     match &s.lesson {

@@ -20,6 +20,7 @@ use super::scenario::Progress;
 use super::selection::Selection;
 pub use super::selection::{Select, ValueFormat};
 use super::stepper::{Position, Stepper, StepperAction};
+use super::teach::{Replaying, TeachTab};
 pub use super::view_kind::ViewKind;
 use crate::file_rules::abbreviate;
 
@@ -47,6 +48,10 @@ pub struct View {
     pub breakpoints: Vec<Breakpoint>,
     /// The lesson and the index of the step being read. The engine may already be at a later step.
     pub lesson_step: Option<(String, usize)>,
+    /// The teacher's tool that is shown in place of the view.
+    pub teach: Option<TeachTab>,
+    /// The last replay that was started; see [`View::replay`].
+    pub replaying: Option<Replaying>,
 }
 
 pub enum ViewAction {
@@ -74,6 +79,11 @@ pub enum ViewAction {
     Speed(u32),
     Breakpoints(Vec<Breakpoint>),
     LessonStep(Option<(String, usize)>),
+    /// Leaves the teacher's tools for a view.
+    Open(ViewKind),
+    Teach(Option<TeachTab>),
+    /// Leaves the teacher's tools for a replay.
+    Replay(Replaying),
     /// Another cluster has started, so selections in the previous one are cleared.
     NewCluster,
     /// Shows a newly followed request in Overview.
@@ -100,7 +110,14 @@ impl View {
             speed: 1000,
             breakpoints: Vec::new(),
             lesson_step: None,
+            teach: None,
+            replaying: None,
         }
+    }
+
+    /// Returns the replay that runs in the cluster with this number, if it is one.
+    pub fn replay(&self, cluster: u32) -> Option<&Replaying> {
+        self.replaying.as_ref().filter(|replaying| replaying.cluster == cluster)
     }
 
     /// Returns the scenario if it has not finished.
@@ -156,6 +173,12 @@ impl Reducible for View {
                     v.bytes.subject = Subject::Request;
                 }
             }
+            ViewAction::Open(kind) => {
+                v.teach = None;
+                return Rc::new(v).reduce(ViewAction::Show(kind));
+            }
+            ViewAction::Teach(tab) => (v.teach, v.panel) = (tab, None),
+            ViewAction::Replay(replaying) => (v.teach, v.replaying) = (None, Some(replaying)),
             ViewAction::Table(table) => v.table = table,
             ViewAction::Panel(panel) => v.panel = panel,
             ViewAction::TogglePanel(panel) => v.panel = (v.panel != Some(panel)).then_some(panel),

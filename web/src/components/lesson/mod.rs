@@ -3,8 +3,8 @@
 mod finish;
 mod list;
 mod prediction;
-mod solution;
-mod text;
+pub mod solution;
+pub mod text;
 
 use protocol::lesson::{Goal, Lesson, LessonAction, Line, Step};
 use yew::prelude::*;
@@ -168,7 +168,7 @@ fn goal(t: T, render: Render, goal: &Goal) -> Html {
 /// Renders the revealed hints and solution, and the buttons that reveal more.
 fn help(t: T, render: Render, step: &Step, current: bool) -> Html {
     let more_hints = current && step.hints.len() < usize::from(step.hint_count);
-    let offer_solution = current && step.solution.is_empty() && !step.goals.is_empty();
+    let offer_solution = current && step.has_solution && step.solution.is_empty() && !step.goals.is_empty();
     let revealed = !step.hints.is_empty() || !step.solution.is_empty();
     if !(revealed || more_hints || offer_solution) {
         return Html::default();
@@ -202,7 +202,7 @@ fn next_help(t: T, step: &Step) -> Option<(String, LessonAction)> {
             LessonAction::Hint,
         ));
     }
-    (step.solution.is_empty() && !step.goals.is_empty())
+    (step.has_solution && step.solution.is_empty() && !step.goals.is_empty())
         .then(|| (t.s("lesson.solution").into(), LessonAction::Solution))
 }
 

@@ -1,0 +1,87 @@
+// Reads the files that a teacher chooses or drops: single files, folders, and zip archives as learning platforms export them.
+
+// Declared in Rust in web/src/host/files.rs.
+export type ClassFile = { name: string } & ({ bytes: Uint8Array } | { error: "too-large" | "unreadable" });
+
+// Limits on one file or archive, and on all files of one drop after extraction.
+const MAX_FILE = 64 << 20;
+const MAX_TOTAL = 256 << 20;
+const MAX_COUNT = 2000;
+
+// Operating systems add these to folders and archives.
+const isMetadata = (path: string) => /(^|\/)(\.[^/]|__MACOSX\/|Thumbs\.db$|desktop\.ini$)/.test(path);
+
+class Reader {
+  readonly files: ClassFile[] = [];
+  private bytesLeft = MAX_TOTAL;
+  private countLeft = MAX_COUNT;
+
+  // Reserves room for a file, and returns whether there was any.
+  private reserve(size: number): boolean {
+    if (size > Math.min(MAX_FILE, this.bytesLeft) || this.countLeft === 0) return false;
+    this.bytesLeft -= size;
+    this.countLeft--;
+    return true;
+  }
+
+  async file(name: string, file: File) {
+    if (isMetadata(name)) return;
+    if (!this.reserve(file.size)) return void this.files.push({ name, error: "too-large" });
+    try {
+      const bytes = new Uint8Array(await file.arrayBuffer());
+      if (/\.zip$/i.test(name)) await this.archive(name, bytes);
+      else this.files.push({ name, bytes });
+    } catch {
+      this.files.push({ name, error: "unreadable" });
+    }
+  }
+
+  // An entry is inflated into a buffer of its declared size, so checking those sizes first bounds the memory.
+  private async archive(name: string, zip: Uint8Array) {
+    const { unzipSync } = await import("./unzip");
+    const isFile = (entry: { name: string }) => !entry.name.endsWith("/") && !isMetadata(entry.name);
+    let fits = true;
+    unzipSync(zip, { filter: (entry) => ((fits &&= !isFile(entry) || this.reserve(Math.max(entry.size, entry.originalSize))), false) });
+    if (!fits) return void this.files.push({ name, error: "too-large" });
+    for (const [path, bytes] of Object.entries(unzipSync(zip, { filter: isFile }))) this.files.push({ name: path, bytes });
+  }
+
+  async entry(entry: FileSystemEntry) {
+    const name = entry.fullPath.slice(1);
+    if (isMetadata(name)) return;
+    try {
+      if (entry.isFile) return await this.file(name, await new Promise((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)));
+      const directory = (entry as FileSystemDirectoryEntry).createReader();
+      const next = () => new Promise<FileSystemEntry[]>((resolve, reject) => directory.readEntries(resolve, reject));
+      for (let batch; (batch = await next()).length > 0; ) {
+        if (this.countLeft === 0) return void this.files.push({ name, error: "too-large" });
+        for (const child of batch) await this.entry(child);
+      }
+    } catch {
+      this.files.push({ name, error: "unreadable" });
+    }
+  }
+}
+
+// Shows the browser's chooser for files or for a folder.
+export async function chooseClassFiles(folder: boolean): Promise<ClassFile[]> {
+  const input = Object.assign(document.createElement("input"), { type: "file", multiple: true, webkitdirectory: folder });
+  await new Promise((resolve) => {
+    input.onchange = input.oncancel = resolve;
+    input.click();
+  });
+  const reader = new Reader();
+  for (const file of input.files ?? []) await reader.file(file.webkitRelativePath || file.name, file);
+  return reader.files;
+}
+
+export async function droppedClassFiles(event: DragEvent): Promise<ClassFile[]> {
+  // The items can be accessed only until the event handler returns.
+  const items = [...(event.dataTransfer?.items ?? [])].map((item) => ({ entry: item.webkitGetAsEntry(), file: item.getAsFile() }));
+  const reader = new Reader();
+  for (const { entry, file } of items) {
+    if (entry?.isDirectory) await reader.entry(entry);
+    else if (file) await reader.file(file.name, file);
+  }
+  return reader.files;
+}

@@ -1,0 +1,44 @@
+//! Runs the engine's jobs in background workers. `web/js/jobs.ts` owns the pool.
+
+use js_sys::Promise;
+use protocol::teach::{Job, JobResult};
+use serde::Deserialize;
+use serde_bytes::ByteBuf;
+use wasm_bindgen::prelude::*;
+
+/// The time limit of a job, in seconds. It is the default of `etcdscope grade`.
+pub const TIMEOUT: u32 = 60;
+
+/// Why a job has no result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum JobError {
+    /// It was stopped after [`TIMEOUT`].
+    Timeout,
+    /// The engine panicked or ran out of memory, or the worker did not load.
+    Crashed(String),
+}
+
+#[derive(Deserialize)]
+#[serde(tag = "type", rename_all = "kebab-case")]
+enum Outcome {
+    Done { bytes: ByteBuf },
+    Timeout,
+    Crashed { detail: String },
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = etcdscope)]
+    fn job(bytes: &[u8], timeout_ms: u32) -> Promise;
+}
+
+/// Queues a job, and calls `done` when it has ended. Jobs start in order, and can end in any.
+pub fn run(request: &Job, done: impl FnOnce(Result<JobResult, JobError>) + 'static) {
+    super::then(job(&protocol::encode(request), TIMEOUT * 1000), |value| {
+        done(match serde_wasm_bindgen::from_value(value).expect("messages.ts declares the same type") {
+            Outcome::Done { bytes } => protocol::decode(&bytes).map_err(JobError::Crashed),
+            Outcome::Timeout => Err(JobError::Timeout),
+            Outcome::Crashed { detail } => Err(JobError::Crashed(detail)),
+        });
+    });
+}

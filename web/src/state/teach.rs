@@ -1,0 +1,33 @@
+//! What is open of the teacher's tools.
+
+use std::rc::Rc;
+
+use protocol::teach::Replay;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TeachTab {
+    Results,
+    Editor,
+}
+
+impl TeachTab {
+    pub const ALL: [TeachTab; 2] = [TeachTab::Results, TeachTab::Editor];
+
+    /// Returns the name used in the URL, in CSS and in locale keys.
+    pub fn id(self) -> &'static str {
+        match self {
+            TeachTab::Results => "results",
+            TeachTab::Editor => "editor",
+        }
+    }
+}
+
+/// A learner's work that runs in place of the teacher's cluster.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Replaying {
+    /// The value of `Session::began` while that cluster runs.
+    pub cluster: u32,
+    /// `None` when a step is shown to the class.
+    pub learner: Option<String>,
+    pub replay: Rc<Replay>,
+}

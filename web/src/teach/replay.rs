@@ -1,0 +1,77 @@
+//! Replays a learner's work in the lesson layout.
+
+use std::rc::Rc;
+
+use protocol::host::Boot;
+use protocol::teach::Replay;
+use serde_bytes::Bytes;
+use yew::prelude::*;
+
+use crate::actions::{step, world};
+use crate::host::{self, messages::Request};
+use crate::state::session::Session;
+use crate::state::teach::{Replaying, TeachTab};
+use crate::state::view::ViewAction;
+use crate::ui::Ui;
+
+/// Replaces the cluster numbered `cluster` with the replay, paused at the start of a step.
+pub fn start(
+    ui: &Ui,
+    cluster: u32,
+    exercise: &str,
+    learner: Option<String>,
+    replay: Rc<Replay>,
+    step: usize,
+) {
+    let Some(&start) = replay.starts.get(step) else { return };
+    let boot = protocol::encode(&Boot { lesson: Some(exercise.to_owned()), ..Boot::default() });
+    host::post(Request::Replay { boot: Bytes::new(&boot), log: Bytes::new(&replay.log), start });
+    ui.view.dispatch(ViewAction::Replay(Replaying { cluster: cluster + 1, learner, replay }));
+}
+
+/// Returns the event at which the learner's next action has had its effect: just before the one after it.
+fn after_next_action(replay: &Replay, event: u64) -> Option<u64> {
+    let stops = replay.actions.iter().skip(1).map(|(at, _)| at.saturating_sub(1)).chain([replay.end]);
+    let first = replay.actions.first().map_or(0, |(at, _)| *at);
+    stops.filter(|stop| *stop >= first).find(|stop| *stop > event)
+}
+
+/// Renders the bar that steps through a replay and leaves it.
+pub fn bar(ui: &Ui, session: &Session, Replaying { learner, replay, .. }: &Replaying) -> Html {
+    let t = ui.t;
+    let go = |event: Option<u64>| {
+        let ui = ui.clone();
+        move |_| event.into_iter().for_each(|event| step::to(&ui, event))
+    };
+    // An input of the teacher's own discards the rest of the learner's work.
+    let next = after_next_action(replay, session.ran.event)
+        .filter(|_| session.looking_back() && session.left.is_none());
+    let view = ui.view.clone();
+    let back = move |_| {
+        world::leave_guest();
+        view.dispatch(ViewAction::Teach(Some(TeachTab::Results)));
+    };
+    html! {
+        <div class="notice left" data-cell="replay">
+            <span>if let Some(name) = learner { { t.s("replay.of") }{ " " }<b><bdi>{ name }</bdi></b> } else { { t.s("replay.class") } }</span><span class="sp" />
+            if learner.is_some() {
+                <button class="btn sm strong" data-do="replay-next" disabled={next.is_none()} onclick={go(next)}>{ t.s("replay.next") }</button>
+                <button class="btn sm" data-do="replay-end" disabled={next.is_none()} onclick={go(Some(replay.end))}>{ t.s("replay.end") }</button>
+            }
+            <button class="btn sm" data-do="replay-back" onclick={back}>{ t.s("replay.back") }</button>
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::Input;
+
+    #[test]
+    fn each_press_shows_one_action_and_its_effect() {
+        let actions = [10, 10, 50].map(|event| (event, Input::TermEof { term: 1 })).to_vec();
+        let replay = Replay { actions, end: 90, ..Replay::default() };
+        assert_eq!([3, 49, 90].map(|event| after_next_action(&replay, event)), [Some(49), Some(90), None]);
+    }
+}

@@ -1,0 +1,97 @@
+//! The results of one exercise, and the figures about them.
+
+use protocol::lesson::Line;
+use protocol::teach::{Outline, StepOutline};
+
+use super::state::Entry;
+
+pub struct Class<'a> {
+    pub outline: &'a Outline,
+    /// Sorted by name.
+    pub entries: Vec<&'a Entry>,
+}
+
+/// Groups the graded results by version of their exercise, in order of first appearance.
+pub fn classes(entries: &[Entry]) -> Vec<Class<'_>> {
+    let mut all: Vec<Class> = Vec::new();
+    for entry in entries {
+        let Some(outline) = entry.replay.as_ref().map(|(replay, _)| &replay.outline) else { continue };
+        match all.iter_mut().find(|class| class.is(&outline.about.id, &outline.digest)) {
+            Some(class) => {
+                // The learner who got furthest has the most placeholders filled.
+                if class.entries.iter().all(|other| other.grade.goals() < entry.grade.goals()) {
+                    class.outline = outline;
+                }
+                class.entries.push(entry);
+            }
+            None => all.push(Class { outline, entries: vec![entry] }),
+        }
+    }
+    all.iter_mut().for_each(|class| class.entries.sort_by_key(|entry| entry.name().to_lowercase()));
+    all
+}
+
+impl<'a> Class<'a> {
+    pub fn is(&self, id: &str, digest: &str) -> bool {
+        self.outline.about.id == id && self.outline.digest == digest
+    }
+
+    /// Lists the goals in order, each with the index of its step and its index in that step.
+    pub fn goals(&self) -> Vec<(usize, usize, &'a Line)> {
+        let of = |(step, outline): (usize, &'a StepOutline)| {
+            outline.goals.iter().enumerate().map(move |(goal, text)| (step, goal, text))
+        };
+        self.outline.steps.iter().enumerate().flat_map(of).collect()
+    }
+
+    /// Lists the indexes of the steps that have a question.
+    pub fn questions(&self) -> Vec<usize> {
+        (0..self.outline.steps.len()).filter(|step| !self.outline.steps[*step].options.is_empty()).collect()
+    }
+
+    /// Returns the correct option of a step's question, counted from 1.
+    pub fn right(&self, step: usize) -> Option<u16> {
+        self.entries.first()?.grade.right[step]
+    }
+
+    /// Counts the learners whose first answer to a step's question matches.
+    pub fn count(&self, step: usize, matches: impl Fn(u16) -> bool) -> usize {
+        self.entries
+            .iter()
+            .filter_map(|entry| entry.grade.steps[step].answer)
+            .filter(|answer| matches(*answer))
+            .count()
+    }
+
+    /// Returns the step whose question had the most wrong first answers, and their number, if any had one.
+    pub fn most_missed(&self) -> Option<(usize, usize)> {
+        let missed = |step| (step, self.count(step, |answer| Some(answer) != self.right(step)));
+        self.questions().into_iter().map(missed).rev().max_by_key(|(_, n)| *n).filter(|(_, n)| *n > 0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::teach::{Claim, Grade, Replay};
+    use std::rc::Rc;
+
+    fn entry(digest: &str, answers: [Option<u16>; 2]) -> Entry {
+        let step = StepOutline { options: vec![Vec::new(); 3], ..StepOutline::default() };
+        let outline = Outline { digest: digest.into(), steps: vec![step; 2], ..Outline::default() };
+        let steps = answers.map(|answer| Claim { answer, ..Claim::default() }).to_vec();
+        let grade = Grade { steps, right: vec![Some(1), Some(2)], ..Grade::default() };
+        let replay = Some((Rc::new(Replay { outline, ..Replay::default() }), "".into()));
+        Entry { id: (0, 0), file: String::new(), grade, replay, needs_exercise: false }
+    }
+
+    #[test]
+    fn an_unanswered_question_is_not_missed() {
+        let entries =
+            [entry("a", [Some(3), None]), entry("a", [Some(1), None]), entry("b", [Some(1), Some(2)])];
+        assert_eq!(
+            classes(&entries).iter().map(Class::most_missed).collect::<Vec<_>>(),
+            [Some((0, 1)), None]
+        );
+    }
+}

@@ -1,0 +1,166 @@
+//! Class results: grades the dropped result files in the background, and shows them by learner and by question.
+
+mod class;
+mod detail;
+mod state;
+mod table;
+
+use std::rc::Rc;
+
+use protocol::lesson::{Line, Run};
+use protocol::teach::{Job, exercises, table::csv};
+use yew::prelude::*;
+
+use self::class::{Class, classes};
+pub use self::state::Results;
+use self::state::{Action, Entry};
+use super::library;
+use crate::actions::lesson;
+use crate::host::{self, files, jobs};
+use crate::ui::{Ui, icon};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub ui: Ui,
+    pub results: UseReducerHandle<Results>,
+    /// The number of the running cluster.
+    pub cluster: u32,
+    pub narrow: bool,
+    /// The tabs of the teacher's tools.
+    pub children: Html,
+}
+
+/// Returns a line of an exercise without its formatting.
+fn plain(line: &Line) -> String {
+    line.iter()
+        .map(|(Run::Text(text) | Run::Code(text) | Run::Term(text) | Run::Value(text))| text.as_str())
+        .collect()
+}
+
+/// Queues a job for each file that needs one. The teacher's copies take precedence over the built-in lessons.
+#[hook]
+fn use_grading(ui: &Ui, results: &UseReducerHandle<Results>) {
+    let (lang, results) = (lesson::language(ui.t.0), results.clone());
+    let files = results.unqueued();
+    use_effect_with(files.iter().map(|file| file.id).collect::<Vec<_>>(), move |ids| {
+        if ids.is_empty() {
+            return;
+        }
+        results.dispatch(Action::Queued(ids.clone()));
+        lesson::load(move |built_in| {
+            let dropped =
+                results.exercises.iter().flat_map(|text| exercises(text)).map(|(_, text)| text.to_owned());
+            let exercises: Rc<[String]> = dropped.chain(library::all()).chain(built_in).collect();
+            for file in files {
+                let job = Job::Grade { file: file.bytes.to_vec(), exercises: exercises.to_vec(), lang };
+                let (dispatcher, exercises, generation) =
+                    (results.dispatcher(), exercises.clone(), results.generation);
+                jobs::run(&job, move |outcome| {
+                    dispatcher.dispatch(Action::Graded { file: file.id, outcome, exercises, generation })
+                });
+            }
+        });
+    });
+}
+
+#[component(ClassResults)]
+pub fn class_results(props: &Props) -> Html {
+    use_grading(&props.ui, &props.results);
+    let (t, results) = (props.ui.t, &props.results);
+    let entries = results.entries();
+    let classes = classes(&entries);
+    let chosen = results
+        .shown
+        .as_ref()
+        .and_then(|(id, digest)| classes.iter().position(|class| class.is(id, digest)))
+        .unwrap_or(0);
+    let class = classes.get(chosen);
+    let selected = class
+        .and_then(|class| class.entries.iter().find(|entry| Some(entry.id) == results.selected))
+        .copied();
+    let refused: Vec<&Entry> = entries.iter().filter(|entry| entry.grade.refused.is_some()).collect();
+    let (graded, all) = results.progress();
+    let rows = state::rows(&entries);
+    // Without a byte order mark, Excel does not read the file as UTF-8.
+    let export = move |_| host::download("results.csv", format!("\u{feff}{}", csv(&rows)).as_bytes());
+    let dispatcher = results.dispatcher();
+    let ondrop = move |e: DragEvent| {
+        e.prevent_default();
+        let dispatcher = dispatcher.clone();
+        files::read_class_drop(&e, move |files| dispatcher.dispatch(Action::Add(files)));
+    };
+    html! {
+        <div class="class-results" data-dropzone="" ondragover={|e: DragEvent| e.prevent_default()} {ondrop}>
+            <div class="results-main">
+                <div class="ph">{ props.children.clone() }<span class="sp" />
+                    if class.is_some() { { exercise_select(props, &classes, chosen) } }
+                    <button class="btn sm primary" data-do="export-csv" disabled={all == 0 || graded < all} onclick={export}>{ t.s("results.export") }</button></div>
+                { drop_area(props, refused.len()) }
+                <div class="scroll fill" tabindex="0" role="group" aria-label={t.s("teach.results")}>
+                    if let Some(class) = class { { table::learners(props, class, selected) } }
+                    if !refused.is_empty() { { table::refused(t, &refused) } }
+                    if all == 0 { <ol class="teach-steps">{ for ["results.how.write", "results.how.solve", "results.how.drop"].map(|key| html! { <li>{ t.s(key) }</li> }) }</ol> }
+                    if let Some(class) = class.filter(|_| props.narrow) { { detail::most_missed(props, class) } }
+                    <p class="pad ink2">{ t.s("results.proof") }</p>
+                </div>
+            </div>
+            if let Some(class) = class.filter(|_| !props.narrow) {
+                <div class="results-side scroll" tabindex="0" role="group" aria-label={t.s("results.details")}>
+                    { detail::most_missed(props, class) }
+                    if let Some(entry) = selected { { detail::learner(props, class, entry) } } else { <p class="pad ink2">{ t.s("results.select") }</p> }
+                </div>
+            }
+        </div>
+    }
+}
+
+fn exercise_select(props: &Props, classes: &[Class], chosen: usize) -> Html {
+    let keys: Vec<_> =
+        classes.iter().map(|class| (class.outline.about.id.clone(), class.outline.digest.clone())).collect();
+    let option = |(index, class): (usize, &Class)| {
+        let (id, digest) = &keys[index];
+        let has_versions = keys.iter().filter(|(other, _)| other == id).count() > 1;
+        let version = if has_versions { format!(" #{}", &digest[..6]) } else { String::new() };
+        html! { <option key={format!("{id}-{digest}-{}", index == chosen)} selected={index == chosen}>{ format!("{}{version} ({})", plain(&class.outline.about.title), class.entries.len()) }</option> }
+    };
+    let options: Html = classes.iter().enumerate().map(option).collect();
+    let dispatcher = props.results.dispatcher();
+    let onchange = move |e: Event| {
+        if let Some((id, digest)) =
+            keys.get(e.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index() as usize)
+        {
+            dispatcher.dispatch(Action::Show(id.clone(), digest.clone()));
+        }
+    };
+    html! { <select class="pick" aria-label={props.ui.t.s("results.exercise")} {onchange}>{ options }</select> }
+}
+
+fn drop_area(Props { ui, results, .. }: &Props, refused: usize) -> Html {
+    let t = ui.t;
+    let choose = |folder: bool| {
+        let dispatcher = results.dispatcher();
+        move |_| {
+            let dispatcher = dispatcher.clone();
+            files::choose_class(folder, move |files| dispatcher.dispatch(Action::Add(files)));
+        }
+    };
+    let (graded, all) = results.progress();
+    let counts = [("n", graded.to_string()), ("all", all.to_string())];
+    let dispatcher = results.dispatcher();
+    html! {
+        <div class="drop-area">
+            <span class="sp"><b>{ t.s("results.drop") }</b>{ " " }<span class="ink2">{ t.s("results.private") }</span></span>
+            <span role="status" data-cell="grading">
+                if graded < all {
+                    <progress max={all.to_string()} value={graded.to_string()} aria-hidden="true" />{ t.f("results.grading", &counts) }
+                } else if all > 0 {
+                    <span class="ok">{ icon("check") }{ t.f("results.graded", &counts) }</span>
+                    if refused > 0 { <span class="bad">{ t.f("results.refused.count", &[("n", refused.to_string())]) }</span> }
+                } else if !results.exercises.is_empty() { { t.s("results.exercise.added") } }
+            </span>
+            <button class="btn sm" data-do="choose-results" onclick={choose(false)}>{ t.s("results.choose") }</button>
+            <button class="btn sm" data-do="choose-folder" onclick={choose(true)}>{ t.s("results.folder") }</button>
+            if all > 0 { <button class="btn sm" data-do="clear-results" onclick={move |_| dispatcher.dispatch(Action::Clear)}>{ t.s("results.clear") }</button> }
+        </div>
+    }
+}
