@@ -1,7 +1,7 @@
 //! An in-memory file system, shared by all terminals and saved with the cluster.
 //!
 //! Paths must be absolute and normalized; see [`Fs::resolve`]. Change counters let other components notice
-//! writes, such as an edit of the API server's static Pod manifest.
+//! changes, such as an edit of the API server's static Pod manifest.
 
 use bytes::Bytes;
 use core::task::{Poll, Waker};
@@ -170,7 +170,8 @@ impl Fs {
         let mtime = t.clock;
         t.nodes.insert(path, Node::Link { to: to.to_owned(), mtime });
         t.links = true;
-        t.changes += 1;
+        drop(t);
+        self.record_change();
         Ok(())
     }
 
@@ -196,7 +197,8 @@ impl Fs {
         }
         let node = t.nodes.get(&file).cloned().ok_or(FsError::NotFound)?;
         t.nodes.insert(path, node);
-        t.changes += 1;
+        drop(t);
+        self.record_change();
         Ok(())
     }
 
@@ -263,7 +265,7 @@ impl Fs {
         if !self.is_dir(parent(path)) {
             return Err(self.missing(path));
         }
-        let wakers = {
+        {
             let mut t = self.0.borrow_mut();
             let clock = t.clock;
             match t.nodes.get_mut(path) {
@@ -276,10 +278,8 @@ impl Fs {
                     t.nodes.insert(path.to_owned(), Node::File { data, mtime: clock, mode: 0o644 });
                 }
             }
-            t.changes += 1;
-            core::mem::take(&mut t.wakers)
-        };
-        wakers.into_iter().for_each(Waker::wake);
+        }
+        self.record_change();
         Ok(())
     }
 
@@ -292,17 +292,15 @@ impl Fs {
     /// Appends to a file, unless it has been removed.
     pub fn append(&self, path: &str, content: &[u8]) {
         let path = &self.real(path);
-        let wakers = {
+        {
             let mut t = self.0.borrow_mut();
             let clock = t.clock;
             if let Some(Node::File { data, mtime, .. }) = t.nodes.get_mut(path) {
                 data.borrow_mut().extend_from_slice(content);
                 *mtime = clock;
             }
-            t.changes += 1;
-            core::mem::take(&mut t.wakers)
-        };
-        wakers.into_iter().for_each(Waker::wake);
+        }
+        self.record_change();
     }
 
     /// Creates a directory.
@@ -317,7 +315,8 @@ impl Fs {
         let mut t = self.0.borrow_mut();
         let mtime = t.clock;
         t.nodes.insert(path.to_owned(), Node::Dir { mtime });
-        t.changes += 1;
+        drop(t);
+        self.record_change();
         Ok(())
     }
 
@@ -345,7 +344,8 @@ impl Fs {
         }
         let mut t = self.0.borrow_mut();
         t.nodes.remove(path);
-        t.changes += 1;
+        drop(t);
+        self.record_change();
         Ok(())
     }
 
@@ -358,7 +358,8 @@ impl Fs {
         let below = format!("{path}/");
         let mut t = self.0.borrow_mut();
         t.nodes.retain(|p, _| *p != *path && !p.starts_with(&below));
-        t.changes += 1;
+        drop(t);
+        self.record_change();
         Ok(())
     }
 
@@ -380,7 +381,8 @@ impl Fs {
                 t.nodes.insert(format!("{to}{}", &p[from.len()..]), n);
             }
         }
-        t.changes += 1;
+        drop(t);
+        self.record_change();
         Ok(())
     }
 
@@ -417,6 +419,13 @@ impl Fs {
         let direct =
             names.filter_map(|(p, _)| Some(&p[below.len()..]).filter(|n| !n.is_empty() && !n.contains('/')));
         Ok(direct.map(str::to_owned).collect())
+    }
+
+    /// Counts a change, and wakes the tasks that wait in [`Fs::changed`].
+    fn record_change(&self) {
+        self.0.borrow_mut().changes += 1;
+        let wakers = core::mem::take(&mut self.0.borrow_mut().wakers);
+        wakers.into_iter().for_each(Waker::wake);
     }
 
     /// Returns the number of changes so far.

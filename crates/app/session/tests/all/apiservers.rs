@@ -191,3 +191,16 @@ fn a_server_that_never_becomes_ready_is_not_advertised() {
         "/registry/masterleases/192.168.0.10\n\n"
     );
 }
+
+#[test]
+fn moving_a_manifest_stops_and_starts_its_server() {
+    let mut page = two_servers();
+    let manifest = "/etc/kubernetes/manifests/kube-apiserver-2.yaml";
+    let mut alive_after = |command: String| {
+        page.enter(1, &format!("{command}; sleep 1"));
+        apiservers(&mut page).iter().map(|s| s.process.alive).collect::<Vec<_>>()
+    };
+    assert_eq!(alive_after(format!("mv {manifest} saved")), [true, false]);
+    assert_eq!(alive_after(format!("mv saved {manifest}")), [true, true]);
+    assert_eq!(alive_after(format!("rm {manifest}")), [true, false]);
+}
