@@ -91,9 +91,11 @@ impl HttpClient {
         &self.process
     }
 
-    /// Returns the server address.
-    pub fn addr(&self) -> &str {
-        &self.addr
+    /// Returns the address to connect to, with `localhost` resolved.
+    pub fn addr(&self) -> String {
+        self.addr
+            .strip_prefix("localhost:")
+            .map_or_else(|| self.addr.clone(), |port| format!("127.0.0.1:{port}"))
     }
 
     fn dial_error(&self, error: ConnectError) -> ClientError {
@@ -117,7 +119,7 @@ impl HttpClient {
         let conn = self
             .sim
             .net()
-            .connect(&self.process, &self.addr)
+            .connect(&self.process, &self.addr())
             .await
             .map_err(|error| self.dial_error(error))?;
         conn.send(req.encode(), ctx).await.map_err(|_| ClientError::Closed)?;

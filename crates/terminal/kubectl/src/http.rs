@@ -251,7 +251,7 @@ impl Http {
             return Ok(());
         }
         let process = self.client.process();
-        let reached = self.sim.net().connect(process, self.client.addr()).await;
+        let reached = self.sim.net().connect(process, &self.client.addr()).await;
         let Ok(conn) = reached else { return Ok(()) }; // the request reports the error
         conn.close();
         let why = "tls: failed to verify certificate: x509: certificate signed by unknown authority";

@@ -204,3 +204,9 @@ fn moving_a_manifest_stops_and_starts_its_server() {
     assert_eq!(alive_after(format!("mv saved {manifest}")), [true, true]);
     assert_eq!(alive_after(format!("rm {manifest}")), [true, false]);
 }
+
+#[test]
+fn kubectl_resolves_localhost() {
+    let command = "kubectl --server https://localhost:6443 get namespace default -o name";
+    assert_eq!(two_servers().enter(1, command), "namespace/default\n");
+}

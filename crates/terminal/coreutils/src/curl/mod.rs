@@ -380,7 +380,7 @@ async fn transfer(cmd: &Cmd, o: &Opts, text: &str) -> Result<i32, Exit> {
     let meter = Meter::begin(cmd, o).await?;
     // Verify the certificate before sending the request.
     if url.https && !o.has('k') && o.long("cacert").is_none() {
-        let reached = cmd.sim().net().connect(cmd.process(), client.addr()).await;
+        let reached = cmd.sim().net().connect(cmd.process(), &client.addr()).await;
         if let Ok(conn) = reached {
             conn.close();
             meter.end(cmd, 0, None, 0).await?;
