@@ -144,13 +144,14 @@ fn flags_of(path: &str, text: &[u8]) -> Result<Vec<String>, String> {
 
 impl ApiServerSupervisor {
     /// Writes the configuration files that do not exist yet and starts the server. `etcd` lists the client
-    /// URLs.
+    /// URLs. If the server is `restored` from a saved cluster, a manifest that the user removed stays removed.
     pub fn install(
         sim: &Sim,
         fs: &Fs,
         instance: ApiServerInstance,
         config: &Config,
         etcd: &[String],
+        restored: bool,
     ) -> Result<ApiServerSupervisor, String> {
         let install = |path: &str, text: &str| -> Result<(), String> {
             if fs.stat(path).is_ok() {
@@ -167,8 +168,9 @@ impl ApiServerSupervisor {
         if let Some(text) = &config.encryption {
             install(&instance.encryption_config(), text)?;
         }
-        let fresh = fs.stat(&instance.manifest()).is_err();
-        install(&instance.manifest(), &manifest(instance, config, etcd))?;
+        if !restored {
+            install(&instance.manifest(), &manifest(instance, config, etcd))?;
+        }
         let process = sim.process(&instance.name());
         let supervisor = ApiServerSupervisor {
             sim: sim.clone(),
@@ -179,10 +181,12 @@ impl ApiServerSupervisor {
             not_modelled: Rc::default(),
             on_not_modelled: Rc::default(),
         };
-        // A saved cluster must open even if its manifest is invalid, so that the user can repair it.
-        supervisor
-            .start()
-            .or_else(|error| if fresh { Err(format!("{}: {error}", instance.name())) } else { Ok(()) })?;
+        if fs.stat(&instance.manifest()).is_ok() {
+            // A saved cluster must open even if its manifest is invalid, so that the user can repair it.
+            supervisor.start().or_else(|error| {
+                if restored { Ok(()) } else { Err(format!("{}: {error}", instance.name())) }
+            })?;
+        }
         let p = supervisor.clone();
         sim.process("kubelet").spawn(async move { p.watch_manifest().await });
         Ok(supervisor)

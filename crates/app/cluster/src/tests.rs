@@ -50,6 +50,18 @@ fn service_account_tokens_survive_a_save() {
     assert_eq!(out, "system:serviceaccount:default:a");
 }
 
+#[test]
+fn a_removed_manifest_stays_removed_after_a_save() {
+    let config = Config { members: 1, nodes: 0, controllers: false, apiservers: 2, ..Config::default() };
+    let w = World::start(config, None).unwrap();
+    w.script_output("mv /etc/kubernetes/manifests/kube-apiserver-2.yaml .; sleep 1");
+    let (out, _) = World::start(w.config().clone(), Some(w.save())).unwrap().script_output(
+        "ls /etc/kubernetes/manifests; curl -sk https://127.0.0.2:6443/readyz; echo $?
+        mv kube-apiserver-2.yaml /etc/kubernetes/manifests; sleep 5; curl -sk https://127.0.0.2:6443/readyz",
+    );
+    assert_eq!(out, "kube-apiserver.yaml\n7\nok");
+}
+
 /// The fixture was written by the first version of the page. Do not regenerate it.
 #[test]
 fn cluster_saved_in_format_1_opens() {

@@ -104,6 +104,7 @@ impl World {
             .map_err(|e| e.to_string())?;
         let sim = Sim::new(config.seed);
         let fs = Fs::new();
+        let saved_apiservers = saved.as_ref().filter(|s| s.config.kube).map_or(0, |s| s.config.apiservers);
         if let Some(saved) = saved {
             sim.run_until_time(saved.now);
             for (process, files) in saved.disks {
@@ -127,6 +128,7 @@ impl World {
                     instance,
                     &config,
                     &etcd.client_urls(),
+                    instance.0 < usize::from(saved_apiservers),
                 )?);
                 addresses.push(instance.address());
             }
