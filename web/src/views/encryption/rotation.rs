@@ -10,7 +10,7 @@ use crate::i18n::num;
 use crate::ui::{Ui, icon};
 
 pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
-    if e.rotation.is_empty() && e.error.is_empty() {
+    if e.rotation.is_empty() {
         let reason = if ui.server.encryption_differs {
             "encryption.rotation.differ"
         } else {
@@ -18,8 +18,12 @@ pub fn steps(ui: &Ui, e: &Encryption, paused: bool) -> Html {
         };
         return html! { <p class="ink2">{ ui.t.s(reason) }</p> };
     }
+    let order = match e.servers.iter().find(|server| server.starting) {
+        Some(server) => ui.t.f("rotate.waiting", &[("name", server.server.clone())]),
+        None => ui.t.s("rotate.order").into(),
+    };
     html! { <>
-        if ui.server.several { <p class="lab">{ ui.t.s("rotate.order") }</p> }
+        if ui.server.several { <p class="lab">{ order }</p> }
         <ol class="plain rot">{ for (1..).zip(&e.rotation).map(|(n, s)| step(ui, e, n, s, paused)) }</ol>
     </> }
 }

@@ -38,6 +38,8 @@ pub struct ServerKeys {
     pub server: String,
     /// Its rules; `None` while it is down.
     pub rules: Option<Vec<EncryptionRule>>,
+    /// Whether it is running but not ready.
+    pub starting: bool,
     /// The number of stored values that it cannot decrypt.
     pub unreadable: u32,
 }
@@ -169,7 +171,7 @@ pub struct RotationAction {
 /// Whether a [`RotationAction`] can be applied.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ActionState {
-    /// It needs an earlier step, or a server is still starting.
+    /// It needs an earlier step, or must wait for a server that is not ready.
     #[default]
     Unavailable,
     /// It can be applied.

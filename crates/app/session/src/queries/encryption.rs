@@ -177,6 +177,7 @@ fn server_keys(world: &World, supervisor: &ApiServerSupervisor) -> ServerKeys {
     let mut out = ServerKeys { server: supervisor.instance().name(), ..ServerKeys::default() };
     supervisor.with_server(|server| {
         out.rules = Some(rules(&server.transformers()));
+        out.starting = !server.ready();
         for store in server.registries().iter().map(|r| &r.storage.store) {
             let groups = world.with_store(|s| groups(s, &store.etcd_prefix().into())).unwrap_or_default();
             for ((prefix, _), (count, key, value)) in groups {

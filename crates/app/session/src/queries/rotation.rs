@@ -20,7 +20,7 @@ use std::cmp::Reverse;
 /// The EncryptionConfiguration of an API server.
 pub(super) struct ServerConfig {
     pub text: String,
-    /// The server is running but not ready. No other is restarted until it is.
+    /// The server is running but not ready. No ready server is restarted until it is.
     pub starting: bool,
 }
 
@@ -108,21 +108,22 @@ pub(super) fn plan(
     let lost = count(&|group| group.prefix == prefix(old));
 
     let starting = servers.iter().any(|server| server.starting);
-    let action = |server, state: ActionState, config| RotationAction {
+    let action = |server, state: ActionState, config, waits| RotationAction {
         server,
         config,
-        state: if starting && state != Done { Unavailable } else { state },
+        state: if waits && state != Done { Unavailable } else { state },
     };
     let on_each = |change: &dyn Fn(&Keyring) -> (ActionState, String)| -> Vec<RotationAction> {
         let changes = rings.iter().map(change).enumerate();
-        changes.map(|(server, (state, config))| action(server, state, config)).collect()
+        // A server that lacks a key never becomes ready, so its own configuration must remain changeable.
+        let waits = |server: usize| starting && !servers[server].starting;
+        changes.map(|(server, (state, config))| action(server, state, config, waits(server))).collect()
     };
-    let rewrite =
-        |possible| vec![action(selected, if possible { Available } else { Unavailable }, String::new())];
+    let rewrite = |state| vec![action(selected, state, String::new(), starting)];
 
     // If encryption was just enabled, the existing values must be encrypted before any rotation.
     if *new == generated && stale > 0 {
-        let (key, actions) = (name(old).to_owned(), rewrite(true));
+        let (key, actions) = (name(old).to_owned(), rewrite(Available));
         return Some(vec![RotationStep { kind: Rotation::Rewrite, key, actions, next: true, values: stale }]);
     }
     let added = rings.iter().all(|ring| ring.has(new));
@@ -165,7 +166,7 @@ pub(super) fn plan(
     Some(vec![
         step(Rotation::Add, new, add, 0),
         step(Rotation::Promote, new, promote, 0),
-        step(Rotation::Rewrite, new, rewrite(rewrites && stale > 0), behind),
+        step(Rotation::Rewrite, new, rewrite(state(false, rewrites && stale > 0, added)), behind),
         step(Rotation::Remove, old, remove, lost),
     ])
 }
@@ -258,6 +259,13 @@ mod tests {
             states(&["key2"], promoted),
             expect(Rotation::Remove, [[Done, Done], [Done, Done], [Done, Available]])
         );
+    }
+
+    #[test]
+    fn a_rewrite_is_premature_while_a_server_lacks_the_key() {
+        let servers = [config(&["key2", "key1"]), config(&["key1"])];
+        let steps = plan(&servers, 0, &[stored("key1", 3, StoredState::Stale)]).unwrap();
+        assert_eq!((steps[2].kind, steps[2].actions[0].state), (Rotation::Rewrite, Premature));
     }
 
     #[test]

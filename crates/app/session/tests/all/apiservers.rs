@@ -206,6 +206,25 @@ fn moving_a_manifest_stops_and_starts_its_server() {
 }
 
 #[test]
+fn the_assistant_repairs_a_server_that_cannot_become_ready() {
+    let mut page = two_servers();
+    page.input(Input::Encryption { config: Some(configuration(&[KEY2, KEY1])), server: Some(0) });
+    page.pass(5);
+    page.enter(1, "kubectl create secret generic a");
+    page.fault(Fault::Crash { process: "kube-apiserver-2".into() });
+    page.fault(Fault::Restart { process: "kube-apiserver-2".into() });
+    page.pass(10);
+    let mut e = encryption(&mut page);
+    assert_eq!(e.servers.iter().map(|s| s.starting).collect::<Vec<_>>(), [false, true]);
+    assert_eq!(e.rotation[3].actions[0].state, ActionState::Unavailable);
+    let add = e.rotation.remove(0).actions.remove(1);
+    assert_eq!(add.state, ActionState::Available);
+    page.input(Input::Encryption { config: Some(add.config), server: Some(add.server) });
+    page.pass(5);
+    assert_eq!(page.enter(1, &format!("{SECOND} get --raw /readyz")).trim(), "ok");
+}
+
+#[test]
 fn kubectl_resolves_localhost() {
     let command = "kubectl --server https://localhost:6443 get namespace default -o name";
     assert_eq!(two_servers().enter(1, command), "namespace/default\n");
