@@ -40,6 +40,18 @@ test("Overview shows the server that a request went to", async () => {
   await context.close();
 });
 
+test("a stopped server is not shown as writing plaintext", async () => {
+  const { page, context } = await twoServers();
+  await showView(page, "encryption");
+  await select(page, 2);
+  await text(page, ".api-servers code", /127.0.0.2/);
+  await page.click('.api-servers [data-fault="crash"]');
+  await text(page, ".enc .summary", /^kube-apiserver-2 is not running$/);
+  await showView(page, "cache");
+  await text(page, ".view", /kube-apiserver-2 is stopped/);
+  await context.close();
+});
+
 test("a lagging watch cache is flagged", async () => {
   const { page, context } = await twoServers();
   await showView(page, "cache");

@@ -60,6 +60,8 @@ pub struct ApiServerSupervisor {
     instance: ApiServerInstance,
     process: Process,
     server: Rc<RefCell<Option<Rc<ApiServer>>>>,
+    /// The log line of the last start, if it failed.
+    start_error: Rc<RefCell<Option<String>>>,
     /// The settings of the last valid manifest that are not modelled.
     not_modelled: Rc<RefCell<Vec<UnmodelledSetting>>>,
     on_not_modelled: Rc<RefCell<Option<WarningHandler>>>,
@@ -178,6 +180,7 @@ impl ApiServerSupervisor {
             instance,
             process,
             server: Rc::default(),
+            start_error: Rc::default(),
             not_modelled: Rc::default(),
             on_not_modelled: Rc::default(),
         };
@@ -217,6 +220,7 @@ impl ApiServerSupervisor {
         if self.server.borrow().is_some() && self.process.alive() {
             return Ok(());
         }
+        self.start_error.take();
         match self.try_start() {
             Ok(s) => {
                 *self.server.borrow_mut() = Some(s);
@@ -224,16 +228,23 @@ impl ApiServerSupervisor {
             }
             Err(error) => {
                 self.process.crash();
-                self.disk().log(&match &error {
+                let line = match &error {
                     StartError::Usage(text) => format!("Error: {text}"),
                     StartError::Failed(text) => {
                         let text = format!("\"command failed\" err={}", klog::value(text));
                         klog::line('E', self.sim.unix_nanos(), "run.go:72", &text)
                     }
-                });
+                };
+                self.disk().log(&line);
+                self.start_error.replace(Some(line));
                 Err(error.to_string())
             }
         }
+    }
+
+    /// Returns the logged error if the server is down because it failed to start.
+    pub fn start_error(&self) -> Option<String> {
+        self.start_error.borrow().clone()
     }
 
     fn disk(&self) -> Disk {
@@ -282,6 +293,7 @@ impl ApiServerSupervisor {
     /// Shuts the server down gracefully.
     pub fn stop(&self) {
         self.server.borrow_mut().take();
+        self.start_error.take();
         self.process.stop();
     }
 

@@ -66,7 +66,10 @@ pub fn encryption_view(props: &Props) -> Html {
     let view = ui.view.clone();
     let choose = move |i: usize| view.dispatch(ViewAction::Select(Select::EncryptionTab(TABS[i].0)));
     let content = match selection.encryption_tab {
-        EncryptionTab::Values => html! { <>{ values(props, e) }{ counts::table(ui, e) }</> },
+        EncryptionTab::Values => {
+            html! { <>{ values(props, e) }if !e.stopped { { counts::table(ui, e) } }</> }
+        }
+        EncryptionTab::Rotation if e.stopped => servers::table(ui, e),
         EncryptionTab::Providers => {
             html! { <><div class="sec">{ providers::tables(t, e, selection.encryption_draft.as_deref()) }</div>{ servers::table(ui, e) }</> }
         }
@@ -84,7 +87,7 @@ pub fn encryption_view(props: &Props) -> Html {
     html! {
         <div class={classes!("enc", e.text.is_empty().then_some("off"))}>
             <div class="ph">
-                <span class="summary">{ summary(t, e) }</span>
+                <span class="summary">{ summary(ui, e) }</span>
                 <button class="btn sm open-detail" onclick={ui.on_frame(FrameAction::Show(Tab::Detail))}>{ t.s("detail.configuration") }</button>
                 if let Some(draft) = selection.encryption_draft.clone().filter(|_| e.text.is_empty()) {
                     // Like the button before it, this is shown only while the configuration panel is not.
@@ -116,7 +119,11 @@ fn outdated(t: T, reason: &Outdated) -> Html {
 }
 
 /// Names the resources whose new writes are encrypted, and their provider and key if they share them.
-fn summary(t: T, e: &Encryption) -> String {
+fn summary(ui: &Ui, e: &Encryption) -> String {
+    let t = ui.t;
+    if e.stopped {
+        return t.f("servers.stopped", &[("name", ui.server.name.to_string())]);
+    }
     let rules =
         e.rules.iter().filter_map(|rule| Some((rule.resource.as_str(), rule.prefixes.first()?.as_str())));
     let (resources, mut prefixes): (Vec<&str>, Vec<&str>) =
@@ -128,7 +135,6 @@ fn summary(t: T, e: &Encryption) -> String {
         Some((provider, key)) => {
             t.f("encryption.summary.key", &[resources, ("provider", provider.into()), ("key", key.into())])
         }
-        None if !e.error.is_empty() => String::new(),
         None if prefixes.is_empty() => t.s("encryption.summary.off").into(),
         None => t.f("encryption.summary.on", &[resources]),
     }

@@ -9,7 +9,7 @@ use crate::i18n::T;
 pub fn tables(t: T, e: &Encryption, draft: Option<&str>) -> Html {
     html! {
         <>
-            { rules(t, &e.rules) }
+            if !e.stopped { { rules(t, &e.rules) } }
             if let Some(draft) = e.draft.as_ref().filter(|_| draft != Some(&e.text)) {
                 <div class="preview" data-do="encryption-draft" aria-live="polite"><h4>{ t.s("encryption.draft") }</h4>
                     { match draft {

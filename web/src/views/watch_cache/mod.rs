@@ -46,7 +46,7 @@ pub fn cache_view(props: &Props) -> Html {
     let t = props.ui.t;
     let chosen = use_state(|| None::<u64>);
     let Some(c) = props.cache.as_ref().filter(|c| c.name == props.name) else {
-        return html! { <p class="pad ink2">{ t.s("cache.none") }</p> };
+        return html! { <p class="pad ink2">{ t.f("cache.none", &[("name", props.ui.server.name.to_string())]) }</p> };
     };
     let paused = props.paused;
     let view = props.ui.view.clone();

@@ -9,6 +9,8 @@ pub struct Encryption {
     pub path: String,
     /// The text of that file.
     pub text: String,
+    /// Whether the API server is down. It then has no rules, stored values or rotation.
+    pub stopped: bool,
     /// The API server's startup error, or empty.
     pub error: String,
     /// Why the running API server does not use `text`, if it does not.

@@ -97,7 +97,8 @@ pub(super) fn encryption(
         (resources, rules(&transformers), server.flags().encryption_provider_config.clone())
     });
     let Some((resources, rules, path)) = snapshot else {
-        out.error = read(world, &supervisor.instance().log()).lines().last().unwrap_or_default().to_owned();
+        out.stopped = true;
+        out.error = supervisor.start_error().unwrap_or_default();
         out.path = supervisor.instance().encryption_config();
         out.text = read(world, &out.path);
         out.examples = examples(world, DEFAULT_SECRETS, &[]);

@@ -225,6 +225,20 @@ fn the_assistant_repairs_a_server_that_cannot_become_ready() {
 }
 
 #[test]
+fn a_crash_is_not_reported_as_a_startup_error() {
+    let mut page = two_servers();
+    let manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+    page.enter(1, &format!("sed -i s/--secure-port/--port/ {manifest}; sleep 1"));
+    let e = encryption(&mut page);
+    assert_eq!((e.stopped, &*e.error), (true, "Error: unknown flag: --port"));
+    page.enter(1, &format!("sed -i s/--port/--secure-port/ {manifest}; sleep 1"));
+    assert!(!encryption(&mut page).stopped);
+    page.fault(Fault::Crash { process: "kube-apiserver".into() });
+    let e = encryption(&mut page);
+    assert_eq!((e.stopped, &*e.error), (true, ""));
+}
+
+#[test]
 fn kubectl_resolves_localhost() {
     let command = "kubectl --server https://localhost:6443 get namespace default -o name";
     assert_eq!(two_servers().enter(1, command), "namespace/default\n");
