@@ -15,7 +15,7 @@ pub fn bar(ui: &Ui, session: &Session, kind: ViewKind) -> Html {
     let applies = ui.server.several && !matches!(kind, ViewKind::Raft | ViewKind::Metrics);
     let Some(selected) = all.get(ui.server.index).filter(|_| applies) else { return Html::default() };
     let state = |server: &ApiServer| t.f(&format!("process.{}", server.process.state), &[]);
-    let option = |(index, server): (usize, &ApiServer)| match server.process.alive && !server.process.paused {
+    let option = |(index, server): (usize, &ApiServer)| match server.process.state == "ready" {
         true => AttrValue::from((index + 1).to_string()),
         false => format!("{} {}", index + 1, state(server)).into(),
     };

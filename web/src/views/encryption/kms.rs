@@ -44,7 +44,7 @@ pub fn panel(ui: &Ui, e: &Encryption, paused: bool) -> Html {
                     <div class="row wrap">
                         <button class="btn sm" data-do="kms-wait" onclick={wait}>{ t.s("kms.wait") }</button>
                         if let Some(rewrite) = rewrite_command(ui, e).filter(|_| can_write) { { command("kms-rewrite", t.s("kms.rewrite").into(), rewrite, paused) } }
-                        <button class="btn sm" data-do="kms-restart" onclick={move |_| ask::restart_server(&server, paused)}>{ t.s("kms.restart") }</button>
+                        <button class="btn sm" data-do="kms-restart" onclick={move |_| ask::restart_server(&server, paused)}>{ t.f("cache.restart", &[("name", ui.server.name.to_string())]) }</button>
                     </div>
                 }
             </section>
