@@ -60,7 +60,7 @@ pub fn learners(props: &Props, class: &Class, selected: Option<&Entry>) -> Html 
         class.entries.iter().filter(|entry| entry.grade.steps[step].goals[goal]).count()
     };
     html! {
-        <table class="results">
+        <table class="grades">
             <thead><tr><th scope="col">{ t.s("results.learner") }</th>
                 { for goals.iter().enumerate().map(|(n, (.., text))| html! { <th scope="col" class="goal" title={plain(text)}>{ numbered("results.goal", n) }<span>{ plain(text) }</span></th> }) }
                 <th scope="col" class="total">{ t.s("results.goals") }</th>
@@ -84,7 +84,7 @@ pub fn refused(t: T, entries: &[&Entry]) -> Html {
         }
     };
     html! {
-        <table class="results refused"><caption>{ t.s("results.refused") }</caption>
+        <table class="grades refused"><caption>{ t.s("results.refused") }</caption>
             <thead><tr><th scope="col">{ t.s("results.file") }</th><th scope="col">{ t.s("results.learner") }</th><th scope="col">{ t.s("results.reason") }</th></tr></thead>
             <tbody>{ for entries.iter().map(row) }</tbody></table>
     }
