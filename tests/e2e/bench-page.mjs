@@ -1,8 +1,10 @@
 // `cargo xtask bench page`: responsiveness in Chromium, with animations on. Prints `name<TAB>value<TAB>target`. ONLY=load,memory
 // selects parts.
 
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { at, clock, close, enter, launch, open, showTab, speed, step, terminal } from "./browser.mjs";
+import { drop, graded, solve } from "./results.mjs";
 
 const row = (name, value, goal = "") => console.log(`${name}\t${Number(value.toPrecision(3))}\t${goal}`);
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
@@ -212,7 +214,31 @@ async function memory() {
   await page.context().close();
 }
 
-for (const part of [interaction, animation, load, scrolling, memory]) {
+async function teaching() {
+  const page = await settled();
+  await page.click('[data-panel="lessons"]');
+  await page.waitForSelector("[data-lesson]");
+  let start = performance.now();
+  await page.click("[data-lesson]");
+  await page.waitForSelector(".lesson");
+  row("a lesson opens, ms", performance.now() - start, 1000);
+
+  const dir = fileURLToPath(new URL("../../static/lessons/", import.meta.url));
+  const solved = [];
+  for (const name of readdirSync(dir).filter((name) => name.endsWith(".yaml"))) solved.push(JSON.parse(await solve(dir + name, "")));
+  const results = Array.from({ length: 40 }, (_, i) => [`${i}.json`, JSON.stringify({ ...solved[i % solved.length], learner: `${i}` })]);
+  await page.click('[data-do="teach"]');
+  start = performance.now();
+  await tasks(page, "while grading", async () => {
+    await drop(page, Object.fromEntries(results));
+    await graded(page, 40);
+    row("40 results graded, s", (performance.now() - start) / 1000, 30);
+  });
+  if (await page.locator(".grades.refused").count()) throw new Error("a valid result was refused");
+  await page.context().close();
+}
+
+for (const part of [teaching, interaction, animation, load, scrolling, memory]) {
   if (process.env.ONLY?.split(",").includes(part.name) ?? true) await part();
 }
 await close();

@@ -42,7 +42,9 @@ fn measure(part: Part, table: &mut Table) -> Result {
         }
         Part::Page => {
             dist::build(options)?;
-            table.collect(&mut browser::node(&["tests/e2e/bench-page.mjs"])?)
+            sh::run(&mut cargo(&["build", "--quiet", "--profile", "test", "-p", "etcdscope-cli"]))?;
+            let program = target().join("debug/etcdscope");
+            table.collect(browser::node(&["tests/e2e/bench-page.mjs"])?.env("ETCDSCOPE", program))
         }
         Part::Engine => {
             // Selecting the page too resolves the same features as the site's build, which is then reused.
@@ -75,6 +77,8 @@ fn grading(table: &mut Table) -> Result {
     let results =
         sh::files(&root().join("static/lessons")).into_iter().map(solve).collect::<Result<Vec<_>>>()?;
     for (i, result) in results.iter().cycle().take(CLASS_SIZE).enumerate() {
+        // Identical files would be refused as duplicates.
+        let result = result.replace(r#""learner": """#, &format!(r#""learner": "{i}""#));
         sh::write(&dir.join(format!("{i}.json")), result)?;
     }
     let start = Instant::now();

@@ -79,7 +79,9 @@ fn run_part(part: Part) -> Result {
         }
         // One more than the number of cores, because pages spend some of their time waiting.
         Part::E2e => {
-            run(&mut node_tests("tests/e2e", thread::available_parallelism().map_or(1, usize::from) + 1)?)
+            build_native()?;
+            run(node_tests("tests/e2e", thread::available_parallelism().map_or(1, usize::from) + 1)?
+                .env("ETCDSCOPE", sh::target().join("debug/etcdscope")))
         }
     }
 }
