@@ -251,7 +251,10 @@ impl Session {
     fn set_result(&mut self, id: SubscriptionId, result: QueryResult) {
         match result {
             QueryResult::Now(now) => {
-                self.followed = now.trace.or(self.followed);
+                // An unchanged request is no news: the engine may not have received the user's latest choice yet.
+                if now.trace != self.now.trace {
+                    self.followed = now.trace.or(self.followed);
+                }
                 self.now = Ptr::new(*now);
             }
             QueryResult::Strip(strip) => self.strip = Ptr::new(strip),
