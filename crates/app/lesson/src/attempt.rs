@@ -94,6 +94,35 @@ impl Attempt {
         Some((&self.lesson.steps[self.steps.len() - 1], state))
     }
 
+    /// Replaces the lesson with its author's `draft`, and evaluates the step with this index again, in the cluster as it is.
+    /// If that step has started, it keeps its start, its answer and the values that it remembered.
+    pub fn revise(&mut self, draft: Lesson, index: usize, session: &Session) {
+        let index = index.min(draft.steps.len() - 1);
+        let before = self.steps.get(index).cloned();
+        let remembered = self.lesson.steps.get(index).filter(|_| before.is_some()).into_iter();
+        let kept: Vec<_> = remembered
+            .flat_map(|step| &step.remember)
+            .filter(|entry| draft.steps[index].remember.contains(entry))
+            .filter_map(|(name, _)| self.context.was.get_key_value(name.as_str()))
+            .map(|(name, value)| (name.clone(), value.clone()))
+            .collect();
+        self.context.collect(&draft.names());
+        (self.lesson, self.done) = (draft, false);
+        self.steps.truncate(index);
+        while self.steps.len() <= index {
+            self.start_next_step(session);
+        }
+        self.context.was.extend(kept);
+        if let Some(StepState { event, inputs, answer, hints, .. }) = before {
+            let (step, state) = (&self.lesson.steps[index], &mut self.steps[index]);
+            (state.event, state.inputs) = (event, inputs);
+            state.answer =
+                answer.filter(|n| step.predict.as_ref().is_some_and(|p| usize::from(*n) <= p.options.len()));
+            state.hints = hints.min(step.hints.len() as u16);
+        }
+        self.evaluate(session);
+    }
+
     fn start_next_step(&mut self, session: &Session) {
         let Some(step) = self.lesson.steps.get(self.steps.len()) else {
             self.done = true;

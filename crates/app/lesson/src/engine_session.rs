@@ -97,6 +97,12 @@ impl EngineSession {
                 let about = parse(&text).map(|l| about(&l, lang));
                 self.events.push(Event::Lesson { request_id, about });
             }
+            Command::View(View::Draft { text, step }) => {
+                if let (Some(attempt), Ok(draft)) = (&mut self.attempt, Lesson::parse(&text)) {
+                    attempt.revise(draft, step, &self.session);
+                    self.changed = true;
+                }
+            }
             Command::Input(input) if self.attempt.is_some() => {
                 if !matches!(input, protocol::Input::Lesson(_)) {
                     self.session.handle(Command::Input(input.clone()));

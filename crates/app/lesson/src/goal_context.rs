@@ -162,6 +162,12 @@ impl GoalContext {
         }
     }
 
+    /// Starts to collect the requests that `names` refers to, including earlier ones that are still traced.
+    pub fn collect(&mut self, names: &BTreeSet<String>) {
+        self.requests.enabled |= names.contains("requests");
+        self.all_requests.enabled |= names.contains("all_requests");
+    }
+
     /// Records new requests and finished commands. Only this method changes the history, so rendering the
     /// lesson cannot affect a grade.
     pub fn update(&mut self, session: &Session) {

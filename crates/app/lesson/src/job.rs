@@ -1,12 +1,34 @@
 //! Runs the jobs of the teacher's tools.
 
-use crate::{Rules, check, grade};
-use protocol::teach::{Job, JobResult};
+use crate::{Lesson, Player, Rules, check, grade};
+use protocol::teach::{Job, JobResult, Problem, exercises};
+use session::share_link::{Run, replay_message};
 
 /// Runs a job to its end, which a never-ending command in a result or an exercise can delay indefinitely.
 pub fn run(job: Job) -> JobResult {
     match job {
         Job::Grade { file, exercises, lang } => JobResult::Grade(grade::grade(&file, &exercises, lang)),
         Job::Check { exercise } => JobResult::Check(check::check(&exercise, Rules::Basic)),
+        Job::Parse { exercise } => JobResult::Parse(parse(&exercise)),
+        Job::Solve { exercise, steps } => JobResult::Solve(solve(&exercise, steps)),
     }
+}
+
+fn parse(exercise: &str) -> Vec<Problem> {
+    if let Some((line, _)) = exercises(exercise).get(1) {
+        let message = "a second exercise starts here; a draft must have only one".to_owned();
+        return vec![Problem { line: *line as u32, path: String::new(), message, warning: None }];
+    }
+    Lesson::parse(exercise).err().unwrap_or_default()
+}
+
+fn solve(exercise: &str, steps: usize) -> Result<Vec<u8>, String> {
+    let mut player = Player::new(exercise)?;
+    let solution = player.engine.attempt().map(|attempt| attempt.lesson.solution.clone()).unwrap_or_default();
+    for index in 0..steps {
+        if player.solve_step(index, solution.get(index).map_or(&[], Vec::as_slice)) != Ok(true) {
+            break;
+        }
+    }
+    replay_message(&[], vec![Run { end: player.engine.progress().event, inputs: player.log }])
 }

@@ -32,6 +32,10 @@ pub enum Job {
     Grade { file: Vec<u8>, exercises: Vec<String>, lang: Lang },
     /// Validates an exercise and plays its solution.
     Check { exercise: String },
+    /// Validates an exercise without starting its cluster.
+    Parse { exercise: String },
+    /// Plays the set-up of an exercise, and the solution of its first `steps` steps.
+    Solve { exercise: String, steps: usize },
 }
 
 /// The result of the [`Job`] of the same name.
@@ -40,6 +44,9 @@ pub enum JobResult {
     /// One for each result in the file, or one that says why the file is unreadable.
     Grade(Vec<Work>),
     Check(Vec<Problem>),
+    Parse(Vec<Problem>),
+    /// The inputs, like [`Replay::log`], or why the exercise cannot start. They end where the solution gets stuck.
+    Solve(Result<Vec<u8>, String>),
 }
 
 /// A problem in an exercise.
